@@ -57,12 +57,22 @@ public struct ClientRequest: Hashable, Sendable {
     }
   }
 
+  /// How the client itself saw it.
+  public struct Wait: Hashable, Sendable {
+    /// When it began to want it; the first node is asked later, or never.
+    public var from: Instant
+    /// When it was told that it is done; nil when it never was.
+    public var until: Instant?
+  }
+
   /// What pairs it with its answer; a client that asks again keeps the number.
   public var number: Int
   /// What was asked, in the words of the run: "x=1".
   public var text: LabelID
-  /// Every time it was asked, in order; never empty.
+  /// Every time a node was asked, in order; empty only among ``RunFacts/unheardRequests``.
   public var attempts: [Attempt]
+  /// Nil where the run does not tell what the client saw.
+  public var wait: Wait?
   /// The first answer that says it is done, otherwise the last one; nil without any.
   public var answered: Attempt?
   /// Whether the answer says that it is done; false without an answer too, though it may be done all the same.
@@ -80,15 +90,15 @@ public struct ClientRequest: Hashable, Sendable {
   /// The value that the answer tells.
   public var answerValue: LabelID?
 
-  /// A request without an answer; `attempts` must not be empty.
+  /// A request without an answer.
   public init(number: Int, text: LabelID, attempts: [Attempt]) {
     self.number = number
     self.text = text
     self.attempts = attempts
   }
 
-  /// When it was asked for the first time.
-  public var at: Instant { attempts[0].at }
+  /// When a node was asked for the first time; where none ever was, when the client began to want it.
+  public var at: Instant { attempts.first?.at ?? wait?.from ?? .zero }
 }
 
 /// An entry that one node's log held, never committed by anybody, and gave up for another (Raft §5.3).
@@ -150,6 +160,11 @@ struct CommitTracker {
 
   private(set) var commitments: [Commitment] = []
   private(set) var requests: [ClientRequest] = []
+  /// What clients wanted and no node ever heard of.
+  private(set) var unheard: [ClientRequest] = []
+  /// By number, in the order in which clients began to want them.
+  private var wanted: [(number: Int, operation: Operation, wait: ClientRequest.Wait)] = []
+  private var wantOfNumber: [Int: Int] = [:]
   private var overwritten: [Overwriting] = []
   private var entries: [UncommittedEntry] = []
   private var entryOfSlot: [Slot: Int] = [:]
@@ -181,6 +196,7 @@ struct CommitTracker {
   }
 
   mutating func absorb(_ event: Event, _ index: Int) {
+    if event.kind == .operation { return want(timeline.operation(ofEvent: index), at: event.time) }
     guard event.node != .network else { return }
     let node = Int(event.node.index)
     switch event.kind {
@@ -203,6 +219,7 @@ struct CommitTracker {
     for index in commitments.indices { commitments[index].copies = copies[commitments[index].value] ?? 1 }
     let askers = Dictionary(grouping: requests, by: \.text).mapValues(\.count)
     for index in requests.indices { requests[index].isOnly = askers[requests[index].text] == 1 }
+    joinWaits()
     if commitments.isEmpty { return ([], []) }
     let lost = overwritten.filter { !committedValues.contains($0.old) }.map { entry in
       var entry = entry
@@ -306,6 +323,30 @@ struct CommitTracker {
   }
 
   // MARK: Clients
+
+  private mutating func want(_ operation: Operation, at time: Instant) {
+    if operation.phase == .invoke {
+      wantOfNumber[operation.number] = wanted.count
+      wanted.append((operation.number, operation, ClientRequest.Wait(from: time)))
+    } else if operation.phase == .ok, let known = wantOfNumber[operation.number] {
+      wanted[known].wait.until = time
+    }
+  }
+
+  /// Where nodes and clients tell of the same requests, an operation has the number of its request.
+  private mutating func joinWaits() {
+    guard !requests.isEmpty else { return }
+    for (number, operation, wait) in wanted {
+      guard let known = requestOfNumber[number] else {
+        var request = ClientRequest(number: number, text: .empty, attempts: [])
+        (request.function, request.key, request.value) = (operation.function, operation.key, operation.value)
+        request.wait = wait
+        unheard.append(request)
+        continue
+      }
+      if requests[known].key == operation.key, wait.from <= requests[known].at { requests[known].wait = wait }
+    }
+  }
 
   private mutating func request(_ event: Event, _ index: Int) {
     let attempt = ClientRequest.Attempt(at: event.time, node: event.node)

@@ -67,6 +67,8 @@ public struct RunFacts: Hashable, Sendable {
   public var transaction: Transaction?
   /// The first commit of every entry of the replicated log, in the order of those commits.
   public var commitments: [Commitment] = []
+  /// What clients wanted and no node was ever asked for, where the run tells both sides.
+  public internal(set) var unheardRequests: [ClientRequest] = []
   /// What clients asked for, by first request.
   public var requests: [ClientRequest] = []
   /// Entries given up before anybody committed them.

@@ -107,7 +107,8 @@ struct Trackers {
       {
         leaders.setVoters(membership.voters, at: event.time)
       }
-    case .retire, .operation: break
+    case .operation: if asked.contains(.commands) { commits.absorb(event, index) }
+    case .retire: break
     }
   }
 
@@ -157,6 +158,7 @@ struct Trackers {
     facts.transaction = transactions.transaction
     (facts.overwritings, facts.uncommitted) = commits.finish()
     (facts.commitments, facts.requests) = (commits.commitments, commits.requests)
+    facts.unheardRequests = commits.unheard
     facts.boundReplacedWriters()
     lies.finish()
     (facts.liars, facts.equivocations) = (lies.liars, lies.equivocations)

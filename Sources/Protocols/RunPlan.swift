@@ -9,7 +9,8 @@ public struct RunPlan: Sendable {
   public var seed: UInt64
   /// When the observation ends at the latest; a directive `stop` may end it before.
   public var duration: Elapsed
-  /// What happens to messages between nodes. Clients are outside it: what they ask arrives at once.
+  /// What happens to messages between nodes, and between them and its clients. What directives ask for is outside it, and arrives at
+  /// once.
   public var network: Network
   /// Settings that differ from the protocol's standard.
   public var settings: [Setting]

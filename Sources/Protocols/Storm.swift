@@ -21,6 +21,7 @@ public enum Storm {
       nodes: nodes, seed: seed, duration: duration, network: network(&stream),
       settings: options + tempi + lies + settings, directives: faults(nodes, duration, &stream) + clients)
     roughen(&plan.network, &stream)
+    connectClients(of: &plan, &stream)
     // What the protocol objects to was drawn too wildly.
     if entry.objection(plan) != nil { plan.settings = lies + settings }
     entry.assume(&plan)
@@ -71,6 +72,28 @@ public enum Storm {
     }
     if isDrawn(4, &stream) { network.machines.disk = .uniform(.milliseconds(1) ... .milliseconds(20)) }
     if isDrawn(8, &stream) { network.machines.service = .exponential(mean: .microseconds(300)) }
+  }
+
+  /// In every third run what clients ask for goes over the network: one to three of them share it.
+  private static func connectClients(of plan: inout RunPlan, _ stream: inout Prng) {
+    guard stream.happens(Chance(1, outOf: 3)) else { return }
+    let commands = plan.directives.compactMap { directive in
+      if case .request(let command, _) = directive.action { command } else { nil }
+    }
+    plan.directives.removeAll { if case .request = $0.action { true } else { false } }
+    let count = min(1 + stream.draw(below: 3), commands.count)
+    for index in 0..<count {
+      var client = Client(
+        "c\(index + 1)", commands: commands.indices.filter { $0 % count == index }.map { commands[$0] })
+      let pause = Delay.exponential(mean: .milliseconds(Int64(5 + stream.draw(below: 200))))
+      client.pace = stream.happens(Chance(1, outOf: 3)) ? .every(pause) : .after(pause)
+      client.start = stream.draw(in: .zero...plan.duration)
+      client.count = 1 + stream.draw(below: 12)
+      client.patience = stream.draw(in: .milliseconds(20) ... .milliseconds(400))
+      client.tries = 1 + stream.draw(below: 4)
+      if stream.happens(Chance(1, outOf: 2)) { client.neighbour = plan.nodes[stream.draw(below: plan.nodes.count)] }
+      plan.network.clients.append(client)
+    }
   }
 
   /// Every length of time that the protocol knows, between half its standard and eight times that.

@@ -19,6 +19,10 @@ extension RunPlan {
       settings.append(Header.Parameter(key: "bursts", value: "\(text(bursts.every)), \(text(bursts.last))"))
     }
     settings += network.machines.pairs.map { Header.Parameter(key: $0.key, value: $0.value) }
+    settings += network.clients.map { client in
+      let pairs = client.pairs.map { "\($0.key) \($0.value.joined(separator: ", "))" }
+      return Header.Parameter(key: "client", value: "\(client.name): \(pairs.joined(separator: "; "))")
+    }
     settings += network.rules.map { Header.Parameter(key: "rule", value: $0.phrase) }
     settings += entry.settings.map { Header.Parameter(key: $0.name, value: value(of: $0).asOverride) }
     return settings

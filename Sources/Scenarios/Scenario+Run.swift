@@ -78,6 +78,9 @@ extension Scenario {
       named += [rule.match.source, rule.match.target].compactMap { $0 }.map { ("a network rule", $0) }
     }
     named += network.machines.slow.map { ("a slow machine", $0.node) }
+    for client in network.clients {
+      named += (client.nodes + [client.neighbour].compactMap { $0 }).map { ("the client \(client.name)", $0) }
+    }
     for event in events {
       for case .named(let name) in event.action.references { named.append(("an event", name)) }
       if case .when(let happening, _) = event.moment { named += happening.namedNodes.map { ("an event", $0) } }

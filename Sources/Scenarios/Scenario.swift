@@ -32,7 +32,9 @@ public struct Scenario: Hashable, Sendable {
   /// The figure that shows it best.
   public var figure: String
   /// The file with the neighbours, where the topology comes from one; nobody has read it yet.
-  public var neighbourFile: NeighbourFile?
+  public var neighbourFile: NamedFile?
+  /// The file with the delays of messages, where they come from one; nobody has read it yet.
+  public var delayFile: NamedFile?
   /// What other files have added: it stands in the header of the timeline as overrides do, so that the run can be made
   /// again without them.
   public private(set) var given: [Override] = []
@@ -65,8 +67,8 @@ public struct Scenario: Hashable, Sendable {
   }
 }
 
-/// A file that a scenario names as its topology.
-public struct NeighbourFile: Hashable, Sendable {
+/// A file that a scenario names, as its topology or its delays.
+public struct NamedFile: Hashable, Sendable {
   /// As it is written: relative to the folder of the scenario file.
   public var path: String
   /// Where it is named.

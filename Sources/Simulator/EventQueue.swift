@@ -21,6 +21,8 @@ public import Timelines
     case desk
     /// `slot` is a network rule whose time is over: what it held arrives.
     case release
+    /// `slot` is what a client of the network waits for.
+    case errand
   }
 
   @usableFromInline var time: Instant

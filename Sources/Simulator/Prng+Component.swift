@@ -15,6 +15,8 @@ extension Prng {
     case faults
     /// How long clients wait, and what they ask.
     case clients
+    /// How long what one client of the network sends and hears takes, and whether it arrives.
+    case client(Int)
     /// What a run is like whose very plan is drawn: how many nodes, which network, which settings.
     case plan
     /// What the nodes of a run begin with, where that is drawn.
@@ -44,6 +46,7 @@ extension Prng {
       case .machines: 9
       case .topology: 20
       case .keys: 21
+      case .client(let index): 1 << 41 + UInt64(index)
       case .link(let source, let target): 1 << 40 + UInt64(source.index) << 20 + UInt64(target.index)
       case .node(let node): 1_000 + UInt64(node.index)
       }

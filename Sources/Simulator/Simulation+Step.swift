@@ -21,6 +21,7 @@ extension Simulation {
     case .retry: retry(pending)
     case .desk: finishBatch(pending)
     case .release: releaseHeld(by: Int(pending.slot))
+    case .errand: runErrand(pending)
     }
     if !watches.isEmpty { compareWatches() }
   }
@@ -106,6 +107,7 @@ extension Simulation {
       for index in turn.outbox.indices { post(turn.outbox[index]) }
       turn.outbox.removeAll(keepingCapacity: true)
     }
+    if !turn.replies.isEmpty { sendReplies() }
     if !unwritten.isEmpty { writeLater(of: Int(turn.node.index)) }
     if !invariants.isEmpty { checkInvariants() }
   }

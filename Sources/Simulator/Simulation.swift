@@ -67,6 +67,9 @@ public struct Simulation<Program: NodeProgram> {
   var requests: [ClientRequest] = []
   var calls = Slab<ClientCall>()
   var clientStream: Prng
+  /// By index of ``Network/clients``.
+  var clients: [ClientState] = []
+  var errands = Slab<Errand>()
   @usableFromInline var hasBegun = false
   @usableFromInline var hasStopped = false
   var settings: Program.Settings
@@ -154,6 +157,7 @@ public struct Simulation<Program: NodeProgram> {
   @usableFromInline mutating func begin() {
     hasBegun = true
     prepareMachines()
+    prepareClients()
     for node in states.indices { enqueueStart(of: node, at: .zero) }
     for (index, rule) in network.rules.enumerated() {
       guard case .hold = rule.verdict, let end = rule.match.sent?.upperBound else { continue }

@@ -16,6 +16,10 @@ public struct Turn<Payload: MessagePayload, Timer: Hashable> {
   var isTrial = false
   /// What clients have been told, by the number of their request less one.
   var answers: [ClientAnswer] = []
+  /// What the handler has told clients of the network.
+  @usableFromInline var replies: [ClientReply] = []
+  /// The number of the request that the handler is for; 0 for none.
+  var asked = 0
 
   init(nodes: [String], seed: UInt64) {
     timeline = Timeline(nodes: nodes)

@@ -89,11 +89,16 @@ struct RunCommand: ParsableCommand {
     return try settings.map { try Self.override($0, of: changed) } + (until.map { [Override("until", $0)] } ?? [])
   }
 
-  /// `topology=file:PATH` stands for the edges in that file.
+  /// `topology=file:PATH` stands for the edges in that file, `latency=file:PATH` for its delays.
   private static func override(_ setting: String, of scenario: Scenario) throws -> Override {
-    let prefix = "topology=file:"
-    guard setting.hasPrefix(prefix) else { return try Override(parsing: setting) }
-    return try ScenarioInput.neighbours(in: String(setting.dropFirst(prefix.count)), of: scenario, isTelling: false)
+    func path(after prefix: String) -> String? {
+      setting.hasPrefix(prefix) ? String(setting.dropFirst(prefix.count)) : nil
+    }
+    if let path = path(after: "topology=file:") {
+      return try ScenarioInput.neighbours(in: path, of: scenario, isTelling: false)
+    }
+    if let path = path(after: "latency=file:") { return try ScenarioInput.delays(in: path) }
+    return try Override(parsing: setting)
   }
 }
 

@@ -8,23 +8,36 @@ enum ScenarioInput {
   }
 
   /// - Parameters:
-  ///   - overrides: what is replaced afterwards: a file of neighbours is not needed when edges are among them.
+  ///   - overrides: what is replaced afterwards: a file is not needed when what it says is among them.
   ///   - isTelling: whether it is said that a network falls into parts.
   static func read(_ name: String, overriding overrides: [String] = [], isTelling: Bool = false) throws -> Scenario {
     var scenario = try plain(name)
-    guard let file = scenario.neighbourFile, !overrides.contains(where: { $0.hasPrefix("edges=") }) else {
-      return scenario
+    func give(_ file: NamedFile?, _ key: String, _ line: String, _ read: (String) throws -> Override) throws {
+      guard let file, !overrides.contains(where: { $0.hasPrefix("\(key)=") }) else { return }
+      let path = file.path.hasPrefix("/") || name == "-" ? file.path : Files.folder(of: name) + file.path
+      guard Files.exists(path) else {
+        throw Failure(
+          .badInput,
+          "\(name):\(file.line):\(file.column): found no file \(path); expected one with \(line), named relative to the "
+            + "scenario")
+      }
+      let override = try Reach.following(name) { try read(path) }
+      do { try scenario.give(override) } catch { throw Failure(.badInput, error.description) }
     }
-    let path = file.path.hasPrefix("/") || name == "-" ? file.path : Files.folder(of: name) + file.path
-    guard Files.exists(path) else {
-      throw Failure(
-        .badInput,
-        "\(name):\(file.line):\(file.column): found no file \(path); expected one with an edge a line, such as 'A B', "
-          + "named relative to the scenario")
+    let nodes = scenario
+    try give(scenario.neighbourFile, "edges", "an edge a line, such as 'A B'") { path in
+      try neighbours(in: path, of: nodes, isTelling: isTelling)
     }
-    let edges = try Reach.following(name) { try neighbours(in: path, of: scenario, isTelling: isTelling) }
-    do { try scenario.give(edges) } catch { throw Failure(.badInput, error.description) }
+    try give(scenario.delayFile, "latency", "a delay a line, such as 12.1ms", delays)
     return scenario
+  }
+
+  /// The delays that a file lists, as the key that says the same.
+  static func delays(in path: String) throws -> Override {
+    let text = try Files.text(path)
+    do throws(ScenarioError) { return Override("latency", try DelayList(reading: text, file: path).text) } catch {
+      throw Failure(reading: error.description)
+    }
   }
 
   /// The edges that a file lists, as the setting that says the same.

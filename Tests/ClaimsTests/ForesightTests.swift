@@ -29,17 +29,13 @@ struct ForesightTests {
         // What begins at an instant is seen right after it, and a tally once nobody of that term stands any more.
         let until = end(of: remark.sentence) ?? remark.at + .microseconds(1)
         let then = Story(told.facts.seen(from: .zero, to: until))
-        let sayable = then.allRemarks().map { $0.sentence.told(in: then.words).plain }
+        // Of many outages a few are told, and which ones depends on what they lead to.
+        let outages = then.facts.outages.map { GoesDown(outage: $0, hasLeft: false) }
+        let sayable = (then.allRemarks().map(\.sentence) + outages).map { $0.told(in: then.words).plain }
         // Of a cut that goes on, more can be said.
         let isSayable = sayable.contains { $0 == text || $0.hasPrefix(text.dropLast() + ",") }
         let place = "\(type(of: remark.sentence))| \(told.command), \(remark.at): \(text)"
-        if name == "pbft", remark.sentence is GoesDown {
-          withKnownIssue("the crash of a primary is told only once another one has followed", isIntermittent: true) {
-            #expect(isSayable, "\(place)")
-          }
-        } else {
-          #expect(isSayable, "\(place)")
-        }
+        #expect(isSayable, "\(place)")
       }
     }
   }

@@ -217,7 +217,12 @@ enum NaiveChecks {
       }
       let answers = run.events("response").filter { $0.number("number") == claim["number"].number }
       let isDone = answers.contains { $0.fields["succeeded"] != .flag(false) }
-      return asked.first?.time == claim["at_us"].number && !asked.isEmpty && asked.count == claim["attempts"].number
+      let steps = run.events("operation").filter { $0.number("number") == claim["number"].number }
+      let told = steps.first { $0.text("phase") == "ok" }?.time
+      guard steps.first?.time == claim["since_us"].number, told == claim["told_us"].number else { return false }
+      // What was lost on its way to every node.
+      if asked.isEmpty { return claim["attempts"].number == 0 && answers.isEmpty && !steps.isEmpty }
+      return asked.first?.time == claim["at_us"].number && asked.count == claim["attempts"].number
         && isDone == claim["succeeded"].flag
         && (answers.contains { $0.time == claim["answered_us"].number }
           || answers.isEmpty && claim["answered_us"] == .null)

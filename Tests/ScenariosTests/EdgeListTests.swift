@@ -50,7 +50,7 @@ struct EdgeListTests {
   @Test func `a scenario names the file, and takes its edges as if it had said them itself`() throws {
     let yaml = "protocol: gossip\nnodes: [A, B, C]\nduration: 2s\nsettings: {topology: {file: n.txt}}\n"
     var scenario = try Scenario(reading: yaml, file: "s.yaml", name: "s")
-    #expect(scenario.neighbourFile == NeighbourFile(path: "n.txt", line: 4, column: 29))
+    #expect(scenario.neighbourFile == NamedFile(path: "n.txt", line: 4, column: 29))
     let edges = try EdgeList(reading: "A B\nB C", file: "n.txt", nodes: scenario.nodes)
     let plain = try scenario.run(overrides: [Override("edges", "A--B,B--C")])
     try scenario.give(Override("edges", edges.text))

@@ -84,8 +84,9 @@ private struct CommandsPicture {
     canvas.text(
       label, size: Metrics.labelSize, color: theme.ink, at: Point(plot.start - Self.gap, y + 4), anchor: .end,
       Tag(.label))
-    let start = x(fate.request.at)
-    let end = max(x(fate.request.answered?.at ?? facts.end), start + 2)
+    let start = x(fate.begun)
+    let answered = fate.request.wait == nil ? fate.request.answered?.at : fate.done
+    let end = max(x(answered ?? facts.end), start + 2)
     let bar = Path.rect(Rect(minX: start, minY: y - Self.barHeight / 2, maxX: end, maxY: y + Self.barHeight / 2))
     canvas.fill(
       bar, fate.done == nil ? theme.failFill : theme.clientFill, Tag(.panel, style: fate.done == nil ? "open" : "done"),

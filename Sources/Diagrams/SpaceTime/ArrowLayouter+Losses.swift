@@ -81,7 +81,7 @@ extension ArrowLayouter {
       let face = start < end ? wall.across.lowerBound - 4.5 : wall.across.upperBound + 4.5
       guard min(start, end) < face, face < max(start, end) else { continue }
       let place = (face - start) / (end - start)
-      if axes.along(flight.point(at: place)) < wall.along.lowerBound {
+      if axes.along(flight.point(at: place)) < axes.time.extrapolated(wall.from) {
         behind = min(behind ?? 1, place)
       } else {
         ahead = min(ahead ?? 1, place)

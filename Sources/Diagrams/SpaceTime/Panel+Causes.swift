@@ -5,13 +5,15 @@ import Timelines
 
 extension Panel {
   /// The messages that a node received between its last change of term and its violation, and that could have brought it
-  /// there: answers and entries, no requests.
+  /// there: answers, entries and lies, no honest requests.
   var causesOfViolations: [ArrowLayout] {
     let violations = marks.filter { $0.kind == .violation }
     guard !violations.isEmpty else { return [] }
     return arrows.filter { layout in
       let arrow = layout.arrow
-      guard layout.reachesTarget, [.yes, .ok, .append].contains(arrow.messageClass) else { return false }
+      guard layout.reachesTarget, arrow.lie != nil || [.yes, .ok, .append].contains(arrow.messageClass) else {
+        return false
+      }
       return story.timeline.events.contains { event in
         event.kind == .violation && event.node == arrow.target && arrow.end <= event.time
           && arrow.end >= lastTermChange(of: event.node, before: event.time)

@@ -81,7 +81,8 @@ extension Panel {
   func draw(_ layout: ArrowLayout, on canvas: inout Canvas) {
     var pen = Pen(layout.arrow, isOverview: style.isOverview, theme: canvas.theme)
     // Where lanes stand close, a head of full length would leave no line.
-    if layout.reachesTarget { pen.length = min(pen.length, max(3, layout.visible.length * 0.75)) }
+    let line = min(layout.visible.length, layout.pieces.last?.length ?? 0)
+    if layout.reachesTarget { pen.length = min(pen.length, max(3, line * 0.75)) }
     let message = layout.arrow.message
     let kind = layout.arrow.messageClass.word
     let hint = hint(for: layout.arrow)
@@ -166,9 +167,10 @@ extension Panel.Pen {
       canvas.fill(.polyline([tip, wings[0], notch, wings[1]], closed: true), color, tag, in: .head)
     case .hollow:
       // The corner of the outline reaches beyond the path: with both, the head ends at the tip.
-      let outline = Path.polyline([wings[0], tip - unit * 1.6, wings[1]], closed: true)
+      let size = min(1, length / 7)
+      let outline = Path.polyline([wings[0], tip - unit * (1.6 * size), wings[1]], closed: true)
       canvas.fill(outline, paper, Tag(.halo), in: .head)
-      canvas.stroke(outline, color, width: 1.3, tag, in: .head)
+      canvas.stroke(outline, color, width: 1.3 * size, tag, in: .head)
     case .open:
       canvas.stroke(.polyline([wings[0], tip, wings[1]]), color, width: max(width, 1.2), tag, in: .head)
     }

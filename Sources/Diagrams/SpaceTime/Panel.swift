@@ -139,16 +139,15 @@ extension Panel {
   private static func allWalls(_ story: DrawnRun, _ axes: Axes) -> [Wall] {
     story.facts.cuts.flatMap { cut -> [Wall] in
       guard cut.stretch.from < story.to, cut.stretch.to > story.from else { return [] }
-      let from = max(cut.stretch.from, story.from)
-      let to = min(cut.stretch.to, story.to)
+      let from = axes.time.position(max(cut.stretch.from, story.from))
+      let to = axes.time.position(min(cut.stretch.to, story.to))
       return axes.lanes.indices.dropLast().compactMap { index -> Wall? in
         guard cut.parts(axes.lanes, after: index) else { return nil }
         let middle = axes.middle(after: index)
         let half = Metrics.rightWall / 2
-        let along = axes.time.position(from)...max(axes.time.position(to), axes.time.position(from) + 1)
         return Wall(
-          cut: cut.partition, lane: index, from: from, to: to, along: along, across: (middle - half)...(middle + half),
-          words: words(cut, story), isInferred: cut.provenance != .logged)
+          cut: cut.partition, lane: index, from: cut.stretch.from, to: cut.stretch.to, along: from...max(to, from + 1),
+          across: (middle - half)...(middle + half), words: words(cut, story), isInferred: cut.provenance != .logged)
       }
     }
   }
@@ -176,7 +175,7 @@ extension Panel {
     canvas.fill(area, theme.failFill, Tag(.wall, style: "cut \(wall.cut)"), in: .band)
     canvas.add(.hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.wall, style: "hatch"), in: .band)
     for (along, instant) in [(wall.along.lowerBound, wall.from), (wall.along.upperBound, wall.to)] {
-      let isOpen = instant == story.to || instant == story.from
+      let isOpen = instant <= story.from || story.to <= instant
       let cap = Path.line(
         axes.point(along: along, across: wall.across.lowerBound - Metrics.wallEnd),
         axes.point(along: along, across: wall.across.upperBound + Metrics.wallEnd))

@@ -5,9 +5,10 @@ struct Wall {
   let cut: Int
   /// Lanes before it and after it, by index: it stands between them.
   let lane: Int
+  /// When it stands, on the page or off it.
   private(set) var from: Instant
   private(set) var to: Instant
-  /// Along and across the axis.
+  /// Its part on the page, along and across the axis.
   private(set) var along: ClosedRange<Double>
   let across: ClosedRange<Double>
   let words: [String]

@@ -6,15 +6,23 @@ package struct CommandFate: Hashable, Sendable {
   /// When its entry was first known to be committed; nil when that is not known.
   package var committed: Instant?
 
-  /// Until when the client waited; nil when it was never told that it is done.
-  package var done: Instant? { request.succeeded ? request.answered?.at : nil }
+  /// Since when the client waited.
+  package var begun: Instant { request.wait?.from ?? request.at }
+  /// Until when it waited; nil when it was never told that it is done.
+  package var done: Instant? {
+    if let wait = request.wait { return wait.until }
+    return request.succeeded ? request.answered?.at : nil
+  }
+  /// Whether a node said no, and none said yes.
+  package var isRefused: Bool { request.answered != nil && !request.succeeded }
 }
 
 extension Episodes {
-  /// One for each request, in the order in which they were first asked.
+  /// One for each request, in the order in which clients began to wait.
   package func commandFates() -> [CommandFate] {
     let commits = Dictionary(commands.map { ($0.request, $0.commitment.at) }, uniquingKeysWith: min)
-    return facts.requests.map { CommandFate(request: $0, committed: commits[$0]) }
+    let fates = (facts.requests + facts.unheardRequests).map { CommandFate(request: $0, committed: commits[$0]) }
+    return fates.enumerated().sorted { ($0.element.begun, $0.offset) < ($1.element.begun, $1.offset) }.map(\.element)
   }
 }
 

@@ -11,6 +11,10 @@ extension MeasureCatalog {
       return Stretch.gaps(between: facts.writable.map(\.stretch), until: end, knowingNothingOf: facts.untold)
         .reduce(0) { $0 + $1.length.microseconds }
     }.about(.leaders),
+    .timing("time-to-agreement", "when the first value is decided or committed") { facts in
+      let first = (facts.decided.map(\.at) + facts.commitments.map(\.at)).min()
+      return first.map { facts.sinceZero($0) }
+    }.about(.agreement),
     .counting("ballots", "ballots that anybody prepared") {
       $0.dialect.capabilities.has(.decree) ? $0.elections.count : nil
     }.about(.ballots),

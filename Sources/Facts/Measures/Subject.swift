@@ -8,6 +8,7 @@ enum Subject {
   case ballots
   case log
   case decisions
+  case agreement
   case clients
   case news
   case oneItem
@@ -29,6 +30,7 @@ extension RunFacts {
     case .ballots: capabilities.has(.decree)
     case .log: capabilities.has(.log) || capabilities.has(.slots) || highestCommit > 0
     case .decisions: capabilities.has(.decree) || capabilities.has(.transaction) || !decided.isEmpty
+    case .agreement: tells(of: .decisions) || tells(of: .log) && !requests.isEmpty
     case .clients: !requests.isEmpty
     case .news: !spreads.isEmpty && replication == nil
     // What is heard first says little where there are several items.

@@ -38,6 +38,9 @@ extension Gossip {
       let others = Lie.allCases.filter { $0 != .delay }.map(\.word).joined(separator: ", ")
       return (SettingKey.nameOfLies, "any of \(others) in rounds, in which nothing is late; or set mode=events")
     }
+    if plan.value(of: mode) == .choice("rounds"), !plan.network.clients.isEmpty {
+      return (mode.name, "events, since clients on the network have no rounds")
+    }
     guard case .randomRegular(let degree) = Topology(plan) else { return nil }
     let count = plan.nodes.count
     if degree >= count { return (Self.degree.name, "below the number of nodes, \(count), in a random regular network") }

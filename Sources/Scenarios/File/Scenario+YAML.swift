@@ -17,6 +17,16 @@ extension Scenario {
     let slow = table(network.machines.slow.map { (yamlText($0.node), "\($0.times)") })
     let machines = network.machines.pairs.map { ($0.key, $0.key == "slow" ? slow : yamlText($0.value)) }
     if !machines.isEmpty { lines.append("machines: \(table(machines))") }
+    if !network.clients.isEmpty {
+      lines.append("clients:")
+      lines += network.clients.map { client in
+        let pairs = client.pairs.map { pair in
+          let values = pair.value.map { yamlText($0) }
+          return (pair.key, pair.isList ? flow(values) : values[0])
+        }
+        return "  - \(table([("name", yamlText(client.name))] + pairs))"
+      }
+    }
     if !settings.isEmpty {
       lines.append("settings:")
       lines += settings.map { "  \(yamlText($0.key)): \($0.value.yaml)" }

@@ -13,7 +13,8 @@ extension ScenarioReader {
     let map = try ScenarioMap(node, file: file, expected: "a table such as {latency: 5ms..15ms, loss: 1%}")
     try map.allow(Self.networkKeys)
     var network = Network()
-    if let latency = try delay(map, "latency") { network.latency = latency }
+    // Read where files are read: see NamedFile.
+    if map["latency"]?.table == nil, let latency = try delay(map, "latency") { network.latency = latency }
     if let loss = try chance(map, "loss") { network.loss = loss }
     if let duplication = try chance(map, "duplication") { network.duplication = duplication }
     if let order = try value(map, "order", "sent or any", { ["sent", "any"].contains($0) ? $0 : nil }) {
@@ -108,7 +109,7 @@ extension ScenarioReader {
       guard let name = key.text, let settingKey = entry.settings.first(where: { $0.name == name }) else {
         continue
       }
-      // Read where files are read: see NeighbourFile.
+      // Read where files are read: see NamedFile.
       if name == "topology", value.table != nil { continue }
       if let table = value.table {
         for (node, _) in table { _ = try self.name(node, among: nodes) }
@@ -133,20 +134,31 @@ extension ScenarioReader {
   }
 
   /// The file that the topology is in: `topology: {file: neighbours.txt}`.
-  func neighbourFile(_ settings: Node) throws(ScenarioError) -> NeighbourFile? {
+  func neighbourFile(_ settings: Node) throws(ScenarioError) -> NamedFile? {
     let map = try ScenarioMap(settings, file: file, expected: "a table of settings such as {heartbeat: 50ms}")
     guard let value = map["topology"], value.table != nil else { return nil }
-    let table = try ScenarioMap(value, file: file, expected: "a topology such as ring, or {file: neighbours.txt}")
-    try table.allow(["file"])
-    let path = try table.required("file")
-    if path.isEmpty {
-      throw table.error("an empty name", expected: "a file with an edge a line, such as neighbours.txt")
-    }
     if let edges = map["edges"] {
       throw error(edges, "edges beside a topology from a file", "one of them")
     }
+    return try namedFile(
+      value, "a topology such as ring, or {file: neighbours.txt}", "a file with an edge a line, such as neighbours.txt")
+  }
+
+  /// `latency: {file: delays.txt}`
+  func delayFile(_ network: Node) throws(ScenarioError) -> NamedFile? {
+    let map = try ScenarioMap(network, file: file, expected: "a table such as {latency: 5ms..15ms, loss: 1%}")
+    guard let value = map["latency"], value.table != nil else { return nil }
+    return try namedFile(
+      value, "\(Delay.example), or {file: delays.txt}", "a file with a delay a line, such as delays.txt")
+  }
+
+  private func namedFile(_ value: Node, _ expected: String, _ contents: String) throws(ScenarioError) -> NamedFile {
+    let table = try ScenarioMap(value, file: file, expected: expected)
+    try table.allow(["file"])
+    let path = try table.required("file")
+    if path.isEmpty { throw table.error("an empty name", expected: contents) }
     let place = table["file"] ?? value
-    return NeighbourFile(path: path, line: place.line, column: place.column)
+    return NamedFile(path: path, line: place.line, column: place.column)
   }
 
   /// A setting as `--set` takes it: a list has commas between its items, a table between its `node:value` pairs.

@@ -26,9 +26,8 @@ extension Scenario {
 /// Reads a scenario file.
 struct ScenarioReader {
   static let keys = [
-    "title", "summary", "protocol", "nodes", "seed", "duration", "network", "machines", "settings", "events", "faults",
-    "expect",
-    "figure",
+    "title", "summary", "protocol", "nodes", "seed", "duration", "network", "machines", "clients", "settings", "events",
+    "faults", "expect", "figure",
   ]
 
   let file: String
@@ -44,8 +43,12 @@ struct ScenarioReader {
       name: name, title: try top.string("title") ?? name, summary: try top.string("summary") ?? "", system: entry.name,
       nodes: nodes, seed: 7, duration: try duration(top))
     if let seed = try value(top, "seed", "a whole number such as 7", { UInt64($0) }) { scenario.seed = seed }
-    if let network = top["network"] { scenario.network = try self.network(network, nodes: nodes) }
+    if let network = top["network"] {
+      scenario.network = try self.network(network, nodes: nodes)
+      scenario.delayFile = try delayFile(network)
+    }
     if let machines = top["machines"] { scenario.network.machines = try self.machines(machines, nodes: nodes) }
+    scenario.network.clients = try clients(top.list("clients"), nodes: nodes)
     if let settings = top["settings"] {
       scenario.settings = try self.settings(settings, of: entry, nodes: nodes)
       scenario.neighbourFile = try neighbourFile(settings)

@@ -19,6 +19,8 @@ public struct Network: Hashable, Sendable {
   public var bursts: Bursts?
   /// What the nodes run on.
   public var machines = Machines()
+  /// Who asks the nodes for something, beside what directives ask.
+  public var clients: [Client] = []
   /// Applied in order to every message that matches; see ``NetworkRule``.
   public var rules: [NetworkRule]
 

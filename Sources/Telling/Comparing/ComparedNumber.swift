@@ -39,6 +39,8 @@ public struct ComparedNumber: Sendable {
       if !areOfOneSystem, measure.name == "max-term" { continue }
       // How many nodes something reached says nothing where there are more of them.
       if !isOfOneSize, ["coverage", "nodes-that-decide"].contains(measure.name) { continue }
+      // Where all decide, or all keep logs, there are numbers of that.
+      if measure.name == "time-to-agreement", Set(facts.map(\.tellsOfDecisions)).count == 1 { continue }
       guard facts.allSatisfy({ $0.dialect.measures.contains(measure.name) }) else { continue }
       let number = ComparedNumber(measure, facts, labels)
       // What only one run tells of is no difference.

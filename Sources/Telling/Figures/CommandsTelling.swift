@@ -18,14 +18,18 @@ package struct CommandsTelling {
   package var headline: String { lesson.wordings(in: words)[0] }
 
   /// What the row is called: "x=1".
-  package func label(of fate: CommandFate) -> String { words.value(fate.request.text) }
+  package func label(of fate: CommandFate) -> String {
+    guard fate.request.text == .empty else { return words.value(fate.request.text) }
+    return [fate.request.function, fate.request.key, fate.request.value].compactMap { $0.map { words.value($0) } }
+      .joined(separator: " ")
+  }
 
   /// "52 ms, asked twice", "no answer".
   package func note(on fate: CommandFate) -> String { WaitOfClient(fate: fate).told(in: words) }
 
   /// For readers who cannot see the picture.
   package var description: String {
-    let rows = fates.prefix(12).map { "\(label(of: $0)) at \($0.request.at): \(note(on: $0))" }
+    let rows = fates.prefix(12).map { "\(label(of: $0)) at \($0.begun): \(note(on: $0))" }
     let more = fates.count > 12 ? "; \(Wording.digits(fates.count - 12)) more" : ""
     return "\(headline). \(rows.joined(separator: "; "))\(more)."
   }

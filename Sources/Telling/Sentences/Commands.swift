@@ -144,12 +144,12 @@ struct CommandsAnswered: Headline {
   let fates: [CommandFate]
 
   func wordings(in words: Wording) -> [String] {
-    let waits = fates.compactMap { fate in fate.done.map { $0 - fate.request.at } }
+    let waits = fates.compactMap { fate in fate.done.map { $0 - fate.begun } }
     let all = Wording.count(fates.count, "command")
     guard waits.count == fates.count, let longest = waits.max() else {
       let open = fates.count - waits.count
       let share = fates.count == 1 ? all : "\(Wording.share(open, of: fates.count)) commands"
-      let isSilent = fates.allSatisfy { $0.done != nil || $0.request.answered == nil }
+      let isSilent = fates.allSatisfy { $0.done != nil || !$0.isRefused }
       return [Wording.capitalised("\(share) not \(isSilent ? "answered" : "done") \(words.byTheEnd)")]
     }
     if longest == .zero { return [Wording.capitalised("\(all) answered at once")] }
@@ -165,7 +165,8 @@ struct WaitOfClient: Sentence {
   func told(in words: Wording) -> String {
     let attempts = fate.request.attempts.count
     let again = attempts > 1 ? ", asked \(Wording.times(attempts))" : ""
-    if let done = fate.done { return "\(done - fate.request.at)\(again)" }
-    return (fate.request.answered == nil ? "no answer" : "refused") + again
+    if let done = fate.done { return "\(done - fate.begun)\(again)" }
+    if attempts == 0 { return "reached no node" }
+    return (fate.isRefused ? "refused" : "no answer") + again
   }
 }

@@ -1,8 +1,8 @@
 public import Timelines
 
-// Clients live outside the network of the nodes: what they ask arrives at once, and so do the answers. A client that
-// gets no answer, or a no, may ask again under the same number, so that a protocol can tell a repeated request from a
-// new one.
+// Clients that a directive speaks for live outside the network of the nodes: what they ask arrives at once, and so do the answers.
+// A client that gets no answer, or a no, may ask again under the same number, so that a protocol can tell a repeated request
+// from a new one.
 
 extension Simulation {
   /// A new client asks for `command` at the first of `nodes`.
@@ -14,7 +14,7 @@ extension Simulation {
   }
 
   /// The request reaches its node, waits for it to resume, or finds it down.
-  private mutating func call(_ call: ClientCall) {
+  mutating func call(_ call: ClientCall) {
     let node = Int(call.node.index)
     let request = requests[call.request]
     switch conditions[node] {
@@ -26,7 +26,9 @@ extension Simulation {
       }
       record(call)
       turn.node = call.node
+      turn.asked = call.request + 1
       states[node].request(request.command, number: call.request + 1, &turn)
+      turn.asked = 0
       flush()
     }
   }
@@ -36,6 +38,8 @@ extension Simulation {
     record(call)
     turn.timeline.recordResponse(
       "down", number: call.request + 1, succeeded: false, code: "down", at: now, node: call.node)
+    guard turn.answers[call.request].isAwaited else { return }
+    send(ClientReply(request: call.request, node: call.node, succeeded: false, isFinal: true))
   }
 
   private mutating func record(_ call: ClientCall) {
@@ -84,6 +88,12 @@ extension Turn {
     timeline.recordResponse(
       text, number: number, succeeded: succeeded, code: code, key: key, value: value, at: time, node: node)
     guard answers.indices.contains(number - 1) else { return }
+    if answers[number - 1].isAwaited, !isTrial {
+      replies.append(
+        ClientReply(
+          request: number - 1, node: node, succeeded: succeeded, value: value, leader: leader, isFinal: number == asked)
+      )
+    }
     if succeeded { answers[number - 1].hasSucceeded = true } else { answers[number - 1].leader = leader }
   }
 }
@@ -93,6 +103,15 @@ struct ClientRequest: Sendable {
   let command: String
   /// Where it was asked for last.
   var lastNode: NodeID?
+  /// The client of the network that wants it, by index.
+  var client: Int?
+  /// How often that has asked, and how many of these times it was turned away at the door.
+  var attempts = 0
+  var refusals = 0
+  /// Whether the node that was asked last has said no.
+  var isRefused = false
+  /// Whether that has its answer, or has given up.
+  var isOver = false
 }
 
 /// A request on its way to a node.
@@ -104,6 +123,8 @@ struct ClientCall: Sendable {
 
 /// What a client has been told.
 struct ClientAnswer: Sendable {
+  /// Whether a client of the network waits for it.
+  var isAwaited = false
   var hasSucceeded = false
   /// Whom the last no referred it to.
   var leader: NodeID?
