@@ -2,6 +2,7 @@ import Dialects
 public import Facts
 public import Scenes
 import Synchronization
+import Telling
 public import Timelines
 
 /// A kind of picture that can be made of a timeline.
@@ -29,7 +30,12 @@ public struct Figure: Sendable {
   public func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
-    try facts.header.measured { () throws(DiagramError) in try layout(facts.withShortNames(), options, measurer) }
+    var options = options
+    if options.headline == nil, !facts.header.lesson.isEmpty, options.isOfWhole(facts) {
+      options.headline = Caption(of: facts).headline
+    }
+    return try facts.header.measured { () throws(DiagramError) in try layout(facts.withShortNames(), options, measurer)
+    }
   }
 
   /// The figures, in the order in which they are listed.

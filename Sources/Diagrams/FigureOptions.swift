@@ -52,3 +52,11 @@ public struct FigureOptions: Sendable {
     return seen.told(of: nodes)
   }
 }
+
+extension FigureOptions {
+  /// Whether no time and no node of the run is left out.
+  func isOfWhole(_ facts: RunFacts) -> Bool {
+    (from ?? .zero) <= .zero && (to ?? at ?? facts.end) >= facts.end
+      && (nodes.isEmpty || nodes.count == facts.nodes.count)
+  }
+}

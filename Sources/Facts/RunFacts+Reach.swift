@@ -113,11 +113,15 @@ public struct Standstill: Hashable, Fact {
 }
 
 extension RunFacts {
-  /// The longest stretch in which no node reached a majority, after a write could commit, and how many there were; nil without
+  /// The longest stretch in which no node reached a majority, after a write could commit or by a cut, and how many there were; nil without
   /// one, and where faults are too many to be looked at one by one.
   package var lostMajority: (longest: Standstill, count: Int)? {
-    guard outages.count + cuts.count <= Episodes.detailed, let first = writable.first?.stretch.from else { return nil }
-    let gaps = Stretch.gaps(between: quorate, from: begin, until: end).filter { $0.from > first }
+    guard outages.count + cuts.count <= Episodes.detailed else { return nil }
+    let first = writable.first?.stretch.from ?? .never
+    let gaps = Stretch.gaps(between: quorate, from: begin, until: end).filter { gap in
+      gap.from > first
+        || cuts.contains { $0.provenance == .logged && !$0.stretch.isEarlier && $0.stretch.from == gap.from }
+    }
     return gaps.max { $0.length < $1.length }.map { (standstill($0, .noMajority), gaps.count) }
   }
 

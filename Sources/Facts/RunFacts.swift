@@ -45,6 +45,8 @@ public struct RunFacts: Hashable, Sendable {
   public var clocks: [ClockFault] = []
   /// What nodes complained of while they ran, in the order in which they began to.
   public var hindrances: [Hindrance] = []
+  /// What became of disks, in order of time.
+  public var diskFaults: [DiskFault] = []
   /// Leaders that made way for another node by themselves, in order.
   public var handovers: [Handover] = []
   /// Who took part: from the beginning, then every change, in order; empty where the run does not say.

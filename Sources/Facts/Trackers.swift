@@ -89,6 +89,11 @@ struct Trackers {
       if hasNews { learned.absorbNote(event, index: index) }
       if asked.contains(.lies) { lies.absorb(event, index: index) }
       guard let code = timeline.code(ofEvent: index) else { return }
+      if let kind = DiskNote(rawValue: timeline.text(code)), kind != .synced, event.node != .network,
+        event.time >= begin
+      {
+        facts.diskFaults.append(DiskFault(node: event.node, at: event.time, kind: kind))
+      }
       if let refuses = hindrances.absorb(code: timeline.text(code), at: event.time, node: event.node) {
         leaders.setRefusal(refuses, of: event.node, at: event.time)
       }

@@ -7,7 +7,7 @@ public enum ProtocolCatalog {
     Raft.entry, Paxos.entry, MultiPaxos.entry, TwoPhaseCommit.entry, Gossip.entry, Store.entry, AttestedGossip.entry,
     Bully.entry, ChangRoberts.entry, ReliableBroadcast.entry, Generals.entry, PBFT.entry, BenOr.entry,
     QuorumStore.entry,
-    Nakamoto.entry,
+    Nakamoto.entry, OmegaPaxos.entry,
   ]
 
   private static let added = Mutex<[ProtocolEntry]>([])

@@ -38,6 +38,8 @@ public struct ProtocolEntry: Sendable {
   }
   /// How many of so many nodes may lie without breaking a guarantee: drawn runs have so many liars, or fewer.
   public var mostLiars: @Sendable (_ nodes: Int) -> Int = { _ in 0 }
+  /// The progress that it promises once faults are over; nil where it promises none.
+  public var liveness: Liveness?
   /// Takes out of a drawn run what its guarantees exclude, such as a network without bounds.
   public var assume: @Sendable (inout RunPlan) -> Void = { _ in }
 

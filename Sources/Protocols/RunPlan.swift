@@ -52,6 +52,12 @@ extension RunPlan {
     return range
   }
 
+  /// The value of a key whose standard is a whole number; any other key ends the program.
+  public func number(_ key: SettingKey) -> Int {
+    guard case .integer(let number) = value(of: key) else { preconditionFailure("\(key.name) is no number") }
+    return number
+  }
+
   /// The words that were given of those that the key knows.
   public func words(_ key: SettingKey) -> [String] {
     guard case .words(let words) = value(of: key) else { preconditionFailure("\(key.name) has no words") }

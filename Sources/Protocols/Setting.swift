@@ -123,6 +123,13 @@ public struct SettingKey: Hashable, Sendable {
   /// What each of ``words`` does, in their order, for lists; empty where the summary says it.
   public private(set) var meanings: [String] = []
 
+  /// The same key, which drawn runs leave at its standard.
+  var undrawn: SettingKey {
+    var key = self
+    key.isDrawn = false
+    return key
+  }
+
   /// The setting `flaws`: mistakes that can be built into a program, by their words, each with what it does wrong.
   public static func flaws(_ known: KeyValuePairs<String, String>) -> SettingKey {
     var key = SettingKey("flaws", "mistakes built into the program", standard: .words([]), words: known.map(\.key))

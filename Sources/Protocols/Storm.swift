@@ -21,7 +21,10 @@ public enum Storm {
       nodes: nodes, seed: seed, duration: duration, network: network(&stream),
       settings: options + tempi + lies + settings, directives: faults(nodes, duration, &stream) + clients)
     roughen(&plan.network, &stream)
-    connectClients(of: &plan, &stream)
+    var connected = plan
+    connectClients(of: &connected, &stream)
+    if entry.objection(connected) == nil { plan = connected }
+    wear(&plan, &stream)
     // What the protocol objects to was drawn too wildly.
     if entry.objection(plan) != nil { plan.settings = lies + settings }
     entry.assume(&plan)
@@ -72,6 +75,45 @@ public enum Storm {
     }
     if isDrawn(4, &stream) { network.machines.disk = .uniform(.milliseconds(1) ... .milliseconds(20)) }
     if isDrawn(8, &stream) { network.machines.service = .exponential(mean: .microseconds(300)) }
+  }
+
+  /// Links and nodes unlike the others, disks that fail, clocks that jump, cuts that heal one by one, and now and then a long run.
+  private static func wear(_ plan: inout RunPlan, _ stream: inout Prng) {
+    let (nodes, duration) = (plan.nodes, plan.duration)
+    func isDrawn(_ count: Int) -> Bool { stream.happens(Chance(1, outOf: count)) }
+    func anyone() -> String { nodes[stream.draw(below: nodes.count)] }
+    func sometime() -> Instant { .zero + stream.draw(in: .zero...duration) }
+    func length(upTo most: Int64) -> Elapsed { stream.draw(in: .milliseconds(1) ... .milliseconds(most)) }
+    if isDrawn(8), nodes.count > 1 {
+      let source = stream.draw(below: nodes.count)
+      let delay = Delay.mixture([
+        .init(.measured([length(upTo: 40), length(upTo: 40)]), millionths: 900_000),
+        .init(.exponential(mean: length(upTo: 200)), millionths: 100_000),
+      ])
+      let link = MessageMatch(from: nodes[source], to: nodes[(source + 1) % nodes.count])
+      plan.network.rules.append(NetworkRule(link, .delay(delay)))
+    }
+    if plan.network.machines != Machines(), isDrawn(4) {
+      plan.network.machines.slow = [.init(anyone(), times: 2 + stream.draw(below: 4))]
+    }
+    if isDrawn(6) {
+      let (node, start) = (NodeReference.named(anyone()), sometime())
+      let condition = [DiskCondition.slow(by: length(upTo: 300)), .full, .corrupt][stream.draw(below: 3)]
+      let end = Moment.at(start + length(upTo: 1_500))
+      plan.directives += [
+        Directive(.at(start), .setDisk(node, condition)), Directive(end, .setDisk(node, .sound)),
+        Directive(end, .restart(node)),
+      ]
+    }
+    if isDrawn(10) {
+      plan.directives.append(
+        Directive(.at(sometime()), .stepClock(.named(anyone()), length(upTo: 1_000) - .milliseconds(500))))
+    }
+    if isDrawn(8) { plan.directives.append(Directive(.at(sometime()), .healCut(1 + stream.draw(below: 2)))) }
+    if isDrawn(50) {
+      plan.duration = duration * 5
+      plan.directives += faults(nodes, plan.duration, &stream)
+    }
   }
 
   /// In every third run what clients ask for goes over the network: one to three of them share it.

@@ -42,6 +42,19 @@ public enum Swarm {
     return plan
   }
 
+  /// Gives the mistakes of the plan's machines an occasion: early answers a disk that needs time, and nodes that drop corrupt writes
+  /// one at every restart.
+  package static func tempt(_ plan: inout RunPlan) {
+    if plan.network.machines.answersEarly, plan.network.machines.disk == nil {
+      plan.network.machines.disk = .uniform(.milliseconds(5) ... .milliseconds(20))
+    }
+    guard plan.network.machines.dropsCorrupt else { return }
+    plan.directives = plan.directives.flatMap { directive in
+      guard case .restart(let node) = directive.action else { return [directive] }
+      return [Directive(directive.moment, .setDisk(node, .corrupt)), directive]
+    }
+  }
+
   /// One liar, or two among five nodes, with one to three lies each; never more than the protocol bears.
   static func drawnLies(_ nodes: [String], _ entry: ProtocolEntry, _ stream: inout Prng) -> [Setting] {
     let most = entry.mostLiars(nodes.count)

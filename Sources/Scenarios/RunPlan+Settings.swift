@@ -19,10 +19,11 @@ extension RunPlan {
       settings.append(Header.Parameter(key: "bursts", value: "\(text(bursts.every)), \(text(bursts.last))"))
     }
     settings += network.machines.pairs.map { Header.Parameter(key: $0.key, value: $0.value) }
-    settings += network.clients.map { client in
+    let clients = network.clients.map { client in
       let pairs = client.pairs.map { "\($0.key) \($0.value.joined(separator: ", "))" }
-      return Header.Parameter(key: "client", value: "\(client.name): \(pairs.joined(separator: "; "))")
+      return "\(client.name): \(pairs.joined(separator: "; "))"
     }
+    if !clients.isEmpty { settings.append(Header.Parameter(key: "clients", value: clients.joined(separator: " | "))) }
     settings += network.rules.map { Header.Parameter(key: "rule", value: $0.phrase) }
     settings += entry.settings.map { Header.Parameter(key: $0.name, value: value(of: $0).asOverride) }
     return settings
@@ -36,7 +37,7 @@ extension Machines {
     if let service { pairs.append(("service", text(service))) }
     if let disk { pairs.append(("disk", text(disk))) }
     if !slow.isEmpty { pairs.append(("slow", slow.map { "\($0.node): \($0.times)" }.joined(separator: ", "))) }
-    if answersEarly { pairs.append(("answers", "early")) }
+    pairs += MachineFlaw.allCases.filter { self[keyPath: $0.flag] }.map { ($0.rawValue, $0.words.wrong) }
     return pairs
   }
 }

@@ -4,7 +4,9 @@ import Timelines
 
 extension Scenario {
   /// The keys that every scenario has; those of its protocol come after them.
-  static let commonKeys = ["nodes", "seed", "duration", "latency", "loss", "duplication", "disk", "service", "until"]
+  static let commonKeys = ["nodes", "seed", "duration", "latency", "loss", "duplication"] + machineKeys + ["until"]
+  /// Those of them that can be given to drawn runs, too.
+  static let machineKeys = ["disk", "service"] + MachineFlaw.allCases.map(\.rawValue)
 
   /// Every key that ``apply(_:)`` knows, in the order in which they are documented.
   public func keys() throws(ScenarioError) -> [String] { Self.commonKeys + (try entry().settings.map(\.name)) }
@@ -47,7 +49,10 @@ extension Scenario {
       guard let found = Delay(reading: value) else { throw bad(Delay.example) }
       if override.key == "disk" { network.machines.disk = found } else { network.machines.service = found }
     case "until": events.append(Directive(.when(try happening(value), after: .zero), .stop))
-    default: try applySetting(override)
+    default:
+      guard let flaw = MachineFlaw(rawValue: override.key) else { return try applySetting(override) }
+      guard let isOn = flaw.isOn(value) else { throw bad(flaw.expected) }
+      network.machines[keyPath: flaw.flag] = isOn
     }
   }
 

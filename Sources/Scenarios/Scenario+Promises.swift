@@ -10,8 +10,12 @@ extension Scenario {
   public func promises(under overrides: [Override]) throws(ScenarioError) -> [Expectation] {
     var changed = self
     for override in overrides { try changed.apply(override) }
-    guard changed.value(of: "mode") == .choice("events"),
-      case .elapsed(let period)? = try changed.value(orStandardOf: "round")
+    return try changed.inOwnMode(expectations + (lesson?.claims ?? []))
+  }
+
+  func inOwnMode(_ expectations: [Expectation]) throws(ScenarioError) -> [Expectation] {
+    guard value(of: "mode") == .choice("events"),
+      case .elapsed(let period)? = try value(orStandardOf: "round")
     else { return expectations }
     return expectations.map { expectation in
       guard case .everyoneKnows(.rounds(let count)) = expectation else { return expectation }

@@ -21,6 +21,7 @@ extension Scenario {
     }
     try checkLength(of: plan, entry)
     var timeline = entry.run(plan)
+    if isRecovery { Recovery.judge(&timeline, of: plan, entry) }
     let most = EventLimit.current
     guard timeline.events.count <= most else {
       throw .tooManyEvents(about: nil, limit: most, until: timeline.events.last?.time ?? .zero)
@@ -32,6 +33,9 @@ extension Scenario {
       scenario: name, seed: changed.seed,
       parameters: (given + overrides).filter { $0.key != "seed" }.map { Header.Parameter(key: $0.key, value: $0.value) }
     )
+    if let lesson, timeline.failures(of: try changed.inOwnMode(lesson.claims)).isEmpty {
+      timeline.header.lesson = lesson.text
+    }
     return timeline
   }
 
@@ -85,7 +89,7 @@ extension Scenario {
       for case .named(let name) in event.action.references { named.append(("an event", name)) }
       if case .when(let happening, _) = event.moment { named += happening.namedNodes.map { ("an event", $0) } }
     }
-    named += expectations.flatMap(\.namedNodes).map { ("an expectation", $0) }
+    named += (expectations + (lesson?.claims ?? [])).flatMap(\.namedNodes).map { ("an expectation", $0) }
     return named
   }
 }
@@ -95,7 +99,7 @@ extension Action {
   fileprivate var references: [NodeReference] {
     switch self {
     case .crash(let node), .restart(let node), .wipe(let node), .pause(let node), .resume(let node),
-      .setClockRate(let node, _), .stepClock(let node, _), .request(_, let node):
+      .setClockRate(let node, _), .stepClock(let node, _), .setDisk(let node, _), .request(_, let node):
       [node]
     case .partition(let sides, _): sides.flatMap { $0 }
     case .heal, .healCut, .stop: []

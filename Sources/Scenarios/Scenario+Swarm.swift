@@ -19,13 +19,13 @@ extension Scenario {
   /// Whether nodes, network and events are to be drawn.
   var isDrawn: Bool { name == "\(system)-swarm" || isStorm || isRecovery }
 
-  private var isRecovery: Bool { name == "\(system)-recovery" }
+  var isRecovery: Bool { name == "\(system)-recovery" }
   private var isStorm: Bool { name == "\(system)-storm" }
 
   /// The plan drawn from the seed, but for the settings that are given.
   func drawnPlan(overrides: [Override]) throws(ScenarioError) -> RunPlan {
     let entry = try entry()
-    let known = ["seed", "until"] + entry.settings.map(\.name)
+    let known = ["seed", "until"] + Self.machineKeys + entry.settings.map(\.name)
     for override in overrides where !known.contains(override.key) {
       throw .unknownKey(found: override.key, suggestion: nil, known: known)
     }
@@ -35,6 +35,12 @@ extension Scenario {
       : isStorm
         ? Storm.plan(of: entry, seed: seed, settings: settings) : Swarm.plan(of: entry, seed: seed, settings: settings)
     plan.directives += events
+    let (drawn, given) = (plan.network.machines, network.machines)
+    plan.network.machines = Machines(
+      service: given.service ?? drawn.service, disk: given.disk ?? drawn.disk, slow: drawn.slow,
+      answersEarly: given.answersEarly)
+    plan.network.machines.dropsCorrupt = given.dropsCorrupt
+    Swarm.tempt(&plan)
     return plan
   }
 }

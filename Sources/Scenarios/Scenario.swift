@@ -29,6 +29,8 @@ public struct Scenario: Hashable, Sendable {
   public var faults: RandomFaults.Budget?
   /// What must hold of every run.
   public var expectations: [Expectation]
+  /// What its author says that it shows; nil where the headline is to be found in the run.
+  public var lesson: AuthorsLesson?
   /// The figure that shows it best.
   public var figure: String
   /// The file with the neighbours, where the topology comes from one; nobody has read it yet.

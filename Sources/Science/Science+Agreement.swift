@@ -6,7 +6,7 @@ import Timelines
 // Agreement among liars, and without a leader.
 
 extension Science {
-  private static func run(
+  static func run(
     _ system: String, nodes: Int, seed: UInt64 = 0, duration: Elapsed = .seconds(1), network: Network = steadyNetwork,
     settings: [Setting] = [], events: [Directive] = []
   ) throws -> Timeline {
@@ -18,7 +18,7 @@ extension Science {
     ).run()
   }
 
-  private static let steadyNetwork = Network(latency: .milliseconds(10) ... .milliseconds(10))
+  static let steadyNetwork = Network(latency: .milliseconds(10) ... .milliseconds(10))
   private static let asked = [Directive(.at(.milliseconds(10)), .request("x=1", to: .named("N1")))]
 
   /// PBFT: n − 1 pre-prepares, (n − 1)² prepares and n(n − 1) commits; Bracha: n − 1, then n(n − 1) echoes and as many readies; OM(m) over the
@@ -29,7 +29,7 @@ extension Science {
       about: """
         Nobody lies and nothing is lost. A command of PBFT costs 2n(n − 1) messages and n answers (Castro and Liskov 1999); a \
         reliable broadcast (n − 1)(2n + 1) (Bracha 1987); the generals' order with oral messages M(n, m) (Lamport, Shostak and Pease \
-        1982).
+        1982), with signed ones (n − 1)².
         """, comparisons: [])
     for count in [4, 7, 10] {
       let command = try run("pbft", nodes: count, events: asked)
@@ -40,10 +40,22 @@ extension Science {
       let broadcast = try run("reliable-broadcast", nodes: count, events: asked)
       experiment.comparisons.append(
         exactly("reliable broadcast, n = \(count), messages", (count - 1) * (2 * count + 1), broadcast.messages.count))
+      let (others, pairs) = (count - 1, count * (count - 1))
+      for (name, run, type, published) in [
+        ("PBFT", command, "pre-prepare", others), ("PBFT", command, "prepare", others * others),
+        ("PBFT", command, "commit", pairs),
+        ("reliable broadcast", broadcast, "echo", pairs), ("reliable broadcast", broadcast, "ready", pairs),
+      ] {
+        experiment.comparisons.append(
+          exactly("\(name), n = \(count), \(type)", published, run.messages.count { run.text($0.type) == type }))
+      }
     }
     for (count, published) in [(4, 9), (7, 156)] {
       let orders = try run("byzantine-generals", nodes: count)
       experiment.comparisons.append(exactly("generals, n = \(count), messages", published, orders.messages.count))
+      let signed = try run("byzantine-generals", nodes: count, settings: [Setting("messages", .choice("signed"))])
+      experiment.comparisons.append(
+        exactly("generals with signatures, n = \(count), messages", (count - 1) * (count - 1), signed.messages.count))
     }
     return experiment
   }
@@ -68,12 +80,8 @@ extension Science {
     }
     for (count, crashes, mean, error) in [(3, 1, 2.674, 0.007), (5, 2, 3.879, 0.013)] {
       let found = try (0..<runs).map { Double(try rounds(count, $0, "mixed")) }
-      let average = found.reduce(0, +) / Double(runs)
-      let variance = found.reduce(0) { $0 + ($1 - average) * ($1 - average) } / Double(max(1, runs - 1))
       experiment.comparisons.append(
-        Comparison(
-          what: "n = \(count), t = \(crashes), rounds", unit: .count, published: mean, reproduced: average,
-          tolerance: 4 * (variance / Double(runs) + error * error).squareRoot(), rule: "4 SE", runs: runs))
+        Self.mean(of: found, published: mean, error: error, unit: .count, "n = \(count), t = \(crashes), rounds"))
       let longest = try (0..<max(1, runs / 10)).map { try rounds(count, $0, "ones") }.max() ?? 0
       experiment.comparisons.append(exactly("n = \(count), all begin with 1, most rounds", 1, longest))
     }
@@ -88,6 +96,7 @@ extension Science {
         "paxos", nodes: 3, duration: duration,
         network: Network(
           latency: .milliseconds(10) ... .milliseconds(10), rules: [NetworkRule(match, .hold(until: "prepare"))]),
+        settings: [Setting("backoff", .elapsedRange(.milliseconds(30) ... .milliseconds(30)))],
         events: asked)
     }
     let endless = try ruled(until: .seconds(4_000), of: .seconds(4_000))
@@ -97,7 +106,7 @@ extension Science {
     return Experiment(
       title: "The impossibility of agreement",
       about: """
-        Paxos is deterministic, so that a network which delivers every message, but chooses the order, can keep it from deciding for ever \
+        Paxos with a fixed back-off is deterministic, so that a network which delivers every message, but chooses the order, can keep it from deciding for ever \
         (Fischer, Lynch and Paterson 1985). The adversary holds every accept until the next prepare has arrived; when it stops, two \
         undisturbed rounds are enough.
         """,

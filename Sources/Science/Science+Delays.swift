@@ -21,6 +21,10 @@ extension Science {
     Law(name: "uniform, 5 to 15 ms", delay: .uniform(.milliseconds(5) ... .milliseconds(15))) {
       min(max(($0 - 5_000) / 10_000, 0), 1)
     },
+    Law(name: "constant, 10 ms", delay: .uniform(.milliseconds(10) ... .milliseconds(10))) { $0 < 10_000 ? 0 : 1 },
+    Law(name: "measured: 2, 2, 5 and 40 ms", delay: .measured([2, 2, 5, 40].map { .milliseconds($0) })) { delay in
+      Double([2_000, 2_000, 5_000, 40_000].count { $0 <= delay }) / 4
+    },
     Law(name: "exponential, mean 10 ms", delay: .exponential(mean: .milliseconds(10))) { 1 - exp(-$0 / 10_000) },
     Law(name: "Pareto, from 1.05 ms, shape 1.51", delay: .pareto(least: .microseconds(1_050), thousandths: 1_510)) {
       $0 <= 1_050 ? 0 : 1 - pow(1_050 / $0, 1.51)
@@ -57,39 +61,17 @@ extension Science {
       title: "Delays",
       about:
         "The greatest distance between the shares of drawn delays and those of the distribution (Kolmogorov and Smirnov).",
-      comparisons: comparisons + bursts(runs: runs))
+      comparisons: comparisons + bursts(runs: runs) + lossAndOrder(runs: runs))
   }
 
   /// A link that loses everything for a tenth of the time on average loses a tenth of what is sent evenly.
   private static func bursts(runs: Int) -> [Comparison] {
-    struct Ticker: NodeProgram {
-      struct Tick: MessagePayload {
-        static let kinds = [MessageKind("tick", class: .other)]
-        let number: Int
-        var kind: Int { 0 }
-      }
-      private var sent = 0
-      private(set) var heard: [Int] = []
-      private let isSender: Bool
-      init(node: NodeID, of count: Int, settings: Void, persistent: Void?) { isSender = node == NodeID(0) }
-      mutating func start(_ turn: inout Turn<Tick, Int>) { if isSender { turn.setTimer(0, after: .milliseconds(1)) } }
-      mutating func expire(_ timer: Int, _ turn: inout Turn<Tick, Int>) {
-        sent += 1
-        turn.send(Tick(number: sent), to: NodeID(1))
-        turn.setTimer(0, after: .milliseconds(1))
-      }
-      mutating func receive(_ tick: Tick, from source: NodeID, _ turn: inout Turn<Tick, Int>) {
-        heard.append(tick.number)
-      }
-    }
     var network = Network(latency: .exponential(mean: .milliseconds(20)))
     network.isOrdered = true
     network.bursts = Bursts(every: .milliseconds(90), last: .milliseconds(10))
-    var simulation = Simulation<Ticker>(nodes: ["A", "B"], settings: (), network: network, seed: 7)
     let count = 100 * runs
-    simulation.run(until: .zero + .milliseconds(Int64(count)))
-    let heard = simulation.programs[1].heard
-    let lost = Double(simulation.timeline.events.count { $0.kind == .drop }) / Double(count)
+    let heard = ticks(count, over: network)
+    let lost = 1 - Double(heard.count) / Double(count)
     // Lengths without memory: the share of bad time in a run of n of them both varies by √(2/n) of itself.
     let error = 0.1 * 0.9 * (2 / (Double(count) / 100)).squareRoot()
     return [
@@ -98,5 +80,51 @@ extension Science {
         rule: "4 SE", runs: count),
       exactly("ordered link, messages that overtake others", 0, zip(heard, heard.dropFirst()).count { $0 > $1 }),
     ]
+  }
+
+  /// Of two messages sent a time d apart with exponential delays of mean m, the second arrives first with the chance e^(−d/m) / 2.
+  private static func lossAndOrder(runs: Int) -> [Comparison] {
+    let count = 10 * runs
+    var network = Network(latency: .exponential(mean: .milliseconds(2)))
+    var places = [Int](repeating: 0, count: count + 1)
+    for (place, number) in ticks(count, over: network).enumerated() { places[number] = place }
+    let swapped = stride(from: 1, to: count, by: 2).count { places[$0] > places[$0 + 1] }
+    (network.loss, network.duplication) = (Chance(5, outOf: 100), Chance(2, outOf: 100))
+    let heard = ticks(count, over: network)
+    let arrived = Set(heard).count
+    return [
+      share(swapped, of: count / 2, chance: exp(-0.5) / 2, "unordered link, messages that overtake the one before"),
+      share(count - arrived, of: count, chance: 0.05, "share lost"),
+      share(heard.count - arrived, of: arrived, chance: 0.02, "share that arrives twice"),
+    ]
+  }
+
+  /// The numbers from 1 to `count`, sent a millisecond apart, as they arrive.
+  private static func ticks(_ count: Int, over network: Network) -> [Int] {
+    var simulation = Simulation<Ticker>(nodes: ["A", "B"], settings: (), network: network, seed: 7)
+    simulation.run(until: .seconds(1) + .milliseconds(Int64(count)))
+    return simulation.programs[1].heard.filter { $0 <= count }
+  }
+}
+
+/// The first node sends the second one a number every millisecond.
+private struct Ticker: NodeProgram {
+  struct Tick: MessagePayload {
+    static let kinds = [MessageKind("tick", class: .other)]
+    let number: Int
+    var kind: Int { 0 }
+  }
+  private var sent = 0
+  private(set) var heard: [Int] = []
+  private let isSender: Bool
+  init(node: NodeID, of count: Int, settings: Void, persistent: Void?) { isSender = node == NodeID(0) }
+  mutating func start(_ turn: inout Turn<Tick, Int>) { if isSender { turn.setTimer(0, after: .milliseconds(1)) } }
+  mutating func expire(_ timer: Int, _ turn: inout Turn<Tick, Int>) {
+    sent += 1
+    turn.send(Tick(number: sent), to: NodeID(1))
+    turn.setTimer(0, after: .milliseconds(1))
+  }
+  mutating func receive(_ tick: Tick, from source: NodeID, _ turn: inout Turn<Tick, Int>) {
+    heard.append(tick.number)
   }
 }

@@ -49,11 +49,14 @@ extension Science {
     Cell(latencies: solidState, reads: 1, writes: 1, readTime: 0.66, writeTime: 0.65, staleness: 1.97, share: 0.9737),
     Cell(latencies: solidState, reads: 1, writes: 2, readTime: 0.66, writeTime: 1.64, staleness: 1.85, share: 0.9785),
     Cell(latencies: solidState, reads: 2, writes: 1, readTime: 1.64, writeTime: 0.65, staleness: 0, share: 0.9994),
+    Cell(latencies: solidState, reads: 2, writes: 2, readTime: 1.64, writeTime: 1.64, staleness: 0, share: 1),
+    Cell(latencies: solidState, reads: 1, writes: 3, readTime: 0.66, writeTime: 4.1, staleness: 0, share: 1),
     Cell(latencies: solidState, reads: 3, writes: 1, readTime: 4.11, writeTime: 0.65, staleness: 0, share: 1),
     Cell(latencies: disk, reads: 1, writes: 1, readTime: 0.66, writeTime: 10.92, staleness: 52.07, share: 0.437),
     Cell(latencies: disk, reads: 2, writes: 2, readTime: 1.64, writeTime: 20.9, staleness: 0, share: 1),
     Cell(latencies: yammer, reads: 1, writes: 2, readTime: 5.59, writeTime: 429.6, staleness: 1_427.28, share: 0.916),
     Cell(latencies: wide, reads: 1, writes: 1, readTime: 3.42, writeTime: 55.35, staleness: 116.62, share: 0.3333),
+    Cell(latencies: wide, reads: 2, writes: 1, readTime: 151.3, writeTime: 55.35, staleness: 30.72, share: 0.8584),
   ]
 
   static func staleReads(runs: Int) throws -> Experiment {
@@ -65,7 +68,11 @@ extension Science {
         acknowledged the moment before (±1 point), and how long after that 99.9 % do (±8 %).
         """, comparisons: [])
     for cell in cells {
-      let found = try trial(cell, count: 10 * runs)
+      var found = Trial()
+      // Across a WAN the tail of a single Pareto delay decides, which takes five times the operations to be measured.
+      for seed in 0..<(cell.latencies.isWide ? 10 : 2) as Range<UInt64> {
+        found.add(try trial(cell, count: 10 * runs, seed: seed))
+      }
       let name = "\(cell.latencies.name), R = \(cell.reads), W = \(cell.writes)"
       experiment.comparisons += [
         quantile(999, of: found.reads, published: cell.readTime, within: 0.03, "\(name), read p99.9"),
@@ -85,6 +92,42 @@ extension Science {
     return experiment
   }
 
+  /// Every write goes to W nodes and every read to R, all drawn at random; one coordinator writes 1, 2, 3 … and reads now and then.
+  static func staleVersions(runs: Int) throws -> Experiment {
+    var experiment = Experiment(
+      title: "Stale versions of a quorum store",
+      about: """
+        With random quorums that do not grow, a read misses a write with the chance p = C(N − W, R) / C(N, R), and sees one of the last k \
+        versions with 1 − p^k (Bailis et al. 2012, §3.1).
+        """, comparisons: [])
+    // Ten writes between two reads make these independent.
+    let period = 11
+    let events = (1...period * runs).map { step in
+      Directive(
+        .at(.milliseconds(100 * Int64(step))), .request(step % period == 0 ? "get x" : "x=\(step)", to: .named("N1")))
+    }
+    for (copies, reads, writes) in [(3, 1, 1), (5, 2, 2), (3, 2, 2)] {
+      let settings = [
+        Setting("copies", .integer(copies)), Setting("reads", .integer(reads)), Setting("writes", .integer(writes)),
+        Setting("asks", .choice("quorum")), Setting("repair", .choice("off")),
+      ]
+      let timeline = try run(
+        "quorum-store", nodes: copies, duration: .seconds(2 * Int64(runs)), settings: settings, events: events)
+      let ages = timeline.events.filter { $0.kind == .response && $0.number % period == 0 }.map {
+        $0.number - (Int(timeline.text($0.label)) ?? 0)
+      }
+      let miss = (0..<reads).reduce(1.0) { $0 * Double(max(0, copies - writes - $1)) / Double(copies - $1) }
+      for versions in miss > 0.5 ? [1, 2, 3, 5, 10] : miss > 0 ? [1, 2] : [1] {
+        let chance = 1 - repeatElement(miss, count: versions).reduce(1, *)
+        experiment.comparisons.append(
+          share(
+            ages.count { $0 <= versions }, of: ages.count, chance: chance,
+            "N = \(copies), R = \(reads), W = \(writes), k = \(versions)"))
+      }
+    }
+    return experiment
+  }
+
   // MARK: Trials
 
   /// Microseconds, one for each operation.
@@ -93,13 +136,19 @@ extension Science {
     var writes: [Int64] = []
     /// How long after the acknowledgement a read with the same delays would have to begin to see the write.
     var staleness: [Int64] = []
+
+    mutating func add(_ other: Trial) {
+      reads += other.reads
+      writes += other.writes
+      staleness += other.staleness
+    }
   }
 
   /// Writes and reads far apart, coordinated by nodes that hold no copy.
-  private static func trial(_ cell: Cell, count: Int) throws -> Trial {
+  private static func trial(_ cell: Cell, count: Int, seed: UInt64) throws -> Trial {
     let copies = ["A", "B", "C"]
     let coordinators = cell.latencies.isWide ? ["D", "E", "F"] : ["D"]
-    var places = Prng(seed: 11)
+    var places = Prng(seed: seed, component: .clients)
     let gap = Elapsed.milliseconds(20)
     let key = try key(on: copies, beside: coordinators)
     let events = (0..<2 * count).map { number -> Directive in
@@ -107,7 +156,8 @@ extension Science {
       let command = number % 2 == 0 ? "\(key)=\(number)" : "get \(key)"
       return Directive(.at(.zero + gap * Int64(number)), .request(command, to: .named(node)))
     }
-    let timeline = try scenario(cell, copies + coordinators, events, gap * Int64(2 * count) + .seconds(20)).run()
+    let timeline = try scenario(cell, copies + coordinators, events, gap * Int64(2 * count) + .seconds(20)).run(
+      seed: seed)
     return measure(timeline, reads: cell.reads, count: 2 * count)
   }
 

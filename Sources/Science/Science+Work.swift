@@ -1,3 +1,4 @@
+import Facts
 import Protocols
 import Scenarios
 import Simulator
@@ -35,25 +36,49 @@ extension Science {
         the others, who have found z blocks at least. The exact chance, not the approximation that the paper prints. Of the blocks that m \
         equal miners find at a rate λ, the share 1 − e^(−λΔ(1 − 1/m)) is found beside another one when news take Δ.
         """, comparisons: [])
-    for (thousandths, count) in [(100, 1), (100, 2), (100, 3), (200, 2), (300, 5)] {
-      let share = Double(thousandths) / 1_000
-      let won = try (0..<runs).count { try hasCaughtUp(thousandths, count, seed: UInt64($0)) }
-      let chance = chanceToCatchUp(share: share, after: count)
-      let error = (chance * (1 - chance) / Double(runs)).squareRoot()
+    for (tenths, count) in (0...6).map({ (1, $0) }) + [(2, 2), (2, 13), (3, 5)] {
+      let won = try (0..<runs).count { try hasCaughtUp(100 * tenths, count, seed: UInt64($0)) }
+      let chance = chanceToCatchUp(share: Double(tenths) / 10, after: count)
+      experiment.comparisons.append(share(won, of: runs, chance: chance, "q = 0.\(tenths), z = \(count)"))
+    }
+    for (tenths, published) in [(1, 6), (2, 13)] {
+      let needed = (0...).first { chanceToCatchUp(share: Double(tenths) / 10, after: $0) < 0.001 } ?? 0
       experiment.comparisons.append(
-        Comparison(
-          what: "q = 0.\(thousandths / 100), z = \(count)", unit: .percent, published: 100 * chance,
-          reproduced: 100 * Double(won) / Double(runs), tolerance: 400 * error, rule: "4 SE", runs: runs))
+        exactly("q = 0.\(tenths), least z for a chance below 0.1 %, by the formula", published, needed))
     }
     for (miners, delay) in [(4, 20), (10, 50)] {
       let (found, beside) = try blocks(miners: miners, delay: .milliseconds(Int64(delay)), count: 2 * runs)
       let chance = 1 - exp(-Double(delay) / 500 * (1 - 1 / Double(miners)))
-      let error = (chance * (1 - chance) / Double(found)).squareRoot()
       experiment.comparisons.append(
-        Comparison(
-          what: "m = \(miners), λΔ = \(Double(delay) / 500), found beside another", unit: .percent,
-          published: 100 * chance,
-          reproduced: 100 * Double(beside) / Double(found), tolerance: 400 * error, rule: "4 SE", runs: found))
+        share(beside, of: found, chance: chance, "m = \(miners), λΔ = \(Double(delay) / 500), found beside another"))
+    }
+    return experiment
+  }
+
+  static func selfishMining(runs: Int) throws -> Experiment {
+    var experiment = Experiment(
+      title: "Selfish mining",
+      about: """
+        A selfish miner with a share α of the work, on whose blocks nobody else builds in a tie, has the share (4α²(1 − α)² − α³) / \
+        (1 − α(1 + (2 − α)α)) of the chain (Eyal and Sirer 2014, equation 8 with γ = 0): more than α from a third on.
+        """, comparisons: [])
+    for percent in [25, 35, 40] {
+      let settings = [
+        Setting("attacker", .node("N2")), Setting("attack", .choice("selfish")),
+        Setting("share", .chance(Chance(percent, outOf: 100))),
+      ]
+      let shares = try (0..<20 as Range<UInt64>).map { seed in
+        let timeline = try run(
+          "nakamoto", nodes: 2, seed: seed, duration: .milliseconds(200 * Int64(runs)),
+          network: Network(latency: .zero ... .zero), settings: settings)
+        let kept = BlockTree(of: timeline, until: timeline.header.end).blocks.filter { $0.fate == .kept }
+        return 100 * Double(kept.count { $0.miner == NodeID(1) }) / Double(max(1, kept.count))
+      }
+      let work = Double(percent) / 100
+      let gained = 4 * pow(work * (1 - work), 2) - pow(work, 3)
+      let published = 100 * gained / (1 - work * (1 + (2 - work) * work))
+      experiment.comparisons.append(
+        mean(of: shares, published: published, unit: .percent, "α = \(percent) %, share of the chain"))
     }
     return experiment
   }

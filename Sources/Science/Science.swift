@@ -14,7 +14,8 @@ public enum Science {
       gossipLaws(runs: max(1, runs / 10), threads: threads),
       try merkleHashes(),
       byzantineGenerals(), try byzantineMessages(), try coinTosses(runs: runs), try impossibility(),
-      try staleReads(runs: runs), try proofOfWork(runs: runs), delays(runs: runs),
+      try staleReads(runs: runs), try staleVersions(runs: runs), try proofOfWork(runs: runs),
+      try selfishMining(runs: runs), delays(runs: runs),
     ]
   }
 

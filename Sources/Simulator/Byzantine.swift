@@ -85,6 +85,8 @@ public struct Byzantine<Base: NodeProgram>: NodeProgram {
     tamper(&turn)
   }
 
+  public static func answersNeeded(_ settings: Settings) -> Int { Base.answersNeeded(settings.base) }
+
   public static func reading(_ command: String) -> ClientCommand? { Base.reading(command) }
 
   public mutating func request(_ command: String, number: Int, _ turn: inout Turn<Base.Payload, Base.Timer>) {

@@ -133,6 +133,8 @@ public enum Action: Hashable, Sendable {
   case stepClock(NodeReference, Elapsed)
   /// The disk of a crashed node is replaced by an empty one; nothing happens to a node that is not down.
   case wipe(NodeReference)
+  /// Something becomes of the disk of the node. It has to be scheduled before the run begins.
+  case setDisk(NodeReference, DiskCondition)
   /// Cuts the sides from each other; with `oneWay`, only messages from the first side to the others are stopped.
   case partition([[NodeReference]], oneWay: Bool = false)
   /// Ends every cut.

@@ -54,6 +54,8 @@ public protocol NodeProgram {
   /// Records what a crash takes from a node that had not written `lost` yet, so that `kept` is what is left.
   static func recordLoss(of lost: Persistent, keeping kept: Persistent, _ turn: inout Turn<Payload, Timer>)
 
+  /// How many nodes must answer alike before a client of the network believes them: one, or f + 1 where f may lie.
+  static func answersNeeded(_ settings: Settings) -> Int
   /// What a client's command means to the program; nil when it has no such form, or no parts that mean anything.
   static func reading(_ command: String) -> ClientCommand?
 }
@@ -84,6 +86,7 @@ extension NodeProgram {
   }
   @inlinable public mutating func expire(_ timer: Timer, _ turn: inout Turn<Payload, Timer>) {}
   @inlinable public mutating func request(_ command: String, number: Int, _ turn: inout Turn<Payload, Timer>) {}
+  @inlinable public static func answersNeeded(_ settings: Settings) -> Int { 1 }
   @inlinable public static func reading(_ command: String) -> ClientCommand? { nil }
 }
 

@@ -17,7 +17,9 @@ extension Simulation {
         turn.clocks[Int(node.index)].step(by: step, at: now)
         recordClock(of: node)
       }
-    case .wipe(let reference): for node in resolve(reference) { wipe(node) }
+    case .wipe(let reference): for node in resolve(reference) { wipe(Int(node.index)) }
+    case .setDisk(let reference, let condition):
+      for node in resolve(reference) { setDisk(of: Int(node.index), to: condition) }
     case .partition(let sides, let oneWay): cut(sides, oneWay: oneWay)
     case .heal: heal()
     case .healCut(let number):
@@ -30,7 +32,7 @@ extension Simulation {
 
   // MARK: Nodes
 
-  private mutating func crash(_ node: NodeID) {
+  mutating func crash(_ node: NodeID, reason: String = "", code: String = "") {
     let index = Int(node.index)
     guard conditions[index] != .crashed else { return }
     conditions[index] = .crashed
@@ -39,11 +41,9 @@ extension Simulation {
       states[index].recordStorage(&turn)
       hasStarted[index] = true
     }
-    let stored = storedState(of: index)
-    turn.timeline.recordFault(.crash, at: now, node: node)
+    keepSynced(of: index)
+    turn.timeline.recordFault(.crash, at: now, node: node, reason: reason, code: code)
     timers[index] = []
-    // All that is left is what was on stable storage.
-    states[index] = Program(node: node, of: states.count, settings: settings, persistent: stored)
     let left = waiting[index] + clearDesk(of: index)
     for pending in left where pending.kind == .delivery {
       let parcel = parcels[pending.slot]
@@ -55,7 +55,7 @@ extension Simulation {
   }
 
   private mutating func restart(_ node: NodeID) {
-    guard conditions[Int(node.index)] == .crashed else { return }
+    guard conditions[Int(node.index)] == .crashed, recover(Int(node.index)) else { return }
     conditions[Int(node.index)] = .running
     turn.timeline.recordFault(.restart, at: now, node: node)
     // It may have crashed before it ever started.
@@ -79,6 +79,7 @@ extension Simulation {
       if pending.kind == .timer, let timer = timers[index].firstIndex(where: { $0.sequence == pending.sequence }) {
         timers[index][timer].sequence = sequence
       }
+      if pending.kind == .desk { desks[index].due = sequence }
       enqueue(pending.kind, at: now, slot: pending.slot)
     }
   }
@@ -92,17 +93,6 @@ extension Simulation {
     let clock = turn.clocks[Int(node.index)]
     let rate = ClockSetting.Rate(Int(clock.rate.ticks), in: Int(clock.rate.real))
     turn.timeline.recordClock(ClockSetting(offset: clock.reading(at: now) - now, rate: rate), at: now, node: node)
-  }
-
-  /// The disk of a node that is down is replaced by an empty one.
-  private mutating func wipe(_ node: NodeID) {
-    let index = Int(node.index)
-    guard conditions[index] == .crashed else { return }
-    let empty = Program(node: node, of: states.count, settings: settings, persistent: nil)
-    turn.node = node
-    Program.recordLoss(of: states[index].persistent, keeping: empty.persistent, &turn)
-    states[index] = empty
-    if !unwritten.isEmpty { unwritten[index] = [Unwritten(due: now, state: empty.persistent)] }
   }
 
   // MARK: The network

@@ -108,7 +108,7 @@ extension Simulation {
       turn.outbox.removeAll(keepingCapacity: true)
     }
     if !turn.replies.isEmpty { sendReplies() }
-    if !unwritten.isEmpty { writeLater(of: Int(turn.node.index)) }
+    if !disks.isEmpty { store(Int(turn.node.index)) }
     if !invariants.isEmpty { checkInvariants() }
   }
 

@@ -49,8 +49,8 @@ public struct Simulation<Program: NodeProgram> {
   @usableFromInline var desks: [Desk] = []
   /// Whether the handler that runs has waited for its turn.
   @usableFromInline var isAtDesk = false
-  /// By node: what was on disk last and what is on its way there; empty where nodes wait for their disks.
-  @usableFromInline var unwritten: [[Unwritten<Program.Persistent>]] = []
+  /// By node; empty where disks need no time and never fail.
+  @usableFromInline var disks: [Disk<Program.Persistent>] = []
   var machineStream: Prng
   @usableFromInline var rules: [ActiveRule]
   @usableFromInline var latencyStream: Prng

@@ -117,6 +117,7 @@ enum Weight {
   static let lessForPlainHeal = 30
   static let moreFaults = 50
   static let clock = 51
+  static func disk(losesPromises: Bool) -> Int { losesPromises ? 87 : 61 }
   static func hindrance(_ index: Int, stopsWrites: Bool) -> Int { (stopsWrites ? 84 : 58) - index }
   static func members(_ index: Int) -> Int { 78 - index }
   static func handover(_ index: Int) -> Int { 79 - index }

@@ -25,10 +25,14 @@ package struct Wording {
   private(set) var isLeaderUntold = false
   /// Tells instants as the time of day.
   private(set) var clock: WallClock?
+  /// Whether time passes between a client's asking and the `request` of a node: on the network, or in a queue.
+  private(set) var requestsWait = false
 
   var isCutOut: Bool { partLength != nil }
   /// Whether a run has one node, and no others to ask.
   var isAboutOneNode: Bool { names.count == 1 }
+  /// What has happened to a command at the instant of its `request`.
+  var arrived: String { requestsWait ? "was taken up" : "arrived" }
 
   package init(_ facts: RunFacts) {
     self.init(
@@ -37,6 +41,7 @@ package struct Wording {
       seenUntil: facts.end < facts.header.end ? facts.end : nil, isFinal: facts.header.isQuiet)
     isLeaderUntold = !facts.leaderUnknown.isEmpty
     clock = facts.clock
+    requestsWait = facts.header.settings.contains { ["clients", "disk", "service"].contains($0.key) }
   }
 
   package init(

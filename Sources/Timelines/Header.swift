@@ -2,6 +2,8 @@
 public struct Header: Hashable, Sendable {
   /// What the run is called, or empty.
   public var title: String = ""
+  /// What its author says that the whole run shows: it takes the place of the headline. Empty for none.
+  public var lesson = ""
   /// The protocol or system: "raft", "etcd 3.4"; empty when not known.
   public var system: String = ""
   /// Simulated from a seed, or imported from logs; pictures keep it in their recipe.

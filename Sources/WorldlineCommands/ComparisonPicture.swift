@@ -67,7 +67,7 @@ extension ComparisonData {
       return Row(
         label: compared.labels[index], run: run, facts: compared.wholeFacts[index],
         outcome: run.outcome(compared.facts[index]), remark: compared.remark(on: index),
-        divergence: compared.comparison.divergences[index]?.at,
+        divergence: compared.divergence(of: index),
         shared: compared.comparison.sharedMessages(of: index, in: run.timeline))
     }
     self.init(

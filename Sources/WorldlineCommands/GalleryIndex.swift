@@ -19,7 +19,8 @@ struct GalleryIndex {
       entry.isDarkToo
       ? "<picture><source media=\"(prefers-color-scheme: dark)\" srcset=\"\(entry.name)-dark.png\">\(image)</picture>"
       : image
-    let command = entry.words.joined(separator: " ").replacing("|", with: "\\|")
+    let command = entry.words.map { $0.contains(" ") ? "'\($0)'" : $0 }.joined(separator: " ").replacing(
+      "|", with: "\\|")
     body +=
       "| <a href=\"\(entry.name).png\">\(picture)</a> | **\(scene.title.markdownEscaped)**"
       + (entry.hasSVG ? " ([SVG](\(entry.name).svg))" : "") + "<br>`worldline \(command)` |\n"

@@ -66,7 +66,11 @@ struct GalleryList {
         .badInput,
         "\(place): found the name '\(name.prefix(80))'; expected letters, digits and hyphens, such as raft-election")
     }
-    var entry = Entry(name: name, words: parts[1].split(separator: " ").map(String.init), number: number)
+    // Every other piece stands between quotes, and is one word.
+    let words = parts[1].split(separator: "'", omittingEmptySubsequences: false).enumerated().flatMap { place, piece in
+      place % 2 == 1 ? [piece] : piece.split(separator: " ")
+    }
+    var entry = Entry(name: name, words: words.map(String.init), number: number)
     if head.count == 2 {
       for word in head[1].split(whereSeparator: { "], ".contains($0) }) {
         switch word {

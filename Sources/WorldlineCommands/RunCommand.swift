@@ -121,7 +121,9 @@ extension RunCommand: DrawingCommand {
       // What stands in other files is written out.
       let words =
         changed.given.map { "\($0.key)=\($0.value)" }
-        + zip(settings, overrides).map { $0.hasPrefix("topology=file:") ? "\($1.key)=\($1.value)" : $0 }
+        + zip(settings, overrides).map {
+          $0.hasPrefix("topology=file:") || $0.hasPrefix("latency=file:") ? "\($1.key)=\($1.value)" : $0
+        }
       return ["run"] + inputs + ["--seed", "\(seed ?? changed.seed)"] + words.flatMap { ["--set", $0] }
         + (until.map { ["--until", $0] } ?? []) + limit.words + picture.words
     } catch let error as ScenarioError {

@@ -7,7 +7,8 @@ import Timelines
 /// Clients on the network, in storms of every protocol that logs commands or keeps registers.
 struct ClientHistoryTests {
   /// A storm in which three clients write values that nobody else writes, and read.
-  private func run(_ name: String, seed: UInt64, pace: Client.Pace = .after(.exponential(mean: .milliseconds(30)))) throws
+  private func run(_ name: String, seed: UInt64, pace: Client.Pace = .after(.exponential(mean: .milliseconds(30))))
+    throws
     -> (plan: RunPlan, timeline: Timeline)
   {
     let entry = try #require(ProtocolCatalog.entry(named: name))
@@ -54,7 +55,8 @@ struct ClientHistoryTests {
       }
     }
     // The storms have shown all three.
-    #expect(ended[.ok, default: 0] > 100 && ended[.unknown, default: 0] > 10 && ended[.fail, default: 0] > 10, "\(ended)")
+    #expect(
+      ended[.ok, default: 0] > 100 && ended[.unknown, default: 0] > 10 && ended[.fail, default: 0] > 10, "\(ended)")
   }
 
   @Test(arguments: ["raft", "multi-paxos", "pbft"])
@@ -89,7 +91,8 @@ struct ClientHistoryTests {
         Directive(.at(.milliseconds(1_500)), .partition(sides)), Directive(.at(.milliseconds(2_500)), .heal),
       ]
       let done = entry.run(plan).operations.compactMap { $0.outcome == .done ? $0.completed : nil }
-      let cut = Instant.milliseconds(1_500)...Instant.milliseconds(2_500)
+      // An answer of A may be on its way.
+      let cut = Instant.milliseconds(1_515)...Instant.milliseconds(2_500)
       #expect(!done.contains(where: cut.contains), "\(seed)")
       #expect(done.contains { $0 < cut.lowerBound } && done.contains { $0 > cut.upperBound }, "\(seed)")
     }

@@ -26,7 +26,7 @@ struct MeasureTruthTests {
     let measure = try #require(MeasureCatalog.measures.first { $0.name == "lost-writes" })
     let storm = try ScenarioCatalog.scenario(named: "store-storm")
     var (judged, lost) = (0, 0)
-    for seed in 1...120 as ClosedRange<UInt64> {
+    for seed in 1...400 as ClosedRange<UInt64> {
       let timeline = try storm.run(seed: seed, overrides: [Override("conflicts", "lastWriterWins")])
       guard let count = NaiveMeasures.lostWrites(in: try NaiveRun(file: timeline.written())) else { continue }
       let told = measure.value(RunFacts(of: timeline, in: ProtocolCatalog.dialects))

@@ -3,8 +3,11 @@
 extension NaiveChecks {
   static let sums: [String: Check] = [
     "message": { run, claim in
-      run.messages.values.contains {
-        $0.source == claim["source"].text && $0.target == claim["target"].text && $0.type == claim["type"].text
+      // Of a lost one it is said which it is.
+      let id = claim.next("is lost")?["message"].list.first?.number
+      return run.messages.values.contains {
+        (id == nil || $0.id == id) && $0.source == claim["source"].text && $0.target == claim["target"].text
+          && $0.type == claim["type"].text
           && $0.kind == claim["class"].text && $0.term == claim["term"].number
           && $0.fields["detail"].text ?? "" == claim["detail"].text ?? ""
       }
@@ -48,6 +51,10 @@ extension NaiveChecks {
     "crashes": { seen("crash", in: $0) },
     "stops": { seen("stop", in: $0) },
     "cuts": { cuts(in: $0) },
+    "stale reads": { $0.staleReads.count },
+    "refused requests": { $0.refusedRequests },
+    "requests done": { NaiveMeasures.byName["acknowledged"]?($0) },
+    "decisions": { NaiveMeasures.byName["decisions"]?($0) },
     "more cuts": { cuts(in: $0) - 3 },
     "items": { run in Set(run.events("learn").compactMap { $0.text("item") }).count },
     "items that reach every node": { run in

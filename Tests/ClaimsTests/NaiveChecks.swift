@@ -69,6 +69,31 @@ enum NaiveChecks {
       return times.contains(to) && !times.contains { $0 < from && from - $0 < apart || to < $0 && $0 - to < apart }
         && zip(times, times.dropFirst()).allSatisfy { $0 < from || to < $1 || $1 - $0 < apart }
     },
+    "forks": { run, claim in
+      let (all, kept, alive) = run.blocks
+      return [all.count, all.count - alive.count, alive.count - kept.count]
+        == ["blocks", "lost", "open"].map { claim[$0].number }
+    },
+    "attacks": { run, claim in
+      let (all, kept, _) = run.blocks
+      let own = all.filter { $0.node == claim["node"].text }.map { $0.text("value") }
+      return own.count == claim["found"].number && own.count(where: kept.contains) == claim["kept"].number
+    },
+    "author says": { run, claim in run.header["lesson"] == claim["text"] },
+    "operates": { run, claim in
+      run.operations.contains {
+        $0.number == claim["number"].number && $0.function == claim["function"].text
+          && $0.key == claim["key"].texts.first
+          && $0.value == claim["value"].texts.first && $0.invoked == claim["from_us"].number
+          && $0.done == claim["done_us"].number
+      }
+    },
+    "is stale": { run, claim in run.staleReads.contains { $0.number == claim["number"].number } },
+    "disk changes": { run, claim in
+      run.events("note", on: claim["node"].text).contains {
+        $0.time >= run.begin && $0.time == claim["at_us"].number && $0.text("code") == claim["code"].text
+      }
+    },
     "clock is off": { run, claim in
       let settings = run.events("clock", on: claim["node"].text)
       return settings.indices.contains { place in

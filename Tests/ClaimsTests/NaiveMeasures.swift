@@ -52,7 +52,8 @@ enum NaiveMeasures {
     },
     "ballots": { run in
       let begun = run.events("state").filter { ["candidate", "leader"].contains($0.text("role")) }
-      return run.header["system"].text == "paxos" ? Set(begun.map { $0.number("term") }).count : nil
+      return ["paxos", "omega-paxos"].contains(run.header["system"].text)
+        ? Set(begun.map { $0.number("term") }).count : nil
     },
     "longest-without-leader": { run in hasRoles(run) ? leaderless(in: run).max() ?? 0 : nil },
     "elections": { run in
@@ -160,6 +161,8 @@ enum NaiveMeasures {
         run.events("response").contains { $0.number("number") == number && $0.fields["succeeded"].flag }
       }
     },
+    "stale-reads": { run in run.header["system"].text == "quorum-store" ? run.staleReads.count : nil },
+    "refused-requests": { $0.refusedRequests },
     "nodes-that-decide": { run in Set(run.events("decide").compactMap(\.node)).count },
     "decisions": { run in Set(run.events("decide").compactMap { $0.text("value") }).count },
     "time-to-decide": { run in

@@ -2,6 +2,8 @@ import Foundation
 import Protocols
 import Testing
 
+@testable import Telling
+
 /// What is said of drawn runs, held against their files by somebody who shares no code with those who say it.
 struct TruthTests {
   static let protocols = ProtocolCatalog.entries.map(\.name)
@@ -16,6 +18,7 @@ struct TruthTests {
     var judged = 0
     for (seed, isPart) in Self.seeds.flatMap({ [($0, false), ($0, true)] }) {
       let told = try Told("\(name)-\(kind)", seed: seed, isPart: isPart)
+      #expect(!Story(told.facts).headline().sentence.claims.isEmpty, "\(told.command): a headline without claims")
       for claim in told.claims + told.lists {
         guard let check = NaiveChecks.byKind[claim.kind] else {
           Issue.record("nobody checks '\(claim.kind)'")

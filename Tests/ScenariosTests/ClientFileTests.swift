@@ -1,7 +1,8 @@
-@testable import Scenarios
 import Simulator
 import Testing
 import Timelines
+
+@testable import Scenarios
 
 /// Clients and delays as scenario files name them.
 struct ClientFileTests {
@@ -20,7 +21,7 @@ struct ClientFileTests {
     let text = """
       clients:
         - {name: [c1, c2], asks: ["x={n}", get x], nodes: [B, A], beside: A, every: exponential 20ms, start: 100ms, count: 5,
-           patience: 50ms, tries: 2, latency: 1ms..2ms, loss: 1%}
+           patience: 50ms, tries: 2, latency: 1ms..2ms, loss: 1/100}
         - {name: c3, asks: get x, after: 5ms}
       """
     let read = try scenario(text)
@@ -58,12 +59,12 @@ struct ClientFileTests {
 
   @Test func `measured delays come from a file`() throws {
     let read = try scenario("network: {latency: {file: d.txt}}")
-    #expect(read.delayFile == NamedFile(path: "d.txt", line: 4, column: 28))
+    #expect(read.delayFile == NamedFile(path: "d.txt", line: 4, column: 27))
     let list = try DelayList(reading: "# there\n12.1ms\n\n11ms # and back\n", file: "d.txt")
-    #expect(list.text == "measured 12.1ms 11ms")
+    #expect(list.text == "measured 12100us 11ms")
     var given = read
     try given.give(Override("latency", list.text))
-    #expect(try given.run().digest == read.run(overrides: [Override("latency", "measured 12.1ms 11ms")]).digest)
+    #expect(try given.run().events == read.run(overrides: [Override("latency", "measured 12.1ms 11ms")]).events)
   }
 
   @Test(arguments: [

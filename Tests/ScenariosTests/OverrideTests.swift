@@ -69,7 +69,7 @@ struct OverrideTests {
     #expect(
       error("electoinTimeout=1s")
         == "there is no setting 'electoinTimeout' (did you mean 'electionTimeout'?); known are nodes, seed, duration, "
-        + "latency, loss, duplication, disk, service, until, electionTimeout, heartbeat, firstTimeouts, logs, clientRetry, "
+        + "latency, loss, duplication, disk, service, answers, corruption, until, electionTimeout, heartbeat, firstTimeouts, logs, clientRetry, "
         + "backoff, preVote, checkQuorum, noOp, lies, flaws")
     #expect(error("colour=red")?.contains("did you mean") == false)
   }

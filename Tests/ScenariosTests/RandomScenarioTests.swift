@@ -131,7 +131,8 @@ struct RandomScenarioTests {
       .leader, .stopped, .follower(1 + stream.draw(below: 9)), .named(pick(nodes, &stream)),
     ]
     let node = pick(references, &stream)
-    switch stream.draw(below: 12) {
+    switch stream.draw(below: 13) {
+    case 12: return .setDisk(node, pick([.full, .sound, .corrupt, .slow(by: .milliseconds(20))], &stream))
     case 9: return .healCut(1 + stream.draw(below: 12))
     case 10: return .stepClock(node, .milliseconds(Int64(stream.draw(below: 900)) - 450))
     case 11: return .wipe(node)

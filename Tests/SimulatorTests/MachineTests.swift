@@ -96,4 +96,53 @@ struct MachineTests {
       ])
     #expect(wiped.programs[1].persistent.isEmpty)
   }
+
+  private let keeper = NodeReference.named("B")
+
+  private func at(_ actions: KeyValuePairs<Int64, Action>) -> [Directive] {
+    actions.map { Directive(.at(.milliseconds($0)), $1) }
+  }
+
+  private func notes(in simulation: Simulation<Keeper>) -> [DiskNote] {
+    let run = simulation.timeline
+    return run.events.indices.filter { run.events[$0].kind == .note }.compactMap { run.code(ofEvent: $0) }.compactMap {
+      DiskNote(rawValue: run.text($0))
+    }
+  }
+
+  @Test func `a node that is paused while it writes goes on afterwards`() {
+    let simulation = run(Machines(disk: disk(10)), at([5: .pause(keeper), 30: .resume(keeper)]))
+    #expect(times(.send, 1, in: simulation) == [30_000, 40_000, 40_000])
+  }
+
+  @Test(arguments: [15, 25] as [Int64])
+  func `a crash tears the write that is under way, and no other`(crash: Int64) {
+    let faults = at([crash: .crash(keeper), 30: .restart(keeper), 40: .crash(keeper), 50: .restart(keeper)])
+    #expect(notes(in: run(Machines(disk: disk(10)), faults)) == [.synced, crash < 21 ? .torn : .synced])
+  }
+
+  @Test func `a slow disk delays the writes that begin until it is sound again`() {
+    let simulation = run(
+      Machines(), at([0: .setDisk(keeper, .slow(by: .milliseconds(50))), 9: .setDisk(keeper, .sound)]))
+    #expect(times(.send, 1, in: simulation) == [51_000, 51_000, 51_000])
+    #expect(notes(in: simulation) == [.slow, .sound, .synced])
+  }
+
+  @Test func `a full disk stops its node at the next write, and one that writes nothing not at all`() {
+    let simulation = run(Machines(disk: disk(10)), at([0: .setDisk(.named("A"), .full), 5: .setDisk(keeper, .full)]))
+    #expect(times(.crash, 1, in: simulation) == [11_000] && times(.crash, 0, in: simulation).isEmpty)
+    #expect(simulation.programs[1].persistent == [1])
+  }
+
+  @Test func `a node with a corrupt write stays down until its disk is replaced, or drops what it has promised`() {
+    let faults = at([
+      5: .setDisk(keeper, .corrupt), 6: .crash(keeper), 7: .restart(keeper), 8: .wipe(keeper), 9: .restart(keeper),
+    ])
+    var machines = Machines()
+    let careful = run(machines, faults)
+    #expect(times(.restart, 1, in: careful) == [9_000] && notes(in: careful) == [.corrupt, .wiped])
+    machines.dropsCorrupt = true
+    let careless = run(machines, faults)
+    #expect(careless.programs[1].persistent == [1, 2] && notes(in: careless) == [.dropped])
+  }
 }

@@ -180,7 +180,7 @@ private struct ChainPicture {
     }
     return [
       disc(.kept, "on the chain of most nodes"), disc(.lost, "lost to a longer chain"),
-      disc(.open, "as high at the end: either may be kept"),
+      disc(.open, "not behind at the end: may yet be kept"),
     ].compactMap { $0 }
   }
 }

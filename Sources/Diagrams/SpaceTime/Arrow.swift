@@ -30,6 +30,8 @@ struct Arrow: Hashable {
   var term: Term
   var detail: String
   var provenance: Provenance
+  /// Whether its label should have ``detail``: where nobody leads, what a message says is the story.
+  var saysDetail = false
   /// A later arrival of a message that is also drawn.
   var isDuplicate = false
   /// How it was falsified.
@@ -72,6 +74,7 @@ extension Arrow {
     case .append, .client, .gossip, .other:
       words = withTerm ? [type + term, type, short] : [type, short]
     }
+    if saysDetail, !isLost, !detail.isEmpty, messageClass != .no { words.insert("\(type) \(detail)", at: 0) }
     if isLost {
       words = [words[0] + " to " + name] + (isEvident ? [words[0]] : []) + [short + " to " + name, short]
     }

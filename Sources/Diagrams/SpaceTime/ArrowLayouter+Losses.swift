@@ -142,6 +142,11 @@ extension ArrowLayouter {
     layout.cross = (layout.visible.end, 5.5)
     // Its way ends at the wall.
     if wall != nil { return }
+    if let aside = stepAside(layout, from: near) {
+      layout.visible = Segment(layout.visible.start, aside)
+      layout.cross = (aside, 5.5)
+      return
+    }
     let rest = best.fraction + 0.16 * (1 - best.fraction) + 6 / max(layout.flight.length, 1)
     let ghostStart = layout.flight.point(at: best.fraction + 8 / max(layout.flight.length, 16))
     let ghost = Segment(ghostStart, layout.flight.point(at: min(rest + 0.06, 0.92)))
@@ -153,6 +158,15 @@ extension ArrowLayouter {
     guard layout.ghosts.reduce(0, { $0 + $1.length }) < 9, best.fraction < 0.6 else { return }
     let behind = min(rest + (2 * (ribbon + Metrics.tunnel) + 22) / max(layout.flight.length, 60), 0.85)
     layout.ghosts = tunnelled(Segment(ghostStart, layout.flight.point(at: behind)), layout.arrow)
+  }
+
+  /// Where a message ends that is lost by chance on the very line of another one, which its cross would call lost; nil for all others.
+  private func stepAside(_ layout: ArrowLayout, from others: [Segment]) -> Point? {
+    guard layout.arrow.loss(cuts, lanes[layout.arrow.target]) == nil, !crossesMidway,
+      others.contains(where: { $0.distance(to: layout.flight.start) < 2 && $0.distance(to: layout.visible.end) < 2 })
+    else { return nil }
+    let aside = layout.visible.end + axes.point(along: 11, across: 0)
+    return axes.along(aside) <= end && wallAhead(of: Segment(layout.visible.start, aside)) == nil ? aside : nil
   }
 
   /// What is seen of a message up to the place at which it stops. One that was sent before the page begins, and stops on

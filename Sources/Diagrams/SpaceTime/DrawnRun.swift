@@ -201,7 +201,8 @@ struct DrawnRun {
       message: Int(flight.message.index), source: message.source, target: message.target, start: start,
       end: ended?.time ?? expectedEnd(start, fate), fate: fate, messageClass: message.messageClass,
       type: words.type, short: words.short, term: message.term, detail: timeline.text(message.detail),
-      provenance: max(sent?.provenance ?? .inferred, ended?.provenance ?? .logged))
+      provenance: max(sent?.provenance ?? .inferred, ended?.provenance ?? .logged),
+      saysDetail: !facts.hasRoles && simulated && (facts.tellsOfDecisions || dialect.capabilities.has(.registers)))
   }
 
   /// As short as an arrow can be that still has a slant: of a message of which nobody knows how long it took.

@@ -71,6 +71,8 @@ enum Legend {
           canvas.drawComplaint(at: Point(point.x + 6, point.y), paper: theme.paper, Tag(.legend))
         })
     }
+    if marks.contains(where: { $0.kind == .sync }) { entries.append(diskEntry(isFault: false, theme)) }
+    if marks.contains(where: { $0.kind == .diskFault }) { entries.append(diskEntry(isFault: true, theme)) }
     if marks.contains(where: { $0.kind == .commit }) { entries.append(diamondEntry(settled, 5, theme)) }
     if marks.contains(where: { $0.kind == .decision }) { entries.append(diamondEntry("decided", 6.5, theme)) }
     if marks.contains(where: { $0.kind == .violation }) { entries.append(violationEntry(theme)) }
@@ -242,6 +244,13 @@ enum Legend {
       let corners = [(0.0, 0.0), (radius, -radius), (2 * radius, 0), (radius, radius)]
       canvas.fill(
         .polyline(corners.map { point + Point($0.0, $0.1) }, closed: true), theme.yes, Tag(.legend), in: .mark)
+    }
+  }
+
+  private static func diskEntry(isFault: Bool, _ theme: Theme) -> Page.LegendEntry {
+    Page.LegendEntry(words: isFault ? "disk fault, or its end" : "has waited for its disk", swatchWidth: 11) {
+      canvas, point in
+      canvas.drawDisk(at: Point(point.x + 5.5, point.y), isFault: isFault, paper: theme.paper, Tag(.legend))
     }
   }
 

@@ -14,9 +14,11 @@ extension MarkLayout {
     for index in marks.indices.sorted(by: { (marks[$0].rank, $0) < (marks[$1].rank, $1) })
     where marks[index].outside == nil {
       let mark = marks[index]
+      // The lane is kept free for the crash or the restart that comes with a fault of a disk.
       let boxes =
         pills.filter { $0.node == mark.node }.compactMap(\.rect)
         + restarts.filter { $0.node == mark.node }.map(\.rect)
+        + (mark.kind == .diskFault ? [mark.rect.inset(by: -2)] : [])
         + taken.filter { $0.node == mark.node && $0.outside == nil && mark.gives(wayTo: $0) }.map(\.rect)
       marks[index] = mark.movedOff(boxes, arrows: taken.filter { $0.outside != nil }, pills, axes)
       taken.append(marks[index])
@@ -38,7 +40,8 @@ extension MarkLayout {
   private var rank: Int {
     switch kind {
     case .violation: 1
-    case .equivocation: 2
+    case .equivocation, .diskFault: 2
+    case .sync: 3
     default: 0
     }
   }
@@ -47,7 +50,7 @@ extension MarkLayout {
   private func gives(wayTo other: MarkLayout) -> Bool { rank > other.rank }
 
   /// The mark beside what lies at its place: on either side of it, where it keeps its instant, or else right after it or
-  /// before it. What was committed and decided never leaves its instant.
+  /// before it. What was committed, decided and written never leaves its instant.
   private func movedOff(
     _ boxes: [Rect], arrows: [MarkLayout], _ pills: [PillLayout], _ axes: Axes
   ) -> MarkLayout {
@@ -67,8 +70,10 @@ extension MarkLayout {
     let (low, high) = isDown ? (rect.minY, rect.maxY) : (rect.minX, rect.maxX)
     let aside = isDown ? (other.width + rect.width) / 2 + 2 : (other.height + rect.height) / 2 + 2
     let lane = isDown ? other.center.x - rect.center.x : other.center.y - rect.center.y
-    let places = [(0.0, lane - aside), (0, lane + aside), (far + 2 - low, 0), (near - 2 - high, 0)]
-    return places.prefix(kind == .commit || kind == .decision ? 2 : 4).map { along, across in
+    var places = [(0.0, lane - aside), (0, lane + aside), (far + 2 - low, 0), (near - 2 - high, 0)]
+    // Messages end at the pill, and words find room beyond the disk.
+    if kind == .sync, isDown, node != axes.lanes.first { places.swapAt(0, 1) }
+    return places.prefix([.commit, .decision, .sync, .diskFault].contains(kind) ? 2 : 4).map { along, across in
       moved(by: isDown ? Point(across, along) : Point(along, across))
     }
   }

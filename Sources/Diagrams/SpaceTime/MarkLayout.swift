@@ -21,6 +21,10 @@ struct MarkLayout: Hashable {
     case doubt
     /// A node complains of something while it runs.
     case hindrance
+    /// What the node answers now has waited for a write to its disk.
+    case sync
+    /// Something goes wrong with its disk, or comes right again.
+    case diskFault
   }
 
   var kind: Kind
@@ -85,6 +89,14 @@ struct MarkLayout: Hashable {
         marks.append(inner(.detection, event, ["\(suspect) lies"], 7.5, axes))
       case .note where story.timeline.evidence(ofEvent: index).count > 1:
         marks.append(inner(.doubt, event, ["who lies?"], 7.5, axes))
+      case .note:
+        guard let code = story.timeline.code(ofEvent: index), let note = DiskNote(rawValue: story.timeline.text(code))
+        else { continue }
+        if note != .synced {
+          marks.append(inner(.diskFault, event, [Wording.short(note)], 6.5, axes))
+        } else if !isOverview {
+          marks.append(inner(.sync, event, [text], 6, axes))
+        }
       default: continue
       }
     }

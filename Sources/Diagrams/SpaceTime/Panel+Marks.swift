@@ -19,6 +19,9 @@ extension Panel {
     case .equivocation, .detection, .doubt: drawFinding(mark, name, on: &canvas)
     case .hindrance:
       canvas.drawComplaint(at: mark.point, paper: self.style.paper, Tag(.mark, node: name, style: "hindrance"))
+    case .sync, .diskFault:
+      let tag = Tag(.mark, node: name, style: mark.kind == .sync ? "sync" : "disk fault")
+      canvas.drawDisk(at: mark.point, isFault: mark.kind == .diskFault, paper: style.paper, tag)
     case .violation:
       canvas.fill(.circle(mark.point, radius: 11), style.paper, Tag(.halo), in: .mark)
       canvas.fill(.circle(mark.point, radius: 9), theme.fail, Tag(.mark, node: name, style: "violation"), in: .mark)
@@ -53,7 +56,8 @@ extension Panel {
   func color(of mark: MarkLayout, _ theme: Theme) -> Color {
     switch mark.kind {
     case .request, .response(succeeded: true): theme.client
-    case .response(succeeded: false), .violation, .equivocation, .detection, .doubt: theme.fail
+    case .response(succeeded: false), .violation, .equivocation, .detection, .doubt, .diskFault: theme.fail
+    case .sync: theme.ink
     case .commit, .decision: theme.yes
     case .hindrance: theme.ask
     }
@@ -61,6 +65,19 @@ extension Panel {
 }
 
 extension Canvas {
+  /// A stack of platters: hollow for a write, solid for a fault.
+  mutating func drawDisk(at centre: Point, isFault: Bool, paper: Color, _ tag: Tag) {
+    let outline = Path.roundedRect(Rect(center: centre, width: 10, height: 11), radius: 2.6)
+    let color = isFault ? theme.fail : theme.ink
+    fill(.roundedRect(Rect(center: centre, width: 13.5, height: 14.5), radius: 4), paper, Tag(.halo), in: .mark)
+    stroke(outline, color, width: 1.2, tag, in: .mark)
+    if isFault { fill(outline, color, tag, in: .mark) }
+    for y in [-2.4, 1.0] {
+      let rim = Path.polyline([(-5, 0), (-2, 1), (2, 1), (5, 0)].map { centre + Point($0, y + $1) })
+      stroke(rim, isFault ? paper : color, width: 1, Tag(.decoration), in: .mark)
+    }
+  }
+
   /// A small triangle with its tip up.
   mutating func drawComplaint(at centre: Point, paper: Color, _ tag: Tag) {
     let corners = [(0.0, -6.0), (6, 5), (-6, 5)].map { centre + Point($0.0, $0.1) }

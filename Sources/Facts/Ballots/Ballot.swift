@@ -86,6 +86,8 @@ extension Episodes {
     proposal.own = proposal.reporter == nil && wasAsked(node, for: value, by: at) ? value : asked(node, by: at)
     if proposal.reporter == nil, proposal.own.map({ $0 != value }) ?? false {
       proposal.earlier = facts.ballot(inWhich: node, accepted: value, before: ballot.term, by: at)
+      // It has taken over the wish of another node, and gives up none.
+      if proposal.earlier == nil { proposal.own = nil }
     }
     return proposal
   }

@@ -35,6 +35,8 @@ package struct Reorganisation: Hashable, Sendable {
   package let at: Instant
   /// How many blocks it drops.
   package let depth: Int
+  /// The lowest of them.
+  package let block: LabelID
 }
 
 /// All blocks of a run, those that were lost included, as the logs of its nodes tell them.
@@ -55,8 +57,9 @@ package struct BlockTree: Hashable, Sendable {
       case .truncate:
         let depth = chains[node].count - timeline.entries[event.entry].index + 1
         guard depth > 0 else { continue }
+        let lowest = blocks[chains[node][chains[node].count - depth]].name
         chains[node].removeLast(depth)
-        reorganisations.append(Reorganisation(node: event.node, at: event.time, depth: depth))
+        reorganisations.append(Reorganisation(node: event.node, at: event.time, depth: depth, block: lowest))
       case .append:
         let name = timeline.entries[event.entry].value
         if places[name] == nil {
@@ -93,6 +96,49 @@ package struct BlockTree: Hashable, Sendable {
 
   /// How many blocks have this fate.
   package func count(_ fate: ChainBlock.Fate) -> Int { blocks.count { $0.fate == fate } }
+}
+
+extension BlockTree: Fact {
+  package var claim: Claim {
+    Claim(
+      "forks",
+      [
+        .init("blocks", .number(blocks.count)), .init("lost", .number(count(.lost))),
+        .init("open", .number(count(.open))),
+      ])
+  }
+}
+
+extension Reorganisation: Fact {
+  package var claim: Claim {
+    Claim(
+      "leaves blocks",
+      [
+        .init("node", .node(node)), .init("at", .time(at)), .init("depth", .number(depth)),
+        .init("block", .text(block)),
+      ])
+  }
+}
+
+/// The node that the settings make an attacker, and what it got.
+package struct Attacker: Hashable, Fact {
+  package let node: NodeID
+  /// How many blocks it has found, and how many of them are kept.
+  package let found: Int
+  package let kept: Int
+
+  package init?(in tree: BlockTree, of facts: RunFacts) {
+    guard let name = facts.header.settings.first(where: { $0.key == "attacker" })?.value,
+      let node = facts.timeline.node(named: name)
+    else { return nil }
+    self.node = node
+    found = tree.blocks.count { $0.miner == node }
+    kept = tree.blocks.count { $0.miner == node && $0.fate == .kept }
+  }
+
+  package var claim: Claim {
+    Claim("attacks", [.init("node", .node(node)), .init("found", .number(found)), .init("kept", .number(kept))])
+  }
 }
 
 extension RunFacts {

@@ -82,3 +82,21 @@ extension RunFacts {
     return refusals
   }
 }
+
+extension RunFacts {
+  /// What all honest nodes have decided alike, whatever the liars told them; nil when some have not decided.
+  package var agreedByTheHonest: Spread? {
+    let liars = liars.map(\.node)
+    let honest = nodeIDs.filter { !liars.contains($0) }
+    let decisions = decisions.filter { !$0.nodes.allSatisfy(liars.contains) }
+    guard decisions.count == 1, honest.count > 1, honest.allSatisfy(decisions[0].nodes.contains) else { return nil }
+    return decisions[0]
+  }
+
+  /// The entry beside which nobody has committed any other. O(events).
+  package var onlyCommitment: Commitment? {
+    guard commitments.count == 1, let only = commitments.first, only.value != .empty else { return nil }
+    return timeline.events.contains { $0.kind == .commit && timeline.entries[$0.entry].value != only.value }
+      ? nil : only
+  }
+}

@@ -22,8 +22,10 @@ package struct DoubleVote: Hashable, Sendable {
 
 extension Episodes {
   func decisiveLoss(_ election: Election) -> DecisiveLoss? {
-    for candidacy in election.candidacies where isLeaderless(at: candidacy.start) {
+    for candidacy in election.candidacies {
       let end = candidacy.end ?? facts.end
+      // It may be this very candidacy that has deposed the last leader.
+      guard isLeaderless(at: candidacy.start) || isLeaderless(at: end) else { continue }
       let counted = candidacy.votesInTime
       var voters = Set(candidacy.granted)
       // A vote of which two copies are lost is one.

@@ -34,6 +34,20 @@ public struct ClientOperation: Hashable, Sendable {
   public var events: [Int]
 }
 
+extension ClientOperation: Fact {
+  /// The claim `operates`: `key` and `value` are lists of one text or none; `done` is null unless it is known to be done.
+  public var claim: Claim {
+    Claim(
+      "operates",
+      [
+        .init("number", .number(number)), .init("function", .word(function)),
+        .init("key", .words(key.map { [$0] } ?? [])),
+        .init("value", .words(value.map { [$0] } ?? [])), .init("from", .time(invoked)),
+        .init("done", .time(outcome == .done ? completed : nil)),
+      ])
+  }
+}
+
 extension Timeline {
   /// What clients did, in the order in which it was invoked. O(events).
   public var operations: [ClientOperation] {

@@ -5,7 +5,14 @@ extension RunFacts {
   /// What clients did: as the run tells it itself or, where clients read and write registers, as their requests and the answers do. O(events).
   public var operations: [ClientOperation] {
     let told = timeline.operations
-    return told.isEmpty && dialect.capabilities.has(.registers) ? timeline.requestedOperations : told
+    guard case .simulated = header.source, !told.isEmpty else {
+      return told.isEmpty && dialect.capabilities.has(.registers) ? timeline.requestedOperations : told
+    }
+    // Clients of the network read what those outside it have written.
+    let numbers = Set(told.map(\.number))
+    return (told + timeline.requestedOperations.filter { !numbers.contains($0.number) }).sorted {
+      $0.events[0] < $1.events[0]
+    }
   }
 }
 

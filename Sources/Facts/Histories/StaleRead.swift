@@ -9,41 +9,55 @@ package struct MissedWrite: Hashable, Sendable {
   package let write: ClientOperation
 }
 
-/// What clients of registers did that no order explains.
-package enum UnexplainedHistory: Hashable, Sendable {
-  /// The first stale read.
-  case staleRead(MissedWrite)
-  /// No read is stale, and yet this fits no order.
-  case operation(ClientOperation)
+extension MissedWrite: Claimable {
+  package var claims: [Claim] { [read.claim, write.claim, Claim("is stale", [.init("number", .number(read.number))])] }
 }
 
 extension RunFacts {
-  /// The first register whose history no order explains; nil where there is none, or no registers.
-  package var unexplainedHistory: UnexplainedHistory? {
-    guard dialect.capabilities.has(.registers) else { return nil }
-    let operations = operations.filter { $0.outcome != .failed }
-    for key in operations.map(\.key).reduce(into: [String?](), { if !$0.contains($1) { $0.append($1) } }) {
-      let group = operations.filter { $0.key == key }
-      guard case .impossible(let place, _) = Linearization(of: group) else { continue }
-      // The search names where it had to turn back; the read that missed something is the one to tell.
-      return group.lazy.compactMap { MissedWrite(by: $0, in: group) }.first.map { .staleRead($0) }
-        ?? .operation(group[place])
+  /// What clients did to each register, in the order in which these were first used; nothing where the dialect has none.
+  private var histories: [[ClientOperation]] {
+    guard dialect.capabilities.has(.registers) else { return [] }
+    return Dictionary(grouping: operations.filter { $0.outcome != .failed }, by: \.key).values.sorted {
+      $0[0].events[0] < $1[0].events[0]
+    }
+  }
+
+  /// In the order in which they began. O(n log n) in the operations.
+  package var staleReads: [MissedWrite] {
+    histories.flatMap(MissedWrite.all).filter { $0.read.invoked >= zero }.sorted {
+      $0.read.events[0] < $1.read.events[0]
+    }
+  }
+
+  /// An operation of the first register whose history no order explains.
+  package var unexplainedOperation: ClientOperation? {
+    for history in histories {
+      if case .impossible(let place, _) = Linearization(of: history) { return history[place] }
     }
     return nil
   }
+
+  /// How many requests a node said no to, and none yes.
+  package var refusedRequests: Int { requests.count { $0.answered != nil && !$0.succeeded } }
 }
 
 extension MissedWrite {
-  /// Nil unless everything that `read` could have seen instead was over before that write began.
-  fileprivate init?(by read: ClientOperation, in group: [ClientOperation]) {
-    let writes = group.filter { $0.function == "write" }
-    let before = writes.filter { $0.outcome == .done && ($0.completed ?? .never) < read.invoked }
-    guard read.function == "read", read.outcome == .done, let last = before.max(by: { $0.invoked < $1.invoked }),
-      last.value != read.value
-    else { return nil }
-    let source = writes.first { $0.value == read.value }
-    let isOlder = source.map { $0.outcome == .done && ($0.completed ?? .never) < last.invoked } ?? (read.value == nil)
-    guard isOlder else { return nil }
-    self.init(read: read, write: last)
+  /// The reads of one register for which every write of what they saw was over before the missed one began.
+  fileprivate static func all(in history: [ClientOperation]) -> [MissedWrite] {
+    let writes = history.filter { $0.function == "write" }
+    let lastEnds = Dictionary(writes.map { ($0.value, $0.completed ?? .never) }, uniquingKeysWith: max)
+    var unfinished = writes.sorted { ($0.completed ?? .never) < ($1.completed ?? .never) }[...]
+    var newest: ClientOperation?
+    // What a deletion or an increment leaves, no write tells.
+    let firstOther = history.first { $0.function != "read" && $0.function != "write" }?.invoked ?? .never
+    return history.compactMap { read in
+      guard read.function == "read", let end = read.completed, end < firstOther else { return nil }
+      while let write = unfinished.first, (write.completed ?? .never) < read.invoked {
+        if write.invoked >= newest?.invoked ?? .zero { newest = write }
+        unfinished.removeFirst()
+      }
+      guard let newest, lastEnds[read.value].map({ $0 < newest.invoked }) ?? (read.value == nil) else { return nil }
+      return MissedWrite(read: read, write: newest)
+    }
   }
 }

@@ -11,10 +11,11 @@ extension MeasureCatalog {
       return Stretch.gaps(between: facts.writable.map(\.stretch), until: end, knowingNothingOf: facts.untold)
         .reduce(0) { $0 + $1.length.microseconds }
     }.about(.leaders),
-    .timing("time-to-agreement", "when the first value is decided or committed") { facts in
-      let first = (facts.decided.map(\.at) + facts.commitments.map(\.at)).min()
-      return first.map { facts.sinceZero($0) }
-    }.about(.agreement),
+    .counting("stale-reads", "reads that miss a write which was acknowledged before they began") {
+      $0.dialect.capabilities.has(.registers) ? $0.staleReads.count : nil
+    }.about(.registers),
+    .counting("refused-requests", "requests to which a node said no, and none yes") { $0.refusedRequests }.about(
+      .registers),
     .counting("ballots", "ballots that anybody prepared") {
       $0.dialect.capabilities.has(.decree) ? $0.elections.count : nil
     }.about(.ballots),

@@ -8,7 +8,7 @@ enum Subject {
   case ballots
   case log
   case decisions
-  case agreement
+  case registers
   case clients
   case news
   case oneItem
@@ -29,8 +29,9 @@ extension RunFacts {
       hasRoles && capabilities.presence(of: .election) != nil && !capabilities.has(.decree) && knowsLeaders
     case .ballots: capabilities.has(.decree)
     case .log: capabilities.has(.log) || capabilities.has(.slots) || highestCommit > 0
-    case .decisions: capabilities.has(.decree) || capabilities.has(.transaction) || !decided.isEmpty
-    case .agreement: tells(of: .decisions) || tells(of: .log) && !requests.isEmpty
+    case .decisions:
+      capabilities.has(.decree) || capabilities.has(.transaction) || capabilities.has(.witnesses) || !decided.isEmpty
+    case .registers: capabilities.has(.registers) && !requests.isEmpty
     case .clients: !requests.isEmpty
     case .news: !spreads.isEmpty && replication == nil
     // What is heard first says little where there are several items.

@@ -62,6 +62,7 @@ public struct AttestedGossip: NodeProgram {
 
   /// A client gives this node a value to tell everyone.
   public mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
+    if turn.answerRead(command, number: number, from: stored.known.map(\.statement.value)) { return }
     let version = 1 + (stored.known.last { $0.statement.origin == me }?.statement.version ?? 0)
     let attestation = attest(Statement(origin: me, version: version, value: command))
     believe(Known(attestation: attestation, source: me, message: nil), &turn)

@@ -7,7 +7,8 @@ extension BenOr {
     words: ["mixed", "zeros", "ones", "random"])
   static let coins = SettingKey(
     "coins", "whether a node that sees no majority tosses a coin; without coins it keeps what it had",
-    standard: .choice("on"), words: ["on", "off"])
+    standard: .choice("on"), words: ["on", "off"]
+  ).undrawn
   static let pace = SettingKey(
     "pace", "where all phases begin at once: how long each takes; as soon as enough were heard when it is off",
     standard: .optionalElapsedRange(nil))
@@ -24,6 +25,8 @@ extension BenOr {
         invariants: [Agreement<BenOr>(), InputDecided(inputs: settings.inputs)])
     }
     entry.clients = { _, _, _ in [] }
+    entry.liveness = .decision
+    entry.liveness?.needsEveryMessage = true
     return entry
   }()
 }

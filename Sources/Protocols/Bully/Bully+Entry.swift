@@ -27,6 +27,10 @@ extension Bully {
         invariants: [HigherCoordinator()])
     }
     entry.clockwork = Clockwork(period: heartbeat) { $0 - 1 }
+    entry.liveness = Liveness(failure: "the highest node is not the only coordinator") { run, nodes in
+      nodes.filter { node in run.events.last { $0.kind == .state && $0.node == node }?.role == .leader }
+        == Array(nodes.suffix(1))
+    }.sparing { $0 - 1 }
     return entry
   }()
 }

@@ -4,13 +4,10 @@ import Timelines
 extension SettingKey {
   /// How many faulty nodes a protocol is built for. Drawn runs leave it alone, since a protocol that is built for fewer than there
   /// are promises nothing.
-  static let faulty = {
-    var key = SettingKey(
-      "faulty", "how many faulty nodes it is built for; 0 for as many as n > 3f allows", standard: .integer(0),
-      limits: 0...333)
-    key.isDrawn = false
-    return key
-  }()
+  static let faulty = SettingKey(
+    "faulty", "how many faulty nodes it is built for; 0 for as many as n > 3f allows", standard: .integer(0),
+    limits: 0...333
+  ).undrawn
 }
 
 extension RunPlan {

@@ -7,13 +7,10 @@ extension Generals {
   static let messages = SettingKey(
     "messages", "whether a general can change what another has said", standard: .choice("oral"),
     words: ["oral", "signed"])
-  static let traitors = {
-    var key = SettingKey(
-      "traitors", "how many traitors it is built for; 0 for as many as n > 3m allows", standard: .integer(0),
-      limits: 0...4)
-    key.isDrawn = false
-    return key
-  }()
+  static let traitors = SettingKey(
+    "traitors", "how many traitors it is built for; 0 for as many as n > 3m allows", standard: .integer(0),
+    limits: 0...4
+  ).undrawn
   static let round = SettingKey(
     "round", "how long the generals wait in each round; longer than any message takes",
     standard: .elapsed(.milliseconds(25)))
@@ -37,10 +34,10 @@ extension Generals {
     entry.assume = { plan in
       // Who is down or cut off is a traitor to them, and a message later than a round is no message.
       plan.directives = []
-      plan.network.loss = .never
-      plan.network.latency = .uniform(.milliseconds(1) ... .milliseconds(20))
+      plan.network = Network(latency: .milliseconds(1) ... .milliseconds(20), duplication: plan.network.duplication)
       plan.settings.removeAll { $0.key == round.name }
     }
+    entry.liveness = .decision
     return entry
   }()
 }

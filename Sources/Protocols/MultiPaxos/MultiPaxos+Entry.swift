@@ -6,6 +6,7 @@ extension MultiPaxos {
       settings: settingKeys, scenarios: ["multi-paxos-steady", "multi-paxos-leader-crash", "multi-paxos-failover"],
       run: run)
     entry.clockwork = Clockwork(period: heartbeat, patience: electionTimeout) { $0 - 1 }
+    entry.liveness = .answer
     return entry
   }()
 }

@@ -86,8 +86,7 @@ extension MultiPaxos {
     for case let entry? in stored.log[...place] {
       answer = registers.apply(entry.command.text, number: entry.command.request)
     }
-    let said = ClientCommand(assignment: answer)
-    turn.respond(answer, to: number, succeeded: true, key: said?.key, value: said?.value)
+    turn.tell(answer, to: number)
   }
 
   /// The leader of this node's ballot says that the slots up to `committed` are decided. What this node has accepted in

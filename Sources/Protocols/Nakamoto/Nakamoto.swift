@@ -15,10 +15,12 @@ struct Nakamoto: NodeProgram {
     var interval: Elapsed
     /// The share of the work that each node has, in thousandths.
     var shares: [Int]
-    /// A node that keeps its blocks to itself until they are as many as those that the others have found, and at least
-    /// ``confirmations``.
+    /// A node that keeps its blocks to itself for a while.
     var attacker: NodeID?
+    /// How many blocks the others must have found before an attacker that spends twice shows its own.
     var confirmations: Int
+    /// Whether the attacker is after more than its share of blocks instead.
+    var isSelfish = false
     /// The mistake `keepsFirst`: a node never leaves the chain that it follows.
     var keepsFirst = false
   }
@@ -27,6 +29,8 @@ struct Nakamoto: NodeProgram {
     let miner: NodeID
     /// Counted from 1 by its miner.
     let number: Int
+    /// Tells it from a block of the same number, where a miner has lost its count with its disk.
+    let found: Instant
 
     /// "B3"; "node-1·3" where the miner's name ends with a digit.
     func text(_ miner: String) -> String { miner + (miner.last?.isNumber ?? false ? "·" : "") + "\(number)" }
@@ -53,7 +57,10 @@ struct Nakamoto: NodeProgram {
     var longest = 0
     /// How long the honest chain is, as far as an attacker has heard.
     var honestHeight = 0
+    /// Whether an attacker that spends twice has shown its chain.
     var hasPublished = false
+    /// How many blocks at the top of its chain an attacker has shown to nobody.
+    var hidden = 0
   }
 
   enum Message: Hashable, Sendable {
@@ -68,8 +75,8 @@ struct Nakamoto: NodeProgram {
   }
 
   private let me: NodeID
-  private let settings: Settings
-  private(set) var stored: Persistent
+  let settings: Settings
+  var stored: Persistent
 
   init(node: NodeID, of count: Int, settings: Settings, persistent: Persistent?) {
     me = node
@@ -79,9 +86,20 @@ struct Nakamoto: NodeProgram {
 
   var persistent: Persistent { stored }
 
-  private var isAttacker: Bool { settings.attacker == me }
+  static func recordLoss(of lost: Persistent, keeping kept: Persistent, _ turn: inout Turn<Message, Timer>) {
+    let common = zip(lost.chain, kept.chain).prefix { $0 == $1 }.count
+    if common < lost.chain.count { turn.recordTruncate(from: common + 1, term: Term(1)) }
+    for name in kept.chain.dropFirst(common) { if let block = kept.blocks[name] { record(block, &turn) } }
+  }
 
-  mutating func start(_ turn: inout Turn<Message, Timer>) { work(&turn) }
+  private var isAttacker: Bool { settings.attacker == me }
+  /// Whether this node stays on its own chain, however far behind that is.
+  var isChasing: Bool { isAttacker && !settings.isSelfish && !stored.hasPublished }
+
+  mutating func start(_ turn: inout Turn<Message, Timer>) {
+    if isChasing { publishIfLevel(&turn) }
+    work(&turn)
+  }
 
   /// Work has no memory: how long was worked already says nothing about how long it will take.
   private func work(_ turn: inout Turn<Message, Timer>) {
@@ -94,11 +112,12 @@ struct Nakamoto: NodeProgram {
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
     stored.found += 1
     let block = Block(
-      name: BlockName(miner: me, number: stored.found), parent: stored.chain.last, height: stored.chain.count + 1)
+      name: BlockName(miner: me, number: stored.found, found: turn.now), parent: stored.chain.last,
+      height: stored.chain.count + 1)
     stored.blocks[block.name] = block
     stored.chain.append(block.name)
-    record(block, &turn)
-    if isAttacker { publishIfAhead(&turn) } else { turn.broadcast(.block(block)) }
+    Self.record(block, &turn)
+    if isAttacker { hide(&turn) } else { turn.broadcast(.block(block)) }
     work(&turn)
   }
 
@@ -106,24 +125,25 @@ struct Nakamoto: NodeProgram {
     switch message {
     case .wants(let name): if let block = stored.blocks[name] { turn.send(.block(block), to: source) }
     case .block(let block):
-      guard stored.blocks[block.name] == nil, !stored.orphans.contains(block) else { return }
-      if isAttacker, !stored.hasPublished {
-        stored.honestHeight = max(stored.honestHeight, block.height)
-        return publishIfAhead(&turn)
-      }
+      guard stored.blocks[block.name] == nil else { return }
       take(block, from: source, &turn)
     }
   }
 
   private mutating func take(_ block: Block, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
     if let parent = block.parent, stored.blocks[parent] == nil {
-      stored.orphans.append(block)
-      return turn.send(.wants(parent), to: source)
+      if !stored.orphans.contains(block) { stored.orphans.append(block) }
+      // The lowest that is missing: it may have been asked for in vain before.
+      var missing = parent
+      while let lower = stored.orphans.first(where: { $0.name == missing })?.parent { missing = lower }
+      return turn.send(.wants(missing), to: source)
     }
     stored.blocks[block.name] = block
+    if block.name.miner == me { stored.found = max(stored.found, block.name.number) }
     stored.longest = max(stored.longest, block.height)
+    if isAttacker { race(against: block, &turn) }
     // Of two chains of one length a node keeps the one that it heard of first.
-    if block.height > stored.chain.count, !settings.keepsFirst || block.parent == stored.chain.last {
+    if !isChasing, block.height > stored.chain.count, !settings.keepsFirst || block.parent == stored.chain.last {
       follow(block, &turn)
     }
     for orphan in stored.orphans where orphan.parent == block.name {
@@ -141,27 +161,19 @@ struct Nakamoto: NodeProgram {
       next = current.parent.flatMap { stored.blocks[$0] }
     }
     let kept = next?.height ?? 0
+    stored.hidden = 0
     if kept < stored.chain.count {
       turn.recordTruncate(from: kept + 1, term: Term(1))
       stored.chain.removeSubrange(kept...)
     }
     for block in branch.reversed() {
       stored.chain.append(block.name)
-      record(block, &turn)
+      Self.record(block, &turn)
     }
   }
 
-  private func record(_ block: Block, _ turn: inout Turn<Message, Timer>) {
+  private static func record(_ block: Block, _ turn: inout Turn<Message, Timer>) {
     turn.recordAppend(index: block.height, term: Term(1), value: block.name.text(turn.name(block.name.miner)))
-  }
-
-  /// "The race between the honest chain and an attacker chain" (§11): it is won when the attacker has caught up.
-  private mutating func publishIfAhead(_ turn: inout Turn<Message, Timer>) {
-    guard !stored.hasPublished, stored.honestHeight >= settings.confirmations, stored.chain.count >= stored.honestHeight
-    else { return }
-    stored.hasPublished = true
-    turn.recordNote("publishes \(stored.chain.count) blocks", code: "published")
-    for name in stored.chain { if let block = stored.blocks[name] { turn.broadcast(.block(block)) } }
   }
 
   /// Whether this node knows a longer chain than the one that it follows.

@@ -6,12 +6,9 @@ extension PBFT {
     "patience",
     "how long a replica waits for a command before it wants another primary; twice as long after each change",
     standard: .elapsed(.milliseconds(120)))
-  static let interval = {
-    var key = SettingKey(
-      "checkpointInterval", "how many commands lie between two checkpoints", standard: .integer(8), limits: 1...100_000)
-    key.isDrawn = false
-    return key
-  }()
+  static let interval = SettingKey(
+    "checkpointInterval", "how many commands lie between two checkpoints", standard: .integer(8), limits: 1...100_000
+  ).undrawn
   static let clientRetry = SettingKey(
     "clientRetry", "how long a client waits for an answer before it asks the next replica, or off",
     standard: .optionalElapsedRange(.milliseconds(150) ... .milliseconds(200)))
@@ -35,6 +32,7 @@ extension PBFT {
         bindingLiars: false)
     }
     entry.mostLiars = { ($0 - 1) / 3 }
+    entry.liveness = .answer.sparing { ($0 - 1) / 3 }
     return entry
   }()
 }

@@ -84,18 +84,17 @@ extension PBFT.Message: MessagePayload {
 extension PBFT: Falsifiable {
   static let falsehoods: [Lie] = [.equivocate]
 
-  /// Another command in its own name. What others have said is signed by them.
+  /// That there is no command for the place. It cannot make one up: clients sign theirs, as replicas sign what they say.
   func falsified(_ message: Message, by lie: Lie, for target: NodeID, _ random: inout Prng) -> Message? {
     guard lie == .equivocate, Liar.tellsOtherwise(target, by: me) else { return nil }
-    func other(_ command: Command) -> Command {
-      Command(text: otherCommand(than: command.text), number: command.number)
-    }
-    return switch message {
-    case .prePrepare(let view, let index, let command): .prePrepare(view: view, index: index, other(command))
-    case .prepare(let view, let index, let command): .prepare(view: view, index: index, other(command))
-    case .commit(let view, let index, let command): .commit(view: view, index: index, other(command))
-    default: nil
-    }
+    let other: Message =
+      switch message {
+      case .prePrepare(let view, let index, _): .prePrepare(view: view, index: index, .none)
+      case .prepare(let view, let index, _): .prepare(view: view, index: index, .none)
+      case .commit(let view, let index, _): .commit(view: view, index: index, .none)
+      default: message
+      }
+    return other == message ? nil : other
   }
 }
 

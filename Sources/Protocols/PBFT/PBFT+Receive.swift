@@ -7,17 +7,16 @@ extension PBFT {
     switch message {
     case .request(let command): want(command, &turn)
     case .prePrepare(let view, let index, let command):
-      guard source == primary(of: view), index > stored.stable else { return }
+      guard source == primary(of: view), index > floor else { return }
       guard view == stored.view, stored.isActive else {
         if view >= stored.view { early.append(Early(source: source, view: view, message: message)) }
         return
       }
-      // A backup that did not know of the command watches over it from now on.
-      if !stored.log.contains(command), !stored.wanted.contains(command) { stored.wanted.append(command) }
+      watch(over: command, &turn)
       accept(command, at: index, &turn)
-      watch(&turn)
     case .prepare(let view, let index, let command):
       guard source != primary(of: view), index > stored.stable else { return }
+      watch(over: command, &turn)
       change(view, index) { $0.prepares.add(command, by: source) }
       review(view, index, &turn)
     case .commit(let view, let index, let command):
@@ -39,6 +38,13 @@ extension PBFT {
     }
   }
 
+  /// A replica that did not know of a client's command waits for it from now on.
+  private mutating func watch(over command: Command, _ turn: inout Turn<Message, Timer>) {
+    guard command != .none, !stored.log.contains(command), !stored.wanted.contains(command) else { return }
+    stored.wanted.append(command)
+    watch(&turn)
+  }
+
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
     isWaiting = false
     guard !stored.wanted.isEmpty else { return }
@@ -46,7 +52,10 @@ extension PBFT {
     // What is waited for may have been executed by the others.
     histories = Tally()
     turn.broadcast(.fetch(after: stored.log.count))
-    leave(for: stored.view + 1, &turn)
+    // Only a view that a quorum wants can have failed (§4.5.2): who went on alone would run away from the others.
+    guard !stored.isActive, wanting(atLeast: stored.view) < quorum else { return leave(for: stored.view + 1, &turn) }
+    for command in stored.wanted { turn.broadcast(.request(command)) }
+    askForView(&turn)
   }
 
   // MARK: Checkpoints

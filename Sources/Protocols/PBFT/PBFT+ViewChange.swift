@@ -7,9 +7,16 @@ import Timelines
 extension PBFT {
   mutating func leave(for view: Int, _ turn: inout Turn<Message, Timer>) {
     guard view > stored.view || view == stored.view && stored.isActive else { return }
+    if isPrimary { turn.recordState(.follower, term: Term(stored.view), Cause("gives up the view")) }
     stored.view = view
     stored.isActive = false
     failures += 1
+    askForView(&turn)
+  }
+
+  /// Tells all that this replica wants the view for which it waits, and what it has prepared.
+  mutating func askForView(_ turn: inout Turn<Message, Timer>) {
+    let view = stored.view
     var prepared: [Certificate] = []
     for place in stored.places where place.index > stored.stable && isPrepared(place) && !settings.forgetsPrepared {
       guard let command = place.proposal else { continue }
@@ -31,12 +38,19 @@ extension PBFT {
     guard !farewells[place].said.contains(where: { $0.node == farewell.node }) else { return }
     farewells[place].said.append(farewell)
     // f + 1 cannot all be liars: somebody honest has waited too long.
-    if view > stored.view, farewells[place].said.count > settings.faulty { return leave(for: view, &turn) }
+    let later = farewells.map(\.view).filter { $0 > stored.view && wanting(atLeast: $0) > settings.faulty }
+    if let later = later.max() { return leave(for: later, &turn) }
     guard primary(of: view) == me, view == stored.view, farewells[place].said.count >= quorum else { return }
     let said = farewells[place].said
     turn.broadcast(.newView(view: view, said))
     begin(view, said, &turn)
   }
+
+  /// How many replicas are known to want this view or a later one.
+  func wanting(atLeast view: Int) -> Int { Set(farewells.filter { $0.view >= view }.flatMap(\.said).map(\.node)).count }
+
+  /// Up to here all was settled before the present view began, so that nothing is proposed there.
+  var floor: Int { max(stored.stable, stored.certificate.map(\.stable).max() ?? 0) }
 
   /// Everybody works out alike what the view begins with, so that its primary can leave nothing out, and whoever shows that so many want the
   /// view can begin it.

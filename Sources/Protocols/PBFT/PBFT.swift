@@ -153,7 +153,7 @@ struct PBFT: NodeProgram {
 
   private func answer(_ command: Command, _ turn: inout Turn<Message, Timer>) {
     guard let number = command.number, let text = stored.state.answer(to: number) else { return }
-    turn.respond(text, to: number, succeeded: true)
+    turn.tell(text, to: number)
   }
 
   /// Waits for what is wanted, or no longer.
@@ -172,7 +172,7 @@ struct PBFT: NodeProgram {
   mutating func propose(_ command: Command, _ turn: inout Turn<Message, Timer>) {
     let mine = stored.places.filter { $0.view == stored.view }
     guard !mine.contains(where: { $0.proposal == command }) else { return }
-    let index = max(mine.map(\.index).max() ?? 0, stored.log.count, stored.stable) + 1
+    let index = max(mine.filter { $0.proposal != nil }.map(\.index).max() ?? 0, stored.log.count, floor) + 1
     accept(command, at: index, &turn)
     turn.broadcast(.prePrepare(view: stored.view, index: index, command))
   }
@@ -251,6 +251,9 @@ struct PBFT: NodeProgram {
     answer(command, &turn)
     if stored.log.count % settings.interval == 0 { sayCheckpoint(&turn) }
   }
+
+  /// "The client waits for f + 1 replies from different replicas with the same result" (§4).
+  static func answersNeeded(_ settings: Settings) -> Int { settings.faulty + 1 }
 
   static func reading(_ command: String) -> ClientCommand? { ClientCommand(assignment: command) }
 }

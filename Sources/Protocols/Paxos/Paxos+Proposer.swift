@@ -64,7 +64,7 @@ extension Paxos {
     _ value: String, in ballot: Ballot, because message: MessageID?, _ turn: inout Turn<Message, Timer>
   ) {
     guard stored.decided == nil else { return }
-    stored.decided = value
+    stored.decision = Decided(ballot: ballot, value: value)
     attempt = nil
     turn.cancelTimer(.timeout)
     turn.cancelTimer(.backoff)

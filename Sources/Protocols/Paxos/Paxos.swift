@@ -25,7 +25,9 @@ public struct Paxos: NodeProgram {
     /// The acceptance with the highest ballot, never above `promised`; nil before the first.
     public internal(set) var accepted: Acceptance?
     /// What this node knows to be chosen. It changes only once, from nil.
-    public internal(set) var decided: String?
+    public var decided: String? { decision?.value }
+    /// The same with the ballot in which it was.
+    var decision: Decided?
   }
 
   /// A proposal that an acceptor has accepted. It is chosen once a majority has accepted the same.
@@ -112,6 +114,7 @@ public struct Paxos: NodeProgram {
   public static func reading(_ command: String) -> ClientCommand? { ClientCommand(assignment: command) }
 
   public mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
+    if turn.answerRead(command, number: number, from: [stored.decided]) { return }
     let request = Request(number: number, command: command)
     if !requests.contains(request) { requests.append(request) }
     if stored.decided != nil { return respond(&turn) }

@@ -13,6 +13,10 @@ extension QuorumStore {
     /// To the owner: I took this for you.
     case handoff(Held)
     case taken(Held)
+    /// The hashes of some nodes on one level of the tree over the keys that both should hold.
+    case tree(level: Int, nodes: [Int], hashes: [ContentHash])
+    /// Records of leaves that differ; `leaves` are those of which the sender wants the other side's.
+    case records([Held], leaves: [Int])
   }
 }
 
@@ -20,7 +24,7 @@ extension QuorumStore.Message: MessagePayload {
   static let kinds = [
     MessageKind("write", class: .append), MessageKind("written", class: .ok), MessageKind("read", class: .ask),
     MessageKind("value", class: .yes), MessageKind("repair", class: .other), MessageKind("handoff", class: .other),
-    MessageKind("taken", class: .ok),
+    MessageKind("taken", class: .ok), MessageKind("tree", class: .other), MessageKind("records", class: .other),
   ]
 
   var kind: Int {
@@ -32,6 +36,8 @@ extension QuorumStore.Message: MessagePayload {
     case .repair: 4
     case .handoff: 5
     case .taken: 6
+    case .tree: 7
+    case .records: 8
     }
   }
 
@@ -42,6 +48,8 @@ extension QuorumStore.Message: MessagePayload {
     case .value(_, let held), .repair(let held), .handoff(let held), .taken(let held): "\(held.key)=\(held.record.text)"
     case .read(_, let key): key
     case .written: ""
+    case .tree(let level, _, _): level == 0 ? "root" : "level \(level)"
+    case .records(let records, _): records.map { "\($0.key)=\($0.record.text)" }.joined(separator: ", ")
     }
   }
 }
@@ -87,7 +95,7 @@ struct ReadsSeeWrites: Invariant {
         guard let place = open.lastIndex(where: { $0.node == node && $0.number == number }),
           !open.remove(at: place).clock.isCovered(by: clock)
         else { continue }
-        return "request \(number) at \(names[Int(node.index)]) misses a write that was acknowledged before"
+        return "a read at \(names[Int(node.index)]) misses a write that was acknowledged before"
       }
     }
     return nil

@@ -7,6 +7,7 @@ extension QuorumStore {
   /// Hints wait on disk for their owners.
   mutating func start(_ turn: inout Turn<Message, Timer>) {
     if !stored.hints.isEmpty { turn.setTimer(.handoff, after: settings.handoff) }
+    planComparison(&turn)
   }
 
   mutating func receive(_ message: Message, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
@@ -21,6 +22,8 @@ extension QuorumStore {
     case .written(let number): hear(number, Answer(node: source, record: Record()), &turn)
     case .read(let number, let key): turn.send(.value(number: number, Held(key: key, record: known(key))), to: source)
     case .value(let number, let held): hear(number, Answer(node: source, record: held.record), &turn)
+    case .tree(let level, let nodes, let hashes): compare(hashes, of: nodes, on: level, with: source, &turn)
+    case .records(let records, let leaves): take(records, wanting: leaves, from: source, &turn)
     case .repair(let held): Self.merge(held.record, under: held.key, into: &stored.records)
     case .handoff(let held):
       Self.merge(held.record, under: held.key, into: &stored.records)

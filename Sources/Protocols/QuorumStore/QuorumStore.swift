@@ -24,6 +24,10 @@ struct QuorumStore: NodeProgram {
     var patience = Elapsed.milliseconds(50)
     /// How often what was taken for another node is offered to it.
     var handoff = Elapsed.milliseconds(100)
+    /// Whether only R or W of the N nodes are asked, drawn at random (Malkhi et al., "Probabilistic Quorum Systems", 2001).
+    var asksQuorumOnly = false
+    /// How long a node waits between two comparisons with another one; nil for none.
+    var antiEntropy: ClosedRange<Elapsed>?
     /// The mistake `answersEarly`: a write is acknowledged when W − 1 nodes have it.
     var answersEarly = false
     /// The mistake `forgetsWrites`: a node that crashes comes back empty.
@@ -52,7 +56,10 @@ struct QuorumStore: NodeProgram {
 
   /// Something that a client asked for and that is not over.
   struct Operation: Hashable, Sendable {
-    let number: Int
+    /// That of the client's request.
+    let request: Int
+    /// What its messages go by. It is drawn, so that late answers to an earlier attempt at the request count for nothing.
+    var number = 0
     let key: String
     let isRead: Bool
     /// What is written, or what has been read so far.
@@ -61,7 +68,14 @@ struct QuorumStore: NodeProgram {
     var answers: [Answer] = []
     var isAnswered = false
     /// Who has been asked.
-    var asked: [NodeID]
+    var asked: [NodeID] = []
+    /// For each node that should hold the key, who was asked last in its place.
+    var seats: [Seat] = []
+  }
+
+  struct Seat: Hashable, Sendable {
+    let owner: NodeID
+    var holder: NodeID
   }
 
   struct Answer: Hashable, Sendable {
@@ -79,6 +93,7 @@ struct QuorumStore: NodeProgram {
   enum Timer: Hashable, Sendable {
     case operation(Int)
     case handoff
+    case antiEntropy
   }
 
   let me: NodeID
@@ -99,32 +114,40 @@ struct QuorumStore: NodeProgram {
     settings.forgetsWrites ? Persistent(seen: stored.seen) : stored
   }
 
+  /// The preference list of a key: the N nodes that should hold it.
+  func owners(of key: String) -> [NodeID] { Array(ring.order(of: key).prefix(settings.copies)) }
+
   // MARK: Clients
 
   static func reading(_ command: String) -> ClientCommand? { StoreCommand(command).map { ClientCommand($0) } }
 
   mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
     switch StoreCommand(command) {
-    case .read(let key)?: begin(Operation(number: number, key: key, isRead: true, record: Record(), asked: []), &turn)
+    case .read(let key)?: begin(Operation(request: number, key: key, isRead: true, record: Record()), &turn)
     case .write(let key, let value)?: write(.value(value, at: turn.now), to: key, number, &turn)
     case .delete(let key)?: write(.deletion(at: turn.now), to: key, number, &turn)
     default: turn.respond("expected x=1, delete x or get x", to: number, succeeded: false, code: "malformed")
     }
   }
 
-  /// A write stands above all that this node has read or written under the key, and beside what it does not know of.
+  /// A write stands above all that this node holds, has read or has written under the key, and beside what it does not know of.
   private mutating func write(
     _ content: Entry.Content, to key: String, _ number: Int, _ turn: inout Turn<Message, Timer>
   ) {
-    var record = Self.find(key, in: stored.seen)
+    var record = Self.find(key, in: stored.seen).merged(with: known(key), conflicts: .siblings)
     _ = record.write(content, by: me, superseding: { _ in true })
     Self.merge(record, under: key, into: &stored.seen)
-    begin(Operation(number: number, key: key, isRead: false, record: record, asked: []), &turn)
+    begin(Operation(request: number, key: key, isRead: false, record: record), &turn)
   }
 
   private mutating func begin(_ operation: Operation, _ turn: inout Turn<Message, Timer>) {
     var operation = operation
-    operation.asked = Array(ring.order(of: operation.key).prefix(settings.copies))
+    operation.number = turn.random.draw(below: Int.max)
+    operation.asked = owners(of: operation.key)
+    while settings.asksQuorumOnly, operation.asked.count > (operation.isRead ? settings.reads : settings.writes) {
+      operation.asked.remove(at: turn.random.draw(below: operation.asked.count))
+    }
+    operation.seats = operation.asked.map { Seat(owner: $0, holder: $0) }
     operations.append(operation)
     steps.append(.began(number: operation.number, key: operation.key))
     for node in operation.asked where node != me { ask(node, operation, &turn) }
@@ -169,12 +192,13 @@ struct QuorumStore: NodeProgram {
   private mutating func finish(_ operation: Operation, _ turn: inout Turn<Message, Timer>) {
     guard operation.isRead else {
       steps.append(.wrote(number: operation.number, key: operation.key, operation.record.clock))
-      return turn.respond("ok", to: operation.number, succeeded: true)
+      return turn.respond("ok", to: operation.request, succeeded: true)
     }
     Self.merge(operation.record, under: operation.key, into: &stored.seen)
     steps.append(.read(number: operation.number, operation.record.clock))
     let text = operation.record.text
-    turn.respond(text, to: operation.number, succeeded: true, key: operation.key, value: text)
+    let value = operation.record.entries.isEmpty ? nil : text
+    turn.respond(text, to: operation.request, succeeded: true, key: operation.key, value: value)
   }
 
   /// All have answered, or there was time enough: those that gave a read something old hear what is new (§4.3).
@@ -195,12 +219,16 @@ struct QuorumStore: NodeProgram {
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
     switch timer {
     case .handoff: handOver(&turn)
+    case .antiEntropy: beginComparison(&turn)
     case .operation(let number):
       guard let place = operations.firstIndex(where: { $0.number == number }) else { return }
       let operation = operations[place]
-      if operation.isAnswered { return end(operation, &turn) }
+      // A write that has its quorum still owes the silent their copies.
+      if operation.isAnswered, operation.isRead { return end(operation, &turn) }
       guard settings.isSloppy, standIn(for: operation, at: place, &turn) else {
-        turn.respond("too few answers", to: number, succeeded: false, code: "no-quorum")
+        if !operation.isAnswered {
+          turn.respond("no quorum", to: operation.request, succeeded: false, code: "no-quorum")
+        }
         return end(operation, &turn)
       }
       turn.setTimer(.operation(number), after: settings.patience)
@@ -211,10 +239,14 @@ struct QuorumStore: NodeProgram {
   private mutating func standIn(
     for operation: Operation, at place: Int, _ turn: inout Turn<Message, Timer>
   ) -> Bool {
-    let silent = operation.asked.filter { node in !operation.answers.contains { $0.node == node } }
+    let silent = operation.seats.indices.filter { seat in
+      !operation.answers.contains { $0.node == operation.seats[seat].holder }
+    }
     let others = ring.order(of: operation.key).filter { !operation.asked.contains($0) }
-    guard !others.isEmpty else { return false }
-    for (owner, node) in zip(silent, others) {
+    guard !others.isEmpty, !silent.isEmpty else { return false }
+    for (seat, node) in zip(silent, others) {
+      let owner = operation.seats[seat].owner
+      operations[place].seats[seat].holder = node
       operations[place].asked.append(node)
       if node != me {
         ask(node, operation, for: owner, &turn)

@@ -9,10 +9,10 @@ capabilities:
   rumors: false
 quorums: {read: reads, write: writes}
 strip: {question: quorum, nobody: none, asks: quorum}
+# Not `linearizable`: siblings are no fault here.
 rules:
   - no receive before its send
   - every receive has a send
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
-  - linearizable

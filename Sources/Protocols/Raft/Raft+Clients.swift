@@ -13,7 +13,7 @@ extension Raft {
       let code = leader == nil ? "no-leader-known" : "not-leader"
       return turn.respond(text, to: number, succeeded: false, code: code, leader: leader)
     }
-    if let known = machine.answer(to: number) { return tell(known, to: number, &turn) }
+    if let known = machine.answer(to: number) { return turn.tell(known, to: number) }
     // Asked again while at it: the answer is on its way.
     if unanswered.contains(number) { return }
     unanswered.append(number)
@@ -26,12 +26,7 @@ extension Raft {
   mutating func answer(_ request: Int?, _ text: String, _ turn: inout Turn<Message, Timer>) {
     guard let request, let index = unanswered.firstIndex(of: request) else { return }
     unanswered.remove(at: index)
-    tell(text, to: request, &turn)
-  }
-
-  private func tell(_ answer: String, to number: Int, _ turn: inout Turn<Message, Timer>) {
-    let said = ClientCommand(assignment: answer)
-    turn.respond(answer, to: number, succeeded: true, key: said?.key, value: said?.value)
+    turn.tell(text, to: request)
   }
 
   /// "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term" (§8):

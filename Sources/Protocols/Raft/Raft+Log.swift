@@ -45,8 +45,12 @@ extension Raft {
   public static func promises(on timer: Timer) -> Bool { false }
 
   public static func recordLoss(of lost: Persistent, keeping kept: Persistent, _ turn: inout Turn<Message, Timer>) {
-    guard kept.log.count < lost.log.count else { return }
-    turn.recordTruncate(from: kept.log.count + 1, term: lost.log[kept.log.count].term)
+    // What was lost may have overwritten entries, which are back now.
+    let common = zip(lost.log, kept.log).prefix { $0 == $1 }.count
+    if common < lost.log.count { turn.recordTruncate(from: common + 1, term: lost.log[common].term) }
+    for (index, entry) in kept.log.enumerated().dropFirst(common) {
+      turn.recordAppend(index: index + 1, term: entry.term, value: entry.command)
+    }
   }
 
   /// Records the entries that the settings gave the log.

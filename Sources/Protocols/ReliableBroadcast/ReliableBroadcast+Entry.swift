@@ -27,6 +27,12 @@ extension ReliableBroadcast {
       let half = Elapsed(microseconds: duration.microseconds / 2)
       return [Directive(.at(.zero + stream.draw(in: .zero...half)), .request("x=1", to: .named(nodes[0])))]
     }
+    // Totality; and what an honest sender that stays up says is delivered.
+    entry.liveness = Liveness(failure: "a node has not delivered") { run, nodes in
+      let isOwed = nodes.contains(NodeID(0)) || run.events.contains { $0.kind == .decide && nodes.contains($0.node) }
+      return !isOwed || Liveness.decision.isKept(run, nodes)
+    }.sparing { ($0 - 1) / 3 }
+    entry.liveness?.needsEveryMessage = true
     return entry
   }()
 }

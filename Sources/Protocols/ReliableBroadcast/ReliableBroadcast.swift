@@ -57,6 +57,7 @@ struct ReliableBroadcast: NodeProgram {
   private var echoesNeeded: Int { settings.smallEchoes ? settings.faulty + 1 : (nodeCount + settings.faulty) / 2 + 1 }
 
   mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Never>) {
+    if turn.answerRead(command, number: number, from: [stored.delivered]) { return }
     guard me == NodeID(0) else {
       return turn.respond("ask \(turn.name(NodeID(0)))", to: number, succeeded: false, code: "wrong-node")
     }

@@ -8,6 +8,8 @@ extension Store {
     entry.clients = { nodes, duration, stream in
       StoreClients.directives(nodes: nodes, duration: duration, &stream)
     }
+    // Exchanges may go round a ring, which any node that is down breaks.
+    entry.liveness = .convergence.sparing { _ in 0 }
     return entry
   }()
 }

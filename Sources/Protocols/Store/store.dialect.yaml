@@ -27,3 +27,21 @@ machine:
     - {from: empty, to: holding records, cause: hears a record}
     - {from: holding records, to: in conflict, cause: finds concurrent writes}
     - {from: in conflict, to: holding records, cause: a later write settles it}
+# All but `linearizable`: it promises that replicas converge, and no more.
+rules:
+  - leaders have all that is committed
+  - one decision
+  - decisions were asked for
+  - no honest node accused
+  - evidence was seen
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded
+  - leaders only append
+  - logs match
+  - commits agree
+  - no receive before its send
+  - every receive has a send
+  - one leader per term
+  - one vote per term
+  - terms never decrease

@@ -20,6 +20,10 @@ public struct TwoPhaseCommit: NodeProgram {
     public internal(set) var phase = Phase.working
     /// Transaction manager only: who is prepared, each once.
     public internal(set) var prepared: [NodeID] = []
+    /// What a client has asked this resource manager for; it holds once the transaction has committed.
+    var command: String?
+    /// The number of that request.
+    var request: Int?
   }
 
   /// Where a node stands in the transaction. The transaction manager goes from working to an end at once.
@@ -92,10 +96,22 @@ public struct TwoPhaseCommit: NodeProgram {
     guard me != manager else {
       return turn.respond("ask a resource manager", to: number, succeeded: false, code: "wrong-node")
     }
+    if stored.request == number {
+      unanswered = [number]
+      if hasEnded { answerClients(&turn) }
+      return
+    }
+    if let key = ClientCommand.key(readBy: command), stored.phase == .prepared,
+      stored.command.flatMap(ClientCommand.init(assignment:))?.key == key
+    {
+      return turn.respond("\(key) is locked", to: number, succeeded: false, code: "locked")
+    }
+    if turn.answerRead(command, number: number, from: hasCommitted ? [stored.command] : []) { return }
     guard stored.phase == .working else {
       return turn.respond("too late", to: number, succeeded: false, code: "too-late")
     }
     unanswered.append(number)
+    (stored.command, stored.request) = (command, number)
     prepare(&turn)
   }
 
@@ -163,11 +179,13 @@ public struct TwoPhaseCommit: NodeProgram {
   }
 
   /// Who knows the end tells it. A resource manager that is not prepared yet can still see to it that there is one: it aborts.
+  /// A transaction manager that has not heard from the asker has it say again that it is prepared.
   private mutating func answerInquiry(of node: NodeID, _ turn: inout Turn<Message, Timer>) {
     if stored.phase == .working, me != manager {
       end(.aborted, because: turn.message, &turn)
       turn.send(.refused, to: manager)
     }
+    if stored.phase == .working, !stored.prepared.contains(node) { turn.send(.prepare, to: node) }
     if hasEnded { turn.send(.outcome(hasCommitted), to: node) }
   }
 
@@ -199,6 +217,10 @@ public struct TwoPhaseCommit: NodeProgram {
     turn.cancelTimer(.patience)
     turn.cancelTimer(.inquiry)
     turn.recordDecide(self.outcome, because: message)
+    answerClients(&turn)
+  }
+
+  private mutating func answerClients(_ turn: inout Turn<Message, Timer>) {
     for number in unanswered {
       turn.respond(self.outcome, to: number, succeeded: hasCommitted, code: hasCommitted ? "" : "aborted")
     }

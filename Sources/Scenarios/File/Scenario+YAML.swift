@@ -40,6 +40,10 @@ extension Scenario {
       lines.append("expect:")
       lines += expectations.map { "  - \(yamlText("\($0)"))" }
     }
+    if let lesson {
+      let claims = flow(lesson.claims.map { yamlText("\($0)") })
+      lines.append("lesson: \(table([("says", yamlText(lesson.text)), ("claims", claims)]))")
+    }
     lines.append("figure: \(yamlText(figure))")
     return lines.joined(separator: "\n") + "\n"
   }
@@ -78,6 +82,7 @@ extension Directive {
     case .crash(let node): pairs.append(("crash", reference(node)))
     case .restart(let node): pairs.append(("restart", reference(node)))
     case .wipe(let node): pairs.append(("wipe", reference(node)))
+    case .setDisk(let node, let condition): pairs += [("disk", condition.text), ("of", reference(node))]
     case .stepClock(let node, let step):
       pairs += [("clockStep", step < .zero ? "-\(text(.zero - step))" : text(step)), ("of", reference(node))]
     case .pause(let node): pairs.append(("pause", reference(node)))

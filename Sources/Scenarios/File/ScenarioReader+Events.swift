@@ -4,7 +4,8 @@ import Timelines
 
 extension ScenarioReader {
   static let actionKeys = [
-    "crash", "restart", "wipe", "pause", "resume", "clockRate", "clockStep", "partition", "heal", "propose", "stop",
+    "crash", "restart", "wipe", "disk", "pause", "resume", "clockRate", "clockStep", "partition", "heal", "propose",
+    "stop",
   ]
   /// Keys that go with an action.
   static let companionKeys = ["of", "to", "oneWay"]
@@ -22,7 +23,8 @@ extension ScenarioReader {
       throw error(
         map[given[1]] ?? node, "'\(given[1])' beside '\(given[0])'", "one action in an event; write two events")
     }
-    let companions = ["clockRate": ["of"], "clockStep": ["of"], "partition": ["oneWay"], "propose": ["to"]][key] ?? []
+    let companions =
+      ["disk": ["of"], "clockRate": ["of"], "clockStep": ["of"], "partition": ["oneWay"], "propose": ["to"]][key] ?? []
     for companion in Self.companionKeys where !companions.contains(companion) {
       if let misplaced = map[companion] {
         throw error(misplaced, "'\(companion)' beside '\(key)'", "no such key there")
@@ -70,6 +72,10 @@ extension ScenarioReader {
         text.hasPrefix("-") ? elapsed(String(text.dropFirst())).map { .zero - $0 } : elapsed(text)
       }
       return .stepClock(try reference(node, nodes), step ?? .zero)
+    case "disk":
+      guard let node = map["of"] else { throw map.error("disk without a node", expected: "of: A beside it") }
+      let condition = try self.value(map, key, "full, corrupt, sound, or such as slow by 200ms", DiskCondition.init)
+      return .setDisk(try reference(node, nodes), condition ?? .sound)
     case "wipe": return .wipe(try reference(value, nodes))
     case "partition":
       return .partition(try sides(value, nodes), oneWay: try map.flag("oneWay"))

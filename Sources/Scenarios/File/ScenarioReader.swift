@@ -27,7 +27,7 @@ extension Scenario {
 struct ScenarioReader {
   static let keys = [
     "title", "summary", "protocol", "nodes", "seed", "duration", "network", "machines", "clients", "settings", "events",
-    "faults", "expect", "figure",
+    "faults", "expect", "lesson", "figure",
   ]
 
   let file: String
@@ -57,17 +57,32 @@ struct ScenarioReader {
       scenario.events.append(try directive(event, nodes: nodes, duration: scenario.duration))
     }
     if let faults = top["faults"] { scenario.faults = try budget(faults, duration: scenario.duration) }
-    for item in try top.list("expect") {
+    scenario.expectations = try expectations(top.list("expect"), nodes: nodes)
+    if let lesson = top["lesson"] { scenario.lesson = try self.lesson(lesson, nodes: nodes) }
+    if let figure = try top.string("figure") { scenario.figure = figure }
+    return scenario
+  }
+
+  private func expectations(_ items: [Node], nodes: [String]) throws(ScenarioError) -> [Expectation] {
+    var expectations: [Expectation] = []
+    for item in items {
       guard let text = item.text else {
         throw error(
           item, ScenarioMap.describe(item),
           "an expectation such as 'leader within 500ms', in quotes if it contains ': '")
       }
-      scenario.expectations.append(
+      expectations.append(
         try phrase(at: item) { () throws(PhraseError) in try Expectation.reading(text, nodes: nodes) })
     }
-    if let figure = try top.string("figure") { scenario.figure = figure }
-    return scenario
+    return expectations
+  }
+
+  private func lesson(_ node: Node, nodes: [String]) throws(ScenarioError) -> AuthorsLesson {
+    if let text = node.text { return AuthorsLesson(text) }
+    let map = try ScenarioMap(
+      node, file: file, expected: "a headline, or a table such as {says: B wins, claims: [leader is B]}")
+    try map.allow(["says", "claims"])
+    return AuthorsLesson(try map.required("says"), claims: try expectations(map.list("claims"), nodes: nodes))
   }
 
   // MARK: The whole

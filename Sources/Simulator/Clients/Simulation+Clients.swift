@@ -110,6 +110,8 @@ struct ClientRequest: Sendable {
   var refusals = 0
   /// Whether the node that was asked last has said no.
   var isRefused = false
+  /// The first yes of every node that has said one.
+  var witnesses: [ClientReply] = []
   /// Whether that has its answer, or has given up.
   var isOver = false
 }

@@ -33,6 +33,10 @@ struct ClientState: Sendable {
   var stream: Prng
   /// How many operations it has begun.
   var begun = 0
+  /// When it began the last one.
+  var lastBegun = Instant.zero
+  /// The node that served it last: its session stays there until that fails.
+  var server: NodeID?
 }
 
 extension Simulation {
@@ -70,13 +74,20 @@ extension Simulation {
     let text = client.commands[clients[index].begun % client.commands.count]
     let request = requests.count
     clients[index].begun += 1
+    clients[index].lastBegun = now
     requests.append(ClientRequest(command: text.replacing("{n}", with: "\(request + 1)"), lastNode: nil, client: index))
     turn.answers.append(ClientAnswer(isAwaited: true))
     record(.invoke, of: request)
     if case .every(let delay) = client.pace {
-      run(.begin(client: index), at: now + clients[index].stream.draw(from: delay))
+      planNext(of: index, after: delay)
     }
-    ask(request, at: nextNode(for: request))
+    ask(request, at: clients[index].server ?? nextNode(for: request))
+  }
+
+  /// Where no time at all would lie between two operations a millisecond does, or the run would never leave that instant.
+  private mutating func planNext(of client: Int, after delay: Delay) {
+    let time = now + clients[client].stream.draw(from: delay)
+    run(.begin(client: client), at: time > clients[client].lastBegun ? time : time + .milliseconds(1))
   }
 
   private func nextNode(for request: Int) -> NodeID {
@@ -131,7 +142,14 @@ extension Simulation {
   private mutating func hear(_ reply: ClientReply) {
     let request = reply.request
     if requests[request].isOver { return }
-    if reply.succeeded { return end(request, .ok, value: reply.value) }
+    if reply.succeeded {
+      if !requests[request].witnesses.contains(where: { $0.node == reply.node }) {
+        requests[request].witnesses.append(reply)
+      }
+      let alike = requests[request].witnesses.count { $0.value == reply.value }
+      if alike >= Program.answersNeeded(settings) { end(request, .ok, value: reply.value) }
+      return
+    }
     if reply.isFinal { requests[request].refusals += 1 }
     // A no of an earlier node changes nothing: another one is being asked.
     guard reply.node == requests[request].lastNode, !requests[request].isRefused else { return }
@@ -154,16 +172,18 @@ extension Simulation {
   private mutating func end(_ request: Int, _ phase: OperationPhase, value: String? = nil) {
     requests[request].isOver = true
     record(phase, of: request, value: value)
-    guard let index = requests[request].client, case .after(let delay) = network.clients[index].pace else { return }
-    run(.begin(client: index), at: now + clients[index].stream.draw(from: delay))
+    guard let index = requests[request].client else { return }
+    clients[index].server = phase == .ok ? requests[request].lastNode : nextNode(for: request)
+    guard case .after(let delay) = network.clients[index].pace else { return }
+    planNext(of: index, after: delay)
   }
 
   private mutating func record(_ phase: OperationPhase, of request: Int, value: String? = nil) {
     let (state, command) = (requests[request], Program.reading(requests[request].command))
     func label(_ text: String?) -> LabelID? { text.map { turn.timeline.intern($0) } }
-    let function = label(command?.function) ?? .empty
+    let function = turn.timeline.intern(command?.function ?? state.command)
     let operation = Operation(
-      phase, number: request + 1, function: function, key: label(command?.key), value: label(value ?? command?.value),
+      phase, number: request + 1, function: function, key: label(command?.key), value: label(command?.value ?? value),
       process: label(state.client.map { network.clients[$0].name }))
     turn.timeline.recordOperation(operation, at: now)
   }

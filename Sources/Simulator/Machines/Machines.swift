@@ -14,6 +14,10 @@ public struct Machines: Hashable, Sendable {
   /// The mistake that `fsync` is there to avoid: nodes answer before their disk has written what the answer promises, and a crash loses
   /// it.
   public var answersEarly: Bool
+  /// The mistake of taking a corrupt write for a torn one: the node drops it with all after it and starts, though it has promised what
+  /// they say (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", 2018). Otherwise it stays down until its disk is
+  /// replaced.
+  public var dropsCorrupt = false
 
   /// A node that is slower than the others.
   public struct Factor: Hashable, Sendable {
@@ -46,10 +50,8 @@ public struct Machines: Hashable, Sendable {
   var batch: [Pending] = []
   /// When the batch is done, as the sequence number of that happening; nil when there is none.
   var due: UInt64?
-}
-
-/// What is on its way to the disk of a node that does not wait for it.
-@usableFromInline struct Unwritten<Persistent> {
-  var due: Instant
-  var state: Persistent
+  /// How long the batch waits for the disk; zero when it does not.
+  var writing = Elapsed.zero
+  /// When the batch is done.
+  var end = Instant.zero
 }

@@ -14,14 +14,18 @@ extension Simulation {
   private mutating func work(at node: Int) {
     while desks[node].due == nil, !desks[node].waiting.isEmpty {
       let first = desks[node].waiting[0]
-      let writes = network.machines.disk != nil && !network.machines.answersEarly && changesDisk(first, of: node)
+      if !disks.isEmpty, disks[node].isFull, changesDisk(first, of: node) {
+        return crash(NodeID(node), reason: "its disk is full", code: DiskNote.full.rawValue)
+      }
+      let writes = waitsForDisk(node) && isPromise(first, of: node) && changesDisk(first, of: node)
       // One write is enough for all that waits.
       let count = writes ? desks[node].waiting.count : 1
       var length = Elapsed.zero
       if let service = network.machines.service {
         for _ in 0..<count { length = length + machineStream.draw(from: service) }
       }
-      if writes, let disk = network.machines.disk { length = length + machineStream.draw(from: disk) }
+      let writing = writes ? drawWrite(of: node) : .zero
+      length = length * factor(of: node) + writing
       let batch = Array(desks[node].waiting.prefix(count))
       desks[node].waiting.removeFirst(count)
       guard length > .zero else {
@@ -30,11 +34,12 @@ extension Simulation {
       }
       desks[node].batch = batch
       desks[node].due = sequence
-      enqueue(.desk, at: now + length * factor(of: node), slot: UInt32(node))
+      (desks[node].writing, desks[node].end) = (writing, now + length)
+      enqueue(.desk, at: now + length, slot: UInt32(node))
     }
   }
 
-  private func factor(of node: Int) -> Int64 {
+  func factor(of node: Int) -> Int64 {
     guard !network.machines.slow.isEmpty else { return 1 }
     let name = turn.timeline.name(NodeID(node))
     return Int64(network.machines.slow.last { $0.node == name }?.times ?? 1)
@@ -51,6 +56,8 @@ extension Simulation {
     }
     let batch = desks[node].batch
     desks[node].batch = []
+    if desks[node].writing > .zero { note(.synced, "disk \(desks[node].writing)", at: node) }
+    desks[node].writing = .zero
     for pending in batch { handle(pending) }
     // Something in the batch may have stopped the run's node.
     guard desks[node].due == pending.sequence else { return }
@@ -77,64 +84,11 @@ extension Simulation {
     return desks[node].batch + desks[node].waiting
   }
 
-  // MARK: Disks
-
-  /// Whether the program would have something else on disk after it: tried on a copy, of which nothing remains.
-  private func changesDisk(_ pending: Pending, of node: Int) -> Bool {
-    var program = states[node]
-    var trial = Turn<Program.Payload, Program.Timer>(like: turn, node: NodeID(node))
-    switch pending.kind {
-    case .delivery:
-      let parcel = parcels[pending.slot]
-      guard program.admits(parcel.payload, from: parcel.source, &trial) else { return false }
-      program.receive(parcel.payload, from: parcel.source, &trial)
-    case .timer:
-      guard let armed = timers[node].first(where: { $0.sequence == pending.sequence }),
-        Program.promises(on: armed.timer)
-      else { return false }
-      program.expire(armed.timer, &trial)
-    case .request:
-      let call = calls[pending.slot]
-      program.request(requests[call.request].command, number: call.request + 1, &trial)
-    default: return false
-    }
-    return Program.mustStore(program.persistent, after: states[node].persistent)
-  }
-
-  /// Where nodes do not wait for their disks: what the node's handler has changed will be written in a while.
-  @usableFromInline
-  mutating func writeLater(of node: Int) {
-    guard let disk = network.machines.disk, network.machines.answersEarly else { return }
-    let state = states[node].persistent
-    guard let last = unwritten[node].last, Program.mustStore(state, after: last.state) else { return }
-    let due = max(now, last.due) + machineStream.draw(from: disk) * factor(of: node)
-    // Only the last that is written by now can be what a crash leaves.
-    let written = unwritten[node].lastIndex { $0.due <= now } ?? 0
-    unwritten[node].removeFirst(written)
-    unwritten[node].append(Unwritten(due: due, state: state))
-  }
-
-  /// What a crash leaves on the disk of a node.
-  mutating func storedState(of node: Int) -> Program.Persistent {
-    let state = states[node].persistent
-    guard !unwritten.isEmpty, let written = unwritten[node].last(where: { $0.due <= now }) else { return state }
-    unwritten[node] = [written]
-    if Program.mustStore(state, after: written.state) {
-      turn.node = NodeID(node)
-      Program.recordLoss(of: state, keeping: written.state, &turn)
-    }
-    return written.state
-  }
-
-  /// Makes desks and remembers what is on disk at the start, where the machines need time.
+  /// Makes desks and disks, where machines need time or something happens to a disk.
   mutating func prepareMachines() {
-    guard network.machines != Machines() else { return }
-    if network.machines.service != nil || network.machines.disk != nil && !network.machines.answersEarly {
-      // A single node has nobody to answer to but its clients, and writes at once.
-      if states.count > 1 || network.machines.service != nil { desks = states.map { _ in Desk() } }
-    }
-    if network.machines.disk != nil, network.machines.answersEarly {
-      unwritten = states.map { [Unwritten(due: .zero, state: $0.persistent)] }
-    }
+    let hasFaults = directives.contains { if case .setDisk = $0.action { true } else { false } }
+    let machines = network.machines
+    if hasFaults || machines.disk != nil || machines.service != nil { desks = states.map { _ in Desk() } }
+    if hasFaults || machines.disk != nil { disks = states.map { Disk(holding: $0.persistent) } }
   }
 }

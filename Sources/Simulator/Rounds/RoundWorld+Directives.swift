@@ -46,7 +46,7 @@ extension RoundWorld {
     case .restart(let reference): turn(reference, to: .running, unless: [.running, .paused]) { .restart($0) }
     case .pause(let reference): turn(reference, to: .paused, unless: [.paused, .crashed]) { .pause($0) }
     case .resume(let reference): turn(reference, to: .running, unless: [.running, .crashed]) { .resume($0) }
-    case .setClockRate, .stepClock, .wipe: break
+    case .setClockRate, .stepClock, .wipe, .setDisk: break
     case .partition(let sides, let oneWay): cut(sides, oneWay: oneWay)
     case .heal:
       for cut in cuts { note(.heal(cut.index)) }

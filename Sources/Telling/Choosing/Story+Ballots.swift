@@ -66,7 +66,8 @@ extension Story {
   }
 
   private func decisionRemarks() -> [Draft] {
-    guard let first = episodes.firstDecision() else { return [] }
+    guard var first = episodes.firstDecision() else { return [] }
+    if !isShown(first.request?.attempts.first?.node) { first.request = nil }
     let (node, at) = (first.decision.node, first.decision.at)
     var drafts = [Draft(DecidesFirst(first: first, majority: majority), at: at, node: node, Weight.decidesFirst)]
     if let spread = facts.decisions.first, facts.decisions.count == 1, facts.nodes.count > 1,

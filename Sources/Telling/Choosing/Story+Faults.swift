@@ -104,6 +104,17 @@ extension Story {
     }
   }
 
+  /// The first few; where a rule is broken, the last ones before that, which may be why.
+  func diskRemarks() -> [Draft] {
+    let breach = facts.violations.first?.at
+    let told =
+      breach.map { breach in facts.diskFaults.filter { $0.at <= breach }.suffix(2) } ?? facts.diskFaults.prefix(3)
+    return told.map { fault in
+      let weight = Weight.disk(losesPromises: [.wiped, .unsynced, .dropped].contains(fault.kind))
+      return Draft(DiskChanges(fault: fault), at: fault.at, node: fault.node, weight)
+    }
+  }
+
   /// Leaders that make way.
   func handoverRemarks() -> [Draft] {
     facts.handovers.prefix(4).enumerated().map { index, handover in

@@ -5,6 +5,10 @@ import Timelines
 extension Story {
   /// The lesson of the run: the gravest that applies and that some wording brings into one line.
   func headline() -> (sentence: any Headline, text: String) {
+    if run.isWhole, facts.shown == nil, let lesson = GivenLesson(of: facts.header) {
+      let sentence = AuthorSays(lesson: lesson)
+      return (sentence, sentence.wordings(in: words)[0])
+    }
     let isOfDecree = words.dialect.capabilities.has(.decree)
     for lesson in Lesson.allCases where words.dialect.lessons.contains(lesson.rawValue) {
       if isOfDecree, !lesson.isOfDecrees { continue }
@@ -13,7 +17,7 @@ extension Story {
       }
     }
     let operations = facts.timeline.operations
-    if !operations.isEmpty, facts.messages.sent + facts.messages.unsent == 0 {
+    if !operations.isEmpty, run.isWhole || facts.isImported, facts.messages.sent + facts.messages.unsent == 0 {
       let done = OperationsCounted(operations: Count("operations", operations.count))
       return (done, done.wordings(in: words)[0])
     }
@@ -38,7 +42,9 @@ extension Story {
     case .office: office()
     case .reconciliation: reconciliation()
     case .history: history()
-    case .forks: facts.shown == nil ? facts.blockTree.map(BlocksLost.init) : nil
+    case .forks:
+      facts.shown == nil && facts.begin == .zero
+        ? facts.blockTree.map { BlocksLost(tree: $0, attacker: Attacker(in: $0, of: facts)) } : nil
     case .decidingBallot: decidingBallot()
     case .endOfTransaction: endOfTransaction()
     case .unsafeMajority: unsafeMajority()
@@ -132,7 +138,7 @@ extension Story {
   }
 
   /// Nothing happened but that commands were committed.
-  private func replication() -> (any Headline)? {
+  func replication() -> (any Headline)? {
     let commands = episodes.commands
     guard !commands.isEmpty, facts.elections.count <= 1, facts.leaderships.count == 1, facts.outages.isEmpty,
       facts.cuts.isEmpty

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 
 // What clients read and wrote, where the dialect has registers.
@@ -5,10 +6,19 @@ import Facts
 extension Story {
   func history() -> (any Headline)? {
     guard run.isWhole, facts.shown == nil else { return nil }
-    return switch facts.unexplainedHistory {
-    case .staleRead(let missed): StaleRead(missed: missed)
-    case .operation(let operation): FitsNoOrder(operation: operation)
-    case nil: nil
-    }
+    if let missed = facts.staleReads.first { return StaleRead(missed: missed) }
+    if let operation = facts.unexplainedOperation { return FitsNoOrder(operation: operation) }
+    return RequestsServed.of(facts)
+  }
+}
+
+extension RequestsServed {
+  /// Nil where nobody asks for anything, and where there are no registers.
+  static func of(_ facts: RunFacts) -> RequestsServed? {
+    guard facts.dialect.capabilities.has(.registers), !facts.requests.isEmpty else { return nil }
+    return RequestsServed(
+      done: Count("requests done", facts.requests.count(where: \.succeeded)),
+      refused: Count("refused requests", facts.refusedRequests),
+      stale: Count("stale reads", facts.staleReads.count))
   }
 }

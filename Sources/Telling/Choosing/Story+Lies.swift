@@ -22,20 +22,12 @@ extension Story {
         liar: facts.liars.first { $0.node == suspect })
     }
     if let equivocation = facts.equivocations.first(where: \.isHeard) {
+      let isWhole = run.isWhole && facts.shown == nil
       return LiarUnaccused(
-        tales: facts.tales(of: equivocation), isNoticed: !accusations.doubts.isEmpty, agreed: agreedByTheHonest)
+        tales: facts.tales(of: equivocation), isNoticed: !accusations.doubts.isEmpty,
+        agreed: isWhole ? facts.agreedByTheHonest : nil, committed: isWhole ? facts.onlyCommitment : nil)
     }
     return FalsifiedUnaccused(liars: facts.liars)
-  }
-
-  /// What all honest nodes have decided alike, whatever the liars told them; nil when some have not decided.
-  private var agreedByTheHonest: Spread? {
-    guard run.isWhole, facts.shown == nil, words.dialect.capabilities.has(.witnesses) else { return nil }
-    let liars = facts.liars.map(\.node)
-    let honest = facts.timeline.nodeIDs.filter { !liars.contains($0) }
-    let decisions = facts.decisions.filter { !$0.nodes.allSatisfy(liars.contains) }
-    guard decisions.count == 1, honest.count > 1, honest.allSatisfy(decisions[0].nodes.contains) else { return nil }
-    return decisions[0]
   }
 
   /// The two tales for which a liar was found out: those that the evidence holds, otherwise the first that two nodes heard.

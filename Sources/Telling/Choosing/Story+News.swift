@@ -10,6 +10,9 @@ extension Story {
       return decision.nodes.count > 1
         ? DecideBy(decision: decision, nodes: Count("nodes", facts.nodes.count)) : nil
     }
+    if facts.tellsOfDecisions, facts.decisions.isEmpty, run.isWhole, facts.shown == nil, facts.messages.sent > 0 {
+      return NoneDecides(decisions: Count("decisions", 0), messages: facts.messages)
+    }
     guard let item = facts.spreads.first, !facts.hasRoles else { return nil }
     if facts.spreads.count > 1 { return itemsEverywhere }
     return SpreadLesson(spread: SpreadFacts(item, facts), method: nil)

@@ -29,6 +29,9 @@ extension Story {
       return LeaderFalls(fall: fall)
     }
     guard let first = facts.leaderships.first else { return nil }
+    // Equal commands that a backup has passed on cannot be told apart, and would be missing from the count.
+    let areAllKnown = run.isWhole && episodes.commands.count == facts.commitments.count
+    if first.stretch.isFromStart, areAllKnown, let committed = replication() { return committed }
     return first.stretch.isFromStart && facts.leaderships.count == 1
       ? LeadsThroughout(leadership: first, run: run)
       : OfficeTaken(leadership: first, highest: HighestTerm(first.term, in: facts))

@@ -51,7 +51,8 @@ struct Story {
   /// Every teller contributes.
   func allRemarks() -> [Draft] {
     var drafts =
-      cutRemarks() + outageRemarks() + memberRemarks() + hindranceRemarks() + handoverRemarks() + clockRemarks()
+      cutRemarks() + diskRemarks() + outageRemarks() + memberRemarks() + hindranceRemarks() + handoverRemarks()
+      + clockRemarks()
       + violationRemarks()
       + lieRemarks()
     if words.dialect.capabilities.has(.decree) {

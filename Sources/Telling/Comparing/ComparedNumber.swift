@@ -14,6 +14,9 @@ public struct ComparedNumber: Sendable {
   /// By run.
   public var values: [Int64?] { compared.values }
 
+  /// Whether every run tells of what is measured.
+  var isOfAll: Bool { !isTold.contains(false) }
+
   /// Whether two runs have different values, or a run waits for something to its end that happens in another.
   var isLesson: Bool {
     let known = values.compactMap(\.self)
@@ -39,8 +42,8 @@ public struct ComparedNumber: Sendable {
       if !areOfOneSystem, measure.name == "max-term" { continue }
       // How many nodes something reached says nothing where there are more of them.
       if !isOfOneSize, ["coverage", "nodes-that-decide"].contains(measure.name) { continue }
-      // Where all decide, or all keep logs, there are numbers of that.
-      if measure.name == "time-to-agreement", Set(facts.map(\.tellsOfDecisions)).count == 1 { continue }
+      // Who is elected by nobody has no such time.
+      if measure.name == "time-without-writes", !facts.allSatisfy(\.dialect.capabilities.hasVotes) { continue }
       guard facts.allSatisfy({ $0.dialect.measures.contains(measure.name) }) else { continue }
       let number = ComparedNumber(measure, facts, labels)
       // What only one run tells of is no difference.
@@ -84,7 +87,8 @@ public struct ComparedNumber: Sendable {
   /// From the gravest to the plainest. Where the observation ended is no result.
   static let measures: [Measure] = {
     let order = [
-      "violations", "terms-led-twice", "lost-writes", "detections", "refused", "elections", "split-votes", "ballots",
+      "violations", "terms-led-twice", "lost-writes", "stale-reads", "refused-requests", "detections", "refused",
+      "elections", "split-votes", "ballots",
       "time-without-writes", "time-without-leader",
       "commits", "decisions", "nodes-that-decide",
       "coverage", "last-node",

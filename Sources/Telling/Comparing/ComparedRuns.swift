@@ -1,6 +1,6 @@
 public import Dialects
 public import Facts
-import Timelines
+public import Timelines
 
 /// Single runs side by side: numbers in which they differ, and the sentences about them.
 public struct ComparedRuns: Sendable {
@@ -55,7 +55,8 @@ public struct ComparedRuns: Sendable {
         return DecisionsDiffer(by: by, decisions: decided, isChange: sources.isChange)
       }
     }
-    guard let number = numbers.first(where: \.isLesson)?.compared else {
+    let lessons = numbers.filter(\.isLesson)
+    guard let number = (lessons.first(where: \.isOfAll) ?? lessons.first)?.compared else {
       return NoNumberDiffers(
         by: by,
         hasSameEvents: comparison.divergences.allSatisfy { $0 == nil } && !comparison.common.contains(0),
@@ -95,7 +96,7 @@ public struct ComparedRuns: Sendable {
   /// For readers who cannot see the picture.
   public var description: String {
     var sentences = ["\(Wording.capitalised(Wording.word(runs.count))) runs on one time axis: \(Wording.join(labels))."]
-    for index in runs.indices where comparison.divergences[index] != nil {
+    for index in runs.indices where divergence(of: index) != nil {
       sentences.append("\(labels[index]): \(remark(on: index)).")
     }
     return (sentences + told.map(\.title)).joined(separator: " ")
@@ -115,8 +116,18 @@ public struct ComparedRuns: Sendable {
   /// Where a run first differs from the first one, or that it does not; nil for the first.
   package func sentence(on index: Int) -> (any Sentence)? { courseSentence(index) }
 
+  /// Where a run first differs from the first one, on the shared axis; nil where it does not, or that goes without saying.
+  public func divergence(of index: Int) -> Elapsed? {
+    isUnlikeFromStart(index) ? nil : comparison.divergences[index]?.at
+  }
+
+  /// Of another system it is no news that it begins otherwise.
+  private func isUnlikeFromStart(_ index: Int) -> Bool {
+    facts[index].header.system != facts[0].header.system && comparison.divergences[index]?.at == .zero
+  }
+
   private func courseSentence(_ index: Int) -> (any CourseSentence)? {
-    if index == 0 || runs.count < 2 { return nil }
+    if index == 0 || runs.count < 2 || isUnlikeFromStart(index) { return nil }
     if let divergence = comparison.divergences[index] { return difference(divergence, of: index) }
     // A run that ends before the other hides what would have differed later.
     let (mine, theirs) = (runs[index].end, runs[0].end)

@@ -20,13 +20,28 @@ public struct Outcome: Hashable, Sendable {
 }
 
 extension AlignedRun {
-  /// The first leader after zero, or the first decision, or how far the news got; nil when there is none of these.
+  /// A broken rule, what clients of registers got, the first leader after zero, a decision, a commit, or how far the news got; nil when there is none of these.
   /// `facts` are those since zero.
   public func outcome(_ facts: RunFacts) -> Outcome? {
     let words = Wording(facts)
+    if let violation = facts.violations.first {
+      let at = violation.at - zero
+      return Outcome(at: at, words: EndsBroken(violation: violation, at: AxisInstant(at)).told)
+    }
+    if let served = RequestsServed.of(facts) {
+      return Outcome(at: (facts.requests.compactMap(\.answered?.at).max() ?? zero) - zero, words: served.phrase)
+    }
+    if let agreed = facts.agreedByTheHonest, !facts.liars.isEmpty, agreed.stretch.to >= zero {
+      return Outcome(at: agreed.stretch.to - zero, words: EndsAgreed(decision: agreed).told(in: words))
+    }
     // A proposer of ballots leads nobody.
     let leads = facts.dialect.capabilities.has(.decree) ? [] : facts.leaderships
-    if let leadership = leads.first(where: { $0.stretch.from > Instant.zero }) {
+    // Where a leader falls, what matters is who follows.
+    let fall = facts.outages.first { $0.ledTerm != nil && $0.stretch.from >= zero }.map {
+      Instant.zero + ($0.stretch.from - zero)
+    }
+    let successor = fall.flatMap { fall in leads.first { $0.stretch.from > fall } }
+    if let leadership = successor ?? leads.first(where: { $0.stretch.from > Instant.zero }) {
       let at = leadership.stretch.from - Instant.zero
       let tried = facts.elections.count { $0.start - zero <= at && $0.term <= leadership.term }
       let end = EndsWithLeader(leadership: leadership, at: AxisInstant(at), elections: Count("elections so far", tried))
@@ -36,6 +51,11 @@ extension AlignedRun {
       let at = decision.stretch.from - zero
       return Outcome(
         at: at, node: node, words: EndsWithDecision(decision: decision, at: AxisInstant(at)).told(in: words))
+    }
+    if facts.tellsOfDecisions, facts.decided.isEmpty { return Outcome(at: .zero, words: "no decision by the end") }
+    if let commitment = facts.commitments.last, commitment.value != .empty {
+      let at = commitment.at - zero
+      return Outcome(at: at, words: EndsWithCommit(commitment: commitment, at: AxisInstant(at)).told(in: words))
     }
     if let store = facts.replication {
       guard let last = store.divergences.last else { return nil }
@@ -61,6 +81,33 @@ private struct EndsWithLeader: Sentence {
   func told(in words: Wording) -> String {
     let election = elections.number > 0 ? ", \(words.election.one) \(elections.number)" : ""
     return "\(words.lead.one) at \(at.at)\(election)"
+  }
+}
+
+/// "Agreement is broken at 50 ms".
+private struct EndsBroken: Sentence {
+  let violation: Violation
+  let at: AxisInstant
+
+  var told: String {
+    "\(violation.rule.isEmpty ? "a rule" : Wording.tame(violation.rule, limit: 40)) is broken at \(at.at)"
+  }
+}
+
+/// "all honest nodes decide attack".
+private struct EndsAgreed: Sentence {
+  let decision: Spread
+
+  func told(in words: Wording) -> String { "all honest nodes decide \(words.text(decision.what, limit: 16))" }
+}
+
+/// "x=1 committed at 33 ms".
+private struct EndsWithCommit: Sentence {
+  let commitment: Commitment
+  let at: AxisInstant
+
+  func told(in words: Wording) -> String {
+    "\(words.text(commitment.value, limit: 16)) \(words.commit.done) at \(at.at)"
   }
 }
 

@@ -6,23 +6,29 @@ package struct ChainTelling {
   private let words: Wording
   private let tree: BlockTree
   private let lesson: BlocksLost
+  private let begin: Instant
+  private let end: Instant
   package let subtitle: String
 
   package init(_ tree: BlockTree, _ facts: RunFacts) {
     words = Wording(facts)
     self.tree = tree
-    lesson = BlocksLost(tree: tree)
+    lesson = BlocksLost(tree: tree, attacker: Attacker(in: tree, of: facts))
+    (begin, end) = (facts.begin, facts.end)
     subtitle = Caption(of: facts).subtitle
   }
 
-  package var headline: String { lesson.wordings(in: words)[0] }
+  /// Blocks count from the start of the run, which a part of it has to say.
+  package var headline: String { lesson.wordings(in: words)[0] + (begin > .zero ? ", from 0 to \(end)" : "") }
 
   /// "B3".
   package func label(of block: ChainBlock) -> String { words.text(block.name, limit: 24) }
 
-  /// "C leaves two blocks at 612 ms"; the deepest first, at most `count`.
+  /// "C leaves two blocks at 612 ms"; of each fork the first node to leave it, and of those the `count` deepest.
   package func remarks(_ count: Int) -> [Prose] {
-    let deepest = tree.reorganisations.enumerated().sorted {
+    var left: Set<LabelID> = []
+    let firsts = tree.reorganisations.filter { $0.at >= begin && left.insert($0.block).inserted }
+    let deepest = firsts.enumerated().sorted {
       ($1.element.depth, $0.offset) < ($0.element.depth, $1.offset)
     }
     return deepest.prefix(count).sorted { $0.offset < $1.offset }.map {

@@ -95,8 +95,10 @@ struct DecidesFirst: Remark {
     let ending =
       first.request.map { request in
         let asked =
-          request.attempts[0].node == node
-          ? "it was asked" : "\(words.name(request.attempts[0].node)) was asked for it"
+          words.requestsWait
+          ? "it was taken up"
+          : request.attempts[0].node == node
+            ? "it was asked" : "\(words.name(request.attempts[0].node)) was asked for it"
         return at == request.at ? " as soon as \(asked)." : ", \(at - request.at) after \(asked)."
       } ?? "."
     return say(opening, "\(name) decides \(words.value(first.decision.value))", ending)

@@ -6,12 +6,20 @@ import Timelines
 /// lost" is not said, since the run does not tell.
 struct BlocksLost: Headline {
   let tree: BlockTree
+  let attacker: Attacker?
 
   func wordings(in words: Wording) -> [String] {
     let (lost, all) = (tree.count(.lost), tree.blocks.count)
     let noun = words.dialect.words[.entry]
+    if let attacker {
+      let (name, kept) = (words.name(attacker.node), tree.count(.kept))
+      let share = "\(Wording.share(attacker.kept, of: kept)) kept \(noun.form(kept))"
+      return [
+        "The attacker \(name) has \(share); \(lost == 0 ? "none" : Wording.word(lost)) \(lost > 1 ? "are" : "is") lost"
+      ]
+    }
     if lost == 0, tree.count(.open) > 0 {
-      return ["\(Wording.capitalised(Wording.count(all, noun))), and two chains of one length"]
+      return ["\(Wording.capitalised(Wording.count(all, noun))), and a fork is still open"]
     }
     if lost == 0 {
       return [all == 1 ? "One \(noun.one) is found" : "All \(Wording.word(all)) \(noun.many) are on one chain"]
@@ -22,13 +30,15 @@ struct BlocksLost: Headline {
   }
 }
 
-/// "C leaves two blocks for a longer chain at 612 ms."
+/// "C leaves two blocks (from B3) at 612 ms."
 struct LeavesBlocks: Remark {
   let change: Reorganisation
 
   func told(in words: Wording) -> Prose {
     let noun = words.dialect.words[.entry]
     let blocks = "\(Wording.word(change.depth)) \(noun.form(change.depth))"
-    return say("", "\(words.name(change.node)) leaves \(blocks)", " for a longer chain at \(words.instant(change.at)).")
+    return say(
+      "", "\(words.name(change.node)) leaves \(blocks)",
+      " (\(change.depth > 1 ? "from " : "")\(words.text(change.block, limit: 24))) at \(words.instant(change.at)).")
   }
 }

@@ -11,7 +11,9 @@ struct CommandCommitted: Remark {
   func told(in words: Wording) -> Prose {
     let (request, commitment) = (command.request, command.commitment)
     let what = words.value(request.text)
-    let asked = isInherited ? "\(words.name(request.attempts[0].node)) was asked" : "the client asked"
+    let asked =
+      words.requestsWait
+      ? "it was taken up" : isInherited ? "\(words.name(request.attempts[0].node)) was asked" : "the client asked"
     let opening =
       isInherited ? "\(words.name(commitment.node)) finishes \(what)" : "\(what) is \(words.commit.done)"
     let comma = isInherited ? "," : ""
@@ -42,7 +44,8 @@ struct MoreCommitted: Remark {
     let later = shortest == longest ? longest : "\(shortest) to \(longest)"
     let isAtOnce = lengths.allSatisfy { $0 == .zero }
     return say(
-      "", "\(count) are \(words.commit.done)", isAtOnce ? ", each at once." : ", each \(later) after it arrived.")
+      "", "\(count) are \(words.commit.done)",
+      isAtOnce ? ", each at once." : ", each \(later) after it \(words.arrived).")
   }
 }
 

@@ -82,6 +82,15 @@ struct NumberRanges: TableSentence {
       return ["\(by.opening): \(number.measure.title) in \(share)"]
     }
     let range = "\(by.opening): \(low == 0 ? "up" : number.told(low)) to \(number.brief(high))"
+    // One run against all others.
+    if hasNames, known.count == number.values.count, known.count > 3, Set(known).count == 2,
+      let odd = [high, low].first(where: { value in known.count { $0 == value } == 1 }), let name = names(with: odd)
+    {
+      let usual = odd == high ? low : high
+      return [
+        "\(name): \(number.brief(odd)); the others: \(usual == 0 ? "none" : "\(number.told(usual)) each")", range,
+      ]
+    }
     guard hasNames, known.count == number.values.count, let least = names(with: low), let most = names(with: high)
     else {
       return [range]

@@ -89,10 +89,14 @@ struct CommandsCommitted: Headline {
     if words.dialect.capabilities.has(.slots), takeOneRoundTrip, isOneEra, done > 2, done == asked.number {
       return ["One \(words.era.one) serves \(Wording.count(done, "command")), each in one round trip", opening]
     }
-    if takeOneRoundTrip { return ["\(opening), \(done == 1 ? "" : "each ")one round trip after it arrived", opening] }
+    if takeOneRoundTrip {
+      return ["\(opening), \(done == 1 ? "" : "each ")one round trip after it \(words.arrived)", opening]
+    }
     let longest = commands.map(\.length).max() ?? .zero
     if longest == .zero { return ["\(opening) at once", opening] }
-    return [done == 1 ? "\(opening), \(longest) after it arrived" : "\(opening), each within \(longest)", opening]
+    return [
+      done == 1 ? "\(opening), \(longest) after it \(words.arrived)" : "\(opening), each within \(longest)", opening,
+    ]
   }
 }
 

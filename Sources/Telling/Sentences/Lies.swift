@@ -153,10 +153,13 @@ struct LiarUnaccused: Headline {
   let isNoticed: Bool
   /// What all honest nodes decide all the same.
   let agreed: Spread?
+  /// The one entry that is committed all the same.
+  let committed: Commitment?
 
   func wordings(in words: Wording) -> [String] {
     let ending =
       agreed.map { "yet all honest nodes decide \(words.text($0.what, limit: 16))" }
+      ?? committed.map { "yet only \(words.text($0.value, limit: 16)) is \(words.commit.done)" }
       ?? (isNoticed ? "and nobody can tell who lied" : "and nobody notices")
     return [
       "\(words.told(tales)), \(ending)", "\(words.name(tales.equivocation.liar)) equivocates, \(ending)",

@@ -66,6 +66,18 @@ struct DecideBy: Headline {
   }
 }
 
+/// "No node decides by the end; four of ten messages are lost."
+struct NoneDecides: Headline {
+  let decisions: Count
+  let messages: MessageCounts
+
+  func wordings(in words: Wording) -> [String] {
+    let (plain, lost) = ("No node decides \(words.byTheEnd)", messages.lostInAll)
+    let fate = messages.lost(to: .byzantine) == lost ? "withheld" : "lost"
+    return lost == 0 ? [plain] : ["\(plain); \(Wording.count(lost, "message")) \(fate)", plain]
+  }
+}
+
 /// "None of four items reaches every node", "All three items reach every node."
 struct ItemsReach: Headline {
   /// Items that reached every node, of all.

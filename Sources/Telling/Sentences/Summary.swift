@@ -206,3 +206,10 @@ struct Summary: Sentence {
     return length > Self.limit ? (opening, troubles.counts, true) : (opening, faults, false)
   }
 }
+
+/// The author's own words.
+struct AuthorSays: Headline {
+  let lesson: GivenLesson
+
+  func wordings(in words: Wording) -> [String] { [Wording.tame(lesson.text, limit: 200)] }
+}

@@ -111,9 +111,8 @@ struct MeasureWords: Sendable {
     "time-to-decide": time(
       "decide within", "decide after", brief: "to the last decision", less: "brings decisions sooner",
       more: "brings decisions later", missing: "leave nodes undecided"),
-    "time-to-agreement": time(
-      "agree within", "agree after", brief: "to the first agreement", less: "brings agreement sooner",
-      more: "brings agreement later", missing: "never agree"),
+    "stale-reads": count("stale read", "stale reads"),
+    "refused-requests": count("refused request", "refused requests"),
     "lost-writes": count("lost write", "lost writes"),
     "detections": count("conviction", "convictions"),
     "time-apart": time(

@@ -4,7 +4,7 @@
 /// A key of the header line.
 package enum HeaderKey: String, CaseIterable {
   case worldline, title, system, unit, nodes, source, origin, end, round, remarks
-  case dialect, settings, quiet
+  case dialect, settings, quiet, lesson
 
   /// The version of the file that first had it.
   var firstVersion: Int { [.dialect, .settings, .quiet].contains(self) ? 2 : 1 }

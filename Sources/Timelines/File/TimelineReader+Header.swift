@@ -26,6 +26,7 @@ extension TimelineReader {
     if let word = value["unit"] { unit = try timeUnit(word) }
     var header = Header()
     header.isOrder = unit == .step
+    header.lesson = try value["lesson"]?.string("the lesson as a string") ?? ""
     header.title = try value["title"]?.string("the title as a string") ?? ""
     header.system = try value["system"]?.string("the system as a string") ?? ""
     header.origin = try value["origin"]?.string("the wall-clock time of instant zero as a string")

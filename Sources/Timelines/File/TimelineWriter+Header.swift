@@ -5,6 +5,7 @@ extension TimelineWriter {
     put("{\"worldline\":")
     put(version)
     if !header.title.isEmpty { put(",\"title\":", string: header.title) }
+    if !header.lesson.isEmpty { put(",\"lesson\":", string: header.lesson) }
     if !header.system.isEmpty { put(",\"system\":", string: header.system) }
     putDialects(header.dialects)
     put(header.isOrder ? ",\"unit\":\"step\",\"nodes\":" : ",\"unit\":\"us\",\"nodes\":")

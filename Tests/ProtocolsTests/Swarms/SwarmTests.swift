@@ -26,18 +26,58 @@ struct SwarmTests {
     }
   }
 
-  /// `WORLDLINE_SEEDS=1000` tries as many.
-  @Test(arguments: ["raft", "multi-paxos", "pbft"])
+  @Test(arguments: ProtocolCatalog.entries.map(\.name))
+  func `no storm breaks an invariant`(name: String) throws {
+    let entry = try #require(ProtocolCatalog.entry(named: name))
+    for seed in Self.seeds.prefix(Self.seeds.count / 5) {
+      #expect(
+        entry.run(Storm.plan(of: entry, seed: seed)).violations.isEmpty,
+        "worldline run \(name)-storm --seed \(seed) -o failing.png")
+    }
+  }
+
+  private static let promising = ProtocolCatalog.entries.filter { $0.liveness != nil }.map(\.name)
+
+  private func judged(_ plan: RunPlan, _ entry: ProtocolEntry) -> [String] {
+    var run = entry.run(plan)
+    Recovery.judge(&run, of: plan, entry)
+    return run.violations
+  }
+
+  @Test(arguments: promising)
   func `what promises progress makes it once the faults are over`(name: String) throws {
     let entry = try #require(ProtocolCatalog.entry(named: name))
-    let seeds = Self.seeds.prefix(1_000)
-    for seed in seeds.prefix(seeds.count == 500 ? 200 : 1_000) {
-      let run = entry.run(Recovery.plan(of: entry, seed: seed))
-      let isDone = run.events.contains {
-        $0.kind == .commit && run.text(run.entries[$0.entry].value) == Recovery.command && $0.time > Recovery.calm
-      }
-      #expect(isDone, "worldline run \(name)-recovery --seed \(seed) -o stuck.png")
+    for seed in Self.seeds.prefix(min(1_000, Self.seeds.count / 5)) {
+      #expect(
+        judged(Recovery.plan(of: entry, seed: seed), entry).isEmpty,
+        "worldline run \(name)-recovery --seed \(seed) -o stuck.png")
     }
+  }
+
+  @Test(arguments: promising)
+  func `progress is missed where the faults do not end`(name: String) throws {
+    let entry = try #require(ProtocolCatalog.entry(named: name))
+    let missed = (0..<10 as Range<UInt64>).count { seed in
+      var plan = Recovery.plan(of: entry, seed: seed)
+      plan.network.loss = .always
+      plan.directives.append(Directive(.at(.zero), .pause(.named(plan.nodes[0]))))
+      return judged(plan, entry).contains { $0.hasPrefix("Liveness") }
+    }
+    #expect(missed >= 5)
+  }
+
+  @Test(arguments: ["raft", "paxos", "multi-paxos", "quorum-store"])
+  func `nodes that drop a corrupt write are caught within 2,000 drawn runs`(name: String) throws {
+    let entry = try #require(ProtocolCatalog.entry(named: name))
+    func isBroken(_ seed: UInt64, dropping: Bool) -> Bool {
+      var plan = Swarm.plan(of: entry, seed: seed)
+      plan.network.machines.dropsCorrupt = true
+      Swarm.tempt(&plan)
+      plan.network.machines.dropsCorrupt = dropping
+      return !entry.run(plan).violations.isEmpty
+    }
+    let caught = try #require((0..<2_000 as Range<UInt64>).first { isBroken($0, dropping: true) })
+    #expect(!isBroken(caught, dropping: false))
   }
 
   /// Which invariants may notice first. Where quorums need not intersect, or votes are given twice, all of them can.
@@ -66,15 +106,13 @@ struct SwarmTests {
     #expect((0..<200 as Range<UInt64>).allSatisfy { violations($0, early: false).isEmpty })
   }
 
-  @Test(arguments: [
-    ("reliable-broadcast", "smallEchoes"), ("reliable-broadcast", "deliversEarly"),
-    ("byzantine-generals", "trustsCommander"), ("ben-or", "halfIsEnough"), ("pbft", "skipsCommit"),
-    ("pbft", "smallQuorum"), ("pbft", "forgetsPrepared"), ("quorum-store", "answersEarly"),
-    ("quorum-store", "forgetsWrites"), ("nakamoto", "keepsFirst"),
-  ])
-  func `every flaw of a protocol that bears liars or crashes is caught within 2,000 drawn runs`(
-    name: String, flaw: String
-  ) throws {
+  /// But for `keepsQuiet`, by which a liar goes unaccused: that breaks no invariant.
+  private static let flaws = ProtocolCatalog.entries.flatMap { entry in
+    entry.settings.filter { $0.name == "flaws" }.flatMap(\.words).filter { $0 != "keepsQuiet" }.map { (entry.name, $0) }
+  }
+
+  @Test(arguments: flaws)
+  func `every flaw of every protocol is caught within 2,000 drawn runs`(name: String, flaw: String) throws {
     let entry = try #require(ProtocolCatalog.entry(named: name))
     #expect((0..<2_000 as Range<UInt64>).contains { !violations(entry, seed: $0, flaws: [flaw]).isEmpty })
   }
@@ -84,16 +122,17 @@ struct SwarmTests {
     "raft": "648ceaa80f39ad2d",
     "paxos": "a654fa2da4d54486",
     "multi-paxos": "b0e5f3adb30fe00c",
-    "two-phase-commit": "48e15be290cef662",
+    "two-phase-commit": "28b910d8188e3a56",
     "gossip": "3f901026bf0aceb3",
     "store": "ca78ea4d3d14d0b6",
     "attested-gossip": "a1960c15aff9d362",
     "bully": "b13f492db6f9293e",
     "chang-roberts": "81c84404eabd4968",
-    "nakamoto": "78fe99c0a46a47c8",
-    "quorum-store": "49160ab650bf0f48",
-    "ben-or": "35db9849a4ab721a",
-    "pbft": "bf36426fbb4c7afd",
+    "omega-paxos": "2ab6baf2ce891795",
+    "nakamoto": "91b9b0fb5d08507e",
+    "quorum-store": "2f20ced4a64ef395",
+    "ben-or": "fd72b8a18a3e0c05",
+    "pbft": "b8652b36e821136",
     "byzantine-generals": "153af030a8deadca",
     "reliable-broadcast": "180d1b9d247cdf88",
   ]

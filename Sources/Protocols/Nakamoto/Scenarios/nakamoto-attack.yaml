@@ -3,7 +3,7 @@ title: An attacker catches up
 summary: D keeps its blocks back and replaces those of the others when it has as many
 protocol: nakamoto
 nodes: [A, B, C, D]
-seed: 7
+seed: 4
 duration: 2s
 network: {latency: 1ms..2ms}
 settings: {attacker: D, share: 40%, confirmations: 2}

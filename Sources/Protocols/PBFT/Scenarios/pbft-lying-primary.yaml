@@ -1,6 +1,6 @@
-# A tells C another command than B and D. The two and A are a quorum, and C hears in the end what the others have executed.
+# A tells B and D of the command, and C that there is none. The two and A are a quorum, and C hears in the end what the others have executed.
 title: A primary that says two things
-summary: A proposes another command to C than to B and D, and no two honest replicas execute different ones
+summary: A proposes x=1 to B and D and a no-op to C, and no two honest replicas execute different ones
 protocol: pbft
 nodes: [A, B, C, D]
 seed: 7

@@ -8,6 +8,7 @@ seed: 7
 duration: 3s
 network:
   rules: [hold every accept sent 0ms..2s until the next prepare]
+settings: {backoff: 30ms}
 events:
   - {at: 10ms, propose: "x=1", to: A}
 expect:

@@ -1,18 +1,18 @@
 # The same cut with stand-ins: both sides take writes, and a later read names both.
 title: Available, and not consistent
-summary: both sides of a cut take a write of the same key, and a later read finds two values
+summary: both sides of a cut go on, so that one read is stale and a later one finds two values
 protocol: quorum-store
 nodes: [A, B, C, D, E]
 seed: 7
-duration: 700ms
-settings: {sloppy: on, writes: 1, reads: 2}
+duration: 480ms
+settings: {sloppy: on}
 events:
-  - {at: 10ms, propose: "x=1", to: A}
-  - {at: 100ms, partition: [[A], [others]]}
-  - {at: 150ms, propose: "x=2", to: A}
-  - {at: 200ms, propose: "x=3", to: B}
-  - {at: 400ms, heal: all}
-  - {at: 620ms, propose: "get x", to: A}
-figure: operations
+  - {at: 10ms, propose: "x=1", to: D}
+  - {at: 60ms, partition: [[A, C], [B, D, E]]}
+  - {at: 80ms, propose: "get x", to: A}
+  - {at: 180ms, propose: "x=2", to: A}
+  - {at: 200ms, propose: "x=3", to: D}
+  - {at: 290ms, heal: all}
+  - {at: 420ms, propose: "get x", to: D}
 expect:
   - no violations

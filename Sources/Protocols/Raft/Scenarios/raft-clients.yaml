@@ -5,6 +5,8 @@ protocol: raft
 nodes: [A, B, C, D, E]
 seed: 7
 duration: 2s
+settings:
+  firstTimeouts: {A: 100ms}
 clients:
   - {name: c1, asks: ["x={n}", get x], beside: A, after: 60ms, start: 400ms}
   - {name: [c2, c3], asks: [get x, "x={n}"], after: 80ms, start: 420ms}

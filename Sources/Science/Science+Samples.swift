@@ -21,4 +21,26 @@ extension Science {
       tolerance: share * published + max(0, slack), rule: "±\(Int((100 * share).rounded())) % and 4 SE",
       runs: sorted.count)
   }
+
+  /// How often something happened in independent trials, beside its chance.
+  static func share(_ count: Int, of trials: Int, chance: Double, _ what: String) -> Comparison {
+    let error = (chance * (1 - chance) / Double(trials)).squareRoot()
+    return Comparison(
+      what: what, unit: .percent, published: 100 * chance, reproduced: 100 * Double(count) / Double(trials),
+      tolerance: 400 * error,
+      rule: "4 SE", runs: trials)
+  }
+
+  /// The mean of independent values beside a published one, whose own standard error is `error`.
+  static func mean(of values: [Double], published: Double, error: Double = 0, unit: Comparison.Unit, _ what: String)
+    -> Comparison
+  {
+    let count = Double(values.count)
+    let mean = values.reduce(0, +) / count
+    let variance = values.reduce(0) { $0 + ($1 - mean) * ($1 - mean) } / max(1, count - 1)
+    return Comparison(
+      what: what, unit: unit, published: published, reproduced: mean,
+      tolerance: 4 * (variance / count + error * error).squareRoot(),
+      rule: "4 SE", runs: values.count)
+  }
 }

@@ -1,0 +1,4 @@
+# Paxos whose proposer is named by the failure detector Ω (Chandra, Hadzilacos and Toueg 1996).
+dialect: omega-paxos
+base: paxos
+title: Paxos with Ω

@@ -1,0 +1,52 @@
+import Simulator
+import Timelines
+
+// What neither a hint nor a read has mended: two nodes compare trees of hashes over the keys that both should hold, from the root down
+// (Dynamo §4.7). Trees and records are those of `Store`. A lost message ends a comparison, and the next one finds the same.
+
+extension QuorumStore {
+  private static let treeDepth = 3
+
+  func planComparison(_ turn: inout Turn<Message, Timer>) {
+    guard let pause = settings.antiEntropy, !turn.peers.isEmpty else { return }
+    turn.setTimer(.antiEntropy, after: turn.random.draw(in: pause))
+  }
+
+  func beginComparison(_ turn: inout Turn<Message, Timer>) {
+    let peer = turn.peers[turn.random.draw(below: turn.peers.count)]
+    turn.send(.tree(level: 0, nodes: [0], hashes: [tree(sharedWith: peer).root]), to: peer)
+    planComparison(&turn)
+  }
+
+  /// Answers with the hashes below the nodes that differ, at the leaves with their records, and not at all where none differs.
+  func compare(
+    _ hashes: [ContentHash], of nodes: [Int], on level: Int, with peer: NodeID, _ turn: inout Turn<Message, Timer>
+  ) {
+    let tree = tree(sharedWith: peer)
+    let differing = zip(nodes, hashes).filter { tree.hash(level: level, index: $0) != $1 }.map(\.0)
+    if differing.isEmpty { return }
+    guard level < tree.depth else {
+      return turn.send(.records(records(in: differing, of: tree), leaves: differing), to: peer)
+    }
+    let below = MerkleTree.children(of: differing)
+    turn.send(
+      .tree(level: level + 1, nodes: below, hashes: below.map { tree.hash(level: level + 1, index: $0) }), to: peer)
+  }
+
+  mutating func take(_ arrived: [Held], wanting leaves: [Int], from peer: NodeID, _ turn: inout Turn<Message, Timer>) {
+    for held in arrived { Self.merge(held.record, under: held.key, into: &stored.records) }
+    let news = records(in: leaves, of: tree(sharedWith: peer)).filter { !arrived.contains($0) }
+    if !news.isEmpty { turn.send(.records(news, leaves: []), to: peer) }
+  }
+
+  private func tree(sharedWith peer: NodeID) -> MerkleTree {
+    var tree = MerkleTree(depth: Self.treeDepth)
+    let shared = stored.records.filter { Set(owners(of: $0.key)).isSuperset(of: [me, peer]) }
+    tree.set(shared.map { MerkleTree.Item(key: $0.key, hash: $0.record.hash) })
+    return tree
+  }
+
+  private func records(in leaves: [Int], of tree: MerkleTree) -> [Held] {
+    leaves.flatMap(tree.items).map { Held(key: $0.key, record: Self.find($0.key, in: stored.records)) }
+  }
+}

@@ -1,0 +1,38 @@
+import Facts
+package import Timelines
+
+/// "B’s disk is full.", "C drops a torn write, found by its checksum."
+struct DiskChanges: Remark {
+  let fault: DiskFault
+
+  func told(in words: Wording) -> Prose {
+    let (name, disk) = (words.name(fault.node), "\(words.possessive(fault.node)) disk")
+    return switch fault.kind {
+    case .synced: say("", "\(name) has synced a write", ".")
+    case .slow: say("", "\(disk) slows down", ".")
+    case .full: say("", "\(disk) is full", ".")
+    case .sound: say("", "\(disk) works again", ".")
+    case .wiped: say("", "\(disk) is replaced", " by an empty one.")
+    case .unsynced: say("", "\(name) loses writes", " that were not synced yet.")
+    case .torn: say("", "\(name) drops a torn write", ", found by its checksum.")
+    case .corrupt: say("", "\(name) does not start", ": a synced write fails its checksum.")
+    case .dropped: say("", "\(name) drops a synced write", " that fails its checksum.")
+    }
+  }
+}
+
+extension Wording {
+  /// In two words, for a place beside a mark.
+  package static func short(_ note: DiskNote) -> String {
+    switch note {
+    case .synced: "synced"
+    case .slow: "disk slow"
+    case .full: "disk full"
+    case .sound: "disk sound"
+    case .wiped: "disk wiped"
+    case .unsynced: "writes lost"
+    case .torn: "torn write"
+    case .corrupt, .dropped: "corrupt write"
+    }
+  }
+}

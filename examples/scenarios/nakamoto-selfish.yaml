@@ -1,0 +1,1 @@
+../../Sources/Protocols/Nakamoto/Scenarios/nakamoto-selfish.yaml

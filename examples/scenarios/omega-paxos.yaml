@@ -1,0 +1,1 @@
+../../Sources/Protocols/OmegaPaxos/Scenarios/omega-paxos.yaml

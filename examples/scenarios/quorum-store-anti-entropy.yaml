@@ -1,0 +1,1 @@
+../../Sources/Protocols/QuorumStore/Scenarios/quorum-store-anti-entropy.yaml

@@ -1,0 +1,1 @@
+../../Sources/Protocols/Raft/Scenarios/raft-disk-faults.yaml
