@@ -47,7 +47,7 @@ struct SwarmTests {
   @Test(arguments: promising)
   func `what promises progress makes it once the faults are over`(name: String) throws {
     let entry = try #require(ProtocolCatalog.entry(named: name))
-    for seed in Self.seeds.prefix(min(1_000, Self.seeds.count / 5)) {
+    for seed in Self.seeds.prefix(min(1_000, Self.seeds.count * 2 / 5)) {
       #expect(
         judged(Recovery.plan(of: entry, seed: seed), entry).isEmpty,
         "worldline run \(name)-recovery --seed \(seed) -o stuck.png")
