@@ -21,12 +21,16 @@ public enum Storm {
       nodes: nodes, seed: seed, duration: duration, network: network(&stream),
       settings: options + tempi + lies + settings, directives: faults(nodes, duration, &stream) + clients)
     roughen(&plan.network, &stream)
+    var bare = plan
+    bare.network.machines = Machines()
+    if entry.objection(plan) != nil, entry.objection(bare) == nil { plan = bare }
     var connected = plan
     connectClients(of: &connected, &stream)
     if entry.objection(connected) == nil { plan = connected }
     wear(&plan, &stream)
     // What the protocol objects to was drawn too wildly.
     if entry.objection(plan) != nil { plan.settings = lies + settings }
+    if entry.objection(plan) != nil { plan.network.machines = Machines() }
     entry.assume(&plan)
     return plan
   }

@@ -79,7 +79,8 @@ extension Scenario {
       named += setting.value.namedNodes.map { (setting.key, $0) }
     }
     for rule in network.rules {
-      named += [rule.match.source, rule.match.target].compactMap { $0 }.map { ("a network rule", $0) }
+      let ends = [rule.match.source, rule.match.target].compactMap { $0 }
+      named += ends.filter { end in !network.clients.contains { $0.name == end } }.map { ("a network rule", $0) }
     }
     named += network.machines.slow.map { ("a slow machine", $0.node) }
     for client in network.clients {

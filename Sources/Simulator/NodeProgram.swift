@@ -60,23 +60,6 @@ public protocol NodeProgram {
   static func reading(_ command: String) -> ClientCommand?
 }
 
-/// A client's command in its parts, as the timeline has them.
-public struct ClientCommand: Hashable, Sendable {
-  /// `write`, `read`, `increment` and the like.
-  public var function: String
-  /// What is written or read; nil where a command has no key.
-  public var key: String?
-  /// What is written or added; for an increment, by how much.
-  public var value: String?
-
-  /// `ClientCommand("write", key: "x", value: "1")` is what a replicated log reads in `x=1`.
-  public init(_ function: String, key: String? = nil, value: String? = nil) {
-    self.function = function
-    self.key = key
-    self.value = value
-  }
-}
-
 extension NodeProgram {
   @inlinable public func recordStorage(_ turn: inout Turn<Payload, Timer>) {}
   @inlinable public mutating func start(_ turn: inout Turn<Payload, Timer>) {}

@@ -3,28 +3,26 @@ public import Timelines
 // Links that keep their order, have lines of limited width or lose everything for a while, and rules that keep messages back.
 
 extension Simulation {
-  /// What the way from node to node does to a message that leaves now.
+  /// What lines and links do to a message that leaves now.
   @usableFromInline
-  mutating func travel(
-    _ parcel: Parcel<Program.Payload>, size: Int, _ delay: inout Elapsed, _ cause: inout DropCause?
-  ) {
-    if network.sending > .zero, cause != .byzantine { delay = delay + waitForLine(of: parcel.source, size, &cause) }
+  mutating func travel(from source: NodeID, to target: NodeID, size: Int, _ passage: inout Passage) {
+    if network.sending > .zero, passage.cause != .byzantine {
+      passage.delay = passage.delay + waitForLine(of: source, size, &passage.cause)
+    }
     guard network.isOrdered || network.bursts != nil else { return }
-    let key = UInt64(parcel.source.index) << 32 | UInt64(parcel.target.index)
-    var link =
-      links[key]
-      ?? LinkState(seed, from: parcel.source, to: parcel.target, hasBursts: network.bursts != nil)
-    if let bursts = network.bursts, link.loses(at: now, bursts), cause == nil { cause = .loss }
-    if network.isOrdered, cause == nil {
-      delay = max(delay, link.lastArrival - now)
-      link.lastArrival = now + delay
+    let key = UInt64(source.index) << 32 | UInt64(target.index)
+    var link = links[key] ?? LinkState(seed, from: source, to: target, hasBursts: network.bursts != nil)
+    if let bursts = network.bursts, link.loses(at: now, bursts), passage.cause == nil { passage.cause = .loss }
+    if network.isOrdered, passage.cause == nil {
+      passage.delay = max(passage.delay, link.lastArrival - now)
+      link.lastArrival = now + passage.delay
     }
     links[key] = link
   }
 
   /// How long a message waits for those before it and is sent itself.
   private mutating func waitForLine(of node: NodeID, _ size: Int, _ cause: inout DropCause?) -> Elapsed {
-    if lineFree.isEmpty { lineFree = states.map { _ in .zero } }
+    if lineFree.isEmpty { lineFree = Array(repeating: .zero, count: states.count + clients.count) }
     let wait = max(lineFree[Int(node.index)] - now, .zero)
     if let queue = network.queue, wait.microseconds / network.sending.microseconds >= Int64(queue) {
       cause = .overflow
@@ -39,6 +37,7 @@ extension Simulation {
   @usableFromInline
   mutating func releaseHeld(for target: NodeID, after payload: Program.Payload) {
     let (rules, type, term) = (rules, kinds[payload.kind].type, payload.term)
+    releaseErrands { $0.target == target && rules[$0.rule].rule.verdict == .hold(until: type) }
     release { held in
       guard held.parcel.target == target, rules[held.rule].rule.verdict == .hold(until: type) else { return false }
       let own = held.parcel.payload.term
@@ -48,9 +47,12 @@ extension Simulation {
 
   /// All that a rule has kept back arrives.
   @usableFromInline
-  mutating func releaseHeld(by rule: Int) { release { $0.rule == rule } }
+  mutating func releaseHeld(by rule: Int) {
+    release { $0.rule == rule }
+    releaseErrands { $0.rule == rule }
+  }
 
-  private mutating func release(_ isDue: (HeldParcel<Program.Payload>) -> Bool) {
+  mutating func release(_ isDue: (HeldParcel<Program.Payload>) -> Bool) {
     let due = held.filter(isDue)
     guard !due.isEmpty else { return }
     held.removeAll(where: isDue)

@@ -18,31 +18,38 @@ extension Simulation {
     } else {
       id = record(outgoing, kind)
     }
-    let message = turn.timeline.message(id)
     // Every message draws its delay, whatever becomes of it, so that a lost one does not shift the delays of the
     // others.
-    var delay =
+    let delay =
       if let plainLatency { latencyStream.draw(in: plainLatency) } else { latencyStream.draw(from: network.latency) }
-    var special: Delay?
-    var holder: Int?
-    var cause: DropCause? = lossStream.happens(network.loss) ? .loss : nil
-    var isDuplicated = duplicationStream.happens(network.duplication)
-    if !rules.isEmpty {
-      holder = applyRules(to: message, kind: kinds[kind], &special, delay: &delay, cause: &cause, &isDuplicated)
+    let passage = Passage(
+      delay: delay, isLost: lossStream.happens(network.loss),
+      isDuplicated: duplicationStream.happens(network.duplication))
+    guard isPlain, cuts.isEmpty, passage.cause == nil, !passage.isDuplicated, !outgoing.isWithheld else {
+      return post(outgoing, as: id, passage)
     }
-    if !cuts.isEmpty, isCut(from: message.source, to: message.target) { cause = .partition }
-    if outgoing.isWithheld { cause = .byzantine }
+    let parcel = Parcel(payload: outgoing.payload, message: id, source: turn.node, target: outgoing.target)
+    enqueue(.delivery, at: now + delay + outgoing.lag, slot: parcels.insert(parcel))
+  }
+
+  /// The way of a message in which rules, cuts, links or chance have a say.
+  @inlinable @inline(never)
+  mutating func post(_ outgoing: Outgoing<Program.Payload>, as id: MessageID, _ drawn: Passage) {
+    let message = turn.timeline.message(id)
+    var passage = drawn
+    if !rules.isEmpty { applyRules(to: message, kind: kinds[outgoing.payload.kind], &passage) }
+    if !cuts.isEmpty, isCut(from: message.source, to: message.target) { passage.cause = .partition }
+    if outgoing.isWithheld { passage.cause = .byzantine }
+    passage.delay = passage.delay + outgoing.lag
+    if hasLinks { travel(from: message.source, to: message.target, size: outgoing.payload.size, &passage) }
     var parcel = Parcel(payload: outgoing.payload, message: id, source: message.source, target: message.target)
-    delay = delay + outgoing.lag
-    if hasLinks { travel(parcel, size: outgoing.payload.size, &delay, &cause) }
-    if let cause {
+    if let cause = passage.cause {
       parcel.cause = cause
-      enqueue(.drop, at: now + delay, slot: parcels.insert(parcel))
-      return
+      return enqueue(.drop, at: now + passage.delay, slot: parcels.insert(parcel))
     }
-    if let holder { return held.append(HeldParcel(parcel: parcel, rule: holder)) }
-    if isDuplicated { postCopy(&parcel, within: special ?? network.latency, lag: outgoing.lag) }
-    enqueue(.delivery, at: now + delay, slot: parcels.insert(parcel))
+    if let holder = passage.holder { return held.append(HeldParcel(parcel: parcel, rule: holder)) }
+    if passage.isDuplicated { postCopy(&parcel, after: passage, lag: outgoing.lag) }
+    enqueue(.delivery, at: now + passage.delay, slot: parcels.insert(parcel))
   }
 
   /// Records a message with what it says.
@@ -77,36 +84,35 @@ extension Simulation {
     return label
   }
 
-  /// Returns the rule that keeps the message back, if one does.
   @usableFromInline
-  mutating func applyRules(
-    to message: Message, kind: MessageKind, _ latency: inout Delay?, delay: inout Elapsed,
-    cause: inout DropCause?, _ isDuplicated: inout Bool
-  ) -> Int? {
-    var holder: Int?
+  mutating func applyRules(to message: Message, kind: MessageKind, _ passage: inout Passage) {
     for index in rules.indices where rules[index].matches(message, of: kind, sentAt: now) {
       let rule = rules[index].rule
       guard ruleStream.happens(rule.chance) else { continue }
       switch rule.verdict {
-      case .pass: return holder
-      case .delay(let after):
-        latency = after
-        delay = ruleStream.draw(from: after)
-      case .hold: holder = index
-      case .drop(let found): cause = found
-      case .duplicate: isDuplicated = true
+      case .pass: return
+      case .delay(let after): (passage.delay, passage.delayer) = (ruleStream.draw(from: after), index)
+      case .hold: passage.holder = index
+      case .drop(let cause): passage.cause = cause
+      case .duplicate: passage.isDuplicated = true
       }
     }
-    return holder
   }
 
-  /// A copy goes the way of its message, with a delay of its own.
   @usableFromInline
-  mutating func postCopy(_ parcel: inout Parcel<Program.Payload>, within latency: Delay, lag: Elapsed) {
+  mutating func postCopy(_ parcel: inout Parcel<Program.Payload>, after original: Passage, lag: Elapsed) {
     parcel.isCopied = true
     copies[parcel.message] = Copies(onTheWay: 2, hasArrived: false)
-    let delay = duplicationStream.draw(from: latency)
-    enqueue(.delivery, at: now + delay + lag, slot: parcels.insert(parcel))
+    let delay = drawCopy(of: original, usual: network.latency, lag: lag)
+    enqueue(.delivery, at: now + delay, slot: parcels.insert(parcel))
+  }
+
+  /// A copy goes the way of its message, with a delay of its own; where links keep their order it overtakes nothing.
+  mutating func drawCopy(of original: Passage, usual: Delay, lag: Elapsed = .zero) -> Elapsed {
+    var latency = usual
+    if let rule = original.delayer, case .delay(let after) = rules[rule].rule.verdict { latency = after }
+    let delay = duplicationStream.draw(from: latency) + lag
+    return network.isOrdered ? max(delay, original.delay) : delay
   }
 
   @usableFromInline

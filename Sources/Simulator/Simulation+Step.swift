@@ -63,7 +63,7 @@ extension Simulation {
     turn.timeline.recordReceive(parcel.message, at: now)
     states[target].receive(parcel.payload, from: parcel.source, &turn)
     flush()
-    if !held.isEmpty { releaseHeld(for: parcel.target, after: parcel.payload) }
+    if mayHold { releaseHeld(for: parcel.target, after: parcel.payload) }
   }
 
   @inlinable
@@ -107,8 +107,10 @@ extension Simulation {
       for index in turn.outbox.indices { post(turn.outbox[index]) }
       turn.outbox.removeAll(keepingCapacity: true)
     }
-    if !turn.replies.isEmpty { sendReplies() }
-    if !disks.isEmpty { store(Int(turn.node.index)) }
+    if hasDisksOrClients {
+      if !turn.replies.isEmpty { sendReplies() }
+      if !disks.isEmpty { store(Int(turn.node.index)) }
+    }
     if !invariants.isEmpty { checkInvariants() }
   }
 

@@ -38,9 +38,14 @@ public struct Simulation<Program: NodeProgram> {
   /// The network's latency where it is a range, as it is in most runs.
   @usableFromInline let plainLatency: ClosedRange<Elapsed>?
   @usableFromInline let hasLinks: Bool
+  /// Whether the network has neither rules nor links with a state, as in most runs.
+  @usableFromInline let isPlain: Bool
+  /// Whether a rule keeps messages back.
+  @usableFromInline let mayHold: Bool
+  @usableFromInline var hasDisksOrClients = false
   /// By source and target; never walked, only looked up.
   var links: [UInt64: LinkState] = [:]
-  /// By node: when its line is free again.
+  /// By node, then by client: when its line is free again.
   var lineFree: [Instant] = []
   /// What a rule keeps back.
   @usableFromInline var held: [HeldParcel<Program.Payload>] = []
@@ -70,6 +75,7 @@ public struct Simulation<Program: NodeProgram> {
   /// By index of ``Network/clients``.
   var clients: [ClientState] = []
   var errands = Slab<Errand>()
+  var heldErrands: [HeldErrand] = []
   @usableFromInline var hasBegun = false
   @usableFromInline var hasStopped = false
   var settings: Program.Settings
@@ -90,6 +96,8 @@ public struct Simulation<Program: NodeProgram> {
     self.seed = seed
     plainLatency = network.latency.range
     hasLinks = network.hasLinks
+    isPlain = !network.hasLinks && network.rules.isEmpty
+    mayHold = network.rules.contains { if case .hold = $0.verdict { true } else { false } }
     turn = Turn(nodes: nodes, seed: seed)
     states = nodes.indices.map {
       Program(node: NodeID($0), of: nodes.count, settings: settings, persistent: nil)
@@ -103,7 +111,7 @@ public struct Simulation<Program: NodeProgram> {
     typeLabels = Program.Payload.kinds.map { _ in nil }
     latest = Program.Payload.kinds.map { _ in nil }
     let timeline = turn.timeline
-    rules = network.rules.map { ActiveRule($0, nodes: timeline) }
+    rules = network.rules.map { ActiveRule($0, nodes: timeline, clients: network.clients) }
     latencyStream = Prng(seed: seed, component: .latency)
     lossStream = Prng(seed: seed, component: .loss)
     duplicationStream = Prng(seed: seed, component: .duplication)
@@ -158,6 +166,7 @@ public struct Simulation<Program: NodeProgram> {
     hasBegun = true
     prepareMachines()
     prepareClients()
+    hasDisksOrClients = !disks.isEmpty || !clients.isEmpty
     for node in states.indices { enqueueStart(of: node, at: .zero) }
     for (index, rule) in network.rules.enumerated() {
       guard case .hold = rule.verdict, let end = rule.match.sent?.upperBound else { continue }

@@ -28,6 +28,7 @@ extension Turn {
     swap(&timeline, &other.timeline)
     swap(&streams, &other.streams)
     swap(&answers, &other.answers)
+    swap(&serials, &other.serials)
     swap(&replies, &other.replies)
     swap(&refusal, &other.refusal)
   }

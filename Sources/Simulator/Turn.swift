@@ -20,6 +20,8 @@ public struct Turn<Payload: MessagePayload, Timer: Hashable> {
   @usableFromInline var replies: [ClientReply] = []
   /// The number of the request that the handler is for; 0 for none.
   var asked = 0
+  /// The last serial number of each node that has had one; never walked, only looked up.
+  var serials: [NodeID: Int] = [:]
 
   init(nodes: [String], seed: UInt64) {
     timeline = Timeline(nodes: nodes)
@@ -33,6 +35,7 @@ public struct Turn<Payload: MessagePayload, Timer: Hashable> {
     clocks = real.clocks
     streams = real.streams
     answers = real.answers
+    serials = real.serials
     time = real.time
     arrived = real.arrived
     self.node = node
@@ -61,6 +64,13 @@ public struct Turn<Payload: MessagePayload, Timer: Hashable> {
   @inlinable public var random: Prng {
     get { streams[Int(node.index)] }
     _modify { yield &streams[Int(node.index)] }
+  }
+
+  /// 1, 2, 3 …: a number that this node has not had before, whatever it has lost with its memory or its disk. It stands for a hash or a
+  /// random identifier, and is short enough for a picture.
+  public mutating func drawSerial() -> Int {
+    serials[node, default: 0] += 1
+    return serials[node, default: 0]
   }
 
   /// Sends `payload`; it leaves when the handler returns.

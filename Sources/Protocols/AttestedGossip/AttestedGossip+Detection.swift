@@ -9,8 +9,12 @@ extension AttestedGossip {
   mutating func compare(
     _ known: Known, with attestation: Attestation, from source: NodeID, _ turn: inout Turn<Message, Timer>
   ) {
-    guard settings.checks.contains(.echo), !settings.flaws.contains(.keepsQuiet) else { return }
+    guard settings.checks.contains(.echo) else { return }
     let proof = Proof(first: known.attestation, second: attestation)
+    if settings.signs, !contradicted.contains(proof.suspect), proof.convicts(under: settings.keys) {
+      contradicted.append(proof.suspect)
+    }
+    if settings.flaws.contains(.keepsQuiet) { return }
     let evidence = [known.message, turn.message].compactMap { $0 }
     let origin = turn.name(proof.suspect)
     let values = "\(known.statement.value) and \(attestation.statement.value)"

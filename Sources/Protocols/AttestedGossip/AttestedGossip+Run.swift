@@ -18,7 +18,7 @@ extension AttestedGossip {
 
   static let settingKeys = [signatures, checks, exchange, .lies(of: AttestedGossip.self), flaws]
 
-  /// Runs `plan` with both invariants checked after every step.
+  /// Runs `plan` with all invariants checked after every step.
   @Sendable
   public static func run(_ plan: RunPlan) -> Timeline {
     let settings = Settings(plan)
@@ -28,6 +28,7 @@ extension AttestedGossip {
     let liars = lies.keys.sorted()
     simulation.invariants = [
       UnaccusedHonest(liars: liars), ProvenAccusations(liars: liars, keys: settings.keys, signs: settings.signs),
+      ExposedLiars(liars: liars),
     ]
     for directive in plan.directives { simulation.schedule(directive) }
     simulation.run(until: .zero + plan.duration)

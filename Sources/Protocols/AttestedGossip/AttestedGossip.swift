@@ -24,6 +24,8 @@ public struct AttestedGossip: NodeProgram {
     public internal(set) var accusations: [Accusation] = []
     /// The peer whose turn it is in the exchange.
     var turnOf = 0
+    /// The requests of clients on the network that it has told everyone of.
+    var done: Set<Int> = []
   }
 
   public enum Timer: Hashable, Sendable {
@@ -38,6 +40,8 @@ public struct AttestedGossip: NodeProgram {
   let settings: Settings
   /// Contradictions that were noted because nobody could be accused.
   var noted: Set<Statement> = []
+  /// The origins of which it has seen two signed values for one version, for the invariant.
+  var contradicted: [NodeID] = []
   /// What each sender has sent since ``windowStart``, by index of the node.
   var arrivals: [[MessageID]]
   var windowStart: [Instant]
@@ -60,9 +64,13 @@ public struct AttestedGossip: NodeProgram {
     turn.setTimer(.exchange, after: settings.exchange)
   }
 
-  /// A client gives this node a value to tell everyone.
+  /// A client gives this node a value to tell everyone. One that waits on the network is answered, and may ask again.
   public mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
     if turn.answerRead(command, number: number, from: stored.known.map(\.statement.value)) { return }
+    if turn.isAwaited(number) {
+      turn.respond("ok", to: number, succeeded: true)
+      guard stored.done.insert(number).inserted else { return }
+    }
     let version = 1 + (stored.known.last { $0.statement.origin == me }?.statement.version ?? 0)
     let attestation = attest(Statement(origin: me, version: version, value: command))
     believe(Known(attestation: attestation, source: me, message: nil), &turn)

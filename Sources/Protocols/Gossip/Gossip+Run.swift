@@ -41,6 +41,9 @@ extension Gossip {
     if plan.value(of: mode) == .choice("rounds"), !plan.network.clients.isEmpty {
       return (mode.name, "events, since clients on the network have no rounds")
     }
+    if plan.value(of: mode) == .choice("rounds"), plan.network.machines != Machines() {
+      return (mode.name, "events, since machines need no time in rounds")
+    }
     guard case .randomRegular(let degree) = Topology(plan) else { return nil }
     let count = plan.nodes.count
     if degree >= count { return (Self.degree.name, "below the number of nodes, \(count), in a random regular network") }

@@ -33,6 +33,7 @@ rules:
   - every receive has a send
   - no message received by a crashed node
   - no message crosses a cut
+  - linearizable
   - no violation recorded
   - no honest node accused
   - evidence was seen

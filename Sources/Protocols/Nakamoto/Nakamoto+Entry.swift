@@ -30,6 +30,11 @@ extension Nakamoto {
     }
     entry.clients = { _, _, _ in [] }
     entry.nodeLimit = 100
+    entry.objection = { plan in
+      let ofAttacker = [attack, share, confirmations].first { plan.value(of: $0) != $0.standard }
+      guard let ofAttacker, plan.value(of: attacker) == .node(nil) else { return nil }
+      return (attacker.name, "the name of a node, without which \(ofAttacker.name) changes nothing")
+    }
     entry.clockwork = Clockwork(period: interval) { $0 - 1 }
     entry.liveness = Liveness(failure: "the chains differ below their last ten blocks") { run, nodes in
       var chains = run.nodes.map { _ in [LabelID]() }

@@ -29,8 +29,6 @@ struct Nakamoto: NodeProgram {
     let miner: NodeID
     /// Counted from 1 by its miner.
     let number: Int
-    /// Tells it from a block of the same number, where a miner has lost its count with its disk.
-    let found: Instant
 
     /// "B3"; "node-1·3" where the miner's name ends with a digit.
     func text(_ miner: String) -> String { miner + (miner.last?.isNumber ?? false ? "·" : "") + "\(number)" }
@@ -52,7 +50,6 @@ struct Nakamoto: NodeProgram {
     var chain: [BlockName] = []
     /// Blocks whose parent is not known yet.
     var orphans: [Block] = []
-    var found = 0
     /// The height of the highest block that is known with all below it.
     var longest = 0
     /// How long the honest chain is, as far as an attacker has heard.
@@ -110,9 +107,8 @@ struct Nakamoto: NodeProgram {
   }
 
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
-    stored.found += 1
     let block = Block(
-      name: BlockName(miner: me, number: stored.found, found: turn.now), parent: stored.chain.last,
+      name: BlockName(miner: me, number: turn.drawSerial()), parent: stored.chain.last,
       height: stored.chain.count + 1)
     stored.blocks[block.name] = block
     stored.chain.append(block.name)
@@ -139,7 +135,6 @@ struct Nakamoto: NodeProgram {
       return turn.send(.wants(missing), to: source)
     }
     stored.blocks[block.name] = block
-    if block.name.miner == me { stored.found = max(stored.found, block.name.number) }
     stored.longest = max(stored.longest, block.height)
     if isAttacker { race(against: block, &turn) }
     // Of two chains of one length a node keeps the one that it heard of first.

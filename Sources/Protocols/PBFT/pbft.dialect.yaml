@@ -28,4 +28,5 @@ rules:
   - every receive has a send
   - no message received by a crashed node
   - no message crosses a cut
+  - linearizable
   - no violation recorded

@@ -42,6 +42,8 @@ struct QuorumStore: NodeProgram {
     var hints: [Hint] = []
     /// What this node knows as a coordinator of the keys that it was asked for; every write that it takes counts on from there.
     var seen: [Held] = []
+    /// What it has made of the writes of clients on the network, by request: one that comes again is the same write. Only looked up.
+    var taken: [Int: Record] = [:]
   }
 
   struct Held: Hashable, Sendable {
@@ -134,9 +136,13 @@ struct QuorumStore: NodeProgram {
   private mutating func write(
     _ content: Entry.Content, to key: String, _ number: Int, _ turn: inout Turn<Message, Timer>
   ) {
+    if let record = stored.taken[number] {
+      return begin(Operation(request: number, key: key, isRead: false, record: record), &turn)
+    }
     var record = Self.find(key, in: stored.seen).merged(with: known(key), conflicts: .siblings)
     _ = record.write(content, by: me, superseding: { _ in true })
     Self.merge(record, under: key, into: &stored.seen)
+    if turn.isAwaited(number) { stored.taken[number] = record }
     begin(Operation(request: number, key: key, isRead: false, record: record), &turn)
   }
 

@@ -19,6 +19,8 @@ public struct Store: NodeProgram {
     public internal(set) var replica: Replica
     /// How many exchanges this node has begun; its numbers are never used twice.
     public internal(set) var exchanges = 0
+    /// The requests of clients on the network that it has carried out: one that comes again is only answered.
+    var done: Set<Int> = []
   }
 
   /// What the node holds; a crash undoes none of it, unless the flaw `forgetsWrites` is built in.
@@ -81,8 +83,10 @@ public struct Store: NodeProgram {
       let text = stored.replica[key].text
       return turn.respond(text, to: number, succeeded: true, key: key, value: text)
     }
+    if stored.done.contains(number) { return turn.respond("ok", to: number, succeeded: true) }
     switch stored.replica.apply(command, by: me, at: turn.now) {
     case .written(let write):
+      if turn.isAwaited(number) { stored.done.insert(number) }
       trace.written = write
       trace.changed = [write.key]
       recordLearn(write.key, &turn)

@@ -43,12 +43,13 @@ struct ScenarioReader {
       name: name, title: try top.string("title") ?? name, summary: try top.string("summary") ?? "", system: entry.name,
       nodes: nodes, seed: 7, duration: try duration(top))
     if let seed = try value(top, "seed", "a whole number such as 7", { UInt64($0) }) { scenario.seed = seed }
+    let clients = try clients(top.list("clients"), nodes: nodes)
     if let network = top["network"] {
-      scenario.network = try self.network(network, nodes: nodes)
+      scenario.network = try self.network(network, nodes: nodes + clients.map(\.name))
       scenario.delayFile = try delayFile(network)
     }
     if let machines = top["machines"] { scenario.network.machines = try self.machines(machines, nodes: nodes) }
-    scenario.network.clients = try clients(top.list("clients"), nodes: nodes)
+    scenario.network.clients = clients
     if let settings = top["settings"] {
       scenario.settings = try self.settings(settings, of: entry, nodes: nodes)
       scenario.neighbourFile = try neighbourFile(settings)

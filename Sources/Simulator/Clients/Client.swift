@@ -1,6 +1,7 @@
 public import Timelines
 
-/// A client on the network of the nodes: what it asks and what it is told need time, can be lost, and stop at cuts.
+/// A client on the network of the nodes: what it asks and what it is told are messages like theirs, of the types `request` and
+/// `response`. Delays, losses, duplicates, order, bandwidth, bursts, rules and cuts hold for them.
 ///
 /// It does one thing after the other, each under a number of its own: an attempt that gets no answer is made again at another node
 /// under the same number, so that a protocol can tell it from a new one.
@@ -43,4 +44,7 @@ public struct Client: Hashable, Sendable {
     self.name = name
     self.commands = commands
   }
+
+  /// By which links and rules know the client of this index in a run of so many nodes. No timeline has it.
+  static func address(of client: Int, after nodes: Int) -> NodeID { NodeID(nodes + client) }
 }

@@ -39,7 +39,7 @@ extension Simulation {
     turn.timeline.recordResponse(
       "down", number: call.request + 1, succeeded: false, code: "down", at: now, node: call.node)
     guard turn.answers[call.request].isAwaited else { return }
-    send(ClientReply(request: call.request, node: call.node, succeeded: false, isFinal: true))
+    post(.answer(ClientReply(request: call.request, node: call.node, succeeded: false, isFinal: true)))
   }
 
   private mutating func record(_ call: ClientCall) {
@@ -79,6 +79,9 @@ extension Simulation {
 }
 
 extension Turn {
+  /// Whether request `number` is that of a client on the network, which asks again until it is answered.
+  public func isAwaited(_ number: Int) -> Bool { answers.indices.contains(number - 1) && answers[number - 1].isAwaited }
+
   /// Answers request `number` of a client, and records it. A client that is told no may try again, at `leader` if the
   /// node knows one; `code` says why not. `key` and `value` say what a yes tells.
   public mutating func respond(
@@ -108,6 +111,8 @@ struct ClientRequest: Sendable {
   /// How often that has asked, and how many of these times it was turned away at the door.
   var attempts = 0
   var refusals = 0
+  /// How many more times than that the network has brought it to a node.
+  var copies = 0
   /// Whether the node that was asked last has said no.
   var isRefused = false
   /// The first yes of every node that has said one.

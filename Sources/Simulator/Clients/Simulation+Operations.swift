@@ -47,7 +47,7 @@ extension Simulation {
     }
   }
 
-  private mutating func run(_ errand: Errand, at time: Instant) {
+  mutating func run(_ errand: Errand, at time: Instant) {
     enqueue(.errand, at: time, slot: errands.insert(errand))
   }
 
@@ -57,10 +57,8 @@ extension Simulation {
     errands.release(pending.slot)
     switch errand {
     case .begin(let client): begin(by: client)
-    case .arrival(let call):
-      if reaches(requests[call.request], call.node, isReply: false) { self.call(call) }
-    case .answer(let reply):
-      if reaches(requests[reply.request], reply.node, isReply: true) { hear(reply) }
+    case .arrival(let call): if arrives(errand) { self.call(call) }
+    case .answer(let reply): if arrives(errand) { hear(reply) }
     case .silence(let request, let attempt):
       if !requests[request].isOver, requests[request].attempts == attempt { giveUpWaiting(for: request) }
     }
@@ -104,24 +102,7 @@ extension Simulation {
     requests[request].isRefused = false
     let patience = network.clients[client].patience
     run(.silence(request: request, attempt: requests[request].attempts), at: now + patience)
-    guard let delay = way(of: requests[request], node, isReply: false) else { return }
-    run(.arrival(ClientCall(request: request, node: node)), at: now + delay)
-  }
-
-  /// How long a message between a client and a node takes that leaves now; nil when it is lost.
-  private mutating func way(of request: ClientRequest, _ node: NodeID, isReply: Bool) -> Elapsed? {
-    guard let client = request.client else { return nil }
-    let delay = clients[client].stream.draw(from: network.clients[client].latency ?? network.latency)
-    let isLost = clients[client].stream.happens(network.clients[client].loss ?? network.loss)
-    return isLost || !reaches(request, node, isReply: isReply) ? nil : delay
-  }
-
-  /// Whether no cut is between a client and a node.
-  private func reaches(_ request: ClientRequest, _ node: NodeID, isReply: Bool) -> Bool {
-    guard let name = request.client.flatMap({ network.clients[$0].neighbour }),
-      let here = turn.timeline.node(named: name)
-    else { return true }
-    return isReply ? !isCut(from: node, to: here) : !isCut(from: here, to: node)
+    post(.arrival(ClientCall(request: request, node: node)))
   }
 
   // MARK: Answers
@@ -131,12 +112,7 @@ extension Simulation {
   mutating func sendReplies() {
     let replies = turn.replies
     turn.replies = []
-    for reply in replies { send(reply) }
-  }
-
-  mutating func send(_ reply: ClientReply) {
-    guard let delay = way(of: requests[reply.request], reply.node, isReply: true) else { return }
-    run(.answer(reply), at: now + delay)
+    for reply in replies { post(.answer(reply)) }
   }
 
   private mutating func hear(_ reply: ClientReply) {
@@ -165,7 +141,7 @@ extension Simulation {
     let state = requests[request]
     if state.attempts < network.clients[state.client ?? 0].tries { return ask(request, at: nextNode(for: request)) }
     // A read changes nothing, and what every node has turned away was done by none.
-    let isHarmless = state.refusals == state.attempts || Program.reading(state.command)?.function == "read"
+    let isHarmless = state.refusals == state.attempts + state.copies || reading(state)?.function == "read"
     end(request, isHarmless ? .fail : .unknown)
   }
 
@@ -178,8 +154,13 @@ extension Simulation {
     planNext(of: index, after: delay)
   }
 
+  /// What a client means by its command, though the program may take it for a mere text.
+  private func reading(_ request: ClientRequest) -> ClientCommand? {
+    Program.reading(request.command) ?? ClientCommand(assignment: request.command)
+  }
+
   private mutating func record(_ phase: OperationPhase, of request: Int, value: String? = nil) {
-    let (state, command) = (requests[request], Program.reading(requests[request].command))
+    let (state, command) = (requests[request], reading(requests[request]))
     func label(_ text: String?) -> LabelID? { text.map { turn.timeline.intern($0) } }
     let function = turn.timeline.intern(command?.function ?? state.command)
     let operation = Operation(

@@ -46,13 +46,13 @@ public struct NetworkRule: Hashable, Sendable {
 
 /// Which messages a rule is about. What is nil does not matter.
 public struct MessageMatch: Hashable, Sendable {
-  /// The protocol's word for it, such as `RequestVote`.
+  /// The protocol's word for it, such as `RequestVote`; `request` or `response` between a client and a node.
   public var type: String?
   /// What it is for; tells replies that grant from those that refuse where both have one type.
   public var messageClass: MessageClass?
-  /// The name of the node that sends it, which must be one of the run.
+  /// The name of the node or client that sends it, which must be one of the run.
   public var source: String?
-  /// The name of the node that it is for, which must be one of the run.
+  /// The name of the node or client that it is for, which must be one of the run.
   public var target: String?
   /// The term, ballot or epoch that the message carries.
   public var term: Term?
@@ -83,13 +83,14 @@ public struct MessageMatch: Hashable, Sendable {
   let target: NodeID?
   var matched = 0
 
-  init(_ rule: NetworkRule, nodes: Timeline) {
+  init(_ rule: NetworkRule, nodes: Timeline, clients: [Client]) {
     func find(_ name: String?) -> NodeID? {
       guard let name else { return nil }
-      guard let node = nodes.node(named: name) else {
-        preconditionFailure("a network rule names \(name), which is not a node of the run")
+      if let node = nodes.node(named: name) { return node }
+      guard let client = clients.firstIndex(where: { $0.name == name }) else {
+        preconditionFailure("a network rule names \(name), which is neither a node nor a client of the run")
       }
-      return node
+      return Client.address(of: client, after: nodes.nodes.count)
     }
     self.rule = rule
     source = find(rule.match.source)

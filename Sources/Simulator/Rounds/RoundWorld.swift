@@ -73,7 +73,7 @@ public struct RoundWorld {
     isCalm = network.loss.isNever && network.duplication.isNever && network.rules.isEmpty && directives.isEmpty
     conditions = [Condition](repeating: .running, count: nodes.count)
     let timeline = Timeline(nodes: nodes)
-    rules = network.rules.map { ActiveRule($0, nodes: timeline) }
+    rules = network.rules.map { ActiveRule($0, nodes: timeline, clients: []) }
     lossStream = Prng(seed: seed, component: .loss)
     duplicationStream = Prng(seed: seed, component: .duplication)
     ruleStream = Prng(seed: seed, component: .rules)

@@ -106,9 +106,8 @@ struct SwarmTests {
     #expect((0..<200 as Range<UInt64>).allSatisfy { violations($0, early: false).isEmpty })
   }
 
-  /// But for `keepsQuiet`, by which a liar goes unaccused: that breaks no invariant.
   private static let flaws = ProtocolCatalog.entries.flatMap { entry in
-    entry.settings.filter { $0.name == "flaws" }.flatMap(\.words).filter { $0 != "keepsQuiet" }.map { (entry.name, $0) }
+    entry.settings.filter { $0.name == "flaws" }.flatMap(\.words).map { (entry.name, $0) }
   }
 
   @Test(arguments: flaws)
