@@ -34,6 +34,8 @@ public struct Dialect: Hashable, Sendable {
     get { Array(zip(reasonCodes, reasonWords)) }
     set { (reasonCodes, reasonWords) = (newValue.map(\.code), newValue.map(\.words)) }
   }
+  /// The settings that subtitles tell, in this order.
+  public var settings: [SettingWords] = []
   /// Which rules of Checks say something of such a run.
   public var rules = NameChoice.all
   /// Which figures can be drawn of such a run; the first one is the usual one.

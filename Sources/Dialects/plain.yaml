@@ -62,6 +62,9 @@ quorums:
 
 strip: "{leader}"
 
+settings:
+  disk: "disk {value}"
+
 reasons:
   timeout: times out
   start: starts

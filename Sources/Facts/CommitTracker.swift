@@ -344,7 +344,10 @@ struct CommitTracker {
         unheard.append(request)
         continue
       }
-      if requests[known].key == operation.key, wait.from <= requests[known].at { requests[known].wait = wait }
+      // A node may take for a mere text what its client means for a key.
+      if requests[known].key ?? operation.key == operation.key, wait.from <= requests[known].at {
+        requests[known].wait = wait
+      }
     }
   }
 

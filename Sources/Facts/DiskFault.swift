@@ -16,3 +16,25 @@ extension DiskFault: Fact {
     Claim("disk changes", [.init("node", .node(node)), .init("at", .time(at)), .init("code", .word(kind.rawValue))])
   }
 }
+
+extension RunFacts {
+  /// The full disk at which a node crashed; nil where its crash names no such reason. O(events).
+  package func fullDisk(behind outage: Outage) -> DiskFault? {
+    guard
+      let full = diskFaults.last(where: { $0.node == outage.node && $0.kind == .full && $0.at <= outage.stretch.from })
+    else { return nil }
+    let crash = timeline.events.firstIndex {
+      $0.kind == .crash && $0.node == outage.node && $0.time == outage.stretch.from
+    }
+    return crash.flatMap(timeline.code).map(text) == DiskNote.full.rawValue ? full : nil
+  }
+
+  /// How many writes to a disk nodes have waited for between two instants. O(events).
+  package func writesWaitedFor(from: Instant, to: Instant) -> Int {
+    guard header.settings.contains(where: { $0.key == "disk" }) else { return 0 }
+    return timeline.events.enumerated().count { index, event in
+      event.kind == .note && from <= event.time && event.time <= to
+        && timeline.code(ofEvent: index).map(text) == DiskNote.synced.rawValue
+    }
+  }
+}

@@ -18,6 +18,8 @@ extension RunFacts {
       case .send where event.node == node && message.messageClass == .append && carries(event.message, request.text):
         return false
       case .receive where asked.contains(event.message): reached.insert(event.node)
+      // What it says after that answers something else.
+      case .receive where event.node != node: reached.remove(event.node)
       case .send where reached.contains(event.node) && message.messageClass == .ok && message.target == node:
         answers.insert(event.message)
       case .receive where event.time == to && answers.contains(event.message): return true

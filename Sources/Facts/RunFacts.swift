@@ -14,6 +14,8 @@ public struct RunFacts: Hashable, Sendable {
   public internal(set) var window: Stretch?
   /// The nodes that are told of; nil when those are all. See ``told(of:)``.
   public internal(set) var shown: Set<NodeID>?
+  /// How many crashes, stops and pauses are of nodes that are not told of.
+  public internal(set) var outagesLeftOut = 0
   /// What was taken off the names of all nodes; nil when they are whole. See ``withShortNames()``.
   public internal(set) var sharedName: SharedName?
   /// Every time a node led, in the order in which they began.

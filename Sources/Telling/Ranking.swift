@@ -164,6 +164,9 @@ enum Weight {
   static let hearsLast = 60
   static let decides = 60
   static let allDecide = 55
+  static let tosses = 52
+  static let staleRead = 85
+  static let operation = 57
   static let hasNews = 50
   static let halfHaveHeard = 45
   static let lostWrite = 80

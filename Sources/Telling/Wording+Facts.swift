@@ -1,4 +1,4 @@
-import Dialects
+package import Dialects
 package import Facts
 import Timelines
 
@@ -57,7 +57,7 @@ extension Wording {
     switch cause {
     case .loss: count == 1 ? "is lost" : "are lost"
     case .partition: count == 1 ? "dies at the cut" : "die at the cut"
-    case .down: count == 1 ? "finds nobody up" : "find nobody up"
+    case .down: count == 1 ? "finds its target down" : "find their targets down"
     case .byzantine: count == 1 ? "is withheld" : "are withheld"
     case .overflow: count == 1 ? "meets a full queue" : "meet a full queue"
     case .refused: count == 1 ? "is refused" : "are refused"
@@ -200,7 +200,27 @@ extension Wording {
 
   func healed(_ cut: Cut) -> String { cut.provenance == .logged ? "Healed." : "Apparently healed." }
 
+  /// "R = 1", "disk 5 to 15 ms".
+  func told(_ setting: SettingInForce) -> String? {
+    let value = elapsedRange(setting.value).map(Self.span) ?? Self.tame(setting.value, limit: 32)
+    return dialect.settings.first { $0.tells(setting.key, setting.value) }?.words.replacing("{value}", with: value)
+  }
+
+  /// "an adversary holds back 30 “accept” messages until the next “prepare”".
+  func told(_ adversary: Adversary) -> String {
+    let (held, awaited) = (type(text(adversary.held), limit: 16), type(text(adversary.awaited), limit: 16))
+    return "an adversary holds \(Self.count(adversary.count, "“\(held)” message")) until the next “\(awaited)”"
+  }
+
+  /// What had happened to a command when a node was first asked for it.
+  func arrival(of requests: [ClientRequest]) -> String {
+    requests.contains { $0.attempts.count > 1 } ? "was first asked for" : arrived
+  }
+
   // MARK: Liars
+
+  /// "convicts" on evidence, "suspects" without.
+  package func verb(of detection: Detection) -> Verb { dialect.words[detection.evidence.isEmpty ? .suspect : .accuse] }
 
   /// "C tells A x=1 and B x=2".
   func told(_ tales: TwoTales) -> String {
@@ -220,8 +240,12 @@ extension Wording {
   func quotation(_ message: Message, origin: NodeID?) -> String {
     let detail = text(message.detail, limit: 24)
     let what = detail.isEmpty ? type(of: message, limit: 16) : "“\(detail)”"
+    if isBulk(message) { return "what \(possessive(message.source)) \(type(of: message, limit: 16)) holds" }
     return "\(what) from \(name(message.source))" + (message.source == origin ? " itself" : "")
   }
+
+  /// Whether a message only says how much it holds, which is no quotation.
+  func isBulk(_ message: Message) -> Bool { text(message.detail, limit: 24).contains(/^[0-9]+ [a-z]/) }
 
   /// "C sends damaged and conflicting messages"; nil when nobody lies.
   func lies(of liars: [LiarCount]) -> String? {

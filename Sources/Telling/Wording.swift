@@ -144,7 +144,9 @@ package struct Wording {
 
   /// " in t2", " t2" without a preposition; nothing in protocols that have no such numbers.
   func era(_ preposition: String, _ term: Term) -> String {
-    term.isKnown ? (preposition.isEmpty ? " " : " \(preposition) ") + self.term(term) : ""
+    // One leads t2, and is primary of view 2.
+    let link = preposition.isEmpty && lead.one.hasPrefix("is ") ? "of" : preposition
+    return term.isKnown ? (link.isEmpty ? " " : " \(link) ") + self.term(term) : ""
   }
 
   /// "t2", "t2 and t3", "t2, t3 and t4", "t2 to t9"; where sentences use the noun, "ballots 2 and 3". Of many with others among

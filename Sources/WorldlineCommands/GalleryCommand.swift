@@ -12,7 +12,8 @@ struct GalleryCommand: ParsableCommand {
       A list has a line for each picture: a file name, a colon, and a command that draws, without its -o. Lines that
       begin with '## ' are headings of the index, lines that begin with '#' are remarks. A picture is a PNG of 256 colours;
       words in brackets after its name ask for more: svg for the same as SVG, dark for a second one in the dark theme.
-      A word with blanks stands in single quotes.
+      A word with blanks stands in single quotes. The line 'every scenario' stands for all built-in ones that have no
+      picture of their name yet.
 
         ## Elections
         raft-election: run raft-election

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Notes
+import Scenarios
 import Scenes
 
 /// A list of pictures: what `worldline gallery --help` describes.
@@ -40,6 +41,11 @@ struct GalleryList {
     {
       if line.hasPrefix("## ") { lines.append(.heading(String(line.dropFirst(3)))) }
       guard !line.isEmpty, !line.hasPrefix("#") else { continue }
+      if line == "every scenario" {
+        let rest = ScenarioCatalog.names.filter { names.insert($0.lowercased()).inserted }
+        lines += rest.map { .entry(Entry(name: $0, words: ["run", $0], number: index + 1)) }
+        continue
+      }
       lines.append(.entry(try Self.entry(line, "\(file):\(index + 1)", index + 1, &names)))
     }
     self.lines = lines

@@ -15,7 +15,7 @@ struct ForesightTests {
   /// Sentences that were true by then, and of which only later events make one that is worth telling.
   private static let chosenLater: [any Remark.Type] = [
     CompareTrees.self, EntryOverwritten.self, GivesUpWrite.self, PreparesBallot.self, Proposes.self, Stands.self,
-    StandsCutOff.self, CommandCommitted.self, TakesEffectOnce.self, Equivocates.self, Wins.self,
+    StandsCutOff.self, CommandCommitted.self, TakesEffectOnce.self, Equivocates.self, Wins.self, Outbids.self,
   ]
 
   @Test(arguments: TruthTests.protocols, ["swarm", "storm"])
@@ -30,7 +30,9 @@ struct ForesightTests {
         let until = end(of: remark.sentence) ?? remark.at + .microseconds(1)
         let then = Story(told.facts.seen(from: .zero, to: until))
         // Of many outages a few are told, and which ones depends on what they lead to.
-        let outages = then.facts.outages.map { GoesDown(outage: $0, hasLeft: false) }
+        let outages = then.facts.outages.map {
+          GoesDown(outage: $0, hasLeft: false, fullDisk: then.facts.fullDisk(behind: $0))
+        }
         let sayable = (then.allRemarks().map(\.sentence) + outages).map { $0.told(in: then.words).plain }
         // Of a cut that goes on, more can be said.
         let isSayable = sayable.contains { $0 == text || $0.hasPrefix(text.dropLast() + ",") }

@@ -34,7 +34,12 @@ extension NaiveChecks {
       let ready = run.messages.values.filter { $0.type == "prepared" }.sorted { ($0.sent, $0.id) < ($1.sent, $1.id) }
       let nodes = ready.map(\.source).reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
       let refuser = run.messages.values.filter { $0.kind == "no" }.min { $0.id < $1.id }?.source
-      return claim["manager"].text == ready.first?.target && claim["prepared"].texts == nodes
+      let refusal = run.messages.values.filter { $0.kind == "no" }.min { $0.id < $1.id }
+      let inquiry = run.messages.values.first {
+        $0.type == "inquiry" && $0.target == refuser && $0.received.contains(refusal?.sent ?? -1)
+      }
+      return claim["inquirer"].text == inquiry?.source && claim["manager"].text == ready.first?.target
+        && claim["prepared"].texts == nodes
         && claim["first_us"].number == ready.first?.sent && claim["refuser"].text == refuser
         && claim["lost"].flag == (ready.first?.dropped.isEmpty == false)
         && claim["alone"].flag == isEndedAlone(in: run, by: nodes, manager: ready.first?.target)

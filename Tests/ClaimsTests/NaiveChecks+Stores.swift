@@ -71,7 +71,10 @@ extension NaiveChecks {
         case (false, false): types.contains("Mail") ? "mail" : "other"
         }
       let mailed = run.messages.values.filter { $0.type == "Mail" && !$0.received.isEmpty }
-      return claim["method"].text == method && claim["mails_first"].flag == (!mailed.isEmpty && types.count > 1)
+      // A run may be over before anybody has had to ask.
+      return [method, run.header["settings"]["strategy"].text].contains(claim["method"].text)
+        && claim["mails_first"].flag == (!mailed.isEmpty && types.count > 1)
+        && !(claim["stops"].flag && claim["mails_first"].flag)
     },
     "messages take": { run, claim in
       let ends = (run.header["settings"]["latency"].text ?? "").split(separator: ".").compactMap {
@@ -114,7 +117,8 @@ extension NaiveChecks {
 
   /// How many records of a message its target learned when it came.
   private static func news(of message: NaiveRun.Message, in run: NaiveRun) -> Int {
-    let learned = run.events("learn", on: message.target).filter { $0.time == message.received.min() }
+    let after = run.events.drop { $0.kind != "receive" || $0.number("message") != message.id }.dropFirst()
+    let learned = after.prefix { $0.kind == "learn" || $0.kind == "note" }.filter { $0.kind == "learn" }
     let keys = Set(message.fields["items"].list.compactMap { $0.list.first?.text })
     return keys.count { key in learned.contains { $0.text("item") == key } }
   }

@@ -55,6 +55,20 @@ extension NaiveChecks {
     "refused requests": { $0.refusedRequests },
     "requests done": { NaiveMeasures.byName["acknowledged"]?($0) },
     "decisions": { NaiveMeasures.byName["decisions"]?($0) },
+    "unanswered requests": { run in
+      Set(run.events("request").map { $0.number("number") }).subtracting(
+        run.events("response").map { $0.number("number") }
+      ).count
+    },
+    "honest nodes that decide": { run in
+      run.nodes.count { run.lies(of: $0).isEmpty && !run.events("decide", on: $0).isEmpty }
+    },
+    "entries committed": { run in run.events("commit").compactMap { $0.number("index") }.max() ?? 0 },
+    "tosses until the last decision": { run in run.tosses.count { $0.time <= run.events("decide").last?.time ?? 0 } },
+    "more tosses": { $0.tosses.count - 2 },
+    "writes before the first leader": { run in
+      run.events("note").count { $0.text("code") == "synced" && $0.time <= run.leads.map(\.from).min() ?? 0 }
+    },
     "more cuts": { cuts(in: $0) - 3 },
     "items": { run in Set(run.events("learn").compactMap { $0.text("item") }).count },
     "items that reach every node": { run in

@@ -5,7 +5,7 @@ enum NaiveChecks {
   static let byKind: [String: Check] = leaders.merging(faults) { $1 }.merging(commands) { $1 }.merging(news) { $1 }
     .merging(liars) { $1 }.merging(others) { $1 }.merging(elections) { $1 }.merging(ballots) { $1 }
     .merging(accusers) { $1 }.merging(stores) { $1 }.merging(sums) { $1 }.merging(logs) { $1 }
-    .merging(quorums) { $1 }
+    .merging(quorums) { $1 }.merging(chains) { $1 }.merging(circumstances) { $1 }
 
   /// What no line of the run can refute: how the program came to know, what it could not know, and sums that depend on what a
   /// sentence is about.
@@ -68,16 +68,6 @@ enum NaiveChecks {
       let apart = 5_000_000
       return times.contains(to) && !times.contains { $0 < from && from - $0 < apart || to < $0 && $0 - to < apart }
         && zip(times, times.dropFirst()).allSatisfy { $0 < from || to < $1 || $1 - $0 < apart }
-    },
-    "forks": { run, claim in
-      let (all, kept, alive) = run.blocks
-      return [all.count, all.count - alive.count, alive.count - kept.count]
-        == ["blocks", "lost", "open"].map { claim[$0].number }
-    },
-    "attacks": { run, claim in
-      let (all, kept, _) = run.blocks
-      let own = all.filter { $0.node == claim["node"].text }.map { $0.text("value") }
-      return own.count == claim["found"].number && own.count(where: kept.contains) == claim["kept"].number
     },
     "author says": { run, claim in run.header["lesson"] == claim["text"] },
     "operates": { run, claim in

@@ -60,13 +60,13 @@ struct NaiveMachine {
       case "follower": "member"
       case let role: role
       }
-    case ("paxos", "state"), ("omega-paxos", "state"):
+    case ("paxos", "state"):
       switch event.text("role") {
       case "candidate": "preparing"
       case "leader": "proposing"
       default: event.text("code") == "decided" ? nil : hasDecided ? "decided" : "idle"
       }
-    case ("paxos", "decide"), ("omega-paxos", "decide"): hasDecided ? nil : "decided"
+    case ("paxos", "decide"): hasDecided ? nil : "decided"
     case ("two-phase-commit", "send"): event.text("type") == "prepared" && state == "working" ? "prepared" : nil
     case ("two-phase-commit", "decide"): event.text("value") == "commit" ? "committed" : "aborted"
     case ("gossip", "learn"): state == "infective" ? nil : "infective"

@@ -52,7 +52,7 @@ enum NaiveMeasures {
     },
     "ballots": { run in
       let begun = run.events("state").filter { ["candidate", "leader"].contains($0.text("role")) }
-      return ["paxos", "omega-paxos"].contains(run.header["system"].text)
+      return run.family == "paxos"
         ? Set(begun.map { $0.number("term") }).count : nil
     },
     "longest-without-leader": { run in hasRoles(run) ? leaderless(in: run).max() ?? 0 : nil },

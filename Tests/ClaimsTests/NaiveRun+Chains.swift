@@ -12,7 +12,20 @@ extension NaiveRun {
       chains.append(Array(chain))
     }
     func rank(_ chain: [String?]) -> (Int, Int) { (held.values.count { $0 == chain }, chain.count) }
-    let kept = chains.max { rank($0) < rank($1) } ?? []
-    return (all, kept, Set(chains.filter { $0.count >= kept.count }.joined()))
+    let best = chains.max { rank($0) < rank($1) } ?? []
+    let kept = best.filter { block in chains.allSatisfy { rank($0) != rank(best) || $0.contains(block) } }
+    return (all, kept, Set(chains.filter { $0.count >= best.count }.joined()))
+  }
+
+  /// Every time a node drops blocks: how many, the lowest of them, and who found the one that it takes next.
+  var reorganisations: [(node: String?, time: Int, depth: Int, block: String?, winner: String?)] {
+    events.indices.filter { events[$0].kind == "truncate" }.compactMap { place in
+      let (event, before) = (events[place], logs(before: place)[events[place].node ?? ""] ?? [:])
+      guard let index = event.number("index"), let lowest = before[index] else { return nil }
+      let next = events[(place + 1)...].first { $0.node == event.node }
+      let taken = next?.kind == "append" && next?.time == event.time ? next?.text("value") : nil
+      let winner = events("append").first { $0.text("value") == taken }?.node
+      return (event.node, event.time, before.keys.count { $0 >= index }, lowest.value, winner)
+    }
   }
 }

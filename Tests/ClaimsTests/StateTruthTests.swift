@@ -20,7 +20,7 @@ struct StateTruthTests {
       let window = Stretch(from: facts.begin, to: facts.end)
       let history = StateHistory(
         of: timeline, in: facts.dialect, machine: machine, nodes: timeline.nodeIDs, window: window)
-      let steps = NaiveMachine(told.run, of: name).steps
+      let steps = NaiveMachine(told.run, of: told.run.family).steps
       let claims = history.sentences.flatMap(\.claims)
       #expect(!claims.isEmpty, "\(told.command)")
       for claim in claims {

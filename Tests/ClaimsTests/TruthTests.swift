@@ -43,6 +43,8 @@ struct TruthTests {
           else { continue }
           for key in claim.arguments.keys where !NaiveChecks.unjudged.contains("\(claim.kind).\(key)") {
             for altered in claim.alterations(of: key, nodes: run.nodes) where altered[key] != claim[key] {
+              // Two nodes may be suspected at one instant.
+              if told.lists.contains(where: { $0.kind == claim.kind && $0.arguments == altered.arguments }) { continue }
               tried["\(claim.kind).\(key)", default: 0] += 1
               if check(run, altered) { missed["\(claim.kind).\(key)", default: 0] += 1 }
             }

@@ -45,13 +45,13 @@ struct SceneDigestTests {
 
   private static let protocols = ProtocolCatalog.entries.map(\.name)
 
-  /// Five hundred runs, the protocols by turns, at seeds that nobody chose; every tenth run in all figures, the others in
+  /// Thirty runs at seeds that nobody chose; every tenth run in all figures, the others in
   /// the one that `worldline run` would draw.
   @Test(arguments: protocols)
   func `the drawn runs of a protocol are as committed`(name: String) throws {
     let scenario = try ScenarioCatalog.scenario(named: "\(name)-swarm")
     var lines: [String] = []
-    for number in 0..<500 where Self.protocols[number % Self.protocols.count] == name {
+    for number in 0..<30 {
       let seed = RandomRunLegibilityTests.seed(number)
       let figures = number % 10 == 0 ? Self.allFigures : [scenario.figure]
       // A swarm may draw settings that do not go together: such a run is refused, and there is no picture.

@@ -197,7 +197,7 @@ struct SpreadFigureTests {
     }
     check(part, timeline, "part")
     #expect(part.messages.outside > 0)
-    #expect(words(part).joined(separator: " ").contains("Only 20 of 50 nodes are shown."))
+    #expect(words(part).joined(separator: " ").contains("Only 20 of 50 nodes are drawn; the words count all."))
     #expect(words(part).contains { $0.hasPrefix("not yet told") })
     #expect(throws: DiagramError.self) { try scene(timeline) { $0.from = .seconds(100) } }
   }

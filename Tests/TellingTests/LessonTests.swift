@@ -44,7 +44,10 @@ struct LessonTests {
     ("quorum-store", "no stale read"), ("quorum-store-stale", "was acknowledged"),
     ("quorum-store-refuses", "two refused"),
     ("generals-four", "all honest nodes decide attack"), ("generals-signed", "all honest nodes decide retreat"),
-    ("reliable-broadcast-three", "No node decides"), ("pbft", "One command committed"),
+    ("reliable-broadcast-three", "C withholds"), ("paxos-adversary", "Against an adversary"),
+    ("omega-paxos", "no duel"), ("omega-paxos-crash", "B suspects A"), ("raft-disk", "Votes wait for the disk"),
+    ("raft-disk-faults", "with disk faults"), ("gossip-anti-entropy", "The mail misses"),
+    ("nakamoto-attack", "replaces"), ("pbft", "One command committed"),
     ("pbft-lying-primary", "only x=1 is committed"),
   ])
   func `the systems of the study day tell what came of a run`(name: String, words: String) throws {

@@ -144,7 +144,7 @@ import Timelines
     teller.record(20) { $0.recordViolation("log matching: entry 3 differs", at: .milliseconds(20), node: NodeID(1)) }
     let found = Told(teller.timeline())
     #expect(found.headline == "entry 3 differs: log matching is broken")
-    #expect(found.story.contains("20 ms: **Broken:** log matching: entry 3 differs."))
+    #expect(found.story.contains("20 ms: **Broken: log matching.** entry 3 differs."))
   }
 
   @Test func `attempts in a row are grouped`() {
@@ -267,7 +267,7 @@ import Timelines
     teller.end = 600
     #expect(
       Told(teller.timeline()).story.contains(
-        "300 ms: **C, cut off,** asks by pre-vote; its term stays t1."))
+        "300 ms: **C, cut off,** asks for a pre-vote; its term stays t1."))
   }
 
   @Test func `nodes named by numbers are called nodes, and other names keep their spelling`() {

@@ -47,7 +47,7 @@ import Timelines
     decide("abort", &timeline, from: 100)
     let found = Told(timeline)
     // Until the first of them hears what was decided.
-    #expect(found.headline == "TM crashes; two prepared nodes wait 81 ms, then abort")
+    #expect(found.headline == "TM crashes; two prepared nodes wait at least 81 ms, then abort")
     #expect(
       found.callouts.contains {
         $0.text.plain == "A and B are prepared and can neither commit nor abort while TM is down."

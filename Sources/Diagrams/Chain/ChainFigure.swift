@@ -50,7 +50,7 @@ private struct ChainPicture {
     // By row: the last block in it, and when a branch that left it last was found.
     var last: [Int] = [-1]
     for (place, block) in tree.blocks.enumerated() {
-      if block.fate == .kept {
+      if block.fate == .kept || block.fate == .new {
         rows.append(0)
         continue
       }
@@ -152,7 +152,7 @@ private struct ChainPicture {
     ends[rows[place]] = centre.x + width / 2
     canvas.text(
       label, size: Metrics.smallSize, color: theme.ink,
-      at: Point(centre.x, isKept ? centre.y - 12 : centre.y + 20), anchor: .middle, Tag(.label))
+      at: Point(centre.x, rows[place] == 0 ? centre.y - 12 : centre.y + 20), anchor: .middle, Tag(.label))
   }
 
   private func drawRemarks(_ page: Page, from y: Double, on canvas: inout Canvas) -> Double {
@@ -174,13 +174,13 @@ private struct ChainPicture {
         switch fate {
         case .kept: canvas.fill(circle, theme.append, Tag(.legend), in: .mark)
         case .lost: canvas.stroke(circle, theme.fail, width: 1.6, Tag(.legend), in: .mark)
-        case .open: canvas.stroke(circle, theme.append, width: 1.6, dash: [2, 2.4], Tag(.legend), in: .mark)
+        case .open, .new: canvas.stroke(circle, theme.append, width: 1.6, dash: [2, 2.4], Tag(.legend), in: .mark)
         }
       }
     }
     return [
       disc(.kept, "on the chain of most nodes"), disc(.lost, "lost to a longer chain"),
-      disc(.open, "not behind at the end: may yet be kept"),
+      disc(.open, "not behind at the end: may yet be kept"), disc(.new, "not yet with most nodes"),
     ].compactMap { $0 }
   }
 }

@@ -161,6 +161,11 @@ struct CompactRun {
         } else {
           canvas.fill(.rect(area), theme.append, tag, in: .lane)
         }
+        if story.isLiar(lane.node) {
+          canvas.stroke(
+            .line(axes.point(along: from, across: across), axes.point(along: to, across: across)), theme.paper,
+            width: 1.2, dash: Diagrams.Metrics.liarDash, Tag(.decoration, node: name, style: "liar"), in: .lane)
+        }
       case .up(.candidate), .up(.preCandidate): drawHatched(stretch, lane, name, from, to, axes, on: &canvas)
       case .unknown: line(1, [1, 5], "unknown")
       case .up where story.isLiar(lane.node): line(1.4, Diagrams.Metrics.liarDash, "liar")

@@ -45,8 +45,20 @@ struct ComparisonSheet {
   /// The lanes that are drawn: all, or those of the nodes that were asked for, which are nodes of the first run.
   var shownLanes: [Int] {
     let all = Array(data.matching.lanes.indices)
-    guard !options.nodes.isEmpty else { return all }
+    guard !options.nodes.isEmpty else { return arranged(all) }
     return options.nodes.compactMap { node in data.matching.lanes.firstIndex { $0[0] == node } }
+  }
+
+  /// Lanes in an order in which the sides of the cuts of all runs stand together, as far as one order can do that.
+  private func arranged(_ lanes: [Int]) -> [Int] {
+    let cuts = data.rows.enumerated().flatMap { row, run in
+      run.facts.cuts.map { cut in
+        cut.sides.map { side in
+          lanes.filter { data.matching.lanes[$0][row].map(side.contains) ?? false }.map { NodeID($0) }
+        }
+      }
+    }
+    return LaneOrder.arranged(lanes.map { NodeID($0) }, cuts: cuts).map { Int($0.index) }
   }
 
   /// The small triangle that marks where a run first differs, its tip at `point`.

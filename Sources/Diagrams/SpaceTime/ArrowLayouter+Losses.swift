@@ -87,7 +87,8 @@ extension ArrowLayouter {
         ahead = min(ahead ?? 1, place)
       }
     }
-    if let ahead { return stop(at: nearest(to: ahead, arrow, flight), arrow, flight) }
+    // What left just before a heal has still died at the wall, and not on a link that was whole.
+    if let ahead { return stop(at: max(ahead, nearest(to: ahead, arrow, flight)), arrow, flight) }
     // What died at a cut was on its sender's side when the wall rose: nobody knows how fast it was.
     return behind.map { stop(at: $0, arrow, flight) }
   }

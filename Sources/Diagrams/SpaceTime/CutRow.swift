@@ -79,7 +79,7 @@ struct CutRow {
     return y + Double(last + 1) * (Metrics.stripHeight + 2) + LeaderStrip.air
   }
 
-  /// "A, B do not reach C, nor C them", "A and B do not reach each other", longest first.
+  /// "A, B do not reach C, and vice versa", "A and B do not reach each other", longest first.
   private func words(for cut: Cut) -> [String] {
     // One way, all others hear each other, on however many sides they stand.
     let parts = cut.oneWay ? [cut.sides[0], Array(cut.sides.dropFirst().joined())] : cut.sides
@@ -89,8 +89,8 @@ struct CutRow {
     let neither =
       switch (cut.sides[0].count, cut.sides[1].count) {
       case (1, 1): "\(sides[0]) and \(sides[1]) do not reach each other"
-      case (1, _): "\(sides[0]) does not reach \(sides[1]), nor they \(sides[0])"
-      default: "\(sides[0]) do not reach \(sides[1]), nor \(sides[1]) them"
+      case (1, _): "\(sides[0]) does not reach \(sides[1]), and vice versa"
+      default: "\(sides[0]) do not reach \(sides[1]), and vice versa"
       }
     return cut.oneWay
       ? ["nothing from \(sides[0]) to \(sides[1])\(sure)", "\(sides[0]) → \(sides[1])\(sure)", "one way", "cut"]

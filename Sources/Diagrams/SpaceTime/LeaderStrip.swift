@@ -70,7 +70,7 @@ struct LeaderStrip {
         }
     case .leader:
       guard !facts.leaderships.isEmpty else { return [] }
-      return facts.leadershipsAwake.flatMap { lead -> [Block] in
+      let leads = facts.leadershipsAwake.flatMap { lead -> [Block] in
         let whole = Block(from: lead.stretch.from, to: lead.stretch.to, words: name(lead.node, lead.term))
         guard let stale = lead.staleFrom, stale < lead.stretch.to else { return [whole] }
         var (before, after) = (whole, whole)
@@ -79,7 +79,12 @@ struct LeaderStrip {
         after.isStale = true
         after.words = ["\(story.timeline.name(lead.node)) stale", "stale", ""]
         return stale > lead.stretch.from ? [before, after] : [after]
-      } + nobody(facts.leaderless) + unknown(facts.leaderUnknown)
+      }
+      let told =
+        leads.filter { !$0.isStale }.map { Stretch(from: $0.from, to: $0.to) } + facts.leaderless + facts.leaderUnknown
+      let outlived = Stretch.gaps(between: told.sorted { $0.from < $1.from }, from: facts.begin, until: facts.end)
+      return leads + nobody(facts.leaderless) + unknown(facts.leaderUnknown)
+        + outlived.map { Block(from: $0.from, to: $0.to, words: ["only stale", ""], isNone: true) }
     case .quorum:
       let quorate = facts.quorate
       return quorate.map { Block(from: $0.from, to: $0.to, words: []) }

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Timelines
@@ -14,7 +15,9 @@ extension Legend {
       let isRight = panels.allSatisfy { panel in
         panel.story.facts.detections.allSatisfy { panel.story.isLiar($0.suspect) }
       }
-      entries.append(glassEntry(isRight ? "liar exposed" : "accuses a node", isDashed: false, theme))
+      let isProven = panels.contains { $0.story.facts.detections.contains { !$0.evidence.isEmpty } }
+      let verb = isProven ? "accuses" : panels[0].story.dialect.words[.suspect].one
+      entries.append(glassEntry(isRight ? "liar exposed" : "\(verb) a node", isDashed: false, theme))
     }
     if marks.contains(where: { $0.kind == .doubt }) {
       entries.append(glassEntry("noticed; nobody can say who lies", isDashed: true, theme))

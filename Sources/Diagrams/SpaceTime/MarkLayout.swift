@@ -69,7 +69,9 @@ struct MarkLayout: Hashable {
       switch event.kind {
       case .request: marks.append(outer(.request, event, text, axes, ribbon, after: marks))
       case .response:
-        let words = event.succeeded ? (text.isEmpty ? "ok" : text) : (text.isEmpty ? "failed" : text)
+        // A no may name the value that has won instead.
+        let refusal = decided.contains(event.label) ? "no, \(text)" : text
+        let words = event.succeeded ? (text.isEmpty ? "ok" : text) : (text.isEmpty ? "failed" : refusal)
         marks.append(outer(.response(succeeded: event.succeeded), event, words, axes, ribbon, after: marks))
       case .commit:
         let entry = story.timeline.entries[event.entry]
@@ -86,7 +88,9 @@ struct MarkLayout: Hashable {
       case .violation: marks.append(inner(.violation, event, [], 9, axes))
       case .detect:
         let suspect = story.timeline.name(event.suspect)
-        marks.append(inner(.detection, event, ["\(suspect) lies"], 7.5, axes))
+        let isProven = !story.timeline.evidence(ofEvent: index).isEmpty
+        let words = isProven ? "\(suspect) lies" : "\(story.dialect.words[.suspect].one) \(suspect)"
+        marks.append(inner(.detection, event, [words], 7.5, axes))
       case .note where story.timeline.evidence(ofEvent: index).count > 1:
         marks.append(inner(.doubt, event, ["who lies?"], 7.5, axes))
       case .note:

@@ -19,9 +19,10 @@ struct StripForm {
     self.story = story
     self.options = options
     order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    // Where one value is decided, every acceptance counts.
+    // Where one value is decided, every acceptance counts; without votes for a leader, they are a phase of their own.
+    let isPhase = story.dialect.capabilities.has(.slots) && !story.dialect.capabilities.hasVotes
     hiddenReplies =
-      story.arrows.count > 60 && !story.dialect.capabilities.has(.decree)
+      story.arrows.count > 60 && !story.dialect.capabilities.has(.decree) && !isPhase
       ? Set(story.arrows.filter { $0.messageClass == .ok && $0.isRoutine }.map(\.message)) : []
     start = RightFrame.plotStart(story, canvas)
     let busiest =

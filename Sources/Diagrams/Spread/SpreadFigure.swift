@@ -89,7 +89,7 @@ struct SpreadPage {
     if let subtitle = options.subtitle { return subtitle }
     let part =
       data.isOfSome
-      ? " Only \(data.nodes.count.formattedWithSeparators) of \(data.timeline.nodes.count.formattedWithSeparators) nodes are shown."
+      ? " Only \(data.nodes.count.formattedWithSeparators) of \(data.timeline.nodes.count.formattedWithSeparators) nodes are drawn; the words count all."
       : ""
     return telling.subtitle + part
   }

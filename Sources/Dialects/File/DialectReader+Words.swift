@@ -119,6 +119,17 @@ extension DialectReader {
     return strip
   }
 
+  func readSettings(_ node: Node, into dialect: inout Dialect) throws(DialectError) {
+    var own: [SettingWords] = []
+    for (condition, _, value) in try table(node, "a table of settings, such as 'reads: \"R = {value}\"'") {
+      guard let words = value.text, (1...48).contains(words.count) else {
+        throw error(value, DialectMap.describe(value), "1 to 48 letters for the setting \(condition)")
+      }
+      own.append(SettingWords(condition, words: words))
+    }
+    dialect.settings = own + dialect.settings.filter { known in !own.contains { $0.key == known.key } }
+  }
+
   func readReasons(_ node: Node, into dialect: inout Dialect) throws(DialectError) {
     var own: [(code: NamePattern, words: String)] = []
     for (code, _, value) in try table(node, "a table of reasons, such as 'timeout: times out'") {

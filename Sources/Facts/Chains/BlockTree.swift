@@ -22,8 +22,10 @@ package struct ChainBlock: Hashable, Sendable {
     case kept
     /// It is beside that chain, which is longer.
     case lost
-    /// It is beside that chain, and what stands on it is as high: either may be kept.
+    /// It is on one of several branches of which none is behind: any may be kept.
     case open
+    /// It is on top of that chain and has no rival, but most nodes do not have it yet.
+    case new
   }
 }
 
@@ -37,6 +39,8 @@ package struct Reorganisation: Hashable, Sendable {
   package let depth: Int
   /// The lowest of them.
   package let block: LabelID
+  /// Who found the block that takes its place; nil where none does.
+  package var winner: NodeID?
 }
 
 /// All blocks of a run, those that were lost included, as the logs of its nodes tell them.
@@ -69,30 +73,30 @@ package struct BlockTree: Hashable, Sendable {
               name: name, miner: event.node, found: event.time, height: chains[node].count + 1,
               parent: chains[node].last))
         }
-        if let place = places[name] { chains[node].append(place) }
+        guard let place = places[name] else { continue }
+        chains[node].append(place)
+        if let last = reorganisations.last, last.node == event.node, last.at == event.time, last.winner == nil {
+          reorganisations[reorganisations.count - 1].winner = blocks[place].miner
+        }
       default: continue
       }
     }
     judge(chains.compactMap(\.last))
   }
 
-  /// Of two last blocks that as many nodes have, the higher one counts, and of those the one that was found first.
+  /// Of two last blocks that as many nodes have, the higher one counts; of two as high, neither.
   private mutating func judge(_ tips: [Int]) {
-    func rank(_ tip: Int) -> (Int, Int, Int) { (tips.count { $0 == tip }, blocks[tip].height, -tip) }
-    var next = tips.max { rank($0) < rank($1) }
-    let height = next.map { blocks[$0].height } ?? 0
-    while let place = next {
-      blocks[place].fate = .kept
-      next = blocks[place].parent
-    }
-    for tip in blocks.indices where blocks[tip].height >= height {
-      next = tip
-      while let place = next, blocks[place].fate == .lost {
-        blocks[place].fate = .open
-        next = blocks[place].parent
-      }
-    }
+    func rank(_ tip: Int) -> [Int] { [tips.count { $0 == tip }, blocks[tip].height] }
+    guard let best = tips.map(rank).max(by: { $0.lexicographicallyPrecedes($1) }) else { return }
+    let leading = Set(tips).filter { rank($0) == best }.map { Set(chain(to: $0)) }
+    let kept = leading.dropFirst().reduce(leading[0]) { $0.intersection($1) }
+    let alive = Set(blocks.indices.filter { blocks[$0].height >= best[1] }.flatMap(chain))
+    let isOneLine = alive.count == alive.map { blocks[$0].height }.max()
+    for place in alive { blocks[place].fate = kept.contains(place) ? .kept : isOneLine ? .new : .open }
   }
+
+  /// A block and all below it.
+  private func chain(to tip: Int) -> [Int] { Array(sequence(first: tip) { blocks[$0].parent }) }
 
   /// How many blocks have this fate.
   package func count(_ fate: ChainBlock.Fate) -> Int { blocks.count { $0.fate == fate } }
@@ -126,6 +130,10 @@ package struct Attacker: Hashable, Fact {
   /// How many blocks it has found, and how many of them are kept.
   package let found: Int
   package let kept: Int
+  /// The most blocks that another node has abandoned at once for one of the attacker's.
+  package let replaced: Int
+  /// Whether it is after its share of all blocks, and not after replacing some.
+  package let isSelfish: Bool
 
   package init?(in tree: BlockTree, of facts: RunFacts) {
     guard let name = facts.header.settings.first(where: { $0.key == "attacker" })?.value,
@@ -134,10 +142,17 @@ package struct Attacker: Hashable, Fact {
     self.node = node
     found = tree.blocks.count { $0.miner == node }
     kept = tree.blocks.count { $0.miner == node && $0.fate == .kept }
+    replaced = tree.reorganisations.filter { $0.winner == node && $0.node != node }.map(\.depth).max() ?? 0
+    isSelfish = facts.header.settings.contains { $0.key == "attack" && $0.value == "selfish" }
   }
 
   package var claim: Claim {
-    Claim("attacks", [.init("node", .node(node)), .init("found", .number(found)), .init("kept", .number(kept))])
+    Claim(
+      "attacks",
+      [
+        .init("node", .node(node)), .init("found", .number(found)), .init("kept", .number(kept)),
+        .init("replaced", .number(replaced)),
+      ])
   }
 }
 

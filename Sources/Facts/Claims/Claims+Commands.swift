@@ -89,7 +89,7 @@ extension Transaction: Fact {
       [
         .init("manager", .node(manager)), .init("prepared", .nodes(prepared.map(\.node))),
         .init("first", .time(prepared.first?.at)), .init("lost", .flag(prepared.first?.lostAt != nil)),
-        .init("refuser", .node(refuser)), .init("alone", .flag(endsWithoutManager)),
+        .init("refuser", .node(refuser)), .init("inquirer", .node(inquirer)), .init("alone", .flag(endsWithoutManager)),
       ])
   }
 }

@@ -37,6 +37,9 @@ extension RunFacts {
     return nil
   }
 
+  /// Whether the dialect holds histories to be linearizable: where writes may stand beside each other, no order need explain them.
+  package var promisesOneOrder: Bool { dialect.rules.contains("linearizable") }
+
   /// How many requests a node said no to, and none yes.
   package var refusedRequests: Int { requests.count { $0.answered != nil && !$0.succeeded } }
 }

@@ -31,6 +31,7 @@ extension RunFacts {
     case .log: capabilities.has(.log) || capabilities.has(.slots) || highestCommit > 0
     case .decisions:
       capabilities.has(.decree) || capabilities.has(.transaction) || capabilities.has(.witnesses) || !decided.isEmpty
+        || dialect.rules != .all && dialect.rules.contains("one decision") && !hasRoles
     case .registers: capabilities.has(.registers) && !requests.isEmpty
     case .clients: !requests.isEmpty
     case .news: !spreads.isEmpty && replication == nil

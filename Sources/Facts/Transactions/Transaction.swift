@@ -21,6 +21,8 @@ public struct Transaction: Hashable, Sendable {
   public var ends: [Instant?]
   /// The first node that could not commit.
   public var refuser: NodeID?
+  /// The prepared node at whose question the refuser gave up, before the manager had asked it; nil where it refused by itself.
+  public var inquirer: NodeID?
 
   /// Whether somebody who was prepared ended it without a word of the manager, which had not ended it.
   public var endsWithoutManager: Bool {
@@ -40,6 +42,8 @@ struct TransactionTracker {
   /// By place in `prepared`: the message that says so first.
   private var words: [MessageID] = []
   private let types: MessageTypes?
+  /// The last message that was received.
+  private var arrival: Event?
   var isOn: Bool { types != nil }
   /// Nil until somebody is prepared.
   var transaction: Transaction? { known.flatMap { $0.prepared.isEmpty ? nil : $0 } }
@@ -57,12 +61,17 @@ struct TransactionTracker {
     if event.kind == .drop, let place = words.firstIndex(of: event.message) {
       known?.prepared[place].lostAt = event.time
     }
+    if event.kind == .receive { arrival = event }
     guard event.kind == .send else { return }
     let message = timeline.message(event.message)
     let isReady = types.isNamed(message.type, .saysReady)
     guard isReady || types.isNamed(message.type, .refuses) else { return }
     var transaction = known ?? Transaction(manager: message.target, ends: Array(repeating: nil, count: nodeCount))
     if !isReady {
+      if transaction.refuser == nil, let arrival, arrival.node == event.node, arrival.time == event.time {
+        let asker = timeline.message(arrival.message).source
+        if asker != message.target { transaction.inquirer = asker }
+      }
       transaction.refuser = transaction.refuser ?? message.source
     } else if !transaction.prepared.contains(where: { $0.node == message.source }) {
       transaction.prepared.append(Transaction.Prepared(node: message.source, at: event.time))

@@ -23,6 +23,7 @@ extension RunFacts {
     var facts = self
     facts.shown = shown
     facts.outages.removeAll { !shown.contains($0.node) }
+    facts.outagesLeftOut += outages.count - facts.outages.count
     facts.diskFaults.removeAll { !shown.contains($0.node) }
     facts.liars.removeAll { !shown.contains($0.node) }
     facts.clocks.removeAll { !shown.contains($0.node) }

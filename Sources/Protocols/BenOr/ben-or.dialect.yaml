@@ -10,6 +10,12 @@ capabilities:
   log: false
 quorums: {commit: n / 2 + 1}
 strip: {question: quorum, nobody: none, asks: quorum}
+settings:
+  inputs=mixed: inputs 0 and 1 in turn
+  inputs=zeros: all inputs 0
+  inputs=ones: all inputs 1
+  inputs=random: random inputs
+  coins=off: no coins
 reasons:
   begins-with: begins
   keeps: sees no majority

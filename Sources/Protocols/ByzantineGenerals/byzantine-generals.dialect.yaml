@@ -8,6 +8,7 @@ capabilities:
   log: false
 quorums: {commit: 2f + 1}
 faulty: (n - 1) / 3
+settings: {messages=signed: signed orders, messages=oral: oral orders}
 strip: none
 # A traitor may decide as it likes: whether the loyal agree is a rule of the program.
 rules:

@@ -27,5 +27,7 @@ struct Omega: Hashable, Sendable {
     return patience[place]
   }
 
+  func patience(with node: NodeID) -> Elapsed { patience[Int(node.index)] }
+
   mutating func suspect(_ node: NodeID) { isSuspected[Int(node.index)] = true }
 }

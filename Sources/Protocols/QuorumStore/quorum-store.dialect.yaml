@@ -8,6 +8,7 @@ capabilities:
   records: false
   rumors: false
 quorums: {read: reads, write: writes}
+settings: {copies: "N = {value}", reads: "R = {value}", writes: "W = {value}", sloppy=on: sloppy}
 strip: {question: quorum, nobody: none, asks: quorum}
 # Not `linearizable`: siblings are no fault here.
 rules:

@@ -22,7 +22,8 @@ extension Simulation {
   private func route(of errand: Errand) -> Route? {
     switch errand {
     case .arrival(let call): requests[call.request].client.map { Route(client: $0, node: call.node, isResponse: false) }
-    case .answer(let reply): requests[reply.request].client.map { Route(client: $0, node: reply.node, isResponse: true) }
+    case .answer(let reply):
+      requests[reply.request].client.map { Route(client: $0, node: reply.node, isResponse: true) }
     case .begin, .silence: nil
     }
   }

@@ -9,12 +9,15 @@ extension Story {
     Troubles(
       liars: facts.liars, idle: facts.idleLiars, outages: facts.outages, cuts: facts.cuts, clocks: facts.clocks,
       messages: facts.messages,
-      isColdStart: isColdStart, unsigned: facts.liars.isEmpty ? nil : Unsigned(of: facts.header))
+      isColdStart: isColdStart, unsigned: facts.liars.isEmpty ? nil : Unsigned(of: facts.header),
+      adversary: facts.adversary,
+      leftOut: facts.outagesLeftOut == 0 ? nil : Count("outages left out", facts.outagesLeftOut))
   }
 
   /// System, size and troubles.
   func summary() -> Summary {
-    Summary(nodes: nodes, distance: Distance(of: facts.header), run: run, troubles: troubles)
+    Summary(
+      nodes: nodes, distance: Distance(of: facts.header), settings: facts.toldSettings, run: run, troubles: troubles)
   }
 
   /// Every node starts as a follower and nobody has led before.
@@ -30,12 +33,14 @@ extension Story {
     var sentences: [any Description] = [
       isDecree || words.dialect.capabilities.has(.transaction)
         ? WhoDecided(nodes: nodes, run: run, decisions: facts.decisions)
-        : WhoLed(nodes: nodes, run: run, leaderships: facts.hasRoles ? shownLeaderships : nil)
+        : WhoLed(
+          nodes: nodes, run: run, leaderships: facts.hasRoles ? shownLeaderships : nil,
+          pauses: facts.outages.filter { $0.kind == .pause })
     ]
     if !facts.elections.isEmpty {
       sentences.append(isDecree ? BallotsHeld(elections: facts.elections) : ElectionsHeld(elections: facts.elections))
     }
-    if !facts.liars.isEmpty || !(accusations.first.first?.evidence.isEmpty ?? true) {
+    if !facts.liars.isEmpty || !accusations.first.isEmpty {
       sentences.append(
         LiesAndAccusers(liars: facts.liars, detections: accusations.first, doubts: accusations.doubts))
     }

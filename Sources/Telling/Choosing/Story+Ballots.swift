@@ -12,12 +12,20 @@ extension Story {
     guard let decision = facts.decided.first else {
       // Before a part that is told, it may have been decided already.
       if !run.isWhole, facts.begin > .zero { return nil }
-      return BallotsDecide(ballots: ballots, isDuel: episodes.isDuel(ballots), decision: nil)
+      return BallotsDecide(
+        ballots: ballots, isDuel: episodes.isDuel(ballots), decision: nil, adversary: facts.adversary)
     }
     // What began after the decision did not lead to it, and the ballot that decides may have begun before what is told.
     let begun = ballots.filter { $0.start <= decision.at }
     guard begun.contains(where: { $0.term == decision.term }) else { return nil }
-    return BallotsDecide(ballots: begun, isDuel: episodes.isDuel(ballots), decision: decision)
+    var lesson = BallotsDecide(
+      ballots: begun, isDuel: episodes.isDuel(ballots), decision: decision, adversary: facts.adversary)
+    lesson.suspicion = facts.detections.first {
+      $0.node == decision.node && $0.at <= decision.at && $0.evidence.isEmpty
+    }
+    let asked = facts.requests.filter { $0.at < decision.at }
+    if begun.count == 1, run.isWhole, Set(asked.map(\.text)).count > 1 { lesson.rivals = asked }
+    return lesson
   }
 
   func ballotRemarks() -> [Draft] {
@@ -68,6 +76,7 @@ extension Story {
   private func decisionRemarks() -> [Draft] {
     guard var first = episodes.firstDecision() else { return [] }
     if !isShown(first.request?.attempts.first?.node) { first.request = nil }
+    if !isShown(first.decidingVoter) { first.decidingVoter = nil }
     let (node, at) = (first.decision.node, first.decision.at)
     var drafts = [Draft(DecidesFirst(first: first, majority: majority), at: at, node: node, Weight.decidesFirst)]
     if let spread = facts.decisions.first, facts.decisions.count == 1, facts.nodes.count > 1,

@@ -74,7 +74,7 @@ extension Story {
       let weight = Weight.outage(index, ofLeader: outage.ledTerm != nil)
       let hasLeft = facts.membershipChanges.last { ($0.left + $0.joined).contains(outage.node) }?.left.contains(
         outage.node)
-      let falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false)
+      let falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
       drafts.append(Draft(falls, at: outage.stretch.from, node: outage.node, weight))
       if !outage.stretch.isOpen, let back = remark(onReturnFrom: outage) {
         drafts.append(Draft(back, at: outage.stretch.to, node: outage.node, weight - Weight.lessForReturn))

@@ -12,6 +12,8 @@ extension Story {
     let isOfDecree = words.dialect.capabilities.has(.decree)
     for lesson in Lesson.allCases where words.dialect.lessons.contains(lesson.rawValue) {
       if isOfDecree, !lesson.isOfDecrees { continue }
+      // The gravest lessons may have been about nodes that are left out.
+      if lesson == .spread, let own = outcomeOfShown(), let title = own.title(in: words) { return (own, title) }
       if let sentence = sentence(of: lesson), isOfShown(sentence), let title = sentence.title(in: words) {
         return (sentence, title)
       }
@@ -43,8 +45,7 @@ extension Story {
     case .reconciliation: reconciliation()
     case .history: history()
     case .forks:
-      facts.shown == nil && facts.begin == .zero
-        ? facts.blockTree.map { BlocksLost(tree: $0, attacker: Attacker(in: $0, of: facts)) } : nil
+      forks()
     case .decidingBallot: decidingBallot()
     case .endOfTransaction: endOfTransaction()
     case .unsafeMajority: unsafeMajority()
@@ -78,6 +79,15 @@ extension Story {
   }
 
   var run: Span { Span(of: facts) }
+
+  private func forks() -> (any Headline)? {
+    guard let tree = facts.blockTree else { return nil }
+    if facts.shown == nil, facts.begin == .zero {
+      return BlocksLost(tree: tree, attacker: Attacker(in: tree, of: facts))
+    }
+    let seen = tree.reorganisations.filter { $0.at >= facts.begin && isShown($0.node) }
+    return seen.max { $0.depth < $1.depth }.map(LeavesBlocks.init)
+  }
 
   private func interruption() -> (any Headline)? {
     let standstills = facts.unwritable.filter { !$0.isStartUp }
@@ -134,7 +144,9 @@ extension Story {
   /// A command that a client had to ask for again.
   private func repeatedRequest() -> (any Headline)? {
     let repeated = episodes.commands.filter { $0.request.attempts.count > 1 }
-    return repeated.count == 1 ? ClientAsksAgain(command: repeated[0]) : nil
+    // Among several faults a second attempt is no news.
+    return repeated.count == 1 && facts.outages.count + facts.cuts.count < 2
+      ? ClientAsksAgain(command: repeated[0]) : nil
   }
 
   /// Nothing happened but that commands were committed.

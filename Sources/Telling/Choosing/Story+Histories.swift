@@ -1,5 +1,6 @@
 import Dialects
 import Facts
+import Timelines
 
 // What clients read and wrote, where the dialect has registers.
 
@@ -7,8 +8,28 @@ extension Story {
   func history() -> (any Headline)? {
     guard run.isWhole, facts.shown == nil else { return nil }
     if let missed = facts.staleReads.first { return StaleRead(missed: missed) }
-    if let operation = facts.unexplainedOperation { return FitsNoOrder(operation: operation) }
+    if facts.promisesOneOrder, let operation = facts.unexplainedOperation {
+      return FitsNoOrder(operation: operation)
+    }
     return RequestsServed.of(facts)
+  }
+
+  /// Stale reads and, where there are few, all that clients were told.
+  func operationRemarks() -> [Draft] {
+    guard words.dialect.capabilities.has(.registers), !facts.hasRoles else { return [] }
+    let stale = facts.staleReads.filter { $0.read.completed ?? .never <= facts.end }.prefix(2)
+    let ended = facts.requests.count > Episodes.detailed ? [] : facts.requests.filter { $0.wait == nil }
+    return stale.map {
+      Draft(
+        StaleRead(missed: $0), at: $0.read.completed ?? facts.end, node: $0.read.node == .network ? nil : $0.read.node,
+        Weight.staleRead)
+    }
+      + ended.compactMap { request in
+        guard let answer = request.answered, !stale.contains(where: { $0.read.number == request.number }) else {
+          return nil
+        }
+        return Draft(Answers(request: request, answer: answer), at: answer.at, node: answer.node, Weight.operation)
+      }
   }
 }
 
@@ -19,6 +40,7 @@ extension RequestsServed {
     return RequestsServed(
       done: Count("requests done", facts.requests.count(where: \.succeeded)),
       refused: Count("refused requests", facts.refusedRequests),
+      unanswered: Count("unanswered requests", facts.requests.count { $0.answered == nil }),
       stale: Count("stale reads", facts.staleReads.count))
   }
 }

@@ -95,7 +95,7 @@ extension Story {
   }
 
   /// Whether the old leader was paused or cut off; otherwise the news of the election was only on its way to it.
-  private func isLasting(_ overlap: Overlap) -> Bool {
+  func isLasting(_ overlap: Overlap) -> Bool {
     facts.leaderships.contains { leadership in
       leadership.node == overlap.leaders[0] && leadership.term == overlap.terms[0]
         && leadership.staleFrom.map { $0 < overlap.stretch.from } ?? false

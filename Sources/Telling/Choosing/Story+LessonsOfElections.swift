@@ -103,7 +103,8 @@ extension Story {
       return ElectedDespiteLosses(
         election: election, losses: Count("messages lost before the first leader", lost, of: all))
     }
-    return OneElection(election: election)
+    let writes = run.isWhole ? facts.writesWaitedFor(from: .zero, to: won) : 0
+    return OneElection(election: election, writes: writes == 0 ? nil : Count("writes before the first leader", writes))
   }
 
   func noLeader() -> (any Headline)? {

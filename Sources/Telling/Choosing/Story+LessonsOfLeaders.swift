@@ -42,7 +42,8 @@ extension Story {
       return RivalElected(old: old, new: new, cut: division.cut)
     }
     guard let overlap = facts.overlaps.first, overlap.terms.first != overlap.terms.last else { return nil }
-    return StillLeads(overlap: overlap)
+    // That news of an election needs a moment is no lesson where leaders come and go.
+    return facts.leaderships.count > 2 && !isLasting(overlap) ? nil : StillLeads(overlap: overlap)
   }
 
   /// No node reached a majority, whoever held itself to be the leader.
@@ -51,6 +52,9 @@ extension Story {
     // Where nothing could commit for longer for other reasons, those are the lesson.
     let longest = facts.unwritable.filter { !$0.isStartUp }.map(\.length).max() ?? .zero
     guard let lost = facts.lostMajority, lost.longest.stretch.length * 2 > longest else { return nil }
+    // Who has not managed to elect anybody with a majority does not fail for want of one.
+    let inVain = facts.elections.count { $0.start < lost.longest.stretch.from }
+    if facts.leaderships.isEmpty, inVain > 3 { return nil }
     return MajorityLost(standstill: lost.longest, isLongest: lost.count > 1)
   }
 
@@ -141,7 +145,14 @@ extension Story {
       outage.node != leader.node && outage.stretch.from >= leader.stretch.from && !outage.stretch.isEarlier
     }
     return during.isEmpty || facts.outages.contains { $0.node == leader.node }
-      ? nil : LeadsOn(leadership: leader, outages: during)
+      ? nil : LeadsOn(leadership: leader, outages: during, disks: during.compactMap(failingDisk))
+  }
+
+  /// What is found wrong with the disk of a node while it is down, or had filled it before.
+  private func failingDisk(in outage: Outage) -> DiskFault? {
+    facts.diskFaults.first { fault in
+      fault.node == outage.node && [.torn, .corrupt, .dropped].contains(fault.kind) && outage.stretch.covers(fault.at)
+    } ?? facts.fullDisk(behind: outage)
   }
 
   func steadyLeader() -> (any Headline)? {

@@ -22,12 +22,24 @@ extension Story {
         liar: facts.liars.first { $0.node == suspect })
     }
     if let equivocation = facts.equivocations.first(where: \.isHeard) {
-      let isWhole = run.isWhole && facts.shown == nil
       return LiarUnaccused(
-        tales: facts.tales(of: equivocation), isNoticed: !accusations.doubts.isEmpty,
-        agreed: isWhole ? facts.agreedByTheHonest : nil, committed: isWhole ? facts.onlyCommitment : nil)
+        tales: facts.tales(of: equivocation), isNoticed: !accusations.doubts.isEmpty, outcome: honestOutcome)
     }
-    return FalsifiedUnaccused(liars: facts.liars)
+    let isRefused = facts.liars.contains { $0.refused > 0 }
+    return FalsifiedUnaccused(liars: facts.liars, outcome: isRefused ? nil : honestOutcome)
+  }
+
+  private var honestOutcome: HonestOutcome? {
+    guard run.isWhole, facts.shown == nil else { return nil }
+    if let agreed = facts.agreedByTheHonest { return .agreed(agreed) }
+    if let only = facts.onlyCommitment { return .onlyCommitment(only) }
+    let honest = facts.nodeIDs.filter(accusations.isHonest)
+    if facts.tellsOfDecisions, honest.count > 1 {
+      let decided = Set(facts.decided.map(\.node)).intersection(honest).count
+      return decided < honest.count ? .decided(Count("honest nodes that decide", decided, of: honest.count)) : nil
+    }
+    let hasSlots = words.dialect.capabilities.has(.slots) && !facts.requests.isEmpty
+    return hasSlots ? .commitments(Count("entries committed", facts.highestCommit)) : nil
   }
 
   /// The two tales for which a liar was found out: those that the evidence holds, otherwise the first that two nodes heard.
@@ -52,10 +64,14 @@ extension Story {
 
   private func equivocationRemarks() -> [Draft] {
     let heard = facts.equivocations.filter(\.isHeard)
-    return (heard.isEmpty ? facts.equivocations : heard).prefix(2).enumerated().map { index, equivocation in
-      Draft(
-        Equivocates(tales: facts.tales(of: equivocation), isFirst: index == 0), at: equivocation.at,
-        node: equivocation.liar, Weight.equivocation(index))
+    let told = (heard.isEmpty ? facts.equivocations : heard).prefix(2).map(facts.tales)
+    return told.enumerated().map { index, tales in
+      let isRepeated = tales.messages.elementsEqual(told[0].messages) {
+        $0.target == $1.target && $0.detail == $1.detail
+      }
+      return Draft(
+        Equivocates(tales: tales, isFirst: index == 0, isRepeated: isRepeated), at: tales.equivocation.at,
+        node: tales.equivocation.liar, Weight.equivocation(index))
     }
   }
 

@@ -6,16 +6,21 @@ extension Story {
   func spread() -> (any Headline)? {
     if let decision = facts.decisions.first, facts.decisions.count == 1 {
       // What was over before the part that is told is no news.
-      guard decision.stretch.to >= facts.begin else { return nil }
-      return decision.nodes.count > 1
-        ? DecideBy(decision: decision, nodes: Count("nodes", facts.nodes.count)) : nil
+      guard decision.stretch.to >= facts.begin, facts.nodes.count > 1 else { return nil }
+      let tosses = run.isWhole ? facts.tosses.count { $0.at <= decision.stretch.to } : 0
+      return DecideBy(
+        decision: decision, nodes: Count("nodes", facts.nodes.count),
+        tosses: tosses == 0 ? nil : Count("tosses until the last decision", tosses))
     }
+    if facts.decisions.count > 1, facts.begin == .zero { return DecideApart(decisions: facts.decisions) }
     if facts.tellsOfDecisions, facts.decisions.isEmpty, run.isWhole, facts.shown == nil, facts.messages.sent > 0 {
       return NoneDecides(decisions: Count("decisions", 0), messages: facts.messages)
     }
     guard let item = facts.spreads.first, !facts.hasRoles else { return nil }
     if facts.spreads.count > 1 { return itemsEverywhere }
-    return SpreadLesson(spread: SpreadFacts(item, facts), method: nil)
+    // Only what the mail missed is no count of the spread itself.
+    let method = SpreadMethod(of: item, in: facts.timeline, told: facts.dialect)
+    return SpreadLesson(spread: SpreadFacts(item, facts), method: method?.mailsFirst == true ? method : nil)
   }
 
   var itemsEverywhere: ItemsReach {
@@ -26,7 +31,15 @@ extension Story {
   func spreadRemarks() -> [Draft] {
     // Where somebody lies, that is the story.
     guard facts.liars.isEmpty else { return [] }
-    return newsRemarks() + decisionRemarks()
+    return newsRemarks() + decisionRemarks() + tossRemarks()
+  }
+
+  private func tossRemarks() -> [Draft] {
+    guard !facts.hasRoles, facts.tellsOfDecisions else { return [] }
+    let tosses = facts.tosses
+    let first = tosses.prefix(2).map { Draft(Tosses(toss: $0), at: $0.at, node: $0.node, Weight.tosses) }
+    guard tosses.count > 2 else { return first }
+    return first + [Draft(MoreTosses(tosses: Count("more tosses", tosses.count - 2)), at: tosses[2].at, Weight.tosses)]
   }
 
   private func newsRemarks() -> [Draft] {

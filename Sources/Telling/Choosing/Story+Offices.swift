@@ -14,7 +14,7 @@ extension Story {
     let gaps = facts.leaderless.filter { !$0.isStartUp || facts.leaderships.isEmpty }
     let gap = gaps.max { $0.length < $1.length }
     if let gap, gap.isOpen, gap.length.microseconds * 10 > run.length.microseconds {
-      return OfficeEmpty(vacancy: Vacancy(gap))
+      return OfficeEmpty(vacancy: Vacancy(gap), messages: facts.shown == nil && gap.isStartUp ? facts.messages : nil)
     }
     let shared = episodes.longestSharedLead
     if let shared, shared.stretch.length > gap?.length ?? .zero { return OfficeShared(shared: shared) }
@@ -45,8 +45,12 @@ extension Story {
       let overlap = facts.overlaps.first {
         $0.stretch.from == leadership.stretch.from && $0.leaders.contains(leadership.node)
       }
+      let outage = facts.outages.first {
+        $0.node == leadership.node && $0.stretch.to == leadership.stretch.from && $0.ledTerm == leadership.term
+      }
       return Draft(
-        TakesOffice(leadership: leadership, overlap: overlap), at: leadership.stretch.from, node: leadership.node,
+        TakesOffice(leadership: leadership, overlap: overlap, outage: outage), at: leadership.stretch.from,
+        node: leadership.node,
         Weight.takesOffice(index, isShared: overlap != nil))
     }
   }

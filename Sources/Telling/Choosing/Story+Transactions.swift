@@ -8,14 +8,22 @@ extension Story {
     guard let transaction = facts.transaction else { return nil }
     let isEnded = facts.decisions.count == 1 && facts.decisions[0].nodes.count == facts.nodes.count
     if transaction.endsWithoutManager, isEnded {
-      return TransactionEnds(transaction: transaction, decision: facts.decisions[0])
+      return end(of: transaction)
     }
     if let wait = episodes.wait(in: transaction), wait.until != nil || wait.outage.stretch.isOpen {
       return TransactionBlocked(wait: wait, decision: isEnded ? facts.decisions[0] : nil)
     }
     if let unheard = episodes.unheard(in: transaction) { return DecisionUnheard(unheard: unheard) }
     guard isEnded, !transaction.prepared.isEmpty else { return nil }
-    return TransactionEnds(transaction: transaction, decision: facts.decisions[0])
+    return end(of: transaction)
+  }
+
+  private func end(of transaction: Transaction) -> TransactionEnds {
+    let decision = facts.decisions[0]
+    let loss = facts.firstLosses.first.flatMap { $0.at < decision.stretch.from ? $0 : nil }
+    return TransactionEnds(
+      transaction: transaction, decision: decision,
+      lost: loss.map { MessageLost(message: facts.message($0.message), loss: $0) })
   }
 
   func transactionRemarks() -> [Draft] {

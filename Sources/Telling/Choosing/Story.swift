@@ -63,9 +63,11 @@ struct Story {
         startRemarks() + drafts + electionRemarks() + officeRemarks() + leadershipRemarks() + overlapRemarks()
         + gapRemarks()
         + preVoteRemarks() + (facts.replication == nil ? spreadRemarks() : replicationRemarks()) + commandRemarks()
-        + transactionRemarks()
+        + transactionRemarks() + operationRemarks()
     }
-    if drafts.count < 3, !facts.hasRoles, facts.liars.isEmpty { drafts += lossRemarks() }
+    if drafts.count < 3, !facts.hasRoles || hasOffices && facts.leaderships.isEmpty, facts.liars.isEmpty {
+      drafts += lossRemarks()
+    }
     // What was over when the part that is told begins is no news.
     return drafts.filter { draft in
       draft.at >= facts.begin && isShown(draft.node) && isOfShown(draft.sentence)

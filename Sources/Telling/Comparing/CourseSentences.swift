@@ -28,7 +28,8 @@ struct FirstDifference: CourseSentence {
     case (let here?, let there?) where isFirstHere && isFirstThere: return "\(at): \(here); \(label): \(there)"
     case (let here?, _) where isFirstHere:
       return "\(at): \(here), \(divergence.isLater ? "later" : "not so") in \(label)"
-    case (_, let there?): return "\(at): in \(label) \(there), \(divergence.isLater ? "later" : "not so") here"
+    case (_, let there?):
+      return "\(at): in \(label) \(there), \(divergence.isLater ? "and here later" : "and not here")"
     default: return at
     }
   }

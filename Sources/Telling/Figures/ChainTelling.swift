@@ -24,16 +24,18 @@ package struct ChainTelling {
   /// "B3".
   package func label(of block: ChainBlock) -> String { words.text(block.name, limit: 24) }
 
-  /// "C leaves two blocks at 612 ms"; of each fork the first node to leave it, and of those the `count` deepest.
+  /// "C abandons two blocks at 612 ms"; of each fork the first node to leave it, and of those the `count` deepest.
   package func remarks(_ count: Int) -> [Prose] {
     var left: Set<LabelID> = []
     let firsts = tree.reorganisations.filter { $0.at >= begin && left.insert($0.block).inserted }
     let deepest = firsts.enumerated().sorted {
       ($1.element.depth, $0.offset) < ($0.element.depth, $1.offset)
     }
-    return deepest.prefix(count).sorted { $0.offset < $1.offset }.map {
+    let told = deepest.prefix(count).sorted { $0.offset < $1.offset }.map {
       LeavesBlocks(change: $0.element).told(in: words)
     }
+    let all = tree.reorganisations.filter { $0.at >= begin }
+    return all.count > told.count ? told + [Reorganisations(changes: all).told(in: words)] : told
   }
 
   /// For readers who cannot see the picture.

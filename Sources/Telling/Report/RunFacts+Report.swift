@@ -66,7 +66,10 @@ extension RunFacts {
 
   private func leaderLines(_ words: Wording) -> [[String]] {
     let led = leaderships.map { leadership in
-      let stale = leadership.staleFrom.map { ", stale from \($0)" } ?? ""
+      let stale =
+        leadership.staleFrom.map {
+          $0 == begin && leadership.stretch.isEarlier ? ", stale already" : ", stale from \(words.instant($0))"
+        } ?? ""
       return [
         words.leader.one, leadership.term.isKnown ? words.term(leadership.term) : "", words.name(leadership.node),
         span(leadership.stretch, words) + stale,
@@ -134,9 +137,12 @@ extension RunFacts {
       let asked =
         request.attempts.count > 1
         ? "asked \(request.attempts.count == 2 ? "twice" : Wording.count(request.attempts.count, "time")), " : ""
-      let answer =
-        request.answered.map { "\(request.succeeded ? "done" : "refused") at \(words.instant($0.at))" }
-        ?? words.never("answered")
+      // A no to one attempt says nothing of the next.
+      let last = request.answered.flatMap {
+        request.succeeded || $0.at >= request.attempts.last?.at ?? .zero ? $0 : nil
+      }
+      let open = (request.answered == nil ? "" : "the last time ") + words.never("answered")
+      let answer = last.map { "\(request.succeeded ? "done" : "refused") at \(words.instant($0.at))" } ?? open
       rows.append(["request \(request.number)", text(request.text), asked + answer])
     }
     return rows

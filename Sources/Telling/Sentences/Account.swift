@@ -21,6 +21,8 @@ struct WhoLed: Description {
   let run: Span
   /// Nil in a run without roles.
   let leaderships: [Leadership]?
+  /// Who is paused believes that it leads, and leads nobody.
+  let pauses: [Outage]
 
   func told(in words: Wording) -> String {
     let opening = Wording.capitalised("\(Wording.count(nodes.number, "node")) over \(Wording.span(run.length))")
@@ -30,14 +32,25 @@ struct WhoLed: Description {
       return
         "\(opening) with \(Wording.count(leaderships.count, words.dialect.words[.leadership])); the longest, "
         + "\(words.possessive(longest.node))\(words.era("in", longest.term)), lasts \(Wording.length(of: longest.stretch))"
+        + pause(in: longest, words)
     }
     let parts = leaderships.map { leadership in
       let from = "from \(words.start(of: leadership.stretch))"
       let to =
         leadership.stretch.isOpen ? words.end(of: leadership.stretch) : "to \(words.instant(leadership.stretch.to))"
-      return "\(words.name(leadership.node)) \(words.lead.one)\(words.era("", leadership.term)) \(from) \(to)"
+      let led = "\(words.name(leadership.node)) \(words.lead.one)\(words.era("", leadership.term))"
+      return "\(led) \(from) \(to)\(pause(in: leadership, words))"
     }
     return "\(opening): \(Wording.join(parts))"
+  }
+
+  private func pause(in lead: Leadership, _ words: Wording) -> String {
+    let own = pauses.filter {
+      $0.node == lead.node && $0.stretch.from < lead.stretch.to && $0.stretch.to > lead.stretch.from
+    }
+    guard let first = own.first else { return "" }
+    if own.count > 1 { return " (but for \(Wording.count(own.count, "pause")))" }
+    return " (but for a pause \(first.stretch.isEarlier ? "at first" : "from \(words.instant(first.stretch.from))"))"
   }
 }
 
@@ -110,19 +123,17 @@ struct LiesAndAccusers: Description {
   let doubts: [Notice]
 
   func told(in words: Wording) -> String {
-    guard let phrase = words.lies(of: liars) else {
-      return detections.first.map { "\(words.name($0.node)) detects \(words.name($0.suspect)) at \($0.at)" } ?? ""
-    }
+    let phrase = words.lies(of: liars) ?? ""
     if detections.isEmpty {
       let who = Wording.count(Set(doubts.map(\.node)).count, "node")
       return doubts.isEmpty
         ? "\(phrase); \(Wording.fate(of: liars))" : "\(phrase); \(who) notice it and nobody can tell who lies"
     }
     let parts = detections.prefix(4).map {
-      "\(words.name($0.node)) \(words.accuse.one) \(words.name($0.suspect)) at \($0.at)"
+      "\(words.name($0.node)) \(words.verb(of: $0).one) \(words.name($0.suspect)) at \(words.instant($0.at))"
     }
     let more = detections.count > 4 ? "; \(Wording.word(detections.count - 4)) more" : ""
-    return "\(phrase); \(Wording.join(parts))\(more)"
+    return "\(phrase)\(phrase.isEmpty ? "" : "; ")\(Wording.join(parts))\(more)"
   }
 }
 

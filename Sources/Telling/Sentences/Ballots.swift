@@ -45,13 +45,13 @@ struct OutbidEachOther: Remark {
   }
 }
 
-/// "Four more ballots from here on, ballots 4 to 7."
+/// "Four more ballots from here on, up to ballot 7."
 struct MoreBallots: Remark {
   let ballots: [Ballot]
 
   func told(in words: Wording) -> Prose {
     let more = Wording.capitalised(Wording.count(ballots.count, words.era, kind: "more"))
-    return say("", more, " from here on, \(words.terms(ballots.map(\.term))).")
+    return say("", more, " from here on, up to \(words.term(ballots.map(\.term).max() ?? .unknown)).")
   }
 }
 
@@ -96,7 +96,7 @@ struct DecidesFirst: Remark {
       first.request.map { request in
         let asked =
           words.requestsWait
-          ? "it was taken up"
+          ? "it \(words.arrival(of: [request]))"
           : request.attempts[0].node == node
             ? "it was asked" : "\(words.name(request.attempts[0].node)) was asked for it"
         return at == request.at ? " as soon as \(asked)." : ", \(at - request.at) after \(asked)."
@@ -147,8 +147,29 @@ struct BallotsDecide: Headline {
   let ballots: [Ballot]
   let isDuel: Bool
   let decision: Decision?
+  let adversary: Adversary?
+  /// The first, by the node that decides.
+  var suspicion: Detection?
+  /// Requests for several values, where there was no duel all the same.
+  var rivals: [ClientRequest] = []
 
-  func wordings(in words: Wording) -> [String] {
+  func wordings(in words: Wording) -> [String] { circumstance(in: words) + plain(in: words) }
+
+  private func circumstance(in words: Wording) -> [String] {
+    let count = Wording.count(ballots.count, words.era)
+    guard let decision else { return adversary == nil ? [] : ["Against an adversary, \(count) and no decision"] }
+    let (name, what) = (words.name(decision.node), words.value(decision.value))
+    if adversary != nil, ballots.count > 1 { return ["Against an adversary, \(count) until \(name) decides \(what)"] }
+    if let suspicion {
+      return [
+        "\(name) \(words.verb(of: suspicion).one) \(words.name(suspicion.suspect)), and decides \(what)\(words.era("in", decision.term))"
+      ]
+    }
+    let values = Wording.capitalised(Wording.count(Set(rivals.map(\.text)).count, "value"))
+    return rivals.isEmpty ? [] : ["\(values) asked for, and no duel: one \(words.era.one) decides \(what)"]
+  }
+
+  private func plain(in words: Wording) -> [String] {
     let count = Wording.capitalised(Wording.count(ballots.count, words.era))
     guard let decision else { return ["\(count)\(isDuel ? " duel" : ""), and nothing is decided"] }
     let what = words.value(decision.value)

@@ -9,7 +9,11 @@ struct RuleBroken: Remark {
   func told(in words: Wording) -> Prose {
     let text = Wording.tame(violation.text, limit: 100)
     let isSentence = text.last.map { ".!?…".contains($0) } ?? false
-    return say("", "Broken:", " " + (text.isEmpty ? "a rule of the protocol." : text + (isSentence ? "" : ".")))
+    let end = isSentence ? "" : "."
+    if !violation.rule.isEmpty, text.hasPrefix("\(violation.rule): ") {
+      return say("", "Broken: \(violation.rule).", " \(text.dropFirst(violation.rule.count + 2))\(end)")
+    }
+    return say("", "Broken:", " " + (text.isEmpty ? "a rule of the protocol." : text + end))
   }
 }
 

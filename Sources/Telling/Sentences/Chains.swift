@@ -13,10 +13,16 @@ struct BlocksLost: Headline {
     let noun = words.dialect.words[.entry]
     if let attacker {
       let (name, kept) = (words.name(attacker.node), tree.count(.kept))
-      let share = "\(Wording.share(attacker.kept, of: kept)) kept \(noun.form(kept))"
-      return [
-        "The attacker \(name) has \(share); \(lost == 0 ? "none" : Wording.word(lost)) \(lost > 1 ? "are" : "is") lost"
-      ]
+      if attacker.isSelfish, kept > 1 {
+        let found = Wording.share(attacker.found, of: all)
+        return [
+          "The selfish \(name) finds \(found) \(noun.many), and has \(Wording.share(attacker.kept, of: kept)) kept",
+          "The selfish \(name) has \(Wording.share(attacker.kept, of: kept)) kept \(noun.many)",
+        ]
+      }
+      return attacker.replaced == 0
+        ? ["The attacker \(name) finds \(Wording.count(attacker.found, noun)), and replaces none \(words.byTheEnd)"]
+        : ["The attacker \(name) replaces \(Wording.count(attacker.replaced, noun)) at once with its own"]
     }
     if lost == 0, tree.count(.open) > 0 {
       return ["\(Wording.capitalised(Wording.count(all, noun))), and a fork is still open"]
@@ -24,21 +30,33 @@ struct BlocksLost: Headline {
     if lost == 0 {
       return [all == 1 ? "One \(noun.one) is found" : "All \(Wording.word(all)) \(noun.many) are on one chain"]
     }
-    return [
-      Wording.capitalised("\(Wording.share(lost, of: all)) \(noun.many) \(lost == 1 ? "is" : "are") lost to forks")
-    ]
+    let plain = Wording.capitalised(
+      "\(Wording.share(lost, of: all)) \(noun.many) \(lost == 1 ? "is" : "are") lost to forks")
+    return tree.count(.open) > 0 ? ["\(plain), and a fork is still open", plain] : [plain]
   }
 }
 
-/// "C leaves two blocks (from B3) at 612 ms."
-struct LeavesBlocks: Remark {
+/// "C abandons two blocks (from B3) at 612 ms."
+struct LeavesBlocks: Remark, Headline {
   let change: Reorganisation
 
   func told(in words: Wording) -> Prose {
-    let noun = words.dialect.words[.entry]
-    let blocks = "\(Wording.word(change.depth)) \(noun.form(change.depth))"
-    return say(
-      "", "\(words.name(change.node)) leaves \(blocks)",
-      " (\(change.depth > 1 ? "from " : "")\(words.text(change.block, limit: 24))) at \(words.instant(change.at)).")
+    let from = " (\(change.depth > 1 ? "from " : "")\(words.text(change.block, limit: 24)))"
+    return say("", deed(in: words), "\(from) at \(words.instant(change.at)).")
+  }
+
+  func wordings(in words: Wording) -> [String] { ["\(deed(in: words)) at \(words.instant(change.at))"] }
+
+  private func deed(in words: Wording) -> String {
+    "\(words.name(change.node)) abandons \(Wording.count(change.depth, words.dialect.words[.entry]))"
+  }
+}
+
+/// "In all, nodes abandon blocks seven times."
+struct Reorganisations: Remark {
+  let changes: [Reorganisation]
+
+  func told(in words: Wording) -> Prose {
+    say("In all, nodes abandon \(words.dialect.words[.entry].many) \(Wording.times(changes.count)).")
   }
 }

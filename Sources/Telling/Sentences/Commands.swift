@@ -13,7 +13,8 @@ struct CommandCommitted: Remark {
     let what = words.value(request.text)
     let asked =
       words.requestsWait
-      ? "it was taken up" : isInherited ? "\(words.name(request.attempts[0].node)) was asked" : "the client asked"
+      ? "it \(words.arrival(of: [request]))"
+      : isInherited ? "\(words.name(request.attempts[0].node)) was asked" : "the client asked"
     let opening =
       isInherited ? "\(words.name(commitment.node)) finishes \(what)" : "\(what) is \(words.commit.done)"
     let comma = isInherited ? "," : ""
@@ -67,7 +68,7 @@ struct AskedAgain: Remark {
       case 2 where isElsewhere: " at \(words.name(asked[0])), then at \(last)"
       default: " \(Wording.times(asked.count))\(isElsewhere ? ", the last time at \(last)" : "")"
       }
-    return say("", "The client retries", " \(what)\(place).")
+    return say("", "\(request.wait == nil ? "The" : "A") client retries", " \(what)\(place).")
   }
 }
 

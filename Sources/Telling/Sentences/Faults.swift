@@ -36,7 +36,9 @@ struct LeaderCut: Remark {
     let share = majority.isKnown ? ", \(Wording.share(division.reach.count, of: majority.nodeCount))" : ""
     if division.reach.count >= majority.size {
       let keeps = division.keepsMajority && majority.isKnown ? ", so \(name) keeps leading" : ""
-      return say("", opening, " \(name) still reaches \(words.list(others))\(share)\(keeps).")
+      let whom = words.isNamed(others) ? words.list(others) : Wording.count(others.count, "other")
+      let share = words.isNamed(others) || share.isEmpty ? share : ", together\(share.dropFirst())"
+      return say("", opening, " \(name) still reaches \(whom)\(share)\(keeps).")
     }
     let isAlone = division.cut.sides.contains([leader.node])
     let reach = others.isEmpty ? isAlone ? "is alone" : "reaches nobody" : "reaches only \(words.list(others))\(share)"
@@ -104,6 +106,8 @@ struct GoesDown: Remark {
   let outage: Outage
   /// Whether it takes part no more, so that nobody expects it back.
   let hasLeft: Bool
+  /// Where the crash names that as its reason.
+  var fullDisk: DiskFault?
 
   func told(in words: Wording) -> Prose {
     let name = words.name(outage.node)
@@ -117,7 +121,7 @@ struct GoesDown: Remark {
     case _ where outage.isFromStart:
       return say("", "\(name) is down", fate.isEmpty ? " from the start." : " throughout.")
     case (.crash, .logged), (.stop, _):
-      return say("", "\(name) \(words.falls(outage))", "\(led).\(fate)")
+      return say("", "\(name) \(words.falls(outage))", "\(led)\(fullDisk == nil ? "" : ": its disk is full").\(fate)")
     case (.crash, _):
       if outage.stretch.isLater { return say("", "\(name) falls silent", "\(led).") }
       let after = outage.stretch.isOpen ? ": its log says no more" : ""

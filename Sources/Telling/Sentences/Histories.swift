@@ -2,7 +2,7 @@ import Facts
 import Timelines
 
 /// "A client reads nothing from x, though x=1 was acknowledged before": a read that misses a write which was over when it began.
-struct StaleRead: Headline {
+struct StaleRead: Headline, Remark {
   let missed: MissedWrite
 
   func wordings(in words: Wording) -> [String] {
@@ -14,6 +14,29 @@ struct StaleRead: Headline {
       "\(opening) from \(key), though \(key)=\(missed) was acknowledged before",
       "\(opening), though \(key)=\(missed) was acknowledged", "A stale read",
     ]
+  }
+
+  func told(in words: Wording) -> Prose {
+    let (read, write) = (missed.read, missed.write)
+    let (key, seen) = (Wording.tame(read.key ?? "", limit: 16), Wording.tame(read.value ?? "nothing", limit: 16))
+    return say(
+      "", "A stale read:",
+      " \(seen) for \(key), after \(key)=\(Wording.tame(write.value ?? "", limit: 16)) was acknowledged.")
+  }
+}
+
+/// "D acknowledges x=1, after 24 ms", "D answers “get x” with “2 or 3”", "A refuses x=2: no quorum."
+struct Answers: Remark {
+  let request: ClientRequest
+  let answer: ClientRequest.Attempt
+
+  func told(in words: Wording) -> Prose {
+    let (name, what, said) = (
+      words.name(answer.node), words.text(request.text, limit: 24), words.text(request.answer, limit: 24)
+    )
+    guard request.succeeded else { return say("", "\(name) refuses “\(what)”", said.isEmpty ? "." : ": \(said).") }
+    guard request.function.map(words.text) == "read" else { return say("", "\(name) acknowledges \(what)", ".") }
+    return say("", "\(name) answers “\(said)”", " to “\(what)”.")
   }
 }
 
@@ -28,12 +51,14 @@ struct FitsNoOrder: Headline {
 struct RequestsServed: Headline {
   let done: Count
   let refused: Count
+  let unanswered: Count
   let stale: Count
 
   var phrase: String {
     let refusals = refused.number == 0 ? "none" : Wording.word(refused.number)
     let reads = stale.number == 0 ? "no stale read" : Wording.count(stale.number, "stale read")
-    return "\(Wording.count(done.number, "request")) done, \(refusals) refused, \(reads)"
+    let open = unanswered.number == 0 ? "" : " \(Wording.word(unanswered.number)) unanswered,"
+    return "\(Wording.count(done.number, "request")) done, \(refusals) refused,\(open) \(reads)"
   }
 
   func wordings(in words: Wording) -> [String] { [Wording.capitalised(phrase)] }

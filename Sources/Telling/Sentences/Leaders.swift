@@ -2,7 +2,7 @@ import Dialects
 import Facts
 import Timelines
 
-/// "No write can commit for 512 ms after the network is cut: the longest of four such times after the start."
+/// "No write can commit for 512 ms after the network is cut: the longest of four such times."
 struct LongestVacancy: Remark {
   let longest: Vacancy
   let all: Count
@@ -17,7 +17,7 @@ struct LongestVacancy: Remark {
     let others =
       all.number == 1
       ? "."
-      : isLongest ? ": the \(rank) such times after the start." : ", one of \(Wording.word(all.number)) such times."
+      : isLongest ? ": the \(rank) such times." : ", one of \(Wording.word(all.number)) such times."
     return say("", length, beginning(in: words) + others)
   }
 
@@ -76,7 +76,7 @@ struct HandsOver: Remark, Headline {
   }
 }
 
-/// "C, cut off, asks by pre-vote; its term stays t1", "C, cut off from A, …".
+/// "C, cut off, asks for a pre-vote; its term stays t1", "C, cut off from A, …".
 struct AsksFirst: Remark {
   let candidacy: PreCandidacy
   let cut: Cut
@@ -90,7 +90,7 @@ struct AsksFirst: Remark {
       ?? (cut.sides.contains([candidacy.node]) ? "" : " from a majority")
     return say(
       "", "\(words.name(candidacy.node)), \(sure)cut off\(extent),",
-      " asks by \(words.dialect.words[.preVote].one); its \(words.era.one) stays \(words.term(candidacy.term)).")
+      " asks for a \(words.dialect.words[.preVote].one); its \(words.era.one) stays \(words.term(candidacy.term)).")
   }
 }
 
@@ -117,7 +117,8 @@ struct HearsNothing: Description {
     let stretch = silence.stretch
     let when =
       stretch.isOpen
-      ? "from \(words.start(of: stretch)) \(words.end(of: stretch))" : "from \(words.start(of: stretch)) on"
+      ? "from \(words.start(of: stretch)) \(words.end(of: stretch))"
+      : stretch.isEarlier ? "until \(words.instant(stretch.to))" : "from \(words.start(of: stretch)) on"
     return "\(words.name(silence.node)) hears nothing for \(Wording.length(of: stretch)), \(when)"
   }
 }

@@ -95,7 +95,9 @@ struct CommandsCommitted: Headline {
     let longest = commands.map(\.length).max() ?? .zero
     if longest == .zero { return ["\(opening) at once", opening] }
     return [
-      done == 1 ? "\(opening), \(longest) after it \(words.arrived)" : "\(opening), each within \(longest)", opening,
+      done == 1
+        ? "\(opening), \(longest) after it \(words.arrival(of: commands.map(\.request)))"
+        : "\(opening), each within \(longest)", opening,
     ]
   }
 }

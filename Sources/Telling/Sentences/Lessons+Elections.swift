@@ -111,6 +111,8 @@ struct ElectedDespiteLosses: Headline {
 /// "A clean election: A leads after 187 ms", "Two candidates, one winner: A leads after 187 ms."
 struct OneElection: Headline {
   let election: Election
+  /// To disks, for which answers waited; nil for none.
+  let writes: Count?
 
   func wordings(in words: Wording) -> [String] {
     guard case .won(let winner, let at) = election.outcome else { return [] }
@@ -125,7 +127,8 @@ struct OneElection: Headline {
       isClean
       ? "A clean \(words.election.one): " : rivals > 1 ? "\(many), one winner: " : "One \(words.election.one): "
     let leads = "\(words.name(winner)) \(words.lead.one) \(words.after(at))"
-    return ["\(opening)\(leads)", leads, "One \(words.leader.one), \(words.after(at))"]
+    let waits = writes.map { _ in ["\(Wording.capitalised(words.vote.many)) wait for the disk: \(leads)"] } ?? []
+    return waits + ["\(opening)\(leads)", leads, "One \(words.leader.one), \(words.after(at))"]
   }
 }
 

@@ -343,10 +343,18 @@ struct LeadsOn: Headline {
   let leadership: Leadership
   /// Of other nodes.
   let outages: [Outage]
+  /// At most one for each of them.
+  let disks: [DiskFault]
 
   func wordings(in words: Wording) -> [String] {
     let name = words.name(leadership.node)
     let nodes = Set(outages.map(\.node))
+    let isInTurn = zip(outages, outages.dropFirst()).allSatisfy { $0.stretch.to <= $1.stretch.from }
+    let order = isInTurn && nodes.count > 1 ? " in turn" : ""
+    if disks.count == outages.count {
+      let who = "\(words.opening(nodes.sorted())) \(nodes.count == 1 ? "crashes" : "crash")\(order)"
+      return ["\(who), with disk faults; \(name) goes on leading", "Disks fail; the \(words.leader.one) goes on"]
+    }
     if nodes.count == 1 {
       return [
         "\(words.name(outages[0].node)) \(words.falls(outages[0])); \(name) goes on leading",
@@ -359,7 +367,9 @@ struct LeadsOn: Headline {
     if outages.contains(where: { $0.provenance != .logged }) {
       return ["\(failing) fall silent; \(name) goes on leading"]
     }
-    return ["\(failing) \(verb); \(name) goes on leading", "\(failing) \(verb); the \(words.leader.one) goes on"]
+    return [
+      "\(failing) \(verb)\(order); \(name) goes on leading", "\(failing) \(verb); the \(words.leader.one) goes on",
+    ]
   }
 }
 

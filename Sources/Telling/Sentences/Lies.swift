@@ -20,7 +20,7 @@ struct LieBegins: Remark {
       case .delay: ("holds back \(messages)", " for a while")
       case .version: ("misnumbers \(messages)", "")
       }
-    return say("", "\(words.name(lie.node)) \(deed)", "\(rest)\(count == 1 ? "." : ", from here on.")")
+    return say("", "\(words.name(lie.node)) \(deed)", "\(rest)\(count == 1 ? "." : ", the first of them here.")")
   }
 }
 
@@ -29,6 +29,8 @@ struct Equivocates: Remark {
   let tales: TwoTales
   /// Whether it is the first of the run, which is explained.
   let isFirst: Bool
+  /// Whether the same nodes were told the same before, by other messages.
+  let isRepeated: Bool
 
   func told(in words: Wording) -> Prose {
     guard tales.equivocation.isHeard else {
@@ -37,7 +39,9 @@ struct Equivocates: Remark {
         "", words.wouldTell(tales),
         heard == 0 ? "; neither message arrives." : "; one of the two messages does not arrive.")
     }
-    return say("", words.told(tales), isFirst ? ": an equivocation." : ".")
+    let types = Set(tales.messages.map { words.type(of: $0, limit: 16) })
+    let again = isRepeated && types.count == 1 ? types.first.map { " again, in its “\($0)”." } : nil
+    return say("", words.told(tales), isFirst ? ": an equivocation." : again ?? ".")
   }
 }
 
@@ -48,7 +52,7 @@ struct Accuses: Remark {
   let messages: [Message]
 
   func told(in words: Wording) -> Prose {
-    let subject = "\(words.name(detection.node)) \(words.accuse.one) \(words.name(detection.suspect))"
+    let subject = "\(words.name(detection.node)) \(words.verb(of: detection).one) \(words.name(detection.suspect))"
     return say("", subject, grounds(words))
   }
 
@@ -60,8 +64,8 @@ struct Accuses: Remark {
     if messages.count == 1, messages[0].source != detection.suspect {
       return " by \(words.possessive(messages[0].source)) \(words.type(of: messages[0], limit: 16))."
     }
-    // What a message tells in bulk is no quotation; the node says itself what it found in it.
-    let isBulk = messages.contains { words.text($0.detail, limit: 24).contains(/^[0-9]+ [a-z]/) }
+    // The node says itself what it found in a message that is no quotation.
+    let isBulk = messages.contains(where: words.isBulk)
     let reason = words.text(detection.reason, limit: 60)
     if isBulk, !reason.isEmpty { return ": \(reason)." }
     return ": \(Wording.join(messages.prefix(3).map { words.quotation($0, origin: detection.suspect) }))."
@@ -151,16 +155,10 @@ struct LiarAccused: Headline {
 struct LiarUnaccused: Headline {
   let tales: TwoTales
   let isNoticed: Bool
-  /// What all honest nodes decide all the same.
-  let agreed: Spread?
-  /// The one entry that is committed all the same.
-  let committed: Commitment?
+  let outcome: HonestOutcome?
 
   func wordings(in words: Wording) -> [String] {
-    let ending =
-      agreed.map { "yet all honest nodes decide \(words.text($0.what, limit: 16))" }
-      ?? committed.map { "yet only \(words.text($0.value, limit: 16)) is \(words.commit.done)" }
-      ?? (isNoticed ? "and nobody can tell who lied" : "and nobody notices")
+    let ending = outcome?.told(in: words) ?? (isNoticed ? "and nobody can tell who lied" : "and nobody notices")
     return [
       "\(words.told(tales)), \(ending)", "\(words.name(tales.equivocation.liar)) equivocates, \(ending)",
       "A node equivocates, \(ending)",
@@ -171,31 +169,30 @@ struct LiarUnaccused: Headline {
 /// "C sends four falsified messages; nobody is accused", "B withholds two messages; nobody is accused."
 struct FalsifiedUnaccused: Headline {
   let liars: [LiarCount]
+  let outcome: HonestOutcome?
 
   func wordings(in words: Wording) -> [String] {
     let count = liars.reduce(0) { $0 + $1.total }
     let who = liars.count == 1 ? words.name(liars[0].node) : Wording.count(liars.count, "node")
-    let (isOne, fate) = (liars.count == 1, Wording.fate(of: liars))
-    let kinds = Set(liars.flatMap(\.kinds).map(\.lie))
+    let (isOne, kinds) = (liars.count == 1, Set(liars.flatMap(\.kinds).map(\.lie)))
+    let (messages, fate) = (Wording.count(count, "message"), Wording.fate(of: liars))
+    let ending = outcome.map { ", \($0.told(in: words))" } ?? "; \(fate)"
     // What is true and old, late or told again is not falsified.
-    let messages = Wording.count(count, "message")
     let harmless: [(Lie, one: String, many: String)] = [
       (.withhold, "withholds", "withhold"), (.delay, "delays", "delay"), (.replay, "repeats", "repeat"),
       (.flood, "repeats", "repeat"),
     ]
+    let sent = "\(Wording.word(count)) falsified \(count == 1 ? "message" : "messages")"
+    var deed = "\(isOne ? "sends" : "send") \(sent)"
     if kinds.isSubset(of: harmless.map(\.0)) {
       let verbs = harmless.filter { kinds.contains($0.0) }.map { isOne ? $0.one : $0.many }
       let deeds = verbs.enumerated().filter { verbs.firstIndex(of: $0.element) == $0.offset }.map(\.element)
-      return [Wording.capitalised("\(who) \(Wording.join(deeds)) \(messages); \(fate)")]
+      deed = "\(Wording.join(deeds)) \(messages)"
+    } else if !kinds.isDisjoint(with: harmless.map(\.0)) {
+      deed = "\(isOne ? "tampers" : "tamper") with \(messages)"
     }
-    if !kinds.isDisjoint(with: harmless.map(\.0)) {
-      return [Wording.capitalised("\(who) \(isOne ? "tampers" : "tamper") with \(messages); \(fate)")]
-    }
-    let sent = "falsified \(count == 1 ? "message" : "messages")"
-    return [
-      Wording.capitalised("\(who) \(isOne ? "sends" : "send") \(Wording.word(count)) \(sent); \(fate)"),
-      "\(Wording.capitalised(Wording.word(count))) \(sent), and \(fate)",
-    ]
+    let subject = isOne ? who : Wording.capitalised(who)
+    return ["\(subject) \(deed)\(ending)", "\(subject) \(isOne ? "lies" : "lie")\(ending)", "Somebody lies\(ending)"]
   }
 }
 
@@ -208,5 +205,36 @@ struct Suspected: Headline {
   func wordings(in words: Wording) -> [String] {
     let nodes = detections.map(\.node)
     return ["\(words.opening(nodes)) \(nodes.count == 1 ? "detects" : "detect") \(words.name(suspect.suspect))"]
+  }
+}
+
+/// What came of a run with liars in which nobody is there to be found out: the point of such a protocol is to get on in spite of them.
+enum HonestOutcome: Claimable {
+  /// All honest nodes decide alike.
+  case agreed(Spread)
+  /// So many of the honest nodes decide.
+  case decided(Count)
+  case onlyCommitment(Commitment)
+  case commitments(Count)
+
+  var claims: [Claim] {
+    switch self {
+    case .agreed(let spread): spread.claims
+    case .decided(let count), .commitments(let count): count.claims
+    case .onlyCommitment(let commitment): commitment.claims
+    }
+  }
+
+  func told(in words: Wording) -> String {
+    switch self {
+    case .agreed(let spread): "yet all honest nodes decide \(words.text(spread.what, limit: 16))"
+    case .decided(let count) where count.number == 0: "and no honest node decides"
+    case .decided(let count):
+      "and \(Wording.share(count.number, of: count.whole ?? 0)) honest nodes \(count.number == 1 ? "decides" : "decide")"
+    case .onlyCommitment(let only): "yet only \(words.text(only.value, limit: 16)) is \(words.commit.done)"
+    case .commitments(let count) where count.number == 0: "and nothing is \(words.commit.done)"
+    case .commitments(let count):
+      "yet \(Wording.count(count.number, words.dialect.words[.entry])) \(count.number == 1 ? "is" : "are") \(words.commit.done)"
+    }
   }
 }

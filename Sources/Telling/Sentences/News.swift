@@ -47,22 +47,54 @@ struct DecidesValue: Remark {
   }
 }
 
+/// "B tosses a coin."
+struct Tosses: Remark {
+  let toss: Toss
+
+  func told(in words: Wording) -> Prose { say("", "\(words.name(toss.node)) tosses a coin", ".") }
+}
+
+/// "Four more coins are tossed from here on."
+struct MoreTosses: Remark {
+  let tosses: Count
+
+  func told(in words: Wording) -> Prose {
+    let more = Wording.capitalised(Wording.count(tosses.number, "more coin"))
+    return say("", more, " \(tosses.number == 1 ? "is" : "are") tossed from here on.")
+  }
+}
+
 // MARK: Above the picture
 
 /// "All four nodes decide “commit” by 52 ms."
 struct DecideBy: Headline {
   let decision: Spread
   let nodes: Count
+  /// Nil where nobody left anything to chance.
+  let tosses: Count?
 
   func wordings(in words: Wording) -> [String] {
     let count = decision.nodes.count
     let who =
       count == nodes.number ? Wording.all(nodes.number, "node") : Wording.share(count, of: nodes.number)
     let what = "“\(words.text(decision.what, limit: 16))”"
-    return [
-      Wording.capitalised("\(who) decide \(what) by \(words.instant(decision.stretch.to))"),
-      Wording.capitalised("\(who) decide by \(words.instant(decision.stretch.to))"),
-    ]
+    let (decide, when) = ("\(who) \(count == 1 ? "decides" : "decide")", "by \(words.instant(decision.stretch.to))")
+    let coins = tosses.map {
+      ["after \(Wording.count($0.number, "coin toss", plural: "coin tosses")), \(decide) \(what)"]
+    }
+    return ((coins ?? []) + ["\(decide) \(what) \(when)", "\(decide) \(when)"]).map(Wording.capitalised)
+  }
+}
+
+/// "A, B and D decide “attack”, C decides “retreat”."
+struct DecideApart: Headline {
+  let decisions: [Spread]
+
+  func wordings(in words: Wording) -> [String] {
+    let parts = decisions.map { decision in
+      "\(words.list(decision.nodes.sorted())) \(decision.nodes.count == 1 ? "decides" : "decide") “\(words.text(decision.what, limit: 16))”"
+    }
+    return [parts.joined(separator: ", ")] + SeveralDecided(decisions: decisions).wordings(in: words)
   }
 }
 

@@ -5,9 +5,20 @@ import Timelines
 /// "No winner from 482 ms to the end", "No holder for 75.8 ms."
 struct OfficeEmpty: Headline {
   let vacancy: Vacancy
+  /// Where nobody ever led.
+  var messages: MessageCounts?
 
   func wordings(in words: Wording) -> [String] {
     let stretch = vacancy.stretch
+    if stretch.isOpen, stretch.isStartUp {
+      let (plain, lost) = ("No \(words.leader.one) \(words.byTheEnd)", messages?.lostInAll ?? 0)
+      return lost == 0
+        ? [plain]
+        : [
+          "\(Wording.capitalised(Wording.count(lost, "message"))) lost, and no \(words.leader.one) \(words.byTheEnd)",
+          plain,
+        ]
+    }
     let when =
       stretch.isOpen
       ? "from \(words.start(of: stretch)) \(words.end(of: stretch))" : "for \(Wording.length(of: stretch))"
@@ -45,10 +56,16 @@ struct OfficeTaken: Headline {
 struct TakesOffice: Remark {
   let leadership: Leadership
   let overlap: Overlap?
+  /// Where it only goes on with what it was before it fell.
+  let outage: Outage?
 
   func told(in words: Wording) -> Prose {
     let others = overlap?.leaders.filter { $0 != leadership.node } ?? []
     let also = others.isEmpty ? "" : " beside \(words.list(others))"
+    if outage != nil {
+      let office = "\(words.leader.one)\(words.era("of", leadership.term))"
+      return say("", "\(words.name(leadership.node)) comes back as \(office)", also + ".")
+    }
     return say(
       "", "\(words.name(leadership.node)) becomes \(others.isEmpty ? "the " : "")\(words.leader.one)", also + ".")
   }

@@ -14,6 +14,9 @@ struct Troubles: Sentence {
   let isColdStart: Bool
   /// Where somebody lies and nothing is signed.
   let unsigned: Unsigned?
+  let adversary: Adversary?
+  /// Crashes, stops and pauses of nodes that are left out; nil for none.
+  let leftOut: Count?
 
   /// Those that began in view.
   private func outages(_ kind: Outage.Kind) -> [Outage] { outages.filter { $0.kind == kind && !$0.stretch.isEarlier } }
@@ -23,7 +26,7 @@ struct Troubles: Sentence {
   /// Whether the phrase begins with the name of a node, which keeps its spelling.
   var openWithName: Bool {
     // In the order in which they are told: of each kind one is named, and several are counted.
-    if unsigned != nil { return false }
+    if unsigned != nil || adversary != nil { return false }
     if !liars.isEmpty { return liars.count == 1 }
     if !idle.isEmpty { return idle.count <= 3 }
     let kinds = [Outage.Kind.crash, .stop, .pause].map(outages) + [earlier]
@@ -35,6 +38,7 @@ struct Troubles: Sentence {
   func phrases(in words: Wording) -> [String] {
     var phrases = [words.lies(of: liars)].compactMap { $0 }
     if unsigned != nil { phrases.insert("nothing is signed", at: 0) }
+    if let adversary { phrases.insert(words.told(adversary), at: 0) }
     if !idle.isEmpty { phrases.append("\(words.list(idle.map(\.node))) would lie, and had no occasion") }
     for kind in [Outage.Kind.crash, .stop, .pause] {
       let outages = outages(kind)
@@ -47,18 +51,18 @@ struct Troubles: Sentence {
     if cuts.count > 1 { phrases.append(cutCount) }
     if clocks.count == 1 { phrases.append(words.goesWrong(clocks[0])) }
     if clocks.count > 1 { phrases.append(clockCount) }
-    let stray = messages.lost(to: .loss)
+    phrases += leftOutCount
+    let (stray, lost) = (messages.lost(to: .loss), messages.lostInAll - messages.lost(to: .refused))
     if stray > 0 {
       // Some that a part of a run loses were sent before it.
       let which =
         words.isOfPart
-        ? Wording.count(stray, "message")
-        : messages.sent == 1 ? "the only message" : "\(Wording.share(stray, of: messages.sent)) messages"
-      phrases.append(
-        which
-          + (stray == 1 ? " is lost" : " are lost")
-          // Others die at cuts, or find nobody up.
-          + (messages.lostInAll > stray ? " on the way" : ""))
+        ? Wording.count(lost, "message")
+        : messages.sent == 1 ? "the only message" : "\(Wording.share(lost, of: messages.sent)) messages"
+      let withheld = messages.lost(to: .byzantine) > 0 ? " or withheld" : ""
+      // Others die at cuts, or at nodes that are down.
+      let chance = lost > stray ? ", \(Wording.word(stray)) by chance" : ""
+      phrases.append("\(which) \(lost == 1 ? "is" : "are") lost\(withheld)\(chance)")
     }
     if messages.duplicated > 0 {
       phrases.append(
@@ -68,7 +72,10 @@ struct Troubles: Sentence {
   }
 
   /// Whether nothing was done to nodes or the network but to single messages.
-  var isOnTheWay: Bool { liars.isEmpty && idle.isEmpty && outages.isEmpty && cuts.isEmpty && clocks.isEmpty }
+  var isOnTheWay: Bool {
+    liars.isEmpty && idle.isEmpty && outages.isEmpty && cuts.isEmpty && clocks.isEmpty && adversary == nil
+      && leftOut == nil
+  }
 
   /// Every trouble counted, where descriptions would take too much room.
   var counts: [String] {
@@ -79,13 +86,20 @@ struct Troubles: Sentence {
     if !earlier.isEmpty { counts.append(earlierCount) }
     if !cuts.isEmpty { counts.append(cutCount) }
     if !clocks.isEmpty { counts.append(clockCount) }
+    counts += leftOutCount
+    if let adversary { counts.append("\(Wording.count(adversary.count, "message")) held back") }
     // Wherever they were lost: all of them have their cross.
     let lost = messages.lostInAll - messages.lost(to: .refused)
     let withheld = messages.lost(to: .byzantine) > 0 ? " or withheld" : ""
     if lost > 0 { counts.append(Wording.count(lost, "message") + " lost\(withheld)") }
-    if messages.duplicated > 0 { counts.append("\(Wording.word(messages.duplicated)) duplicated") }
+    if messages.duplicated > 0 {
+      counts.append(
+        (lost > 0 ? Wording.word(messages.duplicated) : Wording.count(messages.duplicated, "message")) + " duplicated")
+    }
     return counts
   }
+
+  private var leftOutCount: [String] { leftOut.map { ["\(Wording.count($0.number, "outage")) elsewhere"] } ?? [] }
 
   private var earlierCount: String {
     let state = earlier.contains { $0.kind == .pause } ? "out" : "down"
@@ -167,6 +181,7 @@ struct Summary: Sentence {
   let nodes: Count
   /// Where it explains how long everything takes.
   let distance: Distance?
+  let settings: [SettingInForce]
   let run: Span
   let troubles: Troubles
 
@@ -193,6 +208,7 @@ struct Summary: Sentence {
     let apart = nodes.number > 1 ? distance.map { " \(Wording.span($0.latency)) apart" } : nil
     var opening = [Wording.count(nodes.number, "node") + (apart ?? "")]
     if !system.isEmpty { opening.insert(system, at: 0) }
+    let told = settings.compactMap(words.told)
     let count = troubles.messages.sent + troubles.messages.unsent
     if count > 400 { opening.append(Wording.count(count, "message")) }
     if !run.isWhole { opening.append(words.part(run)) }
@@ -203,6 +219,7 @@ struct Summary: Sentence {
       opening.append(Wording.span(run.length))
     }
     let length = (opening + faults).map { $0.count + 2 }.reduce(0, +) - 2
+    opening.insert(contentsOf: told, at: system.isEmpty ? 1 : 2)
     return length > Self.limit ? (opening, troubles.counts, true) : (opening, faults, false)
   }
 }

@@ -62,12 +62,13 @@ struct TransactionBlocked: Headline {
     let who = Wording.count(wait.nodes.count, "\(words.prepare.done) node")
     let verb = wait.nodes.count == 1 ? "waits" : "wait"
     let fall = wait.outage.stretch.isEarlier ? "is down" : words.falls(wait.outage)
-    // As long as all of them did.
-    let length = wait.until.map { "for \($0 - wait.since) " } ?? ""
+    // As long as all of them did: some began earlier, some ended later.
+    let least = wait.nodes.count > 1 ? "at least " : ""
+    let length = wait.until.map { "for \(least)\($0 - wait.since) " } ?? ""
     let end = wait.until == nil && words.seenUntil == nil ? " to the end" : ""
     if let decision, wait.until != nil {
       let then = words.text(decision.what) + (wait.nodes.count == 1 ? "s" : "")
-      let span = wait.until.map { " \($0 - wait.since)" } ?? ""
+      let span = wait.until.map { " \(least)\($0 - wait.since)" } ?? ""
       return [words.name(wait.outage.node), "The \(words.manager.one)"].map { manager in
         "\(manager) \(fall); \(who) \(verb)\(span), then \(then)"
       }
@@ -83,11 +84,22 @@ struct TransactionBlocked: Headline {
 struct TransactionEnds: Headline {
   let transaction: Transaction
   let decision: Spread
+  /// The first message that was lost, where that was before anybody decided.
+  var lost: MessageLost?
 
   func wordings(in words: Wording) -> [String] {
     let all = "\(Wording.all(decision.nodes.count, "node")) \(words.text(decision.what))"
-    if let refuser = transaction.refuser { return ["\(words.name(refuser)) cannot \(words.commit.many), and \(all)"] }
+    if let refuser = transaction.refuser, transaction.inquirer == nil {
+      return ["\(words.name(refuser)) cannot \(words.commit.many), and \(all)"]
+    }
     let outcome = words.text(decision.what)
+    if let lost, outcome != words.dialect.capabilities.goodEnd {
+      return ["\(lost.told(in: words).plain.dropLast()), and \(all)", "A message is lost, and \(all)"]
+    }
+    if let refuser = transaction.refuser, let inquirer = transaction.inquirer {
+      let asks = "\(words.name(inquirer)) asks \(words.name(refuser)), which is not \(words.prepare.done) yet"
+      return ["\(asks): \(all)", Wording.capitalised(all)]
+    }
     if transaction.endsWithoutManager {
       return ["Prepared nodes \(outcome) without a word of \(words.name(transaction.manager))"]
     }

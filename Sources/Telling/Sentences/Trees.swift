@@ -32,7 +32,7 @@ struct HashesCompared: Remark {
       default:
         exchange.isComplete
           ? "the roots, and two for each of \(above) pairs above the leaves that differ"
-          : "the roots, and two below \(above) of the pairs that differ"
+          : "the roots, and two for each of \(above) pairs that differ"
       }
     let all = Wording.digits(2 * exchange.leafCount - 1)
     return say("", "\(Wording.digits(exchange.hashesCompared)) of \(all) hashes", " compared: \(which)\(again).")

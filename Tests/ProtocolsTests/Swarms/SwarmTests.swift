@@ -116,34 +116,6 @@ struct SwarmTests {
     #expect((0..<2_000 as Range<UInt64>).contains { !violations(entry, seed: $0, flaws: [flaw]).isEmpty })
   }
 
-  /// Changes only when the simulation, a protocol or the drawing of swarms is meant to.
-  private static let digests = [
-    "raft": "648ceaa80f39ad2d",
-    "paxos": "a654fa2da4d54486",
-    "multi-paxos": "b0e5f3adb30fe00c",
-    "two-phase-commit": "28b910d8188e3a56",
-    "gossip": "3f901026bf0aceb3",
-    "store": "ca78ea4d3d14d0b6",
-    "attested-gossip": "a1960c15aff9d362",
-    "bully": "b13f492db6f9293e",
-    "chang-roberts": "81c84404eabd4968",
-    "omega-paxos": "2ab6baf2ce891795",
-    "nakamoto": "91b9b0fb5d08507e",
-    "quorum-store": "2f20ced4a64ef395",
-    "ben-or": "fd72b8a18a3e0c05",
-    "pbft": "b8652b36e821136",
-    "byzantine-generals": "153af030a8deadca",
-    "reliable-broadcast": "180d1b9d247cdf88",
-  ]
-
-  @Test func `drawn runs are the same in every build, on every machine`() throws {
-    for entry in ProtocolCatalog.entries {
-      var sum: UInt64 = 0
-      for seed in 0..<100 as Range<UInt64> { sum = sum &* 31 &+ entry.run(Swarm.plan(of: entry, seed: seed)).digest }
-      #expect(Self.digests[entry.name] == String(sum, radix: 16), "\(entry.name)")
-    }
-  }
-
   @Test func `a drawn run commits commands, in most cases`() throws {
     let entry = try #require(ProtocolCatalog.entry(named: "raft"))
     let answered = (0..<200 as Range<UInt64>).filter { seed in

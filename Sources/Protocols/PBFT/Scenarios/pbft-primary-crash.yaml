@@ -1,6 +1,6 @@
-# The primary crashes with a command in its hands; the client asks the next replica.
+# The client finds the primary down and asks the next replica, which waits in vain for the command to be proposed.
 title: The primary crashes
-summary: A crashes before its command is committed, and the view of B commits it
+summary: A crashes between two commands, and the view of B commits the second
 protocol: pbft
 nodes: [A, B, C, D]
 seed: 7

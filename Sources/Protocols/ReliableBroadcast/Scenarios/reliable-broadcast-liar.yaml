@@ -1,6 +1,6 @@
 # A tells B and D one thing and C another. Either all honest nodes deliver the same, or none delivers anything.
 title: A sender that says two things
-summary: A tells every other node something else; no two honest nodes deliver different values
+summary: A tells B and D one value and C another; no two honest nodes deliver different values
 protocol: reliable-broadcast
 nodes: [A, B, C, D]
 seed: 7

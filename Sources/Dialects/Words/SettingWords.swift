@@ -1,0 +1,18 @@
+/// How a subtitle tells a setting without which a run cannot be understood: "R = 1", "signed messages".
+public struct SettingWords: Hashable, Sendable {
+  /// The name of the setting in the header of a timeline.
+  public var key: String
+  /// The only value that is told; nil for every one.
+  public var value: String?
+  /// `{value}` stands for the value.
+  public var words: String
+
+  /// `condition` is a key, or `key=value`.
+  public init(_ condition: String, words: String) {
+    let parts = condition.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
+    (key, value, self.words) = (parts[0], parts.dropFirst().first, words)
+  }
+
+  /// Whether these words are for the setting `key` with this value.
+  public func tells(_ key: String, _ value: String) -> Bool { key == self.key && value == self.value ?? value }
+}

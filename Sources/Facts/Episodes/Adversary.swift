@@ -1,0 +1,34 @@
+package import Timelines
+
+/// Messages that a rule of the network kept back until their target had received one of another type (Fischer, Lynch and Paterson 1985).
+package struct Adversary: Hashable, Fact {
+  /// The type of what was kept back, and of what it waited for.
+  package let held: LabelID
+  package let awaited: LabelID
+  /// How many arrived so, right behind what they had waited for.
+  package let count: Int
+
+  package var claim: Claim {
+    Claim(
+      "holds back", [.init("type", .text(held)), .init("until", .text(awaited)), .init("count", .number(count))])
+  }
+}
+
+extension RunFacts {
+  /// That of the first such rule in the header; nil where none is seen to act. O(events) where there is a rule.
+  package var adversary: Adversary? {
+    let phrases = header.settings.filter { $0.key == "rule" && $0.value.hasPrefix("hold ") }.map(\.value)
+    guard let phrase = phrases.first else { return nil }
+    var last: [NodeID: (at: Instant, type: LabelID)] = [:]
+    var found: Adversary?
+    for event in events(from: begin, to: end) where event.kind == .receive {
+      let type = message(event.message).type
+      if phrase.hasSuffix("until the next \(text(type))") {
+        last[event.node] = (event.time, type)
+      } else if let before = last[event.node], before.at == event.time, type == found?.held ?? type {
+        found = Adversary(held: type, awaited: before.type, count: (found?.count ?? 0) + 1)
+      }
+    }
+    return found
+  }
+}

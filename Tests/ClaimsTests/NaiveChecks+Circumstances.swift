@@ -1,0 +1,53 @@
+// Chains of blocks, and what a run was up against: settings, an adversary, chance.
+
+extension NaiveChecks {
+  static let chains: [String: Check] = [
+    "forks": { run, claim in
+      let (all, kept, alive) = run.blocks
+      let heights = all.filter { alive.contains($0.text("value")) }.map { $0.number("index") }
+      let open = Set(heights).count == heights.count ? 0 : alive.count - kept.count
+      return [all.count, all.count - alive.count, open] == ["blocks", "lost", "open"].map { claim[$0].number }
+    },
+    "attacks": { run, claim in
+      let (all, kept, _) = run.blocks
+      let node = claim["node"].text
+      let own = all.filter { $0.node == node }.map { $0.text("value") }
+      let replaced = run.reorganisations.filter { $0.winner == node && $0.node != node }.map(\.depth).max() ?? 0
+      return own.count == claim["found"].number && own.count(where: kept.contains) == claim["kept"].number
+        && replaced == claim["replaced"].number
+    },
+    "leaves blocks": { run, claim in
+      run.reorganisations.contains {
+        $0.node == claim["node"].text && $0.time == claim["at_us"].number && $0.depth == claim["depth"].number
+          && $0.block == claim["block"].text
+      }
+    },
+  ]
+
+  static let circumstances: [String: Check] = [
+    "has the setting": { run, claim in
+      // Where a key stands twice, they are pairs in a list.
+      let settings = run.header["settings"]
+      return claim["value"] != .null && settings[claim["key"].text ?? ""] == claim["value"]
+        || settings.list.contains(.list([claim["key"], claim["value"]]))
+    },
+    "tosses": { run, claim in
+      run.tosses.contains { $0.node == claim["node"].text && $0.time == claim["at_us"].number }
+    },
+    "holds back": { run, claim in
+      let arrivals = run.events("receive").filter { $0.time >= run.begin }
+      func type(_ arrival: NaiveRun.Event) -> String? { arrival.number("message").flatMap { run.messages[$0]?.type } }
+      let count = arrivals.indices.count { place in
+        type(arrivals[place]) == claim["type"].text
+          && arrivals[..<place].contains {
+            $0.node == arrivals[place].node && $0.time == arrivals[place].time && type($0) == claim["until"].text
+          }
+      }
+      return count > 0 && count == claim["count"].number
+    },
+  ]
+}
+
+extension NaiveRun {
+  var tosses: [Event] { events("state").filter { $0.text("code") == "tosses" && $0.time >= begin } }
+}
