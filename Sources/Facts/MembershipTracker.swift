@@ -47,8 +47,13 @@ struct MembershipTracker {
   private var known: Set<Configuration> = []
   /// What each node has.
   private var held: [Configuration?]
+  /// Whether each node has had a configuration with itself in it.
+  private var hasTakenPart: [Bool]
 
-  init(nodes: Int) { held = Array(repeating: nil, count: nodes) }
+  init(nodes: Int) {
+    held = Array(repeating: nil, count: nodes)
+    hasTakenPart = Array(repeating: false, count: nodes)
+  }
 
   /// Returns whether it is news for all.
   mutating func absorb(_ membership: Membership, at time: Instant, node: NodeID, hasLed: Bool, leader: NodeID?) -> Bool
@@ -57,10 +62,14 @@ struct MembershipTracker {
     let isReliable =
       leader.flatMap { held[Int($0.index)] } == nil ? held[Int(node.index)] == current : node == leader
     held[Int(node.index)] = new
+    if (new.voters + new.learners).contains(node) { hasTakenPart[Int(node.index)] = true }
+    // A node that is about to join goes through all that was before it.
+    let isPast = !hasTakenPart[Int(node.index)]
+    if isPast, hasTakenPart.contains(true) { return false }
     let isUnheardOf = known.insert(new).inserted
     guard new != current, isReliable || isUnheardOf else { return false }
     defer { current = new }
-    guard hasLed, let current else {
+    guard hasLed, !isPast, let current else {
       changes = [MembershipChange(at: .zero, voters: new.voters, learners: new.learners)]
       return true
     }

@@ -49,7 +49,7 @@ extension ImportError: CustomStringConvertible {
     case .badTimeline(let reason): reason
     case .severalNodes(let file, let nodes):
       "\(file): found lines of \(nodes.joined(separator: ", ")) and nothing that tells them apart; expected the log of each node in a "
-        + "file of its own, or in a form that names the node in every line, such as that of journalctl -o json"
+        + "file of its own (NODE=FILE), or in a form that names the node in every line, such as that of journalctl -o json"
     case .noSuchNode(let name, let known):
       "found no node \(name.shortened()) in the logs; they have \(known.prefix(12).joined(separator: ", "))"
     case .otherZone(let node, let ahead):

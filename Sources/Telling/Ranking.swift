@@ -98,6 +98,7 @@ enum Weight {
 
   // Commands of clients.
   static let overwritten = 84
+  static let discard = 57
   static let unsafeMajority = 85
   static let repairedLogs = 77
   static let takesEffectOnce = 83

@@ -31,6 +31,9 @@ struct DescribeCommand: ParsableCommand {
   @Option(help: "Tell only of these nodes: A,C.")
   var nodes: String?
 
+  @Option(help: "Tell times as utc, local, a time zone such as Europe/Berlin, or run: since the start of the run.")
+  var clock: String = "run"
+
   @Flag(help: "Print JSON instead of text.")
   var json = false
 
@@ -39,8 +42,9 @@ struct DescribeCommand: ParsableCommand {
   func run() throws {
     try Failure.reporting {
       let run = try TimelineInput.read(timeline)
-      let facts = RunFacts(of: run, in: try spoken.library(for: run))
-      let clock = WallClock(of: run.header)
+      let told = try Clock.wallClock(self.clock, of: run.header)
+      let facts = RunFacts(of: run, in: try spoken.library(for: run)).told(on: told)
+      let clock = told ?? WallClock(of: run.header)
       let begin = try from.map { try PictureArguments.instant($0, "--from", on: clock) } ?? .zero
       let end = try to.map { try PictureArguments.instant($0, "--to", on: clock) } ?? facts.end
       guard begin < min(end, facts.end) || facts.end == .zero else {

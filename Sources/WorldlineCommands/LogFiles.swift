@@ -58,7 +58,9 @@ enum LogFiles {
   }
 
   /// Where the files lie that one name stands for.
-  static func places(_ input: String) throws -> [Place] {
+  static func places(_ input: String) throws -> [Place] { try places(input, depth: 1) }
+
+  private static func places(_ input: String, depth: Int) throws -> [Place] {
     if isPair(input), let equals = input.firstIndex(of: "=") {
       return [Place(node: String(input[..<equals]), path: String(input[input.index(after: equals)...]))]
     }
@@ -69,9 +71,14 @@ enum LogFiles {
       endings.contains { name.hasSuffix($0) || name.contains("\($0).") }
     }
     if names.isEmpty { names = all.filter { name in [".txt", ".out"].contains { name.hasSuffix($0) } } }
-    guard !names.isEmpty else { throw Failure(.badInput, "\(input): the folder holds no .log, .ndjson or .txt file") }
     let folder = input.hasSuffix("/") ? input : input + "/"
-    return names.map { Place(path: folder + $0) }
+    guard names.isEmpty else { return names.map { Place(path: folder + $0) } }
+    // A folder for each node.
+    let inner =
+      depth == 0
+      ? [] : all.map { folder + $0 }.filter(Files.isFolder).flatMap { (try? places($0, depth: depth - 1)) ?? [] }
+    guard !inner.isEmpty else { throw Failure(.badInput, "\(input): the folder holds no .log, .ndjson or .txt file") }
+    return inner
   }
 }
 

@@ -31,6 +31,12 @@ extension NaiveChecks {
       return claim["value"] != .null && settings[claim["key"].text ?? ""] == claim["value"]
         || settings.list.contains(.list([claim["key"], claim["value"]]))
     },
+    "discards": { run, claim in
+      run.events("truncate", on: claim["node"].text).contains {
+        $0.time == claim["at_us"].number && $0.number("index") == claim["index"].number
+          && $0.number("term") == claim["term"].number
+      }
+    },
     "tosses": { run, claim in
       run.tosses.contains { $0.node == claim["node"].text && $0.time == claim["at_us"].number }
     },

@@ -38,6 +38,12 @@ import Timelines
     ("journalctl -o short-iso", { "2026-11-23T03:25:08+0000 \($0) etcd[700]: \($1)" }),
     ("journalctl -o short-precise", { "Nov 23 03:25:08.945000 \($0) etcd[700]: \($1)" }),
     ("syslog, RFC 5424", { "<30>1 2026-11-23T03:25:08Z \($0) etcd 700 - - \($1)" }),
+    ("journalctl -o short-full", { "Mon 2026-11-23 03:25:08 UTC \($0) etcd.service[700]: \($1)" }),
+    ("journalctl -o short-delta", { "[  123.456789 <    0.000123 >] \($0) etcd[700]: \($1)" }),
+    ("journalctl -o short-unix", { "1795404308.959000 \($0) etcd[700]: \($1)" }),
+    ("journalctl -o json-sse", { #"data: {"_HOSTNAME":"\#($0)","MESSAGE":\#(quoted($1))}"# }),
+    ("logcli", { #"2026-11-23T03:25:08Z {app="etcd", pod="\#($0)"} \#($1)"# }),
+    ("aws logs tail", { "2026-11-23T03:25:08.959000+00:00 \($0) \($1)" }),
     ("kubectl logs --prefix", { "[pod/etcd-\($0)/etcd] \($1)" }),
     ("stern", { "etcd-\($0) etcd \($1)" }),
     ("journalctl -o json", { #"{"_HOSTNAME":"\#($0)","_PID":"7","MESSAGE":\#(quoted($1))}"# }),
@@ -51,14 +57,29 @@ import Timelines
     let plain = try Importer.import(files: try Samples.logs("3n-leader-kill")).timeline
     let text = Self.merged(try Self.logs(), dress)
     let dressed = try Importer.import(files: [ImportFile(name: "all.log", bytes: Array(text.utf8))]).timeline
-    #expect(Set(dressed.nodes) == ["n1", "n2", "n3"], "\(name)")
+    #expect(dressed.nodes == ["n1", "n2", "n3"], "\(name)")
     #expect(dressed.leaders == plain.leaders, "\(name)")
     #expect(dressed.events(.crash, .restart).map(\.time) == plain.events(.crash, .restart).map(\.time), "\(name)")
+  }
+
+  @Test func `the logs of all nodes one after the other are those nodes`() throws {
+    let logs = try Samples.logs("3n-leader-kill")
+    let plain = try Importer.import(files: logs).timeline
+    let joined = try Importer.import(files: [ImportFile(name: "all.log", bytes: logs.flatMap(\.bytes))]).timeline
+    #expect(joined.nodes == plain.nodes && joined.events.map(\.time) == plain.events.map(\.time))
   }
 
   static let files: [(String, @Sendable (Log) -> (name: String, text: String))] = [
     ("one name in several folders", { ("logs/\($0.node)/etcd.log", $0.lines.joined(separator: "\n")) }),
     ("named by address", { ("10.77.0.\($0.node.last ?? "0").log", $0.lines.joined(separator: "\n")) }),
+    ("exported twice", { ("\($0.node).log", ($0.lines + $0.lines).joined(separator: "\n")) }),
+    (
+      "exports that overlap",
+      { ("\($0.node).log", ($0.lines.prefix(120) + $0.lines.dropFirst(60)).joined(separator: "\n")) }
+    ),
+    (
+      "journalctl -o export", { ("\($0.node).log", $0.lines.map { "_PID=7\nMESSAGE=\($0)\n" }.joined(separator: "\n")) }
+    ),
     ("newest first", { ("\($0.node).log", $0.lines.reversed().joined(separator: "\n")) }),
     ("every line twice", { ("\($0.node).log", $0.lines.flatMap { [$0, $0] }.joined(separator: "\n")) }),
     (

@@ -46,7 +46,9 @@ import Timelines
       guard let told = part.core(lead.stretch), names.contains(name) else { return nil }
       let reigns = whole.facts.leaderships.filter { whole.facts.nodes[Int($0.node.index)] == name }
       let isTrue = reigns.contains { reign in
-        let stretch = whole.origin + reign.stretch.from.microseconds..<whole.origin + reign.stretch.to.microseconds
+        let stretch =
+          whole.origin + (reign.stretch.begins?.lowerBound ?? reign.stretch.from).microseconds..<whole.origin
+          + reign.stretch.to.microseconds
         return stretch.lowerBound - moment <= told.lowerBound && told.upperBound <= stretch.upperBound + moment
       }
       return isTrue ? nil : "\(name) led \(lead.term) from \(lead.stretch.from) to \(lead.stretch.to)"
@@ -70,6 +72,57 @@ import Timelines
       #expect(Self.falsehoods(others, whole) == [], "without \(log.baseName)")
       let alone = try Told([log])
       #expect(Self.falsehoods(alone, whole) == [], "\(log.baseName) alone")
+    }
+  }
+
+  @Test(arguments: OutageTruth.folders.dropLast() + systems.filter { !$0.hasPrefix("pysyncobj") })
+  func `with one log cut short while the others go on, nothing false is said of leaders`(folder: String) throws {
+    let logs = try Self.logs(folder)
+    let whole = try Told(logs)
+    let isShared = whole.facts.overlaps.isEmpty
+    for (place, log) in logs.enumerated() {
+      let lines = log.bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
+      for fifths in 2...4 {
+        var part = logs
+        part[place] = ImportFile(
+          name: log.name, bytes: Array(lines.prefix(lines.count * fifths / 5).joined(separator: [0x0A])))
+        let told = try Told(part)
+        #expect(Self.falsehoods(told, whole) == [], "\(fifths) fifths of \(log.baseName)")
+        #expect(!isShared || told.facts.overlaps.isEmpty, "\(fifths) fifths of \(log.baseName)")
+      }
+    }
+  }
+
+  @Test func `a follower whose log ends early is only concluded to follow from there on`() throws {
+    var logs = try Samples.logs("3n-leader-kill")
+    let kept = logs[1].bytes.split(separator: 0x0A).prefix {
+      !String(decoding: $0, as: UTF8.self).contains("03:25:13.")
+    }
+    logs[1] = ImportFile(name: logs[1].name, bytes: Array(kept.joined(separator: [0x0A])))
+    let timeline = try Told(logs).facts.timeline
+    let last = try #require(timeline.events.lastIndex { $0.kind == .state && $0.node == NodeID(1) })
+    #expect(timeline.events[last].provenance == .inferred && timeline.sourceLine(ofEvent: last) == nil)
+  }
+
+  @Test func `a node whose log ends at a clean stop is back when the others follow it`() throws {
+    var logs = try Samples.logs("3n-rolling-restart")
+    let whole = try Told(logs)
+    let stop = try #require(whole.facts.timeline.events.firstIndex { $0.kind == .stop && $0.node == NodeID(0) })
+    let line = try #require(whole.facts.timeline.sourceLine(ofEvent: stop)).line
+    let kept = logs[0].bytes.split(separator: 0x0A).prefix(Int(line))
+    logs[0] = ImportFile(name: logs[0].name, bytes: Array(kept.joined(separator: [0x0A])))
+    let told = try Told(logs).facts
+    #expect(told.outages.allSatisfy { !$0.stretch.isOpen } && told.leaderships.last?.node == NodeID(0))
+  }
+
+  @Test func `a member whose log is missing is not taken for the one that has left`() throws {
+    let logs = try Samples.logs("5n-member-change")
+    for part in [logs.filter { $0.baseName != "n6.log" }, logs.filter { $0.baseName == "n6.log" }] {
+      let facts = try Told(part).facts
+      let joined = facts.membershipChanges.flatMap { $0.joined + $0.joinedAsLearners }.map {
+        facts.nodes[Int($0.index)]
+      }
+      #expect(joined.count == 1 && joined.allSatisfy { $0 == "n6" || $0.hasPrefix("10.77.0.6") }, "\(joined)")
     }
   }
 

@@ -96,8 +96,12 @@ struct DrawnRun {
   /// The unit of the stamps of an imported run, where that is a millisecond or more.
   var stampUnit: Elapsed? {
     guard case .imported = timeline.header.source, !timeline.header.isOrder else { return nil }
-    let stamps = timeline.events.lazy.filter { $0.provenance == .logged }.prefix(2_000).map(\.time.microseconds)
-    return [1_000_000, 1_000].first { unit in stamps.allSatisfy { $0 % unit == 0 } }.map { Elapsed(microseconds: $0) }
+    // Steps, since a clock that was put right is off by the same throughout. A line may tell in finer units when a request began.
+    let printed = timeline.events.lazy.filter { $0.provenance == .logged && ($0.isMessage || $0.kind == .state) }
+    let stamps = Dictionary(grouping: printed.prefix(2_000), by: \.node).values
+    let steps = stamps.flatMap { zip($0, $0.dropFirst()).map { ($1.time - $0.time).microseconds } }.filter { $0 > 9 }
+    let unit = [1_000_000, 1_000].first { unit in steps.count { $0 % unit == 0 } * 10 > steps.count * 8 }
+    return unit.map { Elapsed(microseconds: $0) }
   }
 
   /// Number of messages of the whole run.
@@ -213,7 +217,13 @@ struct DrawnRun {
     let events = (nodeEvents[message.source] ?? []).prefix { $0.time <= arrival }
     let restart = events.last { $0.kind == .restart }?.time
     let entry = events.first { $0.kind == .state && $0.term.isKnown && $0.term == message.term }?.time
-    return max(restart ?? .zero, entry ?? .zero)
+    // Nor does it answer a candidate that has not stood yet.
+    let isAnswer = message.messageClass == .yes || message.messageClass == .no
+    let stood = nodeEvents[message.target]?.last {
+      isAnswer && $0.time <= arrival && $0.kind == .state && ($0.role == .candidate || $0.role == .preCandidate)
+        && (!message.term.isKnown || $0.term <= message.term)
+    }
+    return max(restart ?? .zero, entry ?? .zero, stood?.time ?? .zero)
   }
 
   /// When a message arrives of which no arrival is known: after the usual time. What was sent shortly before the end of

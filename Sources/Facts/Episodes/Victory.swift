@@ -43,8 +43,8 @@ extension Episodes {
       let voters = candidacy.votes.filter { $0.isGrant && $0.received.map { $0 <= at } ?? false }
       // Voters are told by when their answers came: logs do not say which answer decided.
       if majority.isKnown, candidacy.votesInTime == majority(at: at).size {
-        victory.decidingVoter =
-          voters.last { $0.received.map { at - $0 <= facts.tolerance } ?? false }?.voter
+        let last = voters.filter { $0.received.map { at - $0 <= facts.tolerance } ?? false }.map(\.voter)
+        victory.decidingVoter = last.count > 1 ? lastHeard(of: last, by: winner, before: at) : last.first
       }
       // A vote that arrives again is no second one.
       let inTime = Set(voters.map(\.voter))
@@ -62,6 +62,15 @@ extension Episodes {
       victory.cause = cause(of: gap)
     }
     return victory
+  }
+
+  /// Whose yes the lines of the winner have last before its lead: equal stamps prove no order.
+  private func lastHeard(of voters: [NodeID], by winner: NodeID, before at: Instant) -> NodeID? {
+    let own = facts.events(from: at - facts.tolerance, to: at).filter { $0.node == winner }
+    let votes = own.prefix { $0.kind != .state || $0.role != .leader }.filter { $0.kind == .receive }.map {
+      facts.message($0.message)
+    }
+    return votes.last { $0.messageClass == .yes && voters.contains($0.source) }?.source
   }
 
   private func cause(of gap: Stretch) -> Victory.Cause? {

@@ -18,7 +18,7 @@ extension RunFacts {
   /// The neighbourhood of a landmark: as long as it lasts and half as much again on either side, at least 20 ms and at most
   /// two seconds.
   ///
-  /// - Parameter number: Which one, in order of time from 1; nil is the liveliest election, and the first of all else.
+  /// - Parameter number: Which one, in order of time from 1; nil is ``windowAroundElection``, and the first of all else.
   /// - Returns: Nil when the run has none of that number.
   public func window(around landmark: Landmark, number: Int? = nil) -> Stretch? {
     if landmark == .election, number == nil { return windowAroundElection }
@@ -46,8 +46,14 @@ extension RunFacts {
     }
   }
 
-  /// The neighbourhood of the liveliest election, the one with the most candidates; of equals the last. Nil when nobody stood.
+  /// The neighbourhood of the first election by which the lead went to another node; without one, of the one with the most candidates, of
+  /// equals the last. Nil when nobody stood.
   public var windowAroundElection: Stretch? {
+    let failover = elections.first { election in
+      guard case .won(let winner, let at) = election.outcome else { return false }
+      return leaderships.last { $0.stretch.from < at }.map { $0.node != winner } ?? false
+    }
+    if let failover { return neighbourhood(of: stretch(failover)) }
     let liveliest = elections.enumerated().max {
       ($0.element.candidacies.count, $0.offset) < ($1.element.candidacies.count, $1.offset)
     }

@@ -38,7 +38,8 @@ struct NestedObjects: Sendable {
       lines.add(fields, at: number)
       return
     }
-    guard let elements = try? members.first(where: { $0.key == name })?.value.array() else { return }
+    guard let inner = members.first(where: { $0.key == name })?.value else { return }
+    let elements = (try? inner.array()) ?? [inner]
     let outer = outer + members.filter { $0.key != name }
     for element in elements {
       if case .object(let members) = element.content { add(members, path.dropFirst(), outer, at: number, to: &lines) }

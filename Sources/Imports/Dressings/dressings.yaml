@@ -5,10 +5,17 @@ prefixes:
   - '^(?<node>[A-Za-z0-9][\w.-]*) +\| *'                                                             # docker compose
   - '^\w{3} +\d+ \d\d:\d\d:\d\d(?:\.\d+)? (?<node>[\w.-]+) [\w./-]+(?:\[\d+\])?: '                   # journald, syslog
   - '^\d{4}-\d\d-\d\dT[\d:.,]+(?:Z|[+-]\d\d:?\d\d)? (?<node>[\w.-]+) [\w./-]+(?:\[\d+\])?: '         # journald -o short-iso, rsyslog
+  - '^\w{3} \d{4}-\d\d-\d\d [\d:.]+ [\w+-]+ (?<node>[\w.-]+) [\w./@-]+(?:\[\d+\])?: '                # journald -o short-full, with-unit
+  - '^(?:\[[ \d.<>]+\]|\d+\.\d+) (?<node>[\w.-]+) [\w./@-]+(?:\[\d+\])?: '                           # -o short-monotonic, -delta, -unix
+  - '^ *MESSAGE='                                                                                    # journald -o verbose, export
+  - "^(?:data: |\x1E)"                                                                               # journald -o json-sse, json-seq
+  - '^\d{4}-\S+ \{[^}]*?\b(?:pod|instance|host|node)="(?<node>[^"]+)"[^}]*\} +'                      # logcli
+  - '^\d{4}-\S+\t\S+\t'                                                                              # Fluentd's files
   - '^<\d+>1 \S+ (?<node>[\w.-]+) \S+ \S+ \S+ (?:-|\[[^\]]*\]) '                                     # syslog by RFC 5424
   - '^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) (?:stdout|stderr) [FP] '                            # container runtimes
   - '^\[pod/(?<node>[\w.-]+)/[\w.-]+\] '                                                             # kubectl logs --prefix
   - '^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) '                                                   # docker logs -t, kubectl logs --timestamps
+  - '^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) (?<node>[\w./-]+) '                                 # aws logs tail
   - '^(?:[\w.-]+ )?(?<node>[\w.-]+) (?:\+ |- |› )?[\w.-]+ '                                          # stern
 
 # JSON objects with the line in a field; a table in that field is the line itself.
@@ -29,3 +36,5 @@ nested:
   - {path: 'resourceSpans[].scopeSpans[].spans[]'}                    # OpenTelemetry
   - {path: 'resourceSpans[].instrumentationLibrarySpans[].spans[]'}   # before version 0.15 of its protocol
   - {path: 'data[].spans[]', entry: 'processID: processes'}           # Jaeger
+  - {path: 'events[]'}                                                # aws logs get-log-events, filter-log-events
+  - {path: 'hits.hits[]'}                                             # what a search of Elasticsearch answers

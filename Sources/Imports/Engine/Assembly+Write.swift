@@ -133,9 +133,12 @@ extension Assembly {
   private mutating func writeState(_ draft: Draft, at instant: Instant, _ node: NodeID) {
     let tracker = trackers[draft.node]
     let word = draft.kind == .term ? tracker.role ?? Role.member.word : Self.roleWord(draft[.role] ?? "")
-    let term = draft.term.map { Term($0) } ?? tracker.term ?? .unknown
+    // Whom others follow without naming a term may lead any, and hardly the last that it knew of.
+    let isHearsay = draft.source == .none
+    let term = draft.term.map { Term($0) } ?? (isHearsay && word == Role.leader.word ? nil : tracker.term) ?? .unknown
     defer { trackers[draft.node].grounds = Grounds() }
-    guard word != tracker.role || term != tracker.term else { return }
+    guard word != tracker.role || term != tracker.term || isHearsay != tracker.isHearsay else { return }
+    trackers[draft.node].isHearsay = isHearsay
     trackers[draft.node].role = word
     trackers[draft.node].term = term
     var grounds = Grounds()

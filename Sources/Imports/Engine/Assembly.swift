@@ -41,6 +41,8 @@ struct Assembly {
   struct NodeTracker {
     /// In the word of the timeline file.
     var role: String?
+    /// Whether that is only what others say of it.
+    var isHearsay = false
     var term: Term?
     var isDown = false
     var isPaused = false

@@ -64,6 +64,32 @@ struct LogLines {
     self.clocks = order.map { clocks[$0] }
   }
 
+  /// Whether there are more lines than are asked who speaks in them.
+  var isLong: Bool { ranges.count > Owners.sample }
+
+  /// Split where time falls back by more than a second, as it does between the logs of a `cat`; of a long file every hundredth line is
+  /// looked at first.
+  func parts(of bytes: [UInt8], _ framer: inout Framer) -> [LogLines] {
+    var record = Record()
+    func time(_ line: Int) -> Int64? {
+      framer.frame(bytes, ranges[line], into: &record) && record.hasTime ? record.stamp.microseconds : nil
+    }
+    var starts = [0]
+    var last: (line: Int, time: Int64)?
+    for line in stride(from: 0, to: ranges.count, by: isLong ? 100 : 1) {
+      guard let now = time(line) else { continue }
+      if let last, last.time - now > 1_000_000, starts.count < NodeTable.limit {
+        starts.append((last.line + 1...line).first { time($0).map { last.time - $0 > 1_000_000 } ?? false } ?? line)
+      }
+      last = (line, now)
+    }
+    return zip(starts, starts.dropFirst() + [ranges.count]).map { start, end in
+      var part = self
+      (part.ranges, part.numbers) = (Array(ranges[start..<end]), Array(numbers[start..<end]))
+      return part
+    }
+  }
+
   /// Whether nearly every second line is the one before it.
   private func isDoubled(_ bytes: [UInt8]) -> Bool {
     let sample = ranges.prefix(1_000).filter { !$0.isEmpty }

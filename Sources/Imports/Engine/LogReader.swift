@@ -3,8 +3,8 @@ import Timelines
 /// The first pass: frames every line of every file, asks the rules, and notes who is who.
 struct LogReader {
   var session: Session
-  private var framer: Framer
-  private var book: RuleBook
+  var framer: Framer
+  var book: RuleBook
   private var skimmer: Skimmer?
   private(set) var record = Record()
   private var ahead = Record()
@@ -22,23 +22,16 @@ struct LogReader {
   /// The order that vector clocks tell.
   private var order = CausalOrder([])
   /// The group that is told of, where nodes take part in several.
-  private var group: String?
+  var group: String?
   /// The first time of all logs that did not tell its whole date.
   private var firstUndated: Int64?
   /// What the node of the current line knew of the others.
   private var clock: VectorClock?
   /// The files of which it was reported that their time runs backwards.
   private var runsBackwards = Set<String>()
+  private var repetitions = Repetitions()
   /// For each node what its current process has said.
-  private var boots: [Boot] = []
-
-  /// A start is told by several lines, of which the first counts; they all belong to one boot.
-  private struct Boot {
-    var rules: Set<Int> = []
-    var start: Int64 = 0
-    /// The time of the last event other than a start.
-    var lastEvent: Int64?
-  }
+  var boots: [Boot] = []
 
   init(_ session: Session) {
     self.session = session
@@ -48,9 +41,6 @@ struct LogReader {
     skimmer = Skimmer(session.mapping)
   }
 
-  /// That a new process began, and when the one before it was last seen, if there was one.
-  private struct NewBoot { var lastSeen: Int64? }
-
   static func read(_ files: [ImportFile], into session: inout Session) throws(ImportError) {
     var reader = LogReader(session)
     reader.session.files = files.map(\.baseName)
@@ -58,37 +48,32 @@ struct LogReader {
     for (file, lines) in zip(files, lines) {
       if let remark = lines.remark { reader.session.report.find(.note, "\(file.baseName): \(remark)") }
     }
-    reader.chooseGroup(files, lines)
-    let owners = Owners(files, lines, group: reader.group, &reader.framer)
+    try reader.chooseGroup(files, lines)
+    /// The place among those given of each file that is read; a `cat` of several logs is read as these.
+    var places = Array(files.indices)
+    var owners = Owners(files, lines, group: reader.group, &reader.framer)
+    if !session.mapping.namesNodes, owners.mixed != nil || lines.contains(where: \.isLong) {
+      let parts = zip(files, lines).map { $1.parts(of: $0.bytes, &reader.framer) }
+      let split = parts.indices.flatMap { place in parts[place].map { _ in place } }
+      let named = Owners(split.map { files[$0] }, Array(parts.joined()), group: reader.group, &reader.framer)
+      if named.mixed == nil, named.count > owners.count {
+        (places, lines, owners) = (split, Array(parts.joined()), named)
+      }
+    }
     if let mixed = owners.mixed, !session.mapping.namesNodes {
       throw .severalNodes(file: files[mixed.file].baseName, nodes: mixed.nodes)
     }
-    if session.mapping.hasClocks { reader.readClocks(files, &lines) }
-    for file in reader.order(files, lines, owners) { try reader.read(files[file], lines[file], number: file, owners) }
+    let parts = places.map { files[$0] }
+    if session.mapping.hasClocks {
+      reader.readClocks(parts, &lines)
+    } else if !session.mapping.namesNodes {
+      for name in owners.sorted { _ = reader.session.makeNode(name) }
+    }
+    for part in reader.order(parts, lines, owners) {
+      try reader.read(parts[part], lines[part], number: places[part], part: part, owners)
+    }
     session = reader.session
     session.nodes.shortenNames()
-  }
-
-  /// Which group to tell of. In one log there may be thousands, each with leaders of its own.
-  private mutating func chooseGroup(_ files: [ImportFile], _ lines: [LogLines]) {
-    guard framer.mapping.hasGroups else { return }
-    var changes: [String: Int] = [:]
-    for (file, lines) in zip(files, lines) {
-      for line in lines.ranges where framer.frame(file.bytes, line, into: &record) {
-        guard let group = record.group?.text else { continue }
-        let rule = book.rule(for: record) { _ in nil }?.index
-        let isChange = rule.map { framer.mapping.rules[$0].emits.contains { $0.kind == .role } } ?? false
-        changes[group, default: 0] += isChange ? 1 : 0
-      }
-    }
-    let busiest = changes.sorted { ($1.value, $0.key.count, $0.key) < ($0.value, $1.key.count, $1.key) }.map(\.key)
-    group = session.options.group ?? busiest.first
-    guard busiest.count > 1, let group else { return }
-    session.remarks.append("group \(group), one of \(busiest.count)")
-    session.report.find(
-      .note,
-      "the logs tell of \(busiest.count) groups, of which \(group) was read; --group takes another: "
-        + busiest.prefix(12).joined(separator: ", ") + (busiest.count > 12 ? ", …" : ""))
   }
 
   /// Reads what every line says its node knew, and orders lines without times by it.
@@ -147,7 +132,7 @@ struct LogReader {
   }
 
   private mutating func read(
-    _ file: ImportFile, _ lines: LogLines, number: Int, _ owners: Owners
+    _ file: ImportFile, _ lines: LogLines, number: Int, part: Int, _ owners: Owners
   ) throws(ImportError) {
     var canContinue = false
     /// By what a tool calls it; empty for lines that no tool names.
@@ -156,7 +141,11 @@ struct LogReader {
     var last: Int?
     var untimed: Int64 = 0
     var cut = CutLines(width: lines.ranges)
+    repetitions.open(file.bytes, lines.ranges)
     defer {
+      if repetitions.count > 0 {
+        session.report.find(.note, "\(file.baseName): \(repetitions.count) lines had been read before, and count once")
+      }
       if let remark = cut.remark(file.bytes) { session.report.find(.note, "\(file.baseName): \(remark)") }
     }
     session.report.lines += file.passed
@@ -164,6 +153,7 @@ struct LogReader {
     /// The last time that did not tell its whole date, and how many days or years have passed that such times do not tell.
     var (undated, passed): (Int64?, Int64) = (nil, 0)
     for (index, line) in lines.ranges.enumerated() {
+      if repetitions.continues(at: index) { continue }
       session.report.lines += 1
       if let node = nodes[""], skim(file.bytes, line, node) {
         canContinue = true
@@ -205,13 +195,20 @@ struct LogReader {
         guard let last else { continue }
         node = last
       } else {
-        node = nodes[collected] ?? session.makeNode(owners.name(file: number, collected: collected))
+        node = nodes[collected] ?? session.makeNode(owners.name(file: part, collected: collected))
         nodes[collected] = node
       }
       guard let node else {
         throw .tooManyNodes(file: file.name, line: lines.numbers[index], limit: NodeTable.limit)
       }
       last = node
+      if record.hasTime, node < clocks.count, let before = clocks[node],
+        before - record.stamp.microseconds >= max(1, record.stamp.resolution), repetitions.begins(at: index)
+      {
+        session.report.lines -= 1
+        session.report.framed -= 1
+        continue
+      }
       noteTiming()
       let time = place(node, file, lines, index)
       apply(node, time, SourceLine(file: number, line: lines.numbers[index]))
@@ -419,31 +416,5 @@ struct LogReader {
     if emit.kind == .receive { lastReceipt = session.drafts.count }
     session.drafts.append(draft)
     session.sequences[node].append(session.drafts.count - 1)
-  }
-
-  /// Whether a starting line begins a new boot, and when the node was last seen before it; nil when it continues one.
-  private mutating func boot(_ node: Int, _ rule: Int, _ time: Int64, _ lastSeen: Int64?) -> NewBoot? {
-    let boot = boots[node]
-    let isRepeated = boot.rules.contains(rule) && (boot.lastEvent != nil || time - boot.start > 1_000_000)
-    // Some starting lines come a moment after the first events of the new process.
-    let isLater = boot.lastEvent.map { time - $0 > 1_000_000 } ?? false
-    guard boot.rules.isEmpty || isRepeated || isLater else {
-      boots[node].rules.insert(rule)
-      return nil
-    }
-    boots[node] = Boot(rules: [rule], start: time)
-    guard boot.lastEvent != nil || !boot.rules.isEmpty else {
-      // Lines that told nothing are those of a process, too, when it fell silent before this one began.
-      let silence = session.lives[node].silences.last { time - $0.end < 1_000_000 }
-      let isOther = silence.map { $0.start - session.lives[node].first > 1_000_000 } ?? false
-      return NewBoot(lastSeen: isOther ? silence?.start : nil)
-    }
-    // Lines that no rule knows may come before the first one that tells of the start: they belong to this boot.
-    if let silence = session.lives[node].silences.last, time - silence.end < 1_000_000,
-      silence.end > boot.lastEvent ?? 0
-    {
-      return NewBoot(lastSeen: silence.start)
-    }
-    return NewBoot(lastSeen: lastSeen)
   }
 }

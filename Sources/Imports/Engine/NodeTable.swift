@@ -64,6 +64,11 @@ struct NodeTable {
     return aliases.contains { $0.value == node && marks($0.key) == marks(id) }
   }
 
+  /// Whether any line ties an id to a node that has the length of `id`, but for a leading zero: it has one of that kind already.
+  func hasID(_ node: Int, asLongAs id: String) -> Bool {
+    aliases.contains { $0.value == node && abs($0.key.count - id.count) <= 1 }
+  }
+
   /// Notes that two ids mean one node.
   mutating func join(_ id: String, _ other: String) { if others[id] == nil { others[id] = other } }
 

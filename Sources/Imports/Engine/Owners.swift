@@ -15,7 +15,7 @@ struct Owners {
   private let stems: [String]
 
   /// So many lines of each file are asked who speaks.
-  private static let sample = 5_000
+  static let sample = 5_000
 
   /// Ids of another group than `group` may mean other nodes.
   init(_ files: [ImportFile], _ lines: [LogLines], group: String?, _ framer: inout Framer) {
@@ -73,6 +73,16 @@ struct Owners {
       names[source] = name
       for id in own where nameOfID[id] == nil { nameOfID[id] = name }
     }
+  }
+
+  /// How many different nodes are known.
+  var count: Int { Set(names.values).count }
+
+  /// The nodes of files in which several print in turn, by name: who prints first is chance. Empty where there is no such file.
+  var sorted: [String] {
+    let byFile = Dictionary(grouping: names.keys, by: \.file)
+    guard byFile.values.contains(where: { Set($0.map { names[$0] }).count > 1 }) else { return [] }
+    return Set(names.values).sorted { ($0.count, $0) < ($1.count, $1) }
   }
 
   /// The name of the node that a line of file `file` belongs to, if a tool calls it `collected`.

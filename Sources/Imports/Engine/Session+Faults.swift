@@ -2,7 +2,7 @@ import Timelines
 
 extension Session {
   /// Others have to print for so long after a node fell silent for good, before that is held for its end.
-  private static let minimumSilence: Int64 = 2_000_000
+  static let minimumSilence: Int64 = 2_000_000
   /// How long before its last word a process that stops may begin to close its connections.
   private static let farewell: Int64 = 500_000
   /// For how long a process that stops may still talk to others.
@@ -44,18 +44,27 @@ extension Session {
         }
       }
       let (last, end) = (lives[node].last, latest())
-      guard !isStopped, last != .min else { continue }
+      guard last != .min else { continue }
+      if isStopped || isStopping && end - last >= Self.minimumSilence {
+        let back = signsOfLife(of: node).first { $0 > last + Self.farewell * 2 } ?? end
+        let lost = losses(links[node], from: last, to: back)
+        if !isStopped { faults.append(fall(of: node, from: last, to: back, lost, isStop: true, isLeading: isLeading)) }
+        restart(node, after: last)
+        continue
+      }
       // Its peers may have found it again, whose log ends with its death.
       let meetings = isolations(of: node, in: links[node]).filter { $0.time > last }
       let gone = meetings.first { $0.isAlone == true }?.time ?? .max
       let back = meetings.first { $0.time > gone && $0.isAlone == false }?.time
-      let lost = losses(links[node], from: last, to: back ?? .max)
+      let lost = losses(withoutRepeats(links[node], until: last), from: last, to: back ?? .max)
       // A single broken link proves nothing, nor does a short silence, unless another leads by then.
       // Who fell silent before the others missed it had no time to.
       let missed = max(last, lost.first ?? last)
       let witnesses = lives.indices.count { $0 != node && lives[$0].first != .max && lives[$0].last > missed }
       guard let noticed = lost.last, lost.count >= witnesses, !hasLostPeers(node, before: last) else { continue }
-      guard end - noticed >= Self.minimumSilence || isLeading && isLed(after: noticed) else {
+      // A new process would have printed: this log is cut short, and its silence is no evidence. Only connections that break at once are.
+      let isAlive = back != nil && !isStopping && (lost.count < 2 || noticed - missed > Self.breath)
+      guard !isAlive, end - noticed >= Self.minimumSilence || isLeading && isLed(after: noticed) else {
         // Too little is seen to say that it fell, and nothing says that it leads on.
         if isLeading, let first = lost.first { loseSight(of: node, between: last, and: first) }
         continue
@@ -66,7 +75,30 @@ extension Session {
           Fault(
             kind: .restart, time: back, bounds: gone...back, node: node, reason: "its peers reach it again",
             provenance: .inferred))
+      } else {
+        restart(node, after: noticed)
       }
+    }
+  }
+
+  /// A node that is gone by `time`, and whose log says no more, is back when another one reaches it, hears from it or follows it.
+  private mutating func restart(_ node: Int, after time: Int64) {
+    guard let heard = signsOfLife(of: node).first(where: { $0 > time + Self.farewell * 2 }) else { return }
+    faults.append(
+      Fault(
+        kind: .restart, time: heard, bounds: time...heard, node: node, reason: "its peers reach it again",
+        provenance: .inferred))
+  }
+
+  /// Without the reports of peers that had lost the node before `last`, when it still printed: they only say so again.
+  private func withoutRepeats(_ reports: [LinkReport], until last: Int64) -> [LinkReport] {
+    var isLost: [Int: Bool] = [:]
+    return reports.filter { report in
+      if !report.isBroken { isLost[report.observer] = false }
+      if report.isBroken, report.time < last - Self.farewell, report.time > last - 20 * Self.farewell {
+        isLost[report.observer] = true
+      }
+      return isLost[report.observer] != true
     }
   }
 
@@ -98,7 +130,7 @@ extension Session {
     of node: Int, from lastSeen: Int64, to end: Int64, _ lost: [Int64], isStop: Bool, isLeading: Bool
   ) -> Fault {
     // Others stand when they have missed a leader for a while, whether or not they have reported its loss.
-    let successor = isLeading ? firstCandidacy(besides: node, from: lastSeen, to: end) : nil
+    let successor = isLeading ? firstDoubt(in: node, from: lastSeen, to: end) : nil
     var time = lost.first ?? lastSeen
     var bounds = lastSeen...max(lastSeen, min(lost.last ?? end, successor ?? end, nextLine(of: node, after: lastSeen)))
     if isStop {
@@ -134,6 +166,14 @@ extension Session {
       draft.node != node && start < draft.time && draft.time <= end
         && (draft.kind == .timeout || draft.kind == .role && draft[.role] != Role.follower.word)
     }.map(\.time).min()
+  }
+
+  /// When another node first stood for election in a stretch, or said that it misses this leader.
+  private func firstDoubt(in node: Int, from start: Int64, to end: Int64) -> Int64? {
+    let missed = drafts(of: .leader).filter {
+      $0.node != node && $0.peer == node && $0[.change] == "lost" && start < $0.time && $0.time <= end
+    }
+    return (missed.map(\.time) + [firstCandidacy(besides: node, from: start, to: end)].compactMap(\.self)).min()
   }
 
   /// What a peer said of its link to a node.
@@ -210,10 +250,11 @@ extension Session {
         guard let reign, draft.kind == .role,
           let silence = lives[node].silences.last(where: { $0.end <= draft.time && $0.end >= reign.until }),
           silence.end - silence.start >= Self.minimumSilence, draft.time - silence.end < 1_000_000,
-          let successor = firstCandidacy(besides: node, from: silence.start, to: silence.end),
-          let next = drafts(of: .role).first(where: {
-            $0.node != node && $0[.role] == Role.leader.word
-              && $0.term ?? 0 > reign.term
+          let successor = firstDoubt(in: node, from: silence.start, to: silence.end)
+            ?? drafts(of: .leader).first(where: { $0.isLead(besides: node) && $0.time > silence.start })?.time,
+          successor < silence.end,
+          let next = drafts(of: .role, .leader).first(where: {
+            $0.node != node && $0.isLead(besides: node) && $0.term ?? 0 > reign.term
               && silence.start < $0.time && $0.latest ?? $0.time < silence.end
           }),
           // One that ran says that it has lost its majority before others can elect another, and not long after.
@@ -270,5 +311,12 @@ extension Session {
       if let start = down { result[node].append((start, .max)) }
     }
     return result
+  }
+}
+
+extension Draft {
+  /// Whether it says that another than `node` leads: the one that prints it, or one that it follows.
+  fileprivate func isLead(besides other: Int) -> Bool {
+    kind == .role ? self[.role] == Role.leader.word : self[.change] != "lost" && peer != nil && peer != other
   }
 }

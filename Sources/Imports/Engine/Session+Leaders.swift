@@ -18,7 +18,10 @@ extension Session {
     }
     // A node's views of one time stay in order.
     views = views.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }.map(\.element)
-    var court = Court(nodes: nodes.names.count)
+    let hasCandidates = drafts(of: .role, .timeout).contains {
+      $0.kind == .timeout || [Role.candidate.word, Role.preCandidate.word].contains($0[.role])
+    }
+    var court = Court(nodes: nodes.names.count, needsMajority: hasCandidates)
     var untold = nodes.names.indices.map { Untold(of: $0, in: self, isComplete: isComplete) }
     let down = outages()
     /// For each node the draft of its last standing.
@@ -34,8 +37,13 @@ extension Session {
         court.hear(views[place])
         place += 1
       }
+      let leading = untold.indices.filter { node in
+        if case .leads = court.standing(of: node) { true } else { untold[node].leadsOn(at: time, isDown: down[node]) }
+      }
       for node in untold.indices {
-        guard let standing = untold[node].change(at: time, court.standing(of: node), isDown: down[node]) else {
+        let isLed = leading.contains { $0 != node }
+        guard let standing = untold[node].change(at: time, court.standing(of: node), isLed: isLed, isDown: down[node])
+        else {
           continue
         }
         var earliest = min(court.earliest, time)
@@ -53,6 +61,27 @@ extension Session {
       _ = add(.follows, of: node, from: drafts[last].time, to: end - 1)
     }
     endUnseenReigns()
+    orderHandovers()
+  }
+
+  /// Others tell of a new leader with the stamp of a whole second, in which the old one says that it gives up: that was first.
+  private mutating func orderHandovers() {
+    let roles = indices(of: .role)
+    for index in roles where drafts[index].source == .none && drafts[index][.role] == Role.leader.word {
+      let (node, time) = (drafts[index].node, drafts[index].time)
+      let ends = nodes.names.indices.filter { $0 != node }.compactMap { other -> Int64? in
+        let own = roles.map { drafts[$0] }.filter { $0.node == other && $0.source != .none }
+        guard own.last(where: { $0.time < time })?[.role] == Role.leader.word,
+          let next = own.first(where: { $0.time >= time }), next[.role] != Role.leader.word,
+          next.time - time < next.resolution
+        else { return nil }
+        return next.time + 1
+      }
+      guard let end = ends.max() else { continue }
+      drafts[index].time = end
+      drafts[index].fields[.bounds] = .between(time, end)
+    }
+    sortSequences()
   }
 
   /// Whether nobody was there before the logs begin: every process starts in its own, and no other tells of one that was there before.
@@ -66,19 +95,19 @@ extension Session {
 
   /// When others first told of a process that its own log does not have, because it begins later: that they reach it, hear from it or
   /// follow it.
-  func firstTold(of node: Int) -> Int64? {
+  func firstTold(of node: Int) -> Int64? { signsOfLife(of: node).first { $0 < lives[node].first - Life.silence } }
+
+  /// When others reach a node, hear from it or follow it, in order.
+  func signsOfLife(of node: Int) -> [Int64] {
     drafts(of: .receive, .leader, .link).filter { draft in
-      guard draft.node != node, draft.peer == node, draft.time < lives[node].first - Life.silence
-      else {
-        return false
-      }
+      guard draft.node != node, draft.peer == node else { return false }
       switch draft.kind {
       case .receive: return true
       case .leader: return draft[.change] != "lost"
       case .link: return draft[.state] != "down" && draft[.stale] != "true"
       default: return false
       }
-    }.map(\.time).min()
+    }.map(\.time).sorted()
   }
 
   /// Puts it at the end of the stretch in which it came to be: others notice late.
@@ -263,7 +292,11 @@ private struct Court {
   /// Since when the last thing that was heard may have been true.
   private(set) var earliest = Int64.max
 
-  init(nodes: Int) {
+  /// Whether nodes are seen to stand for election. Where a lock or a monitor makes leaders, nobody needs the others to become one.
+  private let needsMajority: Bool
+
+  init(nodes: Int, needsMajority: Bool) {
+    self.needsMajority = needsMajority
     beliefs = Array(repeating: .unseen, count: nodes)
     isAlone = Array(repeating: false, count: nodes)
     hasEnded = Array(repeating: false, count: nodes)
@@ -321,6 +354,10 @@ private struct Court {
       }
     }
     if isFollowed { return .leads(term: term) }
+    if !needsMajority {
+      let isAnotherFollowed = beliefs.contains { if case .leader(let leader, _) = $0 { leader != node } else { false } }
+      return isAnotherFollowed ? .follows : .unknown
+    }
     // Without them no majority is left.
     return others + (beliefs.count / 2 + 1) > beliefs.count ? .follows : .unknown
   }
@@ -335,6 +372,10 @@ private struct Untold {
   private var standing: Standing?
   /// What it was by its own last word, where that is a leader.
   private var isLeading: Bool
+  /// Whether the time after its last line has begun.
+  private var hasEnded = false
+  /// For how long other logs go on after it.
+  private let rest: Int64
   /// When its first own line says that it does not lead; nil where none does.
   private(set) var end: Int64?
 
@@ -349,21 +390,34 @@ private struct Untold {
     let known = start?.kind == .start ? start?.time : roles.first?.time
     first = roles.isEmpty ? .max : isComplete ? .min : known ?? .max
     last = session.lives[node].last
+    rest = last == .min ? .max : session.latest() - last
     end = roles.first.flatMap { $0[.role] == Role.leader.word ? nil : $0.time }
     isLeading = roles.last?[.role] == Role.leader.word
   }
 
-  /// What the node is from `time` on, where that is news.
-  mutating func change(at time: Int64, _ told: Standing, isDown: [(start: Int64, end: Int64)]) -> Standing? {
+  /// Whether it leads by its last word, which nobody has contradicted.
+  func leadsOn(at time: Int64, isDown: [(start: Int64, end: Int64)]) -> Bool {
+    isLeading && time > last && !isDown.contains { $0.start <= time && time < $0.end }
+  }
+
+  /// What the node is from `time` on, where that is news. `isLed` is whether another one leads.
+  mutating func change(
+    at time: Int64, _ told: Standing, isLed: Bool, isDown: [(start: Int64, end: Int64)]
+  ) -> Standing? {
+    var told = told
     if time >= first {
       guard time > last, !isDown.contains(where: { $0.start <= time && time < $0.end }) else { return nil }
-      // A log that falls silent may be a quiet one: it takes others to contradict its last word.
-      switch told {
-      case .leads where !isLeading: isLeading = true
-      case .follows where isLeading: isLeading = false
-      default: return nil
+      if !hasEnded { (hasEnded, standing) = (true, isLeading ? .leads(term: nil) : nil) }
+      // A log that falls silent may be a quiet one: a leader leads on while others follow it, and whoever they do not follow is none.
+      if told == .unknown, isLed, !isLeading { told = .follows }
+      if isLeading, told != .follows { return nil }
+      // Of a moment between the last lines of two logs nothing need be said.
+      if standing == nil,
+        told == .follows && rest < Session.minimumSilence || told == .unknown && rest < Session.Life.silence
+      {
+        return nil
       }
-      return told
+      if case .leads = told { isLeading = true } else { isLeading = false }
     }
     guard told != standing else { return nil }
     standing = told

@@ -19,12 +19,16 @@ private struct Sign {
   var isBroken: Bool
   /// For a receipt: when it was sent. An old message that arrives proves nothing about a cut that began after it left.
   var sent: Int64?
+  /// For a peer that is given up after a silence: when that was said. The cut may have begun a heartbeat after the silence.
+  var told: Int64?
 }
 
 extension Session {
   private static let minimumLength: Int64 = 1_000_000
   /// How long all sides have to hold the others for gone. A process that was halted and wakes up does so for a moment.
   private static let minimumAgreement: Int64 = 500_000
+  /// The longest time between two signs of life, in the systems that are known.
+  private static let slowestHeartbeat: Int64 = 2_000_000
   private static let lateness: Int64 = 1_000_000
   /// For how long a link may stay broken after the network is whole again.
   private static let redialling: Int64 = 4_000_000
@@ -82,9 +86,12 @@ extension Session {
     let before = faults.last { $0.kind == .heal }?.time ?? .min
     let stuck = writes.firstStuck.flatMap { $0.lowerBound > max(contact, before) ? $0 : nil }
     let start = stuck?.lowerBound ?? cut.start
+    let told = across.filter { $0.isBroken && $0.time >= cut.start }.map {
+      min($0.told ?? $0.time, $0.time + Self.slowestHeartbeat)
+    }
     faults.append(
       Fault(
-        kind: .partition, time: start, bounds: contact...(stuck?.upperBound ?? start),
+        kind: .partition, time: start, bounds: contact...(stuck?.upperBound ?? max(start, told.min() ?? start)),
         reason: stuck == nil ? "both sides report it" : "both sides report it; a write was not done",
         provenance: .inferred, sides: cut.sides))
     guard cut.end < latest() else { return }
@@ -106,7 +113,9 @@ extension Session {
       if isBroken, isOut(peer, draft.time) || isOut(draft.node, draft.time) { continue }
       // A peer that is given up has been silent for a while.
       signs.append(
-        Sign(time: isBroken ? draft.since : draft.time, observer: draft.node, peer: peer, isBroken: isBroken))
+        Sign(
+          time: isBroken ? draft.since : draft.time, observer: draft.node, peer: peer, isBroken: isBroken,
+          told: draft.time))
     }
     for parcel in parcels where parcel.source != parcel.target {
       let sent = parcel.send.map { drafts[$0] }

@@ -136,6 +136,7 @@ extension Session {
     var named: [String: Set<Int>] = [:]
     var peers: [String: Set<Int>] = [:]
     var others: [Int: Set<String>] = [:]
+    var forms: [String: Set<String>] = [:]
     for draft in drafts where !draft.isDropped {
       guard let id = peerID(of: draft), !mapping.unknownPeers.contains(id) else { continue }
       let known = nodes.lookUp(id)
@@ -144,6 +145,7 @@ extension Session {
       guard known == nil, nodes.displayName(id) == nil else { continue }
       let name = nodes.common(id)
       named[name, default: []].insert(draft.node)
+      if id != name { forms[name, default: []].insert(id) }
       // Who leads may say so itself.
       if draft.kind != .leader { peers[name, default: []].insert(draft.node) }
     }
@@ -151,6 +153,7 @@ extension Session {
     for (id, speakers) in named.sorted(by: { $0.key < $1.key }) {
       let silent = logged.filter { node in
         !(peers[id] ?? []).contains(node) && !nodes.hasID(node, like: id)
+          && !(forms[id] ?? []).contains { nodes.hasID(node, asLongAs: $0) }
           && others[node]?.count ?? 0 >= logged.count - 1
       }
       guard silent.count == 1, speakers.union(silent).count == logged.count else { continue }

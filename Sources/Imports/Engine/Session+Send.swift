@@ -3,7 +3,7 @@ import Timelines
 extension Session {
   /// Gives a dashed send to an answer that arrived although nobody printed sending it: somebody must have answered.
   ///
-  /// It is placed before the receipt by the usual latency of the paired messages.
+  /// It is placed before the receipt by the usual latency of the paired messages, and never before the question left.
   mutating func inferSends() {
     guard options.infersSends else { return }
     let latencies = parcels.compactMap { parcel -> Int64? in
@@ -12,13 +12,20 @@ extension Session {
       return latency >= 0 && latency < 1_000_000 ? latency : nil
     }.sorted()
     let latency = latencies.isEmpty ? 1_000 : max(1, latencies[latencies.count / 2])
+    var asks: [[Int]: [Int64]] = [:]
+    for parcel in parcels where parcel.messageClass == .ask {
+      if let send = parcel.send { asks[[parcel.source, parcel.target], default: []].append(drafts[send].time) }
+    }
+    asks = asks.mapValues { $0.sorted() }
     for index in parcels.indices where parcels[index].send == nil {
       let parcel = parcels[index]
       guard parcel.messageClass == .yes || parcel.messageClass == .no, let receive = parcel.receive,
         lives[parcel.source].first < drafts[receive].time || lives[parcel.source].first == .max
       else { continue }
+      let arrival = drafts[receive].time
+      let asked = asks[[parcel.target, parcel.source]]?.last { $0 <= arrival }.map { min($0 + 1, arrival) }
       var draft = Draft(
-        kind: .send, node: parcel.source, time: max(earliest(), drafts[receive].time - latency), source: .none)
+        kind: .send, node: parcel.source, time: max(asked ?? earliest(), arrival - latency), source: .none)
       draft.provenance = .inferred
       draft.message = index
       parcels[index].send = insert(draft)

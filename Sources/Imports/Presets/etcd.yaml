@@ -93,8 +93,8 @@ identities:
   - {text: starting an etcd server, id: '{name}', name: '{name}'}
   - {match: '^name = (?<name>\S+)$', when: {package: embed}, id: '{name}', name: '{name}'}
   - {text: starting an etcd server, in: initial-cluster, match: '(?<name>[^,=]+)=\w+://(?<address>[^,]+)', scan: true, id: '{address}', name: '{name}', member: true}
-  - {text: added member, id: '{added-peer-id}', also: "{added-peer-peer-urls | find '//([^\"/]+)'}"}
-  - {match: '^added member (?<id>[0-9a-f]+) \[\w+://(?<address>[^\] /]+)', id: '{id}', also: '{address}'}
+  - {text: added member, id: '{added-peer-id}', also: "{added-peer-peer-urls | find '//([^\"/]+)'}", member: true}
+  - {match: '^added member (?<id>[0-9a-f]+) \[\w+://(?<address>[^\] /]+)', id: '{id}', also: '{address}', member: true}
   - {text: published local member to cluster through raft, id: '{local-member-id}', name: "{local-member-attributes | find 'Name:([^ }]+)'}"}
 
 rules:

@@ -51,6 +51,7 @@ extension Story {
     if !episodes.commands.isEmpty {
       sentences.append(CommandsListed(commands: episodes.commands, overwritten: episodes.overwrittenCommands()))
     }
+    sentences += facts.discards.prefix(2).map(Discards.init)
     sentences += news()
     if !hasCountedMessages { sentences.append(MessagesSummed(messages: facts.messages, isImported: facts.isImported)) }
     return sentences.filter(isOfShown)

@@ -5,6 +5,7 @@ extension Story {
   /// What became of the commands that clients asked for.
   func commandRemarks() -> [Draft] {
     commitmentRemarks() + retryRemarks() + strandedRemarks() + overwritingRemarks() + logRemarks()
+      + facts.discards.prefix(2).map { Draft(Discards(discard: $0), at: $0.at, node: $0.node, Weight.discard) }
   }
 
   /// An entry that a majority held and that was overwritten all the same, and logs that a new leader found to differ.

@@ -71,7 +71,7 @@ extension Story {
     case .keptLeading: keptLeading()
     case .otherFaults: otherFaults()
     case .replication: replication()
-    case .plainElection: plainElection()
+    case .plainElection: untoldLead() ?? plainElection()
     case .noLeader: noLeader()
     case .spread: spread()
     case .steadyLeader: steadyLeader()

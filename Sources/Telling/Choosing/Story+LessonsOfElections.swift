@@ -75,6 +75,8 @@ extension Story {
   func plainElection() -> (any Headline)? {
     let won = facts.elections.filter(\.isWon)
     guard let first = won.first, case .won(let winner, let at) = first.outcome else { return nil }
+    // What it was for has befallen a node that is left out.
+    if facts.outagesLeftOut > 0, won.count > 1, let last = won.last { return NewLeader(election: last) }
     if facts.elections.count == 1 { return onlyElection(first, wonBy: winner, at: at) }
     let tries = facts.elections.prefix { !$0.isWon }.count
     if won.count == 1, tries > 0 {

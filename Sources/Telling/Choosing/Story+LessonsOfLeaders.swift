@@ -155,6 +155,15 @@ extension Story {
     } ?? facts.fullDisk(behind: outage)
   }
 
+  /// For a good part of the run the logs do not tell who leads: no calm that they tell of is the lesson then.
+  func untoldLead() -> (any Headline)? {
+    let longest = facts.leaderUnknown.filter {
+      !$0.isStartUp && $0.from > facts.leaderships.first?.stretch.from ?? facts.end
+    }.max { $0.length < $1.length }
+    guard let longest, longest.length.microseconds * 5 > run.length.microseconds else { return nil }
+    return LeaderUntold(lead: UntoldLead(longest))
+  }
+
   func steadyLeader() -> (any Headline)? {
     guard let leader = facts.leaderships.first, facts.leaderships.count == 1, leader.stretch.isOpen,
       leader.stretch.isFromStart, facts.leaderless.isEmpty

@@ -81,6 +81,8 @@ private struct JSONFacts {
       ("leaderless_least_us", sum(facts.leaderless.map(\.lengths.lowerBound))),
       ("leaderless_most_us", sum(facts.leaderless.map(\.lengths.upperBound))),
       ("unknown_us", sum(facts.leaderUnknown.map(\.length))),
+      ("unknown_least_us", sum(facts.leaderUnknown.map(\.lengths.lowerBound))),
+      ("unknown_most_us", sum(facts.leaderUnknown.map(\.lengths.upperBound))),
     ]
   }
 

@@ -131,6 +131,12 @@ extension RunFacts {
         "by \(text(lost.new)) on \(words.name(lost.node)) at \(words.instant(lost.at))",
       ]
     }
+    rows += discards.map { discard in
+      [
+        "discarded from \(discard.index)", discard.term.isKnown ? words.term(discard.term) : "",
+        "on \(words.name(discard.node)) at \(words.instant(discard.at))",
+      ]
+    }
     // Where nobody decides anything, a request is news to spread, and wants no answer.
     let answers = hasRoles || !decisions.isEmpty || requests.contains { $0.answered != nil }
     for request in requests where request.attempts.count > 1 || !request.succeeded && answers {

@@ -32,7 +32,8 @@ struct BlocksLost: Headline {
     }
     let plain = Wording.capitalised(
       "\(Wording.share(lost, of: all)) \(noun.many) \(lost == 1 ? "is" : "are") lost to forks")
-    return tree.count(.open) > 0 ? ["\(plain), and a fork is still open", plain] : [plain]
+    let open = Wording.capitalised("\(Wording.share(lost, of: all)) \(noun.many) lost; a fork is still open")
+    return [tree.count(.open) > 0 ? open : plain]
   }
 }
 

@@ -143,6 +143,24 @@ struct EntryOverwritten: Remark {
   }
 }
 
+/// "n2 discards entry 12 of t2 and all behind it."
+struct Discards: Remark {
+  let discard: Discard
+
+  func told(in words: Wording) -> Prose {
+    let entry = "\(words.dialect.words[.entry].one) \(discard.index)"
+    return say(
+      "", "\(words.name(discard.node)) discards \(entry)", "\(words.era("of", discard.term)) and all behind it.")
+  }
+}
+
+extension Discards: Description {
+  func told(in words: Wording) -> String {
+    let remark: Prose = told(in: words)
+    return "At \(words.instant(discard.at)) \(remark.plain.dropLast())"
+  }
+}
+
 /// "Four commands answered, the longest after 412 ms", "One of four commands not answered by the end."
 struct CommandsAnswered: Headline {
   let fates: [CommandFate]

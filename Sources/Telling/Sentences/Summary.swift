@@ -149,7 +149,10 @@ struct Troubles: Sentence {
     case .crash:
       let opening = "\(name) \(isLogged ? "crashes" : "falls silent") \(words.into(outage.stretch.from))"
       if outage.stretch.isOpen { return opening + (isLogged ? " and stays down" : " and does not print again") }
-      return opening + (isLogged ? " and is back \(length) later" : " and starts again \(length) later")
+      return opening
+        + (isLogged
+          ? " and is back \(length) later"
+          : " and \(outage.stretch.ends == nil ? "starts" : "is heard") again \(length) later")
     case .stop:
       let opening = "\(name) \(words.falls(outage)) \(words.into(outage.stretch.from)) and "
       return opening + (outage.stretch.isOpen ? "stays down" : "is back \(length) later")

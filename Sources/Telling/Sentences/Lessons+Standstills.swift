@@ -1,0 +1,108 @@
+import Dialects
+import Facts
+import Timelines
+
+/// "No side has a majority for 800 ms", "With A and B down, no majority for 2 s."
+struct MajorityLost: Headline {
+  let standstill: Standstill
+  /// Whether there were shorter ones.
+  let isLongest: Bool
+
+  func wordings(in words: Wording) -> [String] {
+    let stretch = standstill.stretch
+    let length =
+      stretch.isOpen
+      ? "from \(words.instant(stretch.from)) \(words.end(of: stretch))"
+      : "for \(isLongest ? "up to " : "")\(isLongest ? "\(stretch.length)" : Wording.length(of: stretch))"
+    // Who was down at its beginning may have come back while others fell.
+    guard standstill.outages.allSatisfy({ $0.stretch.to >= stretch.to }) else { return ["No majority \(length)"] }
+    if standstill.outages.isEmpty {
+      let apparent = standstill.cuts.allSatisfy { $0.provenance == .logged } ? "" : "Apparently "
+      return [Wording.capitalised("\(apparent)no side has a majority \(length)")]
+    }
+    let nodes = Array(Set(standstill.outages.map(\.node))).sorted()
+    let state = standstill.outages.contains { $0.kind == .pause } ? "out" : "down"
+    let cut = standstill.cuts.isEmpty ? "" : " and the network cut"
+    return [
+      "With \(words.list(nodes)) \(state)\(cut), no majority \(length)", "No majority \(length)",
+    ]
+  }
+}
+
+/// "From 8.8 s to the end nothing tells who leads."
+struct LeaderUntold: Headline {
+  let lead: UntoldLead
+
+  func wordings(in words: Wording) -> [String] {
+    let until = lead.stretch.isOpen ? words.end(of: lead.stretch) : "to \(words.instant(lead.stretch.to))"
+    return ["From \(words.start(of: lead.stretch)) \(until) nothing tells who \(words.lead.one)"]
+  }
+}
+
+/// "No write can commit from 650 ms to 1.1 s."
+struct NoWrites: Headline {
+  /// All that is seen of the run.
+  let time: Vacancy
+
+  func wordings(in words: Wording) -> [String] {
+    ["No write can \(words.commit.many) from \(words.instant(time.stretch.from)) to \(words.instant(time.stretch.to))"]
+  }
+}
+
+/// "C pauses, and no write can commit from 1.55 s to the end."
+struct NothingCommits: Headline {
+  let standstill: Standstill
+
+  func wordings(in words: Wording) -> [String] {
+    let stretch = standstill.stretch
+    let open = "no write can \(words.commit.many) from \(words.instant(stretch.from)) \(words.end(of: stretch))"
+    guard case .leader(let leader) = standstill.cause else { return [Wording.capitalised(open)] }
+    let name = words.name(leader)
+    let outage = standstill.outages.last { $0.node == leader && $0.stretch.from == stretch.from }
+    let why = outage.map { "\(name) \(words.falls($0))" }
+    let cut = standstill.cuts.contains { $0.stretch.from == stretch.from } ? "\(name) is cut off" : nil
+    return [(why ?? cut).map { "\($0), and \(open)" } ?? Wording.capitalised(open), Wording.capitalised(open)]
+  }
+}
+
+/// "One crash, one cut: writes stop for 320 ms in all." Where other things stopped them, or other faults stopped none, "Writes stop
+/// three times, for 320 ms in all": a count would be taken for that of all faults.
+struct TimeWithoutWrites: Headline {
+  /// Without that before the first leader, which no fault explains.
+  let standstills: [Vacancy]
+  /// What each of them began with.
+  let triggers: [Trigger]
+  /// Whether no other fault is in view.
+  let areAllFaults: Bool
+
+  func wordings(in words: Wording) -> [String] {
+    let total = Wording.length(inAll: standstills.map(\.stretch))
+    let times = standstills.count > 1 ? " in all" : ""
+    guard areAllFaults, triggers.allSatisfy(\.isFault) else {
+      let often = standstills.count == 1 ? "" : " \(Wording.times(standstills.count)),"
+      return ["Writes stop\(often) for \(total)\(times)"]
+    }
+    let outages = triggers.flatMap(\.outages)
+    let cuts = triggers.reduce(0) { $0 + $1.cuts.count }
+    var parts: [String] = []
+    for (kind, one, many) in [
+      (Outage.Kind.crash, "crash", "crashes"), (.stop, "stop", "stops"), (.pause, "pause", "pauses"),
+    ] {
+      let number = outages.count { $0.kind == kind }
+      if number > 0 { parts.append(Wording.count(number, one, plural: many)) }
+    }
+    if cuts > 0 { parts.append(Wording.count(cuts, "cut")) }
+    return ["\(Wording.capitalised(parts.joined(separator: ", "))): writes stop for \(total)\(times)"]
+  }
+}
+
+/// "None of six commands is committed by the end."
+struct NothingCommitted: Headline {
+  let requests: Count
+
+  func wordings(in words: Wording) -> [String] {
+    requests.number == 1
+      ? ["The only command is not \(words.commit.done) by the end"]
+      : ["None of \(Wording.count(requests.number, "command")) is \(words.commit.done) by the end"]
+  }
+}
