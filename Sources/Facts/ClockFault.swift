@@ -12,15 +12,14 @@ public struct ClockFault: Hashable, Sendable {
   public var offset: Elapsed?
 
   /// Nil for a clock that is set right. One that runs at the right pace after a fault keeps the time that it gained or lost,
-  /// which no timer minds.
-  init?(_ setting: ClockSetting, of node: NodeID, from start: Instant) {
+  /// which no timer minds; but one that `jumps` goes wrong.
+  init?(_ setting: ClockSetting, of node: NodeID, from start: Instant, jumps: Bool) {
     self.node = node
     stretch = Stretch(from: start, to: start, isOpen: true)
-    if let rate = setting.rate {
-      guard rate.numerator != rate.denominator else { return nil }
+    if let rate = setting.rate, rate.numerator != rate.denominator {
       percent = (rate.numerator * 200 + rate.denominator) / (2 * rate.denominator)
     } else {
-      guard let offset = setting.offset, offset != .zero else { return nil }
+      guard let offset = setting.offset, offset != .zero, jumps || setting.rate == nil else { return nil }
       self.offset = offset
     }
   }

@@ -99,6 +99,9 @@ public struct ClientRequest: Hashable, Sendable {
 
   /// When a node was asked for the first time; where none ever was, when the client began to want it.
   public var at: Instant { attempts.first?.at ?? wait?.from ?? .zero }
+
+  /// Whether its client is told of apart from the nodes: ``attempts`` are then arrivals, which may be more or fewer than were sent.
+  package var hasCrossedNetwork: Bool { wait != nil }
 }
 
 /// An entry that one node's log held, never committed by anybody, and gave up for another (Raft §5.3).

@@ -6,6 +6,8 @@ public struct Edge: Hashable, Sendable {
   public var at: Instant
   /// Between which instants it lies; nil when ``at`` is exact.
   public var bounds: ClosedRange<Instant>?
+  /// Lies before what is seen of the run, at whose first instant it is told: no length from here is exact.
+  public fileprivate(set) var isEarlier = false
 
   /// An edge at an instant, exact without bounds around it.
   public init(_ at: Instant, bounds: ClosedRange<Instant>? = nil) {
@@ -18,14 +20,19 @@ public struct Edge: Hashable, Sendable {
 
 extension Stretch {
   /// When it began.
-  public var start: Edge { Edge(from, bounds: begins) }
+  public var start: Edge {
+    var edge = Edge(from, bounds: begins)
+    edge.isEarlier = isEarlier
+    return edge
+  }
+
   /// When it was over.
   public var finish: Edge { Edge(to, bounds: ends) }
 
   /// From one edge to a later one.
   public init(_ start: Edge, _ finish: Edge) {
     self.init(from: start.at, to: finish.at)
-    (begins, ends) = (start.bounds, finish.bounds)
+    (begins, ends, isEarlier) = (start.bounds, finish.bounds, start.isEarlier)
   }
 
   /// How long it lasted, at least and at most.

@@ -8,6 +8,7 @@ struct FaultTracker {
   private var cuts: [Cut] = []
   private var active = ActiveCuts()
   private var clocks: [ClockFault] = []
+  private var settings: [NodeID: ClockSetting] = [:]
   /// Index in `cuts` by index in ``Timeline/partitions``.
   private var cutOfPartition: [Int: Int] = [:]
 
@@ -42,11 +43,14 @@ struct FaultTracker {
   }
 
   mutating func absorbClock(_ event: Event, _ setting: ClockSetting) {
+    // At the right pace an offset changes only by a jump.
+    let before = settings.updateValue(setting, forKey: event.node) ?? ClockSetting(offset: .zero)
+    let jumps = before.rate?.numerator == before.rate?.denominator && before.offset != setting.offset
     if let last = clocks.lastIndex(where: { $0.node == event.node && $0.stretch.isOpen }) {
       clocks[last].stretch.to = event.time
       clocks[last].stretch.isOpen = false
     }
-    if let fault = ClockFault(setting, of: event.node, from: event.time) { clocks.append(fault) }
+    if let fault = ClockFault(setting, of: event.node, from: event.time, jumps: jumps) { clocks.append(fault) }
   }
 
   mutating func absorbCut(_ event: Event, in timeline: Timeline) {

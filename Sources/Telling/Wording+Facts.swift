@@ -186,6 +186,11 @@ extension Wording {
     return place.map { $0.number <= ordinals.count ? ordinals[$0.number - 1] : "next " } ?? ""
   }
 
+  /// "asked twice"; "arrived twice" of what the network may have lost or doubled on its way.
+  static func repeats(of request: ClientRequest) -> String {
+    "\(request.hasCrossedNetwork ? "arrived" : "asked") \(times(request.attempts.count))"
+  }
+
   /// "at 155 %", "30 ms behind".
   func state(of clock: ClockFault) -> String {
     if let percent = clock.percent { return "at \(percent) %" }

@@ -31,6 +31,11 @@ package struct Wording {
   var isCutOut: Bool { partLength != nil }
   /// Whether a run has one node, and no others to ask.
   var isAboutOneNode: Bool { names.count == 1 }
+  /// Whom a node asks when it asks all: "the others", or "the other".
+  var others: String { names.count == 2 ? "the other" : "the others" }
+
+  func isName(_ word: Substring) -> Bool { names.contains(String(word)) }
+
   /// What has happened to a command at the instant of its `request`.
   var arrived: String { requestsWait ? "was taken up" : "arrived" }
 

@@ -70,7 +70,7 @@ extension NaiveChecks {
         case (false, true): "pull"
         case (false, false): types.contains("Mail") ? "mail" : "other"
         }
-      let mailed = run.messages.values.filter { $0.type == "Mail" && !$0.received.isEmpty }
+      let mailed = run.messages.values.filter { $0.type == "Mail" }
       // A run may be over before anybody has had to ask.
       return [method, run.header["settings"]["strategy"].text].contains(claim["method"].text)
         && claim["mails_first"].flag == (!mailed.isEmpty && types.count > 1)

@@ -90,10 +90,14 @@ enum NaiveChecks {
         let rate = settings[place].fields["rate"].list.compactMap(\.number)
         let isOpen = place + 1 == settings.count
         let next = isOpen ? run.end : settings[place + 1].time
-        return rate.count == 2 && rate[0] != rate[1] && run.seen(settings[place].time) == claim["from_us"].number
-          && next == claim["to_us"].number
-          && abs(rate[0] * 200 - (claim["percent"].number ?? -1) * 2 * rate[1]) <= rate[1]
-          && claim["open"].flag == isOpen
+        guard rate.count == 2 else { return false }
+        let isAsSaid =
+          rate[0] == rate[1]
+          ? claim["offset_us"].number != nil && claim["offset_us"].number == settings[place].number("offset")
+            && claim["percent"] == .null
+          : abs(rate[0] * 200 - (claim["percent"].number ?? -1) * 2 * rate[1]) <= rate[1]
+        return isAsSaid && run.seen(settings[place].time) == claim["from_us"].number
+          && next == claim["to_us"].number && claim["open"].flag == isOpen
       }
     },
     "nobody leads": { run, claim in

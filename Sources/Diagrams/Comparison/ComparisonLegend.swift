@@ -43,25 +43,21 @@ enum ComparisonLegend {
 
   private static func messages(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
     let weight = runs.first?.weight ?? 1
-    var first: [MessageClass: Arrow] = [:]
+    var own: [MessageClass: [Arrow]] = [:]
     var isShared = false
     for run in runs {
       for arrow in run.arrows {
         if run.row.shared.indices.contains(arrow.message), run.row.shared[arrow.message] {
           isShared = true
-        } else if first[arrow.messageClass] == nil {
-          first[arrow.messageClass] = arrow
+        } else {
+          own[arrow.messageClass, default: []].append(arrow)
         }
       }
     }
-    let words: [MessageClass: String] = [
-      .ask: "asks", .yes: "yes", .no: "no", .append: "append", .ok: "ok", .client: "client", .gossip: "gossip",
-      .other: "other message",
-    ]
     var entries = MessageClass.allCases.compactMap { kind -> Page.LegendEntry? in
-      guard let arrow = first[kind], let word = words[kind] else { return nil }
+      guard let arrows = own[kind], let arrow = arrows.first else { return nil }
       let pen = CompactRun.line(arrow, isShared: false, theme)
-      return line(word, pen.color, dash: pen.dash, width: pen.width * weight)
+      return line(Legend.words(of: arrows), pen.color, dash: pen.dash, width: pen.width * weight)
     }
     if isShared {
       entries.append(

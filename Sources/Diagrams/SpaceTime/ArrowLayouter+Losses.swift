@@ -57,6 +57,7 @@ extension ArrowLayouter {
         taken.allSatisfy { ($0 - place).length > distance - 1.5 }
           && (place == line.end || axes.along(place) >= first)
           && (place == line.end || !signs.contains { $0.touches(around(place, 9)) } && isOffLanes(place))
+          && !hasLane(between: place, line.end)
       }
       var layout = layout
       if let free, free != line.end {
@@ -67,6 +68,11 @@ extension ArrowLayouter {
       taken.append(layout.visible.end)
       return layout
     }
+  }
+
+  /// Behind a lane a cross would call another link cut.
+  private func hasLane(between one: Point, _ other: Point) -> Bool {
+    axes.positions.contains { ($0 - axes.across(one)) * ($0 - axes.across(other)) < 0 }
   }
 
   private func isOffLanes(_ place: Point) -> Bool {

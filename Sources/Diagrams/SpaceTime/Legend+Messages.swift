@@ -17,7 +17,7 @@ extension Legend {
   }
 
   /// "heartbeat, AppendEntries": what the messages are called, the most frequent first.
-  private static func words(of arrows: [Arrow]) -> String {
+  static func words(of arrows: [Arrow]) -> String {
     var messages: [String: Set<Int>] = [:]
     for arrow in arrows { messages[arrow.kindWord, default: []].insert(arrow.message) }
     let words = messages.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map(\.key)

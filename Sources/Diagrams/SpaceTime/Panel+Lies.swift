@@ -136,8 +136,8 @@ extension Arrow {
       case .equivocate, nil: nil
       }
     let content = detail.isEmpty ? [type] : ["\(type) \(detail)", detail]
-    var words = content.flatMap { words in flaw.map { ["\(words), \($0)"] } ?? [words] } + [flaw ?? type]
-    if isLost, fate != .lost(.refused) { words = words.map { "\($0) to \(name)" } }
-    return words
+    let words = content.flatMap { words in flaw.map { ["\(words), \($0)"] } ?? [words] } + [flaw ?? type]
+    guard isLost, fate != .lost(.refused) else { return words }
+    return words.map { "\($0) \(lie == .withhold ? "from" : "to") \(name)" }
   }
 }

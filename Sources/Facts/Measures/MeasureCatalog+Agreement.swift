@@ -11,8 +11,8 @@ extension MeasureCatalog {
     .counting("nodes-that-decide", "nodes that decided anything") { Set($0.decided.map(\.node)).count }.about(
       .decisions),
     .timing("time-to-decide", "when the last node decides, if all do") { facts in
-      guard let decision = facts.decisions.first, decision.nodes.count == facts.nodes.count else { return nil }
-      return facts.sinceZero(decision.stretch.to)
+      let times = Dictionary(facts.decided.map { ($0.node, $0.at) }, uniquingKeysWith: min)
+      return times.count == facts.nodes.count ? times.values.max().flatMap(facts.sinceZero) : nil
     }.about(.decisions),
     .counting("detections", "nodes that hold another to be faulty, each counted once for each suspect") {
       Set($0.detections.map { [$0.node, $0.suspect] }).count

@@ -72,7 +72,7 @@ struct OmegaPaxos: NodeProgram {
       turn.broadcast(.alive(wish: wish))
       turn.setTimer(.heartbeat, after: heartbeat)
     case .silence(let node):
-      turn.recordDetect(node, reason: "it has been silent for \(omega.patience(with: node))", code: "silence")
+      turn.recordDetect(node, reason: "it has been silent for at least \(omega.patience(with: node))", code: "silence")
       omega.suspect(node)
     }
     guard isHeldBack, omega.trusted == turn.me else { return }

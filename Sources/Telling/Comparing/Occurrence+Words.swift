@@ -27,6 +27,10 @@ private struct OccurrenceWords {
     case .send, .receive, .drop, .append, .truncate, .commit: return name
     case .state:
       let term = occurrence.term.isKnown ? "\(words.era("in", occurrence.term))" : ""
+      // Where the ribbon has a word of its own, that is what the reader sees.
+      if let role = occurrence.role, words.dialect.ribbon(role) != words.dialect.word(role) {
+        return "\(name) is \(words.dialect.ribbon(role))\(term)"
+      }
       return "\(name) becomes \(occurrence.role.map(words.dialect.word) ?? "")\(term)"
     case .learn: return "\(name) learns \(what)"
     case .decide: return "\(name) decides \(what)"

@@ -140,9 +140,7 @@ extension RunFacts {
     // Where nobody decides anything, a request is news to spread, and wants no answer.
     let answers = hasRoles || !decisions.isEmpty || requests.contains { $0.answered != nil }
     for request in requests where request.attempts.count > 1 || !request.succeeded && answers {
-      let asked =
-        request.attempts.count > 1
-        ? "asked \(request.attempts.count == 2 ? "twice" : Wording.count(request.attempts.count, "time")), " : ""
+      let asked = request.attempts.count > 1 ? "\(Wording.repeats(of: request)), " : ""
       // A no to one attempt says nothing of the next.
       let last = request.answered.flatMap {
         request.succeeded || $0.at >= request.attempts.last?.at ?? .zero ? $0 : nil

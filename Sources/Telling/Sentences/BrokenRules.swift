@@ -11,7 +11,10 @@ struct RuleBroken: Remark {
     let isSentence = text.last.map { ".!?…".contains($0) } ?? false
     let end = isSentence ? "" : "."
     if !violation.rule.isEmpty, text.hasPrefix("\(violation.rule): ") {
-      return say("", "Broken: \(violation.rule).", " \(text.dropFirst(violation.rule.count + 2))\(end)")
+      // What follows may begin with a name, which keeps its spelling.
+      let rest = String(text.dropFirst(violation.rule.count + 2))
+      let hasArticle = ["a ", "an ", "the "].contains(where: rest.hasPrefix) && !words.isName(rest.prefix { $0 != " " })
+      return say("", "Broken: \(violation.rule).", " \(hasArticle ? Wording.capitalised(rest) : rest)\(end)")
     }
     return say("", "Broken:", " " + (text.isEmpty ? "a rule of the protocol." : text + end))
   }

@@ -68,7 +68,8 @@ struct AskedAgain: Remark {
       case 2 where isElsewhere: " at \(words.name(asked[0])), then at \(last)"
       default: " \(Wording.times(asked.count))\(isElsewhere ? ", the last time at \(last)" : "")"
       }
-    return say("", "\(request.wait == nil ? "The" : "A") client retries", " \(what)\(place).")
+    guard request.hasCrossedNetwork else { return say("", "The client retries", " \(what)\(place).") }
+    return say("", "The request for \(what) arrives again", "\(place).")
   }
 }
 
@@ -186,7 +187,7 @@ struct WaitOfClient: Sentence {
 
   func told(in words: Wording) -> String {
     let attempts = fate.request.attempts.count
-    let again = attempts > 1 ? ", asked \(Wording.times(attempts))" : ""
+    let again = attempts > 1 ? ", \(Wording.repeats(of: fate.request))" : ""
     if let done = fate.done { return "\(done - fate.begun)\(again)" }
     if attempts == 0 { return "reached no node" }
     return (fate.isRefused ? "refused" : "no answer") + again

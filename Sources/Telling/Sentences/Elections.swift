@@ -77,7 +77,7 @@ struct Stands: Remark {
     guard first.timedOut else { return say("\(name) \(words.stand.one) ", "\(words.term(election.term))", ".") }
     if words.isAboutOneNode { return say("\(name) times out and enters ", words.term(election.term), ".") }
     return words.votesAreSpent
-      ? say("\(name) times out, enters ", "\(words.term(election.term))", " and asks the others.")
+      ? say("\(name) times out, enters ", "\(words.term(election.term))", " and asks \(words.others).")
       : say("\(name) times out and \(words.stand.one) ", words.term(election.term), ".")
   }
 }

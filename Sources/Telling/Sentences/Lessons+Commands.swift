@@ -51,7 +51,8 @@ struct ClientAsksAgain: Headline {
   let command: Command
 
   func wordings(in words: Wording) -> [String] {
-    let opening = "The client asks \(Wording.times(command.request.attempts.count))"
+    let deed = command.request.hasCrossedNetwork ? "A request arrives" : "The client asks"
+    let opening = "\(deed) \(Wording.times(command.request.attempts.count))"
     let effect = command.tookEffectOnce ? "takes effect once" : "is \(words.commit.done)"
     return ["\(opening); \(words.value(command.request.text)) \(effect)", opening]
   }

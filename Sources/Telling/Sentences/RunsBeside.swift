@@ -9,10 +9,20 @@ struct RunsAbout: Sentence {
   let summaries: [Summary]
   let source: SharedSource?
 
+  /// Settings that differ have a sentence of their own.
+  private var withSharedSettings: [Summary] {
+    summaries.map { summary in
+      var summary = summary
+      summary.settings.removeAll { setting in summaries.contains { !$0.settings.contains(setting) } }
+      return summary
+    }
+  }
+
   /// - Parameters:
   ///   - words: those of each run.
   ///   - labels: what the runs are called.
   func told(in words: [Wording], called labels: [String]) -> String {
+    let summaries = Set(words.map(\.system)).count == 1 ? withSharedSettings : summaries
     let whole = zip(summaries, words).map { $1.opened($0.told(in: $1)) }
     if let source {
       let clauses = zip(summaries, words).map { $0.clauses(in: $1) }

@@ -61,8 +61,8 @@ struct Troubles: Sentence {
         : messages.sent == 1 ? "the only message" : "\(Wording.share(lost, of: messages.sent)) messages"
       let withheld = messages.lost(to: .byzantine) > 0 ? " or withheld" : ""
       // Others die at cuts, or at nodes that are down.
-      let chance = lost > stray ? ", \(Wording.word(stray)) by chance" : ""
-      phrases.append("\(which) \(lost == 1 ? "is" : "are") lost\(withheld)\(chance)")
+      let part = lost > stray ? ", \(Wording.word(stray)) on the way" : ""
+      phrases.append("\(which) \(lost == 1 ? "is" : "are") lost\(withheld)\(part)")
     }
     if messages.duplicated > 0 {
       phrases.append(
@@ -184,7 +184,7 @@ struct Summary: Sentence {
   let nodes: Count
   /// Where it explains how long everything takes.
   let distance: Distance?
-  let settings: [SettingInForce]
+  var settings: [SettingInForce]
   let run: Span
   let troubles: Troubles
 

@@ -1,6 +1,6 @@
 # The study day's question: C sends damaged and conflicting messages. How do A and B detect it?
 title: A node that lies among three
-summary: C damages one message and tells A and B different values; they compare what it signed, convict it and ignore it
+summary: C damages messages and tells A and B different values; they compare what it signed, convict it and ignore it
 protocol: attested-gossip
 nodes: [A, B, C]
 seed: 7
