@@ -18,13 +18,13 @@ extension DiskFault: Fact {
 }
 
 extension RunFacts {
-  /// The full disk at which a node crashed; nil where its crash names no such reason. O(events).
+  /// The full disk at which a node crashed; nil where its crash names no such reason.
   package func fullDisk(behind outage: Outage) -> DiskFault? {
     guard
       let full = diskFaults.last(where: { $0.node == outage.node && $0.kind == .full && $0.at <= outage.stretch.from })
     else { return nil }
-    let crash = timeline.events.firstIndex {
-      $0.kind == .crash && $0.node == outage.node && $0.time == outage.stretch.from
+    let crash = events(from: outage.stretch.from, to: outage.stretch.from).firstIndex {
+      $0.kind == .crash && $0.node == outage.node
     }
     return crash.flatMap(timeline.code).map(text) == DiskNote.full.rawValue ? full : nil
   }

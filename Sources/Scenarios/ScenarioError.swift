@@ -30,7 +30,7 @@ extension ScenarioError: CustomStringConvertible {
     case .unknownKey(let found, let suggestion, let known):
       "there is no setting '\(found)'" + Self.hint(suggestion) + "; known are \(known.joined(separator: ", "))"
     case .badValue(let key, let found, let expected):
-      "\(key) is '\(found)', but must be \(expected)"
+      "\(key) is \(found == "\"\"" ? "not set" : "'\(found)'"), but must be \(expected)"
     case .unknownNode(let found, let by, let nodes):
       "\(by) names node '\(found)', but the nodes are \(Self.list(nodes))"
     case .malformedOverride(let found):

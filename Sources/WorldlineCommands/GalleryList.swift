@@ -36,17 +36,22 @@ struct GalleryList {
   init(reading file: String, names: inout Set<String>) throws {
     self.file = file
     var lines: [Line] = []
+    var every: (place: Int, number: Int)?
     for (index, line) in try Files.text(file).split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
       .enumerated()
     {
       if line.hasPrefix("## ") { lines.append(.heading(String(line.dropFirst(3)))) }
       guard !line.isEmpty, !line.hasPrefix("#") else { continue }
       if line == "every scenario" {
-        let rest = ScenarioCatalog.names.filter { names.insert($0.lowercased()).inserted }
-        lines += rest.map { .entry(Entry(name: $0, words: ["run", $0], number: index + 1)) }
+        every = (lines.count, index + 1)
         continue
       }
       lines.append(.entry(try Self.entry(line, "\(file):\(index + 1)", index + 1, &names)))
+    }
+    if let every {
+      let rest = ScenarioCatalog.names.filter { names.insert($0.lowercased()).inserted }
+      lines.insert(
+        contentsOf: rest.map { .entry(Entry(name: $0, words: ["run", $0], number: every.number)) }, at: every.place)
     }
     self.lines = lines
     guard !entries.isEmpty else {

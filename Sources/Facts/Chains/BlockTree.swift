@@ -90,7 +90,11 @@ package struct BlockTree: Hashable, Sendable {
     guard let best = tips.map(rank).max(by: { $0.lexicographicallyPrecedes($1) }) else { return }
     let leading = Set(tips).filter { rank($0) == best }.map { Set(chain(to: $0)) }
     let kept = leading.dropFirst().reduce(leading[0]) { $0.intersection($1) }
-    let alive = Set(blocks.indices.filter { blocks[$0].height >= best[1] }.flatMap(chain))
+    var alive = Set<Int>()
+    for top in blocks.indices where blocks[top].height >= best[1] {
+      var next: Int? = top
+      while let place = next, alive.insert(place).inserted { next = blocks[place].parent }
+    }
     let isOneLine = alive.count == alive.map { blocks[$0].height }.max()
     for place in alive { blocks[place].fate = kept.contains(place) ? .kept : isOneLine ? .new : .open }
   }

@@ -19,13 +19,21 @@ extension RunFacts {
   package var adversary: Adversary? {
     let phrases = header.settings.filter { $0.key == "rule" && $0.value.hasPrefix("hold ") }.map(\.value)
     guard let phrase = phrases.first else { return nil }
-    var last: [NodeID: (at: Instant, type: LabelID)] = [:]
+    let window = phrase.firstMatch(of: /\ssent (\S+)/).flatMap { elapsedRange(String($0.1)) }
+    let which = phrase.prefix(upTo: phrase.firstRange(of: " until the next ")?.lowerBound ?? phrase.endIndex) + " "
+    var sent: [MessageID: Instant] = [:]
+    var last: [NodeID: (at: Instant, sent: Instant, type: LabelID)] = [:]
     var found: Adversary?
-    for event in events(from: begin, to: end) where event.kind == .receive {
+    for event in events(from: .zero, to: end) {
+      if event.kind == .send { sent[event.message] = event.time }
+      guard event.kind == .receive, event.time >= begin, let start = sent[event.message] else { continue }
       let type = message(event.message).type
       if phrase.hasSuffix("until the next \(text(type))") {
-        last[event.node] = (event.time, type)
+        last[event.node] = (event.time, start, type)
       } else if let before = last[event.node], before.at == event.time, type == found?.held ?? type {
+        // Where all messages take equally long, what is sent together arrives together without anybody's help.
+        let isNamed = which.contains(" \(text(type)) ") || which.contains(" message ")
+        guard isNamed, start != before.sent, window?.contains(start - .zero) ?? true else { continue }
         found = Adversary(held: type, awaited: before.type, count: (found?.count ?? 0) + 1)
       }
     }

@@ -122,14 +122,8 @@ struct Assembly {
   private func isEarly(_ fault: Fault) -> Bool { fault.kind == .restart || fault.kind == .resume }
 
   private mutating func insert(_ item: Item, into queue: Int, isEarly: Bool) {
-    var low = 0
-    var high = queues[queue].count
-    while low < high {
-      let middle = (low + high) / 2
-      let time = queues[queue][middle].time
-      if isEarly ? time < item.time : time <= item.time { low = middle + 1 } else { high = middle }
-    }
-    queues[queue].insert(item, at: low)
+    let place = queues[queue].partitioningIndex { isEarly ? $0.time >= item.time : $0.time > item.time }
+    queues[queue].insert(item, at: place)
   }
 
   private mutating func merge() {

@@ -67,15 +67,16 @@ extension Session {
   /// Others tell of a new leader with the stamp of a whole second, in which the old one says that it gives up: that was first.
   private mutating func orderHandovers() {
     let roles = indices(of: .role)
+    let printed = Dictionary(grouping: roles.map { drafts[$0] }.filter { $0.source != .none }, by: \.node)
+      .mapValues { $0.sorted { $0.time < $1.time } }
     for index in roles where drafts[index].source == .none && drafts[index][.role] == Role.leader.word {
       let (node, time) = (drafts[index].node, drafts[index].time)
-      let ends = nodes.names.indices.filter { $0 != node }.compactMap { other -> Int64? in
-        let own = roles.map { drafts[$0] }.filter { $0.node == other && $0.source != .none }
-        guard own.last(where: { $0.time < time })?[.role] == Role.leader.word,
-          let next = own.first(where: { $0.time >= time }), next[.role] != Role.leader.word,
-          next.time - time < next.resolution
+      let ends = printed.compactMap { other, own -> Int64? in
+        let next = own.partitioningIndex { $0.time >= time }
+        guard other != node, (1..<own.count).contains(next), own[next - 1][.role] == Role.leader.word,
+          own[next][.role] != Role.leader.word, own[next].time - time < own[next].resolution
         else { return nil }
-        return next.time + 1
+        return own[next].time + 1
       }
       guard let end = ends.max() else { continue }
       drafts[index].time = end

@@ -23,7 +23,8 @@ extension Session {
         lives[parcel.source].first < drafts[receive].time || lives[parcel.source].first == .max
       else { continue }
       let arrival = drafts[receive].time
-      let asked = asks[[parcel.target, parcel.source]]?.last { $0 <= arrival }.map { min($0 + 1, arrival) }
+      let times = asks[[parcel.target, parcel.source]] ?? []
+      let asked = times[..<times.partitioningIndex { $0 > arrival }].last.map { min($0 + 1, arrival) }
       var draft = Draft(
         kind: .send, node: parcel.source, time: max(asked ?? earliest(), arrival - latency), source: .none)
       draft.provenance = .inferred

@@ -26,3 +26,12 @@ machine:
     - {from: trusting, to: warned, cause: a check fails}
     - {from: warned, to: convinced, cause: holds a proof}
     - {from: trusting, to: convinced, cause: holds a proof}
+# Not `linearizable`: a node answers from what it has heard.
+rules:
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded
+  - no honest node accused
+  - evidence was seen

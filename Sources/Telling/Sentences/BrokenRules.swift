@@ -13,7 +13,8 @@ struct RuleBroken: Remark {
     if !violation.rule.isEmpty, text.hasPrefix("\(violation.rule): ") {
       // What follows may begin with a name, which keeps its spelling.
       let rest = String(text.dropFirst(violation.rule.count + 2))
-      let hasArticle = ["a ", "an ", "the "].contains(where: rest.hasPrefix) && !words.isName(rest.prefix { $0 != " " })
+      let hasArticle =
+        ["a ", "an ", "the "].contains(where: rest.hasPrefix) && !words.isName(rest.prefix { $0 != " " })
       return say("", "Broken: \(violation.rule).", " \(hasArticle ? Wording.capitalised(rest) : rest)\(end)")
     }
     return say("", "Broken:", " " + (text.isEmpty ? "a rule of the protocol." : text + end))

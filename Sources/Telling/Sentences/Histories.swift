@@ -34,6 +34,7 @@ struct Answers: Remark {
     let (name, what, said) = (
       words.name(answer.node), words.text(request.text, limit: 24), words.text(request.answer, limit: 24)
     )
+    if !request.succeeded, said == "down" { return say("", "“\(what)” finds \(name) down", ".") }
     guard request.succeeded else { return say("", "\(name) refuses “\(what)”", said.isEmpty ? "." : ": \(said).") }
     guard request.function.map(words.text) == "read" else { return say("", "\(name) acknowledges \(what)", ".") }
     return say("", "\(name) answers “\(said)”", " to “\(what)”.")
