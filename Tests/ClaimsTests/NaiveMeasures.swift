@@ -166,9 +166,8 @@ enum NaiveMeasures {
     "nodes-that-decide": { run in Set(run.events("decide").compactMap(\.node)).count },
     "decisions": { run in Set(run.events("decide").compactMap { $0.text("value") }).count },
     "time-to-decide": { run in
-      guard let first = run.events("decide").first?.text("value") else { return nil }
-      let hearers = run.hearers(of: first, by: "decide")
-      return hearers.count == run.nodes.count ? hearers.map(\.time).max() : nil
+      let firsts = run.nodes.compactMap { run.events("decide", on: $0).first?.time }
+      return firsts.count == run.nodes.count ? firsts.max() : nil
     },
     "detections": { run in Set(run.events("detect").map { [$0.node, $0.text("suspect")] }).count },
     "time-apart": { run in

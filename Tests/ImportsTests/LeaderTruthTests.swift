@@ -49,7 +49,9 @@ import Timelines
         let stretch =
           whole.origin + (reign.stretch.begins?.lowerBound ?? reign.stretch.from).microseconds..<whole.origin
           + reign.stretch.to.microseconds
-        return stretch.lowerBound - moment <= told.lowerBound && told.upperBound <= stretch.upperBound + moment
+        // A last line with the stamp of a whole second lets the observation end later.
+        return stretch.lowerBound - moment <= told.lowerBound
+          && (reign.stretch.isOpen || told.upperBound <= stretch.upperBound + moment)
       }
       return isTrue ? nil : "\(name) led \(lead.term) from \(lead.stretch.from) to \(lead.stretch.to)"
     }
@@ -95,9 +97,7 @@ import Timelines
 
   @Test func `a follower whose log ends early is only concluded to follow from there on`() throws {
     var logs = try Samples.logs("3n-leader-kill")
-    let kept = logs[1].bytes.split(separator: 0x0A).prefix {
-      !String(decoding: $0, as: UTF8.self).contains("03:25:13.")
-    }
+    let kept = logs[1].bytes.split(separator: 0x0A).prefix(100)
     logs[1] = ImportFile(name: logs[1].name, bytes: Array(kept.joined(separator: [0x0A])))
     let timeline = try Told(logs).facts.timeline
     let last = try #require(timeline.events.lastIndex { $0.kind == .state && $0.node == NodeID(1) })

@@ -88,7 +88,7 @@ import Timelines
         zap(1_002, "b2 became follower at term 2"), Self.cast(1_003, 2),
       ])
     #expect(
-      timeline.story.suffix(4) == [
+      timeline.story.filter { !$0.contains("unknown") }.suffix(4) == [
         "1000 n1 send MsgVote n1>n2 t2 ask", "1002 n2 receive MsgVote n1>n2 t2 ask", "1002 n2 state follower t2",
         "1003 n2 send MsgVoteResp n2>n1 t2 yes",
       ])

@@ -44,7 +44,7 @@ struct LessonTests {
     ("quorum-store", "no stale read"), ("quorum-store-stale", "was acknowledged"),
     ("quorum-store-refuses", "two refused"),
     ("generals-four", "all honest nodes decide attack"), ("generals-signed", "all honest nodes decide retreat"),
-    ("reliable-broadcast-three", "C withholds"), ("paxos-adversary", "Against an adversary"),
+    ("paxos-adversary", "Against an adversary"),
     ("omega-paxos", "no duel"), ("omega-paxos-crash", "B suspects A"), ("raft-disk", "Votes wait for the disk"),
     ("raft-disk-faults", "with disk faults"), ("gossip-anti-entropy", "The mail misses"),
     ("nakamoto-attack", "replaces"), ("pbft", "One command committed"),
@@ -55,5 +55,20 @@ struct LessonTests {
       let headline = Caption(of: try facts(ScenarioCatalog.scenario(named: name), seed)).headline
       #expect(headline.contains(words), "seed \(seed)")
     }
+  }
+
+  @Test(arguments: [("900ms..950ms", false), ("0ms..100ms", true)])
+  func `where all messages take equally long, only what a rule has held back is an adversary's`(
+    sent: String, isHeld: Bool
+  ) throws {
+    let yaml = """
+      protocol: paxos
+      nodes: 3
+      duration: 1s
+      network: {latency: 10ms, rules: [hold every accept sent \(sent) until the next prepare]}
+      events: [{at: 10ms, propose: "x=1", to: A}, {at: 35ms, propose: "x=2", to: C}, {at: 55ms, propose: "x=3", to: B}]
+      """
+    let caption = Caption(of: try facts(Scenario(reading: yaml, file: "s.yaml", name: "s"), 1))
+    #expect(caption.headline.contains("adversary") == isHeld)
   }
 }

@@ -85,9 +85,12 @@ private struct ChainPicture {
     let bottom = top + Double(count - 1) * Self.rowHeight
     drawRowNames(count, from: top, on: &canvas)
     for place in tree.blocks.indices { drawLink(place, from: top, on: &canvas) }
+    let passing = tree.blocks.indices.compactMap { place in
+      tree.blocks[place].parent.flatMap { rows[$0] == rows[place] ? nil : Segment(point($0, top), point(place, top)) }
+    }
     var ends = [Double](repeating: plot.start - 20, count: count)
     for place in tree.blocks.indices where tree.blocks[place].found >= facts.begin {
-      draw(place, from: top, ends: &ends, on: &canvas)
+      draw(place, from: top, beside: passing, ends: &ends, on: &canvas)
     }
     let step = TickStep.fitting(scale: scale, spacing: 64, upTo: facts.end)
     canvas.drawTimeAxis(step, facts.begin...facts.end, from: plot.start, to: plot.end, y: bottom + 34, at: x)
@@ -130,7 +133,10 @@ private struct ChainPicture {
       Tag(.connector, style: block.fate.rawValue), in: .lane)
   }
 
-  private func draw(_ place: Int, from top: Double, ends: inout [Double], on canvas: inout Canvas) {
+  /// `passing` are the lines from one row to another, which a name makes way for.
+  private func draw(
+    _ place: Int, from top: Double, beside passing: [Segment], ends: inout [Double], on canvas: inout Canvas
+  ) {
     let (block, centre, theme) = (tree.blocks[place], point(place, top), canvas.theme)
     let circle = Path.circle(centre, radius: Self.radius)
     let tag = Tag(.mark, node: facts.timeline.name(block.miner), style: block.fate.rawValue)
@@ -148,11 +154,17 @@ private struct ChainPicture {
     // A name stands at its block where the one before leaves room, over the chain and under its forks, whose lines come from above.
     let label = telling.label(of: block)
     let width = canvas.width(label, size: Metrics.smallSize)
-    guard centre.x - width / 2 > ends[rows[place]] + 4, centre.x + width / 2 < options.width - 8 else { return }
-    ends[rows[place]] = centre.x + width / 2
+    let middle = Point(centre.x, rows[place] == 0 ? centre.y - 16 : centre.y + 16)
+    let spots = (rows[place] == 0 ? [0] : [0, width / 2 + 4]).map { middle + Point($0, 0) }
+    let before = ends[rows[place]]
+    let free = spots.first { spot in
+      spot.x - width / 2 > before + 4 && spot.x + width / 2 < options.width - 8
+        && (rows[place] == 0 || !passing.contains { $0.distance(to: spot) < width / 2 + 4 })
+    }
+    guard let free else { return }
+    ends[rows[place]] = free.x + width / 2
     canvas.text(
-      label, size: Metrics.smallSize, color: theme.ink,
-      at: Point(centre.x, rows[place] == 0 ? centre.y - 12 : centre.y + 20), anchor: .middle, Tag(.label))
+      label, size: Metrics.smallSize, color: theme.ink, at: free + Point(0, 4), anchor: .middle, Tag(.label))
   }
 
   private func drawRemarks(_ page: Page, from y: Double, on canvas: inout Canvas) -> Double {

@@ -143,7 +143,8 @@ public struct ComparedRuns: Sendable {
     return FirstDifference(
       divergence: divergence, here: here, there: there,
       isFirstHere: here.map { $0.at - runs[index].zero == divergence.at } ?? false,
-      isFirstThere: there.map { $0.at - runs[0].zero == divergence.at } ?? false)
+      isFirstThere: there.map { $0.at - runs[0].zero == divergence.at } ?? false,
+      isShifted: comparison.shifts[index].map { $0 < divergence.at } ?? false)
   }
 
   /// What is said of a run as a whole; empty for the first.

@@ -18,9 +18,12 @@ struct FirstDifference: CourseSentence {
   /// Which of them happens at the instant of the difference.
   let isFirstHere: Bool
   let isFirstThere: Bool
+  /// Whether the same things have happened at other times before it.
+  let isShifted: Bool
 
   func told(in words: Wording, besides others: Wording, called label: String) -> String {
-    let at = "first difference \(divergence.at == .zero ? "from the start" : "at \(divergence.at)")"
+    let when = divergence.at == .zero ? "from the start" : "at \(divergence.at)"
+    let at = "first difference \(when)\(isShifted ? ", timing aside" : "")"
     switch (here?.told(in: words), there?.told(in: others)) {
     case (let here?, let there?) where here != there && here == there.replacing(" sends ", with: " sends a falsified "):
       return "\(at): \(here); \(label): an honest one"

@@ -49,6 +49,11 @@ extension InspectedScene {
       default: continue
       }
     }
+    // A wall of which no end is on the page has no line to break: its words say it.
+    let hasEnd = scene.items.contains { $0.tag.kind == .wall && $0.tag.style == "end" }
+    if !hasEnd, labels.contains(where: { $0.tag.kind == .wallText && $0.text.string.contains("inferred") }) {
+      broken.insert(.cut)
+    }
     let drawn = Set(arrows.map(\.message))
     var offenders = Set(guesses).subtracting(broken).filter { guess in
       // A message whose line is too short to be seen is none that could be broken.
