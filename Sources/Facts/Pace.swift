@@ -44,11 +44,12 @@ package struct Pace: Hashable, Fact {
 package struct Distance: Hashable, Fact {
   package let latency: ClosedRange<Elapsed>
 
-  /// Nil within a site, where a message takes milliseconds, and where the settings do not say.
+  /// Nil within a site, where a message takes milliseconds, where some take their own time, and where the settings do not say.
   package init?(of header: Header) {
     guard let setting = header.settings.first(where: { $0.key == "latency" }),
       let latency = elapsedRange(setting.value),
-      latency.lowerBound >= .milliseconds(20)
+      latency.lowerBound >= .milliseconds(20),
+      !header.settings.contains(where: { $0.key == "rule" && $0.value.hasPrefix("deliver ") })
     else { return nil }
     self.latency = latency
   }

@@ -35,9 +35,9 @@ extension NaiveChecks {
       let nodes = ready.map(\.source).reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
       let refuser = run.messages.values.filter { $0.kind == "no" }.min { $0.id < $1.id }?.source
       let refusal = run.messages.values.filter { $0.kind == "no" }.min { $0.id < $1.id }
-      let inquiry = run.messages.values.first {
-        $0.type == "inquiry" && $0.target == refuser && $0.received.contains(refusal?.sent ?? -1)
-      }
+      // Of several that it takes up in one instant, the first.
+      let inquiry = run.events("receive", on: refuser).filter { $0.time == refusal?.sent }
+        .compactMap { $0.number("message").flatMap { run.messages[$0] } }.first { $0.type == "inquiry" }
       return claim["inquirer"].text == inquiry?.source && claim["manager"].text == ready.first?.target
         && claim["prepared"].texts == nodes
         && claim["first_us"].number == ready.first?.sent && claim["refuser"].text == refuser

@@ -37,8 +37,11 @@ extension NaiveChecks {
       let stoodLater = run.events("state").contains {
         $0.text("role") == "candidate" && $0.time > states[stood].time && $0.number("term") != claim["term"].number
       }
-      return lost == Set(claim["voters"].texts) && heard.count + 1 <= run.nodes.count / 2
-        && heard.count + 1 + lost.count > run.nodes.count / 2 && stoodLater == claim["repeated"].flag
+      // A vote of which a second copy came too late need not be named.
+      let (named, late) = (Set(claim["voters"].texts), answers.filter { !$0.received.isEmpty }.map(\.source))
+      return named.isSubset(of: lost) && lost.subtracting(named).isSubset(of: late)
+        && heard.count + 1 <= run.nodes.count / 2 && heard.count + 1 + named.count > run.nodes.count / 2
+        && stoodLater == claim["repeated"].flag
     },
     "votes twice": { run, claim in
       claim["choices"].texts.count == 2

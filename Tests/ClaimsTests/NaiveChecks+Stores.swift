@@ -73,7 +73,7 @@ extension NaiveChecks {
       let mailed = run.messages.values.filter { $0.type == "Mail" }
       // A run may be over before anybody has had to ask.
       return [method, run.header["settings"]["strategy"].text].contains(claim["method"].text)
-        && claim["mails_first"].flag == (!mailed.isEmpty && types.count > 1)
+        && claim["mails_first"].flag == (!mailed.isEmpty && (types.count > 1 || claim["method"].text != "mail"))
         && !(claim["stops"].flag && claim["mails_first"].flag)
     },
     "messages take": { run, claim in
