@@ -9,13 +9,8 @@ public struct EventEvidence: Hashable, Sendable {
 extension Timeline {
   /// The messages that event `index` rests on; empty when it names none. O(log n) in the events with evidence.
   public func evidence(ofEvent index: Int) -> [MessageID] {
-    var low = 0
-    var high = evidence.count
-    while low < high {
-      let middle = (low + high) / 2
-      if evidence[middle].event < index { low = middle + 1 } else { high = middle }
-    }
-    return low < evidence.count && evidence[low].event == index ? evidence[low].messages : []
+    let place = evidence.partitioningIndex { $0.event >= index }
+    return place < evidence.count && evidence[place].event == index ? evidence[place].messages : []
   }
 
   /// Lets the last recorded event rest on `messages`.

@@ -1,3 +1,5 @@
+import Timelines
+
 /// What a distribution figure shows: one measure of many runs, a row for each setting.
 public struct DistributionData: Hashable, Sendable {
   /// What one step of a value is: it decides how the axis and the numbers are written.
@@ -58,12 +60,5 @@ extension DistributionData.Row {
   }
 
   /// How many values lie below `limit`. O(log n).
-  func count(below limit: Int64) -> Int {
-    var (low, high) = (0, values.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if values[middle] < limit { low = middle + 1 } else { high = middle }
-    }
-    return low
-  }
+  func count(below limit: Int64) -> Int { values.partitioningIndex { $0 >= limit } }
 }

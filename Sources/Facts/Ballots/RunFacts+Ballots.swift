@@ -81,15 +81,7 @@ extension RunFacts {
   /// The events of a stretch, both ends included. O(log events).
   func events(from: Instant, to: Instant) -> ArraySlice<Event> {
     let events = source.timeline.events
-    func first(_ isBefore: (Event) -> Bool) -> Int {
-      var (low, high) = (0, events.count)
-      while low < high {
-        let middle = (low + high) / 2
-        if isBefore(events[middle]) { low = middle + 1 } else { high = middle }
-      }
-      return low
-    }
-    let start = first { $0.time < from }
-    return events[start..<max(start, first { $0.time <= to })]
+    let start = events.partitioningIndex { $0.time >= from }
+    return events[start..<max(start, events.partitioningIndex { $0.time > to })]
   }
 }

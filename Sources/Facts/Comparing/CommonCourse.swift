@@ -1,3 +1,5 @@
+import Timelines
+
 /// A common subsequence of two sequences: pairs of places, rising in both.
 ///
 /// Equal beginnings and equal ends are matched as they stand. Between them the k-th occurrence of a thing is paired with
@@ -32,13 +34,9 @@ enum CommonCourse {
     var ends: [Int] = []
     var before: [Int] = []
     for (index, pair) in pairs.enumerated() {
-      var (low, high) = (0, ends.count)
-      while low < high {
-        let middle = (low + high) / 2
-        if pairs[ends[middle]].1 < pair.1 { low = middle + 1 } else { high = middle }
-      }
-      before.append(low == 0 ? -1 : ends[low - 1])
-      if low == ends.count { ends.append(index) } else { ends[low] = index }
+      let length = ends.partitioningIndex { pairs[$0].1 >= pair.1 }
+      before.append(length == 0 ? -1 : ends[length - 1])
+      if length == ends.count { ends.append(index) } else { ends[length] = index }
     }
     var run: [(Int, Int)] = []
     var index = ends.last ?? -1

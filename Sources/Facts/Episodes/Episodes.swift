@@ -75,13 +75,8 @@ extension Episodes {
 
   /// Whether no node led at `time`. O(log leaderless).
   package func isLeaderless(at time: Instant) -> Bool {
-    var low = 0
-    var high = facts.leaderless.count
-    while low < high {
-      let middle = (low + high) / 2
-      if facts.leaderless[middle].from <= time { low = middle + 1 } else { high = middle }
-    }
-    return low > 0 && facts.leaderless[low - 1].to > time
+    let begun = facts.leaderless.partitioningIndex { $0.from > time }
+    return begun > 0 && facts.leaderless[begun - 1].to > time
   }
 
   /// The leadership of the newest term that runs at `time`, begun before or at it.
@@ -106,12 +101,7 @@ extension Episodes {
   /// How many elections begun in the stretch were split, and how many failed, of those that `node` had heard of by its end.
   /// O(log elections + found).
   func lostElections(from start: Instant, to stop: Instant, heardOfBy node: NodeID?) -> (split: Int, failed: Int) {
-    var low = 0
-    var high = facts.elections.count
-    while low < high {
-      let middle = (low + high) / 2
-      if facts.elections[middle].start < start { low = middle + 1 } else { high = middle }
-    }
+    var next = facts.elections.partitioningIndex { $0.start >= start }
     var lost = (split: 0, failed: 0)
     // Whoever enters the next era knows the one before; numbers of ballots are everybody's own.
     func hasHeard(of election: Election) -> Bool {
@@ -120,11 +110,11 @@ extension Episodes {
           candidacy.node == node || candidacy.votes.contains { $0.voter == node && $0.sent.map { $0 <= stop } ?? true }
         }
     }
-    while low < facts.elections.count, facts.elections[low].start < stop {
-      defer { low += 1 }
-      guard hasHeard(of: facts.elections[low]) else { continue }
-      if facts.elections[low].outcome == .split { lost.split += 1 }
-      if facts.elections[low].outcome == .failed { lost.failed += 1 }
+    while next < facts.elections.count, facts.elections[next].start < stop {
+      defer { next += 1 }
+      guard hasHeard(of: facts.elections[next]) else { continue }
+      if facts.elections[next].outcome == .split { lost.split += 1 }
+      if facts.elections[next].outcome == .failed { lost.failed += 1 }
     }
     return lost
   }

@@ -1,3 +1,5 @@
+import Timelines
+
 /// What a node knew of itself and of the others when something happened (Fidge, 1988; Mattern, 1989).
 struct VectorClock: Hashable {
   /// The node that it happened on, by the name that clocks have for it.
@@ -57,12 +59,7 @@ struct CausalOrder {
   /// The last event of a node among its first `count`.
   private func last(of host: String, upTo count: Int) -> Event? {
     guard let events = events[host] else { return nil }
-    var (low, high) = (0, events.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if events[middle].own <= count { low = middle + 1 } else { high = middle }
-    }
-    return low > 0 ? events[low - 1] : nil
+    return events[..<events.partitioningIndex { $0.own > count }].last
   }
 
   func level(of clock: VectorClock) -> Int { last(of: clock.host, upTo: clock.own)?.level ?? 0 }

@@ -28,12 +28,8 @@ package struct LogEvidence {
   /// What lines tell of one instant, in the order of the timeline. O(log events).
   package func entries(at time: Instant) -> [Entry] {
     let events = facts.timeline.events
-    var (low, high) = (0, events.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if events[middle].time < time { low = middle + 1 } else { high = middle }
-    }
-    return events[low...].prefix { $0.time == time }.indices.compactMap { index in
+    let first = events.partitioningIndex { $0.time >= time }
+    return events[first...].prefix { $0.time == time }.indices.compactMap { index in
       facts.timeline.sourceLine(ofEvent: index).map {
         Entry(node: events[index].node, kind: events[index].kind, line: $0)
       }

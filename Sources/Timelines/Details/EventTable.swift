@@ -10,13 +10,8 @@ struct EventTable<Row: Hashable & Sendable>: Hashable, Sendable {
   subscript(index: Int) -> Row? {
     let event = UInt32(truncatingIfNeeded: index)
     if index < events.count, events[index] == event { return rows[index] }
-    var low = 0
-    var high = min(events.count, index)
-    while low < high {
-      let middle = (low + high) / 2
-      if events[middle] < event { low = middle + 1 } else { high = middle }
-    }
-    return low < events.count && events[low] == event ? rows[low] : nil
+    let place = events.partitioningIndex { $0 >= event }
+    return place < events.count && events[place] == event ? rows[place] : nil
   }
 
   /// Gives `row` to event `index`, which is not before any that has one; a row that it already has is replaced.

@@ -39,11 +39,6 @@ struct WrittenSlots {
 
   /// The place of the first of `slots` that is not before `slot`.
   private static func place(of slot: Int, in slots: [Int]) -> Int {
-    var (low, high) = (0, slots.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if slots[middle] < slot { low = middle + 1 } else { high = middle }
-    }
-    return low
+    slots.partitioningIndex { $0 >= slot }
   }
 }
