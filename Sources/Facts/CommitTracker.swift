@@ -77,6 +77,8 @@ public struct ClientRequest: Hashable, Sendable {
   public var answered: Attempt?
   /// Whether the answer says that it is done; false without an answer too, though it may be done all the same.
   public var succeeded = false
+  /// Whether the last node that was asked was down, and so gave no answer of its own.
+  public var foundNodeDown = false
   /// Whether nobody asked for the same under another number.
   public var isOnly = true
   /// What the answer says.
@@ -375,6 +377,7 @@ struct CommitTracker {
     requests[known].answered = ClientRequest.Attempt(at: event.time, node: event.node)
     requests[known].succeeded = event.succeeded
     requests[known].answer = event.label
+    requests[known].foundNodeDown = !event.succeeded && timeline.code(ofEvent: index).map(timeline.text) == "down"
     requests[known].answerValue = timeline.value(ofEvent: index)
   }
 }

@@ -13,6 +13,19 @@ struct SwarmScenarioTests {
     #expect(timeline.header.source == .simulated(scenario: "\(name)-swarm", seed: 4_711, parameters: []))
   }
 
+  @Test(arguments: ProtocolCatalog.entries.map(\.name))
+  func `no setting of a protocol has the name of one of the network or the machines`(name: String) throws {
+    let yaml = """
+      protocol: \(name)
+      nodes: [A, B, C, D]
+      duration: 1ms
+      network: {order: sent, bandwidth: 1000/s, queue: 9}
+      machines: {service: 1ms, disk: 1ms}
+      """
+    let keys = try Scenario(reading: yaml, file: "all", name: "all").run().header.settings.map(\.key)
+    #expect(keys.contains("order") && Set(keys).count == keys.count, "\(keys)")
+  }
+
   @Test func `a flaw can be built into a swarm`() throws {
     let swarm = try ScenarioCatalog.scenario(named: "raft-swarm")
     let overrides = [Override("flaws", "votesTwice")]

@@ -89,13 +89,15 @@ private struct ChainPicture {
       tree.blocks[place].parent.flatMap { rows[$0] == rows[place] ? nil : Segment(point($0, top), point(place, top)) }
     }
     var ends = [Double](repeating: plot.start - 20, count: count)
+    var unnamed = 0
     for place in tree.blocks.indices where tree.blocks[place].found >= facts.begin {
-      draw(place, from: top, beside: passing, ends: &ends, on: &canvas)
+      draw(place, from: top, on: &canvas)
+      if !drawName(of: place, from: top, beside: passing, ends: &ends, on: &canvas) { unnamed += 1 }
     }
     let step = TickStep.fitting(scale: scale, spacing: 64, upTo: facts.end)
     canvas.drawTimeAxis(step, facts.begin...facts.end, from: plot.start, to: plot.end, y: bottom + 34, at: x)
     let y = drawRemarks(page, from: bottom + 80, on: &canvas)
-    let end = page.drawLegend(legend(canvas.theme), from: y, on: &canvas)
+    let end = page.drawLegend(legend(canvas.theme) + leftOut(unnamed), from: y, on: &canvas)
     var scene = Scene(width: options.width, height: end.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline
@@ -133,10 +135,7 @@ private struct ChainPicture {
       Tag(.connector, style: block.fate.rawValue), in: .lane)
   }
 
-  /// `passing` are the lines from one row to another, which a name makes way for.
-  private func draw(
-    _ place: Int, from top: Double, beside passing: [Segment], ends: inout [Double], on canvas: inout Canvas
-  ) {
+  private func draw(_ place: Int, from top: Double, on canvas: inout Canvas) {
     let (block, centre, theme) = (tree.blocks[place], point(place, top), canvas.theme)
     let circle = Path.circle(centre, radius: Self.radius)
     let tag = Tag(.mark, node: facts.timeline.name(block.miner), style: block.fate.rawValue)
@@ -151,8 +150,14 @@ private struct ChainPicture {
         circle, isLost ? theme.fail : theme.append, width: 1.6, dash: isLost ? [] : [2, 2.4], tag, in: .mark, hint: hint
       )
     }
-    // A name stands at its block where the one before leaves room, over the chain and under its forks, whose lines come from above.
-    let label = telling.label(of: block)
+  }
+
+  /// A name stands at its block where the one before leaves room, over the chain and under its forks, whose lines come from above.
+  /// It makes way for `passing`, the lines from one row to another. Returns whether there was room.
+  private func drawName(
+    of place: Int, from top: Double, beside passing: [Segment], ends: inout [Double], on canvas: inout Canvas
+  ) -> Bool {
+    let (centre, label) = (point(place, top), telling.label(of: tree.blocks[place]))
     let width = canvas.width(label, size: Metrics.smallSize)
     let middle = Point(centre.x, rows[place] == 0 ? centre.y - 16 : centre.y + 16)
     let spots = (rows[place] == 0 ? [0] : [0, width / 2 + 4]).map { middle + Point($0, 0) }
@@ -161,10 +166,16 @@ private struct ChainPicture {
       spot.x - width / 2 > before + 4 && spot.x + width / 2 < options.width - 8
         && (rows[place] == 0 || !passing.contains { $0.distance(to: spot) < width / 2 + 4 })
     }
-    guard let free else { return }
+    guard let free else { return false }
     ends[rows[place]] = free.x + width / 2
     canvas.text(
-      label, size: Metrics.smallSize, color: theme.ink, at: free + Point(0, 4), anchor: .middle, Tag(.label))
+      label, size: Metrics.smallSize, color: canvas.theme.ink, at: free + Point(0, 4), anchor: .middle, Tag(.label))
+    return true
+  }
+
+  private func leftOut(_ unnamed: Int) -> [Page.LegendEntry] {
+    let words = "no room for the \(unnamed == 1 ? "name of 1 block" : "names of \(unnamed) blocks")"
+    return unnamed == 0 ? [] : [Page.LegendEntry(words: words, swatchWidth: -7) { _, _ in }]
   }
 
   private func drawRemarks(_ page: Page, from y: Double, on canvas: inout Canvas) -> Double {

@@ -10,6 +10,7 @@ extension CompactRun {
   /// Colour, width and dash of a message. Widths differ clearly from kind to kind, because heads are small or missing.
   static func line(_ arrow: Arrow, isShared: Bool, _ theme: Theme) -> (color: Color, width: Double, dash: [Double]) {
     let pen = Panel.Pen(arrow, isOverview: true, theme: theme)
+    if arrow.lie != nil { return (theme.fail, 1.6, Diagrams.Metrics.liarDash) }
     if isShared { return (theme.rule, 0.7, pen.dash) }
     switch arrow.messageClass {
     case .append, .ok, .no: return (pen.color, 1, pen.dash)
@@ -27,7 +28,7 @@ extension CompactRun {
     let isShared = row.shared.indices.contains(message) && row.shared[message]
     let line = Self.line(layout.arrow, isShared: isShared, canvas.theme)
     let (color, width, dash) = (line.color, line.width * weight, line.dash)
-    let kind = isShared ? "in all runs" : layout.arrow.messageClass.word
+    let kind = layout.arrow.lie != nil ? "lie" : isShared ? "in all runs" : layout.arrow.messageClass.word
     let pieces = hasHeads ? layout.pieces : [layout.visible]
     // Where lanes are close, halos would cut the neighbours of every message in pieces.
     for piece in pieces where hasHeads {

@@ -46,7 +46,7 @@ enum ComparisonLegend {
     var own: [MessageClass: [Arrow]] = [:]
     var isShared = false
     for run in runs {
-      for arrow in run.arrows {
+      for arrow in run.arrows where arrow.lie == nil {
         if run.row.shared.indices.contains(arrow.message), run.row.shared[arrow.message] {
           isShared = true
         } else {
@@ -58,6 +58,10 @@ enum ComparisonLegend {
       guard let arrows = own[kind], let arrow = arrows.first else { return nil }
       let pen = CompactRun.line(arrow, isShared: false, theme)
       return line(Legend.words(of: arrows), pen.color, dash: pen.dash, width: pen.width * weight)
+    }
+    if let lie = runs.flatMap(\.arrows).first(where: { $0.lie != nil && $0.fate != .lost(.byzantine) }) {
+      let pen = CompactRun.line(lie, isShared: false, theme)
+      entries.append(line("tampered with", pen.color, dash: pen.dash, width: pen.width * weight))
     }
     if isShared {
       entries.append(

@@ -211,11 +211,12 @@ extension ArrowLayouter {
     return start == end ? 0.5 : min(max((place - start) / (end - start), 0), 1)
   }
 
-  /// The fraction of the way at which it is in the middle between two lanes, as near to its own middle as that goes.
+  /// The fraction of the way at which it is in the middle between two lanes, as near to its own middle as that goes;
+  /// for a message that finds nobody up, between its target and the lane before.
   func midway(of arrow: Arrow, _ flight: Segment) -> Double {
     let lanes = lanesPassed(by: arrow).map(\.at)
     let middles = zip(lanes, lanes.dropFirst()).map { ($0 + $1) / 2 }
-    let own = ((lanes.first ?? 0) + (lanes.last ?? 0)) / 2
+    let own = arrow.fate == .lost(.down) ? lanes.last ?? 0 : ((lanes.first ?? 0) + (lanes.last ?? 0)) / 2
     return middles.min { abs($0 - own) < abs($1 - own) }.map { fraction(of: flight, across: $0) } ?? 0.5
   }
 

@@ -80,7 +80,7 @@ struct DrawnRun {
     var part = self
     (part.from, part.to) = (from, to)
     // Arrows are in order of their starts, so that what begins too late need not be looked at.
-    part.arrows = arrows.prefix { $0.start <= to }.filter { $0.end >= from }
+    part.arrows = arrows[..<arrows.partitioningIndex { $0.start > to }].filter { $0.end >= from }
     part.selfMessages = selfMessages.filter { part.contains($0.at) }
     part.outside = total - Set(part.arrows.map(\.message)).count - part.selfMessages.count
     return part
@@ -149,6 +149,7 @@ struct DrawnRun {
     usualLatency = Self.medianLatency(of: flights, in: timeline, simulated: simulated)
     typicalLatency =
       usualLatency ?? Elapsed(microseconds: (to - from).microseconds / 100)
+    arrows.reserveCapacity(to == timeline.header.end && from <= .zero ? flights.count : 0)
     for flight in flights {
       let message = timeline.message(flight.message)
       guard shows(message.source), shows(message.target) else {
@@ -178,11 +179,25 @@ struct DrawnRun {
         if again.start <= to { arrows.append(again) }
       }
     }
+    fanOutCompanions()
     // Messages are numbered in the order of their sends, so that long runs are mostly in order already.
     func isBefore(_ left: Arrow, _ right: Arrow) -> Bool {
       (left.start, left.message, left.end) < (right.start, right.message, right.end)
     }
     if zip(arrows, arrows.dropFirst()).contains(where: { isBefore($1, $0) }) { arrows.sort(by: isBefore) }
+  }
+
+  /// Messages that left together on one link and are still on their way have no end that is known. With one estimate for all, each
+  /// would hide the one before.
+  private mutating func fanOutCompanions() {
+    var counts: [[Int64]: Int64] = [:]
+    for index in arrows.indices where arrows[index].fate == .onItsWay && arrows[index].end > timeline.header.end {
+      let arrow = arrows[index]
+      let departure = [Int64(arrow.source.index), Int64(arrow.target.index), arrow.start.microseconds]
+      let before = counts[departure, default: 0]
+      counts[departure] = before + 1
+      arrows[index].end = arrow.end + Elapsed(microseconds: (arrow.end - arrow.start).microseconds * before / 3)
+    }
   }
 
   private func words(of message: Message) -> (type: String, short: String) {

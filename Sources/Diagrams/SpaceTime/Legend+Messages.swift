@@ -5,7 +5,9 @@ extension Legend {
   /// The kinds of messages that are drawn and of which none is labelled.
   static func messageEntries(_ panels: [Panel], labelled: Set<Int>, _ theme: Theme) -> [Page.LegendEntry] {
     // Of some nothing is seen but their crosses, or a speck at the end of the page.
-    let layouts = panels.flatMap(\.arrows).filter { $0.pieces.contains { $0.length > 4 } }
+    let layouts = panels.flatMap(\.arrows).filter { layout in
+      layout.pieces.contains { $0.length > (layout.arrow.fate == .onItsWay ? 12 : 4) }
+    }
     return MessageClass.allCases.compactMap { kind in
       let drawn = layouts.filter { $0.arrow.messageClass == kind && !$0.arrow.isTelling && $0.arrow.lie == nil }
       let ofKind = drawn.map(\.arrow)

@@ -43,16 +43,12 @@ struct TextureForm {
     }
   }
 
-  /// Messages of kinds that make up less than 5 % of the traffic, and losses of other than routine messages; none when
-  /// they are too many to be told apart.
+  /// Requests of kinds that make up less than 5 % of the traffic; none when they are too many to be told apart.
   private static func rare(in story: DrawnRun) -> [Arrow] {
+    let asks = story.arrows.filter { $0.messageClass == .ask }
     var counts: [String: Int] = [:]
-    for arrow in story.arrows { counts[arrow.type, default: 0] += 1 }
-    let limit = story.arrows.count / 20
-    let rare = story.arrows.filter { arrow in
-      arrow.messageClass != .append && arrow.messageClass != .ok
-        && (counts[arrow.type, default: 0] <= limit && arrow.messageClass == .ask)
-    }
+    for arrow in asks { counts[arrow.type, default: 0] += 1 }
+    let rare = asks.filter { counts[$0.type, default: 0] <= story.arrows.count / 20 }
     return rare.count <= mostRare ? rare : []
   }
 
@@ -207,7 +203,8 @@ struct TextureForm {
     let rows = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
     let rowOfNode = story.timeline.nodeIDs.map { rows[$0] ?? 0 }
     let drawn = Set(rare.map(\.message))
-    for arrow in story.arrows where !drawn.contains(arrow.message) && story.contains(arrow.end) {
+    for arrow in story.arrows
+    where (arrow.messageClass != .ask || !drawn.contains(arrow.message)) && story.contains(arrow.end) {
       let index = Int((arrow.end - story.from).microseconds / bin.microseconds)
       switch arrow.fate {
       case .received, .unsent: bins[rowOfNode[Int(arrow.target.index)]].received[index] += 1
@@ -271,8 +268,8 @@ struct TextureForm {
     }
     let isKnown = story.arrows.contains(where: \.isLost)
     // Some arrive twice.
-    let shown = (Set(story.arrows.map(\.message)).subtracting(rare.map(\.message)).count + story.selfMessages.count)
-      .formattedWithSeparators
+    let binned = story.arrows.count { !$0.isDuplicate } - rare.count { !$0.isDuplicate }
+    let shown = (binned + story.selfMessages.count).formattedWithSeparators
     let words = "\(shown) messages, per \(bin): received (most = \(bars.mostReceived))"
     var entries = [entry(words, theme.append.opacity(0.72), up: true)]
     if bars.mostLost > 0 {

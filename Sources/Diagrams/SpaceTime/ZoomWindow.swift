@@ -106,7 +106,8 @@ struct ZoomWindow: Hashable {
   private static func widened(_ window: ZoomWindow, in story: DrawnRun) -> ZoomWindow {
     var result = window
     let limit = Elapsed(microseconds: (window.to - window.from).microseconds / 4)
-    for arrow in story.arrows where arrow.start <= window.to && arrow.end >= window.from {
+    let begun = story.arrows[..<story.arrows.partitioningIndex { $0.start > window.to }]
+    for arrow in begun where arrow.end >= window.from {
       if arrow.start < result.from, arrow.start >= window.from - limit { result.from = max(arrow.start, story.from) }
       if arrow.end > result.to, arrow.end <= window.to + limit { result.to = min(arrow.end, story.to) }
     }

@@ -2,8 +2,8 @@ import Simulator
 import Timelines
 
 extension ChangRoberts {
-  static let order = SettingKey(
-    "order", "how the numbers 1, 2, 3 … stand in the ring", standard: .choice("random"),
+  static let numbers = SettingKey(
+    "numbers", "how the numbers 1, 2, 3 … stand in the ring", standard: .choice("random"),
     words: ["random", "rising", "falling"])
   static let initiators = SettingKey(
     "initiators", "the nodes that begin without being asked; all when there are none", standard: .nodes([]))
@@ -14,7 +14,7 @@ extension ChangRoberts {
   static let entry = ProtocolEntry(
     folder: "ChangRoberts", name: "chang-roberts",
     summary: "the election in a one-way ring of Chang and Roberts: the highest number comes back to its node",
-    settings: [order, initiators, flaws], scenarios: ["chang-roberts"]
+    settings: [numbers, initiators, flaws], scenarios: ["chang-roberts"]
   ) { plan in
     plan.run(ChangRoberts.self, named: "chang-roberts", Settings(plan), invariants: [HighestWins()])
   }
@@ -23,7 +23,7 @@ extension ChangRoberts {
 extension ChangRoberts.Settings {
   fileprivate init(_ plan: RunPlan) {
     var numbers = Array(1...plan.nodes.count)
-    switch plan.value(of: ChangRoberts.order) {
+    switch plan.value(of: ChangRoberts.numbers) {
     case .choice("falling"): numbers.reverse()
     case .choice("random"):
       var stream = Prng(seed: plan.seed, component: .plan)

@@ -55,6 +55,15 @@ public struct Entry: Hashable, Sendable {
 }
 
 extension Entry {
+  /// How many bytes ``append(to:)`` writes.
+  var size: Int {
+    switch content {
+    case .value(let text, _): 19 + text.utf8.count
+    case .element(let text): 11 + text.utf8.count
+    case .deletion, .total: 17
+    }
+  }
+
   /// Its bytes as they cross the network and are hashed: the dot, a byte for the kind, and the content.
   func append(to bytes: inout [UInt8]) {
     bytes.append(big: UInt64(dot.node.index) << 32 | UInt64(dot.counter))

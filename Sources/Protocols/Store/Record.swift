@@ -77,6 +77,9 @@ public struct Record: Hashable, Sendable {
     return bytes
   }
 
+  /// How many ``bytes`` there are, without writing them.
+  var size: Int { entries.reduce(1 + 8 * clock.counters.count) { $0 + $1.size } }
+
   /// SHA-256 of ``bytes``, computed at every call.
   public var hash: ContentHash { ContentHash(of: bytes) }
 }

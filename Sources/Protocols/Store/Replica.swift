@@ -46,8 +46,9 @@ public struct Replica: Hashable, Sendable {
   /// Takes what another replica holds under `key`; whether that changed anything. `updatingTree` is false only in a
   /// program that is wrong on purpose.
   mutating func merge(_ record: Record, under key: String, updatingTree: Bool = true) -> Bool {
-    let merged = self[key].merged(with: record, conflicts: conflicts)
-    guard merged != self[key] else { return false }
+    let own = self[key]
+    let merged = own.merged(with: record, conflicts: conflicts)
+    guard merged != own else { return false }
     if updatingTree { put(merged, under: key) } else { records[key] = merged }
     return true
   }

@@ -110,6 +110,7 @@ extension Store {
     for keyed in records {
       trace.arrived.append(keyed.key)
       let before = stored.replica[keyed.key]
+      if before == keyed.record { continue }
       let isThrown = settings.flaws.contains(.dropsSiblings) && before.clock.isConcurrent(with: keyed.record.clock)
       let arriving = isThrown ? keyed.record.claimingAll(of: before) : keyed.record
       let updates = !settings.flaws.contains(.forgetsTree)

@@ -72,7 +72,7 @@ extension Store {
 
     /// The key under which the receiver merges the record into its own.
     public var key: String { place.key }
-    var size: Int { 2 + key.utf8.count + record.bytes.count }
+    var size: Int { 2 + key.utf8.count + record.size }
   }
 }
 

@@ -25,7 +25,7 @@ struct StaleRead: Headline, Remark {
   }
 }
 
-/// "D acknowledges x=1, after 24 ms", "D answers “get x” with “2 or 3”", "A refuses x=2: no quorum."
+/// "D acknowledges x=1", "D answers “2 or 3” to “get x”", "A refuses “x=2”: no quorum", "“x=2” finds A down."
 struct Answers: Remark {
   let request: ClientRequest
   let answer: ClientRequest.Attempt
@@ -34,7 +34,7 @@ struct Answers: Remark {
     let (name, what, said) = (
       words.name(answer.node), words.text(request.text, limit: 24), words.text(request.answer, limit: 24)
     )
-    if !request.succeeded, said == "down" { return say("", "“\(what)” finds \(name) down", ".") }
+    if request.foundNodeDown { return say("", "“\(what)” finds \(name) down", ".") }
     guard request.succeeded else { return say("", "\(name) refuses “\(what)”", said.isEmpty ? "." : ": \(said).") }
     guard request.function.map(words.text) == "read" else { return say("", "\(name) acknowledges \(what)", ".") }
     return say("", "\(name) answers “\(said)”", " to “\(what)”.")

@@ -128,7 +128,7 @@ struct OperationsCounted: Headline {
   }
 }
 
-/// "Messages from 280 ms to 640 ms", "Messages of some nodes": the subtitle says which.
+/// "Messages from 280 ms to 640 ms", "Some of the nodes": the subtitle says which.
 struct MessagesOfPart: Headline {
   let run: Span
   /// Nil where only some nodes are told of.
@@ -136,7 +136,7 @@ struct MessagesOfPart: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let part = run.isWhole ? "" : " \(words.extent(of: run))"
-    guard let messages else { return ["Messages of some nodes\(part)"] }
+    guard let messages else { return ["Some of the nodes\(part)"] }
     return [messages.sent + messages.unsent + messages.received == 0 ? "No messages\(part)" : "Messages\(part)"]
   }
 }

@@ -106,7 +106,7 @@ struct MeasureWords: Sendable {
     "violations": count("violation", "violations", deed: ("breaks a rule", "break a rule")),
     "end": time("end within", "end after", less: "ends runs sooner", more: "ends runs later"),
     "acknowledged": count("answer", "answers"),
-    "decisions": count("decision", "decisions"),
+    "decisions": count("value decided", "values decided"),
     "nodes-that-decide": count("deciding node", "deciding nodes"),
     "time-to-decide": time(
       "decide within", "decide after", brief: "to the last decision", less: "brings decisions sooner",

@@ -11,7 +11,7 @@ struct OldElectionTests {
   /// How often numbers were passed on when all nodes begin at once.
   private func steps(_ count: Int, _ order: String, seed: UInt64 = 1) -> Int {
     let plan = RunPlan(
-      nodes: nodes(count), seed: seed, duration: .seconds(10), settings: [Setting("order", .choice(order))])
+      nodes: nodes(count), seed: seed, duration: .seconds(10), settings: [Setting("numbers", .choice(order))])
     let timeline = ChangRoberts.entry.run(plan)
     return timeline.messages.count { timeline.text($0.type) == "number" }
   }

@@ -62,7 +62,9 @@ public struct ExactDifference: Invariant {
   /// The keys whose records differ and that a sending side holds, found by looking at all of them.
   private func differing(_ programs: [Store], _ initiator: NodeID, _ peer: NodeID) -> [String] {
     let (first, second) = (programs[Int(initiator.index)].stored.replica, programs[Int(peer.index)].stored.replica)
-    let keys = (direction == .pull ? [] : first.tree.keys) + (direction == .push ? [] : second.tree.keys)
-    return keys.filter { first.records[$0] != second.records[$0] }
+    func unlike(_ one: Replica, _ other: Replica) -> [String] {
+      one.records.compactMap { other.records[$0.key] == $0.value ? nil : $0.key }.sorted()
+    }
+    return (direction == .pull ? [] : unlike(first, second)) + (direction == .push ? [] : unlike(second, first))
   }
 }

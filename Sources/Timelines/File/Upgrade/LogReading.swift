@@ -77,7 +77,7 @@ struct LogReading {
     case (.ok, .send):
       guard let request = lastRequest[Pair(source: message.target, target: message.source)] else { return }
       places[id] = places[request]
-    case (.ok, .receive) where places[id] >= 0:
+    case (.ok, .receive) where isSlotted && places[id] >= 0:
       heard[Answerer(pair: pair, term: message.term), default: []].insert(places[id])
     default: break
     }
