@@ -36,6 +36,8 @@ public struct Dialect: Hashable, Sendable {
   }
   /// The settings that subtitles tell, in this order.
   public var settings: [SettingWords] = []
+  /// The notes that are marked and told, the weightiest first.
+  public var milestones: [MilestoneWords] = []
   /// Which rules of Checks say something of such a run.
   public var rules = NameChoice.all
   /// Which figures can be drawn of such a run; the first one is the usual one.

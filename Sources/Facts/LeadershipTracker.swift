@@ -24,11 +24,12 @@ struct LeadershipTracker {
   private var isRefusing: Set<NodeID> = []
   /// The term that each node is in, as far as it is known.
   private var terms: [Term]
-  /// Whose votes count.
-  private var isVoter: [Bool]
+  /// By node: those of whom it needs a quorum, each, as it has them itself.
+  private var halves: [[[NodeID]]]
+  /// Whether all nodes vote, for all that anybody has said.
+  private var isOfAll = true
   /// By the number of voters: how many of them commit an entry.
   private let quorums: [Int]
-  private var voterCount: Int
   private var writable: [Writable] = []
   /// Whether a leader that reaches no majority is none for the others.
   private let needsMajority: Bool
@@ -40,8 +41,7 @@ struct LeadershipTracker {
     self.needsMajority = needsMajority
     self.tolerance = tolerance
     self.quorums = quorums
-    voterCount = nodes
-    isVoter = Array(repeating: true, count: nodes)
+    halves = Array(repeating: [(0..<nodes).map { NodeID($0) }], count: nodes)
     isDown = Array(repeating: false, count: nodes)
     terms = Array(repeating: .unknown, count: nodes)
     current = Array(repeating: nil, count: nodes)
@@ -61,12 +61,11 @@ struct LeadershipTracker {
     refreshWriter(at: time)
   }
 
-  /// From `time` on the votes of these nodes count, and no others.
-  mutating func setVoters(_ voters: [NodeID], at time: Instant) {
-    guard !voters.isEmpty else { return }
-    for node in isVoter.indices { isVoter[node] = false }
-    for node in voters { isVoter[Int(node.index)] = true }
-    voterCount = voters.count
+  /// From `time` on `nodes` count the votes of these members, and no others.
+  mutating func setMembership(_ membership: Membership, of nodes: [NodeID], at time: Instant) {
+    guard !membership.voters.isEmpty else { return }
+    for node in nodes { halves[Int(node.index)] = membership.halves }
+    isOfAll = false
     refreshWriter(at: time)
     refreshStaleness(at: time)
   }
@@ -168,7 +167,7 @@ struct LeadershipTracker {
   private mutating func refreshWriter(at time: Instant) {
     var awake = running.map { done[$0] }.filter { !isDown[Int($0.node.index)] && !paused[Int($0.node.index)] }
     // Where nothing is cut, an older leader reaches nobody whom the newest does not reach.
-    if cuts.isEmpty, let newest = awake.map(\.term).max() { awake.removeAll { $0.term < newest } }
+    if cuts.isEmpty, isOfAll, let newest = awake.map(\.term).max() { awake.removeAll { $0.term < newest } }
     var writer: Leadership?
     for leader in awake.reversed() where writer.map({ $0.term <= leader.term }) ?? true {
       if canCommit(leader) { writer = leader }
@@ -185,14 +184,19 @@ struct LeadershipTracker {
 
   private func canCommit(_ leader: Leadership) -> Bool {
     !isRefusing.contains(leader.node)
-      && reach(of: leader) { terms[$0].isKnown && leader.term.isKnown && terms[$0] > leader.term }
-        >= quorums[voterCount]
+      && halves[Int(leader.node.index)].allSatisfy { voters in
+        reach(of: leader, among: voters) { terms[$0].isKnown && leader.term.isKnown && terms[$0] > leader.term }
+          >= quorums[min(voters.count, quorums.count - 1)]
+      }
   }
 
   /// How many running voters a leader exchanges messages with, itself included, without those that are left out.
-  private func reach(of leader: Leadership, leavingOut isLeftOut: (Int) -> Bool = { _ in false }) -> Int {
-    isDown.indices.count { node in
-      isVoter[node] && !isDown[node] && !paused[node] && !isLeftOut(node) && cuts.connects(leader.node, NodeID(node))
+  private func reach(
+    of leader: Leadership, among voters: [NodeID], leavingOut isLeftOut: (Int) -> Bool = { _ in false }
+  ) -> Int {
+    voters.count { voter in
+      let node = Int(voter.index)
+      return !isDown[node] && !paused[node] && !isLeftOut(node) && cuts.connects(leader.node, voter)
     }
   }
 
@@ -202,13 +206,14 @@ struct LeadershipTracker {
   private mutating func refreshStaleness(at time: Instant) {
     guard !running.isEmpty else { return }
     // Without a cut all reach the same nodes, however many lead.
-    let uncut = cuts.isEmpty ? isDown.indices.count { isVoter[$0] && !isDown[$0] && !paused[$0] } : nil
+    let uncut = cuts.isEmpty && isOfAll ? isDown.indices.count { !isDown[$0] && !paused[$0] } : nil
     for index in running {
       let leader = done[index]
       let isOutlived = leader.term.isKnown && leader.term < newestTerm
       let isStale =
         isOutlived || paused[Int(leader.node.index)]
-        || needsMajority && (uncut ?? reach(of: leader)) * 2 <= voterCount
+        || needsMajority
+          && halves[Int(leader.node.index)].contains { (uncut ?? reach(of: leader, among: $0)) * 2 <= $0.count }
       if isStale {
         done[index].staleFrom = leader.staleFrom ?? time
       } else if leader.staleFrom != nil, !needsMajority || canCommit(leader) {

@@ -16,6 +16,8 @@ public struct MembershipChange: Hashable, Sendable {
   public var joinedAsLearners: [NodeID] = []
   /// Who takes part no more.
   public var left: [NodeID] = []
+  /// In a joint configuration, how many voters the old and the new one have; ``voters`` are those of both. Otherwise empty.
+  public var halves: [Int] = []
 }
 
 extension MembershipChange: Fact {
@@ -27,22 +29,33 @@ extension MembershipChange: Fact {
         .init("at", .time(at)), .init("voters", .nodes(voters)), .init("learners", .nodes(learners)),
         .init("joined", .nodes(joined)), .init("promoted", .nodes(promoted)),
         .init("joined_as_learners", .nodes(joinedAsLearners)), .init("left", .nodes(left)),
-      ])
+      ] + zip(["outgoing", "incoming"], halves).map { .init($0, .number($1)) })
   }
+}
+
+/// Who takes part as one node has it, from an instant on.
+struct OwnMembership: Hashable, Sendable {
+  var from: Instant
+  var members: Membership
 }
 
 /// Follows who takes part, from what each node has for it.
 ///
-/// A node that starts reads its log again and goes through all that was once so. What is said a second time is news only from the
+/// Where every node tells all, as in a simulation, that is in force which the newest leader has. Logs are harder to read:
+/// a node that starts reads its log again and goes through all that was once so. What is said a second time is news only from the
 /// leader, who has long read its log; where that one says nothing, from a node that had what was in force before. As long as nobody
 /// has led, nothing can have changed.
 struct MembershipTracker {
   private struct Configuration: Hashable {
     var voters: [NodeID]
     var learners: [NodeID]
+    var halves: [Int] = []
   }
 
   private(set) var changes: [MembershipChange] = []
+  /// By node; empty until one tells its own.
+  private(set) var own: [[OwnMembership]] = []
+  private var newestTerm = Term(0)
   private var current: Configuration?
   private var known: Set<Configuration> = []
   /// What each node has.
@@ -73,15 +86,38 @@ struct MembershipTracker {
       changes = [MembershipChange(at: .zero, voters: new.voters, learners: new.learners)]
       return true
     }
-    let (before, after) = (Set(current.voters + current.learners), Set(new.voters + new.learners))
-    changes.append(
-      MembershipChange(
-        at: time, voters: new.voters, learners: new.learners,
-        joined: new.voters.filter { !before.contains($0) },
-        promoted: new.voters.filter(current.learners.contains),
-        joinedAsLearners: new.learners.filter { !before.contains($0) },
-        left: before.subtracting(after).sorted()))
+    changes.append(Self.change(from: current, to: new, at: time))
     return true
+  }
+
+  /// Of a node that tells every change at once; `leading` is the term that it leads.
+  mutating func absorbOwn(_ membership: Membership, at time: Instant, node: NodeID, leading: Term?) {
+    if own.isEmpty { own = held.map { _ in [] } }
+    own[Int(node.index)].append(OwnMembership(from: time, members: membership))
+    if current == nil { enforce(membership, at: .zero) }
+    if let leading { absorbLead(of: node, in: leading, at: time) }
+  }
+
+  mutating func absorbLead(of node: NodeID, in term: Term, at time: Instant) {
+    guard !term.isKnown || term >= newestTerm else { return }
+    if term.isKnown { newestTerm = term }
+    if !own.isEmpty, let last = own[Int(node.index)].last { enforce(last.members, at: time) }
+  }
+
+  private mutating func enforce(_ membership: Membership, at time: Instant) {
+    let halves = membership.outgoing.isEmpty ? [] : membership.halves.map(\.count)
+    let new = Configuration(voters: membership.electors, learners: membership.learners.sorted(), halves: halves)
+    if new != current { changes.append(Self.change(from: current ?? new, to: new, at: time)) }
+    current = new
+  }
+
+  private static func change(from old: Configuration, to new: Configuration, at time: Instant) -> MembershipChange {
+    let (before, after) = (Set(old.voters + old.learners), Set(new.voters + new.learners))
+    return MembershipChange(
+      at: time, voters: new.voters, learners: new.learners, joined: new.voters.filter { !before.contains($0) },
+      promoted: new.voters.filter(old.learners.contains),
+      joinedAsLearners: new.learners.filter { !before.contains($0) }, left: before.subtracting(after).sorted(),
+      halves: new.halves)
   }
 
   mutating func absorbStart(of node: NodeID) { held[Int(node.index)] = nil }
@@ -91,6 +127,18 @@ extension RunFacts {
   /// Whose votes count at `time`: all nodes where the run does not say.
   public func voters(at time: Instant) -> [NodeID] {
     memberships.last { $0.at <= time }?.voters ?? memberships.first?.voters ?? nodeIDs
+  }
+
+  /// Who takes part as `node` has it at `time`; where it does not say, what is in force.
+  public func membership(of node: NodeID, at time: Instant) -> Membership {
+    let own = ownMemberships.isEmpty ? [] : ownMemberships[Int(node.index)]
+    return own[..<own.partitioningIndex { $0.from > time }].last?.members ?? Membership(voters: voters(at: time))
+  }
+
+  /// Whether the same nodes vote throughout, and no other node holds a log: then holders can be counted against a majority.
+  package var hasFixedVoters: Bool {
+    memberships.count < 2 && memberships.allSatisfy(\.learners.isEmpty)
+      && ownMemberships.joined().allSatisfy { $0.members.halves == [nodeIDs] }
   }
 
   /// What changed after the beginning.

@@ -56,13 +56,11 @@ extension RunFacts {
   /// Stretches in which some node could exchange messages with enough others for a quorum. O(faults × nodes² × faults).
   package var quorate: [Stretch] {
     let faults = outages.map(\.stretch) + cuts.map(\.stretch)
-    let moments = faults.flatMap { [$0.from, $0.to] } + membershipChanges.map(\.at)
+    let moments = faults.flatMap { [$0.from, $0.to] } + membershipChanges.map(\.at) + ownMemberships.joined().map(\.from)
     let changes = Set([begin] + moments).filter { begin <= $0 && $0 < end }.sorted()
     var stretches: [Stretch] = []
     for (from, to) in zip(changes, changes.dropFirst() + [end]) {
-      let voters = Set(voters(at: from))
-      let size = dialect.quorumSize(.commit, of: timeline, voters: voters.count)
-      guard nodeIDs.contains(where: { reach(of: $0, at: from).count(where: voters.contains) >= size }) else { continue }
+      guard nodeIDs.contains(where: { reachesQuorum($0, at: from) }) else { continue }
       if let last = stretches.last, last.to == from {
         stretches[stretches.count - 1].to = to
       } else {
@@ -70,6 +68,13 @@ extension RunFacts {
       }
     }
     return stretches
+  }
+
+  private func reachesQuorum(_ node: NodeID, at time: Instant) -> Bool {
+    let reached = Set(reach(of: node, at: time))
+    return membership(of: node, at: time).halves.allSatisfy { voters in
+      voters.count(where: reached.contains) >= dialect.quorumSize(.commit, of: timeline, voters: voters.count)
+    }
   }
 }
 

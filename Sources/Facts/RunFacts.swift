@@ -49,10 +49,14 @@ public struct RunFacts: Hashable, Sendable {
   public var hindrances: [Hindrance] = []
   /// What became of disks, in order of time.
   public var diskFaults: [DiskFault] = []
+  /// The steps that the dialect names, in order of time.
+  public var milestones: [Milestone] = []
   /// Leaders that made way for another node by themselves, in order.
   public var handovers: [Handover] = []
   /// Who took part: from the beginning, then every change, in order; empty where the run does not say.
   public var memberships: [MembershipChange] = []
+  /// By node, who takes part as that node has it; empty where no node says so, and for imported runs, whose logs tell it too seldom.
+  var ownMemberships: [[OwnMembership]] = []
   /// How many messages were sent, and what became of them.
   public var messages = MessageCounts()
   /// The highest term that any node entered; unknown when no node has one.

@@ -62,6 +62,7 @@ struct Trackers {
         facts.highestTerm = event.term
       }
       leaders.absorbState(event)
+      if event.role == .leader { members.absorbLead(of: event.node, in: event.term, at: event.time) }
       silences.absorbState(event)
     case .crash, .stop, .restart, .pause, .resume:
       if event.kind == .restart { members.absorbStart(of: event.node) }
@@ -88,15 +89,7 @@ struct Trackers {
     case .note:
       if hasNews { learned.absorbNote(event, index: index) }
       if asked.contains(.lies) { lies.absorb(event, index: index) }
-      guard let code = timeline.code(ofEvent: index) else { return }
-      if let kind = DiskNote(rawValue: timeline.text(code)), kind != .synced, event.node != .network,
-        event.time >= begin
-      {
-        facts.diskFaults.append(DiskFault(node: event.node, at: event.time, kind: kind))
-      }
-      if let refuses = hindrances.absorb(code: timeline.text(code), at: event.time, node: event.node) {
-        leaders.setRefusal(refuses, of: event.node, at: event.time)
-      }
+      if let code = timeline.code(ofEvent: index) { absorbNote(event, index, timeline.text(code), into: &facts) }
     case .violation:
       facts.violations.append(
         Violation(
@@ -105,15 +98,34 @@ struct Trackers {
     case .clock: faults.absorbClock(event, timeline.clock(ofEvent: index))
     case .transfer:
       facts.handovers.append(Handover(at: event.time, node: event.node, successor: event.successor))
-    case .membership:
-      let membership = timeline.membership(ofEvent: index)
-      if members.absorb(
-        membership, at: event.time, node: event.node, hasLed: leaders.hasLed, leader: leaders.newestLeader)
-      {
-        leaders.setVoters(membership.voters, at: event.time)
-      }
+    case .membership: absorb(timeline.membership(ofEvent: index), event)
     case .operation: if asked.contains(.commands) { commits.absorb(event, index) }
     case .retire: break
+    }
+  }
+
+  private mutating func absorbNote(_ event: Event, _ index: Int, _ code: String, into facts: inout RunFacts) {
+    if let refuses = hindrances.absorb(code: code, at: event.time, node: event.node) {
+      leaders.setRefusal(refuses, of: event.node, at: event.time)
+    }
+    guard event.node != .network, event.time >= begin else { return }
+    if let kind = DiskNote(rawValue: code), kind != .synced {
+      facts.diskFaults.append(DiskFault(node: event.node, at: event.time, kind: kind))
+    }
+    if let rank = facts.dialect.milestones.firstIndex(where: { $0.code == code }) {
+      let bounds = timeline.bounds(ofEvent: index)
+      facts.milestones.append(
+        Milestone(node: event.node, at: event.time, text: event.label, rank: rank, bounds: bounds))
+    }
+  }
+
+  private mutating func absorb(_ membership: Membership, _ event: Event) {
+    guard case .imported = timeline.header.source else {
+      members.absorbOwn(membership, at: event.time, node: event.node, leading: leaders.termLed(by: event.node))
+      return leaders.setMembership(membership, of: [event.node], at: event.time)
+    }
+    if members.absorb(membership, at: event.time, node: event.node, hasLed: leaders.hasLed, leader: leaders.newestLeader) {
+      leaders.setMembership(membership, of: timeline.nodeIDs, at: event.time)
     }
   }
 
@@ -143,7 +155,7 @@ struct Trackers {
   mutating func finish(into facts: inout RunFacts) {
     (facts.leaderships, facts.writable) = leaders.finish(at: end)
     facts.hasRoles = leaders.hasRoles
-    facts.memberships = members.changes
+    (facts.memberships, facts.ownMemberships) = (members.changes, members.own)
     facts.hindrances = hindrances.finish(at: end)
     (facts.outages, facts.cuts, facts.clocks) = faults.finish(at: end)
     // Who has won once and for all does not lose that by pausing.

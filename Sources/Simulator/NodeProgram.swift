@@ -34,6 +34,8 @@ public protocol NodeProgram {
   /// Records what is on stable storage before the run. The engine asks for it only of a node that is down from the start;
   /// any other can do so when it starts.
   func recordStorage(_ turn: inout Turn<Payload, Timer>)
+  /// Records what a crash is about to take that the timeline knows of, such as a log that is in memory alone.
+  func recordForgetting(_ turn: inout Turn<Payload, Timer>)
   /// The node begins to run: at the start of the run, and after each crash.
   mutating func start(_ turn: inout Turn<Payload, Timer>)
   /// Whether the node takes a message that has just arrived; if not, it is recorded as dropped with the cause
@@ -62,6 +64,7 @@ public protocol NodeProgram {
 
 extension NodeProgram {
   @inlinable public func recordStorage(_ turn: inout Turn<Payload, Timer>) {}
+  @inlinable public func recordForgetting(_ turn: inout Turn<Payload, Timer>) {}
   @inlinable public mutating func start(_ turn: inout Turn<Payload, Timer>) {}
   @inlinable
   public mutating func admits(_ payload: Payload, from source: NodeID, _ turn: inout Turn<Payload, Timer>) -> Bool {

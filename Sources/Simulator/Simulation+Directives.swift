@@ -36,11 +36,12 @@ extension Simulation {
     let index = Int(node.index)
     guard conditions[index] != .crashed else { return }
     conditions[index] = .crashed
+    turn.node = node
     if !hasStarted[index] {
-      turn.node = node
       states[index].recordStorage(&turn)
       hasStarted[index] = true
     }
+    states[index].recordForgetting(&turn)
     keepSynced(of: index)
     turn.timeline.recordFault(.crash, at: now, node: node, reason: reason, code: code)
     timers[index] = []

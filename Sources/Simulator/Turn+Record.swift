@@ -79,6 +79,27 @@ extension Turn {
     timeline.recordNote(text, code: code, evidence: evidence, at: time, node: node)
   }
 
+  /// Records a step that the protocol's dialect names under `milestones` by `code`. `text` says what this node does, without its name:
+  /// "installs a snapshot"; what follows a colon may be left out of headlines. `key` is what it is about, and `doubt` how far the true
+  /// time may lie from this instant for all that the node knows, before it and after it.
+  public mutating func recordMilestone(
+    _ code: String, _ text: String, key: String? = nil, doubt: (before: Elapsed, after: Elapsed)? = nil
+  ) {
+    if isTrial { return }
+    timeline.recordNote(text, code: code, key: key, at: time, node: node)
+    if let doubt { timeline.setBoundsOfLastEvent(max(.zero, time - doubt.before)...(time + doubt.after)) }
+  }
+
+  /// Records who takes part, as this node has it from now on.
+  public mutating func recordMembership(_ membership: Membership) {
+    timeline.recordMembership(membership, at: time, node: node)
+  }
+
+  /// Records that this node, which leads `term`, begins to hand that over to `successor`.
+  public mutating func recordTransfer(to successor: NodeID, term: Term) {
+    timeline.recordTransfer(to: successor, term: term, at: time, node: node)
+  }
+
   /// Records that two writes of `key` met that did not know of each other, and what became of them; `code` says how that
   /// was decided.
   public mutating func recordConflict(

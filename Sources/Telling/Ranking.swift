@@ -31,6 +31,8 @@ public enum Lesson: String, CaseIterable, Sendable {
   case failedElections = "failed elections"
   /// Leaders fell and the network was cut so often that no single episode is the lesson.
   case severalLessons = "several lessons"
+  /// A step that the dialect holds to be what its protocol is for.
+  case milestone
   /// A command that a client had asked for was overwritten.
   case overwrittenEntry = "overwritten entry"
   /// A new leader brought logs that differed to agree with its own (Raft §5.3, figure 7).
@@ -77,7 +79,7 @@ public enum Lesson: String, CaseIterable, Sendable {
 
 extension Lesson {
   /// Whether it can be that of a run in which any node may propose, so that nobody leads.
-  var isOfDecrees: Bool { [.brokenRule, .lies, .decidingBallot, .members, .spread].contains(self) }
+  var isOfDecrees: Bool { [.brokenRule, .lies, .decidingBallot, .milestone, .members, .spread].contains(self) }
 }
 
 /// How much a remark matters; of equals the one that is told first stays. Later ones of a kind matter less.
@@ -123,6 +125,9 @@ enum Weight {
   static func members(_ index: Int) -> Int { 78 - index }
   static func handover(_ index: Int) -> Int { 79 - index }
   static func loss(_ index: Int) -> Int { 30 - index }
+
+  // Steps that a dialect names: `index` counts those of one kind.
+  static func milestone(rank: Int, index: Int, canHead: Bool) -> Int { (canHead ? 80 : 66) - rank - 14 * index }
 
   // Elections.
   static func lostVotes(haveDecided: Bool) -> Int { haveDecided ? 80 : 44 }

@@ -58,7 +58,7 @@ extension TimelineDigest {
       fold(Int64(clock.rate?.denominator ?? -1))
     }
     for membership in memberships {
-      for nodes in [membership.voters, membership.learners] {
+      for nodes in membership.halves + [membership.learners] {
         fold(Int64(nodes.count))
         for node in nodes { fold(UInt64(node.index)) }
       }

@@ -152,6 +152,7 @@ extension RandomTimeline {
       let nodes = timeline.nodeIDs
       let membership = Membership(
         voters: nodes.filter { _ in random.chance(1, in: 2) }, learners: nodes.filter { _ in random.chance(1, in: 4) },
+        outgoing: nodes.filter { _ in random.chance(1, in: 4) },
         index: maybe { $0.number() }, term: term())
       timeline.recordMembership(membership, at: now, node: node, provenance: provenance)
     }

@@ -147,6 +147,7 @@ import Timelines
     Saying("transfer in a term") { $0.recordTransfer(to: NodeID(1), term: Term(0), at: .zero, node: node) },
     Saying("members") { $0.recordMembership(Membership(voters: [node]), at: .zero, node: node) },
     Saying("other members") { $0.recordMembership(Membership(voters: [NodeID(1)]), at: .zero, node: node) },
+    Saying("outgoing") { $0.recordMembership(Membership(voters: [], outgoing: [node]), at: .zero, node: node) },
     Saying("learners") { $0.recordMembership(Membership(voters: [], learners: [node]), at: .zero, node: node) },
     Saying("members at") { $0.recordMembership(Membership(voters: [node], index: 0), at: .zero, node: node) },
     Saying("members in") { $0.recordMembership(Membership(voters: [node], term: Term(0)), at: .zero, node: node) },

@@ -77,7 +77,7 @@ enum Legend {
     if marks.contains(where: { $0.kind == .decision }) { entries.append(diamondEntry("decided", 6.5, theme)) }
     if marks.contains(where: { $0.kind == .violation }) { entries.append(violationEntry(theme)) }
     if panels.contains(where: { !$0.causesOfViolations.isEmpty }) { entries.append(causeEntry(theme)) }
-    entries += lieEntries(panels, theme)
+    entries += milestoneEntries(marks, dialect, theme) + lieEntries(panels, theme)
     let crossed = arrows.filter { ($0.cross?.radius ?? 0) > 5 }
     let withheld = crossed.count { $0.arrow.fate == .lost(.byzantine) }
     if !crossed.isEmpty {

@@ -42,6 +42,8 @@ extension MarkLayout {
     case .violation: 1
     case .equivocation, .diskFault: 2
     case .sync: 3
+    case .milestone: 4
+    case .voters: 5
     default: 0
     }
   }
@@ -73,7 +75,7 @@ extension MarkLayout {
     var places = [(0.0, lane - aside), (0, lane + aside), (far + 2 - low, 0), (near - 2 - high, 0)]
     // Messages end at the pill, and words find room beyond the disk.
     if kind == .sync, isDown, node != axes.lanes.first { places.swapAt(0, 1) }
-    return places.prefix([.commit, .decision, .sync, .diskFault].contains(kind) ? 2 : 4).map { along, across in
+    return places.prefix(rank >= 3 || [.commit, .decision, .diskFault].contains(kind) ? 2 : 4).map { along, across in
       moved(by: isDown ? Point(across, along) : Point(along, across))
     }
   }

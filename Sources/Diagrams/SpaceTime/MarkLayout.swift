@@ -25,6 +25,10 @@ struct MarkLayout: Hashable {
     case sync
     /// Something goes wrong with its disk, or comes right again.
     case diskFault
+    /// A step that the dialect names, by its row there.
+    case milestone(rank: Int)
+    /// The node counts other voters from here on.
+    case voters
   }
 
   var kind: Kind
@@ -40,6 +44,8 @@ struct MarkLayout: Hashable {
   var outside: Point?
   /// How many broken rules one sign stands for.
   var count = 1
+  /// Between which instants the node knows the time to lie.
+  var bounds: ClosedRange<Instant>?
 
   /// The marks of a panel in order of time. Every index of a replicated log is named at the first node that commits it,
   /// every decided value at the first node that decides it.
@@ -64,6 +70,7 @@ struct MarkLayout: Hashable {
       let words = hindrance.count > 1 ? ["\(word) ×\(hindrance.count)", word] : [word]
       marks.append(inner(.hindrance, hindrance.stretch.from, hindrance.node, words, 6.5, axes))
     }
+    marks += milestones(in: story, axes) + voters(in: story, axes)
     for (index, event) in story.localEvents where axes.lanes.contains(event.node) && !axes.time.isFolded(event.time) {
       let text = story.timeline.text(event.label)
       switch event.kind {
@@ -105,6 +112,31 @@ struct MarkLayout: Hashable {
       }
     }
     return settled(marks, beside: pills, restarts, axes)
+  }
+
+  private static func milestones(in story: DrawnRun, _ axes: Axes) -> [MarkLayout] {
+    story.facts.milestones.filter { story.contains($0.at) && axes.lanes.contains($0.node) && !axes.time.isFolded($0.at) }
+      .map { milestone in
+        let word = story.dialect.milestones[milestone.rank].word ?? shortened(story.timeline.text(milestone.text))
+        var mark = inner(.milestone(rank: milestone.rank), milestone.at, milestone.node, [word], 4.5, axes)
+        mark.bounds = milestone.bounds
+        return mark
+      }
+  }
+
+  /// Where a node of a simulated run goes over to other voters: "A B C", or "A B C + C D E" in a joint configuration.
+  private static func voters(in story: DrawnRun, _ axes: Axes) -> [MarkLayout] {
+    guard case .simulated = story.timeline.header.source else { return [] }
+    return story.localEvents.compactMap { index, event in
+      guard event.kind == .membership, event.time > .zero, axes.lanes.contains(event.node),
+        !axes.time.isFolded(event.time)
+      else { return nil }
+      let halves = story.timeline.membership(ofEvent: index).halves
+      if halves == story.facts.membership(of: event.node, at: event.time - .microseconds(1)).halves { return nil }
+      let names = halves.map { $0.map(story.timeline.name).joined(separator: " ") }.joined(separator: " + ")
+      let counts = halves.map { "\($0.count)" }.joined(separator: " + ") + (halves.joined().count == 1 ? " voter" : " voters")
+      return inner(.voters, event.time, event.node, names.count > 24 ? [counts] : [names, counts], 4.5, axes)
+    }
   }
 
   private static func inner(

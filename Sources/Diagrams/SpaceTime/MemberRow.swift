@@ -29,10 +29,11 @@ struct MemberRow {
       }
       let long =
         "\(voters) vote\(voters == 1 ? "s" : "")\(learners == 0 ? "" : ", \(learners) learn\(learners == 1 ? "s" : "")")"
+      let joint = change.halves.map { "\($0)" }
       let told = index == 0 || news.isEmpty ? [] : ["\(long): \(news.joined(separator: " "))"]
       return Part(
         from: change.at, to: index + 1 < all.count ? all[index + 1].at : run.facts.header.end,
-        words: told + [long, count])
+        words: joint.isEmpty ? told + [long, count] : ["joint: \(joint[0]) and \(joint[1])", "joint"])
     }.filter { $0.from < run.to && run.from < $0.to }
     self.parts = parts.count > 1 ? parts : []
   }

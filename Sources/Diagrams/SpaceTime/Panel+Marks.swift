@@ -1,3 +1,4 @@
+import Dialects
 import Scenes
 import Timelines
 
@@ -22,6 +23,9 @@ extension Panel {
     case .sync, .diskFault:
       let tag = Tag(.mark, node: name, style: mark.kind == .sync ? "sync" : "disk fault")
       canvas.drawDisk(at: mark.point, isFault: mark.kind == .diskFault, paper: style.paper, tag)
+    case .milestone, .voters:
+      let tag = Tag(.mark, node: name, style: mark.kind == .voters ? "voters" : "milestone")
+      canvas.drawStep(at: mark.point, isHollow: mark.kind == .voters, paper: style.paper, tag)
     case .violation:
       canvas.fill(.circle(mark.point, radius: 11), style.paper, Tag(.halo), in: .mark)
       canvas.fill(.circle(mark.point, radius: 9), theme.fail, Tag(.mark, node: name, style: "violation"), in: .mark)
@@ -29,6 +33,21 @@ extension Panel {
         mark.count > 1 ? "!!" : "!", size: 13, weight: .semibold, color: theme.paper,
         at: Point(mark.point.x, mark.point.y + 4.6),
         anchor: .middle, Tag(.calloutDigit))
+    }
+  }
+
+  /// What lies beneath the marks of milestones: the bar of a node's doubt about the time, and the line that joins those of one cut.
+  func drawBeneathMilestones(on canvas: inout Canvas) {
+    for mark in marks {
+      guard let bounds = mark.bounds else { continue }
+      let ends = [bounds.lowerBound, bounds.upperBound].map { axes.time.position(min(max($0, story.from), story.to)) }
+      let lane = axes.across(mark.node)
+      canvas.drawDoubt(axes.rect(along: ends[0], ends[1], across: lane - 7, lane + 7), Tag(.decoration, style: "doubt"))
+    }
+    for rank in story.dialect.milestones.indices where story.dialect.milestones[rank].isJoined {
+      let points = marks.filter { $0.kind == .milestone(rank: rank) }.map { axes.point($0.at, $0.node) }
+      guard points.count > 1 else { continue }
+      canvas.drawCutLine(points.sorted { axes.across($0) < axes.across($1) }, Tag(.decoration, style: "cut line"))
     }
   }
 
@@ -57,7 +76,7 @@ extension Panel {
     switch mark.kind {
     case .request, .response(succeeded: true): theme.client
     case .response(succeeded: false), .violation, .equivocation, .detection, .doubt, .diskFault: theme.fail
-    case .sync: theme.ink
+    case .sync, .milestone, .voters: theme.ink
     case .commit, .decision: theme.yes
     case .hindrance: theme.ask
     }
@@ -65,6 +84,24 @@ extension Panel {
 }
 
 extension Canvas {
+  /// A small hexagon: solid for a milestone, hollow where a node goes over to other voters.
+  mutating func drawStep(at centre: Point, isHollow: Bool, paper: Color, _ tag: Tag) {
+    let corners = [(-4.6, 0.0), (-2.3, -4), (2.3, -4), (4.6, 0), (2.3, 4), (-2.3, 4)].map { centre + Point($0.0, $0.1) }
+    let outline = Path.polyline(corners, closed: true)
+    stroke(outline, paper, width: 3.5, Tag(.halo), in: .mark)
+    fill(outline, isHollow ? paper : theme.ink, tag, in: .mark)
+    if isHollow { stroke(outline, theme.ink, width: 1.3, tag, in: .mark) }
+  }
+
+  mutating func drawDoubt(_ area: Rect, _ tag: Tag) {
+    fill(.roundedRect(area, radius: 2), theme.clientFill, tag, in: .band)
+    stroke(.roundedRect(area, radius: 2), theme.client, width: 0.9, tag, in: .band)
+  }
+
+  mutating func drawCutLine(_ points: [Point], _ tag: Tag) {
+    stroke(.polyline(points), theme.ink, width: 2.2, dash: [0.1, 4.5], roundCaps: true, tag, in: .band)
+  }
+
   /// A stack of platters: hollow for a write, solid for a fault.
   mutating func drawDisk(at centre: Point, isFault: Bool, paper: Color, _ tag: Tag) {
     let outline = Path.roundedRect(Rect(center: centre, width: 10, height: 11), radius: 2.6)

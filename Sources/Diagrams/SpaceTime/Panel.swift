@@ -75,6 +75,7 @@ struct Panel {
     for arrow in arrows { draw(arrow, on: &canvas) }
     drawBrackets(on: &canvas)
     if !style.hasBars { for message in story.selfMessages { drawSelf(message, on: &canvas) } }
+    drawBeneathMilestones(on: &canvas)
     for mark in self.marks { draw(mark, on: &canvas) }
     for fold in axes.time.folds { draw(fold, on: &canvas) }
     return drawLabels(on: &canvas, avoiding: marks)

@@ -130,6 +130,25 @@ extension DialectReader {
     dialect.settings = own + dialect.settings.filter { known in !own.contains { $0.key == known.key } }
   }
 
+  func readMilestones(_ node: Node, into dialect: inout Dialect) throws(DialectError) {
+    var own: [MilestoneWords] = []
+    for (code, _, value) in try table(node, "a table of codes of notes, such as 'snapshot-taken: snapshot'") {
+      var milestone = MilestoneWords(code: code)
+      if value.text != nil {
+        milestone.word = try word(value, code, upTo: 24)
+      } else {
+        let map = try DialectMap(value, file: file, expected: "a word, or a table with word, tells and joined")
+        try map.allow(["word", "tells", "joined"])
+        milestone.word = try text(map, "word", upTo: 24)
+        let tells = try choice(map, "tells", of: MilestoneWords.Telling.allCases.map(\.rawValue))
+        milestone.tells = tells.flatMap(MilestoneWords.Telling.init) ?? .remark
+        milestone.isJoined = try choice(map, "joined", of: ["true", "false"]) == "true"
+      }
+      own.append(milestone)
+    }
+    dialect.milestones = own + dialect.milestones.filter { known in !own.contains { $0.code == known.code } }
+  }
+
   func readReasons(_ node: Node, into dialect: inout Dialect) throws(DialectError) {
     var own: [(code: NamePattern, words: String)] = []
     for (code, _, value) in try table(node, "a table of reasons, such as 'timeout: times out'") {

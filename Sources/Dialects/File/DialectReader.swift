@@ -5,7 +5,7 @@ import Timelines
 struct DialectReader {
   static let keys = [
     "dialect", "title", "spelling", "base", "layers", "words", "roles", "messages", "answer-ending", "capabilities",
-    "quorums", "faulty", "strip", "machine", "reasons", "settings", "rules", "figures", "measures", "lessons",
+    "quorums", "faulty", "strip", "machine", "reasons", "settings", "milestones", "rules", "figures", "measures", "lessons",
   ]
 
   let file: String
@@ -41,6 +41,7 @@ struct DialectReader {
     if let strip = top["strip"] { dialect.strip = try readStrip(strip, dialect) }
     if let reasons = top["reasons"] { try readReasons(reasons, into: &dialect) }
     if let settings = top["settings"] { try readSettings(settings, into: &dialect) }
+    if let milestones = top["milestones"] { try readMilestones(milestones, into: &dialect) }
     if let machine = top["machine"] { dialect.machines = try readMachines(machine, dialect) }
     dialect.rules = try names(top, "rules", among: catalogs.rules) ?? base.rules
     dialect.figures = try names(top, "figures", among: catalogs.figures) ?? base.figures

@@ -122,7 +122,7 @@ extension Majority: Fact {
       [
         .init("majority", .number(isKnown ? size : nil)), .init("of", .number(nodeCount)),
         .init("known", .flag(isKnown)),
-      ])
+      ] + (counter.map { [.init("for", .nodes([$0.node])), .init("at", .time($0.at))] } ?? []))
   }
 }
 

@@ -33,8 +33,9 @@ extension Episodes {
         vote.isGrant && vote.lost == .loss && vote.lostAt.map { $0 <= end } ?? false
           && voters.insert(vote.voter).inserted
       }
-      let missing = majority(at: election.start).size - counted
-      guard missing > 0, lost.count >= missing else { continue }
+      let majority = majority(of: candidacy.node, at: candidacy.start)
+      let missing = majority.size - counted
+      guard majority.isKnown || majority.counter == nil, missing > 0, lost.count >= missing else { continue }
       let repeated = facts.elections.last.map { $0.start > election.start } ?? false
       return DecisiveLoss(
         election: election, candidate: candidacy.node, votes: lost, wasRepeated: repeated)

@@ -9,6 +9,8 @@ package struct Division: Hashable, Sendable {
   package var partsLeader = false
   /// Running nodes that the leader could exchange messages with, itself included, for all that was cut, down or paused.
   package var reach: [NodeID] = []
+  /// Whether those are a majority of its voters.
+  package var reachesMajority = false
   /// Whether it could commit all the time until the heal.
   package var keepsMajority = false
   /// The leader elected in a newer term while the cut lasted and the old one still led or had just given up.
@@ -41,8 +43,9 @@ extension Episodes {
     var division = Division(cut: cut)
     division.returning = returns.first { $0.cut.partition == cut.partition }
     guard let leader = leaderAwake(at: cut.stretch.from) else { return division }
-    let voters = Set(facts.voters(at: cut.stretch.from))
+    let voters = Set(facts.membership(of: leader.node, at: cut.stretch.from).electors)
     division.reach = facts.reach(of: leader.node, at: cut.stretch.from).filter(voters.contains)
+    division.reachesMajority = isMajority(division.reach, for: leader.node, at: cut.stretch.from)
     division.leader = leader
     division.partsLeader = facts.nodeIDs.contains { cut.separates(leader.node, from: $0) }
     division.keepsMajority = facts.writable.contains { part in
@@ -50,7 +53,7 @@ extension Episodes {
         && part.stretch.to >= cut.stretch.to
     }
     if let next = leadership(after: cut.stretch.from, newerThan: leader.term), next.node != leader.node,
-      division.reach.count < majority(at: cut.stretch.from).size, next.stretch.from <= cut.stretch.to
+      !division.reachesMajority, next.stretch.from <= cut.stretch.to
     {
       division.rival = next
     }
@@ -61,7 +64,7 @@ extension Episodes {
   package func division(isolating node: NodeID, at time: Instant) -> Division? {
     divisions.first { division in
       guard division.cut.stretch.holds(at: time), !division.cut.oneWay else { return false }
-      return facts.voters(at: time).count { !division.cut.separates(node, from: $0) } < majority(at: time).size
+      return !isMajority(facts.nodeIDs.filter { !division.cut.separates(node, from: $0) }, for: node, at: time)
     }
   }
 

@@ -39,38 +39,65 @@ public struct Majority: Hashable, Sendable {
   /// fewer votes: then some nodes are no voters, and nothing is said about majorities.
   public var isKnown: Bool
 
+  /// Who counts, and when; nil where all nodes count the same voters.
+  var counter: Counter?
+
+  struct Counter: Hashable, Sendable {
+    var node: NodeID
+    var at: Instant
+  }
+
   /// The majority of those who vote at the beginning.
   init(of facts: RunFacts) {
-    func size(at time: Instant) -> Int { facts.dialect.quorumSize(.election, of: facts, at: time) ?? 0 }
-    self.init(of: facts, at: facts.begin, isKnown: false)
+    self.init(among: facts.voters(at: facts.begin).count, facts)
     isKnown =
-      facts.dialect.quorumSize(.election, of: facts, at: facts.begin) != nil && facts.dialect.capabilities.hasVotes
+      isKnown && facts.dialect.capabilities.hasVotes
       && facts.elections.prefix(Episodes.detailed).allSatisfy { election in
         guard case .won(let winner, let at) = election.outcome else { return true }
         let candidacy = election.candidacies.first { $0.node == winner }
-        return candidacy.map { $0.votes.isEmpty || $0.votesInTime >= size(at: at) } ?? true
+        let own = Majority(of: winner, at: at, facts)
+        return candidacy.map { $0.votes.isEmpty || !own.isKnown || $0.votesInTime >= own.size } ?? true
       }
   }
 
-  fileprivate init(of facts: RunFacts, at time: Instant, isKnown: Bool) {
-    nodeCount = facts.voters(at: time).count
-    size = facts.dialect.quorumSize(.election, of: facts, at: time) ?? nodeCount / 2 + 1
-    self.isKnown = isKnown
+  /// No one number decides in a joint configuration, nor for a node that does not count its own vote.
+  fileprivate init(of node: NodeID, at time: Instant, _ facts: RunFacts) {
+    let members = facts.membership(of: node, at: time)
+    self.init(among: members.electors.count, facts)
+    guard !facts.ownMemberships.isEmpty else { return }
+    counter = Counter(node: node, at: time)
+    isKnown = isKnown && members.outgoing.isEmpty && members.voters.contains(node)
   }
-}
 
-extension Dialect {
-  /// How many of those who vote at `time` it takes; nil where a setting that says so is not known.
-  fileprivate func quorumSize(_ phase: QuorumPhase, of facts: RunFacts, at time: Instant) -> Int? {
+  private init(among count: Int, _ facts: RunFacts) {
     let settings = facts.header.settings.map { (key: $0.key, value: $0.value) }
-    return try? quorum(phase, nodes: facts.voters(at: time).count, settings: settings)
+    let quorum = try? facts.dialect.quorum(.election, nodes: count, settings: settings)
+    (size, nodeCount, isKnown) = (quorum ?? count / 2 + 1, count, quorum != nil)
   }
 }
 
 extension Episodes {
-  /// What a majority is of those who vote at `time`.
-  package func majority(at time: Instant) -> Majority {
-    facts.memberships.count < 2 ? majority : Majority(of: facts, at: time, isKnown: majority.isKnown)
+  /// What a majority is of those whose votes `node` counts at `time`.
+  package func majority(of node: NodeID, at time: Instant) -> Majority {
+    if facts.memberships.count < 2, facts.ownMemberships.isEmpty { return majority }
+    var own = Majority(of: node, at: time, facts)
+    own.isKnown = own.isKnown && majority.isKnown
+    return own
+  }
+
+  /// The same for all of `nodes`; not known where they count different voters.
+  package func majority(of nodes: [NodeID], at time: Instant) -> Majority {
+    var common = majority(of: nodes[0], at: time)
+    let voters = Set(nodes.map { facts.membership(of: $0, at: time).halves })
+    common.isKnown = voters.count == 1 && nodes.allSatisfy { majority(of: $0, at: time).isKnown }
+    return common
+  }
+
+  /// Whether `nodes` are a majority for `node`: of both halves in a joint configuration.
+  package func isMajority(_ nodes: [NodeID], for node: NodeID, at time: Instant) -> Bool {
+    let halves = facts.membership(of: node, at: time).halves
+    let size = majority(of: node, at: time).size
+    return halves.allSatisfy { $0.count(where: nodes.contains) >= (halves.count == 1 ? size : $0.count / 2 + 1) }
   }
 
   /// Whether no node led at `time`. O(log leaderless).

@@ -42,7 +42,8 @@ extension Episodes {
     if let candidacy = election.candidacies.first(where: { $0.node == winner }) {
       let voters = candidacy.votes.filter { $0.isGrant && $0.received.map { $0 <= at } ?? false }
       // Voters are told by when their answers came: logs do not say which answer decided.
-      if majority.isKnown, candidacy.votesInTime == majority(at: at).size {
+      let majority = majority(of: winner, at: at)
+      if majority.isKnown, candidacy.votesInTime == majority.size {
         let last = voters.filter { $0.received.map { at - $0 <= facts.tolerance } ?? false }.map(\.voter)
         victory.decidingVoter = last.count > 1 ? lastHeard(of: last, by: winner, before: at) : last.first
       }

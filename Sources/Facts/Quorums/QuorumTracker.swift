@@ -13,6 +13,7 @@ struct QuorumTracker {
   private struct Word: Hashable {
     var listener: NodeID
     var value: LabelID
+    var term: Term
   }
 
   /// The yeses to one question, each node once.
@@ -67,7 +68,7 @@ struct QuorumTracker {
     if capabilities.has(.witnesses), types.isNamed(message.type, .counts),
       let value = timeline.content(of: event.message)?.value
     {
-      let word = Word(listener: message.target, value: value)
+      let word = Word(listener: message.target, value: value, term: message.term)
       words[word, default: Answers()].said.insert(message.source)
       if event.kind == .receive { words[word]?.heard.insert(message.source) }
       return
@@ -116,7 +117,7 @@ struct QuorumTracker {
 
   private mutating func absorbDecision(_ event: Event) {
     if capabilities.has(.witnesses) {
-      let heard = words[Word(listener: event.node, value: event.label)]?.heard ?? []
+      let heard = words[Word(listener: event.node, value: event.label, term: event.term)]?.heard ?? []
       return add(.witness, event, event.term, heard) { $0.value = event.label }
     }
     guard capabilities.has(.decree), let (role, term) = roles[Int(event.node.index)], role == .leader,
@@ -148,7 +149,7 @@ struct QuorumTracker {
         case .election, .promises: votes[Key(asker: quorum.decider, term: quorum.term)]?.said ?? []
         case .commit: oks.said(to: quorum.decider, term: quorum.term, index: quorum.index)
         case .acceptance: oks.said(to: quorum.decider, term: quorum.term, index: 1)
-        case .witness: words[Word(listener: quorum.decider, value: quorum.value)]?.said ?? []
+        case .witness: words[Word(listener: quorum.decider, value: quorum.value, term: quorum.term)]?.said ?? []
         }
       told.late = said.subtracting(quorum.members).sorted()
       return told

@@ -25,6 +25,7 @@ extension RunFacts {
     facts.outages.removeAll { !shown.contains($0.node) }
     facts.outagesLeftOut += outages.count - facts.outages.count
     facts.diskFaults.removeAll { !shown.contains($0.node) }
+    facts.milestones.removeAll { !shown.contains($0.node) }
     facts.liars.removeAll { !shown.contains($0.node) }
     facts.clocks.removeAll { !shown.contains($0.node) }
     facts.messages = messageCounts(among: shown)

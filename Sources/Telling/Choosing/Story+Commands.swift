@@ -11,7 +11,7 @@ extension Story {
   /// An entry that a majority held and that was overwritten all the same, and logs that a new leader found to differ.
   private func logRemarks() -> [Draft] {
     let unsafe = episodes.overwrittenCommands().first { $0.holders.count >= majority.size }
-    let held = majority.isKnown ? unsafe.flatMap { facts.held($0, by: majority.size) } : nil
+    let held = majority.isKnown && facts.hasFixedVoters ? unsafe.flatMap { facts.held($0, by: majority.size) } : nil
     let repaired = episodes.repairedLogs()
     return [
       held.map {
@@ -76,7 +76,7 @@ extension Story {
   /// Those that the same nodes hold are told together.
   private func strandedRemarks() -> [Draft] {
     // An entry of which the run goes on may still reach one.
-    if facts.end < facts.header.end { return [] }
+    if facts.end < facts.header.end || !facts.hasFixedVoters { return [] }
     let asked = Set(facts.requests.map(\.text))
     let stranded = facts.uncommitted.filter { asked.contains($0.value) && $0.holders.count < majority.size }
     return Self.grouped(stranded) { $0.holders == $1.holders }.prefix(2).map { group in

@@ -117,18 +117,19 @@ extension Story {
     var at = min(lastAnswer ?? lastEnd, lastEnd, facts.end)
     // Who stood later in the same term could still have won it, as long as enough had not voted.
     let voted = Set(rivals.flatMap { [$0.node] + $0.granted + $0.grantsNotReceived })
-    let isOpen = !words.votesAreSpent || majority.nodeCount - voted.count >= majority.size
+    let majority = episodes.majority(of: rivals.map(\.node), at: rivals.map(\.start).max() ?? at)
+    let isOpen = !words.votesAreSpent || !facts.hasFixedVoters || majority.nodeCount - voted.count >= majority.size
     if isOpen, let last = election.candidacies.last, last.start > at { at = min(last.end ?? facts.end, facts.end) }
     // Nobody has counted a vote before it stood.
     at = max(at, rivals.map(\.start).max() ?? at)
     if rivals.count == 1 {
       return Draft(
-        NoMajority(election: election, majority: episodes.majority(at: at)), at: at, node: rivals[0].node,
+        NoMajority(election: election, majority: majority), at: at, node: rivals[0].node,
         Weight.noMajority)
     }
     let loss = episodes.decisiveLosses.first { $0.election.term == election.term }
     return Draft(
-      VotesSplit(election: election, majority: episodes.majority(at: at), loss: loss), at: at, Weight.splitVote)
+      VotesSplit(election: election, majority: majority, loss: loss), at: at, Weight.splitVote)
   }
 
   private func remark(on victory: Victory) -> Draft {
@@ -141,7 +142,7 @@ extension Story {
       victory.at < (episodes.divisions.first?.cut.stretch.from ?? .zero)
       || victory.at < (episodes.falls.first?.outage.stretch.from ?? .zero)
     return Draft(
-      Wins(victory: victory, majority: episodes.majority(at: victory.at)), at: victory.at, node: victory.winner,
+      Wins(victory: victory, majority: episodes.majority(of: victory.winner, at: victory.at)), at: victory.at, node: victory.winner,
       Weight.victory(endsGap: victory.gap != nil, isPrelude: isPrelude))
   }
 }

@@ -33,7 +33,7 @@ extension Story {
       return Draft(NetworkCut(cut: cut, place: place, isLeaderless: isLeaderless), at: at, weight)
     }
     return Draft(
-      LeaderCut(division: division, place: place, leader: leader, majority: episodes.majority(at: at)), at: at,
+      LeaderCut(division: division, place: place, leader: leader, majority: episodes.majority(of: leader.node, at: at)), at: at,
       node: leader.node, weight)
   }
 

@@ -52,6 +52,7 @@ extension Story {
     case .standstill: standstill()
     case .pace: pace()
     case .failedElections: failedElections()
+    case .milestone: milestone()
     case .severalLessons: severalLessons()
     case .overwrittenEntry: overwrittenEntry()
     case .repairedLogs: episodes.repairedLogs().map(RepairsLogs.init)
@@ -137,7 +138,7 @@ extension Story {
   /// An entry that a majority held at once, and that was overwritten all the same (Raft §5.4.2, figure 8).
   private func unsafeMajority() -> (any Headline)? {
     let lost = episodes.overwrittenCommands().first { $0.holders.count >= majority.size }
-    guard majority.isKnown, let lost else { return nil }
+    guard majority.isKnown, facts.hasFixedVoters, let lost else { return nil }
     return OverwrittenOnMajority(entry: lost, nodes: Count("nodes", facts.nodes.count))
   }
 

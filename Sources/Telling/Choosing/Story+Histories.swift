@@ -8,6 +8,8 @@ extension Story {
   func history() -> (any Headline)? {
     guard run.isWhole, facts.shown == nil else { return nil }
     if let missed = facts.staleReads.first { return StaleRead(missed: missed) }
+    // Where somebody leads, what happened to the leader says more than a count.
+    if facts.hasRoles { return nil }
     if facts.promisesOneOrder, let operation = facts.unexplainedOperation {
       return FitsNoOrder(operation: operation)
     }
@@ -16,9 +18,9 @@ extension Story {
 
   /// Stale reads and, where there are few, all that clients were told.
   func operationRemarks() -> [Draft] {
-    guard words.dialect.capabilities.has(.registers), !facts.hasRoles else { return [] }
+    guard words.dialect.capabilities.has(.registers) else { return [] }
     let stale = facts.staleReads.filter { $0.read.completed ?? .never <= facts.end }.prefix(2)
-    let ended = facts.requests.count > Episodes.detailed ? [] : facts.requests.filter { $0.wait == nil }
+    let ended = facts.hasRoles || facts.requests.count > Episodes.detailed ? [] : facts.requests.filter { $0.wait == nil }
     return stale.map {
       Draft(
         StaleRead(missed: $0), at: $0.read.completed ?? facts.end, node: $0.read.node == .network ? nil : $0.read.node,

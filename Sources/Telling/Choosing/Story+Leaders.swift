@@ -49,7 +49,7 @@ extension Story {
 
   private func remark(onGivingUp leadership: Leadership) -> Draft {
     let division = episodes.divisions.first {
-      $0.leader == leadership && $0.reach.count < episodes.majority(at: $0.cut.stretch.from).size
+      $0.leader == leadership && !$0.reachesMajority
         && $0.cut.stretch.holds(at: leadership.stretch.to)
     }
     return Draft(

@@ -100,7 +100,7 @@ extension Story {
       division.partsLeader
     else { return nil }
     return LeadsThroughCuts(
-      division: division, leader: leader, majority: episodes.majority(at: division.cut.stretch.from),
+      division: division, leader: leader, majority: episodes.majority(of: leader.node, at: division.cut.stretch.from),
       cuts: Count("cuts", facts.cuts.count))
   }
 

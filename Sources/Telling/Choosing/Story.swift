@@ -52,7 +52,7 @@ struct Story {
   func allRemarks() -> [Draft] {
     var drafts =
       cutRemarks() + diskRemarks() + outageRemarks() + memberRemarks() + hindranceRemarks() + handoverRemarks()
-      + clockRemarks()
+      + clockRemarks() + milestoneRemarks()
       + violationRemarks()
       + lieRemarks()
     if words.dialect.capabilities.has(.decree) {

@@ -51,7 +51,7 @@ struct MoreCommitted: Remark {
 }
 
 /// "The client retries x+=1, this time at B", "The client retries x+=1 at B, then at C", "The client retries x+=1 five times, the
-/// last time at C."
+/// last time at C"; where the network may have doubled it, "The request for x+=1 arrives again."
 struct AskedAgain: Remark {
   let request: ClientRequest
   /// Whom the client asked after the first time, and when.
@@ -181,7 +181,7 @@ struct CommandsAnswered: Headline {
   }
 }
 
-/// How long a client waited, and how often it asked: "52 ms, asked twice", "no answer".
+/// How long a client waited, and how often it asked: "52 ms, asked twice", "52 ms, arrived twice", "no answer".
 struct WaitOfClient: Sentence {
   let fate: CommandFate
 

@@ -34,7 +34,7 @@ struct LeaderCut: Remark {
     let name = words.name(leader.node)
     let others = division.reach.filter { $0 != leader.node }
     let share = majority.isKnown ? ", \(Wording.share(division.reach.count, of: majority.nodeCount))" : ""
-    if division.reach.count >= majority.size {
+    if division.reachesMajority {
       let keeps = division.keepsMajority && majority.isKnown ? ", so \(name) keeps leading" : ""
       let whom = words.isNamed(others) ? words.list(others) : Wording.count(others.count, "other")
       let share = words.isNamed(others) || share.isEmpty ? share : ", together\(share.dropFirst())"

@@ -161,7 +161,7 @@ struct LeadsThroughCuts: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let name = words.name(leader.node)
-    if division.reach.count >= majority.size {
+    if division.reachesMajority {
       // Of a part it is not known what the cut began or ended with.
       if words.isOfPart { return ["\(name) keeps its majority and \(words.lead.one) on"] }
       let through = cuts.number == 1 ? "the cut" : Wording.count(cuts.number, "cut")

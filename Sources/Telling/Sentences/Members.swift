@@ -9,6 +9,10 @@ struct MembersChange: Remark {
   func told(in words: Wording) -> Prose {
     let vote = change.voters.count
     let changesVotes = !change.joined.isEmpty || !change.promoted.isEmpty || !change.left.isEmpty
+    if change.halves.count == 2 {
+      let (old, new) = (Wording.word(change.halves[0]), Wording.word(change.halves[1]))
+      return say("", "Joint consensus", ": it takes a majority of the old \(old) and of the new \(new) from here on.")
+    }
     let rest = changesVotes ? ": \(Wording.word(vote)) \(vote == 1 ? "votes" : "vote") from here on." : "."
     let news = change.news(in: words)
     return say("", news.isEmpty ? "The members change" : Wording.join(news), rest)

@@ -66,7 +66,7 @@ extension EventKind {
     case .clock: return always.union(FieldKeys(.offset, .rate))
     case .stop: return always.union(FieldKeys(.reason, .code))
     case .transfer: return always.union(FieldKeys(.term))
-    case .membership: return always.union(FieldKeys(.learners, .index, .term))
+    case .membership: return always.union(FieldKeys(.learners, .outgoing, .index, .term))
     case .operation: return always.union(FieldKeys(.node, .function, .key, .value, .process))
     }
   }

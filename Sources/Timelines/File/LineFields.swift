@@ -29,6 +29,7 @@ struct LineDetails {
   var clock = ClockSetting()
   var voters: [NodeID] = []
   var learners: [NodeID] = []
+  var outgoing: [NodeID] = []
 
   /// Whether it says nothing that an event of any kind may say.
   var isEmpty: Bool { bounds == nil && group == nil && code == nil }

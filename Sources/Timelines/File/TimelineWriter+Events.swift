@@ -84,6 +84,7 @@ extension TimelineWriter {
   private mutating func putMembership(_ membership: Membership) {
     put(",\"voters\":", nodes: membership.voters)
     if !membership.learners.isEmpty { put(",\"learners\":", nodes: membership.learners) }
+    if !membership.outgoing.isEmpty { put(",\"outgoing\":", nodes: membership.outgoing) }
     put(",\"index\":", number: membership.index)
     put(term: membership.term)
   }

@@ -1,0 +1,23 @@
+/// What a dialect says of the notes with one code: steps of its protocol that no capability knows, such as a snapshot.
+///
+/// The text of such a note says what its node does, without the name: "installs the snapshot up to entry 8".
+public struct MilestoneWords: Hashable, Sendable {
+  /// Where a milestone is put into words.
+  public enum Telling: String, CaseIterable, Sendable {
+    /// It is only marked on its lane.
+    case never
+    /// Also beside the picture.
+    case remark
+    /// Also above it, unless something graver has happened.
+    case headline
+  }
+
+  /// That of the notes.
+  public var code: String
+  /// What stands at its mark; nil for the text of the note.
+  public var word: String?
+  /// Whether it is told, or only marked.
+  public var tells = Telling.remark
+  /// Whether a line joins its marks across the lanes, as those of one cut through a run.
+  public var isJoined = false
+}
