@@ -16,6 +16,11 @@ struct Registers: Hashable, Sendable {
   /// The answer to request `number`; nil before it is executed.
   func answer(to number: Int) -> String? { answers[number] }
 
+  /// How many values and answers it holds.
+  var count: Int { values.count + answers.count }
+
+  mutating func forgetAnswer(to number: Int) { answers[number] = nil }
+
   /// Executes the command unless the request with this number has been executed already. Returns the answer.
   mutating func apply(_ command: String, number: Int?) -> String {
     guard let number else { return execute(command) }

@@ -52,6 +52,20 @@ extension RunPlan {
     return range
   }
 
+  /// The value of a key that is a range of lengths of time or `off`, which is nil; any other key ends the program.
+  public func optionalRange(_ key: SettingKey) -> ClosedRange<Elapsed>? {
+    guard case .optionalElapsedRange(let range) = value(of: key) else {
+      preconditionFailure("\(key.name) is no range that can be off")
+    }
+    return range
+  }
+
+  /// The nodes that a key names, in lane order; any other key ends the program.
+  public func nodeIDs(_ key: SettingKey) -> [NodeID] {
+    guard case .nodes(let names) = value(of: key) else { preconditionFailure("\(key.name) names no nodes") }
+    return nodes.indices.filter { names.contains(nodes[$0]) }.map { NodeID($0) }
+  }
+
   /// The value of a key whose standard is a whole number; any other key ends the program.
   public func number(_ key: SettingKey) -> Int {
     guard case .integer(let number) = value(of: key) else { preconditionFailure("\(key.name) is no number") }
@@ -66,4 +80,16 @@ extension RunPlan {
 
   /// Whether a ``SettingKey/toggle(_:_:)`` is on.
   public func isOn(_ key: SettingKey) -> Bool { value(of: key) == .choice("on") }
+}
+
+extension RunPlan {
+  /// Puts `value` in the place of the key's standard: what is drawn or given for it still wins.
+  mutating func prefer(_ value: SettingValue, for key: SettingKey) {
+    if !settings.contains(where: { $0.key == key.name }) { settings.insert(Setting(key.name, value), at: 0) }
+  }
+
+  /// Whether the setting `flaws` has `word`.
+  func hasFlaw(_ word: String) -> Bool {
+    if case .words(let words)? = settings.last(where: { $0.key == "flaws" })?.value { words.contains(word) } else { false }
+  }
 }

@@ -146,7 +146,7 @@ extension DrawnRun {
 
   /// Instants of everything that is drawn on a lane or between lanes, messages left out.
   var drawnInstants: [Instant] {
-    bounds + changes
+    bounds + changes + facts.milestones.flatMap { [$0.at] + ($0.bounds.map { [$0.lowerBound, $0.upperBound] } ?? []) }
       + localEvents.compactMap { _, event in
         [.request, .response, .commit, .decide, .detect].contains(event.kind) ? event.time : nil
       }

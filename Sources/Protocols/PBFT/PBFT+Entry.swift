@@ -25,10 +25,8 @@ extension PBFT {
       settings: [patience, interval, clientRetry, .faulty, .lies(of: PBFT.self), flaws],
       scenarios: ["pbft", "pbft-lying-primary", "pbft-primary-crash"]
     ) { plan in
-      var retry: ClosedRange<Elapsed>?
-      if case .optionalElapsedRange(let given) = plan.value(of: clientRetry) { retry = given }
-      return plan.run(
-        PBFT.self, named: "pbft", Settings(plan), invariants: [Agreement<PBFT>()], clientRetry: retry,
+      plan.run(
+        PBFT.self, named: "pbft", Settings(plan), invariants: [Agreement<PBFT>()], clientRetry: plan.optionalRange(clientRetry),
         bindingLiars: false)
     }
     entry.mostLiars = { ($0 - 1) / 3 }

@@ -11,15 +11,14 @@ extension Raft {
 
   mutating func watchQuorum(_ turn: inout Turn<Message, Timer>) {
     heard = []
-    if settings.checkQuorum { turn.setTimer(.quorum, after: turn.random.draw(in: settings.electionTimeout)) }
+    guard settings.checkQuorum else { return }
+    turn.setTimer(.quorum, after: turn.random.draw(in: settings.service?.quorumCheck ?? settings.electionTimeout))
   }
 
   /// "A leader in Raft steps down if an election timeout elapses without a successful round of heartbeats to a majority
   /// of its cluster" (§6.2).
   mutating func checkQuorum(_ turn: inout Turn<Message, Timer>) {
-    if heard.count + 1 >= quorum { return watchQuorum(&turn) }
+    if isQuorum(heard + [me]) { return watchQuorum(&turn) }
     becomeFollower(Cause("heard no majority"), &turn)
-    turn.cancelTimer(.heartbeat)
-    resetElectionTimer(&turn)
   }
 }

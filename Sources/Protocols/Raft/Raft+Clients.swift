@@ -16,8 +16,13 @@ extension Raft {
     if let known = machine.answer(to: number) { return turn.tell(known, to: number) }
     // Asked again while at it: the answer is on its way.
     if unanswered.contains(number) { return }
-    unanswered.append(number)
-    append(Entry(term: stored.currentTerm, command: command, request: number), &turn)
+    if settings.service != nil, serve(command, number: number, &turn) { return }
+    propose(Entry(term: stored.currentTerm, command: command, request: number), &turn)
+  }
+
+  mutating func propose(_ entry: Entry, _ turn: inout Turn<Message, Timer>) {
+    if let request = entry.request { unanswered.append(request) }
+    append(entry, &turn)
     commitByCounting(&turn)
     broadcastAppendEntries(&turn)
   }

@@ -13,24 +13,29 @@ extension Raft {
   /// is committed with it, by Log Matching. Terms never fall along the log, so that it is enough to look at the highest
   /// N.
   mutating func commitByCounting(_ turn: inout Turn<Message, Timer>) {
-    let replicated = matchIndex.enumerated().map { $0.offset == Int(me.index) ? stored.log.count : $0.element }
-    let index = replicated.sorted(by: >)[quorum - 1]
+    let index = reachedByQuorum { $0 == me ? lastEntry.index : matchIndex[Int($0.index)] }
     guard index > commitIndex else { return }
     guard term(at: index) == stored.currentTerm || settings.flaws.contains(.commitsOldTerms) else { return }
     commit(upTo: index, &turn)
+    if settings.service != nil { attendToDuties(&turn) }
   }
 
   /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (Figure 2, All
   /// Servers).
   mutating func commit(upTo index: Int, _ turn: inout Turn<Message, Timer>) {
-    guard index > commitIndex else { return }
+    guard index > commitIndex, !isWitness else { return }
     commitIndex = index
     let last = entry(at: index)
     turn.recordCommit(upTo: index, term: last.term, value: last.command)
     while lastApplied < commitIndex {
       lastApplied += 1
       let applied = entry(at: lastApplied)
-      answer(applied.request, machine.apply(applied), &turn)
+      if settings.service == nil {
+        answer(applied.request, machine.apply(applied), &turn)
+      } else {
+        applyInSession(applied, &turn)
+      }
     }
+    compactIfDue(&turn)
   }
 }

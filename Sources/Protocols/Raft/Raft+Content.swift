@@ -20,6 +20,9 @@ extension Raft.Message {
       reply.refusal?.fill(&content, label)
     case .appendEntries(let request): request.fill(&content, label)
     case .appendEntriesReply(let reply): reply.fill(&content, label)
+    case .installSnapshot(let request): content.index = request.index
+    case .installSnapshotReply(let reply): content.index = reply.index
+    case .timeoutNow: return nil
     }
     return content
   }

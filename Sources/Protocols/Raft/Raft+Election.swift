@@ -6,7 +6,7 @@ import Timelines
 extension Raft {
   /// "To begin an election, a follower increments its current term and transitions to candidate state. It then votes
   /// for itself and issues RequestVote RPCs in parallel to each of the other servers in the cluster" (§5.2).
-  mutating func startElection(reason: String = "timeout", _ turn: inout Turn<Message, Timer>) {
+  mutating func startElection(reason: String = "timeout", isTransfer: Bool = false, _ turn: inout Turn<Message, Timer>) {
     stored.currentTerm = Term(Int(stored.currentTerm.number) + 1)
     stored.votedFor = me
     role = .candidate
@@ -15,12 +15,14 @@ extension Raft {
     record(Cause(reason), &turn)
     resetElectionTimer(&turn)
     let last = lastEntry
-    turn.broadcast(
-      .requestVote(RequestVote(term: stored.currentTerm, lastLogIndex: last.index, lastLogTerm: last.term)))
+    let request = RequestVote(
+      term: stored.currentTerm, lastLogIndex: last.index, lastLogTerm: last.term, isTransfer: isTransfer)
+    askVoters(.requestVote(request), &turn)
     becomeLeaderIfElected(&turn)
   }
 
   mutating func receive(_ request: RequestVote, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
+    if isDisruption(request, at: turn.now) { return }
     adopt(request.term, from: source, &turn)
     let refusal = reasonToRefuse(request, from: source)
     if refusal == nil {
@@ -68,7 +70,7 @@ extension Raft {
   /// "A candidate wins an election if it receives votes from a majority of the servers in the full cluster for the same
   /// term" (§5.2).
   mutating func becomeLeaderIfElected(by vote: MessageID? = nil, _ turn: inout Turn<Message, Timer>) {
-    guard role == .candidate, votes.count >= quorum else { return }
+    guard role == .candidate, isQuorum(votes) else { return }
     role = .leader
     leader = me
     record(Cause("majority", because: vote), &turn)
@@ -76,6 +78,7 @@ extension Raft {
     // "Volatile state on leaders: (Reinitialized after election)" (Figure 2).
     nextIndex = Array(repeating: lastEntry.index + 1, count: nodeCount)
     matchIndex = Array(repeating: 0, count: nodeCount)
+    if settings.service != nil { duties = Duties(nodes: nodeCount) }
     watchQuorum(&turn)
     appendNoOpIfAsked(&turn)
     broadcastHeartbeat(&turn)
@@ -86,18 +89,13 @@ extension Raft {
   /// The election timer is not reset by this: only a leader, which has none, sets one.
   mutating func adopt(_ term: Term, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
     guard stored.currentTerm < term else { return }
-    let led = role == .leader
     stored.currentTerm = term
     stored.votedFor = nil
     becomeFollower(Cause("higher term from", source, turn), &turn)
-    if led {
-      turn.cancelTimer(.heartbeat)
-      if settings.checkQuorum { turn.cancelTimer(.quorum) }
-      resetElectionTimer(&turn)
-    }
   }
 
   mutating func becomeFollower(_ cause: Cause, _ turn: inout Turn<Message, Timer>) {
+    let led = role == .leader
     role = .follower
     leader = nil
     votes = []
@@ -105,6 +103,11 @@ extension Raft {
     matchIndex = []
     unanswered = []
     record(cause, &turn)
+    guard led else { return }
+    turn.cancelTimer(.heartbeat)
+    if settings.checkQuorum { turn.cancelTimer(.quorum) }
+    resetElectionTimer(&turn)
+    if settings.service != nil { giveUpDuties(&turn) }
   }
 
   /// Timeouts are "chosen randomly from a fixed interval", and anew at every reset, so that split votes are rare and

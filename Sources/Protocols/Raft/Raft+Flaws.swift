@@ -19,10 +19,25 @@ extension Raft {
     /// Half of the nodes count as a majority, so that two quorums need not share a node.
     public static let halfQuorum = Flaws(rawValue: 32)
 
+    /// A leader answers reads from its own machine, and asks nobody whether it still leads.
+    static let readsAlone = Flaws(rawValue: 64)
+    /// A new leader answers reads before it has committed an entry of its own term.
+    static let readsEarly = Flaws(rawValue: 128)
+    /// A lease lasts twenty times as long as it may.
+    static let longLease = Flaws(rawValue: 256)
+    /// A command that is asked for twice is executed twice.
+    static let noSessions = Flaws(rawValue: 512)
+    /// A new leader changes the members before it has committed an entry of its own term: the bug of 2015.
+    static let changesEarly = Flaws(rawValue: 1_024)
+    /// Any configuration follows any other at once, without a joint one between them.
+    static let jumps = Flaws(rawValue: 2_048)
+
     /// Every flaw with its word in the setting `flaws`.
     static let words: [(word: String, flaw: Flaws)] = [
       ("forgetsVotes", .forgetsVotes), ("votesTwice", .votesTwice), ("ignoresLog", .ignoresLog),
       ("commitsOldTerms", .commitsOldTerms), ("forgetsEntries", .forgetsEntries), ("halfQuorum", .halfQuorum),
+      ("readsAlone", .readsAlone), ("readsEarly", .readsEarly), ("longLease", .longLease), ("noSessions", .noSessions),
+      ("changesEarly", .changesEarly), ("jumps", .jumps),
     ]
   }
 }

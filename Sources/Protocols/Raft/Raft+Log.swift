@@ -12,32 +12,39 @@ extension Raft {
     public var command: String
     /// The number of the client's request; nil for an entry that no client asked for.
     public var request: Int?
+    /// Who takes part from this entry on (§6); nil for all others.
+    var members: Membership?
   }
 
-  /// Index and term of the last log entry; 0 and 0 for an empty log.
-  var lastEntry: (index: Int, term: Term) { (stored.log.count, stored.log.last?.term ?? Term(0)) }
+  /// Index and term of the last entry that the snapshot stands for; 0 and 0 without one.
+  var base: (index: Int, term: Term) { stored.snapshot.map { ($0.index, $0.term) } ?? (0, Term(0)) }
 
-  /// The entry at `index`, which must be in the log.
-  func entry(at index: Int) -> Entry { stored.log[index - 1] }
+  /// Index and term of the last log entry.
+  var lastEntry: (index: Int, term: Term) { (base.index + stored.log.count, stored.log.last?.term ?? base.term) }
 
-  /// The term of the entry at `index`: 0 before the first entry, nil after the last.
+  /// The entry at `index`, which must be in the log and after the snapshot.
+  func entry(at index: Int) -> Entry { stored.log[index - base.index - 1] }
+
+  /// The term of the entry at `index`: 0 before the first entry; nil after the last, and where the snapshot has swallowed it.
   func term(at index: Int) -> Term? {
-    if index == 0 { return Term(0) }
-    return index <= stored.log.count ? stored.log[index - 1].term : nil
+    if index == base.index { return base.term }
+    return base.index < index && index <= lastEntry.index ? entry(at: index).term : nil
   }
 
-  /// The entries from `index` on; none when it is one past the end.
-  func entries(from index: Int) -> [Entry] { Array(stored.log[(index - 1)...]) }
+  /// The entries from `index` on, which lies after the snapshot; none when it is one past the end.
+  func entries(from index: Int) -> [Entry] { Array(stored.log[(index - base.index - 1)...]) }
 
   mutating func append(_ entry: Entry, _ turn: inout Turn<Message, Timer>) {
     stored.log.append(entry)
-    turn.recordAppend(index: stored.log.count, term: entry.term, value: entry.command)
+    turn.recordAppend(index: lastEntry.index, term: entry.term, value: entry.command)
+    if entry.members != nil { reconfigure(&turn) }
   }
 
   /// Removes the entries from `index` on.
   mutating func truncate(from index: Int, _ turn: inout Turn<Message, Timer>) {
     turn.recordTruncate(from: index, term: entry(at: index).term)
-    stored.log.removeSubrange((index - 1)...)
+    stored.log.removeSubrange((index - base.index - 1)...)
+    reconfigure(&turn)
   }
 
   /// A candidate asks while it writes its own vote: if it crashes before that is on disk, so does its candidacy (Ongaro 2014, §10.2.1, for
@@ -46,9 +53,13 @@ extension Raft {
 
   public static func recordLoss(of lost: Persistent, keeping kept: Persistent, _ turn: inout Turn<Message, Timer>) {
     // What was lost may have overwritten entries, which are back now.
-    let common = zip(lost.log, kept.log).prefix { $0 == $1 }.count
-    if common < lost.log.count { turn.recordTruncate(from: common + 1, term: lost.log[common].term) }
-    for (index, entry) in kept.log.enumerated().dropFirst(common) {
+    recordChange(from: lost.history, to: kept.history, &turn)
+  }
+
+  static func recordChange(from old: [Entry], to new: [Entry], _ turn: inout Turn<Message, Timer>) {
+    let common = zip(old, new).prefix { $0 == $1 }.count
+    if common < old.count { turn.recordTruncate(from: common + 1, term: old[common].term) }
+    for (index, entry) in new.enumerated().dropFirst(common) {
       turn.recordAppend(index: index + 1, term: entry.term, value: entry.command)
     }
   }

@@ -16,6 +16,12 @@ extension Raft {
     case appendEntries(AppendEntries)
     /// How far the follower's log agrees with the leader's, or why it took nothing.
     case appendEntriesReply(AppendEntriesReply)
+    /// A chunk of the leader's snapshot, for a follower that lacks entries which are gone (§7).
+    case installSnapshot(InstallSnapshot)
+    /// Which chunk the follower wants next. The last one is answered as entries are.
+    case installSnapshotReply(InstallSnapshotReply)
+    /// The leader of this term wants its target to stand at once (dissertation §3.10).
+    case timeoutNow(Term)
   }
 
   /// Whether its target would vote for its sender in the term after this one.
@@ -46,6 +52,8 @@ extension Raft {
     public var lastLogIndex: Int
     /// Term of that entry; 0 when its log is empty.
     public var lastLogTerm: Term
+    /// The leader has told the candidate to stand, so that it is no disruption.
+    var isTransfer = false
   }
 
   /// The answer to a request for a vote. It counts only in the term in which it was given.
@@ -82,6 +90,8 @@ extension Raft {
     public var entries: [Entry]
     /// The leader's commitIndex.
     public var leaderCommit: Int
+    /// Only where reads bypass the log.
+    var probe: Probe?
   }
 
   /// The answer to AppendEntries, from which the leader learns what to send next.
@@ -92,6 +102,8 @@ extension Raft {
     public var outcome: Outcome
     /// The request had no entries.
     public var isHeartbeat: Bool
+    /// That of the request.
+    var probe: Probe?
 
     /// The term is checked first, then the log (Figure 2, AppendEntries).
     public enum Outcome: Hashable, Sendable {
@@ -128,6 +140,9 @@ extension Raft.Message: MessagePayload {
     MessageKind("PreVote", class: .ask),
     MessageKind("PreVote reply", class: .yes),
     MessageKind("PreVote reply", class: .no),
+    MessageKind("InstallSnapshot", class: .append),
+    MessageKind("InstallSnapshot reply", class: .ok),
+    MessageKind("TimeoutNow", class: .other),
   ]
 
   public var kind: Int {
@@ -138,6 +153,9 @@ extension Raft.Message: MessagePayload {
     case .appendEntriesReply(let reply): (reply.isHeartbeat ? 4 : 7) + (reply.isSuccess ? 0 : 1)
     case .preVote: 9
     case .preVoteReply(let reply): reply.refusal == nil ? 10 : 11
+    case .installSnapshot: 12
+    case .installSnapshotReply: 13
+    case .timeoutNow: 14
     }
   }
 
@@ -149,6 +167,9 @@ extension Raft.Message: MessagePayload {
     case .requestVoteReply(let reply): reply.term
     case .appendEntries(let request): request.term
     case .appendEntriesReply(let reply): reply.term
+    case .installSnapshot(let request): request.term
+    case .installSnapshotReply(let reply): reply.term
+    case .timeoutNow(let term): term
     }
   }
 
@@ -164,7 +185,8 @@ extension Raft.Message: MessagePayload {
       case .stale: "stale term"
       case .mismatch(let mismatch): "log mismatch at \(mismatch.prevLogIndex)"
       }
-    case .requestVote: ""
+    case .installSnapshot(let request): "chunk \(request.chunk + 1) of \(request.chunks)"
+    case .requestVote, .installSnapshotReply, .timeoutNow: ""
     }
   }
 }

@@ -14,7 +14,7 @@ extension Raft {
     record(Cause("timeout"), &turn)
     resetElectionTimer(&turn)
     let last = lastEntry
-    turn.broadcast(.preVote(PreVote(term: stored.currentTerm, lastLogIndex: last.index, lastLogTerm: last.term)))
+    askVoters(.preVote(PreVote(term: stored.currentTerm, lastLogIndex: last.index, lastLogTerm: last.term)), &turn)
     startElectionIfPreElected(&turn)
   }
 
@@ -48,6 +48,6 @@ extension Raft {
   }
 
   private mutating func startElectionIfPreElected(_ turn: inout Turn<Message, Timer>) {
-    if votes.count >= quorum { startElection(reason: "pre-votes of a majority", &turn) }
+    if isQuorum(votes) { startElection(reason: "pre-votes of a majority", &turn) }
   }
 }

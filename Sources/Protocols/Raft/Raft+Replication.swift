@@ -7,21 +7,23 @@ extension Raft {
   // MARK: The leader
 
   func broadcastAppendEntries(_ turn: inout Turn<Message, Timer>) {
-    for peer in turn.peers { sendAppendEntries(to: peer, &turn) }
+    guard role == .leader else { return }
+    for peer in turn.peers where isServed(peer) { sendAppendEntries(to: peer, &turn) }
   }
 
   /// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex"
   /// (Figure 2, Leaders); a heartbeat if there are none.
   func sendAppendEntries(to peer: NodeID, _ turn: inout Turn<Message, Timer>) {
     let next = nextIndex[Int(peer.index)]
+    if next <= base.index { return sendSnapshot(to: peer, &turn) }
     guard let previous = term(at: next - 1) else {
-      preconditionFailure("nextIndex \(next) for node \(peer.index) is beyond a log of \(stored.log.count)")
+      preconditionFailure("nextIndex \(next) for node \(peer.index) is beyond a log of \(lastEntry.index)")
     }
     turn.send(
       .appendEntries(
         AppendEntries(
-          term: stored.currentTerm, prevLogIndex: next - 1, prevLogTerm: previous, entries: entries(from: next),
-          leaderCommit: commitIndex)),
+          term: stored.currentTerm, prevLogIndex: next - 1, prevLogTerm: previous, entries: fit(entries(from: next), for: peer),
+          leaderCommit: commitIndex, probe: probe(at: turn.now))),
       to: peer)
   }
 
@@ -29,11 +31,13 @@ extension Raft {
     adopt(reply.term, from: source, &turn)
     guard role == .leader, reply.term == stored.currentTerm else { return }
     noteHeard(source)
+    if let probe = reply.probe { duties.confirm(probe, by: source) }
     switch reply.outcome {
     case .stale: break
     case .success(let index): noteReplicated(upTo: index, on: source, &turn)
     case .mismatch(let mismatch): backOff(from: mismatch, for: source, &turn)
     }
+    if settings.service != nil { attendToDuties(&turn) }
   }
 
   /// "If successful: update nextIndex and matchIndex for follower" (Figure 2, Leaders). Answers may arrive twice and out
@@ -71,16 +75,7 @@ extension Raft {
     guard request.term == stored.currentTerm else {
       return reply(.stale(request.term), to: request, from: source, &turn)
     }
-    // "If the leader's term (included in its RPC) is at least as large as the candidate's current term, then the
-    // candidate recognizes the leader as legitimate and returns to follower state" (§5.2). Two leaders of one term can
-    // meet only when Election Safety is broken.
-    if role == .candidate || role == .preCandidate {
-      becomeFollower(Cause("heard leader", source, turn), &turn)
-    }
-    guard role == .follower else { return }
-    leader = source
-    heardLeaderAt = turn.now
-    resetElectionTimer(&turn)
+    guard follow(source, &turn) else { return }
     // 2. "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm".
     if let mismatch = mismatch(with: request) { return reply(.mismatch(mismatch), to: request, from: source, &turn) }
     adopt(request.entries, after: request.prevLogIndex, &turn)
@@ -90,23 +85,39 @@ extension Raft {
     reply(.success(matchIndex: lastNew), to: request, from: source, &turn)
   }
 
+  /// "If the leader's term (included in its RPC) is at least as large as the candidate's current term, then the
+  /// candidate recognizes the leader as legitimate and returns to follower state" (§5.2). False on a leader: two of one
+  /// term can meet only when Election Safety is broken.
+  mutating func follow(_ source: NodeID, _ turn: inout Turn<Message, Timer>) -> Bool {
+    if role == .candidate || role == .preCandidate {
+      becomeFollower(Cause("heard leader", source, turn), &turn)
+    }
+    guard role == .follower else { return false }
+    leader = source
+    heardLeaderAt = turn.now
+    resetElectionTimer(&turn)
+    return true
+  }
+
   private func reply(
     _ outcome: AppendEntriesReply.Outcome, to request: AppendEntries, from source: NodeID,
     _ turn: inout Turn<Message, Timer>
   ) {
-    turn.send(
-      .appendEntriesReply(
-        AppendEntriesReply(term: stored.currentTerm, outcome: outcome, isHeartbeat: request.entries.isEmpty)),
-      to: source)
+    // The same node may lead the newer term by now, and must not take this for a confirmation of that.
+    let probe = request.term == stored.currentTerm ? request.probe : nil
+    let reply = AppendEntriesReply(
+      term: stored.currentTerm, outcome: outcome, isHeartbeat: request.entries.isEmpty, probe: probe)
+    turn.send(.appendEntriesReply(reply), to: source)
   }
 
   /// The consistency check (§5.3); nil when it succeeds.
   private func mismatch(with request: AppendEntries) -> Mismatch? {
     let found = term(at: request.prevLogIndex)
-    if found == request.prevLogTerm { return nil }
-    guard let found else { return Mismatch(prevLogIndex: request.prevLogIndex, retryIndex: stored.log.count + 1) }
+    // What a snapshot stands for is committed, and so the same in every leader's log.
+    if found == request.prevLogTerm || request.prevLogIndex < base.index { return nil }
+    guard let found else { return Mismatch(prevLogIndex: request.prevLogIndex, retryIndex: lastEntry.index + 1) }
     let firstOfTerm = stored.log.firstIndex { $0.term == found } ?? 0
-    return Mismatch(prevLogIndex: request.prevLogIndex, retryIndex: firstOfTerm + 1)
+    return Mismatch(prevLogIndex: request.prevLogIndex, retryIndex: base.index + firstOfTerm + 1)
   }
 
   /// 3. "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and
@@ -115,6 +126,7 @@ extension Raft {
   private mutating func adopt(_ entries: [Entry], after previous: Int, _ turn: inout Turn<Message, Timer>) {
     for (offset, entry) in entries.enumerated() {
       let index = previous + 1 + offset
+      if index <= base.index { continue }
       if let existing = term(at: index) {
         if existing == entry.term { continue }
         truncate(from: index, &turn)

@@ -39,14 +39,12 @@ extension Raft {
   /// Runs `plan` with the five invariants checked after every step.
   @Sendable
   static func run(_ plan: RunPlan) -> Timeline {
-    var retry: ClosedRange<Elapsed>?
-    if case .optionalElapsedRange(let range) = plan.value(of: clientRetry) { retry = range }
-    return plan.run(Raft.self, named: "raft", Settings(plan), invariants: invariants(), clientRetry: retry)
+    plan.run(Raft.self, named: "raft", Settings(plan), invariants: invariants(), clientRetry: plan.optionalRange(clientRetry))
   }
 }
 
 extension Raft.Settings {
-  fileprivate init(_ plan: RunPlan) {
+  init(_ plan: RunPlan) {
     self.init()
     electionTimeout = plan.range(Raft.electionTimeout)
     heartbeat = plan.elapsed(Raft.heartbeat)
@@ -58,9 +56,7 @@ extension Raft.Settings {
     preVote = plan.isOn(Raft.preVote)
     checkQuorum = plan.isOn(Raft.checkQuorum)
     noOp = plan.isOn(Raft.noOp)
-    if case .words(let words) = plan.value(of: Raft.flaws) {
-      for (word, flaw) in Raft.Flaws.words where words.contains(word) { flaws.insert(flaw) }
-    }
+    for (word, flaw) in Raft.Flaws.words where plan.words(Raft.flaws).contains(word) { flaws.insert(flaw) }
   }
 
   /// A story that begins in the middle, such as Figure 7: entries without a command, which are known by index and term.

@@ -20,6 +20,8 @@ extension Raft {
     public var noOp: Bool
     /// Mistakes built into the program; none, unless an invariant is to be seen to fail.
     public var flaws: Flaws
+    /// What a service needs beside the basic algorithm; nil for that alone.
+    var service: Service?
     /// By node: what stable storage holds at the start of the run, for tests that begin in the middle of a story.
     var initial: [Persistent] = []
 

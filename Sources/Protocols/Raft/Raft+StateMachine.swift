@@ -4,7 +4,11 @@ extension Raft {
   /// `x=1` sets x; `x+=1` adds to it, so that a command that took effect twice would show; `get x` reads it; any other command has no
   /// effect and is its own answer.
   public struct StateMachine: Hashable, Sendable {
-    private var registers = Registers()
+    var registers = Registers()
+    /// The requests whose answers are kept, the oldest first; only where sessions expire.
+    var sessions: [Int] = []
+    /// No request up to this number is executed any more unless its answer is kept: it may have been before.
+    var expired = 0
 
     /// The value of `name`; nil before it is set.
     public func value(of name: String) -> Int? { registers.value(of: name) }

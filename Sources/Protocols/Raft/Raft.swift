@@ -17,8 +17,8 @@ public import Timelines
 /// goes on leading its old term until it hears of a newer one. Nodes that lie are outside its model.
 ///
 /// Each file next to this one is a topic of the paper. Options beyond the basic algorithm are off unless a setting asks
-/// for them. Snapshots (§7) would change `Raft+Log.swift`, through which all else reads the log; changes of membership
-/// (§6) would change `quorum`.
+/// for them. What a service needs beside that (reads, sessions, changes of the members, snapshots, handing over) lies in
+/// `Service/`, and is there only with ``Settings/service``.
 public struct Raft: NodeProgram {
   // MARK: Persistent state on all servers (Figure 2)
 
@@ -28,8 +28,10 @@ public struct Raft: NodeProgram {
     public internal(set) var currentTerm = Term(0)
     /// Whom this node gave its vote in `currentTerm`; nil if nobody. Within a term it changes only once, from nil.
     public internal(set) var votedFor: NodeID?
-    /// The log; the entry with index 1 comes first. Terms never fall from one entry to the next.
+    /// The log after the snapshot; without one, the entry with index 1 comes first. Terms never fall from one entry to the next.
     public internal(set) var log: [Entry] = []
+    /// What has taken the place of the first entries (§7).
+    var snapshot: Snapshot?
   }
 
   /// What a crash leaves; ``persistent`` is the same unless a flaw forgets something.
@@ -55,6 +57,9 @@ public struct Raft: NodeProgram {
   /// Who has answered since the last look; see `Raft+CheckQuorum.swift`.
   var heard: [NodeID] = []
 
+  /// What it keeps for reads, snapshots and handing over; see `Service/`.
+  var duties = Duties()
+
   // MARK: Roles
 
   /// Follower at every start. A candidate has voted for itself in `currentTerm`; a leader has the votes of a majority.
@@ -71,6 +76,11 @@ public struct Raft: NodeProgram {
   /// Whether an election timeout has been drawn since the start of the run; the first one may be given by the settings.
   var hasDrawnTimeout = false
 
+  /// The latest configuration in the log, committed or not (§6); nil where all nodes vote for ever.
+  var configuration: Configuration?
+  /// What invariants want to know of clients, since this node started. The program never reads it.
+  var deeds: [Deed] = []
+
   let me: NodeID
   let nodeCount: Int
   let settings: Settings
@@ -83,6 +93,8 @@ public struct Raft: NodeProgram {
     case heartbeat
     /// Runs on leaders that check their quorum.
     case quorum
+    /// Runs on a leader that hands over.
+    case transfer
   }
 
   public init(node: NodeID, of count: Int, settings: Settings, persistent: Persistent?) {
@@ -93,6 +105,8 @@ public struct Raft: NodeProgram {
     let initial = settings.initial.indices.contains(index) ? settings.initial[index] : Persistent()
     stored = persistent ?? initial
     isRestarted = persistent != nil
+    if let snapshot = stored.snapshot { restore(snapshot) }
+    configuration = configuration(at: lastEntry.index)
   }
 
   public var persistent: Persistent {
@@ -102,30 +116,32 @@ public struct Raft: NodeProgram {
     return kept
   }
 
-  /// How many nodes are a majority.
-  var quorum: Int { settings.flaws.contains(.halfQuorum) ? max(nodeCount / 2, 1) : nodeCount / 2 + 1 }
-
   // MARK: Events
 
   public static func reading(_ command: String) -> ClientCommand? { ClientCommand(assignment: command) }
 
   public mutating func start(_ turn: inout Turn<Message, Timer>) {
     record(Cause(isRestarted ? "restart" : "start"), &turn)
+    recordConfiguration(&turn)
+    // It may have helped a leader to a lease a moment before it crashed.
+    if isRestarted, settings.service?.reads == .lease { heardLeaderAt = turn.now }
     if !isRestarted {
       recordStorage(&turn)
     } else if settings.flaws.contains(.forgetsEntries) {
-      turn.recordTruncate(from: stored.log.count + 1, term: stored.currentTerm)
+      turn.recordTruncate(from: lastEntry.index + 1, term: stored.currentTerm)
     }
     resetElectionTimer(&turn)
   }
 
   public mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
     switch timer {
+    case .election where !mayStand: resetElectionTimer(&turn)
     case .election:
       turn.recordTimerFired("election timeout")
       if settings.preVote { startPreVote(&turn) } else { startElection(&turn) }
     case .heartbeat: broadcastHeartbeat(&turn)
     case .quorum: checkQuorum(&turn)
+    case .transfer: duties.successor = nil
     }
   }
 
@@ -138,6 +154,9 @@ public struct Raft: NodeProgram {
     case .requestVoteReply(let reply): receive(reply, from: source, &turn)
     case .appendEntries(let request): receive(request, from: source, &turn)
     case .appendEntriesReply(let reply): receive(reply, from: source, &turn)
+    case .installSnapshot(let request): receive(request, from: source, &turn)
+    case .installSnapshotReply(let reply): receive(reply, from: source, &turn)
+    case .timeoutNow(let term): receiveTimeoutNow(term, from: source, &turn)
     }
   }
 }

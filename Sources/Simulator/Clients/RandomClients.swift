@@ -13,4 +13,15 @@ public enum RandomClients {
       return Directive(.at(.zero + stream.draw(in: .zero...duration)), .request(command, to: node))
     }
   }
+
+  /// Reads that may be stale: up to fifteen at any node, and one at each of the first leaders that is new.
+  public static func reads(nodes: [String], duration: Elapsed, _ stream: inout Prng) -> [Directive] {
+    let anywhere = (0..<stream.draw(below: 16)).map { _ in
+      let node = NodeReference.named(nodes[stream.draw(below: nodes.count)])
+      let command = stream.happens(Chance(1, outOf: 2)) ? "get x" : "get y"
+      return Directive(.at(.zero + stream.draw(in: .zero...duration)), .request(command, to: node))
+    }
+    return anywhere
+      + (2...4).map { Directive(.when(.becomes(.leader, occurrence: $0), after: .microseconds(50)), .request("get x", to: .leader)) }
+  }
 }

@@ -18,7 +18,7 @@ public struct LeaderAppendOnly: Invariant {
     while ledTerms.count <= index { ledTerms.append(nil) }
     let term = programs[index].role == .leader ? programs[index].stored.currentTerm : nil
     defer { ledTerms[index] = term }
-    guard let change = logs.update(index, to: programs[index].stored.log), let term, ledTerms[index] == term,
+    guard let change = logs.update(index, to: programs[index].stored.history), let term, ledTerms[index] == term,
       change.firstChange < change.before.count
     else { return nil }
     return "\(names[index]) leads \(term) and changed its entry \(change.firstChange + 1)"

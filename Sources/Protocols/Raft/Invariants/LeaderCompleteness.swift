@@ -40,7 +40,7 @@ public struct LeaderCompleteness: Invariant {
       return nil
     }
     let term = programs[index].stored.currentTerm
-    let log = programs[index].stored.log
+    let log = programs[index].stored.history
     var found: String?
     if ledTerms[index] != term {
       ledTerms[index] = term

@@ -29,7 +29,9 @@ public struct LogMatching: Invariant {
   public init() {}
 
   public mutating func check(_ programs: [Raft], changed node: NodeID, names: [String]) -> String? {
-    let log = programs[Int(node.index)].stored.log
+    // It has terms without commands.
+    if programs[Int(node.index)].isWitness { return nil }
+    let log = programs[Int(node.index)].stored.history
     guard let change = logs.update(Int(node.index), to: log) else { return nil }
     var found: String?
     for index in log.indices.dropFirst(change.firstChange) {

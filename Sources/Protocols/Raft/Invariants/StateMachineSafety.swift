@@ -27,8 +27,8 @@ public struct StateMachineSafety: Invariant {
     // After a crash a node applies its log from the beginning.
     let first = min(counts[index], applied)
     counts[index] = applied
-    if first == applied { return nil }
-    let log = programs[index].stored.log
+    if first == applied || programs[index].isWitness { return nil }
+    let log = programs[index].stored.history
     var found: String?
     for position in first..<applied {
       guard position < applications.count else {
