@@ -11,6 +11,9 @@ public struct Liveness: Sendable {
   /// Whether it sends nothing twice, so that the promise holds only where messages are late and never lost.
   public var needsEveryMessage = false
 
+  /// Whether its nodes have no disk, so that no more of them may ever crash than it can spare.
+  public var isDiskless = false
+
   /// A promise that holds with any majority, whatever was lost.
   public init(failure: String, isKept: @escaping @Sendable (_ run: Timeline, _ nodes: [NodeID]) -> Bool) {
     self.failure = failure

@@ -7,7 +7,8 @@ public enum ProtocolCatalog {
     Raft.entry, Raft.Service.entry, Paxos.entry, MultiPaxos.entry, TwoPhaseCommit.entry, Gossip.entry, Store.entry, AttestedGossip.entry,
     Bully.entry, ChangRoberts.entry, ReliableBroadcast.entry, Generals.entry, PBFT.entry, BenOr.entry,
     QuorumStore.entry,
-    Nakamoto.entry, OmegaPaxos.entry,
+    Nakamoto.entry, OmegaPaxos.entry, Zab.entry, Viewstamped.entry, ThreePhaseCommit.entry, PaxosCommit.entry,
+    FlexiblePaxos.entry, FastPaxos.entry,
   ]
 
   private static let added = Mutex<[ProtocolEntry]>([])

@@ -24,9 +24,12 @@ public enum Recovery {
     let losesMessages = entry.liveness?.needsEveryMessage != true
     plan.network = calming(plan.network, losesMessages: losesMessages)
     plan.directives.removeAll { !belongsToStorm($0, losesMessages: losesMessages) }
-    plan.directives += mending(plan, spare: entry.liveness?.spare(plan.nodes.count) ?? 0).map {
-      Directive(.at(calm), $0)
+    let spare = entry.liveness?.spare(plan.nodes.count) ?? 0
+    let mortal = (entry.liveness?.isDiskless == true ? plan.nodes.prefix(spare) : plan.nodes[...]).map(NodeReference.named)
+    plan.directives.removeAll { directive in
+      if case .crash(let node) = directive.action { mortal.count < plan.nodes.count && !mortal.contains(node) } else { false }
     }
+    plan.directives += mending(plan, spare: spare, of: mortal).map { Directive(.at(calm), $0) }
     plan.directives += plan.nodes.enumerated().map { place, node in
       Directive(.at(calm + .seconds(5) + .milliseconds(100) * Int64(place)), .request(command, to: .named(node)))
     }
@@ -68,14 +71,15 @@ public enum Recovery {
     }
   }
 
-  /// All is put right, but that up to `spare` nodes, less the liars, are down for good.
-  private static func mending(_ plan: RunPlan, spare: Int) -> [Action] {
+  /// All is put right, but that up to `spare` of the `mortal` nodes, less the liars, are down for good.
+  private static func mending(_ plan: RunPlan, spare: Int, of mortal: [NodeReference]) -> [Action] {
     var stream = Prng(seed: plan.seed, component: .faults)
-    var nodes = plan.nodes.map { NodeReference.named($0) }
+    var mortal = mortal
     let lost = (0..<stream.draw(below: max(0, spare - plan.lies.count) + 1)).map { _ in
-      Action.crash(nodes.remove(at: stream.draw(below: nodes.count)))
+      mortal.remove(at: stream.draw(below: mortal.count))
     }
-    return [.heal] + lost
-      + nodes.flatMap { [.setDisk($0, .sound), .restart($0), .resume($0), .setClockRate($0, .exact)] }
+    let others = plan.nodes.map(NodeReference.named).filter { !lost.contains($0) }
+    return [.heal] + lost.map(Action.crash)
+      + others.flatMap { [.setDisk($0, .sound), .restart($0), .resume($0), .setClockRate($0, .exact)] }
   }
 }

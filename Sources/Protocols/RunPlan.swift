@@ -88,6 +88,17 @@ extension RunPlan {
     if !settings.contains(where: { $0.key == key.name }) { settings.insert(Setting(key.name, value), at: 0) }
   }
 
+  /// Takes out all that loses or doubles a message, or makes a node forget: delays, pauses and wrong clocks remain.
+  mutating func loseNothing() {
+    (network.loss, network.duplication, network.bursts, network.queue) = (.never, .never, nil, nil)
+    directives.removeAll { directive in
+      switch directive.action {
+      case .crash, .partition, .setDisk, .wipe: true
+      default: false
+      }
+    }
+  }
+
   /// Whether the setting `flaws` has `word`.
   func hasFlaw(_ word: String) -> Bool {
     if case .words(let words)? = settings.last(where: { $0.key == "flaws" })?.value { words.contains(word) } else { false }

@@ -80,14 +80,14 @@ extension Turn {
   }
 
   /// Records a step that the protocol's dialect names under `milestones` by `code`. `text` says what this node does, without its name:
-  /// "installs a snapshot"; what follows a colon may be left out of headlines. `key` is what it is about, and `doubt` how far the true
-  /// time may lie from this instant for all that the node knows, before it and after it.
+  /// "installs a snapshot"; what follows a colon may be left out of headlines. `key` is what it is about, and `time` what
+  /// time the node knows it to be, at the earliest and at the latest; if it is wrong about that, no bounds are recorded.
   public mutating func recordMilestone(
-    _ code: String, _ text: String, key: String? = nil, doubt: (before: Elapsed, after: Elapsed)? = nil
+    _ code: String, _ text: String, key: String? = nil, time known: ClosedRange<Instant>? = nil
   ) {
     if isTrial { return }
     timeline.recordNote(text, code: code, key: key, at: time, node: node)
-    if let doubt { timeline.setBoundsOfLastEvent(max(.zero, time - doubt.before)...(time + doubt.after)) }
+    if let known, known.contains(time) { timeline.setBoundsOfLastEvent(max(.zero, known.lowerBound)...known.upperBound) }
   }
 
   /// Records who takes part, as this node has it from now on.

@@ -17,6 +17,15 @@ public protocol Deciding: NodeProgram {
   var lastRequest: String? { get }
 }
 
+extension Deciding {
+  /// None, for a program without ballots.
+  public var slotCount: Int { 0 }
+  /// Nil, for a program without ballots.
+  public func acceptance(in slot: Int) -> Paxos.Acceptance? { nil }
+  /// Nil, for a program whose decisions need not have been asked for.
+  public var lastRequest: String? { nil }
+}
+
 extension Paxos: Deciding {
   public static var isSingleDecree: Bool { true }
   public var decidedCount: Int { stored.decided == nil ? 0 : 1 }

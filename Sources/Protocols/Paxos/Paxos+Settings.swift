@@ -14,6 +14,9 @@ extension Paxos {
     public var tellsLearners: Bool
     /// Mistakes built into the program; none, unless an invariant is to be seen to fail.
     public var flaws: PaxosFlaws
+    /// How many have to promise and how many to accept, where that is not a majority each (Flexible Paxos).
+    var promises: Int?
+    var acceptances: Int?
 
     /// What is left out is what the protocol's settings have as their standard.
     public init(

@@ -103,7 +103,9 @@ public struct Paxos: NodeProgram {
   }
 
   /// How many nodes are a majority, so that any two quorums share one.
-  var quorum: Int { settings.flaws.contains(.halfIsEnough) ? max(1, nodeCount / 2) : nodeCount / 2 + 1 }
+  private var majority: Int { settings.flaws.contains(.halfIsEnough) ? max(1, nodeCount / 2) : nodeCount / 2 + 1 }
+  /// How many have to promise, and how many to accept.
+  var quorums: (promises: Int, acceptances: Int) { (settings.promises ?? majority, settings.acceptances ?? majority) }
 
   // MARK: Events
 
@@ -127,7 +129,7 @@ public struct Paxos: NodeProgram {
     switch timer {
     case .timeout:
       turn.recordTimerFired("ballot timeout")
-      abandon(Cause("no majority in time"), &turn)
+      abandon(Cause(settings.promises == nil ? "no majority in time" : "no quorum in time"), &turn)
     case .backoff:
       turn.recordTimerFired("back-off")
       prepare(Cause("back-off is over"), &turn)

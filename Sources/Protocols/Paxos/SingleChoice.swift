@@ -14,6 +14,7 @@ public struct SingleChoice<Program: Deciding>: Invariant {
     var nodes: [NodeID]
   }
 
+  private let quorum: Int?
   private var tallies: [[Tally]] = []
   /// The first acceptance by a majority in each slot.
   private var chosen: [Paxos.Acceptance?] = []
@@ -21,7 +22,10 @@ public struct SingleChoice<Program: Deciding>: Invariant {
   private var settled: [Int] = []
 
   /// Begins with nothing accepted; every run needs one of its own.
-  public init() {}
+  public init() { quorum = nil }
+
+  /// Where a value is chosen once so many have accepted it.
+  init(quorum: Int) { self.quorum = quorum }
 
   public mutating func check(_ programs: [Program], changed node: NodeID, names: [String]) -> String? {
     if settled.isEmpty { settled = programs.map { _ in 0 } }
@@ -31,7 +35,7 @@ public struct SingleChoice<Program: Deciding>: Invariant {
     settled[Int(node.index)] = min(settled[Int(node.index)], program.slotCount)
     for slot in settled[Int(node.index)]..<program.slotCount {
       guard let accepted = program.acceptance(in: slot + 1),
-        count(accepted, in: slot, by: node) == programs.count / 2 + 1
+        count(accepted, in: slot, by: node) == quorum ?? programs.count / 2 + 1
       else { continue }
       guard let before = chosen[slot] else {
         chosen[slot] = accepted

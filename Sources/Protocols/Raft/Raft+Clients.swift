@@ -8,11 +8,7 @@ extension Raft {
   /// information about the most recent leader it has heard from" (§8). "If command received from client: append entry to
   /// local log, respond after entry applied to state machine" (Figure 2, Leaders).
   public mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
-    guard role == .leader else {
-      let text = leader.map { "\(turn.name($0)) leads" } ?? "no leader known"
-      let code = leader == nil ? "no-leader-known" : "not-leader"
-      return turn.respond(text, to: number, succeeded: false, code: code, leader: leader)
-    }
+    guard role == .leader else { return turn.refer(number, to: leader) }
     if let known = machine.answer(to: number) { return turn.tell(known, to: number) }
     // Asked again while at it: the answer is on its way.
     if unanswered.contains(number) { return }

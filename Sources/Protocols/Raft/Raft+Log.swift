@@ -57,11 +57,7 @@ extension Raft {
   }
 
   static func recordChange(from old: [Entry], to new: [Entry], _ turn: inout Turn<Message, Timer>) {
-    let common = zip(old, new).prefix { $0 == $1 }.count
-    if common < old.count { turn.recordTruncate(from: common + 1, term: old[common].term) }
-    for (index, entry) in new.enumerated().dropFirst(common) {
-      turn.recordAppend(index: index + 1, term: entry.term, value: entry.command)
-    }
+    turn.recordChange(from: old, to: new) { ($0.term, $0.command) }
   }
 
   /// Records the entries that the settings gave the log.

@@ -1,0 +1,21 @@
+# Fast Paxos (Lamport 2006): every node counts who has accepted what. Ballot 0 is the fast one.
+dialect: fast-paxos
+title: Fast Paxos
+words:
+  era: {one: ballot, many: ballots, short: b, prose: word}
+capabilities:
+  election: false
+  log: false
+  witnesses: {counts: accepted}
+strip: {question: quorum, nobody: none, asks: quorum}
+milestones:
+  collision: {word: collision, tells: headline}
+  fast: {word: fast, tells: headline}
+rules:
+  - one decision
+  - decisions were asked for
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded

@@ -1,0 +1,17 @@
+# Paxos Commit (Gray and Lamport 2006, §4). There is no one manager whom all wait for, so that it is not told as a `transaction`.
+dialect: paxos-commit
+title: Paxos Commit
+words:
+  era: {one: ballot, many: ballots, short: b, prose: word}
+capabilities: {election: false, log: false}
+strip: none
+milestones:
+  terminates: {word: ends it, tells: headline}
+  takes-over: takes over
+rules:
+  - one decision
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded

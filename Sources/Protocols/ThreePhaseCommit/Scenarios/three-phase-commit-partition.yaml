@@ -1,0 +1,14 @@
+# B is cut off while it is uncertain. Each side takes the other for crashed, and does what would then be right.
+title: A cut breaks three-phase commit
+summary: one side of a cut commits and the other aborts
+protocol: three-phase-commit
+nodes: [TM, A, B]
+seed: 7
+duration: 1s
+events:
+  - {at: 10ms, propose: transfer, to: TM}
+  - {when: 2nd preCommit is sent, after: 1ms, partition: [[TM, A], [B]]}
+  - {when: a node decides (3rd), after: 20ms, stop: run}
+expect:
+  - decide commit on A
+  - decide abort on B

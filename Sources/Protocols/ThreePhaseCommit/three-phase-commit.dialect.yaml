@@ -1,0 +1,34 @@
+# Three-phase commit (Skeen 1981). There is no one manager whom all wait for, so that it is not told as a `transaction`.
+dialect: three-phase-commit
+title: Three-phase commit
+capabilities: {election: false, log: false}
+strip: none
+milestones:
+  terminates: {word: ends it, tells: headline}
+  takes-over: takes over
+machine:
+  stored: true
+  states:
+    - {state: working, look: plain}
+    - state: uncertain
+      look: probing
+      enters: [{event: send, type: "yes", from: working, cause: votes yes}, {event: send, type: canCommit, from: working, cause: asks all}]
+    - state: precommitted
+      look: trying
+      enters:
+        - {event: send, type: ack, from: uncertain, cause: all have voted yes}
+        - {event: send, type: preCommit, from: uncertain, cause: all have voted yes}
+    - {state: committed, look: done, enters: [{event: decide, value: commit, cause: commits}]}
+    - {state: aborted, look: failed, enters: [{event: decide, cause: aborts}]}
+  ways:
+    - {from: working, to: uncertain, cause: votes yes}
+    - {from: uncertain, to: precommitted, cause: all have voted yes}
+    - {from: precommitted, to: committed, cause: commits}
+    - {from: uncertain, to: aborted, cause: aborts}
+rules:
+  - one decision
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded

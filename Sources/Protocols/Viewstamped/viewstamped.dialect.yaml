@@ -1,0 +1,42 @@
+# Viewstamped Replication (Liskov and Cowling 2012). Nobody is voted for: the primary of a view is the next node in turn.
+dialect: viewstamped
+title: Viewstamped Replication
+words:
+  era: {one: view, many: views, short: v, prose: word}
+  lead: {one: is primary, many: are primaries, done: was primary}
+roles:
+  leader: {one: primary, many: primaries, ribbon: primary}
+  follower: {one: backup, many: backups, ribbon: backup}
+  candidate: {ribbon: view change}
+  pre-candidate: {ribbon: recovering}
+capabilities:
+  election: false
+  log:
+    appends: [Prepare, Commit, StartView, NewState]
+    acknowledges: PrepareOK
+    heartbeats: Commit
+strip: {question: "{leader}", nobody: nobody}
+milestones:
+  recovered: {word: recovered, tells: headline}
+machine:
+  when: states
+  states:
+    - {state: backup, look: plain, enters: [{role: follower}]}
+    - {state: changing view, look: trying, enters: [{role: candidate}]}
+    - {state: primary, look: ruling, enters: [{role: leader}]}
+    - {state: recovering, look: probing, enters: [{role: pre-candidate}]}
+  ways:
+    - {from: backup, to: changing view, cause: times out}
+    - {from: changing view, to: primary, cause: logs of a majority}
+    - {from: changing view, to: backup, cause: takes the log}
+    - {from: primary, to: changing view, cause: higher view}
+    - {from: recovering, to: backup, cause: has recovered}
+# A replica that recovers may come back in an older view than the one it was changing to.
+rules:
+  - one leader per term
+  - commits agree
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded

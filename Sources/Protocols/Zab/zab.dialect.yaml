@@ -1,0 +1,47 @@
+# Zab (Junqueira, Reed and Serafini 2011). What is counted as an election is its discovery: an epoch is promised once.
+dialect: zab
+title: Zab
+words:
+  era: {one: epoch, many: epochs, short: e, prose: word}
+  vote: promise
+  tie: split vote
+  answer: promise
+  heartbeat: ping
+  stand: {one: proposes, many: propose, done: proposed}
+  grant: {one: promises, many: promise, done: promised}
+roles:
+  pre-candidate: {ribbon: looking}
+  candidate: {ribbon: discovering}
+capabilities:
+  election: {asks: NEWEPOCH, answers: ACKEPOCH}
+  log:
+    appends: [NEWLEADER, PROPOSAL, ping]
+    acknowledges: [ACK, ping reply]
+    heartbeats: [ping, ping reply]
+  registers: true
+  rumors: false
+strip: {question: writes, nobody: nobody, asks: writer}
+machine:
+  when: states
+  states:
+    - {state: looking, look: probing, enters: [{role: pre-candidate}]}
+    - {state: following, look: plain, enters: [{role: follower}]}
+    - {state: discovering, look: trying, enters: [{role: candidate}]}
+    - {state: leading, look: ruling, enters: [{role: leader, cause: promises of a majority}]}
+  ways:
+    - {from: looking, to: following, cause: has found a leader}
+    - {from: looking, to: discovering, cause: is elected}
+    - {from: discovering, to: leading, cause: promises of a majority}
+    - {from: following, to: looking, cause: times out}
+    - {from: leading, to: looking, cause: heard no majority}
+# Not `linearizable`: every node reads by itself.
+rules:
+  - one leader per term
+  - one vote per term
+  - terms never decrease
+  - commits agree
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded
