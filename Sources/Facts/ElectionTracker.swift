@@ -39,6 +39,7 @@ struct ElectionTracker {
   private let tolerance: Elapsed
   /// Whether candidates are voted for, or propose in ballots: some protocols have candidates and no votes.
   private let hasVotes: Bool
+  private let hasPreVotes: Bool
 
   init(_ timeline: Timeline, _ dialect: Dialect, _ types: MessageTypes) {
     current = Array(repeating: nil, count: timeline.nodes.count)
@@ -51,6 +52,7 @@ struct ElectionTracker {
     timeouts = dialect.capabilities.timeouts
     tolerance = timeline.tolerance
     hasVotes = dialect.capabilities.hasVotes
+    hasPreVotes = hasVotes && dialect.capabilities.hasPreVotes
   }
 
   // MARK: Candidacies
@@ -61,7 +63,7 @@ struct ElectionTracker {
 
   mutating func absorbState(_ event: Event, _ index: Int, in timeline: Timeline) {
     let node = Int(event.node.index)
-    if event.role == .preCandidate {
+    if event.role == .preCandidate, hasPreVotes {
       if !isPreCandidate[node] {
         preCandidacies.append(PreCandidacy(node: event.node, term: event.term, start: event.time))
       }

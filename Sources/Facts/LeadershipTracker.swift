@@ -186,9 +186,11 @@ struct LeadershipTracker {
     !isRefusing.contains(leader.node)
       && halves[Int(leader.node.index)].allSatisfy { voters in
         reach(of: leader, among: voters) { terms[$0].isKnown && leader.term.isKnown && terms[$0] > leader.term }
-          >= quorums[min(voters.count, quorums.count - 1)]
+          >= quorum(of: voters)
       }
   }
+
+  private func quorum(of voters: [NodeID]) -> Int { quorums[min(voters.count, quorums.count - 1)] }
 
   /// How many running voters a leader exchanges messages with, itself included, without those that are left out.
   private func reach(
@@ -213,7 +215,7 @@ struct LeadershipTracker {
       let isStale =
         isOutlived || paused[Int(leader.node.index)]
         || needsMajority
-          && halves[Int(leader.node.index)].contains { (uncut ?? reach(of: leader, among: $0)) * 2 <= $0.count }
+          && halves[Int(leader.node.index)].contains { uncut ?? reach(of: leader, among: $0) < quorum(of: $0) }
       if isStale {
         done[index].staleFrom = leader.staleFrom ?? time
       } else if leader.staleFrom != nil, !needsMajority || canCommit(leader) {

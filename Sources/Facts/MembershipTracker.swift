@@ -18,6 +18,8 @@ public struct MembershipChange: Hashable, Sendable {
   public var left: [NodeID] = []
   /// In a joint configuration, how many voters the old and the new one have; ``voters`` are those of both. Otherwise empty.
   public var halves: [Int] = []
+  /// Whether nobody made this change now: a new leader had other members in its log than the one before.
+  public var comesWithLeader = false
 }
 
 extension MembershipChange: Fact {
@@ -29,7 +31,8 @@ extension MembershipChange: Fact {
         .init("at", .time(at)), .init("voters", .nodes(voters)), .init("learners", .nodes(learners)),
         .init("joined", .nodes(joined)), .init("promoted", .nodes(promoted)),
         .init("joined_as_learners", .nodes(joinedAsLearners)), .init("left", .nodes(left)),
-      ] + zip(["outgoing", "incoming"], halves).map { .init($0, .number($1)) })
+      ] + zip(["outgoing", "incoming"], halves).map { .init($0, .number($1)) }
+        + (comesWithLeader ? [.init("new_leader", .flag(true))] : []))
   }
 }
 
@@ -95,19 +98,22 @@ struct MembershipTracker {
     if own.isEmpty { own = held.map { _ in [] } }
     own[Int(node.index)].append(OwnMembership(from: time, members: membership))
     if current == nil { enforce(membership, at: .zero) }
-    if let leading { absorbLead(of: node, in: leading, at: time) }
+    if let leading, leading >= newestTerm { enforce(membership, at: time) }
   }
 
   mutating func absorbLead(of node: NodeID, in term: Term, at time: Instant) {
     guard !term.isKnown || term >= newestTerm else { return }
     if term.isKnown { newestTerm = term }
-    if !own.isEmpty, let last = own[Int(node.index)].last { enforce(last.members, at: time) }
+    if !own.isEmpty, let last = own[Int(node.index)].last { enforce(last.members, at: time, byLeader: true) }
   }
 
-  private mutating func enforce(_ membership: Membership, at time: Instant) {
+  private mutating func enforce(_ membership: Membership, at time: Instant, byLeader: Bool = false) {
     let halves = membership.outgoing.isEmpty ? [] : membership.halves.map(\.count)
     let new = Configuration(voters: membership.electors, learners: membership.learners.sorted(), halves: halves)
-    if new != current { changes.append(Self.change(from: current ?? new, to: new, at: time)) }
+    guard new != current else { return }
+    var change = Self.change(from: current ?? new, to: new, at: time)
+    change.comesWithLeader = byLeader
+    changes.append(change)
     current = new
   }
 

@@ -8,6 +8,8 @@ public struct Milestone: Hashable, Sendable {
   public var at: Instant
   /// What the node does, in its own words and without its name.
   public var text: LabelID
+  /// The other node that the text speaks of, as the `key` of the note names it.
+  public var peer: NodeID?
   /// Its row among the milestones of the dialect; the lower, the more it matters.
   public var rank: Int
   /// Between which instants the node knows the time to lie; nil where it says nothing of that.
@@ -17,6 +19,9 @@ public struct Milestone: Hashable, Sendable {
 extension Milestone: Fact {
   /// The claim `takes a step`.
   public var claim: Claim {
-    Claim("takes a step", [.init("node", .node(node)), .init("at", .time(at)), .init("text", .text(text))])
+    Claim(
+      "takes a step",
+      [.init("node", .node(node)), .init("at", .time(at)), .init("text", .text(text))]
+        + (peer.map { [.init("peer", .node($0))] } ?? []))
   }
 }

@@ -56,7 +56,8 @@ extension RunFacts {
   /// Stretches in which some node could exchange messages with enough others for a quorum. O(faults × nodes² × faults).
   package var quorate: [Stretch] {
     let faults = outages.map(\.stretch) + cuts.map(\.stretch)
-    let moments = faults.flatMap { [$0.from, $0.to] } + membershipChanges.map(\.at) + ownMemberships.joined().map(\.from)
+    let moments =
+      faults.flatMap { [$0.from, $0.to] } + membershipChanges.map(\.at) + ownMemberships.joined().map(\.from)
     let changes = Set([begin] + moments).filter { begin <= $0 && $0 < end }.sorted()
     var stretches: [Stretch] = []
     for (from, to) in zip(changes, changes.dropFirst() + [end]) {

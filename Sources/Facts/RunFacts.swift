@@ -55,7 +55,7 @@ public struct RunFacts: Hashable, Sendable {
   public var handovers: [Handover] = []
   /// Who took part: from the beginning, then every change, in order; empty where the run does not say.
   public var memberships: [MembershipChange] = []
-  /// By node, who takes part as that node has it; empty where no node says so, and for imported runs, whose logs tell it too seldom.
+  /// By node, who takes part as that node has it; empty where no node says so, and for runs that are not simulated: logs tell it too seldom.
   var ownMemberships: [[OwnMembership]] = []
   /// How many messages were sent, and what became of them.
   public var messages = MessageCounts()

@@ -114,17 +114,20 @@ struct Trackers {
     }
     if let rank = facts.dialect.milestones.firstIndex(where: { $0.code == code }) {
       let bounds = timeline.bounds(ofEvent: index)
+      let peer = timeline.key(ofEvent: index).flatMap { timeline.node(named: timeline.text($0)) }
       facts.milestones.append(
-        Milestone(node: event.node, at: event.time, text: event.label, rank: rank, bounds: bounds))
+        Milestone(node: event.node, at: event.time, text: event.label, peer: peer, rank: rank, bounds: bounds))
     }
   }
 
   private mutating func absorb(_ membership: Membership, _ event: Event) {
-    guard case .imported = timeline.header.source else {
+    if case .simulated = timeline.header.source {
       members.absorbOwn(membership, at: event.time, node: event.node, leading: leaders.termLed(by: event.node))
       return leaders.setMembership(membership, of: [event.node], at: event.time)
     }
-    if members.absorb(membership, at: event.time, node: event.node, hasLed: leaders.hasLed, leader: leaders.newestLeader) {
+    if members.absorb(
+      membership, at: event.time, node: event.node, hasLed: leaders.hasLed, leader: leaders.newestLeader)
+    {
       leaders.setMembership(membership, of: timeline.nodeIDs, at: event.time)
     }
   }

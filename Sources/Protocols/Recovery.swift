@@ -25,9 +25,14 @@ public enum Recovery {
     plan.network = calming(plan.network, losesMessages: losesMessages)
     plan.directives.removeAll { !belongsToStorm($0, losesMessages: losesMessages) }
     let spare = entry.liveness?.spare(plan.nodes.count) ?? 0
-    let mortal = (entry.liveness?.isDiskless == true ? plan.nodes.prefix(spare) : plan.nodes[...]).map(NodeReference.named)
+    let mortal = (entry.liveness?.isDiskless == true ? plan.nodes.prefix(spare) : plan.nodes[...]).map(
+      NodeReference.named)
     plan.directives.removeAll { directive in
-      if case .crash(let node) = directive.action { mortal.count < plan.nodes.count && !mortal.contains(node) } else { false }
+      if case .crash(let node) = directive.action {
+        mortal.count < plan.nodes.count && !mortal.contains(node)
+      } else {
+        false
+      }
     }
     plan.directives += mending(plan, spare: spare, of: mortal).map { Directive(.at(calm), $0) }
     plan.directives += plan.nodes.enumerated().map { place, node in

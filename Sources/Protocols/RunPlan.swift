@@ -101,6 +101,10 @@ extension RunPlan {
 
   /// Whether the setting `flaws` has `word`.
   func hasFlaw(_ word: String) -> Bool {
-    if case .words(let words)? = settings.last(where: { $0.key == "flaws" })?.value { words.contains(word) } else { false }
+    if case .words(let words)? = settings.last(where: { $0.key == "flaws" })?.value {
+      words.contains(word)
+    } else {
+      false
+    }
   }
 }

@@ -84,3 +84,12 @@ struct SplitMix64 {
     return mixed ^ (mixed >> 31)
   }
 }
+
+extension Prng {
+  /// `elements` in an order of which each is equally likely (Fisher and Yates); one draw less than there are elements.
+  public mutating func permutation<Element>(of elements: [Element]) -> [Element] {
+    var elements = elements
+    for place in elements.indices.dropFirst().reversed() { elements.swapAt(place, draw(below: place + 1)) }
+    return elements
+  }
+}

@@ -99,14 +99,7 @@ extension Simulation {
   // MARK: The network
 
   private mutating func cut(_ references: [[NodeReference]], oneWay: Bool) {
-    var sides = references.map { side in
-      side.filter { $0 != .others }.flatMap { resolve($0) }
-    }
-    let named = sides.flatMap { $0 }
-    for index in references.indices where references[index].contains(.others) {
-      sides[index] += turn.timeline.nodeIDs.filter { !named.contains($0) }
-    }
-    guard sides.filter({ !$0.isEmpty }).count > 1 else { return }
+    guard let sides = NodeReference.sides(references, among: states.count, { resolve($0) }) else { return }
     let partition = Partition(sides: sides, oneWay: oneWay)
     let index = turn.timeline.recordPartition(partition, at: now)
     cuts.append(ActiveCut(partition, index: index, nodeCount: states.count))
@@ -121,6 +114,22 @@ extension Simulation {
   @usableFromInline
   func isCut(from source: NodeID, to target: NodeID) -> Bool {
     cuts.contains { $0.separates(source, from: target) }
+  }
+}
+
+extension NodeReference {
+  /// The sides of a cut among `count` nodes; nil where there are not two. A node that is meant twice, by its name and as the leader,
+  /// stands where it is meant first.
+  static func sides(_ references: [[NodeReference]], among count: Int, _ resolve: (NodeReference) -> [NodeID])
+    -> [[NodeID]]?
+  {
+    var placed: Set<NodeID> = []
+    func unplaced(_ nodes: [NodeID]) -> [NodeID] { nodes.filter { placed.insert($0).inserted } }
+    var sides = references.map { side in unplaced(side.filter { $0 != .others }.flatMap(resolve)) }
+    for index in references.indices where references[index].contains(.others) {
+      sides[index] += unplaced((0..<count).map { NodeID($0) })
+    }
+    return sides.count { !$0.isEmpty } > 1 ? sides : nil
   }
 }
 

@@ -80,14 +80,16 @@ extension Turn {
   }
 
   /// Records a step that the protocol's dialect names under `milestones` by `code`. `text` says what this node does, without its name:
-  /// "installs a snapshot"; what follows a colon may be left out of headlines. `key` is what it is about, and `time` what
+  /// "installs a snapshot"; what follows a colon may be left out of headlines. `peer` is another node that it names, and `time` what
   /// time the node knows it to be, at the earliest and at the latest; if it is wrong about that, no bounds are recorded.
   public mutating func recordMilestone(
-    _ code: String, _ text: String, key: String? = nil, time known: ClosedRange<Instant>? = nil
+    _ code: String, _ text: String, peer: NodeID? = nil, time known: ClosedRange<Instant>? = nil
   ) {
     if isTrial { return }
-    timeline.recordNote(text, code: code, key: key, at: time, node: node)
-    if let known, known.contains(time) { timeline.setBoundsOfLastEvent(max(.zero, known.lowerBound)...known.upperBound) }
+    timeline.recordNote(text, code: code, key: peer.map(name), at: time, node: node)
+    if let known, known.contains(time) {
+      timeline.setBoundsOfLastEvent(max(.zero, known.lowerBound)...known.upperBound)
+    }
   }
 
   /// Records who takes part, as this node has it from now on.

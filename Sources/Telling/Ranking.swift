@@ -71,6 +71,8 @@ public enum Lesson: String, CaseIterable, Sendable {
   case plainElection = "plain election"
   /// Nodes stood for election, and none ever won.
   case noLeader = "no leader"
+  /// Where nobody leads, how soon a node that went down was suspected.
+  case suspicion
   /// How far a decision got or, where nobody leads, an item of news.
   case spread
   /// One node led from the start of the run to its end.

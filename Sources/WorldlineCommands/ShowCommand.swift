@@ -14,17 +14,21 @@ struct ShowCommand: ParsableCommand {
         worldline show raft-leader-crash > my-crash.yaml
         worldline show dark > my-theme.yaml
         worldline show etcd > my-importer.yaml
+        worldline show etcd --scenario > my-etcd.yaml
         worldline show raft > my-dialect.yaml
       """.reflowed)
 
   @Argument(help: "A name that 'worldline list' shows.", completion: .custom { _, _, _ in ShownFile.names })
   var name: String
 
+  @Flag(help: "The scenario, where an importer has the same name.")
+  var scenario = false
+
   @OptionGroup var loudness: LoudnessArguments
 
   func run() throws {
     try Failure.reporting {
-      guard let text = ShownFile.text(named: name) else {
+      guard let text = (scenario ? try? ScenarioCatalog.yaml(named: name) : nil) ?? ShownFile.text(named: name) else {
         let hint = nearestWord(to: name, among: ShownFile.names).map { "; did you mean \($0)?" } ?? ";"
         throw Failure(.usage, "nothing built in is called '\(name)'\(hint) 'worldline list' shows what there is")
       }
@@ -41,9 +45,9 @@ enum ShownFile {
   }
 
   static func text(named name: String) -> String? {
+    if let importer = try? ImporterCatalog.mappingText(named: name) { return importer }
     if let scenario = try? ScenarioCatalog.yaml(named: name) { return scenario }
     if let theme = Theme.all.first(where: { $0.name == name }) { return theme.yaml(named: "my-\(name)") }
-    if let importer = try? ImporterCatalog.mappingText(named: name) { return importer }
     if let entry = ProtocolCatalog.entry(named: name) { return entry.dialectText }
     if let dialect = ImporterCatalog.dialectText(named: name) { return dialect }
     return name == "plain" ? Dialect.plainText : nil

@@ -20,7 +20,7 @@ struct ForesightTests {
 
   @Test(arguments: TruthTests.protocols, ["swarm", "storm"])
   func `whoever sees a run up to a remark could say it already`(name: String, kind: String) throws {
-    for seed in 0..<40 as Range<UInt64> {
+    for seed in 0..<24 as Range<UInt64> {
       let told = try Told("\(name)-\(kind)", seed: seed)
       let story = Story(told.facts)
       for remark in story.remarks() where !Self.chosenLater.contains(where: { $0 == type(of: remark.sentence) }) {

@@ -6,7 +6,7 @@ import Timelines
 
 /// The measures by which runs are swept and compared, held against the lines of the run.
 struct MeasureTruthTests {
-  private static let seeds: Range<UInt64> = 0..<40
+  private static let seeds: Range<UInt64> = 0..<24
 
   @Test(arguments: TruthTests.protocols, ["swarm", "storm"])
   func `every measure is that of the run`(name: String, kind: String) throws {

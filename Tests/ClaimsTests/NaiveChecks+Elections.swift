@@ -16,7 +16,8 @@ extension NaiveChecks {
         // Who is alone has nobody to ask.
         || run.events("state", on: claim["node"].text).contains {
           $0.text("role") == "pre-candidate" && $0.time == claim["start_us"].number
-            && $0.number("term") == claim["term"].number && run.nodes.count == 1
+            && $0.number("term") == claim["term"].number
+            && Set(run.voters(of: $0.node ?? "", at: $0.time).joined()) == [$0.node ?? ""]
         }
     },
     "lacks lost votes": { run, claim in
@@ -37,10 +38,14 @@ extension NaiveChecks {
       let stoodLater = run.events("state").contains {
         $0.text("role") == "candidate" && $0.time > states[stood].time && $0.number("term") != claim["term"].number
       }
+      func wins(_ voters: Set<String>) -> Bool {
+        run.isMajority(
+          Array(voters) + [states[stood].node ?? ""], for: states[stood].node ?? "", at: states[stood].time)
+      }
       // A vote of which a second copy came too late need not be named.
       let (named, late) = (Set(claim["voters"].texts), answers.filter { !$0.received.isEmpty }.map(\.source))
       return named.isSubset(of: lost) && lost.subtracting(named).isSubset(of: late)
-        && heard.count + 1 <= run.nodes.count / 2 && heard.count + 1 + named.count > run.nodes.count / 2
+        && !wins(heard) && wins(heard.union(named))
         && stoodLater == claim["repeated"].flag
     },
     "votes twice": { run, claim in
@@ -106,7 +111,7 @@ extension NaiveChecks {
     "elections without a winner": { run, claim in
       let stood = run.events("state").filter { $0.text("role") == "candidate" }
       let start = Dictionary(grouping: stood) { $0.number("term") ?? 0 }.compactMapValues(\.first?.time)
-      guard let next = claim.previous("leads"), let term = next["term"].number,
+      guard run.hasVotes, let next = claim.previous("leads"), let term = next["term"].number,
         let fall = ["crashes", "stops", "pauses"].lazy.compactMap(claim.previous).first?["at_us"].number
       else { return claim["split"].number == 0 && claim["failed"].number == 0 }
       // What began later delayed nobody.

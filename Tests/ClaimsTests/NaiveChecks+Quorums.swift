@@ -11,6 +11,8 @@ extension NaiveChecks {
       let isLog = claim["decision"].text == "commit"
       let isElection = claim["decision"].text == "promises" || claim["decision"].text == "election"
       return found.allSatisfy { $0.members == Set(claim["members"].texts) }
+        && claim["voters"].list.map(\.texts)
+          == (voters(at: first, in: run) == [run.nodes] ? [] : voters(at: first, in: run))
         && claim["members"].texts.count == found[0].members.count
         && found.reduce(Set()) { $0.union($1.late) } == Set(claim["late"].texts)
         && found.reduce(0) { $0 + $1.before } == claim["before"].number
@@ -52,17 +54,24 @@ extension NaiveChecks {
     return Array(commits.prefix(max(0, claim["count"].number ?? 0)))
   }
 
+  /// By the last word of the node before that line.
+  private static func voters(at place: Int, in run: NaiveRun) -> [[String]] {
+    let said = run.events[..<place].last { $0.kind == "membership" && $0.node == run.events[place].node }
+    return said.map { [$0.fields["outgoing"].texts, $0.fields["voters"].texts].filter { !$0.isEmpty } } ?? [run.nodes]
+  }
+
   private static func quorum(
     of claim: NaiveClaim, at place: Int, in run: NaiveRun
   ) -> (members: Set<String>, late: Set<String>, before: Int) {
     let index = run.events[place].number("index")
-    let answers = answers(to: claim, index, in: run)
+    let voters = voters(at: place, in: run).joined()
+    let answers = answers(to: claim, index, in: run).filter { voters.contains($0.source) }
     let heard = answers.filter { answer in
       run.events[..<place].contains { $0.kind == "receive" && $0.number("message") == answer.id }
     }
     let members = Set(heard.map(\.source) + [claim["node"].text ?? ""])
     let highest = run.events[..<place].filter { $0.kind == "commit" }.compactMap { $0.number("index") }.max() ?? 0
-    let before = run.header["system"].text == "raft" ? max(0, (index ?? 0) - highest - 1) : 0
+    let before = !run.hasSlots ? max(0, (index ?? 0) - highest - 1) : 0
     return (members, Set(answers.map(\.source)).subtracting(members), before)
   }
 
@@ -70,7 +79,8 @@ extension NaiveChecks {
   private static func answers(to claim: NaiveClaim, _ index: Int?, in run: NaiveRun) -> [NaiveRun.Message] {
     run.messages.values.filter { message in
       if claim["decision"].text == "witness" {
-        return message.target == claim["node"].text && message.type == "ready"
+        return message.target == claim["node"].text && ["ready", "accepted"].contains(message.type)
+          && message.term == claim["term"].number
           && message.fields["value"].text == claim["value"].text
       }
       guard message.target == claim["node"].text, message.term == claim["term"].number else { return false }
@@ -78,7 +88,8 @@ extension NaiveChecks {
       case "election", "promises": message.kind == "yes" && !message.type.hasPrefix("PreVote")
       case "acceptance": message.kind == "ok"
       default:
-        message.kind == "ok"
+        // Who asks for the next chunk of a snapshot holds nothing yet.
+        message.kind == "ok" && message.type != "InstallSnapshot reply"
           && (message.fields["match"].number.map { $0 >= index ?? 0 } ?? (message.fields["index"].number == index))
       }
     }

@@ -25,7 +25,11 @@ extension NaiveChecks {
 
   /// Whether the lines alone say how many there are of what `claim` counts.
   static func isCounted(_ claim: NaiveClaim, in run: NaiveRun) -> Bool {
-    claim["what"].text.flatMap { counted[$0] }.map { $0(run) != nil } ?? true
+    // Of a command that several have asked for nobody can tell whose a copy is.
+    if claim.kind == "takes effect", let text = claim.previous("is committed")?["value"].text {
+      return Set(run.events("request").filter { $0.text("text") == text }.map { $0.number("number") }).count == 1
+    }
+    return claim["what"].text.flatMap { counted[$0] }.map { $0(run) != nil } ?? true
   }
 
   /// By what is counted. Nil where that cannot be counted from the lines alone.

@@ -15,7 +15,8 @@ enum NaiveChecks {
     "an item spreads.did_not_take_it", "an item spreads.lost", "an item spreads.sources", "nothing commits.faults",
     "replicas differ.keys", "is in conflict.values", "is in conflict.verdict", "is elected.candidates",
     // The same may be true a moment later, or of somebody else.
-    "reaches.at_us", "message.target", "counts.of", "follows.node", "follows.whom", "is followed.node",
+    "reaches.at_us", "elect.at_us", "elect.for", "message.target", "counts.of", "follows.node", "follows.whom",
+    "is followed.node",
     "quorums overlap.second", "quorums overlap.quorums",
   ]
 
@@ -36,15 +37,16 @@ enum NaiveChecks {
       }
     },
     "members change": { run, claim in
-      let said = run.events("membership")
-      return said.indices.contains { place in
-        guard said[place].time == claim["at_us"].number,
-          let before = said[..<place].last(where: { $0.node == said[place].node })
-        else { return false }
-        func nodes(_ line: NaiveRun.Event, _ key: String) -> Set<String> { Set(line.fields[key].texts) }
-        let (old, new) = (nodes(before, "voters"), nodes(said[place], "voters"))
-        let (learnt, learn) = (nodes(before, "learners"), nodes(said[place], "learners"))
-        return Set(claim["voters"].texts) == new && Set(claim["learners"].texts) == learn
+      func nodes(_ line: NaiveRun.Event, _ keys: String...) -> Set<String> {
+        Set(keys.flatMap { line.fields[$0].texts })
+      }
+      return run.changesOfMembers.contains { change in
+        let (old, new) = (nodes(change.old, "voters", "outgoing"), nodes(change.new, "voters", "outgoing"))
+        let (learnt, learn) = (nodes(change.old, "learners"), nodes(change.new, "learners"))
+        let halves = ["outgoing", "voters"].map { nodes(change.new, $0).count }
+        return change.at == claim["at_us"].number && change.comesWithLeader == claim["new_leader"].flag
+          && Set(claim["voters"].texts) == new && Set(claim["learners"].texts) == learn
+          && [claim["outgoing"].number, claim["incoming"].number] == halves.map { halves[0] == 0 ? nil : $0 }
           && Set(claim["joined"].texts) == new.subtracting(old).subtracting(learnt)
           && Set(claim["promoted"].texts) == new.intersection(learnt)
           && Set(claim["joined_as_learners"].texts) == learn.subtracting(old).subtracting(learnt)
@@ -144,11 +146,29 @@ enum NaiveChecks {
               && $0.dropped.first?.cause == claim["cause"].text
           }
         }
-        && run.messages.values.contains { $0.sent == claim["sent_us"].number && voters.contains($0.source) }
+        && run.messages.values.contains {
+          $0.sent == claim["sent_us"].number && voters.contains($0.source) && $0.kind == "yes"
+            && $0.term == claim["term"].number
+        }
     },
     "elect": { run, claim in
-      claim["of"].number == run.nodes.count
-        && claim["majority"].number == (claim["known"].flag ? run.nodes.count / 2 + 1 : nil)
+      let node = claim["for"].texts.first
+      let halves = run.voters(of: node ?? run.nodes[0], at: claim["at_us"].number ?? run.begin)
+      let count = Set(halves.joined()).count
+      // Flexible Paxos needs as many promises as meet every quorum of acceptances.
+      let size =
+        run.header["settings"]["acceptances"].text.flatMap { Int($0) }.map { count + 1 - min($0, count) } ?? count / 2
+        + 1
+      guard claim["known"].flag else { return claim["of"].number == count && claim["majority"] == .null }
+      return claim["of"].number == count && claim["majority"].number == size && halves.count == 1
+        && node.map(halves[0].contains) ?? true
+    },
+    "takes a step": { run, claim in
+      claim["node"].text != nil
+        && run.events("note", on: claim["node"].text).contains {
+          $0.time >= run.begin && $0.time == claim["at_us"].number && $0.text("text") == claim["text"].text
+            && $0.text("key") == claim["peer"].text
+        }
     },
   ]
 
@@ -186,7 +206,9 @@ enum NaiveChecks {
     },
     "reaches": { run, claim in
       guard let node = claim["node"].text, let at = claim["at_us"].number else { return false }
-      return Set(run.reach(of: node, at: at)) == Set(claim["nodes"].texts)
+      let (reached, voters) = (Set(run.reach(of: node, at: at)), Set(run.voters(of: node, at: at).joined()))
+      return reached.intersection(voters) == Set(claim["nodes"].texts)
+        && claim["and_non_voters"].flag == !reached.subtracting(voters).subtracting([node]).isEmpty
     },
     "nothing commits": { run, claim in
       if claim["majority"].flag {
@@ -195,7 +217,7 @@ enum NaiveChecks {
       }
       return claim["leader"] == .null
         && vacancy(claim, in: run) { time in
-          run.nodes.contains { run.reach(of: $0, at: time).count > run.nodes.count / 2 }
+          run.nodes.contains { run.isMajority(run.reach(of: $0, at: time), for: $0, at: time) }
         }
     },
     "is lost": { run, claim in

@@ -13,7 +13,7 @@ struct NaiveMachine {
   /// Whether the state is on stable storage and there is one from the start.
   private static let first = [
     "two-phase-commit": "working", "gossip": "ignorant", "attested-gossip": "trusting", "store": "empty",
-    "reliable-broadcast": "waiting", "ben-or": "undecided",
+    "reliable-broadcast": "waiting", "ben-or": "undecided", "three-phase-commit": "working", "plumtree": "ignorant",
   ]
 
   init(_ run: NaiveRun, of name: String) {
@@ -69,7 +69,21 @@ struct NaiveMachine {
     case ("paxos", "decide"): hasDecided ? nil : "decided"
     case ("two-phase-commit", "send"): event.text("type") == "prepared" && state == "working" ? "prepared" : nil
     case ("two-phase-commit", "decide"): event.text("value") == "commit" ? "committed" : "aborted"
-    case ("gossip", "learn"): state == "infective" ? nil : "infective"
+    case ("zab-ensemble", "state"):
+      ["pre-candidate": "looking", "follower": "following", "candidate": "discovering", "leader": "leading"][
+        event.text("role")]
+    case ("viewstamped", "state"):
+      ["pre-candidate": "recovering", "follower": "backup", "candidate": "changing view", "leader": "primary"][
+        event.text("role")]
+    case ("lease-lock", "state"): event.text("role") == "leader" ? "leading" : "waiting"
+    case ("three-phase-commit", "send"):
+      switch (state, event.text("type")) {
+      case ("working", "yes"), ("working", "canCommit"): "uncertain"
+      case ("uncertain", "ack"), ("uncertain", "preCommit"): "precommitted"
+      default: nil
+      }
+    case ("three-phase-commit", "decide"): event.text("value") == "commit" ? "committed" : "aborted"
+    case ("gossip", "learn"), ("plumtree", "learn"): state == "infective" ? nil : "infective"
     case ("gossip", "retire"): "removed"
     case ("attested-gossip", "note"): state == "trusting" ? "warned" : nil
     case ("attested-gossip", "detect"): state == "convinced" ? nil : "convinced"

@@ -161,7 +161,9 @@ enum NaiveMeasures {
         run.events("response").contains { $0.number("number") == number && $0.fields["succeeded"].flag }
       }
     },
-    "stale-reads": { run in run.header["system"].text == "quorum-store" ? run.staleReads.count : nil },
+    "stale-reads": { run in
+      ["quorum-store", "raft-service", "zab-ensemble"].contains(run.header["system"].text) ? run.staleReads.count : nil
+    },
     "refused-requests": { $0.refusedRequests },
     "nodes-that-decide": { run in Set(run.events("decide").compactMap(\.node)).count },
     "decisions": { run in Set(run.events("decide").compactMap { $0.text("value") }).count },

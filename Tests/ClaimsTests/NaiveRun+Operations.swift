@@ -34,7 +34,11 @@ extension NaiveRun {
     return all.filter { read in
       let writes = all.filter { $0.function == "write" && $0.key == read.key }
       let sources = writes.filter { $0.value == read.value }
-      return read.function == "read" && read.done != nil && (read.value == nil || !sources.isEmpty)
+      // What an increment leaves, no write tells.
+      let isChanged = all.contains {
+        !["read", "write"].contains($0.function) && $0.key == read.key && $0.invoked <= read.done ?? 0
+      }
+      return !isChanged && read.function == "read" && read.done != nil && (read.value == nil || !sources.isEmpty)
         && writes.contains { write in
           write.done ?? .max < read.invoked && sources.allSatisfy { $0.done ?? .max < write.invoked }
         }

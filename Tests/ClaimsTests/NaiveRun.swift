@@ -147,7 +147,7 @@ final class NaiveRun {
 
   /// When anything changes that decides who reaches whom and who leads.
   func turns(from: Int, to: Int) -> [Int] {
-    let kinds = Self.faultKinds + ["partition", "heal", "state"]
+    let kinds = Self.faultKinds + ["partition", "heal", "state", "membership"]
     return [from] + events.filter { kinds.contains($0.kind) && from < $0.time && $0.time < to }.map(\.time)
   }
 
@@ -187,14 +187,32 @@ final class NaiveRun {
   }
 
   /// In some protocols nobody is voted for.
-  var hasVotes: Bool { !["bully", "chang-roberts", "pbft"].contains(header["system"].text) }
+  var hasVotes: Bool {
+    !["bully", "chang-roberts", "pbft", "viewstamped", "lease-lock"].contains(header["system"].text)
+  }
+
+  private lazy var memberships = events("membership")
+
+  /// Those of whom a simulated node needs a majority, each, by its own last word; all nodes where it has said none.
+  func voters(of node: String, at time: Int) -> [[String]] {
+    guard let said = memberships.last(where: { $0.node == node && $0.time <= time }),
+      header["source"]["scenario"] != .null
+    else { return [nodes] }
+    return [said.fields["outgoing"].texts, said.fields["voters"].texts].filter { !$0.isEmpty }
+  }
+
+  func isMajority(_ some: [String], for node: String, at time: Int) -> Bool {
+    // Flexible Paxos says itself how many have to accept.
+    let given = header["settings"]["acceptances"].text.flatMap { Int($0) }.map { min($0, nodes.count) }
+    return voters(of: node, at: time).allSatisfy { $0.count(where: some.contains) >= given ?? $0.count / 2 + 1 }
+  }
 
   /// Whether the places of a log are decided one by one.
   var hasSlots: Bool { ["multi-paxos", "pbft"].contains(header["system"].text) }
 
   /// Whether a leader has no majority, is paused, or is outlived by a newer one.
   func isStale(_ lead: Lead, at time: Int) -> Bool {
-    reach(of: lead.node, at: time).count <= (hasVotes ? nodes.count / 2 : 0)
+    !isUp(lead.node, at: time) || hasVotes && !isMajority(reach(of: lead.node, at: time), for: lead.node, at: time)
       || leads.contains { $0.term ?? 0 > lead.term ?? 0 && $0.from <= time }
   }
 
@@ -205,9 +223,10 @@ final class NaiveRun {
 
   /// Who leads at `time`, runs, and exchanges messages with a majority that knows of no newer term.
   func writer(at time: Int) -> String? {
-    leads.first { lead in
+    leads.sorted { $0.term ?? 0 > $1.term ?? 0 }.first { lead in
       guard lead.from <= time, time < lead.to || lead.isOpen, let own = lead.term else { return false }
-      return reach(of: lead.node, at: time).count { term(of: $0, at: time) <= own } > nodes.count / 2
+      return isMajority(
+        reach(of: lead.node, at: time).filter { term(of: $0, at: time) <= own }, for: lead.node, at: time)
     }?.node
   }
 

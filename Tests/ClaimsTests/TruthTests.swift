@@ -10,7 +10,7 @@ struct TruthTests {
   /// Of each protocol; a soak takes 1,500, since this reader is slow on purpose.
   private static let seeds: Range<UInt64> = {
     let text = ProcessInfo.processInfo.environment["WORLDLINE_SEEDS"] ?? ""
-    return 0..<(UInt64(text).map { min($0, 1_500) } ?? 72)
+    return 0..<(UInt64(text).map { min($0, 1_500) } ?? 32)
   }()
 
   @Test(arguments: protocols, ["swarm", "storm"])

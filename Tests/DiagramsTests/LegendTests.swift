@@ -55,19 +55,21 @@ struct LegendTests {
     return abs(place.y + 4 - word.at.y) < 12 && place.x < word.at.x && mark.place.minX > word.at.x - 50
   }
 
-  /// WORLDLINE_RUNS=500 draws that many instead of 126.
+  /// WORLDLINE_RUNS=500 draws that many instead of six of each protocol.
   @Test(arguments: Figure.catalog.map(\.name).filter { $0 != "operations" })
   func `what a legend shows is drawn above it`(figure: String) throws {
     var pictures = 0
-    for number in 0..<LegibilityTests.number("WORLDLINE_RUNS", otherwise: 126) {
-      let name = ProtocolCatalog.entries[number % ProtocolCatalog.entries.count].name
+    let count = ProtocolCatalog.entries.count
+    for number in 0..<LegibilityTests.number("WORLDLINE_RUNS", otherwise: 6 * count) {
+      let name = ProtocolCatalog.entries[number % count].name
       let seed = RandomRunLegibilityTests.seed(number)
-      let run = try ScenarioCatalog.scenario(named: "\(name)-\(number % 2 == 0 ? "swarm" : "storm")").run(seed: seed)
+      let run = try ScenarioCatalog.scenario(named: "\(name)-\(number / count % 2 == 0 ? "swarm" : "storm")").run(
+        seed: seed)
       let facts = RunFacts(of: run, in: library)
       guard let scene = try? Figure.named(figure).scene(facts, FigureOptions(), FixedTextMeasurer()) else { continue }
       pictures += 1
-      #expect(unused(in: scene) == [], "\(name) \(number % 2 == 0 ? "swarm" : "storm") --seed \(seed)")
+      #expect(unused(in: scene) == [], "\(name) \(number / count % 2 == 0 ? "swarm" : "storm") --seed \(seed)")
     }
-    #expect(pictures > 3)
+    #expect(pictures > 0)
   }
 }

@@ -16,14 +16,16 @@ struct SwarmScenarioTests {
   @Test(arguments: ProtocolCatalog.entries.map(\.name))
   func `no setting of a protocol has the name of one of the network or the machines`(name: String) throws {
     let yaml = """
-      protocol: \(name)
+      protocol: raft
       nodes: [A, B, C, D]
       duration: 1ms
       network: {order: sent, bandwidth: 1000/s, queue: 9}
       machines: {service: 1ms, disk: 1ms}
       """
     let keys = try Scenario(reading: yaml, file: "all", name: "all").run().header.settings.map(\.key)
-    #expect(keys.contains("order") && Set(keys).count == keys.count, "\(keys)")
+    let general = Set(keys).subtracting(try #require(ProtocolCatalog.entry(named: "raft")).settings.map(\.name))
+    let own = try #require(ProtocolCatalog.entry(named: name)).settings.map(\.name)
+    #expect(general.contains("order") && general.isDisjoint(with: own) && Set(own).count == own.count, "\(own)")
   }
 
   @Test func `a flaw can be built into a swarm`() throws {

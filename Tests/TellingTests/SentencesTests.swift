@@ -251,7 +251,7 @@ import Timelines
     teller.end = 1_500
     let found = Told(teller.timeline())
     #expect(found.headline == "n2 appears cut off, is replaced, then deposes n3")
-    #expect(found.story.contains("400 ms: **n2 gives up the lead** 300 ms into the apparent cut."))
+    #expect(found.story.contains("400 ms: **n2 steps down** 300 ms into the apparent cut."))
     #expect(
       found.story.contains(
         "951 ms: n2 answers n3 with t4. **51 ms after the apparent heal**, n3 steps down."))

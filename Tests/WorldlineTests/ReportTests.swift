@@ -47,7 +47,7 @@ struct ReportTests {
     #expect(list.status == 0 && list.output.split(separator: "\n").count == 4)
     #expect(list.output.contains("04:26:53"))
     let page = try Program.run(["report", logs, "--incident", "2", "-o", "-"])
-    #expect(page.status == 0 && page.output.hasPrefix("# n2 hands the lead to n3\n"))
+    #expect(page.status == 0 && page.output.hasPrefix("# n2 hands over to n3\n"))
     let none = try Program.run(["report", logs, "--incident", "9", "-o", "-"])
     #expect(none.status != 0 && none.errors.contains("finds 3 incidents"))
     let clock = try Program.run(["incidents", logs, "--clock", "Mars/Olympus"])

@@ -282,9 +282,8 @@ struct LogGrid {
   /// Of what stands on the canvas.
   private func legend(_ columns: LogColumns, on canvas: Canvas) -> [Page.LegendEntry] {
     let theme = canvas.theme
-    let differences = nodes.map(logs.difference)
     var entries: [Page.LegendEntry] = []
-    if differences.contains(where: { !$0.conflicting.isEmpty }) {
+    if canvas.items.contains(where: { $0.tag.style == "conflict" }) {
       entries.append(
         swatch(
           logs.leader == nil
@@ -302,7 +301,7 @@ struct LogGrid {
           canvas.stroke(area, theme.hair, width: 1, dash: [3.5, 3], Tag(.grid, style: "missing"), in: .mark)
         })
     }
-    if columns.edge(after: logs.committed) != nil {
+    if columns.edge(after: logs.committed) != nil, nodes.contains(where: logs.holdsCommitted) {
       entries.append(
         Page.LegendEntry(words: "\(dialect.words[.commit].done) up to here", swatchWidth: 4) { canvas, point in
           canvas.stroke(

@@ -19,8 +19,8 @@ enum QuorumLegend {
             Tag(.legend), in: .lane)
         })
     }
-    guard words.overlap.pair != nil else { return entries }
-    if words.overlap.shared.isEmpty {
+    guard words.isBreach || !words.overlap.shared.isEmpty else { return entries }
+    if words.isBreach {
       entries.append(
         Page.LegendEntry(words: "two that share no node", swatchWidth: 18) { canvas, point in
           let area = Path.rect(Rect(minX: point.x, minY: point.y - 8, maxX: point.x + 18, maxY: point.y + 8))

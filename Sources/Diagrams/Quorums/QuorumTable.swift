@@ -68,7 +68,7 @@ struct QuorumTable {
       let shared = quorum.shared(with: words.rows[row - 1])
       canvas.text(
         words.sharing(shared, with: row), size: Metrics.smallSize, weight: shared.isEmpty ? .semibold : .regular,
-        color: shared.isEmpty ? theme.fail : theme.muted, at: Point(right, y + 15), Tag(.label))
+        color: shared.isEmpty && words.isBreach ? theme.fail : theme.muted, at: Point(right, y + 15), Tag(.label))
     }
   }
 
@@ -96,7 +96,7 @@ struct QuorumTable {
     guard let pair = words.overlap.pair, let first = middles[pair.first], let second = middles[pair.second] else {
       return
     }
-    if words.overlap.shared.isEmpty { return drawBreach(first, second, on: &canvas) }
+    if words.isBreach { return drawBreach(first, second, on: &canvas) }
     for (column, node) in nodes.enumerated() where words.overlap.shared.contains(node) {
       for y in [first, second] {
         QuorumDisc.ring(at: Point(columns[column], y), name: timeline.name(node), on: &canvas)

@@ -267,7 +267,11 @@ struct ArrowLayouter {
       let (near, far) = axes.orientation == .down ? (box.minX, box.maxX) : (box.minY, box.maxY)
       return side > 0 ? far - lane : lane - near
     }
-    return max(edges.max() ?? 0, isOverRibbon(point, node) ? ribbon + 0.6 : 0.8) + 0.4 * air
+    // A line that ends far off the page would run along whatever ribbon is on it.
+    let isOffPage = along < axes.time.start || along > end
+    let meetsRibbon =
+      isOffPage ? lanes[node]?.stretches.contains(where: \.condition.isRibbon) ?? false : isOverRibbon(point, node)
+    return max(edges.max() ?? 0, meetsRibbon ? ribbon + 0.6 : 0.8) + 0.4 * air
   }
 
   private func isOverRibbon(_ point: Point, _ node: NodeID) -> Bool {
@@ -293,9 +297,13 @@ struct ArrowLayouter {
     guard abs(end - start) > 1 else { return [segment] }
     var gaps: [ClosedRange<Double>] = []
     for (node, position) in zip(axes.lanes, axes.positions) where node != arrow.source && node != arrow.target {
-      guard min(start, end) < position, position < max(start, end) else { continue }
+      // A line that comes onto the page beneath a ribbon is still passing that lane.
+      let emerges =
+        axes.along(segment.start) < axes.time.start + 0.01 && abs(position - start) < ribbon
+        && isOverRibbon(segment.start, node)
+      guard emerges || min(start, end) < position && position < max(start, end) else { continue }
       let middle = (position - start) / (end - start)
-      let half = gapHalf(at: segment.point(at: middle), node) / abs(end - start)
+      let half = gapHalf(at: segment.point(at: max(middle, 0)), node) / abs(end - start)
       gaps.append((middle - half)...(middle + half))
     }
     gaps.sort { $0.lowerBound < $1.lowerBound }

@@ -221,7 +221,11 @@ struct DrawnRun {
       end: ended?.time ?? expectedEnd(start, fate), fate: fate, messageClass: message.messageClass,
       type: words.type, short: words.short, term: message.term, detail: timeline.text(message.detail),
       provenance: max(sent?.provenance ?? .inferred, ended?.provenance ?? .logged),
-      saysDetail: !facts.hasRoles && simulated && (facts.tellsOfDecisions || dialect.capabilities.has(.registers)))
+      saysDetail: !facts.hasRoles && simulated && saysDetails)
+  }
+
+  private var saysDetails: Bool {
+    facts.tellsOfDecisions || dialect.capabilities.has(.registers) || !dialect.milestones.isEmpty
   }
 
   /// As short as an arrow can be that still has a slant: of a message of which nobody knows how long it took.

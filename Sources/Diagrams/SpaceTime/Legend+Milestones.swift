@@ -18,7 +18,8 @@ extension Legend {
     }
     var entries: [Page.LegendEntry] = []
     if !names.isEmpty {
-      entries.append(step(names.prefix(3).joined(separator: ", ") + (names.count > 3 ? " and others" : ""), isHollow: false))
+      entries.append(
+        step(names.prefix(3).joined(separator: ", ") + (names.count > 3 ? " and others" : ""), isHollow: false))
     }
     if marks.contains(where: { $0.kind == .voters }) { entries.append(step("voters from here on", isHollow: true)) }
     if marks.contains(where: { $0.bounds != nil }) {
@@ -30,7 +31,7 @@ extension Legend {
     if ranks.contains(where: { dialect.milestones[$0].isJoined && count($0) > 1 }) {
       entries.append(
         Page.LegendEntry(words: "one cut through the run", swatchWidth: 24) { canvas, point in
-          canvas.drawCutLine([point + Point(1, 0), point + Point(24, 0)], Tag(.legend))
+          canvas.drawCutLine([point + Point(5, 0), point + Point(19, 0)], Tag(.legend))
         })
     }
     return entries

@@ -115,26 +115,30 @@ struct MarkLayout: Hashable {
   }
 
   private static func milestones(in story: DrawnRun, _ axes: Axes) -> [MarkLayout] {
-    story.facts.milestones.filter { story.contains($0.at) && axes.lanes.contains($0.node) && !axes.time.isFolded($0.at) }
-      .map { milestone in
-        let word = story.dialect.milestones[milestone.rank].word ?? shortened(story.timeline.text(milestone.text))
-        var mark = inner(.milestone(rank: milestone.rank), milestone.at, milestone.node, [word], 4.5, axes)
-        mark.bounds = milestone.bounds
-        return mark
-      }
+    story.facts.milestones.filter {
+      story.contains($0.at) && axes.lanes.contains($0.node) && !axes.time.isFolded($0.at)
+    }
+    .map { milestone in
+      let word = story.dialect.milestones[milestone.rank].word ?? shortened(story.timeline.text(milestone.text))
+      var mark = inner(.milestone(rank: milestone.rank), milestone.at, milestone.node, [word], 4.5, axes)
+      mark.bounds = milestone.bounds
+      return mark
+    }
   }
 
-  /// Where a node of a simulated run goes over to other voters: "A B C", or "A B C + C D E" in a joint configuration.
+  /// Where a node of a simulated run begins with other voters than all, or goes over to others: "A B C", or "A B C + C D E" in a joint configuration.
   private static func voters(in story: DrawnRun, _ axes: Axes) -> [MarkLayout] {
     guard case .simulated = story.timeline.header.source else { return [] }
     return story.localEvents.compactMap { index, event in
-      guard event.kind == .membership, event.time > .zero, axes.lanes.contains(event.node),
+      guard event.kind == .membership, axes.lanes.contains(event.node),
         !axes.time.isFolded(event.time)
       else { return nil }
       let halves = story.timeline.membership(ofEvent: index).halves
-      if halves == story.facts.membership(of: event.node, at: event.time - .microseconds(1)).halves { return nil }
+      let before = story.facts.membership(of: event.node, at: event.time - .microseconds(1)).halves
+      if halves == (event.time > .zero ? before : [story.timeline.nodeIDs]) { return nil }
       let names = halves.map { $0.map(story.timeline.name).joined(separator: " ") }.joined(separator: " + ")
-      let counts = halves.map { "\($0.count)" }.joined(separator: " + ") + (halves.joined().count == 1 ? " voter" : " voters")
+      let counts =
+        halves.map { "\($0.count)" }.joined(separator: " + ") + (halves.joined().count == 1 ? " voter" : " voters")
       return inner(.voters, event.time, event.node, names.count > 24 ? [counts] : [names, counts], 4.5, axes)
     }
   }

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -28,7 +29,7 @@ struct MemberRow {
         nodes.map { sign + run.timeline.name($0) }
       }
       let long =
-        "\(voters) vote\(voters == 1 ? "s" : "")\(learners == 0 ? "" : ", \(learners) learn\(learners == 1 ? "s" : "")")"
+        "\(voters) \(run.dialect.words[.cast].form(voters))\(learners == 0 ? "" : ", \(learners) learn\(learners == 1 ? "s" : "")")"
       let joint = change.halves.map { "\($0)" }
       let told = index == 0 || news.isEmpty ? [] : ["\(long): \(news.joined(separator: " "))"]
       return Part(

@@ -89,17 +89,18 @@ extension Canvas {
     let corners = [(-4.6, 0.0), (-2.3, -4), (2.3, -4), (4.6, 0), (2.3, 4), (-2.3, 4)].map { centre + Point($0.0, $0.1) }
     let outline = Path.polyline(corners, closed: true)
     stroke(outline, paper, width: 3.5, Tag(.halo), in: .mark)
-    fill(outline, isHollow ? paper : theme.ink, tag, in: .mark)
+    fill(outline, isHollow ? paper : theme.ink, isHollow ? Tag(.halo) : tag, in: .mark)
     if isHollow { stroke(outline, theme.ink, width: 1.3, tag, in: .mark) }
   }
 
   mutating func drawDoubt(_ area: Rect, _ tag: Tag) {
-    fill(.roundedRect(area, radius: 2), theme.clientFill, tag, in: .band)
+    // Opaque, so that two on top of each other are no darker than one.
+    fill(.roundedRect(area, radius: 2), theme.paper.mixed(with: theme.clientFill, by: 0.5), tag, in: .band)
     stroke(.roundedRect(area, radius: 2), theme.client, width: 0.9, tag, in: .band)
   }
 
   mutating func drawCutLine(_ points: [Point], _ tag: Tag) {
-    stroke(.polyline(points), theme.ink, width: 2.2, dash: [0.1, 4.5], roundCaps: true, tag, in: .band)
+    stroke(.polyline(points), theme.yesFill.opacity(0.85), width: 10, roundCaps: true, tag, in: .band)
   }
 
   /// A stack of platters: hollow for a write, solid for a fault.

@@ -25,7 +25,7 @@ struct RightFrame {
     let anchors = story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }
     let plan = TimeMap.Plan(
       from: from, to: to, anchors: Array(Set(anchors)).sorted().filter { from <= $0 && $0 <= to },
-      flights: arrows.map { ($0.start, $0.end) },
+      flights: arrows.map { ($0.start, $0.end) } + story.doubts,
       repeats: (folding?.repeats ?? []).map { ($0.from, $0.to, $0.words(atEnd: false)) }, margin: 20,
       foldLength: Metrics.rightFold, threshold: 0, maximumFolds: folding == nil ? 0 : 3,
       shortestTail: folding == nil ? .zero : to - from)

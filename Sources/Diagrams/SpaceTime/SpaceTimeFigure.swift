@@ -144,9 +144,16 @@ extension DrawnRun {
     }
   }
 
+  /// What nodes know of the time at their milestones, as far as it lies in the picture; such a bar is no more torn than an arrow is.
+  var doubts: [(from: Instant, to: Instant)] {
+    facts.milestones.filter { contains($0.at) }.compactMap(\.bounds).map {
+      (max($0.lowerBound, from), min($0.upperBound, to))
+    }
+  }
+
   /// Instants of everything that is drawn on a lane or between lanes, messages left out.
   var drawnInstants: [Instant] {
-    bounds + changes + facts.milestones.flatMap { [$0.at] + ($0.bounds.map { [$0.lowerBound, $0.upperBound] } ?? []) }
+    bounds + changes + facts.milestones.map(\.at) + doubts.flatMap { [$0.from, $0.to] }
       + localEvents.compactMap { _, event in
         [.request, .response, .commit, .decide, .detect].contains(event.kind) ? event.time : nil
       }

@@ -88,7 +88,7 @@ struct StoryForm {
     let lastAnchor = anchors.last ?? story.from
     return TimeMap.Plan(
       from: story.from, to: story.to, anchors: anchors,
-      flights: arrows.map { ($0.start, min($0.end, story.to)) },
+      flights: arrows.map { ($0.start, min($0.end, story.to)) } + story.doubts,
       repeats: repeats.map { ($0.from, $0.to, $0.words(atEnd: $0.from >= lastAnchor)) },
       margin: 17, foldLength: Metrics.downFold, threshold: 60,
       // Steps without events are as long as others.

@@ -7,7 +7,7 @@ extension DialectReader {
   /// What a capability may say beside the names of its messages.
   static func extraKeys(of capability: Capability) -> [String] {
     switch capability {
-    case .election: ["once", "timeouts", "when"]
+    case .election: ["once", "pre-votes", "timeouts", "when"]
     case .log, .slots: ["heartbeats-confirm", "heartbeats-answered", "filler", "when"]
     case .transaction: ["good-end", "when"]
     default: ["when"]
@@ -73,6 +73,7 @@ extension DialectReader {
       }
     }
     if map["once"] != nil { capabilities.votesOnce = try map.flag("once") }
+    if map["pre-votes"] != nil { capabilities.hasPreVotes = try map.flag("pre-votes") }
     if let reasons = map["timeouts"] {
       capabilities.timeouts = try patterns(reasons, "timeouts", ignoresCase: false)
     }

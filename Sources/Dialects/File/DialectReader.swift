@@ -5,7 +5,8 @@ import Timelines
 struct DialectReader {
   static let keys = [
     "dialect", "title", "spelling", "base", "layers", "words", "roles", "messages", "answer-ending", "capabilities",
-    "quorums", "faulty", "strip", "machine", "reasons", "settings", "milestones", "rules", "figures", "measures", "lessons",
+    "quorums", "faulty", "strip", "machine", "reasons", "settings", "milestones", "rules", "figures", "measures",
+    "lessons",
   ]
 
   let file: String

@@ -14,6 +14,8 @@ public struct Capabilities: Hashable, Sendable {
 
   /// Whether a voter says yes to one candidate in an era, so that its vote is spent; not so where it promises eras.
   public var votesOnce = true
+  /// Whether a pre-candidate asks whether it could win; not so where that role is some other wait before a candidacy.
+  public var hasPreVotes = true
   /// The reasons of a `state` event that say that a timer ran out.
   public var timeouts: [NamePattern] = []
   /// Whether the answer to a heartbeat confirms the log; nil where simulated runs do and logs do not.

@@ -70,7 +70,8 @@ extension Division: Claimable {
         [
           Claim(
             "reaches",
-            [.init("node", .node(leader.node)), .init("at", .time(cut.stretch.from)), .init("nodes", .nodes(reach))])
+            [.init("node", .node(leader.node)), .init("at", .time(cut.stretch.from)), .init("nodes", .nodes(reach))]
+              + (reachesNonVoters ? [.init("and_non_voters", .flag(true))] : []))
         ]
       } ?? [])
   }

@@ -10,7 +10,7 @@ extension Quorum: Fact {
         .init("count", .number(count)), .init("node", .node(decider)), .init("term", .term(term)),
         .init("members", .nodes(members)), .init("late", .nodes(late)), .init("value", .text(value)),
         .init("index", .number(index)), .init("before", .number(before)),
-      ])
+      ] + (voters.isEmpty ? [] : [.init("voters", .sides(voters))]))
   }
 }
 

@@ -9,6 +9,8 @@ package struct Division: Hashable, Sendable {
   package var partsLeader = false
   /// Running nodes that the leader could exchange messages with, itself included, for all that was cut, down or paused.
   package var reach: [NodeID] = []
+  /// Whether it reaches nodes beside those, whose votes do not count.
+  package var reachesNonVoters = false
   /// Whether those are a majority of its voters.
   package var reachesMajority = false
   /// Whether it could commit all the time until the heal.
@@ -44,7 +46,9 @@ extension Episodes {
     division.returning = returns.first { $0.cut.partition == cut.partition }
     guard let leader = leaderAwake(at: cut.stretch.from) else { return division }
     let voters = Set(facts.membership(of: leader.node, at: cut.stretch.from).electors)
-    division.reach = facts.reach(of: leader.node, at: cut.stretch.from).filter(voters.contains)
+    let reached = facts.reach(of: leader.node, at: cut.stretch.from)
+    division.reach = reached.filter(voters.contains)
+    division.reachesNonVoters = reached.contains { $0 != leader.node && !voters.contains($0) }
     division.reachesMajority = isMajority(division.reach, for: leader.node, at: cut.stretch.from)
     division.leader = leader
     division.partsLeader = facts.nodeIDs.contains { cut.separates(leader.node, from: $0) }

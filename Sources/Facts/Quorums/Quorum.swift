@@ -39,6 +39,9 @@ public struct Quorum: Hashable, Sendable {
   public var index = 0
   /// How many entries before it were committed with it for the first time (Raft §5.3).
   public var before = 0
+  /// Of whom the decider needed a majority, each, by its own configuration; empty where all nodes vote. Nobody else is among
+  /// ``members`` or ``late``, but the decider.
+  public var voters: [[NodeID]] = []
 
   /// A quorum of `members` in node order, `decider` among them.
   public init(_ kind: Kind, at: Instant, term: Term, decider: NodeID, members: [NodeID]) {
@@ -56,7 +59,7 @@ public struct Quorum: Hashable, Sendable {
   /// Whether both are commits of one leadership by the same nodes, so that they can be told as one.
   func repeats(_ other: Quorum) -> Bool {
     kind == .commit && other.kind == .commit && term == other.term && decider == other.decider
-      && members == other.members
+      && members == other.members && voters == other.voters
   }
 }
 
@@ -78,9 +81,9 @@ public struct Quorums: Hashable, Sendable {
   /// One pass over the events. Of a `window` only what was decided in it is told, and nothing that is known later.
   public init(of timeline: Timeline, in dialect: Dialect, window: Stretch? = nil) {
     var tracker = QuorumTracker(timeline, dialect, from: window?.from ?? .zero)
-    for event in timeline.events where event.node != .network {
+    for (index, event) in timeline.events.enumerated() where event.node != .network {
       if let window, event.time > window.to { break }
-      tracker.absorb(event)
+      tracker.absorb(event, index)
     }
     (all, untold) = tracker.finish()
     nodeCount = timeline.nodes.count

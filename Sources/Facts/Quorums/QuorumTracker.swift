@@ -37,6 +37,8 @@ struct QuorumTracker {
   /// What each node has heard of each value, where nodes count the others' words.
   private var words: [Word: Answers] = [:]
   private var highestCommit = 0
+  /// By node, where it has said who votes. Only looked up.
+  private var voters: [NodeID: [[NodeID]]] = [:]
 
   init(_ timeline: Timeline, _ dialect: Dialect, from begin: Instant) {
     self.timeline = timeline
@@ -48,13 +50,17 @@ struct QuorumTracker {
     oks = OkTracker(timeline, capabilities, types)
   }
 
-  mutating func absorb(_ event: Event) {
+  mutating func absorb(_ event: Event, _ index: Int) {
     switch event.kind {
     case .send, .receive: absorbMessage(event)
     case .state: absorbState(event)
     case .append, .truncate: oks.absorbLog(event)
     case .commit: absorbCommit(event)
     case .decide: absorbDecision(event)
+    case .membership:
+      guard case .simulated = timeline.header.source else { return }
+      let halves = timeline.membership(ofEvent: index).halves
+      voters[event.node] = halves == [timeline.nodeIDs] ? nil : halves
     case .crash, .stop, .restart:
       roles[Int(event.node.index)] = nil
     default: return
@@ -135,8 +141,10 @@ struct QuorumTracker {
       untold += 1
       return
     }
+    let counted = voters[event.node].map { heard.intersection($0.joined()) } ?? heard
     var quorum = Quorum(
-      kind, at: event.time, term: term, decider: event.node, members: heard.union([event.node]).sorted())
+      kind, at: event.time, term: term, decider: event.node, members: counted.union([event.node]).sorted())
+    quorum.voters = voters[event.node] ?? []
     change(&quorum)
     quorums.append(quorum)
   }
@@ -151,7 +159,9 @@ struct QuorumTracker {
         case .acceptance: oks.said(to: quorum.decider, term: quorum.term, index: 1)
         case .witness: words[Word(listener: quorum.decider, value: quorum.value, term: quorum.term)]?.said ?? []
         }
-      told.late = said.subtracting(quorum.members).sorted()
+      told.late = said.subtracting(quorum.members).filter {
+        quorum.voters.isEmpty || quorum.voters.joined().contains($0)
+      }.sorted()
       return told
     }
     return (told, untold)

@@ -3,7 +3,8 @@ import Timelines
 
 extension Generals {
   static let order = SettingKey(
-    "order", "what the commander, the first node, orders", standard: .choice("attack"), words: ["attack", "retreat"])
+    "commander", "what the commander, the first node, orders", standard: .choice("attack"),
+    words: ["attack", "retreat"])
   static let messages = SettingKey(
     "messages", "whether a general can change what another has said", standard: .choice("oral"),
     words: ["oral", "signed"])

@@ -27,7 +27,7 @@ extension ChangRoberts.Settings {
     case .choice("falling"): numbers.reverse()
     case .choice("random"):
       var stream = Prng(seed: plan.seed, component: .plan)
-      for place in numbers.indices.dropFirst().reversed() { numbers.swapAt(place, stream.draw(below: place + 1)) }
+      numbers = stream.permutation(of: numbers)
     default: break
     }
     var initiators = plan.nodes.indices.map { NodeID($0) }

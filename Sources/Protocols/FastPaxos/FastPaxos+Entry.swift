@@ -10,11 +10,13 @@ extension FastPaxos {
   static let entry = {
     var entry = ProtocolEntry(
       folder: "FastPaxos", name: "fast-paxos",
-      summary: "Fast Paxos: two message delays with three quarters of the nodes, and a classic ballot after a collision",
+      summary:
+        "Fast Paxos: two message delays with three quarters of the nodes, and a classic ballot after a collision",
       settings: [patience, flaws], scenarios: ["fast-paxos", "fast-paxos-collision"]
     ) { plan in
       plan.run(
-        FastPaxos.self, named: "fast-paxos", Settings(patience: plan.range(patience), majorityIsFast: plan.hasFlaw("majorityIsFast")),
+        FastPaxos.self, named: "fast-paxos",
+        Settings(patience: plan.range(patience), majorityIsFast: plan.hasFlaw("majorityIsFast")),
         invariants: [Agreement<FastPaxos>(), Validity<FastPaxos>()])
     }
     // Values that compete.

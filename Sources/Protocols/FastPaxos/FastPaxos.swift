@@ -99,7 +99,8 @@ struct FastPaxos: Deciding {
   // MARK: Learning
 
   private mutating func count(_ value: String, in ballot: Ballot, by node: NodeID, _ turn: inout Turn<Message, Timer>) {
-    guard persistent.decided == nil, tallies[ballot, default: Tally()].add(value, by: node), let tally = tallies[ballot] else {
+    guard persistent.decided == nil, tallies[ballot, default: Tally()].add(value, by: node), let tally = tallies[ballot]
+    else {
       return
     }
     let quorum = ballot == .none ? fastQuorum : majority
@@ -111,7 +112,9 @@ struct FastPaxos: Deciding {
     }
     // The first node need not wait once no value can reach the quorum any more.
     let most = tally.counts.map(\.count).max() ?? 0
-    guard me == NodeID(0), persistent.promised == .none, most + nodeCount - tally.total < quorum, ballot == .none else { return }
+    guard me == NodeID(0), persistent.promised == .none, most + nodeCount - tally.total < quorum, ballot == .none else {
+      return
+    }
     turn.recordMilestone("collision", "sees a collision: no value can reach \(quorum) of \(nodeCount) any more")
     prepare(&turn)
   }
@@ -150,8 +153,12 @@ struct FastPaxos: Deciding {
     guard attempt?.ballot == ballot else { return }
     attempt?.promises.add(accepted, by: source)
     guard let promises = attempt?.promises, promises.total >= majority else { return }
-    let told = promises.counts.compactMap { accepted, count in accepted.map { (ballot: $0.ballot, count: count, value: $0.value) } }
-    guard let value = told.max(by: { ($0.ballot, $0.count) < ($1.ballot, $1.count) })?.value ?? lastRequest else { return }
+    let told = promises.counts.compactMap { accepted, count in
+      accepted.map { (ballot: $0.ballot, count: count, value: $0.value) }
+    }
+    guard let value = told.max(by: { ($0.ballot, $0.count) < ($1.ballot, $1.count) })?.value ?? lastRequest else {
+      return
+    }
     attempt = nil
     tellAll(.accept(ballot, value), &turn)
   }
@@ -159,7 +166,7 @@ struct FastPaxos: Deciding {
 
 extension FastPaxos.Message: MessagePayload {
   static let kinds = [
-    MessageKind("propose", class: .client), MessageKind("prepare", class: .ask), MessageKind("promise", class: .yes),
+    MessageKind("propose", class: .append), MessageKind("prepare", class: .ask), MessageKind("promise", class: .yes),
     MessageKind("accept", class: .append), MessageKind("accepted", class: .ok), MessageKind("decided", class: .other),
   ]
 

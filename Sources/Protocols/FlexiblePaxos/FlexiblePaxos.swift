@@ -5,11 +5,14 @@ import Timelines
 /// quorums: its proof needs only that whoever has promises has met one of any who have accepted. Two quorums of one phase need not meet.
 enum FlexiblePaxos {
   private static let promises = SettingKey(
-    "promises", "how many nodes have to promise; 0 for as few as meet every quorum of acceptances", standard: .integer(0)
+    "promises", "how many nodes have to promise; 0 for as few as meet every quorum of acceptances",
+    standard: .integer(0)
   ).undrawn
   private static let acceptances = SettingKey(
     "acceptances", "how many nodes have to accept", standard: .integer(2), limits: 1...1_000)
-  private static let flaws = SettingKey.flaws(["onePromiseLess": "the quorums of the two phases add up to n, and need not meet"])
+  private static let flaws = SettingKey.flaws([
+    "onePromiseLess": "the quorums of the two phases add up to n, and need not meet"
+  ])
 
   static let entry = {
     var entry = ProtocolEntry(
@@ -19,7 +22,8 @@ enum FlexiblePaxos {
     ) { plan in
       let (count, given) = (plan.nodes.count, plan.number(promises))
       let second = min(plan.number(acceptances), count)
-      let first = max(1, (given == 0 ? count + 1 - second : min(given, count)) - (plan.hasFlaw("onePromiseLess") ? 1 : 0))
+      let first = max(
+        1, (given == 0 ? count + 1 - second : min(given, count)) - (plan.hasFlaw("onePromiseLess") ? 1 : 0))
       var settings = Paxos.Settings(backoff: plan.range(Paxos.backoff), timeout: plan.elapsed(Paxos.timeout))
       (settings.promises, settings.acceptances) = (first, second)
       return plan.run(

@@ -26,7 +26,8 @@ extension PBFT {
       scenarios: ["pbft", "pbft-lying-primary", "pbft-primary-crash"]
     ) { plan in
       plan.run(
-        PBFT.self, named: "pbft", Settings(plan), invariants: [Agreement<PBFT>()], clientRetry: plan.optionalRange(clientRetry),
+        PBFT.self, named: "pbft", Settings(plan), invariants: [Agreement<PBFT>()],
+        clientRetry: plan.optionalRange(clientRetry),
         bindingLiars: false)
     }
     entry.mostLiars = { ($0 - 1) / 3 }

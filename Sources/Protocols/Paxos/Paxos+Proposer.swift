@@ -33,7 +33,9 @@ extension Paxos {
   /// highest-numbered proposal among the responses, or is any value if the responses reported no proposals" (§2.2,
   /// phase 2a).
   mutating func proposeIfPromised(by promise: MessageID? = nil, _ turn: inout Turn<Message, Timer>) {
-    guard let current = attempt, current.value == nil, current.promises.count >= quorums.promises, let wish else { return }
+    guard let current = attempt, current.value == nil, current.promises.count >= quorums.promises, let wish else {
+      return
+    }
     let value = settings.flaws.contains(.ignoresAccepted) ? wish : current.heard?.value ?? wish
     stored.accepted = Acceptance(ballot: current.ballot, value: value)
     attempt?.value = value
@@ -54,7 +56,9 @@ extension Paxos {
   /// "A value is chosen when a single proposal with that value has been accepted by a majority of the acceptors" (§2.2).
   /// The proposer is the distinguished learner (§2.3), which tells the others.
   mutating func decideIfAccepted(by acceptance: MessageID? = nil, _ turn: inout Turn<Message, Timer>) {
-    guard let current = attempt, let value = current.value, current.acceptors.count >= quorums.acceptances else { return }
+    guard let current = attempt, let value = current.value, current.acceptors.count >= quorums.acceptances else {
+      return
+    }
     decide(value, in: current.ballot, because: acceptance, &turn)
     if settings.tellsLearners { turn.broadcast(.decided(Decided(ballot: current.ballot, value: value))) }
   }

@@ -17,11 +17,13 @@ extension PaxosCommit {
     var entry = ProtocolEntry(
       folder: "PaxosCommit", name: "paxos-commit",
       summary: "Paxos Commit: two-phase commit with acceptors (the last nodes) in the place of the one manager",
-      settings: [acceptors, TwoPhaseCommit.unwilling, inquiry, flaws], scenarios: ["paxos-commit", "paxos-commit-crash"]
+      settings: [acceptors, TwoPhaseCommit.unwilling, inquiry, flaws],
+      scenarios: ["paxos-commit", "paxos-commit-crash"]
     ) { plan in
       let most = max(1, min(plan.number(acceptors), plan.nodes.count - 1))
       let settings = Settings(
-        acceptors: most - (most + 1) % 2, inquiry: plan.range(inquiry), unwilling: plan.nodeIDs(TwoPhaseCommit.unwilling),
+        acceptors: most - (most + 1) % 2, inquiry: plan.range(inquiry),
+        unwilling: plan.nodeIDs(TwoPhaseCommit.unwilling),
         ignoresAccepted: plan.hasFlaw("ignoresAccepted"))
       return plan.run(PaxosCommit.self, named: "paxos-commit", settings, invariants: [Agreement<PaxosCommit>()])
     }

@@ -97,7 +97,9 @@ struct PaxosCommit: Deciding {
     case .phase1b(let ballot, let accepted): receivePromise(ballot, accepted, from: source, &turn)
     case .phase2a(let ballot, let arePrepared):
       guard ballot >= persistent.promised else { return }
-      (persistent.promised, persistent.accepted) = (ballot, arePrepared.map { Acceptance(ballot: ballot, isPrepared: $0) })
+      (persistent.promised, persistent.accepted) = (
+        ballot, arePrepared.map { Acceptance(ballot: ballot, isPrepared: $0) }
+      )
       send(.phase2b(ballot), to: [source], &turn)
     case .phase2b(let ballot): receiveAcceptance(ballot, from: source, &turn)
     }
@@ -113,7 +115,8 @@ struct PaxosCommit: Deciding {
 
   mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
     guard managers.contains(me) else {
-      return turn.respond("ask a resource manager", to: number, succeeded: false, code: "wrong-node", leader: managers[0])
+      return turn.respond(
+        "ask a resource manager", to: number, succeeded: false, code: "wrong-node", leader: managers[0])
     }
     guard !persistent.isPrepared, persistent.hasCommitted == nil else {
       return turn.respond("too late", to: number, succeeded: false, code: "too-late")
@@ -147,7 +150,9 @@ struct PaxosCommit: Deciding {
     persistent.hasCommitted = commits
     turn.cancelTimer(.inquiry)
     turn.recordDecide(decision(in: 1))
-    for client in clients { turn.respond(decision(in: 1), to: client, succeeded: commits, code: commits ? "" : "aborted") }
+    for client in clients {
+      turn.respond(decision(in: 1), to: client, succeeded: commits, code: commits ? "" : "aborted")
+    }
   }
 
   // MARK: Acceptors
@@ -167,9 +172,11 @@ struct PaxosCommit: Deciding {
 
   private mutating func takeOver(for manager: NodeID, _ turn: inout Turn<Message, Timer>) {
     if let commits = persistent.hasCommitted { return send(.outcome(commits: commits), to: [manager], &turn) }
-    let ballot = Ballot.next(after: persistent.promised, for: NodeID(acceptors.firstIndex(of: me) ?? 0), of: acceptors.count)
+    let ballot = Ballot.next(
+      after: persistent.promised, for: NodeID(acceptors.firstIndex(of: me) ?? 0), of: acceptors.count)
     attempt = Attempt(ballot: ballot, heard: managers.map { _ in nil })
-    turn.recordMilestone("takes-over", "takes over with ballot \(ballot.number): a prepared node has asked how it ended")
+    turn.recordMilestone(
+      "takes-over", "takes over: a prepared node has asked how it ended")
     send(.phase1a(ballot), to: acceptors, &turn)
   }
 
@@ -191,9 +198,10 @@ struct PaxosCommit: Deciding {
     guard attempt?.ballot == ballot, let commits = attempt?.commits else { return }
     attempt?.answered.insert(source)
     guard attempt?.answered.count ?? 0 >= quorum else { return }
-    if me != acceptors[0], persistent.hasCommitted == nil {
-      let why = commits ? "commits without the leader: the acceptors know that all are prepared" : "aborts without the leader"
-      turn.recordMilestone("terminates", why)
+    if persistent.hasCommitted == nil {
+      let deed = (commits ? "commits" : "aborts") + (me == acceptors[0] ? "" : " without the leader")
+      let known = "\(quorum) of \(acceptors.count) acceptors \(commits ? "have all votes" : "agree")"
+      turn.recordMilestone("terminates", acceptors.count == 1 ? deed : "\(deed): \(known)")
     }
     announce(commits, &turn)
   }

@@ -19,8 +19,10 @@ extension Raft {
   mutating func propose(_ entry: Entry, _ turn: inout Turn<Message, Timer>) {
     if let request = entry.request { unanswered.append(request) }
     append(entry, &turn)
+    // Who is removed is served until that is committed, which a leader that is left alone does at once.
+    if entry.members != nil { broadcastAppendEntries(&turn) }
     commitByCounting(&turn)
-    broadcastAppendEntries(&turn)
+    if entry.members == nil { broadcastAppendEntries(&turn) }
   }
 
   /// Tells the client, if it asked this node and this node still leads.

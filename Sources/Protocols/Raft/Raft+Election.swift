@@ -6,7 +6,8 @@ import Timelines
 extension Raft {
   /// "To begin an election, a follower increments its current term and transitions to candidate state. It then votes
   /// for itself and issues RequestVote RPCs in parallel to each of the other servers in the cluster" (§5.2).
-  mutating func startElection(reason: String = "timeout", isTransfer: Bool = false, _ turn: inout Turn<Message, Timer>) {
+  mutating func startElection(reason: String = "timeout", isTransfer: Bool = false, _ turn: inout Turn<Message, Timer>)
+  {
     stored.currentTerm = Term(Int(stored.currentTerm.number) + 1)
     stored.votedFor = me
     role = .candidate
@@ -30,6 +31,7 @@ extension Raft {
       // Only a flawed leader gives away a vote.
       if role != .leader { resetElectionTimer(&turn) }
     }
+    if refusal == .logBehind, isWitness { noteRefusal(of: source, &turn) }
     let vote = refusal == nil ? source : nil
     turn.send(.requestVoteReply(RequestVoteReply(term: stored.currentTerm, refusal: refusal, vote: vote)), to: source)
   }

@@ -5,7 +5,9 @@ import Timelines
 
 extension Raft {
   /// How many of `count` voters are a majority.
-  private func majority(of count: Int) -> Int { settings.flaws.contains(.halfQuorum) ? max(count / 2, 1) : count / 2 + 1 }
+  private func majority(of count: Int) -> Int {
+    settings.flaws.contains(.halfQuorum) ? max(count / 2, 1) : count / 2 + 1
+  }
 
   /// Whether `nodes`, each once, are a majority. In a joint configuration "agreement (for elections and entry commitment) requires
   /// separate majorities from both the old and new configurations" (§6).

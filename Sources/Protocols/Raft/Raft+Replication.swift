@@ -22,7 +22,8 @@ extension Raft {
     turn.send(
       .appendEntries(
         AppendEntries(
-          term: stored.currentTerm, prevLogIndex: next - 1, prevLogTerm: previous, entries: fit(entries(from: next), for: peer),
+          term: stored.currentTerm, prevLogIndex: next - 1, prevLogTerm: previous,
+          entries: fit(entries(from: next), for: peer),
           leaderCommit: commitIndex, probe: probe(at: turn.now))),
       to: peer)
   }

@@ -39,7 +39,8 @@ extension Raft {
   /// Runs `plan` with the five invariants checked after every step.
   @Sendable
   static func run(_ plan: RunPlan) -> Timeline {
-    plan.run(Raft.self, named: "raft", Settings(plan), invariants: invariants(), clientRetry: plan.optionalRange(clientRetry))
+    plan.run(
+      Raft.self, named: "raft", Settings(plan), invariants: invariants(), clientRetry: plan.optionalRange(clientRetry))
   }
 }
 

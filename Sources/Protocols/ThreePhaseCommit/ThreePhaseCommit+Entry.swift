@@ -12,14 +12,16 @@ extension ThreePhaseCommit {
   static let entry = {
     var entry = ProtocolEntry(
       folder: "ThreePhaseCommit", name: "three-phase-commit",
-      summary: "three-phase commit: an end without the coordinator (the first node), as long as no message is lost or late",
+      summary:
+        "three-phase commit: an end without the coordinator (the first node), as long as no message is lost or late",
       settings: [TwoPhaseCommit.unwilling, timeout, flaws],
       scenarios: ["three-phase-commit", "three-phase-commit-crash", "three-phase-commit-partition"]
     ) { plan in
       let settings = Settings(
         timeout: plan.elapsed(timeout), unwilling: plan.nodeIDs(TwoPhaseCommit.unwilling),
         decidesOnReturn: plan.hasFlaw("decidesOnReturn"))
-      return plan.run(ThreePhaseCommit.self, named: "three-phase-commit", settings, invariants: [Agreement<ThreePhaseCommit>()])
+      return plan.run(
+        ThreePhaseCommit.self, named: "three-phase-commit", settings, invariants: [Agreement<ThreePhaseCommit>()])
     }
     entry.clients = RandomClients.transaction
     // Crashes are all that it bears.
@@ -33,7 +35,8 @@ extension ThreePhaseCommit {
         }
       }
     }
-    entry.liveness = Liveness(failure: "a node that has voted and never crashed does not know the outcome") { run, nodes in
+    entry.liveness = Liveness(failure: "a node that has voted and never crashed does not know the outcome") {
+      run, nodes in
       let crashed = run.events.filter { $0.kind == .crash }.map(\.node)
       let voters = run.messages.filter { run.text($0.type) == "yes" }.map(\.source)
       return Liveness.decision.isKept(run, (voters + [NodeID(0)]).filter { !crashed.contains($0) })

@@ -85,7 +85,9 @@ struct ThreePhaseCommit: Deciding {
     guard me == NodeID(0) else {
       return turn.respond("ask the coordinator", to: number, succeeded: false, code: "wrong-node", leader: NodeID(0))
     }
-    guard persistent == .working else { return turn.respond("too late", to: number, succeeded: false, code: "too-late") }
+    guard persistent == .working else {
+      return turn.respond("too late", to: number, succeeded: false, code: "too-late")
+    }
     clients.append(number)
     guard !settings.unwilling.contains(me) else { return announce(.aborted, &turn) }
     persistent = .uncertain
@@ -122,7 +124,9 @@ struct ThreePhaseCommit: Deciding {
 
   private mutating func answer(_ question: Message, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
     if persistent == .working, question != .canCommit || settings.unwilling.contains(me) { end(.aborted, &turn) }
-    if persistent.isEnd { return turn.send(question == .canCommit ? .vote(false) : .end(persistent), to: source) }
+    if persistent.isEnd {
+      return turn.send(question == .canCommit && persistent == .aborted ? .vote(false) : .end(persistent), to: source)
+    }
     guard !isOutOfDate, question != .inquiry else { return }
     if persistent == .working { persistent = .uncertain }
     if question == .preCommit { persistent = .precommitted }
@@ -138,7 +142,8 @@ struct ThreePhaseCommit: Deciding {
     for timer in [Timer.answers, .coordinator, .inquiry] { turn.cancelTimer(timer) }
     turn.recordDecide(phase.rawValue)
     for client in clients {
-      turn.respond(phase.rawValue, to: client, succeeded: phase == .committed, code: phase == .committed ? "" : "aborted")
+      turn.respond(
+        phase.rawValue, to: client, succeeded: phase == .committed, code: phase == .committed ? "" : "aborted")
     }
     if wasCoordinating { turn.broadcast(.end(phase)) }
   }
@@ -160,13 +165,15 @@ struct ThreePhaseCommit: Deciding {
   private mutating func conclude(_ turn: inout Turn<Message, Timer>) {
     switch round {
     case .states where persistent == .uncertain:
-      turn.recordMilestone("terminates", "aborts without the coordinator: all who answer are uncertain")
+      turn.recordMilestone("terminates", "aborts without the coordinator: it knows of nobody who is precommitted")
       announce(.aborted, &turn)
     case .votes, .states:
       persistent = .precommitted
       begin(.acks, .preCommit, &turn)
     case .acks:
-      if me != NodeID(0) { turn.recordMilestone("terminates", "commits without the coordinator: a node was precommitted") }
+      if me != NodeID(0) {
+        turn.recordMilestone("terminates", "commits without the coordinator: a node was precommitted")
+      }
       announce(.committed, &turn)
     case nil: break
     }

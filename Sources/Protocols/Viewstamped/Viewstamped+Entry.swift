@@ -16,7 +16,8 @@ extension Viewstamped {
     var entry = ProtocolEntry(
       folder: "Viewstamped", name: "viewstamped",
       summary: "Viewstamped Replication: primaries in turn, view changes, and recovery without a disk",
-      settings: [heartbeat, timeout, Raft.clientRetry, flaws], scenarios: ["viewstamped-view-change", "viewstamped-recovery"]
+      settings: [heartbeat, timeout, Raft.clientRetry, flaws],
+      scenarios: ["viewstamped-view-change", "viewstamped-restart", "viewstamped-forgotten-view"]
     ) { plan in
       let settings = Settings(
         heartbeat: plan.elapsed(heartbeat), timeout: plan.range(timeout), skipsRecovery: plan.hasFlaw("skipsRecovery"),

@@ -24,7 +24,8 @@ extension Viewstamped.Message: MessagePayload {
   static let kinds = [
     MessageKind("Prepare", class: .append), MessageKind("PrepareOK", class: .ok), MessageKind("Commit", class: .append),
     MessageKind("StartViewChange", class: .ask), MessageKind("DoViewChange", class: .yes),
-    MessageKind("StartView", class: .append), MessageKind("GetState", class: .other), MessageKind("NewState", class: .append),
+    MessageKind("StartView", class: .append), MessageKind("GetState", class: .other),
+    MessageKind("NewState", class: .append),
     MessageKind("Recovery", class: .ask), MessageKind("RecoveryResponse", class: .yes),
   ]
 

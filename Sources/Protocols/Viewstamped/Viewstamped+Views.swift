@@ -15,7 +15,8 @@ extension Viewstamped {
     count(me, &turn)
   }
 
-  mutating func receiveViewChange(_ view: Term, offer: State?, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
+  mutating func receiveViewChange(_ view: Term, offer: State?, from source: NodeID, _ turn: inout Turn<Message, Timer>)
+  {
     if view > self.view { changeView(to: view, Cause("higher view from", source, turn), &turn) }
     guard status == .changingView else { return }
     if let offer { offers[Int(source.index)] = offer }
@@ -23,8 +24,8 @@ extension Viewstamped {
     beginViewIfOffered(&turn)
   }
 
-  /// A replica offers its log only once a majority has left the old view. So even if it crashes and forgets that it has, one of those who
-  /// help it recover knows of the new view.
+  /// A replica offers its log only once a majority has left the old view. So if it crashes and forgets that it has, one of those who help
+  /// it recover knows of the new view, unless that one has crashed and forgotten too.
   private mutating func count(_ changer: NodeID, _ turn: inout Turn<Message, Timer>) {
     guard changers.insert(changer).inserted, changers.count == quorum else { return }
     guard primary(of: view) == me else { return turn.send(.doViewChange(view, state), to: primary(of: view)) }
@@ -36,7 +37,9 @@ extension Viewstamped {
   private mutating func beginViewIfOffered(_ turn: inout Turn<Message, Timer>) {
     let known = offers.compactMap(\.self)
     func rank(_ state: State) -> (Term, Int) { (settings.takesLongestLog ? Term(0) : state.view, state.entries.count) }
-    guard status == .changingView, known.count >= quorum, var best = known.max(by: { rank($0) < rank($1) }) else { return }
+    guard status == .changingView, known.count >= quorum, var best = known.max(by: { rank($0) < rank($1) }) else {
+      return
+    }
     best.committed = known.map(\.committed).max() ?? 0
     becomeNormal(in: view, with: best, Cause("logs of a majority"), &turn)
     turn.broadcast(.startView(state))

@@ -6,7 +6,9 @@ import Timelines
 /// **Guarantees** that all replicas execute the same commands in the same order, with nothing on any disk: what a replica forgets in a
 /// crash, the others tell it again. Nobody is elected; the primary of a view is the next node in turn. A command costs 2(n − 1) messages.
 ///
-/// **Does not guarantee** progress once more than a minority is down or recovering at one time: then nobody can ever recover.
+/// **Does not guarantee** that where a message about a view change outlives the crash and the recovery of its sender, who has forgotten
+/// it (Michael, Ports, Sharma and Szekeres, "Recovering Shared Objects Without Stable Storage", 2017): `viewstamped-forgotten-view` loses a
+/// committed command so. Nor progress once more than a minority is down or recovering at one time: then nobody can ever recover.
 struct Viewstamped: KeepingCommandLog {
   struct Settings: Hashable, Sendable {
     /// How often a primary says what is committed.
@@ -66,7 +68,9 @@ struct Viewstamped: KeepingCommandLog {
 
   static func reading(_ command: String) -> ClientCommand? { ClientCommand(assignment: command) }
 
-  func recordForgetting(_ turn: inout Turn<Message, Timer>) { CommandLog.recordChange(from: log.entries, to: [], &turn) }
+  func recordForgetting(_ turn: inout Turn<Message, Timer>) {
+    CommandLog.recordChange(from: log.entries, to: [], &turn)
+  }
 
   mutating func start(_ turn: inout Turn<Message, Timer>) {
     if isRestarted, !settings.skipsRecovery { return recover(&turn) }
@@ -105,7 +109,9 @@ struct Viewstamped: KeepingCommandLog {
     }
   }
 
-  func wait(_ turn: inout Turn<Message, Timer>) { turn.setTimer(.silence, after: turn.random.draw(in: settings.timeout)) }
+  func wait(_ turn: inout Turn<Message, Timer>) {
+    turn.setTimer(.silence, after: turn.random.draw(in: settings.timeout))
+  }
 
   // MARK: Normal operation (§4.1)
 
@@ -134,7 +140,9 @@ struct Viewstamped: KeepingCommandLog {
     if committed < log.count { turn.send(.prepareOK(view, log.count), to: primary(of: view)) }
   }
 
-  private mutating func receivePrepareOK(_ view: Term, _ index: Int, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
+  private mutating func receivePrepareOK(
+    _ view: Term, _ index: Int, from source: NodeID, _ turn: inout Turn<Message, Timer>
+  ) {
     guard isPrimary, view == self.view else { return }
     prepared[Int(source.index)] = max(prepared[Int(source.index)], index)
     commitByCounting(&turn)

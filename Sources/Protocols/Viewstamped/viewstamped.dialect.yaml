@@ -9,6 +9,8 @@ roles:
   follower: {one: backup, many: backups, ribbon: backup}
   candidate: {ribbon: view change}
   pre-candidate: {ribbon: recovering}
+messages:
+  RecoveryResponse: {"yes": response}
 capabilities:
   election: false
   log:
@@ -18,6 +20,9 @@ capabilities:
 strip: {question: "{leader}", nobody: nobody}
 milestones:
   recovered: {word: recovered, tells: headline}
+reasons:
+  higher-view: "higher {era}"
+  takes-the-log-of: takes the log
 machine:
   when: states
   states:
@@ -29,7 +34,7 @@ machine:
     - {from: backup, to: changing view, cause: times out}
     - {from: changing view, to: primary, cause: logs of a majority}
     - {from: changing view, to: backup, cause: takes the log}
-    - {from: primary, to: changing view, cause: higher view}
+    - {from: primary, to: changing view, cause: "higher {era}"}
     - {from: recovering, to: backup, cause: has recovered}
 # A replica that recovers may come back in an older view than the one it was changing to.
 rules:

@@ -8,7 +8,9 @@ extension Zab {
     var leader: NodeID?
     if case .following(let node, isSynchronised: true) = phase { leader = node }
     let isLeading = phase == .leading(isEstablished: true)
-    if ClientCommand.key(readBy: command) != nil, isLeading || leader != nil { return log.readHere(command, number: number, &turn) }
+    if ClientCommand.key(readBy: command) != nil, isLeading || leader != nil && log.committed >= taken {
+      return log.readHere(command, number: number, &turn)
+    }
     guard isLeading else { return turn.refer(number, to: leader) }
     let entry = CommandLog.Entry(term: currentEpoch, command: command, request: number)
     guard log.take(entry, &turn) else { return }
@@ -16,7 +18,13 @@ extension Zab {
     commitByCounting(&turn)
   }
 
-  func ping(_ turn: inout Turn<Message, Timer>) {
+  /// Each follower has its own deadline; a leader gives up when those that have kept theirs are no majority with it.
+  mutating func ping(_ turn: inout Turn<Message, Timer>) {
+    silences = silences.map { $0 + settings.heartbeat }
+    silences[Int(me.index)] = .zero
+    guard silences.count(where: { $0 <= settings.timeout.upperBound }) >= quorum else {
+      return look(Cause("heard no majority"), &turn)
+    }
     tellFollowers(.ping(currentEpoch, count: log.count, committed: log.committed), &turn)
     turn.setTimer(.ping, after: settings.heartbeat)
   }
@@ -27,7 +35,7 @@ extension Zab {
 
   mutating func receiveAck(_ epoch: Term, _ index: Int, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
     guard case .leading = phase, epoch == currentEpoch else { return }
-    heard.insert(source)
+    silences[Int(source.index)] = .zero
     acknowledged[Int(source.index)] = max(acknowledged[Int(source.index)] ?? -1, index)
     commitByCounting(&turn)
   }

@@ -21,8 +21,9 @@ extension Zab {
 
 extension Zab.Message: MessagePayload {
   static let kinds = [
-    MessageKind("notification", class: .gossip), MessageKind("FOLLOWERINFO", class: .other),
-    MessageKind("NEWEPOCH", class: .ask), MessageKind("ACKEPOCH", class: .yes), MessageKind("NEWLEADER", class: .append),
+    MessageKind("notification", class: .other), MessageKind("FOLLOWERINFO", class: .other),
+    MessageKind("NEWEPOCH", class: .ask), MessageKind("ACKEPOCH", class: .yes),
+    MessageKind("NEWLEADER", class: .append),
     MessageKind("PROPOSAL", class: .append), MessageKind("ACK", class: .ok), MessageKind("ping reply", class: .ok),
     MessageKind("COMMIT", class: .other), MessageKind("ping", class: .append),
   ]

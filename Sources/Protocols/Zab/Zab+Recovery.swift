@@ -19,14 +19,16 @@ extension Zab {
     }
   }
 
-  /// The new epoch "is later than any epoch received" from a majority.
+  /// The new epoch is later than any that a majority has promised.
   private mutating func proposeEpochIfGathered(_ turn: inout Turn<Message, Timer>) {
     let known = promisedBefore.compactMap(\.self)
     guard known.count >= quorum, let highest = known.max() else { return }
     acceptedEpoch = Term(Int(highest.number) + 1)
     promises = [me]
     enter(.discovering, Cause("is elected"), &turn)
-    for peer in turn.peers where promisedBefore[Int(peer.index)] != nil { turn.send(.newEpoch(acceptedEpoch), to: peer) }
+    for peer in turn.peers where promisedBefore[Int(peer.index)] != nil {
+      turn.send(.newEpoch(acceptedEpoch), to: peer)
+    }
     leadIfPromised(by: nil, &turn)
   }
 
@@ -40,7 +42,9 @@ extension Zab {
   }
 
   /// The paper's leader would fetch a more recent history. ZooKeeper's gives up, and the election finds who has it.
-  mutating func receiveAckEpoch(_ epoch: Term, _ theirs: Standing, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
+  mutating func receiveAckEpoch(
+    _ epoch: Term, _ theirs: Standing, from source: NodeID, _ turn: inout Turn<Message, Timer>
+  ) {
     guard epoch == acceptedEpoch, !promises.contains(source) else { return }
     if case .leading = phase { return synchronise(source, &turn) }
     guard phase == .discovering else { return }
@@ -53,10 +57,10 @@ extension Zab {
     guard promises.count >= quorum else { return }
     currentEpoch = acceptedEpoch
     acknowledged = Array(repeating: nil, count: nodeCount)
-    heard = []
+    silences = Array(repeating: .zero, count: nodeCount)
     enter(.leading(isEstablished: false), Cause("majority", because: promise), &turn)
     for follower in promises where follower != me { synchronise(follower, &turn) }
-    wait(&turn)
+    turn.cancelTimer(.silence)
     turn.setTimer(.ping, after: settings.heartbeat)
     commitByCounting(&turn)
   }
@@ -74,7 +78,7 @@ extension Zab {
   ) {
     guard case .following(source, _) = phase, epoch >= acceptedEpoch else { return }
     let isNew = epoch > currentEpoch || history.count > log.count
-    (acceptedEpoch, currentEpoch) = (epoch, epoch)
+    (acceptedEpoch, currentEpoch, taken) = (epoch, epoch, history.count)
     enter(.following(source, isSynchronised: true), Cause("takes the history of", source, turn), &turn)
     if isNew { log.replace(by: history, &turn) }
     wait(&turn)

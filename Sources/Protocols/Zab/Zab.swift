@@ -50,7 +50,7 @@ struct Zab: KeepingCommandLog {
     /// While looking: the vote is said again.
     case notify
     case finalize
-    /// In all other phases: the leader, or a majority, has been silent for too long.
+    /// Until it leads: the leader, or a majority, has been silent for too long.
     case silence
     case ping
   }
@@ -66,8 +66,10 @@ struct Zab: KeepingCommandLog {
   var promises: [NodeID] = []
   /// By node, on a leader: how much of its history that one has confirmed; -1 where it was sent it, and nil where it was not.
   var acknowledged: [Int?] = []
-  /// Whom a leader has heard since it last looked.
-  var heard: Set<NodeID> = []
+  /// By node, on a leader: for how long it has pinged without hearing from that one.
+  var silences: [Elapsed] = []
+  /// On a follower: how long the history was that it took. It reads once it has executed that much, as ZooKeeper after UPTODATE.
+  var taken = 0
 
   let me: NodeID
   let nodeCount: Int
@@ -78,12 +80,16 @@ struct Zab: KeepingCommandLog {
   init(node: NodeID, of count: Int, settings: Settings, persistent: Persistent?) {
     (me, nodeCount, self.settings, isRestarted) = (node, count, settings, persistent != nil)
     let stored = persistent ?? Persistent()
-    (acceptedEpoch, currentEpoch, log) = (stored.acceptedEpoch, stored.currentEpoch, CommandLog(entries: stored.history))
+    (acceptedEpoch, currentEpoch, log) = (
+      stored.acceptedEpoch, stored.currentEpoch, CommandLog(entries: stored.history)
+    )
     election = Election(round: 0, nodes: count)
     promisedBefore = Array(repeating: nil, count: count)
   }
 
-  var persistent: Persistent { Persistent(acceptedEpoch: acceptedEpoch, currentEpoch: currentEpoch, history: log.entries) }
+  var persistent: Persistent {
+    Persistent(acceptedEpoch: acceptedEpoch, currentEpoch: currentEpoch, history: log.entries)
+  }
   var quorum: Int { nodeCount / 2 + 1 }
 
   static func reading(_ command: String) -> ClientCommand? { ClientCommand(assignment: command) }
@@ -99,11 +105,7 @@ struct Zab: KeepingCommandLog {
     case .notify: notifyAll(&turn)
     case .finalize: finalizeElection(&turn)
     case .ping: ping(&turn)
-    case .silence:
-      guard case .leading = phase else { return look(Cause("timeout"), &turn) }
-      guard heard.count + 1 >= quorum else { return look(Cause("heard no majority"), &turn) }
-      heard = []
-      wait(&turn)
+    case .silence: look(Cause("timeout"), &turn)
     }
   }
 
@@ -119,7 +121,9 @@ struct Zab: KeepingCommandLog {
     }
   }
 
-  func wait(_ turn: inout Turn<Message, Timer>) { turn.setTimer(.silence, after: turn.random.draw(in: settings.timeout)) }
+  func wait(_ turn: inout Turn<Message, Timer>) {
+    turn.setTimer(.silence, after: turn.random.draw(in: settings.timeout))
+  }
 
   /// Goes over to `phase`, and records role and epoch if either has changed.
   mutating func enter(_ phase: Phase, _ cause: Cause, _ turn: inout Turn<Message, Timer>) {

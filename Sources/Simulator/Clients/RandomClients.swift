@@ -35,6 +35,8 @@ public enum RandomClients {
       return Directive(.at(.zero + stream.draw(in: .zero...duration)), .request(command, to: node))
     }
     return anywhere
-      + (2...4).map { Directive(.when(.becomes(.leader, occurrence: $0), after: .microseconds(50)), .request("get x", to: .leader)) }
+      + (2...4).map {
+        Directive(.when(.becomes(.leader, occurrence: $0), after: .microseconds(50)), .request("get x", to: .leader))
+      }
   }
 }

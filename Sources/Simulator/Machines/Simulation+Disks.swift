@@ -107,7 +107,8 @@ extension Simulation {
   mutating func wipe(_ node: Int) {
     guard conditions[node] == .crashed else { return }
     note(.wiped, "its disk is replaced by an empty one", at: node)
-    lose(allBut: nil, of: node)
+    // A program that keeps nothing there cannot tell, and knows as before that it has been restarted.
+    if Program.Persistent.self != Void.self { lose(allBut: nil, of: node) }
     if !disks.isEmpty { disks[node] = Disk(holding: states[node].persistent) }
   }
 

@@ -74,13 +74,7 @@ extension RoundWorld {
   }
 
   private mutating func cut(_ references: [[NodeReference]], oneWay: Bool) {
-    var sides = references.map { side in side.filter { $0 != .others }.flatMap { resolve($0) } }
-    var isNamed = [Bool](repeating: false, count: names.count)
-    for node in sides.joined() { isNamed[Int(node.index)] = true }
-    for index in references.indices where references[index].contains(.others) {
-      sides[index] += isNamed.indices.filter { !isNamed[$0] }.map { NodeID($0) }
-    }
-    guard sides.filter({ !$0.isEmpty }).count > 1 else { return }
+    guard let sides = NodeReference.sides(references, among: names.count, resolve) else { return }
     let partition = Partition(sides: sides, oneWay: oneWay)
     cuts.append(ActiveCut(partition, index: cutCount, nodeCount: names.count))
     cutCount += 1

@@ -142,7 +142,8 @@ extension Story {
       victory.at < (episodes.divisions.first?.cut.stretch.from ?? .zero)
       || victory.at < (episodes.falls.first?.outage.stretch.from ?? .zero)
     return Draft(
-      Wins(victory: victory, majority: episodes.majority(of: victory.winner, at: victory.at)), at: victory.at, node: victory.winner,
+      Wins(victory: victory, majority: episodes.majority(of: victory.winner, at: victory.at)), at: victory.at,
+      node: victory.winner,
       Weight.victory(endsGap: victory.gap != nil, isPrelude: isPrelude))
   }
 }

@@ -33,7 +33,8 @@ extension Story {
       return Draft(NetworkCut(cut: cut, place: place, isLeaderless: isLeaderless), at: at, weight)
     }
     return Draft(
-      LeaderCut(division: division, place: place, leader: leader, majority: episodes.majority(of: leader.node, at: at)), at: at,
+      LeaderCut(division: division, place: place, leader: leader, majority: episodes.majority(of: leader.node, at: at)),
+      at: at,
       node: leader.node, weight)
   }
 
@@ -48,6 +49,7 @@ extension Story {
   private func remarks(onHealOf division: Division, _ place: Count?, _ weight: Int) -> [Draft] {
     let cut = division.cut
     guard !cut.stretch.isOpen else { return [] }
+    let isReplaced = facts.cuts.contains { $0.partition != cut.partition && $0.stretch.from == cut.stretch.to }
     var told: (leader: Leadership, message: Message)?
     if let returning = division.returning {
       told = (returning.deposed, returning.message)
@@ -57,12 +59,11 @@ extension Story {
       told = (leader, facts.message(message))
     }
     if let (leader, message) = told {
-      return [
-        Draft(
-          HealedWithNews(cut: cut, leader: leader, message: message), at: leader.stretch.to, node: leader.node, weight)
-      ]
+      let news = HealedWithNews(cut: cut, leader: leader, message: message, isReplaced: isReplaced)
+      return [Draft(news, at: leader.stretch.to, node: leader.node, weight)]
     }
-    return [Draft(Healed(cut: cut, place: place), at: cut.stretch.to, weight - Weight.lessForPlainHeal)]
+    let healed = Healed(cut: cut, place: place, isReplaced: isReplaced)
+    return [Draft(healed, at: cut.stretch.to, weight - Weight.lessForPlainHeal)]
   }
 
   // MARK: Crashes, stops and pauses

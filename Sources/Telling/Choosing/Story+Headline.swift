@@ -74,6 +74,7 @@ extension Story {
     case .replication: replication()
     case .plainElection: untoldLead() ?? plainElection()
     case .noLeader: noLeader()
+    case .suspicion: suspicion()
     case .spread: spread()
     case .steadyLeader: steadyLeader()
     }

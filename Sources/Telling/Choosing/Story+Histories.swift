@@ -20,7 +20,8 @@ extension Story {
   func operationRemarks() -> [Draft] {
     guard words.dialect.capabilities.has(.registers) else { return [] }
     let stale = facts.staleReads.filter { $0.read.completed ?? .never <= facts.end }.prefix(2)
-    let ended = facts.hasRoles || facts.requests.count > Episodes.detailed ? [] : facts.requests.filter { $0.wait == nil }
+    let ended =
+      facts.hasRoles || facts.requests.count > Episodes.detailed ? [] : facts.requests.filter { $0.wait == nil }
     return stale.map {
       Draft(
         StaleRead(missed: $0), at: $0.read.completed ?? facts.end, node: $0.read.node == .network ? nil : $0.read.node,

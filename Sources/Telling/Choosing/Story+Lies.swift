@@ -29,6 +29,17 @@ extension Story {
     return FalsifiedUnaccused(liars: facts.liars, outcome: isRefused ? nil : honestOutcome)
   }
 
+  /// The first suspicion that is right, where suspecting is all that the nodes do.
+  func suspicion() -> (any Headline)? {
+    guard !facts.hasRoles, !facts.tellsOfDecisions else { return nil }
+    return facts.detections.prefix(Episodes.detailed).lazy.compactMap { detection in
+      let outage = facts.outages.first {
+        $0.node == detection.suspect && $0.isDown && !$0.stretch.isEarlier && $0.stretch.holds(at: detection.at)
+      }
+      return outage.flatMap { detection.evidence.isEmpty ? SuspectsTheFallen(detection: detection, outage: $0) : nil }
+    }.first
+  }
+
   private var honestOutcome: HonestOutcome? {
     guard run.isWhole, facts.shown == nil else { return nil }
     if let agreed = facts.agreedByTheHonest { return .agreed(agreed) }

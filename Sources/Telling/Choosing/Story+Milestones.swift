@@ -6,7 +6,7 @@ import Facts
 extension Story {
   /// The first of the weightiest kind.
   func milestone() -> (any Headline)? {
-    let heading = facts.milestones.filter { facts.dialect.milestones[$0.rank].tells == .headline }
+    let heading = facts.milestones.filter { facts.dialect.milestones[$0.rank].tells == .headline && isShown($0.peer) }
     return heading.min { $0.rank < $1.rank }.map(TakesStep.init)
   }
 

@@ -29,6 +29,7 @@ extension Story {
       return LeaderFalls(fall: fall)
     }
     guard let first = facts.leaderships.first else { return nil }
+    if let step = milestone() { return step }
     // Equal commands that a backup has passed on cannot be told apart, and would be missing from the count.
     let areAllKnown = run.isWhole && episodes.commands.count == facts.commitments.count
     if first.stretch.isFromStart, areAllKnown, let committed = replication() { return committed }

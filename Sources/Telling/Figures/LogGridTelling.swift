@@ -18,14 +18,15 @@ package struct LogGridTelling {
     self.logs = logs
     self.nodes = nodes
     roles = facts.logHolders(at: logs.at)
-    lesson = Self.lesson(logs, nodes, settlesSingly: facts.dialect.capabilities.settlesSingly)
+    lesson = Self.lesson(logs, nodes, countsHolders: !facts.dialect.capabilities.settlesSingly && facts.hasFixedVoters)
     committed = CommittedOn(part: logs.committedPart(among: nodes), nodes: Count("logs", nodes.count))
   }
 
-  private static func lesson(_ logs: ReplicatedLogs, _ nodes: [NodeID], settlesSingly: Bool) -> any Headline {
+  private static func lesson(_ logs: ReplicatedLogs, _ nodes: [NodeID], countsHolders: Bool) -> any Headline {
     if let missing = logs.missingCommits { return LeaderLacksCommits(missing: missing) }
-    // Where slots are settled one by one, a leader takes up what a majority has accepted.
-    if !settlesSingly, let entry = logs.strandedEntry { return LeadsWithout(entry: entry) }
+    // Where slots are settled one by one, a leader takes up what a majority has accepted; where voters change, no count of
+    // holders is a majority.
+    if countsHolders, let entry = logs.strandedEntry { return LeadsWithout(entry: entry) }
     let others = nodes.filter { $0 != logs.reference }.map(logs.standing)
     let count = Count("logs", nodes.count)
     return others.allSatisfy(\.difference.isSame)

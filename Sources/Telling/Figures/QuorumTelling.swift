@@ -9,6 +9,8 @@ package struct QuorumTelling {
   private let summary: String
   package let rows: [Quorum]
   package let overlap: QuorumOverlap
+  /// Whether two quorums share no node, and that is a fault.
+  package let isBreach: Bool
   private let nodes: Count
   private let lesson: any Headline
   private let notes: [any Remark]
@@ -22,12 +24,26 @@ package struct QuorumTelling {
     let inVain = facts.elections.count { $0.outcome == .split || $0.outcome == .failed }
     self.overlap = overlap
     nodes = Count("nodes", facts.nodes.count)
-    lesson = Self.lesson(rows, overlap, nodes, facts.violations)
+    let apart = Self.excuse(rows, overlap, nodes, facts)
+    isBreach = overlap.pair != nil && overlap.shared.isEmpty && (apart == nil || !facts.violations.isEmpty)
+    lesson = (isBreach ? nil : apart) ?? Self.lesson(rows, overlap, nodes, facts.violations)
+    let least: any Remark = apart ?? LeastOverlap(overlap: overlap)
     notes =
-      (overlap.pair != nil && (overlap.least == 0 || overlap.distinct > 1) ? [LeastOverlap(overlap: overlap)] : [])
+      (overlap.pair != nil && (overlap.least == 0 || overlap.distinct > 1) ? [least] : [])
       + [CountedInQuorums(quorums: rows)]
       + (untold > 0 ? [QuorumsUntold(decisions: Count("decisions not told", untold))] : [])
       + (inVain > 0 ? [TermsWithoutQuorum(elections: Count("elections in vain", inVain))] : [])
+  }
+
+  /// Why two quorums that share no node are no two majorities of the same nodes; nil where they should have been.
+  private static func excuse(_ rows: [Quorum], _ overlap: QuorumOverlap, _ nodes: Count, _ facts: RunFacts)
+    -> QuorumsNeedNotMeet?
+  {
+    guard let pair = overlap.pair, overlap.shared.isEmpty else { return nil }
+    let (first, second) = (rows[pair.first], rows[pair.second])
+    let isOfOnePhase = first.kind == second.kind && facts.dialect.hasQuorumsByPhase
+    return first.voters != second.voters || isOfOnePhase
+      ? QuorumsNeedNotMeet(first: first, second: second, nodes: nodes, overlap: overlap) : nil
   }
 
   private static func lesson(

@@ -104,8 +104,11 @@ extension RunFacts {
   private func ballotLines(_ words: Wording) -> [[String]] {
     elections.map { ballot in
       let proposer = words.name(ballot.candidacies[0].node)
-      var outcome = "no majority of \(words.vote.many)"
-      if case .won(_, let at) = ballot.outcome { outcome = "\(words.grant.done) by a majority at \(words.instant(at))" }
+      let enough = dialect.hasQuorumsByPhase ? "quorum" : "majority"
+      var outcome = "no \(enough) of \(words.vote.many)"
+      if case .won(_, let at) = ballot.outcome {
+        outcome = "\(words.grant.done) by a \(enough) at \(words.instant(at))"
+      }
       return [words.term(ballot.term), proposer, "at \(words.instant(ballot.start))", outcome]
     }
   }
@@ -122,7 +125,7 @@ extension RunFacts {
     rows += commitments.map { commitment in
       [
         "\(words.commit.many) \(commitment.index)", text(commitment.value),
-        "in \(words.term(commitment.term)) by \(words.name(commitment.node)) at \(words.instant(commitment.at))",
+        "of \(words.term(commitment.term)), by \(words.name(commitment.node)) at \(words.instant(commitment.at))",
       ]
     }
     rows += overwritings.map { lost in

@@ -41,7 +41,9 @@ struct LeaderCut: Remark {
       return say("", opening, " \(name) still reaches \(whom)\(share)\(keeps).")
     }
     let isAlone = division.cut.sides.contains([leader.node])
-    let reach = others.isEmpty ? isAlone ? "is alone" : "reaches nobody" : "reaches only \(words.list(others))\(share)"
+    let (nobody, among) = division.reachesNonVoters ? ("no other voter", " among the voters") : ("nobody", "")
+    let reach =
+      others.isEmpty ? isAlone ? "is alone" : "reaches \(nobody)" : "reaches only \(words.list(others))\(among)\(share)"
     return say(
       "", opening,
       " \(name), \(words.leader.one)\(words.era("of", leader.term)), \(reach)\(majority.isKnown ? ": no majority" : "")."
@@ -54,11 +56,14 @@ struct HealedWithNews: Remark {
   let cut: Cut
   let leader: Leadership
   let message: Message
+  /// Whether another cut began as this one ended: then nothing was healed.
+  var isReplaced = false
 
   func told(in words: Wording) -> Prose {
     let since = Stretch(cut.stretch.finish, leader.stretch.finish)
     let news = words.carrying(message, to: leader.node)
     let name = words.name(leader.node)
+    if isReplaced { return say("The cut has given way to another. ", news, ", and \(name) steps down.") }
     if since.length == .zero { return say("", words.healed(cut), " \(news), and \(name) steps down.") }
     let apparent = cut.provenance == .logged ? "" : "apparent "
     let when = Wording.capitalised("\(Wording.length(of: since)) after the \(apparent)heal")
@@ -71,9 +76,12 @@ struct Healed: Remark {
   let cut: Cut
   /// Which one it is; nil where there is no other.
   let place: Count?
+  /// Whether another cut began as this one ended: then nothing was healed.
+  var isReplaced = false
 
   func told(in words: Wording) -> Prose {
-    say("", words.healed(cut), " The \(words.ordinal(place))cut lasted \(Wording.length(of: cut.stretch)).")
+    let end = isReplaced ? "One cut gives way to another." : words.healed(cut)
+    return say("", end, " The \(words.ordinal(place))cut lasted \(Wording.length(of: cut.stretch)).")
   }
 }
 

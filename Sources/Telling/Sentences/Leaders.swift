@@ -43,7 +43,7 @@ struct StepsDownOnMessage: Remark {
   }
 }
 
-/// "A gives up the lead 150 ms into the cut", "A steps down, now in t3."
+/// "A steps down 150 ms into the cut", "A steps down, now in t3."
 struct GivesUp: Remark {
   let leadership: Leadership
   /// The cut that had left it without a majority.
@@ -58,12 +58,11 @@ struct GivesUp: Remark {
     let since = cut.map { cut in
       " \(Wording.length(cut.stretch.start, leadership.stretch.finish)) into \(cut.provenance == .logged ? "the cut" : "the apparent cut")."
     }
-    let what = words.leader.one == "leader" ? "gives up the lead" : "is no longer \(words.leader.one)"
-    return say("", "\(name) \(what)", since ?? (term.isKnown ? ", still\(words.era("in", term))." : "."))
+    return say("", "\(name) steps down", since ?? (term.isKnown ? ", still\(words.era("in", term))." : "."))
   }
 }
 
-/// "A hands the lead to B."
+/// "A hands over to B."
 struct HandsOver: Remark, Headline {
   let handover: Handover
 
@@ -72,7 +71,7 @@ struct HandsOver: Remark, Headline {
   func wordings(in words: Wording) -> [String] { [sentence(in: words)] }
 
   private func sentence(in words: Wording) -> String {
-    "\(words.name(handover.node)) hands the lead to \(words.name(handover.successor))"
+    "\(words.name(handover.node)) hands over to \(words.name(handover.successor))"
   }
 }
 

@@ -238,3 +238,14 @@ enum HonestOutcome: Claimable {
     }
   }
 }
+
+/// "A crashes, and 44 ms later B suspects it."
+struct SuspectsTheFallen: Headline {
+  let detection: Detection
+  let outage: Outage
+
+  func wordings(in words: Wording) -> [String] {
+    let (fall, later) = ("\(words.name(outage.node)) \(words.falls(outage))", detection.at - outage.stretch.from)
+    return ["\(fall), and \(later) later \(words.name(detection.node)) \(words.verb(of: detection).one) it"]
+  }
+}

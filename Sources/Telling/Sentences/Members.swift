@@ -9,11 +9,15 @@ struct MembersChange: Remark {
   func told(in words: Wording) -> Prose {
     let vote = change.voters.count
     let changesVotes = !change.joined.isEmpty || !change.promoted.isEmpty || !change.left.isEmpty
+    if change.comesWithLeader {
+      let who = "\(words.list(change.voters)) \(words.cast.form(vote))"
+      return say("", "The new \(words.leader.one) has other voters", " in its log: \(who) from here on.")
+    }
     if change.halves.count == 2 {
       let (old, new) = (Wording.word(change.halves[0]), Wording.word(change.halves[1]))
       return say("", "Joint consensus", ": it takes a majority of the old \(old) and of the new \(new) from here on.")
     }
-    let rest = changesVotes ? ": \(Wording.word(vote)) \(vote == 1 ? "votes" : "vote") from here on." : "."
+    let rest = changesVotes ? ": \(Wording.word(vote)) \(words.cast.form(vote)) from here on." : "."
     let news = change.news(in: words)
     return say("", news.isEmpty ? "The members change" : Wording.join(news), rest)
   }
@@ -40,7 +44,7 @@ struct MembersChanged: Headline {
     var parts: [String] = []
     if !left.isEmpty { parts.append("\(words.list(left)) \(left.count == 1 ? "leaves" : "leave")") }
     if !joined.isEmpty { parts.append("\(words.list(joined)) \(joined.count == 1 ? "joins" : "join")") }
-    let news = parts.isEmpty ? "The members change" : Wording.join(parts)
+    let news = parts.isEmpty || left.contains(where: joined.contains) ? "The members change" : Wording.join(parts)
     guard let leader, leader.stretch.isOpen else { return [news] }
     return ["\(news); \(words.name(leader.node)) goes on leading", news]
   }

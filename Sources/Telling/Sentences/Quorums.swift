@@ -21,6 +21,26 @@ struct QuorumsShareNobody: Headline {
   }
 }
 
+/// "Quorums of one phase need not meet: A and B accept x, D and E accept x", "Other voters, other quorums: …".
+struct QuorumsNeedNotMeet: Headline, Remark {
+  let first: Quorum
+  let second: Quorum
+  let nodes: Count
+  let overlap: QuorumOverlap
+
+  func wordings(in words: Wording) -> [String] {
+    let why = first.voters == second.voters ? "Quorums of one phase need not meet" : "Other voters, other quorums"
+    return ["\(why): \(words.deed(first, of: nodes)), \(words.deed(second, of: nodes))", why]
+  }
+
+  func told(in words: Wording) -> Prose {
+    guard let pair = overlap.pair else { return Prose([]) }
+    let why =
+      first.voters == second.voters ? "only quorums of different phases have to meet" : "they are of different voters"
+    return Prose("Rows \(pair.first + 1) and \(pair.second + 1) share no node: \(why).")
+  }
+}
+
 /// "Two decisions, one quorum: A and B". A promise decides nothing.
 struct OneQuorumForAll: Headline {
   let quorums: [Quorum]
@@ -56,13 +76,14 @@ struct WitnessRemembers: Headline {
       case .commit, .acceptance, .witness: "what it accepted in"
       }
     let (then, now) = (words.dialect.short(first.term), words.dialect.short(second.term))
+    let all = "\(words.dialect.hasQuorumsByPhase ? "In this run any" : "Any") two quorums share a node"
     // Whether it said so in its promise is not looked up, and it may have given the later promise first.
     if first.kind == .promises || first.kind == .acceptance
       || first.kind == .commit && words.dialect.capabilities.settlesSingly
     {
-      return ["Any two quorums share a node: \(witness.map(words.name) ?? "") is in that of \(then) and of \(now)"]
+      return ["\(all): \(witness.map(words.name) ?? "") is in that of \(then) and of \(now)"]
     }
-    return ["Any two quorums share a node: in \(now) \(witness.map(words.name) ?? "") remembers \(what) \(then)"]
+    return ["\(all): in \(now) \(witness.map(words.name) ?? "") remembers \(what) \(then)"]
   }
 }
 
@@ -72,7 +93,7 @@ struct AllQuorumsShare: Headline {
   let violations: [Violation]
 
   func wordings(in words: Wording) -> [String] {
-    let all = "Every two quorums share a node"
+    let all = "\(words.dialect.hasQuorumsByPhase ? "In this run every" : "Every") two quorums share a node"
     if !violations.isEmpty { return ["\(all); the broken rule has another cause"] }
     guard (1...3).contains(overlap.common.count) else { return [all] }
     let verb = overlap.common.count == 1 ? "is" : "are"
@@ -109,8 +130,12 @@ struct QuorumRow: Sentence {
     ]
   }
 
-  /// "2 of 3".
-  var size: String { "\(quorum.members.count) of \(nodes.number)" }
+  /// "2 of 3"; in a joint configuration "2+2 of 3+3".
+  var size: String {
+    guard !quorum.voters.isEmpty else { return "\(quorum.members.count) of \(nodes.number)" }
+    let counts = quorum.voters.map { ("\($0.count(where: quorum.members.contains))", "\($0.count)") }
+    return "\(counts.map(\.0).joined(separator: "+")) of \(counts.map(\.1).joined(separator: "+"))"
+  }
 
   /// "shares A, C with 3", for a row and the one above it.
   static func sharing(_ shared: [NodeID], with row: Int, in words: Wording) -> String {
@@ -175,13 +200,22 @@ struct QuorumsUntold: Remark {
   }
 }
 
+extension Dialect {
+  /// Whether promises and acceptances have quorums of their own sizes, so that two of one phase need not meet.
+  var hasQuorumsByPhase: Bool { quorums[.election] != quorums[.commit] && capabilities.has(.decree) }
+}
+
 extension Wording {
   /// "A and B elect A in t2", "C alone commits x=1".
   fileprivate func deed(_ quorum: Quorum, of nodes: Count) -> String {
     let (members, decider) = (quorum.members, name(quorum.decider))
     let isOne = members.count == 1
     let who =
-      isOne ? "\(decider) alone" : members.count > 3 ? Self.share(members.count, of: nodes.number) : names(members)
+      isOne
+      ? "\(decider) alone"
+      : members.count <= 3
+        ? names(members)
+        : quorum.voters.isEmpty ? Self.share(members.count, of: nodes.number) : Self.count(members.count, "node")
     let (s, form, term) = (isOne ? "s" : "", isOne ? 1 : 2, dialect.short(quorum.term))
     switch quorum.kind {
     case .election: return isOne ? "\(decider) elects itself in \(term)" : "\(who) elect \(decider) in \(term)"

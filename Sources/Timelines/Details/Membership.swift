@@ -12,7 +12,9 @@ public struct Membership: Hashable, Sendable {
   public var term: Term
 
   /// Without `index` and `term` it is not known which entry of the log says so.
-  public init(voters: [NodeID], learners: [NodeID] = [], outgoing: [NodeID] = [], index: Int? = nil, term: Term = .unknown) {
+  public init(
+    voters: [NodeID], learners: [NodeID] = [], outgoing: [NodeID] = [], index: Int? = nil, term: Term = .unknown
+  ) {
     self.voters = voters
     self.learners = learners
     self.outgoing = outgoing

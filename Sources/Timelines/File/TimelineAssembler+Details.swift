@@ -24,7 +24,9 @@ extension TimelineAssembler {
       append(draft, first: UInt32(timeline.details.clocks.count - 1))
     } else {
       timeline.details.memberships.append(
-        Membership(voters: details.voters, learners: details.learners, outgoing: details.outgoing, index: details.index, term: draft.term))
+        Membership(
+          voters: details.voters, learners: details.learners, outgoing: details.outgoing, index: details.index,
+          term: draft.term))
       append(draft, first: UInt32(timeline.details.memberships.count - 1))
     }
   }

@@ -38,6 +38,15 @@ struct RecordTests {
     #expect(all.map { $0["x"].text } == ["3", "3", "3"])
   }
 
+  @Test func `the size of a record is the number of its bytes`() {
+    var all = replicas()
+    for (node, command) in ["x=one", "add s milk", "n+=2", "x=é", "y=1", "delete y"].enumerated() {
+      _ = ask(command, min(node, 2), &all)
+    }
+    exchange(&all)
+    #expect(all[0].records.count == 4 && all[0].records.values.allSatisfy { $0.size == $0.bytes.count })
+  }
+
   @Test func `a value that its writer had seen is superseded, not a sibling`() {
     var all = replicas()
     _ = ask("x=1", 0, &all)

@@ -4,11 +4,12 @@ summary: two values share the acceptors in the fast ballot, and a classic one de
 protocol: fast-paxos
 nodes: [A, B, C, D]
 seed: 7
-duration: 100ms
+duration: 300ms
 network:
-  rules: [deliver propose from A to C after 18ms, deliver propose from D to B after 18ms]
+  rules: [deliver every propose from A to C after 18ms, deliver every propose from D to B after 18ms]
 events:
   - {at: 5ms, propose: x, to: A}
   - {at: 5ms, propose: y, to: D}
+  - {when: a node decides (4th), after: 4ms, stop: run}
 expect:
   - one decided value

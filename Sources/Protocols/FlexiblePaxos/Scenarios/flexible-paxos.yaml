@@ -6,7 +6,7 @@ nodes: [A, B, C, D, E]
 seed: 7
 duration: 300ms
 network:
-  rules: [drop accept from A to C, drop accept from A to D, drop accept from A to E, drop decided from A]
+  rules: [drop every accept from A to C, drop every accept from A to D, drop every accept from A to E, drop every decided from A]
 events:
   - {at: 10ms, propose: x, to: A}
   - {at: 100ms, crash: A}

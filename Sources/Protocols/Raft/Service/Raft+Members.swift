@@ -25,6 +25,9 @@ extension Raft {
     /// `transfer D`: see `Raft+Transfer.swift`.
     case transfer(NodeID)
 
+    /// What an order begins with, whether or not the rest can be read.
+    static let verbs = ["add ", "promote ", "learner ", "remove ", "voters ", "transfer "]
+
     init?(_ command: String, names: [String]) {
       let words = command.split(separator: " ").map(String.init)
       let nodes = words.dropFirst().compactMap { names.firstIndex(of: $0) }.map { NodeID($0) }
@@ -74,7 +77,7 @@ extension Raft {
     return [configuration, before].compactMap { $0?.members }
   }
 
-  /// Whether the leader sends its log to `peer`. One that is removed gets the entry that says so.
+  /// Whether the leader sends its log to `peer`. One that is removed is sent the entry that says so, until that is committed.
   func isServed(_ peer: NodeID) -> Bool {
     configuration == nil || concerned.contains { ($0.voters + $0.outgoing + $0.learners).contains(peer) }
   }
@@ -91,6 +94,8 @@ extension Raft {
     switch order {
     case .transfer(let node): return beginTransfer(to: node, number: number, &turn)
     case .add(let node): members.voters = Set(members.voters + [node]).sorted()
+    case .learner(let node) where members.voters.contains(node):
+      return turn.respond("votes already", to: number, succeeded: false, code: "votes-already")
     case .learner(let node): members.learners = Set(members.learners + [node]).sorted()
     case .remove(let node):
       members.voters.removeAll { $0 == node }

@@ -75,6 +75,8 @@ extension Raft {
       turn.respond("handing over", to: number, succeeded: false, code: "handing-over", leader: successor)
     } else if let order = Order(command, names: (0..<nodeCount).map { turn.name(NodeID($0)) }) {
       obey(order, command, number: number, &turn)
+    } else if Order.verbs.contains(where: command.hasPrefix) {
+      turn.respond("no such node", to: number, succeeded: false, code: "no-such-node")
     } else {
       return false
     }
@@ -108,6 +110,12 @@ extension Raft {
   // MARK: Witnesses
 
   var isWitness: Bool { settings.service?.witnesses.contains(me) ?? false }
+
+  func noteRefusal(of candidate: NodeID, _ turn: inout Turn<Message, Timer>) {
+    let text =
+      "refuses \(turn.name(candidate)) its vote: as a witness it knows of entry \(lastEntry.index), but not its command"
+    turn.recordMilestone("witness-refuses", text, peer: candidate)
+  }
 
   /// The entries as `peer` keeps them: a witness needs their terms to vote, and who takes part.
   func fit(_ entries: [Entry], for peer: NodeID) -> [Entry] {

@@ -9,16 +9,19 @@ extension Raft.Service {
     "lease", "how long a lease lasts; safe only if that is less than the shortest election timeout on every clock",
     standard: .elapsed(.milliseconds(100)))
   private static let quorumCheck = SettingKey(
-    "quorumCheck", "with checkQuorum, how often a leader looks whether it has heard a majority; off for every election timeout",
+    "quorumCheck",
+    "with checkQuorum, how often a leader looks whether it has heard a majority; off for every election timeout",
     standard: .optionalElapsedRange(nil)
   ).undrawn
   private static let voters = SettingKey(
     "voters", "who votes at the start; without any, all but the learners", standard: .nodes([]))
-  private static let learners = SettingKey("learners", "who is sent the log from the start, and does not vote", standard: .nodes([]))
+  private static let learners = SettingKey(
+    "learners", "who is sent the log from the start, and does not vote", standard: .nodes([]))
   private static let witnesses = SettingKey(
     "witnesses", "who votes and keeps the terms of entries, but no commands, and never leads", standard: .nodes([]))
   private static let snapshotEvery = SettingKey(
-    "snapshotEvery", "how many applied entries a node replaces by a snapshot; 0 for no snapshots", standard: .integer(0))
+    "snapshotEvery", "how many applied entries a node replaces by a snapshot; 0 for no snapshots", standard: .integer(0)
+  )
   private static let chunk = SettingKey(
     "chunk", "how many values and answers one chunk of a snapshot holds", standard: .integer(4), limits: 1...1_000_000)
   private static let sessions = SettingKey(
@@ -28,14 +31,16 @@ extension Raft.Service {
     "readsEarly": "a new leader answers reads before it has committed an entry of its own term",
     "longLease": "a lease lasts twenty times as long as it may",
     "noSessions": "a command that is asked for twice is executed twice",
-    "changesEarly": "a new leader changes the members before it has committed an entry of its own term (the bug of 2015)",
+    "changesEarly":
+      "a new leader changes the members before it has committed an entry of its own term (the bug of 2015)",
     "jumps": "any voters follow any others at once, without joint consensus",
   ])
 
   static let entry = {
     var entry = ProtocolEntry(
       folder: "Raft/Service", name: "raft-service",
-      summary: "Raft as services run it: reads, sessions, changes of the members, snapshots, handing over, learners, witnesses",
+      summary:
+        "Raft as services run it: reads, sessions, changes of the members, snapshots, handing over, learners, witnesses",
       settings: [
         Raft.electionTimeout, Raft.heartbeat, Raft.firstTimeouts, Raft.clientRetry, Raft.backoff, Raft.preVote,
         Raft.checkQuorum, quorumCheck, reads, lease, voters, learners, witnesses, snapshotEvery, chunk, sessions, flaws,
@@ -71,7 +76,8 @@ extension Raft.Service {
       reads: Reads.allCases.first { plan.value(of: Self.reads) == .choice($0.rawValue) } ?? .log,
       lease: plan.elapsed(Self.lease), quorumCheck: plan.optionalRange(Self.quorumCheck),
       members: Membership(voters: voting, learners: learning), witnesses: plan.nodeIDs(Self.witnesses),
-      snapshotEvery: plan.number(Self.snapshotEvery), chunk: plan.number(Self.chunk), sessions: plan.number(Self.sessions))
+      snapshotEvery: plan.number(Self.snapshotEvery), chunk: plan.number(Self.chunk),
+      sessions: plan.number(Self.sessions))
   }
 
   // MARK: Drawn runs
@@ -80,6 +86,7 @@ extension Raft.Service {
   @Sendable private static func assume(_ plan: inout RunPlan) {
     if plan.nodes.count > 2, plan.seed % 3 == 0 { plan.prefer(.nodes(plan.nodes.dropLast()), for: voters) }
     if plan.nodes.count > 2, plan.seed % 7 == 0 { plan.prefer(.nodes([plan.nodes[1]]), for: witnesses) }
+    if plan.hasFlaw("longLease") { plan.settings.append(Setting(reads.name, .choice(Reads.lease.rawValue))) }
     guard plan.value(of: reads) == .choice(Reads.lease.rawValue) else { return }
     let safe = Elapsed(microseconds: max(1, plan.range(Raft.electionTimeout).lowerBound.microseconds * 2 / 3))
     if plan.elapsed(lease) > safe { plan.settings.append(Setting(lease.name, .elapsed(safe))) }
@@ -94,11 +101,14 @@ extension Raft.Service {
 
   /// Writes; reads at any node, and at leaders that are new; an operator's orders; and in every other run leaders that are cut off with
   /// few others just as they begin a change.
-  @Sendable private static func drawnClients(_ nodes: [String], _ duration: Elapsed, _ stream: inout Prng) -> [Directive] {
+  @Sendable private static func drawnClients(_ nodes: [String], _ duration: Elapsed, _ stream: inout Prng)
+    -> [Directive]
+  {
     func anyone() -> String { nodes[stream.draw(below: nodes.count)] }
     func order() -> String {
       let verb = ["add", "add", "remove", "remove", "learner", "transfer", "voters"][stream.draw(below: 7)]
-      return ([verb] + (0...(verb == "voters" ? stream.draw(below: 3) : 0)).map { _ in anyone() }).joined(separator: " ")
+      return ([verb] + (0...(verb == "voters" ? stream.draw(below: 3) : 0)).map { _ in anyone() }).joined(
+        separator: " ")
     }
     var directives = RandomClients.directives(nodes: nodes, duration: duration, &stream)
     directives += RandomClients.reads(nodes: nodes, duration: duration, &stream)
@@ -110,7 +120,9 @@ extension Raft.Service {
       let victory = Moment.when(.becomes(.leader, occurrence: occurrence), after: .microseconds(100))
       let side: [NodeReference] = stream.happens(Chance(1, outOf: 2)) ? [.leader] : [.leader, .named(anyone())]
       let command = stream.happens(Chance(2, outOf: 3)) ? "remove \(anyone())" : order()
-      directives += [.heal, .partition([side, [.others]]), .request(command, to: .leader)].map { Directive(victory, $0) }
+      directives += [.heal, .partition([side, [.others]]), .request(command, to: .leader)].map {
+        Directive(victory, $0)
+      }
     }
     return directives
   }

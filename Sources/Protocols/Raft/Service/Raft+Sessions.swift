@@ -28,8 +28,8 @@ extension Raft {
     machine.expired = max(machine.expired, oldest)
   }
 
-  /// "If a server processes a command with no record of the session, it returns an error to the client": whether it was executed
-  /// before, nobody knows any more.
+  /// A command whose session is not on record is not executed, and its client gets an error (§6.3): whether it was executed before,
+  /// nobody knows any more.
   private mutating func refuseExpired(_ request: Int, _ turn: inout Turn<Message, Timer>) {
     guard let place = unanswered.firstIndex(of: request) else { return }
     unanswered.remove(at: place)

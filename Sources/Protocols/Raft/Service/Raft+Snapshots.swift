@@ -64,7 +64,9 @@ extension Raft {
 
   func sendSnapshot(to peer: NodeID, _ turn: inout Turn<Message, Timer>) {
     guard var snapshot = stored.snapshot, let service = settings.service else { return }
-    if service.witnesses.contains(peer) { (snapshot.machine, snapshot.covered) = (StateMachine(), fit(snapshot.covered, for: peer)) }
+    if service.witnesses.contains(peer) {
+      (snapshot.machine, snapshot.covered) = (StateMachine(), fit(snapshot.covered, for: peer))
+    }
     let chunks = max(1, (snapshot.machine.registers.count + service.chunk - 1) / service.chunk)
     let chunk = min(duties.nextChunk[Int(peer.index)], chunks - 1)
     let request = InstallSnapshot(
@@ -108,17 +110,20 @@ extension Raft {
   }
 
   /// "If existing log entry has same index and term as snapshot's last included entry, retain log entries following it"; otherwise
-  /// "discard the entire log".
+  /// "discard the entire log" (Figure 13 of the paper).
   private mutating func install(_ snapshot: Snapshot, chunks: Int, _ turn: inout Turn<Message, Timer>) {
     let before = stored.history
     stored.log = term(at: snapshot.index) == snapshot.term ? entries(from: snapshot.index + 1) : []
     stored.snapshot = snapshot
     restore(snapshot)
     Self.recordChange(from: before, to: stored.history, &turn)
-    if !isWitness { turn.recordCommit(upTo: snapshot.index, term: snapshot.term, value: snapshot.covered.last?.command ?? "") }
+    if !isWitness {
+      turn.recordCommit(upTo: snapshot.index, term: snapshot.term, value: snapshot.covered.last?.command ?? "")
+    }
     reconfigure(&turn)
     let pieces = chunks == 1 ? "one chunk" : "\(chunks) chunks"
-    turn.recordMilestone("snapshot-installed", "catches up by a snapshot: entries up to \(snapshot.index), in \(pieces)")
+    turn.recordMilestone(
+      "snapshot-installed", "catches up by a snapshot: entries up to \(snapshot.index), in \(pieces)")
   }
 }
 

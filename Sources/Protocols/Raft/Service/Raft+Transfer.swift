@@ -6,7 +6,8 @@ import Timelines
 
 extension Raft {
   mutating func beginTransfer(to node: NodeID, number: Int, _ turn: inout Turn<Message, Timer>) {
-    guard configuration?.members.voters.contains(node) ?? false, settings.service?.witnesses.contains(node) != true else {
+    guard configuration?.members.voters.contains(node) ?? false, settings.service?.witnesses.contains(node) != true
+    else {
       return turn.respond("\(turn.name(node)) cannot lead", to: number, succeeded: false, code: "cannot-lead")
     }
     turn.respond(node == me ? "leads already" : "handing over", to: number, succeeded: true)
@@ -20,7 +21,8 @@ extension Raft {
   }
 
   mutating func handOverIfCaughtUp(_ turn: inout Turn<Message, Timer>) {
-    guard let successor = duties.successor, !duties.hasToldSuccessor, matchIndex[Int(successor.index)] == lastEntry.index
+    guard let successor = duties.successor, !duties.hasToldSuccessor,
+      matchIndex[Int(successor.index)] == lastEntry.index
     else { return }
     (duties.hasAbdicated, duties.hasToldSuccessor) = (true, true)
     turn.send(.timeoutNow(stored.currentTerm), to: successor)

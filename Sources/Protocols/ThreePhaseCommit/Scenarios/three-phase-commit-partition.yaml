@@ -5,6 +5,7 @@ protocol: three-phase-commit
 nodes: [TM, A, B]
 seed: 7
 duration: 1s
+network: {latency: 16ms..20ms}
 events:
   - {at: 10ms, propose: transfer, to: TM}
   - {when: 2nd preCommit is sent, after: 1ms, partition: [[TM, A], [B]]}

@@ -1,7 +1,7 @@
 # C's proposal reaches A alone. A has the longer history, wins the election against the higher B, and brings x=1 to an end.
 title: Zab after the leader's crash
 summary: the leader crashes in the middle of a write, and the node with the longest history takes over
-protocol: zab
+protocol: zab-ensemble
 nodes: [A, B, C]
 seed: 7
 duration: 650ms

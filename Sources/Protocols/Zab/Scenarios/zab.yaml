@@ -1,7 +1,7 @@
 # All histories are empty, so that the highest node is elected.
 title: Zab from the start
 summary: an election, discovery, synchronisation and one write
-protocol: zab
+protocol: zab-ensemble
 nodes: [A, B, C]
 seed: 7
 duration: 170ms

@@ -2,7 +2,7 @@
 # itself for as long as it holds itself to lead or to follow.
 title: "ZooKeeper: the leader is cut off"
 summary: the leader of three is cut off, with the timings and reads that ZooKeeper has by default
-protocol: zab
+protocol: zab-ensemble
 nodes: [A, B, C]
 seed: 7
 duration: 30s

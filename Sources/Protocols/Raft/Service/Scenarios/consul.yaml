@@ -1,6 +1,6 @@
 # Consul with its raft_multiplier of 5: timeouts drawn from 5 s to 10 s, ten heartbeats in the shortest, and a leader that steps down
-# after 2.5 s without a majority. Until then it reads by itself (consistency mode "default"); "consistent" is --set reads=readIndex.
-title: Consul: the leader is cut off
+# at most 2.5 s after it last heard a majority. Until then it reads by itself (consistency mode "default"); "consistent" is --set reads=readIndex.
+title: "Consul: the leader is cut off"
 summary: the leader of three is cut off, with the timings and reads that Consul has by default
 protocol: raft-service
 nodes: [A, B, C]

@@ -1,6 +1,6 @@
 # etcd 3.5: --heartbeat-interval 100, --election-timeout 1000 (drawn from once to twice that), --pre-vote, a quorum check every election
 # timeout, and linearizable reads by ReadIndex.
-title: etcd: the leader is cut off
+title: "etcd: the leader is cut off"
 summary: the leader of three is cut off, with the timings and reads that etcd has by default
 protocol: raft-service
 nodes: [A, B, C]

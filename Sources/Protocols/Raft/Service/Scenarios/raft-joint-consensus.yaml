@@ -4,7 +4,7 @@ summary: D and E take the place of B and C at once
 protocol: raft-service
 nodes: [A, B, C, D, E]
 seed: 7
-duration: 330ms
+duration: 230ms
 settings:
   firstTimeouts: {A: 50ms, B: 400ms, C: 400ms}
   heartbeat: 120ms

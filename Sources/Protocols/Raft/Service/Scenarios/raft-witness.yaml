@@ -10,7 +10,6 @@ settings:
   firstTimeouts: {A: 50ms, B: 400ms}
   heartbeat: 100ms
   witnesses: [W]
-  preVote: on
   reads: log
 events:
   - {at: 130ms, crash: B}

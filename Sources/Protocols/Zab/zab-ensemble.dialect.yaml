@@ -1,5 +1,5 @@
 # Zab (Junqueira, Reed and Serafini 2011). What is counted as an election is its discovery: an epoch is promised once.
-dialect: zab
+dialect: zab-ensemble
 title: Zab
 words:
   era: {one: epoch, many: epochs, short: e, prose: word}
@@ -13,7 +13,7 @@ roles:
   pre-candidate: {ribbon: looking}
   candidate: {ribbon: discovering}
 capabilities:
-  election: {asks: NEWEPOCH, answers: ACKEPOCH}
+  election: {asks: NEWEPOCH, answers: ACKEPOCH, pre-votes: false}
   log:
     appends: [NEWLEADER, PROPOSAL, ping]
     acknowledges: [ACK, ping reply]
@@ -21,17 +21,23 @@ capabilities:
   registers: true
   rumors: false
 strip: {question: writes, nobody: nobody, asks: writer}
+reasons:
+  has-found-a-leader: "has found {a leader}"
+  promises-the-epoch-of: "a new {era}"
+  takes-the-history-of: takes the history
+  lacks-the-history-of: lacks history
+  higher-epoch: "higher {era}"
 machine:
   when: states
   states:
     - {state: looking, look: probing, enters: [{role: pre-candidate}]}
     - {state: following, look: plain, enters: [{role: follower}]}
     - {state: discovering, look: trying, enters: [{role: candidate}]}
-    - {state: leading, look: ruling, enters: [{role: leader, cause: promises of a majority}]}
+    - {state: leading, look: ruling, enters: [{role: leader, cause: "{votes} of a majority"}]}
   ways:
-    - {from: looking, to: following, cause: has found a leader}
+    - {from: looking, to: following, cause: "has found {a leader}"}
     - {from: looking, to: discovering, cause: is elected}
-    - {from: discovering, to: leading, cause: promises of a majority}
+    - {from: discovering, to: leading, cause: "{votes} of a majority"}
     - {from: following, to: looking, cause: times out}
     - {from: leading, to: looking, cause: heard no majority}
 # Not `linearizable`: every node reads by itself.

@@ -1,0 +1,15 @@
+# Distributed snapshots (Chandy and Lamport 1985). The instants at which the nodes record are one cut through the run.
+dialect: chandy-lamport
+title: Chandy–Lamport snapshot
+capabilities: {election: false, log: false}
+strip: none
+milestones:
+  total: {word: adds up, tells: headline}
+  records: {word: records, joined: true}
+  on-its-way: on the way
+rules:
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded

@@ -1,0 +1,100 @@
+import Simulator
+import Timelines
+
+/// The first node sends heartbeats, and all others suspect it when they stay away: for a fixed time, or for longer than is likely by
+/// those before (Hayashibara, Défago, Yared and Katayama, "The φ Accrual Failure Detector", 2004).
+///
+/// φ is −log₁₀ of the chance that a heartbeat would still come, so that a threshold φ errs once in 10^φ heartbeats, if they are
+/// distributed as is assumed. **Guarantees** that a crash is suspected in the end; the sooner, the more often in error.
+struct FailureDetector: NodeProgram {
+  enum Rule: String, CaseIterable, Sendable {
+    /// A fixed timeout.
+    case timeout
+    /// φ, with intervals that are normally distributed, as in the paper and in Akka.
+    case normal
+    /// φ, with intervals that are exponentially distributed, as in Cassandra.
+    case exponential
+  }
+
+  struct Settings: Hashable, Sendable {
+    var heartbeat: Elapsed
+    var rule: Rule
+    /// Also of the other rules, until they have seen ten intervals.
+    var timeout: Elapsed
+    /// 1...12.
+    var phi: Int
+    /// How many of the last intervals count.
+    var window: Int
+  }
+
+  struct Heartbeat: Hashable, Sendable, MessagePayload {
+    static let kinds = [MessageKind("heartbeat", class: .append)]
+    var kind: Int { 0 }
+  }
+
+  enum Timer: Hashable, Sendable { case beat, silence }
+
+  /// By φ from 1: how many ten-thousandths of a standard deviation above the mean leave a tail of 10^−φ.
+  private static let deviations: [Int128] = [
+    12_816, 23_263, 30_902, 37_190, 42_649, 47_534, 51_993, 56_120, 59_978, 63_613, 67_060, 70_345,
+  ]
+
+  /// In microseconds, the oldest first, with their sum and that of their squares.
+  private var intervals: ArraySlice<Int128> = []
+  private var sums: (plain: Int128, squares: Int128) = (0, 0)
+  private var lastHeard: Instant?
+  private var isSuspecting = false
+  private let me: NodeID
+  private let settings: Settings
+
+  init(node: NodeID, of count: Int, settings: Settings, persistent: Void?) { (me, self.settings) = (node, settings) }
+
+  mutating func start(_ turn: inout Turn<Heartbeat, Timer>) {
+    if me == NodeID(0) { expire(.beat, &turn) } else { turn.setTimer(.silence, after: patience) }
+  }
+
+  mutating func expire(_ timer: Timer, _ turn: inout Turn<Heartbeat, Timer>) {
+    guard timer == .silence else {
+      turn.broadcast(Heartbeat())
+      return turn.setTimer(.beat, after: settings.heartbeat)
+    }
+    isSuspecting = true
+    turn.recordDetect(NodeID(0), reason: "no heartbeat for \(patience)", code: "silence")
+  }
+
+  mutating func receive(_ heartbeat: Heartbeat, from source: NodeID, _ turn: inout Turn<Heartbeat, Timer>) {
+    if isSuspecting {
+      turn.recordMilestone("trusts", "trusts \(turn.name(source)) again: a heartbeat has come", peer: source)
+    }
+    if let lastHeard { note(Int128(max(0, (turn.now - lastHeard).microseconds))) }
+    (lastHeard, isSuspecting) = (turn.now, false)
+    turn.setTimer(.silence, after: patience)
+  }
+
+  private mutating func note(_ interval: Int128) {
+    intervals.append(interval)
+    let dropped = intervals.count > settings.window ? intervals.removeFirst() : 0
+    sums = (sums.plain + interval - dropped, sums.squares + interval * interval - dropped * dropped)
+  }
+
+  /// After how long a silence φ reaches its threshold: the same as asking for φ all the time, and it needs whole numbers only.
+  private var patience: Elapsed {
+    let count = Int128(intervals.count)
+    guard settings.rule != .timeout, count >= 10 else { return settings.timeout }
+    let mean = sums.plain / count
+    let variance = (count * sums.squares - sums.plain * sums.plain) / (count * (count - 1))
+    // ln 10 is 2.3026.
+    let length =
+      settings.rule == .exponential
+      ? mean * Int128(settings.phi) * 23_026 / 10_000
+      : mean + Self.root(of: variance) * Self.deviations[settings.phi - 1] / 10_000
+    return Elapsed(microseconds: Int64(clamping: length) + 1)
+  }
+
+  /// Rounded down, by Heron's method.
+  private static func root(of square: Int128) -> Int128 {
+    var root = square
+    while root > 0, case let next = (root + square / root) / 2, next < root { root = next }
+    return root
+  }
+}

@@ -1,0 +1,24 @@
+# A lock with a lease in a store (Kubernetes' client-go). Nobody votes; eras count how often the lock has changed hands.
+dialect: lease-lock
+title: Lock with a lease
+words:
+  era: {one: lease, many: leases, short: "#", prose: word}
+roles:
+  follower: {ribbon: waiting}
+capabilities: {election: false, log: false, rumors: false}
+strip: {question: "{leader}", nobody: nobody}
+machine:
+  when: states
+  states:
+    - {state: waiting, look: plain, enters: [{role: follower}]}
+    - {state: leading, look: ruling, enters: [{role: leader}]}
+  ways:
+    - {from: waiting, to: leading, cause: has the lock}
+    - {from: leading, to: waiting, cause: could not renew}
+rules:
+  - one leader per term
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded

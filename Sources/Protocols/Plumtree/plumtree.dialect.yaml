@@ -1,0 +1,16 @@
+# Epidemic broadcast trees on HyParView (Leitão, Pereira and Rodrigues 2007).
+dialect: plumtree
+title: Plumtree
+capabilities:
+  election: false
+  log: false
+  rumors: {tells: gossip}
+strip: none
+milestones:
+  grafts: {word: grafts, tells: headline}
+rules:
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded

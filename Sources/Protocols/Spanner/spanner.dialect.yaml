@@ -1,0 +1,17 @@
+# Spanner (Corbett et al. 2012). Its milestones have TrueTime's interval as their bounds.
+dialect: spanner
+title: Spanner
+capabilities: {election: false, log: false}
+settings: {epsilon: "ε = {value}"}
+strip: none
+milestones:
+  hurried: {word: commits, tells: headline}
+  waited: {word: commits, tells: headline}
+  reads: {word: reads, tells: headline}
+  stamps: stamps
+rules:
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded

@@ -1,0 +1,20 @@
+# Total-order broadcast by logical clocks (Lamport 1978).
+dialect: total-order
+title: Total-order broadcast
+capabilities: {election: false, log: false}
+settings:
+  clocks=lamport: with Lamport clocks
+  clocks=vector: with vector clocks
+strip: none
+milestones:
+  clock: {tells: never}
+  jumps: {word: jumps, tells: headline}
+  concurrent: {word: concurrent, tells: headline}
+  reorders: {word: delivers, tells: headline}
+  delivers: {word: delivers, tells: headline}
+rules:
+  - no receive before its send
+  - every receive has a send
+  - no message received by a crashed node
+  - no message crosses a cut
+  - no violation recorded

@@ -1,0 +1,83 @@
+import Foundation
+import Protocols
+import Testing
+import Timelines
+
+/// What clients were told in drawn runs, held against a register by somebody who reads only the texts of requests and answers.
+struct LinearizableTests {
+  /// `WORLDLINE_SEEDS=10000` makes it a soak.
+  private static let seeds =
+    0..<min(10_000, UInt64(ProcessInfo.processInfo.environment["WORLDLINE_SEEDS"] ?? "") ?? 1_000)
+
+  private struct Call {
+    var command: String
+    var asked: Int
+    /// The place of the first yes among the events, and its text.
+    var answer: (place: Int, text: String)?
+
+    /// What it leaves of `key`, and answers.
+    func result(_ key: String, _ value: Int?) -> (value: Int?, text: String) {
+      let operand = command.split(separator: "=").last.flatMap { Int($0) }
+      let new = command.hasPrefix("get") ? value : command.contains("+=") ? (value ?? 0) + (operand ?? 0) : operand
+      return (new, new.map { "\(key)=\($0)" } ?? "no \(key)")
+    }
+  }
+
+  private func calls(of key: String, in run: Timeline) -> [Call] {
+    var calls: [Int: Call] = [:]
+    for (place, event) in run.events.enumerated() {
+      if event.kind == .request, calls[event.number] == nil {
+        calls[event.number] = Call(command: run.text(event.label), asked: place)
+      }
+      if event.kind == .response, event.succeeded, calls[event.number]?.answer == nil {
+        calls[event.number]?.answer = (place, run.text(event.label))
+      }
+    }
+    return calls.values.filter { $0.command.hasPrefix(key) || $0.command == "get \(key)" && $0.answer != nil }
+  }
+
+  /// Wing and Gong's search: any call may be next that was asked before every other open one was answered. One without an answer may
+  /// have taken effect at any later time, or never.
+  private func hasOrder(_ calls: [Call], of key: String) -> Bool {
+    var tried: Set<[Int?]> = []
+    func search(_ done: Int, _ value: Int?) -> Bool {
+      let open = calls.indices.filter { done >> $0 & 1 == 0 }
+      guard let first = open.compactMap({ calls[$0].answer?.place }).min() else { return true }
+      guard tried.insert([done, value]).inserted else { return false }
+      return open.contains { next in
+        let result = calls[next].result(key, value)
+        return calls[next].asked < first && calls[next].answer?.text ?? result.text == result.text
+          && search(done | 1 << next, result.value)
+      }
+    }
+    return search(0, nil)
+  }
+
+  private func histories(_ name: String, seed: UInt64, flaws: [String] = []) throws -> [(calls: [Call], hasOrder: Bool)]
+  {
+    let entry = try #require(ProtocolCatalog.entry(named: name))
+    let run = entry.run(Swarm.plan(of: entry, seed: seed, settings: [Setting("flaws", .words(flaws))]))
+    return ["x", "y"].map { key in
+      let calls = calls(of: key, in: run)
+      return (calls, hasOrder(calls, of: key))
+    }
+  }
+
+  @Test func `reads through the log, by ReadIndex and under leases are linearizable (dissertation 6.4)`() throws {
+    var reads = 0
+    for seed in Self.seeds {
+      for history in try histories("raft-service", seed: seed) {
+        reads += history.calls.count { $0.command.hasPrefix("get") }
+        #expect(history.hasOrder, "worldline run raft-service-swarm --seed \(seed) --figure operations -o order.png")
+      }
+    }
+    #expect(reads > Self.seeds.count)
+  }
+
+  // Not `longLease`: its shortest catch is a read that was first asked before the write, and so has an order.
+  @Test(arguments: ["readsAlone", "readsEarly", "noSessions"])
+  func `no order explains what a flawed service answers, in some of 2,000 drawn runs`(flaw: String) throws {
+    #expect(
+      try (0..<2_000).contains { try histories("raft-service", seed: $0, flaws: [flaw]).contains { !$0.hasOrder } })
+  }
+}

@@ -1,0 +1,1 @@
+../../Sources/Protocols/ChandyLamport/Scenarios/chandy-lamport.yaml

@@ -1,0 +1,1 @@
+../../Sources/Protocols/Swim/Scenarios/consul-memberlist.yaml

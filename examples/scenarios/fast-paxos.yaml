@@ -1,0 +1,1 @@
+../../Sources/Protocols/FastPaxos/Scenarios/fast-paxos.yaml

@@ -1,0 +1,1 @@
+../../Sources/Protocols/FlexiblePaxos/Scenarios/flexible-paxos.yaml

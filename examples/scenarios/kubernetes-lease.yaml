@@ -1,0 +1,1 @@
+../../Sources/Protocols/LeaseLock/Scenarios/kubernetes-lease.yaml

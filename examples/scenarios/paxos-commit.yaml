@@ -1,0 +1,1 @@
+../../Sources/Protocols/PaxosCommit/Scenarios/paxos-commit.yaml

@@ -1,0 +1,1 @@
+../../Sources/Protocols/FailureDetector/Scenarios/phi-accrual.yaml

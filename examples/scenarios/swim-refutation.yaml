@@ -1,0 +1,1 @@
+../../Sources/Protocols/Swim/Scenarios/swim-refutation.yaml

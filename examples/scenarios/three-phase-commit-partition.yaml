@@ -1,0 +1,1 @@
+../../Sources/Protocols/ThreePhaseCommit/Scenarios/three-phase-commit-partition.yaml

@@ -1,0 +1,1 @@
+../../Sources/Protocols/TotalOrder/Scenarios/total-order.yaml

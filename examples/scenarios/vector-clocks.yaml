@@ -1,0 +1,1 @@
+../../Sources/Protocols/TotalOrder/Scenarios/vector-clocks.yaml

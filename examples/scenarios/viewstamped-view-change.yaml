@@ -1,0 +1,1 @@
+../../Sources/Protocols/Viewstamped/Scenarios/viewstamped-view-change.yaml

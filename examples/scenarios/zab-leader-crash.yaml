@@ -1,0 +1,1 @@
+../../Sources/Protocols/Zab/Scenarios/zab-leader-crash.yaml

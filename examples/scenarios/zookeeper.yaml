@@ -1,0 +1,1 @@
+../../Sources/Protocols/Zab/Scenarios/zookeeper.yaml
