@@ -6,16 +6,33 @@ public enum Science {
   ///   - runs: for each setting of each experiment. The report is made with 10,000, the tests with fewer.
   ///   - threads: how many runs are made at once. The numbers do not depend on it.
   public static func experiments(runs: Int, threads: Int = Sweep.processors) throws -> [Experiment] {
-    [
-      try wideElections(runs: runs, threads: threads), try diskElections(runs: runs, threads: threads),
-      try splitVotes(runs: runs, threads: threads),
-      try raftFigure7(), try raftFigure8(), try paxosMessages(), try duellingProposers(), twoPhaseCommit(),
-      rumorTables(runs: max(1, runs / 10), threads: threads), spreadingTimes(runs: runs, threads: threads),
-      gossipLaws(runs: max(1, runs / 10), threads: threads),
-      try merkleHashes(),
-      byzantineGenerals(), try byzantineMessages(), try coinTosses(runs: runs), try impossibility(),
-      try staleReads(runs: runs), try staleVersions(runs: runs), try proofOfWork(runs: runs),
-      try selfishMining(runs: runs), delays(runs: runs),
+    try plans(runs: runs, threads: threads).map { try $0() }
+  }
+
+  /// The first experiment that `isWanted`; those after it are not made.
+  public static func firstExperiment(
+    runs: Int, threads: Int = Sweep.processors, where isWanted: (Experiment) -> Bool
+  ) throws -> Experiment? {
+    for plan in plans(runs: runs, threads: threads) {
+      let experiment = try plan()
+      if isWanted(experiment) { return experiment }
+    }
+    return nil
+  }
+
+  private static func plans(runs: Int, threads: Int) -> [() throws -> Experiment] {
+    let few = max(1, runs / 10)
+    return [
+      { try wideElections(runs: runs, threads: threads) }, { try diskElections(runs: runs, threads: threads) },
+      { try splitVotes(runs: runs, threads: threads) },
+      raftFigure7, raftFigure8, paxosMessages, duellingProposers, twoPhaseCommit,
+      { rumorTables(runs: few, threads: threads) }, { spreadingTimes(runs: runs, threads: threads) },
+      { gossipLaws(runs: few, threads: threads) },
+      merkleHashes, byzantineGenerals, byzantineMessages, { try coinTosses(runs: runs) }, impossibility,
+      { try staleReads(runs: runs) }, { try staleVersions(runs: runs) }, { try proofOfWork(runs: runs) },
+      { try selfishMining(runs: runs) }, { delays(runs: runs) },
+      costOfCommands, costOfCommits, fastBallots, { try commitWait(runs: few) }, costOfBroadcasts,
+      { try swimProbes(runs: runs) }, { try accrual(runs: runs) },
     ]
   }
 

@@ -38,7 +38,7 @@ struct ScienceCommand: ParsableCommand {
         return try drawing().write(to: [output])
       }
       try Files.requireWritable(output)
-      let experiments = try experiments()
+      let experiments = try making { try Science.experiments(runs: runs) }
       let pictures = try experiments.map { try draw($0) }
       try Files.write(Array(Science.report(experiments, pictures: pictures).utf8), to: Files.target(of: output))
       let missed = experiments.flatMap(\.comparisons).filter { !$0.isReproduced && !$0.isWithinChance }
@@ -48,12 +48,10 @@ struct ScienceCommand: ParsableCommand {
     }
   }
 
-  private func experiments() throws -> [Experiment] {
+  private func making<Result>(_ make: () throws -> Result) throws -> Result {
     try Reach.check(runs: runs)
     guard (2...Seeds.limit).contains(runs) else { throw Failure(.usage, "--runs must be from 2 to \(Seeds.limit)") }
-    return try Progress.during("making \(runs) runs for each published number") {
-      try Science.experiments(runs: runs)
-    }
+    return try Progress.during("making \(runs) runs for each published number", make)
   }
 
   /// Draws the distributions of an experiment beside the page and returns the name of the picture.
@@ -89,11 +87,15 @@ extension ScienceCommand: DrawingCommand {
 
   func illustration() throws -> Illustration {
     guard picture != nil else { throw Failure(.usage, "--picture is missing: say which distribution to draw") }
-    let drawn = try experiments().filter { $0.picture != nil }
-    guard let data = drawn.first(where: { $0.pictureName == picture })?.picture else {
-      throw Failure(
-        .usage,
-        "--picture \(picture ?? "is missing"): the pictures are \(drawn.map(\.pictureName).joined(separator: ", "))")
+    var others: [String] = []
+    let found = try making {
+      try Science.firstExperiment(runs: runs) { experiment in
+        if experiment.picture != nil { others.append(experiment.pictureName) }
+        return experiment.picture != nil && experiment.pictureName == picture
+      }
+    }
+    guard let data = found?.picture else {
+      throw Failure(.usage, "--picture \(picture ?? "is missing"): the pictures are \(others.joined(separator: ", "))")
     }
     return try Self.illustration(of: data)
   }
