@@ -10,6 +10,8 @@ struct LeadershipTracker {
   private var current: [Int?]
   /// Leaderships that go on, by index in `done`; few at any time.
   private var running: [Int] = []
+  /// By index in `done`: when it last ceased to be stale, and since when it had been. Only looked up.
+  private var recoveries: [Int: (at: Instant, staleFrom: Instant)] = [:]
   private var paused: [Bool]
   private var cuts = ActiveCuts()
   /// What each node received last, and when: the reason for a step-down at that very instant.
@@ -217,8 +219,11 @@ struct LeadershipTracker {
         || needsMajority
           && halves[Int(leader.node.index)].contains { uncut ?? reach(of: leader, among: $0) < quorum(of: $0) }
       if isStale {
-        done[index].staleFrom = leader.staleFrom ?? time
-      } else if leader.staleFrom != nil, !needsMajority || canCommit(leader) {
+        // Between a heal and the cut that takes its place no time passes.
+        let before = recoveries[index].flatMap { $0.at == time ? $0.staleFrom : nil }
+        done[index].staleFrom = leader.staleFrom ?? before ?? time
+      } else if let staleFrom = leader.staleFrom, !needsMajority || canCommit(leader) {
+        recoveries[index] = (time, staleFrom)
         done[index].staleFrom = nil
       }
     }

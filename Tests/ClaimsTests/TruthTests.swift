@@ -13,6 +13,13 @@ struct TruthTests {
     return 0..<(UInt64(text).map { min($0, 1_500) } ?? 32)
   }()
 
+  @Test func `a leader stays stale where one cut takes the place of another`() throws {
+    let told = try Told("raft-service-storm", seed: 73, isPart: false)
+    for claim in told.lists where claim.kind == "leads" {
+      #expect(NaiveChecks.byKind["leads"]?(told.run, claim) == true)
+    }
+  }
+
   @Test(arguments: protocols, ["swarm", "storm"])
   func `what is said of drawn runs and of parts of them is true`(name: String, kind: String) throws {
     var judged = 0

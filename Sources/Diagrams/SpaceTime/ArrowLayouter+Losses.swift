@@ -83,6 +83,7 @@ extension ArrowLayouter {
   func stopAtWall(_ flight: Segment, _ arrow: Arrow) -> Point? {
     let (start, end) = (axes.across(flight.start), axes.across(flight.end))
     var (ahead, behind): (Double?, Double?)
+    var standsAtLoss = false
     for wall in walls where wall.from <= arrow.end && arrow.start <= wall.to {
       let face = start < end ? wall.across.lowerBound - 4.5 : wall.across.upperBound + 4.5
       guard min(start, end) < face, face < max(start, end) else { continue }
@@ -91,8 +92,11 @@ extension ArrowLayouter {
         behind = min(behind ?? 1, place)
       } else {
         ahead = min(ahead ?? 1, place)
+        standsAtLoss = standsAtLoss || arrow.end <= wall.to
       }
     }
+    // Where a nearer wall has taken the place of the one ahead, that has stopped it.
+    if let behind, behind < ahead ?? 0, !standsAtLoss { ahead = nil }
     // What left just before a heal has still died at the wall, and not on a link that was whole.
     if let ahead { return stop(at: max(ahead, nearest(to: ahead, arrow, flight)), arrow, flight) }
     // What died at a cut was on its sender's side when the wall rose: nobody knows how fast it was.
