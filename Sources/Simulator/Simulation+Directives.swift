@@ -59,6 +59,9 @@ extension Simulation {
     guard conditions[Int(node.index)] == .crashed, recover(Int(node.index)) else { return }
     conditions[Int(node.index)] = .running
     turn.timeline.recordFault(.restart, at: now, node: node)
+    // Invariants see what it has forgotten before a message of the same instant teaches it anew.
+    turn.node = node
+    checkInvariants()
     // It may have crashed before it ever started.
     if !isStartDue[Int(node.index)] { enqueueStart(of: Int(node.index), at: now) }
   }

@@ -25,6 +25,11 @@ struct CornerTests {
     #expect(answers(in: run, to: 2).map(\.succeeded) == [false])
   }
 
+  @Test func `a member that restarts and hears news in one instant has not taken older news for newer`() throws {
+    let run = try ScenarioCatalog.scenario(named: "swim-swarm").run(seed: 60_132)
+    #expect(!run.events.contains { $0.kind == .violation })
+  }
+
   @Test func `reads do not put off saying a lost prepare again`() throws {
     let cut = ["at: 1ms, partition: [[A], [B]]", "at: 10ms, propose: 'x=1,y=1', to: A", "at: 50ms, heal: all"]
     let run = try run("spanner", nodes: "A, B", events: cut + (1...25).map { "at: \($0)00ms, propose: get z, to: A" })
