@@ -51,6 +51,8 @@ public struct RunFacts: Hashable, Sendable {
   public var diskFaults: [DiskFault] = []
   /// The steps that the dialect names, in order of time.
   public var milestones: [Milestone] = []
+  /// What the author has written into the run, in order of time.
+  public var notes: [AuthorsNote] = []
   /// Leaders that made way for another node by themselves, in order.
   public var handovers: [Handover] = []
   /// Who took part: from the beginning, then every change, in order; empty where the run does not say.

@@ -89,7 +89,14 @@ struct Trackers {
     case .note:
       if hasNews { learned.absorbNote(event, index: index) }
       if asked.contains(.lies) { lies.absorb(event, index: index) }
-      if let code = timeline.code(ofEvent: index) { absorbNote(event, index, timeline.text(code), into: &facts) }
+      if let code = timeline.code(ofEvent: index) {
+        absorbNote(event, index, timeline.text(code), into: &facts)
+      } else if !facts.isImported, event.time >= begin, timeline.evidence(ofEvent: index).isEmpty,
+        timeline.concurrentWrites(ofEvent: index) == nil
+      {
+        facts.notes.append(
+          AuthorsNote(node: event.node == .network ? nil : event.node, at: event.time, text: event.label))
+      }
     case .violation:
       facts.violations.append(
         Violation(

@@ -103,6 +103,7 @@ extension Action {
       .setClockRate(let node, _), .stepClock(let node, _), .setDisk(let node, _), .request(_, let node):
       [node]
     case .partition(let sides, _): sides.flatMap { $0 }
+    case .note(_, let node): node.map { [$0] } ?? []
     case .heal, .healCut, .stop: []
     }
   }

@@ -145,6 +145,8 @@ public enum Action: Hashable, Sendable {
   /// they are made. A client whose node cannot be found has a number, too, and may ask again: see
   /// ``Simulation/clientRetry``.
   case request(String, to: NodeReference)
+  /// The author's remark is recorded, on the node or, where there is none, on the run as a whole. It changes nothing.
+  case note(String, of: NodeReference?)
   /// The observation ends here instead of at its planned end.
   case stop
 }

@@ -26,6 +26,8 @@ extension Simulation {
       guard let place = cuts.firstIndex(where: { $0.index == number - 1 }) else { return }
       turn.timeline.recordHeal(cuts.remove(at: place).index, at: now)
     case .request(let command, let reference): ask(command, of: resolve(reference))
+    case .note(let text, let reference):
+      turn.timeline.recordNote(text, at: now, node: reference.flatMap { resolve($0).first } ?? .network)
     case .stop: hasStopped = true
     }
   }

@@ -88,6 +88,9 @@ extension Lesson {
 
 /// How much a remark matters; of equals the one that is told first stays. Later ones of a kind matter less.
 enum Weight {
+  /// What the author wrote.
+  static let note = 101
+
   // Rules that were broken.
   static let brokenRule = 100
   static let secondLeader = 99

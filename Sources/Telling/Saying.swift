@@ -49,10 +49,11 @@ extension Claim {
       }
   }
 
-  /// Whether no later event can undo it: what was lost does not arrive, and what is overwritten everywhere is gone.
+  /// Whether no later event can undo it: what was lost does not arrive, and what is overwritten everywhere is gone. What an
+  /// author says of the future, the author answers for.
   fileprivate var isForGood: Bool {
     switch kind {
-    case "is lost", "lost votes": true
+    case "is lost", "lost votes", "author notes": true
     case "is overwritten": arguments.contains { $0.name == "gone" && $0.value == .flag(true) }
     default: false
     }

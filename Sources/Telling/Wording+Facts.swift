@@ -82,7 +82,10 @@ extension Wording {
   /// "400 ms"; in a part cut out of the run with as many digits as tell its events apart: "12.158 s".
   func instant(_ time: Instant) -> String {
     if let clock { return clock.time(time) }
-    guard let length = partLength else { return "\(time)" }
+    guard let length = partLength else {
+      // Long runs are torn, and their axes tell tenths of a second apart.
+      return time < .seconds(60) ? "\(time)" : time.text(within: .milliseconds(100))
+    }
     return time.text(within: Elapsed(microseconds: length.microseconds / 200))
   }
 

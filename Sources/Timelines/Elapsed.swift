@@ -38,7 +38,8 @@ extension Elapsed: CustomStringConvertible {
   /// Whether descriptions count steps: while a run is told of that no clock timed. See ``Header/measured(_:)``.
   @TaskLocal static var countsSteps = false
 
-  /// Three significant digits in µs, ms, s, min or h: "420 µs", "12.5 ms", "333 ms", "1.34 s", "2 min 5 s".
+  /// Three significant digits in µs, ms or s, and from a minute on to the second: "420 µs", "12.5 ms", "1.34 s", "2 min 5 s",
+  /// "1 h 5 s", "2 d 3 h".
   public var description: String {
     if microseconds < 0 { return "−" + Elapsed(microseconds: -max(microseconds, -.max)).description }
     if Self.countsSteps { return microseconds == 1 ? "1 step" : "\(microseconds) steps" }
@@ -46,13 +47,17 @@ extension Elapsed: CustomStringConvertible {
     case ..<1_000: return "\(microseconds) µs"
     case ..<999_500: return Self.threeDigits(microseconds, unit: 1_000) + " ms"
     case ..<59_950_000: return Self.threeDigits(microseconds, unit: 1_000_000) + " s"
-    case ..<3_599_500_000:
-      let seconds = (microseconds + 500_000) / 1_000_000
-      return seconds % 60 == 0 ? "\(seconds / 60) min" : "\(seconds / 60) min \(seconds % 60) s"
     default:
-      let minutes = (microseconds + 30_000_000) / 60_000_000
-      return minutes % 60 == 0 ? "\(minutes / 60) h" : "\(minutes / 60) h \(minutes % 60) min"
+      let (whole, rest) = microseconds.quotientAndRemainder(dividingBy: 1_000_000)
+      let seconds = whole + (rest < 500_000 ? 0 : 1)
+      return (Self.largeUnits(minutes: seconds / 60) + (seconds % 60 == 0 ? [] : ["\(seconds % 60) s"]))
+        .joined(separator: " ")
     }
+  }
+
+  /// "2 d", "3 h", "5 min", each where there are any.
+  private static func largeUnits(minutes: Int64) -> [String] {
+    [(minutes / 1_440, "d"), (minutes / 60 % 24, "h"), (minutes % 60, "min")].filter { $0.0 > 0 }.map { "\($0) \($1)" }
   }
 
   /// To two significant digits: 1.86 s as 1.9 s.
@@ -74,8 +79,7 @@ extension Elapsed: CustomStringConvertible {
       case ..<1_000_000: 1_000
       case ..<10_000_000: 10_000
       case ..<60_000_000: 100_000
-      case ..<3_600_000_000: 1_000_000
-      default: 60_000_000
+      default: 1_000_000
       }
     if step <= resolution.microseconds || step == 1 { return description }
     let unit: Int64 = microseconds < 1_000_000 ? 1_000 : 1_000_000
@@ -90,8 +94,7 @@ extension Elapsed: CustomStringConvertible {
     while decimals.hasSuffix("0") { decimals.removeLast() }
     let value = decimals.isEmpty ? "\(whole)" : "\(whole).\(decimals)"
     if unit == 1_000 { return "\(value) ms" }
-    let (hours, over) = minutes.quotientAndRemainder(dividingBy: 60)
-    return (hours > 0 ? "\(hours) h " : "") + (minutes > 0 ? "\(over) min " : "") + "\(value) s"
+    return (Self.largeUnits(minutes: minutes) + ["\(value) s"]).joined(separator: " ")
   }
 
   /// `value / unit` rounded to three significant digits, without trailing zeros after the point.

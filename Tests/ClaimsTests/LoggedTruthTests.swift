@@ -28,6 +28,26 @@ struct LoggedTruthTests {
     return timeline
   }
 
+  @Test func `what an author has noted is claimed as it stands in the file`() throws {
+    var run = Timeline(nodes: ["A", "B"])
+    for number in 1...11 {
+      run.recordNote(
+        "remark \(number)", at: .milliseconds(Int64(number)), node: number.isMultiple(of: 2) ? NodeID(1) : .network)
+    }
+    run.header.end = .seconds(1)
+    let (told, check) = (try Told(run), try #require(NaiveChecks.byKind["author notes"]))
+    let claims = told.claims.filter { $0.kind == "author notes" }
+    #expect(Set(claims.map { $0["text"].text }).count == 11)
+    for claim in claims {
+      #expect(check(told.run, claim), "\(claim)")
+      for key in claim.arguments.keys.sorted() {
+        for altered in claim.alterations(of: key, nodes: told.run.nodes) where altered[key] != claim[key] {
+          #expect(!check(told.run, altered), "\(altered)")
+        }
+      }
+    }
+  }
+
   @Test(arguments: 0..<40 as Range<UInt64>)
   func `what is said of complaints and of members is true`(seed: UInt64) throws {
     let told = try Told(Self.run(seed: seed))

@@ -74,6 +74,12 @@ enum NaiveChecks {
         && zip(times, times.dropFirst()).allSatisfy { $0 < from || to < $1 || $1 - $0 < apart }
     },
     "author says": { run, claim in run.header["lesson"] == claim["text"] },
+    "author notes": { run, claim in
+      run.events("note").contains {
+        $0.time >= run.begin && $0.time == claim["at_us"].number && $0.text("text") == claim["text"].text
+          && $0.text("node") == claim["node"].text && $0.text("code") == nil
+      }
+    },
     "operates": { run, claim in
       run.operations.contains {
         $0.number == claim["number"].number && $0.function == claim["function"].text

@@ -25,7 +25,7 @@ struct Told {
     "requests": "is asked for", "liars": "lies", "equivocations": "equivocates", "detections": "detects",
     "notices": "notices", "clocks": "clock is off",
     "handovers": "hands over", "member_changes": "members change", "hindrances": "is hindered",
-    "disk_faults": "disk changes", "milestones": "takes a step",
+    "disk_faults": "disk changes", "milestones": "takes a step", "notes": "author notes",
   ]
 
   /// Of a run, or of the part of it that is drawn from its seed too.

@@ -28,6 +28,7 @@ extension RunFacts {
     facts.outagesLeftOut += outages.count - facts.outages.count
     facts.diskFaults.removeAll { !shown.contains($0.node) }
     facts.milestones.removeAll { !shown.contains($0.node) }
+    facts.notes.removeAll { !($0.node.map(shown.contains) ?? true) }
     facts.liars.removeAll { !shown.contains($0.node) }
     facts.clocks.removeAll { !shown.contains($0.node) }
     facts.messages = messageCounts(among: shown)

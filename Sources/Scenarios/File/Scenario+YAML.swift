@@ -95,6 +95,7 @@ extension Directive {
     case .heal: pairs.append(("heal", "all"))
     case .healCut(let number): pairs.append(("heal", ordinal(number)))
     case .request(let text, let node): pairs += [("propose", yamlText(text)), ("to", reference(node))]
+    case .note(let text, let node): pairs += [("note", yamlText(text))] + (node.map { [("of", reference($0))] } ?? [])
     case .stop: pairs.append(("stop", "run"))
     }
     return table(pairs)

@@ -5,7 +5,7 @@ import Timelines
 extension ScenarioReader {
   static let actionKeys = [
     "crash", "restart", "wipe", "disk", "pause", "resume", "clockRate", "clockStep", "partition", "heal", "propose",
-    "stop",
+    "note", "stop",
   ]
   /// Keys that go with an action.
   static let companionKeys = ["of", "to", "oneWay"]
@@ -24,7 +24,8 @@ extension ScenarioReader {
         map[given[1]] ?? node, "'\(given[1])' beside '\(given[0])'", "one action in an event; write two events")
     }
     let companions =
-      ["disk": ["of"], "clockRate": ["of"], "clockStep": ["of"], "partition": ["oneWay"], "propose": ["to"]][key] ?? []
+      ["disk", "clockRate", "clockStep", "note"].contains(key)
+      ? ["of"] : ["partition": ["oneWay"], "propose": ["to"]][key] ?? []
     for companion in Self.companionKeys where !companions.contains(companion) {
       if let misplaced = map[companion] {
         throw error(misplaced, "'\(companion)' beside '\(key)'", "no such key there")
@@ -91,6 +92,12 @@ extension ScenarioReader {
       }
       guard let node = map["to"] else { throw map.error("propose without a node", expected: "to: leader beside it") }
       return .request(text, to: try reference(node, nodes))
+    case "note":
+      guard let text = value.text, !text.isEmpty else {
+        throw error(value, ScenarioMap.describe(value), "a few words, such as \"the pager goes off\"")
+      }
+      guard let node = map["of"] else { return .note(text, of: nil) }
+      return .note(text, of: try reference(node, nodes))
     default:
       guard value.text == "run" else {
         throw error(value, ScenarioMap.describe(value), "stop: run, which ends the observation")

@@ -57,6 +57,7 @@ extension RoundWorld {
     case .request(let command, let reference):
       requestCount += 1
       if let node = resolve(reference).first { note(.request(command, number: requestCount, node)) }
+    case .note(let text, let reference): note(.note(text, reference.flatMap { resolve($0).first } ?? .network))
     case .stop: note(.stop)
     }
   }

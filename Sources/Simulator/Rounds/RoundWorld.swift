@@ -30,6 +30,8 @@ public struct RoundWorld {
       case heal(Int)
       /// A client asks; requests are numbered from 1.
       case request(String, number: Int, NodeID)
+      /// The author remarks on a node, or on the network.
+      case note(String, NodeID)
       /// The observation ends here instead of at its planned end.
       case stop
     }

@@ -54,7 +54,7 @@ extension Story {
     sentences += facts.discards.prefix(2).map(Discards.init)
     sentences += news()
     if !hasCountedMessages { sentences.append(MessagesSummed(messages: facts.messages, isImported: facts.isImported)) }
-    return sentences.filter(isOfShown)
+    return sentences.filter(isOfShown) + noteAccount()
   }
 
   /// Those of nodes that are told of; nil when nothing true could be said of them alone.

@@ -32,6 +32,7 @@ extension Moment {
     case is ClockGoesWrong: self.init(.clock)
     case is HandsOver: self.init(.transfer)
     case let step as TakesStep: self.init(.note, text: step.milestone.text)
+    case let remark as AuthorNotes: self.init(.note, text: remark.note.text)
     case is RuleBroken, is MoreRulesBroken: self.init(.violation)
     case is Stands, is StandsAgain, is SeveralStand, is MissesHeartbeats, is LosesPatience, is PreparesBallot,
       is Outbids,

@@ -42,7 +42,7 @@ struct Story {
     for draft in ranked where kept.count < Self.remarkCount {
       if told.insert(draft.element.sentence.told(in: words)).inserted { kept.append(draft) }
     }
-    return withRest(inOrderOfEvents(kept.sorted { $0.offset < $1.offset }.map(\.element)))
+    return withRest(inOrderOfEvents(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))
   }
 
   /// Every teller contributes.

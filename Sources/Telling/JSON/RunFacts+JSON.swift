@@ -66,6 +66,7 @@ private struct JSONFacts {
     if !facts.handovers.isEmpty { members.append(("handovers", list(facts.handovers))) }
     if !facts.diskFaults.isEmpty { members.append(("disk_faults", list(facts.diskFaults))) }
     if !facts.milestones.isEmpty { members.append(("milestones", list(facts.milestones))) }
+    if !facts.notes.isEmpty { members.append(("notes", list(facts.notes))) }
     if !facts.hindrances.isEmpty { members.append(("hindrances", list(facts.hindrances))) }
     let changes = facts.membershipChanges
     if !changes.isEmpty { members.append(("member_changes", list(Array(changes)))) }

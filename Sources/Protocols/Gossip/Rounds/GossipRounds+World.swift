@@ -43,6 +43,7 @@ extension GossipRounds {
     case .heal(let index): recorder.record { $0.recordHeal(index, at: time) }
     case .request(let text, let number, let node):
       recorder.record { $0.recordRequest(text, number: number, at: time, node: node) }
+    case .note(let text, let node): recorder.record { $0.recordNote(text, at: time, node: node) }
     case .stop:
       hasStopped = true
       end = time

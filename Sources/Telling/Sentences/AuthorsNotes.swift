@@ -1,0 +1,38 @@
+import Facts
+import Timelines
+
+extension AuthorsNote {
+  /// So many are told one by one, beside all other remarks.
+  static let mostTold = 9
+
+  /// "Note on A", "Note".
+  fileprivate func heading(in words: Wording) -> String { node.map { "Note on \(words.name($0))" } ?? "Note" }
+}
+
+/// "Note on A: snapshot taken"
+struct AuthorNotes: Remark {
+  let note: AuthorsNote
+
+  func told(in words: Wording) -> Prose {
+    say("", note.heading(in: words) + ":", " " + words.text(note.text, limit: 96))
+  }
+}
+
+/// "Twelve more notes from here on."
+struct MoreNotes: Remark, Description {
+  let notes: [AuthorsNote]
+
+  private var count: String { Wording.capitalised(Wording.count(notes.count, "more note")) }
+
+  func told(in words: Wording) -> Prose { say("", count, " from here on.") }
+  func told(in words: Wording) -> String { count }
+}
+
+/// "Note on A at 960 ms: “snapshot taken”"
+struct NoteListed: Description {
+  let note: AuthorsNote
+
+  func told(in words: Wording) -> String {
+    "\(note.heading(in: words)) at \(words.instant(note.at)): “\(words.text(note.text, limit: 400))”"
+  }
+}
