@@ -43,22 +43,32 @@ struct LinearizableTests {
   }
 
   /// Wing and Gong's search: any call may be next that was asked before every other open one was answered. One without an answer may
-  /// have taken effect at any later time, or never.
+  /// have taken effect at any later time, or never: so a search that has failed with some of them left fails with fewer as well, and of
+  /// equal ones the first will do.
   private func hasOrder(_ calls: [Call], of key: String) -> Bool {
-    var tried: Set<[Int?]> = []
-    func search(_ done: Int, _ value: Int?) -> Bool {
+    precondition(calls.count < Int.bitWidth, "a bit for each call")
+    let calls = calls.sorted { ($0.answer == nil ? 1 : 0, $0.asked) < ($1.answer == nil ? 1 : 0, $1.asked) }
+    let answered = 1 << calls.count { $0.answer != nil } - 1
+    var tried: [[Int?]: [Int]] = [:]
+    /// `isUnseen`: whether the last call had no answer, so that to overwrite it at once would be as if it had never been made.
+    func search(_ done: Int, _ value: Int?, isUnseen: Bool) -> Bool {
       let open = calls.indices.filter { done >> $0 & 1 == 0 }
       guard let first = open.compactMap({ calls[$0].answer?.place }).min() else { return true }
-      guard tried.insert([done, value]).inserted else { return false }
+      let state = [done & answered, value, isUnseen ? 1 : 0]
+      if tried[state, default: []].contains(where: { $0 & done == $0 }) { return false }
+      tried[state, default: []].append(done)
+      var unanswered: Set<String> = []
       return open.contains { next in
-        let result = calls[next].result(key, value)
+        let (call, result) = (calls[next], calls[next].result(key, value))
+        let overwrites = !call.command.hasPrefix("get") && !call.command.contains("+=")
         // Multi-Paxos answers a write with the command itself.
-        let isRight = calls[next].answer.map { [result.text, calls[next].command].contains($0.text) } ?? true
-        return calls[next].asked < first && isRight
-          && search(done | 1 << next, result.value)
+        let isRight =
+          call.answer.map { [result.text, call.command].contains($0.text) } ?? unanswered.insert(call.command).inserted
+        return call.asked < first && isRight && !(isUnseen && overwrites)
+          && search(done | 1 << next, result.value, isUnseen: call.answer == nil)
       }
     }
-    return search(0, nil)
+    return search(0, nil, isUnseen: false)
   }
 
   private func histories(_ name: String, seed: UInt64, flaws: [String] = []) throws -> [(calls: [Call], hasOrder: Bool)]
