@@ -35,9 +35,11 @@ public struct FigureOptions: Sendable {
   public var item: String?
   /// Draw only these nodes, in this order; empty draws all.
   public var nodes: [NodeID] = []
-  /// Replaces the generated headline.
+  /// A line above the headline, such as the title in the header of the run; none when empty.
+  public var title = ""
+  /// Replaces the generated headline; an empty one takes no room.
   public var headline: String?
-  /// Replaces the generated subtitle.
+  /// Replaces the generated subtitle; an empty one takes no room.
   public var subtitle: String?
   /// Whether the generated remarks are printed.
   public var callouts = true

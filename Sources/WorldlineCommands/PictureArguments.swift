@@ -113,6 +113,7 @@ extension PictureArguments {
     if let from { options.from = try Self.instant(from, "--from", on: wallClock) }
     if let to { options.to = try Self.instant(to, "--to", on: wallClock) }
     if let at { options.at = try Self.instant(at, "--at", on: wallClock) }
+    if title == nil { options.title = Self.authorsTitle(of: timeline.header) }
     options.item = item
     if let nodes { options.nodes = try Self.nodes(nodes, of: timeline) }
     options.annotations = try annotations(on: wallClock)
@@ -120,6 +121,14 @@ extension PictureArguments {
     options.enlargements = enlargements
     options.stamps = stamps.map { $0 == .lamport ? .lamport : .vector }
     return options
+  }
+
+  /// Empty where nobody has given the run one: a scenario is called as its file then, and the title of a built-in one need not
+  /// hold of other seeds and settings.
+  private static func authorsTitle(of header: Header) -> String {
+    guard case .simulated(let name, _, _) = header.source else { return header.title }
+    let isGiven = header.title != name && header.title != (try? ScenarioCatalog.scenario(named: name))?.title
+    return isGiven ? header.title : ""
   }
 
   /// An incident with what led to it and what came after.
@@ -269,6 +278,9 @@ extension PictureArguments {
       let scene = try Figure.named(figure).scene(facts, options, measurer)
       try reportMissingGlyphs(measurer)
       reportUndrawnNotes(options.annotations, in: scene)
+      if !facts.notes.isEmpty, !["space-time", "post-mortem"].contains(figure) {
+        Console.note("note: the figure \(figure) has no place for the notes of the run; --figure space-time draws them")
+      }
       return (scene, figure)
     } catch let error as DiagramError {
       throw Failure(.usage, error.description)

@@ -77,7 +77,7 @@ private struct ChainPicture {
 
   func scene(_ canvas: Canvas) throws(DiagramError) -> Scene {
     var canvas = canvas
-    let page = Page(width: options.width)
+    let page = Page(options)
     let headline = options.headline ?? telling.headline
     let count = (rows.max() ?? 0) + 1
     guard count <= ChainFigure.mostRows else { throw .tooManyRows(count, limit: ChainFigure.mostRows) }

@@ -57,7 +57,7 @@ private struct CommandsPicture {
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let page = Page(width: options.width)
+    let page = Page(options)
     let headline = options.headline ?? telling.headline
     let top = page.drawHeader(headline, options.subtitle ?? telling.subtitle, on: &canvas) - 8
     let bottom = top + Double(fates.count) * Self.rowHeight

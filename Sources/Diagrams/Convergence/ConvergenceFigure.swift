@@ -55,7 +55,7 @@ struct ConvergenceLayout {
     let words = ConvergenceTelling(facts, story.caption)
     let headline = options.headline ?? words.headline
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas)
-    let callouts = SpaceTimeFigure.callouts(story, options, most: 9)
+    let callouts = SpaceTimeFigure.callouts(story, options)
     let discs = Discs(callouts, enlarged: []).above
     if !discs.isEmpty {
       _ = frame.drawDiscs(discs, y: y - 4, page, on: &canvas)

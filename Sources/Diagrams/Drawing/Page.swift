@@ -5,27 +5,36 @@ import Telling
 /// What stands round a plot: headline, subtitle, remarks and legend.
 struct Page {
   let width: Double
+  /// What the author calls the run.
+  var title = ""
   var left: Double { Metrics.margin }
   var right: Double { width - Metrics.margin }
 
-  /// Draws headline and subtitle; returns the y at which content may begin.
+  /// Draws title, headline and subtitle, as far as there are any; returns the y at which content may begin.
   func drawHeader(_ headline: String, _ subtitle: String, on canvas: inout Canvas) -> Double {
     let theme = canvas.theme
-    var baseline = Metrics.titleBaseline
-    let title = canvas.wrap(
-      Prose(headline), size: Metrics.titleSize, width: right - left, color: theme.ink, weight: .semibold)
-    for (index, runs) in title.enumerated() {
-      if index > 0 { baseline += Metrics.titleLeading }
-      let line = canvas.line(runs, size: Metrics.titleSize, at: Point(left, baseline))
-      canvas.add(.text(line), Tag(.title), in: .text)
+    var last: Double?
+    /// `distance` is that of its first baseline from the last one of the paragraph before.
+    func draw(
+      _ words: String, size: Double, _ weight: TextRun.Weight, _ color: Color, distance: Double, leading: Double,
+      _ tag: Tag
+    ) {
+      let lines = canvas.wrap(Prose(words), size: size, width: right - left, color: color, weight: weight)
+      for (index, runs) in lines.enumerated() {
+        let baseline = last.map { $0 + (index == 0 ? distance : leading) } ?? Metrics.headerTop + size
+        canvas.add(.text(canvas.line(runs, size: size, at: Point(left, baseline))), tag, in: .text)
+        last = baseline
+      }
     }
-    baseline += 4
-    for runs in canvas.wrap(Prose(subtitle), size: Metrics.subtitleSize, width: right - left, color: theme.muted) {
-      baseline += Metrics.subtitleLeading
-      let line = canvas.line(runs, size: Metrics.subtitleSize, at: Point(left, baseline))
-      canvas.add(.text(line), Tag(.subtitle), in: .text)
-    }
-    return baseline + 29
+    let (small, leading) = (Metrics.subtitleSize, Metrics.subtitleLeading)
+    draw(
+      title == headline ? "" : Wording.tame(title, limit: 300), size: small, .semibold, theme.muted, distance: 0,
+      leading: leading, Tag(.subtitle, style: "title"))
+    draw(
+      headline, size: Metrics.titleSize, .semibold, theme.ink, distance: Metrics.titleLeading,
+      leading: Metrics.titleLeading, Tag(.title))
+    draw(subtitle, size: small, .regular, theme.muted, distance: leading + 4, leading: leading, Tag(.subtitle))
+    return last.map { $0 + 29 } ?? Metrics.margin + 4
   }
 
   // MARK: Remarks
@@ -125,4 +134,8 @@ struct Page {
     }
     return row + 22
   }
+}
+
+extension Page {
+  init(_ options: FigureOptions) { self.init(width: options.width, title: options.title) }
 }

@@ -23,7 +23,7 @@ enum GroupsFigure {
     }
     guard history.groups.count <= mostGroups else { throw .tooManyRows(history.groups.count, limit: mostGroups) }
     var canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
-    let (page, caption) = (Page(width: options.width), Caption(of: seen))
+    let (page, caption) = (Page(options), Caption(of: seen))
     let rows = GroupRows(history, seen, width: options.width, canvas)
     let (headline, callouts) = (options.headline ?? caption.headline, options.callouts ? caption.callouts : [])
     var y = page.drawHeader(headline, options.subtitle ?? caption.subtitle, on: &canvas) - 8

@@ -84,7 +84,7 @@ struct LogGrid {
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let page = Page(width: options.width)
+    let page = Page(options)
     let top = page.drawHeader(options.headline ?? words.headline, options.subtitle ?? words.subtitle, on: &canvas)
     let columns = LogColumns(
       logs: logs, nodes: nodes, room: options.width - Metrics.margin - Self.notesWidth - 14 - firstColumn)

@@ -110,7 +110,7 @@ private struct OperationsPicture {
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let page = Page(width: options.width)
+    let page = Page(options)
     let headline = options.headline ?? telling.headline
     let top = page.drawHeader(headline, options.subtitle ?? telling.subtitle, on: &canvas) - 8
     for (place, row) in rows.enumerated() {

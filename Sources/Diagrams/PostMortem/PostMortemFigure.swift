@@ -51,11 +51,11 @@ private struct PostMortemPage {
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let page = Page(width: options.width)
+    let page = Page(options)
     let top = page.drawHeader(
       SpaceTimeFigure.headline(run, options), SpaceTimeFigure.subtitle(run, options, direction: "Time runs right."),
       on: &canvas)
-    let callouts = SpaceTimeFigure.callouts(run, options, most: 9)
+    let callouts = SpaceTimeFigure.callouts(run, options)
     let chain = CauseChain(callouts, run.seen, quoting: options.quote)
     var frame = frame(gap: RightFrame.overviewGap(order.count))
     var bottom = top
@@ -76,7 +76,7 @@ private struct PostMortemPage {
     if let entry = leftOut { legend.append(entry) }
     y = page.drawLegend(legend, from: y + 10, on: &canvas)
     return SpaceTimeFigure.finish(
-      canvas, run, options, height: y, account: run.account(of: panel, with: arrows), panels: [panel])
+      canvas, run, options, height: y, account: run.account(of: [panel], with: arrows), panels: [panel])
   }
 
   private func frame(gap: Double) -> RightFrame {

@@ -64,7 +64,11 @@ extension Arrow {
   /// The words on the arrow, from the most telling to the shortest.
   ///
   /// - Parameter isEvident: whether there is no other lane to which it could be on its way.
-  func words(target name: String, isEvident: Bool = false, withTerm: Bool, in dialect: Dialect = .plain) -> [String] {
+  /// - Parameter cargo: what it brings, which matters more than what it is called.
+  func words(
+    target name: String, isEvident: Bool = false, withTerm: Bool, carrying cargo: String = "",
+    in dialect: Dialect = .plain
+  ) -> [String] {
     if let telling = tellingWords(target: name) { return Self.fitting(telling) }
     let term = self.term.isKnown ? " \(dialect.short(self.term))" : ""
     var words: [String]
@@ -77,6 +81,7 @@ extension Arrow {
       words = withTerm ? [type + term, type, short] : [type, short]
     }
     if saysDetail, !isLost, !detail.isEmpty, messageClass != .no { words.insert("\(type) \(detail)", at: 0) }
+    if !cargo.isEmpty { words = isLost || detail.isEmpty ? [cargo] : ["\(type) \(cargo)", cargo] }
     if isUnread {
       words = [words[0] + ", unread", short + ", unread", "unread"]
     } else if isLost {

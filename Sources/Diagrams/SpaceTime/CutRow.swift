@@ -63,18 +63,19 @@ struct CutRow {
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7, angle: -45)), Tag(.strip, style: "hatch"),
         in: .band)
+      let room = time.unfolded(rect)
       guard
         let text = words.first(where: {
-          canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= rect.width - 12
+          canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= room.width - 12
         })
       else { continue }
       let width = canvas.width(text, size: Metrics.labelSize, weight: .semibold)
       canvas.fill(
-        .rect(Rect(center: rect.center, width: width + 8, height: rect.height)), theme.failFill, Tag(.knockout),
+        .rect(Rect(center: room.center, width: width + 8, height: rect.height)), theme.failFill, Tag(.knockout),
         in: .band)
       canvas.text(
         text, size: Metrics.labelSize, weight: .semibold, color: theme.fail,
-        at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.stripText))
+        at: Point(room.center.x, room.center.y + 4), anchor: .middle, Tag(.stripText))
     }
     return y + Double(last + 1) * (Metrics.stripHeight + 2) + LeaderStrip.air
   }

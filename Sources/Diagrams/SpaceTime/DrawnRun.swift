@@ -19,6 +19,8 @@ struct DrawnRun {
   let nodes: [NodeID]
   /// Messages with an end inside the window and both nodes on lanes, by start.
   private(set) var arrows: [Arrow] = []
+  /// How many of them are of each class, by its raw value; in a part, of the whole.
+  private(set) var countsByClass = MessageClass.allCases.map { _ in 0 }
   /// Messages of the run that the window or the choice of nodes leaves out.
   private(set) var outside = 0
   /// Messages a node sent to itself inside the window; they have no slant and are drawn as dots.
@@ -140,6 +142,19 @@ struct DrawnRun {
     [flights[message].send, flights[message].receive].compactMap { $0.flatMap(timeline.sourceLine(ofEvent:)) }
   }
 
+  /// The index up to which a simulated node commits because a message has come: what that has told it of commitment.
+  func commitment(broughtBy arrow: Arrow) -> Int? {
+    guard case .simulated = timeline.header.source, !arrow.isDuplicate, let receipt = flights[arrow.message].receive
+    else { return nil }
+    let step = timeline.events[(receipt + 1)...].prefix {
+      $0.time == arrow.end && $0.node == arrow.target && $0.kind != .receive
+    }
+    return step.last { $0.kind == .commit }.map { timeline.entries[$0.entry].index }
+  }
+
+  /// Whether clients ask too often for each request to have an arrow.
+  var hasBurstOfRequests: Bool { quietEvents.count { $0.event.kind == .request && contains($0.event.time) } > 24 }
+
   private mutating func collectArrows() {
     // Tables instead of sets: they are asked for every message.
     var isShown = [Bool](repeating: false, count: timeline.nodes.count)
@@ -180,6 +195,7 @@ struct DrawnRun {
         continue
       }
       arrows.append(arrow)
+      countsByClass[Int(arrow.messageClass.rawValue)] += 1
       for duplicate in flight.duplicates {
         var again = arrow
         again.end = timeline.events[duplicate].time
@@ -289,9 +305,9 @@ extension Provenance {
 private func max(_ left: Provenance, _ right: Provenance) -> Provenance { left > right ? left : right }
 
 extension DrawnRun {
-  /// What became of its messages on a picture with one panel, which was given `arrows`.
-  func account(of panel: Panel, with arrows: [Arrow]) -> Scene.MessageAccount {
-    let drawn = Set(panel.arrows.map(\.arrow.message))
+  /// What became of its messages on a picture without bars, whose panels were given `arrows`.
+  func account(of panels: [Panel], with arrows: [Arrow]) -> Scene.MessageAccount {
+    let drawn = Set(panels.flatMap(\.arrows).map(\.arrow.message))
     var account = Scene.MessageAccount()
     account.total = total
     account.drawn = drawn.count + selfMessages.count

@@ -160,20 +160,21 @@ struct LeaderStrip {
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 6)), Tag(.strip, style: "hatch"), in: .band)
     }
+    let room = time.unfolded(rect)
     guard
       let words = block.words.first(where: {
-        !$0.isEmpty && canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= rect.width - 4
+        !$0.isEmpty && canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= room.width - 4
       })
     else { return }
     let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
     if block.isNone || block.isUnproven {
-      let patch = Rect(center: rect.center, width: width + 8, height: rect.height)
+      let patch = Rect(center: room.center, width: width + 8, height: rect.height)
       canvas.fill(.rect(patch), fill, Tag(.knockout), in: .band)
     }
     canvas.text(
       words, size: Metrics.labelSize, weight: .semibold,
       color: block.isNone ? theme.fail : block.isStale || block.isUnknown ? theme.muted : theme.ink,
-      at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.stripText))
+      at: Point(room.center.x, room.center.y + 4), anchor: .middle, Tag(.stripText))
   }
 }
 

@@ -8,7 +8,7 @@ enum Legend {
   /// The entries for panels that are drawn on `canvas` already.
   static func entries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
     let theme = canvas.theme
-    let labelled = Set(canvas.items.compactMap { $0.tag.kind == .label ? $0.tag.message : nil })
+    let labelled = Set(canvas.items.compactMap { $0.tag.kind == .label && $0.tag.style == nil ? $0.tag.message : nil })
     let lanes = panels.flatMap { $0.lanes.values }
     let arrows = panels.flatMap(\.arrows)
     func occurs(_ condition: Lane.Condition) -> Bool {
@@ -69,6 +69,12 @@ enum Legend {
       entries.append(
         Page.LegendEntry(words: "a node complains", swatchWidth: 12) { canvas, point in
           canvas.drawComplaint(at: Point(point.x + 6, point.y), paper: theme.paper, Tag(.legend))
+        })
+    }
+    if marks.contains(where: { $0.kind == .note }) {
+      entries.append(
+        Page.LegendEntry(words: "note", swatchWidth: 11) { canvas, point in
+          canvas.drawFlag(at: Point(point.x + 4, point.y), paper: theme.paper, Tag(.legend))
         })
     }
     if marks.contains(where: { $0.kind == .sync }) { entries.append(diskEntry(isFault: false, theme)) }

@@ -44,6 +44,7 @@ extension MarkLayout {
     case .sync: 3
     case .milestone: 4
     case .voters: 5
+    case .note: 6
     default: 0
     }
   }

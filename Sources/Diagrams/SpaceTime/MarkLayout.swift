@@ -29,6 +29,8 @@ struct MarkLayout: Hashable {
     case milestone(rank: Int)
     /// The node counts other voters from here on.
     case voters
+    /// The author has written something of it.
+    case note
   }
 
   var kind: Kind
@@ -50,9 +52,11 @@ struct MarkLayout: Hashable {
   /// The marks of a panel in order of time. Every index of a replicated log is named at the first node that commits it,
   /// every decided value at the first node that decides it.
   static func marks(
-    in story: DrawnRun, _ axes: Axes, ribbon: Double, isOverview: Bool, beside pills: [PillLayout],
+    in story: DrawnRun, _ axes: Axes, _ style: Panel.Style, beside pills: [PillLayout],
     _ restarts: [(node: NodeID, rect: Rect)]
   ) -> [MarkLayout] {
+    let (ribbon, isOverview) = (style.ribbon, style.isOverview)
+    let marksCommits = !isOverview || !story.hasBurstOfRequests
     var named: Set<Int> = []
     var decided: Set<LabelID> = []
     var marks: [MarkLayout] = []
@@ -70,17 +74,17 @@ struct MarkLayout: Hashable {
       let words = hindrance.count > 1 ? ["\(word) ×\(hindrance.count)", word] : [word]
       marks.append(inner(.hindrance, hindrance.stretch.from, hindrance.node, words, 6.5, axes))
     }
-    marks += milestones(in: story, axes) + voters(in: story, axes)
+    marks += milestones(in: story, axes) + voters(in: story, axes) + notes(in: story, axes, style)
     for (index, event) in story.localEvents where axes.lanes.contains(event.node) && !axes.time.isFolded(event.time) {
       let text = story.timeline.text(event.label)
       switch event.kind {
-      case .request: marks.append(outer(.request, event, text, axes, ribbon, after: marks))
-      case .response:
+      case .request where style.hasClients: marks.append(outer(.request, event, text, axes, ribbon, after: marks))
+      case .response where style.hasClients:
         // A no may name the value that has won instead.
         let refusal = decided.contains(event.label) ? "no, \(text)" : text
         let words = event.succeeded ? (text.isEmpty ? "ok" : text) : (text.isEmpty ? "failed" : refusal)
         marks.append(outer(.response(succeeded: event.succeeded), event, words, axes, ribbon, after: marks))
-      case .commit:
+      case .commit where marksCommits:
         let entry = story.timeline.entries[event.entry]
         let isFirst = named.insert(entry.index).inserted
         guard isFirst || !isOverview else { continue }
@@ -124,6 +128,15 @@ struct MarkLayout: Hashable {
       var mark = inner(.milestone(rank: milestone.rank), milestone.at, milestone.node, [word], 4.5, axes)
       mark.bounds = milestone.bounds
       return mark
+    }
+  }
+
+  private static func notes(in story: DrawnRun, _ axes: Axes, _ style: Panel.Style) -> [MarkLayout] {
+    story.facts.notes.compactMap { note in
+      guard let node = note.node, story.contains(note.at), axes.lanes.contains(node), !axes.time.isFolded(note.at)
+      else { return nil }
+      let words = Wording.tame(story.timeline.text(note.text), limit: 32)
+      return inner(.note, note.at, node, style.quotesNotes ? [words] : [], 6.5, axes)
     }
   }
 

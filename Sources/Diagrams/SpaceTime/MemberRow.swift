@@ -53,10 +53,11 @@ struct MemberRow {
       let area = Path.roundedRect(rect, radius: 2)
       canvas.fill(area, theme.panel, Tag(.panel, style: "members"), in: .band)
       canvas.stroke(area, theme.rule, width: 0.8, Tag(.panel, style: "members"), in: .band)
-      let fitting = part.words.first { canvas.width($0, size: Metrics.labelSize) <= rect.width - 6 }
+      let room = time.unfolded(rect)
+      let fitting = part.words.first { canvas.width($0, size: Metrics.labelSize) <= room.width - 6 }
       guard let fitting else { continue }
       canvas.text(
-        fitting, size: Metrics.labelSize, color: theme.ink, at: Point(rect.center.x, rect.center.y + 4),
+        fitting, size: Metrics.labelSize, color: theme.ink, at: Point(room.center.x, room.center.y + 4),
         anchor: .middle, Tag(.stripText))
     }
     return y + Metrics.stripHeight + LeaderStrip.air

@@ -3,7 +3,8 @@ enum Metrics {
   static let margin = 20.0
   static let titleSize = 19.5
   static let titleLeading = 25.0
-  static let titleBaseline = 34.0
+  /// The first baseline of a page lies the size of its letters below this.
+  static let headerTop = 14.5
   static let subtitleSize = 12.5
   static let subtitleLeading = 17.0
   static let laneNameSize = 15.0

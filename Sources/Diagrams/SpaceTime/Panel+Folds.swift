@@ -11,7 +11,9 @@ extension Panel {
     let band = axes.rect(along: fold.start, fold.end, across: near, far)
     let fill = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
     let words = foldWords(fold)
-    if case .quiet = fold.tear {
+    if case .repeats = fold.tear {
+      canvas.fill(.rect(band), fill, Tag(.fold, style: "repeats"), in: .mark)
+    } else {
       let edges = [fold.start, fold.end].map { zigzag(along: $0, near, far) }
       let outline = Path.polyline(edges[0] + edges[1].reversed(), closed: true)
       canvas.fill(outline, fill, Tag(.fold, style: "quiet"), in: .mark)
@@ -20,8 +22,6 @@ extension Panel {
       for edge in edges {
         canvas.stroke(.polyline(edge), canvas.theme.rule, width: 0.9, Tag(.fold, style: "edge"), in: .mark)
       }
-    } else {
-      canvas.fill(.rect(band), fill, Tag(.fold, style: "repeats"), in: .mark)
     }
     let room = axes.orientation == .down ? band.width : band.height
     guard let text = words.first(where: { canvas.width($0, size: Metrics.smallSize) <= room - 12 }) ?? words.last else {
@@ -38,7 +38,8 @@ extension Panel {
   /// Folds reach over all lanes; down they begin at the axis.
   private var foldBreadth: (near: Double, far: Double) {
     axes.orientation == .down
-      ? (min(breadth.near - 10, area.minX - 2), breadth.far - 14) : (breadth.near + 5, breadth.far - 5)
+      ? (min(breadth.near - 10, area.minX - 2), breadth.far - 14)
+      : (style.tearsFrom ?? breadth.near + 5, breadth.far - 5)
   }
 
   /// 28 teeth of 2.6 px over the breadth of the plot.
@@ -52,7 +53,10 @@ extension Panel {
 
   /// What is folded away, longest wording first.
   private func foldWords(_ fold: TimeMap.Fold) -> [String] {
-    if case .repeats(let words) = fold.tear { return words }
+    switch fold.tear {
+    case .repeats(let words), .routine(let words): return words
+    case .quiet: break
+    }
     let length = (fold.to - fold.from).description
     if story.nodes.count < story.timeline.nodes.count {
       // Others may lead, and send to these.
@@ -122,8 +126,10 @@ extension Panel {
         let width = canvas.extent(digits, size: Metrics.smallSize, tabular: true).width
         // Wide numbers keep their distance from each other and from the edge of the page.
         if let last, along - last.along < (isDown ? 14 : max(34, (width + last.width) / 2 + 8)) { continue }
-        if !isDown, along + width / 2 > axes.time.end + Metrics.rightEnd - 9 { continue }
-        draw(tick: text, along, across, on: &canvas)
+        let excess = isDown ? 0 : max(along + width / 2 - (axes.time.end + Metrics.rightEnd - 9), 0)
+        // The last window of a torn axis may have no other number.
+        if excess > (axes.time.folds.isEmpty ? 0 : width / 3) { continue }
+        draw(tick: text, along, across, back: excess, on: &canvas)
         last = (instant, along, width)
       }
     }
@@ -148,7 +154,7 @@ extension Panel {
     axes.time.windows.flatMap { tickStep.ticks(from: $0.from, to: $0.to) }.map(axes.time.position)
   }
 
-  private func draw(tick text: String, _ along: Double, _ across: Double, on canvas: inout Canvas) {
+  private func draw(tick text: String, _ along: Double, _ across: Double, back: Double, on canvas: inout Canvas) {
     let isDown = axes.orientation == .down
     let length = isDown ? -4.0 : 4.0
     canvas.stroke(
@@ -156,7 +162,7 @@ extension Panel {
       canvas.theme.rule, width: 1, Tag(.axis, style: "tick"), in: .lane)
     canvas.text(
       text, size: Metrics.smallSize, color: canvas.theme.muted,
-      at: isDown ? Point(across - 8, along + 4) : Point(along, across + 16), anchor: isDown ? .end : .middle,
+      at: isDown ? Point(across - 8, along + 4) : Point(along - back, across + 16), anchor: isDown ? .end : .middle,
       tabular: true, Tag(.tick))
   }
 

@@ -1,3 +1,4 @@
+import Dialects
 import Scenes
 import Timelines
 
@@ -6,7 +7,9 @@ import Timelines
 extension Panel {
   func drawLabels(on canvas: inout Canvas, avoiding marks: [Rect]) -> [Int] {
     let unnamed = pills.filter { $0.rect == nil }
-    if style.labels == .none, unnamed.isEmpty { return [] }
+    let happenings = style.isOverview ? happenings(canvas.theme) : []
+    let flags = self.marks.filter { $0.kind == .note }
+    if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty { return [] }
     // In a story no line touches words; in a strip, words that are needed may cross one, never other words or a mark.
     let isStory = axes.orientation == .down
     var placer = LabelPlacer(
@@ -21,19 +24,28 @@ extension Panel {
         beside: bracket, [pill.words], weight: .semibold, color: canvas.theme.ink, limit: 60, on: canvas)
       if let text { canvas.add(.text(text), Tag(.label, node: story.timeline.name(pill.node)), in: .text) }
     }
-    if style.labels == .none { return [] }
-    drawStamps(with: &placer, on: &canvas)
-    for mark in self.marks where !mark.words.isEmpty {
+    if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
+    for happening in happenings {
+      let text = placer.place(
+        beside: happening.rect, happening.words, weight: .semibold, color: happening.color, on: canvas)
+      if let text { canvas.add(.text(text), Tag(.label, node: happening.node, style: "happening"), in: .text) }
+    }
+    for mark in style.labels == .none ? flags : self.marks where !mark.words.isEmpty {
       let color = color(of: mark, canvas.theme)
       if let text = placer.place(beside: mark.rect, mark.words, weight: .semibold, color: color, on: canvas) {
         canvas.add(
           .text(legible(text, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
       }
     }
+    if style.labels == .none { return [] }
     let result = placer.place(requests(canvas.theme), on: canvas)
     for placement in result.placed {
-      canvas.add(
-        .text(legible(placement.text, canvas.theme)), Tag(.label, message: placement.message), in: .text)
+      // What it brings does not say what a message is called.
+      let isCargo = arrows.contains {
+        $0.arrow.message == placement.message && cargo(of: $0.arrow) == placement.text.string
+      }
+      let tag = Tag(.label, message: placement.message, style: isCargo ? "cargo" : nil)
+      canvas.add(.text(legible(placement.text, canvas.theme)), tag, in: .text)
     }
     return result.dropped
   }
@@ -66,9 +78,8 @@ extension Panel {
   }
 
   private func requests(_ theme: Theme) -> [LabelPlacer.Request] {
-    // Much routine traffic of one kind is named once.
-    let routine = arrows.filter(\.arrow.isRoutine)
-    let isBusy = routine.count > 16
+    // In an enlargement much routine traffic of one kind is named once.
+    let isBusy = axes.orientation == .right && arrows.count(where: \.arrow.isRoutine) > 16
     var named: Set<String> = []
     let wanted = arrows.filter { layout in
       switch style.labels {
@@ -88,19 +99,33 @@ extension Panel {
     if !evidence.isEmpty { tinted.formUnion(arrows.filter { $0.arrow.messageClass == .ok }.map(\.arrow.message)) }
     return ordered.map { layout in
       let arrow = layout.arrow
-      let pen = Pen(arrow, isOverview: false, theme: theme)
+      let (pen, cargo) = (Pen(arrow, isOverview: false, theme: theme), cargo(of: arrow))
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: fan(arrow),
         words: arrow.words(
           target: story.timeline.name(arrow.target), isEvident: axes.isEvident(arrow), withTerm: style.labelsWithTerm,
-          in: story.dialect),
+          carrying: cargo, in: story.dialect),
         segment: layout.visible, pieces: drawnPieces(layout),
         group:
-          "\(arrow.messageClass) \(arrow.type) \(arrow.isLost) \(arrow.isUnread) \(arrow.isTelling) \(arrow.isLost && axes.isEvident(arrow))",
-        name: arrow.type, weight: pen.labelWeight,
+          "\(arrow.messageClass) \(arrow.type) \(arrow.isLost) \(arrow.isUnread) \(arrow.isTelling) \(arrow.isLost && axes.isEvident(arrow)) \(cargo.isEmpty ? [] : fan(arrow))",
+        name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
         need: arrow.isLost || arrow.isTelling ? .always : .onceInFan)
     }
+  }
+
+  /// What a leader's message brings, where its words do not say so anyway: "x=1", "commit 1"; empty for nothing.
+  private func cargo(of arrow: Arrow) -> String {
+    guard arrow.messageClass == .append, !arrow.saysDetail, !style.isOverview else { return "" }
+    if !arrow.detail.isEmpty { return arrow.detail.count <= 16 ? arrow.detail : "" }
+    return story.commitment(broughtBy: arrow).map { "\(story.dialect.words[.commit].many) \($0)" } ?? ""
+  }
+
+  /// How many fan-outs are long enough for words, and on how many of them some of `items` stand.
+  func fanOuts(labelledIn items: [Item]) -> (labelled: Int, all: Int) {
+    let named = Set(items.compactMap { $0.tag.kind == .label ? $0.tag.message : nil })
+    let seen = arrows.filter { $0.visible.length > 16 }.map(\.arrow)
+    return (Set(seen.filter { named.contains($0.message) }.map(fan)).count, Set(seen.map(fan)).count)
   }
 
   /// The line without the part that the head takes.

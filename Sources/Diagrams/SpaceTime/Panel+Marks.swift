@@ -26,6 +26,7 @@ extension Panel {
     case .milestone, .voters:
       let tag = Tag(.mark, node: name, style: mark.kind == .voters ? "voters" : "milestone")
       canvas.drawStep(at: mark.point, isHollow: mark.kind == .voters, paper: style.paper, tag)
+    case .note: canvas.drawFlag(at: mark.point, paper: style.paper, Tag(.mark, node: name, style: "note"))
     case .violation:
       canvas.fill(.circle(mark.point, radius: 11), style.paper, Tag(.halo), in: .mark)
       canvas.fill(.circle(mark.point, radius: 9), theme.fail, Tag(.mark, node: name, style: "violation"), in: .mark)
@@ -76,7 +77,7 @@ extension Panel {
     switch mark.kind {
     case .request, .response(succeeded: true): theme.client
     case .response(succeeded: false), .violation, .equivocation, .detection, .doubt, .diskFault: theme.fail
-    case .sync, .milestone, .voters: theme.ink
+    case .sync, .milestone, .voters, .note: theme.ink
     case .commit, .decision: theme.yes
     case .hindrance: theme.ask
     }
@@ -91,6 +92,13 @@ extension Canvas {
     stroke(outline, paper, width: 3.5, Tag(.halo), in: .mark)
     fill(outline, isHollow ? paper : theme.ink, isHollow ? Tag(.halo) : tag, in: .mark)
     if isHollow { stroke(outline, theme.ink, width: 1.3, tag, in: .mark) }
+  }
+
+  /// A pennant on a pole.
+  mutating func drawFlag(at centre: Point, paper: Color, _ tag: Tag) {
+    let corners = [(-3.5, 6.0), (-3.5, -6), (6, -2.2), (-1.8, 1), (-1.8, 6)].map { centre + Point($0.0, $0.1) }
+    stroke(.polyline(corners, closed: true), paper, width: 4, Tag(.halo), in: .mark)
+    fill(.polyline(corners, closed: true), theme.ink, tag, in: .mark)
   }
 
   mutating func drawDoubt(_ area: Rect, _ tag: Tag) {

@@ -103,7 +103,11 @@ extension Panel {
         hint: hint)
     }
     if layout.reachesTarget { drawHead(layout, pen, on: &canvas) }
-    for ghost in layout.ghosts {
+    // That a leader's routine does not reach a node that is down or cut off, the lane and the wall have said already.
+    let isExpected =
+      style.isOverview && [.append, .ok].contains(layout.arrow.messageClass)
+      && [.lost(.down), .lost(.partition)].contains(layout.arrow.fate)
+    for ghost in layout.ghosts where !isExpected {
       canvas.stroke(
         .line(ghost.start, ghost.end), pen.color.opacity(0.6), width: 1.1, dash: [1.5, 3],
         Tag(.ghost, message: message), in: .ghost)
@@ -113,7 +117,8 @@ extension Panel {
       // In an overview losses come in rows, where big crosses would hide each other.
       let isSmall = !isBlocked && style.isOverview && layout.arrow.fate != .lost(.refused)
       drawCross(
-        at: cross.at, radius: isSmall ? 4 : cross.radius, width: isBlocked ? 1.5 : isSmall ? 1.9 : 2.4,
+        at: cross.at, radius: isExpected ? (isBlocked ? 2.1 : 2.7) : isSmall ? 4 : cross.radius,
+        width: isExpected ? 1.15 : isBlocked ? 1.5 : isSmall ? 1.9 : 2.4,
         // Crosses at a wall stand in a row; one on a bar would drown in it.
         halo: isBlocked && !style.hasBars ? nil : style.paper,
         Tag(isBlocked ? .blockedCross : .lostCross, message: message), on: &canvas)

@@ -20,6 +20,12 @@ struct Panel {
     /// Whether what clients ask for is drawn on the lanes, and not in a row of its own.
     var hasClients = true
 
+    /// Whether the words of an author's note stand at its flag; in a margin they are beside it anyway.
+    var quotesNotes = true
+
+    /// Where folds begin across the axis, if they tear the rows above the lanes too.
+    var tearsFrom: Double?
+
     enum Labels { case all, rare, none }
   }
 
@@ -50,9 +56,7 @@ struct Panel {
         (node: node, rect: Rect(center: axes.point($0, node), width: 12, height: 12))
       }
     }
-    marks = MarkLayout.marks(
-      in: story, axes, ribbon: style.ribbon, isOverview: style.isOverview, beside: pills, restarts
-    ).filter { style.hasClients || $0.outside == nil }
+    marks = MarkLayout.marks(in: story, axes, style, beside: pills, restarts)
     let layouts = ArrowLayouter(
       axes: axes, lanes: lanes, walls: walls, cuts: story.facts.cuts, pills: pills, marks: marks, ribbon: style.ribbon,
       end: axes.time.end,
@@ -74,7 +78,9 @@ struct Panel {
     drawEvidence(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }
     drawBrackets(on: &canvas)
-    if !style.hasBars { for message in story.selfMessages { drawSelf(message, on: &canvas) } }
+    if !style.hasBars {
+      for message in story.selfMessages where !axes.time.isTornOut(message.at) { drawSelf(message, on: &canvas) }
+    }
     drawBeneathMilestones(on: &canvas)
     for mark in self.marks { draw(mark, on: &canvas) }
     for fold in axes.time.folds { draw(fold, on: &canvas) }

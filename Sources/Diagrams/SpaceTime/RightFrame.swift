@@ -32,6 +32,10 @@ struct RightFrame {
     time = TimeMap(plan, start: start, length: length, largestShare: 0.2)
   }
 
+  init(_ story: DrawnRun, order: [NodeID], time: TimeMap, gap: Double) {
+    (self.story, self.order, self.time, self.gap) = (story, order, time, gap)
+  }
+
   /// Where the plot of a story begins, so that its names and the titles of the rows above it fit before it; very long names are cut.
   static func plotStart(_ story: DrawnRun, _ canvas: Canvas, titles: [String] = []) -> Double {
     let widths = story.nodes.map {

@@ -6,15 +6,17 @@ import Timelines
 /// The space-time diagram: one line per node, one slanted line per message, roles as ribbons.
 ///
 /// Three forms, chosen by what the run holds:
-/// - **story** (time runs down): up to about forty messages, all drawn and labelled, remarks beside them;
+/// - **story** (time runs down): as many messages as can be labelled, all drawn, remarks beside them;
 /// - **strip** (time runs right): up to 400 messages, all drawn, the busiest part enlarged below;
 /// - **texture** (time runs right): more than that, as bars of messages received and lost, with the rare drawn.
+///
+/// Where time runs right and a long run has little to tell, what lies between its incidents is folded first.
 enum SpaceTimeFigure {
   /// Up to this many messages are drawn one by one.
   static let mostArrows = 400
-  /// Up to this many make a story.
-  static let mostStoryArrows = 40
-  static let mostStoryLanes = 5
+  /// Up to this many may make a story, if there is room for their words.
+  static let mostStoryArrows = 72
+  static let mostStoryLanes = 7
   static let mostLanes = 60
 
   static func scene(
@@ -28,12 +30,13 @@ enum SpaceTimeFigure {
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     // The author's remarks stand above a plot whose time runs right.
     if options.orientation != .right, options.orientation == .down || options.annotations.isEmpty,
-      let form = StoryForm(story, options, canvas, isForced: options.orientation == .down)
+      let scene = StoryForm.scene(story, options, canvas, isForced: options.orientation == .down)
     {
-      return form.scene(canvas)
+      return scene
     }
-    if story.arrows.count <= mostArrows { return StripForm(story, options, canvas).scene(canvas) }
-    return TextureForm(story, options, canvas).scene(canvas)
+    let overview = Overview(story, options, canvas)
+    if overview.arrows.count <= mostArrows { return StripForm(overview).scene(canvas) }
+    return TextureForm(overview).scene(canvas)
   }
 
   // MARK: Shared parts
@@ -73,15 +76,10 @@ enum SpaceTimeFigure {
     return "\(origin[..<separator]) \(time) UTC"
   }
 
-  /// The callouts inside the window that concern a drawn node, by instant; the weightiest when there are too many.
-  static func callouts(_ story: DrawnRun, _ options: FigureOptions, most: Int) -> [Callout] {
+  /// The callouts inside the window that concern a drawn node, by instant.
+  static func callouts(_ story: DrawnRun, _ options: FigureOptions) -> [Callout] {
     guard options.callouts else { return [] }
-    let shown = story.caption.callouts.filter { callout in
-      story.contains(callout.at) && (callout.node.map(story.nodes.contains) ?? true)
-    }
-    let kept = shown.enumerated().sorted { ($1.element.weight, $0.offset) < ($0.element.weight, $1.offset) }.prefix(
-      most)
-    return kept.sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.map(\.element)
+    return story.caption.callouts.filter { story.contains($0.at) && ($0.node.map(story.nodes.contains) ?? true) }
   }
 
   /// The scene with its words for readers who cannot see it.
@@ -154,7 +152,7 @@ extension DrawnRun {
 
   /// Instants of everything that is drawn on a lane or between lanes, messages left out.
   var drawnInstants: [Instant] {
-    bounds + changes + facts.milestones.map(\.at) + doubts.flatMap { [$0.from, $0.to] }
+    bounds + changes + facts.milestones.map(\.at) + facts.notes.map(\.at) + doubts.flatMap { [$0.from, $0.to] }
       + localEvents.compactMap { _, event in
         [.request, .response, .commit, .decide, .detect].contains(event.kind) ? event.time : nil
       }

@@ -4,104 +4,78 @@ import Scenes
 import Telling
 import Timelines
 
-/// Time runs right, to scale from end to end; every message is drawn; the busiest part is enlarged below.
+/// Time runs right; every message is drawn; the busiest part is enlarged below.
 struct StripForm {
+  private let overview: Overview
   private let story: DrawnRun
-  private let options: FigureOptions
-  private let order: [NodeID]
-  /// Replies of routine traffic, left out of the overview when there is much of it.
-  private let hiddenReplies: Set<Int>
   private let zoomed: ZoomPanel?
-  /// Where the plots begin.
-  private let start: Double
+  private let votes: VoteMatrix?
+  /// Routine that the overview leaves out when there is much of it: replies, and what the end of the run cuts off.
+  private let hiddenRoutine: [Arrow]
+  /// Votes and requests for them that stand in the matrix instead.
+  private let hiddenVotes: Set<Int>
 
-  init(_ story: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
-    self.story = story
-    self.options = options
-    order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+  /// More messages than these hide each other.
+  private static let many = 60
+
+  init(_ overview: Overview) {
+    let (story, arrows) = (overview.story, overview.arrows)
+    (self.overview, self.story) = (overview, story)
     // Where one value is decided, every acceptance counts; without votes for a leader, they are a phase of their own.
     let isPhase = story.dialect.capabilities.has(.slots) && !story.dialect.capabilities.hasVotes
-    hiddenReplies =
-      story.arrows.count > 60 && !story.dialect.capabilities.has(.decree) && !isPhase
-      ? Set(story.arrows.filter { $0.messageClass == .ok && $0.isRoutine }.map(\.message)) : []
-    start = RightFrame.plotStart(story, canvas)
-    let busiest =
-      options.enlargements
-      ? ZoomWindow.busiest(in: story, width: options.width - start - Metrics.rightEnd) : nil
-    zoomed = busiest.flatMap { [order, start] in
-      ZoomPanel($0, of: story, order: order, start: start, width: options.width)
+    let areRepliesRoutine = !story.dialect.capabilities.has(.decree) && !isPhase
+    hiddenRoutine = arrows.filter { arrow in
+      // Cut off, it would be a fragment without a meaning.
+      let isCutOff = arrow.fate == .onItsWay && (arrow.messageClass == .ok || arrow.messageClass == .append)
+      return arrows.count > Self.many && (isCutOff || areRepliesRoutine && arrow.messageClass == .ok && arrow.isRoutine)
     }
+    let busiest = overview.options.enlargements ? ZoomWindow.busiest(in: overview) : nil
+    zoomed = overview.enlargements(of: [busiest].compactMap { $0 }).first
+    votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
+    let tabled = votes?.messages ?? []
+    hiddenVotes = zoomed != nil && tabled.count > Self.many ? tabled : []
   }
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let page = Page(width: options.width)
-    var y = page.drawHeader(
-      SpaceTimeFigure.headline(story, options),
-      SpaceTimeFigure.subtitle(story, options, direction: "Time runs right."), on: &canvas)
-    let callouts = SpaceTimeFigure.callouts(story, options, most: 9)
-    let discs = Discs(callouts, enlarged: [zoomed?.shown].compactMap { $0 })
-
-    let overview = RightFrame(
-      story, order: order, from: story.from, to: story.to, start: start, width: options.width,
-      gap: RightFrame.overviewGap(order.count))
-    let annotations = AnnotationRow(options.annotations, story, overview.time, canvas)
-    let top = y
-    y += annotations.height
-    let strip = LeaderStrip(story: story, time: overview.time)
-    strip.draw(from: y, on: &canvas)
-    y = MemberRow(story, overview.time).draw(from: y + strip.height, on: &canvas)
-    let cuts = CutRow(story: story, order: order, time: overview.time)
-    y = cuts.draw(from: y, isUnderStrip: strip.rows > 0, on: &canvas)
-    let arrows = story.arrows.filter { !hiddenReplies.contains($0.message) && !isCutOffRoutine($0) }
-    let style = Panel.Style(
-      paper: canvas.theme.paper, ribbon: Metrics.rightRibbon, isOverview: true,
-      labels: zoomed == nil ? .rare : .none, labelsWithTerm: true)
-    var panels: [Panel] = []
-    let (panel, bottom) = overview.drawPanel(
-      style, arrows, discs.above, from: y, shade: zoomed?.shown, page, on: &canvas)
-    panels.append(panel)
-    y = bottom
-    annotations.draw(from: top, to: bottom - 26, on: &canvas)
-    if let zoomed {
-      let (panel, bottom) = zoomed.draw(under: overview, discs.inside.joined(), from: y, page, on: &canvas)
-      panels.append(panel)
-      y = bottom
-    }
-    y = page.drawNotes(callouts.map(\.text), from: y + 14, on: &canvas)
-    var legend = Legend.entries(panels, on: canvas)
-    if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
-    if let note = leftOut { legend.append(note) }
-    y = page.drawLegend(legend, from: y + 10, on: &canvas)
-    return SpaceTimeFigure.finish(canvas, story, options, height: y, account: account(panels), panels: panels)
+    let (top, rows) = overview.drawHead(on: &canvas)
+    let discs = Discs(overview.callouts, enlarged: [zoomed?.shown].compactMap { $0 })
+    let frame = overview.frame(gap: RightFrame.overviewGap(overview.order.count))
+    let hidden = hiddenVotes.union(hiddenRoutine.map(\.message))
+    let arrows = overview.arrows.filter { !hidden.contains($0.message) }
+    let style = overview.style(
+      ribbon: Metrics.rightRibbon, labels: zoomed == nil ? .rare : .none, hasBars: false, below: top)
+    let plot = frame.drawPanel(style, arrows, discs.above, from: rows, shade: zoomed?.shown, overview.page, on: &canvas)
+    overview.drawAnnotations(from: top, to: plot.1 - 26, on: &canvas)
+    let plots = [plot, zoomed?.draw(under: frame, discs.inside.joined(), from: plot.1, overview.page, on: &canvas)]
+      .compactMap { $0 }
+    let panels = plots.map(\.0)
+    let height = overview.drawFoot(
+      panels, votes: votes, own: ([], leftOut), from: plots[plots.count - 1].1, on: &canvas)
+    return SpaceTimeFigure.finish(
+      canvas, story, overview.options, height: height, account: account(panels, given: arrows), panels: panels)
   }
 
-  /// A reply that the overview leaves out is drawn all the same when the enlargement shows it.
-  private func account(_ panels: [Panel]) -> Scene.MessageAccount {
-    var account = Scene.MessageAccount()
-    account.total = story.total
-    let missing = Set(story.arrows.map(\.message)).subtracting(panels.flatMap(\.arrows).map(\.arrow.message))
-    let hidden = hiddenReplies.union(story.arrows.filter(isCutOffRoutine).map(\.message))
-    account.folded = missing.intersection(hidden).count
-    // What leaves at the very end has no room on the page.
-    account.outside = story.outside + missing.subtracting(hidden).count
-    account.drawn = account.total - account.outside - account.folded
+  /// What the overview leaves out is drawn all the same when the enlargement shows it.
+  private func account(_ panels: [Panel], given arrows: [Arrow]) -> Scene.MessageAccount {
+    var account = story.account(of: panels, with: arrows)
+    let folded = story.selfMessages.count { overview.time.isTornOut($0.at) }
+    account.drawn -= folded
+    account.folded += folded
     return account
   }
 
-  /// What the overview does not draw, as an entry of the legend.
-  private var leftOut: Page.LegendEntry? {
-    let left = story.arrows.filter { hiddenReplies.contains($0.message) || isCutOffRoutine($0) }
-    let count = Set(left.map(\.message)).count
-    guard count > 0 else { return nil }
-    let what = "routine \(left.allSatisfy { $0.messageClass == .ok } ? count == 1 ? "reply" : "replies" : "messages")"
-    let place = zoomed == nil ? "" : " in the overview"
-    let words = "\(count.formattedWithSeparators) \(what) \(count == 1 ? "is" : "are") not drawn\(place)"
-    return Page.LegendEntry(words: words, swatchWidth: -7) { _, _ in }
-  }
-
-  /// A routine message that the end of the run cuts off would be a fragment without a meaning.
-  private func isCutOffRoutine(_ arrow: Arrow) -> Bool {
-    story.arrows.count > 60 && arrow.fate == .onItsWay && (arrow.messageClass == .ok || arrow.messageClass == .append)
+  /// What the overview does not draw, as entries of the legend.
+  private var leftOut: [Page.LegendEntry] {
+    let count = Set(hiddenRoutine.map(\.message)).count
+    let what = hiddenRoutine.allSatisfy { $0.messageClass == .ok } ? ("reply", "replies") : ("message", "messages")
+    let routine =
+      "routine \(count == 1 ? what.0 + " is" : what.1 + " are") not drawn\(zoomed == nil ? "" : " in the overview")"
+    let parts = [
+      (count, routine), (hiddenVotes.count, "votes and requests for them are in the table, not in the overview"),
+    ]
+    return parts.filter { $0.0 > 0 }.map { count, words in
+      Page.LegendEntry(words: "\(count.formattedWithSeparators) \(words)", swatchWidth: -7) { _, _ in }
+    }
   }
 }

@@ -6,12 +6,14 @@ import Timelines
 /// Time runs right; routine traffic becomes bars on each lane, received above and lost below; the rare is drawn, and the
 /// moments at which most changes are enlarged below, message by message.
 struct TextureForm {
+  private let overview: Overview
   private let story: DrawnRun
-  private let options: FigureOptions
   private let order: [NodeID]
   private let frame: RightFrame
   /// Length of time of one bar.
   private let bin: Elapsed
+  /// By window of the axis: its bars, counted from the beginning of the picture. None reaches into a fold.
+  private let columns: [Range<Int>]
   /// Messages that are drawn one by one.
   private let rare: [Arrow]
   private let zooms: [ZoomPanel]
@@ -25,87 +27,71 @@ struct TextureForm {
   private static let deepest = 12.0
   private static let mostEnlargedLanes = 9
 
-  init(_ story: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
-    self.story = story
-    self.options = options
-    order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    let start = RightFrame.plotStart(story, canvas)
-    frame = RightFrame(
-      story, order: order, from: story.from, to: story.to, start: start, width: options.width,
-      gap: max(46, 66 - 2 * Double(max(0, order.count - 5))))
-    bin = Elapsed(microseconds: TickStep.fitting(scale: frame.time.scale, spacing: 5).microseconds)
-    rare = Self.rare(in: story)
-    let windows =
-      options.enlargements && order.count <= Self.mostEnlargedLanes
-      ? ZoomWindow.busiestInLongRun(story, width: frame.time.end - frame.time.start) : []
-    zooms = windows.compactMap { [story, order] in
-      ZoomPanel($0, of: story, order: order, start: start, width: options.width)
+  init(_ overview: Overview) {
+    let story = overview.story
+    (self.overview, self.story, order) = (overview, story, overview.order)
+    frame = overview.frame(gap: max(46, 66 - 2 * Double(max(0, order.count - 5))))
+    let bin = TickStep.fitting(scale: overview.time.scale, spacing: 5).microseconds
+    self.bin = Elapsed(microseconds: bin)
+    columns = overview.time.windows.map { window in
+      let first = ((window.from - story.from).microseconds + bin - 1) / bin
+      let end = (window.to - story.from).microseconds / bin + (window.to == story.to ? 1 : 0)
+      return Int(first)..<Int(max(first, end))
     }
+    rare = Self.rare(in: overview)
+    let isEnlarged = overview.options.enlargements && order.count <= Self.mostEnlargedLanes
+    zooms = overview.enlargements(of: isEnlarged ? ZoomWindow.busiestInLongRun(overview) : [])
   }
 
   /// Requests of kinds that make up less than 5 % of the traffic; none when they are too many to be told apart.
-  private static func rare(in story: DrawnRun) -> [Arrow] {
-    let asks = story.arrows.filter { $0.messageClass == .ask }
+  private static func rare(in overview: Overview) -> [Arrow] {
+    guard overview.story.countsByClass[Int(MessageClass.ask.rawValue)] > 0 else { return [] }
+    let asks = overview.arrows.filter { $0.messageClass == .ask }
     var counts: [String: Int] = [:]
     for arrow in asks { counts[arrow.type, default: 0] += 1 }
-    let rare = asks.filter { counts[$0.type, default: 0] <= story.arrows.count / 20 }
+    let rare = asks.filter { counts[$0.type, default: 0] <= overview.arrows.count / 20 }
     return rare.count <= mostRare ? rare : []
   }
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let page = Page(width: options.width)
-    var y = page.drawHeader(
-      SpaceTimeFigure.headline(story, options),
-      SpaceTimeFigure.subtitle(
-        story, options,
-        direction: rare.isEmpty
-          ? "Messages are counted in bars. Time runs right."
-          : "Routine messages are bars; rare ones are arrows. Time runs right."),
+    let (top, y) = overview.drawHead(
+      reading: rare.isEmpty ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. ",
       on: &canvas)
-    let annotations = AnnotationRow(options.annotations, story, frame.time, canvas)
-    let top = y
-    y += annotations.height
-    let strip = LeaderStrip(story: story, time: frame.time)
-    strip.draw(from: y, on: &canvas)
-    y = MemberRow(story, frame.time).draw(from: y + strip.height, on: &canvas)
-    let cuts = CutRow(story: story, order: order, time: frame.time)
-    y = cuts.draw(from: y, isUnderStrip: strip.rows > 0, on: &canvas)
-    let callouts = SpaceTimeFigure.callouts(story, options, most: 9)
+    let callouts = overview.callouts
     let discs = Discs(callouts, enlarged: zooms.map(\.shown))
-    let bars = Bars(bins(), tallest: min(Self.tallest, frame.gap - 2 * Self.clearance - Self.deepest))
+    let counted = count()
+    let bars = Bars(counted.lanes, tallest: min(Self.tallest, frame.gap - 2 * Self.clearance - Self.deepest))
     let first = max(callouts.isEmpty ? 36 : 66, bars.reach(of: 0).before + (callouts.isEmpty ? 4 : 34))
     let axes = frame.axes(firstLane: y + first, bars: order.indices.map(bars.reach))
     let bottom = (axes.positions.last ?? y) + (zooms.count > 1 ? 44 : 30)
     drawShades(from: y + 2, to: bottom, on: &canvas)
-    let style = Panel.Style(
-      paper: canvas.theme.paper, ribbon: Self.ribbon, isOverview: true, labels: .none, labelsWithTerm: false,
-      hasBars: true)
-    let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom)
+    let style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
+    let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: (axes.positions.last ?? y) + 28)
     let panel = Panel(story, axes: axes, style: style, arrows: rare, area: area, canvas: canvas)
-    let boxes = draw(bars, axes, on: &canvas)
+    let boxes = draw(bars, axes, on: &canvas) + frame.drawDiscs(discs.above, y: y + 12, overview.page, on: &canvas)
     frame.drawNames(axes, on: &canvas)
     panel.draw(on: &canvas, avoiding: boxes)
     panel.drawAxis(at: bottom, on: &canvas)
-    annotations.draw(from: top, to: bottom, on: &canvas)
-    _ = frame.drawDiscs(discs.above, y: y + 12, page, on: &canvas)
-    let (enlarged, end) = drawZooms(discs, from: bottom + 26, page, on: &canvas)
-    y = page.drawNotes(callouts.map(\.text), from: end + 14, on: &canvas)
-    var legend = barEntries(bars, canvas.theme)
-    legend += Legend.entries([panel] + enlarged, on: canvas)
-    if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
-    y = page.drawLegend(legend, from: y + 10, on: &canvas)
+    overview.drawAnnotations(from: top, to: bottom, on: &canvas)
+    let (enlarged, end) = drawZooms(discs, from: bottom + 26, overview.page, on: &canvas)
+    let panels = [panel] + enlarged
+    let height = overview.drawFoot(
+      panels, votes: VoteMatrix(of: overview, enlarged: zooms.map(\.shown)),
+      own: (barEntries(bars, counted, canvas.theme), []), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
-      canvas, story, options, height: y, account: account([panel] + enlarged), panels: [panel] + enlarged)
+      canvas, story, overview.options, height: height, account: account(panels, counted), panels: panels)
   }
 
   /// A message that an enlargement draws is also counted in a bar; here it counts as drawn.
-  private func account(_ panels: [Panel]) -> Scene.MessageAccount {
+  private func account(_ panels: [Panel], _ counted: Counts) -> Scene.MessageAccount {
     var account = Scene.MessageAccount()
     account.total = story.total
     account.outside = story.outside
     account.drawn = Set(panels.flatMap(\.arrows).map(\.arrow.message)).count
-    account.texture = account.total - account.outside - account.drawn
+    let rest = account.total - account.outside - account.drawn
+    account.folded = min(counted.folded, rest)
+    account.texture = rest - account.folded
     return account
   }
 
@@ -195,43 +181,74 @@ struct TextureForm {
     func fall(_ lost: Int) -> Double { lost == 0 ? 0 : max(Double(lost) * unit, 2) }
   }
 
-  /// Counts per lane, from top to bottom, and bar: messages received, and messages that never arrived.
-  private func bins() -> [Bins] {
-    let count = Int((story.to - story.from).microseconds / bin.microseconds) + 1
-    let empty = Bins(received: Array(repeating: 0, count: count), lost: Array(repeating: 0, count: count))
-    var bins = order.map { _ in empty }
+  /// What the bars hold.
+  private struct Counts {
+    /// From top to bottom, each with the bars of all windows.
+    var lanes: [Bins]
+    /// Messages that are not drawn one by one, each once however often it arrives: those of the bars, and those of folds.
+    var binned = 0
+    var folded = 0
+    /// Whether any is known to be lost.
+    var hasLosses = false
+  }
+
+  /// Messages received, and messages that never arrived, by the instant at which they were due.
+  private func count() -> Counts {
+    let zeros = Array(repeating: 0, count: columns.reduce(0) { $0 + $1.count })
+    var counts = Counts(lanes: order.map { _ in Bins(received: zeros, lost: zeros) })
     let rows = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
     let rowOfNode = story.timeline.nodeIDs.map { rows[$0] ?? 0 }
     let drawn = Set(rare.map(\.message))
-    for arrow in story.arrows
-    where (arrow.messageClass != .ask || !drawn.contains(arrow.message)) && story.contains(arrow.end) {
-      let index = Int((arrow.end - story.from).microseconds / bin.microseconds)
+    let (from, to, bin) = (story.from, story.to, bin.microseconds)
+    func column(_ instant: Instant) -> Int? {
+      let number = Int((min(instant, to) - from).microseconds / bin)
+      var before = 0
+      for range in columns {
+        if range.contains(number) { return before + number - range.lowerBound }
+        before += range.count
+      }
+      return nil
+    }
+    for arrow in story.arrows where arrow.messageClass != .ask || !drawn.contains(arrow.message) {
+      guard let index = column(arrow.end) else {
+        if !arrow.isDuplicate { counts.folded += 1 }
+        continue
+      }
+      if !arrow.isDuplicate { counts.binned += 1 }
+      guard arrow.end <= to else { continue }
       switch arrow.fate {
-      case .received, .unsent: bins[rowOfNode[Int(arrow.target.index)]].received[index] += 1
-      case .lost, .unseen: bins[rowOfNode[Int(arrow.target.index)]].lost[index] += 1
+      case .received, .unsent: counts.lanes[rowOfNode[Int(arrow.target.index)]].received[index] += 1
+      case .lost, .unseen:
+        counts.lanes[rowOfNode[Int(arrow.target.index)]].lost[index] += 1
+        if arrow.isLost { counts.hasLosses = true }
       case .onItsWay: break
       }
     }
     for message in story.selfMessages {
-      bins[rowOfNode[Int(message.node.index)]].received[
-        Int((message.at - story.from).microseconds / bin.microseconds)] += 1
+      guard let index = column(message.at) else {
+        counts.folded += 1
+        continue
+      }
+      counts.binned += 1
+      counts.lanes[rowOfNode[Int(message.node.index)]].received[index] += 1
     }
-    return bins
+    return counts
   }
 
   /// Returns where the bars stand.
   private func draw(_ bars: Bars, _ axes: Axes, on canvas: inout Canvas) -> [Rect] {
     var boxes: [Rect?] = []
+    let numbers = Array(columns.joined())
     for ((node, y), bins) in zip(zip(axes.lanes, axes.positions), bars.lanes) {
       let name = story.timeline.name(node)
-      for (index, count) in bins.received.enumerated() where count > 0 {
+      for (index, count) in zip(numbers, bins.received) where count > 0 {
         let height = bars.rise(count)
         boxes.append(
           drawBar(
             index, y - Self.clearance - height, y - Self.clearance, canvas.theme.append.opacity(0.72),
             Tag(.bar, node: name, style: "received"), axes, on: &canvas))
       }
-      for (index, count) in bins.lost.enumerated() where count > 0 {
+      for (index, count) in zip(numbers, bins.lost) where count > 0 {
         let height = bars.fall(count)
         boxes.append(
           drawBar(
@@ -253,7 +270,7 @@ struct TextureForm {
     return box
   }
 
-  private func barEntries(_ bars: Bars, _ theme: Theme) -> [Page.LegendEntry] {
+  private func barEntries(_ bars: Bars, _ counted: Counts, _ theme: Theme) -> [Page.LegendEntry] {
     func entry(_ words: String, _ color: Color, up: Bool) -> Page.LegendEntry {
       Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
         for (index, height) in [6.0, 9, 7, 11].enumerated() {
@@ -266,16 +283,14 @@ struct TextureForm {
         }
       }
     }
-    let isKnown = story.arrows.contains(where: \.isLost)
-    // Some arrive twice.
-    let binned = story.arrows.count { !$0.isDuplicate } - rare.count { !$0.isDuplicate }
-    let shown = (binned + story.selfMessages.count).formattedWithSeparators
+    let shown = counted.binned.formattedWithSeparators
     let words = "\(shown) messages, per \(bin): received (most = \(bars.mostReceived))"
     var entries = [entry(words, theme.append.opacity(0.72), up: true)]
     if bars.mostLost > 0 {
       entries.append(
         entry(
-          isKnown ? "lost (most = \(bars.mostLost))" : "no receipt seen (most = \(bars.mostLost))", theme.fail,
+          counted.hasLosses ? "lost (most = \(bars.mostLost))" : "no receipt seen (most = \(bars.mostLost))",
+          theme.fail,
           up: false)
       )
     }

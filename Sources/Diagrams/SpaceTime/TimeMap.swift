@@ -1,3 +1,4 @@
+import Scenes
 import Timelines
 
 /// Where instants lie along the time axis: linear with one scale inside windows, torn where time is folded away.
@@ -7,6 +8,8 @@ struct TimeMap {
     case quiet
     /// Messages happen that repeat what was just drawn; the words say what, longest form first.
     case repeats([String])
+    /// Nothing but routine happens, between the incidents of a long run; the words say how much, longest form first.
+    case routine([String])
   }
 
   struct Fold: Hashable {
@@ -62,6 +65,21 @@ struct TimeMap {
   /// Whether an instant lies inside a fold and is therefore not drawn.
   func isFolded(_ instant: Instant) -> Bool {
     !windows.contains { $0.from <= instant && instant <= $0.to }
+  }
+
+  /// Whether an instant lies in the routine between the incidents of a long run.
+  func isTornOut(_ instant: Instant) -> Bool {
+    folds.contains { if case .routine = $0.tear { $0.from < instant && instant < $0.to } else { false } }
+  }
+
+  /// How much time is to scale.
+  var shownLength: Elapsed { windows.reduce(.zero) { $0 + ($1.to - $1.from) } }
+
+  /// The longest part of a box, in a plot whose time runs right, that no fold covers; none is a box without width.
+  func unfolded(_ box: Rect) -> Rect {
+    guard !folds.isEmpty, box.minX < box.maxX else { return box }
+    let gap = Intervals.longestGap(in: box.minX...box.maxX, without: folds.map { ($0.start - 4)...($0.end + 4) })
+    return Rect(minX: gap?.lowerBound ?? box.minX, minY: box.minY, maxX: gap?.upperBound ?? box.minX, maxY: box.maxY)
   }
 
   /// The time that a fold really hides: windows reach a little beyond the last event before it.
@@ -167,14 +185,14 @@ extension TimeMap {
     pause.to == plan.to && plan.anchors.last != plan.to
   }
 
-  private struct Pause {
+  struct Pause {
     var from: Instant
     var to: Instant
     var repeats: [String]?
   }
 
   /// The stretches between neighbouring anchors over which no message flies, in order.
-  private static func pauses(_ plan: Plan) -> [Pause] {
+  static func pauses(_ plan: Plan) -> [Pause] {
     let stops = [plan.from] + plan.anchors.filter { $0 > plan.from && $0 < plan.to } + [plan.to]
     var pauses: [Pause] = []
     var flights = plan.flights.sorted { $0.from < $1.from }[...]

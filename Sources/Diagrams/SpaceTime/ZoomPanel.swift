@@ -73,7 +73,8 @@ struct ZoomPanel {
     _ discs: [Discs.Disc], from y: Double, _ page: Page, on canvas: inout Canvas
   ) -> (Panel, Double) {
     let style = Panel.Style(
-      paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all, labelsWithTerm: true)
+      paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all, labelsWithTerm: true,
+      hasClients: !part.hasBurstOfRequests)
     return frame.drawPanel(style, arrows, discs, from: y, shade: nil, page, on: &canvas)
   }
 

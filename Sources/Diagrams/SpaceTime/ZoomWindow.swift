@@ -12,29 +12,44 @@ struct ZoomWindow: Hashable {
   /// An enlargement shows at most this part of the run.
   private static let largestShare: Int64 = 5
 
+  /// An enlargement is at least this many units of the stamps long: below that it would show their rounding.
+  private static let leastStamps: Int64 = 8
+
   /// The stretch with the most state changes, remarks and rare messages for its length; nil when the messages of the
-  /// overview, `width` pixels wide, are slanted enough to be read there, or little happens.
-  static func busiest(in story: DrawnRun, width: Double) -> ZoomWindow? {
-    let span = (story.to - story.from).microseconds
-    guard Double(story.typicalLatency.microseconds) / Double(span) * width < 22 else { return nil }
+  /// overview are slanted and few enough to be read there, or little happens.
+  static func busiest(in overview: Overview) -> ZoomWindow? {
+    let (story, span) = (overview.story, overview.time.shownLength.microseconds)
+    let isSteep = Double(story.typicalLatency.microseconds) * overview.time.scale < 22
+    guard isSteep || overview.arrows.count(where: { !$0.isRoutine }) > mostMessages else { return nil }
     let moments = moments(in: story)
     guard moments.count >= 4 else { return nil }
     // Long windows hold more; a short one that holds nearly as much shows it larger.
     var best: (score: Double, window: ZoomWindow)?
-    for share in [40, 25, 16, 10, 7, largestShare] as [Int64] {
-      guard let found = heaviest(moments, within: span / share) else { continue }
+    let (starts, ends) = (overview.arrows.map(\.start), overview.arrows.map(\.end).sorted())
+    /// A stretch is of no use where its messages hide each other.
+    func isLegible(_ window: ZoomWindow) -> Bool {
+      starts.partitioningIndex { $0 > window.to } - ends.partitioningIndex { $0 >= window.from } <= mostMessages
+    }
+    // Nor is one in which no message is seen from end to end.
+    for share in [40, 25, 16, 10, 7, largestShare] as [Int64]
+    where span / share >= 3 * story.typicalLatency.microseconds {
+      guard let found = heaviest(moments, within: span / share, where: isLegible) else { continue }
       let score = Double(found.weight) * (1 - 0.9 / Double(share))
       if score > (best?.score ?? 0) * 1.25 { best = (score, found.window) }
     }
-    guard let window = best?.window else { return nil }
-    return widened(window.grown(by: (window.to - window.from).microseconds / 12, in: story), in: story)
+    guard let core = best?.window else { return nil }
+    let window = core.framed(by: (core.to - core.from).microseconds / 12, in: story)
+    // Where no log has messages, changes of state are what there is to see.
+    let isEmpty = !story.arrows.isEmpty && story.part(from: window.from, to: window.to).arrows.isEmpty
+    return isEmpty || (window.to - window.from).microseconds > span / 2 ? nil : window
   }
 
   /// The stretches of a run of thousands of messages in which most changes, in order of time.
   ///
-  /// Each is short enough for its messages, drawn `width` pixels wide, to be slanted, and holds few enough to be told
+  /// Each is short enough for its messages to be slanted, and holds few enough to be told
   /// apart. The second is there only when at least half as much happens in it.
-  static func busiestInLongRun(_ story: DrawnRun, width: Double, most: Int = 2) -> [ZoomWindow] {
+  static func busiestInLongRun(_ overview: Overview, most: Int = 2) -> [ZoomWindow] {
+    let (story, width) = (overview.story, overview.time.end - overview.time.start)
     let latency = max(story.typicalLatency.microseconds, 1)
     var moments = moments(in: story)
     var found: [(weight: Int, window: ZoomWindow)] = []
@@ -42,10 +57,10 @@ struct ZoomWindow: Hashable {
       var best: (score: Double, weight: Int, window: ZoomWindow)?
       for pixels in [90.0, 60, 40, 26] {
         let length = Int64(Double(latency) * width / pixels)
-        guard length * largestShare <= (story.to - story.from).microseconds,
+        guard length * largestShare <= overview.time.shownLength.microseconds,
           let heaviest = heaviest(moments, within: length)
         else { continue }
-        let window = widened(heaviest.window.grown(by: length / 12, in: story), in: story)
+        let window = heaviest.window.framed(by: length / 12, in: story)
         guard (1...mostMessages).contains(story.part(from: window.from, to: window.to).arrows.count) else { continue }
         let score = Double(heaviest.weight) * (1 + pixels / 100)
         if score > best?.score ?? 0 { best = (score, heaviest.weight, window) }
@@ -60,18 +75,22 @@ struct ZoomWindow: Hashable {
   }
 
   /// More than this cannot be told apart in one enlargement.
-  private static let mostMessages = 80
+  private static let mostMessages = 64
 
-  private func grown(by margin: Int64, in story: DrawnRun) -> ZoomWindow {
-    let margin = Elapsed(microseconds: margin)
-    return ZoomWindow(from: max(from - margin, story.from), to: min(to + margin, story.to))
+  /// With `margin` microseconds on either side, or what the stamps need, and with whole messages at its edges.
+  private func framed(by margin: Int64, in story: DrawnRun) -> ZoomWindow {
+    let missing = Self.leastStamps * (story.stampUnit ?? .zero).microseconds - (to - from).microseconds
+    let margin = Elapsed(microseconds: max(margin, (missing + 1) / 2))
+    return Self.widened(ZoomWindow(from: max(from - margin, story.from), to: min(to + margin, story.to)), in: story)
   }
 
   /// What happens when, and how much it matters.
   private static func moments(in story: DrawnRun) -> [(at: Instant, weight: Int)] {
     var moments: [(at: Instant, weight: Int)] = story.changes.filter { $0 > story.from }.map { ($0, 6) }
     moments += story.caption.callouts.filter { $0.at > story.from }.map { ($0.at, $0.weight / 3) }
-    for arrow in story.arrows where arrow.messageClass != .append && arrow.messageClass != .ok {
+    let routine = [MessageClass.append, .ok].reduce(0) { $0 + story.countsByClass[Int($1.rawValue)] }
+    let isAllRoutine = routine == story.countsByClass.reduce(0, +)
+    for arrow in isAllRoutine ? [] : story.arrows where arrow.messageClass != .append && arrow.messageClass != .ok {
       moments.append((arrow.start, 1))
       moments.append((arrow.end, 1))
     }
@@ -84,7 +103,7 @@ struct ZoomWindow: Hashable {
 
   /// The heaviest run of moments not longer than `length`; the later of equals.
   private static func heaviest(
-    _ moments: [(at: Instant, weight: Int)], within length: Int64
+    _ moments: [(at: Instant, weight: Int)], within length: Int64, where fits: (ZoomWindow) -> Bool = { _ in true }
   ) -> (weight: Int, window: ZoomWindow)? {
     var best: (weight: Int, window: ZoomWindow)?
     var start = 0
@@ -95,9 +114,8 @@ struct ZoomWindow: Hashable {
         weight -= moments[start].weight
         start += 1
       }
-      if index > start, moments[start].at < moment.at, weight >= (best?.weight ?? 0) {
-        best = (weight, ZoomWindow(from: moments[start].at, to: moment.at))
-      }
+      let window = ZoomWindow(from: moments[start].at, to: moment.at)
+      if window.from < window.to, weight >= (best?.weight ?? 0), fits(window) { best = (weight, window) }
     }
     return best
   }

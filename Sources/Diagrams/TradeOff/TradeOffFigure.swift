@@ -24,7 +24,7 @@ public enum TradeOffFigure {
     let narrowest = DistributionFigure.narrowest
     guard options.width >= narrowest else { throw .tooNarrow(width: options.width, minimum: narrowest) }
     var canvas = Canvas(theme: options.theme, measurer: measurer)
-    let page = Page(width: options.width)
+    let page = Page(options)
     let top = page.drawHeader(options.headline ?? data.title, options.subtitle ?? data.subtitle, on: &canvas)
     let plot = Plot(data, in: Rect(minX: page.left + 76, minY: top + 20, maxX: page.right, maxY: top + 340))
     canvas.text(

@@ -70,13 +70,22 @@ struct ClientRow {
       let words = words(for: failure)
       let width = canvas.width(words, size: Metrics.labelSize)
       let start = min(failure.from, time.end - width)
-      guard start > taken + 8 else { continue }
+      guard start > taken + 8, !time.folds.contains(where: { $0.start - 4 < start + width && start < $0.end + 4 })
+      else { continue }
       canvas.text(
         words, size: Metrics.labelSize, color: theme.fail, at: Point(start, middle + Self.wordsHeight + 3),
         Tag(.label))
       taken = start + width
     }
     return y + Self.height + (failures.isEmpty ? 0 : Self.wordsHeight) + LeaderStrip.air
+  }
+
+  /// What its signs mean.
+  func legend(_ theme: Theme) -> [Page.LegendEntry] {
+    let served = Page.LegendEntry(words: "request done", swatchWidth: 2) { canvas, point in
+      canvas.stroke(.line(point + Point(1, -6), point + Point(1, 6)), theme.yes, width: 2, Tag(.legend), in: .mark)
+    }
+    return done.isEmpty ? [] : [served]
   }
 
   private func draw(_ failure: Failure, _ y: Double, on canvas: inout Canvas) {

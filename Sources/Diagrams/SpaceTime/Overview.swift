@@ -1,0 +1,87 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// What a strip and a texture share: the order of lanes, the axis of time, the rows above the lanes, and all that stands below the plots.
+struct Overview {
+  let story: DrawnRun
+  let options: FigureOptions
+  let order: [NodeID]
+  let time: TimeMap
+  /// The messages that no fold hides.
+  let arrows: [Arrow]
+  let callouts: [Callout]
+  /// Nil where requests are few enough for arrows on the lanes.
+  private let clients: ClientRow?
+  private let strip: LeaderStrip
+  private let annotations: AnnotationRow
+
+  init(_ story: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
+    (self.story, self.options) = (story, options)
+    order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+    callouts = SpaceTimeFigure.callouts(story, options)
+    let isBurst = story.hasBurstOfRequests
+    let start = RightFrame.plotStart(story, canvas, titles: isBurst ? [ClientRow.title] : [])
+    let length = options.width - Metrics.rightEnd - start
+    let time =
+      TimeMap(incidentsOf: story, marked: options.annotations.map(\.at), start: start, length: length)
+      ?? RightFrame(story, order: order, from: story.from, to: story.to, start: start, width: options.width, gap: 0)
+      .time
+    self.time = time
+    arrows =
+      time.folds.isEmpty
+      ? story.arrows
+      : story.arrows.filter { arrow in !time.folds.contains { arrow.start < $0.to && $0.from < arrow.end } }
+    clients = isBurst ? ClientRow(story, time) : nil
+    strip = LeaderStrip(story: story, time: time)
+    annotations = AnnotationRow(options.annotations, story, time, canvas)
+  }
+
+  var page: Page { Page(options) }
+
+  func frame(gap: Double) -> RightFrame { RightFrame(story, order: order, time: time, gap: gap) }
+
+  func enlargements(of windows: [ZoomWindow]) -> [ZoomPanel] {
+    windows.compactMap { ZoomPanel($0, of: story, order: order, start: time.start, width: options.width) }
+  }
+
+  /// Draws the header and the rows above the lanes; returns the y of the first row, and that below the last.
+  ///
+  /// - Parameter reading: how the plot is read, for the subtitle.
+  func drawHead(reading: String = "", on canvas: inout Canvas) -> (top: Double, bottom: Double) {
+    let way =
+      reading + (time.folds.isEmpty ? "Time runs right." : "Time runs right, and is torn where nothing changes.")
+    let top = page.drawHeader(
+      SpaceTimeFigure.headline(story, options), SpaceTimeFigure.subtitle(story, options, direction: way), on: &canvas)
+    strip.draw(from: top + annotations.height, on: &canvas)
+    var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
+    y = CutRow(story: story, order: order, time: time).draw(from: y, isUnderStrip: strip.rows > 0, on: &canvas)
+    return (top, clients?.draw(from: y, on: &canvas) ?? y)
+  }
+
+  /// How the lanes are drawn below rows that begin at `top`.
+  func style(ribbon: Double, labels: Panel.Style.Labels, hasBars: Bool, below top: Double) -> Panel.Style {
+    Panel.Style(
+      paper: options.theme.paper, ribbon: ribbon, isOverview: true, labels: labels, labelsWithTerm: !hasBars,
+      hasBars: hasBars, hasClients: clients == nil, tearsFrom: top + annotations.height - 4)
+  }
+
+  func drawAnnotations(from top: Double, to axis: Double, on canvas: inout Canvas) {
+    annotations.draw(from: top, to: axis, on: &canvas)
+  }
+
+  /// Draws votes, remarks and legend from `y` on, and returns the height of the page.
+  ///
+  /// - Parameter own: the entries of the legend that stand before those of the panels, and after them.
+  func drawFoot(
+    _ panels: [Panel], votes: VoteMatrix?, own: (before: [Page.LegendEntry], after: [Page.LegendEntry]), from y: Double,
+    on canvas: inout Canvas
+  ) -> Double {
+    var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
+    y = page.drawNotes(callouts.map(\.text), from: y + 14, on: &canvas)
+    var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend(canvas.theme) ?? [])
+    if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
+    return page.drawLegend(legend + own.after, from: y + 10, on: &canvas)
+  }
+}

@@ -1,0 +1,53 @@
+import Dialects
+import Facts
+import Scenes
+import Timelines
+
+// Words at the signs of an overview, so that it is read without its numbered remarks: "A crashes", "B leads t2".
+
+extension Panel {
+  /// A sign on a lane with what it says.
+  struct Happening {
+    var at: Instant
+    var node: String
+    var rect: Rect
+    /// From the longest to the shortest.
+    var words: [String]
+    var color: Color
+  }
+
+  /// More words than these crowd a plot.
+  private static let mostHappenings = 10
+
+  /// Where nodes go down, stand still and begin to lead, in order of time; only the first ones of many.
+  func happenings(_ theme: Theme) -> [Happening] {
+    let all = axes.lanes.compactMap { lanes[$0] }.flatMap { lane in
+      lane.stretches.filter { $0.from > story.from && !axes.time.isFolded($0.from) }.compactMap { stretch in
+        happening(stretch, on: lane, theme)
+      }
+    }
+    return Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
+  }
+
+  private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
+    // What is only inferred has no instant for words to stand at.
+    guard stretch.provenance == .logged, !stretch.isConcluded else { return nil }
+    let deed: (words: String, color: Color)
+    switch stretch.condition {
+    case .crashed: deed = ("crashes", theme.fail)
+    case .stopped: deed = ("stops", theme.ink)
+    case .paused: deed = ("pauses", theme.ink)
+    case .up(.leader):
+      // One that goes on after a pause has led before.
+      let lead = story.facts.leaderships.first { $0.node == lane.node && $0.stretch.from == stretch.from }
+      guard let lead, story.dialect.capabilities.hasVotes else { return nil }
+      let term = lead.term.isKnown ? " " + story.dialect.short(lead.term) : ""
+      deed = (story.dialect.words[.lead].one + term, theme.append)
+    default: return nil
+    }
+    let name = story.timeline.name(lane.node)
+    let rect = Rect(center: axes.point(stretch.from, lane.node), width: 18, height: 2 * style.ribbon + 4)
+    let words = (name.count <= 8 ? ["\(name) \(deed.words)"] : []) + [deed.words]
+    return Happening(at: stretch.from, node: name, rect: rect, words: words, color: deed.color)
+  }
+}

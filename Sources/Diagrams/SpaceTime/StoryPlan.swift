@@ -1,0 +1,170 @@
+import Facts
+import Timelines
+
+#if canImport(Darwin)
+  import Darwin
+#else
+  import Glibc
+#endif
+
+/// One way to get a story on a page: what is folded, in how many columns it stands, and at which scale.
+struct StoryPlan {
+  /// A part of the run, or all of it, with the messages that are not folded.
+  struct Column {
+    var run: DrawnRun
+    var arrows: [Arrow]
+    var time: TimeMap.Plan
+  }
+
+  /// How the lanes share the page.
+  struct Grid {
+    var columns: Int
+    /// Whether remarks stand beside the lanes, and not below them.
+    var hasMargin: Bool
+    var laneGap: Double
+    /// The plot is at most this high.
+    var height: Double
+  }
+
+  let grid: Grid
+  let columns: [Column]
+  /// Pixels per microsecond.
+  let scale: Double
+
+  /// The degrees at which the median message falls: where the page is short, as a rule, and where events are close: of
+  /// many messages, and of few.
+  private static let tilts = (least: 15.5, usual: 21.0, most: 24.5, mostOfFew: 38.0)
+  private static let mostFolds = 8
+  /// Up to this many messages a round is drawn twice or three times rather than folded.
+  private static let few = 24
+  private static let margin = 17.0
+
+  /// The ways in which the story fits the page, the best first; each is worked out when it is asked for.
+  ///
+  /// - Parameter isForced: whether the last way is one that always works, however flat or long.
+  static func ways(
+    for story: DrawnRun, width: Double, hasRemarks: Bool, isForced: Bool
+  ) -> some Sequence<StoryPlan> {
+    let lanes = story.nodes.count
+    func gap(_ room: Double) -> Double { room / Double(max(lanes - 1, 1)) }
+    let hasMargin = hasRemarks && lanes <= 3 && width >= 620
+    let one = Grid(
+      columns: 1, hasMargin: hasMargin,
+      laneGap: hasMargin ? Metrics.downLaneGap + (width - 700) / 3 : gap(width - Metrics.downFirstLane - 62),
+      height: 1_050)
+    let two = Grid(columns: 2, hasMargin: false, laneGap: gap(width / 2 - Metrics.downFirstLane - 40), height: 1_050)
+    var tall = one
+    tall.height = 1_500
+    let most = isForced ? SpaceTimeFigure.mostArrows : SpaceTimeFigure.mostStoryArrows
+    let (spare, all) = (Folding(story, minimumRepeats: 3), Folding(story, minimumRepeats: 1))
+    var ways = spare.arrows.count <= few ? [(spare, one, tilts.least)] : []
+    if all.arrows.count <= most {
+      ways += [one, two, tall].filter { $0.columns == 1 || $0.laneGap >= 95 }.map { (all, $0, tilts.least) }
+      if isForced { ways.append((all, tall, 5)) }
+    }
+    return ways.lazy.filter { isForced || !$0.0.arrows.isEmpty }.compactMap { folding, grid, tilt in
+      StoryPlan(story, folding, grid, leastTilt: tilt, takesAnyHeight: tilt < tilts.least)
+    }
+  }
+
+  /// The rounds that repeat at least so often, and the messages that are left.
+  private struct Folding {
+    let repeats: [Rounds.Repeat]
+    let arrows: [Arrow]
+
+    init(_ story: DrawnRun, minimumRepeats: Int) {
+      repeats = Rounds.repeats(in: story, minimum: minimumRepeats)
+      let hidden = Set(repeats.flatMap(\.arrows))
+      arrows = story.arrows.enumerated().filter { !hidden.contains($0.offset) }.map(\.element)
+    }
+  }
+
+  /// Nil when messages that fall at `leastTilt` degrees do not fit.
+  private init?(_ story: DrawnRun, _ folding: Folding, _ grid: Grid, leastTilt: Double, takesAnyHeight: Bool) {
+    let slope = Self.medianSlope(of: folding.arrows, in: story, laneGap: grid.laneGap)
+    func scale(at degrees: Double) -> Double { tan(degrees * .pi / 180) / slope }
+    let apart = Self.closestEvents(folding.arrows).map { 14 / Double($0) } ?? 0
+    let whole = Self.column(story, folding)
+    let least = scale(at: leastTilt)
+    let most = folding.arrows.count <= Self.few ? Self.tilts.mostOfFew : Self.tilts.most
+    var scale = min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
+    while true {
+      let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)
+      let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }
+      let fits = maps.allSatisfy { $0.end <= grid.height && $0.folds.count <= Self.mostFolds }
+      if fits && columns.count == grid.columns || takesAnyHeight && scale <= least {
+        (self.grid, self.columns, self.scale) = (grid, columns, scale)
+        return
+      }
+      guard scale > least else { return nil }
+      scale = max(scale * 0.94, least)
+    }
+  }
+
+  // MARK: Time
+
+  private static func column(_ run: DrawnRun, _ folding: Folding) -> Column {
+    let arrows = folding.arrows.filter { $0.end >= run.from && $0.start <= run.to }
+    var anchors = run.drawnInstants
+    for arrow in arrows {
+      anchors.append(arrow.start)
+      if arrow.fate != .onItsWay { anchors.append(arrow.end) }
+    }
+    anchors = Array(Set(anchors)).sorted().filter(run.contains)
+    let lastAnchor = anchors.last ?? run.from
+    let time = TimeMap.Plan(
+      from: run.from, to: run.to, anchors: anchors,
+      flights: arrows.map { ($0.start, min($0.end, run.to)) } + run.doubts,
+      repeats: folding.repeats.map { ($0.from, $0.to, $0.words(atEnd: $0.from >= lastAnchor)) },
+      margin: margin, foldLength: Metrics.downFold, threshold: 60,
+      // Steps without events are as long as others.
+      maximumFolds: run.facts.header.isOrder ? 0 : 40,
+      shortestTail: Elapsed(microseconds: (run.to - run.from).microseconds / 5))
+    return Column(run: run, arrows: arrows, time: time)
+  }
+
+  /// Two columns of about one height, parted shortly before an event, where few messages are on their way.
+  private static func halves(of whole: Column, _ folding: Folding, scale: Double) -> [Column] {
+    let map = TimeMap(whole.time, scale: scale, start: 0)
+    let lead = Elapsed(microseconds: Int64((margin - 1) / scale))
+    func cost(_ instant: Instant) -> Double {
+      let flying = whole.arrows.count { $0.start < instant && instant < $0.end }
+      let isCrowded = whole.time.anchors.contains { instant - lead < $0 && $0 < instant + lead }
+      return abs(map.position(instant) - map.end / 2) + 25 * Double(flying) + (isCrowded ? 60 : 0)
+    }
+    let places = whole.time.anchors.map { $0 - lead }.filter { whole.run.from < $0 && !map.isFolded($0) }
+    guard let place = places.min(by: { cost($0) < cost($1) }) else { return [whole] }
+    return [(whole.run.from, place), (place, whole.run.to)].map {
+      column(whole.run.part(from: $0, to: $1), folding)
+    }
+  }
+
+  // MARK: Scale
+
+  /// Microseconds per pixel across, of the median message.
+  private static func medianSlope(of arrows: [Arrow], in story: DrawnRun, laneGap: Double) -> Double {
+    let order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+    let places = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
+    // Lines run from the edge of one ribbon or pill to that of another.
+    func breadth(_ gaps: Int) -> Double { max(Double(gaps) * laneGap - 12, 1) }
+    let slopes = arrows.filter { $0.end > $0.start }.map { arrow in
+      Double((arrow.end - arrow.start).microseconds)
+        / breadth(abs((places[arrow.source] ?? 0) - (places[arrow.target] ?? 0)))
+    }.sorted()
+    return slopes.isEmpty ? Double(max(story.typicalLatency.microseconds, 1)) / breadth(1) : slopes[slopes.count / 2]
+  }
+
+  /// The smallest positive distance in microseconds between two message ends on one lane.
+  private static func closestEvents(_ arrows: [Arrow]) -> Int64? {
+    var instants: [NodeID: [Int64]] = [:]
+    for arrow in arrows {
+      instants[arrow.source, default: []].append(arrow.start.microseconds)
+      if arrow.fate == .received { instants[arrow.target, default: []].append(arrow.end.microseconds) }
+    }
+    let distances = instants.values.flatMap { times -> [Int64] in
+      let sorted = times.sorted()
+      return zip(sorted, sorted.dropFirst()).map { $1 - $0 }.filter { $0 > 0 }
+    }
+    return distances.min()
+  }
+}

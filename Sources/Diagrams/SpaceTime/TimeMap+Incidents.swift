@@ -1,0 +1,97 @@
+import Facts
+import Telling
+import Timelines
+
+// Long runs: incidents to scale, and the routine between them folded.
+
+extension TimeMap {
+  private static let mostTears = 5
+  /// What is drawn of the routine on either side of a tear, at least, in pixels.
+  private static let leastContext = 26.0
+
+  /// A map of `length` pixels in which the incidents of a run are to scale and long stretches of routine are torn out; nil where the
+  /// incidents have a good part of the axis anyway.
+  ///
+  /// - Parameter marked: further instants that have to be seen.
+  init?(incidentsOf story: DrawnRun, marked: [Instant], start: Double, length: Double) {
+    guard !story.facts.header.isOrder, let plan = story.incidents(and: marked) else { return nil }
+    let total = (story.to - story.from).microseconds
+    let pauses = Self.pauses(plan).sorted { ($0.to - $0.from, $1.from) > ($1.to - $1.from, $0.from) }
+    // One instant is no stretch to scale by.
+    let least = max(20 * max(story.typicalLatency, story.stampUnit ?? .zero).microseconds, total / 100_000, 1)
+    func rest(without count: Int) -> Int64 {
+      max(pauses.prefix(count).reduce(total) { $0 - ($1.to - $1.from).microseconds }, least)
+    }
+    func room(_ count: Int) -> Double { length - Double(count) * (Metrics.rightFold + 2 * Self.leastContext) }
+    // Many tears are worth it only where they gain much.
+    let count = (0...min(pauses.count, Self.mostTears)).last { count in
+      guard count > 0, room(count) >= length / 4 else { return false }
+      let shortest = (pauses[count - 1].to - pauses[count - 1].from).microseconds
+      return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 12) >= rest(without: count)
+    }
+    guard let count else { return nil }
+    let share = max(Self.leastContext / room(count), 1 / Double(6 + 2 * count))
+    let context = Elapsed(microseconds: max(Int64(Double(rest(without: count)) * share), 1))
+    let hidden = pauses.prefix(count).map { (from: $0.from + context, to: $0.to - context) }.sorted {
+      $0.from < $1.from
+    }
+    self.init(story, without: hidden, start: start, length: length)
+  }
+
+  private init(_ story: DrawnRun, without hidden: [(from: Instant, to: Instant)], start: Double, length: Double) {
+    let shown = zip([story.from] + hidden.map(\.to), hidden.map(\.from) + [story.to])
+    let time = shown.reduce(Elapsed.zero) { $0 + ($1.1 - $1.0) }
+    let scale = (length - Double(hidden.count) * Metrics.rightFold) / Double(time.microseconds)
+    var windows: [Window] = []
+    for (from, to) in shown {
+      let begin = windows.last.map { $0.end + Metrics.rightFold } ?? start
+      windows.append(Window(from: from, to: to, start: begin, end: begin + Double((to - from).microseconds) * scale))
+    }
+    let folds = zip(windows, windows.dropFirst()).map { before, after in
+      let words = story.routine(from: before.to, to: after.from)
+      return Fold(from: before.to, to: after.from, start: before.end, end: after.start, tear: .routine(words))
+    }
+    self.init(windows: windows, folds: folds, scale: scale)
+  }
+}
+
+extension DrawnRun {
+  /// What there is more of than this is the routine of a run.
+  private static let mostIncidental = (events: 24, messages: 2_000)
+
+  /// What must not be torn: all that happens but the leader's rounds and what else goes on steadily. Nil where nothing does.
+  fileprivate func incidents(and marked: [Instant]) -> TimeMap.Plan? {
+    let steady: Set<EventKind> = [.request, .response, .operation, .append, .commit, .learn, .decide, .note]
+    let events = Dictionary(grouping: localEvents.map(\.event), by: \.kind).filter { kind, events in
+      kind != .timer && (!steady.contains(kind) || events.count <= Self.mostIncidental.events)
+    }
+    let told = caption.callouts.map(\.at) + facts.notes.map(\.at) + facts.hindrances.map(\.stretch.from) + marked
+    var anchors = (events.values.joined().map(\.time) + facts.milestones.map(\.at) + told).filter(contains)
+    guard anchors.contains(where: { $0 > from }) else { return nil }
+    let rare = MessageClass.allCases.filter {
+      $0 != .append && $0 != .ok && (1...Self.mostIncidental.messages).contains(countsByClass[Int($0.rawValue)])
+    }
+    var flights =
+      rare.isEmpty ? [] : arrows.filter { rare.contains($0.messageClass) }.map { (from: $0.start, to: $0.end) }
+    // How long nobody could write is what a reader has come to see.
+    flights += facts.unwritable.filter { $0.length.microseconds < (to - from).microseconds / 12 }.map {
+      ($0.from, $0.to)
+    }
+    flights += doubts
+    anchors += flights.flatMap { [$0.from, $0.to] }.filter(contains)
+    return TimeMap.Plan(
+      from: from, to: to, anchors: Array(Set(anchors)).sorted(), flights: flights, repeats: [], margin: 0,
+      foldLength: 0,
+      threshold: 0, maximumFolds: 0, shortestTail: .zero)
+  }
+
+  /// "9 min 41 s: 93,140 messages sent, 12 of them lost", longest first.
+  fileprivate func routine(from: Instant, to: Instant) -> [String] {
+    let sent = arrows[arrows.partitioningIndex { $0.start >= from }..<arrows.partitioningIndex { $0.start >= to }]
+    let (count, lost) = (sent.count { !$0.isDuplicate }, sent.count { $0.isLost && !$0.isDuplicate })
+    let length = (to - from).description
+    guard count > 0 else { return ["\(length) folded", length] }
+    let messages = "\(length): \(count.formattedWithSeparators) \(count == 1 ? "message" : "messages")"
+    return (lost > 0 ? ["\(messages), \(lost.formattedWithSeparators) of them lost"] : []) + [messages, length]
+  }
+}

@@ -1,0 +1,193 @@
+import Dialects
+import Facts
+import Scenes
+import Timelines
+
+/// Many votes as a table: a row for each candidacy, a column for each voter, and in each cell what became of the vote, and when.
+struct VoteMatrix {
+  private let story: DrawnRun
+  private let voters: [NodeID]
+  private let rows: [Row]
+  /// Of all candidacies in the picture.
+  private let total: Int
+
+  private struct Row {
+    var term: Term
+    var candidacy: Election.Candidacy
+    var outcome: Election.Outcome
+    /// Its requests and their answers.
+    var arrows: [Arrow] = []
+  }
+
+  /// What became of one vote.
+  private struct Cell {
+    enum Look { case counted, refused, lost, idle }
+
+    var words: String
+    var look: Look
+    /// How long after the candidate stood it came.
+    var after: Elapsed?
+  }
+
+  /// Up to this many votes and requests for them are read from their arrows.
+  private static let mostArrows = 30
+  private static let mostRows = 8
+  private static let lanes = 4...9
+
+  /// Nil where votes are few, or elect no leader.
+  ///
+  /// - Parameter enlarged: the stretches whose elections are shown first, where not all can be.
+  init?(of overview: Overview, enlarged: [(from: Instant, to: Instant)]) {
+    let story = overview.story
+    let abilities = story.dialect.capabilities
+    guard Self.lanes.contains(overview.order.count), abilities.hasVotes, !abilities.has(.decree),
+      story.timeline.groups.isEmpty, overview.options.width >= 600,
+      story.seen.elections.reduce(0, { $0 + $1.candidacies.reduce(0) { $0 + $1.asks + $1.votes.count } })
+        > Self.mostArrows
+    else { return nil }
+    let all = story.seen.elections.flatMap { election in
+      election.candidacies.map { Row(term: election.term, candidacy: $0, outcome: election.outcome) }
+    }.filter { story.contains($0.candidacy.start) && overview.order.contains($0.candidacy.node) }
+    func rank(_ row: Row) -> Int {
+      let isEnlarged = enlarged.contains { $0.from <= row.candidacy.start && row.candidacy.start <= $0.to }
+      let isWon = if case .won = row.outcome { true } else { false }
+      return isEnlarged ? 0 : isWon ? 1 : row.candidacy.votes.isEmpty ? 3 : 2
+    }
+    let chosen = all.indices.sorted { (rank(all[$0]), $0) < (rank(all[$1]), $1) }.prefix(Self.mostRows)
+    guard !chosen.isEmpty else { return nil }
+    rows = chosen.sorted { (all[$0].candidacy.start, $0) < (all[$1].candidacy.start, $1) }.map { index in
+      var row = all[index]
+      row.arrows = Self.arrows(of: row, in: story)
+      return row
+    }
+    (self.story, voters, total) = (story, overview.order, all.count)
+  }
+
+  private static func arrows(of row: Row, in story: DrawnRun) -> [Arrow] {
+    let candidacy = row.candidacy
+    let last = max(candidacy.end ?? story.to, candidacy.votes.compactMap(\.sent).max() ?? .zero)
+    return story.arrows[story.arrows.partitioningIndex { $0.start >= candidacy.start }...].prefix { $0.start <= last }
+      .filter { arrow in
+        switch arrow.messageClass {
+        case .ask: arrow.source == candidacy.node && arrow.term == row.term && arrow.start < candidacy.end ?? .never
+        case .yes, .no:
+          arrow.target == candidacy.node
+            && candidacy.votes.contains { $0.voter == arrow.source && $0.sent == arrow.start }
+        default: false
+        }
+      }
+  }
+
+  /// The messages that it stands for.
+  var messages: Set<Int> { Set(rows.flatMap(\.arrows).map(\.message)) }
+
+  // MARK: Words
+
+  private func cell(of voter: NodeID, in row: Row) -> Cell {
+    let candidacy = row.candidacy
+    if voter == candidacy.node { return Cell(words: "stands", look: .idle) }
+    let votes = candidacy.votes.filter { $0.voter == voter }
+    // A yes counts, whatever else the voter has said.
+    let arrived = votes.filter { $0.received != nil }
+    if let vote = arrived.first(where: \.isGrant) ?? arrived.first, let at = vote.received {
+      let word = vote.isGrant ? "yes" : "no"
+      let isLate = at > candidacy.end ?? .never
+      return Cell(
+        words: isLate ? "late \(word)" : word, look: isLate ? .idle : vote.isGrant ? .counted : .refused,
+        after: at - candidacy.start)
+    }
+    if let vote = votes.first(where: \.isGrant) ?? votes.first {
+      let word = vote.isGrant ? "yes" : "no"
+      return vote.lost == nil ? Cell(words: "\(word) sent", look: .idle) : Cell(words: "\(word) lost", look: .lost)
+    }
+    let asks = row.arrows.filter { $0.messageClass == .ask && $0.target == voter }
+    guard let last = asks.last, asks.allSatisfy({ $0.isLost && $0.end <= story.to }) else {
+      return Cell(words: "–", look: .idle)
+    }
+    return Cell(
+      words: last.fate == .lost(.down) ? "down" : last.fate == .lost(.partition) ? "cut off" : "ask lost", look: .lost)
+  }
+
+  private func outcome(of row: Row) -> String {
+    switch row.outcome {
+    case .won(row.candidacy.node, _): "wins"
+    case .won: "loses"
+    case .split: "split"
+    case .failed: "fails"
+    case .open: "open"
+    }
+  }
+
+  private func instant(_ at: Instant) -> String {
+    story.facts.clock?.time(at, within: .milliseconds(1)) ?? at.text(within: .milliseconds(1))
+  }
+
+  // MARK: Drawing
+
+  /// Draws the table from `y` on, and returns the y below it.
+  func draw(from y: Double, _ page: Page, on canvas: inout Canvas) -> Double {
+    let (theme, size) = (canvas.theme, Metrics.smallSize)
+    let which = rows.count == total ? "each candidacy" : "\(rows.count) of \(total.formattedWithSeparators) candidacies"
+    let caption = [
+      TextRun("Votes", weight: .semibold, color: theme.ink),
+      TextRun("  for \(which), and how long after its beginning they came", color: theme.muted),
+    ]
+    canvas.add(.text(canvas.line(caption, size: size, at: Point(page.left, y + 8))), Tag(.legendText), in: .text)
+    let names = voters.map(story.timeline.name)
+    let candidates = canvas.clipped(apart: names, size: size, width: 64)
+    let heads = rows.map { row in
+      let name = voters.firstIndex(of: row.candidacy.node).map { candidates[$0] } ?? ""
+      return [
+        TextRun("\(story.dialect.short(row.term))  \(name)", weight: .semibold, color: theme.ink),
+        TextRun("  \(instant(row.candidacy.start))", color: theme.muted),
+      ]
+    }
+    let left = page.left + (heads.map { canvas.extent($0, size: size).width }.max() ?? 0) + 8
+    let width = (page.right - 38 - left) / Double(voters.count)
+    for (index, name) in canvas.clipped(apart: names, size: size, width: width - 6).enumerated() {
+      canvas.text(
+        name, size: size, weight: .semibold, color: theme.ink, at: Point(left + (Double(index) + 0.5) * width, y + 28),
+        anchor: .middle, Tag(.barText))
+    }
+    let cells = rows.map { row in voters.map { cell(of: $0, in: row) } }
+    let isNarrow = cells.joined().contains { canvas.extent(runs(of: $0, theme), size: size).width > width - 8 }
+    let height = isNarrow ? 31.0 : 20
+    for (index, row) in rows.enumerated() {
+      let top = y + 34 + Double(index) * height
+      let baseline = top + height / 2 + 3
+      canvas.add(.text(canvas.line(heads[index], size: size, at: Point(page.left, baseline))), Tag(.barText), in: .text)
+      for (column, cell) in cells[index].enumerated() {
+        let x = left + Double(column) * width
+        draw(cell, in: Rect(minX: x + 1, minY: top, maxX: x + width - 1, maxY: top + height - 2), isNarrow, on: &canvas)
+      }
+      let outcome = outcome(of: row)
+      canvas.text(
+        outcome, size: size, weight: outcome == "wins" ? .semibold : .regular,
+        color: outcome == "wins" ? theme.ink : theme.muted, at: Point(page.right - 31, baseline), Tag(.barText))
+    }
+    return y + 34 + Double(rows.count) * height + 8
+  }
+
+  private func runs(of cell: Cell, _ theme: Theme) -> [TextRun] {
+    let color = cell.look == .idle ? theme.muted : theme.ink
+    return [TextRun(cell.words, weight: cell.look == .counted ? .semibold : .regular, color: color)]
+      + (cell.after.map { [TextRun(" \($0)", color: color)] } ?? [])
+  }
+
+  private func draw(_ cell: Cell, in box: Rect, _ isNarrow: Bool, on canvas: inout Canvas) {
+    let (theme, area) = (canvas.theme, Path.roundedRect(box, radius: 2))
+    switch cell.look {
+    case .counted: canvas.fill(area, theme.yesFill, Tag(.panel, style: "vote"), in: .band)
+    case .refused: canvas.fill(area, theme.panel, Tag(.panel, style: "vote"), in: .band)
+    case .lost: canvas.fill(area, theme.failFill, Tag(.panel, style: "vote"), in: .band)
+    case .idle: canvas.stroke(area, theme.hair, width: 1, Tag(.grid), in: .ground)
+    }
+    let runs = runs(of: cell, theme)
+    let lines = isNarrow ? runs.map { [$0] } : [runs]
+    for (index, line) in lines.enumerated() {
+      let y = box.center.y + 4 + 13 * (Double(index) - Double(lines.count - 1) / 2)
+      let text = canvas.line(line, size: Metrics.smallSize, at: Point(box.center.x, y), anchor: .middle)
+      canvas.add(.text(text), Tag(.barText, style: "vote"), in: .text)
+    }
+  }
+}
