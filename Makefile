@@ -69,6 +69,8 @@ gallery: build ## Draw the pictures of output/ and of the notes again, and many 
 	@$(WORLDLINE) gallery examples/gallery.txt -o output
 	@$(WORLDLINE) gallery examples/more-pictures.txt -o pictures
 	@$(WORLDLINE) gallery examples/gallery.txt examples/more-pictures.txt --scenes output/scenes.txt
+	@$(WORLDLINE) gallery examples/any-run.txt -o pictures/any-run
+	@$(WORLDLINE) gallery examples/any-run.txt --sheet output/any-run.png
 	@$(WORLDLINE) report examples/etcd/3n-leader-kill -o output/reports/leader-kill.md
 	@$(WORLDLINE) report examples/etcd/3n-leader-partition -o output/reports/leader-partition.md
 	@$(WORLDLINE) notes --all examples/notes/*.md docs/why-consensus-is-harder.md

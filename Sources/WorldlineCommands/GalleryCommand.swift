@@ -1,5 +1,6 @@
 import ArgumentParser
 import CairoRenderer
+import Diagrams
 import Notes
 import Scenes
 
@@ -13,7 +14,8 @@ struct GalleryCommand: ParsableCommand {
       begin with '## ' are headings of the index, lines that begin with '#' are remarks. A picture is a PNG of 256 colours;
       words in brackets after its name ask for more: svg for the same as SVG, dark for a second one in the dark theme.
       A word with blanks stands in single quotes. The line 'every scenario' stands for all built-in ones that have no
-      picture of their name yet.
+      picture of their name yet, and 'any 48 runs' for so many that nobody chose: scenarios, sizes and seeds are drawn
+      from the number of the release.
 
         ## Elections
         raft-election: run raft-election
@@ -21,7 +23,7 @@ struct GalleryCommand: ParsableCommand {
 
       Beside the index stands legibility.md, with what 'lint' measures of every picture. A picture in the folder that shows
       the same stays as it is. With --scenes nothing is drawn: the file gets a line for
-      each picture with the digest of what it would show.
+      each picture with the digest of what it would show. With --sheet all pictures stand small on one page.
 
       Examples:
         worldline gallery examples/gallery.txt -o output
@@ -38,15 +40,20 @@ struct GalleryCommand: ParsableCommand {
   @Option(help: "Write the digests of all scenes to this file, and no pictures.")
   var scenes: String?
 
+  @Option(help: "Draw all pictures small into this one file.")
+  var sheet: String?
+
   @Flag(help: "Write nothing; exit with status 1 when a picture, the index or a digest is stale.")
   var check = false
 
   @OptionGroup var trust: TrustArgument
 
   func validate() throws {
-    guard (output == nil) != (scenes == nil) else {
-      throw ValidationError("say where the pictures go, with -o FOLDER, or their digests, with --scenes FILE")
+    guard [output, scenes, sheet].count(where: { $0 != nil }) == 1 else {
+      throw ValidationError(
+        "say where the pictures go, with -o FOLDER or --sheet FILE, or their digests, with --scenes FILE")
     }
+    if check, sheet != nil { throw ValidationError("--check is for -o and --scenes; a sheet is drawn anew") }
   }
 
   @OptionGroup var loudness: LoudnessArguments
@@ -56,6 +63,7 @@ struct GalleryCommand: ParsableCommand {
       var names: Set<String> = []
       let lists = try lists.map { try GalleryList(reading: $0, names: &names) }
       if let scenes { return try noteScenes(of: lists, in: scenes) }
+      if let sheet { return try drawSheet(of: lists, in: sheet) }
       for list in lists { try draw(list, into: output ?? ".") }
     }
   }
@@ -133,6 +141,18 @@ struct GalleryCommand: ParsableCommand {
     if !check { return try Files.write(page, to: path) }
     Console.note("\(path): it says something else")
     stale += 1
+  }
+
+  private func drawSheet(of lists: [GalleryList], in file: String) throws {
+    let pictures = try lists.flatMap { list in
+      try list.entries.map { (name: $0.name, scene: try list.laidOut($0, isTrusted: trust.trust).scene) }
+    }
+    let measurer = try PangoTextMeasurer()
+    let names = lists.map { RecordedInput.lastComponent(of: $0.file) }.joined(separator: ", ")
+    let scene = ThumbnailSheet.scene(
+      of: pictures, headline: "\(pictures.count) \(pictures.count == 1 ? "picture" : "pictures") of \(names)",
+      subtitle: "'worldline gallery \(names) -o FOLDER' draws them at full size.", measurer)
+    try Illustration(scene, figure: "sheet", measurer, scale: 1, hasPalette: true).write(to: [file])
   }
 
   // MARK: Digests

@@ -46,6 +46,14 @@ struct GalleryList {
         every = (lines.count, index + 1)
         continue
       }
+      let words = line.split(separator: " ")
+      if words.count == 3, words[0] == "any", words[2] == "runs", let count = Int(words[1]), (1...1_000).contains(count)
+      {
+        for run in AnyRun.drawn(count) {
+          lines.append(.entry(try Self.entry("\(run.name): \(run.command)", "\(file):\(index + 1)", index + 1, &names)))
+        }
+        continue
+      }
       lines.append(.entry(try Self.entry(line, "\(file):\(index + 1)", index + 1, &names)))
     }
     if let every {

@@ -37,7 +37,7 @@ struct GalleryTests {
       $0.hasSuffix(".png") || $0.hasSuffix(".svg")
     }
     let list = try String(contentsOf: Program.root.appending(path: "examples/gallery.txt"), encoding: .utf8)
-    for name in names where !name.hasPrefix("science-") {
+    for name in names where !name.hasPrefix("science-") && name != "any-run.png" {
       let own = name.dropLast(4)
       let isListed = [own, own.hasSuffix("-dark") ? own.dropLast(5) : own].contains { name in
         list.contains("\n\(name): ") || list.contains("\n\(name) [")
@@ -46,6 +46,29 @@ struct GalleryTests {
     }
     let size = try names.reduce(0) { $0 + (try Data(contentsOf: folder.appending(path: $1)).count) }
     #expect(names.count <= 60 && size < 7_000_000, "\(names.count) pictures of \(size) bytes")
+  }
+
+  @Test func `runs that nobody chose fit one sheet`() throws {
+    let folder = try Scratch()
+    let list = try folder.write("any 6 runs\n", to: "list.txt")
+    #expect(try Program.run(["gallery", list, "--sheet", folder.path("sheet.txt")]).status == 0)
+    let sheet = try String(contentsOf: folder.file("sheet.txt"), encoding: .utf8)
+    #expect((1...6).allSatisfy { sheet.contains("\"0\($0)-") } && !sheet.contains("\"07-"))
+  }
+
+  @Test func `a title that an author has given is drawn, and that of a built-in scenario or a file's name is not`()
+    throws
+  {
+    let folder = try Scratch()
+    func title(_ source: String) throws -> Substring? {
+      _ = try Program.run(["run", source, "-o", folder.path("a.txt")])
+      return try String(contentsOf: folder.file("a.txt"), encoding: .utf8).split(separator: "\n").first {
+        $0.hasPrefix("subtitle title")
+      }
+    }
+    let scenario = "protocol: raft\nnodes: 3\nduration: 400ms\n"
+    #expect(try title(folder.write("title: Lecture 4\n" + scenario, to: "s.yaml"))?.contains("Lecture 4") == true)
+    #expect(try title(folder.write(scenario, to: "s.yaml")) == nil && title("raft-election") == nil)
   }
 
   @Test func `the gallery writes what shows something else, and its check names it`() throws {
