@@ -5,7 +5,7 @@ public import Timelines
 public struct FigureOptions: Sendable {
   /// Which way time runs in a space-time diagram.
   public enum Orientation: String, CaseIterable, Sendable {
-    /// Time runs down: for stories of up to about forty messages.
+    /// Time runs down: for stories, whose messages can all be labelled.
     case down
     /// Time runs right: for overviews, partitions and comparisons.
     case right

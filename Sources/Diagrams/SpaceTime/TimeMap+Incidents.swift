@@ -85,7 +85,7 @@ extension DrawnRun {
       threshold: 0, maximumFolds: 0, shortestTail: .zero)
   }
 
-  /// "9 min 41 s: 93,140 messages sent, 12 of them lost", longest first.
+  /// "9 min 41 s: 93,140 messages, 12 of them lost", longest first.
   fileprivate func routine(from: Instant, to: Instant) -> [String] {
     let sent = arrows[arrows.partitioningIndex { $0.start >= from }..<arrows.partitioningIndex { $0.start >= to }]
     let (count, lost) = (sent.count { !$0.isDuplicate }, sent.count { $0.isLost && !$0.isDuplicate })

@@ -108,7 +108,7 @@ struct ZoomWindow: Hashable {
     var best: (weight: Int, window: ZoomWindow)?
     var start = 0
     var weight = 0
-    for (index, moment) in moments.enumerated() {
+    for moment in moments {
       weight += moment.weight
       while (moment.at - moments[start].at).microseconds > length {
         weight -= moments[start].weight
