@@ -178,6 +178,13 @@ struct UsualCaseTests {
     expectTruth(of: scene, "\(way)")
   }
 
+  @Test(arguments: FigureOptions.Orientation.allCases)
+  func `a name that is cut at its lane stands whole in the legend`(way: FigureOptions.Orientation) throws {
+    let long = "etcd-prod-eu-west-1a-0.internal.example.org"
+    let scene = try scene(run(written: "protocol: raft\nnodes: [A, B, C, \(long)]\nduration: 300ms")) { $0.orientation = way }
+    #expect(words(in: scene) { $0.kind == .legendText }.count { $0.hasSuffix("… is " + long) } == 1)
+  }
+
   @Test func `a title stands above the headline, and what is empty takes no room`() throws {
     let run = try run("raft-election", seed: 7)
     let (plain, titled) = (try scene(run), try scene(run) { $0.title = "Lecture 4" })

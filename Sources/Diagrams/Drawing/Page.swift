@@ -120,7 +120,8 @@ struct Page {
     var row = y + 24
     var x = left
     for entry in entries {
-      let text = canvas.width(entry.words, size: Metrics.labelSize)
+      let words = canvas.clipped(entry.words, size: Metrics.labelSize, width: right - left - entry.swatchWidth - 7)
+      let text = canvas.width(words, size: Metrics.labelSize)
       let needed = entry.swatchWidth + 7 + text
       if x > left, x + needed > right {
         x = left
@@ -128,7 +129,7 @@ struct Page {
       }
       entry.draw(&canvas, Point(x, row))
       canvas.text(
-        entry.words, size: Metrics.labelSize, color: canvas.theme.muted, at: Point(x + entry.swatchWidth + 7, row + 4),
+        words, size: Metrics.labelSize, color: canvas.theme.muted, at: Point(x + entry.swatchWidth + 7, row + 4),
         Tag(.legendText))
       x += needed + 22
     }

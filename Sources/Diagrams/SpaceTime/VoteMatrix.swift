@@ -135,14 +135,17 @@ struct VoteMatrix {
     canvas.add(.text(canvas.line(caption, size: size, at: Point(page.left, y + 8))), Tag(.legendText), in: .text)
     let names = voters.map(story.timeline.name)
     let candidates = canvas.clipped(apart: names, size: size, width: 64)
+    // Each on its own, since a name may be written from right to left.
     let heads = rows.map { row in
-      let name = voters.firstIndex(of: row.candidacy.node).map { candidates[$0] } ?? ""
-      return [
-        TextRun("\(story.dialect.short(row.term))  \(name)", weight: .semibold, color: theme.ink),
-        TextRun("  \(instant(row.candidacy.start))", color: theme.muted),
+      [
+        TextRun(story.dialect.short(row.term), weight: .semibold, color: theme.ink),
+        TextRun(voters.firstIndex(of: row.candidacy.node).map { candidates[$0] } ?? "", weight: .semibold, color: theme.ink),
+        TextRun(instant(row.candidacy.start), color: theme.muted),
       ]
     }
-    let left = page.left + (heads.map { canvas.extent($0, size: size).width }.max() ?? 0) + 8
+    var stops = [page.left]
+    for part in 0..<3 { stops.append(stops[part] + (heads.map { canvas.extent([$0[part]], size: size).width }.max() ?? 0) + 8) }
+    let left = stops[3]
     let width = (page.right - 38 - left) / Double(voters.count)
     for (index, name) in canvas.clipped(apart: names, size: size, width: width - 6).enumerated() {
       canvas.text(
@@ -155,7 +158,9 @@ struct VoteMatrix {
     for (index, row) in rows.enumerated() {
       let top = y + 34 + Double(index) * height
       let baseline = top + height / 2 + 3
-      canvas.add(.text(canvas.line(heads[index], size: size, at: Point(page.left, baseline))), Tag(.barText), in: .text)
+      for (words, x) in zip(heads[index], stops) {
+        canvas.add(.text(canvas.line([words], size: size, at: Point(x, baseline))), Tag(.barText), in: .text)
+      }
       for (column, cell) in cells[index].enumerated() {
         let x = left + Double(column) * width
         draw(cell, in: Rect(minX: x + 1, minY: top, maxX: x + width - 1, maxY: top + height - 2), isNarrow, on: &canvas)
