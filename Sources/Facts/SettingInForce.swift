@@ -17,3 +17,8 @@ extension RunFacts {
     }
   }
 }
+
+extension RunFacts {
+  /// What the header says of a setting; nil where it does not have it.
+  func setting(_ key: String) -> String? { header.settings.first { $0.key == key }?.value }
+}
