@@ -44,9 +44,41 @@ struct StateMachineTests {
     #expect(words.contains { $0.contains("crashes as leader\u{A0}1×") })
     for item in scene.items {
       guard item.tag.kind == .connector, case .stroke(_, let stroke) = item.shape else { continue }
-      if item.tag.style == "taken" { #expect(stroke.width == 2 && stroke.dash.isEmpty) }
+      if item.tag.style == "taken" { #expect(stroke.width > 1.9 && stroke.dash.isEmpty) }
       if item.tag.style == "not taken" { #expect(!stroke.dash.isEmpty) }
     }
+  }
+
+  @Test(arguments: ["raft", "two-phase-commit", "store"], 0..<8 as Range<UInt64>)
+  func `down is a state, widths go by counts, and the strip is the run's own time`(name: String, seed: UInt64) throws {
+    let timeline = try ScenarioCatalog.scenario(named: "\(name)-swarm").run(seed: seed)
+    guard library.dialect(of: timeline.header).machine(of: timeline) != nil else { return }
+    let (history, scene) = try (history(timeline), scene(timeline))
+    let words = texts(scene)
+    func sum(_ verb: String) -> Int {
+      words.compactMap { $0.wholeMatch(of: /(.+)\u{A0}(\d+)×/) }.filter { $0.1 == verb }.reduce(0) {
+        $0 + (Int($1.2) ?? 0)
+      }
+    }
+    let downs = RunFacts(of: timeline, in: library).outages.filter(\.isDown)
+    #expect(sum("crashes") + sum("stops") == downs.count)
+    #expect(sum("comes back") == downs.count { !$0.stretch.isOpen })
+    #expect(scene.items.contains { $0.tag == Scenes.Tag(.roleWord, style: "down") } == !downs.isEmpty)
+    // As many widths as there are different counts.
+    let states = history.machine.states.indices
+    let falls = Dictionary(grouping: history.falls, by: \.state).values.map { $0.reduce(0) { $0 + $1.times } }
+    let counts = states.flatMap { from in states.map { history.count(from: from, to: $0) } } + history.returns + falls
+    let widths = scene.items.compactMap { item -> Double? in
+      if case .stroke(_, let stroke) = item.shape, item.tag.style == "taken" { stroke.width } else { nil }
+    }
+    #expect(Set(widths).count == Set(counts).subtracting([0]).count)
+    for stay in history.stays {
+      #expect([.zero] + stay.spells.map(\.to) == stay.spells.map(\.from) + [timeline.header.end])
+      let down = stay.spells.filter { $0.share == states.count }.map(\.from)
+      #expect(down == downs.filter { $0.node == stay.node && $0.stretch.length > .zero }.map(\.stretch.from))
+    }
+    #expect(words.contains("Who was what, and when"))
+    #expect(scene.lint(embedWidth: scene.width).failures.map(\.check.id) == [])
   }
 
   // MARK: Counts

@@ -22,6 +22,7 @@ struct MachineDrawing {
         case .loop: geometry.boxLabelWidth
         case .neighbour: geometry.gapLabelWidth
         case .bracket: max(geometry.gap, 120)
+        case .fall: geometry.boxWidth - 4
         }
       return way.lines(width: width, canvas)
     }
@@ -36,7 +37,7 @@ struct MachineDrawing {
       switch way.place {
       case .loop: drawLoop(way, lines, row, on: &canvas)
       case .neighbour(let gap, let right): drawNeighbour(way, lines, gap, right, row, on: &canvas)
-      case .bracket: continue
+      case .bracket, .fall: continue
       }
     }
     return drawBrackets(row, on: &canvas)
@@ -79,13 +80,14 @@ struct MachineDrawing {
     let box = row.box(way.from)
     let top = box.minY
     let rise = MachineGeometry.loop * 4 / 3
+    let (tip, tail) = (Point(box.center.x + 13, top), Point(box.center.x + 17, top - 14))
     let path = Path([
       .move(Point(box.center.x - 13, top)),
       .curve(
-        Point(box.center.x - 26, top - rise), Point(box.center.x + 26, top - rise), to: Point(box.center.x + 13, top)),
+        Point(box.center.x - 26, top - rise), Point(box.center.x + 22, top - rise), to: way.foot(of: tip, from: tail)),
     ])
     stroke(way, path, on: &canvas)
-    drawHead(way, at: Point(box.center.x + 13, top), from: Point(box.center.x + 18.5, top - 14), on: &canvas)
+    drawHead(way, at: tip, from: tail, on: &canvas)
     let bottom = top - MachineGeometry.loop - MachineGeometry.labelGap
     drawLabel(lines, centre: box.center.x, top: bottom - Double(lines.count) * MachineWay.leading, on: &canvas)
   }
@@ -100,12 +102,13 @@ struct MachineDrawing {
     let (start, end) = right ? (near, far) : (far, near)
     let lift = side * MachineGeometry.bulge * 4 / 3
     let third = (end - start) / 3
+    let (tip, tail) = (Point(end, y), Point(end - third, y + lift))
     let path = Path([
       .move(Point(start, y)),
-      .curve(Point(start + third, y + lift), Point(end - third, y + lift), to: Point(end, y)),
+      .curve(Point(start + third, y + lift), tail, to: way.foot(of: tip, from: tail)),
     ])
     stroke(way, path, on: &canvas)
-    drawHead(way, at: Point(end, y), from: Point(end - third * 0.4, y + lift * 0.4), on: &canvas)
+    drawHead(way, at: tip, from: tail, on: &canvas)
     let height = Double(lines.count) * MachineWay.leading
     let edge = y + side * (MachineGeometry.bulge + MachineGeometry.labelGap)
     drawLabel(lines, centre: (near + far) / 2, top: right ? edge - height : edge, on: &canvas)
@@ -115,9 +118,9 @@ struct MachineDrawing {
     let theme = canvas.theme
     let tag = Tag(.connector, style: way.isTaken ? "taken" : "not taken")
     if way.isTaken {
-      canvas.stroke(path, theme.ink, width: 2, tag, in: .message)
+      canvas.stroke(path, theme.ink, width: way.width, tag, in: .message)
     } else {
-      canvas.stroke(path, theme.rule, width: 1.3, dash: [4, 3], tag, in: .message)
+      canvas.stroke(path, theme.rule, width: way.width, dash: [4, 3], tag, in: .message)
     }
   }
 
@@ -125,8 +128,7 @@ struct MachineDrawing {
   func drawHead(_ way: MachineWay, at tip: Point, from tail: Point, on canvas: inout Canvas) {
     let back = tail - tip
     let length = max(back.length, 0.001)
-    let size = way.isTaken ? 9.0 : 7.0
-    let along = back * (size / length)
+    let along = back * (way.head / length)
     let aside = Point(-along.y, along.x) * 0.42
     let points = [tip, tip + along + aside, tip + along - aside]
     let tag = Tag(.mark, style: way.isTaken ? "taken" : "not taken")

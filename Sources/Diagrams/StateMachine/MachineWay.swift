@@ -12,17 +12,26 @@ struct MachineWay {
     case neighbour(gap: Int, right: Bool)
     /// Under the row.
     case bracket
+    /// Between a state and being down, which stands below all others.
+    case fall
   }
+
+  /// Stands for being down where the place of a state does.
+  static let down = -1
 
   var from: Int
   var to: Int
   /// Nil counts mark the usual cause of a way not taken.
   var causes: [(words: String, count: Int?)]
 
+  /// Of its line: it grows with the count.
+  var width = 1.3
+
   var count: Int { causes.reduce(0) { $0 + ($1.count ?? 0) } }
   var isTaken: Bool { count > 0 }
 
   var place: Place {
+    if from == Self.down || to == Self.down { return .fall }
     if from == to { return .loop }
     if to == from + 1 { return .neighbour(gap: from, right: true) }
     if from == to + 1 { return .neighbour(gap: to, right: false) }
@@ -50,7 +59,30 @@ struct MachineWay {
         ways.append(MachineWay(from: from, to: to, causes: causes))
       }
     }
+    ways += states.flatMap { falls(from: $0, history) }
+    // A way taken once is thin even where none was taken more often.
+    let most = Double(max(ways.map(\.count).max() ?? 0, 6))
+    for index in ways.indices where ways[index].isTaken {
+      ways[index].width = 1.4 + 3.6 * Double(ways[index].count) / most
+    }
     return ways
+  }
+
+  /// The way down from a state and the way back into it, as far as they were taken.
+  private static func falls(from state: Int, _ history: StateHistory) -> [MachineWay] {
+    let falls = history.falls.filter { $0.state == history.machine.states[state].word }
+    return [
+      MachineWay(from: state, to: down, causes: falls.map { ($0.verb, $0.times) }),
+      MachineWay(from: down, to: state, causes: [("comes back", history.returns[state])]),
+    ].filter(\.isTaken)
+  }
+
+  /// The length of its head.
+  var head: Double { isTaken ? 6 + 1.6 * width : 7 }
+
+  /// Where its line ends, inside a head at `tip` that points away from `tail`: a thick one would blunt the tip.
+  func foot(of tip: Point, from tail: Point) -> Point {
+    tip.toward(tail, by: 0.7 * head / max((tail - tip).length, 0.001))
   }
 
   /// The label in lines no wider than `width`: each cause with its count.

@@ -6,31 +6,41 @@ import Timelines
 
 /// A row for each node: how its time divides between the states, as a bar and in percent.
 struct ShareRows {
-  let timeline: Timeline
   let history: StateHistory
   let page: Page
+  let rows: [Row]
+  /// Of the rows.
+  let names: ShownNames
 
   private static let rowHeight = 24.0
   private static let barHeight = 15.0
-  private static let widestName = 80.0
+  private static let widestName = 130.0
+  private static let nameSize = 12.5
   private static let columnGap = 14.0
 
-  private struct Row {
+  struct Row {
     var name: String
     var shares: StateShares
   }
 
+  init(_ timeline: Timeline, _ history: StateHistory, _ page: Page, _ canvas: Canvas) {
+    self.history = history
+    self.page = page
+    rows = Self.rows(of: history.stays, timeline)
+    names = ShownNames(rows.map(\.name), size: Self.nameSize, width: Self.widestName, canvas)
+  }
+
+  /// Where bars begin, right of the names.
+  var barLeft: Double { page.left + max(names.width, 34) + 12 }
+
   /// Draws heading and rows; returns the y below.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
-    let rows = rows()
     let columns = (0..<history.machine.states.count + 3).filter { column in
       rows.contains { $0.shares.percents[column] > 0 || $0.shares.isTiny[column] }
     }
     let words = columns.map(word)
     let bare = words.map { canvas.width($0, size: Metrics.smallSize) }
     func table(_ widths: [Double]) -> Double { widths.reduce(0) { $0 + $1 + Self.columnGap } }
-    let names = rows.map { canvas.width(String($0.name.prefix(40)), size: 12.5, weight: .semibold) }.max() ?? 0
-    let barLeft = page.left + min(max(names, 24), Self.widestName) + 12
     // Beside their words the swatches take a third of the room: with many states they stand above them.
     let beside = bare.map { max($0 + Self.swatchRoom, 40) }
     let isTight = page.right - table(beside) < barLeft + Self.shortestBar
@@ -38,11 +48,8 @@ struct ShareRows {
     let barRight = page.right - table(widths)
     drawHeading(top, columns, words, widths, barRight, isTight: isTight, on: &canvas)
     var y = top + (isTight ? 60 : 46)
-    let shown = canvas.clipped(apart: rows.map(\.name), size: 12.5, width: Self.widestName)
-    for (row, name) in zip(rows, shown) {
-      canvas.text(
-        name, size: 12.5, weight: .semibold, color: canvas.theme.ink, at: Point(page.left, y + 12),
-        Tag(.laneName, node: row.name))
+    for (index, row) in rows.enumerated() {
+      drawName(index, at: y + 12, on: &canvas)
       draw(row, y, barLeft...max(barRight, barLeft + Self.shortestBar), columns, widths, on: &canvas)
       y += Self.rowHeight
     }
@@ -58,8 +65,7 @@ struct ShareRows {
   // MARK: Rows
 
   /// The nodes, or of many those that were most away from the first state, and the others together.
-  private func rows() -> [Row] {
-    let stays = history.stays
+  private static func rows(of stays: [StateHistory.Stay], _ timeline: Timeline) -> [Row] {
     func row(_ stay: StateHistory.Stay) -> Row? {
       StateShares(of: [stay]).map { Row(name: timeline.name(stay.node), shares: $0) }
     }
@@ -75,7 +81,7 @@ struct ShareRows {
     return kept.compactMap(row) + [others].compactMap { $0 }
   }
 
-  private func word(_ column: Int) -> String {
+  func word(_ column: Int) -> String {
     let states = history.machine.states
     if states.indices.contains(column) { return states[column].word }
     return [history.wordForDown, "paused", "not known"][column - states.count]
@@ -83,15 +89,33 @@ struct ShareRows {
 
   // MARK: Drawing
 
+  func drawName(_ row: Int, at y: Double, on canvas: inout Canvas) {
+    canvas.text(
+      names.labels[row], size: Self.nameSize, weight: .semibold, color: canvas.theme.ink, at: Point(page.left, y),
+      Tag(.laneName, node: rows[row].name))
+  }
+
+  /// A rule, and what stands under it.
+  func drawTitle(_ words: String, at y: Double, on canvas: inout Canvas) {
+    canvas.stroke(
+      .line(Point(page.left, y - 14), Point(page.right, y - 14)), canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
+    canvas.text(
+      words, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink, at: Point(page.left, y + 8),
+      Tag(.label, style: "heading"))
+  }
+
+  /// The colour of the edge of what is drawn for a share.
+  func edge(_ column: Int, _ theme: Theme) -> Color {
+    let states = history.machine.states
+    if states.indices.contains(column) { return states[column].look.edge(theme) }
+    return column == states.count ? theme.fail : theme.rule
+  }
+
   private func drawHeading(
     _ y: Double, _ columns: [Int], _ words: [String], _ widths: [Double], _ tableLeft: Double, isTight: Bool,
     on canvas: inout Canvas
   ) {
-    canvas.stroke(
-      .line(Point(page.left, y - 14), Point(page.right, y - 14)), canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
-    canvas.text(
-      "Share of the time in each state", size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink,
-      at: Point(page.left, y + 8), Tag(.label, style: "heading"))
+    drawTitle("Share of the time in each state", at: y, on: &canvas)
     var right = tableLeft
     for (index, column) in columns.enumerated() {
       right += Self.columnGap + widths[index]
@@ -138,17 +162,13 @@ struct ShareRows {
   }
 
   /// A piece of a bar, with a slit of paper to the next one. One too thin for its fill is a line in the colour of its edge.
-  private func drawPiece(_ column: Int, _ rect: Rect, on canvas: inout Canvas) {
+  func drawPiece(_ column: Int, _ rect: Rect, on canvas: inout Canvas) {
     if rect.width >= 5 {
       return draw(
         column, Rect(minX: rect.minX + 1, minY: rect.minY, maxX: rect.maxX - 1, maxY: rect.maxY), on: &canvas)
     }
-    let states = history.machine.states
-    let color =
-      states.indices.contains(column)
-      ? states[column].look.edge(canvas.theme) : column == states.count ? canvas.theme.fail : canvas.theme.rule
     let line = Rect(center: rect.center, width: max(rect.width - 2, 1), height: rect.height)
-    canvas.fill(.rect(line), color, Tag(.mark, style: "\(word(column)) sliver"), in: .band)
+    canvas.fill(.rect(line), edge(column, canvas.theme), Tag(.strip, style: "\(word(column)) sliver"), in: .mark)
   }
 
   /// A swatch or a piece. Time in a crash is empty paper with a dotted line, as on a world line; in a pause the line is

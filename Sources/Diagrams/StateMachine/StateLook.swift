@@ -28,7 +28,7 @@ extension StateLook {
 
   /// Slanted for those who try, sparse and the other way for those who ask whether to, level for those who have ended well.
   /// No machine has both those who try and those who gave up.
-  private func hatch(_ theme: Theme) -> Hatch? {
+  func hatch(_ theme: Theme) -> Hatch? {
     switch self {
     case .trying: Hatch(theme.ask.opacity(0.55), width: 1, gap: 5)
     case .probing: Hatch(theme.ask.opacity(0.55), width: 1, gap: 9, angle: -45)

@@ -4,10 +4,10 @@ import Scenes
 import Telling
 import Timelines
 
-/// The states of a protocol and the ways that the nodes of a run took between them, over how long each node was what.
+/// The states of a protocol and the ways that the nodes of a run took between them, over when and how long each node was what.
 ///
 /// After Figure 4 of the Raft paper. The places are the protocol's, not the run's, so that two runs can be laid side by
-/// side: what was taken is thick and counted, what was not is dashed.
+/// side: what was taken is counted and as thick as it was frequent, what was not is dashed.
 enum StateMachineFigure {
   /// More rows than these are gathered into one.
   static let mostRows = 24
@@ -35,7 +35,7 @@ enum StateMachineFigure {
   }
 }
 
-/// Lays one picture out: header, machine, what it does not show, rows of shares.
+/// Lays one picture out: header, machine, what it does not show, the states over time, rows of shares.
 struct StateMachinePicture {
   let timeline: Timeline
   let facts: RunFacts
@@ -44,12 +44,15 @@ struct StateMachinePicture {
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let page = Page(width: options.width)
+    let page = Page(options)
     let headline = options.headline ?? history.headline
     var y = page.drawHeader(headline, options.subtitle ?? subtitle, on: &canvas) - 10
     y = MachineDrawing(history: history, page: page, canvas: canvas).draw(from: y, on: &canvas)
     y = drawBeginnings(from: y, page, on: &canvas)
-    y = ShareRows(timeline: timeline, history: history, page: page).draw(from: y + 12, on: &canvas)
+    let shares = ShareRows(timeline, history, page, canvas)
+    y = StateStrip(shares: shares, isOrder: timeline.header.isOrder).draw(from: y + 12, on: &canvas)
+    y = shares.draw(from: y + 22, on: &canvas)
+    y = page.drawKey(shares.names.key, from: y, on: &canvas)
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline
@@ -61,7 +64,7 @@ struct StateMachinePicture {
 
   private var subtitle: String {
     Caption(of: options.seen(of: facts)).subtitle
-      + " A number counts how often the way was taken; a dashed way was not."
+      + " Number and width tell how often a way was taken; a dashed one was not."
   }
 
   /// First states and crashes: ways that begin or end outside the machine.

@@ -29,8 +29,21 @@ public struct StateHistory: Hashable, Sendable {
     /// Before the first event that tells, or between a restart and the next one.
     public var unknown = Elapsed.zero
 
+    /// The same in the order of time, without gaps; neighbours differ.
+    public var spells: [Spell] = []
+
     /// As long as the window, whatever the node did.
     public var total: Elapsed { lengths.reduce(crashed + paused + unknown, +) }
+  }
+
+  /// A stretch for which a node was one thing.
+  public struct Spell: Hashable, Sendable {
+    /// A place among the shares of ``StateShares``: the states, then down, paused and not known.
+    public var share: Int
+    /// When it began, or the window did.
+    public var from: Instant
+    /// When it was over, or the window was.
+    public var to: Instant
   }
 
   /// How a node went down, and in which state; nil where it was not known.
@@ -53,6 +66,8 @@ public struct StateHistory: Hashable, Sendable {
   private(set) var visitors: [Set<NodeID>]
   /// How often a node went down so. Only looked up.
   private(set) var fallen: [Fall: Int] = [:]
+  /// By state: how often a node that had been down came back into it.
+  public private(set) var returns: [Int]
   /// Whether there are crashes and no log says so of any.
   public private(set) var crashesAreInferred = false
   /// How nodes went down, until the end of the window: by crashes, stops or both.
@@ -66,6 +81,7 @@ public struct StateHistory: Hashable, Sendable {
     self.machine = machine
     self.window = window
     visitors = machine.states.map { _ in [] }
+    returns = machine.states.map { _ in 0 }
     var walkers = timeline.nodeIDs.map { Walker(node: $0, machine: machine, window: window) }
     var reader = StateReader(timeline, machine, dialect)
     var counts = TransitionCounts()
@@ -76,6 +92,7 @@ public struct StateHistory: Hashable, Sendable {
       guard event.node != .network, shown.contains(event.node) else { continue }
       let index = Int(event.node.index)
       let isInside = event.time >= window.from
+      defer { if let state = walkers[index].comeBack(), isInside { returns[state] += 1 } }
       switch event.kind {
       case .crash, .stop:
         let kind = event.kind == .stop ? Outage.Kind.stop : .crash
@@ -145,6 +162,8 @@ private struct Walker {
   var state: Int?
   var isDown = false
   private var isPaused = false
+  /// It went down, and has not been seen in a state since.
+  private var isAway = false
   var stay: StateHistory.Stay
   private var since: Instant
   private let window: Stretch
@@ -174,7 +193,7 @@ private struct Walker {
 
   mutating func goDown(at time: Instant) {
     settle(until: time)
-    (isDown, isPaused) = (true, false)
+    (isDown, isPaused, isAway) = (true, false, true)
   }
 
   mutating func pause(_ isPaused: Bool, at time: Instant) {
@@ -187,6 +206,13 @@ private struct Walker {
     settle(until: time)
     isDown = false
     if !keepsState { state = nil }
+  }
+
+  /// The first state in which it is known to be after it was down, once.
+  mutating func comeBack() -> Int? {
+    guard isAway, !isDown, let state else { return nil }
+    isAway = false
+    return state
   }
 
   mutating func finish() { settle(until: window.to) }
@@ -202,6 +228,13 @@ private struct Walker {
       stay.lengths[state] = stay.lengths[state] + (end - since)
     } else {
       stay.unknown = stay.unknown + (end - since)
+    }
+    let states = stay.lengths.count
+    let share = isDown ? states : isPaused ? states + 1 : state ?? states + 2
+    if stay.spells.last?.share == share {
+      stay.spells[stay.spells.count - 1].to = end
+    } else {
+      stay.spells.append(StateHistory.Spell(share: share, from: since, to: end))
     }
     since = end
   }

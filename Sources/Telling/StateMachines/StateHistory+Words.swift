@@ -51,3 +51,8 @@ extension StateHistory {
     return crashesAreInferred ? "silent" : "crashed"
   }
 }
+
+extension StateFall {
+  /// "crashes", "stops", or "falls silent" where no log says more.
+  package var verb: String { kind == .stop ? "stops" : isInferred ? "falls silent" : "crashes" }
+}

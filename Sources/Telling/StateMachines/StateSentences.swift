@@ -106,9 +106,8 @@ struct ComingsAndGoings: StateSentence {
       "\(start.cause ?? "begins") \(wordsAreNouns ? "as " : "")\(start.to)\(Self.times(start.times))"
     }
     let ended = falls.map { fall in
-      let verb = fall.kind == .stop ? "stops" : fall.isInferred ? "falls silent" : "crashes"
       let place = fall.state.map { "\(wordsAreNouns ? "as" : "while") \($0)" } ?? "in a state not known"
-      return "\(verb) \(place)\(Self.times(fall.times))"
+      return "\(fall.verb) \(place)\(Self.times(fall.times))"
     }
     return "Into and out of the machine: \((began + ended).joined(separator: ", "))."
   }
