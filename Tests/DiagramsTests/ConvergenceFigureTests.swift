@@ -1,9 +1,9 @@
-import Diagrams
 import Facts
 import Scenarios
 import Scenes
 import Testing
 
+@testable import Diagrams
 @testable import Timelines
 
 struct ConvergenceFigureTests {
@@ -15,23 +15,66 @@ struct ConvergenceFigureTests {
     scene.items.compactMap { item in if case .text(let text) = item.shape { text.string } else { nil } }
   }
 
-  @Test func `stripes differ under the cut and are the same after it`() throws {
-    let timeline = try ScenarioCatalog.scenario(named: "gossip-partition-heal").run()
-    let scene = try scene(timeline)
+  private func heal(_ settings: String...) throws -> Timeline {
+    try ScenarioCatalog.scenario(named: "gossip-partition-heal").run(
+      overrides: settings.map { try Override(parsing: $0) })
+  }
+
+  private func marks(_ scene: Scene, _ style: String) -> Set<String?> {
+    Set(scene.items.filter { $0.tag.kind == .mark && $0.tag.style == style }.map(\.tag.node))
+  }
+
+  @Test func `values, siblings, deletions and lost writes stand in the rows`() throws {
+    let scene = try scene(heal())
     try expectSnapshot(scene.dump(), named: "convergence.scene.txt")
-    // At the end every stripe bears the same number.
-    let facts = try #require(RunFacts(of: timeline, in: library).replication)
-    let last = Set(facts.states.map { $0.last?.state })
-    #expect(last.count == 1)
-    // A stripe begins wherever a replica's state changes, and nowhere else.
-    let fills = scene.items.count { item in
-      if case .fill = item.shape {
-        item.tag.kind == .strip && item.tag.style?.hasPrefix("state") == true
-      } else {
-        false
+    #expect(Set(texts(scene)).isSuperset(of: ["x", "cart", "visits", "2 | 3", "{tea}", "1′"]))
+    #expect(marks(scene, "deletion") == ["C"] && marks(scene, "lostWrite") == [])
+    #expect(try marks(self.scene(heal("conflicts=lastWriterWins")), "lostWrite") == ["A"])
+  }
+
+  /// What every replica has learned last of a key by an instant, from the events alone.
+  private func held(_ key: String, at time: Instant, in timeline: Timeline) -> [(version: Int, value: String)?] {
+    timeline.nodeIDs.map { node in
+      timeline.events.lastIndex {
+        $0.kind == .learn && $0.node == node && $0.time <= time && timeline.text($0.label) == key
+      }.map { (timeline.events[$0].number, timeline.value(ofEvent: $0).map(timeline.text) ?? "") }
+    }
+  }
+
+  @Test(arguments: ["store-swarm", "crdt-swarm"], 0..<10 as Range<UInt64>)
+  func `rows hold what was learned, and read the same only where that is the same`(name: String, seed: UInt64) throws {
+    let timeline = try ScenarioCatalog.scenario(named: name).run(seed: seed)
+    for history in KeyHistory.all(in: RunFacts(of: timeline, in: library)) {
+      let row = ContentRow(history, timeline)
+      for time in Set(history.changes.values.joined().map(\.at)) where time < timeline.header.end {
+        let truth = held(row.title, at: time, in: timeline)
+        let shown = timeline.nodes.indices.map { row.value(row.changes[$0]?.last { $0.at <= time }?.contents ?? 0) }
+        let versions = Set(truth.map { $0?.version })
+        #expect(Set(shown.map(\.words)).count == versions.count, "\(row.title) at \(time)")
+        #expect(row.apart.contains { $0.from <= time && time < $0.to } == (versions.count > 1))
+        for (value, truth) in zip(shown, truth) {
+          #expect(value.words.replacing(" | ", with: " or ").hasPrefix(truth?.value ?? ""))
+          #expect(value.hasSiblings == truth?.value.contains(" or ") ?? false)
+        }
       }
     }
-    #expect(fills == facts.states.reduce(0) { $0 + $1.count })
+    let scene = try scene(timeline)
+    #expect(scene.lint(embedWidth: scene.width).failures.map(\.check.id) == [])
+  }
+
+  @Test(arguments: 0..<6 as Range<UInt64>)
+  func `more than sixty replicas are counted`(seed: UInt64) throws {
+    var random = SplitMix(state: seed)
+    let timeline = Self.store(&random, (0..<61 + random.below(9)).map { "n\($0)" }, steps: 300)
+    let store = try #require(RunFacts(of: timeline, in: library).replication)
+    #expect(!store.camps.isEmpty)
+    for camps in store.camps {
+      let sizes = Dictionary(grouping: store.states) { $0.last { $0.at <= camps.at }?.state }.values.map(\.count)
+      #expect(camps.count == sizes.count && camps.dissenters == store.states.count - (sizes.max() ?? 0))
+    }
+    let scene = try scene(timeline)
+    expectInside(scene)
+    #expect(texts(scene).contains("unlike most") && !scene.items.contains { $0.tag.kind == .laneName })
   }
 
   @Test(arguments: 0..<60 as Range<UInt64>)
@@ -49,7 +92,7 @@ struct ConvergenceFigureTests {
     let timeline = Self.store(&random, (0..<30).map { "n\($0)" }, steps: 2_000)
     let scene = try scene(timeline)
     expectInside(scene)
-    #expect(texts(scene).contains { $0.contains("without words") })
+    #expect(texts(scene).contains { $0.contains("held too briefly for words") })
   }
 
   @Test func `a run of something else is refused with the reason`() throws {

@@ -3,8 +3,8 @@ import Scenes
 import Telling
 import Timelines
 
-/// What the replicas of a store hold over time: a stripe for each, in which equal contents look the same and bear the same
-/// number, the walls of cuts between them, and below it in how many keys they differ.
+/// What the replicas of a store hold over time: a row for each key and replica with its value, and the walls of cuts
+/// between the replicas. Of more replicas than have room for a row each, how many hold what.
 enum ConvergenceFigure {
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
@@ -19,7 +19,6 @@ enum ConvergenceFigure {
         reason: "the run is not of replicas that tell what they hold (Sources/Protocols/Store/README.md)")
     }
     let story = try DrawnRun(timeline, facts, caption: Caption(of: seen), options: options)
-    guard story.nodes.count <= 60 else { throw .tooManyLanes(story.nodes.count, limit: 60) }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     return ConvergenceLayout(story, replication, options, canvas).scene(canvas)
   }
@@ -30,28 +29,29 @@ struct ConvergenceLayout {
   let story: DrawnRun
   let facts: Replication
   let options: FigureOptions
-  let frame: RightFrame
+  private let frame: RightFrame
+  private let page: Page
+  /// Nil where replicas are only counted.
+  private let rows: ContentRows?
 
-  static let stripe = 24.0
-  private static let chartHeight = 52.0
+  /// More replicas than these are counted.
+  static let mostReplicas = 60
 
   init(_ story: DrawnRun, _ facts: Replication, _ options: FigureOptions, _ canvas: Canvas) {
     self.story = story
     self.facts = facts
     self.options = options
-    let order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    let gap = order.count <= 8 ? 48 : max(28, 48 - 2.5 * Double(order.count - 8))
+    page = Page(options)
+    let isCounted = story.nodes.count > Self.mostReplicas
+    let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+    rows = isCounted ? nil : ContentRows(story, facts, order: order, page: page, canvas)
     frame = RightFrame(
-      story, order: order, from: story.from, to: story.to, start: RightFrame.plotStart(story, canvas),
-      width: options.width, gap: gap)
+      story, order: order, from: story.from, to: story.to, start: max(rows?.start ?? 0, CountChart.start),
+      width: options.width, gap: (rows?.height ?? 0) + (order.count <= 9 ? 18 : 12))
   }
-
-  /// Writes are labelled where stripes stand far enough apart.
-  private var hasLabels: Bool { frame.gap >= 44 }
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let page = Page(width: options.width)
     let words = ConvergenceTelling(facts, story.caption)
     let headline = options.headline ?? words.headline
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas)
@@ -65,25 +65,8 @@ struct ConvergenceLayout {
     y += Metrics.stripHeight
     let cuts = CutRow(story: story, order: frame.order, time: frame.time)
     y = cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
-    // The words of writes stand between a stripe and the wall above it.
-    let room = (before: Self.stripe / 2 + (hasLabels ? 22 : 8), behind: Self.stripe / 2 + 1)
-    let axes = frame.axes(firstLane: y + 24 + Self.stripe / 2, bars: frame.order.map { _ in room })
-    let lanesEnd = (axes.positions.last ?? y) + Self.stripe / 2 + 14
-    let chartEnd = lanesEnd + 8 + Self.chartHeight
-    shadeDivergences(from: y, to: chartEnd, on: &canvas)
-    let style = Panel.Style(
-      paper: canvas.theme.paper, ribbon: Self.stripe / 2, isOverview: true, labels: .none, labelsWithTerm: false)
-    let area = Rect(minX: frame.time.start, minY: y, maxX: frame.time.end, maxY: lanesEnd)
-    let panel = Panel(story, axes: axes, style: style, arrows: [], area: area, canvas: canvas)
-    panel.drawWalls(on: &canvas)
-    frame.drawNames(axes, on: &canvas)
-    var stripes = StateStripes(story: story, facts: facts, axes: axes, hasLabels: hasLabels)
-    stripes.draw(on: &canvas)
-    DifferenceChart(story: story, facts: facts, time: frame.time).draw(
-      from: lanesEnd + 8, height: Self.chartHeight, on: &canvas)
-    panel.drawAxis(at: chartEnd + 4, on: &canvas)
-    y = page.drawNotes(callouts.map(\.text), from: chartEnd + 44, on: &canvas)
-    y = page.drawLegend(ConvergenceLegend.entries(stripes, canvas.theme), from: y + 8, on: &canvas)
+    y = rows.map { draw($0, from: y, on: &canvas) } ?? drawCounts(from: y, on: &canvas)
+    y = page.drawNotes(callouts.map(\.text), from: y + 14, on: &canvas) + 6
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline
@@ -93,13 +76,47 @@ struct ConvergenceLayout {
     return scene
   }
 
-  private func shadeDivergences(from top: Double, to bottom: Double, on canvas: inout Canvas) {
-    for divergence in facts.divergences where divergence.stretch.from < story.to && divergence.stretch.to > story.from {
-      let start = frame.time.position(max(divergence.stretch.from, story.from))
-      let end = max(frame.time.position(min(divergence.stretch.to, story.to)), start + 1)
-      canvas.fill(
-        .rect(Rect(minX: start, minY: top, maxX: end, maxY: bottom)), canvas.theme.panel,
-        Tag(.panel, style: "diverged"), in: .ground)
-    }
+  /// Rows, walls, axis and legend; returns the y below.
+  private func draw(_ rows: ContentRows, from top: Double, on canvas: inout Canvas) -> Double {
+    let half = rows.height / 2
+    let axes = frame.axes(firstLane: top + 16 + half, bars: frame.order.map { _ in (half + 2, half + 2) })
+    var y = (axes.positions.last ?? top) + half + 10
+    let style = Panel.Style(
+      paper: canvas.theme.paper, ribbon: half, isOverview: true, labels: .none, labelsWithTerm: false)
+    let area = Rect(minX: frame.time.start, minY: top, maxX: frame.time.end, maxY: y)
+    let panel = Panel(story, axes: axes, style: style, arrows: [], area: area, canvas: canvas)
+    panel.drawWalls(on: &canvas)
+    let drawn = rows.draw(axes, on: &canvas)
+    // Where every key has its rows, they show how many differ.
+    if rows.keysLeftOut > 0 { y = differingKeys.draw(from: y, on: &canvas) + 4 }
+    panel.drawAxis(at: y, on: &canvas)
+    y = page.drawLegend(ConvergenceLegend.entries(drawn, rows, canvas.theme), from: y + 30, on: &canvas)
+    return page.drawKey(rows.names.key + drawn.key, from: y, on: &canvas)
+  }
+
+  private var differingKeys: CountChart {
+    CountChart(title: ["keys that", "differ"], steps: facts.differing.map { ($0.at, $0.count) }, frame: frame)
+  }
+
+  /// How many replicas hold what, and the axis; returns the y below.
+  private func drawCounts(from top: Double, on canvas: inout Canvas) -> Double {
+    let camps = facts.camps
+    let charts = [
+      CountChart(title: ["replicas", "unlike most"], steps: camps.map { ($0.at, $0.dissenters) }, frame: frame),
+      CountChart(
+        title: ["different", "contents"], steps: [(.zero, 1)] + camps.map { ($0.at, $0.count) }, frame: frame),
+      differingKeys,
+    ]
+    var y = top
+    for chart in charts { y = chart.draw(from: y + 12, on: &canvas) }
+    let step = TickStep.fitting(scale: frame.time.scale, spacing: 70, upTo: story.to)
+    // A number at the very end would leave the page.
+    let last = story.to - Elapsed(microseconds: Int64(12 / frame.time.scale))
+    canvas.drawTimeAxis(
+      step.counted(story.timeline.header.isOrder), story.from...max(last, story.from), from: frame.time.start,
+      to: frame.time.end,
+      y: y + 4, at: frame.time.position)
+    let words = "All replicas are counted; --nodes draws what up to \(Self.mostReplicas) hold."
+    return page.drawLegend([.note(words)], from: y + 34, on: &canvas)
   }
 }

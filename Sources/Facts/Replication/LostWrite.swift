@@ -4,6 +4,8 @@ public import Timelines
 public struct LostWrite: Hashable, Sendable {
   /// "x=2", "the deletion of x".
   public var text: String
+  /// The key that it wrote.
+  public var key: String
   /// The replica that took it and told the client so.
   public var node: NodeID
   /// When that replica took it.
@@ -25,6 +27,13 @@ public struct LostWrite: Hashable, Sendable {
   }
 }
 
+extension RunFacts {
+  /// Those given up in what is seen. That nobody holds a write in the end is known only of a run that is seen to its end.
+  package var lostWrites: [LostWrite] {
+    end < header.end ? [] : LostWrite.all(in: timeline).filter { $0.givenUp >= begin }
+  }
+}
+
 extension LostWrite: Fact {
   /// The write, who gave it up and when, and the value that won.
   public var claim: Claim {
@@ -42,6 +51,7 @@ extension LostWrite: Fact {
 private struct WriteReplay {
   private struct Write {
     var text: String
+    var key: String
     var node: NodeID
     var at: Instant
     var isAcknowledged = false
@@ -103,7 +113,8 @@ private struct WriteReplay {
         return nil
       }
       return LostWrite(
-        text: write.text, node: write.node, at: write.at, loser: loss.node, givenUp: loss.at, winner: loss.winner)
+        text: write.text, key: write.key, node: write.node, at: write.at, loser: loss.node, givenUp: loss.at,
+        winner: loss.winner)
     }
   }
 
@@ -125,7 +136,7 @@ private struct WriteReplay {
     let node = Int(event.node.index)
     for old in replicas[node][key]?.live ?? [] { writes[old].isSuperseded = true }
     let text = value == "deleted" ? "the deletion of \(key)" : "\(key)=\(value)"
-    writes.append(Write(text: text, node: event.node, at: event.time))
+    writes.append(Write(text: text, key: key, node: event.node, at: event.time))
     replicas[node][key, default: Holding()].known.insert(writes.count - 1)
     replicas[node][key]?.live = [writes.count - 1]
     values.append(value)

@@ -8,7 +8,7 @@ extension Story {
   func reconciliation() -> (any Headline)? {
     guard let store = facts.replication, let last = store.divergences.last else { return nil }
     let reunion = facts.reunions().last { $0.sides.count > 1 && !$0.cut.stretch.isOpen }
-    let losses = lostWrites
+    let losses = facts.lostWrites
     if !losses.isEmpty { return WritesLost(losses: losses, reunion: reunion) }
     if last.stretch.isOpen {
       let keys = Count("keys that differ", store.differing.last?.count ?? last.mostKeys)
@@ -32,11 +32,6 @@ extension Story {
     return milestone() ?? AgreeWithin(divergences: store.divergences)
   }
 
-  /// Acknowledged writes that are gone for good; only a run that is seen to its end can tell.
-  private var lostWrites: [LostWrite] {
-    facts.end < facts.header.end ? [] : LostWrite.all(in: facts.timeline).filter { $0.givenUp >= facts.begin }
-  }
-
   /// The story of a replicated store: writes on both sides of a cut, what was found in conflict, when all agreed.
   func replicationRemarks() -> [Draft] {
     guard let store = facts.replication else { return [] }
@@ -46,7 +41,7 @@ extension Story {
     let told = reunions.prefix(3).flatMap { reunion in
       contestRemarks(reunion) + reunionRemarks(reunion, store).filter { agreed.insert($0.at).inserted }
     }
-    let losses = lostWrites.prefix(2).map { loss in
+    let losses = facts.lostWrites.prefix(2).map { loss in
       Draft(GivesUpWrite(loss: loss), at: loss.givenUp, node: loss.loser, Weight.lostWrite)
     }
     return told + losses + conflictRemarks(store) + decisionRemarks(store) + agreementRemarks(store, reunions)

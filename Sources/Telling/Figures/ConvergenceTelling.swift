@@ -1,6 +1,6 @@
 package import Facts
 
-/// The words over a convergence figure: those of the run, with how to read the picture.
+/// The words over a convergence figure: those of the run.
 package struct ConvergenceTelling {
   package let headline: String
   package let subtitle: String
@@ -10,7 +10,7 @@ package struct ConvergenceTelling {
   package init(_ store: Replication, _ caption: Caption) {
     let lesson = store.divergences.isEmpty ? NeverApart(divergences: Count("divergences", 0)) : nil
     headline = lesson?.told ?? caption.headline
-    subtitle = caption.subtitle + " Equal numbers are equal contents."
+    subtitle = caption.subtitle
     self.lesson = lesson
   }
 

@@ -1,0 +1,130 @@
+import Facts
+import Scenes
+import Timelines
+
+/// For each replica a row for each key: the value that it holds, whether all others do, and the writes that it took.
+///
+/// Tint and hatch tell how a value stands to the others, never which it is: only equal words are equal contents.
+struct ContentRows {
+  let story: DrawnRun
+  let rows: [ContentRow]
+  /// Keys without a row of their own.
+  let keysLeftOut: Int
+  /// Of the replicas from top to bottom, and of the rows.
+  let names: (replicas: ShownNames, keys: ShownNames, key: [KeyEntry])
+  private let page: Page
+  private let rowHeight: Double
+  private let nameSize: Double
+
+  /// What a picture has, for its legend.
+  struct Drawn {
+    var looks: Set<ContentLook> = []
+    var causes: Set<KeyHistory.Cause> = []
+    var hasOutages = false
+    var hasPauses = false
+    var hasPrimes = false
+    var hasNumbers = false
+    /// Values that have a number for their words.
+    var numbered: [KeyEntry] = []
+    /// Stretches too short even for that.
+    var unlabelled = 0
+
+    /// A key of more values nobody reads, and long ones would be cut to look alike.
+    var key: [KeyEntry] { numbered.count <= 16 && numbered.allSatisfy { $0.words.count <= 48 } ? numbered : [] }
+  }
+
+  private static let rowGap = 2.5
+
+  init(_ story: DrawnRun, _ facts: Replication, order: [NodeID], page: Page, _ canvas: Canvas) {
+    self.story = story
+    self.page = page
+    (rows, keysLeftOut) = ContentRow.rows(story, facts, replicas: order.count)
+    rowHeight = rows.count * order.count <= 24 ? 20 : 16
+    nameSize = order.count <= 12 ? Metrics.laneNameSize : 12
+    let width = page.right - page.left
+    let replicas = ShownNames(order.map(story.timeline.name), size: nameSize, width: width * 0.2, sign: "no. ", canvas)
+    let keys = ShownNames(
+      rows.map(\.title), size: Metrics.labelSize, weight: .regular, width: width * 0.15, sign: "key ", canvas)
+    names = (replicas, keys, replicas.key + keys.key)
+  }
+
+  /// Where the plot may begin, right of the names.
+  var start: Double { (page.left + max(names.replicas.width, 20) + 12 + names.keys.width + 9).rounded(.up) }
+
+  /// Of the rows of one replica.
+  var height: Double { Double(rows.count) * (rowHeight + Self.rowGap) - Self.rowGap }
+
+  func draw(_ axes: Axes, on canvas: inout Canvas) -> Drawn {
+    var drawn = Drawn()
+    for (lane, node) in axes.lanes.enumerated() {
+      let middle = axes.across(node)
+      drawName(names.replicas.labels[lane], of: node, at: middle, on: &canvas)
+      let absences = drawOutages(node, axes, &drawn, on: &canvas)
+      for (index, row) in rows.enumerated() {
+        let top = middle - height / 2 + Double(index) * (rowHeight + Self.rowGap)
+        canvas.text(
+          names.keys.labels[index], size: Metrics.labelSize, color: canvas.theme.muted,
+          at: Point(axes.time.start - 9, top + rowHeight / 2 + 4), anchor: .end, Tag(.label, style: "key"))
+        let stripe = ContentStripe(
+          story: story, row: row, title: names.keys.labels[index], node: node, time: axes.time,
+          across: top...(top + rowHeight), absences: absences)
+        stripe.draw(&drawn, on: &canvas)
+      }
+    }
+    return drawn
+  }
+
+  private func drawName(_ label: String, of node: NodeID, at middle: Double, on canvas: inout Canvas) {
+    let name = story.timeline.name(node)
+    let place = Point(page.left, middle + nameSize * 0.36 - (story.isLiar(node) ? 5 : 0))
+    canvas.text(
+      label, size: nameSize, weight: .semibold, color: canvas.theme.ink, at: place, Tag(.laneName, node: name))
+    guard story.isLiar(node) else { return }
+    canvas.text(
+      "liar", size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: place + Point(0, 12),
+      Tag(.roleWord, node: name, style: "liar"))
+  }
+
+  // MARK: Outages
+
+  /// Blanks the rows of a node while it is down or paused; returns where, with the room that the signs of that take.
+  private func drawOutages(
+    _ node: NodeID, _ axes: Axes, _ drawn: inout Drawn, on canvas: inout Canvas
+  ) -> [ClosedRange<Double>] {
+    let theme = canvas.theme
+    let name = story.timeline.name(node)
+    var places: [ClosedRange<Double>] = []
+    for outage in story.facts.outages where outage.node == node {
+      let (from, to) = (max(outage.stretch.from, story.from), min(outage.stretch.to, story.to))
+      guard from < to else { continue }
+      if outage.isDown { drawn.hasOutages = true } else { drawn.hasPauses = true }
+      let (start, end, y) = (axes.time.position(from), axes.time.position(to), axes.across(node))
+      let area = Rect(minX: start, minY: y - height / 2 - 1, maxX: max(end + 0.5, start + 1), maxY: y + height / 2 + 1)
+      canvas.fill(.rect(area), theme.paper, Tag(.knockout, node: name), in: .ghost)
+      canvas.stroke(
+        .line(Point(start, y), Point(end, y)), theme.rule, width: 1.4,
+        dash: outage.isDown ? [1.5, 4] : [7, 4],
+        roundCaps: outage.isDown, Tag(.lane, node: name, style: "down"), in: .message)
+      // What was so already has no beginning here.
+      if outage.stretch.from > story.from { drawSign(of: outage, at: Point(start, y), on: &canvas) }
+      places.append((start - 7)...max(end, start + 7))
+    }
+    return places
+  }
+
+  /// A cross where a node goes down, two bars where it is paused.
+  private func drawSign(of outage: Outage, at place: Point, on canvas: inout Canvas) {
+    let (color, arms) =
+      outage.isDown
+      ? (canvas.theme.fail, [(-5.0, -5.0, 5.0, 5.0), (-5, 5, 5, -5)])
+      : (canvas.theme.ink, [(-2.5, -5.5, -2.5, 5.5), (2.5, -5.5, 2.5, 5.5)])
+    let lines = arms.map {
+      Path.line(Point(place.x + $0.0, place.y + $0.1), Point(place.x + $0.2, place.y + $0.3))
+    }
+    canvas.fill(.circle(place, radius: 8), canvas.theme.paper, Tag(.halo), in: .message)
+    canvas.stroke(
+      Path(lines.flatMap(\.elements)), color, width: 2.2,
+      Tag(outage.isDown ? .crash : .pause, node: story.timeline.name(outage.node), style: outage.kind.rawValue),
+      in: .mark)
+  }
+}

@@ -1,0 +1,50 @@
+import Facts
+import Scenes
+import Timelines
+
+/// A count over time, as bars.
+struct CountChart {
+  /// Lines before the chart.
+  let title: [String]
+  /// The count from each instant on, in order; 0 before the first.
+  let steps: [(at: Instant, count: Int)]
+  let frame: RightFrame
+
+  /// Where the plot begins at least, for a title to have room.
+  static let start = 88.0
+  private static let height = 56.0
+
+  /// Returns the y of its base.
+  func draw(from top: Double, on canvas: inout Canvas) -> Double {
+    let (theme, story, time) = (canvas.theme, frame.story, frame.time)
+    let bars = zip(steps, steps.dropFirst().map(\.at) + [story.to]).map { step, end in
+      (from: max(step.at, story.from), to: min(end, story.to), count: step.count)
+    }.filter { $0.from < $0.to }
+    let most = bars.map(\.count).max() ?? 0
+    let baseline = top + Self.height
+    let lines = title + [most == 0 ? "none" : "up to \(most.formattedWithSeparators)"]
+    for (line, words) in lines.reversed().enumerated() {
+      canvas.text(
+        words, size: Metrics.smallSize, color: theme.muted, at: Point(time.start - 8, baseline - 4 - 14 * Double(line)),
+        anchor: .end, Tag(.tick))
+    }
+    canvas.stroke(
+      .line(Point(time.start, baseline), Point(time.end, baseline)), theme.hair, width: 1, Tag(.grid), in: .ground)
+    for (index, step) in bars.enumerated() where step.count > 0 {
+      let start = time.position(step.from)
+      let bar = Rect(
+        minX: start, minY: baseline - max((Self.height - 16) * Double(step.count) / Double(most), 1),
+        maxX: max(time.position(step.to), start + 0.5) + 0.3, maxY: baseline)
+      canvas.fill(
+        .rect(bar), theme.append, Tag(.bar, style: "differing"), in: .band, hint: "\(step.count) from \(step.from)")
+      let words = step.count.formattedWithSeparators
+      guard bar.width >= 16, bar.width >= canvas.width(words, size: Metrics.smallSize) + 3,
+        index == 0 || bars[index - 1].count != step.count
+      else { continue }
+      canvas.text(
+        words, size: Metrics.smallSize, color: theme.ink, at: Point(bar.center.x, bar.minY - 3), anchor: .middle,
+        tabular: true, Tag(.barText))
+    }
+    return baseline
+  }
+}

@@ -1,0 +1,111 @@
+package import Timelines
+
+/// What every replica held under one key, over time.
+package struct KeyHistory: Hashable, Sendable {
+  /// One thing that was held under the key, wherever and whenever.
+  package struct Contents: Hashable, Sendable {
+    /// What a reader is told: one value, or those that were written without knowledge of each other. None where the run
+    /// does not say.
+    package var values: [LabelID] = []
+    /// From when the first replica came to hold it until the last gave it up.
+    package var held: Stretch
+  }
+
+  /// From an instant on a replica holds something else.
+  package struct Change: Hashable, Sendable {
+    package var at: Instant
+    /// A place in ``KeyHistory/contents``.
+    package var contents: Int
+    package var cause: Cause
+
+    package init(at: Instant, contents: Int, cause: Cause = .heard) {
+      (self.at, self.contents, self.cause) = (at, contents, cause)
+    }
+  }
+
+  package enum Cause: Hashable, Sendable {
+    /// From another replica.
+    case heard
+    case write
+    case deletion
+    /// A write or deletion that is a ``LostWrite`` in the end.
+    case lostWrite
+  }
+
+  package let key: LabelID
+  /// In the order in which they first appeared; the first is what all hold at the start.
+  package private(set) var contents: [Contents]
+  /// By node, in order.
+  package private(set) var changes: [Int: [Change]] = [:]
+  /// When not all replicas held the same under the key, in order.
+  package private(set) var apart: [Stretch] = []
+
+  /// Places in `contents` by version, and by place how many replicas hold it now.
+  private var places: [Int: Int] = [:]
+  private var holders: [Int]
+
+  /// Of every key that was learned by the end of what is seen, in that order. O(events).
+  package static func all(in facts: RunFacts) -> [KeyHistory] {
+    let timeline = facts.timeline
+    var histories: [KeyHistory] = []
+    var places: [LabelID: Int] = [:]
+    let lost = Dictionary(grouping: facts.lostWrites, by: \.at)
+    for (index, event) in timeline.events.enumerated() where event.kind == .learn && event.time <= facts.end {
+      let place = places[event.label] ?? histories.count
+      if place == histories.count {
+        places[event.label] = place
+        histories.append(KeyHistory(event.label, nodes: timeline.nodes.count, until: facts.end))
+      }
+      var cause = cause(ofLearning: index, in: timeline)
+      let isLost = lost[event.time]?.contains { $0.node == event.node && $0.key == timeline.text(event.label) }
+      if cause != .heard, isLost == true { cause = .lostWrite }
+      histories[place].learn(event, index, cause, in: timeline, until: facts.end)
+    }
+    return histories
+  }
+
+  private init(_ key: LabelID, nodes: Int, until end: Instant) {
+    self.key = key
+    contents = [Contents(held: Stretch(from: .zero, to: end))]
+    holders = [nodes]
+  }
+
+  /// A client's request stands right before what its replica learns by it.
+  private static func cause(ofLearning index: Int, in timeline: Timeline) -> Cause {
+    guard index > 0 else { return .heard }
+    let (before, event) = (timeline.events[index - 1], timeline.events[index])
+    guard before.kind == .request, before.node == event.node, before.time == event.time else { return .heard }
+    let function = timeline.function(ofEvent: index - 1).map(timeline.text)
+    return function == "delete" || function == "remove" ? .deletion : .write
+  }
+
+  private mutating func learn(_ event: Event, _ index: Int, _ cause: Cause, in timeline: Timeline, until end: Instant) {
+    let (node, time) = (Int(event.node.index), event.time)
+    let place = places[event.number] ?? contents.count
+    if place == contents.count {
+      places[event.number] = place
+      let values = [timeline.value(ofEvent: index)].compactMap { $0 }
+      contents.append(Contents(values: values, held: Stretch(from: time, to: end)))
+      holders.append(0)
+    }
+    // The replica that brings concurrent writes together says so in the next line.
+    if index + 1 < timeline.events.count, timeline.events[index + 1].node == event.node,
+      let kept = timeline.concurrentWrites(ofEvent: index + 1)?.kept, kept.count > 1
+    {
+      contents[place].values = kept
+    }
+    let old = changes[node]?.last?.contents ?? 0
+    guard old != place else { return }
+    changes[node, default: []].append(Change(at: time, contents: place, cause: cause))
+    holders[old] -= 1
+    holders[place] += 1
+    if holders[old] == 0 { contents[old].held.to = time }
+    contents[place].held.to = end
+    let isApart = apart.last?.isOpen == true
+    if holders[place] < timeline.nodes.count {
+      if !isApart { apart.append(Stretch(from: time, to: end, isOpen: true)) }
+    } else if isApart {
+      apart[apart.count - 1] = Stretch(from: apart[apart.count - 1].from, to: time)
+    }
+  }
+}
