@@ -70,7 +70,7 @@ struct FigureTruthTests {
         "is followed", "follows", "is committed up to", "decides with a quorum", "quorums overlap", "is asked for",
       ],
       "multi-paxos": ["is followed", "decides with a quorum", "is asked for"], "paxos": ["decides with a quorum"],
-      "store": ["is compared", "is asked for"],
+      "store": ["is compared", "costs", "is asked for"],
     ]
     for kind in expected[name] ?? [] { #expect(judged[kind, default: 0] > 10, "\(kind)") }
     for (argument, count) in missed.sorted(by: { $0.key < $1.key }) {

@@ -45,6 +45,46 @@ extension NaiveChecks {
         && Set(claim["keys"].texts)
           == Set(arrived.flatMap { $0.fields["items"].list.compactMap { $0.list.first?.text } })
     },
+    "costs": { run, claim in
+      let messages = run.messages.values.filter { $0.fields["exchange"].number == claim["number"].number }
+      func bytes(_ messages: [NaiveRun.Message]) -> Int { messages.reduce(0) { $0 + ($1.fields["bytes"].number ?? 0) } }
+      func holds(_ name: String, _ field: String) -> Bool {
+        let own = messages.filter { $0.fields[field] != .null }
+        return claim[name + "_bytes"].number == bytes(own)
+          && claim[name].number == own.reduce(0) { $0 + ($1.fields[field].number ?? $1.fields[field].list.count) }
+      }
+      guard let first = messages.min(by: { $0.id < $1.id }) else { return false }
+      let all = everything(before: first, in: run)
+      return holds("hashes", "hashes") && holds("digests", "digests") && holds("records", "items")
+        && claim["bytes"].number == bytes(messages) && claim["all_records"].number == all?.count
+        && claim["all_records_bytes"].number == all?.reduce(0, +)
+        && claim["estimate"].flag == (all != nil && run.header["settings"]["preload"].text != "0")
+    },
+    "spreads over": { run, claim in
+      let settings = run.header["settings"]
+      let shape = settings["edges"].text == "" ? settings["topology"].text : "edges"
+      let columns = (1...).first { $0 * $0 >= run.nodes.count } ?? 1
+      let given = (settings["edges"].text ?? "").split(separator: ",").map {
+        Set($0.split(separator: "--").map(String.init))
+      }
+      let places = run.nodes.indices
+      let links = places.flatMap { one in places[(one + 1)...].map { (one, $0) } }.filter { one, other in
+        switch shape {
+        case "grid": abs(one / columns - other / columns) + abs(one % columns - other % columns) == 1
+        case "ring": other - one == 1 || other - one == places.count - 1
+        default: given.contains([run.nodes[one], run.nodes[other]])
+        }
+      }
+      let source = run.events("learn").first?.node ?? ""
+      var (near, steps) = (Set(places.filter { run.nodes[$0] == source }), 0)
+      while near.count < places.count, steps <= places.count {
+        near.formUnion(links.filter { near.contains($0.0) || near.contains($0.1) }.flatMap { [$0.0, $0.1] })
+        steps += 1
+      }
+      return claim["shape"].text == shape && claim["columns"].number == (shape == "grid" ? columns : nil)
+        && claim["sources"].texts == [source] && claim["links"].number == (links.isEmpty ? nil : links.count)
+        && claim["farthest"].number == (near.count == places.count ? steps : nil)
+    },
     "falsifies an exchange": { run, claim in
       run.messages.values.count {
         $0.fields["exchange"].number == claim["number"].number && $0.source == claim["node"].text
@@ -96,6 +136,21 @@ extension NaiveChecks {
         && claim["longest_latency_us"].number == range("latency").last
     },
   ]
+
+  /// The size of each record that those hold who may send in the exchange which `first` begins.
+  private static func everything(before first: NaiveRun.Message, in run: NaiveRun) -> [Int]? {
+    func size(_ line: NaiveRun.Event) -> Int { (line.number("bytes") ?? 0) + 2 + (line.text("item") ?? "").utf8.count }
+    guard let smallest = run.events("learn").map(size).min() else { return nil }
+    let settings = run.header["settings"]
+    let senders = ["push": [first.source], "pull": [first.target]][settings["flow"].text ?? ""]
+    return (senders ?? [first.source, first.target]).flatMap { node -> [Int] in
+      let learned = Dictionary(grouping: run.events("learn", on: node).filter { $0.time <= first.sent }) {
+        $0.text("item")
+      }
+      let untold = (Int(settings["preload"].text ?? "") ?? 0) - learned.count
+      return learned.values.compactMap { $0.last.map(size) } + Array(repeating: smallest, count: max(0, untold))
+    }
+  }
 
   /// The most comparisons that one replica began between the last heal and the agreement that followed it.
   private static func roundsAfterHeal(in run: NaiveRun) -> Int {

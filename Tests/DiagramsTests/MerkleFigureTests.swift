@@ -93,6 +93,24 @@ struct MerkleFigureTests {
     #expect(throws: DiagramError.self) { try scene(Timeline(nodes: ["A", "B"])) }
   }
 
+  @Test(arguments: 0..<6 as Range<UInt64>)
+  func `everything is what a store sends that compares nothing`(seed: UInt64) throws {
+    func run(_ comparison: String) throws -> RunFacts {
+      let overrides = [Override("preload", "0"), Override("flow", "push"), Override("comparison", comparison)]
+      let timeline = try ScenarioCatalog.scenario(named: "gossip-merkle").run(seed: seed, overrides: overrides)
+      return RunFacts(of: timeline, in: library)
+    }
+    let (trees, full) = try (run("merkle"), run("full"))
+    let bill = Bill(try #require(trees.replication?.exchanges.first), trees)
+    #expect(!bill.isEstimate && bill.everything?.bytes == full.replication?.exchanges.first?.bytes)
+  }
+
+  @Test func `the bill stands under the trees, and says what is an estimate`() throws {
+    let words = try texts(scene(run()))
+    #expect(Set(words).isSuperset(of: ["15 tree hashes", "17 key digests", "4 records", "1,332 B", "about 7,000 B"]))
+    #expect(words.contains("The bill: 1,332 bytes, about 19 % of what sending everything takes."))
+  }
+
   // MARK: Support
 
   private func send(_ type: String, _ detail: String, _ index: Int, _ timeline: inout Timeline) {

@@ -64,10 +64,10 @@ struct MerkleColumns {
 
   private static func labels(_ exchange: Exchange, _ canvas: Canvas) -> [Int: [Label]] {
     var labels: [Int: [Label]] = [:]
-    for key in exchange.keys {
+    let texts = canvas.clipped(apart: exchange.keys, size: Metrics.labelSize, weight: .medium, width: 90)
+    for (key, text) in zip(exchange.keys, texts) {
       let crossed = exchange.crossed.filter { $0.key == key }
       guard let leaf = crossed.first?.leaf else { continue }
-      let text = canvas.clipped(key, size: 11.5, weight: .medium, width: 90)
       let ways = Dictionary(grouping: crossed) { $0.source == exchange.initiator }.map { isDown, records in
         Way(isDown: isDown, isNews: records.contains(where: \.isNews))
       }

@@ -4,7 +4,7 @@ import Telling
 import Timelines
 
 /// How two replicas found what differs between them: the hash trees of both, mirrored so that their leaves face each other,
-/// and between the leaves the keys that crossed.
+/// and between the leaves the keys that crossed. Below stands what that cost.
 ///
 /// Only nodes that were compared are drawn. Below an equal pair nothing was looked at; a triangle counts the leaves there.
 enum MerkleFigure {
@@ -17,21 +17,25 @@ enum MerkleFigure {
     let exchange = try chosen(facts, options)
     let words = MerkleTelling(exchange, facts)
     var canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
-    let page = Page(width: options.width)
+    let page = Page(options)
     var y = page.drawHeader(options.headline ?? words.headline, options.subtitle ?? words.subtitle, on: &canvas)
     let shape = MerkleShape(exchange)
     let columns = MerkleColumns(shape, exchange, from: 92, to: options.width - 108, canvas)
+    let pair = [exchange.initiator, exchange.peer].map(timeline.name)
+    let shown = ShownNames(pair, size: Metrics.laneNameSize, width: 160, canvas)
     if let columns {
       let trees = MerkleTrees(
-        shape: shape, columns: columns, names: [exchange.initiator, exchange.peer].map(timeline.name),
+        shape: shape, columns: columns, names: pair, shown: shown.labels,
         exchange: exchange, width: options.width)
       y = trees.draw(from: y, on: &canvas)
     } else {
       y = MerkleLevels(shape: shape, width: options.width).draw(from: y, on: &canvas)
     }
+    y = page.drawLegend(MerkleLegend.entries(shape, exchange, columns, canvas.theme), from: y - 4, on: &canvas)
+    if columns != nil { y = page.drawKey(shown.key, from: y, on: &canvas) }
+    y = MerkleBill(bill: words.bill, price: words.price, page: page).draw(from: y + 14, on: &canvas)
     let notes = words.notes(isNamed: columns?.hasKeys ?? false)
-    y = MerkleNotes.draw(options.callouts ? notes : [], from: y + 12, page, on: &canvas)
-    y = page.drawLegend(MerkleLegend.entries(shape, exchange, columns, canvas.theme), from: y + 4, on: &canvas)
+    y = MerkleNotes.draw(options.callouts ? notes : [], from: y + 12, page, on: &canvas) + 6
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = options.headline ?? words.headline

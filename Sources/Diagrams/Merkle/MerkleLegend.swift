@@ -9,7 +9,7 @@ enum MerkleLegend {
     guard let columns else {
       return [
         bar("differs", theme.append, 16), bar("compared, equal", theme.rule, 6),
-        Page.LegendEntry(words: "blank: not looked at", swatchWidth: -7) { _, _ in },
+        .note("blank: not looked at"),
       ]
     }
     var entries: [Page.LegendEntry] = []

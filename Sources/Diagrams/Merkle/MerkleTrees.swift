@@ -7,6 +7,8 @@ struct MerkleTrees {
   let columns: MerkleColumns
   /// Of the upper and the lower replica.
   let names: [String]
+  /// The same as they are written.
+  let shown: [String]
   let exchange: Exchange
   let width: Double
 
@@ -27,7 +29,6 @@ struct MerkleTrees {
     drawTree(upper, growing: 1, names[0], on: &canvas)
     drawTree(lower, growing: -1, names[1], on: &canvas)
     let (first, last) = (upper(shape.levels[0][0]), lower(shape.levels[0][0]))
-    let shown = canvas.clipped(apart: names, size: Metrics.laneNameSize, width: 120)
     drawName(names[0], shown[0], exchange.root, at: Point(first.x, first.y - radius - 8), on: &canvas)
     drawName(names[1], shown[1], "", at: Point(last.x, last.y + radius + 17), on: &canvas)
     drawLevels(top, on: &canvas)

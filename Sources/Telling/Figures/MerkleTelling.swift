@@ -8,10 +8,14 @@ package struct MerkleTelling {
   private let lesson: HashesFind
   private let lies: [FalsifiedExchange]
   private let others: Count
+  private let sharedName: SharedName?
+  package let bill: Bill
 
   package init(_ exchange: Exchange, _ facts: RunFacts) {
     words = Wording(facts).abbreviated(to: 16)
     self.exchange = exchange
+    bill = Bill(exchange, facts)
+    sharedName = facts.sharedName
     lesson = HashesFind(exchange: exchange)
     lies = exchange.lies(in: facts.timeline)
     let compared = (facts.replication?.exchanges ?? []).count { $0.comparison == .merkle && $0.hashesCompared > 0 }
@@ -22,7 +26,11 @@ package struct MerkleTelling {
 
   package var subtitle: String {
     words.opened(TreesCompared(exchange: exchange).told(in: words)) + " Only compared pairs are drawn."
+      + (sharedName.map { " " + words.told($0) } ?? "")
   }
+
+  /// What stands over the bill.
+  package var price: Prose { ExchangeCosts(bill: bill).told(in: words) }
 
   private func remarks(isNamed: Bool) -> [any Remark] {
     var remarks: [any Remark] = [HashesCompared(exchange: exchange)]
@@ -42,9 +50,12 @@ package struct MerkleTelling {
     let keys = exchange.keys.map { Wording.tame($0, limit: 16) }
     let more = keys.count > 12 ? " and \(keys.count - 12) more." : "."
     let crossed = keys.isEmpty ? "" : " Keys that crossed: \(keys.prefix(12).joined(separator: ", "))\(more)"
-    return "\(headline). \(subtitle) \(notes(isNamed: true).map(\.plain).joined(separator: " "))\(crossed)"
+    return
+      "\(headline). \(subtitle) \(notes(isNamed: true).map(\.plain).joined(separator: " ")) \(price.plain)\(crossed)"
   }
 
   /// All that is said beside the trees.
-  package var sentences: [any Sentence] { [lesson, TreesCompared(exchange: exchange)] + remarks(isNamed: false) }
+  package var sentences: [any Sentence] {
+    [lesson, TreesCompared(exchange: exchange), ExchangeCosts(bill: bill)] + remarks(isNamed: false)
+  }
 }

@@ -72,6 +72,22 @@ struct RecordsCrossed: Remark {
   }
 }
 
+/// "**The bill: 1,332 bytes**, about 19 % of what sending everything takes."
+struct ExchangeCosts: Remark {
+  let bill: Bill
+
+  func told(in words: Wording) -> Prose {
+    let price = "The bill: \(Wording.count(bill.bytes, "byte", digits: true))"
+    // Sizes that no run has would overflow in a ratio.
+    guard let all = bill.everything?.bytes, max(all, bill.bytes) < 1 << 48 else { return say("", price, ".") }
+    if all == 0 { return say("", price, ", where there is no record to send yet.") }
+    let ratio =
+      bill.bytes > all
+      ? "\(Wording.decimal(bill.bytes, by: all)) times" : "\(Wording.percent(bill.bytes, of: all)) of"
+    return say("", price, ", \(bill.isEstimate ? "about " : "")\(ratio) what sending everything takes.")
+  }
+}
+
 /// "**B lies:** one of these messages is forged."
 struct ExchangeFalsified: Remark {
   let lie: FalsifiedExchange

@@ -1,0 +1,80 @@
+import Timelines
+
+/// What one exchange sent, by what it was for, and what sending every record instead would have taken.
+package struct Bill: Hashable, Sendable {
+  /// So many things in so many bytes, lost messages included.
+  package struct Item: Hashable, Sendable {
+    package var count = 0
+    package var bytes = 0
+
+    fileprivate mutating func add(_ count: Int, bytes: Int) {
+      self = Item(count: self.count.adding(count), bytes: self.bytes.adding(bytes))
+    }
+  }
+
+  /// The number of the exchange.
+  package let number: Int
+  package private(set) var hashes = Item()
+  package private(set) var digests = Item()
+  package private(set) var records = Item()
+  /// Messages that carry none of these: they ask for records, or say that nothing differs.
+  package private(set) var others = Item()
+  /// All records of those that may send, when the exchange began; nil where the run does not tell their sizes.
+  package private(set) var everything: Item?
+  /// Whether ``everything`` has records that were there from the start. No event tells of those: each counts as the
+  /// smallest that was written, and every key that was written as one of them.
+  package private(set) var isEstimate = false
+
+  package var bytes: Int { [hashes, digests, records, others].reduce(0) { $0.adding($1.bytes) } }
+
+  /// O(events).
+  package init(_ exchange: Exchange, _ facts: RunFacts) {
+    number = exchange.number
+    for content in exchange.messages.compactMap(facts.timeline.content) {
+      guard let said = content.exchange else { continue }
+      let bytes = content.bytes ?? 0
+      if let count = said.hashes {
+        hashes.add(count, bytes: bytes)
+      } else if let count = said.digests {
+        digests.add(count, bytes: bytes)
+      } else if !said.items.isEmpty {
+        records.add(said.items.count, bytes: bytes)
+      } else {
+        others.add(1, bytes: bytes)
+      }
+    }
+    weighEverything(exchange, facts)
+  }
+
+  private mutating func weighEverything(_ exchange: Exchange, _ facts: RunFacts) {
+    let (timeline, flow) = (facts.timeline, facts.setting("flow"))
+    let senders = (flow == "pull" ? [] : [exchange.initiator]) + (flow == "push" ? [] : [exchange.peer])
+    var held = senders.map { _ in [LabelID: Int]() }
+    var smallest: Int?
+    for (index, event) in timeline.events.enumerated() where event.kind == .learn {
+      // A record travels with its key, which takes two bytes more than its letters.
+      guard let size = timeline.bytes(ofEvent: index)?.adding(2 + timeline.text(event.label).utf8.count) else { return }
+      smallest = min(smallest ?? size, size)
+      guard event.time <= exchange.stretch.from, let sender = senders.firstIndex(of: event.node) else { continue }
+      held[sender][event.label] = size
+    }
+    let preloaded = min(max(facts.setting("preload").flatMap { Int($0) } ?? 0, 0), 1 << 30)
+    guard let smallest else { return }
+    var all = Item()
+    for sizes in held {
+      let untold = max(0, preloaded - sizes.count)
+      all.add(sizes.count + untold, bytes: sizes.values.reduce(untold * min(smallest, 1 << 30)) { $0.adding($1) })
+    }
+    (everything, isEstimate) = (all, preloaded > 0)
+  }
+}
+
+extension Bill: Fact {
+  package var claim: Claim {
+    let items = [("hashes", hashes), ("digests", digests), ("records", records), ("all_records", everything)]
+    return Claim(
+      "costs",
+      [.init("number", .number(number)), .init("bytes", .number(bytes)), .init("estimate", .flag(isEstimate))]
+        + items.flatMap { [.init($0, .number($1?.count)), .init($0 + "_bytes", .number($1?.bytes))] })
+  }
+}
