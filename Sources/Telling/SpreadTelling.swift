@@ -20,9 +20,12 @@ extension RunFacts {
     let words = story.words
     let facts = SpreadFacts(spread, self)
     let alt = SpreadAccount(spread: facts).told(in: words)
+    let ground = Ground(of: spread, self)
+    let lesson = SpreadLesson(spread: facts, method: method, ground: ground)
     var telling = SpreadTelling()
-    telling.headline = words.opened(SpreadLesson(spread: facts, method: method).title(in: words) ?? story.plainCount)
-    telling.subtitle = words.opened(story.summary(of: facts, by: method).told(in: words))
+    telling.headline = words.opened(lesson.title(in: words) ?? story.plainCount)
+    telling.subtitle = words.opened(story.summary(of: facts, by: method, on: ground).told(in: words))
+    if let sharedName { telling.subtitle += " " + words.told(sharedName) }
     let accusations = story.detectionRemarks().prefix(2).map { $0.sentence.told(in: words) }
     telling.remarks = (SpreadRemarks(spread: facts).told(in: words) + accusations).map(words.opened)
     telling.alt = words.opened(alt.isEmpty ? "" : alt + ".")
@@ -31,11 +34,12 @@ extension RunFacts {
 }
 
 extension Story {
-  fileprivate func summary(of spread: SpreadFacts, by method: SpreadMethod?) -> SpreadSummary {
+  fileprivate func summary(of spread: SpreadFacts, by method: SpreadMethod?, on ground: Ground?) -> SpreadSummary {
     var seed: Seed?
     if case .simulated(_, let number, _) = facts.header.source { seed = Seed(number: number) }
     return SpreadSummary(
-      spread: spread, method: method, items: Count("items", facts.spreads.count), troubles: troubles, run: run,
+      spread: spread, method: method, ground: ground, items: Count("items", facts.spreads.count), troubles: troubles,
+      run: run,
       seed: seed)
   }
 }

@@ -206,7 +206,8 @@ import Timelines
     #expect(
       telling(run(50) { $0.mostRounds = 4 }) == """
         37 of 50 nodes know when the run ends
-        Push gossip: each round, every node that knows tells two others. Node 0 starts. Seed 7.
+        Push gossip: each round, every node that knows tells two others. Node 0 starts. The run ends while more might \
+        still hear. Seed 7.
         **Half know by round 4.** In rounds 1 to 3, 21 of 26 messages land on someone new.
         **70 messages for 36 first hearings**; 34 tell nothing new.
         **13 do not know when the run ends**; nobody told them.

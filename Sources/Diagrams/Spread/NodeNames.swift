@@ -1,48 +1,34 @@
+import Facts
 import Scenes
 import Timelines
 
-/// What stands in the discs of nodes: their names, without letters that all begin with when the rest are numbers.
+/// What stands in the discs of nodes: their names, without letters that all begin with when the rest are numbers. Where one
+/// of them fits no disc, all have numbers instead, which a key explains.
 struct NodeNames {
   /// What all discs leave out.
-  let prefix: String
-  /// By place among the hearers.
-  let names: [String?]
-  private let sizes: [Double?]
-  private let byNode: [NodeID: String]
-  /// The largest disc that a name needs.
-  let largest: Double
+  private(set) var prefix: String
+  private(set) var isNumbered = false
+  private var byNode: [NodeID: (words: String, size: Double)] = [:]
 
   init(_ data: SpreadData, canvas: Canvas) {
-    let all = data.nodes.map { data.timeline.name($0) }
+    let all = data.nodes.map { data.timeline.name($0).tamed(to: 64) }
     prefix = Self.commonPrefix(all)
-    let prefix = prefix
-    var byNode: [NodeID: String] = [:]
-    var sizes: [NodeID: Double] = [:]
-    for node in data.nodes {
-      let name = data.timeline.name(node)
-      // A long name is not measured: it does not fit.
-      guard name.utf8.count < 64 else { continue }
-      let words = String(name.dropFirst(prefix.count))
-      let width = canvas.extent(
-        [TextRun(words, weight: .semibold, color: canvas.theme.ink)], size: Metrics.smallSize, tabular: true
-      ).width
-      let half = (width * width / 4 + 4.7 * 4.7).squareRoot() + 0.7
-      guard !words.isEmpty, half <= SpreadMetrics.largestDisc else { continue }
-      byNode[node] = words
-      sizes[node] = max(SpreadMetrics.disc, half)
+    var words = all.map { String($0.dropFirst(prefix.count)) }
+    let fit = words.allSatisfy { !$0.isEmpty && NodeDisc.size(for: $0, canvas) <= SpreadMetrics.largestDisc }
+    if !fit || Set(words).count < words.count {
+      (prefix, isNumbered) = ("", true)
+      words = all.indices.map { "\($0 + 1)" }
     }
-    self.byNode = byNode
-    names = data.hearers.map { byNode[$0.node] }
-    self.sizes = data.hearers.map { sizes[$0.node] }
-    largest = sizes.values.max() ?? SpreadMetrics.disc
+    for (node, words) in zip(data.nodes, words) { byNode[node] = (words, NodeDisc.size(for: words, canvas)) }
   }
 
-  func words(for node: NodeID) -> String? { byNode[node] }
+  func words(for node: NodeID) -> String { byNode[node]?.words ?? "" }
 
-  /// The disc that a hearer's name needs; nil when it fits none.
-  func size(_ place: Int) -> Double? { sizes[place] }
+  /// The disc that the name of a node needs.
+  func size(_ node: NodeID) -> Double { byNode[node]?.size ?? SpreadMetrics.disc }
 
-  var allFit: Bool { sizes.allSatisfy { $0 != nil } }
+  /// The largest disc that a name needs.
+  var largest: Double { byNode.values.map(\.size).max() ?? SpreadMetrics.disc }
 
   /// "n" of "n1", "n2", "n17"; empty unless every rest is a number.
   private static func commonPrefix(_ names: [String]) -> String {

@@ -5,6 +5,7 @@ struct PlotLabels {
   let area: Rect
   private var lines: [(from: Point, to: Point)] = []
   private var boxes: [Rect] = []
+  private var discs: [(centre: Point, radius: Double)] = []
   /// Words placed so far.
   private var taken: [Rect] = []
 
@@ -12,6 +13,7 @@ struct PlotLabels {
 
   mutating func avoid(_ points: [Point]) { lines += zip(points, points.dropFirst()).map { ($0, $1) } }
   mutating func avoid(_ box: Rect) { boxes.append(box) }
+  mutating func avoid(disc centre: Point, radius: Double) { discs.append((centre, radius)) }
 
   /// The first of `centres` at which a box of that size touches nothing; it is taken from then on. `margin` is kept from
   /// lines.
@@ -34,6 +36,7 @@ struct PlotLabels {
     // Words side by side need a letter's width between them.
     let words = Rect(minX: grown.minX - 2.5, minY: grown.minY, maxX: grown.maxX + 2.5, maxY: grown.maxY)
     return !boxes.contains { $0.overlaps(grown) } && !taken.contains { $0.overlaps(words) }
+      && !discs.contains { box.distance(to: $0.centre) < $0.radius + margin }
       && !lines.contains { grown.isCrossed(from: $0.from, to: $0.to) }
   }
 
@@ -53,6 +56,11 @@ struct PlotLabels {
 extension Rect {
   func overlaps(_ other: Rect) -> Bool {
     minX < other.maxX && other.minX < maxX && minY < other.maxY && other.minY < maxY
+  }
+
+  /// 0 for a point inside.
+  func distance(to point: Point) -> Double {
+    Point(max(minX - point.x, 0, point.x - maxX), max(minY - point.y, 0, point.y - maxY)).length
   }
 
   /// Whether the straight line between two points passes through the inside (Liang and Barsky 1984).

@@ -17,6 +17,10 @@ struct SpreadData {
   let hearers: [Hearer]
   /// Those that heard another version by then, because somebody lied, in order.
   let misled: [Misled]
+  /// Both together, in order.
+  let told: [Hearer]
+  /// The nodes that told others another version.
+  let liars: Set<NodeID>
   /// Those that heard nothing.
   let unreached: [NodeID]
   let crashed: Set<NodeID>
@@ -35,6 +39,8 @@ struct SpreadData {
     var node: NodeID
     var time: Instant
     var message: MessageID?
+    /// It heard another version.
+    var isMisled = false
   }
 
   init(_ timeline: Timeline, _ facts: RunFacts, _ options: FigureOptions, mostRows: Int, width: Double)
@@ -52,7 +58,9 @@ struct SpreadData {
     var isShown = [Bool](repeating: options.nodes.isEmpty, count: timeline.nodes.count)
     for node in options.nodes { isShown[Int(node.index)] = true }
     nodes = isShown.indices.filter { isShown[$0] }.map { NodeID($0) }
-    let axis = try Self.axis(timeline, spread, options, width: width)
+    let allMisled = facts.misled(about: spread)
+    let lastHearing = max(spread.stretch.to, allMisled.last?.at ?? .zero)
+    let axis = try Self.axis(timeline, spread, heardUntil: lastHearing, options, width: width)
     self.axis = axis
     isPart = !options.nodes.isEmpty || options.from != nil || options.to != nil
     var row = [Int32](repeating: -1, count: timeline.nodes.count)
@@ -63,7 +71,14 @@ struct SpreadData {
       row[Int(node.index)] = 0
     }
     self.hearers = hearers
-    misled = facts.misled(about: spread).filter { isShown[Int($0.node.index)] && axis.place($0.at) <= axis.high }
+    misled = allMisled.filter { isShown[Int($0.node.index)] && axis.place($0.at) <= axis.high }
+    liars = Set(misled.map { timeline.message($0.lie).source })
+    let others = misled.map { one in
+      let rival = facts.spreads.first { $0.what == one.version }
+      let message = rival?.nodes.firstIndex(of: one.node).flatMap { rival?.tellings[$0] }
+      return Hearer(node: one.node, time: one.at, message: message, isMisled: true)
+    }
+    told = (hearers + others).sorted { $0.time < $1.time }
     for one in misled { row[Int(one.node.index)] = 0 }
     unreached = nodes.filter { row[Int($0.index)] < 0 }
     crashed = facts.crashedNodes
@@ -87,22 +102,25 @@ struct SpreadData {
     if let name = options.item, !facts.spreads.contains(where: { facts.text($0.what) == name }) {
       throw .unknownItem(name, known: facts.spreads.map { facts.text($0.what) })
     }
-    let chosen = options.item.map { name in seen.spreads.first { seen.text($0.what) == name } } ?? seen.widestSpread
+    // A lie that gets farther than the truth is still drawn as a version of it.
+    let widest = seen.widestSpread.map(seen.original)
+    let chosen = options.item.map { name in seen.spreads.first { seen.text($0.what) == name } } ?? widest
     guard let chosen else {
       throw .nothingToShow(figure: "spread", reason: "nobody has heard of anything by \(seen.end); show more with --to")
     }
     return chosen
   }
 
-  /// From the start, or `from`, to `to`, or to a little after the last first hearing: what follows is only repetition.
+  /// From the start, or `from`, to `to`, or to a little after the last first hearing of any version: what follows is only
+  /// repetition.
   private static func axis(
-    _ timeline: Timeline, _ spread: Spread, _ options: FigureOptions, width: Double
+    _ timeline: Timeline, _ spread: Spread, heardUntil: Instant, _ options: FigureOptions, width: Double
   ) throws(DiagramError) -> SpreadAxis {
-    let end = max(timeline.header.end, spread.stretch.to)
+    let end = max(timeline.header.end, heardUntil)
     let (from, to) = (options.from ?? .zero, options.to ?? .never)
     guard from < to, from <= end else { throw .emptyWindow(from: from, to: min(to, end), end: end) }
     if let length = spread.roundLength {
-      let heard = spread.round(of: spread.stretch.to) ?? 0
+      let heard = spread.round(of: heardUntil) ?? 0
       let active = max(spread.lastActiveRound, heard)
       var last = active
       if options.to == nil {
@@ -116,13 +134,13 @@ struct SpreadData {
       return axis
     }
     var last = end
-    let (begun, taken) = (spread.stretch.from, spread.stretch.length)
+    let (begun, taken) = (spread.stretch.from, heardUntil - spread.stretch.from)
     // An item that begins late would be pressed into a corner.
     if options.from == nil, options.to == nil, taken > .zero, begun - .zero > taken * 10 {
-      return SpreadAxis.time(from: begun, to: min(end, spread.stretch.to + taken), width: width)
+      return SpreadAxis.time(from: begun, to: min(end, heardUntil + taken), width: width)
     }
     if options.to == nil {
-      let heard = spread.stretch.to.microseconds
+      let heard = heardUntil.microseconds
       last = min(end, Instant(microseconds: max(heard + heard / 4, 1)))
     } else {
       last = min(to, end)
@@ -184,6 +202,14 @@ struct SpreadData {
     columns.reduce(into: SpreadTraffic(), +=)
   }
 
-  /// The nodes that told others another version.
-  var liars: Set<NodeID> { Set(misled.map { timeline.message($0.lie).source }) }
+  /// What those are called that have heard nothing.
+  var wordsForUnreached: String { isPart || !timeline.header.isQuiet ? "not yet told" : "never heard" }
+
+  /// Where the first hearing lies on the axis, or round 0.
+  var firstPlace: Double { axis.isInRounds ? 0 : axis.place(spread.stretch.from) }
+  /// Where the last one lies, at least a column later.
+  var lastPlace: Double { max(told.last.map { axis.place($0.time) } ?? 0, firstPlace + axis.step) }
+
+  /// How late something was heard: 0 at ``firstPlace``, 1 at ``lastPlace``.
+  func lateness(_ time: Instant) -> Double { (axis.place(time) - firstPlace) / (lastPlace - firstPlace) }
 }

@@ -7,7 +7,7 @@ import Timelines
 /// node first heard.
 ///
 /// Up to 80 nodes the discs of the tree have names, up to 250 they have none; beyond that, and where a tree would be too
-/// deep for the page, the plots take its place.
+/// deep for the page, the plots take its place. Where nodes reach only their neighbours, a map of them stands for the tree.
 enum SpreadFigure {
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
@@ -33,7 +33,7 @@ struct SpreadPage {
   init(_ data: SpreadData, _ options: FigureOptions) {
     self.data = data
     self.options = options
-    page = Page(width: options.width)
+    page = Page(options)
     seen = data.seen
     telling = seen.telling(of: data.seenSpread, by: data.method)
     expectation = data.facts.expectation(of: data.spread, by: data.method)
@@ -42,15 +42,60 @@ struct SpreadPage {
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
     let top = page.drawHeader(options.headline ?? telling.headline, subtitle, on: &canvas)
-    let isNarrow = options.width < SpreadMetrics.narrow
-    let panel = treePanel(isNarrow: isNarrow, canvas)
+    let map = map(canvas)
+    let panel = map == nil ? treePanel(canvas) : nil
+    var bottom = map.map { draw($0, from: top, on: &canvas) } ?? draw(panel, from: top, on: &canvas)
+    let entries = panel == nil ? [] : SpreadLegend.entries(data, canvas.theme)
+    if !entries.isEmpty { bottom = page.drawLegend(entries, from: bottom + 12, on: &canvas) - 10 }
+    if let key = panel?.key, !key.isEmpty { bottom = page.drawKey(key, from: bottom + 14, on: &canvas) - 10 }
+    bottom = drawLeftOuts(map, hasTree: panel != nil, from: bottom, on: &canvas)
+    var scene = Scene(width: options.width, height: (bottom + 10).rounded(.up), background: options.theme.paper)
+    scene.items = canvas.items
+    scene.title = options.headline ?? telling.headline
+    scene.description = telling.alt.isEmpty ? Caption(of: seen).alt : telling.alt
+    scene.messages = account(drawn: map?.messages ?? panel?.messages ?? 0)
+    return scene
+  }
+
+  private var isNarrow: Bool { options.width < SpreadMetrics.narrow }
+
+  /// A map on the left, which takes more of the page where its discs then have room for numbers.
+  private func map(_ canvas: Canvas) -> SpreadMap? {
+    guard !data.isOfSome, let ground = Ground(of: data.seenSpread, seen) else { return nil }
+    func map(_ share: Double) -> SpreadMap? {
+      let right = page.left + ((page.right - page.left) * share).rounded()
+      return SpreadMap(data, ground, left: page.left, right: right, canvas: canvas)
+    }
+    let usual = map(isNarrow ? 1 : 0.64)
+    guard !isNarrow, usual?.hasNumbers == false, let wide = map(0.69), wide.hasNumbers else { return usual }
+    return wide
+  }
+
+  /// The map with its legend, beside it hearings against distance and the remarks, below them coverage and messages.
+  private func draw(_ map: SpreadMap, from top: Double, on canvas: inout Canvas) -> Double {
+    var bottom = map.draw(from: top, on: &canvas)
+    let left = isNarrow ? page.left : map.right + SpreadMetrics.gutter / 2
+    let plot = DistancePlot(data: data, ground: map.ground, left: left, right: page.right)
+    var beside = plot.draw(from: isNarrow ? bottom + 24 : top, on: &canvas)
+    // Remarks stand beside a map that leaves them room, and otherwise below all.
+    let hasRoom = !isNarrow && bottom - beside > 110
+    if hasRoom { beside = drawRemarks(from: beside + 26, at: left, to: page.right, columns: 1, on: &canvas) - 14 }
+    bottom = page.drawLegend(map.legend(canvas.theme), from: max(bottom, beside + 4) + 8, on: &canvas)
+    bottom = page.drawKey(map.key, from: bottom, on: &canvas)
+    bottom = drawPlots([.coverage], [.messages], height: 96, from: bottom + 16, on: &canvas)
+    if hasRoom { return bottom + 8 }
+    return drawRemarks(from: bottom + 26, to: page.right, columns: isNarrow ? 1 : 2, on: &canvas)
+  }
+
+  /// The tree, if there is one, with plots and remarks.
+  private func draw(_ panel: SpreadTreePanel?, from top: Double, on canvas: inout Canvas) -> Double {
     var bottom: Double
     if let panel, panel.right > page.left + (page.right - page.left) * 0.58, !isNarrow {
       // A large tree has the remarks beside it and the plots below.
       bottom = panel.draw(from: top, on: &canvas)
       let left = panel.right + SpreadMetrics.gutter / 2
       bottom = max(bottom, drawRemarks(from: top + 30, at: left, to: page.right, columns: 1, on: &canvas))
-      bottom = drawPlots(from: bottom + 22, isNarrow: false, on: &canvas) + 10
+      bottom = drawPlots(from: bottom + 22, on: &canvas) + 10
     } else if let panel {
       let middle = panel.right
       bottom = panel.draw(from: top, on: &canvas)
@@ -61,22 +106,16 @@ struct SpreadPage {
         data, expectation, [.coverage, .messages, .strip], left: left, right: page.right, canvas: canvas)
       bottom = max(bottom, plots.draw(from: isNarrow ? bottom + 20 : top, on: &canvas))
     } else {
-      bottom = drawPlots(from: top, isNarrow: isNarrow, on: &canvas)
+      bottom = drawPlots(from: top, on: &canvas)
     }
     if panel == nil || isNarrow {
       bottom = drawRemarks(from: bottom + 26, to: page.right, columns: isNarrow ? 1 : 2, on: &canvas)
     }
-    bottom = drawLeftOuts(panel, from: bottom, on: &canvas)
-    var scene = Scene(width: options.width, height: (bottom + 10).rounded(.up), background: options.theme.paper)
-    scene.items = canvas.items
-    scene.title = options.headline ?? telling.headline
-    scene.description = telling.alt.isEmpty ? Caption(of: seen).alt : telling.alt
-    scene.messages = account(drawn: panel?.messages ?? 0)
-    return scene
+    return bottom
   }
 
   /// The tree on the left half, or on as much as makes room for names.
-  private func treePanel(isNarrow: Bool, _ canvas: Canvas) -> SpreadTreePanel? {
+  private func treePanel(_ canvas: Canvas) -> SpreadTreePanel? {
     let width = page.right - page.left
     if isNarrow { return SpreadTreePanel(data, left: page.left, right: page.right, canvas: canvas) }
     let panels = [0.5, 0.53, 0.56, 0.64, 0.72].lazy.compactMap {
@@ -94,20 +133,22 @@ struct SpreadPage {
     return telling.subtitle + part
   }
 
-  /// Plots alone, in two columns of two.
-  private func drawPlots(from top: Double, isNarrow: Bool, on canvas: inout Canvas) -> Double {
-    let middle = isNarrow ? page.right : page.left + (page.right - page.left - SpreadMetrics.gutter) / 2
-    let heights: [SpreadPlots.Kind: Double] = [.coverage: 150, .messages: 150, .hearings: 110, .strip: 110]
-    var left = SpreadPlots(
-      data, expectation, isNarrow ? [.coverage, .messages, .hearings, .strip] : [.coverage, .hearings],
-      left: page.left, right: middle, canvas: canvas)
-    left.heights = heights
-    var bottom = left.draw(from: top, on: &canvas)
-    guard !isNarrow else { return bottom }
-    var right = SpreadPlots(
-      data, expectation, [.messages, .strip], left: middle + SpreadMetrics.gutter, right: page.right, canvas: canvas)
-    right.heights = heights
-    bottom = max(bottom, right.draw(from: top, on: &canvas))
+  /// Plots in two columns, or on a narrow page in one. `height` is that of coverage and messages.
+  private func drawPlots(
+    _ first: [SpreadPlots.Kind] = [.coverage, .hearings], _ second: [SpreadPlots.Kind] = [.messages, .strip],
+    height: Double = 150, from top: Double, on canvas: inout Canvas
+  ) -> Double {
+    let middle = page.left + (page.right - page.left - SpreadMetrics.gutter) / 2
+    let columns =
+      isNarrow
+      ? [(zip(first, second).flatMap { [$0, $1] }, page.left, page.right)]
+      : [(first, page.left, middle), (second, middle + SpreadMetrics.gutter, page.right)]
+    var bottom = top
+    for (kinds, left, right) in columns {
+      var plots = SpreadPlots(data, expectation, kinds, left: left, right: right, canvas: canvas)
+      plots.heights = [.coverage: height, .messages: height, .hearings: 110, .strip: 110]
+      bottom = max(bottom, plots.draw(from: top, on: &canvas))
+    }
     return bottom
   }
 
@@ -135,12 +176,13 @@ struct SpreadPage {
   }
 
   /// What the picture leaves out, in small letters.
-  private func drawLeftOuts(_ panel: SpreadTreePanel?, from top: Double, on canvas: inout Canvas) -> Double {
-    var parts: [String] = []
-    if case .none(let reason) = expectation, !reason.isEmpty {
+  private func drawLeftOuts(_ map: SpreadMap?, hasTree: Bool, from top: Double, on canvas: inout Canvas) -> Double {
+    var parts = map?.leftOut ?? []
+    if map == nil, case .none(let reason) = expectation, !reason.isEmpty {
       parts.append("expected coverage, since \(reason)")
     }
-    if panel == nil, data.nodes.count > 1, data.nodes.count <= SpreadMetrics.mostInTree, data.hearers.count > 1 {
+    if map == nil, !hasTree, data.nodes.count > 1, data.nodes.count <= SpreadMetrics.mostInTree, data.hearers.count > 1
+    {
       parts.append("who told whom, since the tree is too deep for the page")
     }
     if data.asks > 0 { parts.append("\(Wording.count(data.asks, "ask", digits: true)) for news, which carry none") }

@@ -58,13 +58,7 @@ struct SpreadPlots {
   }
 
   private func drawHeading(_ kind: Kind, at y: Double, on canvas: inout Canvas) -> Double {
-    let wordings = headings(kind)
-    let fitting = wordings.first {
-      canvas.width($0, size: SpreadMetrics.headingSize, weight: .semibold) <= right - left
-    }
-    canvas.text(
-      fitting ?? wordings[wordings.count - 1], size: SpreadMetrics.headingSize, weight: .semibold,
-      color: canvas.theme.ink, at: Point(left, y), Tag(.label, style: "heading"))
+    canvas.drawHeading(headings(kind), at: Point(left, y), width: right - left)
     return y + SpreadMetrics.belowHeading
   }
 

@@ -28,11 +28,10 @@ struct SpreadTree {
     var distance: Double
   }
 
-  let nodes: [Node]
+  private(set) var nodes: [Node]
   /// The distance of the outermost ring.
   let radius: Double
-  /// Exponent of distances: below 1 inner rings move outwards and get more room.
-  let bend: Double
+  private let spacing: RingSpacing
   /// Where the first ring lies when there are several sources, none of which is the middle.
   let hole: Double
   private(set) var placements: [Placement]
@@ -57,8 +56,9 @@ struct SpreadTree {
   /// Nil when the discs do not fit. Nodes stand in order of hearing, parents before their children.
   init?(_ nodes: [Node], radius: Double) {
     for ownsSector in [false, true] {
-      for bend in [1.0, 0.85, 0.7, 0.55] {
-        guard let tree = SpreadTree(nodes, radius: radius, bend: bend, ownsSector: ownsSector), tree.isClear else {
+      for spacing in RingSpacing.all(for: nodes.map(\.place)) {
+        guard let tree = SpreadTree(nodes, radius: radius, spacing: spacing, ownsSector: ownsSector), tree.isClear
+        else {
           continue
         }
         self = tree
@@ -66,6 +66,22 @@ struct SpreadTree {
       }
     }
     return nil
+  }
+
+  /// Lets every disc grow to the size that it wishes for, where it then touches no other and no line but its own.
+  mutating func grow(to sizes: [Double], ring: Double) {
+    let origin = Point(0, 0)
+    let points = nodes.indices.map { point($0, around: origin) }
+    let edges = nodes.indices.map { edgePoints(to: $0, ring: ring, around: origin) }
+    for index in nodes.indices where sizes[index] > nodes[index].size {
+      let isFree = nodes.indices.allSatisfy { other in
+        let isOwn = nodes[other].parent == index
+        return other == index
+          || (points[other] - points[index]).length >= sizes[index] + nodes[other].size + 3
+            && (isOwn || !edges[other].passes(points[index], within: sizes[index] + 1))
+      }
+      if isFree { nodes[index].size = sizes[index] }
+    }
   }
 
   /// Whether no two discs touch.
@@ -84,10 +100,10 @@ struct SpreadTree {
 
   /// `ownsSector` gives every node with close children a sector beside theirs instead of a gap between them: chains then
   /// run round, which takes more room but keeps them off themselves.
-  private init?(_ nodes: [Node], radius: Double, bend: Double, ownsSector: Bool) {
+  private init?(_ nodes: [Node], radius: Double, spacing: RingSpacing, ownsSector: Bool) {
     self.nodes = nodes
     self.radius = radius
-    self.bend = bend
+    self.spacing = spacing
     let roots = nodes.indices.filter { nodes[$0].parent == nil && nodes[$0].place == 0 }
     let need = roots.reduce(0.0) { $0 + 2 * nodes[$1].size + Self.gap }
     hole = roots.count < 2 ? 0 : max(need / (2 * .pi - Self.wedge) * 1.05, 14)
@@ -192,7 +208,7 @@ struct SpreadTree {
     return 2 * asin(min(0.98, need / max(placements[index].distance, need)))
   }
 
-  func distance(_ place: Double) -> Double { hole + (radius - hole) * pow(min(max(place, 0), 1), bend) }
+  func distance(_ place: Double) -> Double { hole + (radius - hole) * spacing.share(at: min(max(place, 0), 1)) }
 
   func point(_ index: Int, around centre: Point) -> Point {
     point(placements[index].angle, placements[index].distance, around: centre)
@@ -232,22 +248,6 @@ struct SpreadTree {
 
   /// Points along the line to a node, close enough to see what it passes.
   func edgePoints(to index: Int, ring: Double, around centre: Point) -> [Point] {
-    guard let path = edge(to: index, ring: ring, around: centre) else { return [] }
-    var points: [Point] = []
-    for element in path.elements {
-      switch element {
-      case .move(let point), .line(let point): points.append(point)
-      case .curve(let first, let second, let end):
-        let start = points.last ?? first
-        for step in 1...8 {
-          let t = Double(step) / 8
-          let (near, far) = (start.toward(first, by: t), second.toward(end, by: t))
-          let middle = first.toward(second, by: t)
-          points.append(near.toward(middle, by: t).toward(middle.toward(far, by: t), by: t))
-        }
-      case .arc, .close: break
-      }
-    }
-    return points
+    edge(to: index, ring: ring, around: centre)?.waypoints ?? []
   }
 }

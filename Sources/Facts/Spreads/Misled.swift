@@ -29,6 +29,12 @@ extension RunFacts {
     }.sorted { ($0.at, $0.node) < ($1.at, $1.node) }
   }
 
+  /// The item of which `spread` is another version; itself where no lie began it.
+  package func original(of spread: Spread) -> Spread {
+    let truth = falsification(of: spread).flatMap { self.truth(behind: $0, spread) }
+    return spreads.first { $0.what == truth } ?? spread
+  }
+
   /// The falsified message with which an item began; nil for one that somebody knew by himself.
   private func falsification(of rival: Spread) -> MessageID? {
     guard let first = rival.tellings.first, let lie = first, [.corrupt, .equivocate].contains(message(lie).lie) else {

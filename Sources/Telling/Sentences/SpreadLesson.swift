@@ -7,6 +7,8 @@ struct SpreadLesson: Headline {
   let spread: SpreadFacts
   /// Nil where it is not known how the nodes tell each other.
   let method: SpreadMethod?
+  /// Nil where everybody may tell everybody.
+  var ground: Ground?
 
   private var nodeCount: Int { spread.nodeCount }
 
@@ -23,7 +25,7 @@ struct SpreadLesson: Headline {
               : "Only \(source) \(spread.sources.count == 1 ? "knows" : "know") when the run ends")
       ]
     }
-    return misledHeadlines(words) ?? barrierHeadlines(words) ?? residueHeadlines ?? completeHeadlines
+    return misledHeadlines(words) ?? barrierHeadlines(words) ?? residueHeadlines ?? groundHeadlines ?? completeHeadlines
   }
 
   /// A page of usual width has room for a little more than pictures beside each other.
@@ -45,6 +47,21 @@ struct SpreadLesson: Headline {
     let plain = Wording.capitalised(
       "\(Wording.share(count, of: nodeCount)) nodes \(count == 1 ? "believes" : "believe") another version")
     return ["\(plain): \(words.list(spread.liars)) \(spread.liars.count == 1 ? "lies" : "lie")", plain]
+  }
+
+  /// "The news crosses the grid in 15 rounds; at best it takes 12": no faster than a link a round.
+  private var groundHeadlines: [String]? {
+    guard let ground, ground.hasAllLinks, ground.takesARoundALink, let best = ground.farthest,
+      let rounds = spread.lastRound
+    else { return nil }
+    let way =
+      switch ground.shape {
+      case .grid: "crosses the grid"
+      case .ring: "covers the ring"
+      default: "reaches all"
+      }
+    let plain = "The news \(way) in \(Wording.count(rounds, "round", digits: true))"
+    return [plain + (rounds == best ? ", as fast as it can" : "; at best it takes \(Wording.digits(best))"), plain]
   }
 
   private var completeHeadlines: [String] {

@@ -6,6 +6,8 @@ import Timelines
 struct SpreadSummary: Sentence {
   let spread: SpreadFacts
   let method: SpreadMethod?
+  /// Nil where everybody may tell everybody.
+  let ground: Ground?
   /// Items of the run.
   let items: Count
   let troubles: Troubles
@@ -16,7 +18,7 @@ struct SpreadSummary: Sentence {
   private var nodeCount: Int { spread.nodeCount }
 
   func told(in words: Wording) -> String {
-    var sentences = [methodSentence(words), outcome]
+    var sentences = [methodSentence(words), groundSentence, outcome]
     if items.number > 1 {
       sentences.append("Item “\(words.text(spread.spread.what, limit: 24))” of \(Wording.word(items.number)).")
     }
@@ -25,9 +27,25 @@ struct SpreadSummary: Sentence {
     }
     let faults = troubles.phrases(in: words).joined(separator: "; ")
     if !faults.isEmpty { sentences.append((troubles.openWithName ? faults : Wording.capitalised(faults)) + ".") }
+    if run.isWhole, !spread.isFinal, !spread.unreachedAlive.isEmpty, spread.barrier?.cut.stretch.isOpen != true {
+      sentences.append("The run ends while more might still hear.")
+    }
     if !run.isWhole { sentences.append("\(Wording.capitalised(words.part(run))).") }
     if let seed { sentences.append("Seed \(seed.number).") }
     return sentences.filter { !$0.isEmpty }.joined(separator: " ")
+  }
+
+  private var groundSentence: String {
+    guard let ground else { return "" }
+    let place =
+      switch ground.shape {
+      case .grid(let columns): "On a grid of \(Wording.count(columns, "column"))"
+      case .ring: "On a ring"
+      case .smallWorld: "In a small world"
+      case .regular: "In a random regular network"
+      case .given: ground.hasAllLinks ? "Over \(Wording.count(ground.links.count, "given link"))" : "Over given links"
+      }
+    return "\(place), nodes reach only their neighbours."
   }
 
   /// What came of a rumor or of mending, which the method alone does not tell: residue, traffic and waste (s and m of
@@ -80,7 +98,8 @@ struct SpreadSummary: Sentence {
     let others = method?.fanout.map { $0 == 1 ? "one other node" : "\(Wording.word($0)) others" }
     let spreading = words.dialect.words[.spreading].one
     switch method?.kind {
-    case .directMail: return "Direct mail: the source sends to every other node itself."
+    case .directMail:
+      return "Direct mail: the source sends to every \(ground == nil ? "other node" : "neighbour") itself."
     case .push:
       guard let others else { return "Push \(spreading): nodes that know tell others." }
       return "Push \(spreading): each round, every node that knows tells \(others)."

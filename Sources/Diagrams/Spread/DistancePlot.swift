@@ -1,0 +1,118 @@
+import Facts
+import Scenes
+import Timelines
+
+/// When each node heard against how many links it is from the source, and the line below which no node can lie.
+struct DistancePlot {
+  let data: SpreadData
+  let ground: Ground
+  let left: Double
+  let right: Double
+
+  private static let height = 150.0
+
+  private var farthest: Int { max(ground.distances.compactMap { $0 }.max() ?? 1, 1) }
+  /// How far away those are that heard nothing.
+  private var unreached: [Int] { data.unreached.compactMap { ground.distances[Int($0.index)] } }
+
+  /// Draws from `top` on; returns the y below.
+  func draw(from top: Double, on canvas: inout Canvas) -> Double {
+    let what = data.axis.isInRounds ? "round" : "time"
+    canvas.drawHeading(["\(what) against distance"], at: Point(left, top), width: right - left)
+    let levels = levels()
+    let words = levels.map(\.words) + (unreached.isEmpty ? [] : ["none"])
+    let start = left + (words.map { canvas.width($0, size: Metrics.smallSize) }.max() ?? 0) + 10
+    let roof = top + (unreached.isEmpty ? 22 : 40)
+    let area = Rect(minX: start, minY: roof, maxX: right - 8, maxY: roof + Self.height)
+    var labels = PlotLabels(area: area.inset(by: 2))
+    drawGrid(levels, area, on: &canvas)
+    drawDots(area, &labels, on: &canvas)
+    if ground.takesARoundALink { drawLimit(area, &labels, on: &canvas) }
+    let source = ground.sources.count == 1 ? "the source" : "the nearest source"
+    canvas.text(
+      ground.hasAllLinks ? "links from \(source)" : "used links from \(source)", size: Metrics.smallSize,
+      color: canvas.theme.muted, at: Point(area.center.x, area.maxY + 32), anchor: .middle, Tag(.tick, style: "unit"))
+    return area.maxY + 34
+  }
+
+  private func point(_ distance: Double, _ place: Double, in area: Rect) -> Point {
+    Point(
+      area.minX + distance / Double(farthest) * area.width,
+      area.maxY - (place - data.firstPlace) / (data.lastPlace - data.firstPlace) * area.height)
+  }
+
+  /// 0 and at most five round numbers up to `most`.
+  private static func steps(upTo most: Int) -> [Int] {
+    let step = [1, 2, 5, 10, 20, 50, 100, 200, 500].first { most / $0 <= 5 } ?? 1_000
+    return Array(stride(from: 0, through: most, by: step))
+  }
+
+  private func levels() -> [(place: Double, words: String)] {
+    if data.axis.isInRounds { return Self.steps(upTo: Int(data.lastPlace)).map { (Double($0), "\($0)") } }
+    let (from, to) = (Instant(microseconds: Int64(data.firstPlace)), Instant(microseconds: Int64(data.lastPlace)))
+    let step = TickStep.fitting(scale: Self.height / (data.lastPlace - data.firstPlace), spacing: 26, upTo: to)
+    return step.ticks(from: from, to: to).map { (Double($0.microseconds), "\(step.label($0)) \(step.unit)") }
+  }
+
+  private func drawGrid(_ levels: [(place: Double, words: String)], _ area: Rect, on canvas: inout Canvas) {
+    let theme = canvas.theme
+    let rows = levels.map { (point(0, $0.place, in: area).y, $0.words) }
+    for (y, words) in rows + (unreached.isEmpty ? [] : [(area.minY - 18, "none")]) {
+      canvas.stroke(.line(Point(area.minX, y), Point(area.maxX, y)), theme.hair, width: 1, Tag(.grid), in: .ground)
+      canvas.text(
+        words, size: Metrics.smallSize, color: theme.muted, at: Point(area.minX - 9, y + 4), anchor: .end,
+        Tag(.tick, style: "level"))
+    }
+    for distance in Self.steps(upTo: farthest) {
+      let x = point(Double(distance), 0, in: area).x
+      canvas.stroke(.line(Point(x, area.minY), Point(x, area.maxY)), theme.hair, width: 1, Tag(.grid), in: .ground)
+      canvas.text(
+        "\(distance)", size: Metrics.smallSize, color: theme.muted, at: Point(x, area.maxY + 17), anchor: .middle,
+        Tag(.tick, style: "distance"))
+    }
+  }
+
+  /// Nodes that share a place stand side by side, as far as their distance has room.
+  private func drawDots(_ area: Rect, _ labels: inout PlotLabels, on canvas: inout Canvas) {
+    let theme = canvas.theme
+    let radius = data.nodes.count <= SpreadMetrics.mostNumbers ? 2.8 : 1.6
+    let heard = data.told.compactMap { hearer in
+      ground.distances[Int(hearer.node.index)].map { distance in
+        (point(Double(distance), data.axis.place(hearer.time), in: area), hearer.isMisled ? "misled" : "told")
+      }
+    }
+    let dots = heard + unreached.map { (Point(point(Double($0), 0, in: area).x, area.minY - 18), "never") }
+    let room = min(0.6 * area.width / Double(farthest), 8)
+    let twins = Dictionary(grouping: dots.indices) { dots[$0].0 }
+    for (index, (place, style)) in dots.enumerated() {
+      let all = twins[place] ?? [index]
+      let step = min(3, room / Double(max(all.count - 1, 1)))
+      let centre = place + Point((Double(all.firstIndex(of: index) ?? 0) - Double(all.count - 1) / 2) * step, 0)
+      let outline = NodeDisc.outline(centre, style == "misled" ? radius * 1.4 : radius, misled: style == "misled")
+      if style == "never" {
+        canvas.stroke(outline, theme.rule, width: 1, Tag(.mark, style: style), in: .mark)
+      } else {
+        canvas.fill(outline, style == "told" ? theme.append : theme.fail, Tag(.mark, style: style), in: .mark)
+      }
+      labels.avoid(disc: centre, radius: radius * 1.4)
+    }
+  }
+
+  /// A link a round, named where there is room: below the line, where no node can be, or else above all.
+  private func drawLimit(_ area: Rect, _ labels: inout PlotLabels, on canvas: inout Canvas) {
+    let most = min(Double(farthest), data.lastPlace)
+    let line = [point(0, 0, in: area), point(most, most, in: area)]
+    canvas.stroke(.polyline(line), canvas.theme.rule, width: 1.3, dash: [4, 3], Tag(.lane, style: "limit"), in: .lane)
+    labels.avoid(line)
+    for words in ["at best: a link a round", "a link a round", "at best"] {
+      let width = canvas.width(words, size: Metrics.smallSize)
+      let x = area.maxX - width / 2 - 3
+      let places = [Point(x, area.maxY - 9), Point(x, line[1].y - 10), Point(x, line[1].y - 20)]
+      guard let centre = labels.place(width: width, height: 11, at: places) else { continue }
+      canvas.text(
+        words, size: Metrics.smallSize, color: canvas.theme.muted, at: centre + Point(0, 4), anchor: .middle,
+        halo: canvas.theme.paper, Tag(.label, style: "limit"))
+      return
+    }
+  }
+}

@@ -1,0 +1,146 @@
+import Facts
+import Scenes
+
+#if canImport(Darwin)
+  import Darwin
+#else
+  import Glibc
+#endif
+
+/// Where the nodes of a network stand, in a box whose top left corner is the origin: a grid as it is, a ring and a small
+/// world on a circle, given links in layers by distance from the source.
+struct MapLayout {
+  /// By node.
+  private(set) var points: [Point] = []
+  private(set) var height = 0.0
+  /// Between the nearest two nodes.
+  private(set) var pitch = 0.0
+  /// Of the circle, where nodes stand on one.
+  private(set) var middle: Point?
+
+  /// Nodes nearer to the middle than this have their names inside the circle.
+  private var inside = 0.0
+
+  /// Between the outermost nodes and the edge of the box.
+  private static let rim = 16.0
+  /// Nodes closer than this are no map.
+  private static let closest = 7.0
+
+  /// Nil for a network that has no shape to show, or no room. `names` is the width of a name beside a disc.
+  init?(_ ground: Ground, nodes count: Int, width: Double, names: Double) {
+    guard !ground.links.isEmpty else { return nil }
+    switch ground.shape {
+    case .grid(let columns): layGrid(count, columns, width, names)
+    case _ where count > SpreadMetrics.mostOnMap: return nil
+    case .ring: layCircle(count, width, names, isZigzag: false)
+    case .smallWorld: layCircle(count, width, names, isZigzag: count >= 20 && ground.links.count > count * 5 / 4)
+    case .given: layLayers(ground, count, width, names)
+    case .regular: return nil
+    }
+    guard pitch >= Self.closest else { return nil }
+  }
+
+  /// A unit step, clockwise from twelve o'clock.
+  static func direction(turns: Double) -> Point { Point(sin(2 * .pi * turns), -cos(2 * .pi * turns)) }
+
+  private mutating func layGrid(_ count: Int, _ columns: Int, _ width: Double, _ names: Double) {
+    let spare = columns <= 10 ? min(names, width / Double(columns) - 24) : 0
+    pitch = min((width - 2 * Self.rim - spare) / Double(columns - 1), 104)
+    points = (0..<count).map { Point(Double($0 % columns), Double($0 / columns)) * pitch + Point(Self.rim, 22) }
+    height = (points.last?.y ?? 0) + Self.rim
+  }
+
+  /// In a zigzag every second node stands further in, so that the links to the next but one run beside the others.
+  private mutating func layCircle(_ count: Int, _ width: Double, _ names: Double, isZigzag: Bool) {
+    // A crowded ring has its names inside.
+    let spare = count <= 24 ? names : isZigzag ? min(names, 16) : 0
+    let radius = min(width / 2 - Self.rim - spare + 4, 60 + 9 * Double(count))
+    let step = 2 * sin(.pi / Double(count))
+    let inner = isZigzag ? radius - min(max(1.5 * step * radius, 14), 40) : radius
+    let centre = Point(width / 2, radius + Self.rim + (spare > 0 ? 10 : 0))
+    points = (0..<count).map { node in
+      centre + Self.direction(turns: Double(node) / Double(count)) * (node.isMultiple(of: 2) ? radius : inner)
+    }
+    pitch = isZigzag ? min((points[1] - points[0]).length, (points[3] - points[1]).length) : step * radius
+    // Of an odd number the last and the first both stand outside: the last steps halfway in.
+    if isZigzag, !count.isMultiple(of: 2) {
+      points[count - 1] = points[count - 1].toward(centre, by: (1 - inner / radius) / 2)
+    }
+    pitch = min(pitch, (points[count - 1] - points[0]).length, (points[count - 1] - points[count - 2]).length)
+    (middle, height) = (centre, 2 * centre.y)
+    inside = isZigzag ? radius - 1 : count > 24 ? .infinity : 0
+  }
+
+  /// The way in which a name stands off the node at a place.
+  func side(of place: Point) -> Point {
+    guard let middle else { return Point(1, -1) }
+    return (place - middle).length < inside ? middle - place : place - middle
+  }
+
+  /// Layers run from left to right, or downwards where that leaves more room. In a layer nodes stand in the order of their
+  /// neighbours in the one before, so that few links cross.
+  private mutating func layLayers(_ ground: Ground, _ count: Int, _ width: Double, _ names: Double) {
+    let beyond = (ground.distances.compactMap { $0 }.max() ?? 0) + 1
+    let byDistance = Dictionary(grouping: 0..<count) { ground.distances[$0] ?? beyond }
+    let layers = byDistance.keys.sorted().compactMap { byDistance[$0] }
+    let neighbours = ground.neighbours(among: count)
+    var offsets = [Double?](repeating: nil, count: count)
+    for layer in layers {
+      let pulls = layer.map { node in
+        let placed = neighbours[node].compactMap { offsets[$0] }
+        return (pull: placed.reduce(0, +) / Double(max(placed.count, 1)), node: node)
+      }
+      for (place, one) in pulls.sorted(by: <).enumerated() {
+        offsets[one.node] = Double(place) - Double(layer.count - 1) / 2
+      }
+    }
+    let (deep, wide) = (Double(layers.count - 1), Double((layers.map(\.count).max() ?? 1) - 1))
+    let room = Point(width - 2 * Self.rim - min(names, 60) / 2, 620)
+    func steps(_ across: Double, _ down: Double) -> Point {
+      Point(min(room.x / max(across, 1), 130), min(room.y / max(down, 1), down <= 3 ? 84 : 64))
+    }
+    let (right, down) = (steps(deep, wide), steps(wide, deep))
+    let runsRight = min(right.x, right.y, 48) >= min(down.x, down.y, 48)
+    let step = runsRight ? right : down
+    height = (runsRight ? wide : deep) * step.y + 2 * Self.rim + 28
+    points = Array(repeating: Point(0, 0), count: count)
+    for (depth, layer) in layers.enumerated() {
+      for node in layer {
+        let (along, aside) = (Double(depth) - deep / 2, offsets[node] ?? 0)
+        let place = runsRight ? Point(along, aside) : Point(aside, along)
+        points[node] = Point(width / 2 + place.x * step.x, height / 2 + place.y * step.y)
+      }
+    }
+    pitch = min(step.x, step.y)
+  }
+
+  /// The way from one node to another: straight, or bent round the discs of that `size` that would stand in it. Chords of a
+  /// circle leave towards its middle.
+  func way(from one: Int, to other: Int, size: Double) -> [Point] {
+    let (start, end) = (points[one], points[other])
+    let length = (end - start).length
+    if length < pitch * 1.05 { return [start, end] }
+    func bent(_ first: Point, _ second: Point) -> [Point] {
+      Path([.move(start), .curve(first, second, to: end)]).waypoints
+    }
+    var ways = [[start, end]]
+    if let middle {
+      ways += [0.3, 0.5, 0.7].map { bent(start.toward(middle, by: $0), end.toward(middle, by: $0)) }
+    } else {
+      let aside = Point(start.y - end.y, end.x - start.x) * (1 / length)
+      ways += [2.6, -2.6, 4, -4].map { size * $0 }.map {
+        bent(start.toward(end, by: 0.15) + aside * $0, start.toward(end, by: 0.85) + aside * $0)
+      }
+    }
+    var best = (way: ways[0], touched: Int.max)
+    for way in ways where best.touched > 0 {
+      let box = Path.polyline(way).bounds?.inset(by: -size - 3)
+      let touched = points.indices.count { node in
+        node != one && node != other && box?.distance(to: points[node]) == 0
+          && way.passes(points[node], within: size + 3)
+      }
+      if touched < best.touched { best = (way, touched) }
+    }
+    return best.way
+  }
+}

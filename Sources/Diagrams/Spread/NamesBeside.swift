@@ -1,0 +1,71 @@
+import Scenes
+import Timelines
+
+/// Names that stand beside discs, clear of all discs, of lines and of each other.
+struct NamesBeside {
+  private var placed: [(node: String, words: String, box: Rect)] = []
+  /// For those among them that have a number for their name.
+  private(set) var key: [KeyEntry] = []
+  /// How many have no room.
+  private(set) var missing = 0
+
+  var isEmpty: Bool { placed.isEmpty }
+  var isWhole: Bool { missing == 0 }
+
+  /// - Parameters:
+  ///   - only: the nodes to name, the most important first; nil names all.
+  ///   - widest: a longer name has a number.
+  ///   - side: the way in which names should stand off a disc.
+  init(
+    _ discs: [NodeDisc], only: [NodeID]? = nil, _ data: SpreadData, widest: Double, in area: Rect,
+    avoiding lines: [[Point]], side: (Point) -> Point = { $0 }, _ canvas: Canvas
+  ) {
+    var labels = PlotLabels(area: area)
+    for line in lines { labels.avoid(line) }
+    for disc in discs { labels.avoid(disc: disc.centre, radius: disc.reach * (disc.isCrashed ? 1.2 : 1)) }
+    let named = only?.compactMap { node in discs.first { $0.node == node } } ?? discs
+    let whole = named.map { data.timeline.name($0.node) }
+    let names = ShownNames(whole, size: Metrics.smallSize, weight: .regular, width: widest, canvas)
+    for (index, disc) in named.enumerated() {
+      let width = canvas.width(names.labels[index], size: Metrics.smallSize)
+      // A name belongs to the disc that is nearest to it.
+      let places = Self.places(round: disc, width: width, toward: side(disc.centre)).filter { place in
+        let box = Rect(center: place, width: width, height: Self.height)
+        let own = box.distance(to: disc.centre) - disc.reach
+        return discs.allSatisfy { $0.node == disc.node || box.distance(to: $0.centre) - $0.reach > own + 1.5 }
+      }
+      guard let place = labels.place(width: width, height: Self.height, margin: 1.6, at: places) else {
+        missing += 1
+        continue
+      }
+      placed.append((whole[index], names.labels[index], Rect(center: place, width: width, height: Self.height)))
+      if let entry = names.entries[index] { key.append(entry) }
+    }
+  }
+
+  private static let height = 10.0
+
+  /// Centres of a box that just keeps off the disc, towards `side` and then in sixteen directions, the nearest to it first.
+  private static func places(round disc: NodeDisc, width: Double, toward side: Point) -> [Point] {
+    let ways =
+      (side.length > 0 ? [side * (1 / side.length)] : []) + (0..<16).map { MapLayout.direction(turns: Double($0) / 16) }
+    func agreement(_ way: Point) -> Double { ((way.x * side.x + way.y * side.y) * 1_000).rounded() }
+    let reach = disc.reach * (disc.isCrashed ? 1.2 : 1) + 2.4
+    return ways.sorted { agreement($0) > agreement($1) }.map { way in
+      func share(_ part: Double) -> Double { min(max(part * 3, -1), 1) }
+      return disc.centre + way * reach + Point(share(way.x) * width / 2, share(way.y) * height / 2)
+    }
+  }
+
+  func boxes(movedBy offset: Point) -> [Rect] {
+    placed.map { Rect(center: $0.box.center + offset, width: $0.box.width, height: $0.box.height) }
+  }
+
+  func draw(movedBy offset: Point, on canvas: inout Canvas) {
+    for name in placed {
+      canvas.text(
+        name.words, size: Metrics.smallSize, color: canvas.theme.muted, at: name.box.center + offset + Point(0, 4),
+        anchor: .middle, halo: canvas.theme.paper, Tag(.label, node: name.node, style: "name"))
+    }
+  }
+}

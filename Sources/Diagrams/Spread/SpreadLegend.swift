@@ -1,0 +1,36 @@
+import Scenes
+import Timelines
+
+/// What the discs that are out of the ordinary mean, when there are any.
+enum SpreadLegend {
+  static func entries(_ data: SpreadData, _ theme: Theme) -> [Page.LegendEntry] {
+    var entries: [Page.LegendEntry] = []
+    if !data.misled.isEmpty {
+      entries.append(
+        entry("told another version", theme.fail, fill: theme.failFill) { NodeDisc.outline($0, 7, misled: true) })
+    }
+    if data.nodes.contains(where: data.liars.contains) {
+      entries.append(
+        entry("tells others another version", theme.fail) { centre in
+          Path([4.5, 7].flatMap { Path.circle(centre, radius: $0).elements })
+        })
+    }
+    if data.nodes.contains(where: data.crashed.contains) {
+      // Nodes that never heard have dashed outlines.
+      let hasHeard = data.told.contains { data.crashed.contains($0.node) }
+      entries.append(
+        entry("crashed at some time", theme.fail, isDashed: !hasHeard) { NodeDisc.outline($0, 6, crashed: true) })
+    }
+    return entries
+  }
+
+  static func entry(
+    _ words: String, _ edge: Color, fill: Color? = nil, isDashed: Bool = false, _ outline: @escaping (Point) -> Path
+  ) -> Page.LegendEntry {
+    Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
+      let path = outline(point + Point(7, 0))
+      if let fill { canvas.fill(path, fill, Tag(.legend), in: .mark) }
+      canvas.stroke(path, edge, width: 1.3, dash: isDashed ? [2.6, 2.2] : [], Tag(.legend), in: .mark)
+    }
+  }
+}

@@ -1,0 +1,188 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// A spread on the network that it ran on: in every disc when its node first heard, an arrow from who told it, and the
+/// other links in grey.
+struct SpreadMap {
+  let data: SpreadData
+  let ground: Ground
+  let left: Double
+  let right: Double
+  private let layout: MapLayout
+  /// Of a disc.
+  private let size: Double
+  let hasNumbers: Bool
+  /// From the edge of the teller's disc to that of the hearer's. All places are those of the layout.
+  private var tellings: [(hearer: SpreadData.Hearer, way: [Point])] = []
+  private var idleLinks: [[Point]] = []
+  private var names: NamesBeside?
+  /// What has no room, to follow "Not drawn:".
+  private(set) var leftOut: [String] = []
+
+  /// More grey links for each node hide the arrows.
+  private static let mostLinks = 5
+  private static let widestName = 110.0
+
+  /// Nil where no node is the source, and where no map fits.
+  init?(_ data: SpreadData, _ ground: Ground, left: Double, right: Double, canvas: Canvas) {
+    guard !ground.sources.isEmpty, !data.told.isEmpty else { return nil }
+    let widths = data.timeline.nodes.prefix(SpreadMetrics.mostNumbers).map {
+      canvas.width($0.tamed(to: 40), size: Metrics.smallSize)
+    }
+    let names = widths.map { $0 <= Self.widestName ? $0 : 20 }.max() ?? 0
+    guard let layout = MapLayout(ground, nodes: data.nodes.count, width: right - left, names: names) else { return nil }
+    (self.data, self.ground, self.left, self.right, self.layout) = (data, ground, left, right, layout)
+    let needed = Set(data.told.map { data.number(of: $0.time) }).map { NodeDisc.size(for: $0, canvas) }.max() ?? 0
+    hasNumbers = layout.pitch >= 2 * needed + 6.5
+    size = hasNumbers ? max(needed, min(13, layout.pitch * 0.24)) : layout.pitch * 0.27
+    route()
+    placeNames(canvas)
+  }
+
+  var messages: Int { tellings.count }
+  var key: [KeyEntry] { names?.key ?? [] }
+
+  private func discs(movedBy offset: Point) -> [NodeDisc] {
+    let hearers = Dictionary(data.told.map { ($0.node, $0) }) { first, _ in first }
+    return data.nodes.map { node in
+      let hearer = hearers[node]
+      let size =
+        hearer?.isMisled == true && !data.crashed.contains(node) ? min(size * NodeDisc.diamond, size + 2.4) : size
+      var disc = NodeDisc(node, hearer, data, at: layout.points[Int(node.index)] + offset, size: size)
+      if hasNumbers, let hearer { disc.words = data.number(of: hearer.time) }
+      return disc
+    }
+  }
+
+  private mutating func route() {
+    let discs = discs(movedBy: Point(0, 0))
+    var idle = Set(ground.links)
+    for hearer in data.told {
+      guard let teller = hearer.message.map({ Int(data.timeline.message($0).source.index) }), teller < discs.count
+      else { continue }
+      let node = Int(hearer.node.index)
+      let way = layout.way(from: teller, to: node, size: size)
+      // Between rings of liars there may be no room: the line then goes under them.
+      let cuts = [(discs[teller].reach, discs[node].reach), (size / 2, size / 2)].map { from, to in
+        Array(Array(way.leaving(from).reversed()).leaving(to).reversed())
+      }
+      guard let seen = cuts.first(where: { $0.count > 1 }) else { continue }
+      idle.remove(Ground.Link(teller, node))
+      tellings.append((hearer, seen))
+    }
+    if idle.count > Self.mostLinks * data.nodes.count {
+      return leftOut.append("\(Wording.count(idle.count, "link", digits: true)) that told nobody first")
+    }
+    idleLinks = idle.sorted().map { layout.way(from: $0.first, to: $0.second, size: size) }
+    if !ground.hasAllLinks { leftOut.append("links that no message took, if there are any") }
+  }
+
+  /// All names where nearly all have room, and otherwise those that the words beside the picture may speak of.
+  private mutating func placeNames(_ canvas: Canvas) {
+    let discs = discs(movedBy: Point(0, 0))
+    let area = Rect(minX: -8, minY: -6, maxX: right - left + 6, maxY: layout.height + 6)
+    let layout = layout
+    let lines = tellings.map(\.way)
+    func placed(_ nodes: [NodeID]) -> NamesBeside {
+      NamesBeside(
+        discs, only: nodes, data,
+        widest: max(min(Self.widestName, 1.6 * layout.pitch - 36), layout.middle == nil ? 40 : 64),
+        in: area, avoiding: lines, side: layout.side, canvas)
+    }
+    let odd = discs.filter { $0.isCrashed || $0.isLiar }.map(\.node) + (data.unreached.count <= 6 ? data.unreached : [])
+    let ends = data.seenSpread.sources.prefix(3) + data.hearers.suffix(1).map(\.node) + odd.prefix(12)
+    let first = ends.reduce(into: [NodeID]()) { if !$0.contains($1) { $0.append($1) } }
+    let all = data.nodes.count <= SpreadMetrics.mostNumbers ? placed(data.nodes) : nil
+    let few = all.map { $0.missing * 4 > data.nodes.count } ?? true
+    names = few ? placed(first) : all
+    let missing = (names?.missing ?? 0) + (few ? data.nodes.count - first.count : 0)
+    if missing > 0 {
+      leftOut.append("the \(missing == 1 ? "name" : "names") of \(Wording.count(missing, "node", digits: true))")
+    }
+  }
+
+  // MARK: Drawing
+
+  /// Draws from `top` on; returns the y below.
+  func draw(from top: Double, on canvas: inout Canvas) -> Double {
+    let place = ground.shape == .given ? "by distance from the source" : "where it stands"
+    canvas.drawHeading(
+      ["when each node heard, \(place)", "when each node heard"], at: Point(left, top), width: right - left)
+    let offset = Point(left, top + 14)
+    for link in idleLinks {
+      canvas.stroke(
+        .polyline(link.map { $0 + offset }), Self.grey(canvas.theme), width: 1, Tag(.grid, style: "link"), in: .ground)
+    }
+    let discs = discs(movedBy: offset)
+    for disc in discs where !idleLinks.isEmpty { disc.drawHalo(in: .ghost, on: &canvas) }
+    for telling in tellings { drawArrow(telling.way.map { $0 + offset }, to: telling.hearer, on: &canvas) }
+    for disc in discs { disc.draw(on: &canvas) }
+    names?.draw(movedBy: offset, on: &canvas)
+    return offset.y + layout.height + 4
+  }
+
+  private static func grey(_ theme: Theme) -> Color { theme.rule.opacity(0.55) }
+
+  private var lineWidth: Double { size >= 11 ? 1.8 : size >= 5 ? 1.4 : 1 }
+
+  private func drawArrow(_ way: [Point], to hearer: SpreadData.Hearer, on canvas: inout Canvas) {
+    let tip = way[way.count - 1]
+    let length = min(size >= 11 ? 8 : 6.5, (tip - way[0]).length * 0.75)
+    let line = Array(Array(way.reversed()).leaving(length * 0.9).reversed())
+    guard length >= 3, let foot = line.last else {
+      return canvas.drawTelling(.polyline(way), to: hearer, data, width: lineWidth, in: .message)
+    }
+    let head = Self.head(at: tip, from: tip.toward(foot, by: 1 / 0.9))
+    canvas.drawTelling(.polyline(line), head: head, to: hearer, data, width: lineWidth, in: .message)
+  }
+
+  private static func head(at tip: Point, from base: Point) -> Path {
+    let aside = Point(base.y - tip.y, tip.x - base.x) * 0.44
+    return .polyline([tip, base + aside, base - aside], closed: true)
+  }
+
+  func legend(_ theme: Theme) -> [Page.LegendEntry] {
+    let when = data.axis.isInRounds ? "round" : hasNumbers ? "time in \(data.numberUnit.word)" : "time"
+    var entries = [Page.LegendEntry.note("\(hasNumbers ? "in a disc" : "shade"): \(when) of first hearing")]
+    if names?.isEmpty == false { entries.append(.note("beside a disc: its name")) }
+    if tellings.contains(where: { !$0.hearer.isMisled }) {
+      entries.append(
+        Page.LegendEntry(words: "told it first", swatchWidth: 20) { canvas, point in
+          canvas.stroke(.line(point, point + Point(14, 0)), theme.append, width: 1.6, Tag(.legend), in: .mark)
+          canvas.fill(
+            Self.head(at: point + Point(20, 0), from: point + Point(13, 0)), theme.append, Tag(.legend), in: .mark)
+        })
+    }
+    if !idleLinks.isEmpty {
+      entries.append(
+        SpreadLegend.entry("other link", Self.grey(theme)) {
+          .line($0 - Point(7, 0), $0 + Point(7, 0))
+        })
+    }
+    if data.unreached.contains(where: { !data.crashed.contains($0) }) {
+      entries.append(SpreadLegend.entry(data.wordsForUnreached, theme.rule, isDashed: true) { .circle($0, radius: 6) })
+    }
+    return entries + SpreadLegend.entries(data, theme)
+  }
+}
+
+extension SpreadData {
+  /// What numbers of times count, so that none has more than three digits; in microseconds.
+  var numberUnit: (word: String, length: Double) {
+    let units: [(word: String, length: Double)] = [("µs", 1), ("ms", 1e3), ("s", 1e6), ("min", 6e7), ("h", 3.6e9)]
+    return units.first { lastPlace / $0.length < 999.5 } ?? ("d", 8.64e10)
+  }
+
+  /// The round of an instant, or its time in ``numberUnit``, with a tenth where all are below ten.
+  func number(of time: Instant) -> String {
+    let place = axis.place(time)
+    if axis.isInRounds { return "\(Int(place))" }
+    guard place > 0, lastPlace / numberUnit.length < 9.95 else {
+      return "\(Int((place / numberUnit.length).rounded()))"
+    }
+    let tenths = Int((10 * place / numberUnit.length).rounded())
+    return "\(tenths / 10).\(tenths % 10)"
+  }
+}

@@ -1,0 +1,114 @@
+import Diagrams
+import Facts
+import Scenarios
+import Testing
+import Timelines
+
+@testable import Scenes
+
+/// A spread on the network that it ran on, and names in the figures of gossip and of stores.
+struct SpreadMapTests {
+  private func drawn(
+    _ name: String, seed: UInt64 = 7, _ settings: [String], figure: String = "spread", width: Double = 700
+  ) throws -> (scene: Scene, facts: RunFacts) {
+    let timeline = try ScenarioCatalog.scenario(named: name).run(
+      seed: seed, overrides: settings.map { try Override(parsing: $0) })
+    let facts = RunFacts(of: timeline, in: library)
+    var options = FigureOptions()
+    (options.width, options.theme) = (width, Theme.all[Int(seed % 3)])
+    let scene = try Figure.named(figure).scene(facts, options, FixedTextMeasurer())
+    for failure in scene.lint(embedWidth: width).failures {
+      Issue.record("\(name) \(seed) \(settings): \(failure.check.id) \(failure.offenders.prefix(3).map(\.description))")
+    }
+    return (scene, facts)
+  }
+
+  private func texts(_ scene: Scene, _ matches: (Scenes.Tag) -> Bool = { _ in true }) -> [(
+    node: String?, words: String
+  )] {
+    scene.items.compactMap { item in
+      if case .text(let text) = item.shape, matches(item.tag) { (item.tag.node, text.string) } else { nil }
+    }
+  }
+
+  private func words(_ scene: Scene) -> String { texts(scene).map(\.words).joined(separator: " ") }
+
+  @Test(arguments: ["grid", "ring", "small-world", "edges"], 0..<8 as Range<UInt64>)
+  func `a disc has its round, and an arrow comes from its teller`(shape: String, seed: UInt64) throws {
+    let count = 5 + 5 * Int(seed)
+    let edges = (1..<count).flatMap { ["n\($0)--n\(($0 * 7 + Int(seed)) / 3 % $0)", "n\($0)--n\($0 / 2)"] }
+    let (scene, facts) = try drawn(
+      ["gossip-push-pull", "gossip-rumor"][Int(seed / 2 % 2)], seed: seed,
+      [
+        "nodes=" + (0..<count).map { "n\($0)" }.joined(separator: ","), "loss=\(seed % 3 * 10)%",
+        shape == "edges" ? "edges=" + edges.joined(separator: ",") : "topology=\(shape)",
+      ], width: [700, 700, 420, 1_000][Int(seed % 4)])
+    let spread = try #require(facts.widestSpread)
+    let rounds = zip(spread.nodes, spread.hearings).map { "\(facts.name($0)) \(spread.round(of: $1) ?? -1)" }
+    #expect(Set(texts(scene) { $0.kind == .pillText }.map { "\($0.node ?? "") \($0.words)" }) == Set(rounds))
+    func disc(_ node: NodeID) -> Rect? {
+      scene.items.first { $0.tag.kind == .pill && $0.tag.node == facts.name(node) }?.shape.path?.bounds?.inset(by: -2)
+    }
+    for message in spread.tellings.compactMap({ $0 }) {
+      let parts = scene.items.filter {
+        [.arrow, .arrowHead].contains($0.tag.kind) && $0.tag.message == Int(message.index)
+      }
+      let starts = parts.compactMap { part -> Point? in
+        if case .move(let point) = part.shape.path?.elements.first { point } else { nil }
+      }
+      // A head begins with its tip.
+      let ends = [facts.message(message).source, facts.message(message).target].compactMap(disc)
+      #expect(starts.count == 2 && zip(ends, starts).allSatisfy { $0.corners.surround($1) })
+    }
+    #expect(words(scene).contains("nodes reach only their neighbours") && words(scene).contains("against distance"))
+    #expect(scene.items.contains { $0.tag == Scenes.Tag(.lane, style: "limit") })
+  }
+
+  @Test(arguments: ["complete", "grid"], 0..<6 as Range<UInt64>)
+  func `a lie has its own hue and lines, however far it gets`(shape: String, seed: UInt64) throws {
+    let (scene, facts) = try drawn(
+      "gossip-push", seed: seed,
+      [
+        "nodes=30", "topology=\(shape)", "lies=1:corrupt", "checks=", "mode=\(seed % 2 == 0 ? "rounds" : "events")",
+        "duration=1s",
+      ])
+    let misled = facts.misled(about: facts.spreads[0])
+    let diamonds = scene.items.filter { $0.tag.kind == .pill && $0.tag.style == "misled" }.compactMap(\.tag.node)
+    #expect(Set(diamonds) == Set(misled.map { facts.name($0.node) }))
+    #expect(Set(scene.items.filter { $0.tag.style == "lie" }.compactMap(\.tag.message)).count == misled.count)
+    if shape == "grid" { #expect(!misled.isEmpty) }
+  }
+
+  @Test func `a run that is stopped before all have heard says so`() throws {
+    #expect(try words(drawn("gossip-push", ["rounds=3"]).scene).contains("more might still hear"))
+    #expect(try !words(drawn("gossip-rumor", []).scene).contains("more might still hear"))
+  }
+
+  @Test(arguments: 0..<12 as Range<UInt64>)
+  func `fifty nodes that take many rounds have their names in the tree`(seed: UInt64) throws {
+    let (scene, facts) = try drawn("gossip-push", seed: seed, ["fanout=1", "loss=30%"])
+    #expect(texts(scene) { $0.kind == .pillText }.count * 10 >= facts.nodes.count * 9)
+  }
+
+  @Test(
+    arguments: [
+      ["node-1", "node-2", "node-3"], ["東京データセンター第一のサーバー", "خادم-القاهرة", "🔥🚀", "oslo"],
+      ["eu", "us", "asia"].map { "\($0)-a-replica-with-a-very-long-name-in-\($0)" },
+    ], ["spread", "map", "convergence", "state-machine"])
+  func `a name is whole in the picture or in its key`(names: [String], figure: String) throws {
+    let nodes = "nodes=" + (["A", "B", "C"] + names).joined(separator: ",")
+    let (scene, _) =
+      ["spread", "map"].contains(figure)
+      ? try drawn("gossip-push", [nodes, "topology=\(figure == "map" ? "ring" : "complete")"])
+      : try drawn("gossip-partition-heal", [nodes], figure: figure)
+    let shown = texts(scene) { [.laneName, .label, .pillText, .legendText].contains($0.kind) }.map(\.words)
+    for name in names { #expect(shown.contains { $0.contains(name) }, "\(name)") }
+  }
+}
+
+extension [Point] {
+  /// Whether a point lies in the box of these.
+  fileprivate func surround(_ point: Point) -> Bool {
+    contains { $0.x <= point.x && $0.y <= point.y } && contains { $0.x >= point.x && $0.y >= point.y }
+  }
+}
