@@ -48,7 +48,7 @@ struct SpreadPage {
     let entries = panel == nil ? [] : SpreadLegend.entries(data, canvas.theme)
     if !entries.isEmpty { bottom = page.drawLegend(entries, from: bottom + 12, on: &canvas) - 10 }
     if let key = panel?.key, !key.isEmpty { bottom = page.drawKey(key, from: bottom + 14, on: &canvas) - 10 }
-    bottom = drawLeftOuts(map, hasTree: panel != nil, from: bottom, on: &canvas)
+    bottom = drawLeftOuts(map, panel, from: bottom, on: &canvas)
     var scene = Scene(width: options.width, height: (bottom + 10).rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = options.headline ?? telling.headline
@@ -121,7 +121,8 @@ struct SpreadPage {
     let panels = [0.5, 0.53, 0.56, 0.64, 0.72].lazy.compactMap {
       SpreadTreePanel(data, left: page.left, right: page.left + (width * $0).rounded(), canvas: canvas)
     }
-    return panels.first { $0.isNamed } ?? panels.first
+    // The widest has room for most names, where there are any.
+    return panels.first { $0.isNamed } ?? (data.nodes.count <= SpreadMetrics.mostNumbers ? panels.last : panels.first)
   }
 
   private var subtitle: String {
@@ -176,12 +177,18 @@ struct SpreadPage {
   }
 
   /// What the picture leaves out, in small letters.
-  private func drawLeftOuts(_ map: SpreadMap?, hasTree: Bool, from top: Double, on canvas: inout Canvas) -> Double {
+  private func drawLeftOuts(_ map: SpreadMap?, _ panel: SpreadTreePanel?, from top: Double, on canvas: inout Canvas)
+    -> Double
+  {
     var parts = map?.leftOut ?? []
+    if let count = panel?.unnamed, count > 0 {
+      parts.append("names in \(Wording.count(count, "disc", digits: true)) without room for one")
+    }
     if map == nil, case .none(let reason) = expectation, !reason.isEmpty {
       parts.append("expected coverage, since \(reason)")
     }
-    if map == nil, !hasTree, data.nodes.count > 1, data.nodes.count <= SpreadMetrics.mostInTree, data.hearers.count > 1
+    if map == nil, panel == nil, data.nodes.count > 1, data.nodes.count <= SpreadMetrics.mostInTree,
+      data.hearers.count > 1
     {
       parts.append("who told whom, since the tree is too deep for the page")
     }

@@ -109,6 +109,9 @@ struct SpreadTreePanel {
     }
   }
 
+  /// How many discs are too small for a name, where others have one.
+  var unnamed: Int { isNamed || !namesUnreached ? 0 : discs(around: Point(0, 0)).count(where: \.words.isEmpty) }
+
   private var namesUnreached: Bool { data.nodes.count <= SpreadMetrics.mostNumbers }
 
   // MARK: Drawing
