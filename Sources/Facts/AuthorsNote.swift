@@ -1,6 +1,6 @@
 public import Timelines
 
-/// What an author has written into a run: a `note` event without a code, in a run that no importer made.
+/// What an author has written into a run: a `note` event with words and without a code, in a run that no importer made.
 public struct AuthorsNote: Hashable, Sendable {
   /// Whom it concerns; nil for the run as a whole.
   public var node: NodeID?

@@ -91,7 +91,8 @@ struct Trackers {
       if asked.contains(.lies) { lies.absorb(event, index: index) }
       if let code = timeline.code(ofEvent: index) {
         absorbNote(event, index, timeline.text(code), into: &facts)
-      } else if !facts.isImported, event.time >= begin, timeline.evidence(ofEvent: index).isEmpty,
+      } else if event.label != .empty, !facts.isImported, event.time >= begin,
+        timeline.evidence(ofEvent: index).isEmpty,
         timeline.concurrentWrites(ofEvent: index) == nil
       {
         facts.notes.append(

@@ -73,6 +73,11 @@ struct GroupTests {
     #expect(!answers(try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: 7)).contains("no x"))
   }
 
+  @Test func `what other groups do is no note of an author`() throws {
+    let run = try ScenarioCatalog.scenario(named: "ranges-crash").run()
+    #expect(RunFacts(of: run, in: ProtocolCatalog.dialects).notes.isEmpty)
+  }
+
   @Test func `a group lives on though nothing is known of one of its nodes`() throws {
     var run = Timeline(nodes: ["A", "B", "C"])
     for group in ["p", "q"] {

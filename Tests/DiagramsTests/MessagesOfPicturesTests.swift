@@ -121,7 +121,9 @@ struct MessagesOfPicturesTests {
 
   @Test func `kinds of messages that no label names are in the legend`() throws {
     let duel = try ScenarioCatalog.scenario(named: "paxos-duelling").run()
-    let entries = try legend(scene(duel))
+    var options = FigureOptions()
+    options.orientation = .right
+    let entries = try legend(scene(duel, options))
     #expect(entries.isSuperset(of: ["accept", "accepted", "promise"]))
     // These have labels.
     #expect(entries.isDisjoint(with: ["prepare", "nack"]))

@@ -118,9 +118,10 @@ struct UsualCaseTests {
     let hidden = words(in: scene) { $0.kind == .foldText }.compactMap { words in
       words.split(separator: ": ").last?.split(separator: " ").first.flatMap { Int($0.filter(\.isNumber)) }
     }
-    // What is on its way into a fold counts for neither side.
+    // The bars at the edges of a fold are left out with it.
     #expect(
-      abs(hidden.reduce(0, +) - scene.messages.folded) < 100 && scene.messages.folded > run.messages.count * 3 / 4)
+      abs(hidden.reduce(0, +) - scene.messages.folded) < run.messages.count / 40
+        && scene.messages.folded > run.messages.count * 3 / 4)
     expectTruth(of: scene, "seed \(seed)")
   }
 
@@ -138,8 +139,8 @@ struct UsualCaseTests {
       let run = try run("raft-leader-isolated", seed: seed, ["nodes": "\(6 + seed % 4)", "loss": "5%"])
       let scene = try scene(run)
       let caption = words(in: scene) { $0.kind == .legendText }.first { $0.hasPrefix("Votes") }
-      let votes = run.messages.count { [.ask, .yes, .no].contains($0.messageClass) }
-      #expect(caption != nil || votes <= 34, "seed \(seed)")
+      let votes = run.messages.count { [.ask, .yes].contains($0.messageClass) }
+      #expect(caption != nil || votes <= 30, "seed \(seed)")
       guard caption?.contains("each candidacy") ?? false else { continue }
       tables += 1
       let cells = words(in: scene) { $0.style == "vote" }
@@ -181,7 +182,9 @@ struct UsualCaseTests {
   @Test(arguments: FigureOptions.Orientation.allCases)
   func `a name that is cut at its lane stands whole in the legend`(way: FigureOptions.Orientation) throws {
     let long = "etcd-prod-eu-west-1a-0.internal.example.org"
-    let scene = try scene(run(written: "protocol: raft\nnodes: [A, B, C, \(long)]\nduration: 300ms")) { $0.orientation = way }
+    let scene = try scene(run(written: "protocol: raft\nnodes: [A, B, C, \(long)]\nduration: 300ms")) {
+      $0.orientation = way
+    }
     #expect(words(in: scene) { $0.kind == .legendText }.count { $0.hasSuffix("… is " + long) } == 1)
   }
 

@@ -3,10 +3,10 @@ public import Scenes
 /// Many pictures, small, on one page: to see at a glance which of them is worse than the others.
 public enum ThumbnailSheet {
   private static let columns = 8
-  private static let width = 230.0
+  private static let width = 170.0
   private static let gap = 14.0
 
-  /// A page about 2,000 px wide, with each picture under its name, in the column that is the shortest so far.
+  /// A page about 1,500 px wide, with each picture under its name, in the column that is the shortest so far.
   public static func scene(
     of pictures: [(name: String, scene: Scene)], headline: String, subtitle: String, _ measurer: any TextMeasurer
   ) -> Scene {

@@ -55,7 +55,14 @@ struct MarkLayout: Hashable {
     in story: DrawnRun, _ axes: Axes, _ style: Panel.Style, beside pills: [PillLayout],
     _ restarts: [(node: NodeID, rect: Rect)]
   ) -> [MarkLayout] {
-    let (ribbon, isOverview) = (style.ribbon, style.isOverview)
+    let isOverview = style.isOverview
+    /// How far from the middle of its lane the arrow of a client ends: at the ribbon, or at a pill that is broader.
+    func edge(at event: Event) -> Double {
+      guard axes.orientation == .down else { return style.ribbon }
+      let place = axes.point(event.time, event.node)
+      let pill = pills.lazy.compactMap(\.rect).first { $0.inset(by: -9).contains(place) }
+      return max(style.ribbon, (pill?.width ?? 0) / 2)
+    }
     let marksCommits = !isOverview || !story.hasBurstOfRequests
     var named: Set<Int> = []
     var decided: Set<LabelID> = []
@@ -78,12 +85,13 @@ struct MarkLayout: Hashable {
     for (index, event) in story.localEvents where axes.lanes.contains(event.node) && !axes.time.isFolded(event.time) {
       let text = story.timeline.text(event.label)
       switch event.kind {
-      case .request where style.hasClients: marks.append(outer(.request, event, text, axes, ribbon, after: marks))
+      case .request where style.hasClients:
+        marks.append(outer(.request, event, text, axes, edge(at: event), after: marks))
       case .response where style.hasClients:
         // A no may name the value that has won instead.
         let refusal = decided.contains(event.label) ? "no, \(text)" : text
         let words = event.succeeded ? (text.isEmpty ? "ok" : text) : (text.isEmpty ? "failed" : refusal)
-        marks.append(outer(.response(succeeded: event.succeeded), event, words, axes, ribbon, after: marks))
+        marks.append(outer(.response(succeeded: event.succeeded), event, words, axes, edge(at: event), after: marks))
       case .commit where marksCommits:
         let entry = story.timeline.entries[event.entry]
         let isFirst = named.insert(entry.index).inserted

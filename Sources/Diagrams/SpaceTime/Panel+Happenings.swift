@@ -40,7 +40,7 @@ extension Panel {
     case .up(.leader):
       // One that goes on after a pause has led before.
       let lead = story.facts.leaderships.first { $0.node == lane.node && $0.stretch.from == stretch.from }
-      guard let lead, story.dialect.capabilities.hasVotes else { return nil }
+      guard let lead, story.dialect.capabilities.hasVotes, !story.dialect.capabilities.has(.decree) else { return nil }
       let term = lead.term.isKnown ? " " + story.dialect.short(lead.term) : ""
       deed = (story.dialect.words[.lead].one + term, theme.append)
     default: return nil

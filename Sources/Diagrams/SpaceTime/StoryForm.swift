@@ -77,9 +77,9 @@ struct StoryForm {
     // Where two lanes leave room, what clients ask for gets it.
     let hasClients = story.localEvents.contains { $0.event.kind == .request && $0.event.node == order.first }
     let firstLane = Metrics.downFirstLane + left + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
+    let gap = grid.laneGap - (grid.hasMargin ? 0 : shift / Double(max(order.count - 1, 1)))
     let axes = Axes(
-      orientation: .down, time: time, lanes: order,
-      positions: order.indices.map { firstLane + Double($0) * grid.laneGap })
+      orientation: .down, time: time, lanes: order, positions: order.indices.map { firstLane + Double($0) * gap })
     let style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
       labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
@@ -94,7 +94,10 @@ struct StoryForm {
     let x = grid.columns == 1 ? options.width - 28 : lastLane + 28
     let notes = grid.hasMargin ? sideNotes(callouts, axes, page, x: lastLane + Metrics.downNotesGap, canvas) : []
     let discs = grid.hasMargin ? [] : discPlaces(own.map(\.element), axes)
-    panel.draw(on: &canvas, avoiding: notes.flatMap(\.ties) + discs.map { disc(at: Point(x, $0)) })
+    panel.draw(
+      on: &canvas,
+      avoiding: notes.flatMap(\.ties)
+        + zip(own, discs).flatMap { boxes(ofDiscAt: Point(x, $1), of: time.position($0.element.at)) })
     panel.drawAxis(at: Metrics.downAxis + left, on: &canvas)
     draw(notes, page, on: &canvas)
     for ((number, callout), y) in zip(own, discs) {
@@ -173,18 +176,22 @@ struct StoryForm {
     }
   }
 
-  /// What labels keep off.
-  private func disc(at centre: Point) -> Rect {
-    let reach = Metrics.calloutRadius
-    return Rect(minX: centre.x - reach, minY: centre.y - reach, maxX: centre.x + reach, maxY: centre.y + reach)
+  /// What labels keep off: the disc, and its tie to `anchor`, the y of its instant.
+  private func boxes(ofDiscAt centre: Point, of anchor: Double) -> [Rect] {
+    let size = 2 * Metrics.calloutRadius
+    return [Rect(center: centre, width: size, height: size)]
+      + (tie(centre, anchor).map { [$0.bounds.inset(by: -1)] } ?? [])
   }
 
-  /// A disc that had to move is tied to `anchor`, the y of its instant.
+  /// Nil for a disc that stands at its instant.
+  private func tie(_ centre: Point, _ anchor: Double) -> Segment? {
+    centre.y > anchor + 0.5
+      ? Segment(Point(centre.x - 20, anchor), Point(centre.x - Metrics.calloutRadius, centre.y)) : nil
+  }
+
   private func drawDisc(_ number: Int, at centre: Point, of anchor: Double, _ page: Page, on canvas: inout Canvas) {
-    if centre.y > anchor + 0.5 {
-      canvas.stroke(
-        .line(Point(centre.x - 20, anchor), Point(centre.x - Metrics.calloutRadius, centre.y)), canvas.theme.rule,
-        width: 1, Tag(.connector), in: .lane)
+    if let tie = tie(centre, anchor) {
+      canvas.stroke(.line(tie.start, tie.end), canvas.theme.rule, width: 1, Tag(.connector), in: .lane)
     }
     page.drawDisc(number, at: centre, on: &canvas)
   }

@@ -33,7 +33,7 @@ struct StoryPlan {
 
   /// The degrees at which the median message falls: where the page is short, as a rule, and where events are close: of
   /// many messages, and of few.
-  private static let tilts = (least: 15.5, usual: 21.0, most: 24.5, mostOfFew: 38.0)
+  private static let tilts = (least: 15.5, usual: 21.0, most: 24.0, mostOfFew: 38.0)
   private static let mostFolds = 8
   /// Up to this many messages a round is drawn twice or three times rather than folded.
   private static let few = 24

@@ -23,7 +23,9 @@ struct StripForm {
     (self.overview, self.story) = (overview, story)
     // Where one value is decided, every acceptance counts; without votes for a leader, they are a phase of their own.
     let isPhase = story.dialect.capabilities.has(.slots) && !story.dialect.capabilities.hasVotes
-    let areRepliesRoutine = !story.dialect.capabilities.has(.decree) && !isPhase
+    // Nor is it routine what happens once or twice.
+    let isRepeated = arrows.count { $0.messageClass == .append } > 3 * (overview.order.count - 1)
+    let areRepliesRoutine = !story.dialect.capabilities.has(.decree) && !isPhase && isRepeated
     hiddenRoutine = arrows.filter { arrow in
       // Cut off, it would be a fragment without a meaning.
       let isCutOff = arrow.fate == .onItsWay && (arrow.messageClass == .ok || arrow.messageClass == .append)
@@ -72,7 +74,11 @@ struct StripForm {
     let routine =
       "routine \(count == 1 ? what.0 + " is" : what.1 + " are") not drawn\(zoomed == nil ? "" : " in the overview")"
     let parts = [
-      (count, routine), (hiddenVotes.count, "votes and requests for them are in the table, not in the overview"),
+      (count, routine),
+      (
+        hiddenVotes.count,
+        "\(story.dialect.words[.vote].many) and requests for them are in the table, not in the overview"
+      ),
     ]
     return parts.filter { $0.0 > 0 }.map { count, words in
       Page.LegendEntry(words: "\(count.formattedWithSeparators) \(words)", swatchWidth: -7) { _, _ in }

@@ -27,7 +27,7 @@ extension TimeMap {
     let count = (0...min(pauses.count, Self.mostTears)).last { count in
       guard count > 0, room(count) >= length / 4 else { return false }
       let shortest = (pauses[count - 1].to - pauses[count - 1].from).microseconds
-      return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 12) >= rest(without: count)
+      return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
     }
     guard let count else { return nil }
     let share = max(Self.leastContext / room(count), 1 / Double(6 + 2 * count))

@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// Many votes as a table: a row for each candidacy, a column for each voter, and in each cell what became of the vote, and when.
@@ -85,19 +86,19 @@ struct VoteMatrix {
 
   private func cell(of voter: NodeID, in row: Row) -> Cell {
     let candidacy = row.candidacy
-    if voter == candidacy.node { return Cell(words: "stands", look: .idle) }
+    if voter == candidacy.node { return Cell(words: "itself", look: .idle) }
     let votes = candidacy.votes.filter { $0.voter == voter }
     // A yes counts, whatever else the voter has said.
     let arrived = votes.filter { $0.received != nil }
     if let vote = arrived.first(where: \.isGrant) ?? arrived.first, let at = vote.received {
-      let word = vote.isGrant ? "yes" : "no"
+      let word = word(for: vote, in: row)
       let isLate = at > candidacy.end ?? .never
       return Cell(
         words: isLate ? "late \(word)" : word, look: isLate ? .idle : vote.isGrant ? .counted : .refused,
         after: at - candidacy.start)
     }
     if let vote = votes.first(where: \.isGrant) ?? votes.first {
-      let word = vote.isGrant ? "yes" : "no"
+      let word = word(for: vote, in: row)
       return vote.lost == nil ? Cell(words: "\(word) sent", look: .idle) : Cell(words: "\(word) lost", look: .lost)
     }
     let asks = row.arrows.filter { $0.messageClass == .ask && $0.target == voter }
@@ -108,12 +109,18 @@ struct VoteMatrix {
       words: last.fate == .lost(.down) ? "down" : last.fate == .lost(.partition) ? "cut off" : "ask lost", look: .lost)
   }
 
+  /// As on its arrow.
+  private func word(for vote: Election.Vote, in row: Row) -> String {
+    let kind: MessageClass = vote.isGrant ? .yes : .no
+    let word = row.arrows.first { $0.messageClass == kind }?.short ?? kind.word
+    return word.count <= 8 ? word : kind.word
+  }
+
   private func outcome(of row: Row) -> String {
     switch row.outcome {
     case .won(row.candidacy.node, _): "wins"
     case .won: "loses"
-    case .split: "split"
-    case .failed: "fails"
+    case .split, .failed: "fails"
     case .open: "open"
     }
   }
@@ -127,9 +134,12 @@ struct VoteMatrix {
   /// Draws the table from `y` on, and returns the y below it.
   func draw(from y: Double, _ page: Page, on canvas: inout Canvas) -> Double {
     let (theme, size) = (canvas.theme, Metrics.smallSize)
-    let which = rows.count == total ? "each candidacy" : "\(rows.count) of \(total.formattedWithSeparators) candidacies"
+    let (candidacy, votes) = (story.dialect.words[.candidacy], story.dialect.words[.vote].many)
+    let which =
+      rows.count == total
+      ? "each \(candidacy.one)" : "\(rows.count) of \(total.formattedWithSeparators) \(candidacy.many)"
     let caption = [
-      TextRun("Votes", weight: .semibold, color: theme.ink),
+      TextRun(Wording.capitalised(votes), weight: .semibold, color: theme.ink),
       TextRun("  for \(which), and how long after its beginning they came", color: theme.muted),
     ]
     canvas.add(.text(canvas.line(caption, size: size, at: Point(page.left, y + 8))), Tag(.legendText), in: .text)
@@ -139,12 +149,15 @@ struct VoteMatrix {
     let heads = rows.map { row in
       [
         TextRun(story.dialect.short(row.term), weight: .semibold, color: theme.ink),
-        TextRun(voters.firstIndex(of: row.candidacy.node).map { candidates[$0] } ?? "", weight: .semibold, color: theme.ink),
+        TextRun(
+          voters.firstIndex(of: row.candidacy.node).map { candidates[$0] } ?? "", weight: .semibold, color: theme.ink),
         TextRun(instant(row.candidacy.start), color: theme.muted),
       ]
     }
     var stops = [page.left]
-    for part in 0..<3 { stops.append(stops[part] + (heads.map { canvas.extent([$0[part]], size: size).width }.max() ?? 0) + 8) }
+    for part in 0..<3 {
+      stops.append(stops[part] + (heads.map { canvas.extent([$0[part]], size: size).width }.max() ?? 0) + 8)
+    }
     let left = stops[3]
     let width = (page.right - 38 - left) / Double(voters.count)
     for (index, name) in canvas.clipped(apart: names, size: size, width: width - 6).enumerated() {

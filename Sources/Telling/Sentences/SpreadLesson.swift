@@ -66,7 +66,9 @@ struct SpreadLesson: Headline {
 
   private var completeHeadlines: [String] {
     guard spread.lastRound != nil else {
-      return [Wording.capitalised("\(Wording.all(nodeCount, "node")) have heard \(lasting)")]
+      let plain = Wording.capitalised("\(Wording.all(nodeCount, "node")) have heard \(lasting)")
+      return 2 * spread.traffic.repeated > spread.traffic.ended
+        ? ["\(plain); most tellings are repeats", plain] : [plain]
     }
     let who = nodeCount < 100 ? "\(Wording.spelled(nodeCount)) nodes" : "all \(Wording.digits(nodeCount)) nodes"
     let plain = Wording.capitalised("\(who) know \(lasting)")
