@@ -55,9 +55,9 @@ test: setup ## Run all tests
 
 soak: setup ## Try 100,000 drawn runs of every protocol, 10,000 pictures, 50,000 command lines, made-up bytes
 	@WORLDLINE_SEEDS=$${WORLDLINE_SEEDS:-100000} WORLDLINE_STORMS=$${WORLDLINE_STORMS:-10000} \
-		WORLDLINE_SWARMS=$${WORLDLINE_SWARMS:-10000} \
+		WORLDLINE_SWARMS=$${WORLDLINE_SWARMS:-10000} WORLDLINE_DAYS=$${WORLDLINE_DAYS:-365} \
 		WORLDLINE_MUTANTS=$${WORLDLINE_MUTANTS:-50000} WORLDLINE_KILLS=$${WORLDLINE_KILLS:-182} $(TEST) \
-		--filter "SwarmTests|LinearizableTests|AgreementTests|CatchTests|TruthTests|pictures of storms|MutantTests|StoppedProgramTests"
+		--filter "SwarmTests|LinearizableTests|AgreementTests|CatchTests|TruthTests|pictures of storms|YearTests|MutantTests|StoppedProgramTests"
 	@$(MAKE) --no-print-directory fuzz SECONDS=60
 
 fuzz: setup ## Feed every reader with made-up bytes, for SECONDS=60 each

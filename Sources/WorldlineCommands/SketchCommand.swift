@@ -51,7 +51,7 @@ struct SketchCommand: ParsableCommand {
   @Option(help: "The day of your first study: in its first week one thing changes a day.")
   var since: String?
 
-  @Option(help: "Print one plate in large: 1 masses, 2 construction, 3 shadows, 4 finished ink.")
+  @Option(help: "Print one plate in large: 1 masses, 2 construction, 3 shadows, 4 finished ink, 5 setup, 6 layers.")
   var study: Int?
 
   @Option(help: "The finished drawings of so many following days on one sheet.")

@@ -3,42 +3,21 @@ import Testing
 
 @testable import Sketches
 
-#if canImport(Darwin)
-  import Darwin
-#else
-  import Glibc
-#endif
-
-/// The rules of composition: every one holds for every day, and every one can fail.
+/// The rules of composition: every one can fail. That they hold for every day is in ``YearTests``.
 struct CompositionTests {
-  /// Days that are checked: 14 here, as many as WORLDLINE_DAYS says in a long run.
-  private static var days: Int { getenv("WORLDLINE_DAYS").flatMap { Int(String(cString: $0)) } ?? 14 }
   private static let first = 20_780
 
   private func prompt(_ day: Int) throws -> Prompt { try Prompt(StudySeed(CalendarDate(dayNumber: day))) }
 
   /// A composition that is sound, to break one thing in it.
   private func sound() throws -> StillLife {
-    let light = try #require(Light(named: "left-low"))
-    let choices = Prompt.Choices(objects: [.book, .cup, .plant], light: light, eye: .sitting)
-    let life = try Prompt(StudySeed(parsing: "2026-11-23"), choices).staging.composed().life
+    let life = try Study.taught.get().life
     #expect(CompositionCheck(life).faults() == [])
     return life
   }
 
   private func rules(_ life: StillLife) -> Set<CompositionFault.Rule> {
     Set(CompositionCheck(life).faults().map(\.rule))
-  }
-
-  @Test func `following days pass every rule, tones included`() throws {
-    for day in Self.first..<(Self.first + Self.days) {
-      let prompt = try prompt(day)
-      let composed = try prompt.staging.composed()
-      #expect(CompositionCheck(composed.life).faults() == [], "\(prompt.seed.label)")
-      let study = Study(prompt, composed)
-      #expect(study.masses.faults == [], "\(prompt.seed.label)")
-      #expect(FinishedInk(study).faults == [], "\(prompt.seed.label)")
-    }
   }
 
   @Test func `the same prompt is composed alike twice`() throws {
@@ -56,7 +35,7 @@ struct CompositionTests {
       if life.tableEdge > rim { near = life.tableDepth } else { far = life.tableDepth }
     }
     #expect((life.tableEdge - rim).magnitude < 1e-6)
-    #expect(rules(life) == [.tangency])
+    #expect(rules(life).subtracting([.shadowFrame]) == [.tangency])
   }
 
   @Test func `a cup almost on the frame breaks the margin (variation 3)`() throws {
@@ -93,6 +72,65 @@ struct CompositionTests {
       }
     }
     #expect(seen == [.tangency])
+  }
+
+  @Test func `a cup that stands in the book is a fault`() throws {
+    var life = try sound()
+    life.objects[2] = life.round.placed(Turn(0, to: (life.flat.foot - life.round.foot) * 0.4))
+    #expect(rules(life).contains(.footing))
+  }
+
+  @Test func `a camera that looks down makes verticals lean`() throws {
+    var life = try sound()
+    life.camera.forward = Vector3(0, 1, -0.3).unit
+    #expect(rules(life).contains(.verticals))
+  }
+
+  @Test func `a shadow that ends at the frame, or falls off the table, is a fault`() throws {
+    var (grazing, short) = (try sound(), try sound())
+    grazing.camera.shift.x += 1.005 - grazing.shadowBox(grazing.round).maxX
+    #expect(rules(grazing).contains(.shadowFrame))
+    short.tableDepth = short.reach - 0.1
+    #expect(rules(short).contains(.shadowFrame))
+  }
+
+  @Test func `a leaf that droops towards the viewer is folded`() throws {
+    var life = try sound()
+    let foot = life.tall.foot
+    let leaf = Leaf(
+      "leaf", foot + .up, foot + Vector3(0.02, -0.4, 2), foot + Vector3(0.05, -1, 1.1), width: 0.15, stalk: 0.2)
+    life.objects[0].patches += leaf.patches
+    #expect(rules(life).contains(.foldedLeaf))
+  }
+
+  @Test func `crumbs and saw-teeth are faults, and tidying removes both`() {
+    var mask = Mask(width: 436, height: 327)
+    for y in 20..<26 { for x in 20..<28 { mask.values[y * 436 + x] = 255 } }
+    for x in 100..<300 { for y in (100 + abs(x % 8 - 4) * 5 / 4)..<200 { mask.values[y * 436 + x] = 255 } }
+    #expect(mask.outlines().compactMap(ShadeShapes.fault).map(\.rule).first == .scraps)
+    let saw = (0..<20).map { Point(0.2 + Double($0) * 0.007, 0.2 + Double($0 % 2) * 0.007) }
+    #expect(ShadeShapes.fault(saw + [Point(0.34, 0.5), Point(0.2, 0.5)])?.reason.contains("to and fro") == true)
+    let tidy = mask.smoothed().smoothed().withoutScraps().outlines()
+    #expect(tidy.count == 1 && ShadeShapes.fault(tidy[0]) == nil)
+    #expect(Polyline.simplified(tidy[0], tolerance: 0.003).count < 14)
+  }
+
+  @Test func `a light on the other side than its name is a fault`() throws {
+    let mark = LampMark(try Study.taught.get())
+    #expect(mark.faults(.left) == [] && mark.faults(.backRight).map(\.rule) == [.lamp])
+  }
+
+  @Test func `relations that are not quite true do not hold, and a lesson without them is faulty`() throws {
+    func holds(_ kind: Relation.Kind, _ points: (Double, Double)...) -> Bool {
+      Relation(kind: kind, points: points.map { Point($0.0, $0.1) }, words: "").holds
+    }
+    #expect(holds(.triangle, (0, 0), (1, 0), (0.5, 0.19)) && !holds(.triangle, (0, 0), (1, 0), (0.5, 0.17)))
+    #expect(holds(.line, (0, 0), (0.2, 0.007), (0.5, 0)) && !holds(.line, (0, 0), (0.2, 0.008), (0.5, 0)))
+    #expect(holds(.plumb, (0.3, 0), (0.307, 0.4)) && !holds(.plumb, (0.3, 0), (0.308, 0.4)))
+    #expect(holds(.gap, (0.2, 0), (0, 0), (0.5, 0), (0.705, 0)) && !holds(.gap, (0.2, 0), (0, 0), (0.5, 0), (0.71, 0)))
+    var lesson = try Study.taught.get().lesson
+    (lesson.relations, lesson.ray) = ([], nil)
+    #expect(lesson.faults.map(\.rule) == [.triangle, .line, .plumb, .ray])
   }
 
   @Test func `a small group is a fault`() throws {

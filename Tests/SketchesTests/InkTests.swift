@@ -34,7 +34,7 @@ struct InkTests {
     let study = try Study(Prompt(StudySeed(parsing: "2026-11-24")))
     let ink = FinishedInk(study)
     #expect(ink.faults == [])
-    #expect(FinishedInk.faults(coverage: 0.03, formShade: 60, castShadow: 40).map(\.rule) == [.inkCoverage])
+    #expect(FinishedInk.faults(coverage: 0.02, formShade: 60, castShadow: 40).map(\.rule) == [.inkCoverage])
     #expect(FinishedInk.faults(coverage: 0.2, formShade: 60, castShadow: 40).map(\.rule) == [.inkCoverage])
     #expect(FinishedInk.faults(coverage: 0.1, formShade: 50, castShadow: 40).map(\.rule) == [.shadowDepth])
   }

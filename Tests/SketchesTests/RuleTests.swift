@@ -6,9 +6,11 @@ import Testing
 /// The finished ink follows today's rule wherever it is about marks.
 struct RuleTests {
   private func study(_ limit: Limit, objects: [ObjectKind] = [.plant, .book, .cup]) throws -> Study {
-    let light = Light(named: "left-low")
-    let choices = Prompt.Choices(objects: objects, light: light, eye: .sitting, limit: limit)
-    return try Study(Prompt(StudySeed(parsing: "2026-11-23"), choices))
+    let choices = Prompt.Choices(objects: objects, light: Light(.left, .low), eye: .sitting, limit: limit)
+    let prompt = try Prompt(StudySeed(parsing: "2026-11-23"), choices)
+    // No rule moves anything.
+    let taught = try Study.taught.get()
+    return objects == taught.prompt.objects ? Study(prompt, taught.composed) : try Study(prompt)
   }
 
   private func inker(_ study: Study, _ limit: Limit) -> Inker {
@@ -108,7 +110,13 @@ struct RuleTests {
     func crossings(_ limit: Limit) throws -> Int {
       var inker = inker(try study(limit, objects: [.jug, .book, .cup]), limit)
       inker.hatchSurfaces { $0 == 0 }
-      let strokes = inker.layer.strokes.filter { Polyline.length($0.points) > 8 }.map(angle)
+      // Those round the handle are steep without crossing any.
+      let view = inker.view
+      let strokes = inker.layer.strokes.filter { stroke in
+        let at = stroke.points[0].toward(stroke.points[1], by: 0.5) * (Double(view.width) / 436)
+        let name = view.buffer.surface(Int(at.x), Int(at.y)).map { view.surfaces[$0].patch.name }
+        return Polyline.length(stroke.points) > 8 && name == "outside"
+      }.map(angle)
       return strokes.count { min($0, 180 - $0) > 50 }
     }
     #expect(try crossings(.uncrossed) == 0)
@@ -137,6 +145,30 @@ struct RuleTests {
     #expect(inker.layer.shapes.isEmpty)
   }
 
+  @Test func `swatches are drawn by the rule, and say so`() throws {
+    let upright = Swatch.all(try study(.upright), width: 70)
+    for swatch in upright {
+      let long = swatch.layer.strokes.filter { Polyline.length($0.points) > 6 }
+      #expect(long.count > 5 && long.allSatisfy { (angle($0) - 90).magnitude < 9 }, "\(swatch.title)")
+      #expect(!swatch.instruction.contains("arcs") && !swatch.instruction.contains("Along the light"))
+    }
+    let dotted = Swatch.all(try study(.dots), width: 70)[1]
+    #expect(dotted.layer.shapes.isEmpty && dotted.layer.strokes.allSatisfy { Polyline.length($0.points) < 1.5 })
+  }
+
+  @Test(arguments: [Limit.litPaper, .darkFirst, .threeValues, .gaps])
+  func `each stage adds to the one before, and the last lacks only the cast shadows`(limit: Limit) throws {
+    let ink = FinishedInk(try study(limit))
+    let stages = InkStage.all(ink, limit, count: 4)
+    #expect(stages.reduce(0) { $0 + $1.minutes * 60 } == Timing.textures.seconds)
+    for (before, after) in zip(stages, stages.dropFirst()) {
+      #expect(Set(before.layer.strokes).isSubset(of: after.layer.strokes))
+      #expect((before.layer == after.layer) == after.words.hasPrefix("none today"), "\(after.title)")
+    }
+    #expect(Set(ink.layer.strokes).subtracting(stages[3].layer.strokes).allSatisfy { $0.pass == .shadows })
+    #expect(stages[0].layer.shapes.isEmpty == (limit == .darkFirst))
+  }
+
   @Test func `sheets say whether the drawing follows the rule`() throws {
     func words(_ limit: Limit) throws -> [String] {
       let prompt = try Prompt(StudySeed(parsing: "2026-11-23"), Prompt.Choices(limit: limit))
@@ -145,6 +177,6 @@ struct RuleTests {
       }
     }
     #expect(try words(.upright).contains("drawn by today’s rule"))
-    #expect(try words(.otherHand).contains("a different hatch for each surface"))
+    #expect(try words(.otherHand).contains("a hatch for each material"))
   }
 }

@@ -33,6 +33,26 @@ struct SheetTests {
     }
     for check in prompt.checks { #expect(all.contains(check)) }
     #expect(all.contains("Today’s rule:"))
+    for relation in try Study(prompt).lesson.relations { #expect(all.contains(relation.words)) }
+    for word in ["your eye level", "its shadow", "Layer 1"] { #expect(all.contains(word), "\(word)") }
+    let boxes = scene.items.filter { $0.tag.style == "value-box" }.compactMap(bounds)
+    let hatching = scene.items.filter { $0.tag.style == "value" }.compactMap(bounds)
+    #expect(boxes.count == 5 && !boxes.contains { box in hatching.contains { $0.touches(box) } })
+  }
+
+  private func bounds(_ item: Item) -> Rect? { if case .stroke(let path, _) = item.shape { path.bounds } else { nil } }
+
+  @Test func `every part of the timing bar has its name below itself`() {
+    var page = Page(measurer)
+    _ = page.timingBar(.session, left: 0, right: 650, top: 0)
+    let texts = page.scene(height: 100).items.compactMap { if case .text(let text) = $0.shape { text } else { nil } }
+    var x = 0.0
+    for part in Timing.session.phases.flatMap(\.parts) {
+      let cell = x...(x + Double(part.seconds) / 1500 * 650)
+      let below = texts.filter { $0.position.y > 45 && $0.corners.allSatisfy { cell.contains($0.x) } }
+      #expect(below.map(\.string).joined(separator: " ") == part.name)
+      x = cell.upperBound
+    }
   }
 
   @Test func `equal prompts give equal scenes, other seeds other ones`() throws {
@@ -54,9 +74,10 @@ struct SheetTests {
   }
 
   @Test(arguments: Plate.allCases)
-  func `every plate is drawn in large above an empty frame`(plate: Plate) throws {
+  func `every plate is drawn in large and names the rule of the day`(plate: Plate) throws {
     let scene = try PlateSheet.scene(plate, of: prompt(), .letter, measurer)
-    #expect(scene.items.filter { $0.tag.style == "frame" }.count == 2)
+    #expect(scene.items.filter { $0.tag.style == "frame" }.count == [.setup: 3, .layers: 5][plate] ?? 2)
+    #expect(try words(scene).joined(separator: " ").contains("Today’s rule: \(prompt().rule)"))
   }
 
   @Test func `24 following days make 24 drawings, no two alike`() throws {

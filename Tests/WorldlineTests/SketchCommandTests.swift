@@ -31,6 +31,7 @@ struct SketchCommandTests {
     ["--seed", "2026-11-23", "--minutes", "5"],
     ["--seed", "2026-11-29", "--study", "1"], ["--seed", "2026-11-29", "--study", "2"],
     ["--seed", "2026-11-29", "--study", "3"], ["--seed", "2026-11-29", "--study", "4"],
+    ["--seed", "2026-11-29", "--study", "5"], ["--seed", "2026-11-29", "--study", "6"],
     ["--seed", "2026-11-23", "--contact", "4"], ["--seed", "2027-02-14"], ["--seed", "words of my own"],
   ])
   func `every sheet passes the legibility lint at 700 pixels`(arguments: [String]) throws {

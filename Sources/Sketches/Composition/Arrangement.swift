@@ -33,6 +33,8 @@ struct Staging: Hashable, Sendable {
   var light: Light
   var eye: EyeLevel
   var seed: UInt64
+  /// Lights of other days under which the same places have to pass.
+  var otherLights: [Light] = []
 
   /// The objects at the origin, as they come from their moulds.
   func models() -> [StillObject] {
@@ -45,30 +47,43 @@ struct Staging: Hashable, Sendable {
   /// The still life of try number `attempt`: 0 is the arrangement as meant, later ones stray farther from it.
   func life(attempt: Int, _ models: [StillObject]) -> StillLife {
     var stream = Stream(seed, "arrangement", "\(arrangement.rawValue) \(attempt)")
-    let stray = min(1, 0.35 + Double(attempt) * 0.02)
+    let stray = min(1, 0.35 + Double(attempt) * 0.02) + min(0.5, Double(attempt) * 0.002)
     func near(_ value: Double, _ reach: Double) -> Double { value + stream.around(reach) * stray }
     let sign = isMirrored ? -1.0 : 1.0
     let shape = Placement(arrangement, kinds, eye)
-    let gap = near(shape.gap, 0.42)
-    let turned = sign * near(turn + shape.turn, 11)
-    let tall = Vector3(-sign * gap / 2, near(shape.tall, 0.4), 0)
-    let flat = Vector3(sign * near(shape.flat.x, 0.45), near(shape.flat.y, 0.4), 0)
-    let round = Vector3(sign * gap / 2, near(shape.round, 0.4), 0)
-    let turns = [sign * near(0, 14), turned, sign * near(-18, 16)]
-    let objects = zip(models, zip(turns, [tall, flat, round])).map { model, place in
-      model.placed(Turn(outwards(model.kind) + .degrees(place.0), to: place.1))
+    let gap = near(shape.gap, 0.3)
+    // The low toe of a shoe often hides too little of the tall object: then the heel has to.
+    let about = kinds[1] == .shoe && attempt % 2 == 1 ? 180.0 : 0
+    let turned = about + sign * near((turn + shape.turn).clamped(-22, 22), 11).clamped(-26, 26)
+    let flat = Vector3(sign * near(shape.flat.x, 0.3), near(shape.flat.y, 0.3), 0)
+    let tall = Vector3(-sign * gap / 2, flat.y, 0)
+    let round = Vector3(sign * gap / 2, flat.y, 0)
+    // Leaves are grown to be seen from the front.
+    let turns = [kinds[0] == .plant ? 0 : sign * near(0, 14), turned, sign * near(-18, 16)]
+    var places = zip(models, zip(turns, [tall, flat, round])).map { model, place in
+      Turn(outwards(model.kind) + .degrees(place.0), to: place.1)
     }
+    // The others step back from the flat one, or forward, until they stand free of it, and then a little more.
+    func footprint(_ index: Int) -> [Point] { models[index].footprint.map { places[index]($0).onPlan } }
+    let taken = footprint(1)
+    for index in [0, 2] {
+      let way = arrangement.order[0] == index ? -1.0 : 1
+      places[index].offset.y += way * 0.5
+      while Hull.gap(footprint(index), taken) < CompositionCheck.footing { places[index].offset.y += way * 0.04 }
+      places[index].offset.y += way * stream.between(0, shape.air) * stray
+    }
+    let objects = zip(models, places).map { $0.placed($1) }
     var life = StillLife(
       objects: objects, order: arrangement.order, camera: Camera(eye: eye), light: light,
       tableDepth: near(2.6, 1.5), seed: seed)
-    life.frameByThirds()
+    life.frameByThirds(Framing.all[0])
     return life
   }
 
   /// Handles, spouts and toes point away from the middle of the picture.
   private func outwards(_ kind: ObjectKind) -> Double {
     switch kind {
-    case .book, .box: 0
+    case .book, .box, .plant: 0
     case .shoe: isMirrored ? .pi : 0
     default: (kind.role == .tall) == isMirrored ? 0 : .pi
     }
@@ -79,46 +94,22 @@ struct Staging: Hashable, Sendable {
 struct Placement {
   /// Between the axes of the tall and the round one, across.
   var gap: Double
-  /// Depths.
-  var tall: Double
-  var round: Double
   var flat: Vector3
+  /// How much farther from the flat one the others may stand than they must.
+  var air: Double
   var turn = 0.0
 
   init(_ arrangement: Arrangement, _ kinds: [ObjectKind], _ eye: EyeLevel) {
-    let wide = kinds[1] == .shoe ? 0.04 : 0
-    // Seen from above, depths spread more on the page.
-    let deep = eye == .standing ? 0.82 : eye == .low ? 1.15 : 1
     switch arrangement {
-    case .angle:
-      (gap, tall, round, flat) = (1.75 + wide, 1.0 * deep, -1.0 * deep, Vector3(0.0, -0.1, 0))
-    case .triangle:
-      (gap, tall, round, flat) = (1.9 + wide, 0.75 * deep, 0.25 * deep, Vector3(-0.1, -0.8 * deep, 0))
-      turn = 8
-    case .diagonal:
-      (gap, tall, round, flat) = (2.0 + wide, 1.5 * deep, -0.85 * deep, Vector3(0.05, 0.25, 0))
-      turn = -10
+    case .angle: (gap, flat, air) = (1.75, Vector3(-0.08, -0.1, 0), 0.25)
+    case .triangle: (gap, flat, air, turn) = (1.75, Vector3(-0.05, -0.7, 0), 0.25, 8)
+    case .diagonal: (gap, flat, air, turn) = (1.9, Vector3(-0.03, 0.25, 0), 0.4, -10)
     }
-    // A shoe is long and low at the toe: it stands nearer to the tall object.
-    if kinds[1] == .shoe { flat = flat + Vector3(-0.16, 0.12, 0) }
-  }
-}
-
-extension StillLife {
-  /// Sets the frame by thirds: the axes of the tall and the round object on the upright thirds, the top of the flat one
-  /// on the lower third. It may be raised or lowered by the 3 % that composition allows, to keep the margins.
-  mutating func frameByThirds() {
-    func middle(_ object: StillObject) -> Point {
-      camera.plane(object.foot + Vector3(0, 0, (object.top.z - object.foot.z) / 2))
-    }
-    let (tallX, roundX) = (middle(tall).x, middle(round).x)
-    camera.scale = (1.0 / 3) / max((roundX - tallX).magnitude, 0.08)
-    camera.shift.x = 1.0 / 3 - camera.scale * min(tallX, roundX)
-    let level = camera.plane(Vector3(flat.foot.x, flat.foot.y, flat.top.z)).y
-    camera.shift.y = Camera.aspect * 2 / 3 + camera.scale * level
-    let heights = objects.flatMap { $0.base + $0.construction.rings.joined() + [$0.top] }.map { camera.frame($0).y }
-    guard let low = heights.max(), let high = heights.min() else { return }
-    let (under, over) = (Camera.aspect - 0.053 - low, high - 0.053)
-    camera.shift.y += under < 0 ? max(under, -0.028) : over < 0 ? min(-over, 0.028) : 0
+    // Seen from above, depths spread more on the page.
+    air *= eye == .standing ? 0.6 : eye == .low ? 1.6 : 1
+    // From low down they stand behind each other, and need room not to touch.
+    if eye == .low, arrangement != .triangle { gap += 0.15 }
+    // A shoe is low at the toe: it stands nearer to the tall object.
+    if kinds[1] == .shoe { flat.x -= 0.1 }
   }
 }

@@ -9,37 +9,31 @@ struct CompositionCheck {
   static let margin = 0.05
   /// The least part of the frame's height that the group fills.
   static let leastHeight = 0.44
+  /// The least room between two objects on the table, in decimetres.
+  static let footing = 0.04
 
   let life: StillLife
   private let boxes: [Rect]
 
   init(_ life: StillLife) {
     self.life = life
-    boxes = life.objects.map { object in
-      var box: Rect?
-      for patch in object.patches {
-        for point in patch.points {
-          let place = life.camera.frame(point)
-          let here = Rect(minX: place.x, minY: place.y, maxX: place.x, maxY: place.y)
-          box = box?.union(here) ?? here
-        }
-      }
-      return box ?? Rect(minX: 0, minY: 0, maxX: 0, maxY: 0)
-    }
+    boxes = life.objects.map(life.box)
   }
 
   /// The cheap rules first. When `isQuick`, the first broken one ends the check, and the table's edge is left to
   /// ``StillLife/placeTableEdge()``.
   func faults(quick isQuick: Bool = false) -> [CompositionFault] {
     var faults: [CompositionFault] = []
-    for check in [margins, size, thirds, ellipses, shadowDirections, overlaps, pairs] {
+    for check in [
+      margins, size, thirds, footings, verticals, leaves, shadowEnds, ellipses, shadowDirections, outlines,
+    ] {
       faults += check()
       if isQuick, !faults.isEmpty { return faults }
     }
-    return isQuick ? faults : faults + tableEdge()
+    return isQuick ? faults : faults + tableEdge() + shadowsOnTable()
   }
 
-  private func name(_ index: Int) -> String { life.objects[index].kind.rawValue }
+  func name(_ index: Int) -> String { life.objects[index].kind.rawValue }
 
   private func margins() -> [CompositionFault] {
     life.objects.indices.flatMap { index -> [CompositionFault] in
@@ -70,8 +64,8 @@ struct CompositionCheck {
         faults.append(CompositionFault(.thirds, "the axis of the \(name(index)) is \(distance.percent) from a third"))
       }
     }
-    let top = life.camera.frame(Vector3(life.flat.foot.x, life.flat.foot.y, life.flat.top.z)).y
-    let distance = (top - Camera.aspect * 2 / 3).magnitude
+    let (top, third) = (life.flatTop, Camera.aspect * 2 / 3)
+    let distance = max(top.minY - third, third - top.maxY)
     if distance > Self.thirdsReach {
       faults.append(CompositionFault(.thirds, "the top of the \(name(1)) is \(distance.percent) from the lower third"))
     }
@@ -120,9 +114,13 @@ struct CompositionCheck {
     return life.camera.position + ray * (life.camera.position.z / -ray.z)
   }
 
-  private func overlaps() -> [CompositionFault] {
+  func outlines() -> [CompositionFault] {
     let shapes = Silhouettes(life)
-    return zip(life.order, life.order.dropFirst()).compactMap { front, back in
+    return overlaps(shapes) + pairs(shapes)
+  }
+
+  private func overlaps(_ shapes: Silhouettes) -> [CompositionFault] {
+    zip(life.order, life.order.dropFirst()).compactMap { front, back in
       // In a triangle the flat one in front overlaps both others.
       let front = life.order[0] == 1 ? 1 : front
       let overlap = shapes.overlap(front, back)
@@ -137,9 +135,8 @@ struct CompositionCheck {
 
   // MARK: Tangencies
 
-  private func pairs() -> [CompositionFault] {
-    let shapes = Silhouettes(life)
-    return [(0, 1), (0, 2), (1, 2)].compactMap { first, second in
+  private func pairs(_ shapes: Silhouettes) -> [CompositionFault] {
+    [(0, 1), (0, 2), (1, 2)].compactMap { first, second in
       let depth = shapes.depth(first, second)
       if depth > 0 {
         guard depth < Self.clearance else { return nil }

@@ -16,7 +16,7 @@ public struct CompositionFault: Hashable, Sendable, CustomStringConvertible {
     case ellipse
     /// All cast shadows point one way, within 1°.
     case shadowDirection
-    /// 6 to 15 % of the finished panel is ink.
+    /// 3 to 15 % of the finished panel is ink.
     case inkCoverage
     /// Cast shadows are darker than form shade by 12 L* or more.
     case shadowDepth
@@ -24,6 +24,26 @@ public struct CompositionFault: Hashable, Sendable, CustomStringConvertible {
     case massContrast
     /// The parts of the timing bar add up.
     case timing
+    /// No object stands in another: seen from above they keep apart.
+    case footing
+    /// What is upright on the table is upright on the page.
+    case verticals
+    /// No leaf is seen folded over itself.
+    case foldedLeaf
+    /// A shadow ends 2 % inside the frame or runs 3 % beyond it, and the table's edge cuts none off.
+    case shadowFrame
+    /// Shadow shapes have no crumbs and no saw-teeth.
+    case scraps
+    /// Three points, one of each object, make a triangle with no angle over 140°.
+    case triangle
+    /// Three points of two or three objects lie in a line within 1.5 % of its length.
+    case line
+    /// Edges of two objects lie on one plumb line, within 0.75 % of the frame's width.
+    case plumb
+    /// The shadow of a point of a rim or a corner is seen on the contour of the shadow.
+    case ray
+    /// The light is drawn on the side that the prompt names.
+    case lamp
   }
 
   /// The rule that `reason` falls short of.

@@ -6,16 +6,21 @@ struct View: Sendable {
   let surfaces: [(object: Int, patch: Patch)]
   let buffer: DepthBuffer
   let shadows: ShadowMap
-  /// By object: where its shadow falls on the table, before anything stands on it.
+  /// By object: where its shadow falls on the table.
   let groundShadows: [Mask]
   /// The table's visible pixels.
   let table: Mask
+  /// The visible shadows on the table, all objects together, without scraps.
+  let castOnTable: Mask
+  private let blocks: [Block]
 
   var camera: Camera { life.camera }
   var width: Int { buffer.width }
 
-  init(_ life: StillLife, width: Int) {
+  /// `shadowCells` is the side of the map by which objects shade each other.
+  init(_ life: StillLife, width: Int, shadowCells: Int = 640) {
     self.life = life
+    blocks = life.objects.flatMap(\.blocks)
     let surfaces = life.surfaces
     self.surfaces = surfaces
     let direction = life.light.direction
@@ -25,15 +30,40 @@ struct View: Sendable {
       buffer.add(surface.patch, surface: index, life.camera, values: lit)
     }
     self.buffer = buffer
-    shadows = ShadowMap(life.objects.map(\.patches), life.light)
+    shadows = ShadowMap(life.objects.map(\.patches), life.light, size: shadowCells)
     var table = Mask(width: buffer.width, height: buffer.height)
     let edge = Int((life.tableEdge * Double(width)).rounded(.up)).clamped(0, buffer.height)
     for index in (edge * width)..<table.values.count where buffer.surfaces[index] == 0 { table.values[index] = 255 }
     self.table = table
-    groundShadows = life.objects.map {
-      Self.shadow(of: $0.patches, life, Mask(width: buffer.width, height: buffer.height)) { _ in true }
-    }
+    groundShadows = life.objects.map { Self.groundShadow(of: $0, life, on: table) }
+    var union = groundShadows[0]
+    for mask in groundShadows.dropFirst() { union.formUnion(mask) }
+    castOnTable = union.intersection(table).withoutScraps()
   }
+
+  /// Leaves throw a shadow as one sees it with half-closed eyes: a shape where they are dense, and no crumbs.
+  private static func groundShadow(of object: StillObject, _ life: StillLife, on table: Mask) -> Mask {
+    let empty = Mask(width: table.width, height: table.height)
+    var solid = shadow(of: object.patches.filter { !$0.material.isGreen }, life, empty) { _ in true }.closed()
+    let green = object.patches.filter(\.material.isGreen)
+    guard !green.isEmpty else { return solid }
+    let leaves = shadow(of: green, life, empty) { _ in true }.closed().smoothed(reach: 0.012)
+    solid.formUnion(leaves.intersection(table).withoutScraps(under: 5 * Mask.scrap))
+    return solid
+  }
+
+  /// Whether a point on an edge can be seen. The depth buffer needs `slack`, more than a lid or a board is thick: blocks
+  /// are asked exactly.
+  func isSeen(_ point: Vector3, slack: Double = 0.045) -> Bool {
+    buffer.isOpen(point, camera, slack: slack) && !blocks.contains { $0.hides(point, from: camera.position) }
+  }
+
+  /// The index of the object that covers this point of the frame.
+  func object(at point: Point) -> Int? {
+    buffer.surface(Int(point.x * Double(width)), Int(point.y * Double(width))).map { surfaces[$0].object }
+  }
+
+  func isCovered(_ point: Point) -> Bool { object(at: point) != nil }
 
   /// The shadow on the table of the triangles that `isWanted`, painted over `mask`.
   static func shadow(
@@ -49,13 +79,6 @@ struct View: Sendable {
       }
     }
     return mask
-  }
-
-  /// The visible shadows on the table, all objects together.
-  var castOnTable: Mask {
-    var union = groundShadows[0]
-    for mask in groundShadows.dropFirst() { union.formUnion(mask) }
-    return union.intersection(table)
   }
 
   /// The surface point that a pixel shows; nil for table and wall.

@@ -7,7 +7,19 @@ struct InkLayer: Hashable, Sendable {
   /// Outlines drawn as filled shapes, because their width changes all along.
   var shapes: [[Point]] = []
 
-  mutating func add(_ stroke: InkStroke) { if stroke.points.count > 1 { strokes.append(stroke) } }
+  /// What the strokes that are added now belong to.
+  var pass = InkPass.outline
+
+  mutating func add(_ stroke: InkStroke) {
+    guard stroke.points.count > 1 else { return }
+    strokes.append(stroke)
+    strokes[strokes.count - 1].pass = pass
+  }
+
+  /// The drawing when only `passes` are done.
+  func after(_ passes: some Collection<InkPass>) -> InkLayer {
+    InkLayer(strokes: strokes.filter { passes.contains($0.pass) }, shapes: passes.contains(.outline) ? shapes : [])
+  }
 
   mutating func append(_ other: InkLayer) {
     strokes += other.strokes

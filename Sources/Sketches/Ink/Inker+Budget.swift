@@ -17,7 +17,7 @@ extension Inker {
       let lengths = (Polyline.length(fit[first].points), Polyline.length(fit[second].points))
       return lengths.0 == lengths.1 ? first < second : lengths.0 > lengths.1
     }
-    for index in ranked.prefix(budget).sorted() { layer.add(fit[index]) }
+    for index in ranked.prefix(budget).sorted() { layer.strokes.append(fit[index]) }
   }
 
   /// Cuts a line into strokes no longer than the rule allows, with the pen lifted between them.

@@ -5,12 +5,15 @@ extension Inker {
   ///
   /// Lines are heavier at the foot and on the side turned from the light; on the lit side they thin out.
   mutating func drawOutlines(where isWanted: (Int) -> Bool = { _ in true }, weight: Double = 1) {
+    layer.pass = .outline
     for (number, object) in view.life.objects.enumerated()
     where isWanted(number) && marks(of: number).outline != .none {
       let outline = marks(of: number).outline
       var stream = stream("\(object.kind.rawValue) outline")
       let foot = object.base.map(\.z).min() ?? 0
       for patch in object.patches {
+        // A handle has no side: without its outline it would be gone.
+        let outline = outline == .onDarkSide && patch.name == "handle" ? .whole : outline
         let isSmall = patch.material == .stem
         let quiet = patch.isQuiet ? 0.7 : patch.material == .leaf ? 0.85 : isSmall ? 0.7 : 1
         for line in Contours.lines(patch, from: view.camera.position) {
@@ -37,7 +40,7 @@ extension Inker {
       if outline == .dotted { inker.dot(run, &stream) } else { inker.swellShortened(run, &stream) }
     }
     for (index, point) in line.enumerated() {
-      guard view.buffer.isOpen(point, view.camera, slack: slack) else {
+      guard view.isSeen(point, slack: slack) else {
         finish(&self)
         continue
       }

@@ -9,6 +9,7 @@ extension Inker {
     let across = Point(-along.y, along.x)
     for (number, layer) in pageLayers(patch).enumerated() {
       var stream = stream("\(name) page \(number)")
+      self.layer.pass = pass(of: layer, number)
       let chip = stream.next()
       let hand = Pen(sway: 0.34, width: layer.width * pen)
       hatch(mask, angle: angle, spacing: layer.spacing / density.surface, hand, &stream, ragged: 1.5) { at in
@@ -51,6 +52,7 @@ extension Inker {
         guard mask.contains(at.x * scale, at.y * scale),
           let tone = tones.tone(Int(at.x * scale), Int(at.y * scale)), chance < tone * tone * 1.1 + 0.05
         else { continue }
+        layer.pass = chance < 0.25 ? .first : chance < 0.6 ? .second : .accents
         layer.add(InkStroke([at, at + Point(cosine(turn), sine(turn)) * size], width: 1.25 * pen))
       }
       y += cell

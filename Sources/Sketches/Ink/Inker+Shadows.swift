@@ -5,18 +5,21 @@ extension Inker {
   ///
   /// Shadows have no outline: their edge is where strokes end.
   mutating func drawCastShadows(where isWanted: (Int) -> Bool = { _ in true }) {
+    layer.pass = .shadows
     var drawn = Mask(width: view.buffer.width, height: view.buffer.height)
     for index in view.life.order where isWanted(index) {
       let object = view.life.objects[index]
-      let mask = view.groundShadows[index].intersection(view.table).subtracting(drawn)
+      let mask = view.groundShadows[index].intersection(view.castOnTable).subtracting(drawn)
       drawn.formUnion(mask)
       let angle = marks.direction ?? shadowAngle(object)
       let turn = marks.direction == nil ? 1.0 : 0
       var stream = stream("\(object.kind.rawValue) shadow")
+      // Strokes across a shadow that began unevenly would give it teeth.
+      let soft = marks.direction == nil ? 3.5 : 0.5
       let hand = Pen(sway: 0.4, width: 0.9 * pen)
-      hatch(mask, angle: angle, spacing: 1.5 / density.shadow, hand, &stream, ragged: 5)
+      hatch(mask, angle: angle, spacing: 1.5 / density.shadow, hand, &stream, ragged: soft, least: 2)
       if marks.hasThreeValues {
-        hatch(mask, angle: angle + 52, spacing: 1.9 / density.shadow, hand, &stream, ragged: 4)
+        hatch(mask, angle: angle + 52, spacing: 1.9 / density.shadow, hand, &stream, ragged: 2)
         continue
       }
       let contact = contact(index, reach: 0.42).intersection(mask)
@@ -52,7 +55,7 @@ extension Inker {
     return mask
   }
 
-  /// Straight strokes across a mask, kept 3 % inside the panel.
+  /// Straight strokes across a mask, up to the frame where the mask leaves it.
   mutating func hatch(
     _ mask: Mask, angle degrees: Double, spacing: Double, _ hand: Pen, _ stream: inout Stream, ragged: Double = 2,
     least: Double = 3, gate: (Point) -> Bool = { _ in true }
@@ -65,7 +68,7 @@ extension Inker {
     guard let box = mask.bounds?.inset(by: -2) else { return }
     let middle = box.center * (1 / scale)
     let reach = (box.width * box.width + box.height * box.height).squareRoot() / 2 / scale
-    let margin = width * 0.03
+    let margin = 0.8
     var offset = -reach
     while offset < reach {
       let tilt = stream.around(0.012)
@@ -78,7 +81,8 @@ extension Inker {
         s += 1.1
         guard at.x > margin, at.y > margin, at.x < width - margin, at.y < height - margin else {
           if !samples.isEmpty { samples.append((at, false)) }
-          isIn = false
+          // What comes in over the frame has no edge there.
+          (isIn, slack) = (true, 0)
           continue
         }
         let here = mask.contains(at.x * scale, at.y * scale) && gate(at)

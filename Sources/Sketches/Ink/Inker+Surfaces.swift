@@ -22,9 +22,10 @@ extension Inker {
     if patch.material == .leaf { return veins(patch, index, object, name) }
     for (number, layer) in layers(patch, asked).enumerated() {
       var stream = stream("\(name) \(number)")
-      hatch(patch, index, object, layer, &stream)
+      hatch(patch, index, object, layer, as: pass(of: layer, number), &stream)
     }
     guard asked.hasGrain, !marks.hasThreeValues else { return }
+    layer.pass = .second
     if patch.material == .cover, patch.name.hasSuffix("top") { dots(patch, index, object, 420, name) }
     if patch.material == .peel { dots(patch, index, object, 130, name) }
     if patch.material == .soil { dots(patch, index, object, 60, name) }
@@ -55,17 +56,28 @@ extension Inker {
     }
   }
 
+  /// When a hand draws the layer with this number.
+  func pass(of layer: HatchLayer, _ number: Int) -> InkPass {
+    number == 0 ? .first : marks.hasThreeValues || number == 1 && layer.threshold < 0.8 ? .second : .accents
+  }
+
   private func visiblePixels() -> [Int] {
     var counts = Array(repeating: 0, count: view.surfaces.count + 1)
     for surface in view.buffer.surfaces { counts[Int(surface)] += 1 }
     return Array(counts.dropFirst())
   }
 
-  mutating func hatch(_ patch: Patch, _ index: Int, _ object: Int, _ layer: HatchLayer, _ stream: inout Stream) {
+  mutating func hatch(
+    _ patch: Patch, _ index: Int, _ object: Int, _ layer: HatchLayer, as pass: InkPass, _ stream: inout Stream
+  ) {
     let hand = Pen(sway: 0.34, width: layer.width * pen)
+    // A plane has one tone: chance would leave a few of its strokes standing alone, like edges that show through.
+    let isEven = !layer.isPatchy && patch.normals.allSatisfy { $0.dot(patch.normals[0]) > 0.9999 }
     for (number, line) in lines(patch, layer, &stream).enumerated() {
       let threshold = number % 2 == 1 ? layer.alternate ?? layer.threshold : layer.threshold
-      let bias = stream.around(0.045)
+      // The strokes between the first ones are a darker tone already.
+      self.layer.pass = pass == .first && threshold > layer.threshold ? .second : pass
+      let bias = stream.around(isEven ? 0 : 0.045)
       let shake = stream.around(0.4)
       var broken = 0.0
       var samples: [(at: Point, isOpen: Bool)] = []
@@ -247,14 +259,18 @@ extension Inker {
       let isDarker = mine - asked.lift >= halves[side ? 0 : 1]
       let shade = mine + (isDarker ? 0.16 : -0.14) + (isBack ? 0.1 : 0)
       guard shade > asked.leastTone, marks.steps.map({ shade > $0.first }) ?? true else { continue }
-      let gap = (shade > 0.85 ? 2.1 : shade > 0.62 ? 2.9 : shade > 0.42 ? 4.2 : 6.5) / density.surface
+      // Where no outline holds a leaf, close strokes have to reach its edge.
+      let isBare = asked.lift > 0
+      let gap = (shade > 0.85 ? 2.1 : isBare ? 2.5 : shade > 0.62 ? 2.9 : shade > 0.42 ? 4.2 : 6.5) / density.surface
       let count = max(Int(tip.length / gap), 3)
+      layer.pass = isDarker ? .first : .second
       for step in 0..<count {
         let start = (Double(step) + stream.between(0.2, 0.8)) / Double(count) * 0.92
-        let reach = shade > 0.62 ? stream.between(0.75, 1.0) : stream.between(0.35, 0.75)
+        let reach = isBare ? 1 : shade > 0.62 ? stream.between(0.75, 1.0) : stream.between(0.35, 0.75)
         leafStroke(patch, index, from: start, side: side, reach: reach, slant: 0.16, hand, &stream)
       }
       guard shade > 0.92, asked.layers > 1 else { continue }
+      layer.pass = marks.hasThreeValues ? .second : .accents
       for step in 0..<(count * 2 / 3) {
         let start = (Double(step) + stream.between(0.2, 0.8)) / Double(count * 2 / 3)
         leafStroke(patch, index, from: start, side: side, reach: 0.95, slant: -0.14, hand, &stream)

@@ -6,7 +6,7 @@ struct Density: Hashable, Sendable {
   var surface = 1.0
   /// In cast shadows.
   var shadow = 1.2
-  /// Behind the lit edge of the tall object: how far the tone reaches.
+  /// Round the objects, when the gaps are drawn: how far the tone reaches.
   var ground = 1.0
 }
 

@@ -45,7 +45,9 @@ struct Marks: Hashable, Sendable {
     case .upright: direction = 90
     case .oneWay: direction = -58
     case .threeValues: hasThreeValues = true
-    case .dots: special[.flat] = OfObject(outline: .dotted, isDotted: true)
+    case .dots:
+      special = [.tall: OfObject(hasGrain: false), .round: OfObject(hasGrain: false)]
+      special[.flat] = OfObject(outline: .dotted, isDotted: true)
     case .sixty: special[.round] = OfObject(budget: 60)
     // A stroke a second, and the outline takes a third of the minute.
     case .minute: special[.flat] = OfObject(budget: 40)

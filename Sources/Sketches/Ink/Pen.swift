@@ -5,6 +5,8 @@ struct InkStroke: Hashable, Sendable {
   var points: [Point]
   /// Widths at the points; strokes with a single width hold it once.
   var widths: [Double]
+  /// Set by the layer that takes it.
+  var pass = InkPass.outline
 
   init(_ points: [Point], width: Double) {
     self.points = points

@@ -33,7 +33,6 @@ extension StillObject {
       construction: Construction(
         rings: [ring(r, 0), ring(r, 1.30), ring(0.155, 1.9), ring(0.165, 2.31)],
         axes: [[Vector3(0, 0, -0.15), Vector3(0, 0, 2.55)]]),
-      rims: [ring(r, 1.30), ring(0.18, 2.29)], top: Vector3(0, 0, 2.31), base: ring(r, 0),
-      rayPoints: [Vector3(0.165, 0, 2.31), Vector3(r, 0, 1.3)])
+      rims: [ring(r, 1.30), ring(0.18, 2.29)], top: Vector3(0, 0, 2.31), base: ring(r, 0))
   }
 }

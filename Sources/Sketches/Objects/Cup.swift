@@ -22,7 +22,6 @@ extension StillObject {
       construction: Construction(
         rings: [ring(foot, 0), ring(0.41, height / 2), ring(rim, height)],
         axes: [[Vector3(0, 0, -0.12), Vector3(0, 0, height + 0.2)]], curves: [spine]),
-      rims: [ring(rim, height)], top: Vector3(0, 0, height), base: ring(foot, 0),
-      rayPoints: [Vector3(rim, 0, height), Vector3(-rim, 0, height)])
+      rims: [ring(rim, height)], top: Vector3(0, 0, height), base: ring(foot, 0))
   }
 }

@@ -28,7 +28,6 @@ extension StillObject {
         edges: [
           [Vector3(-wide, 0, low), Vector3(-narrow, 0, high)], [Vector3(wide, 0, low), Vector3(narrow, 0, high)],
         ]),
-      rims: [ring(wide, low), ring(narrow, high)], top: Vector3(0, 0, high), base: ring(0.42, 0),
-      rayPoints: [Vector3(wide, 0, low), Vector3(narrow, 0, high)])
+      rims: [ring(wide, low), ring(narrow, high)], top: Vector3(0, 0, high), base: ring(0.42, 0))
   }
 }

@@ -1,3 +1,5 @@
+import Scenes
+
 /// What can stand on the table.
 public enum ObjectKind: String, CaseIterable, Sendable {
   /// About a dozen leaves in a clay pot; each seed grows others.
@@ -46,6 +48,13 @@ public enum ObjectKind: String, CaseIterable, Sendable {
 
   /// A model at the origin; `stream` draws what differs from one to the next, such as the leaves of a plant.
   func model(_ stream: inout Stream) -> StillObject {
+    var object = shape(&stream)
+    let low = object.patches.flatMap(\.points).filter { $0.z < 0.8 }
+    object.footprint = Hull.around(low.map(\.onPlan), sides: 24).map { Vector3($0.x, $0.y, 0) }
+    return object
+  }
+
+  private func shape(_ stream: inout Stream) -> StillObject {
     switch self {
     case .plant: .plant(&stream)
     case .bottle: .bottle()

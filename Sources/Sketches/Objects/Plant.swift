@@ -24,7 +24,7 @@ extension StillObject {
         curves: leaves.map(\.spine) + [sphere(crown, 0.78)]),
       rims: [ring(collar, height), ring(collar, height - band)],
       top: leaves.map(\.highest).max { $0.z < $1.z } ?? crown,
-      base: ring(foot, 0), rayPoints: [Vector3(collar, 0, height), Vector3(-collar, 0, height)])
+      base: ring(foot, 0))
   }
 
   /// The outline of a ball as the viewer sees it: a ring that faces the viewer.

@@ -20,8 +20,8 @@ extension StillObject {
         rings: [], axes: [[Vector3(1.2, 0, 0), Vector3(-1.2, 0, 0)]],
         edges: boxLines(Vector3(-1.08, -0.38, 0), Vector3(1.08, 0.38, 0.82)).edges,
         curves: [opening.lines[0], fine.map { Vector3($0.x, $0.lean, $0.height) }]),
-      top: Vector3(0.5, 0, 0.8), base: soleOutline(fine, 0), rayPoints: [Vector3(1.0, 0, 0.66), Vector3(0.06, 0, 0.76)])
-    return shoe.placed(Turn(0, scale: 0.84))
+      top: Vector3(0.5, 0, 0.8), base: soleOutline(fine, 0))
+    return shoe.placed(Turn(0, scale: 0.96))
   }
 
   private typealias Station = (x: Double, half: Double, height: Double, lean: Double)

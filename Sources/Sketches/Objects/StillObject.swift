@@ -25,8 +25,16 @@ struct StillObject: Hashable, Sendable {
   var foot = Vector3.zero
   /// Points that bound the foot, for plumb lines and contact shadows.
   var base: [Vector3]
-  /// A rim point whose ray shows how the shadow is found.
-  var rayPoints: [Vector3] = []
+  /// The outline on the table of all that is low enough to knock against a neighbour.
+  var footprint: [Vector3] = []
+  /// The boxes that it is made of, which hide lines exactly.
+  var blocks: [Block] = []
+
+  /// The upper edges of the box that a flat object is built from; none for turned ones.
+  var topEdges: [[Vector3]] {
+    let top = construction.edges.joined().map(\.z).max()
+    return construction.edges.filter { $0.allSatisfy { $0.z == top } }
+  }
 
   func placed(_ turn: Turn) -> StillObject {
     func move(_ points: [Vector3]) -> [Vector3] { points.map { turn($0) } }
@@ -40,7 +48,8 @@ struct StillObject: Hashable, Sendable {
     copy.top = turn(top)
     copy.foot = turn(foot)
     copy.base = move(base)
-    copy.rayPoints = move(rayPoints)
+    copy.footprint = move(footprint)
+    copy.blocks = blocks.map { $0.placed(turn) }
     return copy
   }
 

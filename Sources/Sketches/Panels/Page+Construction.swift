@@ -1,12 +1,42 @@
 import Scenes
 
 extension Page {
-  /// Panel 2: the solids that everything is built from, then the lines that tie the objects together.
-  mutating func construction(_ study: Study, in rect: Rect, labels: Bool = true) {
-    let weight = rect.width > 400 ? 1.25 : 0.9
-    for object in study.life.objects { solids(object, study, in: rect, weight) }
-    if labels { relations(study, in: rect, weight) }
+  /// The solids that everything is built from, with the eye level and the edges that run to it. The panel draws back
+  /// from the frame as far as it takes to show where they meet.
+  mutating func construction(_ study: Study, in rect: Rect) {
+    let weight = rect.isLarge ? 1.25 : 0.7
+    let edges = VanishingEdges(study.life)
+    var window = study.life.groupBox.union(Rect(from: edges.meeting)).inset(by: -0.04)
+    // Room for the words above the eye level.
+    window.minY = min(window.minY, edges.meeting.y - 0.03 - 17 * window.height / rect.height)
+    let whole = rect.showing(window)
+    for object in study.life.objects { solids(object, study, in: whole, weight) }
+    eyeLevel(edges, study, in: rect, whole)
     frame(rect)
+  }
+
+  private mutating func eyeLevel(_ edges: VanishingEdges, _ study: Study, in rect: Rect, _ whole: Rect) {
+    let meeting = whole.place(edges.meeting)
+    let level = [Point(rect.minX, meeting.y), Point(rect.maxX, meeting.y)]
+    let rays = edges.starts.map { [whole.place($0), meeting] }
+    stroke(.polyline(level), Palette.amber, width: 1.4, dash: [7, 3.5], Tag(.decoration, style: "eye-level"))
+    for ray in rays { stroke(.polyline(ray), Palette.amber, dash: [3, 2], Tag(.decoration, style: "vanishing")) }
+    fill(.circle(meeting, radius: 2.8), Palette.amber, Tag(.decoration, style: "vanishing"))
+    // Away from the tall object, which may reach above the eye.
+    let isRight = study.life.tall.foot.x < 0
+    let free = isRight ? rect.maxX - 4 : rect.minX + 4
+    let name = text(
+      "your eye level", size: rect.labelSize, weight: .medium, Palette.amber, at: Point(free, meeting.y - 6.5),
+      anchor: isRight ? .end : .start, halo: true)
+    guard rect.isLarge else { return }
+    var room = LabelRoom(rect, lines: rays + [level]) { _ in 0 }
+    room.taken = [Rect(center: meeting, width: 7, height: 7), Rect(around: name.corners).inset(by: -4)]
+    label("edges meet here", near: meeting + Point(0, 6), &room)
+    let y = whole.place(Point(0, study.life.tableEdge)).y
+    let table = [Point(rect.minX, y), Point(rect.maxX, y)]
+    stroke(.polyline(table), Palette.hair)
+    room.lines.append(table)
+    label("table edge", near: Point(free, y - 8), color: Palette.muted, &room)
   }
 
   private mutating func solids(_ object: StillObject, _ study: Study, in rect: Rect, _ weight: Double) {
@@ -47,7 +77,7 @@ extension Page {
         width: isOpen ? weight : weight * 0.75, Tag(.decoration, style: "construction"))
     }
     for point in line {
-      let open = study.view.buffer.isOpen(point, study.life.camera, slack: 0.06)
+      let open = study.view.isSeen(point, slack: 0.06)
       run.append(rect.place(study.life.camera.frame(point)))
       if open != isOpen {
         finish(&self)
@@ -55,72 +85,5 @@ extension Page {
       }
     }
     finish(&self)
-  }
-
-  // MARK: Relationship lines
-
-  private mutating func relations(_ study: Study, in rect: Rect, _ weight: Double) {
-    let life = study.life
-    func at(_ point: Vector3) -> Point { rect.place(life.camera.frame(point)) }
-    let (tall, round, flat) = (life.tall, life.round, life.flat)
-    let amber = weight * 1.3
-    func line(_ points: [Point], closed: Bool = false) {
-      stroke(
-        .polyline(points.map(\.rounded), closed: closed), Palette.amber, width: amber, dash: [4, 2.5],
-        Tag(.decoration, style: "relation"))
-    }
-    let tops = [at(tall.top), at(round.top)]
-    line(tops)
-    // The plumb line hangs at the edge of the round object that is nearer to the tall one.
-    let points = round.patches[0].points.map(at)
-    let isLeft = tops[0].x < tops[1].x
-    let edge = isLeft ? points.map(\.x).min() ?? 0 : points.map(\.x).max() ?? 0
-    let low = points.map(\.y).max() ?? 0
-    let high = mix(tops[0].y, tops[1].y, 0.5)
-    let plumb = [Point(edge, min(high, tops[1].y - rect.height * 0.14)), Point(edge, low)]
-    line(plumb)
-    let bases = [at(tall.foot), at(flat.foot), at(round.foot)]
-    line(bases, closed: true)
-    var taken: [Rect] = []
-    label("tops in line", near: tops[0].toward(tops[1], by: 0.55), study, in: rect, [tops, plumb], &taken)
-    label("plumb", near: plumb[0], study, in: rect, [tops, plumb], &taken)
-    label(
-      "bases: a triangle", near: bases[0].toward(bases[2], by: 0.5) + Point(0, rect.height * 0.1), study, in: rect,
-      [tops, plumb, bases + bases.prefix(1)], &taken)
-  }
-
-  /// Puts a word near `target`, where it covers the least.
-  mutating func label(
-    _ word: String, near target: Point, _ study: Study, in rect: Rect, _ lines: [[Point]], _ taken: inout [Rect],
-    size: Double = 12
-  ) {
-    let width = width(word, size: size, weight: .medium)
-    var best: (cost: Double, box: Rect)?
-    for row in -9...9 {
-      for column in -10...10 {
-        let center = target + Point(Double(column) * 0.05 * rect.width, Double(row) * 0.045 * rect.width)
-        let box = Rect(center: center, width: width + 4, height: size * 1.15)
-        guard box.minX > rect.minX + 3, box.maxX < rect.maxX - 3, box.minY > rect.minY + 3, box.maxY < rect.maxY - 3,
-          !taken.contains(where: { $0.isNear(box, 1) })
-        else { continue }
-        let shape = OrientedBox(box)
-        let crossed = lines.reduce(0) { sum, line in
-          sum + zip(line, line.dropFirst()).filter { shape.isTouched(by: Segment($0, $1)) }.count
-        }
-        let frame = Rect(
-          minX: (box.minX - rect.minX) / rect.width, minY: (box.minY - rect.minY) / rect.width,
-          maxX: (box.maxX - rect.minX) / rect.width, maxY: (box.maxY - rect.minY) / rect.width)
-        let distance = (center - target).length / rect.width
-        let cost = study.crowding(frame) * 14 + Double(crossed) * 0.8 + distance * 2.2
-        if cost < best?.cost ?? .infinity { best = (cost, box) }
-      }
-    }
-    guard let box = best?.box else { return }
-    taken.append(box)
-    fill(.roundedRect(box.inset(by: 1), radius: 2), Palette.paper, Tag(.knockout))
-    text(
-      word, size: size, weight: .medium, Palette.amber, at: Point(box.center.x, box.maxY - size * 0.28),
-      anchor: .middle,
-      halo: true)
   }
 }

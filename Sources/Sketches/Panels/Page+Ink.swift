@@ -11,7 +11,11 @@ extension Page {
 
 /// The finished ink panel, drawn as dense as the rules about its tones ask for.
 struct FinishedInk: Sendable {
-  static let coverage = 0.06...0.15
+  /// The width in pixels that distances between strokes are made for.
+  static let usualWidth = 436.0
+  static let coverage = 0.03...0.15
+  /// A lighter panel is darkened once. More would blacken its shadows: things lit from the front are mostly paper.
+  static let wanted = 0.06
   /// Cast shadows are darker than form shade by at least this, in L*.
   static let shadowStep = 12.0
 
@@ -23,24 +27,35 @@ struct FinishedInk: Sendable {
   let formShade: Double?
   let castShadow: Double?
 
-  init(_ study: Study, width: Double = 436, pen: Double = 1) {
-    // A panel that is too light gets more tone round its objects rather than darker objects: shade must stay lighter
-    // than the cast shadows. One that is too dark gets wider strokes.
-    var density = Density()
+  init(_ study: Study, width: Double = usualWidth, pen: Double = 1) {
+    // A panel that is too light gets a broader pen and closer strokes. In one that is too dark they move apart.
+    var (density, pen) = (Density(), pen)
     let marks = Marks(study.prompt.limit)
     let tones = marks.needsTones ? ToneMap(study.view, Toner(study.view)) : nil
     func drawn() -> FinishedInk { FinishedInk(study, width: width, pen: pen, density, marks, tones) }
+    func darken(from coverage: Double) {
+      let lack = (Self.wanted / coverage * 1.12).clamped(1.12, 1.45)
+      pen *= power(lack, 0.35)
+      density.surface *= power(lack, 0.7)
+      density.ground *= 1.3
+    }
     var best = drawn()
-    for _ in 0..<9 where !best.faults.isEmpty {
+    if best.coverage < Self.wanted {
+      darken(from: best.coverage)
+      best = drawn()
+    }
+    for _ in 0..<12 where !best.faults.isEmpty {
       for fault in best.faults {
         if fault.rule == .shadowDepth {
           density.shadow *= 1.14
-          density.surface *= 0.96
+          // A shadow that is nearly black gets no darker.
+          density.surface *= (best.castShadow ?? 100) < 25 ? 0.88 : 0.96
         } else if best.coverage < 0.1 {
-          density.ground *= 1.3
+          darken(from: best.coverage)
         } else {
           density.surface *= 0.87
-          density.ground *= 0.9
+          density.shadow *= 0.95
+          density.ground *= 0.8
         }
       }
       let next = drawn()

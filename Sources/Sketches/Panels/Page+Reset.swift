@@ -41,13 +41,8 @@ extension Page {
 
   /// Shadows in black, all else paper.
   mutating func blackShadows(_ study: Study, in rect: Rect) {
-    var dark = study.view.formShade(below: 0.1)
-    dark.formUnion(study.view.castOnObjects())
-    dark.formUnion(study.view.castOnTable)
-    let path = Path(
-      dark.outlines(tolerance: 0.3, least: 40).flatMap { outline in
-        Path.polyline(outline.map { rect.place($0).rounded }, closed: true).elements
-      })
+    let shapes = ShadeShapes(study.view)
+    let path = Path(shapes: (shapes.onTable + shapes.shade).map { $0.map(rect.place) })
     add(Item(.fill(path, Palette.ink), Tag(.decoration, style: "shadow")))
     var inker = Inker(study.view, width: rect.width, pen: 0.55)
     inker.drawOutlines(weight: 0.8)
@@ -60,10 +55,7 @@ extension Page {
     add(study.tableLine(in: rect, Palette.hair))
     add(study.massItems(in: rect) { 100 - (100 - $0) * 0.22 })
     let index = 2
-    let white = Path(
-      study.view.visible(index).outlines().flatMap { outline in
-        Path.polyline(outline.map { rect.place($0).rounded }, closed: true).elements
-      })
+    let white = Path(shapes: study.view.visible(index).outlines().map { $0.map(rect.place) })
     fill(white, Palette.paper, Tag(.decoration))
     var inker = Inker(study.view, width: rect.width, pen: 0.75)
     inker.drawCastShadows { $0 == index }

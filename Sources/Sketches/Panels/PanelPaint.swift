@@ -9,7 +9,8 @@ extension InkLayer {
       return Item(.stroke(path, Stroke(color, width: width * scale, roundCaps: true)), tag)
     }
     if !shapes.isEmpty {
-      items += shapes.map { Item(.fill(Path.polyline($0.map(move), closed: true), color), tag) }
+      // All outlines go round the same way, so that none cancels another where they cross.
+      items.append(Item(.fill(Path(shapes: shapes.map { $0.map(move) }), color), tag))
     }
     return items
   }
@@ -18,4 +19,9 @@ extension InkLayer {
 extension Point {
   /// To a hundredth of a pixel: what no eye can see need not be stored.
   var rounded: Point { Point((x * 100).rounded() / 100, (y * 100).rounded() / 100) }
+}
+
+extension Path {
+  /// Closed outlines that are filled together: one that goes round the other way is a hole.
+  init(shapes: [[Point]]) { self.init(shapes.flatMap { Path.polyline($0.map(\.rounded), closed: true).elements }) }
 }

@@ -8,6 +8,7 @@ struct Study: Sendable {
   let masses: MassPlan
 
   var life: StillLife { composed.life }
+  var lesson: Lesson { composed.lesson }
 
   /// Composes the prompt and looks at it at `resolution` pixels across.
   init(_ prompt: Prompt, resolution: Int = 872) throws(SketchError) {
@@ -24,8 +25,7 @@ struct Study: Sendable {
     masses = MassPlan(view)
   }
 
-  /// The part of a corner (0 to 3, clockwise from the top left) that objects and shadows cover; the box is a part of the
-  /// frame.
+  /// How much of a part of the frame objects and shadows cover, from 0 to 1.
   func crowding(_ rect: Rect) -> Double {
     let scale = Double(view.width)
     var (full, count) = (0, 0)
@@ -41,5 +41,15 @@ struct Study: Sendable {
       y += 0.01
     }
     return count > 0 ? Double(full) / Double(count) : 0
+  }
+
+  /// The same for a box on the page, where the frame lies at `frame`.
+  func crowding(_ box: Rect, in frame: Rect) -> Double { crowding(Rect(around: box.corners.map(frame.framePoint))) }
+
+  /// Every rule that the still life, its lesson, its panels or its finished ink break.
+  var faults: [CompositionFault] {
+    CompositionCheck(life).faults() + lesson.faults + masses.faults + ShadeShapes(view).faults
+      + LampMark(self).faults(life.light.side) + TablePlan(life, in: .panel(0, 0, width: 200)).faults
+      + FinishedInk(self).faults
   }
 }

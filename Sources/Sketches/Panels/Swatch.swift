@@ -6,9 +6,13 @@ struct Swatch: Sendable {
   var instruction: String
   var layer: InkLayer
 
-  /// The four swatches of a study: its three surfaces and the cast shadow.
+  /// The four swatches of a study: its three surfaces and the cast shadow, drawn by today's rule.
   static func all(_ study: Study, width: Double) -> [Swatch] {
     let life = study.life
+    let limit = study.prompt.limit
+    var marks = Marks(limit)
+    // A thumbnail is as long on a swatch as on the finished panel.
+    marks.longest = marks.longest.map { $0 * FinishedInk.usualWidth / width }
     var swatches: [Swatch] = []
     for index in [2, 1, 0] {
       let object = life.objects[index]
@@ -19,8 +23,8 @@ struct Swatch: Sendable {
       let words = object.kind.swatchWords
       swatches.append(
         Swatch(
-          title: words.title, instruction: words.instruction,
-          layer: close(life, center, across: spot.across, width: width, only: index)))
+          title: words.title, instruction: limit.instruction(for: object.kind.role) ?? words.instruction,
+          layer: close(life, center, across: spot.across, width: width, of: index, marks)))
     }
     let round = life.round
     let light = life.light.direction
@@ -28,25 +32,26 @@ struct Swatch: Sendable {
     swatches.append(
       Swatch(
         title: "Cast shadow",
-        instruction: "One direction, along the light. A second layer only at the contact.",
-        layer: close(life, edge, across: 1.5, width: width, only: nil)))
+        instruction: limit.shadowInstruction,
+        layer: close(life, edge, across: 1.5, width: width, of: 2, marks, hasShadow: true)))
     return swatches
   }
 
   /// Draws the neighbourhood of a point, `across` decimetres wide.
   private static func close(
-    _ life: StillLife, _ center: Vector3, across: Double, width: Double, only object: Int?
+    _ life: StillLife, _ center: Vector3, across: Double, width: Double, of object: Int, _ marks: Marks,
+    hasShadow: Bool = false
   ) -> InkLayer {
     var close = life
-    if let object {
-      close.objects = [life.objects[object]]
-      close.order = [0]
-    }
+    close.objects = [life.objects[object]]
+    close.order = [0]
     close.camera.scale = close.camera.depth(center) / across
     let plane = close.camera.plane(center)
     close.camera.shift = Point(0.5 - close.camera.scale * plane.x, 0.375 + close.camera.scale * plane.y)
-    var inker = Inker(View(close, width: Int(width * 2.5)), width: width, Density(surface: 0.92), pen: 0.95)
-    if object == nil { inker.drawCastShadows() }
+    let view = View(close, width: Int(width * 2.5), shadowCells: 256)
+    var inker = Inker(view, width: width, Density(surface: 1, ground: 3), pen: 0.85, marks: marks)
+    inker.drawGround()
+    if hasShadow { inker.drawCastShadows() }
     inker.hatchSurfaces()
     inker.drawOutlines()
     return inker.layer.clipped(to: Rect(minX: 0, minY: 0, maxX: width, maxY: width * Camera.aspect))
@@ -78,7 +83,7 @@ extension ObjectKind {
     case .bottle: CloseUp(height: 1.42, right: 0.0, across: 1.05)
     case .jug: CloseUp(height: 0.78, right: 0.0, across: 1.35)
     case .lamp: CloseUp(height: 1.66, right: 0.0, across: 1.5)
-    case .book: CloseUp(height: 0.36, right: 0.15, across: 1.25)
+    case .book: CloseUp(height: 0.44, right: 0.15, across: 1.25)
     case .box: CloseUp(height: 0.42, right: 0.15, across: 1.35)
     case .shoe: CloseUp(height: 0.42, right: 0.0, across: 1.5)
     case .cup: CloseUp(height: 0.5, right: 0.0, across: 1.1)

@@ -48,6 +48,15 @@ struct FirstWeek: Hashable, Sendable {
     return cards
   }
 
+  /// The lights under which today's places are seen: the first two days share theirs.
+  var lights: [Light] {
+    guard day < 2 else { return [] }
+    var cards = Self.first(drawnFor: start)
+    let first = cards.light
+    Self.change(.light, of: &cards, on: start)
+    return [first, cards.light]
+  }
+
   private static func first(drawnFor start: StudySeed) -> Cards {
     var cards = Cards(drawnFor: start)
     cards.trio = [.plant, .book, .cup]

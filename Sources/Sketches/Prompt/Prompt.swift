@@ -68,7 +68,11 @@ public struct Prompt: Hashable, Sendable {
   }
 
   private static func filled(_ text: String, _ objects: [ObjectKind]) -> String {
-    zip(["{tall}", "{flat}", "{round}"], objects).reduce(text) { $0.replacing($1.0, with: $1.1.rawValue) }
+    objects.reduce(text) { text, kind in
+      let role = kind.role.rawValue
+      return text.replacing("{\(role)}", with: kind.rawValue).replacing("{\(role) part}", with: kind.ownWords.part)
+        .replacing("{\(role) question}", with: kind.ownWords.question)
+    }
   }
 
   /// Today's rule in words: "the lit side of the cup gets no outline."
@@ -87,7 +91,7 @@ public struct Prompt: Hashable, Sendable {
   var staging: Staging {
     Staging(
       kinds: objects, arrangement: arrangement, isMirrored: isMirrored, turn: turn, light: light, eye: eye,
-      seed: (firstWeek?.start ?? seed).key)
+      seed: (firstWeek?.start ?? seed).key, otherLights: firstWeek?.lights.filter { $0 != light } ?? [])
   }
 
   /// The objects by their words, in any order: "book,cup,plant".

@@ -30,27 +30,27 @@ enum PromptDecks {
   /// Today's rule: one limit.
   static let limits = Deck("rule", Limit.allCases)
 
-  /// Where the care goes. {round}, {flat} and {tall} stand for the day's objects.
+  /// Where the care goes. {round}, {flat} and {tall} stand for the day's objects, {flat part} for what only that one has.
   static let focuses = Deck(
     "focus",
     [
-      "the turning edge, where light becomes shade", "the contact between the {round} and the table",
+      "the turning edge, where light becomes shade", "the contact between the nearest object and the table",
       "the ellipses: round at the ends, never pointed", "the air between the {tall} and the {round}",
       "the surface of the {flat}", "the light that the table throws back", "the edge that gets lost in the dark",
-      "the foot of the {tall}, and that it stands", "the front corner of the {flat}", "the rim of the {round}",
+      "{tall part}", "{flat part}", "{round part}",
     ])
 
-  /// One question to answer when the pen is down.
+  /// One question to answer when the pen is down; {tall question} is that object's own.
   static let questions = Deck(
     "question",
     [
       "Where is the darkest dark, and did your eye go there first?", "Which edge did you lose, and do you miss it?",
-      "Which object could you leave out?", "What did you draw from memory instead of looking?",
-      "Where did you stop too late?", "Does the {round} stand on the table, or float above it?",
+      "{tall question}", "What did you draw from memory instead of looking?",
+      "{flat question}", "Does the nearest object stand on the table, or float above it?",
       "Which texture says the most with the fewest strokes?", "Where would you leave more paper white?",
       "What leads the eye from the {tall} to the {round}?", "Which line would you draw again, and how?",
-      "Can one tell where the lamp stands without the shadows?",
+      "Can one tell where the light comes from without the shadows?",
       "What changed between your first thumbnail and the sheet?",
-      "Which two tones came out alike that should differ?", "What would you look at longer next time?",
+      "Which two tones came out alike that should differ?", "{round question}",
     ])
 }

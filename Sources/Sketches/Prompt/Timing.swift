@@ -14,24 +14,26 @@ struct Timing: Hashable, Sendable {
   var seconds: Int
   var phases: [Phase]
 
+  static let thumbnails = Part(name: "three thumbnails", seconds: 180)
+  static let textures = Part(name: "layered textures", seconds: InkPass.allCases.reduce(0) { $0 + $1.minutes * 60 })
+
   /// The exercise of 25 minutes: setup 5, construction 15, integration 5.
   static let session = Timing(
     seconds: 25 * 60,
     phases: [
       Phase(
         name: "Setup", seconds: 300,
-        parts: [Part(name: "arrange", seconds: 120), Part(name: "light and shadow", seconds: 180)]),
+        parts: [Part(name: "arrange, light", seconds: 120), thumbnails]),
       Phase(
         name: "Construction", seconds: 900,
         parts: [
           Part(name: "basic shapes", seconds: 240), Part(name: "relationship lines", seconds: 180),
-          Part(name: "layered textures", seconds: 480),
+          textures,
         ]),
       Phase(
         name: "Integration", seconds: 300,
         parts: [
-          Part(name: "cast shadows", seconds: 120), Part(name: "relations", seconds: 60),
-          Part(name: "final details", seconds: 120),
+          Part(name: "cast shadows", seconds: 120), Part(name: "relations, final details", seconds: 180),
         ]),
     ])
 

@@ -9,7 +9,7 @@ struct ShadowMap: Sendable {
   /// By object: the distance along the light at which each ray first meets it.
   private var nearest: [[Float]]
 
-  init(_ objects: [[Patch]], _ light: Light, size: Int = 384) {
+  init(_ objects: [[Patch]], _ light: Light, size: Int) {
     self.size = size
     self.light = light.direction
     across = self.light.cross(.up).unit

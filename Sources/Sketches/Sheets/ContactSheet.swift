@@ -7,7 +7,7 @@ public enum ContactSheet {
     var page = Page(measurer)
     let (left, right, gap) = (20.0, 680.0, 10.0)
     let width = (right - left - 3 * gap) / 4
-    let pitch = width * Camera.aspect + 42
+    let pitch = width * Camera.aspect + 55
     page.text(
       "\(prompts.count) days of ink studies", size: 20, weight: .semibold, at: Point(left, 38), Tag(.title))
     let span = [prompts.first, prompts.last].compactMap { $0?.seed.label }.joined(separator: " to ")
@@ -23,6 +23,7 @@ public enum ContactSheet {
       page.text(
         [prompt.flat, prompt.round, prompt.tall].map(\.rawValue).joined(separator: ", "), size: 11.2, Palette.muted,
         at: Point(rect.minX, rect.maxY + 27.5))
+      page.text("rule: \(prompt.limit.rawValue)", size: 11.2, Palette.muted, at: Point(rect.minX, rect.maxY + 41))
     }
     var scene = page.scene(height: 76 + Double((prompts.count + 3) / 4) * pitch + 4)
     scene.title = "\(prompts.count) days of ink studies"

@@ -23,22 +23,26 @@ extension Page {
     return lowest
   }
 
-  /// The parts of a phase: a strip to scale, and below it their names with their minutes.
+  /// The parts of a phase: a strip to scale, with their minutes, and each name below its own part.
   private mutating func parts(_ phase: Timing.Phase, x: Double, top: Double, _ perSecond: Double) -> Double {
     guard !phase.parts.isEmpty else { return top - 2 }
     var start = x
-    var runs: [TextRun] = []
+    var lowest = top
     for (index, part) in phase.parts.enumerated() {
       let width = Double(part.seconds) * perSecond
       let isLast = index == phase.parts.count - 1
       let cell = Rect(minX: start, minY: top, maxX: start + width - (isLast ? 2.5 : 1.2), maxY: top + 15)
       fill(.rect(cell), Palette.band)
       text("\(part.seconds / 60)", size: 11.2, Palette.muted, at: Point(cell.center.x, top + 11.4), anchor: .middle)
-      runs.append(TextRun(part.name + (isLast ? "" : ","), color: Palette.muted))
+      let name = lines([TextRun(part.name, color: Palette.muted)], size: 11.2, width: cell.width)
+      for (row, line) in name.enumerated() {
+        let y = top + 27 + Double(row) * 12.8
+        text(line, size: 11.2, at: Point(cell.center.x, y), anchor: .middle)
+        lowest = max(lowest, y)
+      }
       start += width
     }
-    return paragraph(
-      runs, size: 11.2, leading: 13.5, width: start - x - 4, at: Point(x, top + 28.5))
+    return lowest
   }
 }
 

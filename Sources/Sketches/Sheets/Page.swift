@@ -99,17 +99,31 @@ struct Page {
   }
 
   /// A disc with a number and a heading beside it.
-  mutating func heading(_ number: Int?, _ title: String, _ words: String, at position: Point) {
+  mutating func heading(_ number: Int?, _ title: String, _ words: String, at position: Point, size: Double = 13.5) {
     var x = position.x
     if let number {
       fill(.circle(Point(x + 9, position.y - 4.6), radius: 9), Palette.ink, Tag(.callout))
       text(
         String(number), size: 12, weight: .semibold, Palette.paper, at: Point(x + 9, position.y - 0.3), anchor: .middle,
         Tag(.calloutDigit))
-      x += 25
+      x += size + 10
     }
-    let heading = text(title, size: 13.5, weight: .semibold, at: Point(x, position.y))
-    text(words, size: 12, Palette.muted, at: Point(x + heading.extent.width + 7, position.y))
+    let heading = text(title, size: size, weight: .semibold, at: Point(x, position.y))
+    if !words.isEmpty {
+      text(words, size: size - 1.3, Palette.muted, at: Point(x + heading.extent.width + 6, position.y))
+    }
+  }
+
+  /// A box to tick, on the baseline of the text that follows it.
+  mutating func checkbox(at position: Point) {
+    let box = Rect(center: position + Point(5, -3.8), width: 10, height: 10)
+    stroke(.roundedRect(box, radius: 2.2), Palette.rule, width: 1.1)
+  }
+
+  /// An empty frame with its thirds, to draw in.
+  mutating func emptyFrame(_ rect: Rect) {
+    thirds(rect, Palette.hair)
+    frame(rect)
   }
 
   mutating func frame(_ rect: Rect) { stroke(.rect(rect), Palette.rule, width: 1, Tag(.decoration, style: "frame")) }

@@ -29,8 +29,7 @@ public enum ResetCard {
     page.text("Your turn", size: 13.5, weight: .semibold, at: Point(left, y + 34))
     let width = min(right - left, (paper.layoutHeight - y - 44 - 30) / Camera.aspect)
     let rect = Rect.panel(left + (right - left - width) / 2, y + 44, width: width)
-    page.thirds(rect, Palette.hair)
-    page.frame(rect)
+    page.emptyFrame(rect)
     var scene = page.scene(height: paper.layoutHeight, width: paper.pixels.width)
     scene.height = paper.pixels.height
     return finished(scene, study)

@@ -30,18 +30,15 @@ extension Patch {
     return Patch(name, material, rows: rows, edges: edges)
   }
 
-  /// The five visible faces of an upright box from `low` to `high`.
-  static func box(_ name: String, _ materials: (top: Material, side: Material), _ low: Vector3, _ high: Vector3)
-    -> [Patch]
-  {
-    let (w, d, h) = (high.x - low.x, high.y - low.y, high.z - low.z)
-    let (x, y, z) = (Vector3(w, 0, 0), Vector3(0, d, 0), Vector3(0, 0, h))
+  /// The five visible faces of a block.
+  static func box(_ name: String, _ materials: (top: Material, side: Material), _ block: Block) -> [Patch] {
+    let (low, x, y, z) = (block.corner, block.edges[0], block.edges[1], block.edges[2])
     return [
-      face(name + " top", materials.top, Vector3(low.x, low.y, high.z), x, y),
+      face(name + " top", materials.top, low + z, x, y),
       face(name + " front", materials.side, low, x, z),
-      face(name + " right", materials.side, Vector3(high.x, low.y, low.z), y, z),
-      face(name + " back", materials.side, Vector3(high.x, high.y, low.z), -x, z),
-      face(name + " left", materials.side, Vector3(low.x, high.y, low.z), -y, z),
+      face(name + " right", materials.side, low + x, y, z),
+      face(name + " back", materials.side, low + x + y, -x, z),
+      face(name + " left", materials.side, low + y, -y, z),
     ]
   }
 

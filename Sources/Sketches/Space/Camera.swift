@@ -17,30 +17,36 @@ public enum EyeLevel: String, CaseIterable, Sendable {
     case .standing: 4.4
     }
   }
+
+  /// From the middle of the group, in decimetres: who stands takes a step back.
+  var distance: Double { self == .standing ? 8 : 6.4 }
 }
 
 /// Perspective from a point before the table, and the piece of the picture plane that makes the panel.
 ///
 /// Panels have the proportions 4 : 3. Frame coordinates run from (0, 0) at the top left to (1, 0.75), so that every panel
-/// is the same picture at another size.
+/// is the same picture at another size. The picture plane stands upright, as a draughtsman holds it: verticals stay
+/// parallel, and the frame is shifted down to the table instead of being tilted.
 struct Camera: Hashable, Sendable {
   static let aspect = 0.75
 
   let position: Vector3
-  let forward: Vector3
-  let right: Vector3
-  let up: Vector3
+  var forward = Vector3(0, 1, 0)
+  var right: Vector3 { Vector3(1, 0, 0) }
+  var up: Vector3 { right.cross(forward) }
   /// From the picture plane at distance 1 to the frame: frame = shift + (scale · x, -scale · y).
   var scale = 0.5
   var shift = Point(0.5, 0.4)
 
   init(eye: EyeLevel) {
-    position = Vector3(0.15, -6.4, eye.height)
-    // It looks straight ahead, so that edges parallel to the table's edge stay level.
-    forward = (Vector3(position.x, 0.1, 0.55) - position).unit
-    right = forward.cross(.up).unit
-    up = right.cross(forward)
+    position = Vector3(0.15, -eye.distance, eye.height)
   }
+
+  /// The eye level in the frame; below 0 when it lies above it.
+  var horizon: Double { shift.y }
+
+  /// Where all lines that run in `direction` meet in the frame.
+  func vanishingPoint(_ direction: Vector3) -> Point { frame(position + direction * (1 / direction.dot(forward))) }
 
   /// Distance along the line of sight.
   func depth(_ point: Vector3) -> Double { (point - position).dot(forward) }

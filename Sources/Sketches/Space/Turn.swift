@@ -3,7 +3,7 @@ struct Turn: Hashable, Sendable {
   private let sine: Double
   private let cosine: Double
   private let scale: Double
-  private let offset: Vector3
+  var offset: Vector3
 
   /// `angle` in radians; `scale` enlarges before the move.
   init(_ angle: Double, scale: Double = 1, to offset: Vector3 = .zero) {
