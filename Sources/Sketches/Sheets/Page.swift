@@ -132,49 +132,7 @@ struct Page {
   func scene(height: Double, width: Double = 700) -> Scene {
     let scale = width / 700
     var scene = Scene(width: width, height: height * scale, background: Palette.paper)
-    scene.items = (items + texts).map { $0.scaled(by: scale) }
+    scene.items = (items + texts).map { $0.placed(at: Point(0, 0), scale: scale) }
     return scene
-  }
-}
-
-extension Item {
-  func scaled(by scale: Double) -> Item {
-    guard scale != 1 else { return self }
-    var copy = self
-    switch shape {
-    case .fill(let path, let color): copy.shape = .fill(path.scaled(by: scale), color)
-    case .stroke(let path, var stroke):
-      stroke.width *= scale
-      stroke.dash = stroke.dash.map { $0 * scale }
-      copy.shape = .stroke(path.scaled(by: scale), stroke)
-    case .hatch(let path, var hatch):
-      hatch.width *= scale
-      hatch.gap *= scale
-      copy.shape = .hatch(path.scaled(by: scale), hatch)
-    case .text(var text):
-      text.size *= scale
-      text.position = text.position * scale
-      text.halo?.width *= scale
-      text.extent = TextExtent(
-        width: text.extent.width * scale, ascent: text.extent.ascent * scale, descent: text.extent.descent * scale)
-      copy.shape = .text(text)
-    }
-    return copy
-  }
-}
-
-extension Path {
-  func scaled(by scale: Double) -> Path {
-    Path(
-      elements.map { element in
-        switch element {
-        case .move(let point): .move((point * scale).rounded)
-        case .line(let point): .line((point * scale).rounded)
-        case .curve(let first, let second, let end): .curve(first * scale, second * scale, to: end * scale)
-        case .arc(let center, let radius, let from, let to):
-          .arc(center: center * scale, radius: radius * scale, from: from, to: to)
-        case .close: .close
-        }
-      })
   }
 }
