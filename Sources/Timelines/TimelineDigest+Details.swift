@@ -47,6 +47,15 @@ extension TimelineDigest {
       }
     }
     fold(details.clocks, details.memberships)
+    guard !details.answers.isEmpty else { return }
+    foldRows(of: details.answers) { digest, answers in digest.fold([answers.counted, answers.voters]) }
+  }
+
+  private mutating func fold(_ lists: [[NodeID]]) {
+    for nodes in lists {
+      fold(Int64(nodes.count))
+      for node in nodes { fold(UInt64(node.index)) }
+    }
   }
 
   private mutating func fold(_ clocks: [ClockSetting], _ memberships: [Membership]) {
@@ -58,10 +67,7 @@ extension TimelineDigest {
       fold(Int64(clock.rate?.denominator ?? -1))
     }
     for membership in memberships {
-      for nodes in membership.halves + [membership.learners] {
-        fold(Int64(nodes.count))
-        for node in nodes { fold(UInt64(node.index)) }
-      }
+      fold(membership.halves + [membership.learners])
       fold(Int64(membership.index ?? -1))
       fold(UInt64(membership.term.number))
     }

@@ -196,15 +196,16 @@ struct QuorumStore: NodeProgram {
   }
 
   private mutating func finish(_ operation: Operation, _ turn: inout Turn<Message, Timer>) {
+    let quorum = CountedAnswers(operation.answers.map(\.node), of: owners(of: operation.key))
     guard operation.isRead else {
       steps.append(.wrote(number: operation.number, key: operation.key, operation.record.clock))
-      return turn.respond("ok", to: operation.request, succeeded: true)
+      return turn.respond("ok", to: operation.request, succeeded: true, quorum: quorum)
     }
     Self.merge(operation.record, under: operation.key, into: &stored.seen)
     steps.append(.read(number: operation.number, operation.record.clock))
     let text = operation.record.text
     let value = operation.record.entries.isEmpty ? nil : text
-    turn.respond(text, to: operation.request, succeeded: true, key: operation.key, value: value)
+    turn.respond(text, to: operation.request, succeeded: true, key: operation.key, value: value, quorum: quorum)
   }
 
   /// All have answered, or there was time enough: those that gave a read something old hear what is new (§4.3).

@@ -83,13 +83,14 @@ extension Turn {
   public func isAwaited(_ number: Int) -> Bool { answers.indices.contains(number - 1) && answers[number - 1].isAwaited }
 
   /// Answers request `number` of a client, and records it. A client that is told no may try again, at `leader` if the
-  /// node knows one; `code` says why not. `key` and `value` say what a yes tells.
+  /// node knows one; `code` says why not. `key` and `value` say what a yes tells, `quorum` on whose word.
   public mutating func respond(
     _ text: String, to number: Int, succeeded: Bool, code: String = "", key: String? = nil, value: String? = nil,
-    leader: NodeID? = nil
+    leader: NodeID? = nil, quorum: CountedAnswers? = nil
   ) {
     timeline.recordResponse(
-      text, number: number, succeeded: succeeded, code: code, key: key, value: value, at: time, node: node)
+      text, number: number, succeeded: succeeded, code: code, key: key, value: value, quorum: quorum, at: time,
+      node: node)
     guard answers.indices.contains(number - 1) else { return }
     if answers[number - 1].isAwaited, !isTrial {
       replies.append(

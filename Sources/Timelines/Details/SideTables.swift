@@ -18,6 +18,8 @@ struct SideTables: Hashable, Sendable {
   /// Who carries out an `operation`.
   var processes = EventTable<LabelID>()
   var concurrences = EventTable<ConcurrentWrites>()
+  /// Of `response` events.
+  var answers = EventTable<CountedAnswers>()
   /// What `clock` events point at.
   var clocks: [ClockSetting] = []
   /// What `membership` events point at.

@@ -99,6 +99,9 @@ extension Timeline {
   /// The writes that a `note` found not to have known of each other.
   public func concurrentWrites(ofEvent index: Int) -> ConcurrentWrites? { details.concurrences[index] }
 
+  /// On whose word a `response` was given.
+  public func countedAnswers(ofEvent index: Int) -> CountedAnswers? { details.answers[index] }
+
   /// What a `clock` event says.
   public func clock(ofEvent index: Int) -> ClockSetting { details.clocks[recordedEvents[index].clockIndex] }
 

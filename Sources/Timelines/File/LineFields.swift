@@ -30,6 +30,7 @@ struct LineDetails {
   var voters: [NodeID] = []
   var learners: [NodeID] = []
   var outgoing: [NodeID] = []
+  var counted: [NodeID] = []
 
   /// Whether it says nothing that an event of any kind may say.
   var isEmpty: Bool { bounds == nil && group == nil && code == nil }

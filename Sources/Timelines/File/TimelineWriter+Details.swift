@@ -20,6 +20,10 @@ extension TimelineWriter {
       put(",\"value\":", text: subject.value.value)
     }
     put(",\"bytes\":", number: timeline.details.sizes[index])
+    if let answers = timeline.details.answers[index] {
+      put(",\"counted\":", nodes: answers.counted)
+      if !answers.voters.isEmpty { put(",\"voters\":", nodes: answers.voters) }
+    }
     if let writes = timeline.details.concurrences[index] {
       put(",\"here\":", texts: writes.here)
       put(",\"arrived\":", texts: writes.arrived)

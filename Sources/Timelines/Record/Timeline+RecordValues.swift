@@ -69,10 +69,10 @@ extension Timeline {
   }
 
   /// Records the answer to the client's request of this `number`. `code` says why it did not succeed, `key` and `value` what
-  /// was read or written, so that nobody has to read the text.
+  /// was read or written, so that nobody has to read the text, and `quorum` on whose word it is given.
   public mutating func recordResponse(
     _ text: String, number: Int, succeeded: Bool, code: String = "", key: String? = nil, value: String? = nil,
-    at time: Instant, node: NodeID, provenance: Provenance = .logged
+    quorum: CountedAnswers? = nil, at time: Instant, node: NodeID, provenance: Provenance = .logged
   ) {
     let label = intern(text)
     append(
@@ -81,6 +81,7 @@ extension Timeline {
         provenance: provenance))
     setCodeOfLastEvent(code)
     setSubjectOfLastEvent(key: key, value: value)
+    if let quorum, quorum != CountedAnswers([]) { details.answers.set(quorum, ofEvent: recordedEvents.count - 1) }
   }
 
   /// Records a step of what a client does. The client is no node: `node` is where it asked, or the network.
