@@ -71,7 +71,8 @@ public struct Figure: Sendable {
       layout: ConvergenceFigure.scene),
     Figure(
       name: "quorums",
-      summary: "every quorum that elected, committed or decided: who was in it, and which node any two share",
+      summary:
+        "every quorum that elected, committed, decided, read or wrote: who was in it, and which node any two share",
       layout: QuorumsFigure.scene),
     Figure(
       name: "commands", summary: "how long clients waited for each thing they asked for, and when nobody led",

@@ -6,7 +6,13 @@ extension Sweep {
   /// The statistics of `measure` for each combination. `rows` as ``run(done:threads:progress:)`` returns them.
   public func statistics(of measure: Measure, in rows: [SweepRow]) -> [Statistics] {
     let groups = Dictionary(grouping: rows, by: \.combination)
-    return combinations.indices.map { Statistics((groups[$0] ?? []).map { $0.value(of: measure) }) }
+    let end = measure.isWait ? try? MeasureCatalog.measure(named: "end") : nil
+    return combinations.indices.map { combination in
+      let rows = groups[combination] ?? []
+      let values = rows.map { $0.value(of: measure) }
+      // A run that could not be made has no end either.
+      return Statistics(values, censored: zip(rows, values).compactMap { $1 == nil ? end.flatMap($0.value) : nil })
+    }
   }
 
   /// `measure` of all runs, a row for each combination.

@@ -241,7 +241,7 @@ package struct Wording {
   }
 
   /// "30 %", "2.5 %" below ten, rounded.
-  static func percent(_ part: Int, of whole: Int) -> String {
+  package static func percent(_ part: Int, of whole: Int) -> String {
     guard whole > 0 else { return "0 %" }
     let tenths = (part * 2_000 + whole) / (2 * whole)
     // A share of some and not all is never rounded to none or all.

@@ -51,7 +51,8 @@ struct CompareCommand: ParsableCommand {
   var form: Form = .rows
 
   @Option(
-    help: "What the distributions show; 'worldline list' shows the measures. Chosen by the runs when absent.",
+    help:
+      "What the headline and the distributions tell; 'worldline list' shows the measures. Chosen by the runs when absent.",
     completion: .measure)
   var measure: String?
 

@@ -62,8 +62,13 @@ struct ComparisonInput {
     }
     for (index, label) in command.label.prefix(labels.count).enumerated() { labels[index] = label }
     if list.cases.count > 1 { labels = Self.distinct(labels, runs) }
-    return ComparisonData(
-      ComparedRuns(runs, labels: labels, zero: alignment?.words, in: library), parameter: report.parameter)
+    return try compared(runs, labels, parameter: report.parameter)
+  }
+
+  private func compared(_ runs: [AlignedRun], _ labels: [String], parameter: String) throws -> ComparisonData {
+    let compared = ComparedRuns(
+      runs, labels: labels, zero: alignment?.words, parameter: parameter, by: try askedMeasure(), in: library)
+    return ComparisonData(compared, parameter: parameter)
   }
 
   /// Scenarios beside timelines and logs.
@@ -88,8 +93,7 @@ struct ComparisonInput {
     let labels = names.enumerated().map { index, name in
       command.label.indices.contains(index) ? command.label[index] : name.label
     }
-    return ComparisonData(
-      ComparedRuns(runs, labels: labels, zero: alignment?.words, in: library), parameter: "")
+    return try compared(runs, labels, parameter: "")
   }
 
   private func check(_ count: Int) throws {
@@ -113,27 +117,41 @@ struct ComparisonInput {
 
   // MARK: Many runs
 
-  /// What the first run of each case has a value of.
-  private func principalMeasure(of cases: [ComparedCase], seed: UInt64?) -> Measure {
-    let runs = cases.compactMap { try? $0.run(seed: seed, alignment: alignment) }
-    let facts = runs.map { RunFacts(of: $0.timeline, in: library).since($0.zero) }
-    func values(_ name: String) -> [Int64?] {
-      guard let measure = MeasureCatalog.measures.first(where: { $0.name == name }),
-        facts.allSatisfy(measure.isTold)
-      else { return [] }
-      return facts.map(measure.value)
+  /// What `--measure` names, or what the figure is about.
+  private func askedMeasure() throws(SweepError) -> Measure? {
+    let usual: [ComparisonFigure.Subject?: String] = [.merkle: "bytes-sent", .convergence: "time-apart"]
+    guard let name = command.measure ?? usual[command.picture.figure.flatMap(ComparisonFigure.Subject.init)] else {
+      return nil
     }
-    return MeasureCatalog.principal(
-      where: { values($0).contains { $0 != nil } }, differing: { Set(values($0)).count > 1 })
+    return try MeasureCatalog.measure(named: name)
+  }
+
+  /// How many seeds of each case are tried to find out what they differ in.
+  private static let probes = 8
+
+  private func principalMeasure(of cases: [ComparedCase], seeds: Seeds) -> Measure {
+    let measures = MeasureCatalog.measures
+    var isTold = measures.map { _ in true }
+    // By case, seed and measure: the runs themselves are not kept.
+    let values = cases.map { one in
+      seeds.values.prefix(Self.probes).compactMap { seed -> [Int64?]? in
+        guard let run = try? one.run(seed: seed, alignment: alignment) else { return nil }
+        let facts = RunFacts(of: run.timeline, in: library).since(run.zero)
+        if seed == seeds.values[0] { isTold = zip(isTold, measures).map { $0 && $1.isTold(by: facts) } }
+        return measures.map { $0.value(facts) }
+      }
+    }
+    return MeasureCatalog.principal { measure in
+      guard let place = measures.firstIndex(where: { $0.name == measure.name }), isTold[place] else { return [] }
+      return values.map { runs in Statistics(runs.map { $0[place] }) }
+    }
   }
 
   private func distributions(_ list: CaseList, _ report: CasesReport, _ seeds: Seeds) throws -> ComparisonData {
     try check(list.cases.count == 1 ? 1 : list.cases.count)
-    let measure =
-      try command.measure.map { name throws(SweepError) in try MeasureCatalog.measure(named: name) }
-      ?? principalMeasure(of: list.cases, seed: seeds.values.first)
     let (total, _) = list.cases.count.multipliedReportingOverflow(by: seeds.values.count)
     try Reach.check(runs: total)
+    let measure = try askedMeasure() ?? principalMeasure(of: list.cases, seeds: seeds)
     let reports = Progress.during("making \(total) runs") {
       CaseReport.all(
         of: list.cases, seeds: seeds, measure: measure, alignment: alignment,

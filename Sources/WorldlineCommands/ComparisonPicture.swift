@@ -14,7 +14,8 @@ enum ComparisonPicture {
     of data: ComparisonData, form: ComparisonFigure.Form, _ picture: PictureArguments
   ) throws -> Illustration {
     let options = try options(picture, data)
-    guard let subject = ComparisonFigure.Subject(rawValue: picture.figure ?? "space-time") else {
+    let fitting = ComparisonFigure.Subject(fitting: data, form, options)
+    guard let subject = ComparisonFigure.Subject(rawValue: picture.figure ?? fitting.rawValue) else {
       let known = ComparisonFigure.Subject.allCases.map(\.rawValue).joined(separator: ", ")
       throw Failure(.usage, "--figure \(picture.figure ?? ""): runs are compared as \(known)")
     }
@@ -73,7 +74,8 @@ extension ComparisonData {
     self.init(
       title: compared.headline, subtitle: compared.subtitle, parameter: parameter, rows: rows,
       matching: compared.comparison.matching,
-      numbers: compared.numbers.map { Number(name: $0.name, words: $0.words) }, description: compared.description)
+      numbers: compared.findings.map { Number(name: $0.name, words: $0.words) }
+        + compared.numbers.map { Number(name: $0.name, words: $0.words) }, description: compared.description)
   }
 
   /// The median run of every case, with the values of all its runs.
@@ -87,6 +89,7 @@ extension ComparisonData {
       return Row(
         label: pair.0, run: run, facts: facts,
         outcome: run.outcome(facts.since(run.zero)), values: pair.1.statistics.sorted,
+        censored: pair.1.statistics.censored,
         remark: cases.remark(measure, pair.1.statistics, failures: pair.1.failures))
     }
     let statistics = reports.map(\.statistics)

@@ -104,11 +104,7 @@ struct SweepCommand: ParsableCommand {
 
   /// What the runs have values of; of those that elect, how long it took and not how long they were without a leader.
   private func principalMeasure(of sweep: Sweep, in rows: [SweepRow]) throws -> Measure {
-    func medians(_ name: String) -> [Int64?] {
-      (try? MeasureCatalog.measure(named: name)).map { sweep.statistics(of: $0, in: rows).map(\.median) } ?? []
-    }
-    let measure = MeasureCatalog.principal(
-      where: { medians($0).contains { $0 != nil } }, differing: { Set(medians($0)).count > 1 })
+    let measure = MeasureCatalog.principal { sweep.statistics(of: $0, in: rows) }
     return measure.name == "time-without-leader"
       ? try MeasureCatalog.measure(named: "time-to-stable-leader") : measure
   }

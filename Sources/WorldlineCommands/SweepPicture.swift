@@ -74,6 +74,8 @@ extension DistributionData {
       title: report.headline, subtitle: report.subtitle,
       measure: report.measure.title,
       unit: report.measure.unit == .time ? .time : .count, parameter: report.parameter,
-      rows: report.rows.map { Row(label: $0.label, values: $0.statistics.sorted, note: report.note(on: $0)) })
+      rows: report.rows.map {
+        Row(label: $0.label, values: $0.statistics.sorted, censored: $0.statistics.censored, note: report.note(on: $0))
+      })
   }
 }

@@ -96,6 +96,12 @@ struct ComparedTruthTests {
       return zip(parts, runs).allSatisfy { part, run in
         part.arguments.first?.value == .words(Set(run.events("decide").compactMap { $0.text("value") }).sorted())
       }
+    case "convict differently":
+      guard case .parts(let parts)? = argument("convicted") else { return false }
+      return zip(parts, runs).allSatisfy { part, run in
+        let suspects = run.events("detect").compactMap { $0.text("suspect") }
+        return part.arguments.first?.value == .words(run.nodes.filter(suspects.contains))
+      }
     case "happens":
       guard case .word(let kind)? = argument("event") else { return false }
       return runs.contains { run in run.events.contains { $0.kind == kind && $0.time == instant(claim) } }

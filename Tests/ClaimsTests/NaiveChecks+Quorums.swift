@@ -20,6 +20,44 @@ extension NaiveChecks {
         && (isElection ? "" : run.events[first].text("value") ?? "") == claim["value"].text ?? ""
         && (isLog ? run.events[first].number("index") : 0) == claim["index"].number
     },
+    "answers with a quorum": { run, claim in
+      accesses(in: run).contains { request, response in
+        let isRead = request.text("function") == "read"
+        return claim["function"].text == (isRead ? "read" : "write") && claim["since_us"].number == request.time
+          && claim["at_us"].number == response.time && claim["node"].text == response.node
+          && claim["key"].text == request.text("key")
+          && claim["value"].text ?? "" == (isRead ? response : request).text("value") ?? ""
+          && claim["members"].texts.sorted() == response.fields["counted"].texts.sorted()
+          && claim["holders"].texts.sorted() == response.fields["voters"].texts.sorted()
+          // Whoever is counted has answered by then.
+          && claim["members"].texts.allSatisfy { member in
+            member == response.node
+              || run.messages.values.contains { answer in
+                answer.source == member && answer.target == response.node
+                  && answer.type == (isRead ? "value" : "written")
+                  && answer.received.contains { (request.time...response.time).contains($0) }
+              }
+          }
+      }
+    },
+    "reads meet writes": { run, claim in
+      let all = accesses(in: run)
+      let pairs = all.filter { $0.request.text("function") == "read" }.compactMap { read in
+        all.last { write in
+          write.request.text("function") != "read" && write.request.text("key") == read.request.text("key")
+            && write.response.time < read.request.time
+        }.map { write in
+          (
+            write: write.response.time, read: read.response.time,
+            shared: read.response.fields["counted"].texts.filter(write.response.fields["counted"].texts.contains)
+          )
+        }
+      }
+      let least = pairs.first { $0.shared.count == pairs.map(\.shared.count).min() }
+      return claim["reads"].number == pairs.count && claim["apart"].number == pairs.count(where: \.shared.isEmpty)
+        && claim["write_us"].number == least?.write && claim["read_us"].number == least?.read
+        && claim["shared"].texts.sorted() == least?.shared.sorted() ?? []
+    },
     "quorums overlap": { run, claim in
       let quorums = claim["quorums"].list.map { Set($0.texts) }
       let pairs = quorums.indices.flatMap { second in (0..<second).map { ($0, second) } }
@@ -34,6 +72,14 @@ extension NaiveChecks {
     },
   ]
 
+  /// The answers to clients that name a quorum, each with the line in which it was first asked for.
+  private static func accesses(in run: NaiveRun) -> [(request: NaiveRun.Event, response: NaiveRun.Event)] {
+    run.events("response").filter { $0.time >= run.begin && !$0.fields["counted"].texts.isEmpty }.compactMap {
+      response in
+      run.events("request").first { $0.number("number") == response.number("number") }.map { ($0, response) }
+    }
+  }
+
   /// The lines that say that it was decided: one, or as many commits in a row as are told together.
   private static func places(of claim: NaiveClaim, in run: NaiveRun) -> [Int] {
     let node = claim["node"].text
@@ -44,7 +90,7 @@ extension NaiveChecks {
         event.kind == "state" && event.text("role") == "leader" && event.number("term") == claim["term"].number
       case "commit": event.kind == "commit" && event.number("index") == claim["index"].number
       case "acceptance": event.kind == "decide" && event.number("term") == claim["term"].number
-      case "witness": event.kind == "decide"
+      case "witness", "transaction": event.kind == "decide"
       default: false
       }
     }
@@ -82,6 +128,9 @@ extension NaiveChecks {
         return message.target == claim["node"].text && ["ready", "accepted"].contains(message.type)
           && message.term == claim["term"].number
           && message.fields["value"].text == claim["value"].text
+      }
+      if claim["decision"].text == "transaction" {
+        return message.target == claim["node"].text && message.type == "prepared"
       }
       guard message.target == claim["node"].text, message.term == claim["term"].number else { return false }
       return switch claim["decision"].text {

@@ -175,6 +175,12 @@ enum NaiveMeasures {
     "time-apart": { run in
       isStore(run) ? run.divergences.reduce(0) { $0 + $1.to - $1.from } : nil
     },
+    "aborts": { run in run.events("decide").contains { $0.text("value") == "abort" } ? 1 : 0 },
+    "hashes-compared": { run in
+      let arrived = run.messages.values.filter { !$0.received.isEmpty }
+      return isStore(run)
+        ? arrived.reduce(0) { $0 + ($1.fields["hashes"].number ?? 0) + ($1.fields["digests"].number ?? 0) } : nil
+    },
     "bytes-sent": { run in
       isStore(run) ? run.messages.values.reduce(0) { $0 + ($1.fields["bytes"].number ?? 0) } : nil
     },
@@ -188,6 +194,10 @@ enum NaiveMeasures {
     "nodes-left-out": { run in hearers(in: run).isEmpty ? nil : run.nodes.count - hearers(in: run).count },
     "time-to-all": { run in hearers(in: run).count == run.nodes.count ? hearers(in: run).values.max() : nil },
     "last-arrival": { run in hearers(in: run).values.max() },
+    "rounds": { run in
+      guard let round = run.header["round"].number, let last = hearers(in: run).values.max() else { return nil }
+      return (0...).first { $0 * round >= last }
+    },
     "mean-arrival": { run in
       let times = hearers(in: run).values
       return times.count > 1 ? times.reduce(0, +) / (times.count - 1) : nil

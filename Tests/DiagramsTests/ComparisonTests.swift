@@ -32,7 +32,7 @@ struct ComparisonTests {
     let scene = try Trial.scene(data, .rows)
     try expectSnapshot(scene.dump(), named: "comparison-distributions.scene.txt")
     #expect(Trial.words(scene).contains { $0.hasSuffix("off this axis") })
-    #expect(Trial.words(scene).contains("median run") && scene.items.contains { $0.tag.style == "off-scale" })
+    #expect(Trial.words(scene).contains("median run") && scene.items.contains { $0.tag.style == "logarithmic tick" })
   }
 
   @Test func `a mirror has one axis between its runs`() throws {
@@ -113,6 +113,71 @@ struct ComparisonTests {
     }
     #expect(leaders.count == 2)
     #expect(leaders.first?.minX == leaders.last?.minX && leaders.first?.maxX == leaders.last?.maxX)
+  }
+
+  @Test func `a row is as high as its own nodes need`() throws {
+    let runs = try ["3", "9"].map { try Trial.run("raft-election", ["nodes": $0]) }
+    let heights = try [[0, 0], [0, 1], [1, 1]].map { pair in
+      var data = Trial.data(pair.map { runs[$0] })
+      for row in data.rows.indices { (data.rows[row].remark, data.rows[row].divergence) = ("", nil) }
+      let names = try Trial.scene(data, .rows).items.filter { $0.tag.kind == .laneName && $0.tag.node == "A" }
+      let tops = names.compactMap { if case .text(let text) = $0.shape { text.position.y } else { nil } }
+      return tops[1] - tops[0]
+    }
+    #expect(heights[0] == heights[1] && heights[1] < heights[2])
+  }
+
+  @Test(arguments: 0..<24 as Range<UInt64>)
+  func `labels, names and cells are whole, and two axes keep apart`(seed: UInt64) throws {
+    var random = SplitMix(state: seed)
+    let stems = ["node-", "etcd-production-eu-west-", "東京のデータセンターの第", String(repeating: "x", count: 58)]
+    let form = ComparisonFigure.Form.allCases[Int(seed % 3)]
+    let stem = stems[random.below(4)]
+    let runs = try (0..<(form == .mirror ? 2 : 2 + random.below(form == .rows ? 6 : 3))).map { _ in
+      AlignedRun(
+        try Trial.run("raft-election", seed: UInt64(random.below(99))).timeline.renamed((1...3).map { "\(stem)\($0)" }))
+    }
+    var data = Trial.data(runs)
+    for row in data.rows.indices {
+      data.rows[row].label = "\(stems[random.below(4)]) with loss \(row) %"
+      data.rows[row].outcome = nil
+      if form == .rows { data.rows[row].values = (1...40).map { Int64($0 * (1 + random.below(40_000))) } }
+    }
+    data.numbers.append(.init(name: "convicted", words: runs.indices.map { "\(stem)\($0), \(stem)9" }))
+    let scene = try Trial.scene(data, form)
+    #expect((data.rows.map(\.label) + data.numbers.flatMap(\.words)).allSatisfy(scene.saysWhole))
+    #expect(scene.saysWhole("\(stem)…") || runs[0].timeline.nodes.allSatisfy(scene.saysWhole))
+    #expect(!Trial.words(scene).contains { $0.hasSuffix("…") })
+    #expect(scene.lintFailures == [])
+    // Of two axes, the last words of one stand clear of the first of the other.
+    let ticks = scene.items.filter { $0.tag.kind == .tick }.compactMap {
+      if case .text(let text) = $0.shape { text } else { nil }
+    }
+    for (left, right) in zip(ticks, ticks.dropFirst()) where form == .rows && left.position.y != right.position.y {
+      #expect((right.corners.map(\.x).min() ?? 0) - (left.corners.map(\.x).max() ?? 0) >= 8)
+    }
+  }
+
+  @Test(arguments: [
+    ("store-swarm", ComparisonFigure.Subject.convergence), ("store-swarm", .merkle), ("gossip-push", .coverage),
+    ("quorum-store", .quorums), ("raft-overwritten-entry", .quorums),
+  ])
+  func `stores, news and quorums of any seeds can be compared`(name: String, subject: ComparisonFigure.Subject) throws {
+    for first in UInt64(0)..<5 {
+      let data = Trial.data(try (0..<2 + first % 2).map { try Trial.run(name, seed: 7 * first + $0) })
+      if subject == .convergence || subject == .merkle, data.rows.contains(where: { $0.facts.replication == nil }) {
+        continue
+      }
+      let form: ComparisonFigure.Form = subject == .quorums && first > 1 ? .sideBySide : .rows
+      let scene = try Trial.scene(data, form, of: subject, theme: Theme.all[Int(first % 3)])
+      #expect(scene.lintFailures == [], "from seed \(7 * first)")
+      switch subject {
+      case .merkle: #expect(data.rows.allSatisfy { scene.saysWhole(Wording.digits($0.facts.replication?.bytes ?? 0)) })
+      case .quorums: #expect(scene.items.count { $0.tag.style == "thread" } >= 2 * data.rows.count)
+      default: #expect(scene.items.count { $0.tag.kind == .lane && $0.tag.style == "curve" } == data.rows.count)
+      }
+      if subject == .coverage { #expect(ComparisonFigure.Subject(fitting: data, form, FigureOptions()) == subject) }
+    }
   }
 
   // MARK: Legibility

@@ -30,24 +30,50 @@ struct DistributionTests {
     scene.items.compactMap { if case .text(let text) = $0.shape { text.string } else { nil } }
   }
 
+  /// How many runs the bars say that they hold.
+  private func runs(in scene: Scene) -> Int {
+    scene.items.compactMap { $0.hint?.split(separator: " ").first.flatMap { Int($0.filter { $0 != "," }) } }.reduce(
+      0, +)
+  }
+
+  @Test(arguments: 0..<60 as Range<UInt64>)
+  func `every run of any rows is in a bar, labels are whole, and the page can be read`(seed: UInt64) throws {
+    var random = SplitMix(state: seed)
+    let names = ["5 %", "a label of sixty letters that nobody would want to be cut off", "東京のデータセンターの三つのノード"]
+    let rows = (0..<1 + random.below(10)).map { index in
+      let size = (0..<random.below(seed % 2 == 0 ? 2 : 7)).reduce(Int64(20)) { size, _ in size * 7 }
+      let values = tail(1 + random.below(200), from: size * Int64(random.below(3)), spread: size * 3)
+      let censored = [Int64](repeating: size * Int64(1 + random.below(9)), count: random.below(3) * random.below(90))
+      return DistributionData.Row(label: "\(index) \(names[random.below(3)])", values: values, censored: censored)
+    }
+    let scene = try scene(data(rows, unit: seed % 3 == 0 ? .count : .time), theme: Theme.all[Int(seed % 3)])
+    #expect(runs(in: scene) == rows.reduce(0) { $0 + $1.values.count + $1.censored.count })
+    #expect(words(scene).count { $0.contains(/runs? ≥/) } == rows.count { !$0.censored.isEmpty })
+    #expect(rows.allSatisfy { scene.saysWhole($0.label) })
+    #expect(scene.lintFailures == [])
+    let medians = rows.filter(\.censored.isEmpty).map { $0.values[($0.values.count - 1) / 2] }
+    if medians.max() ?? 0 > 5 * max(1, medians.min() ?? 0) { #expect(scene.description.contains("logarithmic")) }
+  }
+
   @Test func `one row has its numbers beside it`() throws {
     let values = tail(400, from: 160_000, spread: 700_000)
     try expectSnapshot(scene(data([.init(label: "", values: values)])).dump(), named: "distribution-one.scene.txt")
   }
 
-  @Test func `four rows share an axis, and what lies beyond it is counted`() throws {
+  @Test func `four rows share an axis, which is logarithmic where their medians are far apart`() throws {
     let rows = [
       DistributionData.Row(
-        label: "150–155 ms", values: tail(400, from: 600_000, spread: 20_000_000), note: "3 runs have none"),
+        label: "150–155 ms", values: tail(400, from: 600_000, spread: 20_000_000),
+        censored: [30_000_000, 30_000_000, 31_000_000],
+        note: "3 runs have none"),
       .init(label: "150–175 ms", values: tail(400, from: 180_000, spread: 1_300_000)),
       .init(label: "150–200 ms", values: tail(400, from: 180_000, spread: 700_000)),
       .init(label: "150–300 ms", values: tail(400, from: 170_000, spread: 500_000)),
     ]
     let scene = try scene(data(rows))
     try expectSnapshot(scene.dump(), named: "distribution-four.scene.txt")
-    let remark = try #require(words(scene).first { $0.contains("lie beyond this axis") })
-    #expect(remark.contains("of 400") && remark.contains("the median too") && remark.contains("3 runs have none"))
-    #expect(scene.items.contains { $0.tag.style == "off-scale" })
+    #expect(words(scene).contains("3 runs ≥ 30 s") && words(scene).contains("3 runs have none"))
+    #expect(words(scene).contains("300 ms") && words(scene).contains("10 s"))
   }
 
   @Test func `counts stand in the middle of their bars`() throws {
@@ -66,26 +92,21 @@ struct DistributionTests {
     #expect(try uncoloured(.light) == uncoloured(.print))
   }
 
-  /// Every value is in a bar or counted as beyond; nothing leaves the page; every row has its numbers.
+  /// Every value is in a bar; nothing leaves the page; every row has its numbers.
   @Test(
     arguments: [
       [[0]], [[5, 5, 5]], [[0, 0], [0]], [[1], [1_000_000_000]], [[86_400_000_000]], [[], [7]],
       [[1_000_000, 1_000_001, 1_000_002]], [[0, 86_400_000_000]], [Array(1...3000)],
       [[1, 2, 3, 900_000_000_000_000]], Array(repeating: [3, 4], count: 24),
     ] as [[[Int64]]])
-  func `strange values are drawn or counted`(values: [[Int64]]) throws {
+  func `strange values are drawn`(values: [[Int64]]) throws {
     for unit in [DistributionData.Unit.time, .count] {
       let rows = values.enumerated().map { DistributionData.Row(label: "row \($0.offset)", values: $0.element) }
       let scene = try scene(data(rows, unit: unit))
       let all = values.joined().count
-      let drawn = scene.items.compactMap(\.hint).compactMap { hint in
-        hint.split(separator: " ").first.flatMap { Int($0.filter { $0 != "," }) }
-      }.reduce(0, +)
-      let beyond = words(scene).filter { $0.contains("beyond this axis") }.compactMap { remark in
-        remark.split(separator: " ").first.flatMap { Int($0) }
-      }.reduce(0, +)
-      #expect(drawn + beyond == all, "\(values)")
-      #expect(words(scene).count { $0.hasPrefix("median") || $0 == "no values" } == values.count)
+      #expect(runs(in: scene) == all, "\(values)")
+      #expect(
+        words(scene).count { $0.hasPrefix("median ") || $0.hasPrefix("in ") || $0 == "no values" } == values.count)
       for item in scene.items {
         guard case .text(let text) = item.shape else { continue }
         for corner in text.corners {

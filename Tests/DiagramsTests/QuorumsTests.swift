@@ -130,6 +130,40 @@ struct QuorumsTests {
         == expected)
   }
 
+  @Test(arguments: 0..<40 as Range<UInt64>)
+  func `a read has R nodes and a write W, and they meet where R + W > N`(seed: UInt64) throws {
+    var random = SplitMix(state: seed)
+    let copies = 2 + random.below(5)
+    let (reads, writes) = (1 + random.below(copies), 1 + random.below(copies))
+    let settings = [
+      ("nodes", copies + random.below(3) * 9 + 1), ("copies", copies), ("reads", reads), ("writes", writes),
+    ]
+    let timeline = try run("quorum-store", seed: seed, settings.map { Override($0, "\($1)") })
+    let quorums = Quorums(of: timeline, in: library.dialect(of: timeline.header)).all
+    #expect(quorums.map(\.kind) == [.write, .read] && quorums.map(\.members.count) == [writes, reads])
+    let scene = try scene(timeline)
+    let shared = quorums[0].shared(with: quorums[1]).count
+    #expect(shared >= reads + writes - copies)
+    #expect(scene.title.hasPrefix(reads + writes > copies ? "R + W > N: " : "R + W ≤ N"))
+    #expect(scene.items.count { $0.tag.kind == .connector && $0.tag.style == "thread" } == shared)
+    #expect(scene.items.contains { $0.tag.style == "breach" } == (shared == 0))
+    #expect(scene.lintFailures == [])
+  }
+
+  @Test func `the quorum of a transaction is everybody`() throws {
+    #expect(try scene(run("two-phase-commit")).title == "The quorum is everybody: TM decides commit")
+    #expect(
+      try scene(run("two-phase-commit", [Override("unwilling", "C")])).title.hasSuffix("no quorum: TM decides abort"))
+  }
+
+  @Test(arguments: [5, 9, 13, 26, 40, 59], ["", "etcd-production-", "東京のデータセンターの第"])
+  func `many nodes with any names have a column each`(count: Int, stem: String) throws {
+    let plain = try run("raft-election", [Override("nodes", "\(count)"), Override("duration", "400ms")])
+    let scene = try scene(plain.renamed((1...count).map { "\(stem)\($0)" }))
+    #expect(Set(scene.items.filter { $0.tag.kind == .mark }.compactMap(\.tag.node)).count == count)
+    #expect(scene.lintFailures == [])
+  }
+
   // MARK: Forms
 
   @Test func `the pair with the least in common tells most, first of all one that shares nothing`() throws {
@@ -158,8 +192,9 @@ struct QuorumsTests {
   }
 
   @Test func `runs without quorums and too many nodes are refused with the way out`() throws {
-    for name in ["gossip-push", "two-phase-commit"] {
-      #expect(throws: DiagramError.self, "\(name)") { try scene(run(name)) }
+    #expect(throws: DiagramError.self) { try scene(run("gossip-push")) }
+    #expect(throws: DiagramError.tooManyLanes(66, limit: 59)) {
+      try scene(run("raft-election", [Override("nodes", "130")]))
     }
     #expect(throws: DiagramError.noNodes) { try scene(Timeline(nodes: [])) }
     let wide = try run("raft-swarm", seed: 1)

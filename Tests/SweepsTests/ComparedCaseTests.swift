@@ -18,9 +18,12 @@ struct ComparedCaseTests {
   }
 
   @Test func `the median run is the first of those with the median value`() throws {
-    let report = CaseReport([5, nil, 3, 3, 9], seeds: [10, 11, 12, 13, 14], failures: 1)
+    let report = CaseReport([5, nil, 3, 3, 9].map(CaseReport.Value.measured), seeds: [10, 11, 12, 13, 14])
     #expect(report.medianSeed == 12 && report.statistics.count == 4)
-    #expect(CaseReport([nil, nil], seeds: [4, 5], failures: 0).medianSeed == 4)
+    // Censored runs count as the slowest.
+    #expect(CaseReport([.measured(1), .censored(9), .measured(5)], seeds: [1, 2, 3]).medianSeed == 3)
+    #expect(CaseReport([.measured(1), .censored(9), .censored(9)], seeds: [1, 2, 3]).medianSeed == 2)
+    #expect(CaseReport([nil, nil].map(CaseReport.Value.measured), seeds: [4, 5]).medianSeed == 4)
   }
 
   @Test func `reports do not depend on the number of threads and equal single runs`() throws {

@@ -55,6 +55,20 @@ struct CompareCommandTests {
     #expect(outcome.output.contains("Only roles and faults are compared."))
   }
 
+  @Test(arguments: [
+    ("two-phase-commit --vary loss=0,5%,30%", "Loss 0 and loss 5 %: “commit”; loss 30 %: “abort”"),
+    ("two-phase-commit --vary loss=0,30% --seeds 0..<20", "of runs abort; loss 0: none"),
+    ("gossip-byzantine --vary lies=A:equivocate,C:equivocate", "C equivocates: C is convicted"),
+    ("gossip-push gossip-pull", "six rounds against nine"),
+    ("gossip-merkle --vary comparison=full,merkle --figure merkle", "1,332 bytes instead of 7,008"),
+    ("gossip-merkle --vary comparison=full,merkle --figure convergence", "163 ms apart instead of 107 ms"),
+    ("raft-election --vary nodes=3,5,9", "9 nodes: 186 ms without a leader; 3 nodes: 236 ms"),
+  ])
+  func `the headline is about what the protocol is for`(runs: String, ending: String) throws {
+    let outcome = try Program.run(["compare"] + runs.split(separator: " ").map(String.init))
+    #expect(outcome.output.contains(ending + "\n"), "\(outcome.output)\(outcome.errors)")
+  }
+
   @Test func `a timeline file equals the run it was written from`() throws {
     let folder = try Scratch()
     _ = try Program.run(["run", "raft-election", "--timeline", "run.jsonl"], in: folder.url)

@@ -12,7 +12,7 @@ struct ColumnsLayout {
   private static let axisRoom = 46.0
 
   init(_ data: ComparisonData, _ options: FigureOptions, _ canvas: Canvas) {
-    sheet = ComparisonSheet(data, options)
+    sheet = ComparisonSheet(data, options, canvas)
     self.canvas = canvas
   }
 
@@ -21,15 +21,14 @@ struct ColumnsLayout {
     var y = page.drawHeader(sheet.data.title, sheet.data.subtitle, on: &canvas)
     let left = page.left + Self.axisRoom
     let width = (page.right - left) / Double(sheet.data.rows.count)
-    let heads = sheet.data.rows.map { sheet.lines(of: $0.label, width: width - 20, most: 2, on: canvas) }
+    let heads = sheet.data.rows.indices.map { sheet.label(of: $0, width: width - 20, on: canvas) }
     for (column, lines) in heads.enumerated() {
-      for (line, words) in lines.enumerated() {
-        canvas.text(
-          words, size: Own.labelSize, weight: .semibold, color: canvas.theme.ink,
-          at: Point(left + width * (Double(column) + 0.5), y + Double(line) * Own.labelLeading), anchor: .middle,
-          Tag(.label, style: "setting"))
-      }
+      sheet.draw(label: lines, at: Point(left + width * (Double(column) + 0.5), y), anchor: .middle, on: &canvas)
     }
+    let gap = (width - 40) / Double(max(sheet.shownLanes.count - 1, 1))
+    // The outer names have half of the room between two runs.
+    let names = sheet.names(
+      size: Metrics.labelSize, weight: .semibold, width: min(gap * Double(Self.nameStep(gap)) - 4, 38), canvas)
     y += Double((heads.map(\.count).max() ?? 1) - 1) * Own.labelLeading + 40
     let span = sheet.span
     let axis = SharedAxis(low: span.low, high: span.high, start: y, end: y + Self.height)
@@ -38,7 +37,7 @@ struct ColumnsLayout {
     var runs: [CompactRun] = []
     for column in sheet.data.rows.indices {
       let start = left + width * Double(column)
-      runs.append(draw(column, axis, sieve, from: start, width: width))
+      runs.append(draw(column, axis, sieve, names, from: start, gap: gap))
       if column > 0 {
         canvas.stroke(
           .line(Point(start, y - 24), Point(start, axis.end)), canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
@@ -47,9 +46,12 @@ struct ColumnsLayout {
     y = drawRemarks(axis, runs, from: axis.end + 14)
     y = NumbersTable(sheet).draw(from: y + 22, on: &canvas)
     y = page.drawLegend(ComparisonLegend.entries(runs, canvas.theme), from: y, on: &canvas)
-    y = sheet.drawParagraph(sheet.leftOuts(runs).joined(separator: " "), from: y + 2, on: &canvas)
+    y = page.drawSmallPrint(([names.key] + sheet.leftOuts(runs)).joined(separator: " "), from: y + 2, on: &canvas)
     return sheet.finish(canvas, height: y + 6, runs)
   }
+
+  /// One lane in so many is named.
+  private static func nameStep(_ gap: Double) -> Int { max(1, Int((26 / max(gap, 1)).rounded(.up))) }
 
   private mutating func drawAxis(_ axis: SharedAxis, x: Double) {
     let theme = canvas.theme
@@ -66,23 +68,19 @@ struct ColumnsLayout {
   }
 
   private mutating func draw(
-    _ column: Int, _ axis: SharedAxis, _ sieve: Int?, from start: Double, width: Double
+    _ column: Int, _ axis: SharedAxis, _ sieve: Int?, _ names: KeyedNames, from start: Double, gap: Double
   ) -> CompactRun {
     let row = sheet.data.rows[column]
     let members = sheet.nodes(of: column)
-    let gap = (width - 40) / Double(max(sheet.shownLanes.count - 1, 1))
     let positions = members.map { start + 20 + gap * Double($0.lane) }
     let run = CompactRun(
       row, .down, axis, nodes: members.map(\.node), positions: positions, gap: min(gap, 40),
       firstMessage: sheet.firstMessages[column]
     ).sifted(with: sieve)
-    let step = max(1, Int((26 / max(gap, 1)).rounded(.up)))
-    let shown = canvas.clipped(
-      apart: members.map { row.run.timeline.name($0.node) }, size: Metrics.labelSize, width: gap * Double(step) - 4)
-    for (index, ((lane, node), x)) in zip(members, positions).enumerated() where lane % step == 0 {
+    for ((lane, node), x) in zip(members, positions) where lane % Self.nameStep(gap) == 0 {
       let name = row.run.timeline.name(node)
       canvas.text(
-        shown[index], size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink,
+        names[name], size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink,
         at: Point(x, axis.start - 12),
         anchor: .middle, Tag(.laneName, node: name))
     }

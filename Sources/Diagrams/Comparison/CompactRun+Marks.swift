@@ -13,10 +13,9 @@ extension CompactRun {
     if arrow.lie != nil { return (theme.fail, 1.6, Diagrams.Metrics.liarDash) }
     if isShared { return (theme.rule, 0.7, pen.dash) }
     switch arrow.messageClass {
-    case .append, .ok, .no: return (pen.color, 1, pen.dash)
+    case .append, .ok, .no, .gossip: return (pen.color, 1, pen.dash)
     case .yes: return (pen.color, 2, pen.dash)
     case .ask, .client, .other: return (pen.color, 1.4, pen.dash)
-    case .gossip: return (pen.color, 0.9, pen.dash)
     }
   }
 
@@ -179,14 +178,11 @@ extension CompactRun {
 
   /// A cut as a hatched bar before the first lane: walls between lanes have no room here.
   func drawCuts(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {
-    let theme = canvas.theme
     let near = (positions.min() ?? 0) - max(ribbon, 3) - 4
     for cut in row.facts.cuts where cut.stretch.from < story.to && cut.stretch.to > story.from {
       let from = axes.time.position(max(cut.stretch.from, story.from))
       let to = axes.time.position(min(cut.stretch.to, story.to))
-      let area = Path.rect(axes.rect(along: from, max(to, from + 1.5), across: near - 5, near))
-      canvas.fill(area, theme.failFill, Tag(.strip, style: "cut"), in: .band)
-      canvas.add(.hatch(area, Hatch(theme.fail.opacity(0.6), width: 1, gap: 4)), Tag(.strip, style: "hatch"), in: .band)
+      canvas.drawCutBar(axes.rect(along: from, max(to, from + 1.5), across: near - 5, near))
     }
   }
 }

@@ -16,6 +16,8 @@ public struct ComparisonData: Sendable {
     public var outcome: Outcome?
     /// The measure of all runs that this one stands for, ascending; empty when it stands for itself.
     public var values: [Int64]
+    /// For each of those runs that ended before it had a value, what its value is at least.
+    public var censored: [Int64]
     /// What is said below it: where it first differs, what its values leave out; may be empty.
     public var remark: String
     /// Where it first differs from the first row, on the shared axis.
@@ -26,13 +28,14 @@ public struct ComparisonData: Sendable {
     /// `values` may come in any order. What is left out is not drawn.
     public init(
       label: String, run: AlignedRun, facts: RunFacts, outcome: Outcome? = nil, values: [Int64] = [],
-      remark: String = "", divergence: Elapsed? = nil, shared: [Bool] = []
+      censored: [Int64] = [], remark: String = "", divergence: Elapsed? = nil, shared: [Bool] = []
     ) {
       self.label = label
       self.run = run
       self.facts = facts
       self.outcome = outcome
       self.values = values.sorted()
+      self.censored = censored
       self.remark = remark
       self.divergence = divergence
       self.shared = shared
@@ -90,5 +93,5 @@ public struct ComparisonData: Sendable {
   }
 
   /// Whether rows stand for many runs each.
-  var hasValues: Bool { rows.contains { !$0.values.isEmpty } }
+  var hasValues: Bool { rows.contains { !$0.values.isEmpty || !$0.censored.isEmpty } }
 }

@@ -27,12 +27,27 @@ public enum ComparisonFigure {
     case spread
     /// The logs at one distance from zero (``FigureOptions/at``), or at the end.
     case logGrid = "log-grid"
+    /// How many nodes know the news over time, a row for each run.
+    case coverage
+    /// In how many keys the replicas differ over time, a row for each run.
+    case convergence
+    /// What it cost the replicas to find what differs: hashes, digests, records and bytes.
+    case merkle
+    /// Who was in each quorum, a table for each run.
+    case quorums
+
+    /// What is drawn when nobody says: lanes, but the coverage of news among so many nodes that their lanes would show nothing.
+    public init(fitting data: ComparisonData, _ form: Form, _ options: FigureOptions) {
+      let isOfNews = data.rows.allSatisfy { $0.facts.spreads.count == 1 && $0.facts.replication == nil }
+      let isCrowd = data.matching.lanes.count > ComparisonMetrics.mostLanesOfNews && options.nodes.isEmpty
+      self = form == .rows && isOfNews && isCrowd ? .coverage : .spaceTime
+    }
   }
 
   /// Lays the sheet out in the given form.
   ///
-  /// Side by side stand at most four runs, and a mirror has two. Curves of a spread come in ``Form/rows`` alone, and
-  /// logs have no mirror.
+  /// Side by side stand at most four runs, and a mirror has two. Curves and bills come in ``Form/rows`` alone, and
+  /// logs and quorums have no mirror.
   ///
   /// Of the options, ``FigureOptions/from``, ``FigureOptions/to`` and ``FigureOptions/at`` are distances from the zero of
   /// the shared axis here, and ``FigureOptions/nodes`` are those of the first run.
@@ -47,8 +62,7 @@ public enum ComparisonFigure {
       throw .wrongRunCount(data.rows.count, 2...ComparisonMetrics.mostRows, form: form.rawValue)
     }
     guard !data.matching.lanes.isEmpty else { throw .noNodes }
-    // Curves need no lanes.
-    guard subject == .spread || data.matching.lanes.count <= ComparisonMetrics.mostLanes else {
+    guard ![.spaceTime, .logGrid].contains(subject) || data.matching.lanes.count <= ComparisonMetrics.mostLanes else {
       throw .tooManyLanes(data.matching.lanes.count, limit: ComparisonMetrics.mostLanes)
     }
     guard options.width >= 480 else { throw .tooNarrow(width: options.width, minimum: 480) }
@@ -56,21 +70,30 @@ public enum ComparisonFigure {
     data.title = options.headline ?? data.title
     data.subtitle = options.subtitle ?? data.subtitle
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: data.rows.map(\.facts.dialect))
-    switch subject {
-    case .spread:
-      guard form == .rows else {
-        throw .nothingToShow(figure: "spread", reason: "its curves share one plot: no --form")
-      }
+    switch (subject, form) {
+    case (.spread, .sideBySide), (.spread, .mirror):
+      throw .nothingToShow(figure: "spread", reason: "its curves share one plot: no --form")
+    case (.spread, _):
       var layout = try CoverageLayout(data, options, canvas)
       return layout.scene()
-    case .logGrid:
-      guard form != .mirror else { throw .nothingToShow(figure: "log-grid", reason: "logs have no mirror") }
-      guard form == .rows || data.rows.count <= 4 else {
-        throw .wrongRunCount(data.rows.count, 2...4, form: form.rawValue)
-      }
+    case (.coverage, .rows), (.convergence, .rows):
+      var layout = RowsLayout(data, curves: try StepCurve.all(subject, of: data), options, canvas)
+      return layout.scene()
+    case (.merkle, .rows):
+      var layout = try BillsLayout(data, options, canvas)
+      return layout.scene()
+    case (.coverage, _), (.convergence, _), (.merkle, _):
+      throw .nothingToShow(figure: subject.rawValue, reason: "its runs stand in rows: no --form")
+    case (.logGrid, .mirror), (.quorums, .mirror):
+      throw .nothingToShow(figure: subject.rawValue, reason: "tables have no mirror")
+    case (_, .sideBySide) where data.rows.count > 4: throw .wrongRunCount(data.rows.count, 2...4, form: form.rawValue)
+    case (.logGrid, _):
       var layout = try LogsLayout(data, isBeside: form == .sideBySide, options, canvas)
       return layout.scene()
-    case .spaceTime: break
+    case (.quorums, _):
+      var layout = try QuorumTablesLayout(data, isBeside: form == .sideBySide, options, canvas)
+      return layout.scene()
+    case (.spaceTime, _): break
     }
     switch form {
     case .rows:
@@ -81,7 +104,6 @@ public enum ComparisonFigure {
       var layout = MirrorLayout(data, options, canvas)
       return layout.scene()
     case .sideBySide:
-      guard data.rows.count <= 4 else { throw .wrongRunCount(data.rows.count, 2...4, form: form.rawValue) }
       var layout = ColumnsLayout(data, options, canvas)
       return layout.scene()
     }

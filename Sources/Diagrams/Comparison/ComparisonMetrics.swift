@@ -3,13 +3,13 @@ enum ComparisonMetrics {
   static let labelSize = 14.0
   static let labelLeading = 17.0
   static let widestLabel = 116.0
-  static let widestName = 60.0
+  /// Labels of more lines stand above their rows.
+  static let mostLabelLines = 3
+  static let widestName = 72.0
   static let gap = 14.0
   /// Between plot and distributions, and their width.
-  static let columnGap = 22.0
-  static let columnWidth = 146.0
-  /// Room at the right of the distributions for those beyond their axis.
-  static let columnInset = 16.0
+  static let columnGap = 28.0
+  static let columnWidth = 156.0
   static let numberSize = 12.5
   static let numberLeading = 16.0
   static let remarkSize = 12.0
@@ -20,11 +20,18 @@ enum ComparisonMetrics {
   static let above = 16.0
   static let below = 15.0
   /// A row of distributions needs room for two lines of numbers over its bars.
-  static let barHeight = 46.0
+  static let barHeight = 40.0
+  /// Of the curve that stands in the place of lanes.
+  static let curveHeight = 64.0
   static let tooth = 5.0
   /// Rows, lanes of a row, and lanes of a sheet that still fit.
   static let mostRows = 12
   static let mostLanes = 60
+  /// News among more nodes are drawn as a curve.
+  static let mostLanesOfNews = 20
+
+  /// One lane in so many is named.
+  static func nameStep(_ gap: Double) -> Int { max(1, Int((13 / gap).rounded(.up))) }
 
   /// The distance of neighbouring lanes: names fit down to 13.
   static func laneGap(_ lanes: Int, rows: Int) -> Double {

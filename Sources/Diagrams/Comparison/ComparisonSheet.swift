@@ -9,12 +9,21 @@ struct ComparisonSheet {
   private(set) var data: ComparisonData
   let options: FigureOptions
   let page: Page
+  /// The lanes that are drawn, in their order.
+  let shownLanes: [Int]
 
-  init(_ data: ComparisonData, _ options: FigureOptions) {
+  init(_ data: ComparisonData, _ options: FigureOptions, _ canvas: Canvas) {
+    // Labels stand in them, and may be one long word.
+    func fitted(_ words: String, _ size: Double) -> String {
+      canvas.breakable(
+        Canvas.withUnits(words), size: size, weight: .semibold, width: options.width - 2 * Metrics.margin)
+    }
     self.data = data
-    self.data.title = Self.withUnits(data.title)
-    self.data.subtitle = Self.withUnits(data.subtitle)
+    for row in data.rows.indices { self.data.rows[row].label = data.rows[row].label.tamed(to: 400) }
+    self.data.title = fitted(data.title, Metrics.titleSize)
+    self.data.subtitle = fitted(data.subtitle, Metrics.subtitleSize)
     self.options = options
+    shownLanes = Self.lanes(of: data, options)
     page = Page(width: options.width)
   }
 
@@ -42,15 +51,15 @@ struct ComparisonSheet {
     }
   }
 
-  /// The lanes that are drawn: all, or those of the nodes that were asked for, which are nodes of the first run.
-  var shownLanes: [Int] {
+  /// All lanes, or those of the nodes that were asked for, which are nodes of the first run.
+  private static func lanes(of data: ComparisonData, _ options: FigureOptions) -> [Int] {
     let all = Array(data.matching.lanes.indices)
-    guard !options.nodes.isEmpty else { return arranged(all) }
+    guard !options.nodes.isEmpty else { return all.count > ComparisonMetrics.mostLanes ? all : arranged(all, data) }
     return options.nodes.compactMap { node in data.matching.lanes.firstIndex { $0[0] == node } }
   }
 
   /// Lanes in an order in which the sides of the cuts of all runs stand together, as far as one order can do that.
-  private func arranged(_ lanes: [Int]) -> [Int] {
+  private static func arranged(_ lanes: [Int], _ data: ComparisonData) -> [Int] {
     let cuts = data.rows.enumerated().flatMap { row, run in
       run.facts.cuts.map { cut in
         cut.sides.map { side in
@@ -70,78 +79,35 @@ struct ComparisonSheet {
 
   /// Draws the ticks of an axis that runs right, with its words to the left of `limit`.
   func drawTicks(_ axis: SharedAxis, at y: Double, upTo limit: Double? = nil, on canvas: inout Canvas) {
-    let theme = canvas.theme
-    canvas.stroke(.line(Point(axis.start, y), Point(axis.end, y)), theme.rule, width: 1, Tag(.axis), in: .lane)
-    drawTickWords(axis.ticks, unit: axis.unit, at: y, upTo: limit, on: &canvas)
-  }
-
-  /// The numbers below ticks, with the unit behind the last one; what would touch its neighbour is left out.
-  func drawTickWords(
-    _ ticks: [(along: Double, words: String)], unit: String, at y: Double, upTo limit: Double? = nil,
-    on canvas: inout Canvas
-  ) {
-    let theme = canvas.theme
-    var shown: [(words: String, x: Double, half: Double)] = []
-    for (x, words) in ticks {
-      canvas.stroke(.line(Point(x, y), Point(x, y + 4)), theme.rule, width: 1, Tag(.axis, style: "tick"), in: .lane)
-      let half = canvas.width(words, size: Metrics.smallSize) / 2
-      if let last = shown.last, x - half < last.x + last.half + 6 { continue }
-      shown.append((words, x, half))
-    }
-    for (words, x, _) in shown {
-      canvas.text(
-        words, size: Metrics.smallSize, color: theme.muted, at: Point(x, y + 16), anchor: .middle, tabular: true,
-        Tag(.tick))
-    }
-    guard let last = shown.last, !unit.isEmpty else { return }
-    // Where there is no room behind the last number, the unit stands before the first one.
-    let width = canvas.width(unit, size: Metrics.smallSize)
-    let behind = last.x + last.half + 3
-    let isBehind = behind + width <= limit ?? page.right + 6
-    canvas.text(
-      unit, size: Metrics.smallSize, color: theme.muted,
-      at: Point(isBehind ? behind : shown[0].x - shown[0].half - 8, y + 16), anchor: isBehind ? .start : .end,
-      Tag(.tick))
+    canvas.drawAxis(axis.ticks, unit: axis.unit, from: axis.start, to: axis.end, y: y, limit: limit ?? page.right + 10)
   }
 
   // MARK: Words
 
-  /// Words in lines no wider than `width`; a word that is wider than a line is cut, and its ellipsis says so.
+  /// Words in lines no wider than `width`.
   func wrapped(_ words: String, size: Double, width: Double, color: Color, on canvas: Canvas) -> [[TextRun]] {
-    canvas.wrap(Prose(Self.withUnits(words)), size: size, width: width, color: color).map { runs in
-      guard canvas.extent(runs, size: size).width > width else { return runs }
-      return [TextRun(canvas.clipped(runs.map(\.string).joined(), size: size, width: width), color: color)]
-    }
+    let words = canvas.breakable(Canvas.withUnits(words), size: size, width: width)
+    return canvas.wrap(Prose(words), size: size, width: width, color: color)
   }
 
-  /// Numbers and their units stay on one line: "2.29 s" with a blank that does not break.
-  static func withUnits(_ words: String) -> String {
-    words.replacing(/([0-9]) (µs|ms|s|min|h|%)(?![A-Za-z])/) { match in "\(match.1)\u{A0}\(match.2)" }
+  /// The whole label of a row, in lines no wider than `width`.
+  func label(of row: Int, width: Double, on canvas: Canvas) -> [String] {
+    canvas.lines(of: data.rows[row].label, size: ComparisonMetrics.labelSize, weight: .semibold, width: width)
   }
 
-  /// A label in at most `most` lines no wider than `width`, broken at blanks and, where a word is too long, after hyphens. What does not
-  /// fit ends with "…".
-  func lines(of label: String, width: Double, most: Int = .max, on canvas: Canvas) -> [String] {
-    func measured(_ text: String) -> Double {
-      canvas.width(text, size: ComparisonMetrics.labelSize, weight: .semibold)
-    }
-    var lines: [String] = []
-    for word in label.split(separator: " ").map(String.init) {
-      var parts = [word]
-      if measured(word) > width {
-        parts = word.split(separator: "-", omittingEmptySubsequences: false).map(String.init)
-        parts = parts.enumerated().map { $0.offset < parts.count - 1 ? $0.element + "-" : $0.element }
-      }
-      for (index, part) in parts.enumerated() {
-        let joined = (lines.last ?? "") + (index == 0 && !lines.isEmpty ? " " : "") + part
-        if lines.isEmpty || measured(joined) > width { lines.append(part) } else { lines[lines.count - 1] = joined }
-      }
-    }
-    if lines.count > most {
-      let rest = lines[(most - 1)...].map { $0.hasSuffix("-") ? $0 : $0 + " " }.joined()
-      lines[(most - 1)...] = [rest]
-    }
-    return lines.map { canvas.clipped($0, size: ComparisonMetrics.labelSize, weight: .semibold, width: width) }
+  /// Draws the lines of a label from the baseline `position` down; returns the baseline of the last one.
+  @discardableResult
+  func draw(label: [String], at position: Point, anchor: Text.Anchor = .start, on canvas: inout Canvas) -> Double {
+    canvas.text(
+      lines: label, size: ComparisonMetrics.labelSize, leading: ComparisonMetrics.labelLeading, weight: .semibold,
+      color: canvas.theme.ink, at: position, anchor: anchor, Tag(.label, style: "setting"))
+    return position.y + ComparisonMetrics.labelLeading * Double(max(label.count - 1, 0))
+  }
+
+  /// The names of all lanes that are drawn, so that a node is called the same in every run.
+  func names(size: Double, weight: TextRun.Weight, width: Double, _ canvas: Canvas) -> KeyedNames {
+    let names = data.rows.indices.flatMap { row in nodes(of: row).map { data.rows[row].run.timeline.name($0.node) } }
+    return KeyedNames(names, size: size, weight: weight, width: width, canvas)
   }
 
   /// Names the lanes that nobody asked for.
@@ -152,7 +118,7 @@ struct ComparisonSheet {
       data.matching.lanes[lane].enumerated().lazy.compactMap { row, node in
         node.map { data.rows[row].run.timeline.name($0) }
       }.first
-    }.map { $0.count > 16 ? String($0.prefix(15)) + "…" : $0 }
+    }.map { $0.tamed(to: 120) }
     let more = hidden.count > 6 ? " and \(hidden.count - 6) more" : ""
     return ["Not drawn: \(names.joined(separator: ", "))\(more)."]
   }
@@ -183,19 +149,6 @@ struct ComparisonSheet {
       sentences.append("\(row.label): \(run.hidden.formattedWithSeparators) \(run.hiddenKind) are not drawn.")
     }
     return sentences
-  }
-
-  func drawParagraph(_ text: String, from y: Double, on canvas: inout Canvas) -> Double {
-    guard !text.isEmpty else { return y }
-    var y = y
-    for runs in wrapped(
-      text, size: Metrics.smallSize, width: page.right - page.left, color: canvas.theme.muted, on: canvas)
-    {
-      let line = canvas.line(runs, size: Metrics.smallSize, at: Point(page.left, y))
-      canvas.add(.text(line), Tag(.legendText), in: .text)
-      y += 15
-    }
-    return y
   }
 
   // MARK: Scene

@@ -7,6 +7,7 @@ struct CoverageLayout {
   let sheet: ComparisonSheet
   var canvas: Canvas
   private let curves: [Curve]
+  private let labels: KeyedNames
   private static let height = 250.0
   private static let axisRoom = 40.0
   private static let labelLeading = 17.0
@@ -38,17 +39,25 @@ struct CoverageLayout {
       reached = known.count
     }
 
+    /// One for each row.
+    static func all(of data: ComparisonData, figure: String) throws(DiagramError) -> [Curve] {
+      let curves = data.rows.compactMap(Curve.init)
+      guard curves.count == data.rows.count else {
+        throw .nothingToShow(figure: figure, reason: "not every run has news that nodes learn of")
+      }
+      return curves
+    }
+
     /// When it stops to rise.
     var last: Elapsed { steps.last?.at ?? .zero }
   }
 
   init(_ data: ComparisonData, _ options: FigureOptions, _ canvas: Canvas) throws(DiagramError) {
-    sheet = ComparisonSheet(data, options)
+    sheet = ComparisonSheet(data, options, canvas)
     self.canvas = canvas
-    curves = data.rows.compactMap(Curve.init)
-    guard curves.count == data.rows.count else {
-      throw .nothingToShow(figure: "spread", reason: "not every run has news that nodes learn of")
-    }
+    curves = try Curve.all(of: data, figure: "spread")
+    labels = KeyedNames(
+      curves.map(\.label), size: Metrics.labelSize, weight: .semibold, width: options.width / 3, canvas)
   }
 
   mutating func scene() -> Scene {
@@ -66,7 +75,7 @@ struct CoverageLayout {
     for name in names { draw(name, axis, top: top, bottom: bottom) }
     sheet.drawTicks(axis, at: bottom, on: &canvas)
     y = NumbersTable(sheet).draw(from: bottom + 48, on: &canvas)
-    y = sheet.drawParagraph(key, from: y + 6, on: &canvas)
+    y = page.drawSmallPrint(key, from: y + 6, on: &canvas)
     return sheet.finish(canvas, height: y + 6, [])
   }
 
@@ -81,7 +90,7 @@ struct CoverageLayout {
   private var key: String {
     let short = curves.filter { !$0.isWhole }
     let missing = short.map { "\($0.label) leaves \($0.nodes - $0.reached) of \($0.nodes) nodes without it" }
-    return missing.isEmpty ? "" : missing.joined(separator: "; ") + "."
+    return (missing.isEmpty ? "" : missing.joined(separator: "; ") + ". ") + labels.key
   }
 
   // MARK: Curves
@@ -147,8 +156,8 @@ struct CoverageLayout {
     // From left to right: the name of a later curve goes over the lines of earlier ones, never under a name.
     for index in order {
       let curve = curves[index]
-      let tamed = canvas.clipped(curve.label, size: Metrics.labelSize, weight: .semibold, width: 200)
-      let words = "\(tamed): \(curve.isWhole ? "all" : "\(curve.reached) of \(curve.nodes)") at \(curve.last)"
+      let words =
+        "\(labels[curve.label]): \(curve.isWhole ? "all" : "\(curve.reached) of \(curve.nodes)") at \(curve.last)"
       let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
       let x = min(max(axis.position(curve.last), axis.start), axis.end)
       // Left of its line or right of it, so that curves that end at one instant share a level.

@@ -17,12 +17,13 @@ struct LogsLayout {
   private typealias Own = ComparisonMetrics
   private static let cellHeight = 30.0
   private static let rowHeight = 36.0
+  private let laneNames: KeyedNames
   private static let widestCell = 52.0
   private static let leastCell = 30.0
   private static let widestName = 80.0
 
   init(_ data: ComparisonData, isBeside: Bool, _ options: FigureOptions, _ canvas: Canvas) throws(DiagramError) {
-    let sheet = ComparisonSheet(data, options)
+    let sheet = ComparisonSheet(data, options, canvas)
     self.sheet = sheet
     self.canvas = canvas
     self.isBeside = isBeside
@@ -33,12 +34,8 @@ struct LogsLayout {
     guard logs.contains(where: { !$0.isEmpty }) else {
       throw .nothingToShow(figure: "log-grid", reason: "no run has a log entry at that instant")
     }
-    let widths = data.rows.indices.flatMap { row in
-      sheet.nodes(of: row).map {
-        canvas.width(data.rows[row].run.timeline.name($0.node), size: Metrics.labelSize, weight: .semibold)
-      }
-    }
-    names = max(26, min(widths.max() ?? 0, Self.widestName)) + 8
+    laneNames = sheet.names(size: Metrics.labelSize, weight: .semibold, width: Self.widestName, canvas)
+    names = max(26, laneNames.width) + 8
   }
 
   mutating func scene() -> Scene {
@@ -56,7 +53,7 @@ struct LogsLayout {
     }
     y = NumbersTable(sheet).draw(from: bottom + 26, on: &canvas)
     y = page.drawLegend(legend, from: y, on: &canvas)
-    y = sheet.drawParagraph(key(columns), from: y + 2, on: &canvas)
+    y = page.drawSmallPrint("\(key(columns)) \(laneNames.key)", from: y + 2, on: &canvas)
     var scene = sheet.finish(canvas, height: y + 6, [])
     scene.title = title
     scene.messages.outside = scene.messages.total
@@ -115,10 +112,10 @@ struct LogsLayout {
 
   private mutating func draw(_ row: Int, _ columns: Columns, left: Double, from top: Double, width: Double) -> Double {
     let theme = canvas.theme
-    let label = sheet.lines(of: sheet.data.rows[row].label, width: width, most: 1, on: canvas).first ?? ""
-    canvas.text(
-      label, size: Own.labelSize, weight: .semibold, color: theme.ink, at: Point(left, top),
-      Tag(.label, style: "setting"))
+    sheet.draw(label: sheet.label(of: row, width: width, on: canvas), at: Point(left, top), on: &canvas)
+    // Logs beside each other begin at one height.
+    let lines = (isBeside ? Array(logs.indices) : [row]).map { sheet.label(of: $0, width: width, on: canvas).count }
+    let top = top + Own.labelLeading * Double(max((lines.max() ?? 1) - 1, 0))
     let first = left + names + (columns.skipped > 0 ? 2 * columns.cell : 0)
     func x(_ index: Int) -> Double { first + columns.cell * Double(index - columns.shown.lowerBound) }
     for index in columns.shown {
@@ -128,13 +125,11 @@ struct LogsLayout {
     }
     var y = top + 25
     let members = sheet.nodes(of: row)
-    let shown = canvas.clipped(
-      apart: members.map { sheet.data.rows[row].run.timeline.name($0.node) }, size: Metrics.labelSize, width: names - 8)
-    for (place, (lane, node)) in members.enumerated() {
+    for (lane, node) in members {
       let name = sheet.data.rows[row].run.timeline.name(node)
       let real = sheet.shownLanes[lane]
       canvas.text(
-        shown[place], size: Metrics.labelSize, weight: .semibold, color: theme.ink,
+        laneNames[name], size: Metrics.labelSize, weight: .semibold, color: theme.ink,
         at: Point(left, y + Self.cellHeight / 2 + 4), Tag(.laneName, node: name))
       if columns.skipped > 0 {
         let rect = Rect(

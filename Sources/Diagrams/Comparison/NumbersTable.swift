@@ -2,112 +2,100 @@ import Facts
 import Scenes
 import Telling
 
-/// The numbers in which runs differ: a line for each number and a column for each run, or, with many runs, a line for each
-/// run.
+/// The numbers in which runs differ: a line for each number and a column for each run or, where those do not fit, a line for
+/// each run. No cell is cut: long ones take more lines, and columns that find no room go on in a table below.
 struct NumbersTable {
   private let sheet: ComparisonSheet
   private var data: ComparisonData { sheet.data }
   private var page: Page { sheet.page }
   private static let mostNumbers = 9
+  /// More runs have a line each, and so many numbers are told of them.
   private static let mostColumns = 5
   private static let size = 12.0
-  private static let leading = 17.0
+  private static let leading = 15.0
+  private static let gap = 18.0
+  private static let widestFirst = 220.0
+
+  /// Its head and its cells, each in lines.
+  private struct Column {
+    let cells: [[String]]
+    let width: Double
+
+    init(_ texts: [String], room: Double, _ canvas: Canvas) {
+      func weight(_ row: Int) -> TextRun.Weight { row == 0 ? .semibold : .regular }
+      cells = texts.enumerated().map { canvas.lines(of: $1, size: size, weight: weight($0), width: room) }
+      let widths = cells.enumerated().flatMap { row, lines in
+        lines.map {
+          canvas.extent([TextRun($0, weight: weight(row), color: canvas.theme.ink)], size: size, tabular: row > 0).width
+        }
+      }
+      width = max(widths.max() ?? 0, 44)
+    }
+  }
 
   init(_ sheet: ComparisonSheet) { self.sheet = sheet }
 
   /// Draws the table from `y` on and returns the y below; nothing without numbers.
   func draw(from y: Double, on canvas: inout Canvas) -> Double {
     guard !data.numbers.isEmpty else { return y }
-    let isWide = data.rows.count > Self.mostColumns
-    let numbers = Array(data.numbers.prefix(isWide ? Self.mostColumns : Self.mostNumbers))
-    let heads = isWide ? numbers.map(\.name) : data.rows.map(\.label)
-    let lines: [(name: String, cells: [String])] =
-      isWide
-      ? data.rows.indices.map { row in (data.rows[row].label, numbers.map { $0.words[row] }) }
-      : numbers.map { ($0.name, $0.words) }
-    var y = y
-    let edges = edges(heads, lines, canvas)
-    y = drawHeads(heads, edges, from: y, on: &canvas)
-    for line in lines {
-      let name = canvas.clipped(line.name, size: Self.size, width: edges.names - 8)
-      canvas.text(name, size: Self.size, color: canvas.theme.muted, at: Point(page.left, y), Tag(.note, style: "row"))
-      for (cell, edge) in zip(line.cells, edges.columns) {
-        canvas.text(
-          cell, size: Self.size, color: canvas.theme.ink, at: Point(edge, y), anchor: .end, tabular: true,
-          Tag(.note, style: "number"))
+    let numbers = Array(data.numbers.prefix(data.rows.count > Self.mostColumns ? Self.mostColumns : Self.mostNumbers))
+    let (first, columns) = byRun(numbers, canvas) ?? byNumber(numbers, canvas)
+    var (y, rest) = (y, columns[...])
+    while !rest.isEmpty {
+      var right = page.left + first.width
+      let fitting = rest.prefix { column in
+        right += Self.gap + column.width
+        return right <= page.right + 0.5
       }
-      y += Self.leading
+      let block = rest.prefix(max(1, fitting.count))
+      rest = rest.dropFirst(block.count)
+      y = draw([first] + block, from: y, on: &canvas) + (rest.isEmpty ? 0 : 10)
     }
-    let left = data.numbers.count - numbers.count
-    if left > 0 {
-      let names = data.numbers.suffix(left).map(\.name).joined(separator: ", ")
-      let words = "Also different: \(names)."
-      for runs in sheet.wrapped(
-        words, size: Metrics.smallSize, width: page.right - page.left, color: canvas.theme.muted, on: canvas)
-      {
-        canvas.add(
-          .text(canvas.line(runs, size: Metrics.smallSize, at: Point(page.left, y))), Tag(.legendText), in: .text)
-        y += 15
-      }
-    }
-    return y + 2
+    let others = data.numbers.dropFirst(numbers.count).map(\.name).joined(separator: ", ")
+    return (others.isEmpty ? y : page.drawSmallPrint("Also different: \(others).", from: y, on: &canvas)) + 2
   }
 
-  /// Where the names end and where each column of numbers ends: as wide as needed, and no wider than the page.
-  private func edges(
-    _ heads: [String], _ lines: [(name: String, cells: [String])], _ canvas: Canvas
-  ) -> (names: Double, columns: [Double]) {
-    let widest = lines.map { canvas.width($0.name, size: Self.size) }.max() ?? 0
-    let names = min(widest + 20, 210)
-    let room = (page.right - page.left - names) / Double(max(heads.count, 1))
-    let columns = heads.indices.map { column -> Double in
-      let cells = lines.map { canvas.width($0.cells[column], size: Self.size) }.max() ?? 0
-      let head = canvas.width(heads[column], size: Self.size, weight: .semibold)
-      return min(max(cells, min(head, room - 14), 44) + 22, room)
+  /// A column for each run; nil where they are too many, or their labels too long.
+  private func byRun(_ numbers: [ComparisonData.Number], _ canvas: Canvas) -> (Column, [Column])? {
+    guard data.rows.count <= Self.mostColumns else { return nil }
+    let first = Column(["what differs"] + numbers.map(\.name), room: Self.widestFirst, canvas)
+    let room = (page.right - page.left - first.width) / Double(data.rows.count) - Self.gap
+    let columns = data.rows.indices.map { row in
+      Column([data.rows[row].label] + numbers.map { $0.words[row] }, room: room, canvas)
     }
-    var edge = page.left + names
-    return (
-      names,
-      columns.map { width in
-        edge += width
-        return edge
-      }
-    )
+    return room >= 56 && columns.allSatisfy { $0.cells[0].count <= 3 } ? (first, columns) : nil
   }
 
-  private func drawHeads(
-    _ heads: [String], _ edges: (names: Double, columns: [Double]), from y: Double, on canvas: inout Canvas
-  ) -> Double {
-    var left = page.left + edges.names
-    var wrapped: [[[TextRun]]] = []
-    for (head, edge) in zip(heads, edges.columns) {
-      let lines = canvas.wrap(
-        Prose(head), size: Self.size, width: edge - left - 10, color: canvas.theme.ink, weight: .semibold)
-      wrapped.append(
-        lines.prefix(3).map { runs in
-          runs.map { run in
-            var cut = run
-            cut.string = canvas.clipped(run.string, size: Self.size, weight: .semibold, width: edge - left - 8)
-            return cut
-          }
-        })
-      left = edge
-    }
-    let tallest = wrapped.map(\.count).max() ?? 1
-    for (lines, edge) in zip(wrapped, edges.columns) {
-      for (index, runs) in lines.enumerated() {
-        let line = canvas.line(
-          runs, size: Self.size, at: Point(edge, y + Double(index + tallest - lines.count) * 15), anchor: .end)
-        canvas.add(.text(line), Tag(.label, style: "head"), in: .text)
+  private func byNumber(_ numbers: [ComparisonData.Number], _ canvas: Canvas) -> (Column, [Column]) {
+    let first = Column(["what differs"] + data.rows.map(\.label), room: Self.widestFirst, canvas)
+    let room = (page.right - page.left - first.width) / Double(numbers.count) - Self.gap
+    return (first, numbers.map { Column([$0.name] + $0.words, room: max(room, 72), canvas) })
+  }
+
+  /// The first column flush left, the others flush right; returns the y below.
+  private func draw(_ columns: [Column], from top: Double, on canvas: inout Canvas) -> Double {
+    let theme = canvas.theme
+    var y = top
+    for row in columns[0].cells.indices {
+      let tallest = columns.map { $0.cells[row].count }.max() ?? 1
+      var edge = page.left - Self.gap
+      for (place, column) in columns.enumerated() {
+        edge += Self.gap + column.width
+        // Heads stand on the rule, cells hang from the top of their line.
+        let skipped = row == 0 ? tallest - column.cells[row].count : 0
+        for (line, words) in column.cells[row].enumerated() {
+          canvas.text(
+            words, size: Self.size, weight: row == 0 ? .semibold : .regular,
+            color: row > 0 && place == 0 ? theme.muted : theme.ink,
+            at: Point(place == 0 ? page.left : edge, y + Self.leading * Double(skipped + line)),
+            anchor: place == 0 ? .start : .end, tabular: row > 0 && place > 0,
+            Tag(.label, style: row == 0 ? "head" : place == 0 ? "row" : "number"))
+        }
       }
+      y += Self.leading * Double(max(tallest, 1)) + (row == 0 ? 6 : tallest > 1 ? 5 : 2)
+      guard row == 0 else { continue }
+      canvas.stroke(.line(Point(page.left, y - 15), Point(edge, y - 15)), theme.hair, width: 1, Tag(.grid), in: .ground)
     }
-    canvas.text(
-      "what differs", size: Self.size, weight: .semibold, color: canvas.theme.ink,
-      at: Point(page.left, y + Double(tallest - 1) * 15), Tag(.label, style: "head"))
-    let rule = y + Double(tallest - 1) * 15 + 6
-    canvas.stroke(
-      .line(Point(page.left, rule), Point(edges.columns.last ?? page.right, rule)), canvas.theme.hair, width: 1,
-      Tag(.grid), in: .ground)
-    return rule + 15
+    return y
   }
 }

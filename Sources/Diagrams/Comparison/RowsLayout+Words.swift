@@ -9,26 +9,28 @@ extension RowsLayout {
   private typealias Shared = Diagrams.Metrics
 
   /// Draws the words of a row: at the end of its lanes what fits there, the rest below; returns the y below.
-  mutating func drawWords(_ row: ComparisonData.Row, _ run: CompactRun, first: Double, from top: Double) -> Double {
+  mutating func drawWords(_ row: ComparisonData.Row, _ run: CompactRun?, middle: Double, from top: Double) -> Double {
     var y = top
     if let outcome = row.outcome, !axis.cuts(row.run) || axis.holds(outcome.at) {
-      if !drawAtEnd(outcome, row, run) { y = draw(below(outcome, row), from: y, isTriangle: false) }
+      if !drawAtEnd(outcome, row, run, middle: middle) { y = draw(below(outcome, row), from: y, isTriangle: false) }
     } else if axis.cuts(row.run) {
       y = draw(beyond(row), from: y, isTriangle: false, isAtEnd: true)
     }
-    if run.story == nil { y = draw("nothing of this run lies on the axis", from: y, isTriangle: false) }
-    let isTriangle = row.divergence.map { axis.holds($0) } ?? false
-    return draw(row.remark, from: y, isTriangle: isTriangle)
+    if axis.window(of: row.run) == nil {
+      y = draw("nothing of this run lies on the axis", from: y, isTriangle: false)
+    }
+    // Beside a curve, the first message that differs says nothing; what values leave out does.
+    return run == nil && plots.isEmpty ? y : draw(row.remark, from: y, isTriangle: divergence(of: row) != nil)
   }
 
   /// Right of the end of the lane that the outcome is about, when the run ends early enough.
-  private mutating func drawAtEnd(_ outcome: Outcome, _ row: ComparisonData.Row, _ run: CompactRun) -> Bool {
-    guard let time = run.time, !axis.cuts(row.run) else { return false }
+  private mutating func drawAtEnd(_ outcome: Outcome, _ row: ComparisonData.Row, _ run: CompactRun?, middle: Double)
+    -> Bool
+  {
+    guard let time = axis.window(of: row.run)?.time, !axis.cuts(row.run) else { return false }
     let x = time.end + 8
     guard x + canvas.width(outcome.words, size: Metrics.remarkSize) <= axis.end + 2 else { return false }
-    let place = outcome.node.flatMap { node in run.nodes.firstIndex(of: node) }
-    let middle = ((run.positions.first ?? 0) + (run.positions.last ?? 0)) / 2
-    let y = place.map { run.positions[$0] } ?? middle
+    let y = run.flatMap { run in outcome.node.flatMap(run.nodes.firstIndex).map { run.positions[$0] } } ?? middle
     canvas.text(
       outcome.words, size: Metrics.remarkSize, color: canvas.theme.ink, at: Point(x, y + 4),
       Tag(.note, style: "outcome"))
@@ -47,8 +49,7 @@ extension RowsLayout {
   }
 
   private func name(_ node: NodeID, _ row: ComparisonData.Row) -> String {
-    let name = row.run.timeline.name(node)
-    return name.count > 16 ? String(name.prefix(15)) + "…" : name
+    row.run.timeline.name(node).tamed(to: 120)
   }
 
   private mutating func draw(_ words: String, from top: Double, isTriangle: Bool, isAtEnd: Bool = false) -> Double {
@@ -70,21 +71,17 @@ extension RowsLayout {
 
   /// How to read the sheet, and what it leaves out.
   func key(_ runs: [CompactRun]) -> String {
-    var sentences: [String] = []
-    if let values {
-      let within = data.unit == .time ? "within \(values.words(values.bin))" : "of one value"
-      let isBeyond = data.rows.contains { ($0.values.last ?? 0) >= values.high }
-      sentences.append(
-        "A bar counts the runs \(data.unit == .time || values.bin == 1 ? within : "of a range")"
-          + "\(isBeyond ? ", hatched: beyond the axis" : ""); the tallest fills its row, the tick is the median.")
+    var sentences = ValuePlot.key(to: plots, heights: "the tallest fills its row")
+    guard let gap = runs.map(\.gap).min() else {
+      let isCut = data.rows.contains { !$0.facts.cuts.isEmpty }
+      return (sentences + (isCut ? ["Hatched above a curve: the network is cut."] : [])).joined(separator: " ")
     }
     if gap < 24 { sentences.append("A message that touches a lane at its end arrives.") }
     if data.rows.contains(where: { !axis.cuts($0.run) }) {
       sentences.append("A short bar across a lane ends what was observed.")
     }
-    if sheet.shownLanes.count > 1, gap < 13 {
-      sentences.append("One lane in \(Int((13 / gap).rounded(.up))) is named.")
-    }
+    if Metrics.nameStep(gap) > 1 { sentences.append("Where lanes are close, not all are named.") }
+    sentences.append(laneNames.key)
     sentences += sheet.hiddenLanes
     return (sentences + sheet.leftOuts(runs)).joined(separator: " ")
   }

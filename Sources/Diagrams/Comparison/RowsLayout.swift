@@ -3,19 +3,23 @@ import Scenes
 import Telling
 import Timelines
 
-/// Runs below each other, time to the right: what is different about each, its lanes, and, where it is the median of many,
-/// the distribution of all of them.
+/// Runs below each other, time to the right: what is different about each, its lanes or a curve, and, where it is the median of
+/// many, the distribution of all of them. Each row is as high as it needs to be.
 struct RowsLayout {
   let sheet: ComparisonSheet
   var canvas: Canvas
-  let gap: Double
+  /// By row, what stands in the place of its lanes; empty where lanes are drawn.
+  let curves: [StepCurve]
+  let laneNames: KeyedNames
   /// Left edges: the names of lanes end here, and the plot begins.
   let names: Double
   let axis: SharedAxis
   private lazy var sieve = sheet.commonSieve(.right, axis)
-  /// Nil when rows stand for single runs.
-  let values: ValueAxis?
-  let distribution: DistributionData
+  /// By row; empty when rows stand for single runs.
+  let plots: [ValuePlot]
+  /// By row, in lines: left of the rows or, where one is too long for that, above them.
+  private let labels: [[String]]
+  private let areLabelsAbove: Bool
 
   typealias Metrics = ComparisonMetrics
   private typealias Shared = Diagrams.Metrics
@@ -23,29 +27,26 @@ struct RowsLayout {
   var data: ComparisonData { sheet.data }
   var page: Page { sheet.page }
 
-  init(_ data: ComparisonData, _ options: FigureOptions, _ canvas: Canvas) {
-    let sheet = ComparisonSheet(data, options)
+  init(_ data: ComparisonData, curves: [StepCurve] = [], _ options: FigureOptions, _ canvas: Canvas) {
+    let sheet = ComparisonSheet(data, options, canvas)
     self.sheet = sheet
     self.canvas = canvas
-    gap = Metrics.laneGap(sheet.shownLanes.count, rows: data.rows.count)
-    let parameter = canvas.width(data.parameter, size: Shared.labelSize, weight: .semibold)
-    let lines = data.rows.flatMap { sheet.lines(of: $0.label, width: Metrics.widestLabel, on: canvas) }
-    let widest = lines.map { canvas.width($0, size: Metrics.labelSize, weight: .semibold) }.max() ?? 0
-    let labelWidth = min(max(widest, parameter - 16), Metrics.widestLabel)
-    let laneNames = data.rows.indices.flatMap { row in
-      sheet.nodes(of: row).map { canvas.width(data.rows[row].run.timeline.name($0.node), size: Shared.smallSize) }
-    }
-    names =
-      sheet.page.left + labelWidth + (widest > 0 ? Metrics.gap : 0) + min(laneNames.max() ?? 0, Metrics.widestName)
-    distribution = DistributionData(
-      title: "", subtitle: "", measure: data.measure, unit: data.unit,
-      rows: data.rows.map { .init(label: $0.label, values: $0.values) })
-    let right = sheet.page.right
-    values =
-      data.hasValues
-      ? ValueAxis(
-        distribution, start: right - Metrics.columnWidth, end: right - Metrics.columnInset, leastBar: 2.2, tickGap: 46)
-      : nil
+    self.curves = curves
+    let (left, right) = (sheet.page.left, sheet.page.right)
+    let beside = data.rows.indices.map { sheet.label(of: $0, width: Metrics.widestLabel, on: canvas) }
+    areLabelsAbove = beside.contains { $0.count > Metrics.mostLabelLines }
+    labels = areLabelsAbove ? data.rows.indices.map { sheet.label(of: $0, width: right - left, on: canvas) } : beside
+    let heading = canvas.lines(
+      of: data.parameter, size: Shared.labelSize, weight: .semibold, width: Metrics.widestLabel)
+    let widths =
+      heading.map { canvas.width($0, size: Shared.labelSize, weight: .semibold) - 16 }
+      + (areLabelsAbove ? [] : beside.joined().map { canvas.width($0, size: Metrics.labelSize, weight: .semibold) })
+    laneNames =
+      curves.isEmpty
+      ? sheet.names(size: Shared.smallSize, weight: .regular, width: Metrics.widestName, canvas)
+      : KeyedNames(curves.map(\.most.formattedWithSeparators), size: Shared.smallSize, width: .infinity, canvas)
+    names = left + (widths.max().map { $0 + Metrics.gap } ?? 0) + laneNames.width
+    plots = data.hasValues ? Self.plots(of: data, upTo: right) : []
     let end = data.hasValues ? right - Metrics.columnWidth - Metrics.columnGap : right - 4
     axis = Self.axis(sheet, canvas, start: names + 9, end: end)
   }
@@ -72,8 +73,7 @@ struct RowsLayout {
 
   mutating func scene() -> Scene {
     var y = page.drawHeader(data.title, data.subtitle, on: &canvas)
-    drawHeadings(at: y)
-    y += data.parameter.isEmpty && values == nil ? -12 : 8
+    y = drawHeadings(at: y)
     var runs: [CompactRun] = []
     for index in data.rows.indices {
       y = draw(row: index, from: y, &runs)
@@ -83,81 +83,81 @@ struct RowsLayout {
       }
     }
     // The first number of the other axis reaches a little to the left of it.
-    sheet.drawTicks(axis, at: y + 4, upTo: values.map { $0.start - 12 }, on: &canvas)
+    sheet.drawTicks(axis, at: y + 4, upTo: plots.first.map { $0.axis.start - 20 }, on: &canvas)
     // A little lower, so that nobody, and no program, takes the two for one axis.
-    if let values { drawTicks(values, at: y + 5.2) }
+    if let values = plots.first?.axis { canvas.draw(values, at: y + 5.2, limit: page.right + 10) }
     y += 46
     y = NumbersTable(sheet).draw(from: y, on: &canvas)
     y = page.drawLegend(ComparisonLegend.entries(runs, canvas.theme), from: y, on: &canvas)
-    y = sheet.drawParagraph(key(runs), from: y + 2, on: &canvas)
+    y = page.drawSmallPrint(key(runs), from: y + 2, on: &canvas)
     return sheet.finish(canvas, height: y + 6, runs)
   }
 
-  private mutating func drawHeadings(at y: Double) {
-    func heading(_ words: String, _ x: Double) {
-      guard !words.isEmpty else { return }
+  /// Returns the y at which the first row begins.
+  private mutating func drawHeadings(at y: Double) -> Double {
+    let what = [plots.isEmpty ? nil : "median run", curves.first?.what].compactMap(\.self).joined(separator: ": ")
+    let headings = [
+      (data.parameter, page.left, Metrics.widestLabel), (what, axis.start, axis.end - axis.start),
+      (plots.isEmpty ? "" : data.measure, page.right - Metrics.columnWidth, Metrics.columnWidth),
+    ]
+    var most = 0
+    for (words, x, width) in headings {
+      let lines = canvas.lines(of: words, size: Shared.labelSize, weight: .semibold, width: width)
       canvas.text(
-        words, size: Shared.labelSize, weight: .semibold, color: canvas.theme.ink, at: Point(x, y), Tag(.label))
+        lines: lines, size: Shared.labelSize, leading: 15, weight: .semibold, color: canvas.theme.ink, at: Point(x, y),
+        Tag(.label))
+      most = max(most, lines.count)
     }
-    heading(
-      canvas.clipped(data.parameter, size: Shared.labelSize, weight: .semibold, width: names - page.left + 4), page.left
-    )
-    heading(values == nil ? "" : "median run", axis.start)
-    if let values { heading(data.measure, values.start) }
+    return most == 0 ? y - 12 : y + 15 * Double(most) - 7
   }
 
   /// Draws one row from `top` on and returns the y below it.
   private mutating func draw(row index: Int, from top: Double, _ runs: inout [CompactRun]) -> Double {
     let row = data.rows[index]
-    let members = sheet.nodes(of: index)
-    let first = top + Metrics.above + (row.facts.cuts.isEmpty ? 0 : 8) + (row.divergence == nil ? 0 : 6)
-    let last = first + gap * Double(sheet.shownLanes.count - 1)
+    let top = areLabelsAbove ? sheet.draw(label: labels[index], at: Point(page.left, top + 20), on: &canvas) + 2 : top
+    let divergence = divergence(of: row)
+    let first = top + Metrics.above + (row.facts.cuts.isEmpty ? 0 : 8) + (divergence == nil ? 0 : 6)
+    var run: CompactRun?
+    if curves.isEmpty {
+      run = drawLanes(of: index, first: first)
+    } else {
+      curves[index].draw(row, axis, top: first, names: names, on: &canvas)
+    }
+    let last = run.map { $0.positions.last ?? first } ?? first + Metrics.curveHeight
+    let ribbon = run?.ribbon ?? 0
+    if let run { runs.append(run) }
+    if axis.cuts(row.run) { drawTear(from: first - max(ribbon, 5), to: last + max(ribbon, 5)) }
+    if let divergence { sheet.drawTriangle(at: Point(axis.position(divergence), first - ribbon - 3), on: &canvas) }
+    var bottom = drawWords(row, run, middle: (first + last) / 2, from: last + Metrics.below)
+    if !plots.isEmpty { bottom = max(bottom, drawDistribution(index, top: top, beside: last)) }
+    guard !areLabelsAbove else { return bottom + 2 }
+    let half = Metrics.labelLeading * Double(labels[index].count - 1) / 2
+    let baseline = max((first + last) / 2 + 5 - half, top + 18)
+    return max(bottom, sheet.draw(label: labels[index], at: Point(page.left, baseline), on: &canvas) + 8) + 2
+  }
+
+  /// Where a run first differs, if that is marked: a curve does not show the event.
+  func divergence(of row: ComparisonData.Row) -> Elapsed? {
+    row.divergence.flatMap { axis.holds($0) && curves.isEmpty ? $0 : nil }
+  }
+
+  /// The lanes that the run has, and as many of their names as there is room for: all, or one in so many.
+  private mutating func drawLanes(of index: Int, first: Double) -> CompactRun {
+    let (row, nodes) = (data.rows[index], sheet.nodes(of: index).map(\.node))
+    let gap = Metrics.laneGap(nodes.count, rows: data.rows.count)
     let run = CompactRun(
-      row, .right, axis, nodes: members.map(\.node), positions: members.map { first + gap * Double($0.lane) },
-      gap: gap, firstMessage: sheet.firstMessages[index]
+      row, .right, axis, nodes: nodes, positions: nodes.indices.map { first + gap * Double($0) }, gap: gap,
+      firstMessage: sheet.firstMessages[index]
     ).sifted(with: sieve)
-    drawNames(members, row, first: first)
+    for lane in stride(from: 0, to: nodes.count, by: Metrics.nameStep(gap)) {
+      let name = row.run.timeline.name(nodes[lane])
+      canvas.text(
+        laneNames[name], size: Shared.smallSize, color: canvas.theme.muted, at: Point(names, run.positions[lane] + 4),
+        anchor: .end, Tag(.laneName, node: name))
+    }
     run.draw(on: &canvas)
-    runs.append(run)
-    if axis.cuts(row.run) { drawTear(from: first - max(run.ribbon, 5), to: last + max(run.ribbon, 5)) }
-    if let divergence = row.divergence, axis.holds(divergence) {
-      sheet.drawTriangle(at: Point(axis.position(divergence), first - run.ribbon - 3), on: &canvas)
-    }
-    var bottom = last + Metrics.below
-    bottom = drawWords(row, run, first: first, from: bottom)
-    if values != nil {
-      bottom = max(bottom, top + Metrics.above + 2 * Metrics.numberLeading + Metrics.barHeight + 14)
-      drawDistribution(index, top: top, baseline: bottom - 14)
-    }
-    drawLabel(row.label, middle: (first + last) / 2)
-    return bottom + 2
+    return run
   }
-
-  private mutating func drawLabel(_ label: String, middle: Double) {
-    let lines = sheet.lines(of: label, width: Metrics.widestLabel, most: 4, on: canvas)
-    for (line, words) in lines.enumerated() {
-      let offset = (Double(line) - Double(lines.count - 1) / 2) * Metrics.labelLeading
-      canvas.text(
-        words, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink,
-        at: Point(page.left, middle + offset + 5), Tag(.label, style: "setting"))
-    }
-  }
-
-  /// Names as many lanes as there is room for: all, or one in so many.
-  private mutating func drawNames(_ members: [(lane: Int, node: NodeID)], _ row: ComparisonData.Row, first: Double) {
-    let shown = canvas.clipped(
-      apart: members.map { row.run.timeline.name($0.node) }, size: Shared.smallSize, weight: .regular,
-      width: Metrics.widestName)
-    for (index, (lane, node)) in members.enumerated() where lane % nameStep == 0 {
-      let name = row.run.timeline.name(node)
-      canvas.text(
-        shown[index], size: Shared.smallSize,
-        color: canvas.theme.muted, at: Point(names, first + gap * Double(lane) + 4), anchor: .end,
-        Tag(.laneName, node: name))
-    }
-  }
-
-  private var nameStep: Int { max(1, Int((13 / gap).rounded(.up))) }
 
   /// A torn edge: the run goes on beyond the axis.
   private mutating func drawTear(from top: Double, to bottom: Double) {

@@ -1,3 +1,4 @@
+import Facts
 import Timelines
 
 /// What a distribution figure shows: one measure of many runs, a row for each setting.
@@ -15,14 +16,17 @@ public struct DistributionData: Hashable, Sendable {
     /// The setting: "150–300 ms"; empty when there is only one row.
     public var label: String
     /// Ascending.
-    public let values: [Int64]
+    public var values: [Int64] { statistics.sorted }
+    /// For each run that ended before it had a value, what its value is at least; ascending.
+    public var censored: [Int64] { statistics.censored }
     /// What the values leave out: "3 runs have no leader to the end"; may be empty.
     public var note: String
+    let statistics: Statistics
 
-    /// `values` come in any order, one for each run that has one.
-    public init(label: String, values: [Int64], note: String = "") {
+    /// `values` come in any order, one for each run that has one; so do the bounds of the `censored` runs.
+    public init(label: String, values: [Int64], censored: [Int64] = [], note: String = "") {
       self.label = label
-      self.values = values.sorted()
+      statistics = Statistics(values.map(Optional.some) + censored.map { _ in nil }, censored: censored)
       self.note = note
     }
   }
@@ -54,11 +58,7 @@ public struct DistributionData: Hashable, Sendable {
 }
 
 extension DistributionData.Row {
-  /// The smallest value that at least `thousandths` in a thousand of the values do not exceed; nil without values.
-  func quantile(_ thousandths: Int) -> Int64? {
-    values.isEmpty ? nil : values[(values.count * thousandths + 999) / 1_000 - 1]
-  }
+  /// Those with a value and the censored ones.
+  var runs: Int { values.count + censored.count }
 
-  /// How many values lie below `limit`. O(log n).
-  func count(below limit: Int64) -> Int { values.partitioningIndex { $0 >= limit } }
 }

@@ -1,12 +1,12 @@
 public import Scenes
 
-/// How the values of one measure are distributed over many runs: bars and a cumulative curve for each setting, on one
-/// axis.
+/// How the values of one measure are distributed over many runs: bars and quantiles for each setting, on one axis that holds
+/// them all. It is logarithmic where medians differ by more than five times, or a long tail would press the rest flat.
 public enum DistributionFigure {
   /// What recipes of pictures call it. ``Figure/named(_:)`` does not know it: it shows many runs.
   public static let name = "distribution"
   /// One line for lists.
-  public static let summary = "bars, cumulative curve, median and 95 % of one measure over the runs of a sweep"
+  public static let summary = "bars, median and 95 % with their confidence, of one measure over the runs of a sweep"
   /// The number of settings that still fit one page.
   public static let mostRows = 24
   /// The least width of a page, in logical pixels.
@@ -39,24 +39,17 @@ enum DistributionMetrics {
   static let parameterSize = 14.0
   static let parameterLeading = 18.0
   static let numberSize = 12.5
-  static let numberLeading = 17.0
+  static let numberLeading = 16.0
   static let gap = 20.0
-  /// Between plots and numbers: room for the mark of what lies beyond the axis.
-  static let rightGap = 30.0
-  /// The widest that the column of settings and the column of numbers may be.
-  static let widestParameter = 150.0
-  static let widestNumbers = 170.0
-  static let barGap = 0.6
-  /// Between the line of a plot and its bars.
-  static let barFoot = 1.2
-  static let medianWidth = 2.4
-  static let medianLength = 8.0
-  static let offScale = 4.0
-  static let offScaleBar = 7.0
-  /// From the baseline of one row to the rule below it, without and with a remark.
-  static let belowPlot = 20.0
+  /// Between plots and numbers: room for the bar of censored runs.
+  static let rightGap = 28.0
+  /// The widest that the column of settings may be.
+  static let widestParameter = 160.0
+  /// The leading of a remark under a plot.
   static let remark = 16.0
+  /// Up to so many rows are high enough for four lines of numbers.
+  static let mostHighRows = 8
 
-  /// How high the bars of a row may be: enough for two lines of numbers.
-  static func plotHeight(rows: Int) -> Double { rows == 1 ? 170 : rows <= 4 ? 66 : 46 }
+  /// How high the bars of a row may be.
+  static func plotHeight(rows: Int) -> Double { rows == 1 ? 170 : rows <= mostHighRows ? 58 : 36 }
 }

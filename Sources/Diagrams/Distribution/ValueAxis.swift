@@ -1,59 +1,82 @@
+import Facts
 import Timelines
 
-/// The shared axis of a distribution figure: from values to pixels, its ticks and its bins.
+#if canImport(Darwin)
+  import Darwin
+#else
+  import Glibc
+#endif
+
+/// The shared axis of distributions: from values to pixels, its ticks and its bars. Every value lies on it.
 struct ValueAxis {
+  /// So many values of a row between two places of the axis.
+  struct Bar {
+    let left: Double
+    let right: Double
+    /// The least of them.
+    let from: Int64
+    var count: Int
+  }
+
+  private enum Scale {
+    /// From `low` to before `high`, with `bin` whole values in a bar.
+    case linear(low: Int64, high: Int64, bin: Int64)
+    /// Decimal logarithms from `low` at `left` to `high` at the end, in bars of `bar` pixels. Zero has a place before `left`.
+    case logarithmic(low: Double, high: Double, left: Double, bar: Double)
+  }
+
   let unit: DistributionData.Unit
-  /// The value at the left end; the first bin begins here.
-  let low: Int64
-  /// The first value beyond the right end.
-  let high: Int64
   /// Left and right end, in pixels.
   let start: Double
   let end: Double
-  /// Whole values in a bin.
-  let bin: Int64
-  private let ticking: Ticking
+  private let scale: Scale
+  private let tickGap: Double
+  /// Where the values are so few that each has a bar of its own, as those of rounds are: its width.
+  private var singleBar: Double?
 
-  private enum Ticking {
-    case times(TickStep)
-    case counts(Int64)
-  }
-
-  /// How much larger the ends of the rows may be than that of the tightest row before they are cut off.
-  static let mostStretch: Int64 = 6
+  /// Medians further apart than this factor, or a tail that much longer than the least median, would press a row flat.
+  static let mostRatio = 5.0
+  static let mostTail = 12.0
+  private static let zeroRoom = 24.0
 
   init(_ data: DistributionData, start: Double, end: Double, leastBar: Double = 4, tickGap: Double = 66) {
     unit = data.unit
     self.start = start
     self.end = end
-    let reach = Self.reach(of: data)
-    let least = data.rows.compactMap(\.values.first).min() ?? 0
-    // A histogram may begin anywhere; it begins at zero as long as that costs less than half of the width.
-    let origin = least > reach / 2 && reach - least > 0 ? least - (reach - least) / 10 : 0
-    let width = end - start
-    let runs = data.rows.map(\.values.count).max() ?? 0
-    let bars = max(12, 5 * Double(runs).squareRoot())
-    let rough = width / Double(max(1, reach - origin))
-    bin = Self.step(scale: rough, spacing: min(max(leastBar, width / bars), 40))
-    low = origin / bin * bin
-    high = ((reach - low) / bin + 1) * bin + low
-    let scale = width / Double(high - low)
-    switch data.unit {
-    case .time: ticking = .times(TickStep.fitting(scale: scale, spacing: tickGap, upTo: Instant(microseconds: high)))
-    case .count: ticking = .counts(Self.step(scale: scale, spacing: 52))
+    self.tickGap = tickGap
+    let ends = data.rows.flatMap { [$0.values.first, $0.values.last, $0.censored.first, $0.censored.last] }
+    let (least, most) = (ends.compactMap(\.self).min() ?? 0, max(1, ends.compactMap(\.self).max() ?? 1))
+    let bars = max(12, 5 * Double(data.rows.map(\.values.count).max() ?? 0).squareRoot())
+    let bar = min(max(leastBar, (end - start) / bars), 40)
+    let values = Set(data.rows.flatMap(\.values)).sorted()
+    if Self.needsLogarithms(data, upTo: most) {
+      let first = (values + data.rows.flatMap(\.censored)).filter { $0 > 0 }.min() ?? 1
+      let (low, high) = (log10(Double(first)), log10(Double(most)))
+      let air = max((high - low) / 25, (1 - (high - low)) / 2)
+      scale = .logarithmic(
+        low: low - air, high: high + air, left: start + (least > 0 ? 0 : Self.zeroRoom), bar: min(bar * 1.6, 9))
+    } else {
+      // A histogram may begin anywhere; it begins at zero as long as that costs less than half of the width.
+      let origin = least > most / 2 && most > least ? least - (most - least) / 10 : 0
+      let bin = Self.step(scale: (end - start) / Double(max(1, most - origin)), spacing: bar)
+      let low = origin / bin * bin
+      scale = .linear(low: low, high: ((most - low) / bin + 1) * bin + low, bin: bin)
+      if bin == 1 {
+        singleBar = min((position(1) - position(0)) * 0.86, 12 * leastBar)
+        return
+      }
     }
+    let closest = zip(values, values.dropFirst()).map { position($1) - position($0) }.min() ?? .infinity
+    if closest >= leastBar { singleBar = min(closest * 0.8, 4 * leastBar) }
   }
 
-  /// The last value that has to be on the axis: all of most rows, but not the far ends of rows that would press the
-  /// others flat.
-  private static func reach(of data: DistributionData) -> Int64 {
-    let ends = data.rows.compactMap { $0.quantile(990) }.sorted()
-    guard let tightest = ends.first else { return 1 }
-    let limit = max(1, tightest) * mostStretch
-    let reach = ends.last { $0 <= limit } ?? tightest
-    // A short tail is shown whole rather than cut.
-    let farthest = data.rows.compactMap(\.values.last).max() ?? reach
-    return max(1, farthest <= reach + reach / 4 ? farthest : reach)
+  private static func needsLogarithms(_ data: DistributionData, upTo most: Int64) -> Bool {
+    let medians = data.rows.compactMap { $0.statistics.estimate(500)?.value }
+    // Beside a time of zero every other one is far away; beside a count of zero, a few are not.
+    let least = Double(max(1, medians.min() ?? 1))
+    if Double(medians.max() ?? 0) > mostRatio * least { return true }
+    // Small counts have a bar each, however long their tail.
+    return Double(most) > mostTail * least && most > 50
   }
 
   /// The smallest 1-2-5 step of at least `spacing` pixels.
@@ -66,46 +89,109 @@ struct ValueAxis {
     return power
   }
 
-  /// Counts stand in the middle of their bar, times at the instant itself.
-  private var shift: Double { unit == .count ? 0.5 : 0 }
+  /// Whether all values are 0 or 1: quantiles then say less than the share of the runs that have a 1.
+  var isOfShares: Bool { if case .linear(_, let high, _) = scale { unit == .count && high <= 2 } else { false } }
+
+  var isLogarithmic: Bool { if case .logarithmic = scale { true } else { false } }
+
+  /// Where the place of zero ends and the logarithms begin; nil where zero has no such place.
+  var zeroEnd: Double? { if case .logarithmic(_, _, let left, _) = scale, left > start { left } else { nil } }
 
   func position(_ value: Int64) -> Double {
-    start + (Double(value - low) + shift) * (end - start) / Double(high - low)
-  }
-
-  /// The left edge of the bin that begins at `value`.
-  func edge(_ value: Int64) -> Double { start + Double(value - low) * (end - start) / Double(high - low) }
-
-  /// The first value that lies right of `x`, at most the first one beyond the axis.
-  func limit(at x: Double) -> Int64 {
-    let value = Double(low) + (x - start) / (end - start) * Double(high - low) - shift
-    return min(Int64(value.rounded(.down)) + 1, high)
-  }
-
-  func holds(_ value: Int64) -> Bool { low <= value && value < high }
-
-  /// Where the bins begin.
-  var bins: StrideTo<Int64> { stride(from: low, to: high, by: Int64.Stride(bin)) }
-
-  /// Ticks with their numbers.
-  var ticks: [(value: Int64, text: String)] {
-    switch ticking {
-    case .times(let step):
-      step.ticks(from: Instant(microseconds: low), to: Instant(microseconds: high)).map {
-        ($0.microseconds, step.label($0))
-      }
-    case .counts(let step):
-      stride(from: (low + step - 1) / step * step, to: high, by: Int64.Stride(step)).map {
-        ($0, $0.formattedWithSeparators)
-      }
+    switch scale {
+    case .linear(let low, let high, _):
+      // Counts stand in the middle of their bar, times at the instant itself.
+      return start + (Double(value - low) + (unit == .count ? 0.5 : 0)) * (end - start) / Double(high - low)
+    case .logarithmic(let low, let high, let left, _):
+      return value <= 0 ? start + Self.zeroRoom / 3 : left + (log10(Double(value)) - low) / (high - low) * (end - left)
     }
   }
 
-  /// Written once after the last number; empty for counts.
-  var unitName: String { if case .times(let step) = ticking { step.unit } else { "" } }
+  // MARK: Bars
+
+  /// The bars of ascending values, from left to right. O(values).
+  func bars(of values: [Int64]) -> [Bar] {
+    values.reduce(into: []) { bars, value in
+      let (left, right) = edges(of: value)
+      guard bars.last?.left == left else { return bars.append(Bar(left: left, right: right, from: value, count: 1)) }
+      bars[bars.count - 1].count += 1
+    }
+  }
+
+  private func edges(of value: Int64) -> (left: Double, right: Double) {
+    let x = position(value)
+    if let singleBar { return (x - singleBar / 2, x + singleBar / 2) }
+    switch scale {
+    case .linear(let low, let high, let bin):
+      let width = (end - start) * Double(bin) / Double(high - low)
+      let left = start + Double((value - low) / bin) * width
+      return (left, left + width)
+    case .logarithmic(_, _, let first, let bar):
+      // Small counts are so far apart that each has its own.
+      let left =
+        value <= 0 || position(value + 1) - x >= 1.5 * bar
+        ? x - bar / 2 : first + ((x - first) / bar).rounded(.down) * bar
+      return (left, min(left + bar, end))
+    }
+  }
+
+  /// Which runs a bar counts: "within 20 ms", "of one value", "within a factor of 1.12".
+  var barWords: String {
+    guard singleBar == nil else { return "of one value" }
+    switch scale {
+    case .linear(_, _, let bin):
+      return bin == 1 ? "of one value" : "within \(words(bin))\(unit == .count ? " values" : "")"
+    case .logarithmic(let low, let high, let left, let bar):
+      return "within a factor of \((pow(10, (high - low) * bar / (end - left)) * 100).rounded() / 100)"
+    }
+  }
+
+  // MARK: Ticks
+
+  /// Ticks with their numbers, and the unit that is written once behind the last one; it is empty where each has its own.
+  var ticks: (all: [(along: Double, words: String)], unit: String) {
+    guard case .linear(let low, let high, _) = scale else { return (logarithmicTicks, "") }
+    let pixels = (end - start) / Double(high - low)
+    guard unit == .time else {
+      let step = Self.step(scale: pixels, spacing: min(tickGap * 0.8, 52))
+      let values = stride(from: (low + step - 1) / step * step, to: high, by: Int64.Stride(step))
+      return (values.map { (position($0), words($0)) }, "")
+    }
+    let step = TickStep.fitting(scale: pixels, spacing: tickGap, upTo: Instant(microseconds: high))
+    let instants = step.ticks(from: Instant(microseconds: low), to: Instant(microseconds: high))
+    return (instants.map { (position($0.microseconds), step.label($0)) }, step.unit)
+  }
+
+  /// The finest of 1-2-5, 1-3, every power of ten, every second one … that leaves room for the numbers.
+  private var logarithmicTicks: [(along: Double, words: String)] {
+    func ticks(_ factors: [Int64], every: Int) -> [(along: Double, words: String)] {
+      let inside = roundValues(factors).filter { (zeroEnd ?? start)...end ~= position($0) }
+      return stride(from: 0, to: inside.count, by: every).map { (position(inside[$0]), words(inside[$0])) }
+    }
+    let choices = [ticks([1, 2, 5], every: 1), ticks([1, 3], every: 1)] + (1...18).map { ticks([1], every: $0) }
+    let fitting = choices.first { ticks in
+      zip(ticks, ticks.dropFirst()).allSatisfy { $1.along - $0.along >= tickGap * 0.8 }
+    }
+    return (zeroEnd == nil ? [] : [(position(0), "0")]) + (fitting ?? [])
+  }
+
+  /// Ascending: the factors times powers of ten, and for times of a minute and more so many minutes and hours.
+  private func roundValues(_ factors: [Int64]) -> [Int64] {
+    let (minute, hour, last): (Int64, Int64, Int64) = (60_000_000, 3_600_000_000, 100_000_000_000_000_000)
+    let limits: [Int64] = unit == .time ? [1, minute, hour, last] : [1, last]
+    var values: [Int64] = []
+    for (first, limit) in zip(limits, limits.dropFirst()) {
+      var power = first
+      while power < limit {
+        values += factors.map { $0 * power }.filter { $0 <= limit / 2 }
+        power *= 10
+      }
+    }
+    return values
+  }
 
   /// A value in words: "423 ms", "12,345".
   func words(_ value: Int64) -> String {
-    unit == .time ? Elapsed(microseconds: value).description : value.formattedWithSeparators
+    unit == .time && value != 0 ? Elapsed(microseconds: value).description : value.formattedWithSeparators
   }
 }

@@ -5,29 +5,31 @@ import Timelines
 
 /// The signs that a picture of quorums uses, each only where it is used.
 enum QuorumLegend {
-  static func entries(_ words: QuorumTelling, _ theme: Theme) -> [Page.LegendEntry] {
-    var entries = [disc(.decider, words.deciderNoun)]
-    if words.rows.contains(where: { $0.members.count > 1 }) { entries.append(disc(.member, "its answer was counted")) }
-    if words.rows.contains(where: { !$0.late.isEmpty }) { entries.append(disc(.late, "yes not heard in time")) }
-    let isOutside = words.rows.contains { $0.members.count + $0.late.count < words.nodeCount }
-    if isOutside { entries.append(disc(.outside, "not in it")) }
-    if zip(words.rows, words.rows.dropFirst()).contains(where: { !$0.shared(with: $1).isEmpty }) {
+  static func entries(_ tables: [QuorumTable], _ theme: Theme) -> [Page.LegendEntry] {
+    var entries = QuorumDisc.allCases.compactMap { disc($0, in: tables) }
+    let isJoined = tables.map(\.words).filter { words in
+      zip(words.rows, words.partners).contains { row, partner in
+        partner.map { !row.shared(with: words.rows[$0]).isEmpty } ?? false
+      }
+    }
+    if !isJoined.isEmpty {
+      let words = isJoined.allSatisfy(\.isOfReadsAndWrites) ? "in a read and the last write" : "in both rows"
       entries.append(
-        Page.LegendEntry(words: "in both rows", swatchWidth: 8) { canvas, point in
+        Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
           canvas.stroke(
             .line(Point(point.x + 4, point.y - 8), Point(point.x + 4, point.y + 8)), theme.append, width: 3.2,
             Tag(.legend), in: .lane)
         })
     }
-    guard words.isBreach || !words.overlap.shared.isEmpty else { return entries }
-    if words.isBreach {
+    if tables.contains(where: \.words.isBreach) {
       entries.append(
         Page.LegendEntry(words: "two that share no node", swatchWidth: 18) { canvas, point in
           let area = Path.rect(Rect(minX: point.x, minY: point.y - 8, maxX: point.x + 18, maxY: point.y + 8))
           canvas.fill(area, theme.failFill, Tag(.legend), in: .mark)
           canvas.add(.hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.legend), in: .mark)
         })
-    } else {
+    }
+    if tables.contains(where: \.hasThreads) {
       entries.append(
         Page.LegendEntry(words: "in both of the two that share least", swatchWidth: 18) { canvas, point in
           let centre = Point(point.x + 9, point.y)
@@ -38,9 +40,25 @@ enum QuorumLegend {
     return entries
   }
 
-  private static func disc(_ kind: QuorumDisc, _ words: String) -> Page.LegendEntry {
-    Page.LegendEntry(words: words, swatchWidth: 2 * QuorumDisc.radius) { canvas, point in
-      kind.draw(at: Point(point.x + QuorumDisc.radius, point.y), on: &canvas)
+  /// Nil where no table has such a disc.
+  private static func disc(_ kind: QuorumDisc, in tables: [QuorumTable]) -> Page.LegendEntry? {
+    let having = tables.filter { table in
+      table.words.rows.contains { row in table.nodes.contains { QuorumDisc.of($0, in: row) == kind } }
+    }
+    guard let radius = having.map(\.radius).max() else { return nil }
+    let nouns = Set(having.map(\.words.deciderNoun))
+    let stores = having.count(where: \.words.isOfReadsAndWrites)
+    let words =
+      switch kind {
+      case .decider: nouns.count == 1 ? having[0].words.deciderNoun : "decides, counts itself"
+      case .member: "its answer was counted"
+      case .late where stores == 0: "yes not heard in time"
+      case .late: stores == having.count ? "holds the key too" : "could have counted, not heard in time"
+      case .coordinator: "asked by the client, not counted"
+      case .outside: "not in it"
+      }
+    return Page.LegendEntry(words: words, swatchWidth: 2 * radius) { canvas, point in
+      kind.draw(at: Point(point.x + radius, point.y), radius: radius, on: &canvas)
     }
   }
 }

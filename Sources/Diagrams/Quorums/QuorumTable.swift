@@ -6,100 +6,161 @@ import Timelines
 /// The rows of discs, their labels and what they share.
 struct QuorumTable {
   let timeline: Timeline
-  let nodes: [NodeID]
   let words: QuorumTelling
-  let places: [QuorumRows.Place]
+  let nodes: [NodeID]
+  let heads: QuorumHeads
   /// The middles of the columns, parallel to `nodes`.
-  let columns: [Double]
-  /// The middle of the first row.
-  let top: Double
-  let left: Double
-  /// Where the words beside the discs begin.
-  let right: Double
+  private let columns: [Double]
+  /// Of a disc.
+  let radius: Double
+  private let left: Double
+  /// Where the words behind the discs begin; nil in a narrow table, which has its words before them alone.
+  private let right: Double?
+  private let end: Double
 
-  private static let rowHeight = 42.0
+  /// Discs that stand closer cannot be told apart.
+  private static let leastGap = 6.5
   private static let foldHeight = 28.0
+  private static let labelLeading = 15.0
+
+  /// - Parameter chosen: the nodes that have a column; empty for all or, where those are too many, all that are in a quorum.
+  init(
+    _ timeline: Timeline, _ words: QuorumTelling, nodes chosen: [NodeID], from left: Double, to end: Double,
+    _ canvas: Canvas
+  ) throws(DiagramError) {
+    self.timeline = timeline
+    self.words = words
+    self.left = left
+    self.end = end
+    let isNarrow = end - left < 400
+    // Many columns take from the words at both sides.
+    let count = chosen.isEmpty ? timeline.nodes.count : chosen.count
+    let isCrowd = count > 12
+    let labelsWidth = isNarrow ? min(112, (end - left) * 0.56) : count > 40 ? 134 : isCrowd ? 166 : 186
+    let stop = isNarrow ? end : end - (isCrowd ? 140 : 168)
+    right = isNarrow ? nil : stop + (isCrowd ? 18 : 30)
+    let room = stop - left - labelsWidth
+    let most = Int(room / Self.leastGap)
+    let involved = Set(words.rows.flatMap { $0.members + [$0.decider] + ($0.access?.holders ?? []) }).sorted()
+    let nodes = !chosen.isEmpty ? chosen : timeline.nodes.count <= most ? timeline.nodeIDs : involved
+    guard nodes.count <= most else { throw .tooManyLanes(nodes.count, limit: most) }
+    self.nodes = nodes
+    let gap = min(room / Double(nodes.count), 76)
+    // Few columns keep together, in the middle of their room.
+    let start = stop - (room + gap * Double(nodes.count)) / 2
+    columns = nodes.indices.map { start + gap * (Double($0) + 0.5) }
+    radius = min(QuorumDisc.radius, gap > 14 ? gap * 0.36 : gap * 0.41)
+    heads = QuorumHeads(nodes.map { timeline.name($0) }, gap: gap, mayTilt: !isNarrow, canvas)
+  }
+
+  /// What the heads of the columns leave open; may be empty.
+  var key: String {
+    let some = "Only \(nodes.count) of \(timeline.nodes.count) nodes have a column."
+    return [nodes.count < timeline.nodes.count ? some : "", heads.key].filter { !$0.isEmpty }.joined(separator: " ")
+  }
 
   /// Returns the y below the last row.
-  func draw(on canvas: inout Canvas) -> Double {
-    var y = top
+  func draw(from top: Double, on canvas: inout Canvas) -> Double {
+    var y = heads.draw(at: columns, from: top, on: &canvas)
     var middles: [Int: Double] = [:]
-    for place in places {
+    for place in QuorumRows.arranged(words.rows.count, keeping: words.pairPlaces, most: QuorumsFigure.mostRows) {
       switch place {
       case .row(let row):
         middles[row] = y
-        y += Self.rowHeight
+        y = draw(row, y: y, on: &canvas) + 27
       case .fold(let rows):
         drawFold(rows, y: y - 7, on: &canvas)
         y += Self.foldHeight
       }
     }
-    for row in words.rows.indices {
-      guard let middle = middles[row] else { continue }
-      draw(row, y: middle, on: &canvas)
-      if let above = middles[row - 1] { drawShared(row, from: above, to: middle, on: &canvas) }
+    for (row, partner) in words.partners.enumerated() {
+      guard let partner, let above = middles[partner], let middle = middles[row] else { continue }
+      for (column, node) in self.columns(of: words.rows[row].shared(with: words.rows[partner])) {
+        canvas.stroke(
+          .line(Point(column, above), Point(column, middle)), canvas.theme.append, width: radius * 0.4,
+          Tag(.connector, node: node, style: "shared"), in: .lane)
+      }
     }
     drawPair(middles, on: &canvas)
-    return y - Self.rowHeight / 2
+    return y - 21
+  }
+
+  private func columns(of some: [NodeID]) -> [(x: Double, name: String)] {
+    zip(columns, nodes).filter { some.contains($1) }.map { ($0, timeline.name($1)) }
   }
 
   // MARK: Rows
 
-  private func draw(_ row: Int, y: Double, on canvas: inout Canvas) {
-    let quorum = words.rows[row]
-    let theme = canvas.theme
+  /// Returns the baseline of its lowest words.
+  private func draw(_ row: Int, y: Double, on canvas: inout Canvas) -> Double {
+    let (quorum, theme) = (words.rows[row], canvas.theme)
+    for (x, node) in zip(columns, nodes) {
+      QuorumDisc.of(node, in: quorum).draw(at: Point(x, y), radius: radius, name: timeline.name(node), on: &canvas)
+    }
+    let (x, size) = right == nil ? (left, Metrics.labelSize) : (left + 24, 13)
+    let room = columns[0] - radius - 9 - x
+    let label = canvas.lines(
+      of: words.label(of: quorum).replacing("node ", with: "node\u{A0}"), size: size, weight: .semibold, width: room)
+    canvas.text(
+      lines: label, size: size, leading: Self.labelLeading, weight: .semibold, color: theme.ink, at: Point(x, y + 1),
+      Tag(.label))
+    let below = y + Self.labelLeading * Double(max(label.count, 1))
+    let choices = right == nil ? [words.size(of: quorum)] : words.times(of: quorum)
+    let fitting = choices.first { canvas.width($0, size: Metrics.smallSize) <= room } ?? choices[choices.count - 1]
+    let small = canvas.lines(of: fitting, size: Metrics.smallSize, width: room)
+    canvas.text(
+      lines: small, size: Metrics.smallSize, leading: 14, color: theme.muted, at: Point(x, below), Tag(.label))
+    let bottom = below + 14 * Double(small.count - 1)
+    guard let right else { return bottom }
     canvas.text(
       "\(row + 1)", size: Metrics.smallSize, color: theme.muted, at: Point(left + 16, y + 1), anchor: .end,
       tabular: true, Tag(.tick))
     canvas.text(
-      canvas.clipped(words.label(of: quorum), size: 13, weight: .semibold, width: columns[0] - left - 38), size: 13,
-      weight: .semibold, color: theme.ink, at: Point(left + 24, y + 1), Tag(.label))
-    let times = words.times(of: quorum)
-    let fitting = times.first { canvas.width($0, size: Metrics.smallSize) <= columns[0] - left - 48 }
-    canvas.text(
-      fitting ?? times[times.count - 1], size: Metrics.smallSize, color: theme.muted, at: Point(left + 24, y + 15),
-      Tag(.label))
-    for (column, node) in nodes.enumerated() {
-      QuorumDisc.of(node, in: quorum).draw(at: Point(columns[column], y), name: timeline.name(node), on: &canvas)
-    }
-    canvas.text(
       words.size(of: quorum), size: 13, weight: .semibold, color: theme.ink, at: Point(right, y + 1), Tag(.label))
-    if row > 0 {
-      let shared = quorum.shared(with: words.rows[row - 1])
-      canvas.text(
-        words.sharing(shared, with: row), size: Metrics.smallSize, weight: shared.isEmpty ? .semibold : .regular,
-        color: shared.isEmpty && words.isBreach ? theme.fail : theme.muted, at: Point(right, y + 15), Tag(.label))
-    }
-  }
-
-  private func drawShared(_ row: Int, from above: Double, to y: Double, on canvas: inout Canvas) {
-    let shared = words.rows[row].shared(with: words.rows[row - 1])
-    for (column, node) in nodes.enumerated() where shared.contains(node) {
-      canvas.stroke(
-        .line(Point(columns[column], above), Point(columns[column], y)), canvas.theme.append, width: 3.2,
-        Tag(.connector, node: timeline.name(node), style: "shared"), in: .lane)
-    }
+    guard let partner = words.partners[row] else { return bottom }
+    let shared = quorum.shared(with: words.rows[partner])
+    let weight: TextRun.Weight = shared.isEmpty ? .semibold : .regular
+    let sharing = canvas.lines(
+      of: words.sharing(shared, with: partner + 1), size: Metrics.smallSize, weight: weight, width: end + 8 - right)
+    canvas.text(
+      lines: sharing, size: Metrics.smallSize, leading: 14, weight: weight,
+      color: shared.isEmpty && words.isBreach ? theme.fail : theme.muted, at: Point(right, y + 15), Tag(.label))
+    return max(bottom, y + 1 + 14 * Double(sharing.count))
   }
 
   private func drawFold(_ rows: Range<Int>, y: Double, on canvas: inout Canvas) {
     let theme = canvas.theme
-    let area = Rect(minX: left + 24, minY: y - 9, maxX: right - 14, maxY: y + 11)
+    let area = Rect(
+      minX: right == nil ? left : left + 24, minY: y - 9, maxX: right.map { $0 - 14 } ?? end, maxY: y + 11)
     canvas.fill(.rect(area), theme.panel, Tag(.fold), in: .band)
+    // Left of the columns, where no thread passes.
+    let told = canvas.width(words.fold(of: rows), size: Metrics.smallSize) + 12 < columns[0] - area.minX
     canvas.text(
-      words.fold(of: rows), size: Metrics.labelSize, color: theme.muted, at: Point(area.center.x, y + 5),
-      anchor: .middle, Tag(.foldText))
+      told ? words.fold(of: rows) : "\(rows.count) more rows", size: Metrics.smallSize, color: theme.muted,
+      at: Point(area.minX + 6, y + 5), Tag(.foldText))
   }
 
   // MARK: The pair that tells most
 
+  /// Among small discs many threads would hide all else.
+  var hasThreads: Bool { (1...(radius < 5 ? 3 : Int.max)).contains(words.pair?.shared.count ?? 0) }
+
+  /// Rings round what the two share, and between them each such node's thread through time.
   private func drawPair(_ middles: [Int: Double], on canvas: inout Canvas) {
-    guard let pair = words.overlap.pair, let first = middles[pair.first], let second = middles[pair.second] else {
-      return
-    }
+    guard let pair = words.pair, let first = middles[pair.first], let second = middles[pair.second] else { return }
     if words.isBreach { return drawBreach(first, second, on: &canvas) }
-    for (column, node) in nodes.enumerated() where words.overlap.shared.contains(node) {
+    guard hasThreads else { return }
+    let theme = canvas.theme
+    let ring = radius * 1.45
+    for (x, name) in columns(of: pair.shared) {
+      let thread = Path.roundedRect(
+        Rect(minX: x - ring, minY: first - ring, maxX: x + ring, maxY: second + ring), radius: ring)
+      canvas.fill(thread, theme.panel, Tag(.panel, node: name, style: "thread"), in: .ground)
+      canvas.stroke(thread, theme.rule, width: 1, Tag(.connector, node: name, style: "thread"), in: .lane)
       for y in [first, second] {
-        QuorumDisc.ring(at: Point(columns[column], y), name: timeline.name(node), on: &canvas)
+        canvas.stroke(
+          .circle(Point(x, y), radius: ring), theme.ink, width: max(1, radius * 0.22),
+          Tag(.mark, node: name, style: "least"), in: .front)
       }
     }
   }
@@ -107,14 +168,14 @@ struct QuorumTable {
   /// Hatched rows, and a broken line between them.
   private func drawBreach(_ first: Double, _ second: Double, on canvas: inout Canvas) {
     let theme = canvas.theme
-    let (from, to) = ((columns.first ?? left) - 22, (columns.last ?? left) + 22)
+    let (from, to) = (columns[0] - radius - 5, columns[columns.count - 1] + radius + 3)
     for y in [first, second] {
       let band = Path.rect(Rect(minX: from, minY: y - 15, maxX: to, maxY: y + 15))
       canvas.fill(band, theme.failFill, Tag(.knockout), in: .ground)
       canvas.add(
         .hatch(band, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.mark, style: "breach"), in: .ground)
     }
-    let x = to + 9
+    let x = to + (right == nil ? 5 : 9)
     for (end, middle) in [(first, (first + second) / 2 - 9), (second, (first + second) / 2 + 9)] {
       canvas.stroke(
         .polyline([Point(to + 1, end), Point(x, end), Point(x, middle)]), theme.fail, width: 1.6,
@@ -126,43 +187,5 @@ struct QuorumTable {
         .line(centre - Point(4.5, 4.5 * slope), centre + Point(4.5, 4.5 * slope)), theme.fail, width: 2.2,
         Tag(.mark, style: "breach"), in: .mark)
     }
-  }
-}
-
-/// One node in one quorum.
-enum QuorumDisc {
-  case decider, member, late, outside
-
-  static let radius = 8.0
-
-  static func of(_ node: NodeID, in quorum: Quorum) -> QuorumDisc {
-    if node == quorum.decider { return .decider }
-    if quorum.members.contains(node) { return .member }
-    return quorum.late.contains(node) ? .late : .outside
-  }
-
-  func draw(at centre: Point, name: String? = nil, on canvas: inout Canvas) {
-    let theme = canvas.theme
-    let circle = Path.circle(centre, radius: Self.radius)
-    let tag = Tag(.mark, node: name, style: "\(self)")
-    switch self {
-    case .decider:
-      canvas.fill(circle, theme.append, tag, in: .mark)
-      canvas.fill(.circle(centre, radius: 3), theme.onSolid, Tag(.knockout), in: .mark)
-    case .member: canvas.fill(circle, theme.append, tag, in: .mark)
-    case .late:
-      canvas.fill(circle, theme.appendFill, Tag(.knockout), in: .mark)
-      canvas.stroke(circle, theme.append, width: 1.2, dash: [2, 2.4], tag, in: .mark)
-    case .outside:
-      canvas.fill(.circle(centre, radius: Self.radius - 2), theme.paper, Tag(.knockout), in: .mark)
-      canvas.stroke(.circle(centre, radius: Self.radius - 2), theme.rule, width: 1.1, tag, in: .mark)
-    }
-  }
-
-  /// Round a disc of the pair that shares least.
-  static func ring(at centre: Point, name: String? = nil, on canvas: inout Canvas) {
-    canvas.stroke(
-      .circle(centre, radius: radius + 4.2), canvas.theme.ink, width: 1.8, Tag(.mark, node: name, style: "least"),
-      in: .front)
   }
 }

@@ -86,6 +86,27 @@ public struct ComparedDecisions: Fact {
   }
 }
 
+/// Whom the nodes of every run of a comparison hold to be faulty.
+public struct ComparedConvictions: Fact {
+  /// What the runs are called.
+  public var labels: [String]
+  /// By run, the name of each suspect once, in the order of the nodes; empty where there is none.
+  public var suspects: [[String]]
+
+  /// `facts` are those of the runs that `labels` name.
+  public init(_ labels: [String], _ facts: [RunFacts]) {
+    self.labels = labels
+    suspects = facts.map { run in Set(run.detections.map(\.suspect)).sorted().map { run.timeline.name($0) } }
+  }
+
+  /// The claim `convict differently`: a list of names for every run, in the order of the runs.
+  public var claim: Claim {
+    Claim(
+      "convict differently",
+      [.init("convicted", .parts(zip(labels, suspects).map { Claim($0, [.init("names", .words($1))]) }))])
+  }
+}
+
 /// One number of every run of a comparison.
 public struct ComparedValues: Fact {
   /// What was measured in every run since its zero.

@@ -1,9 +1,19 @@
 import Timelines
 
 extension Quorum: Fact {
-  /// The claim `decides with a quorum`: `late` said yes too, but were not heard in time.
+  /// The claim `decides with a quorum`: `late` said yes too, but were not heard in time. That of a read or a write is
+  /// `answers with a quorum`.
   public var claim: Claim {
-    Claim(
+    if let access {
+      return Claim(
+        "answers with a quorum",
+        [
+          .init("function", .word(kind.rawValue)), .init("since", .time(access.since)), .init("at", .time(at)),
+          .init("node", .node(decider)), .init("key", .text(access.key)), .init("value", .text(value)),
+          .init("members", .nodes(members)), .init("holders", .nodes(access.holders)),
+        ])
+    }
+    return Claim(
       "decides with a quorum",
       [
         .init("decision", .word(kind.rawValue)), .init("at", .time(at)), .init("until", .time(until)),

@@ -18,6 +18,8 @@ public struct Measure: Sendable {
   public let value: @Sendable (RunFacts) -> Int64?
   /// What a run has to tell of before it can be compared by it; nil where every run does.
   private var subject: Subject?
+  /// Whether it is the time until something happens, so that a run without a value is censored: it waited to its end.
+  public private(set) var isWait = false
 
   init(_ name: String, _ summary: String, _ unit: Unit, _ value: @escaping @Sendable (RunFacts) -> Int64?) {
     self.name = name
@@ -42,6 +44,15 @@ public struct Measure: Sendable {
   static func timing(
     _ name: String, _ summary: String, _ value: @escaping @Sendable (RunFacts) -> Int64?
   ) -> Measure { Measure(name, summary, .time, value) }
+
+  /// The time until something happens; nil where it has not by the end.
+  static func waiting(
+    _ name: String, _ summary: String, _ value: @escaping @Sendable (RunFacts) -> Int64?
+  ) -> Measure {
+    var measure = timing(name, summary, value)
+    measure.isWait = true
+    return measure
+  }
 
   static func counting(
     _ name: String, _ summary: String, _ count: @escaping @Sendable (RunFacts) -> Int?

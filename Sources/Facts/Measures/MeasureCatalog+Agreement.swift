@@ -10,7 +10,7 @@ extension MeasureCatalog {
     .counting("decisions", "different values that nodes decided") { $0.decisions.count }.about(.decisions),
     .counting("nodes-that-decide", "nodes that decided anything") { Set($0.decided.map(\.node)).count }.about(
       .decisions),
-    .timing("time-to-decide", "when the last node decides, if all do") { facts in
+    .waiting("time-to-decide", "when the last node decides, if all do") { facts in
       let times = Dictionary(facts.decided.map { ($0.node, $0.at) }, uniquingKeysWith: min)
       return times.count == facts.nodes.count ? times.values.max().flatMap(facts.sinceZero) : nil
     }.about(.decisions),
@@ -26,6 +26,13 @@ extension MeasureCatalog {
     },
     .counting("lost-writes", "acknowledged writes that nobody holds at the end, though no later write knew of them") {
       $0.replication == nil ? nil : LostWrite.all(in: $0.timeline).count
+    },
+    .counting("aborts", "transactions that a node aborts") { facts in
+      facts.decisions.contains { facts.text($0.what) == RunFacts.abort } ? 1 : 0
+    }.about(.transactions),
+    .counting("bytes-sent", "bytes that the replicas of a store send each other") { $0.replication?.bytes },
+    .counting("hashes-compared", "hashes that replicas get to compare: of the nodes of trees, and of single keys") {
+      $0.replication.map { $0.hashesCompared.adding($0.digestsCompared) }
     },
   ]
 }

@@ -30,7 +30,6 @@ extension MeasureCatalog {
     .counting("waste", "gossip messages that arrive and tell nothing new") {
       $0.spreads.isEmpty ? nil : $0.wastedGossip
     }.about(.news),
-    .counting("bytes-sent", "bytes that the replicas of a store send each other") { $0.replication?.bytes },
     .counting("lost-at-random", "messages lost on the way") { $0.messages.lost(to: .loss) },
     .counting("lost-at-a-cut", "messages that died at a cut") { $0.messages.lost(to: .partition) },
     .counting("lost-to-nodes-down", "messages that found nobody up") { $0.messages.lost(to: .down) },

@@ -10,7 +10,7 @@ extension MeasureCatalog {
     .counting("updates-sent", "messages that carry the item; divided by the nodes, the traffic m") { facts in
       Spreading(facts)?.updates
     },
-    .timing("time-to-all", "when the last node hears, if all do") { facts in
+    .waiting("time-to-all", "when the last node hears, if all do") { facts in
       Spreading(facts).flatMap { $0.arrivals.count == $0.nodeCount ? $0.arrivals.max() : nil }
     },
     .timing("last-arrival", "when the last of those that hear does") { facts in Spreading(facts)?.arrivals.max() },
@@ -22,6 +22,12 @@ extension MeasureCatalog {
       "as printed by Demers and others for push: every update that reached a node which lacked it when the round began "
         + "counts, divided by the nodes that hear"
     ) { facts in Spreading(facts)?.meanArrivalOfUpdates(in: facts.timeline) },
+    .counting("rounds", "in which round the last of those that hear does, where a run goes in rounds") { facts in
+      guard let round = facts.header.round?.microseconds, let last = Spreading(facts)?.arrivals.max() else {
+        return nil
+      }
+      return Int((last + round - 1) / round)
+    },
   ]
 }
 

@@ -10,8 +10,8 @@ public enum MeasureCatalog {
   package static let withoutLeader = times[2]
 
   private static let times: [Measure] = [
-    .timing("time-to-first-leader", "when a node first led") { $0.leaderships.first?.stretch.from.microseconds },
-    .timing("time-to-stable-leader", "since when the node led that still leads at the end") {
+    .waiting("time-to-first-leader", "when a node first led") { $0.leaderships.first?.stretch.from.microseconds },
+    .waiting("time-to-stable-leader", "since when the node led that still leads at the end") {
       $0.stableLeadership?.stretch.from.microseconds
     },
     .timing("time-without-leader", "how long nobody led, in all, as far as the run was observed") { facts in
@@ -45,25 +45,6 @@ public enum MeasureCatalog {
     .counting("violations", "broken rules") { $0.violations.count },
     .timing("end", "when the observation ended") { $0.end.microseconds },
   ]
-}
-
-extension MeasureCatalog {
-  /// What runs are measured by when nobody says: the first of these of which any of them has a value. Each kind of system has
-  /// its own.
-  private static let principal = [
-    "time-to-decide", "time-apart", "time-without-leader", "time-to-all", "nodes-left-out", "messages-sent",
-  ]
-
-  /// What matters more than any time, wherever runs differ in it.
-  private static let gravest = ["violations", "lost-writes", "detections"]
-
-  /// - Parameters:
-  ///   - hasValue: whether any run has a value of the measure with that name.
-  ///   - differs: whether what is compared differs in it.
-  public static func principal(where hasValue: (String) -> Bool, differing differs: (String) -> Bool) -> Measure {
-    let name = gravest.first(where: differs) ?? principal.first(where: hasValue) ?? "messages-sent"
-    return measures.first { $0.name == name } ?? measures[0]
-  }
 }
 
 extension RunFacts {

@@ -6,10 +6,13 @@ public struct Statistics: Hashable, Sendable {
   public let sorted: [Int64]
   /// Runs that had no value.
   public let missing: Int
+  /// Of those runs without a value that ended while they waited for it: for how long each was observed, ascending.
+  public let censored: [Int64]
   let sum: Int64
 
-  /// Takes the value of every run, nil where it has none. O(n log n).
-  public init(_ values: some Sequence<Int64?>) {
+  /// Takes the value of every run, nil where it has none; those that are `censored` are among these. O(n log n).
+  public init(_ values: some Sequence<Int64?>, censored: [Int64] = []) {
+    self.censored = censored.sorted()
     var present: [Int64] = []
     var missing = 0
     for value in values {

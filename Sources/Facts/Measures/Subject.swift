@@ -8,6 +8,7 @@ enum Subject {
   case ballots
   case log
   case decisions
+  case transactions
   case registers
   case clients
   case news
@@ -32,6 +33,9 @@ extension RunFacts {
     case .decisions:
       capabilities.has(.decree) || capabilities.has(.transaction) || capabilities.has(.witnesses) || !decided.isEmpty
         || dialect.rules != .all && dialect.rules.contains("one decision") && !hasRoles
+    case .transactions:
+      capabilities.has(.transaction)
+        || decisions.contains { [Self.abort, capabilities.goodEnd].contains(text($0.what)) }
     case .registers: capabilities.has(.registers) && !requests.isEmpty
     case .clients: !requests.isEmpty
     case .news: !spreads.isEmpty && replication == nil
@@ -40,6 +44,12 @@ extension RunFacts {
     case .accusations: capabilities.has(.accusation) && (!liars.isEmpty || !detections.isEmpty)
     }
   }
+
+  /// What `decide` events call the bad end of a transaction.
+  static let abort = "abort"
+
+  /// Whether nodes of the run may convict others, so that "nobody" says something of it.
+  package var tellsOfAccusations: Bool { dialect.capabilities.has(.accusation) }
 
   /// Whether the run is about something to be decided, so that "no decision" says something of it.
   package var tellsOfDecisions: Bool { tells(of: .decisions) }

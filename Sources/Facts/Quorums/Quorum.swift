@@ -15,6 +15,12 @@ public struct Quorum: Hashable, Sendable {
     case acceptance
     /// Enough others said the same, so that the decider, who leads nobody, took it for decided.
     case witness
+    /// The manager of a transaction ended it, having heard that these were prepared. Only all are enough to commit.
+    case transaction
+    /// The decider told a client what these hold under a key.
+    case read
+    /// The decider told a client that these hold what it wrote.
+    case write
   }
 
   /// What was decided.
@@ -27,13 +33,13 @@ public struct Quorum: Hashable, Sendable {
   public var count = 1
   /// The term or ballot in which it was decided, which an old entry's own term may precede.
   public var term: Term
-  /// Who counted: the winner, leader or proposer; always one of ``members``.
+  /// Who counted: the winner, leader or proposer; one of ``members``, but for a read or write that it only coordinates.
   public var decider: NodeID
   /// In node order, each once.
   public var members: [NodeID]
   /// Nodes that said yes too, but were not heard before the decision: later, or never; in node order.
   public var late: [NodeID] = []
-  /// What was committed or accepted; may be empty.
+  /// What was committed, accepted, decided, read or written; may be empty.
   public var value: LabelID = .empty
   /// The place in the log of a commit, otherwise 0.
   public var index = 0
@@ -43,7 +49,20 @@ public struct Quorum: Hashable, Sendable {
   /// ``members`` or ``late``, but the decider.
   public var voters: [[NodeID]] = []
 
-  /// A quorum of `members` in node order, `decider` among them.
+  /// What a read or a write is about; nil for other decisions.
+  public var access: Access?
+
+  /// A client's read or write.
+  public struct Access: Hashable, Sendable {
+    /// What is read or written; empty where there is but one thing.
+    public var key: LabelID
+    /// When the client first asked.
+    public var since: Instant
+    /// The N nodes that should hold the key, in node order; members that are none of them stood in.
+    public var holders: [NodeID]
+  }
+
+  /// A quorum of `members` in node order.
   public init(_ kind: Kind, at: Instant, term: Term, decider: NodeID, members: [NodeID]) {
     self.kind = kind
     self.at = at
@@ -63,13 +82,13 @@ public struct Quorum: Hashable, Sendable {
   }
 }
 
-/// Every quorum of a run with elections, a log, slots or ballots, in order of time.
+/// Every quorum of a run with elections, a log, slots, ballots, a transaction, or reads and writes, in order of time.
 ///
 /// Counted are the decider itself and the nodes whose answers it had received before it decided: each yes in the term or
 /// ballot of an election; each ok to a request that was sent when the leader's log already held the entry, for such a
 /// request reaches to the end of that log (Raft §5.3); in Multi-Paxos each ok to a request for that slot; in Paxos each
 /// promise and each acceptance of the ballot. Pre-votes decide nothing, and what a follower commits because its leader
-/// says so needs no quorum.
+/// says so needs no quorum. Of a read or a write, the answer to the client says itself who was counted.
 public struct Quorums: Hashable, Sendable {
   /// In order of time, and not gathered: see ``gathered(_:)``.
   public var all: [Quorum]

@@ -39,6 +39,10 @@ struct QuorumTracker {
   private var highestCommit = 0
   /// By node, where it has said who votes. Only looked up.
   private var voters: [NodeID: [[NodeID]]] = [:]
+  /// By manager: who has told it to be prepared. Only looked up.
+  private var prepared: [NodeID: Answers] = [:]
+  /// By number: the event in which a client first asked. Only looked up.
+  private var requests: [Int: Int] = [:]
 
   init(_ timeline: Timeline, _ dialect: Dialect, from begin: Instant) {
     self.timeline = timeline
@@ -57,6 +61,8 @@ struct QuorumTracker {
     case .append, .truncate: oks.absorbLog(event)
     case .commit: absorbCommit(event)
     case .decide: absorbDecision(event)
+    case .request: requests[event.number] = requests[event.number] ?? index
+    case .response: absorbResponse(event, index)
     case .membership:
       guard case .simulated = timeline.header.source else { return }
       let halves = timeline.membership(ofEvent: index).halves
@@ -77,6 +83,11 @@ struct QuorumTracker {
       let word = Word(listener: message.target, value: value, term: message.term)
       words[word, default: Answers()].said.insert(message.source)
       if event.kind == .receive { words[word]?.heard.insert(message.source) }
+      return
+    }
+    if capabilities.has(.transaction), types.isNamed(message.type, .saysReady) {
+      prepared[message.target, default: Answers()].said.insert(message.source)
+      if event.kind == .receive { prepared[message.target]?.heard.insert(message.source) }
       return
     }
     switch message.messageClass {
@@ -121,7 +132,24 @@ struct QuorumTracker {
     }
   }
 
+  private mutating func absorbResponse(_ event: Event, _ index: Int) {
+    guard event.succeeded, event.time >= begin, let answers = timeline.countedAnswers(ofEvent: index),
+      !answers.counted.isEmpty, let request = requests[event.number]
+    else { return }
+    let isRead = timeline.function(ofEvent: request).map { timeline.text($0) } == "read"
+    var quorum = Quorum(
+      isRead ? .read : .write, at: event.time, term: .unknown, decider: event.node, members: answers.counted.sorted())
+    quorum.value = timeline.value(ofEvent: isRead ? index : request) ?? .empty
+    quorum.access = Quorum.Access(
+      key: timeline.key(ofEvent: request) ?? .empty, since: timeline.events[request].time,
+      holders: answers.voters.isEmpty ? timeline.nodeIDs : answers.voters.sorted())
+    quorums.append(quorum)
+  }
+
   private mutating func absorbDecision(_ event: Event) {
+    if let heard = prepared[event.node]?.heard {
+      return add(.transaction, event, event.term, heard) { $0.value = event.label }
+    }
     if capabilities.has(.witnesses) {
       let heard = words[Word(listener: event.node, value: event.label, term: event.term)]?.heard ?? []
       return add(.witness, event, event.term, heard) { $0.value = event.label }
@@ -158,6 +186,8 @@ struct QuorumTracker {
         case .commit: oks.said(to: quorum.decider, term: quorum.term, index: quorum.index)
         case .acceptance: oks.said(to: quorum.decider, term: quorum.term, index: 1)
         case .witness: words[Word(listener: quorum.decider, value: quorum.value, term: quorum.term)]?.said ?? []
+        case .transaction: prepared[quorum.decider]?.said ?? []
+        case .read, .write: Set<NodeID>()
         }
       told.late = said.subtracting(quorum.members).filter {
         quorum.voters.isEmpty || quorum.voters.joined().contains($0)

@@ -80,6 +80,8 @@ public struct Replication: Hashable, Sendable {
   public var converged: Instant? { divergences.last.flatMap { $0.stretch.isOpen ? nil : $0.stretch.to } }
   /// Hashes of tree nodes that were compared, over all exchanges.
   public var hashesCompared: Int { exchanges.reduce(0) { $0.adding($1.hashesCompared) } }
+  /// Hashes of single keys that were compared, over all exchanges.
+  public var digestsCompared: Int { exchanges.reduce(0) { $0.adding($1.digestsCompared) } }
   /// Records that arrived.
   public var recordsCrossed: Int { exchanges.reduce(0) { $0 + $1.crossed.count } }
   /// How often all records of a replica arrived, without being named.

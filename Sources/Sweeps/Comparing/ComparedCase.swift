@@ -30,18 +30,22 @@ public struct ComparedCase: Sendable {
 public struct CaseReport: Sendable {
   /// Of the measure over all seeds; runs that failed count among those without a value.
   public let statistics: Statistics
-  /// The run whose value is the median; of several the one with the first seed. The first seed of all where no run
-  /// has a value.
+  /// The run whose value is the median, censored runs counted as the slowest; of several the one with the first seed. The first
+  /// seed of all where no run has a value.
   public let medianSeed: UInt64
   /// Runs that could not be made or aligned.
   public let failures: Int
 
-  init(_ values: [Int64?], seeds: [UInt64], failures: Int) {
-    let statistics = Statistics(values)
+  init(_ outcomes: [Value], seeds: [UInt64]) {
+    let values = outcomes.map { if case .measured(let value) = $0 { value } else { Int64?.none } }
+    let ends = outcomes.map { if case .censored(let end) = $0 { end } else { Int64?.none } }
+    let statistics = Statistics(values, censored: ends.compactMap(\.self))
     self.statistics = statistics
-    self.failures = failures
-    let place = statistics.median.flatMap { median in values.firstIndex { $0 == median } } ?? 0
-    medianSeed = seeds[place]
+    failures = outcomes.count { if case .failed = $0 { true } else { false } }
+    let place = statistics.estimate(500).flatMap { median in
+      median.relation == .atLeast ? ends.firstIndex { $0 != nil } : values.firstIndex(of: median.value)
+    }
+    medianSeed = seeds[place ?? 0]
   }
 
   /// Runs every case with every seed on `threads` threads and measures it from its zero on.
@@ -68,7 +72,8 @@ public struct CaseReport: Sendable {
             let run = try EventLimit.$current.withValue(most) {
               try cases[place / count].run(seed: seeds.values[place % count], alignment: alignment)
             }
-            return .measured(measure.value(of: run))
+            let value = measure.value(of: run)
+            return value == nil && measure.isWait ? .censored(run.end.microseconds) : .measured(value)
           } catch { return .failed }
         }
         state.withLock { $0.note(values, at: portion, progress) }
@@ -76,15 +81,14 @@ public struct CaseReport: Sendable {
     }
     let values = state.withLock { $0.values }
     return cases.indices.map { index in
-      let own = values[index * count..<(index + 1) * count]
-      return CaseReport(
-        own.map { if case .measured(let value)? = $0 { value } else { nil } }, seeds: seeds.values,
-        failures: own.count { if case .measured? = $0 { false } else { true } })
+      CaseReport(values[index * count..<(index + 1) * count].map { $0 ?? .failed }, seeds: seeds.values)
     }
   }
 
-  private enum Value: Sendable {
+  enum Value: Sendable {
     case measured(Int64?)
+    /// It was observed for so long, and what is measured did not happen.
+    case censored(Int64)
     case failed
   }
 

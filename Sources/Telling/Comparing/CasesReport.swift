@@ -16,7 +16,10 @@ public struct CasesReport: Sendable {
     self.subjects = subjects
     let variations = subjects.variations
     // "on" and "off" say nothing without the name of what they switch.
-    let isWordy = variations.contains { $0.values.contains { ["on", "off", "none", "all"].contains($0) } }
+    let isWordy =
+      variations.contains { $0.values.contains { ["on", "off", "none", "all"].contains($0) } }
+      // Nor does one of several values.
+      || variations.count > 1
     let combinations = Variation.combinations(of: variations).map { isWordy ? Wording.settings($0) : Wording.row($0) }
     let generated = Self.names(subjects.runs).flatMap { name in
       combinations.map { varied in
@@ -42,9 +45,10 @@ public struct CasesReport: Sendable {
 
   /// The lesson of many runs for each case, as far as the numbers prove one. `statistics` stand in the order of the labels.
   public func headline(_ measure: Measure, _ statistics: [Statistics]) -> String {
-    let rows = zip(labels, statistics).map { Distribution(measure, $0, $1) }
+    let rows = zip(labels, statistics).map { Distribution(measure, Wording.called($0, under: parameter), $1) }
     guard subjects.runs.count == 1 else { return TableLesson.between(rows).title }
-    return TableLesson.of(rows, subjects.variations.count == 1 ? subjects.variations[0] : nil).title
+    let lesson = TableLesson.of(rows, subjects.variations.count == 1 ? subjects.variations[0] : nil)
+    return Wording.opened(lesson.title, under: parameter)
   }
 
   /// For readers who cannot see the picture.

@@ -21,7 +21,17 @@ public struct ComparedNumber: Sendable {
   var isLesson: Bool {
     let known = values.compactMap(\.self)
     return Set(known).count > 1
-      || !known.isEmpty && known.count < isTold.count { $0 } && MeasureWords(compared.measure).isWait
+      || !known.isEmpty && known.count < isTold.count { $0 } && compared.measure.isWait
+  }
+
+  /// Whether any difference in it matters more than times and costs.
+  var isGrave: Bool { Self.grave.contains(compared.measure.name) }
+
+  /// Whether it is what such systems are judged by, and differs by a fifth at least or is waited for in vain.
+  var isMarked: Bool {
+    let known = values.compactMap(\.self)
+    return Self.marked.contains(compared.measure.name)
+      && (known.count < values.count || 5 * (known.max() ?? 0) >= 6 * (known.min() ?? 0))
   }
 
   /// The numbers in which runs differ, the most telling first. `facts` are those since the zero of each.
@@ -42,6 +52,10 @@ public struct ComparedNumber: Sendable {
       if !areOfOneSystem, measure.name == "max-term" { continue }
       // How many nodes something reached says nothing where there are more of them.
       if !isOfOneSize, ["coverage", "nodes-that-decide"].contains(measure.name) { continue }
+      // News that die out early are not fast.
+      if measure.name == "rounds", Set(facts.map { $0.spreads.first?.nodes.count == $0.nodes.count }).count > 1 {
+        continue
+      }
       // Who is elected by nobody has no such time.
       if measure.name == "time-without-writes", !facts.allSatisfy(\.dialect.capabilities.hasVotes) { continue }
       guard facts.allSatisfy({ $0.dialect.measures.contains(measure.name) }) else { continue }
@@ -84,17 +98,18 @@ public struct ComparedNumber: Sendable {
   /// The names of all numbers that a comparison can have.
   public static var names: [String] { measures.map(\.name) }
 
+  private static let grave = ["violations", "terms-led-twice", "lost-writes", "stale-reads", "detections", "refused"]
+  private static let marked = [
+    "elections", "split-votes", "ballots", "time-without-writes", "time-without-leader", "refused-requests",
+    "commits", "decisions", "nodes-that-decide", "coverage", "rounds", "last-node", "bytes-sent", "time-apart",
+    "hashes-compared", "time-to-decide",
+  ]
+
   /// From the gravest to the plainest. Where the observation ended is no result.
   static let measures: [Measure] = {
-    let order = [
-      "violations", "terms-led-twice", "lost-writes", "stale-reads", "detections", "refused",
-      "elections", "split-votes", "ballots",
-      "time-without-writes", "time-without-leader", "refused-requests",
-      "commits", "decisions", "nodes-that-decide",
-      "coverage", "last-node", "bytes-sent",
-    ]
-    // A mean over updates belongs to the experiments that print it.
-    let left: Set = ["end", "mean-arrival-of-updates"]
+    let order = grave + marked
+    // A mean over updates belongs to the experiments that print it, and an abort is told as what was decided.
+    let left: Set = ["end", "mean-arrival-of-updates", "aborts"]
     let all = (MeasureCatalog.measures + MeasureCatalog.ofComparisons).filter { !left.contains($0.name) }
     let first = order.compactMap { name in all.first { $0.name == name } }
     return first + all.filter { !order.contains($0.name) }

@@ -6,6 +6,11 @@ public import Timelines
 public struct ComparedRuns: Sendable {
   /// What the runs are called, in their order.
   public let labels: [String]
+  /// What sentences call them: "9 nodes" for the row "9".
+  private let names: [String]
+  /// The name of the measure that the headline is to tell, if the runs differ in it.
+  private let asked: String?
+  private let parameter: String
   /// The others are compared with the first.
   public let runs: [AlignedRun]
   /// By run: everything from its own start on.
@@ -25,18 +30,26 @@ public struct ComparedRuns: Sendable {
   ///   - runs: one at least; the others are compared with the first.
   ///   - labels: what they are called, one for each.
   ///   - zero: what the axis calls zero: "the first leader"; nil for the start of each run.
+  ///   - parameter: what the labels are values of: "loss"; empty when there is no one thing.
+  ///   - measure: what the headline tells if they differ in it and in nothing grave; nil for what matters most.
   ///   - library: the dialects in which the runs are told.
-  public init(_ runs: [AlignedRun], labels: [String], zero: String? = nil, in library: DialectLibrary) {
+  public init(
+    _ runs: [AlignedRun], labels: [String], zero: String? = nil, parameter: String = "", by measure: Measure? = nil,
+    in library: DialectLibrary
+  ) {
     precondition(runs.count == labels.count, "\(labels.count) labels for \(runs.count) runs")
     self.runs = runs
     self.labels = labels
+    names = labels.map { Wording.called($0, under: parameter) }
+    asked = measure?.name
+    self.parameter = parameter
     self.zero = zero
     wholeFacts = runs.map { RunFacts(of: $0.timeline, in: library) }
     facts = zip(runs, wholeFacts).map { $1.since($0.zero) }
     stories = wholeFacts.map { Story($0) }
     sources = RunSources(wholeFacts)
     comparison = RunComparison(of: runs)
-    numbers = ComparedNumber.differing(facts, labels: labels)
+    numbers = ComparedNumber.differing(facts, labels: names)
   }
 
   // MARK: Headline
@@ -45,18 +58,43 @@ public struct ComparedRuns: Sendable {
   package var headlineSentence: (any Sentence)? { runs.count > 1 ? lesson : nil }
 
   /// What was changed, and what that did: "With pre vote on: one election instead of two".
-  public var headline: String { runs.count > 1 ? lesson.title : Caption(stories[0]).headline }
+  public var headline: String {
+    runs.count > 1 ? Wording.opened(lesson.title, under: parameter) : Caption(stories[0]).headline
+  }
 
-  private var lesson: any TableSentence {
-    let by = sources.difference(labels: labels)
-    if runs.count == 2, !numbers.contains(where: { $0.compared.measure.name == "violations" }) {
-      let decided = ComparedDecisions(labels, facts.map { run in run.decisions.map { run.text($0.what) }.sorted() })
-      if decided.values[0] != decided.values[1], facts.allSatisfy(\.tellsOfDecisions) {
-        return DecisionsDiffer(by: by, decisions: decided, isChange: sources.isChange)
+  /// Nil where all decide the same, or one is about no decision.
+  private var decisions: ComparedDecisions? {
+    let decided = ComparedDecisions(names, facts.map { run in run.decisions.map { run.text($0.what) }.sorted() })
+    return Set(decided.values).count > 1 && facts.allSatisfy(\.tellsOfDecisions) ? decided : nil
+  }
+
+  /// Nil where all convict the same nodes, or one cannot convict.
+  private var convictions: ComparedConvictions? {
+    let convicted = ComparedConvictions(names, facts)
+    return Set(convicted.suspects).count > 1 && facts.allSatisfy(\.tellsOfAccusations) ? convicted : nil
+  }
+
+  /// What differs and is no number, for the head of the table: its name, and words for each run.
+  public var findings: [(name: String, words: [String])] {
+    [("decided", decisions?.values), ("convicted", convictions?.suspects)].compactMap { name, lists in
+      lists.map {
+        (name, $0.map { $0.isEmpty ? "none" : $0.map { Wording.tame($0, limit: 40) }.joined(separator: ", ") })
       }
     }
+  }
+
+  /// A broken rule, another decision, another culprit; then what is grave, what differs markedly, and whatever differs.
+  private var lesson: any TableSentence {
+    let by = sources.difference(labels: names)
     let lessons = numbers.filter(\.isLesson)
-    guard let number = (lessons.first(where: \.isOfAll) ?? lessons.first)?.compared else {
+    let wanted = lessons.contains(where: \.isGrave) ? nil : lessons.first { $0.compared.measure.name == asked }
+    if wanted == nil, !numbers.contains(where: { $0.compared.measure.name == "violations" }) {
+      if let decisions { return DecisionsDiffer(by: by, decisions: decisions, isChange: sources.isChange) }
+      if let convictions { return ConvictionsDiffer(by: by, convictions: convictions, isChange: sources.isChange) }
+    }
+    let ofAll = lessons.filter(\.isOfAll)
+    guard let number = (wanted ?? ofAll.first { $0.isGrave || $0.isMarked } ?? ofAll.first ?? lessons.first)?.compared
+    else {
       return NoNumberDiffers(
         by: by,
         hasSameEvents: comparison.divergences.allSatisfy { $0 == nil } && !comparison.common.contains(0),
@@ -72,9 +110,9 @@ public struct ComparedRuns: Sendable {
 
   /// What is compared with what, and on which axis.
   public var subtitle: String {
-    var sentences = [about.told(in: stories.map(\.words), called: labels)]
-    let names = wholeFacts.compactMap(\.sharedName)
-    for (index, name) in names.enumerated() where !names[..<index].contains(name) {
+    var sentences = [about.told(in: stories.map(\.words), called: names)]
+    let shared = wholeFacts.compactMap(\.sharedName)
+    for (index, name) in shared.enumerated() where !shared[..<index].contains(name) {
       sentences.append(stories[0].words.told(name))
     }
     sentences += settings.map(\.title)
@@ -121,10 +159,11 @@ public struct ComparedRuns: Sendable {
     isUnlikeFromStart(index) ? nil : comparison.divergences[index]?.at
   }
 
-  /// Of another system it is no news that it begins otherwise; nor where each of many departs from the first.
+  /// Of another system, or with other nodes, it is no news that it begins otherwise; nor where each of many departs from the first.
   private func isUnlikeFromStart(_ index: Int) -> Bool {
     Set(facts.map(\.header.system)).count > 2
-      || facts[index].header.system != facts[0].header.system && comparison.divergences[index]?.at == .zero
+      || (facts[index].header.system != facts[0].header.system || facts[index].nodes.count != facts[0].nodes.count)
+        && comparison.divergences[index]?.at == .zero
   }
 
   private func courseSentence(_ index: Int) -> (any CourseSentence)? {
@@ -150,6 +189,8 @@ public struct ComparedRuns: Sendable {
 
   /// What is said of a run as a whole; empty for the first.
   public func remark(on index: Int) -> String {
-    courseSentence(index)?.told(in: stories[index].words, besides: stories[0].words, called: labels[0]) ?? ""
+    // A long label would bury the sentence.
+    let first = names[0].count > 30 || names[0].contains(",") ? "the first run" : names[0]
+    return courseSentence(index)?.told(in: stories[index].words, besides: stories[0].words, called: first) ?? ""
   }
 }

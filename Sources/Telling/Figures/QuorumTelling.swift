@@ -8,7 +8,12 @@ package struct QuorumTelling {
   /// What is said of the run as a whole.
   private let summary: String
   package let rows: [Quorum]
-  package let overlap: QuorumOverlap
+  private let overlap: QuorumOverlap
+  private let accesses: ReadsAndWrites?
+  /// The two rows that tell most, the earlier first, and what they share; nil where no two have to meet.
+  package let pair: (first: Int, second: Int, shared: [NodeID])?
+  /// By row: the earlier one that it is held against. That is the row above; of a read, the last write of its key.
+  package let partners: [Int?]
   /// Whether two quorums share no node, and that is a fault.
   package let isBreach: Bool
   private let nodes: Count
@@ -20,10 +25,24 @@ package struct QuorumTelling {
     words = Wording(facts)
     summary = Caption(of: facts).subtitle
     self.rows = rows
-    let overlap = QuorumOverlap(rows)
+    let accesses = ReadsAndWrites(rows)
+    self.accesses = accesses
+    let overlap = QuorumOverlap(accesses == nil ? rows : [])
     let inVain = facts.elections.count { $0.outcome == .split || $0.outcome == .failed }
     self.overlap = overlap
     nodes = Count("nodes", facts.nodes.count)
+    if let accesses {
+      let writes = Dictionary(uniqueKeysWithValues: accesses.meetings.map { ($0.read, $0.write) })
+      partners = rows.indices.map { writes[$0] }
+      pair = accesses.closest.map { ($0.write, $0.read, $0.shared) }
+      isBreach = accesses.apart > 0
+      let meeting = accesses.closest.map { ReadsMeetWrites(all: accesses, write: rows[$0.write], read: rows[$0.read]) }
+      lesson = meeting.map { $0 as any Headline } ?? NoReadAfterWrite(all: accesses)
+      notes = (meeting.map { [$0 as any Remark] } ?? []) + [CountedInQuorums(quorums: rows)]
+      return
+    }
+    partners = rows.indices.map { $0 > 0 ? $0 - 1 : nil }
+    pair = overlap.pair.map { ($0.first, $0.second, overlap.shared) }
     let apart = Self.excuse(rows, overlap, nodes, facts)
     isBreach = overlap.pair != nil && overlap.shared.isEmpty && (apart == nil || !facts.violations.isEmpty)
     lesson = (isBreach ? nil : apart) ?? Self.lesson(rows, overlap, nodes, facts.violations)
@@ -65,7 +84,7 @@ package struct QuorumTelling {
   package var nodeCount: Int { nodes.number }
 
   /// The rows that must be seen.
-  package var pairPlaces: [Int] { overlap.pair.map { [$0.first, $0.second] } ?? [] }
+  package var pairPlaces: [Int] { pair.map { [$0.first, $0.second] } ?? [] }
 
   // MARK: Rows
 
@@ -85,7 +104,11 @@ package struct QuorumTelling {
     return "rows \(range.lowerBound + 1) to \(range.upperBound): \(quorums) more quorums"
   }
 
+  package var isOfReadsAndWrites: Bool { accesses != nil }
+
   package var deciderNoun: String {
+    if isOfReadsAndWrites { return "asked by the client, counts itself" }
+    if rows.allSatisfy({ $0.kind == .transaction }) { return "\(words.manager.one), counts itself" }
     if rows.allSatisfy({ $0.kind == .witness }) { return "\(words.decide.one), counts itself" }
     return rows.contains { $0.kind == .promises || $0.kind == .acceptance }
       ? "proposer, counts itself" : "\(words.leader.one), counts itself"
@@ -99,7 +122,9 @@ package struct QuorumTelling {
 
   private var total: String { Wording.count(rows.reduce(0) { $0 + $1.count }, "quorum") }
 
-  package var subtitle: String { "\(summary) \(Wording.capitalised(total)), in order of time." }
+  package var subtitle: String {
+    rows.count == 1 && rows[0].count == 1 ? summary : "\(summary) \(Wording.capitalised(total)), in order of time."
+  }
 
   package var remarks: [Prose] { notes.map { words.opened($0.told(in: words)) } }
 
@@ -108,6 +133,13 @@ package struct QuorumTelling {
     let list = rows.prefix(6).map { "\(label(of: $0)) by \(words.names($0.members))" }.joined(separator: "; ")
     let more = rows.count > 6 ? "; and \(rows.count - 6) more rows" : ""
     return "A table of \(total) in order of time, a disc for each node in it: \(list)\(more). \(headline)."
+  }
+
+  /// The headline of several tables beside each other, whose runs are called `labels`.
+  package static func headline(of tables: [QuorumTelling], called labels: [String]) -> String {
+    QuorumsOfRuns(
+      overlaps: tables.map(\.overlap), accesses: tables.compactMap(\.accesses), runs: Count("runs", tables.count)
+    ).told(apart: zip(labels, tables).filter(\.1.isBreach).map(\.0))
   }
 
   /// All that is said beside the table.

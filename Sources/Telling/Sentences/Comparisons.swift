@@ -37,7 +37,6 @@ struct NoNumberDiffers: TableSentence {
 /// "With lies of A: “abort” instead of “commit”", "two-phase-commit and two-phase-commit-blocked: “commit” against “abort”".
 struct DecisionsDiffer: TableSentence {
   let by: ComparedBy
-  /// Of two runs.
   let decisions: ComparedDecisions
   let isChange: Bool
 
@@ -45,9 +44,41 @@ struct DecisionsDiffer: TableSentence {
     let told = decisions.values.map { values in
       values.isEmpty ? "no decision" : Wording.join(values.map { "“\(Wording.tame($0, limit: 24))”" })
     }
-    guard told.count == 2 else { return [] }
+    guard told.count == 2 else { return by.grouped(told, decisions.labels) }
     let pair = isChange ? "\(told[1]) instead of \(told[0])" : "\(told[0]) against \(told[1])"
     return ["\(by.opening): \(pair)", Wording.capitalised("\(pair)")]
+  }
+}
+
+/// "A equivocates: A is convicted instead of C", "signed: D is convicted; unsigned: nobody is convicted".
+struct ConvictionsDiffer: TableSentence {
+  let by: ComparedBy
+  let convictions: ComparedConvictions
+  let isChange: Bool
+
+  var wordings: [String] {
+    let who = convictions.suspects.map { names in
+      names.isEmpty ? "nobody" : Wording.join(names.map { Wording.tame($0, limit: 40) })
+    }
+    let told = zip(who, convictions.suspects).map { "\($0) \($1.count > 1 ? "are" : "is") convicted" }
+    guard isChange, who.count == 2 else { return by.grouped(told, convictions.labels) }
+    return ["\(by.opening): \(told[1])\(convictions.suspects[0].isEmpty ? "" : " instead of \(who[0])")"]
+  }
+}
+
+extension ComparedBy {
+  /// What runs came to, each thing once: "loss 0 and loss 5 %: “commit”; loss 30 %: “abort”", and where that is too long
+  /// "Five seeds: “commit” in four, “abort” in one".
+  fileprivate func grouped(_ outcomes: [String], _ labels: [String]) -> [String] {
+    let groups = outcomes.indices.filter { outcomes.firstIndex(of: outcomes[$0]) == $0 }.map { first in
+      (outcome: outcomes[first], labels: zip(labels, outcomes).filter { $1 == outcomes[first] }.map(\.0))
+    }
+    let named = groups.map { "\(Wording.join($0.labels)): \($0.outcome)" }.joined(separator: "; ")
+    let counted = groups.map { "\($0.outcome) in \(Wording.word($0.labels.count))" }.joined(separator: ", ")
+    if named.count <= 64 { return [named] }
+    return [
+      groups.count <= 3 ? "\(opening): \(counted)" : "\(opening): \(Wording.word(groups.count)) different outcomes"
+    ]
   }
 }
 

@@ -7,7 +7,14 @@ struct OneDecision: Headline {
   let quorum: Quorum
   let nodes: Count
 
-  func wordings(in words: Wording) -> [String] { [Wording.capitalised(words.deed(quorum, of: nodes))] }
+  func wordings(in words: Wording) -> [String] {
+    let deed = words.deed(quorum, of: nodes)
+    guard quorum.kind == .transaction else { return [Wording.capitalised(deed)] }
+    let share = Wording.capitalised(Wording.share(quorum.members.count, of: nodes.number))
+    if quorum.members.count == nodes.number { return ["The quorum is everybody: \(deed)", deed] }
+    let isGood = words.text(quorum.value, limit: 24) == words.dialect.capabilities.goodEnd
+    return [isGood ? "\(share) are no quorum, and yet \(deed)" : "\(share) are no quorum: \(deed)", deed]
+  }
 }
 
 /// "Two quorums share no node: A and B elect A in t2, C alone commits x=1".
@@ -73,7 +80,7 @@ struct WitnessRemembers: Headline {
       switch first.kind {
       case .election, .promises: "its \(words.vote.one) of"
       case .commit where !words.dialect.capabilities.settlesSingly: "the \(words.dialect.words[.entry].one) of"
-      case .commit, .acceptance, .witness: "what it accepted in"
+      case .commit, .acceptance, .witness, .transaction, .read, .write: "what it accepted in"
       }
     let (then, now) = (words.dialect.short(first.term), words.dialect.short(second.term))
     let all = "\(words.dialect.hasQuorumsByPhase ? "In this run any" : "Any") two quorums share a node"
@@ -113,7 +120,9 @@ struct QuorumRow: Sentence {
     case .election: return "\(term) elects \(words.name(quorum.decider))"
     case .promises: return "\(term) \(words.grant.done) to \(words.name(quorum.decider))"
     case .acceptance: return "\(term) accepts \(words.text(quorum.value, limit: 24))"
-    case .witness: return "\(words.name(quorum.decider)) \(words.decide.one) \(words.text(quorum.value, limit: 24))"
+    case .witness, .transaction:
+      return "\(words.name(quorum.decider)) \(words.decide.one) \(words.text(quorum.value, limit: 24))"
+    case .read, .write: return words.access(quorum)
     case .commit:
       if quorum.count > 1 { return "\(quorum.count) \(words.commit.one) in \(term)" }
       return "\(words.commit.many) \(words.committed(quorum)) in \(term)"
@@ -124,6 +133,7 @@ struct QuorumRow: Sentence {
   func times(in words: Wording) -> [String] {
     let voters = quorum.voters.map { $0.map(words.name).joined(separator: " ") }.joined(separator: " + ")
     let plain = instants(in: words)
+    if quorum.access != nil { return plain.map { "\($0), via \(words.name(quorum.decider))" } + plain }
     return (voters.isEmpty ? [] : plain.flatMap { ["\($0), voters \(voters)", "\($0), of \(voters)"] }) + plain
   }
 
@@ -136,8 +146,11 @@ struct QuorumRow: Sentence {
     ]
   }
 
-  /// "2 of 3"; in a joint configuration "2+2 of 3+3".
+  /// "2 of 3"; in a joint configuration "2+2 of 3+3"; of a read "R = 2 of 3".
   var size: String {
+    if let access = quorum.access {
+      return "\(quorum.kind == .read ? "R" : "W") = \(quorum.members.count) of \(access.holders.count)"
+    }
     guard !quorum.voters.isEmpty else { return "\(quorum.members.count) of \(nodes.number)" }
     let counts = quorum.voters.map { ("\($0.count(where: quorum.members.contains))", "\($0.count)") }
     return "\(counts.map(\.0).joined(separator: "+")) of \(counts.map(\.1).joined(separator: "+"))"
@@ -178,6 +191,14 @@ struct CountedInQuorums: Remark {
   func told(in words: Wording) -> Prose {
     let kinds = Set(quorums.map(\.kind))
     let (granted, leader) = (words.grant.done, words.leader.one)
+    if kinds == [.transaction] {
+      return Prose(
+        "Counted are the \(words.manager.one) and the nodes that it had heard to be \(words.prepare.done). Only all are enough."
+      )
+    }
+    if kinds.isSubset(of: [.read, .write]) {
+      return Prose("Counted are nodes on whose answers the client got its own. Only a read and a write have to meet.")
+    }
     if kinds == [.witness] {
       return Prose("Counted are nodes from which it had heard the same before it \(words.decide.done).")
     }
@@ -235,7 +256,16 @@ extension Wording {
     case .witness:
       let value = text(quorum.value, limit: 24)
       return isOne ? "\(decider) \(decide.one) \(value) by itself" : "\(who) let \(decider) \(decide.many) \(value)"
+    case .transaction: return "\(decider) \(decide.one) \(text(quorum.value, limit: 24))"
+    case .read, .write: return "\(who) answer\(s) \(access(quorum))"
     }
+  }
+
+  /// "write x=1", "read x: 1", "read x: nothing".
+  fileprivate func access(_ quorum: Quorum) -> String {
+    let (key, value) = (text(quorum.access?.key ?? .empty, limit: 24), text(quorum.value, limit: 24))
+    if quorum.kind == .read { return "read \(key): \(value.isEmpty ? "nothing" : value)" }
+    return value.isEmpty ? "write \(key)" : "write \(key)=\(value)"
   }
 
   /// "x=1", or "entry 3" where the log does not say.

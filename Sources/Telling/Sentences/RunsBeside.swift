@@ -69,14 +69,14 @@ struct NumberOfEachRun: TableSentence {
   }
 }
 
-/// "raft-wan: median 428 ms, 95 % up to 1.2 s": a row of many runs.
+/// "raft-wan: median 428 ms, 95 % ≤ 1.2 s": a row of many runs.
 struct MedianOfRow: TableSentence {
   let row: Distribution
 
   var wordings: [String] {
     let (measure, statistics) = (row.measure, row.statistics)
-    let numbers = statistics.median.map { median in
-      "median \(measure.text(median)), 95 % up to \(measure.text(statistics.quantile(950) ?? median))"
+    let numbers = statistics.estimate(500).map { median in
+      "\(median.asMedian { measure.text($0) }), \((statistics.estimate(950) ?? median).asTail { measure.text($0) })"
     }
     return ["\(row.label): \(numbers ?? "no values")"]
   }

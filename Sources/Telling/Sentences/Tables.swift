@@ -82,8 +82,27 @@ struct RunsInVain: TableSentence {
 
   var wordings: [String] {
     guard let measure = rows.first?.measure else { return [] }
-    let share = "\(Wording.digits(runs.number)) of \(Wording.digits(runs.whole ?? 0)) runs"
-    return ["\(share) \(MeasureWords(measure).missing(in: runs.number))"]
+    func told(of whole: Int) -> String {
+      "\(Wording.digits(runs.number)) of \(Wording.digits(whole)) runs \(MeasureWords(measure).missing(in: runs.number))"
+    }
+    // Where they are all of one row, that is the lesson.
+    let only = rows.first { $0.statistics.missing == runs.number && !$0.label.isEmpty }
+    return [only.map { "\($0.label): \(told(of: $0.statistics.count + runs.number))" } ?? told(of: runs.whole ?? 0)]
+  }
+}
+
+/// "loss 30 %: 62 % of runs abort; loss 0: none": the cases with the most and the fewest such runs.
+struct SharesApart: TableSentence {
+  let least: Distribution
+  let most: Distribution
+
+  var wordings: [String] {
+    func share(_ row: Distribution) -> String {
+      Wording.percent(row.statistics.aboveZero, of: row.statistics.count + row.statistics.missing)
+    }
+    guard let deed = MeasureWords(most.measure).having(2) else { return [] }
+    let other = least.statistics.aboveZero == 0 ? "none" : share(least)
+    return ["\(most.label): \(share(most)) of runs \(deed); \(least.label): \(other)"]
   }
 }
 

@@ -25,8 +25,8 @@ struct MeasureWords: Sendable {
     return (verb == "have" ? "has" : "\(verb)s") + missing.dropFirst(verb.count)
   }
 
-  /// Whether a run without a value waited in vain, so that quantiles of the others say little of all.
-  var isWait: Bool { missing != "have no such value" }
+  /// Whether any of it is bad, so that what matters is in how many runs there is some.
+  var isHarm: Bool { deed != nil }
 
   /// What a change does that shortens (or lengthens) only the long tail.
   var lessTail: String { "shortens the longest waits" }
@@ -113,7 +113,8 @@ struct MeasureWords: Sendable {
       more: "brings decisions later", missing: "leave nodes undecided"),
     "stale-reads": count("stale read", "stale reads"),
     "refused-requests": count("refused request", "refused requests"),
-    "lost-writes": count("lost write", "lost writes"),
+    "lost-writes": count("lost write", "lost writes", deed: ("loses data", "lose data")),
+    "aborts": count("abort", "aborts", deed: ("aborts", "abort")),
     "detections": count("conviction", "convictions"),
     "time-apart": time(
       "are apart for at most", "are apart for", brief: "apart", less: "shortens the time apart",
@@ -125,7 +126,8 @@ struct MeasureWords: Sendable {
       less: "means fewer updates", more: "means more updates", most: "cost at most # updates", same: "cost # updates",
       short: "# updates"),
     "time-to-all": time(
-      "reach all within", "reach all after", less: "reaches all sooner", more: "reaches all later",
+      "reach all within", "reach all after", brief: "to reach all", less: "reaches all sooner",
+      more: "reaches all later",
       missing: "leave nodes out"),
     "last-arrival": time(
       "reach the last within", "reach the last after", less: "ends spreading sooner", more: "ends spreading later"),
@@ -139,7 +141,9 @@ struct MeasureWords: Sendable {
     "last-node": time(
       "reach the last node within", "reach the last node after", brief: "to the last node",
       less: "reaches the last node sooner", more: "reaches the last node later"),
+    "rounds": count("round", "rounds"),
     "bytes-sent": count("byte", "bytes"),
+    "hashes-compared": count("hash compared", "hashes compared"),
     "waste": count("wasted message", "wasted messages"),
     "lost-at-random": count("lost message", "lost messages"),
     "lost-at-a-cut": count("lost message", "lost messages"),

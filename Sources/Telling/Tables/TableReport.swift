@@ -38,11 +38,14 @@ public struct TableReport: Sendable {
       Row(label: Wording.row(row.settings), settings: row.settings, statistics: row.statistics, failures: row.failures)
     }
     self.rows = rows
-    parameter = table.variations.map { Wording.settingName($0.key) }.joined(separator: ", ")
-    let distributions = rows.map { Distribution(table.measure, $0.label, $0.statistics) }
+    let parameter = table.variations.map { Wording.settingName($0.key) }.joined(separator: ", ")
+    self.parameter = parameter
+    let distributions = rows.map {
+      Distribution(table.measure, Wording.called($0.label, under: parameter), $0.statistics)
+    }
     let variation = table.variations.count == 1 ? table.variations[0] : nil
     let lesson = TableLesson.of(distributions, variation)
-    headline = lesson.title
+    headline = Wording.opened(lesson.title, under: parameter)
     claims = lesson.claims
     subtitle = table.subtitle
   }

@@ -1,4 +1,4 @@
-import Facts
+package import Facts
 import Timelines
 
 // How settings are told.
@@ -87,5 +87,31 @@ extension Wording {
   /// Settings that decide how many nodes do what: the summary of a scenario does not hold when they are changed.
   static func isStructural(_ key: String) -> Bool {
     ["nodes", "strategy", "fanout", "topology", "signatures", "lies", "flaws"].contains(key)
+  }
+}
+
+extension Wording {
+  /// A row as a sentence calls it. A bare number says nothing without the heading of its column: "loss 5 %", "9 nodes".
+  static func called(_ label: String, under parameter: String) -> String {
+    guard !parameter.isEmpty, !label.contains(where: \.isLetter) else { return tame(label, limit: 400) }
+    return parameter == "nodes"
+      ? "\(label) \(label == "1" ? "node" : parameter)" : "\(parameter) \(parameter.count > 2 ? "" : "= ")\(label)"
+  }
+
+  /// A headline that opens with the name of a setting, with a capital; a symbol such as k, and every label, keeps its spelling.
+  static func opened(_ title: String, under parameter: String) -> String {
+    parameter.count > 2 && title.hasPrefix(parameter + " ") ? capitalised(title) : title
+  }
+}
+
+extension Estimate {
+  /// "median 423 ms", "median ≥ 2 s". `text` writes a value.
+  package func asMedian(_ text: (Int64) -> String) -> String {
+    "median \(relation == .equal ? "" : relation == .atMost ? "≤ " : "≥ ")\(text(value))"
+  }
+
+  /// "95 % ≤ 814 ms"; where that many runs do not come to an end, "over 5 % ≥ 2 s".
+  package func asTail(_ text: (Int64) -> String) -> String {
+    relation == .atLeast ? "over 5 % ≥ \(text(value))" : "95 % ≤ \(text(value))"
   }
 }

@@ -1,0 +1,74 @@
+import Facts
+import Scenes
+import Timelines
+
+/// What the replicas of each run paid to agree: a row for each run, a column of bars for each item of the bill.
+struct BillsLayout {
+  private let sheet: ComparisonSheet
+  private var canvas: Canvas
+  /// By item, its number in each run.
+  private let items: [(name: String, counts: [Int])]
+
+  private typealias Own = ComparisonMetrics
+
+  init(_ data: ComparisonData, _ options: FigureOptions, _ canvas: Canvas) throws(DiagramError) {
+    let stores = try data.stores(for: .merkle)
+    var data = data
+    // The bars tell these.
+    data.numbers.removeAll { ["bytes sent", "hashes compared"].contains($0.name) }
+    sheet = ComparisonSheet(data, options, canvas)
+    self.canvas = canvas
+    let counted: [(name: String, counts: [Int])] = [
+      ("tree hashes", stores.map(\.hashesCompared)), ("key digests", stores.map(\.digestsCompared)),
+      ("named records", stores.map(\.recordsCrossed)), ("whole stores", stores.map(\.wholes)),
+    ]
+    items = counted.filter { $0.counts.contains { $0 > 0 } } + [("bytes", stores.map(\.bytes))]
+  }
+
+  mutating func scene() -> Scene {
+    let (page, theme) = (sheet.page, canvas.theme)
+    var y = page.drawHeader(sheet.data.title, sheet.data.subtitle, on: &canvas)
+    let labels = sheet.data.rows.indices.map { sheet.label(of: $0, width: Own.widestLabel, on: canvas) }
+    let widest = labels.joined().map { canvas.width($0, size: Own.labelSize, weight: .semibold) }.max() ?? 0
+    let parameter = canvas.lines(
+      of: sheet.data.parameter, size: Metrics.labelSize, weight: .semibold, width: max(widest, 80))
+    let left = page.left + max(widest, parameter.isEmpty ? 0 : 80) + 22
+    let width = (page.right - left + Own.gap) / Double(items.count)
+    let heads =
+      [parameter]
+      + items.map { canvas.lines(of: $0.name, size: Metrics.labelSize, weight: .semibold, width: width - 8) }
+    for (column, head) in heads.enumerated() {
+      canvas.text(
+        lines: head, size: Metrics.labelSize, leading: 15, weight: .semibold, color: theme.ink,
+        at: Point(column == 0 ? page.left : left + width * Double(column - 1), y), Tag(.label, style: "head"))
+    }
+    y += 15 * Double(heads.map(\.count).max() ?? 1) - 6
+    for (row, label) in labels.enumerated() {
+      canvas.stroke(.line(Point(page.left, y), Point(page.right, y)), theme.hair, width: 1, Tag(.grid), in: .ground)
+      for (column, item) in items.enumerated() {
+        drawBar(
+          item.counts[row], of: item.counts.max() ?? 0, at: Point(left + width * Double(column), y), width - Own.gap)
+      }
+      y = max(y + 46, sheet.draw(label: label, at: Point(page.left, y + 28), on: &canvas) + 14)
+    }
+    y = NumbersTable(sheet).draw(from: y + 26, on: &canvas)
+    let key =
+      "Sums over \(sheet.data.hasValues ? "the median run" : "the whole run"): bytes that were sent, and of the others what arrived. "
+      + "Each column has a scale of its own."
+    y = page.drawSmallPrint(key, from: y + 2, on: &canvas)
+    return sheet.finish(canvas, height: y + 6, [])
+  }
+
+  /// The number, and below it its bar.
+  private mutating func drawBar(_ count: Int, of most: Int, at corner: Point, _ width: Double) {
+    let theme = canvas.theme
+    canvas.text(
+      count.formattedWithSeparators, size: Own.numberSize, weight: count > 0 ? .medium : .regular,
+      color: count > 0 ? theme.ink : theme.muted, at: corner + Point(0, 20), tabular: true, Tag(.barText))
+    guard count > 0 else { return }
+    let length = max(1, width * Double(count) / Double(most))
+    canvas.fill(
+      .rect(Rect(minX: corner.x, minY: corner.y + 26, maxX: corner.x + length, maxY: corner.y + 37)), theme.append,
+      Tag(.bar), in: .band)
+  }
+}

@@ -1,0 +1,150 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// The runs of one row on an axis: bars above its line, quantiles below it, and an arrow for those that were censored.
+struct ValuePlot {
+  let row: DistributionData.Row
+  let axis: ValueAxis
+  private let bars: [ValueAxis.Bar]
+  let median: Estimate?
+  /// The 95 % quantile.
+  let tail: Estimate?
+
+  /// What the quantiles need below the line, and censored runs right of the axis.
+  static let below = 14.0
+  static let gutter = 16.0
+  /// Bars stand a little above the line, or it would be lost against them.
+  private static let foot = 1.2
+
+  init(_ row: DistributionData.Row, on axis: ValueAxis) {
+    self.row = row
+    self.axis = axis
+    bars = axis.bars(of: row.values)
+    (median, tail) = axis.isOfShares ? (nil, nil) : (row.statistics.estimate(500), row.statistics.estimate(950))
+  }
+
+  /// The share of the runs that the tallest bar holds. The censored are a bar too: without it the few that are left would look
+  /// like many.
+  var tallest: Double { Double(max(bars.map(\.count).max() ?? 0, row.censored.count)) / Double(max(row.runs, 1)) }
+
+  /// What the arrow of censored runs needs above the bars.
+  var above: Double { row.censored.isEmpty ? 0 : 17 }
+
+  /// "median 423 ms" and "95 % ≤ 814 ms"; of what a run has once or not at all, "in 84 %" and "67 of 80 runs".
+  var numbers: [String] {
+    if axis.isOfShares, row.runs > 0 {
+      let some = row.statistics.aboveZero
+      return ["in \(Wording.percent(some, of: row.runs))", "\(share(some)) runs"]
+    }
+    guard let median, let tail else { return ["no values"] }
+    return [median.asMedian(axis.words), tail.asTail(axis.words)]
+  }
+
+  /// "410 ms to 436 ms": where a quantile lies with a confidence of 95 %; nil where the runs do not say, or leave no doubt.
+  func confidence(of estimate: Estimate?) -> String? {
+    guard let estimate, estimate.relation != .atLeast, let low = estimate.low.map(axis.words) else { return nil }
+    guard let high = estimate.high.map(axis.words) else { return "\(low) or more" }
+    return low == high ? nil : "\(low) to \(high)"
+  }
+
+  /// - Parameter full: the share of the runs that a bar of the whole height holds.
+  func draw(baseline: Double, height: Double, full: Double, on canvas: inout Canvas) {
+    let theme = canvas.theme
+    let foot = baseline - Self.foot
+    // A bar of one run in ten thousand is still seen.
+    func top(_ count: Int) -> Double { foot - max(Double(count) / Double(row.runs) / full * height, 0.8) }
+    for bar in bars {
+      // Narrow bars stand close, so that they are no thinner than they have to be.
+      let air = min(0.4, (bar.right - bar.left) / 14)
+      canvas.fill(
+        .rect(Rect(minX: bar.left + air, minY: top(bar.count), maxX: bar.right - air, maxY: foot)), theme.append,
+        Tag(.bar), in: .band, hint: "\(share(bar.count)) from \(axis.words(bar.from))")
+    }
+    // The line is broken between zero and the logarithms.
+    for (from, to) in axis.zeroEnd.map({ [(axis.start, $0 - 6), ($0, axis.end)] }) ?? [(axis.start, axis.end)] {
+      canvas.stroke(
+        .line(Point(from, baseline), Point(to, baseline)), theme.rule, width: 1, Tag(.axis, style: "base"), in: .lane)
+    }
+    drawQuantiles(at: baseline + 7.5, on: &canvas)
+    guard let bound = row.censored.first else { return }
+    let bar = Path.rect(Rect(minX: axis.end + 5, minY: top(row.censored.count), maxX: axis.end + 12, maxY: foot))
+    canvas.add(.hatch(bar, Hatch(theme.append, width: 1.2, gap: 3)), Tag(.bar, style: "censored"), in: .band)
+    canvas.stroke(
+      bar, theme.append, width: 1, Tag(.bar, style: "censored"), in: .band,
+      hint: "\(share(row.censored.count)) at least \(axis.words(bound))")
+    drawCensored(from: bound, y: baseline - height - 9, on: &canvas)
+  }
+
+  private func share(_ count: Int) -> String {
+    "\(count.formattedWithSeparators) of \(row.runs.formattedWithSeparators)"
+  }
+
+  /// "12 runs ≥ 2 s" and an arrow from there on. The words stand before it or, where there is no room, in it.
+  private func drawCensored(from bound: Int64, y: Double, on canvas: inout Canvas) {
+    let theme = canvas.theme
+    let words = "\(Wording.count(row.censored.count, "run", digits: true)) ≥ \(axis.words(bound))"
+    let width = canvas.width(words, size: Metrics.smallSize, weight: .medium)
+    let (x, tip) = (axis.position(bound), axis.end + Self.gutter)
+    let isBefore = x - 5 - width >= axis.start || x + width + 24 > tip
+    canvas.text(
+      words, size: Metrics.smallSize, weight: .medium, color: theme.ink, at: Point(isBefore ? x - 5 : x + 11, y + 4),
+      anchor: isBefore ? .end : .start, halo: theme.paper, Tag(.barText, style: "censored"))
+    let tag = Tag(.mark, style: "censored")
+    canvas.stroke(.line(Point(x, y - 4), Point(x, y + 4)), theme.ink, width: 1.2, tag, in: .mark)
+    for (from, to) in isBefore ? [(x, tip - 5)] : [(x, x + 7), (x + width + 15, tip - 5)] {
+      canvas.stroke(.line(Point(from, y), Point(to, y)), theme.ink, width: 1.2, tag, in: .mark)
+    }
+    canvas.fill(Self.head(at: Point(tip, y)), theme.ink, tag, in: .mark)
+  }
+
+  private static func head(at tip: Point) -> Path {
+    .polyline([tip, tip + Point(-7, -3.2), tip + Point(-7, 3.2)], closed: true)
+  }
+
+  /// A line from 5 % to 95 % of the runs with a dot at the median, and under both their confidence. What is only a lower bound is
+  /// open: a ring, a head.
+  private func drawQuantiles(at y: Double, on canvas: inout Canvas) {
+    guard let median, let tail, let first = row.statistics.estimate(50) else { return }
+    let theme = canvas.theme
+    for estimate in [median, tail] {
+      guard let low = estimate.low, let high = estimate.high, low < high else { continue }
+      let band = Rect(minX: axis.position(low), minY: y - 5, maxX: axis.position(high), maxY: y + 5)
+      canvas.fill(.rect(band), theme.append.opacity(0.3), Tag(.panel, style: "confidence"), in: .ground)
+    }
+    let (right, tag) = (axis.position(tail.value), Tag(.mark, style: "quantiles"))
+    canvas.stroke(.line(Point(axis.position(first.value), y), Point(right, y)), theme.ink, width: 1.2, tag, in: .mark)
+    if tail.relation == .atLeast {
+      canvas.fill(Self.head(at: Point(right + 7, y)), theme.ink, tag, in: .mark)
+    } else {
+      canvas.stroke(.line(Point(right, y - 4), Point(right, y + 4)), theme.ink, width: 1.2, tag, in: .mark)
+    }
+    let dot = Path.circle(Point(axis.position(median.value), y), radius: 2.8)
+    let isOpen = median.relation == .atLeast
+    canvas.fill(dot, isOpen ? theme.paper : theme.ink, Tag(isOpen ? .knockout : .mark, style: "median"), in: .mark)
+    canvas.stroke(dot, theme.ink, width: 1.2, Tag(.mark, style: "median"), in: .mark)
+  }
+
+  /// How to read such plots. `heights` says what the tallest bar stands for.
+  static func key(to plots: [ValuePlot], heights: String) -> [String] {
+    guard let axis = plots.first?.axis else { return [] }
+    let hasBands = plots.flatMap { [$0.median, $0.tail] }.contains { $0?.low ?? .max < $0?.high ?? .min }
+    var sentences = axis.isLogarithmic ? ["Logarithmic axis\(axis.zeroEnd == nil ? "" : ", with zero apart")."] : []
+    sentences.append("A bar counts the runs \(axis.barWords); \(heights).")
+    if plots.contains(where: { !$0.row.censored.isEmpty }) {
+      sentences.append("Arrow and hatched bar: runs that were still waiting at their end.")
+    }
+    if !axis.isOfShares { sentences.append("Line: from 5 % to 95 % of the runs. Dot: median.") }
+    if hasBands { sentences.append("Shaded: 95 % confidence.") }
+    return sentences
+  }
+}
+
+extension Canvas {
+  /// Draws the axis that plots of values share; its words end before `limit`.
+  mutating func draw(_ axis: ValueAxis, at y: Double, limit: Double) {
+    let (ticks, unit) = axis.ticks
+    drawAxis(ticks, unit: unit, from: axis.start, to: axis.end, y: y, limit: limit, isToScale: !axis.isLogarithmic)
+  }
+}

@@ -1,0 +1,44 @@
+import Facts
+import Scenes
+import Timelines
+
+/// One node in one quorum.
+enum QuorumDisc: CaseIterable {
+  case decider, member
+  /// Could have been counted and was not: its yes came late, or it holds the key too.
+  case late
+  /// Was asked by a client, and only passed on what others said.
+  case coordinator
+  case outside
+
+  static let radius = 8.0
+
+  static func of(_ node: NodeID, in quorum: Quorum) -> QuorumDisc {
+    if quorum.members.contains(node) { return node == quorum.decider ? .decider : .member }
+    if node == quorum.decider { return .coordinator }
+    return (quorum.access?.holders ?? quorum.late).contains(node) ? .late : .outside
+  }
+
+  func draw(at centre: Point, radius: Double = Self.radius, name: String? = nil, on canvas: inout Canvas) {
+    let theme = canvas.theme
+    let circle = Path.circle(centre, radius: radius)
+    let tag = Tag(.mark, node: name, style: "\(self)")
+    // Small discs have no room for dashes, nor for a second size of ring.
+    let isSmall = radius < 5
+    switch self {
+    case .decider:
+      canvas.fill(circle, theme.append, tag, in: .mark)
+      canvas.fill(.circle(centre, radius: radius * 0.375), theme.onSolid, Tag(.knockout), in: .mark)
+    case .member: canvas.fill(circle, theme.append, tag, in: .mark)
+    case .late:
+      canvas.fill(circle, theme.appendFill, Tag(.knockout), in: .mark)
+      canvas.stroke(circle, theme.append, width: isSmall ? 0.8 : 1.2, dash: isSmall ? [] : [2, 2.4], tag, in: .mark)
+    case .outside where isSmall: canvas.fill(.circle(centre, radius: 1), theme.rule, tag, in: .mark)
+    case .outside, .coordinator:
+      let ring = Path.circle(centre, radius: radius * 0.75)
+      canvas.fill(ring, theme.paper, Tag(.knockout), in: .mark)
+      canvas.stroke(ring, theme.rule, width: 1.1, tag, in: .mark)
+      if self == .coordinator { canvas.fill(.circle(centre, radius: radius * 0.3), theme.ink, tag, in: .mark) }
+    }
+  }
+}

@@ -1,0 +1,34 @@
+extension MeasureCatalog {
+  /// What matters more than any time, wherever cases differ in it.
+  private static let gravest = ["violations", "lost-writes", "aborts", "detections"]
+
+  /// Each kind of system has its own: the first of these of which any run has a value.
+  private static let usual = ["time-to-decide", "time-apart", "time-without-leader", "time-to-all", "nodes-left-out"]
+
+  /// What runs are measured by when nobody says: the gravest in which their cases differ, or what such systems are measured by.
+  ///
+  /// - Parameter statistics: of a measure, one for each case; none where it says nothing of these runs.
+  public static func principal(by statistics: (Measure) -> [Statistics]) -> Measure {
+    func named(_ name: String) -> Measure { measures.first { $0.name == name } ?? measures[0] }
+    func rows(_ name: String) -> [Statistics] { statistics(named(name)) }
+    func hasValues(_ name: String) -> Bool { rows(name).contains { $0.count > 0 } }
+    /// Whether one median is more than twice another.
+    func areFarApart(_ name: String) -> Bool {
+      let medians = rows(name).compactMap(\.median)
+      return medians.max() ?? 0 > 2 * (medians.min() ?? 0)
+    }
+    let grave = gravest.first { name in
+      let rows = rows(name).filter { $0.count > 0 }
+      return Set(rows.map(\.median)).count > 1 || Set(rows.map(\.aboveZero)).count > 1
+    }
+    switch grave ?? usual.first(where: hasValues) ?? "messages-sent" {
+    // Replicas that agree about as soon differ in what it costs them.
+    case "time-apart" where !areFarApart("time-apart") && areFarApart("bytes-sent"): return named("bytes-sent")
+    // News that mostly die out are measured by their residue.
+    case "time-to-all" where rows("time-to-all").contains { $0.missing > $0.count }: return named("nodes-left-out")
+    case "time-to-all" where hasValues("rounds") && rows("time-to-all").allSatisfy { $0.missing == 0 }:
+      return named("rounds")
+    case let name: return named(name)
+    }
+  }
+}
