@@ -1,7 +1,7 @@
 import Facts
 import Scenes
 
-/// Names in a place that cannot grow, none of them cut: whole where they fit, otherwise what tells them apart, otherwise numbers.
+/// ``ShownNames`` by name, for several runs at once: what all names share is said once before any of them gets a number.
 struct KeyedNames {
   private var shown: [String: String] = [:]
   /// What gives the whole names; empty where they stand whole.
@@ -14,21 +14,20 @@ struct KeyedNames {
   init(_ names: [String], size: Double, weight: TextRun.Weight = .regular, width room: Double, _ canvas: Canvas) {
     var seen: Set<String> = []
     let names = names.filter { seen.insert($0).inserted }
-    func widest(_ texts: [String]) -> Double { texts.map { canvas.width($0, size: size, weight: weight) }.max() ?? 0 }
-    let whole = names.map { $0.tamed(to: 120) }
-    var texts = whole
-    if widest(whole) > room || Set(whole).count < whole.count {
-      if let short = ShortNames(names, longest: 0), widest(short.names) <= room {
-        texts = short.names.map { $0.tamed(to: 120) }
+    var fitted = ShownNames(names, size: size, weight: weight, width: room, canvas)
+    if !fitted.key.isEmpty, let short = ShortNames(names, longest: 0) {
+      let rests = ShownNames(short.names, size: size, weight: weight, width: room, canvas)
+      if rests.key.isEmpty {
+        fitted = rests
         key = "Names are \("\(short.shared.prefix)…\(short.shared.suffix)".tamed(to: 240))."
-      } else {
-        isNumbered = true
-        texts = names.indices.map { "\($0 + 1)" }
-        key = zip(texts, whole).map { "\($0):\u{A0}\($1)" }.joined(separator: "; ") + "."
       }
     }
-    shown = Dictionary(uniqueKeysWithValues: zip(names, texts))
-    width = widest(texts)
+    isNumbered = !fitted.key.isEmpty
+    if isNumbered {
+      key = fitted.key.map { "\($0.label)\u{A0}\($0.words.tamed(to: 160))" }.joined(separator: "; ") + "."
+    }
+    shown = Dictionary(uniqueKeysWithValues: zip(names, fitted.labels))
+    width = fitted.width
   }
 
   subscript(name: String) -> String { shown[name] ?? name }
