@@ -9,6 +9,9 @@ public enum ComparisonFigure {
   /// One line for lists.
   public static let summary = "runs on one time axis: rows, side by side, or mirrored; what differs, in numbers"
 
+  /// More curves than these cannot be told apart in one plot.
+  private static let mostCurves = 5
+
   /// How the runs stand on the sheet.
   public enum Form: String, CaseIterable, Sendable {
     /// Below each other, time to the right, with the distribution of all runs beside the median one.
@@ -23,7 +26,7 @@ public enum ComparisonFigure {
   public enum Subject: String, CaseIterable, Sendable {
     /// Lanes with the roles of their nodes, and messages between them.
     case spaceTime = "space-time"
-    /// Coverage curves in one plot.
+    /// Coverage curves in one plot; more than five as ``coverage``.
     case spread
     /// The logs at one distance from zero (``FigureOptions/at``), or at the end.
     case logGrid = "log-grid"
@@ -73,6 +76,8 @@ public enum ComparisonFigure {
     switch (subject, form) {
     case (.spread, .sideBySide), (.spread, .mirror):
       throw .nothingToShow(figure: "spread", reason: "its curves share one plot: no --form")
+    case (.spread, _) where data.rows.count > mostCurves:
+      return try scene(data, form, of: .coverage, options, measurer)
     case (.spread, _):
       var layout = try CoverageLayout(data, options, canvas)
       return layout.scene()

@@ -24,7 +24,7 @@ struct ComparisonSheet {
     self.data.subtitle = fitted(data.subtitle, Metrics.subtitleSize)
     self.options = options
     shownLanes = Self.lanes(of: data, options)
-    page = Page(width: options.width)
+    page = Page(options)
   }
 
   /// From where to where the shared axis goes, in microseconds from the zero of each run.

@@ -14,7 +14,7 @@ struct QuorumTablesLayout {
   private static let gap = 26.0
 
   init(_ data: ComparisonData, isBeside: Bool, _ options: FigureOptions, _ canvas: Canvas) throws(DiagramError) {
-    let page = Page(width: options.width)
+    let page = Page(options)
     let count = Double(isBeside ? data.rows.count : 1)
     width = (page.right - page.left - Self.gap * (count - 1)) / count
     var tables: [QuorumTable] = []

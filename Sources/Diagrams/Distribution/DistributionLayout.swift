@@ -25,7 +25,7 @@ struct DistributionLayout {
     self.data = data
     self.options = options
     self.canvas = canvas
-    page = Page(width: options.width)
+    page = Page(options)
     let room = min(Metrics.widestParameter, options.width / 4)
     labels = data.rows.map { canvas.lines(of: $0.label, size: Metrics.parameterSize, weight: .semibold, width: room) }
     heading = canvas.lines(of: data.parameter, size: Shared.labelSize, weight: .semibold, width: room)

@@ -21,7 +21,7 @@ enum QuorumsFigure {
     guard options.width >= narrowest else { throw .tooNarrow(width: options.width, minimum: narrowest) }
     let words = try telling(of: facts, options)
     var canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
-    let page = Page(width: options.width)
+    let page = Page(options)
     let table = try QuorumTable(facts.timeline, words, nodes: options.nodes, from: page.left, to: page.right, canvas)
     let headline = options.headline ?? words.headline
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas) - 6

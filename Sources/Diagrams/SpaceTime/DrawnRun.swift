@@ -206,10 +206,10 @@ struct DrawnRun {
     }
     fanOutCompanions()
     // Messages are numbered in the order of their sends, so that long runs are mostly in order already.
-    func isBefore(_ left: Arrow, _ right: Arrow) -> Bool {
-      (left.start, left.message, left.end) < (right.start, right.message, right.end)
+    func place(_ arrow: borrowing Arrow) -> (Instant, Int, Instant) { (arrow.start, arrow.message, arrow.end) }
+    if arrows.indices.dropFirst().contains(where: { place(arrows[$0]) < place(arrows[$0 - 1]) }) {
+      arrows.sort { place($0) < place($1) }
     }
-    if zip(arrows, arrows.dropFirst()).contains(where: { isBefore($1, $0) }) { arrows.sort(by: isBefore) }
   }
 
   /// Messages that left together on one link and are still on their way have no end that is known. With one estimate for all, each

@@ -71,8 +71,10 @@ extension DrawnRun {
     let rare = MessageClass.allCases.filter {
       $0 != .append && $0 != .ok && (1...Self.mostIncidental.messages).contains(countsByClass[Int($0.rawValue)])
     }
-    var flights =
-      rare.isEmpty ? [] : arrows.filter { rare.contains($0.messageClass) }.map { (from: $0.start, to: $0.end) }
+    let mask = rare.reduce(0) { $0 | 1 << Int($1.rawValue) }
+    var flights = arrows.indices.filter { mask >> Int(arrows[$0].messageClass.rawValue) & 1 == 1 }.map {
+      (from: arrows[$0].start, to: arrows[$0].end)
+    }
     // How long nobody could write is what a reader has come to see.
     flights += facts.unwritable.filter { $0.length.microseconds < (to - from).microseconds / 12 }.map {
       ($0.from, $0.to)
