@@ -60,6 +60,8 @@ struct ComparisonTests {
     let data = Trial.data([Trial.gossip(5, every: 90), Trial.gossip(5, every: 60), Trial.gossip(3, every: 90)])
     let scene = try Trial.scene(data, .rows, of: .spread)
     try expectSnapshot(scene.dump(), named: "comparison-spread.scene.txt")
+    let many = Trial.data([40, 50, 60, 70, 80, 90].map { Trial.gossip(5, every: $0) })
+    #expect(try Trial.scene(many, .rows, of: .spread).items == Trial.scene(many, .rows, of: .coverage).items)
     #expect(Trial.words(scene).contains("run 2: 3 of 5 at 180 ms"))
     #expect(Trial.words(scene).contains { $0.hasPrefix("run 2 leaves 2 of 5 nodes") })
     let failed = scene.lint().results.filter { Self.required.contains($0.check) && $0.hasFailed }

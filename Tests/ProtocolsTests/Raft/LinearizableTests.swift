@@ -44,19 +44,27 @@ struct LinearizableTests {
 
   /// Wing and Gong's search: any call may be next that was asked before every other open one was answered. One without an answer may
   /// have taken effect at any later time, or never: so a search that has failed with some of them left fails with fewer as well, and of
-  /// equal ones the first will do.
-  private func hasOrder(_ calls: [Call], of key: String) -> Bool {
+  /// equal ones the first will do. Nil where the search is given up.
+  private func hasOrder(_ calls: [Call], of key: String) -> Bool? {
     precondition(calls.count < Int.bitWidth, "a bit for each call")
-    let calls = calls.sorted { ($0.answer == nil ? 1 : 0, $0.asked) < ($1.answer == nil ? 1 : 0, $1.asked) }
+    let calls = calls.sorted { ($0.answer?.place ?? .max, $0.asked) < ($1.answer?.place ?? .max, $1.asked) }
     let answered = 1 << calls.count { $0.answer != nil } - 1
     var tried: [[Int?]: [Int]] = [:]
+    var steps = 100_000
     /// `isUnseen`: whether the last call had no answer, so that to overwrite it at once would be as if it had never been made.
     func search(_ done: Int, _ value: Int?, isUnseen: Bool) -> Bool {
       let open = calls.indices.filter { done >> $0 & 1 == 0 }
       guard let first = open.compactMap({ calls[$0].answer?.place }).min() else { return true }
       let state = [done & answered, value, isUnseen ? 1 : 0]
-      if tried[state, default: []].contains(where: { $0 & done == $0 }) { return false }
+      if steps == 0 || tried[state, default: []].contains(where: { $0 & done == $0 }) { return false }
       tried[state, default: []].append(done)
+      steps -= 1
+      // A read that may be next and is right loses nothing by it.
+      let read = open.first {
+        calls[$0].command.hasPrefix("get") && calls[$0].asked < first
+          && calls[$0].answer?.text == calls[$0].result(key, value).text
+      }
+      if let read { return search(done | 1 << read, value, isUnseen: false) }
       var unanswered: Set<String> = []
       return open.contains { next in
         let (call, result) = (calls[next], calls[next].result(key, value))
@@ -68,11 +76,12 @@ struct LinearizableTests {
           && search(done | 1 << next, result.value, isUnseen: call.answer == nil)
       }
     }
-    return search(0, nil, isUnseen: false)
+    return search(0, nil, isUnseen: false) ? true : steps > 0 ? false : nil
   }
 
-  private func histories(_ name: String, seed: UInt64, flaws: [String] = []) throws -> [(calls: [Call], hasOrder: Bool)]
-  {
+  private func histories(_ name: String, seed: UInt64, flaws: [String] = []) throws -> [(
+    calls: [Call], hasOrder: Bool?
+  )] {
     let entry = try #require(ProtocolCatalog.entry(named: name))
     let run = entry.run(Swarm.plan(of: entry, seed: seed, settings: [Setting("flaws", .words(flaws))]))
     return ["x", "y"].map { key in
@@ -87,7 +96,7 @@ struct LinearizableTests {
     for seed in Self.seeds {
       for history in try histories(name, seed: seed) {
         reads += history.calls.count { $0.command.hasPrefix("get") }
-        #expect(history.hasOrder, "worldline run \(name)-swarm --seed \(seed) --figure operations -o order.png")
+        #expect(history.hasOrder == true, "worldline run \(name)-swarm --seed \(seed) --figure operations -o order.png")
       }
     }
     #expect(reads > Self.seeds.count)
@@ -101,6 +110,6 @@ struct LinearizableTests {
   ])
   func `no order explains what a flawed service answers, in some of 2,000 drawn runs`(name: String, flaw: String) throws
   {
-    #expect(try (0..<2_000).contains { try histories(name, seed: $0, flaws: [flaw]).contains { !$0.hasOrder } })
+    #expect(try (0..<2_000).contains { try histories(name, seed: $0, flaws: [flaw]).contains { $0.hasOrder == false } })
   }
 }
