@@ -156,14 +156,18 @@ public struct ComparedRuns: Sendable {
 
   /// Where a run first differs from the first one, on the shared axis; nil where it does not, or that goes without saying.
   public func divergence(of index: Int) -> Elapsed? {
-    isUnlikeFromStart(index) ? nil : comparison.divergences[index]?.at
+    isUnlikeFromStart(index) || beginsWithOtherNodes(index) ? nil : comparison.divergences[index]?.at
   }
 
-  /// Of another system, or with other nodes, it is no news that it begins otherwise; nor where each of many departs from the first.
+  /// Of another system it is no news that it begins otherwise; nor where each of many departs from the first.
   private func isUnlikeFromStart(_ index: Int) -> Bool {
     Set(facts.map(\.header.system)).count > 2
-      || (facts[index].header.system != facts[0].header.system || facts[index].nodes.count != facts[0].nodes.count)
-        && comparison.divergences[index]?.at == .zero
+      || facts[index].header.system != facts[0].header.system && comparison.divergences[index]?.at == .zero
+  }
+
+  /// That a larger cluster differs from the start is true, and not worth a line of the sheet.
+  private func beginsWithOtherNodes(_ index: Int) -> Bool {
+    facts[index].nodes.count != facts[0].nodes.count && comparison.divergences[index]?.at == .zero
   }
 
   private func courseSentence(_ index: Int) -> (any CourseSentence)? {
@@ -189,6 +193,7 @@ public struct ComparedRuns: Sendable {
 
   /// What is said of a run as a whole; empty for the first.
   public func remark(on index: Int) -> String {
+    if beginsWithOtherNodes(index) { return "" }
     // A long label would bury the sentence.
     let first = names[0].count > 30 || names[0].contains(",") ? "the first run" : names[0]
     return courseSentence(index)?.told(in: stories[index].words, besides: stories[0].words, called: first) ?? ""
