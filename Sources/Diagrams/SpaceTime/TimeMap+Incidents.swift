@@ -75,10 +75,9 @@ extension DrawnRun {
     var flights = arrows.indices.filter { mask >> Int(arrows[$0].messageClass.rawValue) & 1 == 1 }.map {
       (from: arrows[$0].start, to: arrows[$0].end)
     }
-    // How long nobody could write is what a reader has come to see.
-    flights += facts.unwritable.filter { $0.length.microseconds < (to - from).microseconds / 12 }.map {
-      ($0.from, $0.to)
-    }
+    // How long a fault lasts, and how long nobody can write, is what a reader has come to see.
+    let troubles = facts.unwritable + facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)
+    flights += troubles.filter { $0.length.microseconds < (to - from).microseconds / 4 }.map { ($0.from, $0.to) }
     flights += doubts
     anchors += flights.flatMap { [$0.from, $0.to] }.filter(contains)
     return TimeMap.Plan(

@@ -84,21 +84,22 @@ struct VoteMatrix {
 
   // MARK: Words
 
-  private func cell(of voter: NodeID, in row: Row) -> Cell {
+  /// - Parameter isPlain: whether answers are called by their classes, since their own words are too long.
+  private func cell(of voter: NodeID, in row: Row, isPlain: Bool) -> Cell {
     let candidacy = row.candidacy
     if voter == candidacy.node { return Cell(words: "itself", look: .idle) }
     let votes = candidacy.votes.filter { $0.voter == voter }
     // A yes counts, whatever else the voter has said.
     let arrived = votes.filter { $0.received != nil }
     if let vote = arrived.first(where: \.isGrant) ?? arrived.first, let at = vote.received {
-      let word = word(for: vote, in: row)
+      let word = word(for: vote, among: isPlain ? [] : row.arrows)
       let isLate = at > candidacy.end ?? .never
       return Cell(
         words: isLate ? "late \(word)" : word, look: isLate ? .idle : vote.isGrant ? .counted : .refused,
         after: at - candidacy.start)
     }
     if let vote = votes.first(where: \.isGrant) ?? votes.first {
-      let word = word(for: vote, in: row)
+      let word = word(for: vote, among: isPlain ? [] : row.arrows)
       return vote.lost == nil ? Cell(words: "\(word) sent", look: .idle) : Cell(words: "\(word) lost", look: .lost)
     }
     let asks = row.arrows.filter { $0.messageClass == .ask && $0.target == voter }
@@ -110,10 +111,9 @@ struct VoteMatrix {
   }
 
   /// As on its arrow.
-  private func word(for vote: Election.Vote, in row: Row) -> String {
+  private func word(for vote: Election.Vote, among arrows: [Arrow]) -> String {
     let kind: MessageClass = vote.isGrant ? .yes : .no
-    let word = row.arrows.first { $0.messageClass == kind }?.short ?? kind.word
-    return word.count <= 8 ? word : kind.word
+    return arrows.first { $0.messageClass == kind }?.short ?? kind.word
   }
 
   private func outcome(of row: Row) -> String {
@@ -165,7 +165,13 @@ struct VoteMatrix {
         name, size: size, weight: .semibold, color: theme.ink, at: Point(left + (Double(index) + 0.5) * width, y + 28),
         anchor: .middle, Tag(.barText))
     }
-    let cells = rows.map { row in voters.map { cell(of: $0, in: row) } }
+    func worded(isPlain: Bool) -> [[Cell]] {
+      rows.map { row in voters.map { cell(of: $0, in: row, isPlain: isPlain) } }
+    }
+    let isTight = worded(isPlain: false).joined().contains {
+      canvas.width($0.words, size: size, weight: .semibold) > width - 6
+    }
+    let cells = worded(isPlain: isTight)
     let isNarrow = cells.joined().contains { canvas.extent(runs(of: $0, theme), size: size).width > width - 8 }
     let height = isNarrow ? 31.0 : 20
     for (index, row) in rows.enumerated() {

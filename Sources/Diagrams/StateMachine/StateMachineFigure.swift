@@ -64,7 +64,7 @@ struct StateMachinePicture {
 
   private var subtitle: String {
     Caption(of: options.seen(of: facts)).subtitle
-      + " Number and width tell how often a way was taken; a dashed one was not."
+      + " Ways that were taken often are thick, those that were not taken dashed."
   }
 
   /// First states and crashes: ways that begin or end outside the machine.
