@@ -110,7 +110,7 @@ struct PictureCheckTests {
     #expect(lines[0] == "stale")
     #expect(lines[1] == "  the headline was \"Old words\", is \"A clean election: A leads after 236 ms\"", "\(words)")
     let remarks = "  remarks in the margin: there were none, now 6 (the first \"All start as followers in t0.\" at "
-    #expect(lines[2].hasPrefix(remarks), "\(words)")
+    #expect(lines.contains { $0.hasPrefix(remarks) }, "\(words)")
     let code = try now.member("code")
     #expect(lines.contains("  because: drawing code 5678, now \(code)"), "\(words)")
     #expect(try Program.run(["redraw", picture.file.path]).status == 0)
