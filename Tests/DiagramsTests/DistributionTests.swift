@@ -72,7 +72,7 @@ struct DistributionTests {
     ]
     let scene = try scene(data(rows))
     try expectSnapshot(scene.dump(), named: "distribution-four.scene.txt")
-    #expect(words(scene).contains("3 runs ≥ 30 s") && words(scene).contains("3 runs have none"))
+    #expect(words(scene).contains("3 unfinished runs ≥ 30 s") && words(scene).contains("3 runs have none"))
     #expect(words(scene).contains("300 ms") && words(scene).contains("10 s"))
   }
 

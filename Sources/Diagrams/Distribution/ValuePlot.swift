@@ -81,10 +81,11 @@ struct ValuePlot {
     "\(count.formattedWithSeparators) of \(row.runs.formattedWithSeparators)"
   }
 
-  /// "12 runs ≥ 2 s" and an arrow from there on. The words stand before it or, where there is no room, in it.
+  /// "12 unfinished runs ≥ 2 s" and an arrow from there on. The words stand before it or, where there is no room, in it.
   private func drawCensored(from bound: Int64, y: Double, on canvas: inout Canvas) {
     let theme = canvas.theme
-    let words = "\(Wording.count(row.censored.count, "run", digits: true)) ≥ \(axis.words(bound))"
+    let run = axis.end - axis.start > 300 ? "unfinished run" : "run"
+    let words = "\(Wording.count(row.censored.count, run, digits: true)) ≥ \(axis.words(bound))"
     let width = canvas.width(words, size: Metrics.smallSize, weight: .medium)
     let (x, tip) = (axis.position(bound), axis.end + Self.gutter)
     let isBefore = x - 5 - width >= axis.start || x + width + 24 > tip

@@ -65,7 +65,7 @@ public struct CasesReport: Sendable {
   ///   - zero: what the axis calls zero: "the first leader"; nil for the start.
   public func subtitle(seeds: Int, zero: String?) -> String {
     let changed = subjects.runs.flatMap { $0.settings.map(\.key) } + subjects.variations.map(\.key)
-    let isOne = Set(subjects.runs.map(\.scenario)).count == 1 && !changed.contains(where: Wording.isStructural)
+    let isOne = Set(subjects.runs.map(\.scenario)).count == 1 && Wording.keepsSummary(changed)
     var sentences = isOne ? subjects.runs.prefix(1).map { "\(Wording.capitalised($0.summary))." } : []
     if let zero { sentences.append("Zero is \(zero).") }
     sentences.append(RowsShowMedians(runs: Count("runs of a row", seeds)).title)

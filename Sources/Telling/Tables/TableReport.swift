@@ -52,10 +52,10 @@ public struct TableReport: Sendable {
 }
 
 extension MeasuredTable {
-  /// "Scenario raft-wan: five servers …. 10,000 runs, seeds 0–9999. With loss 1 %."
+  /// "Scenario raft-wan: five servers …. 10,000 runs, seeds 0–9999.", "raft-wan. … With loss 1 %."
   fileprivate var subtitle: String {
     let changed = settings.map(\.key) + variations.map(\.key)
-    let about = changed.contains(where: Wording.isStructural) ? "\(scenario)." : "\(scenario): \(summary)."
+    let about = Wording.keepsSummary(changed) ? "\(scenario): \(summary)." : "\(scenario)."
     let shared = settings.isEmpty ? [] : ["With \(Wording.settings(settings))."]
     return ([about, runs] + shared).joined(separator: " ")
   }

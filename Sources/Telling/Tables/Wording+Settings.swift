@@ -84,9 +84,10 @@ extension Wording {
     }
   }
 
-  /// Settings that decide how many nodes do what: the summary of a scenario does not hold when they are changed.
-  static func isStructural(_ key: String) -> Bool {
-    ["nodes", "strategy", "fanout", "topology", "signatures", "lies", "flaws"].contains(key)
+  /// Whether the summary of a scenario can be said of runs in which the settings `changed` are others: it tells what happens with
+  /// its own, and any other may undo that.
+  static func keepsSummary(_ changed: [String]) -> Bool {
+    changed.allSatisfy { $0 == "duration" }
   }
 }
 
