@@ -30,7 +30,7 @@ struct RandomRunLegibilityTests {
   }
 
   /// WORLDLINE_STORMS=10000 and WORLDLINE_SWARMS=10000 draw that many.
-  @Test(arguments: [("storm", 250), ("swarm", 70)])
+  @Test(arguments: [("storm", 430), ("swarm", 70)])
   func `pictures of storms and swarms and of parts of them can be read and are true`(kind: String, count: Int) throws {
     var tally = try LegibilityTally(name: "\(kind)s")
     for number in 0..<LegibilityTests.number("WORLDLINE_\(kind.uppercased())S", otherwise: count) {
