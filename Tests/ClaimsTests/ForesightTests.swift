@@ -1,5 +1,6 @@
 import Facts
 import Protocols
+import Scenarios
 import Testing
 import Timelines
 
@@ -39,6 +40,20 @@ struct ForesightTests {
         let isSayable = sayable.contains { $0 == text || $0.hasPrefix(text.dropLast() + ",") }
         let place = "\(type(of: remark.sentence))| \(told.command), \(remark.at): \(text)"
         #expect(isSayable, "\(place)")
+      }
+    }
+  }
+
+  /// That the instants of claims are the true ones is for ``TruthTests`` to see.
+  @Test(arguments: TruthTests.protocols, ["swarm", "storm"])
+  func `no remark stands later than all that it tells of`(name: String, kind: String) throws {
+    for seed in 0..<24 as Range<UInt64> {
+      let timeline = try ScenarioCatalog.scenario(named: "\(name)-\(kind)").run(seed: seed)
+      let story = Story(RunFacts(of: timeline, in: ProtocolCatalog.dialects))
+      for remark in story.allRemarks() {
+        let saying = Saying(remark.sentence.told(in: story.words).plain, remark.sentence, in: story.words)
+        let place = "\(type(of: remark.sentence))| \(name)-\(kind) \(seed), \(remark.at): \(saying.text)"
+        #expect(remark.at <= saying.instants.max() ?? .zero, "\(place)")
       }
     }
   }

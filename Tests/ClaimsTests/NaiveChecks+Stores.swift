@@ -92,12 +92,14 @@ extension NaiveChecks {
       } == claim["count"].number
     },
     "merges": { run, claim in
-      let learned = run.events("learn").filter {
-        $0.text("item") == claim["key"].text && $0.time <= claim["at_us"].number ?? 0
+      /// Whether every node holds the value by then.
+      func isHeld(at time: Int) -> Bool {
+        let learned = run.events("learn").filter { $0.text("item") == claim["key"].text && $0.time <= time }
+        let held = Dictionary(grouping: learned, by: \.node).values.map { $0.last?.text("value") }
+        return held.count == run.nodes.count && held.allSatisfy { $0 == claim["value"].text }
       }
-      // All who have learned of it hold the same.
-      return !learned.isEmpty
-        && Dictionary(grouping: learned, by: \.node).values.allSatisfy { $0.last?.text("value") == claim["value"].text }
+      guard let time = claim["at_us"].number else { return false }
+      return isHeld(at: time) && !isHeld(at: time - 1)
     },
     "is unsigned": { run, _ in run.header["settings"]["signatures"].text == "off" },
     "has the seed": { run, claim in claim["seed"].text == run.header["source"]["seed"].number.map(String.init) },

@@ -5,6 +5,7 @@ package struct Merged: Hashable, Fact {
   package var key: LabelID
   /// What all held when they agreed.
   package var value: LabelID
+  /// Since when all have held it; other keys may take longer.
   package var at: Instant
 
   package var claim: Claim {
@@ -19,13 +20,16 @@ extension RunFacts {
     let decided = Set(store.conflicts.map(\.key))
     let keys = Set(reunion.contested.map(\.key)).filter { !decided.contains(text($0)) }
     if keys.isEmpty { return [] }
-    var values: [LabelID: LabelID] = [:]
+    var values: [LabelID: [NodeID: LabelID]] = [:]
+    var merged: [LabelID: Merged] = [:]
     for (index, event) in timeline.events.enumerated() where event.kind == .learn && event.time <= end.to {
-      if keys.contains(event.label) { values[event.label] = timeline.value(ofEvent: index) }
+      guard keys.contains(event.label), let value = timeline.value(ofEvent: index) else { continue }
+      // A newer version of the same value is no news to a reader.
+      if values[event.label, default: [:]].updateValue(value, forKey: event.node) != value {
+        merged[event.label] = Merged(key: event.label, value: value, at: event.time)
+      }
     }
-    return reunion.contested.compactMap { contest in
-      values[contest.key].map { Merged(key: contest.key, value: $0, at: end.to) }
-    }
+    return reunion.contested.compactMap { merged[$0.key] }
   }
 }
 

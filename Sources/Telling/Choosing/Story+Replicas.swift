@@ -39,7 +39,9 @@ extension Story {
     // Cuts that healed together are over with one agreement.
     var agreed: Set<Instant> = []
     let told = reunions.prefix(3).flatMap { reunion in
-      contestRemarks(reunion) + reunionRemarks(reunion, store).filter { agreed.insert($0.at).inserted }
+      let ending = reunionRemarks(reunion, store)
+      let isNews = ending.last.map { agreed.insert($0.at).inserted } ?? false
+      return contestRemarks(reunion) + (isNews ? ending : [])
     }
     let losses = facts.lostWrites.prefix(2).map { loss in
       Draft(GivesUpWrite(loss: loss), at: loss.givenUp, node: loss.loser, Weight.lostWrite)
@@ -55,7 +57,7 @@ extension Story {
     }
   }
 
-  /// When all agree after a heal, and what it took.
+  /// What merges by itself after a heal and, last, when all agree and what that took.
   private func reunionRemarks(_ reunion: Reunion, _ store: Replication) -> [Draft] {
     guard let divergence = reunion.divergence, !divergence.stretch.isOpen, !reunion.cut.stretch.isOpen else {
       return []
@@ -64,14 +66,13 @@ extension Story {
     let exchanges = store.exchanges.filter { $0.stretch.from >= heal && $0.stretch.from < end && $0.stretch.to > heal }
     let crossed = Set(exchanges.flatMap(\.crossed).filter { $0.at <= end }.map(\.key))
     let isExact = crossed == Set(divergence.keys.map(facts.text))
-    let merged = facts.merges(after: reunion)
-    let merges = merged.isEmpty ? [] : [Draft(MergeAlone(merged: Array(merged.prefix(3))), at: end, Weight.merges)]
-    return merges + [
-      Draft(
-        AgreeAfterHeal(
-          cut: reunion.cut, divergence: divergence, crossed: isExact ? Count("keys that crossed", crossed.count) : nil,
-          replicas: replicas), at: end, Weight.reunion)
-    ]
+    let agreement = Draft(
+      AgreeAfterHeal(
+        cut: reunion.cut, divergence: divergence, crossed: isExact ? Count("keys that crossed", crossed.count) : nil,
+        replicas: replicas), at: end, Weight.reunion)
+    let merged = Array(facts.merges(after: reunion).prefix(3))
+    guard let since = merged.map(\.at).max() else { return [agreement] }
+    return [Draft(MergeAlone(merged: merged), at: since, Weight.merges), agreement]
   }
 
   private func conflictRemarks(_ store: Replication) -> [Draft] {

@@ -29,8 +29,10 @@ struct CommandCommitted: Remark {
   /// ": A and B hold it".
   private func holding(_ holders: [NodeID], _ words: Wording) -> String {
     if holders.isEmpty { return "" }
-    let who = holders.count == nodes.number ? Wording.all(nodes.number, "node") : words.list(holders)
-    return ": \(who) \(holders.count == 1 ? "holds" : "hold") it"
+    let hold = holders.count == 1 ? "holds" : "hold"
+    guard holders.count == nodes.number, holders.count > 2 else { return ": \(words.list(holders)) \(hold) it" }
+    // After a colon it would be read as the reason, and fewer are enough.
+    return "; \(Wording.all(nodes.number, "node")) hold it already"
   }
 }
 

@@ -129,15 +129,15 @@ struct OnlyDownDiffer: Headline {
   }
 }
 
-/// "B gives up x=2, which A had acknowledged, for 3."
+/// "B discards x=2, which A had acknowledged, and keeps 3." It need never have held the value: that may just have arrived.
 struct GivesUpWrite: Remark {
   let loss: LostWrite
 
   func told(in words: Wording) -> Prose {
     let who = loss.loser == loss.node ? "which it had acknowledged" : "which \(words.name(loss.node)) had acknowledged"
     return say(
-      "\(words.name(loss.loser)) ", "gives up \(Wording.tame(loss.text, limit: 24))",
-      ", \(who), for \(Wording.tame(loss.winner, limit: 24)).")
+      "\(words.name(loss.loser)) ", "discards \(Wording.tame(loss.text, limit: 24))",
+      ", \(who), and keeps \(Wording.tame(loss.winner, limit: 24)).")
   }
 }
 
