@@ -96,16 +96,18 @@ public struct DialectLibrary: Hashable, Sendable {
 
   /// "etcd 3.4" is spoken of as "etcd"; of several names that fit the longest counts.
   private func spoken(by system: String) -> Dialect? {
-    dialects.filter { $0.speaks(of: system) }.max { $0.name.utf8.count < $1.name.utf8.count }
+    // By their places, since a dialect is dear to copy.
+    let fitting = dialects.indices.filter { Dialect.isName(dialects[$0].name, of: system) }
+    return fitting.max { dialects[$0].name.utf8.count < dialects[$1].name.utf8.count }.map { dialects[$0] }
   }
 }
 
 extension Dialect {
-  fileprivate func speaks(of system: String) -> Bool {
-    guard system.hasPrefix(name) else { return false }
-    let rest = system.dropFirst(name.count)
-    return rest.isEmpty || rest.first == " "
+  fileprivate static func isName(_ name: String, of system: String) -> Bool {
+    system.utf8.starts(with: name.utf8) && system.utf8.dropFirst(name.utf8.count).first ?? space == space
   }
+
+  private static let space = UInt8(ascii: " ")
 
   /// This dialect above another one: its own words and machines, and the capabilities, messages and quorums of both.
   fileprivate func over(_ other: Dialect) -> Dialect {

@@ -83,17 +83,20 @@ extension RunFacts {
     }
     for index in outages.indices { bound(&outages[index].stretch, of: outages[index].node) }
     for index in cuts.indices { bound(&cuts[index].stretch, of: .network) }
+    let (begun, ended) = (
+      Dictionary(grouping: leaderships, by: \.stretch.from), Dictionary(grouping: leaderships, by: \.stretch.to)
+    )
     for index in overlaps.indices {
       // It began when the last of them came to lead, and was over when the first gave up.
-      let stretch = overlaps[index].stretch
-      let leaders = leaderships.filter { overlaps[index].leaders.contains($0.node) }
-      overlaps[index].stretch.begins = leaders.first { $0.stretch.from == stretch.from }?.stretch.begins
+      let (stretch, leaders) = (overlaps[index].stretch, overlaps[index].leaders)
+      overlaps[index].stretch.begins = begun[stretch.from]?.first { leaders.contains($0.node) }?.stretch.begins
       overlaps[index].stretch.ends =
-        stretch.isOpen ? nil : leaders.first { $0.stretch.to == stretch.to }?.stretch.ends
+        stretch.isOpen ? nil : ended[stretch.to]?.first { leaders.contains($0.node) }?.stretch.ends
     }
+    let borders = UntoldBorders(untold, besides: leaderships.map(\.stretch))
     for index in leaderless.indices {
       bound(&leaderless[index])
-      leaderless[index].reach(into: untold, besides: leaderships.map(\.stretch))
+      borders.widen(&leaderless[index])
     }
   }
 }
@@ -106,14 +109,23 @@ extension RunFacts {
   /// after its last write, and no longer ago than nodes wait for a leader.
   mutating func boundReplacedWriters() {
     guard case .imported = header.source else { return }
+    let leads = Dictionary(grouping: leaderships, by: \.term)
+    // In the order of their answers, as the writers are.
+    var writes = requests.filter(\.succeeded).compactMap { request in
+      request.answered.map { (asked: request.at, done: $0.at) }
+    }
+    .sorted { $0.done < $1.done }[...]
+    var lastWrite: Instant?
     for index in writable.indices.dropLast() where writable[index].stretch.ends == nil {
       let (writer, next) = (writable[index], writable[index + 1])
       let to = writer.stretch.to
-      let heldOn = leaderships.contains { $0.node == writer.node && $0.term == writer.term && $0.stretch.to > to }
-      guard heldOn, next.node != writer.node, next.term.isKnown, next.term > writer.term,
-        next.stretch.from - to <= tolerance
+      guard next.node != writer.node, next.term.isKnown, next.term > writer.term, next.stretch.from - to <= tolerance,
+        leads[writer.term]?.contains(where: { $0.node == writer.node && $0.stretch.to > to }) ?? false
       else { continue }
-      let lastWrite = requests.filter { $0.succeeded && ($0.answered?.at ?? .never) <= to }.map(\.at).max()
+      while let write = writes.first, write.done <= to {
+        lastWrite = max(lastWrite ?? .zero, write.asked)
+        writes = writes.dropFirst()
+      }
       let earliest = max(
         writer.stretch.from, lastWrite ?? .zero, max(.zero + Self.longestTimeout, to) - Self.longestTimeout)
       if earliest < to { writable[index].stretch.ends = earliest...to }
@@ -121,18 +133,30 @@ extension RunFacts {
   }
 }
 
-extension Stretch {
-  /// What borders on time of which nothing is known may have begun or ended in it.
-  ///
-  /// While anyone is known to lead it was over, whatever is not known of others.
-  mutating func reach(into untold: [Stretch], besides known: [Stretch]) {
-    if let before = untold.first(where: { $0.to == from }) {
-      let last = known.map(\.to).filter { $0 <= from }.max() ?? before.from
-      begins = max(before.from, last)...from
+/// What borders on time of which nothing is known may have begun or ended in it.
+///
+/// While anyone is known to lead it was over, whatever is not known of others.
+struct UntoldBorders {
+  private let untold: [Stretch]
+  private let starts: [Instant]
+  private let ends: [Instant]
+
+  /// - Parameter untold: in order, and apart from each other.
+  init(_ untold: [Stretch], besides known: [Stretch]) {
+    self.untold = untold
+    (starts, ends) = untold.isEmpty ? ([], []) : (known.map(\.from).sorted(), known.map(\.to).sorted())
+  }
+
+  /// O(log stretches).
+  func widen(_ gap: inout Stretch) {
+    let (from, to) = (gap.from, gap.to)
+    if let before = untold[untold.partitioningIndex { $0.to >= from }...].first, before.to == from {
+      let last = ends[..<ends.partitioningIndex { $0 > from }].last ?? before.from
+      gap.begins = max(before.from, last)...from
     }
-    if let after = untold.first(where: { $0.from == to }) {
-      let next = known.map(\.from).filter { $0 >= to }.min() ?? after.to
-      ends = to...min(after.to, next)
+    if let after = untold[untold.partitioningIndex { $0.from >= to }...].first, after.from == to {
+      let next = starts[starts.partitioningIndex { $0 >= to }...].first ?? after.to
+      gap.ends = to...min(after.to, next)
     }
   }
 }

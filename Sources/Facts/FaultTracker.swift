@@ -8,6 +8,8 @@ struct FaultTracker {
   private var cuts: [Cut] = []
   private var active = ActiveCuts()
   private var clocks: [ClockFault] = []
+  /// Index in `clocks` of what is wrong with a node's clock now.
+  private var openClocks: [NodeID: Int] = [:]
   private var settings: [NodeID: ClockSetting] = [:]
   /// Index in `cuts` by index in ``Timeline/partitions``.
   private var cutOfPartition: [Int: Int] = [:]
@@ -46,11 +48,14 @@ struct FaultTracker {
     // At the right pace an offset changes only by a jump.
     let before = settings.updateValue(setting, forKey: event.node) ?? ClockSetting(offset: .zero)
     let jumps = before.rate?.numerator == before.rate?.denominator && before.offset != setting.offset
-    if let last = clocks.lastIndex(where: { $0.node == event.node && $0.stretch.isOpen }) {
+    if let last = openClocks.removeValue(forKey: event.node) {
       clocks[last].stretch.to = event.time
       clocks[last].stretch.isOpen = false
     }
-    if let fault = ClockFault(setting, of: event.node, from: event.time, jumps: jumps) { clocks.append(fault) }
+    if let fault = ClockFault(setting, of: event.node, from: event.time, jumps: jumps) {
+      if fault.stretch.isOpen { openClocks[event.node] = clocks.count }
+      clocks.append(fault)
+    }
   }
 
   mutating func absorbCut(_ event: Event, in timeline: Timeline) {

@@ -116,6 +116,8 @@ struct LieTracker {
   private var group: [MessageID] = []
   private var groupTime = Instant.zero
   private var equivocationOfMessage: [MessageID: Int] = [:]
+  /// By who detects and who is suspected.
+  private var firstDetections: [[NodeID]: Instant] = [:]
 
   init(_ timeline: Timeline) { self.timeline = timeline }
 
@@ -139,6 +141,8 @@ struct LieTracker {
         notices[notices.count - 1].isRefusal = true
       }
     case .detect:
+      let pair = [event.node, event.suspect]
+      firstDetections[pair] = firstDetections[pair] ?? event.time
       detections.append(
         Detection(
           at: event.time, node: event.node, suspect: event.suspect, reason: event.label,
@@ -218,8 +222,7 @@ struct LieTracker {
   }
 
   private mutating func settleRefusals() {
-    for (node, suspect) in refusals
-    where detections.contains(where: { $0.node == node && $0.suspect == suspect && $0.at <= refusalTime }) {
+    for (node, suspect) in refusals where firstDetections[[node, suspect]] ?? .never <= refusalTime {
       if let known = quarantines.firstIndex(where: { $0.node == node && $0.suspect == suspect }) {
         quarantines[known].count += 1
       } else {

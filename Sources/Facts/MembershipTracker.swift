@@ -140,7 +140,7 @@ struct MembershipTracker {
 extension RunFacts {
   /// Whose votes count at `time`: all nodes where the run does not say.
   public func voters(at time: Instant) -> [NodeID] {
-    memberships.last { $0.at <= time }?.voters ?? memberships.first?.voters ?? nodeIDs
+    memberships[..<memberships.partitioningIndex { $0.at > time }].last?.voters ?? memberships.first?.voters ?? nodeIDs
   }
 
   /// Who takes part as `node` has it at `time`; where it does not say, what is in force.

@@ -7,8 +7,9 @@ extension RunFacts {
     let pauses = Dictionary(grouping: outages.filter { $0.kind == .pause }, by: \.node)
     if pauses.isEmpty { return leaderships }
     return leaderships.flatMap { leadership in
-      let during = (pauses[leadership.node] ?? []).filter {
-        $0.stretch.from < leadership.stretch.to && leadership.stretch.from < $0.stretch.to
+      let own = pauses[leadership.node] ?? []
+      let during = own[own.partitioningIndex { $0.stretch.to > leadership.stretch.from }...].prefix {
+        $0.stretch.from < leadership.stretch.to
       }
       return leadership.parts(without: during.map(\.stretch))
     }.enumerated().sorted { left, right in

@@ -19,7 +19,7 @@ extension RunFacts {
     let timeline = source.timeline
     FactPasses.note()
     var trackers = Trackers(timeline, dialect, kinds)
-    for (index, event) in timeline.events.enumerated() { trackers.absorb(event, index, into: &self) }
+    for (index, event) in timeline.events.enumerated() { trackers.absorb(event, index, in: timeline, into: &self) }
     trackers.finish(into: &self)
   }
 }

@@ -19,11 +19,14 @@ extension RunFacts {
   public var unwritable: [Stretch] {
     guard hasRoles, dialect.capabilities.hasVotes else { return [] }
     let gaps = Stretch.gaps(between: writable.map(\.stretch), from: begin, until: end, knowingNothingOf: untold)
+    let borders = UntoldBorders(untold, besides: writable.map(\.stretch))
     return gaps.map { gap in
       var gap = gap
-      gap.begins = writable.last { $0.stretch.to == gap.from }?.stretch.ends
-      gap.ends = writable.first { $0.stretch.from == gap.to }?.stretch.begins
-      gap.reach(into: untold, besides: writable.map(\.stretch))
+      let before = writable[..<writable.partitioningIndex { $0.stretch.to > gap.from }].last?.stretch
+      let after = writable[writable.partitioningIndex { $0.stretch.from >= gap.to }...].first?.stretch
+      gap.begins = before?.to == gap.from ? before?.ends : nil
+      gap.ends = after?.from == gap.to ? after?.begins : nil
+      borders.widen(&gap)
       gap.isEarlier = begin > .zero && gap.from == begin
       gap.hasBegunWithRun = gap.isEarlier && !wasWritable
       gap.isLater = gap.isOpen && end < header.end
@@ -53,15 +56,23 @@ extension RunFacts {
     return unproven
   }
 
-  /// Stretches in which some node could exchange messages with enough others for a quorum. O(faults × nodes² × faults).
+  /// Stretches in which some node could exchange messages with enough others for a quorum. O(faults × (log faults + nodes²)).
   package var quorate: [Stretch] {
     let faults = outages.map(\.stretch) + cuts.map(\.stretch)
     let moments =
       faults.flatMap { [$0.from, $0.to] } + membershipChanges.map(\.at) + ownMemberships.joined().map(\.from)
     let changes = Set([begin] + moments).filter { begin <= $0 && $0 < end }.sorted()
+    let quorums = dialect.commitQuorums(of: timeline)
+    var inForce = FaultsInForce(self)
     var stretches: [Stretch] = []
     for (from, to) in zip(changes, changes.dropFirst() + [end]) {
-      guard nodeIDs.contains(where: { reachesQuorum($0, at: from) }) else { continue }
+      inForce.advance(to: from)
+      let isQuorate = nodeIDs.contains { node in
+        membership(of: node, at: from).halves.allSatisfy { voters in
+          voters.count { inForce.connects(node, $0) } >= quorums[min(voters.count, nodes.count)]
+        }
+      }
+      guard isQuorate else { continue }
       if let last = stretches.last, last.to == from {
         stretches[stretches.count - 1].to = to
       } else {
@@ -69,13 +80,6 @@ extension RunFacts {
       }
     }
     return stretches
-  }
-
-  private func reachesQuorum(_ node: NodeID, at time: Instant) -> Bool {
-    let reached = Set(reach(of: node, at: time))
-    return membership(of: node, at: time).halves.allSatisfy { voters in
-      voters.count(where: reached.contains) >= dialect.quorumSize(.commit, of: timeline, voters: voters.count)
-    }
   }
 }
 
@@ -155,9 +159,14 @@ extension Stretch {
 }
 
 extension Dialect {
-  /// How many nodes it takes in a run; more than half where the settings that say so are not known.
-  func quorumSize(_ phase: QuorumPhase, of timeline: Timeline, voters: Int) -> Int {
+  /// By the number of voters, up to all nodes of a run: how many of them commit an entry; more than half where the settings that say so
+  /// are not known.
+  func commitQuorums(of timeline: Timeline) -> [Int] {
     let settings = timeline.header.settings.map { (key: $0.key, value: $0.value) }
-    return (try? quorum(phase, nodes: voters, settings: settings)) ?? voters / 2 + 1
+    var sizes: [Int] = []
+    for voters in 0...timeline.nodes.count {
+      sizes.append((try? quorum(.commit, nodes: voters, settings: settings)) ?? voters / 2 + 1)
+    }
+    return sizes
   }
 }

@@ -6,9 +6,7 @@ import Timelines
 /// These are concrete values in one struct, so that the loop calls nothing through a table. A tracker is switched on by what
 /// is asked, by the capabilities of the dialect, and by what the run has at all.
 struct Trackers {
-  private let timeline: Timeline
-  private let asked: FactKinds
-  private let hasNews: Bool
+  /// Whether a message is falsified, and somebody asks.
   private let hasLies: Bool
   private let begin: Instant
   private let end: Instant
@@ -18,44 +16,44 @@ struct Trackers {
   private var faults: FaultTracker
   private var silences: SilenceTracker
   private var tally: MessageTally
-  private var learned: SpreadTracker
-  private var decisions: SpreadTracker
-  private var commits: CommitTracker
-  private var lies: LieTracker
-  private var replicas: ReplicationTracker
+  // Nil where nobody asks, or the run has nothing of the kind.
+  private var learned: SpreadTracker?
+  private var decisions: SpreadTracker?
+  private var commits: CommitTracker?
+  private var lies: LieTracker?
+  private var replicas: ReplicationTracker?
   private var transactions: TransactionTracker
   private var members: MembershipTracker
   private var hindrances: HindranceTracker
 
   init(_ timeline: Timeline, _ dialect: Dialect, _ asked: FactKinds, seeing window: Stretch? = nil) {
-    self.timeline = timeline
-    self.asked = asked
     begin = window?.from ?? .zero
     end = window?.to ?? timeline.header.end
-    hasNews = asked.contains(.spreads) && timeline.events.contains { $0.kind == .learn }
+    let present = timeline.events.reduce(0 as UInt64) { $0 | 1 << UInt64($1.kind.rawValue) }
+    func has(_ kinds: EventKind...) -> Bool { kinds.contains { present >> UInt64($0.rawValue) & 1 == 1 } }
     hasLies = asked.contains(.lies) && timeline.messages.contains { $0.lie != nil }
     let types = MessageTypes(timeline, dialect.capabilities)
     members = MembershipTracker(nodes: timeline.nodes.count)
     hindrances = HindranceTracker(from: begin)
     leaders = LeadershipTracker(
-      quorums: (0...timeline.nodes.count).map { dialect.quorumSize(.commit, of: timeline, voters: $0) },
+      quorums: dialect.commitQuorums(of: timeline),
       needsMajority: dialect.capabilities.hasVotes, tolerance: timeline.tolerance)
     elections = ElectionTracker(timeline, dialect, types)
     faults = FaultTracker(nodes: timeline.nodes.count)
     silences = SilenceTracker(nodes: timeline.nodes.count)
     tally = MessageTally(timeline)
-    learned = SpreadTracker(timeline)
-    decisions = learned
-    commits = CommitTracker(timeline, dialect)
-    lies = LieTracker(timeline)
-    replicas = ReplicationTracker(timeline, dialect, types, isAsked: asked.contains(.replication), from: begin)
+    if asked.contains(.spreads), has(.learn) { learned = SpreadTracker(timeline) }
+    if asked.contains(.spreads), has(.decide) { decisions = SpreadTracker(timeline) }
+    if asked.contains(.commands), has(.commit, .request) { commits = CommitTracker(timeline, dialect) }
+    if asked.contains(.lies), hasLies || has(.detect, .note) { lies = LieTracker(timeline) }
+    if asked.contains(.replication) { replicas = ReplicationTracker(timeline, dialect, types, from: begin) }
     transactions = TransactionTracker(timeline, dialect, types)
   }
 
-  mutating func absorb(_ event: Event, _ index: Int, into facts: inout RunFacts) {
-    if replicas.isOn { replicas.absorb(event, index, in: timeline) }
+  mutating func absorb(_ event: Event, _ index: Int, in timeline: Timeline, into facts: inout RunFacts) {
+    replicas?.absorb(event, index, in: timeline)
     switch event.kind {
-    case .send, .receive, .drop: absorbMessage(event, index, into: &facts)
+    case .send, .receive, .drop: absorbMessage(event, index, in: timeline, into: &facts)
     case .state:
       elections.absorbState(event, index, in: timeline)
       if event.term.isKnown, !facts.highestTerm.isKnown || event.term > facts.highestTerm {
@@ -66,7 +64,7 @@ struct Trackers {
       silences.absorbState(event)
     case .crash, .stop, .restart, .pause, .resume:
       if event.kind == .restart { members.absorbStart(of: event.node) }
-      commits.absorb(event, index)
+      commits?.absorb(event, index)
       faults.absorbNodeFault(event, leading: leaders.termLed(by: event.node))
       leaders.absorbNodeFault(event)
       silences.absorbNodeFault(event)
@@ -76,21 +74,21 @@ struct Trackers {
       leaders.absorbCut(event, in: timeline)
     case .timer: elections.absorbTimer(event)
     case .append, .truncate, .request, .response:
-      if asked.contains(.commands) { commits.absorb(event, index) }
+      commits?.absorb(event, index)
     case .commit:
       facts.highestCommit = max(facts.highestCommit, timeline.entries[event.entry].index)
-      if asked.contains(.commands) { commits.absorb(event, index) }
-    case .learn: if hasNews { learned.absorb(event, index: index, in: timeline) }
+      commits?.absorb(event, index)
+    case .learn: learned?.absorb(event, index: index, in: timeline)
     case .decide:
-      if asked.contains(.spreads) { decisions.absorb(event, index: index, in: timeline) }
+      decisions?.absorb(event, index: index, in: timeline)
       transactions.absorbDecision(event)
       facts.decided.append(Decision(at: event.time, node: event.node, value: event.label, term: event.term))
-    case .detect: if asked.contains(.lies) { lies.absorb(event, index: index) }
+    case .detect: lies?.absorb(event, index: index)
     case .note:
-      if hasNews { learned.absorbNote(event, index: index) }
-      if asked.contains(.lies) { lies.absorb(event, index: index) }
+      learned?.absorbNote(event, index: index)
+      lies?.absorb(event, index: index)
       if let code = timeline.code(ofEvent: index) {
-        absorbNote(event, index, timeline.text(code), into: &facts)
+        absorbNote(event, index, timeline.text(code), in: timeline, into: &facts)
       } else if event.label != .empty, !facts.isImported, event.time >= begin,
         timeline.evidence(ofEvent: index).isEmpty,
         timeline.concurrentWrites(ofEvent: index) == nil
@@ -106,13 +104,15 @@ struct Trackers {
     case .clock: faults.absorbClock(event, timeline.clock(ofEvent: index))
     case .transfer:
       facts.handovers.append(Handover(at: event.time, node: event.node, successor: event.successor))
-    case .membership: absorb(timeline.membership(ofEvent: index), event)
-    case .operation: if asked.contains(.commands) { commits.absorb(event, index) }
+    case .membership: absorb(timeline.membership(ofEvent: index), event, in: timeline)
+    case .operation: commits?.absorb(event, index)
     case .retire: break
     }
   }
 
-  private mutating func absorbNote(_ event: Event, _ index: Int, _ code: String, into facts: inout RunFacts) {
+  private mutating func absorbNote(
+    _ event: Event, _ index: Int, _ code: String, in timeline: Timeline, into facts: inout RunFacts
+  ) {
     if let refuses = hindrances.absorb(code: code, at: event.time, node: event.node) {
       leaders.setRefusal(refuses, of: event.node, at: event.time)
     }
@@ -128,7 +128,7 @@ struct Trackers {
     }
   }
 
-  private mutating func absorb(_ membership: Membership, _ event: Event) {
+  private mutating func absorb(_ membership: Membership, _ event: Event, in timeline: Timeline) {
     if case .simulated = timeline.header.source {
       members.absorbOwn(membership, at: event.time, node: event.node, leading: leaders.termLed(by: event.node))
       return leaders.setMembership(membership, of: [event.node], at: event.time)
@@ -140,22 +140,22 @@ struct Trackers {
     }
   }
 
-  private mutating func absorbMessage(_ event: Event, _ index: Int, into facts: inout RunFacts) {
+  private mutating func absorbMessage(_ event: Event, _ index: Int, in timeline: Timeline, into facts: inout RunFacts) {
     let isSeen = event.time >= begin
     let isDuplicate = tally.absorb(event, isSeen: isSeen)
-    if hasNews { learned.absorbMessage(event, index: index, isDuplicate: isDuplicate, in: timeline) }
+    learned?.absorbMessage(event, index: index, isDuplicate: isDuplicate, in: timeline)
     leaders.absorbMessage(event, in: timeline)
     elections.absorbMessage(event, in: timeline)
     if transactions.isOn { transactions.absorbMessage(event, in: timeline) }
     switch event.kind {
     case .receive:
       silences.absorbReceive(event)
-      if hasLies { lies.absorb(event, index: index) }
-    case .send: if hasLies, isSeen { lies.absorb(event, index: index) }
+      if hasLies { lies?.absorb(event, index: index) }
+    case .send: if hasLies, isSeen { lies?.absorb(event, index: index) }
     case .drop:
       guard isSeen else { return }
       if event.cause == .partition { faults.countLoss(event, in: timeline) }
-      if event.cause == .refused, asked.contains(.lies) { lies.absorb(event, index: index) }
+      if event.cause == .refused { lies?.absorb(event, index: index) }
       if facts.firstLosses.count < 3 {
         facts.firstLosses.append(Loss(at: event.time, message: event.message, cause: event.cause))
       }
@@ -180,18 +180,23 @@ struct Trackers {
     facts.findBounds()
     (facts.elections, facts.preCandidacies) = elections.finish(leaderships: facts.leaderships)
     // Logs leave out what is routine, heartbeats first.
-    if case .imported = timeline.header.source {} else { facts.longestSilence = silences.finish(at: end) }
+    if !facts.isImported { facts.longestSilence = silences.finish(at: end) }
     facts.messages = tally.counts()
-    facts.spreads = learned.finish()
-    facts.decisions = decisions.finish()
+    facts.spreads = learned?.finish() ?? []
+    facts.decisions = decisions?.finish() ?? []
     facts.transaction = transactions.transaction
-    (facts.overwritings, facts.uncommitted) = commits.finish()
-    (facts.commitments, facts.requests) = (commits.commitments, commits.requests)
-    facts.unheardRequests = commits.unheard
+    (facts.overwritings, facts.uncommitted) = commits?.finish() ?? ([], [])
+    if let commits {
+      (facts.commitments, facts.requests, facts.unheardRequests) = (
+        commits.commitments, commits.requests, commits.unheard
+      )
+    }
     facts.boundReplacedWriters()
-    lies.finish()
-    (facts.liars, facts.equivocations) = (lies.liars, lies.equivocations)
-    (facts.detections, facts.notices, facts.quarantines) = (lies.detections, lies.notices, lies.quarantines)
-    facts.replication = replicas.finish(at: end)
+    lies?.finish()
+    if let lies {
+      (facts.liars, facts.equivocations) = (lies.liars, lies.equivocations)
+      (facts.detections, facts.notices, facts.quarantines) = (lies.detections, lies.notices, lies.quarantines)
+    }
+    facts.replication = replicas?.finish(at: end)
   }
 }

@@ -1,4 +1,4 @@
-// The name of a case is looked up at run time, which takes longer than writing the rest of a line: the two enums whose
+// The name of a case is looked up at run time, which takes longer than writing the rest of a line: the enums whose
 // words stand in most lines spell them out.
 
 extension EventKind {
@@ -93,5 +93,14 @@ extension EventKind {
 
 extension Role {
   /// The word set into the node's ribbon.
-  public var word: String { self == .preCandidate ? "pre-candidate" : "\(self)" }
+  public var word: String {
+    switch self {
+    case .follower: "follower"
+    case .preCandidate: "pre-candidate"
+    case .candidate: "candidate"
+    case .leader: "leader"
+    case .member: "member"
+    case .unknown: "unknown"
+    }
+  }
 }

@@ -27,6 +27,17 @@ import Timelines
     }
   }
 
+  @Test func `a quorum is in reach exactly while some node reaches a majority`() {
+    for seed in 0..<200 as Range<UInt64> {
+      let facts = RunFacts(of: RandomTimeline.make(seed: seed))
+      let quorate = facts.quorate
+      for instant in Set(facts.timeline.events.map(\.time)) where instant < facts.end {
+        let isReached = facts.nodeIDs.contains { facts.reach(of: $0, at: instant).count > facts.nodes.count / 2 }
+        #expect(quorate.contains { $0.holds(at: instant) } == isReached, "seed \(seed), \(instant)")
+      }
+    }
+  }
+
   /// Led and leaderless time cover the observation exactly and do not overlap.
   private func checkTime(_ found: Told, _ timeline: Timeline, _ seed: UInt64) {
     guard found.hasRoles else {

@@ -9,29 +9,31 @@ public struct MessageTypes: Sendable {
   /// Bits of the uses to which no type of the run is bound.
   private let unbound: UInt32
 
+  /// A probe is no vote, though its name may say so: probes come first.
+  private static let uses = [MessageUse.probes] + MessageUse.allCases.filter { $0 != .probes }
+
   /// The types of `timeline` under the names that `capabilities` binds. Messages recorded later are not known here.
   public init(_ timeline: Timeline, _ capabilities: Capabilities) {
+    let labels = timeline.labels
     // Classes in which each label is a type: only few labels are.
-    var classes = [UInt8](repeating: 0, count: timeline.labels.count)
+    var classes = [UInt8](repeating: 0, count: labels.count)
     for message in timeline.messages where Int(message.type.index) < classes.count {
       classes[Int(message.type.index)] |= 1 << message.messageClass.rawValue
     }
     let types = classes.indices.filter { classes[$0] != 0 }
     var bound = [UInt32](repeating: 0, count: classes.count)
     var unbound: UInt32 = 0
-    // A probe is no vote, though its name may say so: probes come first.
-    for use in [MessageUse.probes] + MessageUse.allCases where use != .probes || unbound & use.bit == 0 {
-      let open = types.filter {
-        classes[$0] & use.classes != 0 && !(use == .answers && bound[$0] & MessageUse.probes.bit != 0)
+    for use in Self.uses {
+      unbound |= use.bit
+      // The first list that fits any type is the one.
+      for patterns in capabilities.candidates(for: use) where unbound & use.bit != 0 {
+        for type in types where classes[type] & use.classes != 0 {
+          let isProbe = use == .answers && bound[type] & MessageUse.probes.bit != 0
+          guard !isProbe, patterns.contains(where: { $0.matches(labels[type]) }) else { continue }
+          bound[type] |= use.bit
+          unbound &= ~use.bit
+        }
       }
-      let found = capabilities.candidates(for: use).lazy
-        .map { patterns in open.filter { type in patterns.contains { $0.matches(timeline.labels[type]) } } }
-        .first { !$0.isEmpty }
-      guard let found else {
-        unbound |= use.bit
-        continue
-      }
-      for type in found { bound[type] |= use.bit }
     }
     self.bound = bound
     self.unbound = unbound

@@ -15,17 +15,18 @@ package struct Trigger: Hashable, Claimable {
 }
 
 extension RunFacts {
-  package func trigger(of gap: Stretch) -> Trigger {
-    func begins(_ stretch: Stretch) -> Bool {
-      !stretch.isEarlier && max(stretch.from, gap.from) - min(stretch.from, gap.from) <= tolerance
-    }
-    var trigger = Trigger(outages: outages.filter { begins($0.stretch) }, cuts: cuts.filter { begins($0.stretch) })
-    if !trigger.isFault {
-      trigger.fallen = leaderships.first { leadership in
-        guard case .steppedDown = leadership.ending else { return false }
-        return leadership.stretch.to == gap.from
+  /// One for each gap. O(leaderships + gaps × log faults).
+  package func triggers(of gaps: [Stretch]) -> [Trigger] {
+    let fallen = leaderships.filter { if case .steppedDown = $0.ending { true } else { false } }
+    let falls = Dictionary(fallen.map { ($0.stretch.to, $0) }) { first, _ in first }
+    return gaps.map { gap in
+      func beginning<Fault>(_ faults: [Fault], _ stretch: (Fault) -> Stretch) -> [Fault] {
+        faults[faults.partitioningIndex { gap.from - stretch($0).from <= tolerance }...]
+          .prefix { stretch($0).from - gap.from <= tolerance }.filter { !stretch($0).isEarlier }
       }
+      var trigger = Trigger(outages: beginning(outages, \.stretch), cuts: beginning(cuts, \.stretch))
+      if !trigger.isFault { trigger.fallen = falls[gap.from] }
+      return trigger
     }
-    return trigger
   }
 }

@@ -5,30 +5,35 @@ import Timelines
 extension MeasureCatalog {
   static let gossip: [Measure] = [
     .counting("nodes-left-out", "nodes that never hear of the item: the residue") { facts in
-      Spreading(facts).map { $0.nodeCount - $0.arrivals.count }
+      facts.spreading.map { $0.nodeCount - $0.arrivals.count }
     },
     .counting("updates-sent", "messages that carry the item; divided by the nodes, the traffic m") { facts in
-      Spreading(facts)?.updates
+      facts.spreading?.updates
     },
     .waiting("time-to-all", "when the last node hears, if all do") { facts in
-      Spreading(facts).flatMap { $0.arrivals.count == $0.nodeCount ? $0.arrivals.max() : nil }
+      facts.spreading.flatMap { $0.arrivals.count == $0.nodeCount ? $0.arrivals.max() : nil }
     },
-    .timing("last-arrival", "when the last of those that hear does") { facts in Spreading(facts)?.arrivals.max() },
+    .timing("last-arrival", "when the last of those that hear does") { facts in facts.spreading?.arrivals.max() },
     .timing("mean-arrival", "when nodes first hear, on average, the source left out") { facts in
-      Spreading(facts)?.meanArrival
+      facts.spreading?.meanArrival
     },
     .timing(
       "mean-arrival-of-updates",
       "as printed by Demers and others for push: every update that reached a node which lacked it when the round began "
         + "counts, divided by the nodes that hear"
-    ) { facts in Spreading(facts)?.meanArrivalOfUpdates(in: facts.timeline) },
+    ) { facts in facts.spreading?.meanArrivalOfUpdates(in: facts.timeline) },
     .counting("rounds", "in which round the last of those that hear does, where a run goes in rounds") { facts in
-      guard let round = facts.header.round?.microseconds, let last = Spreading(facts)?.arrivals.max() else {
+      guard let round = facts.header.round?.microseconds, let last = facts.spreading?.arrivals.max() else {
         return nil
       }
       return Int((last + round - 1) / round)
     },
   ]
+}
+
+extension RunFacts {
+  /// Nil for a run in which nobody learns anything.
+  fileprivate var spreading: Spreading? { spreads.isEmpty ? nil : Spreading(self) }
 }
 
 /// When the nodes of a run first hear of what any of them learns.
@@ -40,9 +45,7 @@ private struct Spreading {
   let arrivals: [Int64]
   let updates: Int
 
-  /// Nil for a run in which nobody learns anything.
-  init?(_ facts: RunFacts) {
-    if facts.spreads.isEmpty { return nil }
+  init(_ facts: RunFacts) {
     let timeline = facts.timeline
     nodeCount = timeline.nodes.count
     var first = [Instant?](repeating: nil, count: timeline.nodes.count)

@@ -98,10 +98,10 @@ struct OkTracker {
       place = covered
       reach[id] = place
     }
-    var answers = answers[Key(leader: ok.target, term: ok.term)] ?? Answers()
-    answers.said[ok.source, default: Reach()].extend(to: place)
-    if isHeard { answers.heard[ok.source, default: Reach()].extend(to: place) }
-    self.answers[Key(leader: ok.target, term: ok.term)] = answers
+    // In place: a copy would take as long as the follower's oks are many.
+    let key = Key(leader: ok.target, term: ok.term)
+    answers[key, default: Answers()].said[ok.source, default: Reach()].extend(to: place)
+    if isHeard { answers[key, default: Answers()].heard[ok.source, default: Reach()].extend(to: place) }
   }
 
   /// The place that an ok names itself.

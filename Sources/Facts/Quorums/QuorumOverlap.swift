@@ -20,7 +20,8 @@ public struct QuorumOverlap: Sendable {
   /// Lists longer than this are searched by their different sets only, not by every pair of quorums.
   private static let longest = 1_200
 
-  /// Compares every pair of `quorums`, which are in order of time. O(quorums²) at most.
+  /// Compares the pairs of `quorums`, which are in order of time: all of few, and of many the first of each set of members.
+  /// O(quorums + different sets²).
   public init(_ quorums: [Quorum]) {
     members = quorums.map(\.members)
     var seen: Set<[NodeID]> = []
@@ -31,10 +32,12 @@ public struct QuorumOverlap: Sendable {
     }
     guard quorums.count > 1 else { return }
     var best: (rank: (Int, Int, Int), first: Int, second: Int)?
-    let places = quorums.count > Self.longest && firsts.count > 1 ? firsts : Array(quorums.indices)
+    // Where all have the same members, any two share the same.
+    let places =
+      quorums.count > Self.longest && firsts.count > 1 ? firsts : Array(quorums.indices.prefix(Self.longest))
     for (position, second) in places.enumerated() {
       for first in places[..<position].reversed() {
-        let count = quorums[first].shared(with: quorums[second]).count
+        let count = members[first].count(where: members[second].contains)
         least = min(least ?? count, count)
         let rank = Self.rank(quorums[first], quorums[second], sharing: count)
         if best.map({ rank < $0.rank }) ?? true { best = (rank, first, second) }

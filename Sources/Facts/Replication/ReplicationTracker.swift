@@ -1,10 +1,8 @@
 import Dialects
 import Timelines
 
-/// Follows what replicas hold and say to each other. Costs nothing in a run that is not of a store.
+/// Follows what replicas hold and say to each other.
 struct ReplicationTracker {
-  /// Whether the run is of a store, and somebody asks.
-  let isOn: Bool
   private var facts = Replication()
   private var contents: ReplicaContents
   private var exchanges: ExchangeTracker
@@ -14,11 +12,12 @@ struct ReplicationTracker {
   private let begin: Instant
   private var hasBegun: Bool
 
-  init(_ timeline: Timeline, _ dialect: Dialect, _ types: MessageTypes, isAsked: Bool, from begin: Instant) {
+  /// Nil for a run that is not of a store.
+  init?(_ timeline: Timeline, _ dialect: Dialect, _ types: MessageTypes, from begin: Instant) {
+    guard Self.tells(timeline, of: dialect) else { return nil }
     self.begin = begin
     hasBegun = begin <= .zero
-    isOn = isAsked && Self.tells(timeline, of: dialect)
-    contents = ReplicaContents(nodes: isOn ? timeline.nodes.count : 0)
+    contents = ReplicaContents(nodes: timeline.nodes.count)
     exchanges = ExchangeTracker(types)
   }
 
@@ -54,9 +53,7 @@ struct ReplicationTracker {
     contents.forgetSettledKeys()
   }
 
-  /// Nil when the run is not of a store.
-  mutating func finish(at end: Instant) -> Replication? {
-    guard isOn else { return nil }
+  mutating func finish(at end: Instant) -> Replication {
     if !hasBegun { beginTelling() }
     contents.finish(at: end)
     facts.divergences = contents.divergences

@@ -44,7 +44,7 @@ extension RunFacts {
     var trackers = Trackers(timeline, dialect, .all, seeing: window)
     for (index, event) in timeline.events.enumerated() {
       if event.time > window.to { break }
-      trackers.absorb(event, index, into: &self)
+      trackers.absorb(event, index, in: timeline, into: &self)
     }
     trackers.finish(into: &self)
     leaveOut(before: window.from, goesOn: window.to < header.end)

@@ -126,11 +126,16 @@ extension Story {
   /// What nodes complained of: those that complain of one thing at once are told together.
   func hindranceRemarks() -> [Draft] {
     var groups: [[Hindrance]] = []
+    // Complaints come in the order of their beginnings: of each kind only the last group can still go on.
+    var last: [Hindrance.Kind: (place: Int, until: Instant)] = [:]
     for hindrance in facts.hindrances where !hindrance.stretch.isEarlier {
-      let place = groups.firstIndex { group in
-        group[0].kind == hindrance.kind && group.contains { hindrance.stretch.from <= $0.stretch.to }
+      if let (place, until) = last[hindrance.kind], hindrance.stretch.from <= until {
+        groups[place].append(hindrance)
+        last[hindrance.kind] = (place, max(until, hindrance.stretch.to))
+      } else {
+        last[hindrance.kind] = (groups.count, hindrance.stretch.to)
+        groups.append([hindrance])
       }
-      if let place { groups[place].append(hindrance) } else { groups.append([hindrance]) }
     }
     let ranked = groups.filter { $0[0].kind == .refusesWrites } + groups.filter { $0[0].kind != .refusesWrites }
     return ranked.prefix(4).enumerated().map { index, group in

@@ -94,7 +94,7 @@ extension Story {
 
   private func interruption() -> (any Headline)? {
     let standstills = facts.unwritable.filter { !$0.isStartUp }
-    let triggers = standstills.map(facts.trigger)
+    let triggers = facts.triggers(of: standstills)
     let length = standstills.reduce(0) { $0 + $1.length.microseconds }
     guard majority.isKnown, !triggers.isEmpty, triggers.allSatisfy(\.isFault),
       length * 20 > run.length.microseconds
@@ -122,7 +122,7 @@ extension Story {
     }
     let standstills = facts.unwritable.filter { !$0.isStartUp }
     if majority.isKnown, crashes.number + stops.number > 0, !standstills.isEmpty {
-      return timeWithoutWrites(standstills, standstills.map(facts.trigger))
+      return timeWithoutWrites(standstills, facts.triggers(of: standstills))
     }
     return SeveralTroubles(run: run, crashes: crashes, stops: stops, cuts: facts.cuts, elections: facts.elections)
   }

@@ -13,7 +13,7 @@ extension Story {
     let asksForWrites = words.dialect.strip?.asks == .writer && majority.isKnown
     let gaps = (asksForWrites ? facts.unwritable : facts.leaderless).filter { !$0.isStartUp }
     guard let longest = gaps.max(by: { $0.length < $1.length }) else { return [] }
-    let trigger = facts.trigger(of: longest)
+    let trigger = facts.triggers(of: [longest])[0]
     // What follows a fall is told with the next leader.
     guard gaps.count > 3 || trigger.isFault && (gaps.count > 1 || !trigger.cuts.isEmpty) else { return [] }
     let all =

@@ -50,15 +50,17 @@ extension RunFacts {
 
   /// Of all `standstills` together: at least what is proven of them, at most that and what else may have been one.
   private func length(of standstills: [Stretch]) -> String {
-    let least = standstills.reduce(Elapsed.zero) { $0 + Self.uncovered($1, by: writesUnproven) }
+    let unproven = writesUnproven
+    let least = standstills.reduce(Elapsed.zero) { $0 + Self.uncovered($1, by: unproven) }
     if least > .zero, standstills.contains(where: { $0.isEarlier || $0.isLater }) { return "at least \(least)" }
     let told = standstills.reduce(Elapsed.zero) { $0 + $1.length }
-    return Wording.length(told, within: least...writesUnproven.reduce(least) { $0 + $1.length })
+    return Wording.length(told, within: least...unproven.reduce(least) { $0 + $1.length })
   }
 
   /// How much of a stretch lies in none of the others, which are in order and apart.
   private static func uncovered(_ stretch: Stretch, by others: [Stretch]) -> Elapsed {
-    others.reduce(stretch.length) { rest, other in
+    let near = others[others.partitioningIndex { $0.to > stretch.from }...].prefix { $0.from < stretch.to }
+    return near.reduce(stretch.length) { rest, other in
       rest - max(.zero, min(other.to, stretch.to) - max(other.from, stretch.from))
     }
   }
