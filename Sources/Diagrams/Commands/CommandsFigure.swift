@@ -95,7 +95,14 @@ private struct CommandsPicture {
       canvas.add(.hatch(bar, Hatch(theme.fail.opacity(0.5), width: 1, gap: 6)), Tag(.mark, style: "open"), in: .band)
     }
     canvas.stroke(bar, fate.done == nil ? theme.fail : theme.client, width: 1, Tag(.bar, style: "edge"), in: .lane)
-    for attempt in fate.request.attempts {
+    let attempts = Crowding(
+      fate.request.attempts, most: RowCapacity.each(of: fates.count), in: facts.begin...facts.end, place: x
+    ) { Stretch(from: $0.at, to: $0.at) }
+    for crowd in attempts.crowds {
+      let band = Rect(minX: x(crowd.stretch.from) - 1, minY: y - 7, maxX: x(crowd.stretch.to) + 1, maxY: y + 7)
+      canvas.drawCrowd(band, words: crowd.words(counting: "requests"), in: .head)
+    }
+    for attempt in attempts.singles {
       canvas.fill(
         .circle(Point(x(attempt.at), y), radius: 3.2), theme.ink, Tag(.mark, style: "asked"), in: .mark,
         hint: "asked of \(facts.name(attempt.node)) at \(attempt.at)")
@@ -117,9 +124,13 @@ private struct CommandsPicture {
   private var vacancies: [Stretch] { facts.dialect.capabilities.has(.decree) ? [] : facts.leaderless }
 
   private func drawVacancies(from top: Double, to bottom: Double, on canvas: inout Canvas) {
-    for stretch in vacancies {
-      let area = Rect(minX: x(stretch.from), minY: top, maxX: max(x(stretch.to), x(stretch.from) + 1), maxY: bottom)
-      canvas.fill(.rect(area), canvas.theme.panel, Tag(.panel, style: "no leader"), in: .ground)
+    func area(_ stretch: Stretch) -> Rect {
+      Rect(minX: x(stretch.from), minY: top, maxX: max(x(stretch.to), x(stretch.from) + 1), maxY: bottom)
+    }
+    let all = Crowding(vacancies, most: RowCapacity.alone, in: facts.begin...facts.end, place: x) { $0 }
+    for crowd in all.crowds { canvas.drawCrowd(area(crowd.stretch), words: [], in: .ground) }
+    for stretch in all.singles {
+      canvas.fill(.rect(area(stretch)), canvas.theme.panel, Tag(.panel, style: "no leader"), in: .ground)
     }
   }
 

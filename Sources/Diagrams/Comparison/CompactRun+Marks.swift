@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 // Messages and marks of a small run. Heads are left out where lanes are close: time runs one way, so that a line that
@@ -118,7 +119,7 @@ extension CompactRun {
   /// Decisions and broken rules; commits of every entry would hide what a small picture can show.
   func drawMarks(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {
     let theme = canvas.theme
-    for (_, event) in story.localEvents where nodes.contains(event.node) {
+    for event in drawCrowdedMarks(story, axes, on: &canvas) {
       let point = axes.point(event.time, event.node)
       let name = story.timeline.name(event.node)
       switch event.kind {
@@ -143,6 +144,42 @@ extension CompactRun {
       default: continue
       }
     }
+  }
+
+  /// Draws a band beside each lane for its crowds of marks, and returns the events that are left, in order.
+  private func drawCrowdedMarks(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) -> [Event] {
+    let kinds: [EventKind] = [.decide, .violation, .detect, .restart]
+    let events = Dictionary(grouping: story.localEvents.filter { kinds.contains($0.event.kind) }, by: \.event.node)
+    return nodes.flatMap { node in
+      let bands = lanes[node]?.stretches.filter { $0.condition == .crowded } ?? []
+      // The band of a lane speaks for the restarts in it.
+      let own = (events[node] ?? []).filter { _, event in
+        event.kind != .restart || !bands.contains { $0.from <= event.time && event.time <= $0.to }
+      }
+      let marks = Crowding(
+        own, most: RowCapacity.each(of: 2 * nodes.count), in: story.window, place: axes.time.position
+      ) {
+        Stretch(from: $0.event.time, to: $0.event.time)
+      }
+      for crowd in marks.crowds {
+        let (from, to) = (axes.time.position(crowd.stretch.from), axes.time.position(crowd.stretch.to))
+        let across = axes.across(node)
+        canvas.drawCrowd(
+          axes.rect(along: from, max(to, from + 1.5), across: across - ribbon, across + ribbon),
+          words: Self.words(for: crowd.members.map(\.event)), .ribbon, node: story.timeline.name(node), in: .head,
+          isDown: orientation == .down)
+      }
+      return marks.singles
+    }.sorted { $0.index < $1.index }.map(\.event)
+  }
+
+  /// "4,000 decisions, 2 broken rules".
+  private static func words(for events: [Event]) -> [String] {
+    let nouns = [
+      (EventKind.decide, "decision"), (.violation, "broken rule"), (.detect, "suspicion"), (.restart, "restart"),
+    ]
+    let counts = nouns.map { kind, noun in (events.count { $0.kind == kind }, noun) }.filter { $0.0 > 0 }
+    return [counts.map { Wording.count($0, $1, digits: true) }.joined(separator: ", ")]
   }
 
   /// Each role's word at the head of its longest ribbon, if it fits.
@@ -179,10 +216,8 @@ extension CompactRun {
   /// A cut as a hatched bar before the first lane: walls between lanes have no room here.
   func drawCuts(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {
     let near = (positions.min() ?? 0) - max(ribbon, 3) - 4
-    for cut in row.facts.cuts where cut.stretch.from < story.to && cut.stretch.to > story.from {
-      let from = axes.time.position(max(cut.stretch.from, story.from))
-      let to = axes.time.position(min(cut.stretch.to, story.to))
-      canvas.drawCutBar(axes.rect(along: from, max(to, from + 1.5), across: near - 5, near))
+    canvas.drawCutBars(row.facts.cuts, in: story.window, place: axes.time.position) { from, to in
+      axes.rect(along: from, to, across: near - 5, near)
     }
   }
 }

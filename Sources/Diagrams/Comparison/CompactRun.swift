@@ -17,6 +17,7 @@ struct CompactRun {
   /// Nil when nothing of the run lies on the axis.
   let story: DrawnRun?
   let time: TimeMap?
+  private(set) var lanes: [NodeID: Lane] = [:]
   private(set) var arrows: [Arrow] = []
   /// Messages that are left out because there are too many to be told apart, and what they are.
   private(set) var hidden = 0
@@ -53,6 +54,7 @@ struct CompactRun {
     } catch {
       story = nil
     }
+    if let story { lanes = Dictionary(uniqueKeysWithValues: nodes.map { ($0, Lane($0, in: story, on: window.time)) }) }
     chooseArrows()
   }
 
@@ -129,7 +131,6 @@ struct CompactRun {
   func draw(on canvas: inout Canvas) {
     guard let story, let time else { return }
     let axes = Axes(orientation: orientation, time: time, lanes: nodes, positions: positions)
-    let lanes = Dictionary(uniqueKeysWithValues: nodes.map { ($0, Lane($0, in: story)) })
     drawCuts(story, axes, on: &canvas)
     for node in nodes {
       if let lane = lanes[node] { draw(lane, story, axes, on: &canvas) }
@@ -184,6 +185,10 @@ struct CompactRun {
           }
         }
       case .paused: line(1.1, [6, 4], "paused")
+      case .crowded:
+        canvas.drawCrowd(
+          axes.rect(along: from, max(to, from + 1), across: across - ribbon, across + ribbon), words: stretch.words,
+          .ribbon, node: name, in: .lane, isDown: orientation == .down)
       }
     }
     if ribbon >= 6.5 { drawRoleWords(lane, name, axes, on: &canvas) }

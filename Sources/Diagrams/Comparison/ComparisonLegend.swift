@@ -13,9 +13,8 @@ enum ComparisonLegend {
     // Protocols have words of their own for a role: each is told once.
     var roles: [Role: [String]] = [:]
     for run in runs {
-      guard let story = run.story else { continue }
-      for node in run.nodes {
-        for case .up(let role) in Lane(node, in: story).stretches.map(\.condition) {
+      for lane in run.nodes.compactMap({ run.lanes[$0] }) {
+        for case .up(let role) in lane.stretches.map(\.condition) {
           let word = run.row.facts.dialect.ribbon(role)
           if !roles[role, default: []].contains(word) { roles[role, default: []].append(word) }
         }

@@ -54,9 +54,11 @@ struct StepCurve {
         count.formattedWithSeparators, size: Metrics.smallSize, color: theme.muted, at: Point(names, y(count) + 4),
         anchor: .end, tabular: true, Tag(.label, style: "scale"))
     }
-    for cut in row.facts.cuts {
-      let (from, to) = (x(cut.stretch.from - row.run.zero), x(cut.stretch.to - row.run.zero))
-      if from < to { canvas.drawCutBar(Rect(minX: from, minY: top - 10, maxX: max(to, from + 1.5), maxY: top - 5)) }
+    let (first, last) = (
+      row.run.zero + Elapsed(microseconds: axis.low), row.run.zero + min(row.run.end, Elapsed(microseconds: axis.high))
+    )
+    canvas.drawCutBars(row.facts.cuts, in: min(first, last)...last, place: { x($0 - row.run.zero) }) { from, to in
+      Rect(minX: from, minY: top - 10, maxX: to, maxY: top - 5)
     }
   }
 }
@@ -72,9 +74,21 @@ extension ComparisonData {
 }
 
 extension Canvas {
-  /// A cut of the network as a hatched bar.
-  mutating func drawCutBar(_ area: Rect) {
-    fill(.rect(area), theme.failFill, Tag(.strip, style: "cut"), in: .band)
-    add(.hatch(.rect(area), Hatch(theme.fail.opacity(0.6), width: 1, gap: 4)), Tag(.strip, style: "hatch"), in: .band)
+  /// The cuts of the network that have a part in `window`, as hatched bars.
+  ///
+  /// - Parameter bar: the bar between two places along the axis.
+  mutating func drawCutBars(
+    _ cuts: [Cut], in window: ClosedRange<Instant>, place: (Instant) -> Double, bar: (Double, Double) -> Rect
+  ) {
+    func area(_ stretch: Stretch) -> Rect {
+      let from = place(max(stretch.from, window.lowerBound))
+      return bar(from, max(place(min(stretch.to, window.upperBound)), from + 1.5))
+    }
+    let cuts = Crowding(cuts, in: window, place: place)
+    for crowd in cuts.crowds { drawCrowd(area(crowd.stretch), words: crowd.words(counting: "cuts", isTimed: true)) }
+    for path in cuts.singles.map({ Path.rect(area($0.stretch)) }) {
+      fill(path, theme.failFill, Tag(.strip, style: "cut"), in: .band)
+      add(.hatch(path, Hatch(theme.fail.opacity(0.6), width: 1, gap: 4)), Tag(.strip, style: "hatch"), in: .band)
+    }
   }
 }

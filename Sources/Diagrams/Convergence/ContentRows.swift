@@ -56,6 +56,13 @@ struct ContentRows {
 
   func draw(_ axes: Axes, on canvas: inout Canvas) -> Drawn {
     var drawn = Drawn()
+    let capacity = RowCapacity.each(of: rows.count * axes.lanes.count / 2)
+    let differences = rows.map { row in
+      let seen = row.apart.filter { $0.from < story.to && ($0.isOpen || $0.to > story.from) }
+      return Crowding(seen, most: capacity, in: story.window, place: axes.time.position) {
+        Stretch(from: $0.from, to: $0.isOpen ? story.to : $0.to)
+      }
+    }
     for (lane, node) in axes.lanes.enumerated() {
       let middle = axes.across(node)
       drawName(names.replicas.labels[lane], of: node, at: middle, on: &canvas)
@@ -67,7 +74,7 @@ struct ContentRows {
           at: Point(axes.time.start - 9, top + rowHeight / 2 + 4), anchor: .end, Tag(.label, style: "key"))
         let stripe = ContentStripe(
           story: story, row: row, title: names.keys.labels[index], node: node, time: axes.time,
-          across: top...(top + rowHeight), absences: absences)
+          across: top...(top + rowHeight), absences: absences, differences: differences[index], capacity: capacity)
         stripe.draw(&drawn, on: &canvas)
       }
     }
@@ -94,7 +101,18 @@ struct ContentRows {
     let theme = canvas.theme
     let name = story.timeline.name(node)
     var places: [ClosedRange<Double>] = []
-    for outage in story.facts.outages where outage.node == node {
+    let own = story.facts.outages.filter { $0.node == node && $0.stretch.from < story.to && $0.stretch.to > story.from }
+    let outages = Crowding(
+      own, most: RowCapacity.each(of: 2 * axes.lanes.count), in: story.window, place: axes.time.position,
+      stretch: \.stretch)
+    for crowd in outages.crowds {
+      let (start, end) = (axes.time.position(crowd.stretch.from), axes.time.position(crowd.stretch.to))
+      let band = Rect(
+        center: Point((start + end) / 2, axes.across(node)), width: max(end - start, 1), height: height + 2)
+      canvas.drawCrowd(band, words: crowd.words(counting: "outages", isTimed: true), node: name, in: .ghost)
+      places.append(start...end)
+    }
+    for outage in outages.singles {
       let (from, to) = (max(outage.stretch.from, story.from), min(outage.stretch.to, story.to))
       guard from < to else { continue }
       if outage.isDown { drawn.hasOutages = true } else { drawn.hasPauses = true }

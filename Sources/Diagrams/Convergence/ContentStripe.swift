@@ -13,18 +13,36 @@ struct ContentStripe {
   let across: ClosedRange<Double>
   /// Where nothing is seen of it.
   let absences: [ClosedRange<Double>]
+  /// When not all replicas hold the same in this row.
+  let differences: Crowding<Stretch>
+  /// How many values are drawn each by itself.
+  let capacity: Int
 
   private var name: String { story.timeline.name(node) }
   private var middle: Double { (across.lowerBound + across.upperBound) / 2 }
 
   func draw(_ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let changes = [KeyHistory.Change(at: story.from, contents: 0)] + (row.changes[Int(node.index)] ?? [])
-    let marks = drawWrites(changes, &drawn, on: &canvas)
-    let apart = row.apart.compactMap { places($0.from, $0.isOpen ? story.to : $0.to) }
+    let held = zip(changes, changes.dropFirst().map(\.at) + [story.to]).map { (change: $0, end: $1) }
+    let values = Crowding(
+      held.filter { $0.change.at <= story.to && $0.end >= story.from }, most: capacity, in: story.window,
+      place: time.position
+    ) { Stretch(from: $0.change.at, to: $0.end) }
+    // A lost write is marked in a crowd too.
+    let lost = values.crowds.flatMap(\.members).map(\.change).filter { $0.cause == .lostWrite }
+    let marks =
+      drawWrites(values.singles.map(\.change), apart: 0.5, &drawn, on: &canvas)
+      + drawWrites(lost, apart: 14, &drawn, on: &canvas)
+    for crowd in values.crowds {
+      guard let along = places(crowd.stretch.from, crowd.stretch.to) else { continue }
+      let room = Intervals.longestGap(in: along, without: absences + marks) ?? along.lowerBound...along.lowerBound
+      canvas.drawCrowd(rect(along), words: crowd.words(counting: "values"), room: rect(room), node: name)
+    }
+    let apart = differences.singles.compactMap { places($0.from, $0.isOpen ? story.to : $0.to) }
     var last = -Double.infinity
-    for (change, end) in zip(changes, changes.dropFirst().map(\.at) + [story.to]) {
+    for (change, end) in values.singles {
       guard let along = places(change.at, end) else { continue }
-      // What ends where the last was drawn is not seen: a million of them would be a picture of gigabytes.
+      // What ends where the last was drawn is not seen.
       guard along.upperBound > last else {
         drawn.unlabelled += 1
         continue
@@ -54,9 +72,13 @@ struct ContentStripe {
     _ number: Int, _ along: ClosedRange<Double>, apart: [ClosedRange<Double>], _ drawn: inout ContentRows.Drawn,
     on canvas: inout Canvas
   ) {
-    let same = Intervals.gaps(in: along, without: apart)
+    // While it holds this value, others may part from it and come back all the time.
+    let restless = differences.crowds.compactMap { places($0.stretch.from, $0.stretch.to) }.filter(along.overlaps)
+    for part in restless { canvas.drawCrowd(rect(part.clamped(to: along)), words: [], node: name) }
+    let same = Intervals.gaps(in: along, without: apart + restless)
     let parts =
-      same.map { (ContentLook.same, $0) } + Intervals.gaps(in: along, without: same).map { (ContentLook.apart, $0) }
+      same.map { (ContentLook.same, $0) }
+      + Intervals.gaps(in: along, without: same + restless).map { (ContentLook.apart, $0) }
       + (row.value(number).hasSiblings ? [(ContentLook.siblings, along)] : [])
     for (look, part) in parts {
       drawn.looks.insert(look)
@@ -95,15 +117,15 @@ struct ContentStripe {
     if !Intervals.gaps(in: along, without: absences).isEmpty { drawn.unlabelled += 1 }
   }
 
-  /// Returns the room that the marks take.
+  /// Returns the room that the marks take; those of one cause are at least so many pixels `apart`.
   private func drawWrites(
-    _ changes: [KeyHistory.Change], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
+    _ changes: [KeyHistory.Change], apart: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
   ) -> [ClosedRange<Double>] {
     var places: [ClosedRange<Double>] = []
     var last: [KeyHistory.Cause: Double] = [:]
     for change in changes where change.cause != .heard && story.contains(change.at) {
       let x = time.position(change.at)
-      guard x >= last[change.cause, default: -.infinity] + 0.5 else { continue }
+      guard x >= last[change.cause, default: -.infinity] + apart else { continue }
       last[change.cause] = x
       drawn.causes.insert(change.cause)
       change.cause.draw(at: Point(x, across.lowerBound + 2.5), kind: .mark, node: name, on: &canvas)

@@ -14,12 +14,22 @@ struct CountChart {
   static let start = 88.0
   private static let height = 56.0
 
-  /// Returns the y of its base.
-  func draw(from top: Double, on canvas: inout Canvas) -> Double {
-    let (theme, story, time) = (canvas.theme, frame.story, frame.time)
-    let bars = zip(steps, steps.dropFirst().map(\.at) + [story.to]).map { step, end in
+  /// Where there are more steps than could be seen, those within two pixels are one bar, as high as the highest of them.
+  private var bars: [(from: Instant, to: Instant, count: Int)] {
+    let (story, time) = (frame.story, frame.time)
+    let all = zip(steps, steps.dropFirst().map(\.at) + [story.to]).map { step, end in
       (from: max(step.at, story.from), to: min(end, story.to), count: step.count)
     }.filter { $0.from < $0.to }
+    guard Double(all.count) > time.end - time.start else { return all }
+    return all.reduce(into: []) { bars, bar in
+      guard let last = bars.last, time.position(bar.to) - time.position(last.from) < 2 else { return bars.append(bar) }
+      bars[bars.count - 1] = (last.from, bar.to, max(last.count, bar.count))
+    }
+  }
+
+  /// Returns the y of its base.
+  func draw(from top: Double, on canvas: inout Canvas) -> Double {
+    let (theme, time, bars) = (canvas.theme, frame.time, bars)
     let most = bars.map(\.count).max() ?? 0
     let baseline = top + Self.height
     let lines = title + [most == 0 ? "none" : "up to \(most.formattedWithSeparators)"]

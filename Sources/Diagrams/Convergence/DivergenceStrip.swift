@@ -13,9 +13,16 @@ struct DivergenceStrip {
     canvas.text(
       "all", size: Metrics.smallSize, color: canvas.theme.muted,
       at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
-    var last = story.from
-    for divergence in facts.divergences where divergence.stretch.from < story.to && divergence.stretch.to > story.from {
-      drawBlock(last, divergence.stretch.from, ["hold the same", "the same", "="], differs: false, y, on: &canvas)
+    let seen = facts.divergences.filter { $0.stretch.from < story.to && $0.stretch.to > story.from }
+    let divergences = Crowding(
+      seen, most: RowCapacity.alone / 2, in: story.window, place: time.position, stretch: \.stretch)
+    for same in Stretch.gaps(
+      between: (divergences.singles.map(\.stretch) + divergences.crowds.map(\.stretch)).sorted { $0.from < $1.from },
+      from: story.from, until: story.to)
+    {
+      drawBlock(same.from, same.to, ["hold the same", "the same", "="], differs: false, y, on: &canvas)
+    }
+    for divergence in divergences.singles {
       let keys = divergence.mostKeys == 1 ? "1 key" : "\(divergence.mostKeys) keys"
       let length = Wording.length(of: divergence.stretch)
       let words = ["differ for \(length), in up to \(keys)", "differ for \(length)", "\(length)"]
@@ -23,9 +30,11 @@ struct DivergenceStrip {
         divergence.stretch.from, divergence.stretch.to,
         divergence.stretch.isOpen && !divergence.stretch.isLater ? ["differ to the end", "differ"] : words,
         differs: true, y, on: &canvas)
-      last = divergence.stretch.to
     }
-    drawBlock(last, story.to, ["hold the same", "the same", "="], differs: false, y, on: &canvas)
+    for crowd in divergences.crowds {
+      let words = crowd.words(counting: "times", isTimed: true).map { "differ \($0)" }.dropLast()
+      canvas.drawCrowd(time.block(crowd.stretch.from, crowd.stretch.to, below: y), words: Array(words))
+    }
   }
 
   private func drawBlock(
@@ -34,9 +43,7 @@ struct DivergenceStrip {
     let theme = canvas.theme
     let (from, to) = (max(from, story.from), min(to, story.to))
     guard from < to else { return }
-    let start = time.position(from) + 0.75
-    let end = max(time.position(to) - 0.75, start + 1)
-    let rect = Rect(minX: start, minY: y, maxX: end, maxY: y + Metrics.stripHeight)
+    let rect = time.block(from, to, below: y)
     let area = Path.roundedRect(rect, radius: 2)
     let fill = differs ? theme.failFill : theme.yesFill
     canvas.fill(area, fill, Tag(.strip, style: differs ? "differ" : "same"), in: .band)

@@ -16,6 +16,8 @@ struct Canvas {
   /// Words that stand on one line with the number after them.
   private let counted: [String]
   private var layers: [[Item]] = Array(repeating: [], count: Layer.allCases.count)
+  /// Whether a band stands anywhere for things too close to be drawn apart.
+  var hasCrowd = false
 
   /// - Parameter dialects: those of the runs that the picture tells of.
   init(theme: Theme, measurer: any TextMeasurer, dialects: [Dialect] = []) {

@@ -114,6 +114,7 @@ struct Page {
 
   /// Draws a rule and the entries under it, in rows; returns the y below.
   func drawLegend(_ entries: [LegendEntry], from y: Double, on canvas: inout Canvas) -> Double {
+    let entries = entries + (canvas.hasCrowd ? [.crowd] : [])
     guard !entries.isEmpty else { return y }
     canvas.stroke(
       .line(Point(left, y), Point(right, y)), canvas.theme.hair, width: 1, Tag(.grid), in: .ground)

@@ -73,6 +73,19 @@ struct GroupRows {
       maxY: y + height / 2)
   }
 
+  /// Draws the crowds among the things of one of `rows` rows, and returns the others.
+  private func drawCrowds<Thing>(
+    of things: [Thing], _ stretch: (Thing) -> Stretch, called noun: String, y: Double, height: Double, rows: Int,
+    on canvas: inout Canvas
+  ) -> [Thing] {
+    let all = Crowding(
+      things, most: RowCapacity.each(of: rows), in: facts.begin...facts.end, place: x, stretch: stretch)
+    for crowd in all.crowds {
+      canvas.drawCrowd(area(crowd.stretch, y: y, height: height), words: crowd.words(counting: noun))
+    }
+    return all.singles
+  }
+
   private func drawName(_ name: String, y: Double, weight: TextRun.Weight = .regular, on canvas: inout Canvas) {
     canvas.text(
       name, size: Metrics.smallSize, weight: weight, color: weight == .regular ? canvas.theme.muted : canvas.theme.ink,
@@ -107,8 +120,11 @@ struct GroupRows {
   }
 
   func drawCuts(from y: Double, on canvas: inout Canvas) -> Double {
-    var ends: [Instant] = []
-    for cut in facts.cuts {
+    let cuts = drawCrowds(
+      of: facts.cuts, \.stretch, called: "cuts", y: y + Self.cell / 2, height: Self.cell - 2, rows: 10, on: &canvas)
+    // Crowds have the first row to themselves.
+    var ends: [Instant] = cuts.count < facts.cuts.count ? [.never] : []
+    for cut in cuts {
       let row = ends.firstIndex { $0 <= cut.stretch.from } ?? ends.count
       if row == ends.count { ends.append(cut.stretch.to) } else { ends[row] = cut.stretch.to }
       let box = area(cut.stretch, y: y + (Double(row) + 0.5) * Self.cell, height: Self.cell - 2)
@@ -123,7 +139,8 @@ struct GroupRows {
 
   // MARK: By node
 
-  private var hasRoomForLanes: Bool { lanes.reduce(0) { $0 + max(1, $1.replicas.count) } <= GroupsFigure.mostReplicas }
+  private var replicaCount: Int { lanes.reduce(0) { $0 + max(1, $1.replicas.count) } }
+  private var hasRoomForLanes: Bool { replicaCount <= GroupsFigure.mostReplicas }
 
   func drawLanes(from y: Double, on canvas: inout Canvas) -> Double {
     guard hasRoomForLanes else { return y }
@@ -138,7 +155,10 @@ struct GroupRows {
       for (place, replica) in lane.replicas.enumerated() {
         let middle = top + 3 + (Double(place) + 0.5) * Self.subLane
         drawName(names[replica.group] ?? "", y: middle, on: &canvas)
-        for piece in replica.pieces {
+        let pieces = drawCrowds(
+          of: replica.pieces, \.stretch, called: "roles", y: middle, height: Self.ribbon, rows: replicaCount,
+          on: &canvas)
+        for piece in pieces {
           let hint =
             "\(telling.name(of: replica.group)): \(piece.look.words(in: facts.dialect))"
             + (piece.term.isKnown ? ", \(facts.dialect.prose(piece.term))" : "")
@@ -148,7 +168,11 @@ struct GroupRows {
             on: &canvas)
         }
       }
-      for outage in facts.outages where outage.node == lane.node {
+      let outages = drawCrowds(
+        of: facts.outages.filter { $0.node == lane.node }, \.stretch, called: "outages", y: top + height / 2,
+        height: height,
+        rows: lanes.count, on: &canvas)
+      for outage in outages {
         let (look, box) = (
           outage.kind == .pause ? GroupLook.paused : .down, area(outage.stretch, y: top + height / 2, height: height)
         )
@@ -179,22 +203,18 @@ struct GroupRows {
     let rows = Dictionary(
       uniqueKeysWithValues: history.groups.enumerated().map { ($1, y + (Double($0) + 0.5) * Self.cell) })
     for group in history.groups { drawName(names[group] ?? "", y: rows[group] ?? y, weight: .semibold, on: &canvas) }
-    for reign in history.reigns {
-      guard let row = rows[reign.group] else { continue }
-      let (box, name) = (area(reign.stretch, y: row, height: Self.cell - 3), facts.name(reign.node))
-      GroupLook.writer.draw(
-        in: box, Tag(.bar, node: facts.timeline.name(reign.node), style: "writer"), hint: name, on: &canvas)
-      let edge = Path.line(Point(box.minX, box.minY), Point(box.minX, box.maxY))
-      if !reign.stretch.isEarlier {
-        canvas.stroke(edge, canvas.theme.append, width: 1.4, Tag(.bar, style: "edge"), in: .lane)
+    let (reigns, stalls) = (
+      Dictionary(grouping: history.reigns, by: \.group), Dictionary(grouping: history.stalls, by: \.group)
+    )
+    for group in history.groups {
+      let cells =
+        (reigns[group] ?? []).map { ($0.stretch, Optional($0.node)) } + (stalls[group] ?? []).map { ($0.stretch, nil) }
+      let (row, height) = (rows[group] ?? y, Self.cell - 3)
+      for (stretch, writer) in drawCrowds(
+        of: cells, \.0, called: "reigns and gaps", y: row, height: height, rows: history.groups.count, on: &canvas)
+      {
+        drawCell(stretch, of: writer, in: area(stretch, y: row, height: height), on: &canvas)
       }
-      draw(name, in: box, on: &canvas)
-    }
-    for stall in history.stalls {
-      guard let row = rows[stall.group] else { continue }
-      let (box, length) = (area(stall.stretch, y: row, height: Self.cell - 3), Wording.length(of: stall.stretch))
-      GroupLook.stall.draw(in: box, Tag(.bar, style: "stall"), hint: length, on: &canvas)
-      draw(length, in: box, halo: canvas.theme.failFill, on: &canvas)
     }
     for (group, look, stretch) in waits {
       let box = area(stretch, y: rows[group] ?? y, height: Self.cell - 3)
@@ -211,6 +231,20 @@ struct GroupRows {
     let step = TickStep.fitting(scale: scale, spacing: 64, upTo: facts.end)
     canvas.drawTimeAxis(step, facts.begin...facts.end, from: plot.start, to: plot.end, y: bottom, at: x)
     return bottom
+  }
+
+  /// A stretch in which `writer` can commit for a group, or nobody.
+  private func drawCell(_ stretch: Stretch, of writer: NodeID?, in box: Rect, on canvas: inout Canvas) {
+    guard let writer else {
+      let length = Wording.length(of: stretch)
+      GroupLook.stall.draw(in: box, Tag(.bar, style: "stall"), hint: length, on: &canvas)
+      return draw(length, in: box, halo: canvas.theme.failFill, on: &canvas)
+    }
+    let name = facts.name(writer)
+    GroupLook.writer.draw(in: box, Tag(.bar, node: name, style: "writer"), hint: name, on: &canvas)
+    let edge = Path.line(Point(box.minX, box.minY), Point(box.minX, box.maxY))
+    if !stretch.isEarlier { canvas.stroke(edge, canvas.theme.append, width: 1.4, Tag(.bar, style: "edge"), in: .lane) }
+    draw(name, in: box, on: &canvas)
   }
 
   /// An arrow along an instant, the way that keys go.

@@ -31,6 +31,7 @@ private struct PostMortemPage {
   private let order: [NodeID]
   private let start: Double
   private let arrows: [Arrow]
+  private let signs: SignRows
 
   /// From this width on the causes stand beside the plot.
   private static let wide = 1_000.0
@@ -41,10 +42,11 @@ private struct PostMortemPage {
     self.run = run
     self.options = options
     order = LaneOrder.arranged(run.nodes, cuts: run.facts.cuts.map(\.sides))
-    start = RightFrame.plotStart(run, canvas, titles: [ClientRow.title])
+    signs = SignRows(run, hasClients: false)
+    start = RightFrame.plotStart(run, canvas, titles: signs.titles + [ClientRow.title])
     // Who was asked for a vote, and what was answered; the daily traffic tells nothing of an outage.
     let telling = run.arrows.filter { $0.isTelling || !$0.isRoutine && $0.messageClass != .append }
-    arrows = telling.count <= Self.mostArrows ? telling : telling.filter(\.isTelling)
+    arrows = telling.count <= Self.mostArrows ? telling : Array(telling.filter(\.isTelling).prefix(Self.mostArrows))
   }
 
   private var isWide: Bool { options.width >= Self.wide }
@@ -71,7 +73,7 @@ private struct PostMortemPage {
       bottom = chain.draw(from: plotEnd + 14, left: page.left, right: page.right, columns: 2, page, on: &canvas)
     }
     var y = NumberRow(run.seen.keyNumbers).draw(from: max(plotEnd, bottom) + 12, page, on: &canvas)
-    var legend = Legend.entries([panel], on: canvas)
+    var legend = Legend.entries([panel], on: canvas) + signs.legend(frame.time, canvas.theme)
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
     if let entry = leftOut { legend.append(entry) }
     y = page.drawLegend(legend, from: y + 10, on: &canvas)
@@ -104,6 +106,7 @@ private struct PostMortemPage {
     var y = MemberRow(run, frame.time).draw(from: top + annotations.height + strip.height, on: &canvas)
     y = ClientRow(run, frame.time).draw(from: y, on: &canvas)
     y = CutRow(story: run, order: order, time: frame.time).draw(from: y, isUnderStrip: false, on: &canvas)
+    y = signs.draw(from: y, frame.time, on: &canvas)
     let style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.rightRibbon, isOverview: true, labels: .rare, labelsWithTerm: true,
       hasClients: false)

@@ -118,8 +118,10 @@ extension Arrow {
         .map { ($0.stretch.from, $0.stretch.to) }
     case .lost(.byzantine): return start...start
     case .lost(.down):
-      reasons = (lane?.stretches ?? []).filter { $0.condition.isDown && $0.from <= end && start <= $0.to }
-        .map { ($0.from, $0.to) }
+      let outages = lane?.outages ?? []
+      reasons = outages[outages.partitioningIndex { $0.to >= start }...].prefix { $0.from <= end }.map {
+        ($0.from, $0.to)
+      }
       // What is not on the lane that is seen happens after it.
       if reasons.isEmpty { return end...end }
     default: return nil

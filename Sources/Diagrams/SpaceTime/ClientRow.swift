@@ -19,7 +19,8 @@ struct ClientRow {
   private struct Failure {
     var from: Double
     var to: Double
-    var requests: [ClientRequest]
+    var first: ClientRequest
+    var count = 1
     /// Whether one of them was still open at the end of what is drawn.
     var isOpen: Bool
   }
@@ -42,10 +43,10 @@ struct ClientRow {
       let isOpen = end == nil
       if let last = failures.last, from <= last.to + 6 {
         failures[failures.count - 1].to = max(last.to, to)
-        failures[failures.count - 1].requests.append(request)
+        failures[failures.count - 1].count += 1
         failures[failures.count - 1].isOpen = last.isOpen || isOpen
       } else {
-        failures.append(Failure(from: from, to: max(to, from + 1), requests: [request], isOpen: isOpen))
+        failures.append(Failure(from: from, to: max(to, from + 1), first: request, isOpen: isOpen))
       }
     }
     self.failures = failures
@@ -103,9 +104,8 @@ struct ClientRow {
 
   /// "Put minority: refused after 2 s", "12 requests not done".
   private func words(for failure: Failure) -> String {
-    guard failure.requests.count == 1, let request = failure.requests.first else {
-      return "\(failure.requests.count.formattedWithSeparators) requests not done"
-    }
+    guard failure.count == 1 else { return "\(failure.count.formattedWithSeparators) requests not done" }
+    let request = failure.first
     let text = Wording.tame(run.timeline.text(request.text), limit: 28)
     let fate = request.answered.map { "refused after \($0.at - request.at)" } ?? "no answer seen"
     return text.isEmpty ? fate : "\(text): \(fate)"

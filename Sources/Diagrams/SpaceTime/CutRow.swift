@@ -17,25 +17,40 @@ extension Cut {
   }
 }
 
+extension DrawnRun {
+  /// The cuts that have a part on an axis of it.
+  func cuts(on time: TimeMap) -> Crowding<Cut> { Crowding(facts.cuts, in: window, place: time.position) }
+}
+
+extension Crowding<Cut> {
+  /// Those of `cuts` that have a part in the window. A wall needs more room than a block of a strip.
+  init(_ cuts: [Cut], in window: ClosedRange<Instant>, place: (Instant) -> Double) {
+    let seen = cuts.filter { $0.stretch.from < window.upperBound && $0.stretch.to > window.lowerBound }
+    self.init(seen, most: RowCapacity.alone / 2, in: window, place: place, stretch: \.stretch)
+  }
+}
+
 /// Cuts that no wall between lanes can show, since something passes there: one-way cuts, nodes on no side, sides that no order
-/// of the lanes keeps together. Each is a block in rows above the lanes, with the words who does not reach whom.
+/// of the lanes keeps together. Each is a block in rows above the lanes, with the words who does not reach whom. Crowds of cuts have
+/// a row below those.
 struct CutRow {
   private let time: TimeMap
   private let story: DrawnRun
   private let cuts: [(cut: Cut, row: Int)]
+  private let crowds: [Crowding<Cut>.Crowd]
 
   private static let mostRows = 3
 
   /// Whether walls show all cuts.
-  var isEmpty: Bool { cuts.isEmpty }
+  var isEmpty: Bool { cuts.isEmpty && crowds.isEmpty }
 
   init(story: DrawnRun, order: [NodeID], time: TimeMap) {
     self.story = story
     self.time = time
     var ends: [Double] = []
-    cuts = story.facts.cuts.filter { cut in
-      cut.stretch.from < story.to && story.from < cut.stretch.to && !cut.isWalled(among: order)
-    }.map { cut in
+    let all = story.cuts(on: time)
+    crowds = all.crowds
+    cuts = all.singles.filter { !$0.isWalled(among: order) }.map { cut in
       let start = time.position(max(cut.stretch.from, story.from))
       let row = ends.firstIndex { $0 < start } ?? min(ends.count, Self.mostRows - 1)
       let end = time.position(min(cut.stretch.to, story.to)) + 2
@@ -46,17 +61,15 @@ struct CutRow {
 
   /// Draws the rows right below the strip, which ends at `y`, and returns where they end.
   func draw(from y: Double, isUnderStrip: Bool, on canvas: inout Canvas) -> Double {
-    guard let last = cuts.map(\.row).max() else { return y }
+    if isEmpty { return y }
+    let last = (cuts.map(\.row).max() ?? -1) + (crowds.isEmpty ? 0 : 1)
     let y = isUnderStrip ? y - LeaderStrip.air : y
     let theme = canvas.theme
     canvas.text(
-      cuts.count == 1 ? "cut" : "cuts", size: Metrics.smallSize, color: theme.muted,
+      cuts.count == 1 && crowds.isEmpty ? "cut" : "cuts", size: Metrics.smallSize, color: theme.muted,
       at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
     for (cut, row) in cuts {
-      let start = time.position(max(cut.stretch.from, story.from)) + 0.75
-      let end = max(time.position(min(cut.stretch.to, story.to)) - 0.75, start + 1)
-      let top = y + Double(row) * (Metrics.stripHeight + 2)
-      let rect = Rect(minX: start, minY: top, maxX: end, maxY: top + Metrics.stripHeight)
+      let rect = time.block(max(cut.stretch.from, story.from), min(cut.stretch.to, story.to), row: row, below: y)
       let area = Path.roundedRect(rect, radius: 2)
       let words = words(for: cut)
       canvas.fill(area, theme.failFill, Tag(.strip, style: "cut"), in: .band, hint: words[0])
@@ -76,6 +89,10 @@ struct CutRow {
       canvas.text(
         text, size: Metrics.labelSize, weight: .semibold, color: theme.fail,
         at: Point(room.center.x, room.center.y + 4), anchor: .middle, Tag(.stripText))
+    }
+    for crowd in crowds {
+      let band = time.block(crowd.stretch.from, crowd.stretch.to, row: last, below: y)
+      canvas.drawCrowd(band, words: crowd.words(counting: "cuts", isTimed: true), room: time.unfolded(band))
     }
     return y + Double(last + 1) * (Metrics.stripHeight + 2) + LeaderStrip.air
   }

@@ -34,6 +34,9 @@ struct DrawnRun {
   /// By type and class: what messages are called, once one has been met.
   private var messageWords: [(type: String, short: String)?] = []
 
+  /// Nil as long as every message has its send.
+  private var departures: Departures?
+
   /// Nil unless logical clocks are asked for.
   var stamps: ClockStamps?
 
@@ -112,6 +115,8 @@ struct DrawnRun {
   /// Number of messages of the whole run.
   var total: Int { timeline.messages.count }
 
+  var window: ClosedRange<Instant> { from...to }
+
   func contains(_ instant: Instant) -> Bool { from <= instant && instant <= to }
 
   /// Instants that its axis has to reach: what lanes were at the beginning stands there, and a part of a run ends where it is said
@@ -121,9 +126,13 @@ struct DrawnRun {
   /// Events of the window that belong to a lane or to the network, without messages.
   var localEvents: [(index: Int, event: Event)] {
     let shown = Set(nodes)
-    return quietEvents.filter {
-      contains($0.event.time) && ($0.event.node == .network || shown.contains($0.event.node))
-    }
+    if shown.count == timeline.nodes.count { return Array(quietEventsOfWindow) }
+    return quietEventsOfWindow.filter { $0.event.node == .network || shown.contains($0.event.node) }
+  }
+
+  private var quietEventsOfWindow: ArraySlice<(index: Int, event: Event)> {
+    let begun = quietEvents[quietEvents.partitioningIndex { $0.event.time >= from }...]
+    return begun[..<begun.partitioningIndex { $0.event.time > to }]
   }
 
   /// Nodes that first appear after a fiftieth of the run, with that instant.
@@ -153,7 +162,7 @@ struct DrawnRun {
   }
 
   /// Whether clients ask too often for each request to have an arrow.
-  var hasBurstOfRequests: Bool { quietEvents.count { $0.event.kind == .request && contains($0.event.time) } > 24 }
+  var hasBurstOfRequests: Bool { quietEventsOfWindow.count { $0.event.kind == .request } > 24 }
 
   private mutating func collectArrows() {
     // Tables instead of sets: they are asked for every message.
@@ -179,6 +188,7 @@ struct DrawnRun {
       let known = messageWords[key]
       let words = known ?? words(of: message)
       if case nil = known { messageWords[key] = words }
+      if flight.send == nil, departures == nil { departures = Departures(nodeEvents) }
       var arrow = arrow(for: flight, message, words, simulated: simulated)
       arrow.lie = message.lie
       if case .onItsWay = arrow.fate, message.lie == .withhold { arrow.fate = .lost(.byzantine) }
@@ -240,7 +250,8 @@ struct DrawnRun {
         .lost(ended.cause)
       } else if simulated { .onItsWay } else { .unseen }
     let end = ended?.time ?? .zero
-    let start = sent?.time ?? max(end - (usualLatency ?? shortestFlight), earliestDeparture(of: message, before: end))
+    let start =
+      sent?.time ?? max(end - (usualLatency ?? shortestFlight), departures?.earliest(of: message, before: end) ?? .zero)
     return Arrow(
       message: Int(flight.message.index), source: message.source, target: message.target, start: start,
       end: ended?.time ?? expectedEnd(start, fate), fate: fate, messageClass: message.messageClass,
@@ -255,20 +266,6 @@ struct DrawnRun {
 
   /// As short as an arrow can be that still has a slant: of a message of which nobody knows how long it took.
   private var shortestFlight: Elapsed { Elapsed(microseconds: max((to - from).microseconds / 500, 1)) }
-
-  /// Nobody sends before it is there, nor in a term that it has not entered.
-  private func earliestDeparture(of message: Message, before arrival: Instant) -> Instant {
-    let events = (nodeEvents[message.source] ?? []).prefix { $0.time <= arrival }
-    let restart = events.last { $0.kind == .restart }?.time
-    let entry = events.first { $0.kind == .state && $0.term.isKnown && $0.term == message.term }?.time
-    // Nor does it answer a candidate that has not stood yet.
-    let isAnswer = message.messageClass == .yes || message.messageClass == .no
-    let stood = nodeEvents[message.target]?.last {
-      isAnswer && $0.time <= arrival && $0.kind == .state && ($0.role == .candidate || $0.role == .preCandidate)
-        && (!message.term.isKnown || $0.term <= message.term)
-    }
-    return max(restart ?? .zero, entry ?? .zero, stood?.time ?? .zero)
-  }
 
   /// When a message arrives of which no arrival is known: after the usual time. What was sent shortly before the end of
   /// the run is on its way there; at most four fifths of the way are behind it. What was sent long before waits for a

@@ -12,6 +12,8 @@ struct Lane {
     /// While nothing is known of the node, such as before its first event.
     case unknown
     case paused
+    /// One thing after the other, too quickly for the axis.
+    case crowded
   }
 
   struct Stretch: Hashable {
@@ -22,10 +24,15 @@ struct Lane {
     var provenance: Provenance
     /// Whether it has its role by what others say, and no line of its own tells it.
     var isConcluded = false
+    /// Of a crowded one: what happened in it, from the longest form to the shortest.
+    var words: [String] = []
   }
 
   let node: NodeID
-  private(set) var stretches: [Stretch] = []
+  /// As they are drawn.
+  var stretches: [Stretch] = []
+  /// Those in which it is down, crowded or not.
+  private(set) var outages: [Stretch] = []
   /// What stands on a pill: a term, or the word of a state that only the run's own system knows.
   struct Change {
     var at: Instant
@@ -39,9 +46,16 @@ struct Lane {
   }
 
   /// The term that the node was in when the window begins, then every change; of nodes without terms their states.
-  private(set) var terms: [Change] = []
+  var terms: [Change] = []
 
-  init(_ node: NodeID, in story: DrawnRun) {
+  /// The lane as it is drawn on an axis.
+  init(_ node: NodeID, in story: DrawnRun, on time: TimeMap) {
+    self.init(node, in: story)
+    outages = stretches.filter(\.condition.isDown)
+    joinCrowds(in: story, on: time)
+  }
+
+  private init(_ node: NodeID, in story: DrawnRun) {
     self.node = node
     var condition = Condition.up(.member)
     var role = Role.member
@@ -121,16 +135,6 @@ struct Lane {
   var restarts: [Instant] {
     zip(stretches, stretches.dropFirst()).filter { $0.condition.isDown && !$1.condition.isDown }.map(\.1.from)
   }
-
-  /// What the node was just after `instant`.
-  func condition(at instant: Instant) -> Condition {
-    (stretches.last { $0.from <= instant } ?? stretches.first)?.condition ?? .up(.member)
-  }
-
-  /// Whether a ribbon lies on the lane at `instant`, including the moment at which one ends.
-  func hasRibbon(at instant: Instant) -> Bool {
-    stretches.contains { $0.from <= instant && instant <= $0.to && $0.condition.isRibbon }
-  }
 }
 
 extension Lane.Condition {
@@ -138,7 +142,7 @@ extension Lane.Condition {
 
   var isRibbon: Bool {
     switch self {
-    case .up(.leader), .up(.candidate), .up(.preCandidate): true
+    case .up(.leader), .up(.candidate), .up(.preCandidate), .crowded: true
     default: false
     }
   }

@@ -7,7 +7,10 @@ enum LaneOrder {
   /// equally good orders the one nearest to the given order wins.
   static func arranged(_ nodes: [NodeID], cuts: [[[NodeID]]]) -> [NodeID] {
     var known: Set<[[NodeID]]> = []
-    let parted = cuts.map { sides in sides.map { side in side.filter(nodes.contains) }.filter { !$0.isEmpty } }
+    let parted = cuts.filter { known.insert($0).inserted }.map { sides in
+      sides.map { side in side.filter(nodes.contains) }.filter { !$0.isEmpty }
+    }
+    known = []
     let cuts = Array(parted.filter { $0.count > 1 && known.insert($0).inserted }.prefix(mostCuts))
     guard !cuts.isEmpty, brokenSides(nodes, cuts) > 0 else { return nodes }
     return nodes.count <= 7 ? best(of: nodes, cuts) : inserted(nodes, cuts)

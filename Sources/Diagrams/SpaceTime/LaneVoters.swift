@@ -12,7 +12,7 @@ struct LaneVoters {
 
   private let story: DrawnRun
   private let node: NodeID
-  /// In order, each by its halves; empty where all vote throughout.
+  /// In order, each by its halves; one more than have a line at most, and none where all vote throughout.
   private var configurations: [[[NodeID]]] = []
 
   init(of node: NodeID, in story: DrawnRun) {
@@ -21,7 +21,7 @@ struct LaneVoters {
     else { return }
     let instants = (story.nodeEvents[node] ?? []).filter { $0.kind == .membership && story.contains($0.time) }.map(
       \.time)
-    for instant in [story.from] + instants {
+    for instant in [story.from] + instants where configurations.count <= Self.mostLines {
       let halves = story.facts.membership(of: node, at: instant).halves
       if halves != configurations.last { configurations.append(halves) }
     }

@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// The row "writes: A t1 / nobody / not known / B t2", whatever the dialect asks, on top of a picture whose time runs right: availability
@@ -8,7 +9,8 @@ import Timelines
 struct LeaderStrip {
   let story: DrawnRun
   let time: TimeMap
-  private let blocks: [Block]
+  private let placed: [(block: Block, row: Int)]
+  private let crowds: [Crowding<Block>.Crowd]
 
   private struct Block {
     var from: Instant
@@ -30,7 +32,11 @@ struct LeaderStrip {
     let answers = story.dialect.strip.map { Self.answers(to: $0, story) } ?? []
     // What is so all the time needs no strip, unless it says who.
     let isNews = answers.contains { $0.isNone } || answers.contains { !$0.words.isEmpty && !$0.isNone }
-    blocks = isNews ? answers.filter { $0.from < story.to && story.from < $0.to } : []
+    let blocks = isNews ? answers.filter { $0.from < story.to && story.from < $0.to } : []
+    let crowding = Crowding(blocks, most: RowCapacity.alone, in: story.window, place: time.position) {
+      Stretch(from: $0.from, to: $0.to)
+    }
+    (placed, crowds) = (Self.placed(crowding.singles), crowding.crowds)
   }
 
   private static func answers(to strip: Strip, _ story: DrawnRun) -> [Block] {
@@ -50,7 +56,8 @@ struct LeaderStrip {
       guard !facts.leaderships.isEmpty else { return [] }
       let unproven = facts.writesUnproven
       func proven(_ stretch: Stretch) -> [Stretch] {
-        Stretch.gaps(between: unproven.filter { $0.from < stretch.to }, from: stretch.from, until: stretch.to)
+        let near = unproven[unproven.partitioningIndex { $0.to > stretch.from }...].prefix { $0.from < stretch.to }
+        return Stretch.gaps(between: Array(near), from: stretch.from, until: stretch.to)
       }
       let writers = facts.writable.flatMap { writer in
         proven(writer.stretch).map {
@@ -61,10 +68,9 @@ struct LeaderStrip {
       return writers + nobody(facts.unwritable.flatMap(proven)) + unknown(facts.writesUnknown)
         + unproven.map { stretch in
           // Who has no proven part on the page is named here.
-          let writer = facts.writable.first { writer in
-            writer.stretch.from < stretch.to && stretch.from < writer.stretch.to
-              && !proven(writer.stretch).contains { $0.from < story.to && story.from < $0.to }
-          }
+          let writer = facts.writable[facts.writable.partitioningIndex { $0.stretch.to > stretch.from }...]
+            .prefix { $0.stretch.from < stretch.to }
+            .first { !proven($0.stretch).contains { $0.from < story.to && story.from < $0.to } }
           let words = writer.map { name($0.node, $0.term).map { $0 + "?" } } ?? [""]
           return Block(from: stretch.from, to: stretch.to, words: words, isUnproven: true)
         }
@@ -98,14 +104,14 @@ struct LeaderStrip {
   }
 
   /// Rows needed: more than one where leaders overlap.
-  var rows: Int { placed.map { $0.row + 1 }.max() ?? 0 }
+  var rows: Int { placed.map { $0.row + 1 }.max() ?? min(crowds.count, 1) }
 
   var height: Double { rows == 0 ? 0 : Double(rows) * (Metrics.stripHeight + 2) + Self.air }
 
   /// Free room below the rows.
   static let air = 11.0
 
-  private var placed: [(block: Block, row: Int)] {
+  private static func placed(_ blocks: [Block]) -> [(block: Block, row: Int)] {
     // Those that say who stand in order of time, before those that say that nobody does. The first row is for those who are
     // followed.
     var taken: [Instant] = [.zero]
@@ -120,7 +126,7 @@ struct LeaderStrip {
 
   /// What its dots mean; nil without any on the page.
   func unprovenEntry(_ theme: Theme) -> Page.LegendEntry? {
-    guard blocks.contains(where: \.isUnproven) else { return nil }
+    guard placed.contains(where: \.block.isUnproven) else { return nil }
     let words = "\(story.dialect.stripQuestion ?? ""): last proof until first contrary proof"
     return Page.LegendEntry(words: words, swatchWidth: 24) { canvas, point in
       let rect = Rect(minX: point.x, minY: point.y - 7.5, maxX: point.x + 24, maxY: point.y + 7.5)
@@ -134,17 +140,26 @@ struct LeaderStrip {
     canvas.text(
       story.dialect.stripQuestion ?? "", size: Metrics.smallSize, color: canvas.theme.muted,
       at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
+    for crowd in crowds {
+      let band = time.block(crowd.stretch.from, crowd.stretch.to, below: y)
+      canvas.drawCrowd(band, words: words(for: crowd), room: time.unfolded(band))
+    }
     for (block, row) in placed { draw(block, row: row, y, on: &canvas) }
+  }
+
+  /// "12,000 changes; nobody 40 % of the time", and its shorter forms.
+  private func words(for crowd: Crowding<Block>.Crowd) -> [String] {
+    let changes = Set(crowd.members.map(\.from)).count { $0 > crowd.stretch.from }
+    let (count, nobody) = (Wording.count(changes, "change", digits: true), story.dialect.strip?.nobody ?? "")
+    let share = crowd.share { $0.isNone && $0.words.first == nobody }
+    return (share.map { ["\(count); \(nobody) \($0) of the time"] } ?? []) + [count]
   }
 
   private func draw(_ block: Block, row: Int, _ y: Double, on canvas: inout Canvas) {
     let theme = canvas.theme
     let (from, to) = (max(block.from, story.from), min(block.to, story.to))
     guard from < to else { return }
-    let start = time.position(from) + 0.75
-    let end = max(time.position(to) - 0.75, start + 1)
-    let top = y + Double(row) * (Metrics.stripHeight + 2)
-    let rect = Rect(minX: start, minY: top, maxX: end, maxY: top + Metrics.stripHeight)
+    let rect = time.block(from, to, row: row, below: y)
     let area = Path.roundedRect(rect, radius: 2)
     let fill = block.isNone ? theme.failFill : block.isStale || block.isUnknown ? theme.panel : theme.appendFill
     let style = block.isNone ? "none" : block.isUnknown ? "unknown" : block.isUnproven ? "unproven" : "leader"

@@ -49,135 +49,94 @@ struct MarkLayout: Hashable {
   /// Between which instants the node knows the time to lie.
   var bounds: ClosedRange<Instant>?
 
-  /// The marks of a panel in order of time. Every index of a replicated log is named at the first node that commits it,
-  /// every decided value at the first node that decides it.
+  /// The marks of a panel. Every index of a replicated log is named at the first node that commits it, every decided value at the
+  /// first node that decides it.
   static func marks(
     in story: DrawnRun, _ axes: Axes, _ style: Panel.Style, beside pills: [PillLayout],
     _ restarts: [(node: NodeID, rect: Rect)]
   ) -> [MarkLayout] {
-    let isOverview = style.isOverview
     /// How far from the middle of its lane the arrow of a client ends: at the ribbon, or at a pill that is broader.
-    func edge(at event: Event) -> Double {
+    func edge(at sign: Sign) -> Double {
       guard axes.orientation == .down else { return style.ribbon }
-      let place = axes.point(event.time, event.node)
+      let place = axes.point(sign.at, sign.node)
       let pill = pills.lazy.compactMap(\.rect).first { $0.inset(by: -9).contains(place) }
       return max(style.ribbon, (pill?.width ?? 0) / 2)
     }
-    let marksCommits = !isOverview || !story.hasBurstOfRequests
-    var named: Set<Int> = []
     var decided: Set<LabelID> = []
     var marks: [MarkLayout] = []
-    for equivocation in story.facts.equivocations
-    where equivocation.isHeard && story.contains(equivocation.at) && axes.lanes.contains(equivocation.liar)
-      && !axes.time.isFolded(equivocation.at)
-    {
-      marks.append(inner(.equivocation, equivocation.at, equivocation.liar, [], 8, axes))
-    }
-    for hindrance in story.facts.hindrances
-    where story.contains(hindrance.stretch.from) && axes.lanes.contains(hindrance.node)
-      && !axes.time.isFolded(hindrance.stretch.from)
-    {
-      let word = Wording.short(hindrance.kind)
-      let words = hindrance.count > 1 ? ["\(word) ×\(hindrance.count)", word] : [word]
-      marks.append(inner(.hindrance, hindrance.stretch.from, hindrance.node, words, 6.5, axes))
-    }
-    marks += milestones(in: story, axes) + voters(in: story, axes) + notes(in: story, axes, style)
-    for (index, event) in story.localEvents where axes.lanes.contains(event.node) && !axes.time.isFolded(event.time) {
-      let text = story.timeline.text(event.label)
-      switch event.kind {
-      case .request where style.hasClients:
-        marks.append(outer(.request, event, text, axes, edge(at: event), after: marks))
-      case .response where style.hasClients:
-        // A no may name the value that has won instead.
-        let refusal = decided.contains(event.label) ? "no, \(text)" : text
-        let words = event.succeeded ? (text.isEmpty ? "ok" : text) : (text.isEmpty ? "failed" : refusal)
-        marks.append(outer(.response(succeeded: event.succeeded), event, words, axes, edge(at: event), after: marks))
-      case .commit where marksCommits:
-        let entry = story.timeline.entries[event.entry]
-        let isFirst = named.insert(entry.index).inserted
-        guard isFirst || !isOverview else { continue }
-        let value = story.timeline.text(entry.value)
-        let verb = story.dialect.words[.commit]
-        let words =
-          isFirst ? [value.isEmpty ? "\(verb.many) \(entry.index)" : "\(value) \(verb.done)", verb.many] : []
-        marks.append(inner(.commit, event, words, 5, axes))
-      case .decide:
-        let isFirst = decided.insert(event.label).inserted
-        let words = ["\(story.dialect.words[.decide].one) \(text)", text]
-        marks.append(inner(.decision, event, isFirst ? words : [], 6.5, axes))
-      case .violation: marks.append(inner(.violation, event, [], 9, axes))
-      case .detect:
-        let suspect = story.timeline.name(event.suspect)
-        let isProven = !story.timeline.evidence(ofEvent: index).isEmpty
-        let words = isProven ? "\(suspect) lies" : "\(story.dialect.words[.suspect].one) \(suspect)"
-        marks.append(inner(.detection, event, [words], 7.5, axes))
-      case .note where story.timeline.evidence(ofEvent: index).count > 1:
-        marks.append(inner(.doubt, event, ["who lies?"], 7.5, axes))
-      case .note:
-        guard let code = story.timeline.code(ofEvent: index), let note = DiskNote(rawValue: story.timeline.text(code))
-        else { continue }
-        if note != .synced {
-          marks.append(inner(.diskFault, event, [Wording.short(note)], 6.5, axes))
-        } else if !isOverview {
-          marks.append(inner(.sync, event, [text], 6, axes))
-        }
-      default: continue
+    let signs = Signs(story, isOverview: style.isOverview, hasClients: style.hasClients)
+    for sign in signs.marked where !axes.time.isFolded(sign.at) {
+      switch sign.kind {
+      case .request, .response:
+        let event = story.timeline.events[sign.source]
+        let words = words(ofClient: event, isDecided: decided.contains(event.label), story)
+        marks.append(outer(sign.kind, event, words, axes, edge(at: sign), after: marks))
+      default:
+        if sign.kind == .decision { decided.insert(story.timeline.events[sign.source].label) }
+        marks.append(inner(sign, story, style, axes))
       }
     }
     return settled(marks, beside: pills, restarts, axes)
   }
 
-  private static func milestones(in story: DrawnRun, _ axes: Axes) -> [MarkLayout] {
-    story.facts.milestones.filter {
-      story.contains($0.at) && axes.lanes.contains($0.node) && !axes.time.isFolded($0.at)
-    }
-    .map { milestone in
-      let word = story.dialect.milestones[milestone.rank].word ?? shortened(story.timeline.text(milestone.text))
-      var mark = inner(.milestone(rank: milestone.rank), milestone.at, milestone.node, [word], 4.5, axes)
-      mark.bounds = milestone.bounds
-      return mark
-    }
+  /// - Parameter isDecided: whether its text is a value that has been decided; a no may name the value that has won instead.
+  private static func words(ofClient event: Event, isDecided: Bool, _ story: DrawnRun) -> String {
+    let text = story.timeline.text(event.label)
+    if event.kind == .request { return text }
+    if text.isEmpty { return event.succeeded ? "ok" : "failed" }
+    return !event.succeeded && isDecided ? "no, \(text)" : text
   }
 
-  private static func notes(in story: DrawnRun, _ axes: Axes, _ style: Panel.Style) -> [MarkLayout] {
-    story.facts.notes.compactMap { note in
-      guard let node = note.node, story.contains(note.at), axes.lanes.contains(node), !axes.time.isFolded(note.at)
-      else { return nil }
-      let words = Wording.tame(story.timeline.text(note.text), limit: 32)
-      return inner(.note, note.at, node, style.quotesNotes ? [words] : [], 6.5, axes)
-    }
+  private static func inner(_ sign: Sign, _ story: DrawnRun, _ style: Panel.Style, _ axes: Axes) -> MarkLayout {
+    let (point, size) = (axes.point(sign.at, sign.node), 2 * sign.kind.radius)
+    var mark = MarkLayout(
+      kind: sign.kind, at: sign.at, node: sign.node, point: point, rect: Rect(center: point, width: size, height: size),
+      words: words(ofFact: sign, story, style) ?? words(ofEvent: sign, story).map(shortened), outside: nil)
+    if case .milestone = sign.kind { mark.bounds = story.facts.milestones[sign.source].bounds }
+    return mark
   }
 
-  /// Where a node of a simulated run goes over to other voters: "A B C", or "A B C + C D E" in a joint configuration.
-  private static func voters(in story: DrawnRun, _ axes: Axes) -> [MarkLayout] {
-    guard case .simulated = story.timeline.header.source else { return [] }
-    return story.localEvents.compactMap { index, event in
-      guard event.kind == .membership, event.time > .zero, axes.lanes.contains(event.node),
-        !axes.time.isFolded(event.time)
-      else { return nil }
-      let halves = story.timeline.membership(ofEvent: index).halves
-      let before = story.facts.membership(of: event.node, at: event.time - .microseconds(1)).halves
-      if halves == before { return nil }
-      let names = halves.map { $0.map(story.timeline.name).joined(separator: " ") }.joined(separator: " + ")
+  /// Nil for a sign whose words its event has.
+  private static func words(ofFact sign: Sign, _ story: DrawnRun, _ style: Panel.Style) -> [String]? {
+    let (facts, timeline) = (story.facts, story.timeline)
+    switch sign.kind {
+    case .equivocation: return []
+    case .hindrance:
+      let hindrance = facts.hindrances[sign.source]
+      let word = Wording.short(hindrance.kind)
+      return hindrance.count > 1 ? ["\(word) ×\(hindrance.count)", word] : [word]
+    case .milestone(let rank):
+      return [story.dialect.milestones[rank].word ?? shortened(timeline.text(facts.milestones[sign.source].text))]
+    case .note: return style.quotesNotes ? [Wording.tame(timeline.text(facts.notes[sign.source].text), limit: 32)] : []
+    case .voters:
+      // "A B C", or "A B C + C D E" in a joint configuration.
+      let halves = timeline.membership(ofEvent: sign.source).halves
+      let names = halves.map { $0.map(timeline.name).joined(separator: " ") }.joined(separator: " + ")
       let counts =
         halves.map { "\($0.count)" }.joined(separator: " + ") + (halves.joined().count == 1 ? " voter" : " voters")
-      return inner(.voters, event.time, event.node, names.count > 24 ? [counts] : [names, counts], 4.5, axes)
+      return names.count > 24 ? [counts] : [names, counts]
+    default: return nil
     }
   }
 
-  private static func inner(
-    _ kind: Kind, _ event: Event, _ words: [String], _ radius: Double, _ axes: Axes
-  ) -> MarkLayout {
-    inner(kind, event.time, event.node, words.map(shortened), radius, axes)
-  }
-
-  private static func inner(
-    _ kind: Kind, _ at: Instant, _ node: NodeID, _ words: [String], _ radius: Double, _ axes: Axes
-  ) -> MarkLayout {
-    let point = axes.point(at, node)
-    return MarkLayout(
-      kind: kind, at: at, node: node, point: point, rect: Rect(center: point, width: 2 * radius, height: 2 * radius),
-      words: words, outside: nil)
+  private static func words(ofEvent sign: Sign, _ story: DrawnRun) -> [String] {
+    let (timeline, event) = (story.timeline, story.timeline.events[sign.source])
+    let text = timeline.text(event.label)
+    switch sign.kind {
+    case .commit where sign.isFirst:
+      let (entry, verb) = (timeline.entries[event.entry], story.dialect.words[.commit])
+      let value = timeline.text(entry.value)
+      return [value.isEmpty ? "\(verb.many) \(entry.index)" : "\(value) \(verb.done)", verb.many]
+    case .decision where sign.isFirst: return ["\(story.dialect.words[.decide].one) \(text)", text]
+    case .detection:
+      let suspect = timeline.name(event.suspect)
+      let isProven = !timeline.evidence(ofEvent: sign.source).isEmpty
+      return [isProven ? "\(suspect) lies" : "\(story.dialect.words[.suspect].one) \(suspect)"]
+    case .doubt: return ["who lies?"]
+    case .diskFault: return timeline.diskNote(ofEvent: sign.source).map { [Wording.short($0)] } ?? []
+    case .sync: return [text]
+    default: return []
+    }
   }
 
   private static func outer(
@@ -201,5 +160,31 @@ struct MarkLayout: Hashable {
 
   private static func shortened(_ text: String) -> String {
     text.count > 24 ? String(text.prefix(23)) + "…" : text
+  }
+}
+
+extension MarkLayout.Kind {
+  /// Half of the size of its sign on a lane.
+  fileprivate var radius: Double {
+    switch self {
+    case .milestone, .voters, .request, .response: 4.5
+    case .commit: 5
+    case .sync: 6
+    case .decision, .hindrance, .diskFault, .note: 6.5
+    case .detection, .doubt: 7.5
+    case .equivocation: 8
+    case .violation: 9
+    }
+  }
+
+  /// Of its words, and of its bars.
+  func color(_ theme: Theme) -> Color {
+    switch self {
+    case .request, .response(succeeded: true): theme.client
+    case .response(succeeded: false), .violation, .equivocation, .detection, .doubt, .diskFault: theme.fail
+    case .sync, .milestone, .voters, .note: theme.ink
+    case .commit, .decision: theme.yes
+    case .hindrance: theme.ask
+    }
   }
 }

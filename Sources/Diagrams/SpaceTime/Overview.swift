@@ -14,6 +14,7 @@ struct Overview {
   let callouts: [Callout]
   /// Nil where requests are few enough for arrows on the lanes.
   private let clients: ClientRow?
+  private let signs: SignRows
   private let strip: LeaderStrip
   private let annotations: AnnotationRow
 
@@ -22,7 +23,8 @@ struct Overview {
     order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     callouts = SpaceTimeFigure.callouts(story, options)
     let isBurst = story.hasBurstOfRequests
-    let start = RightFrame.plotStart(story, canvas, titles: isBurst ? [ClientRow.title] : [])
+    signs = SignRows(story, hasClients: !isBurst)
+    let start = RightFrame.plotStart(story, canvas, titles: signs.titles + (isBurst ? [ClientRow.title] : []))
     let length = options.width - Metrics.rightEnd - start
     let time =
       TimeMap(incidentsOf: story, marked: options.annotations.map(\.at), start: start, length: length)
@@ -57,7 +59,8 @@ struct Overview {
     strip.draw(from: top + annotations.height, on: &canvas)
     var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
     y = CutRow(story: story, order: order, time: time).draw(from: y, isUnderStrip: strip.rows > 0, on: &canvas)
-    return (top, clients?.draw(from: y, on: &canvas) ?? y)
+    y = clients?.draw(from: y, on: &canvas) ?? y
+    return (top, signs.draw(from: y, time, on: &canvas))
   }
 
   /// How the lanes are drawn below rows that begin at `top`.
@@ -81,6 +84,7 @@ struct Overview {
     var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
     y = page.drawNotes(callouts.map(\.text), from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend(canvas.theme) ?? [])
+    legend += signs.legend(time, canvas.theme)
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
     return page.drawLegend(legend + own.after, from: y + 10, on: &canvas)
   }

@@ -1,3 +1,4 @@
+import Facts
 import Scenes
 import Timelines
 
@@ -6,23 +7,15 @@ import Timelines
 extension Panel {
   /// The messages that a node received between its last change of term and its violation, and that could have brought it
   /// there: answers, entries and lies, no honest requests.
-  var causesOfViolations: [ArrowLayout] {
-    let violations = marks.filter { $0.kind == .violation }
-    guard !violations.isEmpty else { return [] }
+  static func causes(among arrows: [ArrowLayout], _ story: DrawnRun, _ lanes: [NodeID: Lane]) -> [ArrowLayout] {
+    let violations = Dictionary(grouping: story.facts.violations, by: \.node)
     return arrows.filter { layout in
       let arrow = layout.arrow
-      guard layout.reachesTarget, arrow.lie != nil || [.yes, .ok, .append].contains(arrow.messageClass) else {
-        return false
-      }
-      return story.timeline.events.contains { event in
-        event.kind == .violation && event.node == arrow.target && arrow.end <= event.time
-          && arrow.end >= lastTermChange(of: event.node, before: event.time)
-      }
+      guard layout.reachesTarget, arrow.lie != nil || [.yes, .ok, .append].contains(arrow.messageClass),
+        let own = violations[arrow.target], let next = own[own.partitioningIndex { $0.at >= arrow.end }...].first
+      else { return false }
+      return arrow.end >= lanes[arrow.target]?.terms.last { $0.at < next.at }?.at ?? story.from
     }
-  }
-
-  private func lastTermChange(of node: NodeID, before instant: Instant) -> Instant {
-    lanes[node]?.terms.last { $0.at < instant }?.at ?? story.from
   }
 
   /// A broad tinted line under the message, and under the lanes that it joins.

@@ -39,7 +39,9 @@ extension Panel {
     case .paused: deed = ("pauses", theme.ink)
     case .up(.leader):
       // One that goes on after a pause has led before.
-      let lead = story.facts.leaderships.first { $0.node == lane.node && $0.stretch.from == stretch.from }
+      let leads = story.facts.leaderships
+      let lead = leads[leads.partitioningIndex { $0.stretch.from >= stretch.from }...]
+        .prefix { $0.stretch.from == stretch.from }.first { $0.node == lane.node }
       guard let lead, story.dialect.capabilities.hasVotes, !story.dialect.capabilities.has(.decree) else { return nil }
       let term = lead.term.isKnown ? " " + story.dialect.short(lead.term) : ""
       deed = (story.dialect.words[.lead].one + term, theme.append)

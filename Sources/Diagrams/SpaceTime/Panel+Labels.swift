@@ -31,7 +31,7 @@ extension Panel {
       if let text { canvas.add(.text(text), Tag(.label, node: happening.node, style: "happening"), in: .text) }
     }
     for mark in style.labels == .none ? flags : self.marks where !mark.words.isEmpty {
-      let color = color(of: mark, canvas.theme)
+      let color = mark.kind.color(canvas.theme)
       if let text = placer.place(beside: mark.rect, mark.words, weight: .semibold, color: color, on: canvas) {
         canvas.add(
           .text(legible(text, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)

@@ -24,6 +24,7 @@ extension Panel {
       case .up: drawLine(lane.node, from, to, width: 1.6, dash: [], Tag(.lane, node: name), on: &canvas)
       case .crashed, .stopped: drawOutage(stretch, lane.node, from, to, on: &canvas)
       case .paused: drawPause(stretch, lane.node, from, to, on: &canvas)
+      case .crowded: drawCrowd(stretch, lane, from, to, on: &canvas)
       }
     }
     drawRoleWords(lane, name, on: &canvas)
@@ -71,6 +72,17 @@ extension Panel {
         .line(axes.point(along: from, across: across + edge), axes.point(along: to, across: across + edge)), theme.ask,
         width: 1.2, Tag(.ribbon, node: name, style: "edge"), in: .lane)
     }
+  }
+
+  private func drawCrowd(_ stretch: Lane.Stretch, _ lane: Lane, _ from: Double, _ to: Double, on canvas: inout Canvas) {
+    let across = axes.across(lane.node)
+    func band(_ along: ClosedRange<Double>) -> Rect {
+      axes.rect(along: along.lowerBound, along.upperBound, across: across - style.ribbon, across + style.ribbon)
+    }
+    canvas.drawCrowd(
+      band(from...to), words: stretch.words,
+      room: band(Intervals.longestGap(in: from...to, without: taken(on: lane)) ?? from...from), .ribbon,
+      node: story.timeline.name(lane.node), in: .lane, isDown: axes.orientation == .down)
   }
 
   // MARK: Outages
@@ -141,8 +153,8 @@ extension Panel {
 
   // MARK: Words
 
-  /// Sets each role's word into the longest free part of its ribbons; a ribbon too short for its word goes without.
-  private func drawRoleWords(_ lane: Lane, _ name: String, on canvas: inout Canvas) {
+  /// Where no word can stand on a lane.
+  private func taken(on lane: Lane) -> [ClosedRange<Double>] {
     var blocked = axes.time.folds.map { ($0.start - 2)...($0.end + 2) }
     for pill in pills where pill.node == lane.node {
       if pill.isBracket { blocked += pill.changes.map { ($0 - 3)...($0 + 3) } }
@@ -170,6 +182,12 @@ extension Panel {
       let along = axes.time.position(stretch.from)
       blocked.append((along - 13)...(along + 13))
     }
+    return blocked
+  }
+
+  /// Sets each role's word into the longest free part of its ribbons; a ribbon too short for its word goes without.
+  private func drawRoleWords(_ lane: Lane, _ name: String, on canvas: inout Canvas) {
+    let blocked = taken(on: lane)
     for stretch in lane.stretches {
       guard case .up(let role) = stretch.condition, stretch.condition.isRibbon else { continue }
       let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))

@@ -11,8 +11,8 @@ import Timelines
 // Liars: which messages of theirs contradict each other, and which messages found them out.
 
 extension Panel {
-  /// The messages that a detection or a doubt on a lane of the panel rests on.
-  var evidence: [ArrowLayout] {
+  /// Those of `arrows` that a detection or a doubt rests on.
+  static func evidence(among arrows: [ArrowLayout], _ story: DrawnRun) -> [ArrowLayout] {
     let named = Set(story.accounts.flatMap(\.evidence))
     return named.isEmpty ? [] : arrows.filter { $0.reachesTarget && named.contains(MessageID($0.arrow.message)) }
   }
@@ -20,7 +20,11 @@ extension Panel {
   /// Tints what a detection rests on: the messages up to their heads, and the lane from the first arrival to the mark.
   func drawEvidence(on canvas: inout Canvas) {
     for layout in evidence { drawCause(layout, on: &canvas) }
-    for account in story.accounts where axes.lanes.contains(account.node) && !axes.time.isFolded(account.at) {
+    let drawn = Set(evidence.map { MessageID($0.arrow.message) })
+    for account in story.accounts
+    where account.evidence.contains(where: drawn.contains) && axes.lanes.contains(account.node)
+      && !axes.time.isFolded(account.at)
+    {
       let arrivals = evidence.filter {
         $0.arrow.target == account.node && account.evidence.contains(MessageID($0.arrow.message))
       }
@@ -35,8 +39,9 @@ extension Panel {
 
   /// Ties the two messages of an equivocation together, near the liar's lane.
   func drawBrackets(on canvas: inout Canvas) {
+    let drawn = Dictionary(arrows.map { (MessageID($0.arrow.message), $0) }) { first, _ in first }
     for equivocation in story.facts.equivocations where equivocation.isHeard {
-      let pair = equivocation.pair.compactMap { id in arrows.first { $0.arrow.message == Int(id.index) } }
+      let pair = equivocation.pair.compactMap { drawn[$0] }
       guard pair.count == 2, story.contains(equivocation.at) else { continue }
       let centre = axes.point(equivocation.at, equivocation.liar)
       let radius = min(42, pair.map { $0.visible.length * 0.45 }.min() ?? 42)

@@ -72,16 +72,6 @@ extension Panel {
       .polyline([tip, tip - unit * 7 + normal * 2.8, tip - unit * 7 - normal * 2.8], closed: true), color, tag,
       in: .head)
   }
-
-  func color(of mark: MarkLayout, _ theme: Theme) -> Color {
-    switch mark.kind {
-    case .request, .response(succeeded: true): theme.client
-    case .response(succeeded: false), .violation, .equivocation, .detection, .doubt, .diskFault: theme.fail
-    case .sync, .milestone, .voters, .note: theme.ink
-    case .commit, .decision: theme.yes
-    case .hindrance: theme.ask
-    }
-  }
 }
 
 extension Canvas {

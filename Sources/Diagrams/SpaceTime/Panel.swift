@@ -37,6 +37,10 @@ struct Panel {
   let pills: [PillLayout]
   let arrows: [ArrowLayout]
   let marks: [MarkLayout]
+  /// The messages that a detection or a doubt on a lane of the panel rests on.
+  let evidence: [ArrowLayout]
+  /// The messages that can have brought a node where it broke a rule.
+  let causesOfViolations: [ArrowLayout]
   /// Where labels may stand.
   let area: Rect
 
@@ -47,7 +51,7 @@ struct Panel {
     self.axes = axes
     self.style = style
     self.area = area
-    let lanes = Dictionary(uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story)) })
+    let lanes = Dictionary(uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time)) })
     self.lanes = lanes
     walls = Panel.walls(story, axes)
     pills = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
@@ -63,6 +67,8 @@ struct Panel {
       dropsFragments: axes.orientation == .right && !style.isOverview
     ).layouts(of: arrows)
     self.arrows = style.isOverview ? layouts : ArrowLayout.bridged(layouts)
+    evidence = Self.evidence(among: self.arrows, story)
+    causesOfViolations = marks.contains { $0.kind == .violation } ? Self.causes(among: self.arrows, story, lanes) : []
   }
 
   /// Draws everything of the panel; returns the messages whose labels found no place.
@@ -144,8 +150,7 @@ extension Panel {
   }
 
   private static func allWalls(_ story: DrawnRun, _ axes: Axes) -> [Wall] {
-    story.facts.cuts.flatMap { cut -> [Wall] in
-      guard cut.stretch.from < story.to, cut.stretch.to > story.from else { return [] }
+    story.cuts(on: axes.time).singles.flatMap { cut -> [Wall] in
       let from = axes.time.position(max(cut.stretch.from, story.from))
       let to = axes.time.position(min(cut.stretch.to, story.to))
       return axes.lanes.indices.dropLast().compactMap { index -> Wall? in

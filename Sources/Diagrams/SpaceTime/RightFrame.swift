@@ -24,7 +24,7 @@ struct RightFrame {
     let arrows = folding?.arrows ?? []
     let anchors = story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }
     let plan = TimeMap.Plan(
-      from: from, to: to, anchors: Array(Set(anchors)).sorted().filter { from <= $0 && $0 <= to },
+      from: from, to: to, anchors: anchors.filter { from <= $0 && $0 <= to }.sorted(),
       flights: arrows.map { ($0.start, $0.end) } + story.doubts,
       repeats: (folding?.repeats ?? []).map { ($0.from, $0.to, $0.words(atEnd: false)) }, margin: 20,
       foldLength: Metrics.rightFold, threshold: 0, maximumFolds: folding == nil ? 0 : 3,
@@ -63,12 +63,14 @@ struct RightFrame {
       let taken = bars[index].behind + Metrics.rightWall + 2 * Metrics.wallEnd + 2 + bars[index + 1].before
       return max(Metrics.rightWall, taken - gap)
     }
+    // An enlargement has the gaps of its overview, whichever cuts it shows; crowds have no walls.
+    let cuts = story.facts.cuts.count > RowCapacity.alone / 2 ? story.cuts(on: time).singles : story.facts.cuts
     var positions: [Double] = []
     var y = firstLane
     for index in order.indices {
       if index > 0 {
         y += gap
-        if story.facts.cuts.contains(where: { $0.parts(order, after: index - 1) }) { y += wall(after: index - 1) }
+        if cuts.contains(where: { $0.parts(order, after: index - 1) }) { y += wall(after: index - 1) }
       }
       positions.append(y)
     }

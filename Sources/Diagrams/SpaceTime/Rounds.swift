@@ -90,7 +90,7 @@ struct Rounds {
 
     for round in rounds {
       if let last = chain.last, continues(chain, with: round),
-        !busy.contains(where: { last.end < $0 && $0 <= round.end })
+        busy[busy.partitioningIndex { $0 > last.end }...].first ?? .never > round.end
       {
         chain.append(round)
       } else {

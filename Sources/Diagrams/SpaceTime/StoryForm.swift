@@ -12,13 +12,17 @@ struct StoryForm {
 
   /// Runs with more messages are no stories, however much of them repeats.
   private static let mostBeforeFolding = 4_000
+  /// Nor are runs in which so much else happens.
+  private static let mostSigns = (usual: 250, forced: 1_000)
   /// Of so many of a hundred fan-outs a message has to bear words.
   private static let leastLabelled = 75
 
   /// Nil when the run is no story: it has too many messages, lanes or folds, or a cut (walls read better when time runs right); it
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
   static func scene(_ story: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool) -> Scene? {
-    guard story.arrows.count <= mostBeforeFolding else { return nil }
+    guard story.arrows.count <= mostBeforeFolding,
+      !story.hasMoreSigns(than: isForced ? mostSigns.forced : mostSigns.usual, hasClients: true)
+    else { return nil }
     if !isForced {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
       guard story.nodes.count <= SpaceTimeFigure.mostStoryLanes, !isCut, !story.hasBurstOfRequests else { return nil }

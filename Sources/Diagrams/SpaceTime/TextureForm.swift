@@ -10,10 +10,7 @@ struct TextureForm {
   private let story: DrawnRun
   private let order: [NodeID]
   private let frame: RightFrame
-  /// Length of time of one bar.
-  private let bin: Elapsed
-  /// By window of the axis: its bars, counted from the beginning of the picture. None reaches into a fold.
-  private let columns: [Range<Int>]
+  private let bins: TimeBins
   /// Messages that are drawn one by one.
   private let rare: [Arrow]
   private let zooms: [ZoomPanel]
@@ -31,13 +28,7 @@ struct TextureForm {
     let story = overview.story
     (self.overview, self.story, order) = (overview, story, overview.order)
     frame = overview.frame(gap: max(46, 66 - 2 * Double(max(0, order.count - 5))))
-    let bin = TickStep.fitting(scale: overview.time.scale, spacing: 5).microseconds
-    self.bin = Elapsed(microseconds: bin)
-    columns = overview.time.windows.map { window in
-      let first = ((window.from - story.from).microseconds + bin - 1) / bin
-      let end = (window.to - story.from).microseconds / bin + (window.to == story.to ? 1 : 0)
-      return Int(first)..<Int(max(first, end))
-    }
+    bins = TimeBins(story, overview.time)
     rare = Self.rare(in: overview)
     let isEnlarged = overview.options.enlargements && order.count <= Self.mostEnlargedLanes
     zooms = overview.enlargements(of: isEnlarged ? ZoomWindow.busiestInLongRun(overview) : [])
@@ -194,28 +185,18 @@ struct TextureForm {
 
   /// Messages received, and messages that never arrived, by the instant at which they were due.
   private func count() -> Counts {
-    let zeros = Array(repeating: 0, count: columns.reduce(0) { $0 + $1.count })
+    let zeros = Array(repeating: 0, count: bins.count)
     var counts = Counts(lanes: order.map { _ in Bins(received: zeros, lost: zeros) })
     let rows = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
     let rowOfNode = story.timeline.nodeIDs.map { rows[$0] ?? 0 }
     let drawn = Set(rare.map(\.message))
-    let (from, to, bin) = (story.from, story.to, bin.microseconds)
-    func column(_ instant: Instant) -> Int? {
-      let number = Int((min(instant, to) - from).microseconds / bin)
-      var before = 0
-      for range in columns {
-        if range.contains(number) { return before + number - range.lowerBound }
-        before += range.count
-      }
-      return nil
-    }
     for arrow in story.arrows where arrow.messageClass != .ask || !drawn.contains(arrow.message) {
-      guard let index = column(arrow.end) else {
+      guard let index = bins.bar(of: arrow.end) else {
         if !arrow.isDuplicate { counts.folded += 1 }
         continue
       }
       if !arrow.isDuplicate { counts.binned += 1 }
-      guard arrow.end <= to else { continue }
+      guard arrow.end <= story.to else { continue }
       switch arrow.fate {
       case .received, .unsent: counts.lanes[rowOfNode[Int(arrow.target.index)]].received[index] += 1
       case .lost, .unseen:
@@ -225,7 +206,7 @@ struct TextureForm {
       }
     }
     for message in story.selfMessages {
-      guard let index = column(message.at) else {
+      guard let index = bins.bar(of: message.at) else {
         counts.folded += 1
         continue
       }
@@ -237,63 +218,31 @@ struct TextureForm {
 
   /// Returns where the bars stand.
   private func draw(_ bars: Bars, _ axes: Axes, on canvas: inout Canvas) -> [Rect] {
-    var boxes: [Rect?] = []
-    let numbers = Array(columns.joined())
-    for ((node, y), bins) in zip(zip(axes.lanes, axes.positions), bars.lanes) {
+    var boxes: [Rect] = []
+    func drawBar(_ place: ClosedRange<Double>, _ top: Double, _ bottom: Double, _ color: Color, _ tag: Tag) {
+      boxes.append(Rect(minX: place.lowerBound, minY: top, maxX: place.upperBound, maxY: bottom))
+      canvas.fill(.rect(boxes[boxes.count - 1]), color, tag, in: .band)
+    }
+    let places = bins.places
+    for ((node, y), counts) in zip(zip(axes.lanes, axes.positions), bars.lanes) {
       let name = story.timeline.name(node)
-      for (index, count) in zip(numbers, bins.received) where count > 0 {
-        let height = bars.rise(count)
-        boxes.append(
-          drawBar(
-            index, y - Self.clearance - height, y - Self.clearance, canvas.theme.append.opacity(0.72),
-            Tag(.bar, node: name, style: "received"), axes, on: &canvas))
+      let (above, below) = (y - Self.clearance, y + Self.clearance)
+      for case (let place?, let count) in zip(places, counts.received) where count > 0 {
+        let color = canvas.theme.append.opacity(0.72)
+        drawBar(place, above - bars.rise(count), above, color, Tag(.bar, node: name, style: "received"))
       }
-      for (index, count) in zip(numbers, bins.lost) where count > 0 {
-        let height = bars.fall(count)
-        boxes.append(
-          drawBar(
-            index, y + Self.clearance, y + Self.clearance + height, canvas.theme.fail,
-            Tag(.bar, node: name, style: "lost"), axes, on: &canvas))
+      for case (let place?, let count) in zip(places, counts.lost) where count > 0 {
+        drawBar(place, below, below + bars.fall(count), canvas.theme.fail, Tag(.bar, node: name, style: "lost"))
       }
     }
-    return boxes.compactMap(\.self)
-  }
-
-  private func drawBar(
-    _ index: Int, _ top: Double, _ bottom: Double, _ color: Color, _ tag: Tag, _ axes: Axes, on canvas: inout Canvas
-  ) -> Rect? {
-    let start = axes.time.position(story.from + bin * Int64(index))
-    let end = axes.time.position(min(story.from + bin * Int64(index + 1), story.to))
-    guard end > start else { return nil }
-    let box = Rect(minX: start + 0.4, minY: top, maxX: max(end - 0.4, start + 0.8), maxY: bottom)
-    canvas.fill(.rect(box), color, tag, in: .band)
-    return box
+    return boxes
   }
 
   private func barEntries(_ bars: Bars, _ counted: Counts, _ theme: Theme) -> [Page.LegendEntry] {
-    func entry(_ words: String, _ color: Color, up: Bool) -> Page.LegendEntry {
-      Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
-        for (index, height) in [6.0, 9, 7, 11].enumerated() {
-          let x = point.x + 5.5 * Double(index)
-          let rect =
-            up
-            ? Rect(minX: x, minY: point.y + 6 - height, maxX: x + 4.5, maxY: point.y + 6)
-            : Rect(minX: x, minY: point.y - 6, maxX: x + 4.5, maxY: point.y - 6 + height)
-          canvas.fill(.rect(rect), color, Tag(.legend), in: .mark)
-        }
-      }
-    }
     let shown = counted.binned.formattedWithSeparators
-    let words = "\(shown) messages, per \(bin): received (most = \(bars.mostReceived))"
-    var entries = [entry(words, theme.append.opacity(0.72), up: true)]
-    if bars.mostLost > 0 {
-      entries.append(
-        entry(
-          counted.hasLosses ? "lost (most = \(bars.mostLost))" : "no receipt seen (most = \(bars.mostLost))",
-          theme.fail,
-          up: false)
-      )
-    }
-    return entries
+    let words = "\(shown) messages in all; received in every \(bins.length) (most = \(bars.mostReceived))"
+    let losses = "\(counted.hasLosses ? "lost" : "no receipt seen") (most = \(bars.mostLost))"
+    return [.bars(words, theme.append.opacity(0.72), isRising: true)]
+      + (bars.mostLost > 0 ? [.bars(losses, theme.fail, isRising: false)] : [])
   }
 }

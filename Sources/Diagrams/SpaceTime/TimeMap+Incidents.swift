@@ -14,9 +14,9 @@ extension TimeMap {
   ///
   /// - Parameter marked: further instants that have to be seen.
   init?(incidentsOf story: DrawnRun, marked: [Instant], start: Double, length: Double) {
-    guard !story.facts.header.isOrder, let plan = story.incidents(and: marked) else { return nil }
+    guard !story.facts.header.isOrder, let routine = story.pausesBetweenIncidents(and: marked) else { return nil }
     let total = (story.to - story.from).microseconds
-    let pauses = Self.pauses(plan).sorted { ($0.to - $0.from, $1.from) > ($1.to - $1.from, $0.from) }
+    let pauses = routine.sorted(by: Pause.isLonger)
     // One instant is no stretch to scale by.
     let least = max(20 * max(story.typicalLatency, story.stampUnit ?? .zero).microseconds, total / 100_000, 1)
     func rest(without count: Int) -> Int64 {
@@ -59,8 +59,8 @@ extension DrawnRun {
   /// What there is more of than this is the routine of a run.
   private static let mostIncidental = (events: 24, messages: 2_000)
 
-  /// What must not be torn: all that happens but the leader's rounds and what else goes on steadily. Nil where nothing does.
-  fileprivate func incidents(and marked: [Instant]) -> TimeMap.Plan? {
+  /// What may be torn. An incident is all that happens but the leader's rounds and what else goes on steadily; nil without any.
+  fileprivate func pausesBetweenIncidents(and marked: [Instant]) -> [TimeMap.Pause]? {
     let steady: Set<EventKind> = [.request, .response, .operation, .append, .commit, .learn, .decide, .note]
     let events = Dictionary(grouping: localEvents.map(\.event), by: \.kind).filter { kind, events in
       kind != .timer && (!steady.contains(kind) || events.count <= Self.mostIncidental.events)
@@ -80,10 +80,7 @@ extension DrawnRun {
     flights += troubles.filter { $0.length.microseconds < (to - from).microseconds / 4 }.map { ($0.from, $0.to) }
     flights += doubts
     anchors += flights.flatMap { [$0.from, $0.to] }.filter(contains)
-    return TimeMap.Plan(
-      from: from, to: to, anchors: Array(Set(anchors)).sorted(), flights: flights, repeats: [], margin: 0,
-      foldLength: 0,
-      threshold: 0, maximumFolds: 0, shortestTail: .zero)
+    return TimeMap.pauses(from: from, to: to, between: anchors.sorted(), flights: flights)
   }
 
   /// "9 min 41 s: 93,140 messages, 12 of them lost", longest first.

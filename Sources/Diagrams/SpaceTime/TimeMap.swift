@@ -75,6 +75,12 @@ struct TimeMap {
   /// How much time is to scale.
   var shownLength: Elapsed { windows.reduce(.zero) { $0 + ($1.to - $1.from) } }
 
+  /// The block for a stretch of time in one of the strips from `top` down, with a slit to its neighbours.
+  func block(_ from: Instant, _ to: Instant, row: Int = 0, below top: Double) -> Rect {
+    let (start, top) = (position(from) + 0.75, top + Double(row) * (Metrics.stripHeight + 2))
+    return Rect(minX: start, minY: top, maxX: max(position(to) - 0.75, start + 1), maxY: top + Metrics.stripHeight)
+  }
+
   /// The longest part of a box, in a plot whose time runs right, that no fold covers; none is a box without width.
   func unfolded(_ box: Rect) -> Rect {
     guard !folds.isEmpty, box.minX < box.maxX else { return box }
@@ -116,17 +122,30 @@ extension TimeMap {
 
   /// A map that begins at `start` pixels with the given scale in pixels per microsecond.
   init(_ plan: Plan, scale: Double, start: Double) {
-    let pauses = Self.pauses(plan).filter { pause in
-      let isAtEnd = pause.from == plan.from && plan.anchors.first != plan.from || Self.isTail(pause, plan)
-      return !(isAtEnd && pause.repeats == nil && pause.to - pause.from < plan.shortestTail)
+    self.init(plan, Self.foldablePauses(plan), scale: scale, start: start)
+  }
+
+  /// The pauses that some scale folds: those with repeats, and the longest of the others.
+  private static func foldablePauses(_ plan: Plan) -> [Pause] {
+    if plan.maximumFolds == 0, plan.repeats.isEmpty { return [] }
+    let pauses = pauses(from: plan.from, to: plan.to, between: plan.anchors, flights: plan.flights).map { pause in
+      Pause(
+        from: pause.from, to: pause.to, repeats: plan.repeats.first { $0.from < pause.to && pause.from < $0.to }?.words)
     }
+    let quiet = pauses.filter { pause in
+      let isAtEnd = pause.from == plan.from && plan.anchors.first != plan.from || isTail(pause, plan)
+      return pause.repeats == nil && !(isAtEnd && pause.to - pause.from < plan.shortestTail)
+    }
+    return pauses.filter { $0.repeats != nil } + quiet.sorted(by: Pause.isLonger).prefix(plan.maximumFolds)
+  }
+
+  private init(_ plan: Plan, _ pauses: [Pause], scale: Double, start: Double) {
     let reach = Elapsed(microseconds: Int64(plan.margin / scale))
     let gain = plan.foldLength + 2 * plan.margin
     var folded = pauses.filter { $0.repeats != nil && Double(($0.to - $0.from).microseconds) * scale > gain * 0.6 }
     let quiet = pauses.filter {
       $0.repeats == nil && Double(($0.to - $0.from).microseconds) * scale > max(plan.threshold, gain)
     }
-    .sorted { ($0.to - $0.from, $1.from) > ($1.to - $1.from, $0.from) }
     folded += quiet.prefix(max(0, plan.maximumFolds - folded.count))
     folded.sort { $0.from < $1.from }
 
@@ -166,19 +185,24 @@ extension TimeMap {
     var low = length / Double(max((plan.to - plan.from).microseconds, 1))
     var plan = plan
     plan.threshold = largestShare * length
-    var map = TimeMap(plan, scale: low, start: start)
+    let pauses = Self.foldablePauses(plan)
+    var map = TimeMap(plan, pauses, scale: low, start: start)
     // A larger scale makes pauses longer and folds more of them: widen until the length is reached, then bisect.
     var high = low
     for _ in 0..<40 where map.end - start < length {
       low = high
       high *= 1.3
-      map = TimeMap(plan, scale: high, start: start)
+      map = TimeMap(plan, pauses, scale: high, start: start)
     }
     for _ in 0..<50 {
       let middle = (low + high) / 2
-      if TimeMap(plan, scale: middle, start: start).end - start <= length { low = middle } else { high = middle }
+      if TimeMap(plan, pauses, scale: middle, start: start).end - start <= length {
+        low = middle
+      } else {
+        high = middle
+      }
     }
-    self = TimeMap(plan, scale: low, start: start)
+    self = TimeMap(plan, pauses, scale: low, start: start)
   }
 
   private static func isTail(_ pause: Pause, _ plan: Plan) -> Bool {
@@ -189,22 +213,27 @@ extension TimeMap {
     var from: Instant
     var to: Instant
     var repeats: [String]?
+
+    /// Of two that are equally long, the earlier.
+    static func isLonger(_ one: Pause, than other: Pause) -> Bool {
+      (one.to - one.from, other.from) > (other.to - other.from, one.from)
+    }
   }
 
-  /// The stretches between neighbouring anchors over which no message flies, in order.
-  static func pauses(_ plan: Plan) -> [Pause] {
-    let stops = [plan.from] + plan.anchors.filter { $0 > plan.from && $0 < plan.to } + [plan.to]
+  /// The stretches between neighbouring `anchors`, which are sorted, over which nothing flies; in order.
+  static func pauses(
+    from start: Instant, to end: Instant, between anchors: [Instant], flights: [(from: Instant, to: Instant)]
+  ) -> [Pause] {
+    let stops = [start] + anchors.filter { $0 > start && $0 < end } + [end]
     var pauses: [Pause] = []
-    var flights = plan.flights.sorted { $0.from < $1.from }[...]
+    var flights = flights.sorted { $0.from < $1.from }[...]
     var busyUntil = Instant(microseconds: .min)
     for (from, to) in zip(stops, stops.dropFirst()) where from < to {
       while let flight = flights.first, flight.from <= from {
         busyUntil = max(busyUntil, flight.to)
         flights = flights.dropFirst()
       }
-      if busyUntil > from { continue }
-      let words = plan.repeats.first { $0.from < to && from < $0.to }?.words
-      pauses.append(Pause(from: from, to: to, repeats: words))
+      if busyUntil <= from { pauses.append(Pause(from: from, to: to)) }
     }
     return pauses
   }

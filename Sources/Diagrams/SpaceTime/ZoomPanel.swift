@@ -8,9 +8,12 @@ struct ZoomPanel {
   private let frame: RightFrame
   private let arrows: [Arrow]
 
-  /// Nil where so little moves that the enlargement would be tears and nothing between them.
+  private static let mostSigns = 250
+
+  /// Nil where so little moves that the enlargement would be tears and nothing between them, or so much that it is as crowded as the whole.
   init?(_ window: ZoomWindow, of story: DrawnRun, order: [NodeID], start: Double, width: Double) {
     let part = story.part(from: window.from, to: window.to)
+    if part.hasMoreSigns(than: Self.mostSigns, hasClients: !part.hasBurstOfRequests) { return nil }
     let repeats = Rounds.repeats(in: part, minimum: 2)
     let hidden = Set(repeats.flatMap(\.arrows))
     let arrows = part.arrows.enumerated().filter { !hidden.contains($0.offset) }.map(\.element)
@@ -19,6 +22,8 @@ struct ZoomPanel {
     frame = RightFrame(
       part, order: order, from: window.from, to: window.to, folding: (arrows, repeats), start: start, width: width,
       gap: order.count <= 5 ? Metrics.rightZoomGap : max(44, Metrics.rightZoomGap - 8 * Double(order.count - 5)))
+    // It has no row for crowds of cuts.
+    guard part.cuts(on: frame.time).crowds.isEmpty else { return nil }
     guard 2 * (frame.time.end - frame.time.start) >= width - Metrics.rightEnd - start else { return nil }
   }
 

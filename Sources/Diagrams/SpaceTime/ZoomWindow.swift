@@ -54,17 +54,25 @@ struct ZoomWindow: Hashable {
     var moments = moments(in: story)
     var found: [(weight: Int, window: ZoomWindow)] = []
     while found.count < most, moments.count >= 4 {
-      var best: (score: Double, weight: Int, window: ZoomWindow)?
-      for pixels in [90.0, 60, 40, 26] {
-        let length = Int64(Double(latency) * width / pixels)
-        guard length * largestShare <= overview.time.shownLength.microseconds,
-          let heaviest = heaviest(moments, within: length)
-        else { continue }
-        let window = heaviest.window.framed(by: length / 12, in: story)
-        guard (1...mostMessages).contains(story.part(from: window.from, to: window.to).arrows.count) else { continue }
-        let score = Double(heaviest.weight) * (1 + pixels / 100)
-        if score > best?.score ?? 0 { best = (score, heaviest.weight, window) }
+      /// The best window among the heaviest of each length that `fits`.
+      func choose(where fits: (ZoomWindow) -> Bool) -> (score: Double, weight: Int, window: ZoomWindow)? {
+        [90.0, 60, 40, 26].reduce(nil) { best, pixels in
+          let length = Int64(Double(latency) * width / pixels)
+          guard length * largestShare <= overview.time.shownLength.microseconds,
+            let heaviest = heaviest(moments, within: length, where: fits)
+          else { return best }
+          let window = heaviest.window.framed(by: length / 12, in: story)
+          let score = Double(heaviest.weight) * (1 + pixels / 100)
+          guard score > best?.score ?? 0,
+            (1...mostMessages).contains(story.part(from: window.from, to: window.to).arrows.count)
+          else { return best }
+          return (score, heaviest.weight, window)
+        }
       }
+      // Where the busiest stretches are hairballs, one that leaves room for its frame and for what is under way.
+      let best =
+        choose { _ in true }
+        ?? (found.isEmpty ? choose { (1...mostMessages * 2 / 3).contains(story.sends(during: $0)) } : nil)
       guard let best, best.weight * 2 >= found.first?.weight ?? 0 else { break }
       found.append((best.weight, best.window))
       // What happens right beside an enlarged stretch belongs to the same tale.
@@ -130,5 +138,12 @@ struct ZoomWindow: Hashable {
       if arrow.end > result.to, arrow.end <= window.to + limit { result.to = min(arrow.end, story.to) }
     }
     return result
+  }
+}
+
+extension DrawnRun {
+  /// How many messages leave in a window. O(log messages).
+  fileprivate func sends(during window: ZoomWindow) -> Int {
+    arrows.partitioningIndex { $0.start > window.to } - arrows.partitioningIndex { $0.start >= window.from }
   }
 }

@@ -33,11 +33,19 @@ struct StateStrip {
     var y = top
     for (row, stay) in zip(shares.rows.indices, history.stays) {
       shares.drawName(row, at: y + 12, on: &canvas)
+      func area(_ from: Instant, _ to: Instant) -> Rect { Rect(minX: x(from), minY: y, maxX: x(to), maxY: y + 15) }
+      let spells = Crowding(
+        stay.spells, most: RowCapacity.each(of: history.stays.count), in: history.window.from...history.window.to,
+        place: x
+      ) { Stretch(from: $0.from, to: $0.to) }
+      for crowd in spells.crowds {
+        canvas.drawCrowd(area(crowd.stretch.from, crowd.stretch.to), words: crowd.words(counting: "states"))
+      }
       // By share, where its last piece ends: a second one within that pixel would not be seen.
       var drawn: [Int: Double] = [:]
-      for spell in stay.spells where x(spell.to) >= drawn[spell.share, default: -.infinity] + 1 {
+      for spell in spells.singles where x(spell.to) >= drawn[spell.share, default: -.infinity] + 1 {
         drawn[spell.share] = x(spell.to)
-        shares.drawPiece(spell.share, Rect(minX: x(spell.from), minY: y, maxX: x(spell.to), maxY: y + 15), on: &canvas)
+        shares.drawPiece(spell.share, area(spell.from, spell.to), on: &canvas)
       }
       y += 20
     }

@@ -1,0 +1,116 @@
+import Dialects
+import Facts
+import Timelines
+
+/// Something on a lane that is no message and no change of the node, before it has a place or words.
+struct Sign {
+  var kind: MarkLayout.Kind
+  var at: Instant
+  var node: NodeID
+  /// Its place among the events of the run, or among the facts of its kind: hindrances, milestones, notes, equivocations.
+  var source: Int
+  /// Whether it is the first commit of its index, or the first decision for its value.
+  var isFirst = false
+}
+
+/// The signs of a panel, parted into those that stand on its lanes and those of which a lane has too many: they are counted in bars.
+struct Signs {
+  private(set) var marked: [Sign] = []
+  private(set) var counted: [Sign] = []
+
+  private struct Place: Hashable {
+    var kind: MarkLayout.Kind
+    var node: NodeID
+  }
+
+  /// O(events that are no messages).
+  ///
+  /// - Parameters:
+  ///   - isOverview: an overview marks the first commit of an index alone, and has rows for what it counts.
+  ///   - hasClients: whether requests and responses are on the lanes.
+  init(_ story: DrawnRun, isOverview: Bool, hasClients: Bool) {
+    let lanes = Set(story.nodes)
+    let all =
+      Self.ofFacts(story).filter { story.contains($0.at) && lanes.contains($0.node) } + Self.ofVoters(story)
+      + Self.ofEvents(story, isOverview: isOverview, hasClients: hasClients)
+    // Of a lane's width each has eight pixels at least.
+    let most = min(max(300 / lanes.count, 8), 75)
+    guard isOverview, all.count > most else {
+      marked = all
+      return
+    }
+    var counts: [Place: Int] = [:]
+    for sign in all { counts[Place(kind: sign.kind, node: sign.node), default: 0] += 1 }
+    for sign in all {
+      if counts[Place(kind: sign.kind, node: sign.node), default: 0] > most {
+        counted.append(sign)
+      } else {
+        marked.append(sign)
+      }
+    }
+  }
+
+  private static func ofFacts(_ story: DrawnRun) -> [Sign] {
+    let facts = story.facts
+    return facts.equivocations.enumerated().filter(\.element.isHeard).map {
+      Sign(kind: .equivocation, at: $1.at, node: $1.liar, source: $0)
+    }
+      + facts.hindrances.enumerated().map { Sign(kind: .hindrance, at: $1.stretch.from, node: $1.node, source: $0) }
+      + facts.milestones.enumerated().map {
+        Sign(kind: .milestone(rank: $1.rank), at: $1.at, node: $1.node, source: $0)
+      }
+      + facts.notes.enumerated().map { Sign(kind: .note, at: $1.at, node: $1.node ?? .network, source: $0) }
+  }
+
+  /// Where a node of a simulated run goes over to other voters.
+  private static func ofVoters(_ story: DrawnRun) -> [Sign] {
+    guard case .simulated = story.timeline.header.source else { return [] }
+    return story.localEvents.compactMap { index, event in
+      guard event.kind == .membership, event.time > .zero, event.node != .network else { return nil }
+      let before = story.facts.membership(of: event.node, at: event.time - .microseconds(1)).halves
+      if story.timeline.membership(ofEvent: index).halves == before { return nil }
+      return Sign(kind: .voters, at: event.time, node: event.node, source: index)
+    }
+  }
+
+  private static func ofEvents(_ story: DrawnRun, isOverview: Bool, hasClients: Bool) -> [Sign] {
+    let timeline = story.timeline
+    let marksCommits = !isOverview || !story.hasBurstOfRequests
+    var committed: Set<Int> = []
+    var decided: Set<LabelID> = []
+    return story.localEvents.compactMap { index, event in
+      func sign(_ kind: MarkLayout.Kind, isFirst: Bool = false) -> Sign {
+        Sign(kind: kind, at: event.time, node: event.node, source: index, isFirst: isFirst)
+      }
+      if event.node == .network { return nil }
+      switch event.kind {
+      case .request where hasClients: return sign(.request)
+      case .response where hasClients: return sign(.response(succeeded: event.succeeded))
+      case .commit where marksCommits:
+        let isFirst = committed.insert(timeline.entries[event.entry].index).inserted
+        return isFirst || !isOverview ? sign(.commit, isFirst: isFirst) : nil
+      case .decide: return sign(.decision, isFirst: decided.insert(event.label).inserted)
+      case .violation: return sign(.violation)
+      case .detect: return sign(.detection)
+      case .note where timeline.evidence(ofEvent: index).count > 1: return sign(.doubt)
+      case .note:
+        guard let note = timeline.diskNote(ofEvent: index) else { return nil }
+        return note != .synced ? sign(.diskFault) : isOverview ? nil : sign(.sync)
+      default: return nil
+      }
+    }
+  }
+}
+
+extension Timeline {
+  /// What a note says of its node's disk; nil for all other notes.
+  func diskNote(ofEvent index: Int) -> DiskNote? { code(ofEvent: index).flatMap { DiskNote(rawValue: text($0)) } }
+}
+
+extension DrawnRun {
+  /// Whether it has more changes and signs than `most`; where each is drawn with its words, so many would hide each other.
+  func hasMoreSigns(than most: Int, hasClients: Bool) -> Bool {
+    let changes = changes.count
+    return changes > most || changes + Signs(self, isOverview: false, hasClients: hasClients).marked.count > most
+  }
+}

@@ -1,0 +1,43 @@
+import Timelines
+
+/// The bars of a plot whose time runs right: equally long, about five pixels wide, counted from the beginning of the picture.
+struct TimeBins {
+  /// Of one bar.
+  let length: Elapsed
+  private let time: TimeMap
+  private let window: ClosedRange<Instant>
+  /// By window of the axis: the numbers of its bars. None reaches into a fold.
+  private let numbers: [Range<Int>]
+
+  init(_ story: DrawnRun, _ time: TimeMap) {
+    let bin = TickStep.fitting(scale: time.scale, spacing: 5).microseconds
+    (length, self.time, window) = (Elapsed(microseconds: bin), time, story.window)
+    numbers = time.windows.map { window in
+      let first = ((window.from - story.from).microseconds + bin - 1) / bin
+      let end = (window.to - story.from).microseconds / bin + (window.to == story.to ? 1 : 0)
+      return Int(first)..<Int(max(first, end))
+    }
+  }
+
+  var count: Int { numbers.reduce(0) { $0 + $1.count } }
+
+  /// Which of all bars holds an instant, the last one what is later than the picture; nil at a fold.
+  func bar(of instant: Instant) -> Int? {
+    let number = Int((min(instant, window.upperBound) - window.lowerBound).microseconds / length.microseconds)
+    var before = 0
+    for range in numbers {
+      if range.contains(number) { return before + number - range.lowerBound }
+      before += range.count
+    }
+    return nil
+  }
+
+  /// Where each bar stands, with a slit to its neighbours; nil for one that begins at the very end.
+  var places: [ClosedRange<Double>?] {
+    numbers.joined().map { number in
+      let start = time.position(window.lowerBound + length * Int64(number))
+      let end = time.position(min(window.lowerBound + length * Int64(number + 1), window.upperBound))
+      return end > start ? (start + 0.4)...max(end - 0.4, start + 0.8) : nil
+    }
+  }
+}
