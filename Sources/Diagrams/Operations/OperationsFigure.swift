@@ -21,15 +21,14 @@ enum OperationsFigure {
     }
     guard seen.count <= mostOperations else { throw .tooManyRows(seen.count, limit: mostOperations) }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
-    let picture = OperationsPicture(all, seen, from...max(from, to), facts, options)
-    guard picture.rows.count <= mostRows else { throw .tooManyRows(picture.rows.count, limit: mostRows) }
-    return picture.scene(canvas)
+    let rows = OperationsPicture.rows(seen, facts)
+    guard rows.count <= mostRows else { throw .tooManyRows(rows.count, limit: mostRows) }
+    return OperationsPicture(all, seen, rows, from...max(from, to), facts, options).scene(canvas)
   }
 }
 
 /// Lays one picture out.
 private struct OperationsPicture {
-  private let operations: [ClientOperation]
   let window: ClosedRange<Instant>
   let facts: RunFacts
   let options: FigureOptions
@@ -51,11 +50,12 @@ private struct OperationsPicture {
   private static let labels = 76.0
 
   init(
-    _ all: [ClientOperation], _ seen: [ClientOperation], _ window: ClosedRange<Instant>, _ facts: RunFacts,
+    _ all: [ClientOperation], _ seen: [ClientOperation], _ rows: [Row], _ window: ClosedRange<Instant>,
+    _ facts: RunFacts,
     _ options: FigureOptions
   ) {
-    (operations, self.window, self.facts, self.options) = (seen, window, facts, options)
-    rows = Self.rows(seen, facts)
+    (self.window, self.facts, self.options) = (window, facts, options)
+    self.rows = rows
     // Several registers have an order each, and one picture shows that of one.
     let isOne = Set(all.map(\.key)).count == 1
     let linearization = isOne ? Linearization(of: all) : .otherFunction("")
@@ -75,12 +75,12 @@ private struct OperationsPicture {
   }
 
   /// Clients by their numbers where they have some, else in the order in which they began.
-  private static func rows(_ operations: [ClientOperation], _ facts: RunFacts) -> [Row] {
+  static func rows(_ operations: [ClientOperation], _ facts: RunFacts) -> [Row] {
     func client(_ operation: ClientOperation) -> String {
       operation.process ?? (operation.node == .network ? "" : facts.name(operation.node))
     }
-    var names: [String] = []
-    for operation in operations where !names.contains(client(operation)) { names.append(client(operation)) }
+    var known: Set<String> = []
+    var names = operations.map(client).filter { known.insert($0).inserted }
     if names.allSatisfy({ Int($0) != nil }) { names.sort { (Int($0) ?? 0) < (Int($1) ?? 0) } }
     let groups = Dictionary(grouping: operations, by: client)
     return names.flatMap { name -> [Row] in
@@ -123,14 +123,11 @@ private struct OperationsPicture {
       }
       canvas.stroke(
         .line(Point(plot.start, y), Point(plot.end, y)), canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
-      for (place, operation) in row.operations.enumerated() {
-        let next = row.operations.indices.contains(place + 1) ? x(row.operations[place + 1].invoked) : plot.end
-        draw(operation, y: y, before: next, on: &canvas)
-      }
+      draw(row, y: y, on: &canvas)
     }
     let bottom = top + Double(rows.count) * Self.rowHeight + 6
     drawAxis(at: bottom + 4, on: &canvas)
-    let end = page.drawLegend(legend(canvas.theme), from: bottom + 40, on: &canvas)
+    let end = page.drawLegend(legend(canvas), from: bottom + 40, on: &canvas)
     var scene = Scene(width: options.width, height: end.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline
@@ -141,6 +138,26 @@ private struct OperationsPicture {
   }
 
   // MARK: Bars
+
+  /// The operation that no order explains has its bar, also in a crowd.
+  private func draw(_ row: Row, y: Double, on canvas: inout Canvas) {
+    let all = row.operations
+    let places = Crowding(Array(all.indices), most: RowCapacity.each(of: rows.count / 2), in: window, place: x) {
+      Stretch(from: all[$0].invoked, to: all[$0].completed ?? facts.end)
+    }
+    for crowd in places.crowds {
+      let (start, end) = (x(crowd.stretch.from), x(crowd.stretch.to))
+      let undone = crowd.members.count { all[$0].outcome != .done }
+      let words = crowd.words(counting: "operations")
+      canvas.drawCrowd(
+        Rect(minX: start, minY: y - 7, maxX: max(end, start + 3), maxY: y + 7),
+        words: ["\(words[0]), \(undone == 0 ? "all done" : "\(undone.formattedWithSeparators) not known to be done")"]
+          + words)
+    }
+    for place in places.singles + places.crowds.flatMap(\.members).filter({ all[$0].number == obstacle }) {
+      draw(all[place], y: y, before: place + 1 < all.count ? x(all[place + 1].invoked) : plot.end, on: &canvas)
+    }
+  }
 
   private func colours(_ outcome: ClientOperation.Outcome, _ theme: Theme) -> (fill: Color, edge: Color) {
     switch outcome {
@@ -199,11 +216,13 @@ private struct OperationsPicture {
     canvas.drawTimeAxis(step, window, from: plot.start, to: plot.end, y: y, at: x)
   }
 
-  private func legend(_ theme: Theme) -> [Page.LegendEntry] {
+  private func legend(_ canvas: Canvas) -> [Page.LegendEntry] {
+    let theme = canvas.theme
     let fates: [(ClientOperation.Outcome, String)] = [
       (.done, "done"), (.failed, "failed: not done"), (.unknown, "nobody knows whether it was done"),
     ]
-    var entries = fates.filter { outcome, _ in operations.contains { $0.outcome == outcome } }.map { outcome, words in
+    var entries = fates.filter { outcome, _ in canvas.has(in: .band) { $0.style == "\(outcome)" } }.map {
+      outcome, words in
       let (fill, edge) = colours(outcome, theme)
       return Page.LegendEntry(words: words, swatchWidth: 18) { canvas, point in
         let area = Path.rect(Rect(minX: point.x, minY: point.y - 5, maxX: point.x + 18, maxY: point.y + 5))
@@ -214,7 +233,7 @@ private struct OperationsPicture {
         canvas.stroke(area, edge, width: 1, dash: outcome == .failed ? [3, 2] : [], Tag(.legend), in: .mark)
       }
     }
-    if !instants.isEmpty {
+    if canvas.has(in: .mark, { $0.style == "happened" }) {
       entries.append(
         Page.LegendEntry(words: telling.remark, swatchWidth: 8) { canvas, point in
           canvas.fill(.circle(Point(point.x + 4, point.y), radius: 2.4), theme.ink, Tag(.legend), in: .mark)
