@@ -82,7 +82,9 @@ private let readings: [String: Reading] = [
     imported([ImportFile(name: "r.ndjson", bytes: Array(log.utf8))], options)
   },
   "scene": { bytes in
-    if let scene = try? Scene(dump: text(bytes)), let measurer { _ = try? Renderer(measurer).lint(scene) }
+    if let scene = try? Scene(dump: text(bytes)), let measurer {
+      _ = try? Renderer(measurer).lint(scene, comparesBytes: true)
+    }
   },
   "recipe": { bytes in _ = (Recipe.read(from: bytes), Recipe.title(of: bytes), Recipe.description(of: bytes)) },
   "note": { bytes in _ = try? Note(reading: bytes, file: "x") },

@@ -32,11 +32,19 @@ extension Renderer {
   }
 
   /// The full report on `scene`: what the display list tells and what only files do.
-  public func lint(_ scene: Scene, embedWidth: Double = 700) throws(RenderError) -> LegibilityReport {
+  ///
+  /// Check 19 draws the scene six more times, and is made only with `comparesBytes`.
+  public func lint(_ scene: Scene, embedWidth: Double = 700, comparesBytes: Bool = false) throws(RenderError)
+    -> LegibilityReport
+  {
     // First what cannot be drawn at all: a page may be of any size.
     let ink = try marginInk(scene)
     var report = scene.lint(embedWidth: embedWidth)
     report.replace(with: LegibilityResult(.marginInk, [.init("inked pixels", ink)], ink == 0 ? .pass : .fail))
+    guard comparesBytes else {
+      report.replace(with: LegibilityResult(.reproducibility, notApplicable: "not asked for"))
+      return report
+    }
     let isSame = try isReproducible(scene)
     report.replace(
       with: LegibilityResult(.reproducibility, [.init("formats", 3)], isSame ? .pass : .fail))

@@ -33,6 +33,9 @@ struct LintCommand: ParsableCommand {
   @Flag(help: "Print the results as JSON.")
   var json = false
 
+  @Flag(help: "Draw every format twice and compare the bytes (check L19), which takes longer than all other checks.")
+  var compareBytes = false
+
   @OptionGroup var trust: TrustArgument
 
   @OptionGroup var loudness: LoudnessArguments
@@ -52,7 +55,7 @@ struct LintCommand: ParsableCommand {
     do {
       let renderer = Renderer(try PangoTextMeasurer(strictFonts: picture.strictFonts))
       let scene = try scene(renderer.measurer)
-      return try renderer.lint(scene, embedWidth: shownWidth ?? scene.width)
+      return try renderer.lint(scene, embedWidth: shownWidth ?? scene.width, comparesBytes: compareBytes)
     } catch let error as RenderError {
       throw Failure(.badInput, error.description)
     }

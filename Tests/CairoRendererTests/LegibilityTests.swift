@@ -19,6 +19,7 @@ struct LegibilityTests {
   @Test func `two renders of a scene are the same bytes`() throws {
     let scene = trialScene(try PangoTextMeasurer())
     #expect(try renderer().isReproducible(scene))
-    #expect(try renderer().lint(scene)[.reproducibility].verdict == .pass)
+    #expect(try renderer().lint(scene, comparesBytes: true)[.reproducibility].verdict == .pass)
+    #expect(try renderer().lint(scene)[.reproducibility].verdict == .notApplicable("not asked for"))
   }
 }

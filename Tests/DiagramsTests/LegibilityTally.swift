@@ -62,7 +62,7 @@ struct LegibilityTally {
     options.theme = theme
     choose(&options)
     let scene = try Figure.named(figure).scene(RunFacts(of: timeline, in: library), options, renderer.measurer)
-    let report = try rendersFiles ? renderer.lint(scene) : scene.lint()
+    let report = try rendersFiles ? renderer.lint(scene, comparesBytes: true) : scene.lint()
     pictures += 1
     for result in report.results {
       if result.check == .linesThroughLabels { texts += Int(result.measure("texts") ?? 0) }
