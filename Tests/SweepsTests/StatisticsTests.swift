@@ -31,6 +31,15 @@ struct StatisticsTests {
     }
   }
 
+  @Test func `values are counted one by one, also where their sum is beyond 64 bits`() {
+    var counter = ValueCounter()
+    let large: Int64 = 900_000_000_000_000
+    for run in 0..<30_000 { counter.add(run % 3 == 0 ? large + 3 : large) }
+    let statistics = Statistics(counted: counter)
+    #expect(statistics.count == 30_000 && statistics.meanThousandths == (large + 1) * 1_000)
+    #expect(statistics.quantile(666) == large && statistics.quantile(667) == large + 3)
+  }
+
   @Test func `runs without a value are counted apart`() {
     let statistics = Statistics([nil, 5, nil, 7])
     #expect(statistics.sorted == [5, 7])

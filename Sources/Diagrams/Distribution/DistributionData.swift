@@ -16,9 +16,9 @@ public struct DistributionData: Hashable, Sendable {
     /// The setting: "150–300 ms"; empty when there is only one row.
     public var label: String
     /// Ascending.
-    public var values: [Int64] { statistics.sorted }
+    public let values: [Int64]
     /// For each run that ended before it had a value, what its value is at least; ascending.
-    public var censored: [Int64] { statistics.censored }
+    public let censored: [Int64]
     /// What the values leave out: "3 runs have no leader to the end"; may be empty.
     public var note: String
     let statistics: Statistics
@@ -27,6 +27,8 @@ public struct DistributionData: Hashable, Sendable {
     public init(label: String, values: [Int64], censored: [Int64] = [], note: String = "") {
       self.label = label
       statistics = Statistics(values.map(Optional.some) + censored.map { _ in nil }, censored: censored)
+      self.values = statistics.sorted
+      self.censored = statistics.censored
       self.note = note
     }
   }

@@ -21,35 +21,39 @@ public struct Estimate: Hashable, Sendable {
 }
 
 extension Statistics {
-  /// The nearest-rank quantile of the runs that have a value or are censored; nil where there are none. O(n log n).
+  /// The nearest-rank quantile of the runs that have a value or are censored; nil where there are none.
   ///
   /// The interval is that of order statistics, which holds for every distribution: the number of runs below the true quantile
   /// is binomial (Conover, "Practical Nonparametric Statistics", §3.2).
   public func estimate(_ thousandths: Int) -> Estimate? {
     // At the soonest, censored runs end as soon as nobody looks; at the latest, after all others.
-    let soonest = censored.isEmpty ? sorted : (sorted + censored).sorted()
-    guard !soonest.isEmpty else { return nil }
-    func latest(_ rank: Int) -> Int64? { rank <= count ? sorted[rank - 1] : nil }
+    let soonest = values.adding(bounds)
+    guard soonest.count > 0 else { return nil }
+    func latest(_ rank: Int) -> Int64? { rank <= count ? values[rank: rank] : nil }
     let rank = Swift.max(1, (soonest.count * thousandths + 999) / 1_000)
     let (low, high) = Self.confidentRanks(of: soonest.count, Double(thousandths) / 1_000)
     return Estimate(
-      value: latest(rank) ?? soonest[rank - 1],
-      relation: latest(rank).map { $0 == soonest[rank - 1] ? .equal : .atMost } ?? .atLeast,
-      low: low > 0 ? soonest[low - 1] : nil, high: latest(high))
+      value: latest(rank) ?? soonest[rank: rank],
+      relation: latest(rank).map { $0 == soonest[rank: rank] ? .equal : .atMost } ?? .atLeast,
+      low: low > 0 ? soonest[rank: low] : nil, high: latest(high))
   }
 
   /// The ranks, from 1, beyond each of which the true quantile lies with a chance of 2.5 % at most; 0 and `count` + 1 where
   /// there is none.
   private static func confidentRanks(of count: Int, _ share: Double) -> (low: Int, high: Int) {
     guard share > 0, share < 1 else { return (0, count + 1) }
-    // Binomial weights outwards from the likeliest number, where they cannot underflow.
-    var weights = [Double](repeating: 0, count: count + 1)
+    // Binomial weights outwards from the likeliest number, as long as they add anything: some 25 standard deviations in all.
     let (mode, odds) = (Swift.min(count, Int(Double(count + 1) * share)), share / (1 - share))
-    weights[mode] = 1
-    for below in mode..<count { weights[below + 1] = weights[below] * odds * Double(count - below) / Double(below + 1) }
+    var (lower, upper) = ([1.0], [1.0])
     for below in (0..<mode).reversed() {
-      weights[below] = weights[below + 1] / odds * Double(below + 1) / Double(count - below)
+      guard let last = lower.last, last > 1e-30 else { break }
+      lower.append(last / odds * Double(below + 1) / Double(count - below))
     }
+    for below in mode..<count {
+      guard let last = upper.last, last > 1e-30 else { break }
+      upper.append(last * odds * Double(count - below) / Double(below + 1))
+    }
+    let weights = Array(lower.reversed()) + upper.dropFirst()
     let allowed = 0.025 * weights.reduce(0, +)
     func tail(_ weights: some Sequence<Double>) -> Int {
       var (sum, length) = (0.0, 0)
@@ -60,6 +64,6 @@ extension Statistics {
       }
       return length
     }
-    return (tail(weights), count + 1 - tail(weights.reversed()))
+    return (mode + 1 - lower.count + tail(weights), mode + upper.count - tail(weights.reversed()))
   }
 }

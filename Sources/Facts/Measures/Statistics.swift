@@ -1,51 +1,62 @@
 import Timelines
 
-/// What a set of whole numbers is like. Quantiles are values of the set, found by sorting; nothing is interpolated.
+/// What a set of whole numbers is like. Quantiles are values of the set; nothing is interpolated.
+///
+/// Each value is kept once, with how often it occurs.
 public struct Statistics: Hashable, Sendable {
-  /// Ascending.
-  public let sorted: [Int64]
   /// Runs that had no value.
   public let missing: Int
-  /// Of those runs without a value that ended while they waited for it: for how long each was observed, ascending.
-  public let censored: [Int64]
-  let sum: Int64
+  let values: Frequencies
+  /// See ``censored``.
+  let bounds: Frequencies
+  /// A billion runs of a day have more microseconds than 64 bits hold.
+  private let sum: Int128
 
   /// Takes the value of every run, nil where it has none; those that are `censored` are among these. O(n log n).
   public init(_ values: some Sequence<Int64?>, censored: [Int64] = []) {
-    self.censored = censored.sorted()
-    var present: [Int64] = []
-    var missing = 0
-    for value in values {
-      if let value { present.append(value) } else { missing += 1 }
-    }
-    present.sort()
-    sorted = present
-    self.missing = missing
-    // Measures are at most a day in microseconds, and a sweep has at most 20 million runs: 1.8e18 fits.
-    sum = present.reduce(0, +)
+    var counter = ValueCounter()
+    for value in values { counter.add(value) }
+    for time in censored { counter.censor(after: time) }
+    self.init(counted: counter)
   }
 
+  /// Of the runs that `counter` has seen. O(d log d) for d different values.
+  public init(counted counter: ValueCounter) {
+    values = Frequencies(counter.values)
+    bounds = Frequencies(counter.censored)
+    missing = counter.missing
+    sum = counter.values.reduce(0) { $0 + Int128($1.key) * Int128($1.value) }
+  }
+
+  /// A value for each run that has one, ascending. O(n) at each call.
+  public var sorted: [Int64] { values.all }
+  /// Of those runs without a value that ended while they waited for it: for how long each was observed, ascending. O(n) at each
+  /// call.
+  public var censored: [Int64] { bounds.all }
+  /// Whether any run is ``censored``.
+  public var isCensored: Bool { bounds.count > 0 }
+
   /// How many values there are.
-  public var count: Int { sorted.count }
+  public var count: Int { values.count }
   /// Nil when no run had a value.
-  public var min: Int64? { sorted.first }
+  public var min: Int64? { values.values.first }
   /// Nil when no run had a value.
-  public var max: Int64? { sorted.last }
+  public var max: Int64? { values.values.last }
   /// Of an even number of values the lower of the two in the middle; nil when no run had one.
   public var median: Int64? { quantile(500) }
 
   /// The smallest value that at least `thousandths` in a thousand of all values do not exceed (nearest rank).
   public func quantile(_ thousandths: Int) -> Int64? {
     precondition((1...1_000).contains(thousandths), "no quantile of \(thousandths) thousandths")
-    guard !sorted.isEmpty else { return nil }
-    return sorted[(count * thousandths + 999) / 1_000 - 1]
+    guard count > 0 else { return nil }
+    return values[rank: (count * thousandths + 999) / 1_000]
   }
 
   /// The mean times a thousand, rounded half up: whole, so that it prints the same everywhere.
   public var meanThousandths: Int64? {
     guard count > 0 else { return nil }
-    let (whole, rest) = sum.quotientAndRemainder(dividingBy: Int64(count))
-    return whole * 1_000 + (rest * 1_000 + Int64(count) / 2) / Int64(count)
+    let (whole, rest) = sum.quotientAndRemainder(dividingBy: Int128(count))
+    return Int64(whole * 1_000 + (rest * 1_000 + Int128(count) / 2) / Int128(count))
   }
 
   /// To compute with: ``meanThousandths`` is what is printed. Nil when no run had a value.
@@ -54,14 +65,17 @@ public struct Statistics: Hashable, Sendable {
   /// The standard error of the mean, from the spread of the values; nil for fewer than two.
   public var standardError: Double? {
     guard let mean, count > 1 else { return nil }
-    let squares = sorted.reduce(0.0) { $0 + (Double($1) - mean) * (Double($1) - mean) }
+    let squares = values.counted.reduce(0.0) { squares, next in
+      let deviation = Double(next.value) - mean
+      return squares + Double(next.count) * deviation * deviation
+    }
     return (squares / Double(count - 1) / Double(count)).squareRoot()
   }
 }
 
 extension Statistics {
   /// How many runs have a value above zero.
-  public var aboveZero: Int { sorted.count { $0 > 0 } }
+  public var aboveZero: Int { values.counted.reduce(0) { $1.value > 0 ? $0 + $1.count : $0 } }
 
   /// Of how many runs the value is more than zero, in tenths of a percent of all runs, rounded half up.
   public var shareThousandths: Int? {

@@ -64,7 +64,7 @@ enum TableLesson {
       let least = low.statistics.median, let most = high.statistics.median, least < most
     else { return MediansSpan(rows: rows) }
     // Where medians are close, the slow runs are what differs.
-    if low.measure.unit == .time, rows.allSatisfy(\.statistics.censored.isEmpty), 10 * most < 11 * least,
+    if low.measure.unit == .time, !rows.contains(where: \.statistics.isCensored), 10 * most < 11 * least,
       let best = self.least(rows, by: { $0.quantile(950) }),
       let worst = self.most(rows, by: { $0.quantile(950) }), let fast = best.statistics.quantile(950),
       let slow = worst.statistics.quantile(950), 5 * slow > 6 * fast

@@ -11,6 +11,7 @@ extension TableReport {
       let numbers: [(String, String)] = [
         ("runs", "\(statistics.count)"), ("missing", "\(statistics.missing - row.failures)"),
         ("failed", "\(row.failures)"), ("min", number(statistics.min)), ("mean", mean(statistics.meanThousandths)),
+        ("standard_error", statistics.standardError?.description ?? "null"),
         ("median", number(statistics.median)), ("p95", number(statistics.quantile(950))),
         ("p99", number(statistics.quantile(990))), ("max", number(statistics.max)),
       ]

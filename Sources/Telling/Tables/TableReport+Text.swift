@@ -3,12 +3,13 @@ import Facts
 extension TableReport {
   /// Columns of numbers, aligned, with the measure's name above them.
   public var table: String {
-    let headings = ["runs", "min", "mean", "median", "95 %", "99 %", "max"]
+    let headings = ["runs", "min", "mean", "± SE", "median", "95 %", "99 %", "max"]
     var lines = [[parameter] + headings]
     for row in rows {
       let statistics = row.statistics
       let numbers = [
         statistics.min.map { measure.text($0) }, statistics.meanThousandths.map(meanWords),
+        statistics.standardError.map(errorWords),
         statistics.median.map { measure.text($0) },
         statistics.quantile(950).map { measure.text($0) }, statistics.quantile(990).map { measure.text($0) },
         statistics.max.map { measure.text($0) },
@@ -22,9 +23,9 @@ extension TableReport {
         let blanks = String(repeating: " ", count: widths[column] - cell.count)
         return column == 0 ? cell + blanks : blanks + cell
       }
-      var padded = cells.joined(separator: "  ")
+      var padded = cells.dropFirst(parameter.isEmpty ? 1 : 0).joined(separator: "  ")
       while padded.hasSuffix(" ") { padded.removeLast() }
-      text += "  " + (parameter.isEmpty ? String(padded.drop { $0 == " " }) : padded) + "\n"
+      text += "  " + padded + "\n"
     }
     return text + notes
   }
@@ -45,6 +46,16 @@ extension TableReport {
       let note = note(on: row)
       return note.isEmpty ? "" : "  " + (row.label.isEmpty ? "" : "\(row.label): ") + note + "\n"
     }.joined()
+  }
+
+  /// The standard error of a mean; that of a count with two digits that are not zero, however many runs there are.
+  private func errorWords(_ error: Double) -> String {
+    if measure.unit == .time { return measure.text(Int64(error.rounded(.up))) }
+    var (scaled, decimals) = (error, 0)
+    while scaled > 0, scaled.rounded() < 10 { (scaled, decimals) = (scaled * 10, decimals + 1) }
+    guard decimals > 0 else { return Wording.digits(Int(scaled.rounded())) }
+    let digits = String(repeating: "0", count: decimals - 1) + String(Int(scaled.rounded()))
+    return "\(digits.dropLast(decimals)).\(digits.suffix(decimals))"
   }
 
   private func meanWords(_ thousandths: Int64) -> String {
