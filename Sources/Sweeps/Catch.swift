@@ -24,7 +24,7 @@ public struct Catch: Hashable, Sendable {
   /// Throws ``SweepError``, `ScenarioError` and what `progress` throws.
   public static func shortest(
     of scenario: Scenario, seeds: Seeds, settings: [Override] = [], threads: Int = Sweep.processors,
-    progress: @escaping @Sendable ([SweepRow]) throws -> Void = { _ in }
+    progress: ([SweepRow]) throws -> Void = { _ in }
   ) throws -> Catch? {
     let sweep = try Sweep(of: scenario, seeds: seeds, settings: settings + [cut])
     let rows = try sweep.run(threads: threads, progress: progress)

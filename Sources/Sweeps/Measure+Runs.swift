@@ -11,6 +11,14 @@ extension Measure {
 }
 
 extension MeasureCatalog {
+  /// Where the measure called `name`, which must be of the catalog, stands among the values of a row.
+  static func column(of name: String) -> Int {
+    guard let index = measures.firstIndex(where: { $0.name == name }) else {
+      preconditionFailure("\(name) is no measure of the catalog")
+    }
+    return index
+  }
+
   /// The measure called `name`.
   public static func measure(named name: String) throws(SweepError) -> Measure {
     if let measure = measures.first(where: { $0.name == name }) { return measure }

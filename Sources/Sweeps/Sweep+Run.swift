@@ -1,76 +1,72 @@
-import Dispatch
 import Facts
 import Protocols
 import Scenarios
-import Synchronization
 import Timelines
 
 extension Sweep {
-  /// How many runs one thread takes at a time: enough that taking costs nothing, few enough that the threads finish
-  /// together and little is lost when the program is killed.
-  static let portion = 64
+  /// How many runs one thread takes at a time, at most: enough that taking costs nothing, few enough that little is lost when
+  /// the program is killed.
+  private static let largestPortion = 64
 
-  /// Makes every run that `done` does not hold yet, on `threads` threads.
+  /// Makes every run and keeps every row, about 500 bytes each; ``run(into:threads:each:)`` keeps none.
   ///
   /// - Parameters:
-  ///   - done: rows of an earlier attempt, by position (see ``position(combination:seedIndex:)``).
   ///   - threads: how many runs are made at once.
-  ///   - progress: told each portion of new rows as soon as it is there, one call at a time, in no particular order.
-  ///     An error it throws ends the sweep.
+  ///   - progress: told each portion of rows as soon as it is its turn. An error it throws ends the sweep.
   /// - Returns: all rows, by combination and then by seed, whatever the number of threads.
   public func run(
-    done: [Int: SweepRow] = [:], threads: Int = Sweep.processors,
-    progress: @escaping @Sendable ([SweepRow]) throws -> Void = { _ in }
+    threads: Int = Sweep.processors, progress: ([SweepRow]) throws -> Void = { _ in }
   ) throws -> [SweepRow] {
-    let missing = (0..<runCount).filter { done[$0] == nil }
-    let state = Mutex(Progress(rows: done))
-    // Other threads do not know what was set for this one.
-    let most = EventLimit.current
-    DispatchQueue.concurrentPerform(iterations: max(1, min(threads, missing.count))) { _ in
-      EventLimit.$current.withValue(most) {
-        while let portion = state.withLock({ $0.take(from: missing.count) }) {
-          let rows = missing[portion].map { (position: $0, row: row(at: $0)) }
-          state.withLock { $0.note(rows, progress) }
-        }
-      }
+    var all: [SweepRow] = []
+    try run(into: [], threads: threads) { rows in
+      all += rows
+      try progress(rows)
     }
-    let (rows, failure) = state.withLock { ($0.rows, $0.failure) }
-    if let failure { throw failure }
-    return (0..<runCount).compactMap { rows[$0] }
+    return all
   }
 
-  private struct Progress {
-    var rows: [Int: SweepRow]
-    var next = 0
-    var failure: (any Error)?
-
-    mutating func take(from count: Int) -> Range<Int>? {
-      guard failure == nil, next < count else { return nil }
-      let portion = next..<min(next + Sweep.portion, count)
-      next = portion.upperBound
-      return portion
+  /// Goes through all rows in their order: reads those that one of `files` holds, makes the others, and appends each to the
+  /// files that lack it. Memory does not grow with the number of runs.
+  ///
+  /// - Parameters:
+  ///   - files: opened for this sweep; may be empty.
+  ///   - threads: how many runs are made at once.
+  ///   - body: told a portion of rows at a time, on the calling thread. An error it throws ends the sweep.
+  public func run(
+    into files: [RowFile], threads: Int = Sweep.processors, each body: ([SweepRow]) throws -> Void
+  ) throws {
+    var next = plan.positions.lowerBound
+    func deliver(_ rows: [SweepRow]) throws {
+      for file in files { try file.append(rows, from: next) }
+      next += rows.count
+      try body(rows)
     }
-
-    mutating func note(_ new: [(position: Int, row: SweepRow)], _ progress: ([SweepRow]) throws -> Void) {
-      for (position, row) in new { rows[position] = row }
-      do { try progress(new.map(\.row)) } catch { failure = failure ?? error }
+    let stored = files.flatMap { file in file.blocks.map { (file: file, block: $0) } }
+    for (file, block) in stored.sorted(by: { $0.block.positions.lowerBound < $1.block.positions.lowerBound }) {
+      if next < block.positions.lowerBound { try make(next..<block.positions.lowerBound, threads: threads, deliver) }
+      if next < block.positions.upperBound { try file.reader.read(block, from: next, deliver) }
     }
+    try make(next..<plan.positions.upperBound, threads: threads, deliver)
   }
 
-  /// Where the row of a run stands.
-  public func position(combination: Int, seedIndex: Int) -> Int { combination * seeds.values.count + seedIndex }
+  private func make(_ positions: Range<Int>, threads: Int, _ deliver: ([SweepRow]) throws -> Void) throws {
+    // Several portions for each thread, so that they finish together also where the runs are few and long.
+    let size = max(1, min(Self.largestPortion, positions.count / max(1, threads) / 8))
+    try Parallel.forEach(
+      of: (positions.count + size - 1) / size, threads: threads,
+      make: { portion in positions.dropFirst(portion * size).prefix(size).map(row(at:)) }, take: deliver)
+  }
 
   /// Makes one run. What goes wrong in it stands in its row.
   func row(at position: Int) -> SweepRow {
-    let (combination, index) = position.quotientAndRemainder(dividingBy: seeds.values.count)
-    let seed = seeds.values[index]
+    let (combination, seed) = plan.run(at: position)
+    var row = SweepRow(combination: combination, seed: seed)
     do {
       let facts = RunFacts(of: try scenarios[combination].run(seed: seed), in: ProtocolCatalog.dialects)
-      return SweepRow(
-        combination: combination, seed: seed, values: MeasureCatalog.measures.map { $0.value(facts) })
+      for column in plan.columns { row.values[column] = MeasureCatalog.measures[column].value(facts) }
     } catch {
-      return SweepRow(
-        combination: combination, seed: seed, values: MeasureCatalog.measures.map { _ in nil }, failure: "\(error)")
+      row.failure = "\(error)"
     }
+    return row
   }
 }

@@ -1,13 +1,13 @@
 public import Facts
-import Timelines
 
 /// What one run of a sweep yielded.
 public struct SweepRow: Hashable, Sendable {
   /// Index in ``Sweep/combinations``.
   public var combination: Int
-  /// One of ``Sweep/seeds``; with the combination it says which run this was.
+  /// One of ``SweepPlan/seeds``; with the combination it says which run this was.
   public var seed: UInt64
-  /// One for each of `MeasureCatalog.measures`, in their order; nil where the run has no such number.
+  /// One for each of `MeasureCatalog.measures`, in their order; nil where the run has no such number, or it was not
+  /// asked for.
   public var values: [Int64?]
   /// Why the run could not be made; nil when it was. All values of such a row are nil.
   public var failure: String?
@@ -20,11 +20,11 @@ public struct SweepRow: Hashable, Sendable {
     self.failure = failure
   }
 
-  /// The value of `measure`, which must be of the catalog.
-  public func value(of measure: Measure) -> Int64? {
-    guard let index = MeasureCatalog.measures.firstIndex(where: { $0.name == measure.name }) else {
-      preconditionFailure("\(measure.name) is no measure of the catalog")
-    }
-    return values[index]
+  /// Of which nothing is known yet.
+  init(combination: Int, seed: UInt64) {
+    self.init(combination: combination, seed: seed, values: Array(repeating: nil, count: MeasureCatalog.measures.count))
   }
+
+  /// The value of `measure`, which must be of the catalog.
+  public func value(of measure: Measure) -> Int64? { values[MeasureCatalog.column(of: measure.name)] }
 }

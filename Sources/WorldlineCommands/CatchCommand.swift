@@ -58,10 +58,10 @@ struct CatchCommand: ParsableCommand {
     let scenario = try ScenarioInput.read(scenario)
     let overrides = try settings.map { try Override(parsing: $0) }
     let seeds = try Seeds(parsing: seeds)
-    let found = try Progress.during("making \(seeds.values.count) runs") {
+    let found = try Progress.during("making \(seeds.count) runs") {
       try Catch.shortest(of: scenario, seeds: seeds, settings: overrides, threads: threads ?? Sweep.processors)
     }
-    guard let found else { throw Failure(.checkFailed, "none of \(seeds.values.count) runs breaks a rule") }
+    guard let found else { throw Failure(.checkFailed, "none of \(seeds.count) runs breaks a rule") }
     let run = try scenario.run(seed: found.seed, overrides: overrides + [Catch.cut])
     if let timeline { try Files.write(run.written(), to: Files.target(of: timeline)) }
     if !picture.output.isEmpty { try draw(found) }

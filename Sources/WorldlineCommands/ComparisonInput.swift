@@ -134,10 +134,10 @@ struct ComparisonInput {
     var isTold = measures.map { _ in true }
     // By case, seed and measure: the runs themselves are not kept.
     let values = cases.map { one in
-      seeds.values.prefix(Self.probes).compactMap { seed -> [Int64?]? in
+      seeds.prefix(Self.probes).compactMap { seed -> [Int64?]? in
         guard let run = try? one.run(seed: seed, alignment: alignment) else { return nil }
         let facts = RunFacts(of: run.timeline, in: library).since(run.zero)
-        if seed == seeds.values[0] { isTold = zip(isTold, measures).map { $0 && $1.isTold(by: facts) } }
+        if seed == seeds[0] { isTold = zip(isTold, measures).map { $0 && $1.isTold(by: facts) } }
         return measures.map { $0.value(facts) }
       }
     }
@@ -149,7 +149,7 @@ struct ComparisonInput {
 
   private func distributions(_ list: CaseList, _ report: CasesReport, _ seeds: Seeds) throws -> ComparisonData {
     try check(list.cases.count == 1 ? 1 : list.cases.count)
-    let (total, _) = list.cases.count.multipliedReportingOverflow(by: seeds.values.count)
+    let (total, _) = list.cases.count.multipliedReportingOverflow(by: seeds.count)
     try Reach.check(runs: total)
     let measure = try askedMeasure() ?? principalMeasure(of: list.cases, seeds: seeds)
     let reports = Progress.during("making \(total) runs") {
@@ -157,13 +157,13 @@ struct ComparisonInput {
         of: list.cases, seeds: seeds, measure: measure, alignment: alignment,
         threads: command.threads ?? Sweep.processors)
     }
-    if let failed = zip(list.cases, reports).first(where: { $1.failures == seeds.values.count }) {
+    if let failed = zip(list.cases, reports).first(where: { $1.failures == seeds.count }) {
       // Every run of the case fails: the first says why.
-      _ = try failed.0.run(seed: seeds.values[0], alignment: alignment)
+      _ = try failed.0.run(seed: seeds[0], alignment: alignment)
     }
     let medians = try zip(list.cases, reports).map { try $0.run(seed: $1.medianSeed, alignment: alignment) }
     return ComparisonData(
-      report, reports, medians, measure, seeds: seeds.values.count, zero: alignment?.words, in: library)
+      report, reports, medians, measure, seeds: seeds.count, zero: alignment?.words, in: library)
   }
 }
 

@@ -94,6 +94,7 @@ enum Files {
   private static func opened(_ path: String) throws -> (descriptor: Int32, status: stat) {
     let reach = Reach.current
     let isStandard = path == "-"
+    FilesRead.current?.add(path)
     guard reach.isTyped || !isStandard else {
       throw Failure(.badInput, "standard input is not read for a file; name another")
     }
@@ -243,12 +244,18 @@ enum Files {
   /// replaced, and what it leads to stays; where somebody named the file, write to its ``target(of:)``. "-" writes to standard
   /// output.
   static func write(_ bytes: [UInt8], to path: String) throws {
+    if path != "-" { Console.detail("writing \(path): \(bytes.count) bytes") }
+    try write(to: path) { try $0(bytes) }
+  }
+
+  /// The same for more than fits into memory: `pieces` hands over one after the other. When it throws, the old file stays.
+  static func write(to path: String, pieces: (([UInt8]) throws -> Void) throws -> Void) throws {
     if path == "-" {
-      guard writeAll(bytes, to: 1) else { throw Failure(.cannotWrite, "cannot write to standard output: \(reason)") }
-      return
+      return try pieces { bytes in
+        guard writeAll(bytes, to: 1) else { throw Failure(.cannotWrite, "cannot write to standard output: \(reason)") }
+      }
     }
-    Console.detail("writing \(path): \(bytes.count) bytes")
-    if isDevice(path) { return try writeInPlace(bytes, to: path) }
+    if isDevice(path) { return try writeInPlace(to: path, pieces: pieces) }
     var old = stat()
     let isThere = lstat(path, &old) == 0 && old.st_mode & S_IFMT == S_IFREG
     if isThere, taken.withLock({ $0.read.contains(Identity(old)) || $0.written.contains(Identity(old)) }) {
@@ -257,15 +264,24 @@ enum Files {
     let (descriptor, temporary) = try UnfinishedFile.make(in: folder(of: path), for: path)
     if isThere { _ = fchown(descriptor, old.st_uid, old.st_gid) }
     fchmod(descriptor, isThere ? old.st_mode & 0o777 : permissionsOfNewFiles)
-    var failure: String?
-    if !writeAll(bytes, to: descriptor) { failure = reason }
-    if failure == nil, fsync(descriptor) != 0, errno != EINVAL, errno != EROFS { failure = reason }
-    if failure == nil, rename(temporary, path) != 0 { failure = reason }
+    do {
+      try pieces { try require(writeAll($0, to: descriptor), toWrite: path) }
+      try require(fsync(descriptor) == 0 || errno == EINVAL || errno == EROFS, toWrite: path)
+      try require(rename(temporary, path) == 0, toWrite: path)
+    } catch {
+      close(descriptor)
+      UnfinishedFile.isDone(removing: true)
+      throw error
+    }
+    UnfinishedFile.isDone(removing: false)
     var new = stat()
-    if failure == nil, fstat(descriptor, &new) == 0 { taken.withLock { _ = $0.written.insert(Identity(new)) } }
-    if close(descriptor) != 0, failure == nil { failure = reason }
-    UnfinishedFile.isDone(removing: failure != nil)
-    if let failure { throw Failure(.cannotWrite, "cannot write \(path): \(failure)") }
+    if fstat(descriptor, &new) == 0 { taken.withLock { _ = $0.written.insert(Identity(new)) } }
+    try require(close(descriptor) == 0, toWrite: path)
+  }
+
+  /// Throws the reason of the system where its last call has not succeeded.
+  private static func require(_ hasSucceeded: Bool, toWrite path: String) throws {
+    guard hasSucceeded else { throw Failure(.cannotWrite, "cannot write \(path): \(reason)") }
   }
 
   private static var permissionsOfNewFiles: mode_t {
@@ -282,13 +298,14 @@ enum Files {
     return kind != S_IFREG && kind != S_IFDIR
   }
 
-  private static func writeInPlace(_ bytes: [UInt8], to path: String) throws {
+  private static func writeInPlace(to path: String, pieces: (([UInt8]) throws -> Void) throws -> Void) throws {
     let descriptor = open(path, O_WRONLY)
-    guard descriptor >= 0 else { throw Failure(.cannotWrite, "cannot write \(path): \(reason)") }
-    var failure: String?
-    if !writeAll(bytes, to: descriptor) { failure = reason }
-    if close(descriptor) != 0, failure == nil { failure = reason }
-    if let failure { throw Failure(.cannotWrite, "cannot write \(path): \(failure)") }
+    try require(descriptor >= 0, toWrite: path)
+    do { try pieces { try require(writeAll($0, to: descriptor), toWrite: path) } } catch {
+      close(descriptor)
+      throw error
+    }
+    try require(close(descriptor) == 0, toWrite: path)
   }
 
   private static func writeAll(_ bytes: [UInt8], to descriptor: Int32) -> Bool {

@@ -16,16 +16,20 @@ struct SweepCommand: ParsableCommand {
       first measure (.png, .svg, .pdf). A sweep that was stopped goes on with the rows that its file holds. The exit
       status is 1 when a run breaks a rule of its protocol.
 
+      For several machines, --shard makes one part of the rows, and 'worldline merge' joins the parts; see docs/clusters.md.
+
       Examples:
         worldline sweep raft-wan --seeds '0..<10000' -o rows.csv -o elections.png
         worldline sweep raft-leader-crash --vary latency=5ms,50ms --measure elections
         worldline sweep raft-election --set loss=5% --vary nodes=3,5,7
+        worldline sweep raft-wan --seeds '0..<10000' --shard 3/8 -o part-3.csv
+        worldline sweep raft-wan --seeds 1,5,9 -o - --format jsonl
       """.reflowed)
 
   @Argument(help: "A built-in scenario ('worldline list' shows them), or a scenario file.", completion: .scenario)
   var scenario: String
 
-  @Option(help: "A range such as 0..<10000, or a list such as 1,5,9.")
+  @Option(help: "A range such as 0..<10000, a list such as 1,5,9, or - to read them from standard input.")
   var seeds: String = "0..<1000"
 
   @Option(name: .customLong("set"), help: "Change a setting in all runs: key=value. Repeatable.", completion: .setting)
@@ -37,9 +41,20 @@ struct SweepCommand: ParsableCommand {
   var vary: [String] = []
 
   @Option(
-    help: "What to measure; 'worldline list' shows the measures. Repeatable; the first one is drawn.",
+    help: """
+      What to measure; 'worldline list' shows the measures. Repeatable; the first one is drawn. Rows have all measures when \
+      absent.
+      """,
     completion: .measure)
   var measure: [String] = []
+
+  @Option(help: "Make only this part of the rows, such as 3/8, and no table: 'worldline merge' judges the whole.")
+  var shard: String?
+
+  @Option(
+    help: "With -o - the rows go to standard output, in place of the tables: as csv, as when absent, or jsonl.",
+    transform: RowFormat.named)
+  var format: RowFormat?
 
   @Option(help: "How many threads run at once; as many as there are processors when absent.")
   var threads: Int?
@@ -53,63 +68,67 @@ struct SweepCommand: ParsableCommand {
 
   @OptionGroup var loudness: LoudnessArguments
 
-  func run() throws {
-    try Failure.reporting {
-      do {
-        try sweep()
-      } catch let error as SweepError {
-        throw Failure(error.status, error.description)
-      } catch let error as ScenarioError {
-        throw Failure(.usage, error.description)
-      }
+  func validate() throws {
+    if let threads, threads < 1 { throw ValidationError("--threads must be at least 1") }
+    if format != nil, !printsRows { throw ValidationError("--format is for -o -; a file's ending says its format") }
+    if json, printsRows { throw ValidationError("-o - and --json both write to standard output; choose one") }
+    if scenario == "-", seeds == "-" {
+      throw ValidationError("scenario and seeds cannot both come from standard input; put one of them into a file")
+    }
+    if shard != nil, json || !pictures.isEmpty || picture.output.isEmpty {
+      throw ValidationError(
+        "--shard makes rows and nothing else: name one file for them, such as -o part-3.csv; 'worldline merge' prints tables"
+      )
     }
   }
 
-  private func sweep() throws {
-    let (tables, pictures) = (picture.output.filter(isTable), picture.output.filter { !isTable($0) })
+  func run() throws { try Failure.reporting { try Failure.ofSweep(runAndReport) } }
+
+  private var printsRows: Bool { picture.output.contains("-") }
+  private var rowFiles: [String] { picture.output.filter { RowFormat(fileName: $0) != nil } }
+  private var pictures: [String] { picture.output.filter { $0 != "-" && RowFormat(fileName: $0) == nil } }
+
+  private func runAndReport() throws {
     try SweepPicture.check(pictures, picture)
-    let (sweep, rows, reports) = try made(into: tables, draws: !pictures.isEmpty)
+    let sweep = try sweep(goingOnWith: rowFiles)
+    if !pictures.isEmpty { try SweepPicture.check(sweep) }
+    let hasTables = shard == nil && (!printsRows || !pictures.isEmpty)
+    var tables = SweepTables(of: sweep.plan, asked: hasTables ? try asked() : nil)
+    try run(sweep, into: rowFiles, printed: printsRows ? format ?? .csv : nil, &tables)
+    let reports = hasTables ? try reports(of: sweep, tables) : []
     if let report = reports.first, !pictures.isEmpty {
       try signed(SweepPicture.illustration(of: DistributionData(report), picture)).write(to: pictures)
     }
-    try Console.output(
-      json ? reports.map { $0.jsonLine + "\n" }.joined() : reports.map(\.table).joined(separator: "\n"))
-    if let (count, first) = sweep.broken(in: rows) {
-      let run = sweep.combinations[first.combination].map { " --set \($0.key)=\($0.value)" }.joined()
-      let shared = settings.map { " --set \($0)" }.joined()
-      throw Failure(
-        .checkFailed,
-        "\(count) of \(rows.count) runs break a rule or cannot be made; the first: "
-          + "\(Worldline.program) run \(scenario) --seed \(first.seed)\(shared)\(run)")
+    if !printsRows { try SweepTables.print(reports, asJSON: json) }
+    guard let failure = tables.brokenRules(scenario: scenario, settings: sweep.settings) else { return }
+    // A cluster would take a shard that has found something for one that has crashed, and start it again.
+    guard shard != nil else { throw failure }
+    Console.note("note: \(failure.description)")
+  }
+
+  private func asked() throws -> [Measure] { try measure.map { name in try MeasureCatalog.measure(named: name) } }
+
+  /// Where one of `files` has what is asked for and more, the sweep has the columns of that file.
+  private func sweep(goingOnWith files: [String]) throws -> Sweep {
+    let (scenario, asked) = (try ScenarioInput.read(scenario), try asked())
+    let found = files.compactMap(RowFile.measures).first { Set($0.map(\.name)).isSuperset(of: measure) }
+    let plan = try SweepPlan(
+      seeds: Seeds(argument: seeds), variations: vary.map { try Variation(parsing: $0) },
+      measures: asked.isEmpty ? nil : found ?? asked, shard: shard.map { try Shard(parsing: $0) })
+    try Reach.check(runs: plan.runCount)
+    return try Sweep(of: scenario, settings: settings.map { try Override(parsing: $0) }, plan: plan)
+  }
+
+  private func run(_ sweep: Sweep, into files: [String], printed: RowFormat?, _ tables: inout SweepTables) throws {
+    try limit.allowing {
+      try SweepFiles.run(
+        sweep, into: files, printed: printed, threads: threads ?? Sweep.processors, tally: &tables.tally)
     }
   }
 
-  /// Makes the runs that are missing in the files of rows, and a report for each measure.
-  private func made(into tables: [String], draws: Bool) throws -> (
-    sweep: Sweep, rows: [SweepRow], reports: [TableReport]
-  ) {
-    let sweep = try Sweep(
-      of: ScenarioInput.read(scenario), seeds: Seeds(parsing: seeds),
-      settings: settings.map { try Override(parsing: $0) }, variations: vary.map { try Variation(parsing: $0) })
-    var measures = try measure.map { name in try MeasureCatalog.measure(named: name) }
-    if let threads, threads < 1 { throw Failure(.usage, "--threads must be at least 1") }
-    try Reach.check(runs: sweep.runCount)
-    if draws { try SweepPicture.check(rows: sweep.combinations.count) }
-    let rows = try limit.allowing {
-      try SweepFiles.rows(of: sweep, into: tables, threads: threads ?? Sweep.processors)
-    }
-    if measures.isEmpty { measures = [try principalMeasure(of: sweep, in: rows)] }
-    return (sweep, rows, measures.map { TableReport(of: sweep.table(of: $0, in: rows)) })
+  private func reports(of sweep: Sweep, _ tables: SweepTables) throws -> [TableReport] {
+    try tables.reports(scenario: sweep.scenario.name, summary: sweep.scenario.summary, settings: sweep.settings)
   }
-
-  /// What the runs have values of; of those that elect, how long it took and not how long they were without a leader.
-  private func principalMeasure(of sweep: Sweep, in rows: [SweepRow]) throws -> Measure {
-    let measure = MeasureCatalog.principal { sweep.statistics(of: $0, in: rows) }
-    return measure.name == "time-without-leader"
-      ? try MeasureCatalog.measure(named: "time-to-stable-leader") : measure
-  }
-
-  private func isTable(_ path: String) -> Bool { RowFormat(fileName: path) != nil }
 }
 
 extension SweepCommand: DrawingCommand {
@@ -124,32 +143,23 @@ extension SweepCommand: DrawingCommand {
     set { scenario = newValue.first ?? scenario }
   }
 
-  func arguments(naming inputs: [String]) -> [String] {
-    ["sweep"] + inputs + ["--seeds", seeds] + settings.flatMap { ["--set", $0] } + vary.flatMap { ["--vary", $0] }
-      + measure.flatMap { ["--measure", $0] } + limit.words + picture.words
+  /// Seeds from standard input are written out.
+  func arguments(naming inputs: [String]) throws -> [String] {
+    let seeds = seeds == "-" ? try Failure.ofSweep { try Seeds(argument: "-").text } : seeds
+    let words = settings.flatMap { ["--set", $0] } + vary.flatMap { ["--vary", $0] }
+    return ["sweep"] + inputs + ["--seeds", seeds] + words + measure.flatMap { ["--measure", $0] } + limit.words
+      + picture.words
   }
 
   func illustration() throws -> Illustration {
-    do {
+    try Failure.ofSweep {
+      guard shard == nil else { throw Failure(.usage, "a picture shows a whole sweep; leave --shard out") }
       try SweepPicture.check([], picture)
-      guard let report = try made(into: [], draws: true).reports.first else {
-        preconditionFailure("a sweep has a measure")
-      }
-      return try SweepPicture.illustration(of: DistributionData(report), picture)
-    } catch let error as SweepError {
-      throw Failure(error.status, error.description)
-    } catch let error as ScenarioError {
-      throw Failure(.usage, error.description)
-    }
-  }
-}
-
-extension SweepError {
-  fileprivate var status: Failure.Status {
-    switch self {
-    case .otherRecipe, .notRows, .foreignRow, .cannotRead: .badInput
-    case .inUse, .cannotWrite: .cannotWrite
-    default: .usage
+      let sweep = try sweep(goingOnWith: [])
+      try SweepPicture.check(sweep)
+      var tables = SweepTables(of: sweep.plan, asked: try asked())
+      try run(sweep, into: [], printed: nil, &tables)
+      return try SweepPicture.illustration(of: DistributionData(reports(of: sweep, tables)[0]), picture)
     }
   }
 }

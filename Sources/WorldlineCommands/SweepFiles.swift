@@ -1,41 +1,52 @@
+import ArgumentParser
 import Sweeps
-import Synchronization
 import Timelines
+
+extension RowFormat {
+  /// What `--format` says.
+  static func named(_ name: String) throws -> RowFormat {
+    guard let format = RowFormat(rawValue: name) else {
+      throw ValidationError("expected csv or jsonl; docs/clusters.md says how to make Parquet of them")
+    }
+    return format
+  }
+}
 
 /// Runs a sweep into its files of rows, with a progress bar for a person at a terminal.
 enum SweepFiles {
-  static func rows(of sweep: Sweep, into paths: [String], threads: Int) throws -> [SweepRow] {
-    var known: [Int: SweepRow] = [:]
-    let files = try paths.map { path throws(SweepError) in try Appender(path, sweep, &known) }
-    let bar = Mutex(ProgressBar(total: sweep.runCount, done: known.count))
-    if !known.isEmpty { Console.note("going on after \(known.count) of \(sweep.runCount) runs") }
-    defer { bar.withLock { $0.clear() } }
-    let rows = try sweep.run(done: known, threads: threads) { new in
-      for file in files { try file.append(new) }
-      bar.withLock { $0.advance(by: new.count) }
+  /// - Parameters:
+  ///   - paths: each ends in the name of a format.
+  ///   - printed: the format of rows on standard output; nil for none there.
+  ///   - tally: counts all rows, also those that the files held before.
+  static func run(
+    _ sweep: Sweep, into paths: [String], printed: RowFormat?, threads: Int, tally: inout SweepTally
+  ) throws {
+    func coder(_ format: RowFormat) -> RowCoder {
+      RowCoder(sweep, format, version: DrawingCode.release, build: DrawingCode.digest)
     }
-    for file in files { try file.finish(rows) }
-    return rows
-  }
-
-  /// Shares a file of rows between the threads of a sweep.
-  private final class Appender: Sendable {
-    private let file: Mutex<RowFile?>
-    /// Rows that other files held and this one did not are written when it is finished.
-    init(_ path: String, _ sweep: Sweep, _ known: inout [Int: SweepRow]) throws(SweepError) {
+    let files = try paths.map { path in
       guard let format = RowFormat(fileName: path) else { preconditionFailure("\(path) is no file of rows") }
-      let file = try RowFile(path, format: format, of: sweep, version: DrawingCode.release)
-      known.merge(file.rows) { mine, _ in mine }
-      self.file = Mutex(file)
+      Console.detail("writing \(path): \(sweep.runCount) rows")
+      return try RowFile(path, coder(format))
     }
-
-    func append(_ rows: [SweepRow]) throws {
-      try file.withLock { file in try file?.append(rows) }
+    let known = files.map(\.rowCount).max() ?? 0
+    if known > 0 { Console.note("going on after \(known) of \(sweep.runCount) runs") }
+    let printer = printed.map(coder)
+    if let printer { try Files.write(printer.header, to: "-") }
+    // Rows that are printed show the progress themselves, and would run into the bar.
+    var bar = printer == nil ? ProgressBar(total: sweep.runCount) : nil
+    defer { bar?.clear() }
+    try sweep.run(into: files, threads: threads) { rows in
+      tally.add(rows)
+      if let printer { try Files.write(printer.lines(of: rows), to: "-") }
+      bar?.advance(by: rows.count)
     }
-
-    func finish(_ rows: [SweepRow]) throws {
-      let taken = file.withLock { file in file.take() }
-      try taken?.finish(rows) { try Files.write($0, to: Files.target(of: $1)) }
+    for file in files {
+      if file.staysInOrder {
+        try file.flush()
+      } else {
+        try Files.write(to: Files.target(of: file.path)) { try file.copyInOrder(to: $0) }
+      }
     }
   }
 }
@@ -43,27 +54,22 @@ enum SweepFiles {
 /// "[=======>        ]  4,224 of 10,000 runs, 3 s left", on one line of a terminal.
 private struct ProgressBar {
   let total: Int
-  let begun: Int
-  var done: Int
-  let start = ContinuousClock.now
+  var done = 0
   var shown = ContinuousClock.now
-
-  init(total: Int, done: Int) {
-    self.total = total
-    self.done = done
-    begun = done
-  }
+  /// From when on the pace is measured: rows that a file held come much faster than new ones, so it is set anew now and then.
+  var mark = (time: ContinuousClock.now, done: 0)
 
   mutating func advance(by count: Int) {
     done += count
     let now = ContinuousClock.now
-    guard Console.isTerminal, now - shown > .milliseconds(100), total > 0 else { return }
+    guard now - shown > .milliseconds(100), total > 0, Console.isTerminal else { return }
     shown = now
     let filled = 24 * done / total
     let bar = String(repeating: "=", count: filled) + String(repeating: " ", count: 24 - filled)
-    let seconds = (now - start) / .seconds(1)
-    let left = seconds * Double(total - done) / Double(max(done - begun, 1))
+    let seconds = (now - mark.time) / .seconds(1)
+    let left = seconds * Double(total - done) / Double(max(done - mark.done, 1))
     Console.transient("[\(bar)] \(done) of \(total) runs, \(Int(left.rounded(.up))) s left")
+    if seconds > 10 { mark = (now, done) }
   }
 
   func clear() { if Console.isTerminal { Console.transient("") } }

@@ -2,6 +2,7 @@ import CairoRenderer
 import Diagrams
 import Facts
 import Scenes
+import Sweeps
 import Telling
 
 /// Draws a report of a sweep.
@@ -30,10 +31,17 @@ enum SweepPicture {
     }
   }
 
-  /// Refuses what has more settings than a picture has rows.
-  static func check(rows: Int) throws {
+  /// A figure has a number of every run in memory.
+  private static let mostRuns = 20_000_000
+
+  /// Refuses what has more settings than a picture has rows, or more runs than it takes.
+  static func check(_ sweep: Sweep) throws {
+    let rows = sweep.combinations.count
     guard rows <= DistributionFigure.mostRows else {
       throw Failure(.usage, DiagramError.tooManyRows(rows, limit: DistributionFigure.mostRows).description)
+    }
+    guard sweep.runCount <= mostRuns else {
+      throw Failure(.usage, "a picture shows \(mostRuns) runs at most, not \(sweep.runCount); draw fewer seeds")
     }
   }
 

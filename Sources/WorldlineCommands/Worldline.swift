@@ -8,6 +8,9 @@ struct Worldline: ParsableCommand {
   /// The commit that the program was built from, when somebody has told.
   static let commit = Mutex("")
 
+  /// Whether the program has added protocols or figures of its own.
+  static let hasExtensions = Mutex(false)
+
   /// What this program is called where somebody types it: one with a protocol of its own has a name of its own.
   static var program: String {
     CommandLine.arguments.first.flatMap { $0.split(separator: "/").last.map(String.init) } ?? "worldline"
@@ -40,7 +43,7 @@ struct Worldline: ParsableCommand {
       ListCommand.self, ShowCommand.self, RunCommand.self, DrawCommand.self, ImportCommand.self, DescribeCommand.self,
       IncidentsCommand.self, ReportCommand.self,
       CheckCommand.self,
-      LintCommand.self, CompareCommand.self, SweepCommand.self, CatchCommand.self, NotesCommand.self,
+      LintCommand.self, CompareCommand.self, SweepCommand.self, MergeCommand.self, CatchCommand.self, NotesCommand.self,
       RedrawCommand.self, RecipeCommand.self, SketchCommand.self, ScienceCommand.self, GalleryCommand.self,
       ReferenceCommand.self,
     ])
@@ -49,6 +52,7 @@ struct Worldline: ParsableCommand {
   static func start(adding extensions: [Extension]) -> Never {
     Console.keepStreams()
     CrashReport.prepare()
+    hasExtensions.withLock { $0 = !extensions.isEmpty }
     do {
       for addition in extensions {
         do throws(Failure) { try addition.register() } catch {

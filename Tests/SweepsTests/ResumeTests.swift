@@ -17,11 +17,20 @@ struct ResumeTests {
 
   /// Runs `sweep` onto `path` and returns how many runs had to be made.
   private func complete(_ sweep: Sweep, _ path: String, _ format: RowFormat) throws -> Int {
-    let file = try RowFile(path, format: format, of: sweep, version: Self.version)
-    let known = file.rows
-    let rows = try sweep.run(done: known)
-    try file.finish(rows) { try Data($0).write(to: URL(filePath: $1), options: .atomic) }
-    return sweep.runCount - known.count
+    let file = try open(path, format, sweep)
+    var seen: [SweepRow] = []
+    try sweep.run(into: [file]) { seen += $0 }
+    #expect(seen.map(\.seed) == sweep.combinations.flatMap { _ in sweep.plan.seeds })
+    if !file.staysInOrder {
+      var ordered = Data()
+      try file.copyInOrder { ordered += $0 }
+      try ordered.write(to: URL(filePath: path), options: .atomic)
+    }
+    return sweep.runCount - file.rowCount
+  }
+
+  private func open(_ path: String, _ format: RowFormat, _ sweep: Sweep) throws -> RowFile {
+    try RowFile(path, RowCoder(sweep, format, version: Self.version))
   }
 
   @Test(arguments: [RowFormat.csv, .jsonLines])
@@ -32,8 +41,8 @@ struct ResumeTests {
     let whole = try Data(contentsOf: folder.url("rows"))
     let rows = try sweep.run()
     let coder = RowCoder(sweep, format, version: Self.version)
-    // Rows as they come from several threads: out of order.
-    let unordered = Data((coder.header + rows.reversed().map(coder.line).joined()).utf8)
+    // Rows as a spreadsheet may have sorted them.
+    let unordered = Data(coder.header + coder.lines(of: rows.reversed()))
     var place: UInt64 = 7
     for round in 0..<200 {
       place = place &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
@@ -71,8 +80,7 @@ struct ResumeTests {
     let folder = try Folder()
     let sweep = try sweep()
     do {
-      let file = try RowFile(folder.path("rows"), format: format, of: sweep, version: Self.version)
-      try file.append(Array(sweep.run()[5..<17]))
+      try open(folder.path("rows"), format, sweep).append(Array(sweep.run()[5..<17]), from: 5)
     }
     #expect(try complete(sweep, folder.path("rows"), format) == 18)
     #expect(try complete(sweep, folder.path("rows"), format) == 0)
@@ -115,14 +123,33 @@ struct ResumeTests {
     #expect { try complete(sweep(), folder.path("rows"), format) } throws: { "\($0)".contains("rows:1") }
   }
 
+  @Test func `rows that one file holds are read and not made, and each file gets those of the other`() throws {
+    let folder = try Folder()
+    let sweep = try sweep()
+    var rows = try sweep.run()
+    // No run yields this.
+    for position in 3..<20 { rows[position].values[0] = -1 }
+    try open(folder.path("a"), .csv, sweep).append(Array(rows[3..<12]), from: 3)
+    try open(folder.path("b"), .jsonLines, sweep).append(Array(rows[8..<20]), from: 8)
+    let files = [try open(folder.path("a"), .csv, sweep), try open(folder.path("b"), .jsonLines, sweep)]
+    var seen: [SweepRow] = []
+    try sweep.run(into: files) { seen += $0 }
+    #expect(seen == rows)
+    for file in files {
+      var ordered: [UInt8] = []
+      try file.copyInOrder { ordered += $0 }
+      #expect(ordered == file.reader.coder.header + file.reader.coder.lines(of: rows))
+    }
+  }
+
   @Test func `two sweeps do not write into one file`() throws {
     let folder = try Folder()
     let sweep = try sweep()
-    let first = try RowFile(folder.path("rows"), format: .csv, of: sweep, version: Self.version)
+    let first = try open(folder.path("rows"), .csv, sweep)
     #expect(throws: SweepError.inUse(file: folder.path("rows"))) {
-      _ = try RowFile(folder.path("rows"), format: .csv, of: sweep, version: Self.version)
+      _ = try open(folder.path("rows"), .csv, sweep)
     }
-    try first.append([])
+    try first.flush()
   }
 
   @Test func `fields with commas, quotation marks and line feeds are read back`() {

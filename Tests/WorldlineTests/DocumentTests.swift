@@ -6,6 +6,7 @@ struct DocumentTests {
   /// The lines of a document that are indented as code and call the program, without what a shell would do to them.
   private func commands(in document: String) throws -> [[String]] {
     let text = try String(contentsOf: Program.root.appending(path: document), encoding: .utf8)
+      .replacing(/(?s)```yaml.*?```/, with: "")
       .replacing("\\\n", with: " ")
     return text.split(separator: "\n").filter { $0.hasPrefix("    ") }.compactMap { line in
       let words = words(line).prefix { $0 != "#" }
@@ -37,7 +38,7 @@ struct DocumentTests {
   @Test(arguments: [
     "README.md", "examples/README.md", "examples/scenarios/README.md", "docs/guides/student.md",
     "docs/guides/teacher.md",
-    "docs/guides/engineer.md", "docs/guides/operator.md",
+    "docs/guides/engineer.md", "docs/guides/operator.md", "docs/clusters.md",
   ])
   func `every command of a document works`(document: String) throws {
     let folder = try Scratch()

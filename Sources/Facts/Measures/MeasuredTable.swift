@@ -25,8 +25,8 @@ public struct MeasuredTable: Sendable {
   public var scenario: String
   /// What the scenario is about, in a line without a full stop.
   public var summary: String
-  /// Of each row, in the order of the runs.
-  public var seeds: [UInt64]
+  /// Of each row, in the order of the runs; no range goes on where the one before it ends.
+  public var seeds: [ClosedRange<UInt64>]
   /// Those that all runs share.
   public var settings: [Header.Parameter]
   /// In what the rows differ; empty when there is only one.
@@ -36,7 +36,7 @@ public struct MeasuredTable: Sendable {
 
   /// Has a row for every combination of `variations`.
   public init(
-    measure: Measure, scenario: String, summary: String, seeds: [UInt64], settings: [Header.Parameter],
+    measure: Measure, scenario: String, summary: String, seeds: [ClosedRange<UInt64>], settings: [Header.Parameter],
     variations: [Variation], rows: [Row]
   ) {
     self.measure = measure

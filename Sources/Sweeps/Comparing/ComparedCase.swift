@@ -61,7 +61,7 @@ public struct CaseReport: Sendable {
     of cases: [ComparedCase], seeds: Seeds, measure: Measure, alignment: Alignment?,
     threads: Int = Sweep.processors, progress: @escaping @Sendable (Int) -> Void = { _ in }
   ) -> [CaseReport] {
-    let count = seeds.values.count
+    let count = seeds.count
     let state = Mutex(Progress(values: [Value?](repeating: nil, count: cases.count * count)))
     // Other threads do not know what was set for this one.
     let most = EventLimit.current
@@ -70,7 +70,7 @@ public struct CaseReport: Sendable {
         let values = portion.map { place -> Value in
           do {
             let run = try EventLimit.$current.withValue(most) {
-              try cases[place / count].run(seed: seeds.values[place % count], alignment: alignment)
+              try cases[place / count].run(seed: seeds[place % count], alignment: alignment)
             }
             let value = measure.value(of: run)
             return value == nil && measure.isWait ? .censored(run.end.microseconds) : .measured(value)

@@ -2,10 +2,11 @@ import Facts
 import Timelines
 
 extension RowCoder {
+  /// `values` has one for each column of the plan.
   typealias Parsed = (settings: [String], seed: UInt64, values: [Int64?], failure: String?)
 
-  /// Values up to this can be added up over the largest sweep.
-  private static let largest = UInt64(Int64.max) / UInt64(Sweep.mostRuns)
+  /// Means are printed from a thousandfold of them.
+  private static let largest = UInt64(Int64.max) / 10_000
 
   /// No value where there is none; nil for one that no run can have.
   private static func checked(_ value: Int64?, isThere: Bool) -> Int64?? {
@@ -15,7 +16,7 @@ extension RowCoder {
 
   func readCSV(_ line: String) -> Parsed? {
     guard let fields = CSV.fields(of: line) else { return nil }
-    let (varied, measures) = (sweep.variations.count, MeasureCatalog.measures.count)
+    let (varied, measures) = (plan.variations.count, names.count)
     guard fields.count == varied + measures + 2, let seed = UInt64(fields[varied]) else { return nil }
     var values: [Int64?] = []
     for field in fields[(varied + 1)..<(varied + 1 + measures)] {
@@ -26,22 +27,22 @@ extension RowCoder {
     return (Array(fields[..<varied]), seed, values, failure.isEmpty ? nil : failure)
   }
 
-  func readJSON(_ line: String) -> Parsed? {
-    var scanner = JSONScanner(Array(line.utf8))
-    guard let object = try? scanner.value(), scanner.offset == line.utf8.count,
-      let settings = try? object["settings"]?.object(), settings.map(\.key) == sweep.variations.map(\.key),
+  func readJSON(_ line: [UInt8]) -> Parsed? {
+    var scanner = JSONScanner(line)
+    guard let object = try? scanner.value(), scanner.offset == line.count,
+      let settings = try? object["settings"]?.object(), settings.map(\.key) == plan.variations.map(\.key),
       let seed = object["seed"].flatMap(Self.unsigned), let failure = object["failure"]
     else { return nil }
     var values: [Int64?] = []
-    for measure in MeasureCatalog.measures {
-      guard let member = object[measure.name],
+    for name in names {
+      guard let member = object[name],
         let value = Self.checked(try? member.integer(), isThere: member.content != .null)
       else { return nil }
       values.append(value)
     }
-    let names = settings.compactMap { try? $0.value.string() }
-    guard names.count == settings.count else { return nil }
-    return (names, seed, values, try? failure.string())
+    let texts = settings.compactMap { try? $0.value.string() }
+    guard texts.count == settings.count else { return nil }
+    return (texts, seed, values, try? failure.string())
   }
 
   /// A seed, which may be beyond what the reader's own integers hold.
@@ -65,6 +66,12 @@ enum CSV {
 
   /// The fields of a line; nil when a quotation mark is not closed or stands inside a plain field.
   static func fields(of line: String) -> [String]? {
+    let isPlain = !line.utf8.contains { $0 == UInt8(ascii: "\"") || $0 == UInt8(ascii: "'") }
+    guard isPlain else { return quotedFields(of: line) }
+    return line.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false).map { String(Substring($0)) }
+  }
+
+  private static func quotedFields(of line: String) -> [String]? {
     var fields: [String] = []
     var field: [Character] = []
     var isQuoted = false

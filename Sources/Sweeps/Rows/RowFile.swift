@@ -1,125 +1,87 @@
-#if canImport(Darwin)
-  import Darwin
-#else
-  import Glibc
-#endif
+public import Facts
 
 /// A file of rows that grows while a sweep runs, and from which a sweep that was killed goes on.
 ///
-/// Rows are appended in whole lines as they come; ``finish(_:writing:)`` puts them in order. While it is open the file is locked,
-/// so that two sweeps do not write into each other.
-public struct RowFile: ~Copyable {
-  private let file: OpenFile
-  private let path: String
-  private let coder: RowCoder
-  /// The rows that stood in the file, by position.
-  public let rows: [Int: SweepRow]
+/// ``Sweep/run(into:threads:each:)`` appends whole lines as they come. While it is open the file is locked, so that two sweeps do
+/// not write into each other.
+public struct RowFile {
+  let reader: RowReader
+  /// The rows that stood in the file when it was opened, by position.
+  let blocks: [RowBlock]
+  /// Whether appending the missing rows makes the file what one undisturbed sweep would have written. It does not where, say,
+  /// more seeds are asked for of each combination; ``copyInOrder(to:)`` then has what has to take its place.
+  public let staysInOrder: Bool
 
-  /// Opens or makes the file and reads what stands in it. A line that a kill cut off is dropped, and so is a damaged
+  /// Opens or makes the file and checks what stands in it. A line that a kill cut off is dropped, and so is a damaged
   /// last one.
-  public init(_ path: String, format: RowFormat, of sweep: Sweep, version: String) throws(SweepError) {
-    let file = try OpenFile(path)
-    let coder = RowCoder(sweep, format, version: version)
-    rows = try Self.resume(file, path, coder)
-    self.file = file
-    self.path = path
-    self.coder = coder
+  public init(_ path: String, _ coder: RowCoder) throws(SweepError) {
+    let file = try OpenFile(appending: path)
+    reader = RowReader(file: file, coder: coder)
+    let survey = try Self.hasHeader(file, coder) ? reader.survey() : RowReader.Survey()
+    blocks = survey.blocks.sorted { $0.positions.lowerBound < $1.positions.lowerBound }
+    for (earlier, later) in zip(blocks, blocks.dropFirst()) where earlier.positions.overlaps(later.positions) {
+      throw .repeatedRow(file: path, other: path, run: coder.plan.name(at: later.positions.lowerBound))
+    }
+    staysInOrder = !survey.isEdited && blocks.allSatisfy { $0.positions.first == coder.plan.positions.first }
+    if survey.end < file.size { try file.truncate(to: survey.end) }
+    if survey.end == 0 { try file.append(coder.header) }
   }
 
-  /// Reads the rows, cuts off what is damaged, and sees to it that the file begins with the header.
-  private static func resume(
-    _ file: borrowing OpenFile, _ path: String, _ coder: RowCoder
-  ) throws(SweepError) -> [Int: SweepRow] {
-    let descriptor = file.descriptor
-    var rows: [Int: SweepRow] = [:]
-    var status = stat()
-    guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
-      throw .cannotWrite(file: path, reason: "it is no plain file")
-    }
-    guard status.st_size <= mostBytes else { throw .cannotRead(file: path, reason: "it is larger than any sweep") }
-    let bytes = try contents(of: descriptor, Int(status.st_size), path)
-    var kept = 0
-    switch coder.beginning(of: bytes) {
-    case .whole(let end): (rows, kept) = try coder.rows(in: bytes[end...], file: path)
-    case .partial: break
-    case .other: throw coder.strangeness(of: bytes, file: path)
-    }
-    if kept < bytes.count, ftruncate(descriptor, off_t(kept)) != 0 {
-      throw .cannotWrite(file: path, reason: lastReason())
-    }
-    if kept == 0 { try write(Array(coder.header.utf8), to: descriptor, path) }
-    return rows
+  /// What the rows at `path` have columns for; nil where there is no file of rows.
+  public static func measures(in path: String) -> [Measure]? {
+    guard let file = try? OpenFile(reading: path), let recipe = try? file.recipe() else { return nil }
+    return try? recipe.measures.map { try MeasureCatalog.measure(named: $0) }
   }
 
-  /// Appends rows that have just been made.
-  public borrowing func append(_ rows: [SweepRow]) throws(SweepError) {
-    try Self.write(Array(rows.map(coder.line).joined().utf8), to: file.descriptor, path)
+  /// As it was given.
+  public var path: String { reader.file.path }
+
+  /// How many rows stood in the file when it was opened.
+  public var rowCount: Int { blocks.reduce(0) { $0 + $1.positions.count } }
+
+  /// Appends those of `rows`, of which the first stands at `position`, that the file did not hold.
+  func append(_ rows: [SweepRow], from position: Int) throws(SweepError) {
+    let new = zip(position..., rows).filter { !holds($0.0) }.map(\.1)
+    try reader.file.append(reader.coder.lines(of: new))
   }
 
-  /// Replaces the file by all rows in their order.
-  ///
-  /// - Parameters:
-  ///   - rows: as ``Sweep/run(done:threads:progress:)`` returns them.
-  ///   - write: writes the bytes to the path in one step, so that a reader sees the old file or the new one.
-  public consuming func finish(_ rows: [SweepRow], writing write: ([UInt8], String) throws -> Void) throws {
-    try write(Array((coder.header + rows.map(coder.line).joined()).utf8), path)
-  }
+  /// Waits until the disk has all rows.
+  public func flush() throws(SweepError) { try reader.file.flush() }
 
-  /// No sweep has more rows than fit into it.
-  private static let mostBytes = 1 << 33
-
-  private static func contents(of descriptor: Int32, _ size: Int, _ path: String) throws(SweepError) -> [UInt8] {
-    var bytes = [UInt8](repeating: 0, count: size)
-    var filled = 0
-    while filled < size {
-      let count = bytes.withUnsafeMutableBytes { buffer in
-        pread(descriptor, buffer.baseAddress.map { $0 + filled }, size - filled, off_t(filled))
-      }
-      if count < 0, errno == EINTR { continue }
-      guard count > 0 else { throw .cannotRead(file: path, reason: count == 0 ? "it changes" : lastReason()) }
-      filled += count
+  /// Hands over the header and then all rows in their order, in pieces.
+  public func copyInOrder(to write: ([UInt8]) throws -> Void) throws {
+    try write(reader.coder.header)
+    for block in try reader.survey().blocks.sorted(by: { $0.positions.lowerBound < $1.positions.lowerBound }) {
+      try reader.read(block, from: block.positions.lowerBound) { try write(reader.coder.lines(of: $0)) }
     }
-    return bytes
   }
 
-  private static func write(_ bytes: [UInt8], to file: Int32, _ path: String) throws(SweepError) {
-    var written = 0
-    while written < bytes.count {
-      let count = bytes.withUnsafeBytes { buffer in
-        systemWrite(file, buffer.baseAddress.map { $0 + written }, bytes.count - written)
-      }
-      if count < 0, errno == EINTR { continue }
-      guard count > 0 else { throw .cannotWrite(file: path, reason: lastReason()) }
-      written += count
-    }
+  private func holds(_ position: Int) -> Bool {
+    let before = blocks.countOfPrefix { $0.positions.upperBound <= position }
+    return before < blocks.count && blocks[before].positions.contains(position)
+  }
+
+  /// False where the file is empty, or a kill cut the header off. It throws where the file begins with anything else.
+  private static func hasHeader(_ file: OpenFile, _ coder: RowCoder) throws(SweepError) -> Bool {
+    let (header, mark) = (coder.header, LineReader.byteOrderMark)
+    // An editor may have added the mark, and a carriage return to each line.
+    let room = header.count + mark.count + coder.headerLines.count
+    let bytes = try file.bytes(at: 0..<room)
+    let found = bytes.dropFirst(bytes.starts(with: mark) ? mark.count : 0).filter { $0 != 0x0D }
+    if found.starts(with: header) { return true }
+    if header.starts(with: found), file.size < room { return false }
+    let (part, theirs, ours) = coder.recipe.difference(to: try file.recipe()) ?? ("form", "another", "this version's")
+    throw .otherRecipe(file: file.path, part: part, found: theirs, expected: ours)
   }
 }
 
-/// A file that is open and locked until this value ends.
-private struct OpenFile: ~Copyable {
-  let descriptor: Int32
-
-  init(_ path: String) throws(SweepError) {
-    let descriptor = open(path, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0o666)
-    guard descriptor >= 0 else { throw .cannotWrite(file: path, reason: lastReason()) }
-    guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno == EINVAL || errno == ENOTSUP else {
-      close(descriptor)
-      throw .inUse(file: path)
+extension OpenFile {
+  /// What a file of rows begins with.
+  func recipe() throws(SweepError) -> SweepRecipe {
+    var lines = LineReader(self)
+    guard let recipe = try lines.next().flatMap(SweepRecipe.init(line:)) else {
+      throw .notRows(file: path, line: 1, expected: "the recipe of a sweep")
     }
-    self.descriptor = descriptor
+    return recipe
   }
-
-  deinit { close(descriptor) }
 }
-
-private func lastReason() -> String { String(cString: strerror(errno)) }
-
-#if canImport(Darwin)
-  private func systemWrite(_ file: Int32, _ bytes: UnsafeRawPointer?, _ count: Int) -> Int {
-    Darwin.write(file, bytes, count)
-  }
-#else
-  private func systemWrite(_ file: Int32, _ bytes: UnsafeRawPointer?, _ count: Int) -> Int {
-    Glibc.write(file, bytes, count)
-  }
-#endif

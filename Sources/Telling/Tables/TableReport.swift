@@ -62,10 +62,10 @@ extension MeasuredTable {
 
   private var runs: String {
     let each = rows.count > 1 ? " for each row" : ""
-    guard let first = seeds.first, let last = seeds.last, seeds.count > 1 else {
-      return "One run\(each), seed \(seeds.first ?? 0)."
+    let count = seeds.reduce(0) { $0 + $1.count }
+    guard let first = seeds.first?.lowerBound, let last = seeds.last?.upperBound, count > 1 else {
+      return "One run\(each), seed \(seeds.first?.lowerBound ?? 0)."
     }
-    let isRange = zip(seeds, seeds.dropFirst()).allSatisfy { $0 &+ 1 == $1 }
-    return "\(Wording.digits(seeds.count)) runs\(each), seeds \(first)\(isRange ? "–" : " … ")\(last)."
+    return "\(Wording.digits(count)) runs\(each), seeds \(first)\(seeds.count == 1 ? "–" : " … ")\(last)."
   }
 }
