@@ -10,7 +10,8 @@ DEMO = demo
 # Optimised tests run nine times as fast as others, which pays for the longer build. The program is built without what
 # they need, so each has a folder of its own.
 # Tests carry no debug information, without which they compile a tenth faster.
-TEST = .ci/quiet $(SWIFT) test -c release $(STRICT) -debug-info-format none -Xswiftc -enable-testing --scratch-path .build-tests
+# They leave nothing in the user's cache of notes.
+TEST = WORLDLINE_CACHE= .ci/quiet $(SWIFT) test -c release $(STRICT) -debug-info-format none -Xswiftc -enable-testing --scratch-path .build-tests
 
 .DEFAULT_GOAL := help
 .PHONY: help setup build demo install dist release test soak fuzz mutate gallery science reference docs api lint format bench clean

@@ -1,4 +1,5 @@
 import Sketches
+import Synchronization
 import Timelines
 
 #if canImport(Darwin)
@@ -15,23 +16,39 @@ enum Clock {
   /// does not know when it was.
   static func wallClock(_ name: String, of header: Header) throws -> WallClock? {
     let utc = WallClock(of: header)
+    let zone: String?
     switch name.lowercased() {
     case "run": return nil
     case "utc": return utc
-    case "local": break
+    case "local": zone = nil
     default:
       let isPlain = name.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "/_+-".contains($0)) }
       guard isPlain, !name.isEmpty, Files.isPlain(zones + name) else {
         throw Failure(.usage, "--clock \(name): expected utc, local, run or a time zone such as Europe/Berlin")
       }
-      setenv("TZ", name, 1)
-      tzset()
+      zone = name
     }
     guard let utc else { return nil }
-    var seconds = time_t(utc.origin / 1_000_000)
-    var parts = tm()
-    localtime_r(&seconds, &parts)
-    return WallClock(origin: utc.origin, offset: Int(parts.tm_gmtoff), zone: String(cString: parts.tm_zone))
+    let (parts, abbreviation) = localTime(time_t(utc.origin / 1_000_000), in: zone)
+    return WallClock(origin: utc.origin, offset: Int(parts.tm_gmtoff), zone: abbreviation)
+  }
+
+  /// The user's time zone, as the variable TZ says it. The C library has one zone for all threads, and this is its lock.
+  private static let usersZone = Mutex(getenv("TZ").map { String(cString: $0) } ?? ":/etc/localtime")
+
+  /// Changing a variable of the environment is safe while other threads read it; adding one is not.
+  static func prepareForThreads() { usersZone.withLock { _ = setenv("TZ", $0, 0) } }
+
+  /// - Parameter zone: nil for the user's.
+  private static func localTime(_ instant: time_t, in zone: String?) -> (parts: tm, abbreviation: String) {
+    var (seconds, parts, abbreviation) = (instant, tm(), "")
+    usersZone.withLock { usersZone in
+      setenv("TZ", zone ?? usersZone, 1)
+      tzset()
+      localtime_r(&seconds, &parts)
+      abbreviation = parts.tm_zone.map { String(cString: $0) } ?? ""
+    }
+    return (parts, abbreviation)
   }
 
   /// Microseconds since midnight of "03:25" or "03:25:14.313"; nil for any other text.
@@ -54,9 +71,7 @@ enum Clock {
 
   /// Today's date where the user is.
   static var today: CalendarDate {
-    var now = time(nil)
-    var parts = tm()
-    localtime_r(&now, &parts)
+    let parts = localTime(time(nil), in: nil).parts
     return CalendarDate(year: Int(parts.tm_year) + 1900, month: Int(parts.tm_mon) + 1, day: Int(parts.tm_mday))
       ?? CalendarDate(dayNumber: 0)
   }

@@ -7,7 +7,7 @@ import Scenes
 ///
 /// A new one says which runs it shows, how it is asked for, and what its picture is; recipes, files and formats are
 /// dealt with here.
-protocol DrawingCommand: ParsableCommand {
+protocol DrawingCommand: ParsableCommand, Sendable {
   /// The runs it shows, as they were given: names of scenarios, or files. Empty for a picture that needs none.
   var inputs: [String] { get set }
 

@@ -46,6 +46,8 @@ struct GalleryCommand: ParsableCommand {
   @Flag(help: "Write nothing; exit with status 1 when a picture, the index or a digest is stale.")
   var check = false
 
+  @OptionGroup var workers: Workers
+
   @OptionGroup var trust: TrustArgument
 
   func validate() throws {
@@ -81,20 +83,17 @@ struct GalleryCommand: ParsableCommand {
     var index = GalleryIndex()
     var legibility = LegibilityPage()
     var stale = 0
-    for line in list.lines {
-      switch line {
-      case .heading(let words): index.begin(words)
-      case .entry(let entry):
-        let drawing = try list.laidOut(entry, isTrusted: trust.trust)
-        for file in entry.files { try bringUpToDate("\(folder)/\(file)", drawing, &stale) }
-        if entry.isDarkToo {
-          try bringUpToDate(
-            "\(folder)/\(entry.name)-dark.png", try list.laidOut(entry.dark, isTrusted: trust.trust), &stale)
-        }
-        index.add(entry, drawing.scene)
-        legibility.add(
-          try Renderer(drawing.measurer).lint(drawing.scene, embedWidth: drawing.scene.width), of: entry.name)
-      }
+    try workers.forEach(list.lines) { [check, trust] line -> GalleryPicture? in
+      guard case .entry(let entry) = line else { return nil }
+      return try GalleryPicture(entry, of: list, in: folder, isCheck: check, isTrusted: trust.trust)
+    } take: { line, picture in
+      if case .heading(let words) = line { index.begin(words) }
+      guard case .entry(let entry) = line, let picture else { return }
+      for (path, bytes) in picture.newFiles { try Files.write(bytes, to: path) }
+      for fault in picture.faults { Console.note(fault) }
+      stale += picture.faults.count
+      index.add(entry, picture.scene)
+      legibility.add(picture.legibility, of: entry.name)
     }
     let family = try PangoTextMeasurer().resolvedFamily
     try bringUpToDate(
@@ -116,26 +115,6 @@ struct GalleryCommand: ParsableCommand {
     }
   }
 
-  /// A picture that shows the same keeps its bytes.
-  private func bringUpToDate(_ path: String, _ drawing: Illustration, _ stale: inout Int) throws {
-    guard let old = RecordedPicture(ifAt: path) else {
-      if check {
-        Console.note("\(path): it is missing, or no picture of ours")
-      } else {
-        try Files.write(drawing.file(named: path), to: path)
-      }
-      stale += 1
-      return
-    }
-    let checked = try PictureCheck(of: old, against: drawing)
-    if !check {
-      if checked.needsWriting { try Files.write(checked.bytes, to: path) }
-    } else if let fault = checked.fault {
-      Console.note("\(path): \(fault)")
-      stale += 1
-    }
-  }
-
   private func bringUpToDate(_ path: String, _ page: [UInt8], _ stale: inout Int) throws {
     guard try !Files.exists(path) || Files.read(path, toReplace: true) != page else { return }
     if !check { return try Files.write(page, to: path) }
@@ -144,8 +123,13 @@ struct GalleryCommand: ParsableCommand {
   }
 
   private func drawSheet(of lists: [GalleryList], in file: String) throws {
-    let pictures = try lists.flatMap { list in
-      try list.entries.map { (name: $0.name, scene: try list.laidOut($0, isTrusted: trust.trust).scene) }
+    var pictures: [(name: String, scene: Scene)] = []
+    for list in lists {
+      try workers.forEach(list.entries) { [trust] entry in
+        try list.laidOut(entry, isTrusted: trust.trust).scene
+      } take: { entry, scene in
+        pictures.append((entry.name, scene))
+      }
     }
     let measurer = try PangoTextMeasurer()
     let names = lists.map { RecordedInput.lastComponent(of: $0.file) }.joined(separator: ", ")
@@ -157,18 +141,14 @@ struct GalleryCommand: ParsableCommand {
 
   // MARK: Digests
 
-  private func digest(of entry: GalleryList.Entry, in list: GalleryList) throws -> String {
-    String(SceneImprint(of: try list.laidOut(entry, isTrusted: trust.trust).scene).digest, radix: 16)
-  }
-
   /// A line for each picture: its name and the digest of its scene. With `check`, those that differ from the file are told.
   private func noteScenes(of lists: [GalleryList], in file: String) throws {
     var lines: [String] = []
     for list in lists {
-      for entry in list.entries {
-        for entry in entry.isDarkToo ? [entry, entry.dark] : [entry] {
-          lines.append("\(entry.name) \(try digest(of: entry, in: list))")
-        }
+      try workers.forEach(list.entries.flatMap { $0.isDarkToo ? [$0, $0.dark] : [$0] }) { [trust] entry in
+        SceneImprint(of: try list.laidOut(entry, isTrusted: trust.trust).scene).digest
+      } take: { entry, digest in
+        lines.append("\(entry.name) \(String(digest, radix: 16))")
       }
     }
     let text = lines.map { $0 + "\n" }.joined()

@@ -5,9 +5,11 @@ import Scenes
 import Timelines
 
 /// A picture that a note shows: the command that draws it, and its file.
-struct NotePicture {
+struct NotePicture: Sendable {
   /// Its path as seen from the note.
   let link: String
+  /// The command in words.
+  let arguments: [String]
   private let path: String
   private let command: any DrawingCommand
   /// What the recipe calls the inputs: as the block does.
@@ -24,11 +26,25 @@ struct NotePicture {
     var staleness: String?
   }
 
+  /// How the pictures of a note are to be brought up to date.
+  struct Request: Sendable {
+    var font: String
+    /// Draw also where recipe or cache say that nothing has changed.
+    var drawsAll: Bool
+    /// No file is believed for its recipe, and those that other libraries drew are compared in all but their pixels.
+    var isCheck: Bool
+    var cache: NoteCache
+  }
+
+  /// A picture that is laid out, and whether it follows from its recipe alone.
+  typealias Drawing = (result: Illustration, isSelfContained: Bool)
+
   /// - Parameters:
   ///   - arguments: the command in words.
   ///   - folder: the note's folder, from which the block names its files.
   init(arguments: [String], link: String, folder: String) throws {
     self.link = link
+    self.arguments = arguments
     path = folder + link
     var command: any DrawingCommand
     do {
@@ -61,29 +77,53 @@ struct NotePicture {
     return input
   }
 
-  /// Compares the file with what the block asks for, and draws where they differ.
+  /// Compares the file with what the block asks for, and draws where they differ. Writes nothing.
   ///
-  /// - Parameters:
-  ///   - drawsAll: draw also where the recipe says that nothing has changed.
-  ///   - isCheck: pictures that other libraries drew are compared in all but their pixels.
-  ///   - recent: what was drawn for other blocks.
-  func current(font: String, drawsAll: Bool, isCheck: Bool, _ recent: inout RecentPictures) throws -> Shown {
+  /// - Parameter drawing: what was laid out for another block with the same ``arguments``; set when it is laid out here.
+  func current(_ request: Request, _ drawing: inout Drawing?) throws -> Shown {
     let old = RecordedPicture(ifAt: path)
-    let recipe = try command.recipe(naming: names, font: font)
-    if !drawsAll, let old, old.recipe.agrees(with: recipe), old.isIntact != false { return Shown(old) }
-    let new = try recent.drawing(by: recipe) { try command.drawing(naming: names) }
+    let recipe = try command.recipe(naming: names, font: request.font)
+    if !request.drawsAll, let old {
+      if !request.isCheck, old.recipe.agrees(with: recipe), old.isIntact != false { return Shown(old) }
+      if request.cache.value(for: key(of: old.bytes, recipe)) != nil { return Shown(old) }
+    }
+    let (new, isSelfContained) = try drawing ?? FilesRead.only(command.inputs) { try command.drawing(naming: names) }
+    drawing = (new, isSelfContained)
+    let (shown, trueBytes) = try compare(old, with: new, request)
+    // An input may have changed meanwhile; and no recipe says in which time zone '--clock local' was.
+    if let trueBytes, isSelfContained, new.recipe.agrees(with: recipe),
+      !recipe.arguments.contains(where: { $0.lowercased() == "local" })
+    {
+      request.cache.remember("true", for: key(of: trueBytes, recipe))
+    }
+    return shown
+  }
+
+  /// `trueBytes` are those of a file in which nothing would be found wrong.
+  private func compare(
+    _ old: RecordedPicture?, with new: Illustration, _ request: Request
+  ) throws -> (shown: Shown, trueBytes: [UInt8]?) {
     guard let old, Recipe.ending(of: old.bytes) == String(path.suffix(3)) else {
-      return try Shown(new, file: path).stale("is missing or no picture of ours")
+      let shown = try Shown(new, file: path).stale("is missing or no picture of ours")
+      return (shown, shown.bytes)
     }
     let checked = try PictureCheck(of: old, against: new)
-    if isCheck, old.recipe.libraries != new.recipe.libraries || old.recipe.font != new.recipe.font,
+    if request.isCheck, old.recipe.libraries != new.recipe.libraries || old.recipe.font != new.recipe.font,
       !checked.verdict.isOfAnotherHand
     {
       let isSame = checked.verdict.isTrue || old.recipe.shows(theSameAs: new.recipe) && old.alt == new.scene.description
-      return isSame ? Shown(old) : Shown(new, checked).stale("shows something else: \(checked.verdict.shortText)")
+      let reason = "shows something else: \(checked.verdict.shortText)"
+      return (isSame ? Shown(old) : Shown(new, checked).stale(reason), nil)
     }
-    guard checked.fault != nil || drawsAll && !isCheck && checked.needsWriting else { return Shown(old) }
-    return Shown(new, checked).stale("is stale: \(checked.fault ?? checked.verdict.shortText)")
+    guard checked.fault != nil || request.drawsAll && !request.isCheck && checked.needsWriting else {
+      return (Shown(old), old.bytes)
+    }
+    return (Shown(new, checked).stale("is stale: \(checked.fault ?? checked.verdict.shortText)"), checked.bytes)
+  }
+
+  /// Under which the cache knows that a file of these `bytes` shows what `recipe` asks for.
+  private func key(of bytes: [UInt8], _ recipe: PictureRecipe) -> String {
+    NoteCache.key(["picture", recipe.json, String(path.suffix(3)), "\(FNV.hash([bytes], separator: 0xFF))"])
   }
 
   /// The folder in which the picture lies, with a slash at its end.

@@ -15,7 +15,6 @@ struct NoteUpdate {
   private var edits: [Note.Edit] = []
   /// The places that are not as they should be, in words.
   private(set) var stale: [String] = []
-  private var recent = RecentPictures()
   private var drawn = 0
   private var changedNumbers = 0
 
@@ -42,8 +41,9 @@ struct NoteUpdate {
   }
 
   /// Finds out what the note should say. Pictures are written at once, unless this is a check.
-  mutating func refresh(_ numbers: inout NumberSource) throws {
-    for block in blocks { try refresh(block) }
+  mutating func refresh(_ numbers: inout NumberSource, _ cache: NoteCache, _ workers: Workers) throws {
+    let shown = try refreshPictures(cache, workers)
+    for block in blocks { refresh(block, showing: block.pictures.compactMap { shown[$0.link] }) }
     let folder = Files.folder(of: path)
     for number in note.numbers {
       let text = try numbers.text(of: number, in: name, folder: folder)
@@ -55,19 +55,52 @@ struct NoteUpdate {
     }
   }
 
-  private mutating func refresh(_ block: PlannedBlock) throws {
-    var shown: [NotePicture.Shown] = []
-    for picture in block.pictures {
-      do {
-        let state = try picture.current(font: font, drawsAll: drawsAll, isCheck: isCheck, &recent)
-        shown.append(state)
-        guard let reason = state.staleness else { continue }
-        stale.append("\(name):\(block.block.line): \(picture.link) \(reason)")
-        drawn += 1
-        if !isCheck, let bytes = state.bytes { try picture.write(bytes) }
-      } catch let failure as Failure {
-        throw Failure(failure.status.inFile, "\(name):\(block.block.line): \(failure.description)")
+  /// Returns what each picture shows, by its link.
+  private func refreshPictures(_ cache: NoteCache, _ workers: Workers) throws -> [String: NotePicture.Shown] {
+    let request = NotePicture.Request(font: font, drawsAll: drawsAll, isCheck: isCheck, cache: cache)
+    var shown: [String: NotePicture.Shown] = [:]
+    try workers.forEach(alikePictures) { [name] group in
+      var drawing: NotePicture.Drawing?
+      return try group.map { line, picture in try Self.at(name, line) { try picture.current(request, &drawing) } }
+    } take: { group, states in
+      for ((line, picture), var state) in zip(group, states) {
+        if let bytes = state.bytes.take(), !isCheck { try Self.at(name, line) { try picture.write(bytes) } }
+        shown[picture.link] = state
       }
+    }
+    return shown
+  }
+
+  /// All pictures with the lines of their blocks. Those that are asked for in the same words stand together, to be laid out once;
+  /// but not so many that their files fill the memory.
+  private var alikePictures: [[(line: Int, picture: NotePicture)]] {
+    var groups: [[(line: Int, picture: NotePicture)]] = []
+    var places: [[String]: Int] = [:]
+    for block in blocks {
+      for picture in block.pictures {
+        if let place = places[picture.arguments], groups[place].count < 64 {
+          groups[place].append((block.block.line, picture))
+        } else {
+          places[picture.arguments] = groups.count
+          groups.append([(block.block.line, picture)])
+        }
+      }
+    }
+    return groups
+  }
+
+  /// Runs `body`, whose failure is one of this line of the note.
+  private static func at<Result>(_ name: String, _ line: Int, _ body: () throws -> Result) throws -> Result {
+    do { return try body() } catch let failure as Failure {
+      throw Failure(failure.status.inFile, "\(name):\(line): \(failure.description)")
+    }
+  }
+
+  private mutating func refresh(_ block: PlannedBlock, showing shown: [NotePicture.Shown]) {
+    for (picture, state) in zip(block.pictures, shown) {
+      guard let reason = state.staleness else { continue }
+      stale.append("\(name):\(block.block.line): \(picture.link) \(reason)")
+      drawn += 1
     }
     guard let first = shown.first else { preconditionFailure("a block of \(name) has no picture") }
     let old = edits.count

@@ -28,8 +28,10 @@ struct NotesCommand: ParsableCommand {
   @Flag(help: "Change nothing; list what is stale, and exit with status 1 when anything is.")
   var check = false
 
-  @Flag(help: "Draw every picture again, also where the recipe in it says that nothing has changed.")
+  @Flag(help: "Draw every picture and compute every number again, also where its recipe says that nothing has changed.")
   var all = false
+
+  @OptionGroup var workers: Workers
 
   @OptionGroup var trust: TrustArgument
 
@@ -40,7 +42,9 @@ struct NotesCommand: ParsableCommand {
       guard !folder.hasPrefix("/"), !folder.isEmpty else {
         throw Failure(.usage, "--folder \(folder): expected a folder as seen from the note, such as pictures")
       }
-      var numbers = NumberSource()
+      let cache = NoteCache()
+      defer { cache.save() }
+      var numbers = NumberSource(cache, computesAll: all, threads: workers.count)
       var stale = 0
       trust.watch()
       for path in notes {
@@ -50,8 +54,8 @@ struct NotesCommand: ParsableCommand {
             .badInput, "\(path): the folder \(folder) is a link, which may lead anywhere; add --trust if it is yours")
         }
         let update = try Reach.following(path, folders: [here + folder], isTrusted: trust.trust) {
-          var update = try NoteUpdate(path, folder: folder, isCheck: check, drawsAll: all || check)
-          try update.refresh(&numbers)
+          var update = try NoteUpdate(path, folder: folder, isCheck: check, drawsAll: all)
+          try update.refresh(&numbers, cache, workers)
           return update
         }
         stale += update.stale.count

@@ -5,10 +5,22 @@ import Sweeps
 import Telling
 import Timelines
 
-/// Computes the numbers of notes. Numbers of the same runs share them.
+/// Computes the numbers of notes, unless the cache has them. Numbers of the same runs share them.
 struct NumberSource {
-  private var sweeps: [Request: (sweep: Sweep, rows: [SweepRow])] = [:]
-  private var timelines: [String: Timeline] = [:]
+  private let cache: NoteCache
+  /// Whether the cache is not asked.
+  private let computesAll: Bool
+  private let threads: Int
+  private var sweeps: [Request: (result: SweepTally, isSelfContained: Bool)] = [:]
+  private var timelines: [String: (result: Timeline, isSelfContained: Bool)] = [:]
+  /// By their places; a file is read for its digest once, however many numbers are about it.
+  private var inputs: [String: RecordedInput] = [:]
+
+  init(_ cache: NoteCache, computesAll: Bool, threads: Int) {
+    self.cache = cache
+    self.computesAll = computesAll
+    self.threads = threads
+  }
 
   private struct Request: Hashable {
     var run: String
@@ -37,35 +49,61 @@ struct NumberSource {
   private mutating func text(of phrase: NumberPhrase, folder: String) throws -> String {
     let measure = try MeasureCatalog.measure(named: phrase.measure)
     let place = try NotePicture.place(of: phrase.run, from: folder)
-    guard place != phrase.run || ScenarioInput.isFile(place), !place.hasSuffix(".yaml"), !place.hasSuffix(".yml") else {
-      return try text(of: phrase, measure, place)
-    }
+    let input = try inputs[place] ?? RecordedInput(place, as: place)
+    inputs[place] = input
+    let statistic = phrase.statistic ?? .median
+    let subject = [input.kind.rawValue, RecordedInput.lastComponent(of: place), input.contents ?? ""]
+    let key = NoteCache.key(["number", "\(statistic)", measure.name, phrase.seeds ?? ""] + subject + phrase.settings)
+    if !computesAll, let known = cache.value(for: key) { return known }
+    let isScenario =
+      place == phrase.run && !ScenarioInput.isFile(place) || place.hasSuffix(".yaml") || place.hasSuffix(".yml")
+    let (values, isSelfContained) =
+      try isScenario ? simulated(phrase, measure, of: input) : recorded(phrase, measure, of: input)
+    let text = Self.text(values, statistic, measure)
+    if isSelfContained { cache.remember(text, for: key) }
+    return text
+  }
+
+  private mutating func recorded(
+    _ phrase: NumberPhrase, _ measure: Measure, of input: RecordedInput
+  ) throws -> (Statistics, isSelfContained: Bool) {
     guard phrase.seeds == nil, phrase.settings.isEmpty else {
       throw Failure(.badInput, "\(phrase.run) is one recorded run; leave seeds and settings out")
     }
-    let timeline = try timelines[place] ?? TimelineInput.read(place)
-    timelines[place] = timeline
-    return Self.text(Statistics([measure.value(of: timeline, in: .known)]), phrase.statistic ?? .median, measure)
+    let read = try timelines[input.name] ?? Self.made(from: input) { try TimelineInput.read(input.name) }
+    timelines[input.name] = read
+    return (Statistics([measure.value(of: read.result, in: .known)]), read.isSelfContained)
   }
 
-  /// Of simulated runs.
-  private mutating func text(of phrase: NumberPhrase, _ measure: Measure, _ place: String) throws -> String {
-    let request = Request(run: place, seeds: phrase.seeds, settings: phrase.settings)
-    let (sweep, rows) = try sweeps[request] ?? Self.runs(of: request)
-    sweeps[request] = (sweep, rows)
-    if let failed = rows.first(where: { $0.failure != nil }) {
+  private mutating func simulated(
+    _ phrase: NumberPhrase, _ measure: Measure, of input: RecordedInput
+  ) throws -> (Statistics, isSelfContained: Bool) {
+    let request = Request(run: input.name, seeds: phrase.seeds, settings: phrase.settings)
+    let runs = try sweeps[request] ?? Self.made(from: input) { try tally(of: request) }
+    sweeps[request] = runs
+    if let failed = runs.result.firstFailure {
       throw Failure(.badInput, "seed \(failed.seed) cannot be run: \(failed.failure ?? "")")
     }
-    return Self.text(sweep.statistics(of: measure, in: rows)[0], phrase.statistic ?? .median, measure)
+    return (runs.result.statistics(of: measure)[0], runs.isSelfContained)
   }
 
-  private static func runs(of request: Request) throws -> (Sweep, [SweepRow]) {
+  /// What `body` returns, and whether it follows from `input` alone: it read no other file, and that one has not changed meanwhile.
+  private static func made<Result>(
+    from input: RecordedInput, by body: () throws -> Result
+  ) throws -> (result: Result, isSelfContained: Bool) {
+    let (result, isSelfContained) = try FilesRead.only([input.name], by: body)
+    return (result, try isSelfContained && RecordedInput(input.name, as: input.name) == input)
+  }
+
+  private func tally(of request: Request) throws -> SweepTally {
     let scenario = try ScenarioInput.read(request.run)
     let seeds = try request.seeds.map { text throws(SweepError) in try Seeds(parsing: text) } ?? Seeds([scenario.seed])
     let settings = try request.settings.map { setting throws(ScenarioError) in try Override(parsing: setting) }
     let sweep = try Sweep(of: scenario, seeds: seeds, settings: settings)
     try Reach.check(runs: sweep.runCount)
-    return (sweep, try sweep.run())
+    var tally = SweepTally(of: sweep.plan, measures: sweep.plan.measures)
+    try sweep.run(into: [], threads: threads) { tally.add($0) }
+    return tally
   }
 
   private static func text(_ values: Statistics, _ statistic: NumberPhrase.Statistic, _ measure: Measure) -> String {
