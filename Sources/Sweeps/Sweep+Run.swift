@@ -62,7 +62,8 @@ extension Sweep {
     let (combination, seed) = plan.run(at: position)
     var row = SweepRow(combination: combination, seed: seed)
     do {
-      let facts = RunFacts(of: try scenarios[combination].run(seed: seed), in: ProtocolCatalog.dialects)
+      let needs = plan.columns.reduce(into: FactKinds()) { $0.formUnion(MeasureCatalog.measures[$1].needs) }
+      let facts = RunFacts(of: try scenarios[combination].run(seed: seed), in: ProtocolCatalog.dialects, asking: needs)
       for column in plan.columns { row.values[column] = MeasureCatalog.measures[column].value(facts) }
     } catch {
       row.failure = "\(error)"

@@ -1,4 +1,5 @@
 import Facts
+import Protocols
 import Scenarios
 import Testing
 import Timelines
@@ -8,6 +9,17 @@ import Timelines
 struct AgreementMeasureTests {
   private func value(_ name: String, of scenario: String) throws -> Int64? {
     try MeasureCatalog.measure(named: name).value(of: ScenarioCatalog.scenario(named: scenario).run())
+  }
+
+  @Test(arguments: [
+    "raft-overwritten-entry", "gossip-push", "gossip-partition-heal", "gossip-byzantine", "two-phase-commit",
+  ])
+  func `a measure has the same value when only what it needs is asked`(scenario: String) throws {
+    let timeline = try ScenarioCatalog.scenario(named: scenario).run()
+    for measure in MeasureCatalog.measures {
+      let facts = RunFacts(of: timeline, in: ProtocolCatalog.dialects, asking: measure.needs)
+      #expect(measure.value(facts) == measure.value(of: timeline), "\(measure.name)")
+    }
   }
 
   @Test func `a leader that is cut off acknowledges nothing`() throws {

@@ -20,6 +20,8 @@ public struct Measure: Sendable {
   private var subject: Subject?
   /// Whether it is the time until something happens, so that a run without a value is censored: it waited to its end.
   public private(set) var isWait = false
+  /// What has to be asked of a run for ``value`` to be right.
+  public internal(set) var needs = FactKinds.all
 
   init(_ name: String, _ summary: String, _ unit: Unit, _ value: @escaping @Sendable (RunFacts) -> Int64?) {
     self.name = name

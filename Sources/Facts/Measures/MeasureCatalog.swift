@@ -5,7 +5,8 @@ import Timelines
 public enum MeasureCatalog {
   /// Those that every run of a sweep yields, whatever its protocol: `SweepRow` has its values in this order.
   public static let measures: [Measure] =
-    times.about(.leaders) + elections.about(.elections) + messages + others + agreement + gossip.about(.oneItem)
+    (times.about(.leaders) + elections.about(.elections) + messages + others).needing([]) + agreement
+    + gossip.about(.oneItem).needing(.spreads)
 
   package static let withoutLeader = times[2]
 
@@ -57,5 +58,15 @@ extension RunFacts {
   /// The leadership of the highest term that goes on at the end of the observation and is not stale.
   var stableLeadership: Leadership? {
     leaderships.filter { $0.stretch.isOpen && $0.staleFrom == nil }.max { $0.term < $1.term }
+  }
+}
+
+extension [Measure] {
+  fileprivate func needing(_ kinds: FactKinds) -> [Measure] {
+    map { measure in
+      var measure = measure
+      measure.needs = kinds
+      return measure
+    }
   }
 }
