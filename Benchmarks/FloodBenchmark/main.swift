@@ -3,7 +3,7 @@
 //   swift run -c release FloodBenchmark --messages 10000000
 //
 // Prints messages per second, bytes of memory per event, and a hash of the timeline, which must not change unless the
-// engine means to behave differently.
+// engine means to behave differently. `--no-hash` leaves that out, so that a count of instructions is the engine's alone.
 
 import Foundation
 import Simulator
@@ -15,7 +15,7 @@ let arguments = CommandLine.arguments
 guard let option = arguments.firstIndex(of: "--messages").map({ $0 + 1 }), option < arguments.count,
   let messages = Int(arguments[option]), messages > 0
 else {
-  FileHandle.standardError.write(Data("usage: FloodBenchmark --messages NUMBER\n".utf8))
+  FileHandle.standardError.write(Data("usage: FloodBenchmark --messages NUMBER [--no-hash]\n".utf8))
   exit(64)
 }
 
@@ -50,4 +50,4 @@ print("messages            \(timeline.messages.count)")
 print("events              \(events)")
 print("messages per second \(Int(Double(timeline.messages.count) / seconds))")
 print("bytes per event     \(memory / max(events, 1))")
-print("timeline hash       \(String(timeline.digest, radix: 16))")
+if !arguments.contains("--no-hash") { print("timeline hash       \(String(timeline.digest, radix: 16))") }

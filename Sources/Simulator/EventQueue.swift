@@ -1,96 +1,83 @@
 public import Timelines
 
-/// The key of one coming happening: 24 plain bytes, no references. What it carries lies in a ``Slab``.
-@usableFromInline struct Pending: Sendable {
-  @usableFromInline enum Kind: UInt8, Sendable {
-    /// `slot` is a parcel that arrives.
-    case delivery
-    /// `slot` is a parcel that would arrive now, had it not been dropped.
-    case drop
-    /// `slot` is a node one of whose timers runs out; the sequence number says which.
-    case timer
-    /// `slot` is a node that starts.
-    case start
-    /// `slot` is a directive that is due.
-    case directive
-    /// `slot` is a call of a client that arrives at a node, having waited for it.
-    case request
-    /// `slot` is a client's request that is made again unless it has been answered.
-    case retry
-    /// `slot` is a node that is done with what lay on its desk; the sequence number says which batch.
-    case desk
-    /// `slot` is a network rule whose time is over: what it held arrives.
-    case release
-    /// `slot` is what a client of the network waits for.
-    case errand
-  }
-
-  @usableFromInline var time: Instant
-  /// Ties of time are broken by the order in which things were scheduled.
-  @usableFromInline var sequence: UInt64
-  @usableFromInline var slot: UInt32
-  @usableFromInline var kind: Kind
-
-  @inlinable init(_ kind: Kind, at time: Instant, sequence: UInt64, slot: UInt32) {
-    self.kind = kind
-    self.time = time
-    self.sequence = sequence
-    self.slot = slot
-  }
-
-  @inlinable func precedes(_ other: Pending) -> Bool {
-    time.microseconds != other.time.microseconds
-      ? time.microseconds < other.time.microseconds : sequence < other.sequence
-  }
-}
-
-/// Coming happenings, earliest first: a four-ary heap.
+/// Coming happenings, earliest first, and those of one instant in the order in which they were added: a hierarchy of timing wheels
+/// (Varghese and Lauck, "Hashed and Hierarchical Timing Wheels", 1987).
 ///
-/// Own code because it is measured to be faster: FloodBenchmark with 4,000,000 messages runs at 6.8 to 7.7 million
-/// messages per second with it and at 6.5 to 6.6 with the min-max heap of swift-collections, which also keeps the other
-/// end in order.
+/// An instant is read as a number in base 64. A happening waits on the wheel of the highest digit in which its instant differs from
+/// the present, in the bucket of that digit. So the first bucket of the lowest wheel in use holds the earliest one; when the present
+/// moves there, its neighbours move to lower wheels. Happenings of one instant always share a bucket, and never overtake each other.
+///
+/// O(1) a happening, however many wait: it moves at most once a digit.
 @usableFromInline struct EventQueue {
-  @usableFromInline var heap: ContiguousArray<Pending> = []
+  /// The instant of what was removed last, in microseconds.
+  private var present: Int64 = 0
+  /// The rest of the bucket of the present. What has been added for the present since waits on the lowest wheel.
+  private var due = Wheels.nowhere
+  /// The first link that holds nothing.
+  private var free = Wheels.nowhere
+  /// How many links have ever held something.
+  private var used = 0
+  /// Copied before it is changed, where a copy of the queue shares it.
+  private var wheels = Wheels(capacity: 64)
 
-  @inlinable init() {}
+  @usableFromInline init() {}
 
-  @inlinable var first: Pending? { heap.first }
-
-  @inlinable mutating func push(_ pending: Pending) {
-    heap.append(pending)
-    heap.withUnsafeMutableBufferPointer { heap in
-      var hole = heap.count - 1
-      while hole > 0 {
-        let parent = (hole - 1) >> 2
-        if !pending.precedes(heap[parent]) { break }
-        heap[hole] = heap[parent]
-        hole = parent
-      }
-      heap[hole] = pending
-    }
+  /// When the earliest happening is due; nil when there is none.
+  @usableFromInline var nextTime: Instant? {
+    if due != Wheels.nowhere { return Instant(microseconds: present) }
+    return wheels.firstBucket.map { Instant(microseconds: wheels.earliest(in: $0)) }
   }
 
-  @inlinable mutating func removeFirst() {
-    let last = heap.removeLast()
-    let count = heap.count
-    if count == 0 { return }
-    heap.withUnsafeMutableBufferPointer { heap in
-      var hole = 0
-      while true {
-        let firstChild = (hole << 2) + 1
-        if firstChild >= count { break }
-        var least = firstChild
-        let end = Swift.min(firstChild + 4, count)
-        var child = firstChild + 1
-        while child < end {
-          if heap[child].precedes(heap[least]) { least = child }
-          child += 1
-        }
-        if !heap[least].precedes(last) { break }
-        heap[hole] = heap[least]
-        hole = least
+  /// `pending` must not be earlier than what was removed last.
+  @usableFromInline mutating func push(_ pending: Pending) {
+    if pending.time.microseconds < present { refuse(pending.time) }
+    if !isKnownUniquelyReferenced(&wheels) || free == Wheels.nowhere { makeRoom() }
+    let place = free
+    free = wheels.links[place].next
+    wheels.links[place].pending = pending
+    wheels.file(place, seenFrom: present)
+  }
+
+  /// Removes the earliest happening, unless that is later than `end`.
+  @usableFromInline mutating func popFirst(upTo end: Instant) -> Pending? {
+    if !isKnownUniquelyReferenced(&wheels) { makeRoom() }
+    guard present <= end.microseconds, due != Wheels.nowhere || advance(upTo: end.microseconds) else { return nil }
+    let (place, link) = (due, wheels.links[due])
+    wheels.links[place].next = free
+    (due, free) = (link.next, place)
+    return link.pending
+  }
+
+  /// Moves the present to the earliest happening and makes all of that instant due. False, and nothing changes, when there is none
+  /// up to `end`.
+  @inline(__always)
+  private mutating func advance(upTo end: Int64) -> Bool {
+    while let bucket = wheels.firstBucket {
+      let time = wheels.earliest(in: bucket)
+      guard time <= end else { return false }
+      present = time
+      if wheels.holdsOneInstant(bucket) {
+        due = wheels.empty(bucket)
+        return true
       }
-      heap[hole] = last
+      wheels.fileAnew(bucket, seenFrom: time)
     }
+    return false
+  }
+
+  /// Afterwards this queue alone has its wheels, and a link is free.
+  @inline(never)
+  private mutating func makeRoom() {
+    if !isKnownUniquelyReferenced(&wheels) || used == wheels.links.count {
+      wheels = Wheels(copying: wheels, capacity: used == wheels.links.count ? 2 * used : wheels.links.count)
+    }
+    wheels.links[used].next = free
+    free = used
+    used += 1
+  }
+
+  @inline(never)
+  private func refuse(_ time: Instant) -> Never {
+    preconditionFailure("something was scheduled for \(time.microseconds) µs at \(present) µs")
   }
 }

@@ -10,5 +10,8 @@ public protocol Invariant<Program> {
 
   /// What is broken, or nil. `node` is the only one whose state may have changed since the last check. An invariant may
   /// keep what it has seen, and should report each breach once.
+  ///
+  /// It is called after every step, and so should look at what has changed and no more. An array of a program that it keeps is copied
+  /// whole when the program next changes it.
   mutating func check(_ programs: [Program], changed node: NodeID, names: [String]) -> String?
 }

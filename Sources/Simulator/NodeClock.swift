@@ -30,7 +30,8 @@ public struct ClockRate: Hashable, Sendable {
 
   /// What the clock shows at `instant`.
   @usableFromInline func reading(at instant: Instant) -> Instant {
-    shown + Elapsed(microseconds: (instant - anchor).microseconds * rate.ticks / rate.real)
+    if rate.ticks == rate.real { return shown + (instant - anchor) }
+    return shown + Elapsed(microseconds: (instant - anchor).microseconds * rate.ticks / rate.real)
   }
 
   /// How long the node waits in truth when it means to wait `elapsed`. Rounded up: a timer never fires early.

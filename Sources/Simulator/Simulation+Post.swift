@@ -4,39 +4,28 @@ public import Timelines
 // scheduled.
 
 extension Simulation {
-  @inlinable
-  mutating func post(_ outgoing: Outgoing<Program.Payload>) {
-    let kind = outgoing.payload.kind
-    let id: MessageID
-    if Program.Payload.isComparable {
-      if let last = latest[kind], outgoing.payload.says(theSameAs: last.payload) {
-        id = recordAgain(outgoing, like: last.message)
-      } else {
-        id = record(outgoing, kind)
-        latest[kind] = Latest(payload: outgoing.payload, message: id)
-      }
-    } else {
-      id = record(outgoing, kind)
+  /// Reads the fields of the outbox one by one: to copy a whole element costs more than all else that happens to a heartbeat.
+  @inlinable @inline(__always)
+  mutating func post(fromOutbox index: Int) {
+    let (payload, target) = (turn.outbox[index].payload, turn.outbox[index].target)
+    let id = record(payload, to: target, lie: turn.outbox[index].lie)
+    guard let plainLatency, cuts.isEmpty, !turn.outbox[index].isWithheld else {
+      return post(turn.outbox[index], as: id)
     }
-    // Every message draws its delay, whatever becomes of it, so that a lost one does not shift the delays of the
-    // others.
-    let delay =
-      if let plainLatency { latencyStream.draw(in: plainLatency) } else { latencyStream.draw(from: network.latency) }
-    let passage = Passage(
-      delay: delay, isLost: lossStream.happens(network.loss),
-      isDuplicated: duplicationStream.happens(network.duplication))
-    guard isPlain, cuts.isEmpty, passage.cause == nil, !passage.isDuplicated, !outgoing.isWithheld else {
-      return post(outgoing, as: id, passage)
-    }
-    let parcel = Parcel(payload: outgoing.payload, message: id, source: turn.node, target: outgoing.target)
-    enqueue(.delivery, at: now + delay + outgoing.lag, slot: parcels.insert(parcel))
+    let arrival = now + latencyStream.draw(in: plainLatency) + turn.outbox[index].lag
+    let parcel = Parcel(payload: payload, message: id, source: turn.node, target: target)
+    enqueue(.delivery, at: arrival, slot: parcels.insert(parcel))
   }
 
   /// The way of a message in which rules, cuts, links or chance have a say.
   @inlinable @inline(never)
-  mutating func post(_ outgoing: Outgoing<Program.Payload>, as id: MessageID, _ drawn: Passage) {
+  mutating func post(_ outgoing: Outgoing<Program.Payload>, as id: MessageID) {
     let message = turn.timeline.message(id)
-    var passage = drawn
+    // Every message draws its delay, whatever becomes of it, so that a lost one does not shift the delays of the
+    // others.
+    var passage = Passage(
+      delay: latencyStream.draw(from: network.latency), isLost: lossStream.happens(network.loss),
+      isDuplicated: duplicationStream.happens(network.duplication))
     if !rules.isEmpty { applyRules(to: message, kind: kinds[outgoing.payload.kind], &passage) }
     if !cuts.isEmpty, isCut(from: message.source, to: message.target) { passage.cause = .partition }
     if outgoing.isWithheld { passage.cause = .byzantine }
@@ -52,29 +41,32 @@ extension Simulation {
     enqueue(.delivery, at: now + passage.delay, slot: parcels.insert(parcel))
   }
 
-  /// Records a message with what it says.
-  @inlinable
-  mutating func record(_ outgoing: Outgoing<Program.Payload>, _ kind: Int) -> MessageID {
-    let nodes = turn.timeline.nodes
-    let detail = outgoing.payload.detail(naming: nodes)
+  /// Records a message with what it says; where that is what the last one of its kind said, without asking it.
+  @inlinable @inline(__always)
+  mutating func record(_ payload: Payload, to target: NodeID, lie: Lie?) -> MessageID {
+    guard Payload.isComparable else { return recordAnew(payload, to: target, lie: lie) }
+    let kind = payload.kind
+    guard let last = latestPayloads[kind], payload.says(theSameAs: last) else {
+      latestPayloads[kind] = payload
+      latestMessages[kind] = recordAnew(payload, to: target, lie: lie)
+      return latestMessages[kind]
+    }
+    var message = turn.timeline.message(latestMessages[kind])
+    (message.source, message.target, message.lie) = (turn.node, target, lie)
+    return turn.timeline.recordSend(message, carryingWhat: latestMessages[kind], at: now)
+  }
+
+  @inlinable @inline(__always)
+  mutating func recordAnew(_ payload: Payload, to target: NodeID, lie: Lie?) -> MessageID {
+    let (kind, nodes) = (payload.kind, turn.timeline.nodes)
+    let detail = payload.detail(naming: nodes)
     let message = Message(
-      from: turn.node, to: outgoing.target, type: typeLabels[kind] ?? makeTypeLabel(kind),
-      class: kinds[kind].messageClass, term: outgoing.payload.term,
-      detail: detail.isEmpty ? .empty : turn.timeline.intern(detail), lie: outgoing.lie)
-    guard let content = outgoing.payload.content(naming: nodes, { turn.timeline.intern($0) }) else {
+      from: turn.node, to: target, type: typeLabels[kind] ?? makeTypeLabel(kind), class: kinds[kind].messageClass,
+      term: payload.term, detail: detail.isEmpty ? .empty : turn.timeline.intern(detail), lie: lie)
+    guard let content = payload.content(naming: nodes, { turn.timeline.intern($0) }) else {
       return turn.timeline.recordSend(message, at: now)
     }
     return turn.timeline.recordSend(message, carrying: content, at: now)
-  }
-
-  /// Records a message that says what `earlier` says.
-  @inlinable
-  mutating func recordAgain(_ outgoing: Outgoing<Program.Payload>, like earlier: MessageID) -> MessageID {
-    var message = turn.timeline.message(earlier)
-    message.source = turn.node
-    message.target = outgoing.target
-    message.lie = outgoing.lie
-    return turn.timeline.recordSend(message, carryingWhat: earlier, at: now)
   }
 
   @usableFromInline
@@ -131,17 +123,6 @@ extension Simulation {
       if cause == .refused { copies[parcel.message]?.isRefused = true }
     }
     turn.timeline.recordDrop(parcel.message, at: now, cause: cause, code: code)
-  }
-}
-
-/// What was said last by a message of one kind.
-@usableFromInline struct Latest<Payload> {
-  @usableFromInline let payload: Payload
-  @usableFromInline let message: MessageID
-
-  @inlinable init(payload: Payload, message: MessageID) {
-    self.payload = payload
-    self.message = message
   }
 }
 

@@ -4,16 +4,15 @@ public import Timelines
 // the queue.
 
 extension Simulation {
-  @inlinable
+  @inlinable @inline(__always)
   mutating func step(_ pending: Pending) {
     now = pending.time
     turn.time = now
     switch pending.kind {
     case .delivery: deliver(pending)
     case .drop:
-      let parcel = parcels[pending.slot]
+      turn.timeline.recordDrop(parcels[pending.slot].message, at: now, cause: parcels[pending.slot].cause)
       parcels.release(pending.slot)
-      turn.timeline.recordDrop(parcel.message, at: now, cause: parcel.cause)
     case .timer: expire(pending)
     case .start: start(pending)
     case .directive: carryOut(pending)
@@ -26,44 +25,55 @@ extension Simulation {
     if !watches.isEmpty { compareWatches() }
   }
 
-  @inlinable
+  @inlinable @inline(__always)
   mutating func deliver(_ pending: Pending) {
+    let slot = pending.slot
+    let (message, source, target) = (parcels[slot].message, parcels[slot].source, parcels[slot].target)
+    let (node, isCopied) = (Int(target.index), parcels[slot].isCopied)
+    let isUsual = !isCopied && conditions[node] == .running && cuts.isEmpty && desks.isEmpty
+    guard isUsual || reachesProgram(pending) else { return }
+    let payload = parcels[slot].payload
+    parcels.release(slot)
+    (turn.node, turn.arrived) = (target, message)
+    guard states[node].admits(payload, from: source, &turn) else { return turnAway(pending) }
+    if isCopied { noteArrival(of: message) }
+    turn.timeline.recordReceive(message, at: now)
+    states[node].receive(payload, from: source, &turn)
+    flush()
+    if mayHold { releaseHeld(for: target, after: payload) }
+  }
+
+  /// Whether a parcel that is due is handed to its program now; if not, it has been dropped or put aside.
+  @usableFromInline
+  mutating func reachesProgram(_ pending: Pending) -> Bool {
     let parcel = parcels[pending.slot]
     let target = Int(parcel.target.index)
-    if parcel.isCopied, copies[parcel.message]?.isRefused == true { return parcels.release(pending.slot) }
-    if conditions[target] == .crashed {
+    if parcel.isCopied, copies[parcel.message]?.isRefused == true {
+      parcels.release(pending.slot)
+    } else if conditions[target] == .crashed {
       parcels.release(pending.slot)
       fail(parcel, cause: .down)
-      return
-    }
-    if !cuts.isEmpty, !parcel.isBuffered, isCut(from: parcel.source, to: parcel.target) {
+    } else if !parcel.isBuffered, isCut(from: parcel.source, to: parcel.target) {
       parcels.release(pending.slot)
       fail(parcel, cause: .partition)
-      return
-    }
-    if conditions[target] == .paused {
+    } else if conditions[target] == .paused {
       parcels[pending.slot].isBuffered = true
       waiting[target].append(pending)
-      return
-    }
-    if !desks.isEmpty, !isAtDesk {
+    } else if !desks.isEmpty, !isAtDesk {
       parcels[pending.slot].isBuffered = true
-      return queue(pending, at: target)
+      queue(pending, at: target)
+    } else {
+      return true
     }
-    parcels.release(pending.slot)
-    turn.node = parcel.target
-    turn.arrived = parcel.message
-    guard states[target].admits(parcel.payload, from: parcel.source, &turn) else {
-      fail(parcel, cause: .refused, code: turn.refusal)
-      turn.refusal = .empty
-      flush()
-      return
-    }
-    if parcel.isCopied { noteArrival(of: parcel.message) }
-    turn.timeline.recordReceive(parcel.message, at: now)
-    states[target].receive(parcel.payload, from: parcel.source, &turn)
+    return false
+  }
+
+  /// The program has not admitted the parcel, whose slot has just been given back and still holds it.
+  @usableFromInline
+  mutating func turnAway(_ pending: Pending) {
+    fail(parcels[pending.slot], cause: .refused, code: turn.refusal)
+    turn.refusal = .empty
     flush()
-    if mayHold { releaseHeld(for: parcel.target, after: parcel.payload) }
   }
 
   @inlinable
@@ -97,21 +107,29 @@ extension Simulation {
   }
 
   /// Carries out what the handler of `turn.node` asked for: timers, then messages, then the invariants are checked.
-  @inlinable
+  @inlinable @inline(__always)
   mutating func flush() {
+    if !turn.timerRequests.isEmpty || !turn.outbox.isEmpty { dispatch() }
+    if hasDisksOrClients { answerAndStore() }
+    if !invariants.isEmpty { checkInvariants() }
+  }
+
+  @inlinable @inline(never)
+  mutating func dispatch() {
     if !turn.timerRequests.isEmpty {
       for index in turn.timerRequests.indices { apply(turn.timerRequests[index]) }
       turn.timerRequests.removeAll(keepingCapacity: true)
     }
     if !turn.outbox.isEmpty {
-      for index in turn.outbox.indices { post(turn.outbox[index]) }
+      for index in turn.outbox.indices { post(fromOutbox: index) }
       turn.outbox.removeAll(keepingCapacity: true)
     }
-    if hasDisksOrClients {
-      if !turn.replies.isEmpty { sendReplies() }
-      if !disks.isEmpty { store(Int(turn.node.index)) }
-    }
-    if !invariants.isEmpty { checkInvariants() }
+  }
+
+  @usableFromInline
+  mutating func answerAndStore() {
+    if !turn.replies.isEmpty { sendReplies() }
+    if !disks.isEmpty { store(Int(turn.node.index)) }
   }
 
   @inlinable
@@ -131,30 +149,25 @@ extension Simulation {
     enqueue(.timer, at: now + turn.clocks[node].realTime(of: delay), slot: UInt32(node))
   }
 
-  @usableFromInline
+  @inlinable @inline(never)
   mutating func checkInvariants() {
+    let (programs, names) = (states, turn.timeline.nodes)
     for index in invariants.indices {
-      let found = invariants[index].check(states, changed: turn.node, names: turn.timeline.nodes)
-      guard let found else { continue }
-      let rule = invariants[index].name
-      turn.timeline.recordViolation("\(rule): \(found)", rule: rule, at: now, node: turn.node)
+      if let found = invariants[index].check(programs, changed: turn.node, names: names) { report(found, of: index) }
     }
   }
 
-  /// Schedules the directives whose happening has come.
   @usableFromInline
+  mutating func report(_ breach: String, of invariant: Int) {
+    let rule = invariants[invariant].name
+    turn.timeline.recordViolation("\(rule): \(breach)", rule: rule, at: now, node: turn.node)
+  }
+
+  /// Schedules the directives whose happening has come.
+  @inlinable @inline(never)
   mutating func compareWatches() {
-    while watched < turn.timeline.events.count {
-      let event = turn.timeline.events[watched]
-      watched += 1
-      for index in watches.indices where watches[index].happening.matches(event, in: turn.timeline) {
-        watches[index].matched += 1
-        guard watches[index].matched == watches[index].happening.occurrence,
-          case .when(_, let delay) = directives[watches[index].directive].moment
-        else { continue }
-        enqueue(.directive, at: now + delay, slot: UInt32(watches[index].directive))
-      }
+    for due in watches.takeDue(in: turn.timeline) {
+      enqueue(.directive, at: now + due.delay, slot: UInt32(due.directive))
     }
-    watches.removeAll { $0.matched >= $0.happening.occurrence }
   }
 }

@@ -33,13 +33,13 @@ public struct Simulation<Program: NodeProgram> {
   /// use.
   @usableFromInline var typeLabels: [LabelID?]
   /// By kind, the message that was not like the one before it; steady runs repeat themselves.
-  @usableFromInline var latest: [Latest<Program.Payload>?]
+  @usableFromInline var latestPayloads: [Program.Payload?]
+  @usableFromInline var latestMessages: [MessageID]
   @usableFromInline var network: Network
-  /// The network's latency where it is a range, as it is in most runs.
+  /// The network's latency where it is a range and nothing else happens to messages: no loss, no duplicates, no rules and no links with
+  /// a state, as in most runs.
   @usableFromInline let plainLatency: ClosedRange<Elapsed>?
   @usableFromInline let hasLinks: Bool
-  /// Whether the network has neither rules nor links with a state, as in most runs.
-  @usableFromInline let isPlain: Bool
   /// Whether a rule keeps messages back.
   @usableFromInline let mayHold: Bool
   @usableFromInline var hasDisksOrClients = false
@@ -66,9 +66,8 @@ public struct Simulation<Program: NodeProgram> {
   /// What has arrived at each paused node, in order.
   @usableFromInline var waiting: [[Pending]]
   @usableFromInline var copies: [MessageID: Copies] = [:]
-  @usableFromInline var watches: [Watch] = []
-  /// Events before this index have been compared with ``watches``.
-  @usableFromInline var watched = 0
+  @usableFromInline var watches = Watches()
+  var leaders = Leaders()
   var requests: [ClientRequest] = []
   var calls = Slab<ClientCall>()
   var clientStream: Prng
@@ -94,24 +93,24 @@ public struct Simulation<Program: NodeProgram> {
     self.settings = settings
     self.network = network
     self.seed = seed
-    plainLatency = network.latency.range
+    let isPlain = !network.hasLinks && network.rules.isEmpty && network.loss.isNever && network.duplication.isNever
+    plainLatency = isPlain ? network.latency.range : nil
     hasLinks = network.hasLinks
-    isPlain = !network.hasLinks && network.rules.isEmpty
     mayHold = network.rules.contains { if case .hold = $0.verdict { true } else { false } }
     turn = Turn(nodes: nodes, seed: seed)
     states = nodes.indices.map {
       Program(node: NodeID($0), of: nodes.count, settings: settings, persistent: nil)
     }
-    conditions = nodes.map { _ in .running }
-    hasStarted = nodes.map { _ in false }
+    conditions = Array(repeating: .running, count: nodes.count)
+    hasStarted = Array(repeating: false, count: nodes.count)
     isStartDue = hasStarted
-    timers = nodes.map { _ in [] }
-    waiting = nodes.map { _ in [] }
+    timers = Array(repeating: [], count: nodes.count)
+    waiting = Array(repeating: [], count: nodes.count)
     kinds = Program.Payload.kinds
-    typeLabels = Program.Payload.kinds.map { _ in nil }
-    latest = Program.Payload.kinds.map { _ in nil }
-    let timeline = turn.timeline
-    rules = network.rules.map { ActiveRule($0, nodes: timeline, clients: network.clients) }
+    typeLabels = Array(repeating: nil, count: kinds.count)
+    latestPayloads = Array(repeating: nil, count: kinds.count)
+    latestMessages = Array(repeating: MessageID(0), count: kinds.count)
+    rules = network.rules.map { ActiveRule($0, nodes: Timeline(nodes: nodes), clients: network.clients) }
     latencyStream = Prng(seed: seed, component: .latency)
     lossStream = Prng(seed: seed, component: .loss)
     duplicationStream = Prng(seed: seed, component: .duplication)
@@ -140,11 +139,12 @@ public struct Simulation<Program: NodeProgram> {
     case .at(let instant):
       precondition(instant >= now, "a directive for \(instant) was added at \(now)")
       enqueue(.directive, at: instant, slot: UInt32(index))
-    case .when(let happening, _):
+    case .when(let happening, let delay):
       for name in happening.namedNodes {
-        precondition(timeline.node(named: name) != nil, "a directive waits for \(name), which is not a node of the run")
+        precondition(
+          turn.timeline.node(named: name) != nil, "a directive waits for \(name), which is not a node of the run")
       }
-      watches.append(Watch(directive: index, happening: happening))
+      watches.add(directive: index, waitingFor: happening, after: delay)
     }
   }
 
@@ -154,12 +154,8 @@ public struct Simulation<Program: NodeProgram> {
   public mutating func run(until end: Instant) {
     if !hasBegun { begin() }
     let most = EventLimit.current
-    while !hasStopped, let next = queue.first, next.time <= end {
-      if turn.timeline.events.count > most { return finish(at: now) }
-      queue.removeFirst()
-      step(next)
-    }
-    finish(at: hasStopped ? now : end)
+    while !hasStopped, turn.timeline.events.count <= most, let next = queue.popFirst(upTo: end) { step(next) }
+    finish(by: end)
   }
 
   @usableFromInline mutating func begin() {
@@ -179,9 +175,12 @@ public struct Simulation<Program: NodeProgram> {
     enqueue(.start, at: time, slot: UInt32(node))
   }
 
-  @usableFromInline mutating func finish(at end: Instant) {
-    turn.timeline.header.end = end
-    turn.timeline.header.isQuiet = queue.first == nil
+  /// The observation ends at `end`, unless a directive or the limit of events has cut it short.
+  @usableFromInline mutating func finish(by end: Instant) {
+    let next = queue.nextTime
+    let isCutShort = hasStopped || next.map { $0 <= end } ?? false
+    turn.timeline.header.end = isCutShort ? now : end
+    turn.timeline.header.isQuiet = next == nil
   }
 
   @inlinable
@@ -204,17 +203,5 @@ public struct Simulation<Program: NodeProgram> {
   @inlinable init(timer: Timer, sequence: UInt64) {
     self.timer = timer
     self.sequence = sequence
-  }
-}
-
-/// A directive that waits for something to happen.
-@usableFromInline struct Watch {
-  let directive: Int
-  let happening: Happening
-  var matched = 0
-
-  init(directive: Int, happening: Happening) {
-    self.directive = directive
-    self.happening = happening
   }
 }

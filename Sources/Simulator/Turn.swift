@@ -25,7 +25,7 @@ public struct Turn<Payload: MessagePayload, Timer: Hashable> {
 
   init(nodes: [String], seed: UInt64) {
     timeline = Timeline(nodes: nodes)
-    clocks = nodes.map { _ in NodeClock() }
+    clocks = Array(repeating: NodeClock(), count: nodes.count)
     streams = nodes.indices.map { Prng(seed: seed, component: .node(NodeID($0))) }
   }
 

@@ -7,7 +7,7 @@ public struct Elapsed: Hashable, Comparable, Sendable {
   @inlinable public init(microseconds: Int64) { self.microseconds = microseconds }
 
   /// No time at all: the distance of an instant from itself.
-  public static let zero = Elapsed(microseconds: 0)
+  @inlinable public static var zero: Elapsed { Elapsed(microseconds: 0) }
 
   /// For lengths in code: `.microseconds(250)`.
   @inlinable public static func microseconds(_ count: Int64) -> Elapsed { Elapsed(microseconds: count) }

@@ -7,7 +7,7 @@ public struct NodeID: Hashable, Comparable, Sendable {
   @inlinable public init(_ index: Int) { self.index = UInt32(truncatingIfNeeded: index) }
 
   /// The network itself: the place of partitions, heals and violations that belong to no single node.
-  public static let network = NodeID(Int(UInt32.max))
+  @inlinable public static var network: NodeID { NodeID(Int(UInt32.max)) }
 
   @inlinable public static func < (left: NodeID, right: NodeID) -> Bool { left.index < right.index }
 }
@@ -33,7 +33,7 @@ public struct LabelID: Hashable, Sendable {
   @inlinable public init(_ index: Int) { self.index = UInt32(truncatingIfNeeded: index) }
 
   /// The empty text, present in every run.
-  public static let empty = LabelID(0)
+  @inlinable public static var empty: LabelID { LabelID(0) }
 }
 
 /// A term, ballot or epoch. ``Term/unknown`` stands where a log does not say.
@@ -45,7 +45,7 @@ public struct Term: Hashable, Comparable, Sendable {
   @inlinable public init(_ number: Int) { self.number = UInt32(truncatingIfNeeded: number) }
 
   /// Later than every known term when compared, so ask ``isKnown`` first.
-  public static let unknown = Term(Int(UInt32.max))
+  @inlinable public static var unknown: Term { Term(Int(UInt32.max)) }
   /// False for ``unknown`` alone.
   @inlinable public var isKnown: Bool { number != UInt32.max }
 

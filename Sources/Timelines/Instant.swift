@@ -9,9 +9,9 @@ public struct Instant: Hashable, Comparable, Sendable {
   @inlinable public init(microseconds: Int64) { self.microseconds = microseconds }
 
   /// The start of the run.
-  public static let zero = Instant(microseconds: 0)
+  @inlinable public static var zero: Instant { Instant(microseconds: 0) }
   /// Later than every instant of every run.
-  public static let never = Instant(microseconds: .max)
+  @inlinable public static var never: Instant { Instant(microseconds: .max) }
 
   /// Whole milliseconds after the start of the run.
   @inlinable public static func milliseconds(_ count: Int64) -> Instant { Instant(microseconds: count * 1_000) }

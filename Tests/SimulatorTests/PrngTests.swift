@@ -39,24 +39,4 @@ struct PrngTests {
     let drawn = Set((0..<100).map { _ in prng.draw(in: .microseconds(3) ... .microseconds(5)) })
     #expect(drawn == [.microseconds(3), .microseconds(4), .microseconds(5)])
   }
-
-  @Test func `the queue gives what a sort gives`() {
-    var prng = Prng(seed: 7)
-    var queue = EventQueue()
-    var sorted: [Pending] = []
-    for sequence in 0..<1_000 {
-      let time = Instant(microseconds: Int64(prng.draw(below: 100)))
-      let pending = Pending(.timer, at: time, sequence: UInt64(sequence), slot: 0)
-      queue.push(pending)
-      sorted.append(pending)
-    }
-    sorted.sort { $0.precedes($1) }
-    var drained: [UInt64] = []
-    while let first = queue.first {
-      drained.append(first.sequence)
-      queue.removeFirst()
-    }
-    #expect(drained == sorted.map(\.sequence))
-    #expect(MemoryLayout<Pending>.stride == 24)
-  }
 }

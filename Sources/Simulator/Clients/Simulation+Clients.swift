@@ -91,8 +91,8 @@ extension Turn {
     timeline.recordResponse(
       text, number: number, succeeded: succeeded, code: code, key: key, value: value, quorum: quorum, at: time,
       node: node)
-    guard answers.indices.contains(number - 1) else { return }
-    if answers[number - 1].isAwaited, !isTrial {
+    guard answers.indices.contains(number - 1), !isTrial else { return }
+    if answers[number - 1].isAwaited {
       replies.append(
         ClientReply(
           request: number - 1, node: node, succeeded: succeeded, value: value, leader: leader, isFinal: number == asked)

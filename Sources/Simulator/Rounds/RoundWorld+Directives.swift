@@ -4,8 +4,7 @@ extension RoundWorld {
   /// The next thing that the plan brings about up to and including `time`, which has already happened to this world; nil
   /// when there is nothing more until then.
   public mutating func next(upTo time: Instant) -> Change? {
-    while due.isEmpty, let first = queue.first, first.time <= time {
-      queue.removeFirst()
+    while due.isEmpty, let first = queue.popFirst(upTo: time) {
       now = first.time
       carryOut(directives[Int(first.slot)].action)
       due.reverse()
@@ -19,18 +18,7 @@ extension RoundWorld {
 
   /// Schedules the directives whose happening has come. What is due already happens as soon as the world moves on.
   public mutating func observe(_ timeline: Timeline) {
-    while watched < timeline.events.count {
-      let event = timeline.events[watched]
-      watched += 1
-      for index in watches.indices where watches[index].happening.matches(event, in: timeline) {
-        watches[index].matched += 1
-        guard watches[index].matched == watches[index].happening.occurrence,
-          case .when(_, let delay) = directives[watches[index].directive].moment
-        else { continue }
-        enqueue(watches[index].directive, at: max(event.time + delay, now))
-      }
-    }
-    watches.removeAll { $0.matched >= $0.happening.occurrence }
+    for due in watches.takeDue(in: timeline) { enqueue(due.directive, at: max(due.happened + due.delay, now)) }
   }
 
   mutating func enqueue(_ directive: Int, at time: Instant) {

@@ -61,8 +61,7 @@ public struct RoundWorld {
   var due: [Change] = []
   var cutCount = 0
   var requestCount = 0
-  var watches: [Watch] = []
-  var watched = 0
+  var watches = Watches()
   var lossStream: Prng
   var duplicationStream: Prng
   var ruleStream: Prng
@@ -82,7 +81,7 @@ public struct RoundWorld {
     for (index, directive) in directives.enumerated() {
       switch directive.moment {
       case .at(let instant): enqueue(index, at: instant)
-      case .when(let happening, _): watches.append(Watch(directive: index, happening: happening))
+      case .when(let happening, let delay): watches.add(directive: index, waitingFor: happening, after: delay)
       }
     }
   }

@@ -39,13 +39,17 @@ extension Timeline {
 
   // MARK: Appending
 
-  @inlinable
+  @inlinable @inline(__always)
   mutating func append(_ event: Event) {
-    precondition(
-      recordedEvents.last.map { $0.time <= event.time } ?? true,
-      "event at \(event.time.microseconds) µs recorded after one at \(recordedEvents.last?.time.microseconds ?? 0) µs")
+    if let last = recordedEvents.last, last.time > event.time { Self.refuse(event.time, after: last.time) }
     recordedEvents.append(event)
     if event.time > header.end { header.end = event.time }
+  }
+
+  /// Apart from ``append(_:)``, which would otherwise prepare these words for every event.
+  @usableFromInline @inline(never)
+  static func refuse(_ time: Instant, after last: Instant) -> Never {
+    preconditionFailure("event at \(time.microseconds) µs recorded after one at \(last.microseconds) µs")
   }
 
   /// Gives the last recorded event a reason code; the empty text gives none.
@@ -89,6 +93,8 @@ package enum WordRule {
   case code
 
   package func allows(_ word: String) -> Bool {
+    // Most words are plain ASCII, for which no table of Unicode has to be asked.
+    if (1...64).contains(word.utf8.count), word.utf8.allSatisfy({ (33...126).contains($0) }) { return true }
     guard (1...64).contains(word.unicodeScalars.prefix(65).count) else { return false }
     return self == .role || !word.unicodeScalars.contains { $0.properties.isWhitespace }
   }

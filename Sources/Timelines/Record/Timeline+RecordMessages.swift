@@ -1,6 +1,6 @@
 extension Timeline {
   /// Records that `message` left its source and returns its number.
-  @inlinable @discardableResult
+  @inlinable @inline(__always) @discardableResult
   public mutating func recordSend(_ message: Message, at time: Instant, provenance: Provenance = .logged) -> MessageID {
     let id = MessageID(recordedMessages.count)
     recordedMessages.append(message)
@@ -44,7 +44,7 @@ extension Timeline {
   }
 
   /// Records the arrival of a message; a second arrival of one message is a duplicate.
-  @inlinable
+  @inlinable @inline(__always)
   public mutating func recordReceive(_ id: MessageID, at time: Instant, provenance: Provenance = .logged) {
     append(Event(.receive, at: time, node: message(id).target, first: id.index, provenance: provenance))
   }
