@@ -22,7 +22,9 @@ struct Cause {
   }
 
   /// What `peer` did with the message that has arrived: "higher term from".
-  init<Payload: MessagePayload, Timer: Hashable>(_ words: String, _ peer: NodeID, _ turn: Turn<Payload, Timer>) {
+  init<Payload: MessagePayload, Timer: Hashable>(
+    _ words: String, _ peer: NodeID, _ turn: borrowing Turn<Payload, Timer>
+  ) {
     self.words = words
     self.peer = peer
     matter = ""
@@ -31,13 +33,19 @@ struct Cause {
   }
 
   /// "higher term from B", "proposes x=1".
-  private var reason: String { [words, name, matter].filter { !$0.isEmpty }.joined(separator: " ") }
+  private var reason: String {
+    var reason = words
+    if !name.isEmpty { reason += reason.isEmpty ? name : " " + name }
+    if !matter.isEmpty { reason += reason.isEmpty ? matter : " " + matter }
+    return reason
+  }
 
   /// "higher-term": equal reasons have equal codes, whoever is behind them.
   private var code: String {
-    var parts = words.split(separator: " ")
-    if peer != nil, let last = parts.last, last == "from" || last == "by" { parts.removeLast() }
-    return parts.joined(separator: "-")
+    // By bytes: to split a text into characters costs more than all the rest of a change of state.
+    let ending = peer == nil ? 0 : words.hasSuffix(" from") ? 5 : words.hasSuffix(" by") ? 3 : 0
+    let bytes = words.utf8.dropLast(ending).map { $0 == UInt8(ascii: " ") ? UInt8(ascii: "-") : $0 }
+    return String(decoding: bytes, as: UTF8.self)
   }
 
   fileprivate func record<Payload: MessagePayload, Timer: Hashable>(

@@ -12,14 +12,14 @@ struct CommandLog: Hashable, Sendable {
   }
 
   /// The entry with index 1 comes first.
-  private(set) var entries: [Entry]
+  private(set) var entries: SharedList<Entry>
   /// Up to this index entries are committed, and executed.
   private(set) var committed = 0
   private var registers = Registers()
   /// Requests that this node has taken as leader and not answered yet.
   private var unanswered: [Int] = []
 
-  init(entries: [Entry] = []) { self.entries = entries }
+  init(entries: SharedList<Entry> = []) { self.entries = entries }
 
   var count: Int { entries.count }
 
@@ -41,10 +41,10 @@ struct CommandLog: Hashable, Sendable {
   }
 
   /// Takes the log of another node in the place of this one.
-  mutating func replace<Message, Timer>(by new: [Entry], _ turn: inout Turn<Message, Timer>) {
+  mutating func replace<Message, Timer>(by new: SharedList<Entry>, _ turn: inout Turn<Message, Timer>) {
     Self.recordChange(from: entries, to: new, &turn)
     // Only a flawed program takes back what is committed.
-    committed = min(committed, zip(entries, new).prefix { $0 == $1 }.count)
+    committed = min(committed, entries.commonCount(with: new))
     entries = new
   }
 
@@ -70,7 +70,9 @@ struct CommandLog: Hashable, Sendable {
   /// For a node that leads no more: its clients have to ask again.
   mutating func forgetClients() { unanswered = [] }
 
-  static func recordChange<Message, Timer>(from old: [Entry], to new: [Entry], _ turn: inout Turn<Message, Timer>) {
+  static func recordChange<Message, Timer>(
+    from old: SharedList<Entry>, to new: SharedList<Entry>, _ turn: inout Turn<Message, Timer>
+  ) {
     turn.recordChange(from: old, to: new) { ($0.term, $0.command) }
   }
 }
@@ -78,12 +80,12 @@ struct CommandLog: Hashable, Sendable {
 extension Turn {
   /// Records that the log `old` becomes `new`: what differs is cut off, and the rest appended.
   mutating func recordChange<Entry: Equatable>(
-    from old: [Entry], to new: [Entry], telling: (Entry) -> (term: Term, value: String)
+    from old: SharedList<Entry>, to new: SharedList<Entry>, telling: (Entry) -> (term: Term, value: String)
   ) {
-    let common = zip(old, new).prefix { $0 == $1 }.count
+    let common = old.commonCount(with: new)
     if common < old.count { recordTruncate(from: common + 1, term: telling(old[common]).term) }
-    for (index, entry) in new.enumerated().dropFirst(common) {
-      let (term, value) = telling(entry)
+    for index in common..<new.count {
+      let (term, value) = telling(new[index])
       recordAppend(index: index + 1, term: term, value: value)
     }
   }
@@ -97,7 +99,7 @@ extension Turn {
 
 extension MessageContent {
   /// Of a message that brings `entries`, the first of which has the index `first`.
-  init(carrying entries: [CommandLog.Entry], from first: Int, _ label: (String) -> LabelID) {
+  init(carrying entries: SharedList<CommandLog.Entry>, from first: Int, _ label: (String) -> LabelID) {
     self.init()
     self.entries = entries.enumerated().map { LogEntry(index: first + $0, term: $1.term, value: label($1.command)) }
   }

@@ -13,7 +13,7 @@ enum Deed: Hashable, Sendable {
 /// A program that tells invariants what it does for clients.
 protocol ServingClients: NodeProgram {
   /// Since this node started. The program never reads them.
-  var deeds: [Deed] { get }
+  var deeds: SharedList<Deed> { get }
   /// What the index of a deed counts: "entry".
   static var counted: String { get }
 }
@@ -22,12 +22,12 @@ protocol ServingClients: NodeProgram {
 struct NewDeeds {
   private var counts: [NodeID: Int] = [:]
 
-  mutating func of(_ node: NodeID, in programs: [some ServingClients]) -> ArraySlice<Deed> {
+  mutating func of(_ node: NodeID, in programs: [some ServingClients]) -> [Deed] {
     let deeds = programs[Int(node.index)].deeds
     // A node that restarts begins again.
     let first = min(counts[node, default: 0], deeds.count)
     counts[node] = deeds.count
-    return deeds[first...]
+    return first == deeds.count ? [] : Array(deeds[first...])
   }
 }
 

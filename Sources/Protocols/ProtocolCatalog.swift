@@ -23,5 +23,8 @@ public enum ProtocolCatalog {
   public static func add(_ entry: ProtocolEntry) { added.withLock { $0.append(entry) } }
 
   /// The protocol called `name`, such as `multi-paxos`; nil for any other name. Capital letters make a difference.
-  public static func entry(named name: String) -> ProtocolEntry? { entries.first { $0.name == name } }
+  public static func entry(named name: String) -> ProtocolEntry? {
+    if let place = builtIn.indices.first(where: { builtIn[$0].name == name }) { return builtIn[place] }
+    return added.withLock { $0.first { $0.name == name } }
+  }
 }

@@ -8,7 +8,7 @@ struct Registers: Hashable, Sendable {
   private var values: [String: String] = [:]
   /// "If it receives a command whose serial number has already been executed, it responds immediately without re-executing the request"
   /// (Raft §8): the answer to every request executed.
-  private var answers: [Int: String] = [:]
+  private var answers = SharedTable<String>()
 
   /// The value of `name`; nil unless it is set to a number.
   func value(of name: String) -> Int? { values[name].flatMap { Int($0) } }
@@ -24,7 +24,7 @@ struct Registers: Hashable, Sendable {
   /// Takes over what `other` holds under the names for which `isTaken` is true, and all its answers.
   mutating func take(from other: Registers, where isTaken: (String) -> Bool) {
     values = values.filter { !isTaken($0.key) }.merging(other.values.filter { isTaken($0.key) }) { $1 }
-    answers.merge(other.answers) { own, _ in own }
+    for (number, answer) in other.answers.pairs where answers[number] == nil { answers[number] = answer }
   }
 
   /// Executes the command unless the request with this number has been executed already. Returns the answer.

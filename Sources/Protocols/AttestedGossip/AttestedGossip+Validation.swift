@@ -65,10 +65,6 @@ extension AttestedGossip {
     return nil
   }
 
-  private func highestVersion(of origin: NodeID) -> Int {
-    stored.known.reduce(0) { $1.statement.origin == origin ? max($0, $1.statement.version) : $0 }
-  }
-
   /// A key, an equals sign and a value.
   static func isWellFormed(_ value: String) -> Bool {
     guard value.count <= longestValue, let sign = value.firstIndex(of: "=") else { return false }

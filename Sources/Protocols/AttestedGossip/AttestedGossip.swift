@@ -20,6 +20,9 @@ public struct AttestedGossip: NodeProgram {
   public struct Persistent: Sendable {
     /// By arrival. At most one for each origin and version: the first.
     public internal(set) var known: [Known] = []
+    /// By origin and version, the place in ``known``; and by origin, the highest version there. Only looked up.
+    var places: [NodeID: [Int: Int]] = [:]
+    var highestVersions: [NodeID: Int] = [:]
     /// At most one for each suspect.
     public internal(set) var accusations: [Accusation] = []
     /// The peer whose turn it is in the exchange.
@@ -45,6 +48,9 @@ public struct AttestedGossip: NodeProgram {
   /// What each sender has sent since ``windowStart``, by index of the node.
   var arrivals: [[MessageID]]
   var windowStart: [Instant]
+  /// What the first `executed` statements that it believes have made of an empty machine; brought up to date only for a read.
+  private var registers = Registers()
+  private var executed = 0
 
   public init(node: NodeID, of count: Int, settings: Settings, persistent: Persistent?) {
     me = node
@@ -66,15 +72,22 @@ public struct AttestedGossip: NodeProgram {
 
   /// A client gives this node a value to tell everyone. One that waits on the network is answered, and may ask again.
   public mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
-    if turn.answerRead(command, number: number, from: stored.known.map(\.statement.value)) { return }
+    if ClientCommand.key(readBy: command) != nil { return read(command, number: number, &turn) }
     if turn.isAwaited(number) {
       turn.respond("ok", to: number, succeeded: true)
       guard stored.done.insert(number).inserted else { return }
     }
-    let version = 1 + (stored.known.last { $0.statement.origin == me }?.statement.version ?? 0)
+    let version = 1 + highestVersion(of: me)
     let attestation = attest(Statement(origin: me, version: version, value: command))
     believe(Known(attestation: attestation, source: me, message: nil), &turn)
     turn.broadcast(.say(attestation))
+  }
+
+  /// Nobody else is asked, so that the answer may be stale.
+  private mutating func read(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
+    for known in stored.known[executed...] { _ = registers.apply(known.statement.value, number: nil) }
+    executed = stored.known.count
+    turn.tell(registers.apply(command, number: nil), to: number)
   }
 
   /// What is said and echoed is believed or compared with what is believed already; a proof convicts its suspect.
@@ -120,8 +133,10 @@ public struct AttestedGossip: NodeProgram {
   }
 
   private mutating func believe(_ known: Known, _ turn: inout Turn<Message, Timer>) {
-    stored.known.append(known)
     let statement = known.statement
+    stored.places[statement.origin, default: [:]][statement.version] = stored.known.count
+    stored.highestVersions[statement.origin] = max(highestVersion(of: statement.origin), statement.version)
+    stored.known.append(known)
     turn.recordLearn(
       "\(turn.name(statement.origin)): \(statement.value)", version: statement.version, value: statement.value,
       bytes: statement.value.utf8.count)
@@ -129,8 +144,11 @@ public struct AttestedGossip: NodeProgram {
 
   /// What this node believes of the same origin and version.
   func known(like statement: Statement) -> Known? {
-    stored.known.first { $0.statement.origin == statement.origin && $0.statement.version == statement.version }
+    stored.places[statement.origin]?[statement.version].map { stored.known[$0] }
   }
+
+  /// Of what this node believes; 0 when that is nothing.
+  func highestVersion(of origin: NodeID) -> Int { stored.highestVersions[origin] ?? 0 }
 
   func isQuarantined(_ node: NodeID) -> Bool { stored.accusations.contains { $0.suspect == node } }
 

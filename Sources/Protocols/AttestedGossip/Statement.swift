@@ -12,8 +12,12 @@ extension AttestedGossip {
 
     /// What is checksummed and signed: origin and version as eight bytes each, least first, then the value in UTF-8.
     var bytes: [UInt8] {
-      let numbers = [UInt64(origin.index), UInt64(bitPattern: Int64(version))]
-      return numbers.flatMap { number in (0..<8).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) } } + value.utf8
+      var bytes: [UInt8] = []
+      bytes.reserveCapacity(16 + value.utf8.count)
+      for place in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: UInt64(origin.index) >> (8 * place))) }
+      for place in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: Int64(version) >> (8 * place))) }
+      bytes += value.utf8
+      return bytes
     }
 
     /// Whether both speak of the same thing and say different values for it.

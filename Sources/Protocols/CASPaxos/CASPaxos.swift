@@ -56,7 +56,7 @@ struct CASPaxos: NodeProgram {
   }
 
   private(set) var persistent: Persistent
-  private(set) var deeds: [Deed] = []
+  private(set) var deeds = SharedList<Deed>()
   private var waiting: [(command: String, number: Int)] = []
   private var round: Round?
   private var highestHeard = Ballot.none

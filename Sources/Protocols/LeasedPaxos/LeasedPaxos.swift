@@ -41,7 +41,7 @@ struct LeasedPaxos: NodeProgram {
   }
 
   private(set) var paxos: MultiPaxos
-  private(set) var deeds: [Deed] = []
+  private(set) var deeds = SharedList<Deed>()
   /// To whom this node has granted a lease last, and until when. After a crash it knows only that it may have.
   private var granted: (node: NodeID?, until: Instant) = (nil, .zero)
   /// On a leader: by node, when the latest heartbeat was sent that it has answered.

@@ -14,8 +14,8 @@ extension MultiPaxos {
       let code = leader == nil ? "no-leader-known" : "not-leader"
       return turn.respond(text, to: number, succeeded: false, code: code, leader: leader)
     }
-    let known = stored.log.firstIndex { $0?.command.request == number }
-    if let known, known < stored.committed { return tell(at: known, to: number, &turn) }
+    let known = slotsOfRequests[number]?.filter { stored.log[$0 - 1]?.command.request == number }.min()
+    if let known, known <= stored.committed { return tell(slot: known, to: number, &turn) }
     if !requests.contains(number) { requests.append(number) }
     if known != nil { return }
     lastRequest = command
@@ -46,7 +46,14 @@ extension MultiPaxos {
     while stored.log.count < slot { stored.log.append(nil) }
     guard slot > stored.committed, stored.log[slot - 1] != entry else { return }
     stored.log[slot - 1] = entry
+    note(entry.command, in: slot)
     turn.recordAppend(index: slot, term: entry.ballot.term, value: entry.command.text)
+  }
+
+  /// So that a request which comes again is found without a walk through the log.
+  mutating func note(_ command: Command, in slot: Int) {
+    guard command.request > 0 else { return }
+    slotsOfRequests[command.request] = (slotsOfRequests[command.request] ?? []) + [slot]
   }
 
   mutating func receive(_ reply: Accepted, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
@@ -74,19 +81,18 @@ extension MultiPaxos {
     stored.committed += 1
     turn.recordCommit(upTo: stored.committed, term: entry.ballot.term, value: entry.command.text)
     guard let waiting = requests.firstIndex(of: entry.command.request) else { return }
-    tell(at: stored.committed - 1, to: requests.remove(at: waiting), &turn)
+    tell(slot: stored.committed, to: requests.remove(at: waiting), &turn)
   }
 
   /// A command is its own answer, but for `get x`: that is answered by what all commands before it have made of x.
-  private func tell(at place: Int, to number: Int, _ turn: inout Turn<Message, Timer>) {
-    let command = stored.log[place]?.command.text ?? ""
+  private mutating func tell(slot: Int, to number: Int, _ turn: inout Turn<Message, Timer>) {
+    let command = stored.log[slot - 1]?.command.text ?? ""
     guard ClientCommand.key(readBy: command) != nil else { return turn.respond(command, to: number, succeeded: true) }
-    var registers = Registers()
-    var answer = ""
-    for case let entry? in stored.log[...place] {
-      answer = registers.apply(entry.command.text, number: entry.command.request)
+    for case let entry? in stored.log[executed..<stored.committed] {
+      _ = registers.apply(entry.command.text, number: entry.command.request)
     }
-    turn.tell(answer, to: number)
+    executed = stored.committed
+    turn.tell(registers.answer(to: number) ?? "", to: number)
   }
 
   /// The leader of this node's ballot says that the slots up to `committed` are decided. What this node has accepted in

@@ -23,7 +23,7 @@ public struct MultiPaxos: NodeProgram {
     /// The highest ballot this node has promised, accepted or begun, for all slots; it only ever grows.
     public internal(set) var promised = Ballot.none
     /// What was accepted last, slot 1 first; nil where nothing was. No ballot in it is above `promised`.
-    public internal(set) var log: [Entry?] = []
+    public internal(set) var log: SharedList<Entry?> = []
     /// The slots up to this one are decided, and `log` holds what was decided in them; it only ever grows, and is at most
     /// `log.count`.
     public internal(set) var committed = 0
@@ -59,6 +59,11 @@ public struct MultiPaxos: NodeProgram {
   public internal(set) var leader: NodeID?
   /// The numbers of the requests of clients that have no answer yet, each once.
   var requests: [Int] = []
+  /// By the number of a request: the slots in which it has been accepted, whatever they hold now.
+  var slotsOfRequests = SharedTable<[Int]>()
+  /// What the slots up to `executed` have made of an empty machine; brought up to date only for a read.
+  var registers = Registers()
+  var executed = 0
   /// The last command that a client asked for and that this node proposed.
   public internal(set) var lastRequest: String?
   /// The highest ballot that this node has been told of by a nack.
@@ -91,7 +96,7 @@ public struct MultiPaxos: NodeProgram {
   /// Phase 2.
   public struct Leadership: Hashable, Sendable {
     /// Who has accepted each slot after `first`, this node included; each once.
-    var acceptors: [[NodeID]]
+    var acceptors: SharedList<[NodeID]>
     /// The slots up to this one were decided when this node began to lead.
     let first: Int
     /// The slots up to this one were proposed before the last heartbeat; what is undecided among them is sent again.
@@ -116,6 +121,7 @@ public struct MultiPaxos: NodeProgram {
     self.settings = settings
     stored = persistent ?? Persistent()
     isRestarted = persistent != nil
+    for case (let place, let entry?) in stored.log.enumerated() { note(entry.command, in: place + 1) }
   }
 
   public var persistent: Persistent {

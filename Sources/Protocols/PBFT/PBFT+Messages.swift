@@ -104,5 +104,5 @@ extension PBFT: Deciding {
   var decidedCount: Int { stored.log.count }
   var slotCount: Int { 0 }
   func acceptance(in slot: Int) -> Paxos.Acceptance? { nil }
-  func decision(in slot: Int) -> String { stored.log[slot - 1].text }
+  func decision(in slot: Int) -> String { stored.log.commands[slot - 1].text }
 }

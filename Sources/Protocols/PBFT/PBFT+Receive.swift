@@ -33,7 +33,7 @@ extension PBFT {
     case .checkpoint(let index, let digest): receiveCheckpoint(index, digest, from: source, &turn)
     case .fetch(let after):
       guard after < stored.log.count else { return }
-      turn.send(.history(Array(stored.log[after...]), after: after), to: source)
+      turn.send(.history(Array(stored.log.commands[after...]), after: after), to: source)
     case .history(let commands, let after): catchUp(commands, after: after, from: source, &turn)
     }
   }
@@ -69,16 +69,8 @@ extension PBFT {
 
   // MARK: Checkpoints
 
-  /// What the log is, in one number.
-  private var digest: UInt64 {
-    stored.log.reduce(into: 0xCBF2_9CE4_8422_2325) { sum, command in
-      for byte in command.text.utf8 { sum = (sum ^ UInt64(byte)) &* 0x100_0000_01B3 }
-      sum = (sum ^ UInt64(command.number ?? 0)) &* 0x100_0000_01B3
-    }
-  }
-
   mutating func sayCheckpoint(_ turn: inout Turn<Message, Timer>) {
-    let (index, digest) = (stored.log.count, digest)
+    let (index, digest) = (stored.log.count, stored.log.digest)
     turn.broadcast(.checkpoint(index: index, digest: digest))
     receiveCheckpoint(index, digest, from: me, &turn)
   }

@@ -74,7 +74,7 @@ struct PBFT: NodeProgram {
     var isActive = true
     var places: [Place] = []
     /// What has been executed, in order.
-    var log: [Command] = []
+    var log = ExecutedLog()
     var state = Registers()
     /// Up to here 2f + 1 replicas are known to have executed the same.
     var stable = 0
@@ -139,7 +139,7 @@ struct PBFT: NodeProgram {
   mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
     let command = Command(text: command, number: number)
     lastRequest = command.text
-    if let place = stored.log.firstIndex(of: command) { return answer(stored.log[place], &turn) }
+    if stored.log.contains(command) { return answer(command, &turn) }
     if !isPrimary { turn.broadcast(.request(command)) }
     want(command, &turn)
   }

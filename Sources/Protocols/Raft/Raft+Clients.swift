@@ -12,7 +12,7 @@ extension Raft {
     if let known = machine.answer(to: number) { return turn.tell(known, to: number) }
     // Asked again while at it: the answer is on its way.
     if unanswered.contains(number) { return }
-    if settings.service != nil, serve(command, number: number, &turn) { return }
+    if isService, serve(command, number: number, &turn) { return }
     propose(Entry(term: stored.currentTerm, command: command, request: number), &turn)
   }
 

@@ -13,11 +13,11 @@ extension Raft {
   /// is committed with it, by Log Matching. Terms never fall along the log, so that it is enough to look at the highest
   /// N.
   mutating func commitByCounting(_ turn: inout Turn<Message, Timer>) {
-    let index = reachedByQuorum { $0 == me ? lastEntry.index : matchIndex[Int($0.index)] }
+    let index = reachedByQuorum { $0 == me ? lastIndex : matchIndex[Int($0.index)] }
     guard index > commitIndex else { return }
     guard term(at: index) == stored.currentTerm || settings.flaws.contains(.commitsOldTerms) else { return }
     commit(upTo: index, &turn)
-    if settings.service != nil { attendToDuties(&turn) }
+    if isService { attendToDuties(&turn) }
   }
 
   /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (Figure 2, All
@@ -30,7 +30,7 @@ extension Raft {
     while lastApplied < commitIndex {
       lastApplied += 1
       let applied = entry(at: lastApplied)
-      if settings.service == nil {
+      if !isService {
         answer(applied.request, machine.apply(applied), &turn)
       } else {
         applyInSession(applied, &turn)

@@ -78,9 +78,9 @@ extension Raft {
     record(Cause("majority", because: vote), &turn)
     turn.cancelTimer(.election)
     // "Volatile state on leaders: (Reinitialized after election)" (Figure 2).
-    nextIndex = Array(repeating: lastEntry.index + 1, count: nodeCount)
+    nextIndex = Array(repeating: lastIndex + 1, count: nodeCount)
     matchIndex = Array(repeating: 0, count: nodeCount)
-    if settings.service != nil { duties = Duties(nodes: nodeCount) }
+    if isService { duties = Duties(nodes: nodeCount) }
     watchQuorum(&turn)
     appendNoOpIfAsked(&turn)
     broadcastHeartbeat(&turn)
@@ -109,7 +109,7 @@ extension Raft {
     turn.cancelTimer(.heartbeat)
     if settings.checkQuorum { turn.cancelTimer(.quorum) }
     resetElectionTimer(&turn)
-    if settings.service != nil { giveUpDuties(&turn) }
+    if isService { giveUpDuties(&turn) }
   }
 
   /// Timeouts are "chosen randomly from a fixed interval", and anew at every reset, so that split votes are rare and

@@ -13,14 +13,24 @@ extension Raft {
     /// The number of the client's request; nil for an entry that no client asked for.
     public var request: Int?
     /// Who takes part from this entry on (§6); nil for all others.
-    var members: Membership?
+    var members: Membership? { memberships.first }
+    /// At most one: an optional would double the size of every entry.
+    private let memberships: [Membership]
+
+    init(term: Term, command: String, request: Int? = nil, members: Membership? = nil) {
+      (self.term, self.command, self.request) = (term, command, request)
+      memberships = members.map { [$0] } ?? []
+    }
   }
 
   /// Index and term of the last entry that the snapshot stands for; 0 and 0 without one.
-  var base: (index: Int, term: Term) { stored.snapshot.map { ($0.index, $0.term) } ?? (0, Term(0)) }
+  var base: (index: Int, term: Term) { (stored.covered.count, stored.coveredTerm) }
+
+  /// Index of the last log entry.
+  var lastIndex: Int { base.index + stored.log.count }
 
   /// Index and term of the last log entry.
-  var lastEntry: (index: Int, term: Term) { (base.index + stored.log.count, stored.log.last?.term ?? base.term) }
+  var lastEntry: (index: Int, term: Term) { (lastIndex, stored.log.last?.term ?? base.term) }
 
   /// The entry at `index`, which must be in the log and after the snapshot.
   func entry(at index: Int) -> Entry { stored.log[index - base.index - 1] }
@@ -28,15 +38,15 @@ extension Raft {
   /// The term of the entry at `index`: 0 before the first entry; nil after the last, and where the snapshot has swallowed it.
   func term(at index: Int) -> Term? {
     if index == base.index { return base.term }
-    return base.index < index && index <= lastEntry.index ? entry(at: index).term : nil
+    return base.index < index && index <= lastIndex ? entry(at: index).term : nil
   }
 
   /// The entries from `index` on, which lies after the snapshot; none when it is one past the end.
-  func entries(from index: Int) -> [Entry] { Array(stored.log[(index - base.index - 1)...]) }
+  func entries(from index: Int) -> [Entry] { index > lastIndex ? [] : Array(stored.log[(index - base.index - 1)...]) }
 
   mutating func append(_ entry: Entry, _ turn: inout Turn<Message, Timer>) {
     stored.log.append(entry)
-    turn.recordAppend(index: lastEntry.index, term: entry.term, value: entry.command)
+    turn.recordAppend(index: lastIndex, term: entry.term, value: entry.command)
     if entry.members != nil { reconfigure(&turn) }
   }
 
@@ -56,8 +66,8 @@ extension Raft {
     recordChange(from: lost.history, to: kept.history, &turn)
   }
 
-  static func recordChange(from old: [Entry], to new: [Entry], _ turn: inout Turn<Message, Timer>) {
-    turn.recordChange(from: old, to: new) { ($0.term, $0.command) }
+  static func recordChange(from old: History, to new: History, _ turn: inout Turn<Message, Timer>) {
+    turn.recordChange(from: old.entries, to: new.entries) { ($0.term, $0.command) }
   }
 
   /// Records the entries that the settings gave the log.

@@ -17,7 +17,7 @@ extension Raft {
     /// How far the follower's log agrees with the leader's, or why it took nothing.
     case appendEntriesReply(AppendEntriesReply)
     /// A chunk of the leader's snapshot, for a follower that lacks entries which are gone (§7).
-    case installSnapshot(InstallSnapshot)
+    indirect case installSnapshot(InstallSnapshot)
     /// Which chunk the follower wants next. The last one is answered as entries are.
     case installSnapshotReply(InstallSnapshotReply)
     /// The leader of this term wants its target to stand at once (dissertation §3.10).

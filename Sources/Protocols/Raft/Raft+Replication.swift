@@ -17,7 +17,7 @@ extension Raft {
     let next = nextIndex[Int(peer.index)]
     if next <= base.index { return sendSnapshot(to: peer, &turn) }
     guard let previous = term(at: next - 1) else {
-      preconditionFailure("nextIndex \(next) for node \(peer.index) is beyond a log of \(lastEntry.index)")
+      preconditionFailure("nextIndex \(next) for node \(peer.index) is beyond a log of \(lastIndex)")
     }
     turn.send(
       .appendEntries(
@@ -38,7 +38,7 @@ extension Raft {
     case .success(let index): noteReplicated(upTo: index, on: source, &turn)
     case .mismatch(let mismatch): backOff(from: mismatch, for: source, &turn)
     }
-    if settings.service != nil { attendToDuties(&turn) }
+    if isService { attendToDuties(&turn) }
   }
 
   /// "If successful: update nextIndex and matchIndex for follower" (Figure 2, Leaders). Answers may arrive twice and out
@@ -46,7 +46,7 @@ extension Raft {
   private mutating func noteReplicated(upTo index: Int, on follower: NodeID, _ turn: inout Turn<Message, Timer>) {
     let node = Int(follower.index)
     // Only a flawed run has answers beyond the leader's log.
-    let index = min(index, lastEntry.index)
+    let index = min(index, lastIndex)
     nextIndex[node] = max(nextIndex[node], index + 1)
     guard index > matchIndex[node] else { return }
     matchIndex[node] = index
@@ -116,7 +116,7 @@ extension Raft {
     let found = term(at: request.prevLogIndex)
     // What a snapshot stands for is committed, and so the same in every leader's log.
     if found == request.prevLogTerm || request.prevLogIndex < base.index { return nil }
-    guard let found else { return Mismatch(prevLogIndex: request.prevLogIndex, retryIndex: lastEntry.index + 1) }
+    guard let found else { return Mismatch(prevLogIndex: request.prevLogIndex, retryIndex: lastIndex + 1) }
     let firstOfTerm = stored.log.firstIndex { $0.term == found } ?? 0
     return Mismatch(prevLogIndex: request.prevLogIndex, retryIndex: base.index + firstOfTerm + 1)
   }

@@ -68,7 +68,7 @@ extension Raft.Settings {
     return nodes.map { node in
       let terms = logs.last { $0.node == node }?.terms ?? []
       return Raft.Persistent(
-        currentTerm: term, log: terms.map { Raft.Entry(term: Term($0), command: "", request: nil) })
+        currentTerm: term, log: SharedList(terms.map { Raft.Entry(term: Term($0), command: "", request: nil) }))
     }
   }
 }

@@ -29,9 +29,14 @@ public struct Raft: NodeProgram {
     /// Whom this node gave its vote in `currentTerm`; nil if nobody. Within a term it changes only once, from nil.
     public internal(set) var votedFor: NodeID?
     /// The log after the snapshot; without one, the entry with index 1 comes first. Terms never fall from one entry to the next.
-    public internal(set) var log: [Entry] = []
+    public internal(set) var log: SharedList<Entry> = []
     /// What has taken the place of the first entries (§7).
-    var snapshot: Snapshot?
+    var snapshot: Snapshot? {
+      didSet { (covered, coveredTerm) = (snapshot?.covered ?? [], snapshot?.term ?? Term(0)) }
+    }
+    /// The entries that the snapshot stands for, and the term of the last. Asked for at every step, for which a snapshot is too large.
+    private(set) var covered: SharedList<Entry> = []
+    private(set) var coveredTerm = Term(0)
   }
 
   /// What a crash leaves; ``persistent`` is the same unless a flaw forgets something.
@@ -79,12 +84,15 @@ public struct Raft: NodeProgram {
   /// The latest configuration in the log, committed or not (§6); nil where all nodes vote for ever.
   var configuration: Configuration?
   /// What invariants want to know of clients, since this node started. The program never reads it.
-  var deeds: [Deed] = []
+  var deeds = SharedList<Deed>()
 
   let me: NodeID
   let nodeCount: Int
   let settings: Settings
   let isRestarted: Bool
+  /// Whether the settings have a service, and whether this node is one of its witnesses.
+  let isService: Bool
+  let isWitness: Bool
 
   public enum Timer: Hashable, Sendable {
     /// Runs on all but leaders.
@@ -105,14 +113,16 @@ public struct Raft: NodeProgram {
     let initial = settings.initial.indices.contains(index) ? settings.initial[index] : Persistent()
     stored = persistent ?? initial
     isRestarted = persistent != nil
+    isService = settings.service != nil
+    isWitness = settings.service?.witnesses.contains(node) ?? false
     if let snapshot = stored.snapshot { restore(snapshot) }
-    configuration = configuration(at: lastEntry.index)
+    configuration = configuration(at: lastIndex)
   }
 
   public var persistent: Persistent {
     var kept = stored
     if settings.flaws.contains(.forgetsVotes) { kept.votedFor = nil }
-    if settings.flaws.contains(.forgetsEntries) { kept.log = Array(kept.log.prefix(commitIndex)) }
+    if settings.flaws.contains(.forgetsEntries) { kept.log.removeLast(max(0, kept.log.count - commitIndex)) }
     return kept
   }
 
@@ -128,7 +138,7 @@ public struct Raft: NodeProgram {
     if !isRestarted {
       recordStorage(&turn)
     } else if settings.flaws.contains(.forgetsEntries) {
-      turn.recordTruncate(from: lastEntry.index + 1, term: stored.currentTerm)
+      turn.recordTruncate(from: lastIndex + 1, term: stored.currentTerm)
     }
     resetElectionTimer(&turn)
   }

@@ -48,7 +48,7 @@ struct Ranges: NodeProgram {
 
   /// In the order of their keys.
   var replicas: [Replica] = []
-  var deeds: [Deed] = []
+  var deeds = SharedList<Deed>()
   let me: NodeID
   let nodeCount: Int
   let settings: Settings

@@ -29,6 +29,8 @@ extension Spanner {
     var coordinator: Int
     /// All of them, of whatever group.
     var writes: [Write] = []
+
+    func touches(_ key: String) -> Bool { writes.contains { $0.key == key } }
   }
 
   /// What stands in one slot of a group's log.
@@ -56,7 +58,11 @@ extension Spanner {
   /// What the records of a log come to. A transaction that has ended stays as it is, whatever follows.
   struct Ledger {
     /// By the number of the client's request.
-    private(set) var transactions: [Int: Transaction] = [:]
+    private(set) var transactions = SharedTable<Transaction>()
+    /// The numbers of those that are prepared.
+    private var prepared: [Int] = []
+    /// By key, the committed transactions that write it, by stamp and then by number. Only looked up.
+    private var commits: [String: SharedList<(stamp: Instant, number: Int)>] = [:]
     /// That of the latest leader.
     private(set) var ballot = 0
 
@@ -70,7 +76,24 @@ extension Spanner {
         return nil
       }
       transactions[number] = new
+      prepared.removeAll { $0 == number }
+      if new.phase == .prepared { prepared.append(number) }
+      for write in new.writes where new.phase == .committed {
+        let place = commits[write.key]?.lastIndex { $0 <= (new.stamp, number) }.map { $0 + 1 } ?? 0
+        commits[write.key, default: []].insert((new.stamp, number), at: place)
+      }
       return number
+    }
+
+    /// The transactions that write `key` and are prepared, or committed with a stamp from `earliest` on; by number.
+    func recent(writing key: String, since earliest: Instant) -> [Transaction] {
+      let committed = commits[key]?.reversed().prefix { $0.stamp >= earliest }.map(\.number) ?? []
+      return Set(prepared + committed).sorted().compactMap { transactions[$0] }.filter { $0.touches(key) }
+    }
+
+    /// The last committed transaction up to `stamp` that writes `key`.
+    func last(writing key: String, upTo stamp: Instant) -> Transaction? {
+      commits[key]?.last { $0.stamp <= stamp }.flatMap { transactions[$0.number] }
     }
   }
 }

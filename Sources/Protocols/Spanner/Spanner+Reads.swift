@@ -30,14 +30,15 @@ extension Spanner {
   ) -> Bool {
     guard maySpeak(of: stamp, turn) else { return false }
     latest = max(latest, stamp)
-    func matters(_ transaction: Transaction) -> Bool {
-      transaction.phase != .aborted && transaction.stamp <= stamp && transaction.writes.contains { $0.key == key }
+    func mattering(_ transaction: Transaction?) -> Transaction? {
+      transaction.flatMap { $0.phase != .aborted && $0.stamp <= stamp && $0.touches(key) ? $0 : nil }
     }
-    let earlier = ledger.transactions.filter { matters($0.value) }
-    guard earlier == outlook.transactions.filter({ matters($0.value) }),
-      earlier.sorted(by: { $0.key < $1.key }).allSatisfy({ hasWaited(for: $0.value, &turn) })
-    else { return false }
-    let last = earlier.max { ($0.value.stamp, $0.key) < ($1.value.stamp, $1.key) }?.value
+    let recent = ledger.recent(writing: key, since: trueTime(turn).lowerBound).compactMap(mattering)
+    guard changes.allSatisfy({ mattering($0) == mattering($1) }), recent.allSatisfy({ hasWaited(for: $0, &turn) })
+    else {
+      return false
+    }
+    let last = ledger.last(writing: key, upTo: stamp)
     let version = Version(value: last?.writes.last { $0.key == key }?.value, stamp: last?.stamp ?? .zero)
     if asker == me {
       receiveVersion(number, at: stamp, of: key, version, &turn)

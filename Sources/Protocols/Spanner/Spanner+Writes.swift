@@ -13,8 +13,10 @@ extension Spanner {
 
   private func isLocked(_ writes: [Write], _ turn: Turn<Message, Timer>) -> Bool {
     let keys = writes.map(\.key).filter { group(of: $0) == own }
-    let open = outlook.transactions.filter { isOpen($0.value, turn) || ledger.transactions[$0.key] != $0.value }
-    let held = open.values.filter { $0.phase != .aborted }.map(\.writes) + collections.values.map(\.writes)
+    let (outlook, earliest) = (outlook, trueTime(turn).lowerBound)
+    let open =
+      keys.flatMap { outlook.recent(writing: $0, since: earliest) }.filter { isOpen($0, turn) } + changes.map(\.after)
+    let held = open.filter { $0.phase != .aborted }.map(\.writes) + collections.values.map(\.writes)
     return held.joined().contains { keys.contains($0.key) }
   }
 

@@ -89,7 +89,7 @@ struct Spanner: NodeProgram {
   var latest = Instant.zero
   /// By group: who led it when last heard of.
   var leaders: [NodeID]
-  var deeds: [Deed] = []
+  var deeds = SharedList<Deed>()
   let me: NodeID
   let settings: Settings
   let groups: [[NodeID]]
@@ -199,6 +199,14 @@ struct Spanner: NodeProgram {
   /// On a leader: what its log says, with all that it has proposed.
   var outlook: Ledger { paxos.paxos.stored.log.dropFirst(applied).reduce(into: ledger) { $0.apply($1?.command.text) } }
 
+  /// On a leader: the transactions that what it has proposed will change, as they are and as they will be.
+  var changes: [(before: Transaction?, after: Transaction)] {
+    var outlook = ledger
+    let numbers = paxos.paxos.stored.log.dropFirst(applied).compactMap { outlook.apply($0?.command.text) }
+    return numbers.compactMap { number in outlook.transactions[number].map { (ledger.transactions[number], $0) } }
+      .filter { $0 != $1 }
+  }
+
   /// "A Paxos leader can only assign timestamps within the interval of its leader lease" (§4.1.2), and serve only when it knows all that
   /// its predecessors have decided.
   func maySpeak(of stamp: Instant, _ turn: Turn<Message, Timer>) -> Bool {
@@ -239,9 +247,9 @@ struct Spanner: NodeProgram {
     }
     if ballot != paxos.paxos.stored.promised {
       ballot = paxos.paxos.stored.promised
-      inherited = Set(outlook.transactions.filter { $0.value.phase == .committed }.keys)
+      inherited = Set(outlook.transactions.pairs.filter { $0.value.phase == .committed }.map(\.number))
       if lead > 0 { write(.lead, &turn) }
-      for (number, transaction) in outlook.transactions.sorted(by: { $0.key < $1.key })
+      for (number, transaction) in outlook.transactions.pairs
       where transaction.phase == .prepared { add(.vote(number)) }
     }
     var hasDone = true

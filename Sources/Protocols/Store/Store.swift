@@ -49,7 +49,7 @@ public struct Store: NodeProgram {
     arrivals = Array(repeating: 0, count: count)
     stored = persistent ?? Persistent(replica: settings.initial)
     durable = stored
-    trace = StoreTrace(isRestart: persistent != nil)
+    trace = StoreTrace(isRestart: persistent != nil, isFirst: true)
   }
 
   public var persistent: Persistent { settings.flaws.contains(.forgetsWrites) ? durable : stored }
@@ -67,7 +67,7 @@ public struct Store: NodeProgram {
 
   public mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
     trace = StoreTrace()
-    durable = stored
+    if settings.flaws.contains(.forgetsWrites) { durable = stored }
     turn.setTimer(.round, after: settings.interval)
     guard nodeCount > 1 else { return }
     beginExchange(&turn)
@@ -129,4 +129,6 @@ public struct StoreTrace: Hashable, Sendable {
   public internal(set) var isEnd = false
   /// The node has just started from what it had stored.
   public internal(set) var isRestart = false
+  /// No handler has changed the node since it was made: at the start, or by a crash, which may have changed any key.
+  var isFirst = false
 }

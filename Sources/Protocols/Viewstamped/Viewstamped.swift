@@ -28,7 +28,7 @@ struct Viewstamped: KeepingCommandLog {
   struct State: Hashable, Sendable {
     /// The last view in which that replica was normal.
     var view: Term
-    var entries: [CommandLog.Entry]
+    var entries: SharedList<CommandLog.Entry>
     var committed: Int
   }
 

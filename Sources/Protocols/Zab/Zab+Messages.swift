@@ -9,7 +9,7 @@ extension Zab {
     case newEpoch(Term)
     /// The promise, and how recent the sender's history is.
     case ackEpoch(Term, Standing)
-    case newLeader(Term, [CommandLog.Entry])
+    case newLeader(Term, SharedList<CommandLog.Entry>)
     /// An entry with its index.
     case proposal(Term, Int, CommandLog.Entry)
     /// The sender has the leader's history up to this index.

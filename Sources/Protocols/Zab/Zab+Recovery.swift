@@ -78,7 +78,7 @@ extension Zab {
 
   /// History and epoch change in one write. Within an epoch a history only grows, so that a late copy takes nothing away.
   mutating func receiveNewLeader(
-    _ epoch: Term, _ history: [CommandLog.Entry], from source: NodeID, _ turn: inout Turn<Message, Timer>
+    _ epoch: Term, _ history: SharedList<CommandLog.Entry>, from source: NodeID, _ turn: inout Turn<Message, Timer>
   ) {
     guard case .following(source, _) = phase, epoch >= acceptedEpoch else { return }
     let isNew = epoch > currentEpoch || history.count > log.count

@@ -31,7 +31,7 @@ struct Zab: KeepingCommandLog {
     var acceptedEpoch = Term(0)
     /// The epoch of the last leader whose history it has taken.
     var currentEpoch = Term(0)
-    var history: [CommandLog.Entry] = []
+    var history: SharedList<CommandLog.Entry> = []
   }
 
   enum Phase: Hashable, Sendable {

@@ -46,9 +46,10 @@ struct RaftFigure7Tests {
       var persistent = Raft.Persistent()
       persistent.currentTerm = Term(figure.leaderTerm - 1)
       // An entry is known by its index and term: Log Matching.
-      persistent.log = terms.enumerated().map {
-        Raft.Entry(term: Term($0.element), command: "\($0.offset).\($0.element)")
-      }
+      persistent.log = SharedList(
+        terms.enumerated().map {
+          Raft.Entry(term: Term($0.element), command: "\($0.offset).\($0.element)")
+        })
       return persistent
     }
     var cluster = Cluster<Raft>(nodes: ["leader"] + followers, settings: settings)

@@ -9,7 +9,7 @@ struct RaftLogCheckTests {
   /// A node whose log has entries of these terms.
   private func node(log: [Int]) -> Raft {
     var stored = Raft.Persistent()
-    stored.log = log.map { Raft.Entry(term: Term($0), command: "x") }
+    stored.log = SharedList(log.map { Raft.Entry(term: Term($0), command: "x") })
     return Raft(node: NodeID(0), of: 7, settings: Raft.Settings(), persistent: stored)
   }
 

@@ -13,7 +13,7 @@ struct RaftReplicationTests {
   @Test func `the new commitIndex is at most the index of the last new entry (Raft Figure 2, AppendEntries 5)`() {
     var settings = Raft.Settings()
     var persistent = Raft.Persistent()
-    persistent.log = (1...3).map { Raft.Entry(term: Term(1), command: "e\($0)") }
+    persistent.log = SharedList((1...3).map { Raft.Entry(term: Term(1), command: "e\($0)") })
     persistent.currentTerm = Term(1)
     settings.initial = [persistent]
     var follower = Raft(node: NodeID(0), of: 3, settings: settings, persistent: nil)

@@ -69,9 +69,10 @@ struct RaftDriver {
     let numbers = words.dropFirst().compactMap { Int($0) }
     switch (command, name, words.last) {
     case ("log", _, _):
-      initial[name, default: Raft.Persistent()].log = numbers.enumerated().map {
-        Raft.Entry(term: Term($0.element), command: "e\($0.offset + 1)")
-      }
+      initial[name, default: Raft.Persistent()].log = SharedList(
+        numbers.enumerated().map {
+          Raft.Entry(term: Term($0.element), command: "e\($0.offset + 1)")
+        })
       let highest = max(numbers.last ?? 0, Int(initial[name]?.currentTerm.number ?? 0))
       initial[name, default: Raft.Persistent()].currentTerm = Term(highest)
     case ("term", _, _): initial[name, default: Raft.Persistent()].currentTerm = Term(numbers.first ?? 0)

@@ -11,7 +11,7 @@ struct SlowLogMatching: Invariant {
   private var logs: [[Raft.Entry]] = []
 
   mutating func check(_ programs: [Raft], changed node: NodeID, names: [String]) -> String? {
-    let log = programs[Int(node.index)].stored.log
+    let log = Array(programs[Int(node.index)].stored.log)
     if logs.contains(log) { return nil }
     logs.append(log)
     for other in logs {
@@ -31,7 +31,7 @@ struct SlowLeaderAppendOnly: Invariant {
   mutating func check(_ programs: [Raft], changed node: NodeID, names: [String]) -> String? {
     let program = programs[Int(node.index)]
     let before = history.last { $0.node == node }
-    history.append((node, program.stored.currentTerm, program.role, program.stored.log))
+    history.append((node, program.stored.currentTerm, program.role, Array(program.stored.log)))
     guard let before, before.role == .leader, program.role == .leader, before.term == program.stored.currentTerm else {
       return nil
     }
@@ -49,7 +49,7 @@ struct SlowLeaderCompleteness: Invariant {
     let program = programs[Int(node.index)]
     guard program.role == .leader else { return nil }
     let term = program.stored.currentTerm
-    leaders.append((term, program.stored.log))
+    leaders.append((term, Array(program.stored.log)))
     for index in 0..<min(program.commitIndex, program.stored.log.count)
     where !committed.contains(where: { $0.index == index && $0.term <= term }) {
       committed.append((index, program.stored.log[index], term))

@@ -4,7 +4,7 @@ public import Timelines
 /// "Leader Append-Only: a leader never overwrites or deletes entries in its log; it only appends new entries" (Raft,
 /// Figure 3).
 public struct LeaderAppendOnly: Invariant {
-  public let name = "Leader Append-Only"
+  public var name: String { "Leader Append-Only" }
 
   private var logs = KnownLogs()
   /// The term in which each node led when it was last looked at; nil if it did not.
@@ -18,8 +18,8 @@ public struct LeaderAppendOnly: Invariant {
     while ledTerms.count <= index { ledTerms.append(nil) }
     let term = programs[index].role == .leader ? programs[index].stored.currentTerm : nil
     defer { ledTerms[index] = term }
-    guard let change = logs.update(index, to: programs[index].stored.history), let term, ledTerms[index] == term,
-      change.firstChange < change.before.count
+    guard let term, let change = logs.update(index, in: programs), ledTerms[index] == term,
+      change.firstChange < change.countBefore
     else { return nil }
     return "\(names[index]) leads \(term) and changed its entry \(change.firstChange + 1)"
   }

@@ -8,7 +8,7 @@ public import Timelines
 /// blame leaders elected before the entry was committed. Costs O(1) per step, O(committed entries) per election and
 /// O(leaders) per entry committed.
 public struct LeaderCompleteness: Invariant {
-  public let name = "Leader Completeness"
+  public var name: String { "Leader Completeness" }
 
   private struct Commitment {
     let entry: Raft.Entry
@@ -19,7 +19,7 @@ public struct LeaderCompleteness: Invariant {
   private struct Election {
     let term: Term
     let node: NodeID
-    let log: [Raft.Entry]
+    let log: Raft.History
     var isReported = false
   }
 
@@ -40,6 +40,7 @@ public struct LeaderCompleteness: Invariant {
       return nil
     }
     let term = programs[index].stored.currentTerm
+    if ledTerms[index] == term, programs[index].commitIndex <= commitments.count { return nil }
     let log = programs[index].stored.history
     var found: String?
     if ledTerms[index] != term {

@@ -6,9 +6,9 @@ public import Timelines
 ///
 /// Instead of comparing logs pairwise, it remembers of every index and term what was first seen there: the entry, and
 /// the term of the entry before. If all logs agree with that everywhere, they match, by induction on the index. Only
-/// entries that are new in a log are looked up: O(1) each. It holds over the whole run: a log that was lost still counts.
+/// entries that are new in a log are looked up: O(log n) each. It holds over the whole run: a log that was lost still counts.
 public struct LogMatching: Invariant {
-  public let name = "Log Matching"
+  public var name: String { "Log Matching" }
 
   private struct Position: Hashable {
     let index: Int
@@ -29,12 +29,13 @@ public struct LogMatching: Invariant {
   public init() {}
 
   public mutating func check(_ programs: [Raft], changed node: NodeID, names: [String]) -> String? {
-    // It has terms without commands.
-    if programs[Int(node.index)].isWitness { return nil }
+    // A witness has terms without commands.
+    guard let change = logs.update(Int(node.index), in: programs), !programs[Int(node.index)].isWitness else {
+      return nil
+    }
     let log = programs[Int(node.index)].stored.history
-    guard let change = logs.update(Int(node.index), to: log) else { return nil }
     var found: String?
-    for index in log.indices.dropFirst(change.firstChange) {
+    for index in change.firstChange..<log.count {
       let position = Position(index: index + 1, term: log[index].term)
       let previousTerm = index > 0 ? log[index - 1].term : Term(0)
       guard let known = contents[position] else {

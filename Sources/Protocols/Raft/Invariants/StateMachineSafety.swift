@@ -2,9 +2,9 @@ public import Simulator
 public import Timelines
 
 /// "State Machine Safety: if a server has applied a log entry at a given index to its state machine, no other server
-/// will ever apply a different log entry for the same index" (Raft, Figure 3). Costs O(1) per entry applied.
+/// will ever apply a different log entry for the same index" (Raft, Figure 3). Costs O(log n) per entry applied.
 public struct StateMachineSafety: Invariant {
-  public let name = "State Machine Safety"
+  public var name: String { "State Machine Safety" }
 
   private struct Application {
     let entry: Raft.Entry

@@ -57,7 +57,7 @@ extension Raft {
 
   /// After the log has changed: a configuration that is overwritten falls back to the one before.
   mutating func reconfigure(_ turn: inout Turn<Message, Timer>) {
-    let latest = configuration(at: lastEntry.index)
+    let latest = configuration(at: lastIndex)
     guard latest != configuration else { return }
     configuration = latest
     recordConfiguration(&turn)
@@ -79,7 +79,7 @@ extension Raft {
 
   /// Whether the leader sends its log to `peer`. One that is removed is sent the entry that says so, until that is committed.
   func isServed(_ peer: NodeID) -> Bool {
-    configuration == nil || concerned.contains { ($0.voters + $0.outgoing + $0.learners).contains(peer) }
+    !isService || concerned.contains { ($0.voters + $0.outgoing + $0.learners).contains(peer) }
   }
 
   /// "A server that is not part of its own latest configuration should still start new elections, as it might still be needed until

@@ -21,7 +21,7 @@ extension Raft {
   var bypassesLog: Bool { settings.service?.reads ?? .log != .log || settings.flaws.contains(.readsAlone) }
 
   func probe(at now: Instant) -> Probe? {
-    guard let reads = settings.service?.reads, reads != .log else { return nil }
+    guard isService, let reads = settings.service?.reads, reads != .log else { return nil }
     return Probe(round: duties.round, sent: reads == .lease ? now : .zero)
   }
 

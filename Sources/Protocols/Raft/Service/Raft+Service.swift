@@ -94,23 +94,21 @@ extension Raft {
   /// "If a server receives a RequestVote request within the minimum election timeout of hearing from a current leader, it does not
   /// update its term or grant its vote" (§4.2.3). That keeps removed nodes from disturbing the others, and leases true.
   func isDisruption(_ request: RequestVote, at now: Instant) -> Bool {
-    guard settings.service != nil, !request.isTransfer else { return false }
+    guard isService, !request.isTransfer else { return false }
     return role == .leader || heardLeaderAt.map { now - $0 < settings.electionTimeout.lowerBound } ?? false
   }
 
   // MARK: Witnesses
 
-  var isWitness: Bool { settings.service?.witnesses.contains(me) ?? false }
-
   func noteRefusal(of candidate: NodeID, _ turn: inout Turn<Message, Timer>) {
     let text =
-      "is a witness: it refuses \(turn.name(candidate)) its vote, and cannot give it entry \(lastEntry.index)"
+      "is a witness: it refuses \(turn.name(candidate)) its vote, and cannot give it entry \(lastIndex)"
     turn.recordMilestone("witness-refuses", text, peer: candidate)
   }
 
   /// The entries as `peer` keeps them: a witness needs their terms to vote, and who takes part.
   func fit(_ entries: [Entry], for peer: NodeID) -> [Entry] {
-    guard settings.service?.witnesses.contains(peer) ?? false else { return entries }
+    guard isService, settings.service?.witnesses.contains(peer) ?? false else { return entries }
     return entries.map { Entry(term: $0.term, command: "", request: nil, members: $0.members) }
   }
 }

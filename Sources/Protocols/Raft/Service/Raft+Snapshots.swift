@@ -12,7 +12,7 @@ extension Raft {
     var machine: StateMachine
     var configuration: Configuration?
     /// The entries that it stands for. Only invariants and the timeline look at them: there a node still holds them.
-    var covered: [Entry]
+    var covered: SharedList<Entry>
   }
 
   /// One chunk of a snapshot (Figure 5.3).
@@ -46,9 +46,11 @@ extension Raft {
 
   mutating func compactIfDue(_ turn: inout Turn<Message, Timer>) {
     guard let every = settings.service?.snapshotEvery, every > 0, lastApplied - base.index >= every else { return }
+    var covered = stored.covered
+    covered += stored.log.prefix(lastApplied - base.index)
     let snapshot = Snapshot(
       index: lastApplied, term: entry(at: lastApplied).term, machine: machine,
-      configuration: configuration(at: lastApplied), covered: Array(stored.history.prefix(lastApplied)))
+      configuration: configuration(at: lastApplied), covered: covered)
     stored.log.removeFirst(lastApplied - base.index)
     stored.snapshot = snapshot
     duties.nextChunk = duties.nextChunk.map { _ in 0 }
@@ -65,7 +67,7 @@ extension Raft {
   func sendSnapshot(to peer: NodeID, _ turn: inout Turn<Message, Timer>) {
     guard var snapshot = stored.snapshot, let service = settings.service else { return }
     if service.witnesses.contains(peer) {
-      (snapshot.machine, snapshot.covered) = (StateMachine(), fit(snapshot.covered, for: peer))
+      (snapshot.machine, snapshot.covered) = (StateMachine(), SharedList(fit(Array(snapshot.covered), for: peer)))
     }
     let chunks = max(1, (snapshot.machine.registers.count + service.chunk - 1) / service.chunk)
     let chunk = min(duties.nextChunk[Int(peer.index)], chunks - 1)
@@ -113,7 +115,7 @@ extension Raft {
   /// "discard the entire log" (Figure 13 of the paper).
   private mutating func install(_ snapshot: Snapshot, chunks: Int, _ turn: inout Turn<Message, Timer>) {
     let before = stored.history
-    stored.log = term(at: snapshot.index) == snapshot.term ? entries(from: snapshot.index + 1) : []
+    stored.log = term(at: snapshot.index) == snapshot.term ? SharedList(entries(from: snapshot.index + 1)) : []
     stored.snapshot = snapshot
     restore(snapshot)
     Self.recordChange(from: before, to: stored.history, &turn)
@@ -125,9 +127,4 @@ extension Raft {
     turn.recordMilestone(
       "snapshot-installed", "catches up by a snapshot: entries up to \(snapshot.index), in \(pieces)")
   }
-}
-
-extension Raft.Persistent {
-  /// All entries from index 1 on, those that a snapshot stands for included. O(1) without a snapshot.
-  var history: [Raft.Entry] { snapshot.map { $0.covered + log } ?? log }
 }

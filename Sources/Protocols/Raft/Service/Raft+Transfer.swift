@@ -16,13 +16,13 @@ extension Raft {
     turn.recordTransfer(to: node, term: stored.currentTerm)
     // "If the transfer does not complete after about an election timeout, the prior leader aborts the transfer."
     turn.setTimer(.transfer, after: settings.electionTimeout.upperBound)
-    if matchIndex[Int(node.index)] < lastEntry.index { sendAppendEntries(to: node, &turn) }
+    if matchIndex[Int(node.index)] < lastIndex { sendAppendEntries(to: node, &turn) }
     handOverIfCaughtUp(&turn)
   }
 
   mutating func handOverIfCaughtUp(_ turn: inout Turn<Message, Timer>) {
     guard let successor = duties.successor, !duties.hasToldSuccessor,
-      matchIndex[Int(successor.index)] == lastEntry.index
+      matchIndex[Int(successor.index)] == lastIndex
     else { return }
     (duties.hasAbdicated, duties.hasToldSuccessor) = (true, true)
     turn.send(.timeoutNow(stored.currentTerm), to: successor)

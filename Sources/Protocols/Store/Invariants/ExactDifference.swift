@@ -20,6 +20,7 @@ public struct ExactDifference: Invariant {
 
   /// Exchanges that have begun and may still end undisturbed, by start.
   private var open: [Open] = []
+  private var unsettled = UnsettledKeys()
   private let direction: Store.Direction
   private let liars: Set<NodeID>
   /// How many exchanges ended undisturbed and were judged.
@@ -32,6 +33,7 @@ public struct ExactDifference: Invariant {
   }
 
   public mutating func check(_ programs: [Store], changed node: NodeID, names: [String]) -> String? {
+    unsettled.update(programs, changed: node)
     let trace = programs[Int(node.index)].trace
     if trace.isRestart { open.removeAll { $0.ends.contains(node) } }
     if let exchange = trace.exchange, let peer = trace.began, liars.isDisjoint(with: [node, peer]) {
@@ -41,7 +43,7 @@ public struct ExactDifference: Invariant {
     }
     if !trace.changed.isEmpty { open.removeAll { $0.ends.contains(node) && $0.number != trace.exchange } }
     guard let index = open.firstIndex(where: { $0.number == trace.exchange }) else { return nil }
-    for key in trace.arrived where !open[index].crossed.contains(key) { open[index].crossed.append(key) }
+    open[index].crossed += trace.arrived
     guard trace.isEnd else { return nil }
     let ended = open.remove(at: index)
     judged += 1
@@ -50,21 +52,20 @@ public struct ExactDifference: Invariant {
 
   private func breach(_ ended: Open, _ names: [String]) -> String? {
     let pair = ended.ends.map { names[Int($0.index)] }.joined(separator: " and ")
-    if let key = ended.crossed.first(where: { !ended.expected.contains($0) }) {
+    let (expected, crossed) = (Set(ended.expected), Set(ended.crossed))
+    if let key = ended.crossed.first(where: { !expected.contains($0) }) {
       return "\(key) crossed between \(pair), which both held the same"
     }
-    if let key = ended.expected.first(where: { !ended.crossed.contains($0) }) {
+    if let key = ended.expected.first(where: { !crossed.contains($0) }) {
       return "\(key) differs between \(pair), and did not cross"
     }
     return nil
   }
 
-  /// The keys whose records differ and that a sending side holds, found by looking at all of them.
+  /// The keys whose records differ and that a sending side holds, found without the trees.
   private func differing(_ programs: [Store], _ initiator: NodeID, _ peer: NodeID) -> [String] {
-    let (first, second) = (programs[Int(initiator.index)].stored.replica, programs[Int(peer.index)].stored.replica)
-    func unlike(_ one: Replica, _ other: Replica) -> [String] {
-      one.records.compactMap { other.records[$0.key] == $0.value ? nil : $0.key }.sorted()
-    }
-    return (direction == .pull ? [] : unlike(first, second)) + (direction == .push ? [] : unlike(second, first))
+    let (first, second) = (Int(initiator.index), Int(peer.index))
+    return (direction == .pull ? [] : unsettled.keys(of: first, unlike: second, in: programs))
+      + (direction == .push ? [] : unsettled.keys(of: second, unlike: first, in: programs))
   }
 }

@@ -10,12 +10,15 @@ public import Timelines
 /// so that an acknowledged write is present or superseded on its own replica, and wherever it becomes known.
 ///
 /// This says what is left by looking at all writes at once; the program merges pairs of records and never sees them all.
+/// A step costs O(writes that it makes known × writes that stand), however many there have been before.
 public struct NoLostWrite: Invariant {
   /// The store, whose trace has every write as its replica took it.
   public typealias Program = Store
   public let name = "No Lost Write"
 
   private var writes: [String: [Write]] = [:]
+  /// By node and key; only looked up.
+  private var standing: [NodeID: [String: StandingWrites]] = [:]
   private let conflicts: ConflictPolicy
   /// By node and key, what was reported last, so that one breach is reported once.
   private var reported: Set<String> = []
@@ -24,35 +27,27 @@ public struct NoLostWrite: Invariant {
   public init(conflicts: ConflictPolicy) { self.conflicts = conflicts }
 
   public mutating func check(_ programs: [Store], changed node: NodeID, names: [String]) -> String? {
-    let program = programs[Int(node.index)]
-    if let write = program.trace.written { writes[write.key, default: []].append(write) }
-    for key in program.trace.changed {
-      if let found = breach(of: key, program.stored.replica[key], names[Int(node.index)]) { return found }
+    let index = Int(node.index)
+    if let write = programs[index].trace.written { writes[write.key, default: []].append(write) }
+    for key in programs[index].trace.changed {
+      if let found = breach(of: key, programs[index].stored.replica[key], node, names[index]) { return found }
     }
     return nil
   }
 
-  private mutating func breach(of key: String, _ record: Record, _ name: String) -> String? {
-    let known = (writes[key] ?? []).filter { record.clock.covers($0.dot) }
-    let left = survivors(of: known)
+  private mutating func breach(of key: String, _ record: Record, _ node: NodeID, _ name: String) -> String? {
+    guard reported.isEmpty || !reported.contains("\(name) \(key)") else { return nil }
+    let all = writes[key] ?? []
+    standing[node, default: [:]][key, default: StandingWrites()].learn(record.clock, of: all)
+    let left = standing[node]?[key]?.survivors(of: all, conflicts: conflicts) ?? []
     let held = Set(record.entries.map(\.dot))
-    let lost = left.first { !held.contains($0.dot) }
-    let kept = Set(left.map(\.dot))
-    let risen = known.first { held.contains($0.dot) && !kept.contains($0.dot) }
-    guard let odd = lost ?? risen, reported.insert("\(name) \(key)").inserted else { return nil }
-    let what = "write \(odd.dot.counter) of node \(odd.dot.node.index + 1) to \(key)"
+    let lost = left.first { !held.contains($0) }
+    let surplus = held.subtracting(left)
+    let risen = surplus.isEmpty ? nil : all.first { record.clock.covers($0.dot) && surplus.contains($0.dot) }?.dot
+    guard let odd = lost ?? risen else { return nil }
+    reported.insert("\(name) \(key)")
+    let what = "write \(odd.counter) of node \(odd.node.index + 1) to \(key)"
     return lost != nil
       ? "\(name) has lost \(what), which nothing superseded" : "\(name) holds \(what), which is superseded"
-  }
-
-  private func survivors(of known: [Write]) -> [Write] {
-    known.filter { write in
-      guard let content = write.deed.content else { return false }
-      if known.contains(where: { $0.supersedes(write) }) { return false }
-      guard conflicts == .lastWriterWins, let rank = Entry(dot: write.dot, content: content).rank else { return true }
-      return !known.contains { other in
-        other.deed.content.flatMap { Entry(dot: other.dot, content: $0).rank }.map { rank < $0 } ?? false
-      }
-    }
   }
 }

@@ -7,6 +7,7 @@ public struct RootEquality: Invariant {
   public typealias Program = Store
   public let name = "Root Equality"
 
+  private var unsettled = UnsettledKeys()
   private var isReported = false
 
   /// Reports one breach and no more; every run needs an invariant of its own.
@@ -14,12 +15,12 @@ public struct RootEquality: Invariant {
 
   public mutating func check(_ programs: [Store], changed node: NodeID, names: [String]) -> String? {
     let index = Int(node.index)
+    unsettled.update(programs, changed: node)
     guard !isReported, !programs[index].trace.changed.isEmpty else { return nil }
-    let own = programs[index].stored.replica
+    let root = programs[index].stored.replica.tree.root
     for other in programs.indices where other != index {
-      let theirs = programs[other].stored.replica
-      let isSame = own.records == theirs.records
-      guard isSame != (own.tree.root == theirs.tree.root) else { continue }
+      let isSame = unsettled.holdSame(index, other, in: programs)
+      guard isSame != (root == programs[other].stored.replica.tree.root) else { continue }
       isReported = true
       return
         "\(names[index]) and \(names[other]) hold \(isSame ? "the same under different roots" : "different things under one root")"
