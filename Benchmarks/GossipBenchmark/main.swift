@@ -3,7 +3,7 @@
 //   swift run -c release GossipBenchmark --nodes 1000000
 //
 // Prints seconds, bytes of memory, and a hash of the timeline's events, which must not change unless gossip is meant to
-// behave differently.
+// behave differently. A million nodes take about 1.4 GB, ten million more than ten times that.
 
 import Foundation
 import Protocols
@@ -38,7 +38,7 @@ func peakMemory() -> Int? {
 
 let arguments = CommandLine.arguments
 guard arguments.count == 3 && arguments[1] == "--nodes" || arguments.count == 1,
-  let count = arguments.count == 1 ? 1_000_000 : Int(arguments[2]), (1...1_000_000).contains(count),
+  let count = arguments.count == 1 ? 1_000_000 : Int(arguments[2]), (1...10_000_000).contains(count),
   let gossip = ProtocolCatalog.entry(named: "gossip")
 else {
   FileHandle.standardError.write(Data("usage: GossipBenchmark --nodes NUMBER\n".utf8))
@@ -49,7 +49,7 @@ let clock = ContinuousClock()
 var tally: GossipTally?
 let counting = clock.measure { tally = Gossip.tally(GossipRules(.pushPull), nodeCount: count, seed: 7) }
 var timeline = Timeline(nodes: [])
-let recording = clock.measure { timeline = gossip.run(plan(nodes: count)) }
+let recording = clock.measure { EventLimit.$current.withValue(.max) { timeline = gossip.run(plan(nodes: count)) } }
 
 print("nodes               \(count)")
 print("rounds              \(tally?.rounds ?? 0)")

@@ -32,6 +32,9 @@ public struct ProtocolEntry: Sendable {
   public var objection: @Sendable (RunPlan) -> (key: String, expected: String)? = { _ in nil }
   /// What its nodes do over and over for as long as a run lasts; nil where they come to rest.
   public var clockwork: Clockwork?
+  /// About how many events a run has whose size does not follow from ``clockwork``, so that one which would fill the memory is refused
+  /// before it begins; nil where that is not known.
+  public var events: @Sendable (RunPlan) -> Int? = { _ in nil }
   /// What clients ask for in drawn runs: given the nodes and the length of the run.
   public var clients: @Sendable ([String], Elapsed, inout Prng) -> [Directive] = { nodes, duration, stream in
     RandomClients.directives(nodes: nodes, duration: duration, &stream)

@@ -55,6 +55,8 @@ extension RunPlan {
   /// Does to the network and the nodes what the plan says, until it is over.
   @inlinable
   func finish<Program: NodeProgram>(_ simulation: inout Simulation<Program>, named system: String) -> Timeline {
+    // A little more, or the last few events would have all others copied.
+    simulation.reserveCapacity(messages: expectedEvents / 2 + expectedEvents / 16)
     for directive in directives { simulation.schedule(directive) }
     simulation.run(until: .zero + duration)
     var timeline = simulation.timeline

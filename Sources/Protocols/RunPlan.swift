@@ -17,6 +17,9 @@ public struct RunPlan: Sendable {
   /// Faults, and what clients ask for; each has its own moment, so that their order matters only at the same instant.
   public var directives: [Directive]
 
+  /// About how many events the run will have, so that its timeline is given its room once; 0 where that is not known.
+  @usableFromInline package var expectedEvents = 0
+
   /// Checks nothing: a setting must have a value of the same case as its key's standard.
   public init(
     nodes: [String], seed: UInt64, duration: Elapsed, network: Network = Network(), settings: [Setting] = [],

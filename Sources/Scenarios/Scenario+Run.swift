@@ -12,14 +12,14 @@ extension Scenario {
     var changed = self
     for override in overrides { try changed.apply(override) }
     if let seed { changed.seed = seed }
-    let plan = isDrawn ? try changed.drawnPlan(overrides: overrides) : changed.plan
+    var plan = isDrawn ? try changed.drawnPlan(overrides: overrides) : changed.plan
     if isDrawn { changed.nodes = plan.nodes }
     try changed.checkNodeNames()
     let entry = try entry()
     if let objection = entry.objection(plan) {
       throw .badValue(key: objection.key, found: try changed.setting(objection.key), expected: objection.expected)
     }
-    try checkLength(of: plan, entry)
+    plan.expectedEvents = try expectedEvents(of: plan, entry)
     var timeline = entry.run(plan)
     if isRecovery { Recovery.judge(&timeline, of: plan, entry) }
     let most = EventLimit.current
@@ -39,11 +39,12 @@ extension Scenario {
     return timeline
   }
 
-  /// Refuses a run whose regular traffic alone is too much; one that something ends before its time may be short.
-  private func checkLength(of plan: RunPlan, _ entry: ProtocolEntry) throws(ScenarioError) {
-    let (about, most) = (entry.clockwork?.events(of: plan) ?? 0, EventLimit.current)
-    guard about > most, !plan.directives.contains(where: { $0.action == .stop }) else { return }
-    throw .tooManyEvents(about: about, limit: most, until: .zero + plan.duration)
+  /// Of the regular traffic alone; a run for which that is too much is refused. 0 for one that something may end before its time.
+  private func expectedEvents(of plan: RunPlan, _ entry: ProtocolEntry) throws(ScenarioError) -> Int {
+    if plan.directives.contains(where: { $0.action == .stop }) { return 0 }
+    let (about, most) = (entry.events(plan) ?? entry.clockwork?.events(of: plan) ?? 0, EventLimit.current)
+    guard about <= most else { throw .tooManyEvents(about: about, limit: most, until: .zero + plan.duration) }
+    return min(about, 50_000_000)
   }
 
   /// What the scenario says, with the random faults that its seed draws.

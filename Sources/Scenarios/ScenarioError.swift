@@ -36,7 +36,7 @@ extension ScenarioError: CustomStringConvertible {
     case .malformedOverride(let found):
       "'\(found)' is not of the form key=value, such as electionTimeout=150ms..300ms"
     case .tooManyEvents(let about, let limit, let until):
-      (about.map { "a run of \(until) has about \(Self.millions($0)) events, " }
+      (about.map { "a run of \(until) has about \(Self.millions($0)) events\(Self.memory(for: $0)), " }
         ?? "the run had \(Self.millions(limit)) events by \(until) and was not over, ")
         + "more than the \(Self.millions(limit)) that are taken to fit into memory; make it shorter (--set duration=1s), or "
         + "allow more: --events \(about ?? 2 * limit), or --trust where a file asks for it"
@@ -47,6 +47,11 @@ extension ScenarioError: CustomStringConvertible {
 
   private static func millions(_ count: Int) -> String {
     count < 1_000_000 ? "\(count)" : "\(count / 1_000_000) million"
+  }
+
+  /// " (about 20 GB)", at 50 bytes an event; nothing below a gigabyte.
+  private static func memory(for events: Int) -> String {
+    events < 20_000_000 ? "" : " (about \((events / 10_000_000 + 1) / 2) GB)"
   }
 
   /// All of a few names, the first of many.

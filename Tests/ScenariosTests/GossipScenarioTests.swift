@@ -96,7 +96,12 @@ struct GossipScenarioTests {
     #expect(try run("gossip-push", "nodes=27").nodes == (0...26).map { "\($0)" })
     #expect(try run("gossip-rumor", "nodes=20000").nodes.count == 20_000)
     #expect(error("raft-election", "nodes=1001")?.contains("a number from 1 to 1000 or") == true)
-    #expect(error("gossip-push", "nodes=1000001")?.contains("a number from 1 to 1000000 or") == true)
+    #expect(error("gossip-push", "nodes=10000001")?.contains("a number from 1 to 10000000 or") == true)
+  }
+
+  @Test func `more than a million nodes are counted first, and refused with the memory that they would take`() {
+    let text = EventLimit.$current.withValue(10_000_000) { error("gossip-push-pull", "nodes=1000001") }
+    #expect(text?.contains("has about 34 million events (about 2 GB)") == true, "\(text ?? "")")
   }
 
   @Test func `a scenario of many nodes is written as a number and reads back equal`() throws {

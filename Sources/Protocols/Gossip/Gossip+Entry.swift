@@ -8,7 +8,8 @@ extension Gossip {
         "gossip-push", "gossip-pull", "gossip-push-pull", "gossip-direct-mail-with-loss", "gossip-rumor",
         "gossip-anti-entropy", "gossip-thousand",
       ], run: run)
-    entry.nodeLimit = 1_000_000
+    entry.nodeLimit = 10_000_000
+    entry.events = events
     entry.objection = objection
     return entry
   }()

@@ -5,23 +5,16 @@ extension Gossip {
   /// Runs `plan` in rounds or with events, as its setting `mode` says, with the audit watching.
   @Sendable
   static func run(_ plan: RunPlan) -> Timeline {
-    let rules = GossipRules(plan)
-    let neighbours = Neighbours(Topology(plan), nodeCount: plan.nodes.count, seed: plan.seed)
-    var source = 0
-    if case .node(let name?) = plan.value(of: Self.source) { source = plan.nodes.firstIndex(of: name) ?? 0 }
-    let length = plan.elapsed(round)
-    var limit: Int?
-    if case .integer(let number) = plan.value(of: rounds), number > 0 { limit = number }
+    var roundPlan = roundPlan(plan)
     var timeline: Timeline
     if plan.value(of: mode) == .choice("events") {
       var settings = Settings(
-        rules: rules, neighbours: neighbours, source: NodeID(source), period: length, rounds: limit)
+        rules: roundPlan.rules, neighbours: roundPlan.neighbours, source: NodeID(roundPlan.source),
+        period: roundPlan.length,
+        rounds: roundPlan.rounds)
       settings.checks = plan.checks
       timeline = run(plan, settings)
     } else {
-      var roundPlan = GossipRoundPlan(
-        rules: rules, neighbours: neighbours, source: source, seed: plan.seed, length: length,
-        end: .zero + plan.duration, rounds: limit, names: plan.nodes)
       // Nothing is late in rounds.
       roundPlan.lies = plan.lies.mapValues { $0.filter { $0 != .delay } }
       roundPlan.checks = plan.checks
@@ -29,6 +22,29 @@ extension Gossip {
     }
     timeline.header.system = "gossip"
     return timeline
+  }
+
+  /// The plan as rounds see it, without its liars.
+  private static func roundPlan(_ plan: RunPlan) -> GossipRoundPlan {
+    var source = 0
+    if case .node(let name?) = plan.value(of: Self.source) { source = plan.nodes.firstIndex(of: name) ?? 0 }
+    var limit: Int?
+    if case .integer(let number) = plan.value(of: rounds), number > 0 { limit = number }
+    return GossipRoundPlan(
+      rules: GossipRules(plan), neighbours: Neighbours(Topology(plan), nodeCount: plan.nodes.count, seed: plan.seed),
+      source: source, seed: plan.seed, length: plan.elapsed(round), end: .zero + plan.duration, rounds: limit,
+      names: plan.nodes)
+  }
+
+  /// Of more than a million nodes: as many as the same rounds have on a calm network among honest nodes. They are counted, which takes
+  /// about 100 bytes a node; the count ends in the round that passes two thousand million.
+  @Sendable
+  static func events(_ plan: RunPlan) -> Int? {
+    guard plan.nodes.count > 1_000_000 else { return nil }
+    let calm = RoundWorld(nodes: [], network: Network(), directives: [], seed: plan.seed)
+    var rehearsal = GossipRounds(roundPlan(plan), world: calm, recorder: GossipTally(nodeCount: plan.nodes.count))
+    EventLimit.$current.withValue(2_000_000_000) { rehearsal.run() }
+    return rehearsal.recorder.events
   }
 
   /// A random regular network of n nodes of degree d has n·d/2 edges, and d is below n; in rounds nothing is late.

@@ -69,8 +69,7 @@ struct TimelineRecorder: GossipRecorder {
 
   /// Makes room for a run that has been counted.
   mutating func reserve(_ tally: GossipTally) {
-    timeline.reserveCapacity(
-      events: tally.messages + tally.arrivals + tally.learnings + tally.retirements, messages: tally.messages)
+    timeline.reserveCapacity(events: tally.events, messages: tally.messages)
   }
 
   /// The timeline, leaving none behind, so that nobody else holds it.

@@ -27,6 +27,9 @@ public struct GossipTally: Hashable, Sendable {
   private(set) var learnings = 0
   private(set) var retirements = 0
 
+  /// How many the run has when it is recorded.
+  var events: Int { messages + arrivals + learnings + retirements }
+
   init(nodeCount: Int) { self.nodeCount = nodeCount }
 
   /// How many rounds were gone through.

@@ -1,3 +1,3 @@
 protocol: gossip
-nodes: 1000001
+nodes: 10000001
 duration: 2s
