@@ -96,6 +96,9 @@ let package = Package(
     .executableTarget(
       name: "GossipBenchmark", dependencies: ["Timelines", "Protocols"], path: "Benchmarks/GossipBenchmark",
       swiftSettings: strict),
+    .executableTarget(
+      name: "RunBenchmark", dependencies: ["Timelines", "Scenarios"], path: "Benchmarks/RunBenchmark",
+      swiftSettings: strict),
     // The example is a package of its own; here it is built for the tests, with the modules that are there already.
     .executableTarget(
       name: "OwnProtocol", dependencies: ["WorldlineKit", "WorldlineCommands"],
