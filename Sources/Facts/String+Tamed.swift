@@ -2,6 +2,8 @@ extension String {
   /// Text from a run made fit for a sentence: no control or direction marks, at most `limit` characters, and isolated
   /// when it runs right to left so that it cannot turn its surroundings around.
   package func tamed(to limit: Int) -> String {
+    // Most are short and plain, and a run may have a million names.
+    if utf8.count <= limit, utf8.allSatisfy({ (0x21...0x7E).contains($0) }) { return self }
     var scalars = String.UnicodeScalarView()
     var isRightToLeft = false
     for scalar in unicodeScalars.prefix(8 * limit) {
