@@ -51,7 +51,15 @@ private let chosen: Reading = {
 private func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
 
 private let readings: [String: Reading] = [
-  "timeline": { bytes in if let run = try? Timeline(reading: bytes, named: "x") { use(run) } },
+  "timeline": { bytes in
+    guard let run = try? Timeline(reading: bytes, named: "x") else { return }
+    guard (try? Timeline(reading: run.written(as: .binary), named: "x")) == run else {
+      fatalError("the binary file does not hold what the lines held")
+    }
+    use(run)
+  },
+  // No made-up file would get past its checksum.
+  "binary": { bytes in if let run = try? Timeline(reading: BinaryTimeline.sealed(bytes), named: "x") { use(run) } },
   "dialect": { bytes in
     guard let source = try? DialectSource(yaml: text(bytes), file: "x"),
       let dialect = try? ProtocolCatalog.dialects.dialect(from: source)

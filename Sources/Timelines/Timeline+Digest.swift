@@ -55,10 +55,7 @@ struct TimelineDigest {
 
   /// The header is short: as it is written, under the version that it had when digests began.
   private mutating func foldHeader() {
-    var writer = TimelineWriter(timeline)
-    writer.writeHeader(
-      timeline.header, version: 1, nodes: timeline.nodes, lastEvent: timeline.events.last?.time ?? .zero)
-    fold(FNV.hash(writer.bytes))
+    fold(FNV.hash(TimelineWriter.header(of: timeline, version: 1)))
     fold(UInt64(timeline.recordedEvents.count))
     fold(UInt64(timeline.recordedMessages.count))
   }

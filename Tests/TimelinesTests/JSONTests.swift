@@ -79,10 +79,37 @@ import Timelines
     var table = WordTable()
     for number in 0..<5_000 {
       let word = Array("word \(number % 2_500)".utf8)
-      let hash = FNV.hash(word)
+      let hash = WordTable.hash(word)
       let known = table.number(of: word, word.indices, hash: hash)
       #expect(known == (number < 2_500 ? nil : number - 2_500))
       if known == nil { #expect(table.insert(word, word.indices, hash: hash) == number) }
+    }
+  }
+
+  @Test func `a string is scanned alike wherever its end, an escape or a line end lies among eight bytes`() throws {
+    for length in 0..<20 {
+      for (inner, padding) in [("", 0), ("", 9), ("é!#[]", 9), (#"\"x"#, 9), (#"\\"#, 9)] {
+        let text = Array((String(repeating: "a", count: length) + inner).utf8)
+        var scanner = JSONScanner([0x22] + text + [0x22] + repeatElement(0x20, count: padding))
+        let expected = JSONText(range: 1..<text.count + 1, hash: WordTable.hash(text), isPlain: !text.contains(0x5C))
+        #expect(try scanner.text() == expected)
+      }
+      var broken = JSONScanner(Array("\"\(String(repeating: "a", count: length))\n\"        ".utf8))
+      #expect(throws: JSONError.self) { try broken.text() }
+    }
+  }
+
+  @Test func `long words with one hash are told apart by each of their bytes`() {
+    for length in 8..<26 {
+      var table = WordTable()
+      let word = [UInt8](repeating: 0x61, count: length)
+      let hash = WordTable.hash(word)
+      _ = table.insert(word, word.indices, hash: hash)
+      for place in word.indices {
+        var other = word
+        other[place] = 0x62
+        #expect(table.number(of: other, other.indices, hash: hash) == nil)
+      }
     }
   }
 

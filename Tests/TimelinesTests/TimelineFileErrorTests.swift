@@ -9,13 +9,15 @@ import Timelines
 
   static func error(file: String) -> String? { error(bytes: Array(file.utf8)) }
 
+  /// A file of lines that is read in pieces has to give the same, unless it is needed whole.
   static func error(bytes: [UInt8]) -> String? {
-    do throws(TimelineFileError) {
-      _ = try Timeline(reading: bytes, named: "f")
-      return nil
-    } catch {
-      return error.description
+    let whole = Result { () throws(TimelineFileError) -> Timeline? in try Timeline(reading: bytes, named: "f") }
+    if TimelineFormat(beginning: bytes) == .jsonLines {
+      let pieces = Result { () throws(TimelineFileError) in try TimelineStreamTests.read(bytes, inPiecesOf: 13) }
+      #expect(pieces == whole || pieces == .success(nil))
     }
+    guard case .failure(let error) = whole else { return nil }
+    return error.description
   }
 
   @Test(arguments: [

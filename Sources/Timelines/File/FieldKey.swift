@@ -27,7 +27,7 @@ package enum FieldKey: UInt8, CaseIterable {
 }
 
 /// A set of keys, one bit each, so that a line is checked with two operations.
-package struct FieldKeys: OptionSet {
+package struct FieldKeys: OptionSet, Sendable {
   package var rawValue: UInt128
 
   package init(rawValue: UInt128) { self.rawValue = rawValue }

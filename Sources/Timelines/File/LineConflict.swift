@@ -91,9 +91,7 @@ extension TimelineReader {
       found = "the heal of partition \(draft.number)"
       expected = known == 0 ? "a partition before it" : "one of the \(known) so far, numbered from 0 in order of time"
     }
-    return TimelineFileError(
-      JSONError(at: offset, found: found, expected: expected), in: scanner.bytes, named: file,
-      otherLine: conflict.otherLine)
+    return fileError(JSONError(at: offset, found: found, expected: expected), otherLine: conflict.otherLine)
   }
 
   /// Where the value of `key` stands in the well-written line at `start`.

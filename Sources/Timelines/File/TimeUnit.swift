@@ -1,5 +1,5 @@
 /// The unit in which a timeline file counts time; a timeline itself always counts microseconds.
-package enum TimeUnit: String, CaseIterable {
+package enum TimeUnit: String, CaseIterable, Sendable {
   case us, ms, s, ns
   /// No time: places in an order. Inside the program a step is a microsecond.
   case step

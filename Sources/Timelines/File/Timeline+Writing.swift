@@ -20,4 +20,23 @@ extension Timeline {
     }
     if !writer.bytes.isEmpty { try sink(writer.bytes) }
   }
+
+  /// The timeline as a file of that format; reading it back gives an equal value.
+  ///
+  /// A binary file keeps the labels as they are numbered, so that equal timelines that came about in other ways may give other bytes.
+  public func written(as format: TimelineFormat) -> [UInt8] {
+    var result: [UInt8] = []
+    write(as: format) { result.append(contentsOf: $0) }
+    return result
+  }
+
+  /// Hands the file of that format to `sink` piece by piece, each of about `chunk` bytes.
+  public func write<E: Error>(
+    as format: TimelineFormat, chunk: Int = 1 << 16, to sink: ([UInt8]) throws(E) -> Void
+  ) throws(E) {
+    switch format {
+    case .jsonLines: try write(chunk: chunk, to: sink)
+    case .binary: try BinaryWriter.write(self, chunk: chunk, to: sink)
+    }
+  }
 }

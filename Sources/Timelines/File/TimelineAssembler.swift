@@ -6,18 +6,30 @@ struct TimelineAssembler {
   private var states: [MessageState] = []
   private var lastLine = 0
 
-  /// What the lines so far say of one message; lines from 1, 0 for none.
+  /// What the lines so far say of one message, in 16 bytes: there is one for each of millions. Lines count from 1.
   private struct MessageState {
-    var id: MessageID?
     var firstLine: Int32 = 0
-    var sendLine: Int32 = 0
-    var receiveLine: Int32 = 0
-    var dropLine: Int32 = 0
+    /// The line of its drop, or of its first receive.
+    var fateLine: Int32 = 0
+    var id: MessageID?
+    /// Whether its first line is its send.
+    var isSent = false
+    /// `receive` or `drop`; nil while it is on its way.
+    var fate: EventKind?
   }
 
   init(nodes: [String], header: Header) {
     timeline = Timeline(nodes: nodes)
     timeline.header = header
+  }
+
+  /// Makes room for about so many times what there is. Room that is never used costs addresses and no memory, whereas an array that
+  /// grows is there twice for a moment.
+  mutating func reserve(times: Int) {
+    let times = times + times / 2 + 1
+    let messages = timeline.recordedMessages.count * times
+    timeline.reserveCapacity(events: timeline.recordedEvents.count * times, messages: messages)
+    states.reserveCapacity(messages)
   }
 
   @inline(__always)
@@ -50,10 +62,10 @@ struct TimelineAssembler {
     let state = states[Int(draft.message)]
     guard state.id == nil else {
       throw LineConflict(
-        problem: state.sendLine > 0 ? .sentTwice : .sentLate, draft: draft, otherLine: Int(state.firstLine))
+        problem: state.isSent ? .sentTwice : .sentLate, draft: draft, otherLine: Int(state.firstLine))
     }
     try begin(draft, from: draft.node, to: draft.peer)
-    states[Int(draft.message)].sendLine = Int32(truncatingIfNeeded: draft.line)
+    states[Int(draft.message)].isSent = true
   }
 
   /// Adds a receive or a drop.
@@ -63,23 +75,21 @@ struct TimelineAssembler {
     if let id = state.id {
       try checkAgreement(draft, with: id, tables.contents, line: Int(state.firstLine))
       let isDrop = draft.kind == .drop
-      if state.dropLine > 0 {
+      if state.fate == .drop {
         throw LineConflict(
-          problem: isDrop ? .droppedTwice : .receivedAfterDrop, draft: draft, otherLine: Int(state.dropLine))
+          problem: isDrop ? .droppedTwice : .receivedAfterDrop, draft: draft, otherLine: Int(state.fateLine))
       }
-      if isDrop, state.receiveLine > 0 {
-        throw LineConflict(problem: .droppedAfterReceive, draft: draft, otherLine: Int(state.receiveLine))
+      if isDrop, state.fate == .receive {
+        throw LineConflict(problem: .droppedAfterReceive, draft: draft, otherLine: Int(state.fateLine))
       }
       append(draft, first: id.index, code: isDrop ? draft.code : 0)
     } else {
       guard draft.keys.contains(.from) else { throw LineConflict(problem: .unsent, draft: draft) }
       try begin(draft, from: draft.peer, to: draft.node)
     }
-    if draft.kind == .drop {
-      states[Int(draft.message)].dropLine = Int32(truncatingIfNeeded: draft.line)
-    } else if state.receiveLine == 0 {
-      states[Int(draft.message)].receiveLine = Int32(truncatingIfNeeded: draft.line)
-    }
+    guard state.fate == nil else { return }
+    states[Int(draft.message)].fate = draft.kind
+    states[Int(draft.message)].fateLine = Int32(truncatingIfNeeded: draft.line)
   }
 
   private mutating func addOther(_ draft: EventDraft) {

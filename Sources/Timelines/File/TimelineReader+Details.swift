@@ -27,6 +27,7 @@ extension TimelineReader {
     .value, .version, .last, .previous, .commit, .match, .entries, .vote, .asked, .promised, .request)
 
   /// Timers and operations have phases of their own.
+  @inline(__always)
   private func checkPhase(of draft: inout EventDraft) throws(JSONError) {
     guard draft.kind == .timer || draft.kind == .operation else { return }
     let isOperation = draft.code >= Words.operationPhases
@@ -82,6 +83,7 @@ extension TimelineReader {
     return details
   }
 
+  @inline(__always)
   private func bounds(of draft: EventDraft) throws(JSONError) -> ClosedRange<Instant>? {
     if let tolerance = fields.tolerance {
       // An instant lies within the run, whatever the tolerance.

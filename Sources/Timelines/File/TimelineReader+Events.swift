@@ -54,12 +54,14 @@ extension TimelineReader {
     line += 1
   }
 
+  @inline(__always)
   private func fieldKey(_ text: JSONText) throws(JSONError) -> FieldKey {
-    if let number = words.keys.number(of: scanner.bytes, text.range, hash: text.hash),
-      let key = FieldKey(rawValue: UInt8(truncatingIfNeeded: number))
-    {
-      return key
-    }
+    if let number = words.keys.number(of: scanner.bytes, text.range, hash: text.hash) { return words.allKeys[number] }
+    return try Self.fieldKey(spelt: text, in: scanner)
+  }
+
+  /// A key that is written with escapes.
+  private static func fieldKey(spelt text: JSONText, in scanner: JSONScanner) throws(JSONError) -> FieldKey {
     let word = try scanner.string(text)
     if let key = FieldKey.allCases.first(where: { $0.word == word }) { return key }
     throw JSONError(

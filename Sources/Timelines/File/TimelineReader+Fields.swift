@@ -68,7 +68,7 @@ extension TimelineReader {
         expected: expectedOne(of: Role.known.map(\.word), for: word)
           + " (format 2 takes any word: write \"worldline\":2 in the header)")
     }
-    try check(word, .role, "role", at: text.range.lowerBound - 1)
+    guard WordRule.role.allows(word) else { throw refusal(of: word, .role, "role", at: text.range.lowerBound - 1) }
     fields.details.role = labels.intern(word)
     return Self.otherRole
   }
@@ -80,15 +80,12 @@ extension TimelineReader {
     scanner.skipSpace()
     let start = scanner.offset
     let label = try label("a \(key) as a string")
-    try check(labels.texts[Int(label.index)], rule, key, at: start)
-    return label
+    if checkedWords.allows(label, of: labels, by: rule) { return label }
+    throw refusal(of: labels.texts[Int(label.index)], rule, key, at: start)
   }
 
-  private func check(_ word: String, _ rule: WordRule, _ key: String, at offset: Int) throws(JSONError) {
-    guard !rule.allows(word) else { return }
-    throw JSONError(
-      at: offset, found: "the \(key) \(quoted(word))",
-      expected: "a word of 1 to 64 characters" + (rule == .code ? ", none of them white space" : ""))
+  private func refusal(of word: String, _ rule: WordRule, _ key: String, at offset: Int) -> JSONError {
+    JSONError(at: offset, found: "the \(key) \(quoted(word))", expected: rule.expectation)
   }
 
   // MARK: Times and clocks

@@ -4,8 +4,10 @@ extension TimelineReader {
   static let latestVersion: Int64 = 2
   static let headerKeys = HeaderKey.allCases.map(\.rawValue)
 
-  /// The header, and the end that it gives and where.
-  mutating func readHeader() throws(JSONError) -> (Header, end: (time: Int64, offset: Int)?) {
+  /// The end that a header gives, in microseconds, and where it says so.
+  typealias End = (time: Int64, place: (line: Int, column: Int))
+
+  mutating func readHeader() throws(JSONError) -> (header: Header, end: End?) {
     try skipBlankLines()
     let shape = #"a header line such as {"worldline":2,"nodes":["A","B"]}"#
     guard !scanner.isAtEnd else {
@@ -43,7 +45,7 @@ extension TimelineReader {
     if let source = value["source"] { header.source = try readSource(source) }
     header.settings = try parameters(value["settings"])
     if let dialect = value["dialect"] { header.dialects = try dialects(dialect) }
-    return (header, try value["end"].map { end throws(JSONError) in (try time(end), end.offset) })
+    return (header, try value["end"].map { end throws(JSONError) in (try time(end), place(of: end.offset)) })
   }
 
   private mutating func readVersion(_ value: JSONValue) throws(JSONError) {
@@ -76,8 +78,7 @@ extension TimelineReader {
       guard seen.insert(name).inserted else {
         throw JSONError(at: element.offset, found: "the node \(quoted(name)) a second time", expected: "each node once")
       }
-      let bytes = Array(name.utf8)
-      _ = nodeWords.insert(bytes, bytes.indices, hash: FNV.hash(bytes))
+      _ = nodeWords.intern(Array(name.utf8))
       nodesOfWords.append(NodeID(nodes.count))
       nodes.append(name)
     }

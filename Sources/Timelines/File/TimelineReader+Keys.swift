@@ -2,6 +2,7 @@
 
 extension TimelineReader {
   /// Refuses a line that lacks a key that its kind needs, or has one that its kind or the file's format does not know.
+  @inline(__always)
   func checkKeys(of draft: EventDraft) throws(JSONError) {
     guard draft.keys.contains(.event) else {
       throw JSONError(at: draft.start, found: "a line without \"event\"", expected: "each event to say what it is")
@@ -32,6 +33,7 @@ extension TimelineReader {
   }
 
   /// Keys that only together, or only apart, make sense.
+  @inline(__always)
   private func checkTogether(_ draft: EventDraft) throws(JSONError) {
     let keys = draft.keys
     if keys.contains(.like) {

@@ -20,9 +20,12 @@ extension TimelineReader {
   /// The label of the next string.
   @inline(__always)
   mutating func label(_ expected: @autoclosure () -> String) throws(JSONError) -> LabelID {
-    guard scanner.comesText() else { throw scanner.unexpected(expected()) }
-    let text = try scanner.text()
+    let text = try scanner.text(expected())
     if let number = labelWords.number(of: scanner.bytes, text.range, hash: text.hash) { return labelsOfWords[number] }
+    return try newLabel(text)
+  }
+
+  private mutating func newLabel(_ text: JSONText) throws(JSONError) -> LabelID {
     let label = labels.intern(try scanner.string(text))
     _ = labelWords.insert(scanner.bytes, text.range, hash: text.hash)
     labelsOfWords.append(label)
@@ -32,8 +35,7 @@ extension TimelineReader {
   /// The node that the next string names.
   @inline(__always)
   mutating func node(_ expected: StaticString) throws(JSONError) -> NodeID {
-    guard scanner.comesText() else { throw scanner.unexpected("\(expected)") }
-    let text = try scanner.text()
+    let text = try scanner.text("\(expected)")
     if let number = nodeWords.number(of: scanner.bytes, text.range, hash: text.hash) { return nodesOfWords[number] }
     return try newSpelling(of: text)
   }
@@ -49,7 +51,7 @@ extension TimelineReader {
 
   private func node(named name: String, at offset: Int) throws(JSONError) -> NodeID {
     let bytes = Array(name.utf8)
-    if let number = nodeWords.number(of: bytes, bytes.indices, hash: FNV.hash(bytes)) { return nodesOfWords[number] }
+    if let number = nodeWords.number(of: bytes, bytes.indices) { return nodesOfWords[number] }
     if let index = nodes.firstIndex(of: name) { return NodeID(index) }
     let near = nearestWord(to: name, among: nodes).map { "\(quoted($0))?" }
     throw JSONError(
@@ -125,6 +127,13 @@ extension TimelineReader {
 
   /// Where a log said it: `"0:123"`, or `{"file":"n1.log","line":123}`.
   mutating func sourceLine() throws(JSONError) -> SourceLine {
+    let start = scanner.offset
+    if let line = try scanner.plainSourceLine(), files.isEmpty || line.file < files.count { return line }
+    scanner.offset = start
+    return try anySourceLine()
+  }
+
+  private mutating func anySourceLine() throws(JSONError) -> SourceLine {
     let expected = #""FILE:LINE", such as "0:123", or {"file":"n1.log","line":123}"#
     let value = try scanner.value(expected)
     var place: (file: Int64?, line: Int64?)
@@ -154,5 +163,23 @@ extension JSONScanner {
   @inline(__always) mutating func comesText() -> Bool {
     skipSpace()
     return next == 0x22
+  }
+
+  /// Scans a string, if one comes next: the line that it names by digits, a colon and digits, as every line of an imported timeline
+  /// has them; nil for all else.
+  fileprivate mutating func plainSourceLine() throws(JSONError) -> SourceLine? {
+    guard comesText() else { return nil }
+    var (file, number, digits): (Int?, Int, Int) = (nil, 0, 0)
+    for position in try text().range {
+      let byte = bytes[position]
+      if byte == 0x3A, file == nil, digits > 0 {
+        (file, number, digits) = (number, 0, 0)
+        continue
+      }
+      guard byte &- 0x30 < 10, digits < 9 else { return nil }
+      (number, digits) = (number * 10 + Int(byte & 0x0F), digits + 1)
+    }
+    guard let file, number >= 1 else { return nil }
+    return SourceLine(file: file, line: number)
   }
 }

@@ -1,4 +1,13 @@
 extension TimelineWriter {
+  /// The first line of the file of `timeline`, with its line end. O(header).
+  static func header(of timeline: Timeline, version: Int64 = TimelineReader.latestVersion) -> [UInt8] {
+    // A writer prepares all texts of its timeline, and the header needs none of them.
+    var writer = TimelineWriter(Timeline(nodes: []))
+    writer.writeHeader(
+      timeline.header, version: version, nodes: timeline.nodes, lastEvent: timeline.events.last?.time ?? .zero)
+    return writer.bytes
+  }
+
   mutating func writeHeader(
     _ header: Header, version: Int64 = TimelineReader.latestVersion, nodes: [String], lastEvent: Instant
   ) {

@@ -18,7 +18,10 @@ extension TimelineWriter {
         put(",\"like\":")
         put(Int64(like.index))
       } else {
-        putSpeech(of: message, timeline.content(of: id))
+        var content = timeline.content(of: id)
+        // On this line the key is the drop's own.
+        if event.kind == .drop { content?.code = nil }
+        putSpeech(of: message, content)
       }
       if let lie = message.lie { put(",\"lie\":", word: lie.word) }
     }

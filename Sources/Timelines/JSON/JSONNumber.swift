@@ -9,8 +9,13 @@ package struct JSONNumber: Hashable, Sendable {
   package init() {}
 
   /// The value × 10^`power` as a whole number; nil when it is not whole or does not fit.
+  @inline(__always)
   package func integer(timesTenToThe power: Int = 0) -> Int64? {
     guard isExact else { return nil }
+    return exponent + power == 0 && !isNegative ? Int64(exactly: digits) : scaled(byTenToThe: power)
+  }
+
+  private func scaled(byTenToThe power: Int) -> Int64? {
     var magnitude = digits
     var exponent = exponent + power
     if magnitude == 0 { return 0 }
@@ -48,8 +53,29 @@ package struct JSONNumber: Hashable, Sendable {
 
 extension JSONScanner {
   /// Scans a number; `expected` says what it should have been.
-  package mutating func number(_ expected: String = "a number") throws(JSONError) -> JSONNumber {
+  @inline(__always)
+  package mutating func number(_ expected: @autoclosure () -> String = "a number") throws(JSONError) -> JSONNumber {
     skipSpace()
+    if let number = plainNumber() { return number }
+    return try anyNumber(expected())
+  }
+
+  /// Scans a number that is nothing but up to 18 digits, as nearly all are. Nil, and nothing is scanned, for others.
+  private mutating func plainNumber() -> JSONNumber? {
+    var (end, number) = (offset, JSONNumber())
+    while end < bytes.count, isDigit(bytes[end]) {
+      number.digits = number.digits &* 10 &+ UInt64(bytes[end] & 0x0F)
+      end += 1
+    }
+    let count = end - offset
+    guard count == 1 || (2...18).contains(count) && bytes[offset] != 0x30 else { return nil }
+    if end < bytes.count, bytes[end] == 0x2E || bytes[end] == 0x65 || bytes[end] == 0x45 { return nil }
+    offset = end
+    return number
+  }
+
+  @inline(never)
+  private mutating func anyNumber(_ expected: String) throws(JSONError) -> JSONNumber {
     let start = offset
     var number = JSONNumber()
     if next == 0x2D {

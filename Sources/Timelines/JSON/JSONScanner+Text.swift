@@ -2,7 +2,7 @@
 package struct JSONText: Hashable, Sendable {
   /// The bytes between the quotation marks.
   package var range: Range<Int>
-  /// FNV-1a over these bytes, folded in while they were scanned, for ``WordTable``.
+  /// What ``WordTable`` knows these bytes by, found while they were scanned.
   package var hash: UInt64
   /// Without escapes: the bytes are the text.
   package var isPlain: Bool
@@ -16,28 +16,51 @@ package struct JSONText: Hashable, Sendable {
 
 extension JSONScanner {
   /// Scans a string; `expected` says what it should have been.
-  package mutating func text(_ expected: String = "a string") throws(JSONError) -> JSONText {
-    skipSpace()
-    guard next == 0x22 else { throw unexpected(expected) }
-    offset += 1
+  @inline(__always)
+  package mutating func text(_ expected: @autoclosure () -> String = "a string") throws(JSONError) -> JSONText {
+    guard skip(0x22) else { throw unexpected(expected()) }
+    if let text = plainText() { return text }
+    return try anyText()
+  }
+
+  /// Scans the rest of a string eight bytes at a time. Nil, and nothing is scanned, where it has an escape or a fault, or ends with
+  /// the last bytes.
+  @inline(__always)
+  private mutating func plainText() -> JSONText? {
+    var (end, hash) = (offset, WordHash())
+    while end <= bytes.count &- 8 {
+      let word = bytes.withUnsafeBytes { $0.word(at: end) }
+      let plain = word.plainBytesOfText
+      end &+= plain
+      if plain == 8 {
+        hash.add(word)
+        continue
+      }
+      guard bytes[end] == 0x22 else { return nil }
+      defer { offset = end &+ 1 }
+      return JSONText(range: offset..<end, hash: hash.ending(with: word, count: plain), isPlain: true)
+    }
+    return nil
+  }
+
+  /// Scans the rest of a string byte by byte.
+  @inline(never)
+  private mutating func anyText() throws(JSONError) -> JSONText {
     let start = offset
-    var hash = FNV.offsetBasis
     var isPlain = true
     while offset < bytes.count {
       let byte = bytes[offset]
       if byte == 0x22 {
-        offset += 1
-        return JSONText(range: start..<(offset - 1), hash: hash, isPlain: isPlain)
+        defer { offset += 1 }
+        return JSONText(range: start..<offset, hash: WordTable.hash(bytes[start..<offset]), isPlain: isPlain)
       }
       guard byte >= 0x20 else {
         throw unexpected("a closing \" or a character (control characters are written \\u00…)")
       }
-      hash = FNV.fold(byte, into: hash)
       offset += 1
       guard byte == 0x5C else { continue }
       isPlain = false
       guard offset < bytes.count, bytes[offset] >= 0x20 else { throw unexpected("an escape such as \\n or \\u00e9") }
-      hash = FNV.fold(bytes[offset], into: hash)
       offset += 1
     }
     throw unexpected("a closing \"")

@@ -8,7 +8,7 @@
 /// var scanner = JSONScanner(Array(#"{"a": [1, 2.5e3]}"#.utf8))
 /// let value = try scanner.value()   // a JSONValue tree with offsets
 /// ```
-package struct JSONScanner {
+package struct JSONScanner: Sendable {
   package let bytes: [UInt8]
   /// The next byte to read.
   package internal(set) var offset: Int
@@ -30,6 +30,11 @@ package struct JSONScanner {
 
   @inline(__always)
   package mutating func skipSpace() {
+    // Programs write none.
+    if next <= 0x20 { skipSomeSpace() }
+  }
+
+  private mutating func skipSomeSpace() {
     while offset < bytes.count {
       switch bytes[offset] {
       case 0x20, 0x09, 0x0D: offset += 1
@@ -43,7 +48,7 @@ package struct JSONScanner {
   @inline(__always)
   package mutating func skip(_ byte: UInt8) -> Bool {
     skipSpace()
-    guard next == byte, offset < bytes.count else { return false }
+    guard offset < bytes.count, bytes[offset] == byte else { return false }
     offset += 1
     return true
   }
