@@ -29,7 +29,7 @@ struct CatchCommand: ParsableCommand {
   @Option(help: "How many threads run at once; as many as there are processors when absent.")
   var threads: Int?
 
-  @Option(help: "Write the timeline to this file (JSON Lines), or - for standard output.")
+  @Option(help: "Write the timeline to this file (JSON Lines; binary if it ends in .wl), or - for standard output.")
   var timeline: String?
 
   @OptionGroup var limit: EventArgument
@@ -63,7 +63,7 @@ struct CatchCommand: ParsableCommand {
     }
     guard let found else { throw Failure(.checkFailed, "none of \(seeds.count) runs breaks a rule") }
     let run = try scenario.run(seed: found.seed, overrides: overrides + [Catch.cut])
-    if let timeline { try Files.write(run.written(), to: Files.target(of: timeline)) }
+    if let timeline { try TimelineFile.write(run, to: timeline) }
     if !picture.output.isEmpty { try draw(found) }
     guard timeline != "-", !picture.output.contains("-") else { return }
     try Console.output(report(found, RunFacts(of: run, in: try picture.spoken.library(for: run))))

@@ -84,7 +84,7 @@ struct ComparisonInput {
         return try ComparedCase(scenario: scenario, overrides: name.overrides + shared).run(
           seed: name.seed, alignment: alignment)
       }
-      let read = try TimelineInput.read(name.text)
+      let read = try TimelineInput.read(name.text, isRecorded: true)
       let timeline = library.dialect(of: read.header).spoken(read)
       do { return AlignedRun(timeline, zero: try alignment?.instant(in: timeline) ?? .zero) } catch {
         throw Failure(.usage, "\(name.text): \(error)")

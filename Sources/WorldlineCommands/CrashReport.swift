@@ -1,4 +1,5 @@
 import CBacktrace
+import Synchronization
 
 #if canImport(Darwin)
   import Darwin
@@ -20,6 +21,11 @@ enum CrashReport {
 
     """
 
+  private static let wordsOfLostFile: StaticString = """
+    error: a binary timeline got shorter, or its disk failed, while it was read; try again when nothing else writes it
+
+    """
+
   static func prepare() {
     // The first call may load a library, which a handler must not do.
     _ = backtrace(frames, 1)
@@ -29,6 +35,11 @@ enum CrashReport {
   }
 
   private static func tell(_ number: Int32) {
+    if number == SIGBUS, Files.mapped.load(ordering: .sequentiallyConsistent) > 0 {
+      write(2, wordsOfLostFile.utf8Start, wordsOfLostFile.utf8CodeUnitCount)
+      UnfinishedFile.abandon()
+      _exit(Failure.Status.badInput.rawValue)
+    }
     signal(number, SIG_DFL)
     write(2, words.utf8Start, words.utf8CodeUnitCount)
     backtrace_symbols_fd(frames, backtrace(frames, depth), 2)

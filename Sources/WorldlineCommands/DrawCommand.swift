@@ -44,7 +44,7 @@ extension DrawCommand: DrawingCommand {
 
   func illustration() throws -> Illustration {
     let fonts = LoadingFonts.next(strict: picture.strictFonts)
-    let (timeline, log) = try TimelineInput.read(timeline)
+    let (timeline, log) = try TimelineInput.read(timeline, isRecorded: true)
     return try picture.illustration(of: timeline, from: log, fonts)
   }
 }

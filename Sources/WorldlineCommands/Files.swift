@@ -6,7 +6,7 @@ import Synchronization
   import Glibc
 #endif
 
-/// Whole files: read at once, written whole or not at all.
+/// Whole files: read at once, piece by piece or mapped, and written whole or not at all.
 ///
 /// Nothing else opens a file, but the rows of sweeps.
 enum Files {
@@ -62,6 +62,42 @@ enum Files {
     } else {
       _ = try pieces(of: path, size: size, toReplace: false) { try body(Array($1)) }
     }
+  }
+
+  /// The first bytes of a file, by which its format is told. What can be read only once is kept for ``read(_:toReplace:)``.
+  static func beginning(of path: String) throws -> [UInt8] {
+    let count = 16
+    guard canBeReadTwice(path) else { return Array(try read(path).prefix(count)) }
+    var beginning: [UInt8] = []
+    try eachPiece(of: path, size: count) { piece in
+      beginning = piece
+      return false
+    }
+    return beginning
+  }
+
+  /// Whether it is a plain file with something in it.
+  static func canBeReadTwice(_ path: String) -> Bool { path != "-" && size(path) > 0 }
+
+  /// How many files are mapped into memory now: one that gets shorter meanwhile ends the program with a signal.
+  static let mapped = Atomic(0)
+
+  /// The bytes of a file, mapped into memory while `body` runs; read where they cannot be mapped, as those of a pipe.
+  static func withBytes<Result>(of path: String, _ body: (UnsafeRawBufferPointer) throws -> Result) throws -> Result {
+    guard canBeReadTwice(path) else { return try read(path).withUnsafeBytes(body) }
+    let (descriptor, status) = try opened(path)
+    defer { close(descriptor) }
+    let size = Int(status.st_size)
+    guard let start = mmap(nil, size, PROT_READ, MAP_PRIVATE, descriptor, 0), start != MAP_FAILED else {
+      return try read(path).withUnsafeBytes(body)
+    }
+    taken.withLock { _ = $0.read.insert(Identity(status)) }
+    mapped.add(1, ordering: .sequentiallyConsistent)
+    defer {
+      munmap(start, size)
+      mapped.subtract(1, ordering: .sequentiallyConsistent)
+    }
+    return try body(UnsafeRawBufferPointer(start: start, count: size))
   }
 
   /// The size of a file in bytes; 0 for what is none.

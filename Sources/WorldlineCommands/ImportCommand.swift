@@ -23,7 +23,9 @@ struct ImportCommand: ParsableCommand {
   @Argument(help: "A format (optional; 'worldline list' shows them), then log files, NODE=FILE pairs or folders.")
   var inputs: [String] = []
 
-  @Option(name: [.short, .customLong("output")], help: "Where to write the timeline; - is standard output.")
+  @Option(
+    name: [.short, .customLong("output")],
+    help: "Where to write the timeline (JSON Lines; binary if it ends in .wl); - is standard output.")
   var output: String = "-"
 
   @Option(name: .customLong("map"), help: "Your own mapping file instead of a format (docs/mapping-files.md).")
@@ -76,7 +78,7 @@ struct ImportCommand: ParsableCommand {
         if let explain { return try explainLine(explain) }
         try Files.requireWritable(output)
         let result = try importFiles()
-        try Files.write(result.timeline.written(), to: Files.target(of: output))
+        try TimelineFile.write(result.timeline, to: output)
         if !loudness.quiet { Console.note(result.report.description) }
       } catch {
         throw Failure(importing: error)

@@ -1,4 +1,5 @@
 import Imports
+import Timelines
 
 /// Log files as they are named on the command line: a file, NODE=FILE, or a folder of logs.
 enum LogFiles {
@@ -11,11 +12,17 @@ enum LogFiles {
 
   /// Whether a file, whatever it is called, holds no timeline but something that an importer knows, such as a history or a trace.
   static func areKnown(_ names: [String]) -> Bool {
-    guard names.allSatisfy({ $0 != "-" && !$0.hasSuffix(".jsonl") && !$0.hasSuffix(".yaml") && Files.exists($0) }),
-      let files = try? names.map({ ImportFile(name: $0, bytes: try Files.read($0)) }),
-      !files.contains(where: { $0.bytes.starts(with: Array("{\"worldline\"".utf8)) })
+    guard names.allSatisfy({ $0 != "-" && !$0.hasSuffix(".yaml") && Files.exists($0) && !isTimeline($0) }),
+      let files = try? names.map({ ImportFile(name: $0, bytes: try Files.read($0)) })
     else { return false }
     return (try? Importer.recognised(files)) != nil
+  }
+
+  /// Whether its name or its first bytes say so.
+  private static func isTimeline(_ name: String) -> Bool {
+    if TimelineFormat(fileName: name) != nil { return true }
+    let beginning = ImportFile(name: name, bytes: (try? Files.beginning(of: name)) ?? []).bytes
+    return beginning.starts(with: "{\"worldline\"".utf8) || TimelineFormat(beginning: beginning) == .binary
   }
 
   /// Whether a name tells whose log a file is: NODE=FILE.

@@ -71,7 +71,7 @@ struct NotePicture: Sendable {
       guard Files.isPlain(path) else { throw Failure(.badInput, "\(input): it is a device or a pipe; name a file") }
       return path
     }
-    guard !ScenarioInput.isFile(input), !LogFiles.isMeant(by: input), !input.hasSuffix(".jsonl") else {
+    guard !ScenarioInput.isFile(input), !LogFiles.isMeant(by: input), TimelineFormat(fileName: input) == nil else {
       throw Failure(.badInput, "\(input): no such file; files are named from the note's folder")
     }
     return input

@@ -1,5 +1,6 @@
 import Imports
 import Scenarios
+import Synchronization
 import Timelines
 
 /// A scenario or a file that a picture was drawn from, as its recipe names it.
@@ -13,7 +14,8 @@ struct RecordedInput: Hashable {
   var kind: Kind
   /// The name of the scenario, or a path relative to the folder in which the picture was drawn.
   var name: String
-  /// A number for its bytes (FNV-1a), to notice that it changed; nil where there are none, as for drawn scenarios.
+  /// A number for its bytes (FNV-1a; of a binary timeline its own checksum), to notice that it changed; nil where there are none, as
+  /// for drawn scenarios.
   var contents: String?
 
   /// What stands under `path` now, recorded as `name`.
@@ -41,8 +43,18 @@ struct RecordedInput: Hashable {
     path.split(separator: "/").last.map { String($0) } ?? path
   }
 
+  /// The hashes of files that were made while these were read, by path. What was read is not written over.
+  private static let remembered = Mutex<[String: UInt64]>([:])
+
+  /// Spares reading `path` again: `hash` is FNV-1a of all its bytes.
+  static func remember(_ hash: UInt64, ofFile path: String) { remembered.withLock { $0[path] = hash } }
+
   /// For a folder: the logs in it, with their names.
   private static func number(ofFile path: String) throws -> String {
+    if let hash = remembered.withLock({ $0[path] }) { return String(hash, radix: 16) }
+    if !Files.isFolder(path), TimelineFormat(beginning: try Files.beginning(of: path)) == .binary {
+      return String(try Files.withBytes(of: path, BinaryTimeline.statedChecksum), radix: 16)
+    }
     var hash = FNV.hash([])
     func add(_ path: String) throws {
       try Files.eachPiece(of: path) { piece in

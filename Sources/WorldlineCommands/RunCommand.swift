@@ -13,8 +13,9 @@ struct RunCommand: ParsableCommand {
         worldline run raft-minority-partition --seed 3 --theme dark -o partition.svg
         worldline run raft-leader-crash --set latency=20ms..40ms --timeline c.jsonl
         worldline run my-scenario.yaml -o mine.png
+        worldline run my-scenario.yaml -o mine.wl
 
-      Without -o and --timeline the run is described in words. When the run does not keep what the scenario expects of
+      -o also takes a timeline: .jsonl, or .wl for a binary one. Without -o and --timeline the run is described in words. When the run does not keep what the scenario expects of
       it, the exit status is 1. docs/scenario-files.md describes the files.
       """.reflowed)
 
@@ -33,7 +34,7 @@ struct RunCommand: ParsableCommand {
     help: "End the run when this happens: 'violation', or as in a scenario file, such as 'a node becomes leader'.")
   var until: String?
 
-  @Option(help: "Write the timeline to this file (JSON Lines), or - for standard output.")
+  @Option(help: "Write the timeline to this file (JSON Lines; binary if it ends in .wl), or - for standard output.")
   var timeline: String?
 
   @OptionGroup var limit: EventArgument
@@ -44,16 +45,18 @@ struct RunCommand: ParsableCommand {
 
   func run() throws {
     try Failure.reporting {
+      var picture = picture
+      let timelines = picture.takeTimelines() + (timeline.map { [$0] } ?? [])
       try picture.checkOutput()
       try picture.checkChoices()
-      if let timeline { try Files.requireWritable(timeline) }
+      for path in timelines { try Files.requireWritable(path) }
       let fonts = picture.output.isEmpty ? nil : LoadingFonts.next(strict: picture.strictFonts)
       let (run, scenario) = try outcome()
       if let fonts {
         try signed(picture.illustration(of: run, figure: scenario.figure, fonts)).write(to: picture.output)
       }
-      if let timeline { try Files.write(run.written(), to: Files.target(of: timeline)) }
-      if picture.output.isEmpty, timeline == nil {
+      for path in timelines { try TimelineFile.write(run, to: path) }
+      if picture.output.isEmpty, timelines.isEmpty {
         try DescribeCommand.describe(run, json: false, in: picture.spoken.library(for: run))
       }
       let failures = run.failures(of: try promises(of: scenario))
@@ -99,6 +102,14 @@ struct RunCommand: ParsableCommand {
     }
     if let path = path(after: "latency=file:") { return try ScenarioInput.delays(in: path) }
     return try Override(parsing: setting)
+  }
+}
+
+extension PictureArguments {
+  /// Takes the files whose endings ask for a timeline out of those to be drawn.
+  fileprivate mutating func takeTimelines() -> [String] {
+    defer { output.removeAll { TimelineFormat(fileName: $0) != nil } }
+    return output.filter { TimelineFormat(fileName: $0) != nil }
   }
 }
 

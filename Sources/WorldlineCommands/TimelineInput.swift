@@ -8,12 +8,15 @@ import Timelines
 enum TimelineInput {
   /// Reads one run from one file or several: the logs of its nodes, NODE=FILE pairs among them, or a timeline of every host. Beside
   /// it what the logs say.
-  static func read(_ names: [String]) throws -> (timeline: Timeline, log: LogText?) {
+  /// - Parameter isRecorded: A recipe will name the files.
+  static func read(_ names: [String], isRecorded: Bool = false) throws -> (timeline: Timeline, log: LogText?) {
     let areLogs = names.allSatisfy { LogFiles.isMeant(by: $0) || LogFiles.isPair($0) } || LogFiles.areKnown(names)
     guard areLogs, !names.isEmpty else {
-      guard names.count > 1 else { return (try read(names[0]), nil) }
+      guard names.count > 1 else { return (try read(names[0], isRecorded: isRecorded), nil) }
       do {
-        return (try TimelineMerger.merge(names.map { ImportFile(name: $0, bytes: try Files.read($0)) }), nil)
+        return (
+          try TimelineMerger.merge(names.map { ImportFile(name: $0, bytes: try TimelineFile.lines(of: $0)) }), nil
+        )
       } catch {
         throw Failure(importing: error)
       }
@@ -28,7 +31,7 @@ enum TimelineInput {
     }
   }
 
-  static func read(_ name: String) throws -> Timeline {
+  static func read(_ name: String, isRecorded: Bool = false) throws -> Timeline {
     if name != "-", !Files.exists(name), let scenario = try? ScenarioCatalog.scenario(named: name) {
       return try scenario.run()
     }
@@ -42,15 +45,9 @@ enum TimelineInput {
       }
     }
     if LogFiles.isMeant(by: name) || LogFiles.areKnown([name]) { return try read([name]).timeline }
-    let bytes = try Progress.during("reading \(name)") { try Files.read(name) }
     let file = name == "-" ? "standard input" : name
-    let timeline: Timeline
-    do {
-      timeline = try Progress.during("parsing \(name)") { () throws(TimelineFileError) in
-        try Timeline(reading: bytes, named: file)
-      }
-    } catch {
-      throw Failure(reading: error.description)
+    let timeline = try Progress.during("reading \(name)") {
+      try TimelineFile.read(name, named: file, isRecorded: isRecorded)
     }
     try checkClock(of: timeline, in: file)
     try checkDialects(of: timeline.header, in: file)

@@ -41,7 +41,7 @@ struct Worldline: ParsableCommand {
     version: version,
     subcommands: [
       ListCommand.self, ShowCommand.self, RunCommand.self, DrawCommand.self, ImportCommand.self, DescribeCommand.self,
-      IncidentsCommand.self, ReportCommand.self,
+      IncidentsCommand.self, ReportCommand.self, ConvertCommand.self,
       CheckCommand.self,
       LintCommand.self, CompareCommand.self, SweepCommand.self, MergeCommand.self, CatchCommand.self, NotesCommand.self,
       RedrawCommand.self, RecipeCommand.self, SketchCommand.self, ScienceCommand.self, GalleryCommand.self,

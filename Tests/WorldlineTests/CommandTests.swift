@@ -106,6 +106,7 @@ struct CommandTests {
   @Test func `every command has help with an example`() throws {
     for command in [
       "run", "draw", "import", "describe", "check", "sweep", "merge", "science", "gallery", "recipe", "redraw", "notes",
+      "convert",
     ] {
       let outcome = try Program.run([command, "--help"])
       #expect(outcome.status == 0)

@@ -38,7 +38,7 @@ struct DocumentTests {
   @Test(arguments: [
     "README.md", "examples/README.md", "examples/scenarios/README.md", "docs/guides/student.md",
     "docs/guides/teacher.md",
-    "docs/guides/engineer.md", "docs/guides/operator.md", "docs/clusters.md",
+    "docs/guides/engineer.md", "docs/guides/operator.md", "docs/clusters.md", "docs/binary-timeline.md",
   ])
   func `every command of a document works`(document: String) throws {
     let folder = try Scratch()
