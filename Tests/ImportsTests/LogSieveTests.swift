@@ -28,6 +28,16 @@ import Timelines
     }
   }
 
+  @Test(arguments: [("Range", 0), ("Put", 1_000)])
+  func `lines stay only if a rule wants their fields too`(request: String, stay: Int) throws {
+    let line =
+      #"{"level":"debug","ts":"2026-11-23T03:25:18.362Z","msg":"request stats","response type":"/etcdserverpb.KV/"#
+    var sieve = try #require(LogSieve(try ImporterCatalog.mapping(named: "etcd")))
+    sieve.add(Array(String(repeating: line + request + "\"}\n", count: 6_002).utf8))
+    // The first 5,000 lines stay, the one after them and the last.
+    #expect(sieve.file(node: nil, name: "n1.log").passed == 1_000 - stay)
+  }
+
   /// With a line every few milliseconds that no rule takes, as applying commands leaves them, now and then with a pause.
   private static func padded(_ file: ImportFile, _ numbers: inout RandomFields.Numbers) -> ImportFile {
     let lines = lineRanges(of: file.bytes).map { String(decoding: file.bytes[$0], as: UTF8.self) }

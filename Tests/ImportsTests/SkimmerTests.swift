@@ -25,7 +25,7 @@ import Testing
           if let glance {
             passed += 1
             #expect(rule == nil && !isTold, "\(record.message.text)")
-            #expect(framer.stamp(Slice(file.bytes, glance.time), mapping.framings[0]) == record.stamp)
+            #expect(framer.stamp(file.bytes, glance.time, framing: 0) == record.stamp)
           } else {
             read += 1
           }

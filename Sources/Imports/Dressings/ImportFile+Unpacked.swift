@@ -14,7 +14,7 @@ extension ImportFile {
     if file.bytes.starts(with: [0xFF, 0xFE]) || file.bytes.starts(with: [0xFE, 0xFF]) {
       file.bytes = Self.utf8(ofUTF16: file.bytes)
     }
-    if file.bytes.contains(0x1B) { file.bytes = Self.withoutColours(file.bytes) }
+    if file.bytes.place(of: 0x1B) != nil { file.bytes = Self.withoutColours(file.bytes) }
     // Lines that belong together are found by what lies between them.
     if let end = file.bytes.firstIndex(of: 0x0A), end > 0, file.bytes[end - 1] == 0x0D {
       file.bytes.removeAll { $0 == 0x0D }

@@ -135,8 +135,10 @@ struct LogReader {
     _ file: ImportFile, _ lines: LogLines, number: Int, part: Int, _ owners: Owners
   ) throws(ImportError) {
     var canContinue = false
-    /// By what a tool calls it; empty for lines that no tool names.
+    /// By what a tool calls it.
     var nodes: [String: Int] = [:]
+    /// That of lines that no tool names, as most are: it is asked for on every line.
+    var own: Int?
     /// Whose line the last one was: those of a document need not say it.
     var last: Int?
     var untimed: Int64 = 0
@@ -152,10 +154,11 @@ struct LogReader {
     session.report.framed += file.passed
     /// The last time that did not tell its whole date, and how many days or years have passed that such times do not tell.
     var (undated, passed): (Int64?, Int64) = (nil, 0)
+    let (namesNodes, hasClocks) = (session.mapping.namesNodes, session.mapping.hasClocks)
     for (index, line) in lines.ranges.enumerated() {
       if repetitions.continues(at: index) { continue }
       session.report.lines += 1
-      if let node = nodes[""], skim(file.bytes, line, node) {
+      if let own, skim(file.bytes, line, own) {
         canContinue = true
         continue
       }
@@ -189,14 +192,15 @@ struct LogReader {
       }
       let collected = record.node?.text ?? ""
       let node: Int?
-      if let name = session.mapping.namesNodes ? ownerOfRule() : nil {
+      if let name = namesNodes ? ownerOfRule() : nil {
         node = session.makeNode(name)
-      } else if collected.isEmpty, session.mapping.hasClocks || file.lineNumbers != nil && session.mapping.namesNodes {
+      } else if collected.isEmpty, hasClocks || file.lineNumbers != nil && namesNodes {
         guard let last else { continue }
         node = last
       } else {
-        node = nodes[collected] ?? session.makeNode(owners.name(file: part, collected: collected))
-        nodes[collected] = node
+        let known = collected.isEmpty ? own : nodes[collected]
+        node = known ?? session.makeNode(owners.name(file: part, collected: collected))
+        if collected.isEmpty { own = node } else { nodes[collected] = node }
       }
       guard let node else {
         throw .tooManyNodes(file: file.name, line: lines.numbers[index], limit: NodeTable.limit)
@@ -217,9 +221,9 @@ struct LogReader {
 
   /// Takes a line that tells nothing but that its node lives; false when it has to be read in full.
   private mutating func skim(_ bytes: [UInt8], _ line: Range<Int>, _ node: Int) -> Bool {
-    guard let skimmer, coarse[node].isEmpty, let before = clocks[node],
-      let glance = bytes.withUnsafeBufferPointer({ skimmer.glance($0, line) }),
-      let stamp = framer.stamp(Slice(bytes, glance.time), session.mapping.framings[0]),
+    guard coarse[node].isEmpty, let before = clocks[node],
+      let glance = bytes.withUnsafeBufferPointer({ skimmer?.glance($0, line) }),
+      let stamp = framer.stamp(bytes, glance.time, framing: 0),
       stamp.microseconds >= before, stamp.microseconds - before < Self.leap
     else { return false }
     session.report.framed += 1
@@ -300,10 +304,11 @@ struct LogReader {
     let (lastTerm, name) = (terms[node], session.name(node))
     let settings = settings
     let specials = { (path: FieldPath) -> Slice? in
-      switch path.name {
+      guard path.isSpecial else { return nil }
+      return switch path.name {
       case "last.term": lastTerm.map { Slice(String($0)) }
       case "node.name": Slice(name)
-      default: settings.isEmpty || !path.name.hasPrefix("setting.") ? nil : settings[String(path.name.dropFirst(8))]
+      default: settings[String(path.name.dropFirst(8))]
       }
     }
     for index in book.identityCandidates(record) {
@@ -400,8 +405,8 @@ struct LogReader {
       }
     case .client: session.addRequest(&draft)
     case .span:
-      let framing = session.mapping.framings[record.framing]
-      if let end = draft[.until].flatMap({ framer.stamp(Slice($0), framing) }) {
+      let until = draft[.until].map { Slice($0) }
+      if let until, let end = framer.stamp(until.bytes, until.range, framing: record.framing) {
         draft.values[.spent] = "\(max(0, end.microseconds - time))us"
       }
     default: break

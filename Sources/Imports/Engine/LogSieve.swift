@@ -3,7 +3,7 @@ import Timelines
 /// Reads a log piece by piece and keeps the lines that may tell something, so that memory grows with what a log says and not with its
 /// length.
 ///
-/// What it leaves out are lines that only show that their node lives: their sentences are such as no rule takes. One in a quarter of
+/// What it leaves out are lines that only show that their node lives: no rule takes them. One in a quarter of
 /// a second stays, and those on both sides of a silence, so that an import finds the same in what is kept as in the whole file.
 public struct LogSieve {
   private var framer: Framer
@@ -53,19 +53,27 @@ public struct LogSieve {
 
   /// Takes in the next bytes of the file, which may end in the middle of a line.
   public mutating func add(_ piece: [UInt8]) {
-    var bytes = piece
-    if !rest.isEmpty {
-      bytes = rest + piece
-      rest = []
-    }
     var start = 0
-    let end = bytes.lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
-    while start < end {
-      let stop = bytes.withUnsafeBufferPointer { Self.lineEnd($0, from: start) }
-      take(bytes, start..<stop)
+    if !rest.isEmpty {
+      guard let stop = piece.place(of: 0x0A) else {
+        rest += piece
+        return
+      }
+      let line = rest + piece[..<stop]
+      take(line, 0..<line.count)
+      copyPending(from: line)
       start = stop + 1
     }
-    rest = Array(bytes[end...])
+    while let stop = piece.place(of: 0x0A, from: start) {
+      take(piece, start..<stop)
+      start = stop + 1
+    }
+    rest = Array(piece[start...])
+    copyPending(from: piece)
+  }
+
+  /// The bytes in which the pending line lies are about to go.
+  private mutating func copyPending(from bytes: [UInt8]) {
     if let line = pending?.line, pending?.copy == nil { pending?.copy = Array(bytes[line]) }
   }
 
@@ -82,7 +90,7 @@ public struct LogSieve {
   private mutating func take(_ bytes: [UInt8], _ line: Range<Int>) {
     number += 1
     guard number > Self.first, let head = bytes.withUnsafeBufferPointer({ skimmer.head($0, line) }),
-      let stamp = framer.stamp(Slice(bytes, head.time), framer.mapping.framings[0]),
+      let stamp = framer.stamp(bytes, head.time, framing: 0),
       stamp.resolution <= LogReader.fineUnit
     else {
       // Of a line without a time nobody knows how long it was silent before.
@@ -106,13 +114,13 @@ public struct LogSieve {
     let (isKnown, tells) = bytes.withUnsafeBufferPointer { buffer in
       (skimmer.isDull(buffer, line, head), telling.contains(buffer, head.sentence))
     }
-    if isKnown || tells { return isKnown }
-    guard framer.frame(bytes, line, into: &record), book.isDull(record.message) else {
-      telling.insert(Slice(bytes, head.sentence))
-      return false
+    if isKnown { return true }
+    guard framer.frame(bytes, line, into: &record), record.framing == 0 else { return false }
+    if !tells {
+      if book.isDull(record.message) { skimmer.learn(record.message) } else { telling.insert(record.message) }
     }
-    skimmer.learn(record.message)
-    return bytes.withUnsafeBufferPointer { skimmer.isDull($0, line, head) }
+    // A rule may want the sentence and not its fields, as that of writes does with the reads of a debug log.
+    return book.passesOver(record)
   }
 
   private mutating func keepPending(_ bytes: [UInt8]) {
@@ -128,11 +136,5 @@ public struct LogSieve {
     kept.append(0x0A)
     numbers.append(number)
     last = time ?? last
-  }
-
-  private static func lineEnd(_ bytes: UnsafeBufferPointer<UInt8>, from start: Int) -> Int {
-    var position = start
-    while bytes[position] != 0x0A { position += 1 }
-    return position
   }
 }

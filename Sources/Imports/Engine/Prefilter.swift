@@ -4,26 +4,32 @@
 /// counting than the matching itself: 85 thousand lines a second without this, several times that with it.
 struct Prefilter {
   private var bytes: [UInt8] = []
-  private var spans: [(id: Int, start: Int, count: Int)] = []
+  private var spans: [(id: Int, start: Int, count: Int, pairs: UInt128)] = []
 
   /// Adds something that can only match a text that contains `literal`; with an empty one it is always a candidate.
   mutating func add(_ id: Int, literal: [UInt8]) {
-    spans.append((id, bytes.count, literal.count))
+    spans.append((id, bytes.count, literal.count, Self.pairs(in: literal[...])))
     bytes += literal
   }
 
   /// The ids that `slice` does not rule out, in the order in which they were added.
   func candidates(_ slice: Slice, into found: inout [Int]) {
     found.removeAll(keepingCapacity: true)
+    let pairs = Self.pairs(in: slice.bytes[slice.range])
     slice.bytes.withUnsafeBufferPointer { text in
       bytes.withUnsafeBufferPointer { literals in
-        for span in spans {
+        for span in spans where span.pairs & ~pairs == 0 {
           if span.count == 0 || Self.contains(text, slice.range, literals, span.start, span.count) {
             found.append(span.id)
           }
         }
       }
     }
+  }
+
+  /// A bit for each two bytes that follow each other, as in a Bloom filter: a text has all bits of what it contains.
+  private static func pairs(in text: ArraySlice<UInt8>) -> UInt128 {
+    zip(text, text.dropFirst()).reduce(0) { $0 | 1 &<< UInt128(($1.0 &* 11 &+ $1.1) & 127) }
   }
 
   private static func contains(

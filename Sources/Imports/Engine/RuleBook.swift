@@ -1,10 +1,12 @@
+import Timelines
+
 /// The rules and identities of a mapping, arranged so that a line is compared with as few of them as possible.
 struct RuleBook {
   let mapping: Mapping
   private var matcher = PatternMatcher()
-  /// Rules whose sentence is given literally, by the sentence.
-  private var literal: [[UInt8]: [Int]] = [:]
-  private var literalLengths = Set<Int>()
+  /// The sentences that rules give literally, and by their numbers these rules.
+  private var sentences = WordTable()
+  private var rulesOfSentences: [[Int]] = []
   /// All other rules, in order, and the identities.
   private var others = Prefilter()
   private var identities = Prefilter()
@@ -15,8 +17,9 @@ struct RuleBook {
     for (index, rule) in mapping.rules.enumerated() {
       if rule.selector.field == nil, !rule.selector.text.isEmpty {
         for text in rule.selector.text {
-          literal[text, default: []].append(index)
-          literalLengths.insert(text.count)
+          let number = sentences.intern(text)
+          if number == rulesOfSentences.count { rulesOfSentences.append([]) }
+          rulesOfSentences[number].append(index)
         }
       } else {
         others.add(index, literal: Self.literal(of: rule.selector))
@@ -37,18 +40,34 @@ struct RuleBook {
   /// The identities that the line may hold.
   mutating func identityCandidates(_ record: Record) -> [Int] {
     identities.candidates(record.message, into: &candidates)
-    return candidates
+    return candidates.filter { Self.subject(of: mapping.identities[$0].selector, in: record) != nil }
+  }
+
+  /// What a selector looks at in a line; nil when the line lacks that field.
+  private static func subject(of selector: Selector, in record: Record) -> Slice? {
+    selector.field.map { record.field($0) } ?? record.message
   }
 
   /// Whether no rule and no identity takes this sentence that looks at sentences at all, whatever else a line says.
   mutating func isDull(_ sentence: Slice) -> Bool {
-    if literalLengths.contains(sentence.range.count), literal[Array(sentence.bytes[sentence.range])] != nil {
-      return false
-    }
+    if sentences.number(of: sentence.bytes, sentence.range) != nil { return false }
     others.candidates(sentence, into: &candidates)
     if candidates.contains(where: { fits(mapping.rules[$0].selector, sentence) }) { return false }
     identities.candidates(sentence, into: &candidates)
     return !candidates.contains { fits(mapping.identities[$0].selector, sentence) }
+  }
+
+  /// Whether no rule and no identity takes this line, whatever the lines before it have said.
+  mutating func passesOver(_ record: Record) -> Bool {
+    var looksBack = false
+    let specials = { (path: FieldPath) -> Slice? in
+      looksBack = looksBack || path.isSpecial
+      return nil
+    }
+    for index in identityCandidates(record) where !matches(of: mapping.identities[index], record, specials).isEmpty {
+      return false
+    }
+    return rule(for: record, specials: specials) == nil && !looksBack
   }
 
   private mutating func fits(_ selector: Selector, _ sentence: Slice) -> Bool {
@@ -67,10 +86,8 @@ struct RuleBook {
   /// The first rule that takes the line, and what its pattern captured.
   mutating func rule(for record: Record, specials: (FieldPath) -> Slice?) -> (index: Int, captures: Captures?)? {
     var first: Int?
-    if literalLengths.contains(record.message.range.count),
-      let exact = literal[Array(record.message.bytes[record.message.range])]
-    {
-      first = exact.first { accepts(mapping.rules[$0].selector, record, nil, specials) }
+    if let number = sentences.number(of: record.message.bytes, record.message.range) {
+      first = rulesOfSentences[number].first { accepts(mapping.rules[$0].selector, record, nil, specials) }
     }
     others.candidates(record.message, into: &candidates)
     for index in candidates {
@@ -86,7 +103,7 @@ struct RuleBook {
   mutating func select(
     _ selector: Selector, _ record: Record, _ specials: (FieldPath) -> Slice?
   ) -> Selected? {
-    guard let subject = selector.field.map({ record.field($0) }) ?? record.message else { return nil }
+    guard let subject = Self.subject(of: selector, in: record) else { return nil }
     if !selector.text.isEmpty, !selector.text.contains(where: { subject.equals($0) }) { return nil }
     var captures: Captures?
     if let pattern = selector.pattern {
@@ -110,7 +127,7 @@ struct RuleBook {
 
   /// Every match of a scanning identity in its subject.
   mutating func scan(_ selector: Selector, _ record: Record) -> [Captures] {
-    guard let subject = selector.field.map({ record.field($0) }) ?? record.message, let pattern = selector.pattern
+    guard let subject = Self.subject(of: selector, in: record), let pattern = selector.pattern
     else { return [] }
     var found: [Captures] = []
     var start = subject.range.lowerBound

@@ -18,6 +18,7 @@ extension Session {
   mutating func inferCrashes() {
     guard options.infersCrashes, !hasFaultFile else { return }
     let links = linkReports()
+    var doubts = Doubts(in: self)
     for (node, sequence) in sequences.enumerated() {
       var (isStopped, isStopping, isLeading) = (false, false, false)
       var stopping = Int64.min
@@ -32,7 +33,8 @@ extension Session {
           if let lastSeen = draft.lastSeen, !isStopped {
             let lost = losses(links[node], from: lastSeen, to: draft.time)
             faults.append(
-              fall(of: node, from: lastSeen, to: draft.time, lost, isStop: isStopping, isLeading: isLeading))
+              fall(of: node, from: lastSeen, to: draft.time, lost, isStop: isStopping, doubts: isLeading ? doubts : nil)
+            )
           }
           (isStopped, isStopping, isLeading) = (false, false, false)
         case .role:
@@ -48,7 +50,9 @@ extension Session {
       if isStopped || isStopping && end - last >= Self.minimumSilence {
         let back = signsOfLife(of: node).first { $0 > last + Self.farewell * 2 } ?? end
         let lost = losses(links[node], from: last, to: back)
-        if !isStopped { faults.append(fall(of: node, from: last, to: back, lost, isStop: true, isLeading: isLeading)) }
+        if !isStopped {
+          faults.append(fall(of: node, from: last, to: back, lost, isStop: true, doubts: isLeading ? doubts : nil))
+        }
         restart(node, after: last)
         continue
       }
@@ -66,10 +70,13 @@ extension Session {
       let isAlive = back != nil && !isStopping && (lost.count < 2 || noticed - missed > Self.breath)
       guard !isAlive, end - noticed >= Self.minimumSilence || isLeading && isLed(after: noticed) else {
         // Too little is seen to say that it fell, and nothing says that it leads on.
-        if isLeading, let first = lost.first { loseSight(of: node, between: last, and: first) }
+        if isLeading, let first = lost.first {
+          loseSight(of: node, between: last, and: first)
+          doubts = Doubts(in: self)
+        }
         continue
       }
-      faults.append(fall(of: node, from: last, to: end, lost, isStop: isStopping, isLeading: isLeading))
+      faults.append(fall(of: node, from: last, to: end, lost, isStop: isStopping, doubts: isLeading ? doubts : nil))
       if let back {
         faults.append(
           Fault(
@@ -125,12 +132,12 @@ extension Session {
       provenance: .inferred)
   }
 
-  /// `lost` is when its peers lost it, in order; perhaps nobody did.
+  /// `lost` is when its peers lost it, in order; perhaps nobody did. `doubts` are given where it led.
   private func fall(
-    of node: Int, from lastSeen: Int64, to end: Int64, _ lost: [Int64], isStop: Bool, isLeading: Bool
+    of node: Int, from lastSeen: Int64, to end: Int64, _ lost: [Int64], isStop: Bool, doubts: Doubts?
   ) -> Fault {
     // Others stand when they have missed a leader for a while, whether or not they have reported its loss.
-    let successor = isLeading ? firstDoubt(in: node, from: lastSeen, to: end) : nil
+    let successor = doubts?.first(in: node, from: lastSeen, to: end)
     var time = lost.first ?? lastSeen
     var bounds = lastSeen...max(lastSeen, min(lost.last ?? end, successor ?? end, nextLine(of: node, after: lastSeen)))
     if isStop {
@@ -156,24 +163,8 @@ extension Session {
 
   /// By when a node would have printed again, had it lived: one that has never been silent for long does not begin to be.
   private func nextLine(of node: Int, after last: Int64) -> Int64 {
-    let longest = lives[node].silences.filter { $0.end <= last }.map { $0.end - $0.start }.max() ?? Life.silence
+    let longest = lives[node].silences.lazy.filter { $0.end <= last }.map { $0.end - $0.start }.max() ?? Life.silence
     return last - lives[node].first >= longest * 10 ? last + longest : .max
-  }
-
-  /// When another node first timed out or stood for election in a stretch.
-  private func firstCandidacy(besides node: Int, from start: Int64, to end: Int64) -> Int64? {
-    drafts(of: .timeout, .role).filter { draft in
-      draft.node != node && start < draft.time && draft.time <= end
-        && (draft.kind == .timeout || draft.kind == .role && draft[.role] != Role.follower.word)
-    }.map(\.time).min()
-  }
-
-  /// When another node first stood for election in a stretch, or said that it misses this leader.
-  private func firstDoubt(in node: Int, from start: Int64, to end: Int64) -> Int64? {
-    let missed = drafts(of: .leader).filter {
-      $0.node != node && $0.peer == node && $0[.change] == "lost" && start < $0.time && $0.time <= end
-    }
-    return (missed.map(\.time) + [firstCandidacy(besides: node, from: start, to: end)].compactMap(\.self)).min()
   }
 
   /// What a peer said of its link to a node.
@@ -196,7 +187,7 @@ extension Session {
   /// When each peer lost a node in a stretch and did not find it again, in order.
   private func losses(_ reports: [LinkReport], from start: Int64, to end: Int64) -> [Int64] {
     var since: [Int: Int64] = [:]
-    for report in reports where start <= report.time && report.time < end {
+    for report in reports[reports.partitioningIndex { $0.time >= start }...].prefix(while: { $0.time < end }) {
       since[report.observer] = report.isBroken ? since[report.observer] ?? report.time : nil
     }
     return since.values.sorted()
@@ -242,6 +233,7 @@ extension Session {
   /// one that ran would have, whether it was cut off or not.
   mutating func inferHaltedLeaders() {
     guard options.infersPauses, !hasFaultFile, mapping.tellsOfLostQuorum else { return }
+    let (doubts, leads) = (Doubts(in: self), drafts(of: .role, .leader))
     for node in lives.indices {
       var reign: (term: Int, until: Int64)?
       for index in sequences[node] where !drafts[index].isDropped && [.role, .start].contains(drafts[index].kind) {
@@ -250,10 +242,10 @@ extension Session {
         guard let reign, draft.kind == .role,
           let silence = lives[node].silences.last(where: { $0.end <= draft.time && $0.end >= reign.until }),
           silence.end - silence.start >= Self.minimumSilence, draft.time - silence.end < 1_000_000,
-          let successor = firstDoubt(in: node, from: silence.start, to: silence.end)
-            ?? drafts(of: .leader).first(where: { $0.isLead(besides: node) && $0.time > silence.start })?.time,
+          let successor = doubts.first(in: node, from: silence.start, to: silence.end)
+            ?? leads.first(where: { $0.kind == .leader && $0.isLead(besides: node) && $0.time > silence.start })?.time,
           successor < silence.end,
-          let next = drafts(of: .role, .leader).first(where: {
+          let next = leads.first(where: {
             $0.node != node && $0.isLead(besides: node) && $0.term ?? 0 > reign.term
               && silence.start < $0.time && $0.latest ?? $0.time < silence.end
           }),

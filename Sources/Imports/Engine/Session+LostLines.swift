@@ -11,7 +11,7 @@ struct CutLines {
     "take the log from its file, or with a tool that does not cut lines (journalctl --no-pager -o cat, docker logs, kubectl logs)"
 
   /// Knows how long `lines` get, and takes in none of them.
-  init(width lines: [Range<Int>]) { longest = lines.map(\.count).max() ?? 0 }
+  init(width lines: [Range<Int>]) { longest = lines.reduce(0) { max($0, $1.count) } }
 
   /// Takes in lines none of which any framing takes.
   init(_ lines: [Range<Int>]) {

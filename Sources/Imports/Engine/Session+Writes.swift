@@ -44,15 +44,19 @@ extension Session {
 
   /// In the order in which they were asked for.
   func clientWrites() -> [ClientWrite] {
-    var asked: [SourceLine: Draft] = [:]
+    /// By its line, where the request stands among the drafts.
+    var asked: [SourceLine: Int] = [:]
     var writes: [ClientWrite] = []
-    for draft in drafts(of: .client) {
+    for index in indices(of: .client) {
+      let draft = drafts[index]
       if draft[.change] == "response" {
-        guard let request = asked[draft.source], request.fields[.function]?.text != "read" else { continue }
+        guard let request = asked[draft.source].map({ drafts[$0] }), request.fields[.function]?.text != "read" else {
+          continue
+        }
         writes.append(
           ClientWrite(node: draft.node, asked: request.time, answered: draft.time, isDone: draft[.ok] != "false"))
       } else {
-        asked[draft.source] = draft
+        asked[draft.source] = index
       }
     }
     writes.sort { ($0.asked, $0.node) < ($1.asked, $1.node) }

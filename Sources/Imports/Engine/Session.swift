@@ -95,13 +95,13 @@ struct Session {
   ///
   /// Passes ask for what they need and touch nothing else: a log of clients has a hundred times as much, and every copy of a draft
   /// counts a dozen references.
-  func indices(of kinds: EmitKind...) -> [Int] {
-    drafts.indices.filter { kinds.contains(drafts[$0].kind) && !drafts[$0].isDropped }
-  }
+  func indices(of kinds: EmitKind...) -> [Int] { indices(among: kinds) }
 
   /// The same drafts themselves.
-  func drafts(of kinds: EmitKind...) -> [Draft] {
-    drafts.filter { kinds.contains($0.kind) && !$0.isDropped }
+  func drafts(of kinds: EmitKind...) -> [Draft] { indices(among: kinds).map { drafts[$0] } }
+
+  private func indices(among kinds: [EmitKind]) -> [Int] {
+    drafts.indices.filter { kinds.contains(drafts[$0].kind) && !drafts[$0].isDropped }
   }
 }
 

@@ -112,16 +112,26 @@ struct Condition: Sendable {
   var same: [Template] = []
 }
 
-/// Which lines something applies to.
-struct Selector: Sendable {
-  /// The field that is matched; nil is the sentence.
-  var field: FieldPath?
-  /// The whole sentence, literally.
-  var text: [[UInt8]] = []
-  var pattern: Pattern?
-  var conditions: [Condition] = []
+/// Which lines something applies to. It never changes, and is a class only so that trying it on a line counts one reference.
+final class Selector: Sendable {
   /// Pairs of lists of numbers: the first has to come before the second, compared place by place.
-  var less: (left: [Template], right: [Template])?
+  typealias Order = (left: [Template], right: [Template])
+
+  /// The field that is matched; nil is the sentence.
+  let field: FieldPath?
+  /// The whole sentence, literally.
+  let text: [[UInt8]]
+  let pattern: Pattern?
+  let conditions: [Condition]
+  let less: Order?
+
+  init(field: FieldPath?, text: [[UInt8]], pattern: Pattern?, conditions: [Condition], less: Order?) {
+    self.field = field
+    self.text = text
+    self.pattern = pattern
+    self.conditions = conditions
+    self.less = less
+  }
 }
 
 /// Ties the names that a system gives a node to the node.

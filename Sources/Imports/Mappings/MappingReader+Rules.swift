@@ -38,23 +38,23 @@ extension MappingReader {
   }
 
   private func selector(_ map: YAMLMap) throws(ImportError) -> Selector {
-    var selector = Selector()
-    selector.field = try map.string("in").map { FieldPath($0) }
-    selector.text = try map.texts("text").map { Array($0.text.utf8) }
-    if let text = try map.string("match"), let node = map["match"] {
-      selector.pattern = try map.pattern(text, at: node)
-    }
-    if let when = map["when"] { selector.conditions = try conditions(when) }
+    let field = try map.string("in").map { FieldPath($0) }
+    let texts = try map.texts("text").map { Array($0.text.utf8) }
+    var pattern: Pattern?
+    if let text = try map.string("match"), let node = map["match"] { pattern = try map.pattern(text, at: node) }
+    var conditions: [Condition] = []
+    if let when = map["when"] { conditions = try self.conditions(when) }
+    var order: Selector.Order?
     if let less = map["less"] {
       guard let sides = less.list, sides.count == 2 else {
         throw YAMLMap.error(file, less, found: YAMLMap.describe(less), expected: "two lists: [[a, b], [c, d]]")
       }
-      selector.less = (try templates(sides[0], map), try templates(sides[1], map))
+      order = (try templates(sides[0], map), try templates(sides[1], map))
     }
-    guard !selector.text.isEmpty || selector.pattern != nil || !selector.conditions.isEmpty else {
+    guard !texts.isEmpty || pattern != nil || !conditions.isEmpty else {
       throw map.error("no sentence", expected: "text, match or when")
     }
-    return selector
+    return Selector(field: field, text: texts, pattern: pattern, conditions: conditions, less: order)
   }
 
   private func templates(_ node: Node, _ map: YAMLMap) throws(ImportError) -> [Template] {

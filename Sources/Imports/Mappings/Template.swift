@@ -45,10 +45,13 @@ struct FieldPath: Hashable, Sendable {
   var name: String
   var whole: [UInt8]
   var steps: [[UInt8]]
+  /// Whether it may name what the import knows and no line says: `last.term`, `node.name`, `setting.NAME`.
+  var isSpecial: Bool
 
   init(_ name: String) {
     self.name = name
     whole = Array(name.utf8)
     steps = whole.split(separator: UInt8(ascii: ".")).map(Array.init)
+    isSpecial = name == "last.term" || name == "node.name" || name.hasPrefix("setting.")
   }
 }

@@ -6,7 +6,9 @@
 /// `* + ? {2,5}` greedy or lazy, `^` and `$`. There are no look-arounds and no back-references.
 ///
 /// A match takes at most ``stepLimit`` steps and no stack, so a hostile line cannot hang or crash an import.
-struct Pattern: Sendable {
+///
+/// It never changes, and is a class only so that handing it on counts one reference and not five.
+final class Pattern: Sendable {
   let source: String
   /// The name of each group, the whole match being group 0.
   let groupNames: [String?]
@@ -18,6 +20,8 @@ struct Pattern: Sendable {
   let literal: [UInt8]
   /// Whether a match can only begin at the start of the text.
   let isAnchored: Bool
+  /// The bytes with which a match can begin; nil where that is not plain to see.
+  let firstBytes: ByteSet?
 
   static let stepLimit = 200_000
 
@@ -34,6 +38,7 @@ struct Pattern: Sendable {
     slotCount = compiler.slotCount
     literal = tree.requiredLiteral
     isAnchored = tree.beginsAtStart
+    firstBytes = program.first { if case .save = $0 { false } else { true } }?.requiredBytes
   }
 
   /// How many lines a match has: every line end stands in the pattern.
@@ -58,6 +63,17 @@ enum Instruction: Sendable {
   case progress(slot: Int)
   case start, end, wordBoundary
   case match
+
+  var isEnd: Bool { if case .end = self { true } else { false } }
+
+  /// One of these has to come next; nil where it may go on without taking any.
+  fileprivate var requiredBytes: ByteSet? {
+    switch self {
+    case .byte(let byte): ByteSet(byte...byte)
+    case .set(let set), .run(let set, minimum: 1...): set
+    default: nil
+    }
+  }
 }
 
 /// Why a pattern cannot be read, and at which character of it.

@@ -33,6 +33,7 @@ struct PatternMatcher {
         return start == range.lowerBound && run(pattern, bytes, range, at: start, steps: &steps)
       }
       for position in start...range.upperBound {
+        if let first = pattern.firstBytes, position == range.upperBound || !first.contains(bytes[position]) { continue }
         if run(pattern, bytes, range, at: position, steps: &steps) { return true }
         if steps <= 0 { return false }
       }
@@ -67,7 +68,8 @@ struct PatternMatcher {
         instruction += 1
         if position - first < minimum {
           failed = true
-        } else if position - first > minimum {
+        } else if position - first > minimum, !pattern.program[instruction].isEnd {
+          // Giving bytes back leads away from the end.
           stack.append(Entry(instruction: instruction, position: position - 1, extra: first + minimum))
         }
       case .split(let first, let second):

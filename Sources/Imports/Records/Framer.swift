@@ -54,28 +54,29 @@ struct Framer {
   }
 
   private mutating func frameWhole(_ bytes: [UInt8], _ line: Range<Int>, into record: inout Record) -> Bool {
-    for (index, framing) in mapping.framings.enumerated() {
+    // By index: a copy of a framing counts a dozen references.
+    for index in mapping.framings.indices {
       let framed =
-        switch framing.form {
+        switch mapping.framings[index].form {
         case .json(let time, let message, let node):
-          frameJSON(bytes, line, framing, time, message, node, into: &record)
+          frameJSON(bytes, line, index, time, message, node, into: &record)
         case .regex(let pattern, let time, let message, let node):
-          frameText(bytes, line, framing, pattern, (time, message, node), into: &record)
+          frameText(bytes, line, index, pattern, (time, message, node), into: &record)
         }
       guard framed else { continue }
       record.bytes = bytes
       record.line = line
       record.framing = index
-      record.splitsPairs = framing.pairs
-      record.group = framing.group.flatMap { record.field($0) } ?? group(in: record.message)
-      if let resolution = framing.resolution { record.stamp.resolution = resolution }
+      record.splitsPairs = mapping.framings[index].pairs
+      record.group = mapping.framings[index].group.flatMap { record.field($0) } ?? group(in: record.message)
+      if let resolution = mapping.framings[index].resolution { record.stamp.resolution = resolution }
       return true
     }
     return false
   }
 
   private func frameJSON(
-    _ bytes: [UInt8], _ line: Range<Int>, _ framing: Framing, _ time: FieldPath?, _ message: FieldPath,
+    _ bytes: [UInt8], _ line: Range<Int>, _ framing: Int, _ time: FieldPath?, _ message: FieldPath,
     _ node: FieldPath?, into record: inout Record
   ) -> Bool {
     guard let first = bytes[line].first(where: { $0 != 0x20 && $0 != 9 }), first == UInt8(ascii: "{"),
@@ -84,7 +85,7 @@ struct Framer {
     record.groups = nil
     record.bytes = bytes
     guard let sentence = record.field(message) else { return false }
-    for path in framing.required where record.field(path) == nil { return false }
+    for path in mapping.framings[framing].required where record.field(path) == nil { return false }
     let written = time.flatMap { record.field($0) }
     guard time == nil || written != nil, setStamp(written, framing, &record) else { return false }
     record.message = sentence
@@ -93,7 +94,7 @@ struct Framer {
   }
 
   private mutating func frameText(
-    _ bytes: [UInt8], _ line: Range<Int>, _ framing: Framing, _ pattern: Pattern,
+    _ bytes: [UInt8], _ line: Range<Int>, _ framing: Int, _ pattern: Pattern,
     _ groups: (time: Int?, message: Int, node: Int?), into record: inout Record
   ) -> Bool {
     guard matcher.matches(pattern, bytes, line), let message = matcher.range(groups.message) else { return false }
@@ -113,23 +114,23 @@ struct Framer {
     return pattern.group(named: "group").flatMap { matcher.range($0) }.map { Slice(sentence.bytes, $0) }
   }
 
-  /// A time as a framing writes them.
-  func stamp(_ written: Slice, _ framing: Framing) -> TimeReader.Stamp? {
-    let zone = framing.zone ?? zone
-    guard let pattern = framing.pattern else {
-      return TimeReader.read(written.bytes, written.range, framing.time, zone: zone)
+  /// The time in `bytes[range]`, as the framing with that index writes them.
+  func stamp(_ bytes: [UInt8], _ range: Range<Int>, framing: Int) -> TimeReader.Stamp? {
+    let zone = mapping.framings[framing].zone ?? zone
+    guard let pattern = mapping.framings[framing].pattern else {
+      return TimeReader.read(bytes, range, mapping.framings[framing].time, zone: zone)
     }
-    return pattern.read(written.bytes, written.range, on: date, zone: zone)
+    return pattern.read(bytes, range, on: date, zone: zone)
   }
 
   /// Reads the time of a line, if it has one; false when `written` is something else.
-  private func setStamp(_ written: Slice?, _ framing: Framing, _ record: inout Record) -> Bool {
+  private func setStamp(_ written: Slice?, _ framing: Int, _ record: inout Record) -> Bool {
     record.hasTime = written != nil
     record.stamp = TimeReader.Stamp(microseconds: 0, resolution: 1)
     guard let written else { return true }
-    guard let stamp = stamp(written, framing) else { return false }
+    guard let stamp = stamp(written.bytes, written.range, framing: framing) else { return false }
     record.stamp = stamp
     // A clock that counts from 1970 has counted more than a year.
-    return !framing.time.isEpoch || stamp.microseconds > 31_536_000_000_000
+    return !mapping.framings[framing].time.isEpoch || stamp.microseconds > 31_536_000_000_000
   }
 }

@@ -25,15 +25,13 @@ struct Slice {
 func lineRanges(of bytes: [UInt8]) -> [Range<Int>] {
   var ranges: [Range<Int>] = []
   ranges.reserveCapacity(bytes.count / 120)
-  bytes.withUnsafeBufferPointer { bytes in
-    var start = 0
-    for position in 0..<bytes.count where bytes[position] == 0x0A {
-      let end = position > start && bytes[position - 1] == 0x0D ? position - 1 : position
-      ranges.append(start..<end)
-      start = position + 1
-    }
-    if start < bytes.count { ranges.append(start..<bytes.count) }
+  var start = 0
+  while let position = bytes.place(of: 0x0A, from: start) {
+    let end = position > start && bytes[position - 1] == 0x0D ? position - 1 : position
+    ranges.append(start..<end)
+    start = position + 1
   }
+  if start < bytes.count { ranges.append(start..<bytes.count) }
   return ranges
 }
 

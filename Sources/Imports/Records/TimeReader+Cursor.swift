@@ -18,7 +18,7 @@ extension TimeReader {
     mutating func whole(digits: ClosedRange<Int>) -> Int64? {
       let start = position
       var value: Int64 = 0
-      while position < end, position - start < digits.upperBound, ByteSet.digits.contains(bytes[position]) {
+      while position < end, position - start < digits.upperBound, bytes[position] &- 0x30 < 10 {
         let (product, overflow) = value.multipliedReportingOverflow(by: 10)
         let (sum, carry) = product.addingReportingOverflow(Int64(bytes[position] - 0x30))
         if overflow || carry { return nil }
@@ -33,7 +33,7 @@ extension TimeReader {
       let start = position
       var value: Int64 = 0
       var unit: Int64 = 1_000_000
-      while position < end, ByteSet.digits.contains(bytes[position]) {
+      while position < end, bytes[position] &- 0x30 < 10 {
         if unit > 1 {
           unit /= 10
           value += Int64(bytes[position] - 0x30) * unit

@@ -15,7 +15,12 @@ enum TimeReader {
     case step
 
     /// Whether it counts from 1970, so that a small number is something else.
-    var isEpoch: Bool { [.epoch, .epochMilliseconds, .epochMicroseconds, .epochNanoseconds].contains(self) }
+    var isEpoch: Bool {
+      switch self {
+      case .epoch, .epochMilliseconds, .epochMicroseconds, .epochNanoseconds: true
+      case .date, .runNanoseconds, .step: false
+      }
+    }
   }
 
   struct Stamp: Equatable {
