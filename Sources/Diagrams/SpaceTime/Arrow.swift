@@ -15,6 +15,18 @@ struct Arrow: Hashable {
     case unsent
   }
 
+  /// What the protocol calls a message, and the shortest word that still says what it is for. All arrows of a kind share one, since
+  /// there may be millions of them.
+  final class Names: Hashable, Sendable {
+    let type: String
+    let short: String
+
+    init(type: String, short: String) { (self.type, self.short) = (type, short) }
+
+    static func == (left: Names, right: Names) -> Bool { left.type == right.type && left.short == right.short }
+    func hash(into hasher: inout Hasher) { hasher.combine(type) }
+  }
+
   var message: Int
   var source: NodeID
   var target: NodeID
@@ -24,10 +36,10 @@ struct Arrow: Hashable {
   var end: Instant
   var fate: Fate
   var messageClass: MessageClass
-  /// What the protocol calls it, and the shortest word that still says what it is for.
-  var type: String
-  var short: String
   var term: Term
+  var names: Names
+  var type: String { names.type }
+  var short: String { names.short }
   var detail: String
   var provenance: Provenance
   /// Whether its label should have ``detail``: where nobody leads, what a message says is the story.

@@ -32,7 +32,7 @@ struct DrawnRun {
   private var usualLatency: Elapsed?
   private let flights: [Flight]
   /// By type and class: what messages are called, once one has been met.
-  private var messageWords: [(type: String, short: String)?] = []
+  private var messageWords: [Arrow.Names?] = []
 
   /// Nil as long as every message has its send.
   private var departures: Departures?
@@ -235,13 +235,13 @@ struct DrawnRun {
     }
   }
 
-  private func words(of message: Message) -> (type: String, short: String) {
+  private func words(of message: Message) -> Arrow.Names {
     let type = timeline.text(message.type)
-    return (dialect.word(ofType: type), dialect.shortWord(ofType: type, message.messageClass))
+    return Arrow.Names(type: dialect.word(ofType: type), short: dialect.shortWord(ofType: type, message.messageClass))
   }
 
   private func arrow(
-    for flight: Flight, _ message: Message, _ words: (type: String, short: String), simulated: Bool
+    for flight: Flight, _ message: Message, _ words: Arrow.Names, simulated: Bool
   ) -> Arrow {
     let sent = flight.send.map { timeline.events[$0] }
     let ended = (flight.receive ?? flight.drop).map { timeline.events[$0] }
@@ -255,7 +255,7 @@ struct DrawnRun {
     return Arrow(
       message: Int(flight.message.index), source: message.source, target: message.target, start: start,
       end: ended?.time ?? expectedEnd(start, fate), fate: fate, messageClass: message.messageClass,
-      type: words.type, short: words.short, term: message.term, detail: timeline.text(message.detail),
+      term: message.term, names: words, detail: timeline.text(message.detail),
       provenance: max(sent?.provenance ?? .inferred, ended?.provenance ?? .logged),
       saysDetail: !facts.hasRoles && simulated && saysDetails)
   }

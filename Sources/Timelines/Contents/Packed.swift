@@ -27,3 +27,15 @@
     set { raw = newValue?.index ?? .max }
   }
 }
+
+/// An index into ``Timeline/events``, or none: four bytes.
+@usableFromInline struct OptionalEvent: Hashable, Sendable {
+  @usableFromInline var raw = UInt32.max
+
+  @inlinable init() {}
+
+  @inlinable var value: Int? {
+    get { raw == .max ? nil : Int(raw) }
+    set { raw = newValue.map { UInt32($0) } ?? .max }
+  }
+}
