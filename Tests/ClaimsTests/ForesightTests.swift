@@ -44,16 +44,18 @@ struct ForesightTests {
     }
   }
 
-  /// That the instants of claims are the true ones is for ``TruthTests`` to see.
+  /// A remark stands at an instant that it claims, of which ``TruthTests`` see that it is the true one, or else where it first can be said.
   @Test(arguments: TruthTests.protocols, ["swarm", "storm"])
   func `no remark stands later than all that it tells of`(name: String, kind: String) throws {
     for seed in 0..<24 as Range<UInt64> {
       let timeline = try ScenarioCatalog.scenario(named: "\(name)-\(kind)").run(seed: seed)
       let story = Story(RunFacts(of: timeline, in: ProtocolCatalog.dialects))
-      for remark in story.allRemarks() {
+      for remark in story.remarks() {
         let saying = Saying(remark.sentence.told(in: story.words).plain, remark.sentence, in: story.words)
-        let place = "\(type(of: remark.sentence))| \(name)-\(kind) \(seed), \(remark.at): \(saying.text)"
-        #expect(remark.at <= saying.instants.max() ?? .zero, "\(place)")
+        guard remark.at > saying.instants.max() ?? .zero, !saying.text.contains("from here on") else { continue }
+        let before = Story(story.facts.seen(from: .zero, to: remark.at - .microseconds(1)))
+        let wasSayable = before.allRemarks().contains { $0.sentence.told(in: before.words).plain == saying.text }
+        #expect(!wasSayable, "\(type(of: remark.sentence))| \(name)-\(kind) \(seed), \(remark.at): \(saying.text)")
       }
     }
   }

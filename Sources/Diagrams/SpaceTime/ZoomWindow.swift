@@ -69,10 +69,12 @@ struct ZoomWindow: Hashable {
           return (score, heaviest.weight, window)
         }
       }
-      // Where the busiest stretches are hairballs, one that leaves room for its frame and for what is under way.
-      let best =
-        choose { _ in true }
-        ?? (found.isEmpty ? choose { (1...mostMessages * 2 / 3).contains(story.sends(during: $0)) } : nil)
+      /// Where the busiest stretches are hairballs, one with a remark that leaves room for its frame and for what is under way.
+      func isSecondBest(_ window: ZoomWindow) -> Bool {
+        story.caption.callouts.contains { $0.at > story.from && window.contains($0.at) }
+          && (1...mostMessages * 2 / 3).contains(story.sends(during: window))
+      }
+      let best = choose { _ in true } ?? (found.isEmpty ? choose(where: isSecondBest) : nil)
       guard let best, best.weight * 2 >= found.first?.weight ?? 0 else { break }
       found.append((best.weight, best.window))
       // What happens right beside an enlarged stretch belongs to the same tale.
