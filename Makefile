@@ -98,13 +98,12 @@ lint: ## Check the formatting of all Swift files
 format: ## Format all Swift files
 	@$(SWIFT) format --in-place --recursive --parallel Package.swift Sources Tests Benchmarks Fuzz Mutation examples packaging
 
-bench: setup ## Measure the simulator and the renderer
+bench: setup ## Measure speed against its goals, in ten minutes; BEFORE=FOLDER of another build, LARGE=1 for runs of 20 GB
 	@.ci/quiet $(SWIFT) build -c release $(STRICT) $(STATIC)
-	@.build/release/FloodBenchmark
-	@.build/release/GossipBenchmark
 	@STATIC="$(STATIC)" Benchmarks/compare-plain-c.sh
 	@$(WORLDLINE) run raft-minority-partition -o .build/story.txt
 	@STATIC="$(STATIC)" Benchmarks/compare-plain-c.sh .build/story.txt $(WORLDLINE) run raft-minority-partition -o
+	@python3 Benchmarks/goals.py .build/release $(if $(BEFORE),--before "$(BEFORE)") $(if $(LARGE),--large)
 
 clean: ## Remove what was built
 	@rm -rf .build .build-tests .build-fuzz .build-docs .build-mutants dist $(DEMO)

@@ -1,0 +1,13 @@
+# A day of a cluster of real size: heartbeats every 100 ms, for one hour a thousand requests a second, and a leader that crashes in the night.
+protocol: raft
+nodes: 5
+duration: 86400s
+network: {latency: 500us..2ms}
+settings: {heartbeat: 100ms, electionTimeout: 1s..2s}
+clients:
+  - {name: c1, asks: ["x={n}"], every: 1ms, start: 36000s, count: 3600000}
+events:
+  - {at: 10800s, crash: leader}
+  - {at: 10830s, restart: stopped}
+expect:
+  - no violations
