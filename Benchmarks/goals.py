@@ -292,20 +292,22 @@ def day(_):
 LARGE = ["millions", "day"]
 
 
-def measured(goal, build):
-    """The number, or None, and its cell."""
+def measured(goal, build, explains=False):
+    """The number, or None, and its cell. With `explains` the reason for none goes to standard error."""
     try:
         value = goal.measure(build)
     except TooSlow as limit:
         return None, f"not in {limit} s"
-    except Refused:
+    except Refused as reason:
+        if explains:
+            print(f"{goal.name}: {reason}", file=sys.stderr)
         return None, "–"
     return value, f"{value:,.0f}" if value >= 100 else f"{value:.3g}"
 
 
 def report(goal, ours, before):
     """Prints a row, and returns whether the goal is met. Both ratios are above 1 where ours is the better."""
-    value, cell = measured(goal, ours)
+    value, cell = measured(goal, ours, explains=True)
     old, old_cell = measured(goal, before) if before else (None, "")
 
     def ratio(other):
@@ -313,7 +315,7 @@ def report(goal, ours, before):
             return ""
         return f"{other / value if goal.is_most else value / other:.2f}"
 
-    is_met = goal.limit is None or value is not None and (value <= goal.limit if goal.is_most else value >= goal.limit)
+    is_met = value is not None and (goal.limit is None or (value <= goal.limit if goal.is_most else value >= goal.limit))
     limit = "" if goal.limit is None else f"{'≤' if goal.is_most else '≥'} {goal.limit:g}"
     cells = [goal.name, goal.unit, limit, cell, ratio(goal.limit) + ("" if is_met else " missed")]
     print("| " + " | ".join(cells + ([old_cell, ratio(old)] if before else [])) + " |", flush=True)

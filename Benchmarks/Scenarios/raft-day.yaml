@@ -5,7 +5,7 @@ duration: 86400s
 network: {latency: 500us..2ms}
 settings: {heartbeat: 100ms, electionTimeout: 1s..2s}
 clients:
-  - {name: c1, asks: ["x={n}"], every: 1ms, start: 36000s, count: 3600000}
+  - {name: [c1, c2, c3, c4], asks: ["x={n}"], every: exponential 4ms, start: 36000s, count: 900000}
 events:
   - {at: 10800s, crash: leader}
   - {at: 10830s, restart: stopped}

@@ -1,6 +1,6 @@
 import Dialects
 public import Facts
-import Timelines
+public import Timelines
 
 /// What is said of a run: beside its picture, and in place of it.
 public struct Caption: Hashable, Sendable {
@@ -12,6 +12,8 @@ public struct Caption: Hashable, Sendable {
   public var callouts: [Callout] = []
   /// Two to four true sentences for readers who cannot see a picture.
   public var alt = ""
+  /// The instant of the remark that tells what the headline is about; nil where no single one does.
+  public var focus: Instant?
 
   /// Says nothing.
   public init() {}
@@ -21,7 +23,9 @@ public struct Caption: Hashable, Sendable {
 
   init(_ story: Story) {
     let words = story.words
-    headline = words.opened(story.headline().text)
+    let (lesson, remarks) = (story.headline(), story.remarks())
+    headline = words.opened(lesson.text)
+    focus = Story.focus(of: lesson.sentence, among: remarks)
     let summary = story.summary()
     subtitle = words.opened(summary.told(in: words))
     let names = story.facts.sharedName.map(words.told)
@@ -30,7 +34,7 @@ public struct Caption: Hashable, Sendable {
       let hidden = story.facts.nodeIDs.filter { !shown.contains($0) }
       subtitle += " \(words.opening(hidden)) left out."
     }
-    callouts = story.remarks().map { Callout($0, in: words) }
+    callouts = remarks.map { Callout($0, in: words) }
     let account = story.account()
     alt = words.text(of: account)
     if let names { alt += " " + names }

@@ -4,6 +4,7 @@ import Foundation
 import Scenarios
 import Scenes
 import Simulator
+import Telling
 import Testing
 import Timelines
 
@@ -39,6 +40,25 @@ struct UsualCaseTests {
     for result in scene.lint().results where result.check.rawValue > 15 && result.check != .lineLength {
       #expect(!result.hasFailed, "\(call): \(result.check.id) \(result.offenders.prefix(2))")
     }
+  }
+
+  @Test(arguments: [("raft-overwritten-entry", "is overwritten"), ("raft-read-index", "refuses to read")])
+  func `a strip enlarges what its headline is about`(name: String, deed: String) throws {
+    var enlarged = 0
+    for seed in 0..<12 as Range<UInt64> {
+      let run = try run(name, seed: seed)
+      let (scene, caption) = (try scene(run), Caption(of: RunFacts(of: run, in: library)))
+      let panels = scene.items.filter { $0.tag.style == "enlarged" }
+      guard caption.headline.contains(deed), case .fill(let path, _)? = panels.first?.shape,
+        let number = caption.callouts.firstIndex(where: { $0.text.plain.contains(deed) })
+      else { continue }
+      enlarged += 1
+      let discs = texts(in: scene) { $0.kind == .calloutDigit }.filter {
+        path.bounds?.contains($0.text.position) ?? false
+      }
+      #expect(discs.contains { $0.text.string == "\(number + 1)" }, "\(name) --seed \(seed)")
+    }
+    #expect(enlarged > 3)
   }
 
   // MARK: Stories

@@ -119,7 +119,8 @@ extension CompactRun {
   /// Decisions and broken rules; commits of every entry would hide what a small picture can show.
   func drawMarks(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {
     let theme = canvas.theme
-    for event in drawCrowdedMarks(story, axes, on: &canvas) {
+    drawCrowdsOfMarks(story, axes, on: &canvas)
+    for event in markedEvents {
       let point = axes.point(event.time, event.node)
       let name = story.timeline.name(event.node)
       switch event.kind {
@@ -146,22 +147,33 @@ extension CompactRun {
     }
   }
 
-  /// Draws a band beside each lane for its crowds of marks, and returns the events that are left, in order.
-  private func drawCrowdedMarks(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) -> [Event] {
+  /// By lane: the events that get a mark, and the crowds of them.
+  private var marks: [(node: NodeID, events: Crowding<(index: Int, event: Event)>)] {
+    guard let story, let time else { return [] }
     let kinds: [EventKind] = [.decide, .violation, .detect, .restart]
     let events = Dictionary(grouping: story.localEvents.filter { kinds.contains($0.event.kind) }, by: \.event.node)
-    return nodes.flatMap { node in
+    return nodes.map { node in
       let bands = lanes[node]?.stretches.filter { $0.condition == .crowded } ?? []
       // The band of a lane speaks for the restarts in it.
       let own = (events[node] ?? []).filter { _, event in
         event.kind != .restart || !bands.contains { $0.from <= event.time && event.time <= $0.to }
       }
-      let marks = Crowding(
-        own, most: RowCapacity.each(of: 2 * nodes.count), in: story.window, place: axes.time.position
-      ) {
-        Stretch(from: $0.event.time, to: $0.event.time)
-      }
-      for crowd in marks.crowds {
+      let most = RowCapacity.each(of: 2 * nodes.count)
+      return (
+        node,
+        Crowding(own, most: most, in: story.window, place: time.position) {
+          Stretch(from: $0.event.time, to: $0.event.time)
+        }
+      )
+    }
+  }
+
+  /// The events that have a mark of their own, in order.
+  var markedEvents: [Event] { marks.flatMap(\.events.singles).sorted { $0.index < $1.index }.map(\.event) }
+
+  private func drawCrowdsOfMarks(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {
+    for (node, events) in marks {
+      for crowd in events.crowds {
         let (from, to) = (axes.time.position(crowd.stretch.from), axes.time.position(crowd.stretch.to))
         let across = axes.across(node)
         canvas.drawCrowd(
@@ -169,8 +181,7 @@ extension CompactRun {
           words: Self.words(for: crowd.members.map(\.event)), .ribbon, node: story.timeline.name(node), in: .head,
           isDown: orientation == .down)
       }
-      return marks.singles
-    }.sorted { $0.index < $1.index }.map(\.event)
+    }
   }
 
   /// "4,000 decisions, 2 broken rules".

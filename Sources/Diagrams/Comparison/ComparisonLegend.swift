@@ -95,7 +95,7 @@ enum ComparisonLegend {
         })
     }
     let events = runs.flatMap { run in (run.story?.localEvents ?? []).map(\.event) }
-    let kinds = Set(events.map(\.kind))
+    let kinds = Set(runs.flatMap(\.markedEvents).map(\.kind))
     if runs.contains(where: { run in run.nodes.contains { run.story?.isLiar($0) ?? false } }) {
       entries.append(
         Page.LegendEntry(words: "liar", swatchWidth: 26) { canvas, point in
@@ -104,9 +104,14 @@ enum ComparisonLegend {
             dash: Metrics.liarDash, Tag(.legend), in: .mark)
         })
     }
-    if kinds.contains(.detect) { entries.append(ring("liar exposed", theme)) }
+    if kinds.contains(.detect) {
+      let isRight = runs.allSatisfy { run in
+        run.markedEvents.allSatisfy { $0.kind != .detect || run.story?.isLiar($0.suspect) ?? false }
+      }
+      entries.append(ring(isRight ? "liar exposed" : "suspects a node", theme))
+    }
     if kinds.contains(.violation) { entries.append(disc("a rule is broken", theme)) }
-    let deciding = runs.filter { $0.story?.localEvents.contains { $0.event.kind == .decide } ?? false }
+    let deciding = runs.filter { $0.markedEvents.contains { $0.kind == .decide } }
     let decided = Set(deciding.map { $0.row.facts.dialect.words[.decide].done }).sorted()
     if !decided.isEmpty { entries.append(diamond(decided.joined(separator: ", "), theme)) }
     if events.contains(where: { $0.kind == .crash }) { entries.append(cross("crash", radius: 5, theme)) }

@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// One row of one replica.
@@ -36,7 +37,9 @@ struct ContentStripe {
     for crowd in values.crowds {
       guard let along = places(crowd.stretch.from, crowd.stretch.to) else { continue }
       let room = Intervals.longestGap(in: along, without: absences + marks) ?? along.lowerBound...along.lowerBound
-      canvas.drawCrowd(rect(along), words: crowd.words(counting: "values"), room: rect(room), node: name)
+      // To hold nothing yet is no value.
+      let count = crowd.members.count { $0.change.contents > 0 }
+      canvas.drawCrowd(rect(along), words: [Wording.count(count, "value", digits: true)], room: rect(room), node: name)
     }
     let apart = differences.singles.compactMap { places($0.from, $0.isOpen ? story.to : $0.to) }
     var last = -Double.infinity

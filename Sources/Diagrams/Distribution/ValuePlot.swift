@@ -131,7 +131,9 @@ struct ValuePlot {
   static func key(to plots: [ValuePlot], heights: String) -> [String] {
     guard let axis = plots.first?.axis else { return [] }
     let hasBands = plots.flatMap { [$0.median, $0.tail] }.contains { $0?.low ?? .max < $0?.high ?? .min }
-    var sentences = axis.isLogarithmic ? ["Logarithmic axis\(axis.zeroEnd == nil ? "" : ", with zero apart")."] : []
+    var sentences =
+      axis.isLogarithmic
+      ? ["The bars stand on a logarithmic axis\(axis.zeroEnd == nil ? "" : ", with zero apart")."] : []
     sentences.append("A bar counts the runs \(axis.barWords); \(heights).")
     if plots.contains(where: { !$0.row.censored.isEmpty }) {
       sentences.append("Arrow and hatched bar: runs that were still waiting at their end.")

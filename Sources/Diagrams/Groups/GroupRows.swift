@@ -257,15 +257,9 @@ struct GroupRows {
   // MARK: Legend
 
   func legend(_ canvas: Canvas) -> [Page.LegendEntry] {
-    var looks: Set<GroupLook> = []
-    if hasRoomForLanes {
-      looks.formUnion(lanes.flatMap(\.replicas).flatMap(\.pieces).map(\.look))
-      looks.formUnion(facts.outages.map { $0.kind == .pause ? .paused : .down })
-    }
-    if !history.reigns.isEmpty { looks.insert(.writer) }
-    if !history.stalls.isEmpty { looks.insert(.stall) }
-    looks.formUnion(waits.map(\.look))
-    var entries = GroupLook.allCases.filter(looks.contains).map { look in
+    let styles = Set(canvas.items.compactMap(\.tag.style))
+    let looks = GroupLook.allCases.filter { styles.contains("\($0)") || $0 == .stall && styles.contains("unborn") }
+    var entries = looks.map { look in
       Page.LegendEntry(words: look.words(in: facts.dialect), swatchWidth: 20) { canvas, point in
         look.draw(
           in: Rect(minX: point.x, minY: point.y - 4, maxX: point.x + 20, maxY: point.y + 4), Tag(.legend), on: &canvas)

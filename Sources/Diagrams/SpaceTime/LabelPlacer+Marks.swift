@@ -28,7 +28,7 @@ extension LabelPlacer {
       }
     }
     guard let best, best.cost < limit else { return nil }
-    obstacles.texts.append(OrientedBox(best.text))
+    obstacles.texts.insert(OrientedBox(best.text))
     return best.text
   }
 
@@ -57,7 +57,7 @@ extension LabelPlacer {
         extent: extent)
     }
     guard let text = texts.first(where: { coverage(of: $0) == 0 }) else { return nil }
-    obstacles.texts.append(OrientedBox(text))
+    obstacles.texts.insert(OrientedBox(text))
     return text
   }
 
@@ -68,14 +68,15 @@ extension LabelPlacer {
       box.bounds.maxY <= area.maxY
     else { return .infinity }
     let grown = box.grown(by: 1.2)
-    var cost = 0.0
-    for text in obstacles.texts where grown.overlaps(text) { cost += 100 }
-    for solid in obstacles.solids where grown.overlaps(solid) { cost += 60 }
-    for cross in obstacles.crosses where grown.overlaps(cross) { cost += 80 }
-    for line in obstacles.messages where box.grown(by: max(1.2, line.half + 0.2)).isTouched(by: line.segment) {
-      cost += 40
+    let boxes =
+      100 * obstacles.texts.count(overlapping: grown) + 60 * obstacles.solids.count(overlapping: grown)
+      + 80 * obstacles.crosses.count(overlapping: grown)
+    let reach = grown.bounds.inset(by: -4)
+    let lines = obstacles.messages.near(reach).count { line in
+      reach.touches(line.segment.bounds)
+        && (line.half > 1 ? box.grown(by: line.half + 0.2) : grown).isTouched(by: line.segment)
     }
-    for head in obstacles.heads where grown.isTouched(by: head.segment) { cost += 40 }
-    return cost
+    let heads = obstacles.heads.near(grown.bounds).count { grown.isTouched(by: $0.segment) }
+    return Double(boxes + 40 * (lines + heads))
   }
 }

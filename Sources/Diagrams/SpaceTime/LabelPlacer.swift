@@ -11,13 +11,13 @@ import Scenes
 struct LabelPlacer {
   /// What a label must not cover.
   struct Obstacles {
-    var messages: [Line] = []
+    var messages = GridIndex<Line>()
     /// The edges of heads, each with the message it belongs to.
-    var heads: [(segment: Segment, message: Int)] = []
+    var heads = GridIndex<(segment: Segment, message: Int)>()
     /// Lanes, pills, walls, folds.
-    var solids: [OrientedBox] = []
-    var crosses: [OrientedBox] = []
-    var texts: [OrientedBox] = []
+    var solids = GridIndex<OrientedBox>()
+    var crosses = GridIndex<OrientedBox>()
+    var texts = GridIndex<OrientedBox>()
   }
 
   /// A straight piece of a message.
@@ -121,7 +121,7 @@ struct LabelPlacer {
       let isRequired = request.need == .always || request.need == .onceInFan && !named.contains(request.fan)
       if let text = best(for: request, isRequired: isRequired, on: canvas) {
         named.insert(request.fan)
-        obstacles.texts.append(OrientedBox(text))
+        obstacles.texts.insert(OrientedBox(text))
         placed.append(Placement(message: request.message, text: text))
       } else {
         dropped.append(request.message)
@@ -203,7 +203,8 @@ struct LabelPlacer {
     let own = request.pieces.map { box.distance(to: $0) }.min() ?? box.distance(to: request.segment)
     let reach = box.bounds.inset(by: -own - 3)
     var cost = 0.0
-    for line in obstacles.messages where line.message != request.message && reach.touches(line.segment.bounds) {
+    for line in obstacles.messages.near(reach)
+    where line.message != request.message && reach.touches(line.segment.bounds) {
       let distance = box.distance(to: line.segment)
       if distance <= own + 0.1 {
         cost = max(cost, line.kind == request.kind && line.fan != request.fan ? Self.misleading : 30)
@@ -226,17 +227,18 @@ struct LabelPlacer {
     // Words that follow each other closely are read as one.
     let apart = box.grown(by: 1.2, lengthwise: Metrics.labelSize / 2)
     var cost = own
-    for text in obstacles.texts where apart.overlaps(text) { cost += 100 }
+    for text in obstacles.texts.near(apart.bounds) where apart.overlaps(text) { cost += 100 }
     if cost >= least { return .infinity }
-    for solid in obstacles.solids where grown.overlaps(solid) { cost += 60 }
-    for cross in obstacles.crosses where grown.overlaps(cross) { cost += 80 }
+    for solid in obstacles.solids.near(grown.bounds) where grown.overlaps(solid) { cost += 60 }
+    for cross in obstacles.crosses.near(grown.bounds) where grown.overlaps(cross) { cost += 80 }
     if cost >= least { return .infinity }
-    for line in obstacles.messages where grown.bounds.touches(line.segment.bounds) {
+    for line in obstacles.messages.near(grown.bounds) where grown.bounds.touches(line.segment.bounds) {
       let isOwn = line.message == request.message
       let room = isOwn ? box : line.half > 1 ? box.grown(by: line.half + 0.2) : grown
       if room.isTouched(by: line.segment) { cost += isOwn ? 30 : 40 }
     }
-    for head in obstacles.heads where head.message != request.message && grown.isTouched(by: head.segment) {
+    for head in obstacles.heads.near(grown.bounds)
+    where head.message != request.message && grown.isTouched(by: head.segment) {
       cost += 40
     }
     if cost >= least { return .infinity }

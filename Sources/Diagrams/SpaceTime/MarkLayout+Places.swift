@@ -10,7 +10,8 @@ extension MarkLayout {
     _ marks: [MarkLayout], beside pills: [PillLayout], _ restarts: [(node: NodeID, rect: Rect)], _ axes: Axes
   ) -> [MarkLayout] {
     var marks = joiningViolations(marks, axes)
-    var taken = marks.filter { $0.outside != nil }
+    let arrows = marks.filter { $0.outside != nil }
+    var taken = GridIndex<MarkLayout>()
     for index in marks.indices.sorted(by: { (marks[$0].rank, $0) < (marks[$1].rank, $1) })
     where marks[index].outside == nil {
       let mark = marks[index]
@@ -19,12 +20,16 @@ extension MarkLayout {
         pills.filter { $0.node == mark.node }.compactMap(\.rect)
         + restarts.filter { $0.node == mark.node }.map(\.rect)
         + (mark.kind == .diskFault ? [mark.rect.inset(by: -2)] : [])
-        + taken.filter { $0.node == mark.node && $0.outside == nil && mark.gives(wayTo: $0) }.map(\.rect)
-      marks[index] = mark.movedOff(boxes, arrows: taken.filter { $0.outside != nil }, pills, axes)
-      taken.append(marks[index])
+        + taken.near(mark.rect.inset(by: -farthestMove)).filter { $0.node == mark.node && mark.gives(wayTo: $0) }.map(
+          \.rect)
+      marks[index] = mark.movedOff(boxes, arrows: arrows, pills, axes)
+      taken.insert(marks[index], within: marks[index].rect)
     }
     return marks
   }
+
+  /// In pixels: round the broadest pill.
+  private static let farthestMove = 200.0
 
   /// Violations of one node whose signs would overlap become one.
   private static func joiningViolations(_ marks: [MarkLayout], _ axes: Axes) -> [MarkLayout] {

@@ -158,49 +158,45 @@ extension Panel {
     for layout in arrows {
       let arrow = layout.arrow
       let half = Pen(arrow, isOverview: style.isOverview, theme: .light).width / 2
-      obstacles.messages += (layout.pieces + layout.ghosts).map { segment in
-        LabelPlacer.Line(
+      for segment in layout.pieces + layout.ghosts {
+        let line = LabelPlacer.Line(
           segment: segment, half: half, message: arrow.message, kind: arrow.messageClass.word, fan: fan(arrow))
+        obstacles.messages.insert(line, within: segment.bounds)
       }
-      if layout.reachesTarget { obstacles.heads += headEdges(layout).map { ($0, arrow.message) } }
+      for edge in layout.reachesTarget ? headEdges(layout) : [] {
+        obstacles.heads.insert((edge, arrow.message), within: edge.bounds)
+      }
       if let cross = layout.cross {
         let size = 2 * cross.radius + 5
-        obstacles.crosses.append(OrientedBox(Rect(center: cross.at, width: size, height: size)))
+        obstacles.crosses.insert([Rect(center: cross.at, width: size, height: size)])
       }
-      if let end = layout.unknownEnd { obstacles.texts.append(OrientedBox(Rect(center: end, width: 9, height: 12))) }
+      if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }
-    obstacles.solids += pills.compactMap { $0.rect.map { OrientedBox($0.inset(by: -1)) } }
-    obstacles.solids += walls.map { wall in
-      OrientedBox(
-        axes.rect(
-          along: wall.along.lowerBound, wall.along.upperBound, across: wall.across.lowerBound, wall.across.upperBound))
-    }
-    // The strokes at the ends of a wall reach beyond it.
-    for wall in walls {
-      obstacles.solids += [wall.along.lowerBound, wall.along.upperBound].map { end in
-        OrientedBox(
-          axes.rect(
-            along: end - 1, end + 1, across: wall.across.lowerBound - Metrics.wallEnd,
-            wall.across.upperBound + Metrics.wallEnd))
-      }
-    }
-    let (near, far) = breadth
-    obstacles.solids += axes.time.folds.map { fold in
-      OrientedBox(axes.rect(along: fold.start, fold.end, across: near, far).inset(by: -2.6))
-    }
-    for (node, lane) in lanes.sorted(by: { $0.key < $1.key }) {
-      for stretch in lane.stretches {
-        let half = stretch.condition.isRibbon ? style.ribbon : 0.8
-        let across = axes.across(node)
-        obstacles.solids.append(
-          OrientedBox(
-            axes.rect(
-              along: axes.time.position(stretch.from), axes.time.position(stretch.to), across: across - half,
-              across + half)))
-      }
-    }
-    obstacles.crosses += (marks + signs).map { OrientedBox($0) }
-    obstacles.crosses += self.marks.map { OrientedBox($0.rect) }
+    obstacles.solids.insert(solids)
+    obstacles.crosses.insert(marks + signs + self.marks.map(\.rect))
     return obstacles
+  }
+
+  /// Pills, walls, folds and lanes.
+  private var solids: [Rect] {
+    let bars = walls.flatMap { wall in
+      let (near, far) = (wall.across.lowerBound, wall.across.upperBound)
+      // The strokes at the ends of a wall reach beyond it.
+      return [axes.rect(along: wall.along.lowerBound, wall.along.upperBound, across: near, far)]
+        + [wall.along.lowerBound, wall.along.upperBound].map {
+          axes.rect(along: $0 - 1, $0 + 1, across: near - Metrics.wallEnd, far + Metrics.wallEnd)
+        }
+    }
+    let folds = axes.time.folds.map {
+      axes.rect(along: $0.start, $0.end, across: breadth.near, breadth.far).inset(by: -2.6)
+    }
+    let lines = axes.lanes.flatMap { node in
+      (lanes[node]?.stretches ?? []).map { stretch in
+        let (across, half) = (axes.across(node), stretch.condition.isRibbon ? style.ribbon : 0.8)
+        return axes.rect(
+          along: axes.time.position(stretch.from), axes.time.position(stretch.to), across: across - half, across + half)
+      }
+    }
+    return pills.compactMap { $0.rect?.inset(by: -1) } + bars + folds + lines
   }
 }

@@ -18,6 +18,8 @@ struct Signs {
   private(set) var marked: [Sign] = []
   private(set) var counted: [Sign] = []
 
+  private static let mostInAll = 480
+
   private struct Place: Hashable {
     var kind: MarkLayout.Kind
     var node: NodeID
@@ -33,14 +35,16 @@ struct Signs {
     let all =
       Self.ofFacts(story).filter { story.contains($0.at) && lanes.contains($0.node) } + Self.ofVoters(story)
       + Self.ofEvents(story, isOverview: isOverview, hasClients: hasClients)
-    // Of a lane's width each has eight pixels at least.
-    let most = min(max(300 / lanes.count, 8), 75)
+    // Of a lane's length each has eight pixels at least.
+    var most = min(max(300 / lanes.count, 8), 75)
     guard isOverview, all.count > most else {
       marked = all
       return
     }
     var counts: [Place: Int] = [:]
     for sign in all { counts[Place(kind: sign.kind, node: sign.node), default: 0] += 1 }
+    // Many kinds that each have room may still hide each other: the most frequent go first.
+    while most > 3, counts.values.filter({ $0 <= most }).reduce(0, +) > Self.mostInAll { most -= 1 }
     for sign in all {
       if counts[Place(kind: sign.kind, node: sign.node), default: 0] > most {
         counted.append(sign)

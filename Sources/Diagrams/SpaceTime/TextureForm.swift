@@ -240,8 +240,9 @@ struct TextureForm {
 
   private func barEntries(_ bars: Bars, _ counted: Counts, _ theme: Theme) -> [Page.LegendEntry] {
     let shown = counted.binned.formattedWithSeparators
-    let words = "\(shown) messages in all; received in every \(bins.length) (most = \(bars.mostReceived))"
-    let losses = "\(counted.hasLosses ? "lost" : "no receipt seen") (most = \(bars.mostLost))"
+    let words =
+      "\(shown) messages in bars; received in every \(bins.length) (most = \(bars.mostReceived.formattedWithSeparators))"
+    let losses = "\(counted.hasLosses ? "lost" : "no receipt seen") (most = \(bars.mostLost.formattedWithSeparators))"
     return [.bars(words, theme.append.opacity(0.72), isRising: true)]
       + (bars.mostLost > 0 ? [.bars(losses, theme.fail, isRising: false)] : [])
   }

@@ -23,21 +23,31 @@ struct ZoomWindow: Hashable {
     guard isSteep || overview.arrows.count(where: { !$0.isRoutine }) > mostMessages else { return nil }
     let moments = moments(in: story)
     guard moments.count >= 4 else { return nil }
-    // Long windows hold more; a short one that holds nearly as much shows it larger.
-    var best: (score: Double, window: ZoomWindow)?
     let (starts, ends) = (overview.arrows.map(\.start), overview.arrows.map(\.end).sorted())
     /// A stretch is of no use where its messages hide each other.
     func isLegible(_ window: ZoomWindow) -> Bool {
       starts.partitioningIndex { $0 > window.to } - ends.partitioningIndex { $0 >= window.from } <= mostMessages
     }
-    // Nor is one in which no message is seen from end to end.
-    for share in [40, 25, 16, 10, 7, largestShare] as [Int64]
-    where span / share >= 3 * story.typicalLatency.microseconds {
-      guard let found = heaviest(moments, within: span / share, where: isLegible) else { continue }
-      let score = Double(found.weight) * (1 - 0.9 / Double(share))
-      if score > (best?.score ?? 0) * 1.25 { best = (score, found.window) }
+    func choose(where fits: (ZoomWindow) -> Bool) -> ZoomWindow? {
+      // Long windows hold more; a short one that holds nearly as much shows it larger.
+      var best: (score: Double, window: ZoomWindow)?
+      // One in which no message is seen from end to end is of no use either.
+      for share in [40, 25, 16, 10, 7, largestShare] as [Int64]
+      where span / share >= 3 * story.typicalLatency.microseconds {
+        guard let found = heaviest(moments, within: span / share, where: fits) else { continue }
+        let score = Double(found.weight) * (1 - 0.9 / Double(share))
+        if score > (best?.score ?? 0) * 1.25 { best = (score, found.window) }
+      }
+      return best?.window
     }
-    guard let core = best?.window else { return nil }
+    // What the headline is about comes first, with the messages that bring it about.
+    let focused = story.caption.focus.flatMap { focus in
+      choose { $0.contains(focus) && isLegible($0) }.map { window in
+        let lead = focus - Elapsed(microseconds: story.typicalLatency.microseconds * 3 / 2)
+        return ZoomWindow(from: max(min(window.from, lead), story.from), to: window.to)
+      }
+    }
+    guard let core = focused ?? choose(where: isLegible) else { return nil }
     let window = core.framed(by: (core.to - core.from).microseconds / 12, in: story)
     // Where no log has messages, changes of state are what there is to see.
     let isEmpty = !story.arrows.isEmpty && story.part(from: window.from, to: window.to).arrows.isEmpty
