@@ -243,7 +243,7 @@ package struct Wording {
   /// "30 %", "2.5 %" below ten, rounded.
   package static func percent(_ part: Int, of whole: Int) -> String {
     guard whole > 0 else { return "0 %" }
-    let tenths = (part * 2_000 + whole) / (2 * whole)
+    let tenths = Int((Int128(part) * 2_000 + Int128(whole)) / (2 * Int128(whole)))
     // A share of some and not all is never rounded to none or all.
     if tenths == 0, part > 0 { return "under 0.1 %" }
     if tenths >= 995, part < whole { return tenths == 1_000 ? "over 99.9 %" : "99.\(tenths % 10) %" }

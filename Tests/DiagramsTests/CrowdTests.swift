@@ -148,12 +148,35 @@ struct CrowdTests {
       bands > 20 && signsBesideBands > 2, "\(bands) lanes with crowds, \(signsBesideBands) with a single crash too")
   }
 
+  private func overview(_ header: String, _ steps: [String]) throws -> Scene {
+    try overview(RunFacts(of: Timeline(reading: Array(([header] + steps).joined(separator: "\n").utf8)), in: library))
+  }
+
+  @Test func `a crash at the last instant keeps its cross beside a crowd`() throws {
+    let steps = (1...601).map { #"{"t":\#($0 * 100),"node":"A","event":"\#($0 % 2 == 1 ? "crash" : "restart")"}"# }
+    let scene = try overview(#"{"worldline":2,"nodes":["A"]}"#, steps)
+    #expect(scene.saysWhole("300 crashes") && scene.items.count { $0.tag.kind == .crash } == 1)
+  }
+
+  @Test func `leaders that come and go are not hidden by one that lasts`() throws {
+    let steps = (0...800).map { step in
+      #"{"t":\#(step * 100),"node":"\#(step == 0 ? "A" : "B")","event":"state","role":"\#(step % 2 == 0 && step > 0 ? "follower" : "leader")"}"#
+    }
+    let scene = try overview(#"{"worldline":2,"system":"bully","nodes":["A","B"],"end":90000}"#, steps)
+    #expect(scene.saysWhole("798 changes"))
+    #expect(scene.lintFailures.allSatisfy { !$0.hasPrefix("L1 ") })
+  }
+
+  @Test func `a crowd may last for centuries`() throws {
+    let steps = (1...99).map { #"{"t":\#($0),"event":"partition","sides":[["A"],["B"]]}"# }
+    #expect(try overview(#"{"worldline":2,"nodes":["A","B"],"end":6000000000000000}"#, steps).saysWhole("99 cuts"))
+  }
+
   @Test func `no pill names a state where a crowd of others is left out`() throws {
     let steps = (1...3_000).map {
       #"{"t":\#($0 * 100),"node":"A","event":"state","role":"\#(["idle", "busy", "done"][$0 % 3])"}"#
     }
-    let lines = [#"{"worldline":2,"nodes":["A"],"end":600000}"#] + steps
-    let scene = try overview(RunFacts(of: Timeline(reading: Array(lines.joined(separator: "\n").utf8))))
+    let scene = try overview(#"{"worldline":2,"nodes":["A"],"end":600000}"#, steps)
     #expect(scene.items.compactMap { $0.tag.kind == .pill ? $0.tag.style : nil } == ["idle"])
     #expect(scene.saysWhole("2,999 changes of state") && scene.saysWhole("changes too close to be drawn apart"))
   }

@@ -17,12 +17,13 @@ struct Crowding<Thing> {
     var members: [Thing] { parts.map(\.thing) }
     var count: Int { parts.count }
 
-    /// For how much of its time one of some members lasts: "40 %"; nil when none is of them.
+    /// For how much of its time one of some members lasts: "40 %"; nil when none is of them, or it takes no time.
     func share(of isCounted: (Thing) -> Bool = { _ in true }) -> String? {
       let counted = parts.filter { isCounted($0.thing) }.map(\.stretch)
       let free = Stretch.gaps(between: counted, from: stretch.from, until: stretch.to)
       let covered = free.reduce(stretch.length) { $0 - $1.length }
-      return counted.isEmpty ? nil : Wording.percent(Int(covered.microseconds), of: Int(stretch.length.microseconds))
+      return counted.isEmpty || stretch.length == .zero
+        ? nil : Wording.percent(Int(covered.microseconds), of: Int(stretch.length.microseconds))
     }
   }
 

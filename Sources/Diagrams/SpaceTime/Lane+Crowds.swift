@@ -25,12 +25,15 @@ extension Lane {
         condition: .crowded, from: crowd.stretch.from, to: crowd.stretch.to, provenance: .logged,
         words: words(for: crowd, story))
     }
-    stretches = (joined(crowding.singles) + bands).sorted { ($0.from, $0.to) < ($1.from, $1.to) }
+    // A fall at the last instant takes no time, and keeps its sign.
+    stretches = (joined(crowding.singles) + bands + stretches.filter { $0.from == $0.to }).sorted {
+      ($0.from, $0.to) < ($1.from, $1.to)
+    }
     for band in bands.reversed() { dropTerms(in: band, end: story.to) }
   }
 
   private var pieces: [Piece] {
-    stretches.enumerated().flatMap { place, stretch in
+    stretches.enumerated().filter { $1.from < $1.to }.flatMap { place, stretch in
       // The end of an outage is its only change.
       let inside = stretch.condition.isDown ? [] : terms[changes(from: stretch.from, to: stretch.to)].map(\.at)
       let edges = [stretch.from] + inside.filter { $0 > stretch.from } + [stretch.to]
@@ -70,7 +73,8 @@ extension Lane {
   private func words(for crowd: Crowding<Piece>.Crowd, _ story: DrawnRun) -> [String] {
     let (dialect, facts, span) = (story.dialect, story.facts, crowd.stretch)
     let outages = facts.outages[facts.outages.partitioningIndex { $0.stretch.from >= span.from }...]
-      .prefix { $0.stretch.from < span.to }.filter { $0.node == node }
+      .prefix { $0.stretch.from <= span.to }
+      .filter { $0.node == node && ($0.stretch.from < span.to || $0.stretch.to == span.to && !$0.stretch.isOpen) }
     let leads = facts.leaderships[facts.leaderships.partitioningIndex { $0.stretch.from >= span.from }...]
       .prefix { $0.stretch.from < span.to }.count { $0.node == node }
     let faults = [(Outage.Kind.crash, "crashes"), (.stop, "stops"), (.pause, "pauses")].compactMap { kind, plural in

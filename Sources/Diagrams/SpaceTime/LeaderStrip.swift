@@ -10,7 +10,7 @@ struct LeaderStrip {
   let story: DrawnRun
   let time: TimeMap
   private let placed: [(block: Block, row: Int)]
-  private let crowds: [Crowding<Block>.Crowd]
+  private let crowds: [(crowd: Crowding<Block>.Crowd, row: Int)]
 
   private struct Block {
     var from: Instant
@@ -36,7 +36,13 @@ struct LeaderStrip {
     let crowding = Crowding(blocks, most: RowCapacity.alone, in: story.window, place: time.position) {
       Stretch(from: $0.from, to: $0.to)
     }
-    (placed, crowds) = (Self.placed(crowding.singles), crowding.crowds)
+    let placed = Self.placed(crowding.singles)
+    self.placed = placed
+    // Beside a leader that lasts, those that come and go have a row of their own.
+    crowds = crowding.crowds.map { crowd in
+      let beside = placed.filter { $0.block.from < crowd.stretch.to && crowd.stretch.from < $0.block.to }.map(\.row)
+      return (crowd, (0...).first { !beside.contains($0) } ?? 0)
+    }
   }
 
   private static func answers(to strip: Strip, _ story: DrawnRun) -> [Block] {
@@ -104,7 +110,7 @@ struct LeaderStrip {
   }
 
   /// Rows needed: more than one where leaders overlap.
-  var rows: Int { placed.map { $0.row + 1 }.max() ?? min(crowds.count, 1) }
+  var rows: Int { (placed.map(\.row) + crowds.map(\.row)).max().map { $0 + 1 } ?? 0 }
 
   var height: Double { rows == 0 ? 0 : Double(rows) * (Metrics.stripHeight + 2) + Self.air }
 
@@ -140,8 +146,8 @@ struct LeaderStrip {
     canvas.text(
       story.dialect.stripQuestion ?? "", size: Metrics.smallSize, color: canvas.theme.muted,
       at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
-    for crowd in crowds {
-      let band = time.block(crowd.stretch.from, crowd.stretch.to, below: y)
+    for (crowd, row) in crowds {
+      let band = time.block(crowd.stretch.from, crowd.stretch.to, row: row, below: y)
       canvas.drawCrowd(band, words: words(for: crowd), room: time.unfolded(band))
     }
     for (block, row) in placed { draw(block, row: row, y, on: &canvas) }
@@ -149,7 +155,9 @@ struct LeaderStrip {
 
   /// "12,000 changes; nobody 40 % of the time", and its shorter forms.
   private func words(for crowd: Crowding<Block>.Crowd) -> [String] {
-    let changes = Set(crowd.members.map(\.from)).count { $0 > crowd.stretch.from }
+    let changes = Set(crowd.members.flatMap { [$0.from, $0.to] }).count {
+      crowd.stretch.from < $0 && $0 < crowd.stretch.to
+    }
     let (count, nobody) = (Wording.count(changes, "change", digits: true), story.dialect.strip?.nobody ?? "")
     let share = crowd.share { $0.isNone && $0.words.first == nobody }
     return (share.map { ["\(count); \(nobody) \($0) of the time"] } ?? []) + [count]
