@@ -124,8 +124,8 @@ public enum Importer {
   private static func explain(_ line: String, _ mapping: Mapping) -> String {
     let bytes = Array(line.utf8)
     var framer = Framer(mapping, zone: 0)
-    var record = Record()
-    guard framer.frame(bytes, 0..<bytes.count, into: &record) else {
+    let record = Record()
+    guard framer.frame(bytes, 0..<bytes.count, into: record) else {
       return framer.continues(bytes, 0..<bytes.count)
         ? "no framing; continues the line before it"
         : "no framing takes it; tried \(mapping.framings.map(\.name).joined(separator: ", "))"

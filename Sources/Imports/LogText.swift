@@ -51,10 +51,10 @@ public struct LogText: Sendable {
     let number = Int(line.line) - 1
     guard logs.indices.contains(Int(line.file)), logs[Int(line.file)].lines.indices.contains(number) else { return nil }
     let log = logs[Int(line.file)]
-    var record = Record()
+    let record = Record()
     if let mapping {
       var framer = Framer(mapping, zone: 0)
-      if framer.frame(log.bytes, log.lines[number], into: &record) {
+      if framer.frame(log.bytes, log.lines[number], into: record) {
         return trimmed(([record.message.text] + fields(after: record)).joined(separator: "; "))
       }
     }

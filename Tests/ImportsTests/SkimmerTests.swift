@@ -15,13 +15,16 @@ import Testing
     var (passed, read) = (0, 0)
     for file in try Samples.logs(in: Samples.etcd.deletingLastPathComponent().appending(path: folder)) {
       let mapping = try ImporterCatalog.mapping(named: String(folder.prefix { $0 != "/" }))
-      var (framer, book, record) = (Framer(mapping, zone: 0), RuleBook(mapping), Record())
+      var (framer, book) = (Framer(mapping, zone: 0), RuleBook(mapping))
+      let record = Record()
       guard var skimmer = Skimmer(mapping) else { continue }
       for _ in 0..<2 {
-        for line in lineRanges(of: file.bytes) where framer.frame(file.bytes, line, into: &record) {
+        for line in lineRanges(of: file.bytes) where framer.frame(file.bytes, line, into: record) {
           let glance = file.bytes.withUnsafeBufferPointer { skimmer.glance($0, line) }
           let rule = book.rule(for: record) { _ in nil }
-          let isTold = mapping.identities.contains { !book.matches(of: $0, record, { _ in nil }).isEmpty }
+          let isTold = mapping.identities.contains {
+            $0.scan ? !book.scan($0.selector, record).isEmpty : book.select($0.selector, record, { _ in nil }) != nil
+          }
           if let glance {
             passed += 1
             #expect(rule == nil && !isTold, "\(record.message.text)")

@@ -71,7 +71,7 @@ extension Dressings {
   }
 
   private func undressObject(_ bytes: [UInt8], _ range: Range<Int>) -> [Undressed] {
-    var record = Record()
+    let record = Record()
     guard record.json.scan(bytes, range) else { return [] }
     record.bytes = bytes
     return envelopes.compactMap { envelope in

@@ -74,6 +74,9 @@ extension ImportFile {
       if parts.contains(where: { mark.elementsEqual($0) }) { return (first + 10, true) }
       return ends.contains { mark.elementsEqual($0) } ? (first + 10, false) : nil
     }
+    // Most logs have no such mark anywhere, which is seen sooner than where their lines are.
+    let letters = sequence(first: 0) { bytes.place(of: UInt8(ascii: "P"), from: $0 + 1) }.dropFirst()
+    guard letters.contains(where: { bytes[$0 - 1] == 0x20 && bytes[($0 + 1)...].first == 0x20 }) else { return bytes }
     let lines = lineRanges(of: bytes)
     guard lines.contains(where: { content($0)?.isPart ?? false }) else { return bytes }
     var joined: [UInt8] = []

@@ -23,7 +23,7 @@ extension Assembly {
     if messageIDs[index] == nil, session.parcels[index].send != nil {
       report.find(.warning, "the order of the lines contradicts itself around \(session.parcels[index].type) messages")
     }
-    if let cause = DropCause.allCases.first(where: { $0.word == draft[.cause] }) {
+    if let word = draft[.cause], let cause = DropCause.allCases.first(where: { $0.word == word }) {
       let code = timeline.intern(draft.fields[.code]?.text ?? "")
       if let id = messageIDs[index] {
         timeline.recordDrop(id, at: instant, cause: cause, code: code, provenance: draft.provenance)

@@ -84,6 +84,7 @@ struct Assembly {
     sentAt = Array(repeating: nil, count: session.parcels.count)
     messageIDs = Array(repeating: nil, count: session.parcels.count)
     trackers = Array(repeating: NodeTracker(), count: session.nodes.names.count)
+    requests.reserveCapacity(session.indices(of: .client).count / 2)
     let unit = session.drafts.indices.reduce(1) { max($0, session.drafts[$1].resolution) }
     coarsest = unit > 1_000 ? unit : 1
   }

@@ -3,6 +3,8 @@ import Timelines
 /// One event as a line says it, before ids are tied to nodes and messages to each other.
 struct Draft {
   var kind: EmitKind
+  /// Whether it turned out to be part of another event.
+  var isDropped = false
   /// Index into the nodes of the import.
   var node: Int
   /// Microseconds since 1970.
@@ -11,7 +13,7 @@ struct Draft {
   var rule: Int = -1
   var provenance = Provenance.logged
   /// Texts of the event; which it has follows from its kind.
-  var values: [Attribute: String] = [:]
+  var values: SmallTable<Attribute, String> = [:]
   /// What it says in fields of the timeline file.
   var fields = Fields()
   /// The receipt that it is because of: an index into the drafts.
@@ -36,10 +38,9 @@ struct Draft {
   var resolution: Int64 = 1
   /// Whether its key is the same for all messages of its kind, and tells it from none of them.
   var hasCommonKey = false
-  /// Whether it turned out to be part of another event.
-  var isDropped = false
 
-  subscript(_ attribute: Attribute) -> String? { values[attribute] }
+  /// Inlined, or the whole draft would be copied out of its array to be asked.
+  subscript(_ attribute: Attribute) -> String? { @inline(__always) get { values[attribute] } }
 
   /// Since when at least what it tells has been so.
   var since: Int64 { time - (self[.by].flatMap { DurationReader.read($0) } ?? 0) }

@@ -2,11 +2,11 @@ import Timelines
 
 /// The fields that the lines of one event or message say.
 struct Fields: Sendable {
-  private var values: [FieldKey: FieldValue] = [:]
+  private var values: SmallTable<FieldKey, FieldValue> = [:]
   /// Fields on which two lines contradict each other: nothing is known of them.
   private(set) var contested: Set<FieldKey> = []
 
-  var isEmpty: Bool { values.isEmpty }
+  var isEmpty: Bool { values.pairs.isEmpty }
 
   subscript(_ key: FieldKey) -> FieldValue? {
     get { values[key] }
@@ -14,7 +14,18 @@ struct Fields: Sendable {
   }
 
   /// The keys in the order of the timeline file.
-  var keys: [FieldKey] { values.keys.sorted { $0.rawValue < $1.rawValue } }
+  var keys: [FieldKey] { values.pairs.map(\.key).sorted { $0.rawValue < $1.rawValue } }
+
+  /// The keys of those that can be settled only when all nodes are known, in the same order.
+  var unresolved: [FieldKey] {
+    values.pairs.filter { key, value in
+      switch value {
+      case .ids: true
+      case .text(let text): NodeMarker.isIn(text) || key.form?.wordRule != nil
+      default: false
+      }
+    }.map(\.key).sorted { $0.rawValue < $1.rawValue }
+  }
 
   /// Adds what `other` says of the same thing; fields on which both disagree are left out.
   mutating func join(_ other: Fields) {
@@ -38,7 +49,7 @@ extension Session {
   /// Replaces ids in fields by nodes and by their names, now that everything is known of them.
   mutating func resolveFields() {
     for index in drafts.indices where !drafts[index].fields.isEmpty {
-      for key in drafts[index].fields.keys {
+      for key in drafts[index].fields.unresolved {
         switch drafts[index].fields[key] {
         case .ids(let ids):
           drafts[index].fields[key] = resolve(ids, key, drafts[index])
@@ -48,7 +59,7 @@ extension Session {
         default: break
         }
       }
-      let isIncomplete = drafts[index].kind.fields.required.contains { drafts[index].fields[$0] == nil }
+      let isIncomplete = drafts[index].kind.requiredFields.contains { drafts[index].fields[$0] == nil }
       if isIncomplete { drafts[index].isDropped = true }
     }
   }

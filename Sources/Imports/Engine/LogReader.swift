@@ -6,8 +6,8 @@ struct LogReader {
   var framer: Framer
   var book: RuleBook
   private var skimmer: Skimmer?
-  private(set) var record = Record()
-  private var ahead = Record()
+  let record = Record()
+  private let ahead = Record()
   /// For each node the time up to which its lines have been read, and its last known term.
   private var clocks: [Int64?] = []
   private var terms: [Int?] = []
@@ -55,9 +55,11 @@ struct LogReader {
     if !session.mapping.namesNodes, owners.mixed != nil || lines.contains(where: \.isLong) {
       let parts = zip(files, lines).map { $1.parts(of: $0.bytes, &reader.framer) }
       let split = parts.indices.flatMap { place in parts[place].map { _ in place } }
-      let named = Owners(split.map { files[$0] }, Array(parts.joined()), group: reader.group, &reader.framer)
-      if named.mixed == nil, named.count > owners.count {
-        (places, lines, owners) = (split, Array(parts.joined()), named)
+      if split != places {
+        let named = Owners(split.map { files[$0] }, Array(parts.joined()), group: reader.group, &reader.framer)
+        if named.mixed == nil, named.count > owners.count {
+          (places, lines, owners) = (split, Array(parts.joined()), named)
+        }
       }
     }
     if let mixed = owners.mixed, !session.mapping.namesNodes {
@@ -69,6 +71,8 @@ struct LogReader {
     } else if !session.mapping.namesNodes {
       for name in owners.sorted { _ = reader.session.makeNode(name) }
     }
+    // Room costs nothing until it is used, and drafts are large to move.
+    reader.session.drafts.reserveCapacity(min(2 * lines.reduce(0) { $0 + $1.ranges.count }, 1 << 18))
     for part in reader.order(parts, lines, owners) {
       try reader.read(parts[part], lines[part], number: places[part], part: part, owners)
     }
@@ -81,7 +85,7 @@ struct LogReader {
     var isTimed = false
     let clocks = zip(files, lines).map { file, lines in
       lines.ranges.map { line -> VectorClock? in
-        guard framer.frame(file.bytes, line, into: &record), let node = record.node,
+        guard framer.frame(file.bytes, line, into: record), let node = record.node,
           let text = framer.mapping.framings[record.framing].clock.flatMap({ record.field($0) })
         else { return nil }
         isTimed = isTimed || record.hasTime
@@ -125,7 +129,7 @@ struct LogReader {
   /// The time of the next framed line, looking at no more than 50.
   private mutating func peek(_ bytes: [UInt8], _ lines: [Range<Int>], from first: Int) -> Int64? {
     for line in lines[min(first, lines.count)...].prefix(50)
-    where framer.frame(bytes, line, into: &ahead) && ahead.hasTime {
+    where framer.frame(bytes, line, into: ahead) && ahead.hasTime {
       return ahead.stamp.microseconds
     }
     return nil
@@ -162,7 +166,7 @@ struct LogReader {
         canContinue = true
         continue
       }
-      guard framer.frame(file.bytes, line, into: &record) else {
+      guard framer.frame(file.bytes, line, into: record) else {
         if canContinue, framer.continues(file.bytes, line) {
           session.report.continuations += 1
         } else {
@@ -304,15 +308,15 @@ struct LogReader {
     let (lastTerm, name) = (terms[node], session.name(node))
     let settings = settings
     let specials = { (path: FieldPath) -> Slice? in
-      guard path.isSpecial else { return nil }
-      return switch path.name {
+      switch path.name {
       case "last.term": lastTerm.map { Slice(String($0)) }
       case "node.name": Slice(name)
       default: settings[String(path.name.dropFirst(8))]
       }
     }
-    for index in book.identityCandidates(record) {
-      identify(session.mapping.identities[index], node, source, specials)
+    let record = record
+    for (index, captures) in book.identities(in: record, specials: specials) {
+      identify(session.mapping.identities[index], node, source) { record.field($0, captures, specials) }
     }
     guard let (index, captures) = book.rule(for: record, specials: specials) else {
       if skimmer != nil, book.isDull(record.message) { skimmer?.learn(record.message) }
@@ -320,36 +324,30 @@ struct LogReader {
     }
     session.report.ruled += 1
     session.report.hits[index].count += 1
-    let record = record
-    let field = { (path: FieldPath) -> Slice? in captures?.field(path) ?? specials(path) ?? record.field(path) }
+    let field = { (path: FieldPath) in record.field(path, captures, specials) }
     for emit in session.mapping.rules[index].emits where RuleBook.hold(emit.conditions, field) {
       add(emit, rule: index, node, time, lastSeen, source, field)
     }
   }
 
   private mutating func identify(
-    _ identity: Identity, _ node: Int, _ source: SourceLine, _ specials: (FieldPath) -> Slice?
+    _ identity: Identity, _ node: Int, _ source: SourceLine, _ field: (FieldPath) -> Slice?
   ) {
-    for captures in book.matches(of: identity, record, specials) {
-      let field = { (path: FieldPath) -> Slice? in
-        captures?.field(path) ?? specials(path) ?? self.record.field(path)
-      }
-      guard let id = identity.id.evaluate(field) else { continue }
-      if identity.isMember { session.nodes.addMember(id) }
-      if let name = identity.name?.evaluate(field) { session.nodes.call(id, name) }
-      if let other = identity.also?.evaluate(field) { session.nodes.join(id, other) }
-      if identity.name != nil || identity.also != nil, identity.node == nil { continue }
-      var owner = node
-      if let template = identity.node {
-        guard let name = template.evaluate(field), let other = session.makeNode(name) else { continue }
-        owner = other
-      }
-      if !session.nodes.tie(id, to: owner) {
-        session.report.find(
-          .warning,
-          "\(session.files[Int(source.file)]):\(source.line): \(id) is \(session.nodes.display(id)) and \(session.name(owner))"
-        )
-      }
+    guard let id = identity.id.evaluate(field) else { return }
+    if identity.isMember { session.nodes.addMember(id) }
+    if let name = identity.name?.evaluate(field) { session.nodes.call(id, name) }
+    if let other = identity.also?.evaluate(field) { session.nodes.join(id, other) }
+    if identity.name != nil || identity.also != nil, identity.node == nil { return }
+    var owner = node
+    if let template = identity.node {
+      guard let name = template.evaluate(field), let other = session.makeNode(name) else { return }
+      owner = other
+    }
+    if !session.nodes.tie(id, to: owner) {
+      session.report.find(
+        .warning,
+        "\(session.files[Int(source.file)]):\(source.line): \(id) is \(session.nodes.display(id)) and \(session.name(owner))"
+      )
     }
   }
 
@@ -361,7 +359,7 @@ struct LogReader {
     draft.resolution = record.stamp.resolution
     draft.clock = clock
     draft.hasCommonKey = emit.values[.key]?.constant != nil
-    for (attribute, template) in emit.values { draft.values[attribute] = template.evaluate(field) }
+    for (attribute, template) in emit.values.pairs { draft.values[attribute] = template.evaluate(field) }
     for attribute in emit.kind.attributes.required where draft.values[attribute] == nil { return }
     if emit.kind == .setting {
       if let name = draft[.name] { settings[name] = draft[.value].map { Slice($0) } }
@@ -376,7 +374,7 @@ struct LogReader {
     if let group, record.group != nil, emit.kind.fields.optional.contains(.group) {
       draft.fields[.group] = .text(group)
     }
-    for key in emit.kind.fields.required where draft.fields[key] == nil { return }
+    for key in emit.kind.requiredFields where draft.fields[key] == nil { return }
     draft.term = draft[.term].flatMap { Int($0) }
     if let term = draft.term, !(0..<Int(UInt32.max)).contains(term) {
       session.report.find(.warning, "\(session.files[Int(source.file)]):\(source.line): \(term) is no term")

@@ -9,7 +9,8 @@ public struct LogSieve {
   private var framer: Framer
   private var book: RuleBook
   private var skimmer: Skimmer
-  private var record = Record()
+  /// Nothing in it outlasts a line, so copies of a sieve can share it.
+  private let record = Record()
   /// Sentences that a rule may take.
   private var telling = SentenceSet()
 
@@ -112,10 +113,10 @@ public struct LogSieve {
   /// Whether a line tells nothing. Sentences are looked into when they come up first.
   private mutating func isDull(_ bytes: [UInt8], _ line: Range<Int>, _ head: Skimmer.Glance) -> Bool {
     let (isKnown, tells) = bytes.withUnsafeBufferPointer { buffer in
-      (skimmer.isDull(buffer, line, head), telling.contains(buffer, head.sentence))
+      (skimmer.isDull(buffer, head), telling.contains(buffer, head.sentence))
     }
     if isKnown { return true }
-    guard framer.frame(bytes, line, into: &record), record.framing == 0 else { return false }
+    guard framer.frame(bytes, line, into: record), record.framing == 0 else { return false }
     if !tells {
       if book.isDull(record.message) { skimmer.learn(record.message) } else { telling.insert(record.message) }
     }

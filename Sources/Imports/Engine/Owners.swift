@@ -29,27 +29,25 @@ struct Owners {
     var nodes = NodeTable()
     var ids: [Source: [String]] = [:]
     var order: [Source] = []
-    var record = Record()
+    let record = Record()
     for (index, file) in files.enumerated() {
-      for line in lines[index].ranges.prefix(Self.sample) where framer.frame(file.bytes, line, into: &record) {
+      for line in lines[index].ranges.prefix(Self.sample) where framer.frame(file.bytes, line, into: record) {
         if let other = record.group?.text, other != group { continue }
         let source = Source(file: index, collected: record.node?.text ?? "")
-        if ids[source] == nil {
+        if source != order.last, ids[source] == nil {
           ids[source] = []
           order.append(source)
         }
-        for place in book.identityCandidates(record) {
+        for (place, captures) in book.identities(in: record, specials: { _ in nil }) {
           let identity = framer.mapping.identities[place]
-          for captures in book.matches(of: identity, record, { _ in nil }) {
-            let field = { (path: FieldPath) -> Slice? in captures?.field(path) ?? record.field(path) }
-            guard let id = identity.id.evaluate(field) else { continue }
-            if let name = identity.name?.evaluate(field) {
-              nodes.call(id, name)
-            } else if let other = identity.also?.evaluate(field) {
-              nodes.join(id, other)
-            } else if identity.node == nil, ids[source]?.contains(id) == false {
-              ids[source]?.append(id)
-            }
+          let field = { (path: FieldPath) in record.field(path, captures) { _ in nil } }
+          guard let id = identity.id.evaluate(field) else { continue }
+          if let name = identity.name?.evaluate(field) {
+            nodes.call(id, name)
+          } else if let other = identity.also?.evaluate(field) {
+            nodes.join(id, other)
+          } else if identity.node == nil, ids[source]?.contains(id) == false {
+            ids[source]?.append(id)
           }
         }
       }

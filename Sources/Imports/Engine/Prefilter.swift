@@ -12,10 +12,9 @@ struct Prefilter {
     bytes += literal
   }
 
-  /// The ids that `slice` does not rule out, in the order in which they were added.
-  func candidates(_ slice: Slice, into found: inout [Int]) {
+  /// The ids that `slice` does not rule out, in the order in which they were added; `pairs` are its ``pairs(in:)``.
+  func candidates(_ slice: Slice, pairs: UInt128, into found: inout [Int]) {
     found.removeAll(keepingCapacity: true)
-    let pairs = Self.pairs(in: slice.bytes[slice.range])
     slice.bytes.withUnsafeBufferPointer { text in
       bytes.withUnsafeBufferPointer { literals in
         for span in spans where span.pairs & ~pairs == 0 {
@@ -28,7 +27,7 @@ struct Prefilter {
   }
 
   /// A bit for each two bytes that follow each other, as in a Bloom filter: a text has all bits of what it contains.
-  private static func pairs(in text: ArraySlice<UInt8>) -> UInt128 {
+  static func pairs(in text: ArraySlice<UInt8>) -> UInt128 {
     zip(text, text.dropFirst()).reduce(0) { $0 | 1 &<< UInt128(($1.0 &* 11 &+ $1.1) & 127) }
   }
 

@@ -9,8 +9,24 @@ struct RuleBook {
   private var rulesOfSentences: [[Int]] = []
   /// All other rules, in order, and the identities.
   private var others = Prefilter()
-  private var identities = Prefilter()
+  private var allIdentities = Prefilter()
   private var candidates: [Int] = []
+  /// Sentences that came up lately, and by their numbers what can take them: most logs say the same few things again and again.
+  private var recent = SentenceSet()
+  private var shortlists: [Shortlist] = []
+  /// The last sentence that was too long to be among them: each line is asked about several times.
+  private var long: (sentence: [UInt8], shortlist: Shortlist)?
+
+  /// A rule or an identity by its index, and what its pattern captured.
+  typealias Match = (index: Int, captures: Captures?)
+
+  /// What may take a line, as far as its sentence tells; in the order of the mapping.
+  private struct Shortlist {
+    var rules: [Match] = []
+    var identities: [Match] = []
+    /// Whether no selector takes it that looks at sentences.
+    var isDull = true
+  }
 
   init(_ mapping: Mapping) {
     self.mapping = mapping
@@ -26,7 +42,7 @@ struct RuleBook {
       }
     }
     for (index, identity) in mapping.identities.enumerated() {
-      identities.add(index, literal: Self.literal(of: identity.selector))
+      allIdentities.add(index, literal: Self.literal(of: identity.selector))
     }
   }
 
@@ -37,64 +53,115 @@ struct RuleBook {
     return selector.pattern.map { $0.literal.count > 1 ? $0.literal : [] } ?? []
   }
 
-  /// The identities that the line may hold.
-  mutating func identityCandidates(_ record: Record) -> [Int] {
-    identities.candidates(record.message, into: &candidates)
-    return candidates.filter { Self.subject(of: mapping.identities[$0].selector, in: record) != nil }
+  private mutating func shortlist(for sentence: Slice) -> Shortlist {
+    if let number = recent.number(of: sentence) { return shortlists[number] }
+    if let long, sentence.equals(long.sentence) { return long.shortlist }
+    if recent.isFull { (recent, shortlists) = (SentenceSet(), []) }
+    // What is captured keeps its buffer alive, which may be a large one.
+    let copy = Array(sentence.bytes[sentence.range])
+    let shortlist = makeShortlist(for: Slice(copy, copy.indices))
+    if recent.insert(sentence) { shortlists.append(shortlist) } else { long = (copy, shortlist) }
+    return shortlist
+  }
+
+  private mutating func makeShortlist(for sentence: Slice) -> Shortlist {
+    var list = Shortlist()
+    let pairs = Prefilter.pairs(in: sentence.bytes[sentence.range])
+    others.candidates(sentence, pairs: pairs, into: &candidates)
+    for index in candidates {
+      let selector = mapping.rules[index].selector
+      if selector.field != nil {
+        list.rules.append((index, nil))
+      } else if let selected = fit(selector, sentence) {
+        list.rules.append((index, selected.value))
+        list.isDull = false
+        if selector.isUnconditional { break }
+      }
+    }
+    if let number = sentences.number(of: sentence.bytes, sentence.range) {
+      list.rules = (list.rules + rulesOfSentences[number].map { ($0, nil) }).sorted { $0.index < $1.index }
+      list.isDull = false
+    }
+    allIdentities.candidates(sentence, pairs: pairs, into: &candidates)
+    for index in candidates {
+      let selector = mapping.identities[index].selector
+      if selector.field == nil, let selected = fit(selector, sentence) {
+        list.identities.append((index, selected.value))
+        list.isDull = false
+      } else if selector.field != nil || mapping.identities[index].scan {
+        list.identities.append((index, nil))
+      }
+    }
+    return list
   }
 
   /// What a selector looks at in a line; nil when the line lacks that field.
   private static func subject(of selector: Selector, in record: Record) -> Slice? {
-    selector.field.map { record.field($0) } ?? record.message
+    guard let path = selector.field else { return record.message }
+    return record.field(path)
   }
 
   /// Whether no rule and no identity takes this sentence that looks at sentences at all, whatever else a line says.
-  mutating func isDull(_ sentence: Slice) -> Bool {
-    if sentences.number(of: sentence.bytes, sentence.range) != nil { return false }
-    others.candidates(sentence, into: &candidates)
-    if candidates.contains(where: { fits(mapping.rules[$0].selector, sentence) }) { return false }
-    identities.candidates(sentence, into: &candidates)
-    return !candidates.contains { fits(mapping.identities[$0].selector, sentence) }
-  }
+  mutating func isDull(_ sentence: Slice) -> Bool { shortlist(for: sentence).isDull }
 
   /// Whether no rule and no identity takes this line, whatever the lines before it have said.
   mutating func passesOver(_ record: Record) -> Bool {
     var looksBack = false
-    let specials = { (path: FieldPath) -> Slice? in
-      looksBack = looksBack || path.isSpecial
+    let specials = { (_: FieldPath) -> Slice? in
+      looksBack = true
       return nil
     }
-    for index in identityCandidates(record) where !matches(of: mapping.identities[index], record, specials).isEmpty {
-      return false
-    }
-    return rule(for: record, specials: specials) == nil && !looksBack
+    return identities(in: record, specials: specials).isEmpty && rule(for: record, specials: specials) == nil
+      && !looksBack
   }
 
-  private mutating func fits(_ selector: Selector, _ sentence: Slice) -> Bool {
-    selector.field == nil && (selector.text.isEmpty || selector.text.contains { sentence.equals($0) })
-      && (selector.pattern.map { matcher.matches($0, sentence.bytes, sentence.range) } ?? true)
+  /// The groups of a pattern that matched. A class, so that handing it on counts one reference.
+  final class Captures {
+    private let pattern: Pattern
+    private let bytes: [UInt8]
+    private let ranges: [Range<Int>?]
+
+    /// Those of the last match of `matcher`.
+    init(of pattern: Pattern, in subject: Slice, _ matcher: PatternMatcher) {
+      self.pattern = pattern
+      bytes = subject.bytes
+      ranges = pattern.groupNames.indices.map(matcher.range)
+    }
+
+    func field(_ path: FieldPath) -> Slice? {
+      guard let group = pattern.group(named: path.name), let range = ranges[group] else { return nil }
+      return Slice(bytes, range)
+    }
   }
 
-  /// The groups of the last pattern that matched.
-  struct Captures {
-    var pattern: Pattern
-    var slices: [Slice?]
-
-    func field(_ path: FieldPath) -> Slice? { pattern.group(named: path.name).flatMap { slices[$0] } }
+  /// The first rule that takes the line.
+  mutating func rule(for record: Record, specials: (FieldPath) -> Slice?) -> Match? {
+    for candidate in shortlist(for: record.message).rules {
+      if let match = confirm(candidate, mapping.rules[candidate.index].selector, record, specials) { return match }
+    }
+    return nil
   }
 
-  /// The first rule that takes the line, and what its pattern captured.
-  mutating func rule(for record: Record, specials: (FieldPath) -> Slice?) -> (index: Int, captures: Captures?)? {
-    var first: Int?
-    if let number = sentences.number(of: record.message.bytes, record.message.range) {
-      first = rulesOfSentences[number].first { accepts(mapping.rules[$0].selector, record, nil, specials) }
+  /// Where identities find ids in a line. One that scans may do so several times.
+  mutating func identities(in record: Record, specials: (FieldPath) -> Slice?) -> [Match] {
+    var found: [Match] = []
+    for candidate in shortlist(for: record.message).identities {
+      let selector = mapping.identities[candidate.index].selector
+      if mapping.identities[candidate.index].scan {
+        for captures in scan(selector, record) { found.append((candidate.index, captures)) }
+      } else if let match = confirm(candidate, selector, record, specials) {
+        found.append(match)
+      }
     }
-    others.candidates(record.message, into: &candidates)
-    for index in candidates {
-      if let first, first < index { break }
-      if let captures = select(mapping.rules[index].selector, record, specials) { return (index, captures.value) }
-    }
-    return first.map { ($0, nil) }
+    return found
+  }
+
+  /// Asks of a line what its sentence has left open.
+  private mutating func confirm(
+    _ candidate: Match, _ selector: Selector, _ record: Record, _ specials: (FieldPath) -> Slice?
+  ) -> Match? {
+    if selector.field != nil { return select(selector, record, specials).map { (candidate.index, $0.value) } }
+    return accepts(selector, record, candidate.captures, specials) ? candidate : nil
   }
 
   struct Selected { var value: Captures? }
@@ -103,26 +170,18 @@ struct RuleBook {
   mutating func select(
     _ selector: Selector, _ record: Record, _ specials: (FieldPath) -> Slice?
   ) -> Selected? {
-    guard let subject = Self.subject(of: selector, in: record) else { return nil }
-    if !selector.text.isEmpty, !selector.text.contains(where: { subject.equals($0) }) { return nil }
-    var captures: Captures?
-    if let pattern = selector.pattern {
-      guard matcher.matches(pattern, subject.bytes, subject.range) else { return nil }
-      captures = Captures(
-        pattern: pattern,
-        slices: pattern.groupNames.indices.map { group in
-          matcher.range(group).map { Slice(subject.bytes, $0) }
-        })
+    guard let subject = Self.subject(of: selector, in: record), let selected = fit(selector, subject) else {
+      return nil
     }
-    return accepts(selector, record, captures, specials) ? Selected(value: captures) : nil
+    return accepts(selector, record, selected.value, specials) ? selected : nil
   }
 
-  /// Where an identity finds ids in a line: nothing, one match, or as many as there are.
-  mutating func matches(
-    of identity: Identity, _ record: Record, _ specials: (FieldPath) -> Slice?
-  ) -> [Captures?] {
-    if identity.scan { return scan(identity.selector, record) }
-    return select(identity.selector, record, specials).map { [$0.value] } ?? []
+  /// The same, going by its texts and its pattern alone.
+  private mutating func fit(_ selector: Selector, _ subject: Slice) -> Selected? {
+    if !selector.text.isEmpty, !selector.text.contains(where: { subject.equals($0) }) { return nil }
+    guard let pattern = selector.pattern else { return Selected() }
+    guard matcher.matches(pattern, subject.bytes, subject.range) else { return nil }
+    return Selected(value: pattern.hasNames ? Captures(of: pattern, in: subject, matcher) : nil)
   }
 
   /// Every match of a scanning identity in its subject.
@@ -134,12 +193,7 @@ struct RuleBook {
     while start <= subject.range.upperBound, found.count < 1_000,
       matcher.matches(pattern, subject.bytes, subject.range, from: start), let whole = matcher.range(0)
     {
-      found.append(
-        Captures(
-          pattern: pattern,
-          slices: pattern.groupNames.indices.map { group in
-            matcher.range(group).map { Slice(subject.bytes, $0) }
-          }))
+      found.append(Captures(of: pattern, in: subject, matcher))
       start = max(whole.upperBound, start + 1)
     }
     return found
@@ -148,7 +202,8 @@ struct RuleBook {
   private func accepts(
     _ selector: Selector, _ record: Record, _ captures: Captures?, _ specials: (FieldPath) -> Slice?
   ) -> Bool {
-    let field = { (path: FieldPath) in captures?.field(path) ?? specials(path) ?? record.field(path) }
+    if selector.isUnconditional { return true }
+    let field = { (path: FieldPath) in record.field(path, captures, specials) }
     guard Self.hold(selector.conditions, field) else { return false }
     guard let less = selector.less else { return true }
     for (left, right) in zip(less.left, less.right) {

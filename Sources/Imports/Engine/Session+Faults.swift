@@ -48,7 +48,7 @@ extension Session {
       let (last, end) = (lives[node].last, latest())
       guard last != .min else { continue }
       if isStopped || isStopping && end - last >= Self.minimumSilence {
-        let back = signsOfLife(of: node).first { $0 > last + Self.farewell * 2 } ?? end
+        let back = firstSignOfLife(of: node) { $0 > last + Self.farewell * 2 } ?? end
         let lost = losses(links[node], from: last, to: back)
         if !isStopped {
           faults.append(fall(of: node, from: last, to: back, lost, isStop: true, doubts: isLeading ? doubts : nil))
@@ -90,7 +90,7 @@ extension Session {
 
   /// A node that is gone by `time`, and whose log says no more, is back when another one reaches it, hears from it or follows it.
   private mutating func restart(_ node: Int, after time: Int64) {
-    guard let heard = signsOfLife(of: node).first(where: { $0 > time + Self.farewell * 2 }) else { return }
+    guard let heard = firstSignOfLife(of: node, where: { $0 > time + Self.farewell * 2 }) else { return }
     faults.append(
       Fault(
         kind: .restart, time: heard, bounds: time...heard, node: node, reason: "its peers reach it again",
@@ -177,7 +177,8 @@ extension Session {
   /// For each node what its peers said of their links to it, in order.
   func linkReports() -> [[LinkReport]] {
     var reports = [[LinkReport]](repeating: [], count: nodes.names.count)
-    for draft in drafts(of: .link) {
+    for index in indices(of: .link) {
+      let draft = drafts[index]
       guard let peer = draft.peer, peer != draft.node, draft[.stale] != "true" else { continue }
       reports[peer].append(LinkReport(time: draft.time, observer: draft.node, isBroken: draft[.state] == "down"))
     }

@@ -96,19 +96,20 @@ extension Session {
 
   /// When others first told of a process that its own log does not have, because it begins later: that they reach it, hear from it or
   /// follow it.
-  func firstTold(of node: Int) -> Int64? { signsOfLife(of: node).first { $0 < lives[node].first - Life.silence } }
+  func firstTold(of node: Int) -> Int64? { firstSignOfLife(of: node) { $0 < lives[node].first - Life.silence } }
 
-  /// When others reach a node, hear from it or follow it, in order.
-  func signsOfLife(of node: Int) -> [Int64] {
-    drafts(of: .receive, .leader, .link).filter { draft in
-      guard draft.node != node, draft.peer == node else { return false }
+  /// The first of the times that count at which others reach a node, hear from it or follow it.
+  func firstSignOfLife(of node: Int, where counts: (Int64) -> Bool) -> Int64? {
+    let mentions = drafts.indices.filter { drafts[$0].peer == node && counts(drafts[$0].time) }
+    return mentions.lazy.map { drafts[$0] }.filter { draft in
+      guard draft.node != node, !draft.isDropped else { return false }
       switch draft.kind {
       case .receive: return true
       case .leader: return draft[.change] != "lost"
       case .link: return draft[.state] != "down" && draft[.stale] != "true"
       default: return false
       }
-    }.map(\.time).sorted()
+    }.map(\.time).min()
   }
 
   /// Puts it at the end of the stretch in which it came to be: others notice late.

@@ -22,10 +22,9 @@ extension Session {
   mutating func pair() {
     var channels: [Channel: Ends] = [:]
     var order: [Channel] = []
-    for index in timeOrder() {
+    for index in timeOrder() where drafts[index].kind == .send || drafts[index].kind == .receive {
       let draft = drafts[index]
-      guard let peer = draft.peer, draft.kind == .send || draft.kind == .receive, !draft.isDropped, draft.message == nil
-      else { continue }
+      guard let peer = draft.peer, !draft.isDropped, draft.message == nil else { continue }
       let isSend = draft.kind == .send
       let channel = Channel(
         type: draft[.type] ?? "", source: isSend ? draft.node : peer, target: isSend ? peer : draft.node)

@@ -44,22 +44,23 @@ extension Session {
     let outages = outages()
     let signs = signs(outages)
     let breaches = breaches(signs)
-    let writes = clientWrites()
     let times = Set(breaches.flatMap { [$0.start, $0.end, $0.lowSince, $0.highSince].compactMap { $0 } }).sorted()
-    var current: Cut?
+    var cuts: [Cut] = []
     for (place, time) in times.enumerated() {
       let until = place + 1 < times.count ? times[place + 1] : latest()
       guard let split = split(at: time, breaches, outages), until > time else { continue }
-      if let open = current, open.sides == split.sides, time <= open.end + Self.minimumLength {
-        current?.end = until
-        current?.agreement += until - time
+      if let open = cuts.last, open.sides == split.sides, time <= open.end + Self.minimumLength {
+        cuts[cuts.count - 1].end = until
+        cuts[cuts.count - 1].agreement += until - time
       } else {
-        close(current, signs, writes)
-        let start = max(split.start, current?.end ?? .min)
-        current = Cut(sides: split.sides, start: start, end: until, agreement: until - time)
+        let start = max(split.start, cuts.last?.end ?? .min)
+        cuts.append(Cut(sides: split.sides, start: start, end: until, agreement: until - time))
       }
     }
-    close(current, signs, writes)
+    cuts.removeAll { $0.end - $0.start < Self.minimumLength || $0.agreement < Self.minimumAgreement }
+    guard !cuts.isEmpty else { return }
+    let writes = clientWrites()
+    for cut in cuts { add(cut, signs, writes) }
   }
 
   private struct Cut {
@@ -77,8 +78,7 @@ extension Session {
     }
   }
 
-  private mutating func close(_ cut: Cut?, _ signs: [Sign], _ all: [ClientWrite]) {
-    guard let cut, cut.end - cut.start >= Self.minimumLength, cut.agreement >= Self.minimumAgreement else { return }
+  private mutating func add(_ cut: Cut, _ signs: [Sign], _ all: [ClientWrite]) {
     let across = signs.filter(cut.separates)
     let writes = writes(of: all, across: cut.sides, before: cut.start)
     let heard = across.last { !$0.isBroken && $0.time < cut.start }.map { $0.sent ?? $0.time } ?? earliest()
@@ -107,7 +107,8 @@ extension Session {
       outages[node].contains { time >= $0.start && time - margin < $0.end }
     }
     var signs: [Sign] = []
-    for draft in drafts(of: .link) {
+    for index in indices(of: .link) {
+      let draft = drafts[index]
       guard let peer = draft.peer, peer != draft.node else { continue }
       let isBroken = draft[.state] == "down"
       if isBroken, isOut(peer, draft.time) || isOut(draft.node, draft.time) { continue }

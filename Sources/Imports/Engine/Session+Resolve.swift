@@ -9,7 +9,7 @@ extension Session {
     tieByAbsence()
     for index in drafts.indices {
       for attribute in [Attribute.detail, .text, .reason] {
-        if let text = drafts[index][attribute] {
+        if let text = drafts[index].values[attribute], NodeMarker.isIn(text) {
           drafts[index].values[attribute] = NodeMarker.resolve(text) { nodes.display($0) }
         }
       }
@@ -44,33 +44,21 @@ extension Session {
     if !isSorted { sortSequences() }
   }
 
-  private static let provesNodes: Set<EmitKind> = [.send, .receive, .leader]
-
-  /// What a line calls the node of which it speaks.
-  private func peerID(of draft: Draft) -> String? {
-    switch draft.kind {
-    case .send, .sendFailed, .late: draft[.to]
-    case .receive: draft[.from]
-    case .link, .member, .clock: draft[.peer]
-    case .leader: draft[.leader]
-    default: nil
-    }
-  }
+  private static let provesNodes: [EmitKind] = [.send, .receive, .leader]
 
   private mutating func findPeer(of index: Int) {
-    let draft = drafts[index]
-    guard let id = peerID(of: draft), !mapping.unknownPeers.contains(id) else { return }
+    guard let id = drafts[index].peerID, !mapping.unknownPeers.contains(id) else { return }
+    let (kind, hasClock) = (drafts[index].kind, drafts[index].clock != nil)
     // Vector clocks name all nodes: what a sentence calls otherwise is none.
-    let isProof = Self.provesNodes.contains(draft.kind) && draft.clock == nil
-    drafts[index].peer = isProof ? nodes.resolve(id) : nodes.lookUp(id)
-    if draft.clock != nil, drafts[index].peer == nil, draft.kind == .send || draft.kind == .receive {
+    let peer = Self.provesNodes.contains(kind) && !hasClock ? nodes.resolve(id) : nodes.lookUp(id)
+    drafts[index].peer = peer
+    guard kind == .send || kind == .receive else { return }
+    if hasClock, peer == nil {
       drafts[index].kind = .note
-      drafts[index].values[.text] = draft[.detail] ?? draft[.type] ?? ""
-      return
+      drafts[index].values[.text] = drafts[index][.detail] ?? drafts[index][.type] ?? ""
+    } else if peer == nil || peer == drafts[index].node && !mapping.keepsSelfMessages {
+      drafts[index].isDropped = true
     }
-    guard draft.kind == .send || draft.kind == .receive else { return }
-    let isToItself = drafts[index].peer == draft.node && !mapping.keepsSelfMessages
-    if drafts[index].peer == nil || isToItself { drafts[index].isDropped = true }
   }
 
   /// Where a log never says the id of its node, its messages do: what one node sends to an id, another one receives.
@@ -132,13 +120,14 @@ extension Session {
   /// they are called.
   private mutating func tieByAbsence() {
     let logged = lives.indices.filter { lives[$0].first != .max }
-    guard logged.count > 2 else { return }
+    let isAnyUnknown = drafts.indices.contains { drafts[$0].peerID.map { nodes.lookUp($0) == nil } ?? false }
+    guard logged.count > 2, isAnyUnknown else { return }
     var named: [String: Set<Int>] = [:]
     var peers: [String: Set<Int>] = [:]
     var others: [Int: Set<String>] = [:]
     var forms: [String: Set<String>] = [:]
     for draft in drafts where !draft.isDropped {
-      guard let id = peerID(of: draft), !mapping.unknownPeers.contains(id) else { continue }
+      guard let id = draft.peerID, !mapping.unknownPeers.contains(id) else { continue }
       let known = nodes.lookUp(id)
       if known != draft.node { others[draft.node, default: []].insert(known.map { "\($0)" } ?? nodes.common(id)) }
       // What has a name and no log is another one.
@@ -182,6 +171,19 @@ extension Session {
         drafts[next].mergedInto = index
         drafts[next].isDropped = true
       }
+    }
+  }
+}
+
+extension Draft {
+  /// What its line calls the node of which it speaks.
+  @inline(__always) fileprivate var peerID: String? {
+    switch kind {
+    case .send, .sendFailed, .late: self[.to]
+    case .receive: self[.from]
+    case .link, .member, .clock: self[.peer]
+    case .leader: self[.leader]
+    default: nil
     }
   }
 }

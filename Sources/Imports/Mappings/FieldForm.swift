@@ -73,29 +73,40 @@ extension EmitKind {
   /// Whether its attributes are fields of the timeline file; other kinds have those under `says`.
   var hasFieldsAsAttributes: Bool { attributes.required.isEmpty && !fields.required.isEmpty }
 
-  var fields: FieldChoice {
+  var fields: FieldChoice { FieldChoice(required: requiredFields, optional: optionalFields) }
+
+  var requiredFields: [FieldKey] {
+    switch self {
+    case .membership: [.voters]
+    case .transfer: [.to]
+    case .decide: [.value]
+    case .learn, .retire: [.item]
+    case .operation: [.phase]
+    default: []
+    }
+  }
+
+  private var optionalFields: [FieldKey] {
     let always: [FieldKey] = [.group, .bounds]
     switch self {
     case .send, .receive:
-      return FieldChoice(
-        optional: [
-          .index, .last, .previous, .commit, .match, .entries, .vote, .asked, .promised, .code, .peer, .request, .key,
-          .value, .version, .bytes,
-        ] + always)
-    case .role, .term: return FieldChoice(optional: [.code, .peer, .because] + always)
-    case .reason: return FieldChoice(optional: [.code, .peer, .because])
-    case .start, .stopping, .stop, .member: return FieldChoice(optional: [.code] + always)
-    case .note, .leader, .link, .late, .sendFailed: return FieldChoice(optional: [.code, .key] + always)
-    case .client: return FieldChoice(optional: [.function, .key, .value, .code] + always)
-    case .log, .timeout: return FieldChoice(optional: always)
-    case .system, .setting, .clock, .span, .violation: return FieldChoice()
-    case .membership: return FieldChoice(required: [.voters], optional: [.learners, .index, .term] + always)
-    case .transfer: return FieldChoice(required: [.to], optional: [.term] + always)
-    case .decide: return FieldChoice(required: [.value], optional: [.term, .index, .because] + always)
-    case .learn: return FieldChoice(required: [.item], optional: [.version, .value, .bytes] + always)
-    case .retire: return FieldChoice(required: [.item], optional: [.version] + always)
-    case .operation:
-      return FieldChoice(required: [.phase], optional: [.number, .function, .key, .value, .process] + always)
+      return [
+        .index, .last, .previous, .commit, .match, .entries, .vote, .asked, .promised, .code, .peer, .request, .key,
+        .value, .version, .bytes,
+      ] + always
+    case .role, .term: return [.code, .peer, .because] + always
+    case .reason: return [.code, .peer, .because]
+    case .start, .stopping, .stop, .member: return [.code] + always
+    case .note, .leader, .link, .late, .sendFailed: return [.code, .key] + always
+    case .client: return [.function, .key, .value, .code] + always
+    case .log, .timeout: return always
+    case .system, .setting, .clock, .span, .violation: return []
+    case .membership: return [.learners, .index, .term] + always
+    case .transfer: return [.term] + always
+    case .decide: return [.term, .index, .because] + always
+    case .learn: return [.version, .value, .bytes] + always
+    case .retire: return [.version] + always
+    case .operation: return [.number, .function, .key, .value, .process] + always
     }
   }
 }

@@ -108,7 +108,7 @@ extension FieldForm {
     case .word, .code:
       if text.isEmpty { return nil }
       // With ids in it, it is looked at when they are names.
-      if !text.contains(NodeMarker.open) { try wordRule?.check(text) }
+      if !NodeMarker.isIn(text) { try wordRule?.check(text) }
       return .text(text)
     case .node: return text.isEmpty ? nil : .ids([NodeMarker.resolve(text) { $0 }])
     case .phase:
@@ -168,6 +168,12 @@ extension Template {
   }
 
   private static func items(of text: String) -> [String] {
-    text.split { !($0.isLetter || $0.isNumber || "-_.:@/\u{1}\u{2}".contains($0)) }.map(String.init)
+    guard text.utf8.allSatisfy({ $0 < 0x80 }) else {
+      return text.split { !($0.asciiValue.map(itemBytes.contains) ?? ($0.isLetter || $0.isNumber)) }.map(String.init)
+    }
+    return Array(text.utf8).split { !itemBytes.contains($0) }.map { String(decoding: $0, as: UTF8.self) }
   }
+
+  /// What of ASCII belongs to an item: letters, digits, the marks of addresses, and those of ``NodeMarker``.
+  private static let itemBytes = "-.:@/\u{1}\u{2}".utf8.reduce(into: ByteSet.word) { $0.insert($1) }
 }

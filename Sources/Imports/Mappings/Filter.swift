@@ -98,8 +98,11 @@ enum NodeMarker {
 
   static func wrap(_ id: String) -> String { "\(open)\(id)\(close)" }
 
+  /// Whether any id is marked in `text`.
+  static func isIn(_ text: String) -> Bool { text.utf8.contains(1) }
+
   static func resolve(_ text: String, _ name: (String) -> String) -> String {
-    guard text.contains(open) else { return text }
+    guard isIn(text) else { return text }
     var result = ""
     var rest = Substring(text)
     while let start = rest.firstIndex(of: open) {

@@ -125,6 +125,9 @@ final class Selector: Sendable {
   let conditions: [Condition]
   let less: Order?
 
+  /// Whether its texts and its pattern alone decide.
+  var isUnconditional: Bool { conditions.isEmpty && less == nil }
+
   init(field: FieldPath?, text: [[UInt8]], pattern: Pattern?, conditions: [Condition], less: Order?) {
     self.field = field
     self.text = text
@@ -167,7 +170,7 @@ struct Rule: Sendable {
 /// One event that a sentence stands for.
 struct Emit: Sendable {
   var kind: EmitKind
-  var values: [Attribute: Template] = [:]
+  var values: SmallTable<Attribute, Template> = [:]
   /// Fields of the timeline file, in its order.
   var says: [FieldSaying] = []
   /// Conditions of this event alone.

@@ -41,12 +41,14 @@ struct Template: Sendable {
 }
 
 /// The name of a field, or the way to a value inside an object: `event.msg.from`.
-struct FieldPath: Hashable, Sendable {
-  var name: String
-  var whole: [UInt8]
-  var steps: [[UInt8]]
+///
+/// It never changes, and is a class only so that handing it on counts one reference and not three.
+final class FieldPath: Sendable {
+  let name: String
+  let whole: [UInt8]
+  let steps: [[UInt8]]
   /// Whether it may name what the import knows and no line says: `last.term`, `node.name`, `setting.NAME`.
-  var isSpecial: Bool
+  let isSpecial: Bool
 
   init(_ name: String) {
     self.name = name

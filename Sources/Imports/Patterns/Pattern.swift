@@ -22,6 +22,8 @@ final class Pattern: Sendable {
   let isAnchored: Bool
   /// The bytes with which a match can begin; nil where that is not plain to see.
   let firstBytes: ByteSet?
+  /// Whether it begins with as many of these as there are: a match that fails at the first of them fails at the others, too.
+  let beginsWithRun: Bool
 
   static let stepLimit = 200_000
 
@@ -34,17 +36,32 @@ final class Pattern: Sendable {
     self.source = source
     groupNames = parser.groupNames
     capturing = parser.capturing.sorted()
-    program = compiler.program
+    program = Self.withoutFutileBacktracking(compiler.program)
     slotCount = compiler.slotCount
     literal = tree.requiredLiteral
     isAnchored = tree.beginsAtStart
-    firstBytes = program.first { if case .save = $0 { false } else { true } }?.requiredBytes
+    let first = program.first { !$0.isSave }
+    firstBytes = first?.requiredBytes
+    beginsWithRun = if case .run? = first { true } else { false }
+  }
+
+  /// A run need not give bytes back where what follows it can begin with none of them: `\d+ `, `[^/]+$`.
+  private static func withoutFutileBacktracking(_ program: [Instruction]) -> [Instruction] {
+    program.enumerated().map { place, instruction in
+      guard case .run(let set, let minimum, _) = instruction,
+        let next = program[(place + 1)...].first(where: { !$0.isSave })
+      else { return instruction }
+      return .run(set, minimum: minimum, givesBack: next.canBegin(in: set))
+    }
   }
 
   /// How many lines a match has: every line end stands in the pattern.
   var lineCount: Int {
     1 + program.count { if case .byte(0x0A) = $0 { true } else { false } }
   }
+
+  /// Whether any group has a name.
+  var hasNames: Bool { groupNames.contains { $0 != nil } }
 
   /// The index of the group called `name`.
   func group(named name: String) -> Int? { groupNames.firstIndex { $0 == name } }
@@ -54,8 +71,8 @@ final class Pattern: Sendable {
 enum Instruction: Sendable {
   case byte(UInt8)
   case set(ByteSet)
-  /// As many bytes of the set as possible, at least `minimum`; gives bytes back one by one.
-  case run(ByteSet, minimum: Int)
+  /// As many bytes of the set as possible, at least `minimum`; gives bytes back one by one, unless that cannot help.
+  case run(ByteSet, minimum: Int, givesBack: Bool = true)
   case split(first: Int, second: Int)
   case jump(Int)
   case save(Int)
@@ -64,13 +81,22 @@ enum Instruction: Sendable {
   case start, end, wordBoundary
   case match
 
-  var isEnd: Bool { if case .end = self { true } else { false } }
+  fileprivate var isSave: Bool { if case .save = self { true } else { false } }
+
+  /// Whether it may succeed where a byte of `set` comes next.
+  fileprivate func canBegin(in set: ByteSet) -> Bool {
+    switch self {
+    case .byte(let byte): set.contains(byte)
+    case .end: false
+    default: true
+    }
+  }
 
   /// One of these has to come next; nil where it may go on without taking any.
   fileprivate var requiredBytes: ByteSet? {
     switch self {
     case .byte(let byte): ByteSet(byte...byte)
-    case .set(let set), .run(let set, minimum: 1...): set
+    case .set(let set), .run(let set, minimum: 1..., _): set
     default: nil
     }
   }

@@ -1,7 +1,7 @@
 /// The working memory of matches, kept between lines so that matching allocates nothing.
 struct PatternMatcher {
   /// Start and end of each group of the last match in the searched bytes; -1 where a group took no part.
-  private(set) var slots: [Int] = []
+  private var slots: [Int] = []
   private var stack: [Entry] = []
 
   /// Something to go back to: another way on, or the value of a slot to restore.
@@ -32,8 +32,14 @@ struct PatternMatcher {
       if pattern.isAnchored {
         return start == range.lowerBound && run(pattern, bytes, range, at: start, steps: &steps)
       }
+      var hasTriedRun = false
       for position in start...range.upperBound {
-        if let first = pattern.firstBytes, position == range.upperBound || !first.contains(bytes[position]) { continue }
+        if let first = pattern.firstBytes {
+          let canBegin = position < range.upperBound && first.contains(bytes[position])
+          let isFutile = !canBegin || hasTriedRun
+          hasTriedRun = canBegin && pattern.beginsWithRun
+          if isFutile { continue }
+        }
         if run(pattern, bytes, range, at: position, steps: &steps) { return true }
         if steps <= 0 { return false }
       }
@@ -44,9 +50,12 @@ struct PatternMatcher {
   private mutating func run(
     _ pattern: Pattern, _ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>, at start: Int, steps: inout Int
   ) -> Bool {
-    slots.removeAll(keepingCapacity: true)
-    slots.append(contentsOf: repeatElement(-1, count: pattern.slotCount))
-    stack.removeAll(keepingCapacity: true)
+    if slots.count < pattern.slotCount {
+      slots = Array(repeating: -1, count: pattern.slotCount)
+      stack.reserveCapacity(16)
+    }
+    for slot in 0..<pattern.slotCount { slots[slot] = -1 }
+    if !stack.isEmpty { stack.removeAll(keepingCapacity: true) }
     let end = range.upperBound
     var position = start
     var instruction = 0
@@ -61,15 +70,14 @@ struct PatternMatcher {
       case .set(let set):
         if position < end, set.contains(bytes[position]) { position += 1 } else { failed = true }
         instruction += 1
-      case .run(let set, let minimum):
+      case .run(let set, let minimum, let givesBack):
         let first = position
         while position < end, set.contains(bytes[position]) { position += 1 }
         steps -= (position - first) / 16
         instruction += 1
         if position - first < minimum {
           failed = true
-        } else if position - first > minimum, !pattern.program[instruction].isEnd {
-          // Giving bytes back leads away from the end.
+        } else if position - first > minimum, givesBack {
           stack.append(Entry(instruction: instruction, position: position - 1, extra: first + minimum))
         }
       case .split(let first, let second):
@@ -77,7 +85,8 @@ struct PatternMatcher {
         instruction = first
       case .jump(let target): instruction = target
       case .save(let slot):
-        stack.append(Entry(instruction: 0, position: slots[slot], extra: -1 - slot))
+        // Without a way back nobody asks what it was.
+        if !stack.isEmpty { stack.append(Entry(instruction: 0, position: slots[slot], extra: -1 - slot)) }
         slots[slot] = position
         instruction += 1
       case .progress(let slot):

@@ -43,8 +43,27 @@ struct JSONObject {
 
   /// The raw value of the field `key`, or nil.
   func value(_ key: [UInt8], in bytes: [UInt8]) -> Range<Int>? {
-    for field in fields where field.key.count == key.count {
-      if bytes[field.key].elementsEqual(key) { return field.value }
+    bytes.withUnsafeBufferPointer { bytes in fields.first { bytes.holds(key, at: $0.key) }?.value }
+  }
+
+  /// The value at `path` as text, or nil.
+  func field(_ path: FieldPath, in bytes: [UInt8]) -> Slice? {
+    if let raw = value(path.whole, in: bytes) { return Self.decode(bytes, raw) }
+    return path.steps.count > 1 ? nestedField(path, in: bytes) : nil
+  }
+
+  private func nestedField(_ path: FieldPath, in bytes: [UInt8]) -> Slice? {
+    var object = self
+    var rest = 0
+    for (depth, step) in path.steps.enumerated() {
+      guard let raw = object.value(step, in: bytes) else {
+        // Some keys have a point in them: `{"ip": {"ip.src": …}}`.
+        let key = Array(path.whole[rest...])
+        return depth == 0 ? nil : object.value(key, in: bytes).flatMap { Self.decode(bytes, $0) }
+      }
+      rest += step.count + 1
+      if depth == path.steps.count - 1 { return Self.decode(bytes, raw) }
+      guard object.scan(bytes, raw) else { return nil }
     }
     return nil
   }
@@ -59,12 +78,9 @@ struct JSONObject {
   private static func skipString(_ bytes: UnsafeBufferPointer<UInt8>, _ start: Int, _ end: Int) -> Int? {
     guard start < end, bytes[start] == UInt8(ascii: "\"") else { return nil }
     var position = start + 1
-    while position < end {
-      switch bytes[position] {
-      case UInt8(ascii: "\""): return position + 1
-      case UInt8(ascii: "\\"): position += 2
-      default: position += 1
-      }
+    while case let mark = bytes.endOfPlainText(from: position, to: end), mark < end {
+      if bytes[mark] == UInt8(ascii: "\"") { return mark + 1 }
+      position = mark + 2
     }
     return nil
   }
@@ -114,8 +130,8 @@ extension JSONObject {
       return first == UInt8(ascii: "n") && raw.count == 4 ? nil : Slice(bytes, raw)
     }
     let inner = raw.lowerBound + 1..<max(raw.lowerBound + 1, raw.upperBound - 1)
-    guard bytes[inner].contains(UInt8(ascii: "\\")) else { return Slice(bytes, inner) }
-    return unescape(bytes, inner)
+    let end = bytes.withUnsafeBufferPointer { $0.endOfPlainText(from: inner.lowerBound, to: inner.upperBound) }
+    return end < inner.upperBound ? unescape(bytes, inner) : Slice(bytes, inner)
   }
 
   private static func unescape(_ bytes: [UInt8], _ range: Range<Int>) -> Slice {

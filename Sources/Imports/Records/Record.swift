@@ -1,5 +1,7 @@
 /// One framed line: its time, its sentence and a way to its fields. Reused from line to line.
-struct Record {
+///
+/// It is a class because every template is handed a way to it, and a copy would count eight references.
+final class Record {
   var bytes: [UInt8] = []
   var line = 0..<0
   var framing = 0
@@ -15,6 +17,13 @@ struct Record {
   var groups: (pattern: Pattern, ranges: [Range<Int>?])?
   var splitsPairs = false
 
+  /// What a template means by a name: a group of the pattern that took the line, one of the `specials`, or a field.
+  func field(_ path: FieldPath, _ captures: RuleBook.Captures?, _ specials: (FieldPath) -> Slice?) -> Slice? {
+    if let captured = captures?.field(path) { return captured }
+    if path.isSpecial, let special = specials(path) { return special }
+    return field(path)
+  }
+
   /// The value of a field of the line.
   func field(_ path: FieldPath) -> Slice? {
     if let groups {
@@ -23,21 +32,7 @@ struct Record {
       }
       if splitsPairs { return pair(path.whole) }
     }
-    if let raw = json.value(path.whole, in: bytes) { return JSONObject.decode(bytes, raw) }
-    guard path.steps.count > 1 else { return nil }
-    var object = json
-    var rest = 0
-    for (depth, step) in path.steps.enumerated() {
-      guard let raw = object.value(step, in: bytes) else {
-        // Some keys have a point in them: `{"ip": {"ip.src": …}}`.
-        let key = Array(path.whole[rest...])
-        return depth == 0 ? nil : object.value(key, in: bytes).flatMap { JSONObject.decode(bytes, $0) }
-      }
-      rest += step.count + 1
-      if depth == path.steps.count - 1 { return JSONObject.decode(bytes, raw) }
-      guard object.scan(bytes, raw) else { return nil }
-    }
-    return nil
+    return json.field(path, in: bytes)
   }
 
   /// The value of `key=value` or `key="value"` in the sentence.

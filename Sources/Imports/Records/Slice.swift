@@ -14,10 +14,12 @@ struct Slice {
   }
 
   /// The text, with the replacement character where the bytes are not UTF-8.
-  var text: String { String(decoding: bytes[range], as: UTF8.self) }
+  var text: String {
+    bytes.withUnsafeBufferPointer { String(decoding: UnsafeBufferPointer(rebasing: $0[range]), as: UTF8.self) }
+  }
 
   func equals(_ other: [UInt8]) -> Bool {
-    range.count == other.count && bytes[range].elementsEqual(other)
+    bytes.withUnsafeBufferPointer { $0.holds(other, at: range) }
   }
 }
 

@@ -5,7 +5,7 @@ extension TimeReader {
     var position: Int
     let end: Int
 
-    private mutating func take(_ characters: StaticString) -> Bool {
+    @inline(__always) private mutating func take(_ characters: StaticString) -> Bool {
       guard position < end else { return false }
       for offset in 0..<characters.utf8CodeUnitCount where characters.utf8Start[offset] == bytes[position] {
         position += 1
@@ -15,7 +15,7 @@ extension TimeReader {
     }
 
     /// A whole number of that many digits; nil when it does not fit.
-    mutating func whole(digits: ClosedRange<Int>) -> Int64? {
+    @inline(__always) mutating func whole(digits: ClosedRange<Int>) -> Int64? {
       let start = position
       var value: Int64 = 0
       while position < end, position - start < digits.upperBound, bytes[position] &- 0x30 < 10 {
