@@ -174,7 +174,7 @@ def engine(_):
 
 def long_log(folder, minutes, repeated):
     """The logs of a real etcd cluster, and for so many minutes more a hundred lines a second like one that has `repeated` in it; without
-    that, the whole outage again in every minute."""
+    that, the whole outage again in every minute, in later terms."""
     source = ROOT / "examples" / "etcd" / "3n-leader-kill"
     samples = (source / "n2.log").read_text().splitlines(keepends=True)
     Path(folder).mkdir()
@@ -186,7 +186,8 @@ def long_log(folder, minutes, repeated):
             for number in range(1, minutes):
                 minute = (datetime.datetime.fromisoformat(first) + datetime.timedelta(minutes=number)).isoformat()[:16]
                 if not repeated:
-                    file.write(text.replace(first, minute))
+                    later = re.sub(r"(?<=[Tt]erm)(:? )(\d+)", lambda term: f"{term[1]}{int(term[2]) + 20 * number}", text)
+                    file.write(later.replace(first, minute))
                     continue
                 before, after = re.split(r'(?<="ts":")[^"]+', next(line for line in samples if repeated in line), maxsplit=1)
                 file.writelines(f"{before}{minute}:{ms // 1000:02}.{ms % 1000:03}Z{after}" for ms in range(0, 60_000, 10))
