@@ -20,6 +20,11 @@ struct ForesightTests {
     RequestsLost.self,
   ]
 
+  /// Sentences that become true with a loss, a last answer or a last copy, whose instant they do not name.
+  private static let untimed: [any Remark.Type] = [
+    NoMajority.self, PreparedFirst.self, ReachesNoMajority.self, VotesLost.self, VotesSplit.self,
+  ]
+
   @Test(arguments: TruthTests.protocols, ["swarm", "storm"])
   func `whoever sees a run up to a remark could say it already`(name: String, kind: String) throws {
     for seed in 0..<24 as Range<UInt64> {
@@ -53,9 +58,11 @@ struct ForesightTests {
       for remark in story.remarks() {
         let saying = Saying(remark.sentence.told(in: story.words).plain, remark.sentence, in: story.words)
         guard remark.at > saying.instants.max() ?? .zero, !saying.text.contains("from here on") else { continue }
+        let place = "\(type(of: remark.sentence))| \(name)-\(kind) \(seed), \(remark.at): \(saying.text)"
+        #expect(Self.untimed.contains { $0 == type(of: remark.sentence) }, "\(place)")
         let before = Story(story.facts.seen(from: .zero, to: remark.at - .microseconds(1)))
         let wasSayable = before.allRemarks().contains { $0.sentence.told(in: before.words).plain == saying.text }
-        #expect(!wasSayable, "\(type(of: remark.sentence))| \(name)-\(kind) \(seed), \(remark.at): \(saying.text)")
+        #expect(!wasSayable, "\(place)")
       }
     }
   }

@@ -29,7 +29,7 @@ extension Lane {
     stretches = (joined(crowding.singles) + bands + stretches.filter { $0.from == $0.to }).sorted {
       ($0.from, $0.to) < ($1.from, $1.to)
     }
-    for band in bands.reversed() { dropTerms(in: band, end: story.to) }
+    for band in bands.reversed() { dropTerms(in: band) }
   }
 
   private var pieces: [Piece] {
@@ -60,13 +60,11 @@ extension Lane {
     terms.partitioningIndex { $0.at >= from }..<terms.partitioningIndex { $0.at >= to }
   }
 
-  /// A band names its terms itself; the one that the node leaves it in gets a pill at its end.
-  private mutating func dropTerms(in band: Stretch, end: Instant) {
+  /// A band names its terms itself. The last one keeps its pill, since the node goes on in it, unless another follows at once.
+  private mutating func dropTerms(in band: Stretch) {
     let inside = changes(from: band.from, to: band.to)
-    guard var last = terms[inside].last else { return }
-    (last.at, last.isBefore) = (band.to, true)
     let changesAtEnd = terms.dropFirst(inside.upperBound).first?.at == band.to
-    terms.replaceSubrange(inside, with: changesAtEnd || band.to == end ? [] : [last])
+    terms.removeSubrange(inside.dropLast(changesAtEnd ? 0 : 1))
   }
 
   /// "t2–t4001; leads 800 times, 20 crashes; leader 20 %, down 1 % of the time", and its shorter forms.
