@@ -128,7 +128,7 @@ extension Canvas {
   ) {
     fill(.rect(band), theme.panel, Tag(.panel, node: tag.node, style: tag.style), in: layer, hint: hint)
     add(.hatch(.rect(band), Hatch(theme.rule, width: 0.8, gap: 3, angle: isDown ? 0 : 90)), tag, in: layer)
-    stroke(.rect(band), theme.rule, width: 1, tag, in: layer)
+    stroke(.rect(band), theme.muted, width: 1, tag, in: layer)
   }
 }
 
