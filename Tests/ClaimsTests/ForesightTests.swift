@@ -52,7 +52,8 @@ struct ForesightTests {
   /// A remark stands at an instant that it claims, of which ``TruthTests`` see that it is the true one, or else where it first can be said.
   @Test(arguments: TruthTests.protocols, ["swarm", "storm"])
   func `no remark stands later than all that it tells of`(name: String, kind: String) throws {
-    for seed in 0..<24 as Range<UInt64> {
+    // In the last one a key of the CRDTs has merged long before all agree.
+    for seed in Array(0..<24 as Range<UInt64>) + [8_492] {
       let timeline = try ScenarioCatalog.scenario(named: "\(name)-\(kind)").run(seed: seed)
       let story = Story(RunFacts(of: timeline, in: ProtocolCatalog.dialects))
       for remark in story.remarks() {

@@ -57,7 +57,8 @@ struct StepCurve {
     let (first, last) = (
       row.run.zero + Elapsed(microseconds: axis.low), row.run.zero + min(row.run.end, Elapsed(microseconds: axis.high))
     )
-    canvas.drawCutBars(row.facts.cuts, in: min(first, last)...last, place: { x($0 - row.run.zero) }) { from, to in
+    func place(_ instant: Instant) -> Double { x(instant - row.run.zero) }
+    canvas.drawCutBars(row.facts.cuts, in: min(first, last)...last, place: place) { from, to in
       Rect(minX: from, minY: top - 10, maxX: to, maxY: top - 5)
     }
   }
