@@ -98,7 +98,7 @@ lint: ## Check the formatting of all Swift files
 format: ## Format all Swift files
 	@$(SWIFT) format --in-place --recursive --parallel Package.swift Sources Tests Benchmarks Fuzz Mutation examples packaging
 
-bench: setup ## Measure speed against its goals, in ten minutes; BEFORE=FOLDER of another build, LARGE=1 for runs of 20 GB
+bench: setup ## Measure speed against its goals; BEFORE=FOLDER of another build, LARGE=1 for runs of 20 GB
 	@.ci/quiet $(SWIFT) build -c release $(STRICT) $(STATIC)
 	@STATIC="$(STATIC)" Benchmarks/compare-plain-c.sh
 	@$(WORLDLINE) run raft-minority-partition -o .build/story.txt
