@@ -10,6 +10,8 @@ public struct Callout: Hashable, Sendable {
   public var text: Prose
   /// Larger matters more; a picture with little room keeps the largest.
   public var weight: Int
+  /// Whether it tells how a run began whose story is what a later fault did: a picture with little room can do without it.
+  public var setsScene = false
 
   /// `text` stands beside a picture: more than about 120 letters are a paragraph there.
   public init(at: Instant, node: NodeID? = nil, text: Prose, weight: Int) {

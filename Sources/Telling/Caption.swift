@@ -34,7 +34,11 @@ public struct Caption: Hashable, Sendable {
       let hidden = story.facts.nodeIDs.filter { !shown.contains($0) }
       subtitle += " \(words.opening(hidden)) left out."
     }
-    callouts = remarks.map { Callout($0, in: words) }
+    callouts = remarks.map { remark in
+      var callout = Callout(remark, in: words)
+      callout.setsScene = story.setsScene(remark, for: lesson.sentence)
+      return callout
+    }
     let account = story.account()
     alt = words.text(of: account)
     if let names { alt += " " + names }

@@ -116,6 +116,9 @@ package struct Wording {
     }.joined(separator: " | ")
   }
 
+  /// Whether some node is on no side of a cut, and so reaches all.
+  func leavesOutNodes(_ sides: [[NodeID]]) -> Bool { sides.count <= 3 && sides.joined().count < names.count }
+
   /// Text from a run made fit for a sentence; see `tamed(to:)`.
   package static func tame(_ text: String, limit: Int) -> String { text.tamed(to: limit) }
 

@@ -10,7 +10,7 @@ import Timelines
 extension CompactRun {
   /// Colour, width and dash of a message. Widths differ clearly from kind to kind, because heads are small or missing.
   static func line(_ arrow: Arrow, isShared: Bool, _ theme: Theme) -> (color: Color, width: Double, dash: [Double]) {
-    let pen = Panel.Pen(arrow, isOverview: true, theme: theme)
+    let pen = Panel.Pen(arrow, .overview, theme: theme)
     if arrow.lie != nil { return (theme.fail, 1.6, Diagrams.Metrics.liarDash) }
     if isShared { return (theme.rule, 0.7, pen.dash) }
     switch arrow.messageClass {

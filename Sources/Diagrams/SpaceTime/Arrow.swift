@@ -70,6 +70,8 @@ struct Arrow: Hashable {
     }
   }
   var isLost: Bool { if case .lost = fate { true } else { false } }
+  /// Lost for a reason that the picture shows anyway: its target is down, or behind a cut.
+  var isDoomed: Bool { fate == .lost(.down) || fate == .lost(.partition) }
 }
 
 extension Arrow {

@@ -13,7 +13,7 @@ extension ArrowLayout {
   /// first and last pixels, and gaps mean something in these pictures. O(arrows²), for panels of up to 400.
   static func bridged(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
     var result = layouts
-    let bounds = layouts.map(\.visible.bounds)
+    let bounds = layouts.map { Path.polyline($0.pieces.flatMap { [$0.start, $0.end] }).bounds ?? $0.visible.bounds }
     for upper in layouts.indices {
       for lower in layouts.indices[..<upper] where bounds[upper].touches(bounds[lower]) {
         for over in layouts[upper].pieces {

@@ -11,6 +11,8 @@ struct ArrowLayout {
   var visible: Segment
   /// `visible` without the gaps where it tunnels under lanes.
   var pieces: [Segment]
+  /// Of a line that passes lanes at a right angle, the part in which its time goes by: words stand beside that.
+  var slantedLeg: Segment?
   /// Where it was lost, with the size of its cross.
   var cross: (at: Point, radius: Double)?
   /// The faint rest of the way of a lost message, without the gaps where it passes lanes.
@@ -193,11 +195,6 @@ struct ArrowLayouter {
   /// A message that arrives although a cut lay in its way was there before it, or after the heal: its line bends round the
   /// end of the wall. Nil when it meets none.
   private func bent(_ line: Segment, _ arrow: Arrow) -> [Segment]? {
-    func meets(_ wall: Wall, _ legs: [Segment]) -> Bool {
-      let area = axes.rect(
-        along: wall.along.lowerBound, wall.along.upperBound, across: wall.across.lowerBound, wall.across.upperBound)
-      return legs.contains { $0.length(inside: area) > 0 }
-    }
     var legs = [line]
     var met: [Int] = []
     // Past one wall it may run into another.
@@ -207,6 +204,13 @@ struct ArrowLayouter {
       met += others
       legs = self.legs(of: line, past: met.map { walls[$0] }, arrow)
     }
+  }
+
+  /// Whether any of the lines runs through the wall.
+  func meets(_ wall: Wall, _ legs: [Segment]) -> Bool {
+    let area = axes.rect(
+      along: wall.along.lowerBound, wall.along.upperBound, across: wall.across.lowerBound, wall.across.upperBound)
+    return legs.contains { $0.length(inside: area) > 0 }
   }
 
   private func legs(of line: Segment, past met: [Wall], _ arrow: Arrow) -> [Segment] {
@@ -331,7 +335,7 @@ struct ArrowLayouter {
     for rect in pills.filter({ $0.node == node }).compactMap(\.rect) {
       let box = rect.inset(by: -6)
       if point.x >= box.minX, point.x <= box.maxX, point.y >= box.minY, point.y <= box.maxY {
-        return (axes.orientation == .down ? rect.width : rect.height) / 2 + 8
+        return (axes.orientation == .down ? rect.width : rect.height) / 2 + (axes.hasManyLanes ? 4 : 8)
       }
     }
     return isOverRibbon(point, node) ? ribbon + Metrics.tunnel * air : 1 + (Metrics.tunnel + 2) * air

@@ -133,11 +133,7 @@ extension ArrowLayouter {
   /// The fraction of a flight at which it comes to a wall that stands by then; nil where none is in its way.
   func wallAhead(of flight: Segment) -> Double? {
     let isForward = axes.across(flight.end) > axes.across(flight.start)
-    return walls.filter { wall in
-      let area = axes.rect(
-        along: wall.along.lowerBound, wall.along.upperBound, across: wall.across.lowerBound, wall.across.upperBound)
-      return flight.length(inside: area) > 0
-    }.map { wall in
+    return walls.filter { meets($0, [flight]) }.map { wall in
       fraction(of: flight, across: isForward ? wall.across.lowerBound - 6 : wall.across.upperBound + 6)
     }.min()
   }

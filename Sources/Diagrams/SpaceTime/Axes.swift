@@ -11,6 +11,9 @@ struct Axes {
   /// Room that bars take before and behind each lane, which walls keep off; empty when there are none.
   var bars: [(before: Double, behind: Double)] = []
 
+  /// Whether most messages pass lanes on their way, and a broadcast is a fan of lines and not a pair.
+  var hasManyLanes: Bool { lanes.count > 3 }
+
   func across(_ node: NodeID) -> Double {
     guard let index = lanes.firstIndex(of: node) else { preconditionFailure("node \(node.index) has no lane") }
     return positions[index]

@@ -15,6 +15,17 @@ struct Discs {
   /// By enlargement.
   let inside: [[Disc]]
 
+  /// Discs in a row that would stand at one place, as one range.
+  static func joined(_ discs: [Disc], where areClose: (Disc, Disc) -> Bool) -> [Disc] {
+    discs.reduce(into: []) { joined, disc in
+      if let last = joined.last, last.last + 1 == disc.first, areClose(last, disc) {
+        joined[joined.count - 1].last = disc.last
+      } else {
+        joined.append(disc)
+      }
+    }
+  }
+
   init(_ callouts: [Callout], enlarged windows: [(from: Instant, to: Instant)]) {
     var above: [Disc] = []
     var inside: [[Disc]] = windows.map { _ in [] }

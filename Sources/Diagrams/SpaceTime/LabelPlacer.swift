@@ -48,10 +48,20 @@ struct LabelPlacer {
     var weight: TextRun.Weight
     var color: Color
     var need: Need
+    /// Of the twins in a fan only one is labelled; nil for a message that has none.
+    var twins: Twins?
+  }
+
+  /// What messages have in common for which one label will do.
+  struct Twins: Hashable {
+    /// On which side of the sender's lane they run.
+    var isBehind: Bool
+    var type: String
+    var contents: String
   }
 
   /// When a label is placed at the least bad place rather than dropped.
-  enum Need { case always, onceInFan, never }
+  enum Need { case always, onceInFan }
 
   struct Placement {
     var message: Int
@@ -116,11 +126,11 @@ struct LabelPlacer {
   private mutating func placeOnce(_ requests: [Request], on canvas: Canvas) -> (placed: [Placement], dropped: [Int]) {
     var placed: [Placement] = []
     var dropped: [Int] = []
-    var named: Set<[Int]> = []
-    for request in requests {
-      let isRequired = request.need == .always || request.need == .onceInFan && !named.contains(request.fan)
+    var named: [[Int]: Set<Twins?>] = [:]
+    for request in requests where request.twins == nil || named[request.fan]?.contains(request.twins) != true {
+      let isRequired = request.need == .always || named[request.fan] == nil
       if let text = best(for: request, isRequired: isRequired, on: canvas) {
-        named.insert(request.fan)
+        named[request.fan, default: []].insert(request.twins)
         obstacles.texts.insert(OrientedBox(text))
         placed.append(Placement(message: request.message, text: text))
       } else {

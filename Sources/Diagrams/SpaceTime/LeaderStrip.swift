@@ -65,10 +65,12 @@ struct LeaderStrip {
         let near = unproven[unproven.partitioningIndex { $0.to > stretch.from }...].prefix { $0.from < stretch.to }
         return Stretch.gaps(between: Array(near), from: stretch.from, until: stretch.to)
       }
-      let writers = facts.writable.flatMap { writer in
-        proven(writer.stretch).map {
-          Block(
-            from: $0.from, to: $0.to, words: name(writer.node, writer.term), leader: story.timeline.name(writer.node))
+      let writers = facts.writable.flatMap { writer -> [Block] in
+        let (node, term) = (story.timeline.name(writer.node), story.dialect.short(writer.term))
+        let sentence = "\(node) can \(story.dialect.words[.commit].many)\(writer.term.isKnown ? " in \(term)" : "")"
+        let words = [sentence] + name(writer.node, writer.term)
+        return proven(writer.stretch).map {
+          Block(from: $0.from, to: $0.to, words: words, leader: node)
         }
       }
       return writers + nobody(facts.unwritable.flatMap(proven)) + unknown(facts.writesUnknown)

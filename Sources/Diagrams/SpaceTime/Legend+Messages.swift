@@ -13,7 +13,7 @@ extension Legend {
       let ofKind = drawn.map(\.arrow)
       guard var sample = ofKind.first, !ofKind.contains(where: { labelled.contains($0.message) }) else { return nil }
       sample.provenance = .logged
-      let pen = Panel.Pen(sample, isOverview: false, theme: theme)
+      let pen = Panel.Pen(sample, panels.first?.penWeight == .full ? .full : .fine, theme: theme)
       return messageEntry(words(of: ofKind), pen, hasHead: drawn.contains(where: \.reachesTarget), theme)
     }
   }

@@ -42,12 +42,22 @@ enum Legend {
       entries.append(bracketEntry("changes of \(isOfStates ? "state" : eras)", theme))
     }
     if hasRoles, occurs(.up(.follower)) { entries.append(lineEntry(word(.follower), theme)) }
-    if occurs(.up(.preCandidate)) {
+    // A story has room for a whole legend; under other plots it leaves out what is written on the ribbons.
+    let written = Set(
+      canvas.items.compactMap { item -> String? in
+        guard item.tag.kind == .roleWord, case .text(let text) = item.shape, text.angle == 0 else { return nil }
+        return text.string
+      })
+    if occurs(.up(.preCandidate)), !written.contains(word(.preCandidate)) {
       entries.append(ribbonEntry(word(.preCandidate), solid: false, theme, gap: 9, angle: -45))
     }
-    if occurs(.up(.candidate)) { entries.append(ribbonEntry(word(.candidate), solid: false, theme)) }
+    if occurs(.up(.candidate)), !written.contains(word(.candidate)) {
+      entries.append(ribbonEntry(word(.candidate), solid: false, theme))
+    }
     let leads = lanes.flatMap(\.stretches).filter { $0.condition == .up(.leader) }
-    if leads.contains(where: { !$0.isConcluded }) { entries.append(ribbonEntry(word(.leader), solid: true, theme)) }
+    if leads.contains(where: { !$0.isConcluded }), !written.contains(word(.leader)) {
+      entries.append(ribbonEntry(word(.leader), solid: true, theme))
+    }
     if leads.contains(where: \.isConcluded) { entries.append(concludedEntry("\(word(.leader)), others say", theme)) }
     if occurs(.unknown) { entries.append(lineEntry("not known", theme, width: 1, dash: [1, 5])) }
     let outages = lanes.flatMap(\.stretches).filter { $0.condition == .crashed }

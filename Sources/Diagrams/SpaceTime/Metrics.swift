@@ -22,12 +22,11 @@ enum Metrics {
   /// The world line of a node that lies.
   static let liarDash = [9.0, 3, 2, 3]
 
-  /// Down: the axis, the first lane, the last lane with and without a notes column, the notes column.
+  /// Down: the axis, the first lane, the gap between three lanes beside remarks, and from the last lane to those.
   static let downAxis = 62.0
   static let downFirstLane = 112.0
   static let downLaneGap = 156.0
   static let downNotesGap = 50.0
-  static let downNotesWidth = 190.0
   static let downRibbon = 7.5
   static let downFold = 28.0
   static let downRepeatFold = 24.0

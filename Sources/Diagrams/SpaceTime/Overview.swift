@@ -21,7 +21,8 @@ struct Overview {
   init(_ story: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
     (self.story, self.options) = (story, options)
     order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    callouts = SpaceTimeFigure.callouts(story, options)
+    // How the run began, the lanes say themselves.
+    callouts = SpaceTimeFigure.callouts(story, options).filter { !$0.setsScene }
     let isBurst = story.hasBurstOfRequests
     signs = SignRows(story, hasClients: !isBurst)
     let start = RightFrame.plotStart(story, canvas, titles: signs.titles + (isBurst ? [ClientRow.title] : []))
@@ -44,9 +45,23 @@ struct Overview {
 
   func frame(gap: Double) -> RightFrame { RightFrame(story, order: order, time: time, gap: gap) }
 
-  func enlargements(of windows: [ZoomWindow]) -> [ZoomPanel] {
-    windows.compactMap { ZoomPanel($0, of: story, order: order, start: time.start, width: options.width) }
+  func enlargement(of window: ZoomWindow) -> ZoomPanel? {
+    ZoomPanel(window, of: story, order: order, start: time.start, width: options.width)
   }
+
+  /// Two enlargements side by side, in order of time; nil where half a page is too narrow for one of them.
+  func enlargements(of first: ZoomWindow, beside second: ZoomWindow) -> [ZoomPanel]? {
+    let half = options.width / 2 - 10
+    guard half - time.start >= Self.narrowestEnlargement else { return nil }
+    let panels = [first, second].sorted { $0.from < $1.from }.enumerated().compactMap { index, window in
+      let left = Double(index) * half
+      return ZoomPanel(window, of: story, order: order, start: left + time.start, width: left + half + 20)
+    }
+    return panels.count == 2 && panels.allSatisfy { $0.arrows.count <= Self.mostArrowsInHalf } ? panels : nil
+  }
+
+  private static let narrowestEnlargement = 250.0
+  private static let mostArrowsInHalf = 26
 
   /// Draws the header and the rows above the lanes; returns the y of the first row, and that below the last.
   ///

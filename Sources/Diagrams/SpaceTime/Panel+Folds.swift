@@ -38,7 +38,7 @@ extension Panel {
   /// Folds reach over all lanes; down they begin at the axis.
   private var foldBreadth: (near: Double, far: Double) {
     axes.orientation == .down
-      ? (min(breadth.near - 10, area.minX - 2), breadth.far - 14)
+      ? (area.minX - 2, breadth.far - 14)
       : (style.tearsFrom ?? breadth.near + 5, breadth.far - 5)
   }
 
@@ -118,7 +118,7 @@ extension Panel {
         .line(
           axes.point(along: window.start, across: across),
           axes.point(along: window.end, across: across)),
-        canvas.theme.rule, width: 1, Tag(.axis), in: .lane)
+        canvas.theme.rule, width: 1, Tag(.axis, style: style.axisName), in: .lane)
       for instant in ticks {
         let along = axes.time.position(instant)
         let text = step.label(instant, after: last?.instant)

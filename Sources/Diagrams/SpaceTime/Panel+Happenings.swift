@@ -3,7 +3,7 @@ import Facts
 import Scenes
 import Timelines
 
-// Words at the signs of an overview, so that it is read without its numbered remarks: "A crashes", "B leads t2".
+// Words at the signs of a plot, so that it is read without its numbered remarks: "A crashes", "B leads t2".
 
 extension Panel {
   /// A sign on a lane with what it says.
@@ -37,7 +37,7 @@ extension Panel {
     case .crashed: deed = ("crashes", theme.fail)
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
-    case .up(.leader):
+    case .up(.leader) where style.isOverview:
       // One that goes on after a pause has led before.
       let leads = story.facts.leaderships
       let lead = leads[leads.partitioningIndex { $0.stretch.from >= stretch.from }...]

@@ -16,6 +16,9 @@ extension Panel {
     /// Filled heads bring something, hollow ones ask for something, open ones answer or inform.
     enum Head { case filled, hollow, open }
 
+    /// How broad lines are: among many lanes fine ones leave room for each other, and in an overview heads are small too.
+    enum Weight { case full, fine, overview }
+
     var color: Color
     var width: Double
     var dash: [Double]
@@ -24,7 +27,7 @@ extension Panel {
     var head: Head
     var labelWeight: TextRun.Weight
 
-    init(_ arrow: Arrow, isOverview: Bool, theme: Theme) {
+    init(_ arrow: Arrow, _ weight: Weight, theme: Theme) {
       switch arrow.messageClass {
       case .ask: self.init(theme.ask, 1.85, [], 10, .hollow, .medium)
       case .yes: self.init(theme.yes, 2.6, [], 10, .filled, .semibold)
@@ -34,7 +37,8 @@ extension Panel {
       case .client, .gossip: self.init(theme.client, 1.3, [], 8, .filled, .medium)
       case .other: self.init(theme.muted, 1.3, [10, 2.2], 8, .open, .medium)
       }
-      if isOverview { shrink(arrow) }
+      if weight != .full { (width, length) = (max(width * 0.77, 1), length * 0.9) }
+      if weight == .overview { length = min(length, arrow.isRoutine ? 5 : 6.5) }
       switch arrow.provenance {
       case .logged: break
       case .inferred: dash = dash.isEmpty ? [7, 3] : [6, 2.5, 1.5, 2.5]
@@ -51,12 +55,6 @@ extension Panel {
       self.length = length
       self.head = head
       self.labelWeight = weight
-    }
-
-    /// In an overview routine is thin and heads are small; what is rare stays as broad as it is.
-    private mutating func shrink(_ arrow: Arrow) {
-      if arrow.isRoutine || arrow.messageClass == .append || arrow.messageClass == .ok { width = 1 }
-      length = min(length, arrow.isRoutine ? 5 : arrow.messageClass == .yes ? 8 : head == .hollow ? 7.5 : 6.5)
     }
 
     /// How far before the tip the line ends: inside a filled head, at the back of a hollow one, in the tip of an open one.
@@ -78,8 +76,14 @@ extension Panel {
     }
   }
 
+  var penWeight: Pen.Weight { style.isOverview ? .overview : axes.hasManyLanes ? .fine : .full }
+
   func draw(_ layout: ArrowLayout, on canvas: inout Canvas) {
-    var pen = Pen(layout.arrow, isOverview: style.isOverview, theme: canvas.theme)
+    var pen = Pen(layout.arrow, penWeight, theme: canvas.theme)
+    // Among many lanes the rounds of a leader are a ground for the rest.
+    if style.isOverview, axes.hasManyLanes, layout.arrow.isRoutine || isExpected(layout.arrow) {
+      pen.color = pen.color.opacity(0.75).over(style.paper)
+    }
     // Where lanes stand close, a head of full length would leave no line.
     let line = min(layout.visible.length, layout.pieces.last?.length ?? 0)
     if layout.reachesTarget { pen.length = min(pen.length, max(3, line * 0.75)) }
@@ -103,10 +107,7 @@ extension Panel {
         hint: hint)
     }
     if layout.reachesTarget { drawHead(layout, pen, on: &canvas) }
-    // That a leader's routine does not reach a node that is down or cut off, the lane and the wall have said already.
-    let isExpected =
-      style.isOverview && [.append, .ok].contains(layout.arrow.messageClass)
-      && [.lost(.down), .lost(.partition)].contains(layout.arrow.fate)
+    let isExpected = isExpected(layout.arrow)
     for ghost in layout.ghosts where !isExpected {
       canvas.stroke(
         .line(ghost.start, ghost.end), pen.color.opacity(0.6), width: 1.1, dash: [1.5, 3],
@@ -115,7 +116,8 @@ extension Panel {
     if let cross = layout.cross {
       let isBlocked = cross.radius < 4
       // In an overview losses come in rows, where big crosses would hide each other.
-      let isSmall = !isBlocked && style.isOverview && layout.arrow.fate != .lost(.refused)
+      let isSmall =
+        !isBlocked && (style.isOverview && layout.arrow.fate != .lost(.refused) || isLikeItsFan(layout.arrow))
       drawCross(
         at: cross.at, radius: isExpected ? (isBlocked ? 2.1 : 2.7) : isSmall ? 4 : cross.radius,
         width: isExpected ? 1.15 : isBlocked ? 1.5 : isSmall ? 1.9 : 2.4,
@@ -131,6 +133,11 @@ extension Panel {
         "?", size: Metrics.labelSize, weight: .semibold, color: canvas.theme.muted, at: Point(end.x, end.y + 4),
         anchor: .middle, halo: style.paper, Tag(.unseen, message: message))
     }
+  }
+
+  /// That a leader's routine does not reach a node that is down or cut off, the lane and the wall of an overview have said already.
+  private func isExpected(_ arrow: Arrow) -> Bool {
+    style.isOverview && [.append, .ok].contains(arrow.messageClass) && arrow.isDoomed
   }
 
   private func drawHead(_ layout: ArrowLayout, _ pen: Pen, on canvas: inout Canvas) {

@@ -23,8 +23,14 @@ struct Panel {
     /// Whether the words of an author's note stand at its flag; in a margin they are beside it anyway.
     var quotesNotes = true
 
+    /// Whether crashes and the like have words at their signs; remarks in a margin are beside them anyway.
+    var namesHappenings = true
+
     /// Where folds begin across the axis, if they tear the rows above the lanes too.
     var tearsFrom: Double?
+
+    /// Tells its axis from that of a panel beside it.
+    var axisName: String?
 
     enum Labels { case all, rare, none }
   }
@@ -61,12 +67,15 @@ struct Panel {
       }
     }
     marks = MarkLayout.marks(in: story, axes, style, beside: pills, restarts)
-    let layouts = ArrowLayouter(
+    let layouter = ArrowLayouter(
       axes: axes, lanes: lanes, walls: walls, cuts: story.facts.cuts, pills: pills, marks: marks, ribbon: style.ribbon,
-      end: axes.time.end,
-      dropsFragments: axes.orientation == .right && !style.isOverview
-    ).layouts(of: arrows)
-    self.arrows = style.isOverview ? layouts : ArrowLayout.bridged(layouts)
+      end: axes.time.end, dropsFragments: axes.orientation == .right && !style.isOverview,
+      air: axes.hasManyLanes ? 0.55 : 1)
+    let layouts = layouter.layouts(of: arrows)
+    self.arrows =
+      style.isOverview
+      ? layouter.sharingTrunks(layouts)
+      : ArrowLayout.bridged(axes.orientation == .right ? layouter.untangled(layouts) : layouts)
     evidence = Self.evidence(among: self.arrows, story)
     causesOfViolations = marks.contains { $0.kind == .violation } ? Self.causes(among: self.arrows, story, lanes) : []
   }

@@ -11,10 +11,12 @@ struct RightFrame {
   let gap: Double
 
   /// With `folding`, quiet time between the given messages and the given repeats are folded; without, all time is to
-  /// scale from end to end. The plot begins at `start`, with the names before it.
+  /// scale from end to end. Time in which an undrawn message is on its way is not quiet. The plot begins at `start`, with the
+  /// names before it.
   init(
     _ story: DrawnRun, order: [NodeID], from: Instant, to: Instant,
-    folding: (arrows: [Arrow], repeats: [Rounds.Repeat])? = nil, start: Double = Metrics.rightPlotStart, width: Double,
+    folding: (arrows: [Arrow], undrawn: [Arrow], repeats: [Rounds.Repeat])? = nil,
+    start: Double = Metrics.rightPlotStart, width: Double,
     gap: Double
   ) {
     self.story = story
@@ -22,10 +24,12 @@ struct RightFrame {
     self.gap = gap
     let length = width - Metrics.rightEnd - start
     let arrows = folding?.arrows ?? []
-    let anchors = story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }
+    let anchors = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
+      .sorted()
+    let undrawn = (folding?.undrawn ?? []).filter { $0.start < anchors.last ?? from && $0.end > anchors.first ?? to }
     let plan = TimeMap.Plan(
-      from: from, to: to, anchors: anchors.filter { from <= $0 && $0 <= to }.sorted(),
-      flights: arrows.map { ($0.start, $0.end) } + story.doubts,
+      from: from, to: to, anchors: anchors,
+      flights: (arrows + undrawn).map { ($0.start, $0.end) } + story.doubts,
       repeats: (folding?.repeats ?? []).map { ($0.from, $0.to, $0.words(atEnd: false)) }, margin: 20,
       foldLength: Metrics.rightFold, threshold: 0, maximumFolds: folding == nil ? 0 : 3,
       shortestTail: folding == nil ? .zero : to - from)
@@ -51,27 +55,29 @@ struct RightFrame {
     return max(Metrics.rightPlotStart, (10 + longest + Metrics.rightNameGap).rounded(.up), (question + 18).rounded(.up))
   }
 
-  static func overviewGap(_ lanes: Int) -> Double {
-    max(24, min(Metrics.rightOverviewGap, 62 - 4 * Double(max(0, lanes - 5))))
+  /// - Parameter isEnlarged: whether messages are read in an enlargement, so that many lanes may stand closer.
+  static func overviewGap(_ lanes: Int, isEnlarged: Bool = false) -> Double {
+    let gap = max(24, min(Metrics.rightOverviewGap, 62 - 4 * Double(max(0, lanes - 5))))
+    return isEnlarged && lanes > 3 ? min(gap, max(40, 58 - 3 * Double(lanes - 2))) : gap
   }
 
   /// Lanes from `firstLane` down, with room for a wall where a cut separates neighbours, beside the bars if there are any.
   func axes(firstLane: Double, bars: [(before: Double, behind: Double)] = []) -> Axes {
-    /// What a wall takes behind the lane, beyond the usual gap.
-    func wall(after index: Int) -> Double {
-      guard !bars.isEmpty else { return Metrics.rightWall }
-      let taken = bars[index].behind + Metrics.rightWall + 2 * Metrics.wallEnd + 2 + bars[index + 1].before
-      return max(Metrics.rightWall, taken - gap)
+    /// From the lane to the next one. Between bars it is what these need.
+    func distance(after index: Int, hasWall: Bool) -> Double {
+      // Beside a wall there is room for the crosses of what it stops, unless lanes are very many.
+      guard !bars.isEmpty else {
+        return (hasWall && gap >= 40 ? max(gap, 58) : gap) + (hasWall ? Metrics.rightWall : 0)
+      }
+      let wall = hasWall ? Metrics.rightWall + 2 * Metrics.wallEnd : 0
+      return max(gap, bars[index].behind + wall + 8 + bars[index + 1].before)
     }
     // An enlargement has the gaps of its overview, whichever cuts it shows; crowds have no walls.
     let cuts = story.facts.cuts.count > RowCapacity.alone / 2 ? story.cuts(on: time).singles : story.facts.cuts
     var positions: [Double] = []
     var y = firstLane
     for index in order.indices {
-      if index > 0 {
-        y += gap
-        if cuts.contains(where: { $0.parts(order, after: index - 1) }) { y += wall(after: index - 1) }
-      }
+      if index > 0 { y += distance(after: index - 1, hasWall: cuts.contains { $0.parts(order, after: index - 1) }) }
       positions.append(y)
     }
     return Axes(orientation: .right, time: time, lanes: order, positions: positions, bars: bars)
@@ -90,7 +96,7 @@ struct RightFrame {
       && story.localEvents.contains { _, event in
         event.node == order.first && (event.kind == .request || event.kind == .response)
       }
-    let axes = axes(firstLane: y + (discs.isEmpty ? 16 : 42) + (hasClients ? 16 : 0))
+    let axes = axes(firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients ? 16 : 0))
     let bottom = (axes.positions.last ?? y) + 30
     if let shade {
       let rect = Rect(minX: time.position(shade.from), minY: y + 2, maxX: time.position(shade.to), maxY: bottom)
@@ -139,6 +145,7 @@ struct RightFrame {
   func drawDiscs(
     _ discs: [Discs.Disc], y: Double, reach: Double = 19, _ page: Page, on canvas: inout Canvas
   ) -> [Rect] {
+    let discs = Discs.joined(discs) { time.position($1.at) - time.position($0.at) < 7 }
     let widths = discs.map { $0.first == $0.last ? 18.0 : 32.0 }
     let instants = discs.map { min(max(time.position($0.at), time.start), time.end) }
     var places = zip(instants, widths).map { min(max($0, time.start + $1 / 2), time.end - $1 / 2) }

@@ -7,7 +7,7 @@ import Timelines
 ///
 /// Three forms, chosen by what the run holds:
 /// - **story** (time runs down): as many messages as can be labelled, all drawn, remarks beside them;
-/// - **strip** (time runs right): up to 400 messages, all drawn, the busiest part enlarged below;
+/// - **strip** (time runs right): up to 400 messages beside routine replies, all drawn, the busiest part enlarged below;
 /// - **texture** (time runs right): more than that, as bars of messages received and lost, with the rare drawn.
 ///
 /// Where time runs right and a long run has little to tell, what lies between its incidents is folded first.
@@ -35,8 +35,19 @@ enum SpaceTimeFigure {
       return scene
     }
     let overview = Overview(story, options, canvas)
-    if overview.arrows.count <= mostArrows { return StripForm(overview).scene(canvas) }
+    if isStrip(overview) { return StripForm(overview).scene(canvas) }
     return TextureForm(overview).scene(canvas)
+  }
+
+  /// Whether messages are few enough to be drawn one by one. The replies to a leader's rounds do not count where those stand well apart.
+  private static func isStrip(_ overview: Overview) -> Bool {
+    let (story, arrows) = (overview.story, overview.arrows)
+    guard arrows.count > mostArrows else { return true }
+    guard arrows.count <= 2 * mostArrows, story.hasRoutineReplies, let period = story.heartbeatPeriod else {
+      return false
+    }
+    return Double(period.microseconds) * overview.time.scale >= 14
+      && arrows.count { $0.messageClass != .ok || !$0.isRoutine } <= mostArrows
   }
 
   // MARK: Shared parts

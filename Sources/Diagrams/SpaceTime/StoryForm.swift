@@ -14,8 +14,8 @@ struct StoryForm {
   private static let mostBeforeFolding = 4_000
   /// Nor are runs in which so much else happens.
   private static let mostSigns = (usual: 250, forced: 1_000)
-  /// Of so many of a hundred fan-outs a message has to bear words.
-  private static let leastLabelled = 75
+  /// Of so many of a hundred fan-outs a message has to bear words; more where lanes have moved closer for the remarks.
+  private static let leastLabelled = (usual: 75, narrow: 85)
 
   /// Nil when the run is no story: it has too many messages, lanes or folds, or a cut (walls read better when time runs right); it
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
@@ -33,8 +33,10 @@ struct StoryForm {
       let (scene, panels) = StoryForm(story: story, options: options, plan: plan, callouts: callouts).scene(canvas)
       let fans = panels.map { $0.fanOuts(labelledIn: scene.items) }
       let (labelled, all) = (fans.reduce(0) { $0 + $1.labelled }, fans.reduce(0) { $0 + $1.all })
+      let isNarrow = plan.grid.hasMargin && story.nodes.count > 3
+      if labelled * 100 >= all * (isNarrow ? leastLabelled.narrow : leastLabelled.usual) { return scene }
       // Time that runs right has no more room for the words of a few messages.
-      if labelled * 100 >= all * leastLabelled || all <= 12 && story.nodes.count <= 5 { return scene }
+      if !isNarrow, all <= 12, story.nodes.count <= 5 { return scene }
       first = first ?? scene
     }
     return isForced ? first : nil
@@ -80,13 +82,13 @@ struct StoryForm {
     let left = shift + Double(index) * (width - 10)
     // Where two lanes leave room, what clients ask for gets it.
     let hasClients = story.localEvents.contains { $0.event.kind == .request && $0.event.node == order.first }
-    let firstLane = Metrics.downFirstLane + left + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
+    let firstLane = grid.firstLane + left + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
     let gap = grid.laneGap - (grid.hasMargin ? 0 : shift / Double(max(order.count - 1, 1)))
     let axes = Axes(
       orientation: .down, time: time, lanes: order, positions: order.indices.map { firstLane + Double($0) * gap })
     let style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
-      labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
+      labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin, namesHappenings: !grid.hasMargin)
     let lastLane = axes.positions.last ?? firstLane
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)

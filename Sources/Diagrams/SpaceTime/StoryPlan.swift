@@ -21,6 +21,7 @@ struct StoryPlan {
     var columns: Int
     /// Whether remarks stand beside the lanes, and not below them.
     var hasMargin: Bool
+    var firstLane = Metrics.downFirstLane
     var laneGap: Double
     /// The plot is at most this high.
     var height: Double
@@ -32,12 +33,14 @@ struct StoryPlan {
   let scale: Double
 
   /// The degrees at which the median message falls: where the page is short, as a rule, and where events are close: of
-  /// many messages, and of few.
-  private static let tilts = (least: 15.5, usual: 21.0, most: 24.0, mostOfFew: 38.0)
+  /// many messages, of few, and of few among many lanes, where the shortest fall far more steeply.
+  private static let tilts = (least: 15.5, usual: 21.0, most: 24.0, mostOfFew: 38.0, mostOfFewInFans: 30.0)
   private static let mostFolds = 8
   /// Up to this many messages a round is drawn twice or three times rather than folded.
   private static let few = 24
   private static let margin = 17.0
+  /// Between lanes that are closer than this, words have no room.
+  private static let leastGapBesideRemarks = 65.0
 
   /// The ways in which the story fits the page, the best first; each is worked out when it is asked for.
   ///
@@ -47,20 +50,27 @@ struct StoryPlan {
   ) -> some Sequence<StoryPlan> {
     let lanes = story.nodes.count
     func gap(_ room: Double) -> Double { room / Double(max(lanes - 1, 1)) }
-    let hasMargin = hasRemarks && lanes <= 3 && width >= 620
-    let one = Grid(
-      columns: 1, hasMargin: hasMargin,
-      laneGap: hasMargin ? Metrics.downLaneGap + (width - 700) / 3 : gap(width - Metrics.downFirstLane - 62),
-      height: 1_050)
+    // Many lanes move closer to the axis, and to each other, to leave the remarks their place.
+    let first = lanes > 3 ? Metrics.downFirstLane - 10 : Metrics.downFirstLane
+    let narrow = max(gap(width - first - 262), min(leastGapBesideRemarks, gap(width - first - 208)))
+    let besideRemarks = Grid(
+      columns: 1, hasMargin: true, firstLane: first,
+      laneGap: lanes > 3 ? narrow : Metrics.downLaneGap + (width - 700) / 3, height: 1_050)
+    let wide = Grid(columns: 1, hasMargin: false, laneGap: gap(width - Metrics.downFirstLane - 62), height: 1_050)
     let two = Grid(columns: 2, hasMargin: false, laneGap: gap(width / 2 - Metrics.downFirstLane - 40), height: 1_050)
-    var tall = one
-    tall.height = 1_500
+    let hasMargin = hasRemarks && width >= 620 && besideRemarks.laneGap >= leastGapBesideRemarks
+    let single = (hasMargin ? [besideRemarks] : []) + (hasMargin && lanes <= 3 ? [] : [wide])
+    let tall = single.map { grid in
+      var grid = grid
+      grid.height = 1_500
+      return grid
+    }
     let most = isForced ? SpaceTimeFigure.mostArrows : SpaceTimeFigure.mostStoryArrows
     let (spare, all) = (Folding(story, minimumRepeats: 3), Folding(story, minimumRepeats: 1))
-    var ways = spare.arrows.count <= few ? [(spare, one, tilts.least)] : []
+    var ways = spare.arrows.count <= few ? [(spare, single[0], tilts.least)] : []
     if all.arrows.count <= most {
-      ways += [one, two, tall].filter { $0.columns == 1 || $0.laneGap >= 95 }.map { (all, $0, tilts.least) }
-      if isForced { ways.append((all, tall, 5)) }
+      ways += (single + (two.laneGap >= 95 ? [two] : []) + tall).map { (all, $0, tilts.least) }
+      if isForced { ways.append((all, tall[tall.count - 1], 5)) }
     }
     return ways.lazy.filter { isForced || !$0.0.arrows.isEmpty }.compactMap { folding, grid, tilt in
       StoryPlan(story, folding, grid, leastTilt: tilt, takesAnyHeight: tilt < tilts.least)
@@ -86,7 +96,8 @@ struct StoryPlan {
     let apart = Self.closestEvents(folding.arrows).map { 14 / Double($0) } ?? 0
     let whole = Self.column(story, folding)
     let least = scale(at: leastTilt)
-    let most = folding.arrows.count <= Self.few ? Self.tilts.mostOfFew : Self.tilts.most
+    let ofFew = story.nodes.count > 3 ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
+    let most = folding.arrows.count <= Self.few ? ofFew : Self.tilts.most
     var scale = min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
     while true {
       let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)

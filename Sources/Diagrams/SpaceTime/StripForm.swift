@@ -19,37 +19,49 @@ struct StripForm {
   private static let many = 60
 
   init(_ overview: Overview) {
-    let (story, arrows) = (overview.story, overview.arrows)
-    (self.overview, self.story) = (overview, story)
-    // Where one value is decided, every acceptance counts; without votes for a leader, they are a phase of their own.
-    let isPhase = story.dialect.capabilities.has(.slots) && !story.dialect.capabilities.hasVotes
-    // Nor is it routine what happens once or twice.
-    let isRepeated = arrows.count { $0.messageClass == .append } > 3 * (overview.order.count - 1)
-    let areRepliesRoutine = !story.dialect.capabilities.has(.decree) && !isPhase && isRepeated
-    hiddenRoutine = arrows.filter { arrow in
-      // Cut off, it would be a fragment without a meaning.
-      let isCutOff = arrow.fate == .onItsWay && (arrow.messageClass == .ok || arrow.messageClass == .append)
-      return arrows.count > Self.many && (isCutOff || areRepliesRoutine && arrow.messageClass == .ok && arrow.isRoutine)
-    }
+    let arrows = overview.arrows
+    (self.overview, story) = (overview, overview.story)
     let busiest = overview.options.enlargements ? ZoomWindow.busiest(in: overview) : nil
-    zoomed = overview.enlargements(of: [busiest].compactMap { $0 }).first
+    let zoomed = busiest.flatMap { overview.enlargement(of: $0) }
+    hiddenRoutine = arrows.count > Self.many ? Self.routine(in: overview, isEnlarged: zoomed != nil) : []
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
+    self.zoomed = zoomed?.sparing(votes)
     let tabled = votes?.messages ?? []
-    hiddenVotes = zoomed != nil && tabled.count > Self.many ? tabled : []
+    // Requests share a trunk; they give way only when they are many.
+    let answers = arrows.filter { $0.messageClass != .ask && !$0.isLost }.map(\.message)
+    let spared = zoomed == nil ? [] : tabled.count > Self.many ? tabled : tabled.intersection(answers)
+    hiddenVotes = spared.subtracting(hiddenRoutine.map(\.message))
+  }
+
+  private static func routine(in overview: Overview, isEnlarged: Bool) -> [Arrow] {
+    let story = overview.story
+    let isSteep = Double(story.typicalLatency.microseconds) * overview.time.scale < ArrowLayouter.steep
+    // Many grants side by side are a blot, and the ribbon of the leader says that they came.
+    let hidesGrants = isEnlarged && isSteep && overview.order.count > 3
+    let hidesReplies = story.hasRoutineReplies
+    return overview.arrows.filter { arrow in
+      switch arrow.messageClass {
+      // Cut off, it would be a fragment without a meaning.
+      case .append: arrow.fate == .onItsWay
+      case .ok: arrow.fate == .onItsWay || hidesReplies && arrow.isRoutine
+      case .yes: hidesReplies && hidesGrants && arrow.fate == .received && arrow.lie == nil && !arrow.isTelling
+      default: false
+      }
+    }
   }
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
     let (top, rows) = overview.drawHead(on: &canvas)
     let discs = Discs(overview.callouts, enlarged: [zoomed?.shown].compactMap { $0 })
-    let frame = overview.frame(gap: RightFrame.overviewGap(overview.order.count))
+    let frame = overview.frame(gap: RightFrame.overviewGap(overview.order.count, isEnlarged: zoomed != nil))
     let hidden = hiddenVotes.union(hiddenRoutine.map(\.message))
     let arrows = overview.arrows.filter { !hidden.contains($0.message) }
     let style = overview.style(
       ribbon: Metrics.rightRibbon, labels: zoomed == nil ? .rare : .none, hasBars: false, below: top)
     let plot = frame.drawPanel(style, arrows, discs.above, from: rows, shade: zoomed?.shown, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: plot.1 - 26, on: &canvas)
-    let plots = [plot, zoomed?.draw(under: frame, discs.inside.joined(), from: plot.1, overview.page, on: &canvas)]
+    let plots = [plot, zoomed?.draw(under: frame, discs.inside[0], from: plot.1, overview.page, on: &canvas)]
       .compactMap { $0 }
     let panels = plots.map(\.0)
     let height = overview.drawFoot(
@@ -67,21 +79,23 @@ struct StripForm {
     return account
   }
 
-  /// What the overview does not draw, as entries of the legend.
+  /// What the overview does not draw, as an entry of the legend: "not in the overview: 82 routine replies, 6 granted votes".
   private var leftOut: [Page.LegendEntry] {
-    let count = Set(hiddenRoutine.map(\.message)).count
-    let what = hiddenRoutine.allSatisfy { $0.messageClass == .ok } ? ("reply", "replies") : ("message", "messages")
-    let routine =
-      "routine \(count == 1 ? what.0 + " is" : what.1 + " are") not drawn\(zoomed == nil ? "" : " in the overview")"
+    let (grants, routine) = (
+      hiddenRoutine.filter { $0.messageClass == .yes }, hiddenRoutine.filter { $0.messageClass != .yes }
+    )
+    let vote = story.dialect.words[.vote]
+    let isReplies = routine.allSatisfy { $0.messageClass == .ok }
     let parts = [
-      (count, routine),
       (
-        hiddenVotes.count,
-        "\(story.dialect.words[.vote].many) and requests for them are in the table, not in the overview"
+        Set(routine.map(\.message)).count,
+        isReplies ? ("routine reply", "routine replies") : ("routine message", "routine messages")
       ),
-    ]
-    return parts.filter { $0.0 > 0 }.map { count, words in
-      Page.LegendEntry(words: "\(count.formattedWithSeparators) \(words)", swatchWidth: -7) { _, _ in }
-    }
+      (Set(grants.map(\.message)).count, ("granted \(vote.one)", "granted \(vote.many)")),
+      (hiddenVotes.count, ("other message of the table", "other messages of the table")),
+    ].filter { $0.0 > 0 }.map { count, noun in "\(count.formattedWithSeparators) \(count == 1 ? noun.0 : noun.1)" }
+    guard !parts.isEmpty else { return [] }
+    let words = "\(zoomed == nil ? "not drawn" : "not in the overview"): \(parts.joined(separator: ", "))"
+    return [Page.LegendEntry(words: words, swatchWidth: -7) { _, _ in }]
   }
 }

@@ -14,12 +14,13 @@ struct TextureForm {
   /// Messages that are drawn one by one.
   private let rare: [Arrow]
   private let zooms: [ZoomPanel]
+  private let votes: VoteMatrix?
 
   private static let mostRare = 60
   /// Room for the words on a ribbon; bars begin a little beyond it.
   private static let ribbon = 6.6
   private static let clearance = 8.6
-  /// The most that bars may rise, where the lanes leave room for it, and hang down.
+  /// The most that bars may rise, among few lanes, and hang down.
   private static let tallest = 34.0
   private static let deepest = 12.0
   private static let mostEnlargedLanes = 9
@@ -27,11 +28,19 @@ struct TextureForm {
   init(_ overview: Overview) {
     let story = overview.story
     (self.overview, self.story, order) = (overview, story, overview.order)
-    frame = overview.frame(gap: max(46, 66 - 2 * Double(max(0, order.count - 5))))
-    bins = TimeBins(story, overview.time)
+    frame = overview.frame(gap: max(36, 52 - 4 * Double(max(0, order.count - 5))))
+    bins = TimeBins(story, overview.time, rhythm: story.heartbeatPeriod)
     rare = Self.rare(in: overview)
     let isEnlarged = overview.options.enlargements && order.count <= Self.mostEnlargedLanes
-    zooms = overview.enlargements(of: isEnlarged ? ZoomWindow.busiestInLongRun(overview) : [])
+    let windows = isEnlarged ? ZoomWindow.busiestInLongRun(overview) : []
+    let zooms =
+      (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
+      ?? Array(windows.compactMap(overview.enlargement).prefix(1))
+    // Of elections that were won at once, an enlargement says enough.
+    let votes = VoteMatrix(of: overview, enlarged: zooms.map(\.shown)).flatMap {
+      zooms.isEmpty || $0.isContested ? $0 : nil
+    }
+    (self.zooms, self.votes) = (zooms.map { $0.sparing(votes) }, votes)
   }
 
   /// Requests of kinds that make up less than 5 % of the traffic; none when they are too many to be told apart.
@@ -52,10 +61,10 @@ struct TextureForm {
     let callouts = overview.callouts
     let discs = Discs(callouts, enlarged: zooms.map(\.shown))
     let counted = count()
-    let bars = Bars(counted.lanes, tallest: min(Self.tallest, frame.gap - 2 * Self.clearance - Self.deepest))
+    let bars = Bars(counted.lanes, tallest: order.count <= Self.mostEnlargedLanes ? Self.tallest : Self.tallest / 2)
     let first = max(callouts.isEmpty ? 36 : 66, bars.reach(of: 0).before + (callouts.isEmpty ? 4 : 34))
     let axes = frame.axes(firstLane: y + first, bars: order.indices.map(bars.reach))
-    let bottom = (axes.positions.last ?? y) + (zooms.count > 1 ? 44 : 30)
+    let bottom = (axes.positions.last ?? y) + 30
     drawShades(from: y + 2, to: bottom, on: &canvas)
     let style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: (axes.positions.last ?? y) + 28)
@@ -65,10 +74,14 @@ struct TextureForm {
     panel.draw(on: &canvas, avoiding: boxes)
     panel.drawAxis(at: bottom, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom, on: &canvas)
-    let (enlarged, end) = drawZooms(discs, from: bottom + 26, overview.page, on: &canvas)
-    let panels = [panel] + enlarged
+    let enlarged = zooms.indices.map { index in
+      zooms[index].draw(
+        under: frame, discs.inside[index], named: index == 0 ? nil : "second", from: bottom + 26, overview.page,
+        on: &canvas)
+    }
+    let (panels, end) = ([panel] + enlarged.map(\.0), enlarged.map(\.1).max() ?? bottom + 26)
     let height = overview.drawFoot(
-      panels, votes: VoteMatrix(of: overview, enlarged: zooms.map(\.shown)),
+      panels, votes: votes,
       own: (barEntries(bars, counted, canvas.theme), []), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, counted), panels: panels)
@@ -88,54 +101,14 @@ struct TextureForm {
 
   // MARK: Enlargements
 
-  /// Marks what is enlarged: at least three pixels, and a letter when there are several.
+  /// Marks what is enlarged: at least three pixels.
   private func drawShades(from top: Double, to bottom: Double, on canvas: inout Canvas) {
-    let letters = letterPlaces
-    for (index, zoom) in zooms.enumerated() {
+    for zoom in zooms {
       let (start, end) = (frame.time.position(zoom.shown.from), frame.time.position(zoom.shown.to))
       let area = Rect(
         center: Point((start + end) / 2, (top + bottom) / 2), width: max(end - start, 3), height: bottom - top)
       canvas.fill(.rect(area), canvas.theme.panel, Tag(.panel, style: "enlarged below"), in: .ground)
-      guard zooms.count > 1 else { continue }
-      canvas.text(
-        Self.letter(index), size: Metrics.smallSize, weight: .semibold, color: canvas.theme.ink,
-        at: Point(letters[index], bottom - 6), anchor: .middle,
-        halo: canvas.theme.paper, Tag(.note))
     }
-  }
-
-  /// By enlargement: where its letter stands, in the middle of its shade unless another letter is there.
-  private var letterPlaces: [Double] {
-    let room = 11.0
-    var places = zooms.map { zoom in
-      let middle = (frame.time.position(zoom.shown.from) + frame.time.position(zoom.shown.to)) / 2
-      return min(max(middle, frame.time.start + 4), frame.time.end - 4)
-    }
-    for index in places.indices.dropFirst() where places[index] - places[index - 1] < room {
-      let push = (room - (places[index] - places[index - 1])) / 2
-      places[index - 1] -= push
-      places[index] += push
-    }
-    return places
-  }
-
-  private static func letter(_ index: Int) -> String { ["a", "b", "c", "d"][index] }
-
-  /// Draws the enlargements one below the other; returns their panels and the y below them.
-  private func drawZooms(
-    _ discs: Discs, from y: Double, _ page: Page, on canvas: inout Canvas
-  ) -> (panels: [Panel], bottom: Double) {
-    var panels: [Panel] = []
-    var y = y
-    for (index, zoom) in zooms.enumerated() {
-      let (panel, bottom) =
-        zooms.count == 1
-        ? zoom.draw(under: frame, discs.inside[index], from: y, page, on: &canvas)
-        : zoom.draw(letter: Self.letter(index), of: frame, discs.inside[index], from: y, page, on: &canvas)
-      panels.append(panel)
-      y = bottom + (index + 1 < zooms.count ? 8 : 0)
-    }
-    return (panels, y)
   }
 
   // MARK: Bars
@@ -241,8 +214,9 @@ struct TextureForm {
   private func barEntries(_ bars: Bars, _ counted: Counts, _ theme: Theme) -> [Page.LegendEntry] {
     let shown = counted.binned.formattedWithSeparators
     let words =
-      "\(shown) messages in bars; received in every \(bins.length) (most = \(bars.mostReceived.formattedWithSeparators))"
-    let losses = "\(counted.hasLosses ? "lost" : "no receipt seen") (most = \(bars.mostLost.formattedWithSeparators))"
+      "\(shown) messages in bars: received per \(bins.length) (tallest = \(bars.mostReceived.formattedWithSeparators))"
+    let losses =
+      "\(counted.hasLosses ? "lost" : "no receipt seen") (deepest = \(bars.mostLost.formattedWithSeparators))"
     return [.bars(words, theme.append.opacity(0.72), isRising: true)]
       + (bars.mostLost > 0 ? [.bars(losses, theme.fail, isRising: false)] : [])
   }

@@ -9,8 +9,10 @@ struct TimeBins {
   /// By window of the axis: the numbers of its bars. None reaches into a fold.
   private let numbers: [Range<Int>]
 
-  init(_ story: DrawnRun, _ time: TimeMap) {
-    let bin = TickStep.fitting(scale: time.scale, spacing: 5).microseconds
+  /// - Parameter rhythm: of what is counted. A bar is made as long, up to a dozen pixels, so that not every other one is empty.
+  init(_ story: DrawnRun, _ time: TimeMap, rhythm: Elapsed? = nil) {
+    let beat = Double(rhythm?.microseconds ?? 0) * time.scale * 0.98
+    let bin = TickStep.fitting(scale: time.scale, spacing: (5...12).contains(beat) ? beat : 5).microseconds
     (length, self.time, window) = (Elapsed(microseconds: bin), time, story.window)
     numbers = time.windows.map { window in
       let first = ((window.from - story.from).microseconds + bin - 1) / bin

@@ -82,6 +82,9 @@ struct VoteMatrix {
   /// The messages that it stands for.
   var messages: Set<Int> { Set(rows.flatMap(\.arrows).map(\.message)) }
 
+  /// Whether any of its candidates has not won.
+  var isContested: Bool { rows.contains { if case .won($0.candidacy.node, _) = $0.outcome { false } else { true } } }
+
   // MARK: Words
 
   /// - Parameter isPlain: whether answers are called by their classes, since their own words are too long.

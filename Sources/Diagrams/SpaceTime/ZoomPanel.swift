@@ -1,30 +1,53 @@
 import Scenes
+import Telling
 import Timelines
 
-/// An enlarged part of a run, drawn below its overview: quiet time and repeated rounds are folded, every message that is
-/// left is labelled.
+/// An enlarged part of a run, drawn below its overview: quiet time and repeated rounds are folded, routine that would be in
+/// the way is left out, and what is left is labelled.
 struct ZoomPanel {
   private let part: DrawnRun
   private let frame: RightFrame
-  private let arrows: [Arrow]
+  private(set) var arrows: [Arrow]
+  /// What is not drawn: "routine replies".
+  private var omitted: [String]
 
   private static let mostSigns = 250
+  private static let mostVotes = 20
 
   /// Nil where so little moves that the enlargement would be tears and nothing between them, or so much that it is as crowded as the whole.
+  ///
+  /// - Parameter width: of the page, or of its part up to the right edge of the panel.
   init?(_ window: ZoomWindow, of story: DrawnRun, order: [NodeID], start: Double, width: Double) {
     let part = story.part(from: window.from, to: window.to)
     if part.hasMoreSigns(than: Self.mostSigns, hasClients: !part.hasBurstOfRequests) { return nil }
     let repeats = Rounds.repeats(in: part, minimum: 2)
     let hidden = Set(repeats.flatMap(\.arrows))
-    let arrows = part.arrows.enumerated().filter { !hidden.contains($0.offset) }.map(\.element)
+    let unfolded = part.arrows.enumerated().filter { !hidden.contains($0.offset) }.map(\.element)
+    let idle = story.hasRoutineReplies ? part.idleReplies.union(part.clippedRounds) : []
+    let undrawn = unfolded.allSatisfy(idle.contains) ? [] : unfolded.filter(idle.contains)
     self.part = part
-    self.arrows = arrows
+    arrows = unfolded.filter { !undrawn.contains($0) }
+    omitted =
+      undrawn.isEmpty
+      ? [] : [undrawn.allSatisfy { $0.messageClass == .ok } ? "routine replies" : "some routine messages"]
     frame = RightFrame(
-      part, order: order, from: window.from, to: window.to, folding: (arrows, repeats), start: start, width: width,
-      gap: order.count <= 5 ? Metrics.rightZoomGap : max(44, Metrics.rightZoomGap - 8 * Double(order.count - 5)))
+      part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn, repeats), start: start,
+      width: width,
+      gap: max(42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0))))
     // It has no row for crowds of cuts.
     guard part.cuts(on: frame.time).crowds.isEmpty else { return nil }
     guard 2 * (frame.time.end - frame.time.start) >= width - Metrics.rightEnd - start else { return nil }
+  }
+
+  /// Without the refusals that stand in the table, where votes are so many that they hide each other.
+  func sparing(_ votes: VoteMatrix?) -> ZoomPanel {
+    let tabled = votes?.messages ?? []
+    let refusals = arrows.filter { tabled.contains($0.message) && $0.messageClass == .no && $0.fate == .received }
+    guard !refusals.isEmpty, arrows.count(where: { tabled.contains($0.message) }) > Self.mostVotes else { return self }
+    var panel = self
+    panel.arrows.removeAll(where: refusals.contains)
+    panel.omitted.append("the table’s refusals")
+    return panel
   }
 
   /// What the panel really shows: the window without the quiet at its ends.
@@ -33,62 +56,39 @@ struct ZoomPanel {
   }
 
   /// Draws the funnel from the overview and the panel; returns the panel and the y below its axis.
+  ///
+  /// - Parameter name: what tells its axis from that of an enlargement beside it.
   func draw(
-    under overview: RightFrame, _ discs: some Sequence<Discs.Disc>, from y: Double, _ page: Page,
+    under overview: RightFrame, _ discs: [Discs.Disc], named name: String? = nil, from y: Double, _ page: Page,
     on canvas: inout Canvas
   ) -> (Panel, Double) {
-    let top = y + 38
-    let sides = [
-      (overview.time.position(shown.from), frame.time.start), (overview.time.position(shown.to), frame.time.end),
-    ]
-    let funnel = Path.polyline(
-      [Point(sides[0].0, y), Point(sides[1].0, y), Point(sides[1].1, top - 4), Point(sides[0].1, top - 4)], closed: true
-    )
-    canvas.fill(funnel, canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)
-    for side in sides {
-      canvas.stroke(
-        .line(Point(side.0, y), Point(side.1, top - 4)), canvas.theme.rule, width: 0.9, Tag(.connector), in: .ground)
+    let (left, right) = (frame.time.start, frame.time.end)
+    let lines = canvas.wrap(
+      Prose(words(overview)), size: Metrics.smallSize, width: right - left - 4, color: canvas.theme.muted)
+    let mouth = y + 22
+    let top = mouth + 7 + 13 * Double(lines.count)
+    let sides = [(shown.from, left), (shown.to, right)].map {
+      [Point(overview.time.position($0), y), Point($1, mouth)]
     }
-    // Between the sides of the funnel, at the height of the letters.
-    let middle = (sides[0].0 + sides[1].0) / 2 * (1 - 20.0 / 34) + (sides[0].1 + sides[1].1) / 2 * 20 / 34
-    canvas.text(
-      words(overview), size: Metrics.smallSize, color: canvas.theme.muted, at: Point(middle, y + 24), anchor: .middle,
-      Tag(.note))
-    return drawPanel(Array(discs), from: top, page, on: &canvas)
-  }
-
-  /// Draws the panel under its letter, where several enlargements make funnels cross; returns as `draw(under:…)`.
-  func draw(
-    letter: String, of overview: RightFrame, _ discs: [Discs.Disc], from y: Double, _ page: Page,
-    on canvas: inout Canvas
-  ) -> (Panel, Double) {
-    let theme = canvas.theme
-    // Precise enough to be found on the axis below.
-    let begin = shown.from.text(within: Elapsed(microseconds: (shown.to - shown.from).microseconds / 4))
-    let line = canvas.line(
-      [
-        TextRun(letter, weight: .semibold, color: theme.ink),
-        TextRun("  from \(begin), \(words(overview))", color: theme.muted),
-      ], size: Metrics.smallSize, at: Point(frame.time.start, y + 12))
-    canvas.add(.text(line), Tag(.note), in: .text)
-    return drawPanel(discs, from: y + 24, page, on: &canvas)
-  }
-
-  private func drawPanel(
-    _ discs: [Discs.Disc], from y: Double, _ page: Page, on canvas: inout Canvas
-  ) -> (Panel, Double) {
+    let funnel = sides[0] + [Point(left, top), Point(right, top)] + sides[1].reversed()
+    canvas.fill(.polyline(funnel, closed: true), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)
+    for side in sides { canvas.stroke(.polyline(side), canvas.theme.rule, width: 0.9, Tag(.connector), in: .ground) }
+    for (index, runs) in lines.enumerated() {
+      canvas.text(
+        runs.map(\.string).joined(), size: Metrics.smallSize, color: canvas.theme.muted,
+        at: Point((left + right) / 2, mouth + 13 * Double(index + 1)), anchor: .middle, Tag(.note))
+    }
     let style = Panel.Style(
       paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all, labelsWithTerm: true,
-      hasClients: !part.hasBurstOfRequests)
-    return frame.drawPanel(style, arrows, discs, from: y, shade: nil, page, on: &canvas)
+      hasClients: !part.hasBurstOfRequests, axisName: name)
+    return frame.drawPanel(style, arrows, discs, from: top, shade: nil, page, on: &canvas)
   }
 
-  /// "enlarged 15 times", and how exact the stamps are where the slopes of arrows depend on it.
+  /// "enlarged 15 times", what is left out, and how exact the stamps are where the slopes of arrows depend on it.
   private func words(_ overview: RightFrame) -> String {
-    guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else {
-      return enlargement(of: overview)
-    }
-    return "\(enlargement(of: overview)); stamps: \(unit)"
+    let words = enlargement(of: overview) + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
+    guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }
+    return "\(words); stamps: \(unit)"
   }
 
   /// Two digits are enough for a factor.

@@ -54,7 +54,7 @@ struct ZoomWindow: Hashable {
     return isEmpty || (window.to - window.from).microseconds > span / 2 ? nil : window
   }
 
-  /// The stretches of a run of thousands of messages in which most changes, in order of time.
+  /// The stretches of a run of thousands of messages in which most changes, the weightiest first.
   ///
   /// Each is short enough for its messages to be slanted, and holds few enough to be told
   /// apart. The second is there only when at least half as much happens in it.
@@ -88,10 +88,11 @@ struct ZoomWindow: Hashable {
       guard let best, best.weight * 2 >= found.first?.weight ?? 0 else { break }
       found.append((best.weight, best.window))
       // What happens right beside an enlarged stretch belongs to the same tale.
-      let reach = Elapsed(microseconds: 8 * (best.window.to - best.window.from).microseconds)
+      let reach = Elapsed(
+        microseconds: max(8 * (best.window.to - best.window.from).microseconds, Int64(20 / overview.time.scale)))
       moments.removeAll { best.window.from - reach <= $0.at && $0.at <= best.window.to + reach }
     }
-    return found.map(\.window).sorted { $0.from < $1.from }
+    return found.map(\.window)
   }
 
   /// More than this cannot be told apart in one enlargement.

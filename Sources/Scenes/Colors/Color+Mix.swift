@@ -5,6 +5,12 @@
 #endif
 
 extension Color {
+  /// The opaque colour that is seen where this one lies once on `ground`: unlike a translucent one, it stays the same where lines overlap.
+  public func over(_ ground: Color) -> Color {
+    let seen = OpaqueColor(ground).under(self)
+    return Color([seen.red, seen.green, seen.blue].reduce(0) { $0 << 8 | UInt32(($1 * 255).rounded()) })
+  }
+
   /// The colour at `fraction` of the way to `other` in CIELAB, where equal steps look equal; opaque.
   public func mixed(with other: Color, by fraction: Double) -> Color {
     let (from, to) = (LabColor(OpaqueColor(self).linear), LabColor(OpaqueColor(other).linear))

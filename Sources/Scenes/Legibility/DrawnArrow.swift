@@ -83,10 +83,10 @@ struct DrawnArrow {
     return stroke.width / 2 / max(((1 - cosine) / 2).squareRoot(), 0.1)
   }
 
-  /// Whether the piece lies ahead on the line so far. A message that arrives twice is drawn twice from one place.
+  /// Whether the piece lies ahead on the last leg of the line so far. A message that arrives twice is drawn twice from one place.
   private func continues(_ piece: Outline) -> Bool {
-    guard let start, let last = segments.last?.end, let next = piece.segments.first?.start else { return true }
-    let (way, step) = (last - start, next - start)
+    guard let leg = segments.last, let next = piece.segments.first?.start else { return true }
+    let (way, step) = (leg.end - leg.start, next - leg.start)
     guard way.length > 0 else { return true }
     let aside = abs(way.x * step.y - way.y * step.x) / way.length
     return aside < 1 && way.dot(step) / way.length > way.length - 1

@@ -20,7 +20,7 @@ struct CommandCommitted: Remark {
     let comma = isInherited ? "," : ""
     let when = command.length == .zero ? " at once" : "\(comma) \(command.length) after \(asked)"
     let down = commitment.downHolders
-    let late = down.isEmpty ? "" : "; \(words.list(down)) \(down.count == 1 ? "is" : "are") down by then"
+    let late = down.isEmpty ? "" : ", though \(words.list(down)) \(down.count == 1 ? "is" : "are") down"
     // Who was asked is gone, and nobody else knows the client.
     let silence = isInherited && request.answered == nil ? " Its client has no answer \(words.byTheEnd)." : ""
     return say("", opening, "\(when)\(holding(commitment.holders, words))\(late).\(silence)")
@@ -32,7 +32,7 @@ struct CommandCommitted: Remark {
     let hold = holders.count == 1 ? "holds" : "hold"
     guard holders.count == nodes.number, holders.count > 2 else { return ": \(words.list(holders)) \(hold) it" }
     // After a colon it would be read as the reason, and fewer are enough.
-    return "; \(Wording.all(nodes.number, "node")) hold it already"
+    return "; by then \(Wording.all(nodes.number, "node")) hold it"
   }
 }
 

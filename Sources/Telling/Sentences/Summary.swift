@@ -180,7 +180,10 @@ struct Troubles: Sentence {
       cut.stretch.isEarlier
       ? (cut.stretch.isOpen ? "throughout" : "until \(words.instant(cut.stretch.to))")
       : cut.stretch.isOpen ? "from \(words.start(of: cut.stretch)) on" : "for \(Wording.length(of: cut.stretch))"
-    return "the network \(verb)\(way) \(words.sides(cut.sides)) \(length)"
+    guard words.leavesOutNodes(cut.sides) else {
+      return "the network \(verb)\(way) \(words.sides(cut.sides)) \(length)"
+    }
+    return "the links \(words.sides(cut.sides)) \(cut.provenance == .logged ? "are" : "appear") cut\(way) \(length)"
   }
 }
 

@@ -1,0 +1,47 @@
+import Dialects
+import Timelines
+
+// The routine of a leader: its rhythm, and the messages of it that a plot can do without.
+
+extension DrawnRun {
+  /// Whether its acknowledgements are the routine of a leader.
+  var hasRoutineReplies: Bool {
+    let abilities = dialect.capabilities
+    // Where one value is decided, every acceptance counts; without votes for a leader, they are a phase of their own.
+    let isPhase = abilities.has(.slots) && !abilities.hasVotes
+    // Nor is it routine what happens once or twice.
+    let isRepeated = countsByClass[Int(MessageClass.append.rawValue)] > 3 * (nodes.count - 1)
+    return !abilities.has(.decree) && !isPhase && isRepeated
+  }
+
+  /// The usual time from one of a leader's first rounds to the next; nil where there are hardly any.
+  var heartbeatPeriod: Elapsed? {
+    let starts = Array(arrows.lazy.filter { $0.messageClass == .append }.prefix(400).map(\.start))
+    let periods = zip(starts, starts.dropFirst()).map { $1 - $0 }.filter { $0 > .zero }.sorted()
+    return periods.count < 5 ? nil : periods[periods.count / 2]
+  }
+
+  /// Plain rounds of a leader that began before the part, or of which nothing arrives in it. For parts with few messages.
+  var clippedRounds: Set<Arrow> {
+    let rounds = arrows.filter { $0.messageClass == .append && $0.detail.isEmpty && ($0.isRoutine || $0.isDoomed) }
+    let (seen, instants) = (Set(rounds.filter { $0.end <= to }.map(\.start)), Set(drawnInstants).subtracting(bounds))
+    return Set(rounds.filter { ($0.start < from || !seen.contains($0.start)) && !instants.contains($0.end) })
+  }
+
+  /// Acknowledgements of empty heartbeats, none of which brings anything about; empty when they are all there is to see. For parts
+  /// with few messages.
+  var idleReplies: Set<Arrow> {
+    struct Arrival: Hashable {
+      var node: NodeID
+      var at: Instant
+    }
+    let laden = Set(arrows.filter { !$0.detail.isEmpty }.map { Arrival(node: $0.target, at: $0.end) })
+    let replies = arrows.filter {
+      $0.messageClass == .ok && ($0.isRoutine || $0.fate == .onItsWay)
+        && !laden.contains(Arrival(node: $0.source, at: $0.start))
+    }
+    let instants = Set(drawnInstants).subtracting(bounds)
+    let isAllRoutine = arrows.allSatisfy(\.isRoutine)
+    return isAllRoutine || replies.contains { instants.contains($0.end) } ? [] : Set(replies)
+  }
+}
