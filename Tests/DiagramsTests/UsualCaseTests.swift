@@ -9,39 +9,7 @@ import Testing
 import Timelines
 
 /// Space-time pictures of runs that are not the default: more nodes, more messages, long silence, many votes, the author's words.
-struct UsualCaseTests {
-  private func scene(_ run: Timeline, _ change: (inout FigureOptions) -> Void = { _ in }) throws -> Scene {
-    var options = FigureOptions()
-    change(&options)
-    return try Figure.named("space-time").scene(RunFacts(of: run, in: library), options, FixedTextMeasurer())
-  }
-
-  private func run(_ name: String, seed: UInt64, _ settings: KeyValuePairs<String, String> = [:]) throws -> Timeline {
-    try ScenarioCatalog.scenario(named: name).run(seed: seed, overrides: settings.map { Override($0.key, $0.value) })
-  }
-
-  private func run(written text: String, seed: UInt64 = 7) throws -> Timeline {
-    try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed)
-  }
-
-  private func texts(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [(tag: Scenes.Tag, text: Text)] {
-    scene.items.compactMap { if case .text(let text) = $0.shape, fits($0.tag) { ($0.tag, text) } else { nil } }
-  }
-
-  private func words(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [String] {
-    texts(in: scene, where: fits).map(\.text.string)
-  }
-
-  private func runsDown(_ scene: Scene) -> Bool {
-    words(in: scene) { $0.kind == .subtitle }.joined(separator: " ").contains("Time runs down")
-  }
-
-  private func expectTruth(of scene: Scene, _ call: String) {
-    for result in scene.lint().results where result.check.rawValue > 15 && result.check != .lineLength {
-      #expect(!result.hasFailed, "\(call): \(result.check.id) \(result.offenders.prefix(2))")
-    }
-  }
-
+struct UsualCaseTests: SpaceTimeCases {
   @Test(arguments: [("raft-overwritten-entry", "is overwritten"), ("raft-read-index", "refuses to read")])
   func `a strip enlarges what its headline is about`(name: String, deed: String) throws {
     var enlarged = 0

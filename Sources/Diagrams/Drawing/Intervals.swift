@@ -22,4 +22,21 @@ enum Intervals {
     if from < range.upperBound { gaps.append(from...range.upperBound) }
     return gaps.filter { $0.upperBound > $0.lowerBound }
   }
+
+  /// Where intervals begin that keep their order, do not overlap, and lie as near to the wished beginnings as can be, in least squares
+  /// (pool adjacent violators); none begins before `start`.
+  static func spread(_ wishes: [Double], lengths: [Double], from start: Double) -> [Double] {
+    let offsets = lengths.reduce(into: [0.0]) { $0.append($0[$0.count - 1] + $1) }
+    var pools: [(sum: Double, count: Int)] = []
+    for (wish, offset) in zip(wishes, offsets) {
+      var pool = (sum: wish - offset, count: 1)
+      while let last = pools.last, last.sum / Double(last.count) > pool.sum / Double(pool.count) {
+        pool = (pool.sum + last.sum, pool.count + last.count)
+        pools.removeLast()
+      }
+      pools.append(pool)
+    }
+    let shifts = pools.flatMap { repeatElement(max($0.sum / Double($0.count), start), count: $0.count) }
+    return zip(shifts, offsets).map(+)
+  }
 }

@@ -55,7 +55,7 @@ extension ArrowLayouter {
     if axes.along(ghost.end) <= end, wallAhead(of: ghost) == nil { layout.ghosts = tunnelled(ghost, layout.arrow) }
   }
 
-  /// Messages that die at one spot of a wall end one behind the other, as far as their lines are long enough: crosses on
+  /// Messages that die at one spot of a wall end beside each other, or one behind the other as far as their lines are long enough: crosses on
   /// top of each other could not be counted. Not where bars stand, which count losses themselves.
   func standingApart(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
     guard axes.bars.isEmpty else { return layouts }
@@ -66,9 +66,10 @@ extension ArrowLayouter {
       guard let cross = layout.cross, cross.radius < 4 else { return layout }
       let line = layout.visible
       let first = layout.arrow.loss(cuts, lanes[layout.arrow.target]).map { axes.time.extrapolated($0.lowerBound) } ?? 0
-      let places = stride(from: 0, through: max(line.length - 1.5 * distance, 0), by: distance).lazy.map { back in
+      let earlier = stride(from: distance, through: max(line.length - 1.5 * distance, 0), by: distance).map { back in
         line.end + (line.start - line.end) * (back / max(line.length, 1))
       }
+      let places = [line.end] + laterPlaces(of: layout, every: distance + 1) + earlier
       let free = places.first { place in
         taken.allSatisfy { ($0 - place).length > distance - 1.5 }
           && (place == line.end || axes.along(place) >= first)
@@ -83,6 +84,20 @@ extension ArrowLayouter {
       }
       taken.append(layout.visible.end)
       return layout
+    }
+  }
+
+  /// Where else at its wall a message can have died: nobody knows how fast it was.
+  private func laterPlaces(of layout: ArrowLayout, every distance: Double) -> [Point] {
+    let stop = layout.visible.end
+    let wall = walls.first {
+      $0.along.contains(axes.along(stop))
+        && abs($0.across.lowerBound + Metrics.rightWall / 2 - axes.across(stop)) < Metrics.rightWall
+    }
+    guard let wall, let loss = layout.arrow.loss(cuts, lanes[layout.arrow.target]) else { return [] }
+    let last = min(axes.time.extrapolated(loss.upperBound), wall.along.upperBound, end - 4)
+    return stride(from: axes.along(stop) + distance, through: last, by: distance).prefix(8).map {
+      axes.point(along: $0, across: axes.across(stop))
     }
   }
 

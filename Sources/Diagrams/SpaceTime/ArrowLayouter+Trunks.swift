@@ -9,8 +9,10 @@ extension ArrowLayouter {
   static let steep = 26.0
   /// In an overview, how far before its end a message leaves the trunk.
   private static let twig = 21.0
-  /// Among so many lanes the lines of an enlargement are a tangle.
+  /// Among so many lanes slanted lines are a tangle.
   private static let tangledLanes = 6
+  /// The trunks of more nodes than these could not be told apart.
+  private static let mostSenders = 3
 
   /// What a node sends of one kind at one instant, to one side of its lane.
   private struct Fan: Hashable {
@@ -20,25 +22,21 @@ extension ArrowLayouter {
     init(_ layout: ArrowLayout) { (start, messageClass) = (layout.flight.start, layout.arrow.messageClass) }
   }
 
-  /// The steep fans of an overview as trunks at the instant of sending, with a twig to each arrival.
-  func sharingTrunks(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
+  /// Steep fans of an overview as trunks at the instant of sending, with a twig to each arrival. Among still more lanes slanted ones
+  /// too, with a branch to each, and the answers to them the other way round. For plots whose time runs right.
+  func untangled(_ layouts: [ArrowLayout], isOverview: Bool) -> [ArrowLayout] {
     guard axes.hasManyLanes else { return layouts }
     let fans = Dictionary(grouping: layouts, by: Fan.init)
+    let senders = Set(fans.values.filter { $0.count > 1 }.map { $0[0].arrow.source })
+    let isTangled = axes.lanes.count >= Self.tangledLanes && senders.count <= Self.mostSenders
     return layouts.map { layout in
-      let line = layout.visible
-      guard fans[Fan(layout)]?.count != 1, axes.along(line.end) - axes.along(line.start) < Self.steep,
-        abs(axes.across(line.end) - axes.across(line.start)) > Self.twig + 5
-      else { return layout }
-      return branching(layout, atMost: Self.twig) ?? layout
-    }
-  }
-
-  /// The fans of an enlargement as trunks with a branch to each arrival, and the answers to them the other way round.
-  func untangled(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
-    guard axes.lanes.count >= Self.tangledLanes else { return layouts }
-    return layouts.map { layout in
-      guard !lanesBetween(layout.visible).isEmpty else { return layout }
-      let isAnswer = [.yes, .no, .ok].contains(layout.arrow.messageClass)
+      let (line, isInFan) = (layout.visible, fans[Fan(layout)]?.count != 1)
+      if isOverview, axes.along(line.end) - axes.along(line.start) < Self.steep {
+        guard isInFan, abs(axes.across(line.end) - axes.across(line.start)) > Self.twig + 5 else { return layout }
+        return branching(layout, atMost: Self.twig) ?? layout
+      }
+      guard isTangled, !lanesBetween(line).isEmpty else { return layout }
+      let isAnswer = !isInFan && [.yes, .no, .ok].contains(layout.arrow.messageClass)
       return (isAnswer ? joining(layout) : branching(layout, atMost: .infinity)) ?? layout
     }
   }

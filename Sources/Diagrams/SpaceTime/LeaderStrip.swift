@@ -155,6 +155,33 @@ struct LeaderStrip {
     for (block, row) in placed { draw(block, row: row, y, on: &canvas) }
   }
 
+  /// "nobody for 181 ms" above the blocks that are too narrow to say so, where these are few and their ends are known.
+  func drawLengthsOfSlivers(above y: Double, on canvas: inout Canvas) {
+    guard !story.facts.isImported, !story.facts.header.isOrder, crowds.isEmpty else { return }
+    let slivers = placed.map(\.block).filter { block in
+      block.isNone && story.from < block.from && block.to < story.to && block.from < block.to
+        && words(for: block, in: time.unfolded(time.block(block.from, block.to, below: y)), canvas) == nil
+    }
+    guard slivers.count <= 4 else { return }
+    var taken = time.start
+    for block in slivers {
+      let words = "\(block.words[0]) for \(block.to - block.from)"
+      let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
+      let left = min(time.block(block.from, block.to, below: y).center.x - width / 2, time.end - width)
+      let isTorn = time.folds.contains { $0.start - 4 < left + width && left < $0.end + 4 }
+      guard left >= taken, !isTorn else { continue }
+      canvas.text(
+        words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: Point(left, y - 4),
+        Tag(.stripText))
+      taken = left + width + 10
+    }
+  }
+
+  /// The longest of its words that fit.
+  private func words(for block: Block, in room: Rect, _ canvas: Canvas) -> String? {
+    block.words.first { !$0.isEmpty && canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= room.width - 4 }
+  }
+
   /// "12,000 changes; nobody 40 % of the time", and its shorter forms.
   private func words(for crowd: Crowding<Block>.Crowd) -> [String] {
     let changes = Set(crowd.members.flatMap { [$0.from, $0.to] }).count {
@@ -186,11 +213,7 @@ struct LeaderStrip {
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 6)), Tag(.strip, style: "hatch"), in: .band)
     }
     let room = time.unfolded(rect)
-    guard
-      let words = block.words.first(where: {
-        !$0.isEmpty && canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= room.width - 4
-      })
-    else { return }
+    guard let words = words(for: block, in: room, canvas) else { return }
     let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
     if block.isNone || block.isUnproven {
       let patch = Rect(center: room.center, width: width + 8, height: rect.height)

@@ -52,7 +52,7 @@ struct Overview {
   /// Two enlargements side by side, in order of time; nil where half a page is too narrow for one of them.
   func enlargements(of first: ZoomWindow, beside second: ZoomWindow) -> [ZoomPanel]? {
     let half = options.width / 2 - 10
-    guard half - time.start >= Self.narrowestEnlargement else { return nil }
+    guard order.count <= 5, half - time.start >= Self.narrowestEnlargement else { return nil }
     let panels = [first, second].sorted { $0.from < $1.from }.enumerated().compactMap { index, window in
       let left = Double(index) * half
       return ZoomPanel(window, of: story, order: order, start: left + time.start, width: left + half + 20)
@@ -61,7 +61,7 @@ struct Overview {
   }
 
   private static let narrowestEnlargement = 250.0
-  private static let mostArrowsInHalf = 26
+  private static let mostArrowsInHalf = 20
 
   /// Draws the header and the rows above the lanes; returns the y of the first row, and that below the last.
   ///
@@ -72,6 +72,7 @@ struct Overview {
     let top = page.drawHeader(
       SpaceTimeFigure.headline(story, options), SpaceTimeFigure.subtitle(story, options, direction: way), on: &canvas)
     strip.draw(from: top + annotations.height, on: &canvas)
+    if annotations.height == 0 { strip.drawLengthsOfSlivers(above: top, on: &canvas) }
     var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
     y = CutRow(story: story, order: order, time: time).draw(from: y, isUnderStrip: strip.rows > 0, on: &canvas)
     y = clients?.draw(from: y, on: &canvas) ?? y

@@ -48,7 +48,8 @@ extension Panel {
     default: return nil
     }
     let name = story.timeline.name(lane.node)
-    let rect = Rect(center: axes.point(stretch.from, lane.node), width: 18, height: 2 * style.ribbon + 4)
+    let (along, across) = (axes.time.position(stretch.from), axes.across(lane.node))
+    let rect = axes.rect(along: along - 9, along + 9, across: across - style.ribbon - 2, across + style.ribbon + 2)
     let words = (name.count <= 8 ? ["\(name) \(deed.words)"] : []) + [deed.words]
     return Happening(at: stretch.from, node: name, rect: rect, words: words, color: deed.color)
   }

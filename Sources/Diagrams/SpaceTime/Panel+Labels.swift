@@ -7,7 +7,7 @@ import Timelines
 extension Panel {
   func drawLabels(on canvas: inout Canvas, avoiding marks: [Rect]) -> [Int] {
     let unnamed = pills.filter { $0.rect == nil }
-    let happenings = style.namesHappenings ? happenings(canvas.theme) : []
+    let happenings = happenings(canvas.theme)
     let flags = self.marks.filter { $0.kind == .note }
     if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty { return [] }
     // In a story no line touches words; in a strip, words that are needed may cross one, never other words or a mark.
@@ -26,8 +26,13 @@ extension Panel {
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
     for happening in happenings {
-      let text = placer.place(
-        beside: happening.rect, happening.words, weight: .semibold, color: happening.color, on: canvas)
+      // Bars may hang below its sign.
+      var text: Text?
+      for depth in style.hasBars ? [0.0, 5, 9, 13] : [0] where text == nil {
+        var rect = happening.rect
+        rect.maxY += depth
+        text = placer.place(beside: rect, happening.words, weight: .semibold, color: happening.color, on: canvas)
+      }
       if let text { canvas.add(.text(text), Tag(.label, node: happening.node, style: "happening"), in: .text) }
     }
     for mark in style.labels == .none ? flags : self.marks where !mark.words.isEmpty {

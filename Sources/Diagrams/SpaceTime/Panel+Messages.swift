@@ -80,8 +80,9 @@ extension Panel {
 
   func draw(_ layout: ArrowLayout, on canvas: inout Canvas) {
     var pen = Pen(layout.arrow, penWeight, theme: canvas.theme)
-    // Among many lanes the rounds of a leader are a ground for the rest.
-    if style.isOverview, axes.hasManyLanes, layout.arrow.isRoutine || isExpected(layout.arrow) {
+    if hasBackground, layout.arrow.messageClass == .append, layout.arrow.detail.isEmpty,
+      layout.arrow.isRoutine || layout.arrow.isDoomed, evidence.isEmpty
+    {
       pen.color = pen.color.opacity(0.75).over(style.paper)
     }
     // Where lanes stand close, a head of full length would leave no line.

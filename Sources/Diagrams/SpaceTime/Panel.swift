@@ -23,11 +23,11 @@ struct Panel {
     /// Whether the words of an author's note stand at its flag; in a margin they are beside it anyway.
     var quotesNotes = true
 
-    /// Whether crashes and the like have words at their signs; remarks in a margin are beside them anyway.
-    var namesHappenings = true
-
     /// Where folds begin across the axis, if they tear the rows above the lanes too.
     var tearsFrom: Double?
+
+    /// Whether its first lane stands as low as it would under arrows of clients, like that of a panel beside it.
+    var leavesRoomForClients = false
 
     /// Tells its axis from that of a panel beside it.
     var axisName: String?
@@ -47,6 +47,8 @@ struct Panel {
   let evidence: [ArrowLayout]
   /// The messages that can have brought a node where it broke a rule.
   let causesOfViolations: [ArrowLayout]
+  /// Whether a leader's empty rounds are paler than the rest: among many lanes, in an overview or beside rounds that carry something.
+  let hasBackground: Bool
   /// Where labels may stand.
   let area: Rect
 
@@ -70,12 +72,13 @@ struct Panel {
     let layouter = ArrowLayouter(
       axes: axes, lanes: lanes, walls: walls, cuts: story.facts.cuts, pills: pills, marks: marks, ribbon: style.ribbon,
       end: axes.time.end, dropsFragments: axes.orientation == .right && !style.isOverview,
-      air: axes.hasManyLanes ? 0.55 : 1)
-    let layouts = layouter.layouts(of: arrows)
-    self.arrows =
-      style.isOverview
-      ? layouter.sharingTrunks(layouts)
-      : ArrowLayout.bridged(axes.orientation == .right ? layouter.untangled(layouts) : layouts)
+      air: axes.lanes.count > 5 ? 0.35 : axes.hasManyLanes ? 0.55 : 1)
+    var layouts = layouter.layouts(of: arrows)
+    if axes.orientation == .right { layouts = layouter.untangled(layouts, isOverview: style.isOverview) }
+    self.arrows = style.isOverview ? layouts : ArrowLayout.bridged(layouts)
+    hasBackground =
+      axes.hasManyLanes && story.hasRoutineReplies && !marks.contains { $0.kind == .violation }
+      && (style.isOverview || arrows.contains { $0.messageClass == .append && !$0.detail.isEmpty })
     evidence = Self.evidence(among: self.arrows, story)
     causesOfViolations = marks.contains { $0.kind == .violation } ? Self.causes(among: self.arrows, story, lanes) : []
   }

@@ -24,9 +24,10 @@ struct RightFrame {
     self.gap = gap
     let length = width - Metrics.rightEnd - start
     let arrows = folding?.arrows ?? []
-    let anchors = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
-      .sorted()
-    let undrawn = (folding?.undrawn ?? []).filter { $0.start < anchors.last ?? from && $0.end > anchors.first ?? to }
+    let drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
+    let (first, last) = (drawn.min() ?? to, drawn.max() ?? from)
+    let undrawn = (folding?.undrawn ?? []).filter { $0.start < last && $0.end > first }
+    let anchors = (drawn + undrawn.flatMap { [$0.start, $0.end] }.filter { first < $0 && $0 < last }).sorted()
     let plan = TimeMap.Plan(
       from: from, to: to, anchors: anchors,
       flights: (arrows + undrawn).map { ($0.start, $0.end) } + story.doubts,
@@ -85,17 +86,19 @@ struct RightFrame {
 
   // MARK: Drawing
 
+  /// Whether arrows of clients stand above the first lane, below the discs.
+  var hasClientsAtTop: Bool {
+    story.localEvents.contains { _, event in
+      event.node == order.first && (event.kind == .request || event.kind == .response)
+    }
+  }
+
   /// Draws discs, lanes, messages and axis from `y` on; returns the panel and the y below its axis.
   func drawPanel(
     _ style: Panel.Style, _ arrows: [Arrow], _ discs: [Discs.Disc], from y: Double,
-    shade: (from: Instant, to: Instant)?, _ page: Page, on canvas: inout Canvas
+    shade: (from: Instant, to: Instant)?, ticks: RoundTicks? = nil, _ page: Page, on canvas: inout Canvas
   ) -> (Panel, Double) {
-    // Arrows of clients stand above the first lane, below the discs.
-    let hasClients =
-      style.hasClients
-      && story.localEvents.contains { _, event in
-        event.node == order.first && (event.kind == .request || event.kind == .response)
-      }
+    let hasClients = style.hasClients && hasClientsAtTop || style.leavesRoomForClients
     let axes = axes(firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients ? 16 : 0))
     let bottom = (axes.positions.last ?? y) + 30
     if let shade {
@@ -110,7 +113,8 @@ struct RightFrame {
     let panel = Panel(story, axes: axes, style: style, arrows: arrows, area: area, canvas: canvas)
     drawNames(axes, on: &canvas)
     let marks = drawDiscs(discs, y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
-    panel.draw(on: &canvas, avoiding: marks)
+    let boxes = marks + (ticks?.draw(on: panel, &canvas) ?? [])
+    panel.draw(on: &canvas, avoiding: boxes)
     panel.drawAxis(at: bottom, on: &canvas)
     return (panel, bottom + 26)
   }
@@ -148,7 +152,7 @@ struct RightFrame {
     let discs = Discs.joined(discs) { time.position($1.at) - time.position($0.at) < 7 }
     let widths = discs.map { $0.first == $0.last ? 18.0 : 32.0 }
     let instants = discs.map { min(max(time.position($0.at), time.start), time.end) }
-    var places = zip(instants, widths).map { min(max($0, time.start + $1 / 2), time.end - $1 / 2) }
+    var places = zip(instants, widths).map { min($0, time.end - $1 / 2) }
     for index in places.indices.dropFirst() {
       places[index] = max(places[index], places[index - 1] + (widths[index] + widths[index - 1]) / 2 + 3)
     }

@@ -88,7 +88,7 @@ struct StoryForm {
       orientation: .down, time: time, lanes: order, positions: order.indices.map { firstLane + Double($0) * gap })
     let style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
-      labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin, namesHappenings: !grid.hasMargin)
+      labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
     let lastLane = axes.positions.last ?? firstLane
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)
@@ -148,23 +148,22 @@ struct StoryForm {
     var bottom: Double { position.y + Double(lines.count - 1) * Metrics.noteLeading + 4 }
   }
 
-  /// Remarks in a column at the height of their instants; a remark that had to move is tied by an elbow.
+  /// Remarks in a column at the height of their instants; those that crowd each other make way upwards and downwards, and are tied
+  /// by an elbow.
   private func sideNotes(
     _ callouts: [Callout], _ axes: Axes, _ page: Page, x: Double, _ canvas: Canvas
   ) -> [SideNote] {
-    var bottom = axes.time.start - 24
-    return callouts.map { callout in
-      let anchor = axes.time.position(callout.at)
-      let baseline = max(anchor + 4, bottom + 10 + 9)
-      let level = baseline - 4
+    let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
+    let anchors = callouts.map { axes.time.position($0.at) }
+    let levels = Intervals.spread(
+      anchors, lengths: texts.map { Double($0.count) * Metrics.noteLeading + 6 }, from: axes.time.start - 9)
+    return texts.indices.map { index in
+      let (anchor, level) = (anchors[index], levels[index])
       let tie =
         abs(level - anchor) < 0.5
         ? [Point(x - 22, anchor), Point(x - 7, anchor)]
         : [Point(x - 28, anchor), Point(x - 22, anchor), Point(x - 13, level), Point(x - 7, level)]
-      let lines = page.lines(of: callout.text, width: page.right - x, canvas: canvas)
-      let note = SideNote(lines: lines, position: Point(x, baseline), tie: tie)
-      bottom = note.bottom
-      return note
+      return SideNote(lines: texts[index], position: Point(x, level + 4), tie: tie)
     }
   }
 

@@ -14,6 +14,7 @@ struct StripForm {
   private let hiddenRoutine: [Arrow]
   /// Votes and requests for them that stand in the matrix instead.
   private let hiddenVotes: Set<Int>
+  private let ticks: RoundTicks
 
   /// More messages than these hide each other.
   private static let many = 60
@@ -22,29 +23,31 @@ struct StripForm {
     let arrows = overview.arrows
     (self.overview, story) = (overview, overview.story)
     let busiest = overview.options.enlargements ? ZoomWindow.busiest(in: overview) : nil
-    let zoomed = busiest.flatMap { overview.enlargement(of: $0) }
-    hiddenRoutine = arrows.count > Self.many ? Self.routine(in: overview, isEnlarged: zoomed != nil) : []
+    let zoomed = busiest.flatMap(overview.enlargement)
+    ticks = RoundTicks(overview)
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
     self.zoomed = zoomed?.sparing(votes)
-    let tabled = votes?.messages ?? []
-    // Requests share a trunk; they give way only when they are many.
-    let answers = arrows.filter { $0.messageClass != .ask && !$0.isLost }.map(\.message)
-    let spared = zoomed == nil ? [] : tabled.count > Self.many ? tabled : tabled.intersection(answers)
-    hiddenVotes = spared.subtracting(hiddenRoutine.map(\.message))
+    let tabled = zoomed == nil ? [] : votes?.messages ?? []
+    // What was lost on its way has a place that the table cannot show.
+    let lost = tabled.count > Self.many ? [] : arrows.filter { $0.isLost && !$0.isDoomed }.map(\.message)
+    hiddenVotes = tabled.subtracting(lost)
+    let routine = arrows.count > Self.many ? Self.routine(in: overview, isEnlarged: zoomed != nil) : []
+    hiddenRoutine = routine.filter { !tabled.contains($0.message) }
   }
 
   private static func routine(in overview: Overview, isEnlarged: Bool) -> [Arrow] {
     let story = overview.story
     let isSteep = Double(story.typicalLatency.microseconds) * overview.time.scale < ArrowLayouter.steep
     // Many grants side by side are a blot, and the ribbon of the leader says that they came.
-    let hidesGrants = isEnlarged && isSteep && overview.order.count > 3
+    let areVotes = story.dialect.capabilities.hasVotes && !story.seen.elections.isEmpty
+    let hidesGrants = isEnlarged && isSteep && areVotes && overview.order.count > 3
     let hidesReplies = story.hasRoutineReplies
     return overview.arrows.filter { arrow in
       switch arrow.messageClass {
       // Cut off, it would be a fragment without a meaning.
       case .append: arrow.fate == .onItsWay
       case .ok: arrow.fate == .onItsWay || hidesReplies && arrow.isRoutine
-      case .yes: hidesReplies && hidesGrants && arrow.fate == .received && arrow.lie == nil && !arrow.isTelling
+      case .yes: hidesReplies && hidesGrants && arrow.fate == .received && arrow.lie == nil
       default: false
       }
     }
@@ -55,17 +58,19 @@ struct StripForm {
     let (top, rows) = overview.drawHead(on: &canvas)
     let discs = Discs(overview.callouts, enlarged: [zoomed?.shown].compactMap { $0 })
     let frame = overview.frame(gap: RightFrame.overviewGap(overview.order.count, isEnlarged: zoomed != nil))
-    let hidden = hiddenVotes.union(hiddenRoutine.map(\.message))
+    let hidden = hiddenVotes.union((hiddenRoutine + ticks.arrows).map(\.message))
     let arrows = overview.arrows.filter { !hidden.contains($0.message) }
     let style = overview.style(
-      ribbon: Metrics.rightRibbon, labels: zoomed == nil ? .rare : .none, hasBars: false, below: top)
-    let plot = frame.drawPanel(style, arrows, discs.above, from: rows, shade: zoomed?.shown, overview.page, on: &canvas)
-    overview.drawAnnotations(from: top, to: plot.1 - 26, on: &canvas)
-    let plots = [plot, zoomed?.draw(under: frame, discs.inside[0], from: plot.1, overview.page, on: &canvas)]
-      .compactMap { $0 }
-    let panels = plots.map(\.0)
+      ribbon: Metrics.rightRibbon, labels: zoomed != nil ? .none : story.hasRoutineReplies ? .rare : .all,
+      hasBars: false, below: top)
+    let (panel, bottom) = frame.drawPanel(
+      style, arrows, discs.above, from: rows, shade: zoomed?.shown, ticks: ticks, overview.page, on: &canvas)
+    overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)
+    let (enlarged, end) = ZoomPanel.draw(
+      [zoomed].compactMap { $0 }, under: frame, discs.inside, from: bottom, overview.page, on: &canvas)
+    let panels = [panel] + enlarged
     let height = overview.drawFoot(
-      panels, votes: votes, own: ([], leftOut), from: plots[plots.count - 1].1, on: &canvas)
+      panels, votes: votes, own: ([], ticks.legend(until: story.to, canvas.theme) + leftOut), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, given: arrows), panels: panels)
   }
@@ -75,7 +80,9 @@ struct StripForm {
     var account = story.account(of: panels, with: arrows)
     let folded = story.selfMessages.count { overview.time.isTornOut($0.at) }
     account.drawn -= folded
-    account.folded += folded
+    let ticked = Set(ticks.arrows.map(\.message)).subtracting(panels.flatMap(\.arrows).map(\.arrow.message)).count
+    account.texture = ticked
+    account.folded += folded - ticked
     return account
   }
 
@@ -92,7 +99,7 @@ struct StripForm {
         isReplies ? ("routine reply", "routine replies") : ("routine message", "routine messages")
       ),
       (Set(grants.map(\.message)).count, ("granted \(vote.one)", "granted \(vote.many)")),
-      (hiddenVotes.count, ("other message of the table", "other messages of the table")),
+      (hiddenVotes.count, ("message of the table", "messages of the table")),
     ].filter { $0.0 > 0 }.map { count, noun in "\(count.formattedWithSeparators) \(count == 1 ? noun.0 : noun.1)" }
     guard !parts.isEmpty else { return [] }
     let words = "\(zoomed == nil ? "not drawn" : "not in the overview"): \(parts.joined(separator: ", "))"

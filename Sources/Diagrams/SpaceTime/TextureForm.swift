@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -63,28 +64,35 @@ struct TextureForm {
     let counted = count()
     let bars = Bars(counted.lanes, tallest: order.count <= Self.mostEnlargedLanes ? Self.tallest : Self.tallest / 2)
     let first = max(callouts.isEmpty ? 36 : 66, bars.reach(of: 0).before + (callouts.isEmpty ? 4 : 34))
-    let axes = frame.axes(firstLane: y + first, bars: order.indices.map(bars.reach))
-    let bottom = (axes.positions.last ?? y) + 30
+    let reaches = order.indices.map {
+      (before: bars.reach(of: $0).before, behind: bars.reach(of: $0).behind + wordRoom(order[$0]))
+    }
+    let axes = frame.axes(firstLane: y + first, bars: reaches)
+    let bottom = (axes.positions.last ?? y) + max(30, (reaches.last?.behind ?? 0) + 6)
     drawShades(from: y + 2, to: bottom, on: &canvas)
     let style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
-    let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: (axes.positions.last ?? y) + 28)
+    let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom - 2)
     let panel = Panel(story, axes: axes, style: style, arrows: rare, area: area, canvas: canvas)
     let boxes = draw(bars, axes, on: &canvas) + frame.drawDiscs(discs.above, y: y + 12, overview.page, on: &canvas)
     frame.drawNames(axes, on: &canvas)
     panel.draw(on: &canvas, avoiding: boxes)
     panel.drawAxis(at: bottom, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom, on: &canvas)
-    let enlarged = zooms.indices.map { index in
-      zooms[index].draw(
-        under: frame, discs.inside[index], named: index == 0 ? nil : "second", from: bottom + 26, overview.page,
-        on: &canvas)
-    }
-    let (panels, end) = ([panel] + enlarged.map(\.0), enlarged.map(\.1).max() ?? bottom + 26)
+    let (enlarged, end) = ZoomPanel.draw(
+      zooms, under: frame, discs.inside, from: bottom + 26, overview.page, on: &canvas)
+    let panels = [panel] + enlarged
     let height = overview.drawFoot(
       panels, votes: votes,
       own: (barEntries(bars, counted, canvas.theme), []), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, counted), panels: panels)
+  }
+
+  /// Room below the bars of a lane for "B leads t2", where leaders are few.
+  private func wordRoom(_ node: NodeID) -> Double {
+    let leads = story.seen.leaderships
+    guard story.dialect.capabilities.hasVotes, leads.count <= 6 else { return 0 }
+    return leads.contains { $0.node == node && $0.stretch.from > story.from } ? 14 : 0
   }
 
   /// A message that an enlargement draws is also counted in a bar; here it counts as drawn.

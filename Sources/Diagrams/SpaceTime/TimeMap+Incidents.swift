@@ -27,6 +27,10 @@ extension TimeMap {
     let count = (0...min(pauses.count, Self.mostTears)).last { count in
       guard count > 0, room(count) >= length / 4 else { return false }
       let shortest = (pauses[count - 1].to - pauses[count - 1].from).microseconds
+      // After the last event nothing is lost by a tear.
+      if count == 1, shortest > total / 2, pauses[0].to == story.to, story.isSilent(after: pauses[0].from) {
+        return true
+      }
       return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
     }
     guard let count else { return nil }
@@ -81,6 +85,12 @@ extension DrawnRun {
     flights += doubts
     anchors += flights.flatMap { [$0.from, $0.to] }.filter(contains)
     return TimeMap.pauses(from: from, to: to, between: anchors.sorted(), flights: flights)
+  }
+
+  /// Whether hardly anything is sent after an instant: what has been set off by then, and no more.
+  fileprivate func isSilent(after instant: Instant) -> Bool {
+    guard let last = arrows.last else { return false }
+    return last.start <= instant + typicalLatency * 3
   }
 
   /// "9 min 41 s: 93,140 messages, 12 of them lost", longest first.

@@ -55,33 +55,60 @@ struct ZoomPanel {
     (frame.time.windows.first?.from ?? part.from, frame.time.windows.last?.to ?? part.to)
   }
 
-  /// Draws the funnel from the overview and the panel; returns the panel and the y below its axis.
+  /// How many pixels a usual message advances.
+  var slant: Double { Double(part.typicalLatency.microseconds) * frame.time.scale }
+
+  /// Draws panels side by side with their lanes at the same heights, each with a funnel from the overview; returns them and the y below
+  /// their axes.
   ///
-  /// - Parameter name: what tells its axis from that of an enlargement beside it.
-  func draw(
-    under overview: RightFrame, _ discs: [Discs.Disc], named name: String? = nil, from y: Double, _ page: Page,
+  /// - Parameter discs: by panel.
+  static func draw(
+    _ zooms: [ZoomPanel], under overview: RightFrame, _ discs: [[Discs.Disc]], from y: Double, _ page: Page,
     on canvas: inout Canvas
-  ) -> (Panel, Double) {
-    let (left, right) = (frame.time.start, frame.time.end)
-    let lines = canvas.wrap(
-      Prose(words(overview)), size: Metrics.smallSize, width: right - left - 4, color: canvas.theme.muted)
-    let mouth = y + 22
-    let top = mouth + 7 + 13 * Double(lines.count)
+  ) -> (panels: [Panel], bottom: Double) {
+    let captions = zooms.map { $0.caption(overview, canvas) }
+    let top = y + funnelHeight + 7 + captionLeading * Double(captions.map(\.count).max() ?? 0)
+    var (panels, bottom) = ([Panel](), y)
+    for (index, zoom) in zooms.enumerated() {
+      zoom.drawFunnel(under: overview, captions[index], from: y, to: top, on: &canvas)
+      let style = Panel.Style(
+        paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all,
+        labelsWithTerm: true,
+        hasClients: !zoom.part.hasBurstOfRequests,
+        leavesRoomForClients: zooms.contains { !$0.part.hasBurstOfRequests && $0.frame.hasClientsAtTop },
+        axisName: index == 0 ? nil : "second")
+      let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: top, shade: nil, page, on: &canvas)
+      panels.append(drawn.0)
+      bottom = drawn.1
+    }
+    return (panels, bottom)
+  }
+
+  private static let funnelHeight = 22.0
+  private static let captionLeading = 13.0
+
+  private func drawFunnel(
+    under overview: RightFrame, _ caption: [String], from y: Double, to top: Double, on canvas: inout Canvas
+  ) {
+    let (left, right, mouth) = (frame.time.start, frame.time.end, y + Self.funnelHeight)
     let sides = [(shown.from, left), (shown.to, right)].map {
       [Point(overview.time.position($0), y), Point($1, mouth)]
     }
     let funnel = sides[0] + [Point(left, top), Point(right, top)] + sides[1].reversed()
     canvas.fill(.polyline(funnel, closed: true), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)
     for side in sides { canvas.stroke(.polyline(side), canvas.theme.rule, width: 0.9, Tag(.connector), in: .ground) }
-    for (index, runs) in lines.enumerated() {
+    for (index, line) in caption.enumerated() {
       canvas.text(
-        runs.map(\.string).joined(), size: Metrics.smallSize, color: canvas.theme.muted,
-        at: Point((left + right) / 2, mouth + 13 * Double(index + 1)), anchor: .middle, Tag(.note))
+        line, size: Metrics.smallSize, color: canvas.theme.muted,
+        at: Point((left + right) / 2, mouth + Self.captionLeading * Double(index + 1)), anchor: .middle, Tag(.note))
     }
-    let style = Panel.Style(
-      paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all, labelsWithTerm: true,
-      hasClients: !part.hasBurstOfRequests, axisName: name)
-    return frame.drawPanel(style, arrows, discs, from: top, shade: nil, page, on: &canvas)
+  }
+
+  private func caption(_ overview: RightFrame, _ canvas: Canvas) -> [String] {
+    canvas.wrap(
+      Prose(words(overview)), size: Metrics.smallSize, width: frame.time.end - frame.time.start - 4,
+      color: canvas.theme.muted
+    ).map { $0.map(\.string).joined() }
   }
 
   /// "enlarged 15 times", what is left out, and how exact the stamps are where the slopes of arrows depend on it.

@@ -15,6 +15,9 @@ struct ZoomWindow: Hashable {
   /// An enlargement is at least this many units of the stamps long: below that it would show their rounding.
   private static let leastStamps: Int64 = 8
 
+  /// So many pixels a message should advance in an enlargement.
+  private static let goodSlant = 50.0
+
   /// The stretch with the most state changes, remarks and rare messages for its length; nil when the messages of the
   /// overview are slanted and few enough to be read there, or little happens.
   static func busiest(in overview: Overview) -> ZoomWindow? {
@@ -35,7 +38,9 @@ struct ZoomWindow: Hashable {
       for share in [40, 25, 16, 10, 7, largestShare] as [Int64]
       where span / share >= 3 * story.typicalLatency.microseconds {
         guard let found = heaviest(moments, within: span / share, where: fits) else { continue }
-        let score = Double(found.weight) * (1 - 0.9 / Double(share))
+        // What stands upright in it is seen no better than in the overview.
+        let slant = overview.enlargement(of: found.window.framed(in: story))?.slant ?? 0
+        let score = Double(found.weight) * (1 - 0.9 / Double(share)) * min(max(slant / Self.goodSlant, 0.3), 1)
         if score > (best?.score ?? 0) * 1.25 { best = (score, found.window) }
       }
       return best?.window
@@ -48,7 +53,7 @@ struct ZoomWindow: Hashable {
       }
     }
     guard let core = focused ?? choose(where: isLegible) else { return nil }
-    let window = core.framed(by: (core.to - core.from).microseconds / 12, in: story)
+    let window = core.framed(in: story)
     // Where no log has messages, changes of state are what there is to see.
     let isEmpty = !story.arrows.isEmpty && story.part(from: window.from, to: window.to).arrows.isEmpty
     return isEmpty || (window.to - window.from).microseconds > span / 2 ? nil : window
@@ -62,6 +67,10 @@ struct ZoomWindow: Hashable {
     let (story, width) = (overview.story, overview.time.end - overview.time.start)
     let latency = max(story.typicalLatency.microseconds, 1)
     var moments = moments(in: story)
+    // What the headline is about weighs as much as an election, with the round trip that brings it about.
+    for at in story.caption.focus.map({ [$0 - story.typicalLatency * 3, $0] }) ?? [] where story.contains(at) {
+      moments.insert((at, 150), at: moments.partitioningIndex { $0.at > at })
+    }
     var found: [(weight: Int, window: ZoomWindow)] = []
     while found.count < most, moments.count >= 4 {
       /// The best window among the heaviest of each length that `fits`.
@@ -97,6 +106,8 @@ struct ZoomWindow: Hashable {
 
   /// More than this cannot be told apart in one enlargement.
   private static let mostMessages = 64
+
+  private func framed(in story: DrawnRun) -> ZoomWindow { framed(by: (to - from).microseconds / 12, in: story) }
 
   /// With `margin` microseconds on either side, or what the stamps need, and with whole messages at its edges.
   private func framed(by margin: Int64, in story: DrawnRun) -> ZoomWindow {

@@ -181,7 +181,7 @@ extension LostGrants: Claimable {
         "lost votes",
         [
           .init("node", .node(candidate)), .init("term", .term(term)), .init("voters", .nodes(voters)),
-          .init("cause", .word(cause.word)), .init("sent", .time(sent)), .init("refused", .node(refused)),
+          .init("cause", .word(cause.word)), .init("sent", .time(sent)),
         ])
     ]
   }

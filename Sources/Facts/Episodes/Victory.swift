@@ -28,9 +28,7 @@ package struct LostGrants: Hashable, Sendable {
   package var cause: DropCause
   /// When the first was sent.
   package var sent: Instant
-  /// The only other candidate that the only voter refused later, as its vote was given.
-  package var refused: NodeID?
-  /// When all of this had come to pass.
+  /// When the last was lost.
   package var settled: Instant
 }
 
@@ -105,28 +103,12 @@ extension Episodes {
         }
         guard let sent = votes.first?.sent else { return nil }
         let voters = votes.map(\.voter)
-        let refusal = laterRefusal(by: voters, in: election, after: sent)
         // What is withheld never leaves.
         let last = votes.compactMap { cause == .byzantine ? $0.sent : $0.lostAt }.max() ?? sent
         return LostGrants(
-          candidate: candidacy.node, term: election.term, voters: voters, cause: cause, sent: sent,
-          refused: refusal?.node, settled: max(last, refusal?.at ?? last))
+          candidate: candidacy.node, term: election.term, voters: voters, cause: cause, sent: sent, settled: last)
       }
     }
-  }
-
-  private func laterRefusal(
-    by voters: [NodeID], in election: Election, after sent: Instant
-  ) -> (node: NodeID, at: Instant)? {
-    guard voters.count == 1 else { return nil }
-    let refused = election.candidacies.filter { candidacy in
-      candidacy.votes.contains { vote in
-        vote.voter == voters[0] && !vote.isGrant && vote.received != nil && (vote.sent.map { sent < $0 } ?? false)
-      }
-    }
-    guard refused.count == 1, let at = refused[0].votes.first(where: { $0.voter == voters[0] && !$0.isGrant })?.received
-    else { return nil }
-    return (refused[0].node, at)
   }
 
   /// The elections from `index` on that nobody won, as far as they belong together: those of one node behind one cut, or

@@ -97,8 +97,14 @@ extension Story {
     }
   }
 
+  /// Of all who suspect one node, the first two; the others have their marks.
   func detectionRemarks() -> [Draft] {
-    accusations.first.prefix(4).enumerated().map { index, detection in
+    var counts: [NodeID: Int] = [:]
+    let told = accusations.first.filter { detection in
+      counts[detection.suspect, default: 0] += 1
+      return counts[detection.suspect, default: 0] <= 2
+    }
+    return told.prefix(4).enumerated().map { index, detection in
       Draft(
         Accuses(detection: detection, messages: detection.evidence.map(facts.message)), at: detection.at,
         node: detection.node, Weight.detection(index))

@@ -86,17 +86,16 @@ struct Stands: Remark {
   }
 }
 
-/// "C says yes to A, but the reply is lost. B gets a no."
+/// "C says yes to A, but the reply is lost."
 struct VotesLost: Remark {
   let grants: LostGrants
 
   func told(in words: Wording) -> Prose {
     let count = grants.voters.count
     let replies = count == 1 ? "the reply" : count == 2 ? "both replies" : "the replies"
-    let then = words.votesAreSpent ? grants.refused.map { " \(words.name($0)) gets a no." } ?? "" : ""
     return say(
       "\(words.opening(grants.voters)) \(words.grant.form(count)) \(words.name(grants.candidate)), but ",
-      "\(replies) \(words.fate(grants.cause, of: count))", ".\(then)")
+      "\(replies) \(words.fate(grants.cause, of: count))", ".")
   }
 }
 

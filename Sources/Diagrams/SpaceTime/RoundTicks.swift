@@ -1,0 +1,79 @@
+import Scenes
+import Timelines
+
+/// The rounds of a leader that only repeat those before, as ticks on the lanes of an overview: above for each heartbeat that
+/// arrives, below for each that does not. As lines over many lanes they would be a curtain before all that happens.
+struct RoundTicks {
+  /// Empty where repeats are few enough for lines.
+  let arrows: [Arrow]
+
+  private static let mostLines = 30
+  /// So many of equal rounds in a row are drawn before the ticks begin.
+  private static let drawnRounds = 2
+  private static let height = 6.0
+
+  init(_ overview: Overview) {
+    let story = overview.story
+    guard overview.order.count > 3, story.hasRoutineReplies else {
+      arrows = []
+      return
+    }
+    let effects = Set(story.drawnInstants)
+    let sent = Dictionary(grouping: overview.arrows.filter { $0.messageClass == .append }, by: \.source)
+    let repeats = overview.order.flatMap { Self.repeats(among: sent[$0] ?? [], effects: effects) }
+    arrows = repeats.count > Self.mostLines ? repeats : []
+  }
+
+  /// - Parameter sent: by one node, in order of time.
+  /// - Parameter effects: instants at which something happens on a lane; a round that arrives at one is drawn.
+  private static func repeats(among sent: [Arrow], effects: Set<Instant>) -> [Arrow] {
+    var (repeats, equals) = ([Arrow](), 0)
+    var before: [NodeID: Arrow.Fate] = [:]
+    for (_, round) in Dictionary(grouping: sent, by: \.start).sorted(by: { $0.key < $1.key }) {
+      let fates = Dictionary(round.map { ($0.target, $0.fate) }) { first, _ in first }
+      let isPlain = round.allSatisfy {
+        ($0.isRoutine || $0.isDoomed) && $0.detail.isEmpty && $0.provenance == .logged && !effects.contains($0.end)
+      }
+      equals = fates == before ? equals + 1 : 0
+      before = fates
+      // The round of a leader that reaches nobody ends at once, and is what a reader has to see.
+      if isPlain, equals >= drawnRounds, round.contains(where: \.isRoutine) { repeats += round }
+    }
+    return repeats
+  }
+
+  /// Returns where the ticks stand.
+  func draw(on panel: Panel, _ canvas: inout Canvas) -> [Rect] {
+    arrows.filter { $0.end <= panel.story.to }.map { arrow in
+      let place = panel.axes.point(arrow.end, arrow.target)
+      let isOnRibbon = panel.lanes[arrow.target]?.stretches.contains {
+        $0.condition.isRibbon && $0.from <= arrow.end && arrow.end <= $0.to
+      }
+      let rect = Self.tick(
+        at: place, clearance: isOnRibbon == true ? panel.style.ribbon + 1.5 : 2, isLost: arrow.isLost)
+      let tag = Tag(.bar, node: panel.story.timeline.name(arrow.target), style: arrow.isLost ? "lost" : "received")
+      canvas.fill(.rect(rect), Self.color(isLost: arrow.isLost, canvas.theme), tag, in: .band)
+      return rect
+    }
+  }
+
+  func legend(until end: Instant, _ theme: Theme) -> [Page.LegendEntry] {
+    [false, true].compactMap { isLost in
+      let ticked = arrows.filter { $0.isLost == isLost && $0.end <= end }
+      guard !ticked.isEmpty else { return nil }
+      let words = "\(Legend.words(of: ticked)) \(isLost ? "lost" : "received") (\(ticked.count) more)"
+      return Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
+        for x in [1.0, 7, 13] {
+          let rect = Self.tick(at: point + Point(x, isLost ? -3 : 3), clearance: 0, isLost: isLost)
+          canvas.fill(.rect(rect), Self.color(isLost: isLost, theme), Tag(.legend), in: .mark)
+        }
+      }
+    }
+  }
+
+  private static func tick(at place: Point, clearance: Double, isLost: Bool) -> Rect {
+    Rect(center: place + Point(0, (isLost ? 1 : -1) * (clearance + height / 2)), width: 2, height: height)
+  }
+
+  private static func color(isLost: Bool, _ theme: Theme) -> Color { isLost ? theme.fail : theme.append.opacity(0.75) }
+}

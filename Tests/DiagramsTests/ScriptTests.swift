@@ -1,0 +1,40 @@
+import CairoRenderer
+import Diagrams
+import Facts
+import Scenarios
+import Scenes
+import Testing
+import Timelines
+
+/// Names in other scripts, measured and drawn with the fonts that have their letters.
+struct ScriptTests {
+  private static let names = [
+    ["東京", "大阪", "札幌", "서울", "台北市立第一"], ["القاهرة", "الرياض", "دبي", "ירושלים", "תל־אביב"],
+    ["🦊", "🐢", "🦉", "👩‍🚀", "🇩🇪"],
+  ]
+
+  private static func hasFonts(for names: [String]) -> Bool {
+    guard let measurer = try? PangoTextMeasurer() else { return false }
+    _ = measurer.extent(of: [TextRun(names.joined(), color: Color(0))], size: 12, tabular: false)
+    return measurer.textsWithoutGlyphs.isEmpty
+  }
+
+  @Test(
+    .enabled(
+      if: hasFonts(for: names.flatMap { $0 }), "needs fonts-noto-core, fonts-noto-cjk and fonts-noto-color-emoji"),
+    arguments: names, ["", "{at: 400ms, crash: leader}"])
+  func `names in other scripts stand whole at their lanes, and cover nothing`(names: [String], event: String) throws {
+    let list = names.map { "'\($0)'" }.joined(separator: ", ")
+    let text = "protocol: raft\nnodes: [\(list)]\nduration: \(event.isEmpty ? "300ms" : "2s")\nevents: [\(event)]"
+    let run = try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: 3)
+    for orientation in FigureOptions.Orientation.allCases {
+      var options = FigureOptions()
+      options.orientation = orientation
+      let scene = try Figure.named("space-time").scene(RunFacts(of: run, in: library), options, PangoTextMeasurer())
+      #expect(names.allSatisfy(scene.saysWhole))
+      for result in scene.lint().results where LegibilityTally.required.contains(result.check) {
+        #expect(!result.hasFailed, "\(result.check.id) \(result.offenders.prefix(2))")
+      }
+    }
+  }
+}

@@ -1,0 +1,43 @@
+import Diagrams
+import Facts
+import Scenarios
+import Scenes
+import Testing
+import Timelines
+
+/// A suite that makes runs, draws their space-time pictures, and reads what stands in them.
+protocol SpaceTimeCases {}
+
+extension SpaceTimeCases {
+  func scene(_ run: Timeline, _ change: (inout FigureOptions) -> Void = { _ in }) throws -> Scene {
+    var options = FigureOptions()
+    change(&options)
+    return try Figure.named("space-time").scene(RunFacts(of: run, in: library), options, FixedTextMeasurer())
+  }
+
+  func run(_ name: String, seed: UInt64, _ settings: KeyValuePairs<String, String> = [:]) throws -> Timeline {
+    try ScenarioCatalog.scenario(named: name).run(seed: seed, overrides: settings.map { Override($0.key, $0.value) })
+  }
+
+  func run(written text: String, seed: UInt64 = 7) throws -> Timeline {
+    try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed)
+  }
+
+  func texts(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [(tag: Scenes.Tag, text: Text)] {
+    scene.items.compactMap { if case .text(let text) = $0.shape, fits($0.tag) { ($0.tag, text) } else { nil } }
+  }
+
+  func words(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [String] {
+    texts(in: scene, where: fits).map(\.text.string)
+  }
+
+  func runsDown(_ scene: Scene) -> Bool {
+    words(in: scene) { $0.kind == .subtitle }.joined(separator: " ").contains("Time runs down")
+  }
+
+  func expectTruth(of scene: Scene, _ call: String) {
+    for result in scene.lint().results where result.check.rawValue > 15 && result.check != .lineLength {
+      #expect(!result.hasFailed, "\(call): \(result.check.id) \(result.offenders.prefix(2))")
+    }
+  }
+}
