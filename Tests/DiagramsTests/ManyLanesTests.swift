@@ -133,9 +133,9 @@ struct ManyLanesTests: SpaceTimeCases {
   @Test(arguments: 0..<6 as Range<UInt64>)
   func `the silence after a run has done its work is torn`(seed: UInt64) throws {
     let run = try run("ben-or", seed: seed, ["nodes": "5"])
-    let last = try #require(run.events.last(where: \.isMessage)).time
+    let last = try #require(run.events.last { $0.isMessage }).time
     let scene = try scene(run) { ($0.orientation, $0.enlargements) = (.right, false) }
-    let isMostlySilent = (last - .zero).microseconds * 3 < (run.header.end - .zero).microseconds
+    let isMostlySilent = last.microseconds * 3 < run.header.end.microseconds
     #expect(!isMostlySilent || scene.items.contains { $0.tag.kind == .fold })
   }
 }

@@ -68,8 +68,11 @@ struct ZoomWindow: Hashable {
     let latency = max(story.typicalLatency.microseconds, 1)
     var moments = moments(in: story)
     // What the headline is about weighs as much as an election, with the round trip that brings it about.
-    for at in story.caption.focus.map({ [$0 - story.typicalLatency * 3, $0] }) ?? [] where story.contains(at) {
-      moments.insert((at, 150), at: moments.partitioningIndex { $0.at > at })
+    if let focus = story.caption.focus, story.contains(focus) {
+      let first = story.arrows[story.arrows.partitioningIndex { $0.start >= focus - story.typicalLatency * 3 }...].first
+      for at in [min(first?.start ?? focus, focus), focus] where story.contains(at) {
+        moments.insert((at, 150), at: moments.partitioningIndex { $0.at > at })
+      }
     }
     var found: [(weight: Int, window: ZoomWindow)] = []
     while found.count < most, moments.count >= 4 {
@@ -80,7 +83,7 @@ struct ZoomWindow: Hashable {
           guard length * largestShare <= overview.time.shownLength.microseconds,
             let heaviest = heaviest(moments, within: length, where: fits)
           else { return best }
-          let window = heaviest.window.framed(by: length / 12, in: story)
+          let window = heaviest.window.framed(in: story)
           let score = Double(heaviest.weight) * (1 + pixels / 100)
           guard score > best?.score ?? 0,
             (1...mostMessages).contains(story.part(from: window.from, to: window.to).arrows.count)
@@ -107,12 +110,10 @@ struct ZoomWindow: Hashable {
   /// More than this cannot be told apart in one enlargement.
   private static let mostMessages = 64
 
-  private func framed(in story: DrawnRun) -> ZoomWindow { framed(by: (to - from).microseconds / 12, in: story) }
-
-  /// With `margin` microseconds on either side, or what the stamps need, and with whole messages at its edges.
-  private func framed(by margin: Int64, in story: DrawnRun) -> ZoomWindow {
+  /// With a twelfth more on either side, or what the stamps need, and with whole messages at its edges.
+  private func framed(in story: DrawnRun) -> ZoomWindow {
     let missing = Self.leastStamps * (story.stampUnit ?? .zero).microseconds - (to - from).microseconds
-    let margin = Elapsed(microseconds: max(margin, (missing + 1) / 2))
+    let margin = Elapsed(microseconds: max((to - from).microseconds / 12, (missing + 1) / 2))
     return Self.widened(ZoomWindow(from: max(from - margin, story.from), to: min(to + margin, story.to)), in: story)
   }
 
