@@ -44,6 +44,8 @@ struct ManyLanesTests: SpaceTimeCases {
   func `every message of an overview is a line, a tick, or counted in the legend`(seed: UInt64) throws {
     let run = try isolation(seed)
     let scene = try scene(run)
+    // A texture has bars.
+    guard !scene.items.contains(where: { $0.tag.kind == .bar }) else { return #expect(run.messages.count > 400) }
     let edge = try #require(enlargements(in: scene).first).minY
     let lines = Set(
       scene.items.compactMap { item -> Int? in
@@ -54,7 +56,7 @@ struct ManyLanesTests: SpaceTimeCases {
     func count(in entries: [String]) -> Int {
       entries.flatMap { $0.split { !$0.isNumber } }.compactMap { Int($0) }.reduce(0, +)
     }
-    let ticks = scene.items.count { $0.tag.kind == .bar }
+    let ticks = scene.items.count { $0.tag.kind == .mark && ["round", "round lost"].contains($0.tag.style) }
     #expect(ticks > 20 && ticks == count(in: legend.filter { $0.hasSuffix(" more)") }))
     let counted = count(in: legend.filter { $0.hasPrefix("not in the overview") })
     #expect(lines.count + ticks + counted == run.messages.count)

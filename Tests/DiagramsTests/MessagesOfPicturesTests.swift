@@ -124,9 +124,9 @@ struct MessagesOfPicturesTests {
     var options = FigureOptions()
     options.orientation = .right
     let entries = try legend(scene(duel, options))
-    #expect(entries.isSuperset(of: ["accept", "accepted", "promise"]))
+    #expect(entries.isSuperset(of: ["accepted", "promise"]))
     // These have labels.
-    #expect(entries.isDisjoint(with: ["prepare", "nack"]))
+    #expect(entries.isDisjoint(with: ["prepare", "accept", "nack"]))
     let vote = try ScenarioCatalog.scenario(named: "raft-lost-vote").run()
     #expect(try legend(scene(vote)).isDisjoint(with: ["RequestVote", "yes", "heartbeat", "ok"]))
   }

@@ -32,6 +32,15 @@ extension LabelPlacer {
     return best.text
   }
 
+  /// Places strong words beside a mark, or up to a line lower where something hangs below it, such as bars.
+  mutating func place(near rect: Rect, _ words: [String], color: Color, on canvas: Canvas) -> Text? {
+    for depth in [0.0, 5, 9, 13] {
+      let reach = Rect(minX: rect.minX, minY: rect.minY, maxX: rect.maxX, maxY: rect.maxY + depth)
+      if let text = place(beside: reach, words, weight: .semibold, color: color, on: canvas) { return text }
+    }
+    return nil
+  }
+
   /// Places a logical clock beside its point of a lane, on either side, and no farther from its instant than `reach`.
   mutating func place(
     stamp: String, beside rect: Rect, reach: ClosedRange<Double>, _ axes: Axes, color: Color, on canvas: Canvas

@@ -20,19 +20,15 @@ extension Panel {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
       let across = axes.across(pill.node)
       let bracket = axes.rect(along: first, last, across: across - style.ribbon, across + style.ribbon).inset(by: -2)
-      let text = placer.place(
-        beside: bracket, [pill.words], weight: .semibold, color: canvas.theme.ink, limit: 60, on: canvas)
+      let text =
+        placer.place(near: bracket, [pill.words], color: canvas.theme.ink, on: canvas)
+        ?? placer.place(
+          beside: bracket, [pill.words], weight: .semibold, color: canvas.theme.ink, limit: 60, on: canvas)
       if let text { canvas.add(.text(text), Tag(.label, node: story.timeline.name(pill.node)), in: .text) }
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
     for happening in happenings {
-      // Bars may hang below its sign.
-      var text: Text?
-      for depth in style.hasBars ? [0.0, 5, 9, 13] : [0] where text == nil {
-        var rect = happening.rect
-        rect.maxY += depth
-        text = placer.place(beside: rect, happening.words, weight: .semibold, color: happening.color, on: canvas)
-      }
+      let text = placer.place(near: happening.rect, happening.words, color: happening.color, on: canvas)
       if let text { canvas.add(.text(text), Tag(.label, node: happening.node, style: "happening"), in: .text) }
     }
     for mark in style.labels == .none ? flags : self.marks where !mark.words.isEmpty {

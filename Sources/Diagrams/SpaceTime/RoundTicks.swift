@@ -51,7 +51,7 @@ struct RoundTicks {
       }
       let rect = Self.tick(
         at: place, clearance: isOnRibbon == true ? panel.style.ribbon + 1.5 : 2, isLost: arrow.isLost)
-      let tag = Tag(.bar, node: panel.story.timeline.name(arrow.target), style: arrow.isLost ? "lost" : "received")
+      let tag = Tag(.mark, node: panel.story.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
       canvas.fill(.rect(rect), Self.color(isLost: arrow.isLost, canvas.theme), tag, in: .band)
       return rect
     }

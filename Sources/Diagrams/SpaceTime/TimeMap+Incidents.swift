@@ -28,7 +28,7 @@ extension TimeMap {
       guard count > 0, room(count) >= length / 4 else { return false }
       let shortest = (pauses[count - 1].to - pauses[count - 1].from).microseconds
       // After the last event nothing is lost by a tear.
-      if count == 1, shortest > total / 2, pauses[0].to == story.to, story.isSilent(after: pauses[0].from) {
+      if count == 1, rest(without: 1) < total / 2, pauses[0].to == story.to, story.isSilent(after: pauses[0].from) {
         return true
       }
       return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
