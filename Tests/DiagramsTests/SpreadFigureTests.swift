@@ -63,7 +63,7 @@ struct SpreadFigureTests {
     #expect(words(scene).contains { $0.hasPrefix("never heard, ") })
     #expect(words(scene).contains("network cut"))
     #expect(scene.items.contains { $0.tag.kind == .pill && $0.tag.style == "crashed" })
-    #expect(words(scene).contains { $0.contains("expected coverage, since the network was cut") })
+    #expect(!words(scene).contains("expected"))
   }
 
   @Test func `without rounds everything goes by time`() throws {

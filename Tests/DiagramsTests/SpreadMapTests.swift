@@ -60,7 +60,7 @@ struct SpreadMapTests {
       let ends = [facts.message(message).source, facts.message(message).target].compactMap(disc)
       #expect(starts.count == 2 && zip(ends, starts).allSatisfy { $0.corners.surround($1) })
     }
-    #expect(words(scene).contains("nodes reach only their neighbours") && words(scene).contains("against distance"))
+    #expect(words(scene).contains("neighbour") && words(scene).contains("against distance"))
     #expect(scene.items.contains { $0.tag == Scenes.Tag(.lane, style: "limit") })
   }
 
@@ -77,6 +77,11 @@ struct SpreadMapTests {
     #expect(Set(diamonds) == Set(misled.map { facts.name($0.node) }))
     #expect(Set(scene.items.filter { $0.tag.style == "lie" }.compactMap(\.tag.message)).count == misled.count)
     if shape == "grid" { #expect(!misled.isEmpty) }
+  }
+
+  @Test func `nodes that are only numbered have no second number beside their disc`() throws {
+    let names = texts(try drawn("gossip-push", ["topology=grid"]).scene) { $0.style == "name" }.map(\.words)
+    #expect(names.contains("node 0") && names.count <= 2)
   }
 
   @Test func `a run that is stopped before all have heard says so`() throws {

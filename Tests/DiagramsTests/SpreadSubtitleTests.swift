@@ -35,17 +35,15 @@ struct SpreadSubtitleTests {
   }
 
   @Test(arguments: ["push", "pull", "push-pull"])
-  func `residue, traffic and waste are counted from the run`(strategy: String) throws {
+  func `residue and traffic are counted from the run`(strategy: String) throws {
     for seed in 0..<25 as Range<UInt64> {
       let (subtitle, spread) = try run("gossip-rumor", seed: seed, ["strategy=\(strategy)", "nodes=100"])
       guard spread.nodes.count > 20 else { continue }
       let missed = 100 - spread.nodes.count
-      #expect(subtitle.contains(missed == 0 ? "All know after " : "Residue \(missed) % after "), "\(subtitle)")
+      #expect(subtitle.contains(missed == 0 ? "All know, " : " \(missed) % are left out, "), "\(subtitle)")
       let sent = spread.traffic.sent
-      let rate = "\(sent / 100).\(sent % 100 < 10 ? "0" : "")\(sent % 100) a node"
-      #expect(
-        subtitle.contains("; \(sent) messages carry the news (\(rate)), \(sent - spread.traffic.useful) in vain."),
-        "\(subtitle)")
+      let rate = "\(sent / 100).\(sent % 100 < 10 ? "0" : "")\(sent % 100)"
+      #expect(subtitle.contains(", at \(rate) messages a node."), "\(subtitle)")
     }
   }
 
@@ -55,7 +53,7 @@ struct SpreadSubtitleTests {
   func `anti-entropy says what mends the mail`(strategy: String, deed: String) throws {
     for seed in 0..<10 as Range<UInt64> {
       let (subtitle, _) = try run("gossip-anti-entropy", seed: seed, ["strategy=\(strategy)"])
-      #expect(subtitle.hasPrefix("Mail to all, and anti-entropy: each round, \(deed). All know after "), "\(subtitle)")
+      #expect(subtitle.hasPrefix("Mail to all, and anti-entropy: each round, \(deed). "), "\(subtitle)")
     }
   }
 
@@ -63,7 +61,7 @@ struct SpreadSubtitleTests {
   func `of a simple epidemic nobody is said to stop`(name: String) throws {
     for seed in 0..<20 as Range<UInt64> {
       let (subtitle, _) = try run(name, seed: seed, [])
-      #expect(!subtitle.contains("stop") && !subtitle.contains("Residue"), "\(subtitle)")
+      #expect(!subtitle.contains("stop") && !subtitle.contains("left out"), "\(subtitle)")
     }
   }
 }

@@ -120,8 +120,8 @@ import Timelines
       telling(run(50) { $0.seed = 2 }) == """
         Fifty nodes know after six rounds; the last few cost the most
         Push gossip: each round, every node that knows tells two others. Node 0 starts. Seed 2.
-        **Half know by round 4.** In rounds 1 to 3, 22 of 26 messages land on someone new.
-        **Most are wasted:** 248 messages for 49 first hearings; 199 tell nothing new.
+        **Half know by round 4.** Before that, 22 of 26 messages land on someone new.
+        **Most messages are wasted:** 199 of 248 tell nothing new.
         **Four nodes hear last**, in round 6.
         """)
   }
@@ -134,7 +134,7 @@ import Timelines
       })
     #expect(
       told == """
-        Fifty nodes know after twelve rounds
+        Fifty nodes know after twelve rounds; the start is slow
         Pull gossip: each round, nodes that do not know ask one other node for news. Node 0 starts. Seed 7.
         **Half know by round 10.**
         **49 tellings for 49 first hearings**, and none is wasted.
@@ -172,8 +172,8 @@ import Timelines
         The cut holds the news back through round 7
         Push gossip: each round, every node that knows tells two others. Node 0 starts. The network is cut {25 nodes} | \
         {25 nodes} for 700 ms. Seed 7.
-        **Half know by round 8.** In rounds 1 to 7, 20 of 104 messages land on someone new.
-        **Most are wasted:** 314 messages for 49 first hearings; 212 tell nothing new, \
+        **Half know by round 8.** Before that, 20 of 104 messages land on someone new.
+        **Most messages are wasted:** 212 of 314 tell nothing new, \
         53 are lost at a cut.
         **Node 31 hears last**, in round 10, from node 30.
         """)
@@ -182,7 +182,7 @@ import Timelines
         The cut keeps the news from 25 nodes
         Push gossip: each round, every node that knows tells two others. Node 0 starts. The network is cut {25 nodes} | \
         {25 nodes} from the start on. Seed 7.
-        **Half know by round 10.** In rounds 1 to 9, 23 of 190 messages land on someone new.
+        **Half know by round 10.** Before that, 23 of 190 messages land on someone new.
         **2,738 messages for 24 first hearings**; 1,353 tell nothing new, 1,361 are lost at a cut.
         **25 do not know when the run ends**.
         """)
@@ -195,8 +195,8 @@ import Timelines
       telling(run(50) { $0.crashes = [3: 2, 9: 4] }) == """
         All who are up know after six rounds; two are down and do not
         Push gossip: each round, every node that knows tells two others. Node 0 starts. Two crashes. Seed 7.
-        **Half know by round 4.** In rounds 1 to 3, 20 of 24 messages land on someone new.
-        **Most are wasted:** 228 messages for 47 first hearings; 171 tell nothing new, \
+        **Half know by round 4.** Before that, 20 of 24 messages land on someone new.
+        **Most messages are wasted:** 171 of 228 tell nothing new, \
         10 are lost at nodes that were down.
         **Two do not know when the run ends**: nodes 3 and 9; all are down.
         """)
@@ -208,7 +208,7 @@ import Timelines
         37 of 50 nodes know when the run ends
         Push gossip: each round, every node that knows tells two others. Node 0 starts. The run ends while more might \
         still hear. Seed 7.
-        **Half know by round 4.** In rounds 1 to 3, 21 of 26 messages land on someone new.
+        **Half know by round 4.** Before that, 21 of 26 messages land on someone new.
         **70 messages for 36 first hearings**; 34 tell nothing new.
         **13 do not know when the run ends**; nobody told them.
         """)

@@ -75,7 +75,7 @@ struct DistancePlot {
   /// Nodes that share a place stand side by side, as far as their distance has room.
   private func drawDots(_ area: Rect, _ labels: inout PlotLabels, on canvas: inout Canvas) {
     let theme = canvas.theme
-    let radius = data.nodes.count <= SpreadMetrics.mostNumbers ? 2.8 : 1.6
+    let radius = data.nodes.count <= SpreadMetrics.mostNumbers ? 3 : 1.6
     let heard = data.told.compactMap { hearer in
       ground.distances[Int(hearer.node.index)].map { distance in
         (point(Double(distance), data.axis.place(hearer.time), in: area), hearer.isMisled ? "misled" : "told")

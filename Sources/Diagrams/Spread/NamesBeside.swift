@@ -9,15 +9,15 @@ struct NamesBeside {
   /// How many have no room.
   private(set) var missing = 0
 
-  var isEmpty: Bool { placed.isEmpty }
   var isWhole: Bool { missing == 0 }
 
   /// - Parameters:
   ///   - only: the nodes to name, the most important first; nil names all.
+  ///   - sign: stands before every name.
   ///   - widest: a longer name has a number.
   ///   - side: the way in which names should stand off a disc.
   init(
-    _ discs: [NodeDisc], only: [NodeID]? = nil, _ data: SpreadData, widest: Double, in area: Rect,
+    _ discs: [NodeDisc], only: [NodeID]? = nil, _ data: SpreadData, sign: String = "", widest: Double, in area: Rect,
     avoiding lines: [[Point]], side: (Point) -> Point = { $0 }, _ canvas: Canvas
   ) {
     var labels = PlotLabels(area: area)
@@ -25,7 +25,7 @@ struct NamesBeside {
     for disc in discs { labels.avoid(disc: disc.centre, radius: disc.reach * (disc.isCrashed ? 1.2 : 1)) }
     let named = only?.compactMap { node in discs.first { $0.node == node } } ?? discs
     let whole = named.map { data.timeline.name($0.node) }
-    let names = ShownNames(whole, size: Metrics.smallSize, weight: .regular, width: widest, canvas)
+    let names = ShownNames(whole.map { sign + $0 }, size: Metrics.smallSize, weight: .regular, width: widest, canvas)
     for (index, disc) in named.enumerated() {
       let width = canvas.width(names.labels[index], size: Metrics.smallSize)
       // A name belongs to the disc that is nearest to it.

@@ -71,7 +71,8 @@ struct SpreadPage {
     return wide
   }
 
-  /// The map with its legend, beside it hearings against distance and the remarks, below them coverage and messages.
+  /// The map with its legend, beside it hearings against distance and the remarks, and below them, where the network
+  /// was cut, coverage and messages: a map does not show when.
   private func draw(_ map: SpreadMap, from top: Double, on canvas: inout Canvas) -> Double {
     var bottom = map.draw(from: top, on: &canvas)
     let left = isNarrow ? page.left : map.right + SpreadMetrics.gutter / 2
@@ -82,33 +83,42 @@ struct SpreadPage {
     if hasRoom { beside = drawRemarks(from: beside + 26, at: left, to: page.right, columns: 1, on: &canvas) - 14 }
     bottom = page.drawLegend(map.legend(canvas.theme), from: max(bottom, beside + 4) + 8, on: &canvas)
     bottom = page.drawKey(map.key, from: bottom, on: &canvas)
-    bottom = drawPlots([.coverage], [.messages], height: 96, from: bottom + 16, on: &canvas)
-    if hasRoom { return bottom + 8 }
-    return drawRemarks(from: bottom + 26, to: page.right, columns: isNarrow ? 1 : 2, on: &canvas)
+    bottom =
+      mapHasPlots ? drawPlots([.coverage], [.messages], height: 96, from: bottom + 16, on: &canvas) + 8 : bottom - 10
+    if hasRoom { return bottom }
+    return drawRemarks(from: bottom + 18, to: page.right, columns: isNarrow ? 1 : 2, on: &canvas)
   }
+
+  /// Without remarks, only the plots count the messages that tell nothing new.
+  private var mapHasPlots: Bool { !data.facts.cuts.isEmpty || !options.callouts }
 
   /// The tree, if there is one, with plots and remarks.
   private func draw(_ panel: SpreadTreePanel?, from top: Double, on canvas: inout Canvas) -> Double {
     var bottom: Double
-    if let panel, panel.right > page.left + (page.right - page.left) * 0.58, !isNarrow {
+    if let panel, panel.right > page.left + (page.right - page.left) * 0.66, !isNarrow {
       // A large tree has the remarks beside it and the plots below.
       bottom = panel.draw(from: top, on: &canvas)
       let left = panel.right + SpreadMetrics.gutter / 2
       bottom = max(bottom, drawRemarks(from: top + 30, at: left, to: page.right, columns: 1, on: &canvas))
-      bottom = drawPlots(from: bottom + 22, on: &canvas) + 10
+      bottom = drawPlots([.coverage], [.messages], height: 110, from: bottom + 22, on: &canvas) + 10
     } else if let panel {
       let middle = panel.right
       bottom = panel.draw(from: top, on: &canvas)
-      // Remarks stand in the room below the tree, which is less high than the plots.
-      if !isNarrow { bottom = drawRemarks(from: bottom + 20, to: middle, columns: 1, on: &canvas) }
       let left = isNarrow ? page.left : middle + SpreadMetrics.gutter - 6
-      let plots = SpreadPlots(
+      var plots = SpreadPlots(
         data, expectation, [.coverage, .messages, .strip], left: left, right: page.right, canvas: canvas)
-      bottom = max(bottom, plots.draw(from: isNarrow ? bottom + 20 : top, on: &canvas))
+      plots.heights = [.coverage: 108]
+      let beside = plots.draw(from: isNarrow ? bottom + 20 : top, on: &canvas)
+      // Remarks stand in the room below a tree that is less high than the plots.
+      if !isNarrow, beside - bottom > 50 {
+        return max(beside + 6, drawRemarks(from: bottom + 18, to: middle, columns: 1, on: &canvas) - 10)
+      }
+      return drawRemarks(
+        from: max(bottom, beside) + 24, to: page.right, columns: isNarrow ? 1 : 2, second: left, on: &canvas) - 10
     } else {
       bottom = drawPlots(from: top, on: &canvas)
     }
-    if panel == nil || isNarrow {
+    if panel == nil {
       bottom = drawRemarks(from: bottom + 26, to: page.right, columns: isNarrow ? 1 : 2, on: &canvas)
     }
     return bottom
@@ -118,7 +128,7 @@ struct SpreadPage {
   private func treePanel(_ canvas: Canvas) -> SpreadTreePanel? {
     let width = page.right - page.left
     if isNarrow { return SpreadTreePanel(data, left: page.left, right: page.right, canvas: canvas) }
-    let panels = [0.5, 0.53, 0.56, 0.64, 0.72].lazy.compactMap {
+    let panels = [0.54, 0.58, 0.64, 0.72].lazy.compactMap {
       SpreadTreePanel(data, left: page.left, right: page.left + (width * $0).rounded(), canvas: canvas)
     }
     // The widest has room for most names, where there are any.
@@ -155,20 +165,24 @@ struct SpreadPage {
 
   // MARK: Words below
 
+  /// In one column or two; the `second` begins in the middle unless it is told where.
   private func drawRemarks(
-    from top: Double, at left: Double? = nil, to right: Double, columns: Int, on canvas: inout Canvas
+    from top: Double, at left: Double? = nil, to right: Double, columns: Int, second: Double? = nil,
+    on canvas: inout Canvas
   ) -> Double {
-    let remarks = options.callouts ? Array(telling.remarks.prefix(4)) : []
+    // Where nothing went wrong, speed and price are all there is to say: who hears last is seen.
+    let isPlain = data.unreached.isEmpty && data.misled.isEmpty && seen.detections.isEmpty
+    let remarks = options.callouts ? Array(telling.remarks.prefix(isPlain ? 2 : 4)) : []
     guard !remarks.isEmpty else { return top - 20 }
     let gap = columns == 1 ? 0 : SpreadMetrics.gutter
     let left = left ?? page.left
-    let width = (right - left - gap * Double(columns - 1)) / Double(columns)
+    let edges = columns == 1 ? [left, right] : [left, second ?? (left + right + gap) / 2, right + gap]
     var y = top
     for row in stride(from: 0, to: remarks.count, by: columns) {
       var tallest = 0.0
       for (column, remark) in remarks[row..<min(row + columns, remarks.count)].enumerated() {
-        let lines = page.lines(of: remark, width: width, canvas: canvas)
-        page.draw(note: lines, at: Point(left + Double(column) * (width + gap), y), on: &canvas)
+        let lines = page.lines(of: remark, width: edges[column + 1] - edges[column] - gap, canvas: canvas)
+        page.draw(note: lines, at: Point(edges[column], y), on: &canvas)
         tallest = max(tallest, Double(lines.count) * Metrics.noteLeading)
       }
       y += tallest + 8
@@ -184,15 +198,12 @@ struct SpreadPage {
     if let count = panel?.unnamed, count > 0 {
       parts.append("names in \(Wording.count(count, "disc", digits: true)) without room for one")
     }
-    if map == nil, case .none(let reason) = expectation, !reason.isEmpty {
-      parts.append("expected coverage, since \(reason)")
-    }
     if map == nil, panel == nil, data.nodes.count > 1, data.nodes.count <= SpreadMetrics.mostInTree,
       data.hearers.count > 1
     {
       parts.append("who told whom, since the tree is too deep for the page")
     }
-    if data.asks > 0 { parts.append("\(Wording.count(data.asks, "ask", digits: true)) for news, which carry none") }
+    if data.asks > 0 { parts.append("\(Wording.count(data.asks, "request", digits: true)) for news") }
     if data.after.ended > 0 {
       let new = data.after.useful + data.after.updates > 0 ? "" : ", which brought nobody the news"
       parts.append(

@@ -76,29 +76,30 @@ struct SpreadMap {
       return leftOut.append("\(Wording.count(idle.count, "link", digits: true)) that told nobody first")
     }
     idleLinks = idle.sorted().map { layout.way(from: $0.first, to: $0.second, size: size) }
-    if !ground.hasAllLinks { leftOut.append("links that no message took, if there are any") }
   }
 
-  /// All names where nearly all have room, and otherwise those that the words beside the picture may speak of.
+  /// All names where they are few and nearly all have room, and otherwise those that the words beside the picture may speak of.
+  /// Nodes that are only numbered have no names to speak of: beside the number in the disc a second one would confuse.
   private mutating func placeNames(_ canvas: Canvas) {
     let discs = discs(movedBy: Point(0, 0))
     let area = Rect(minX: -8, minY: -6, maxX: right - left + 6, maxY: layout.height + 6)
     let layout = layout
     let lines = tellings.map(\.way)
+    let areNumbered = data.timeline.nodes.allSatisfy { Int($0) != nil }
     func placed(_ nodes: [NodeID]) -> NamesBeside {
       NamesBeside(
-        discs, only: nodes, data,
-        widest: max(min(Self.widestName, 1.6 * layout.pitch - 36), layout.middle == nil ? 40 : 64),
+        discs, only: nodes, data, sign: areNumbered ? "node " : "",
+        widest: max(min(Self.widestName, 1.6 * layout.pitch - 36), layout.middle == nil && !areNumbered ? 40 : 64),
         in: area, avoiding: lines, side: layout.side, canvas)
     }
     let odd = discs.filter { $0.isCrashed || $0.isLiar }.map(\.node) + (data.unreached.count <= 6 ? data.unreached : [])
     let ends = data.seenSpread.sources.prefix(3) + data.hearers.suffix(1).map(\.node) + odd.prefix(12)
     let first = ends.reduce(into: [NodeID]()) { if !$0.contains($1) { $0.append($1) } }
-    let all = data.nodes.count <= SpreadMetrics.mostNumbers ? placed(data.nodes) : nil
+    let all = data.nodes.count <= SpreadMetrics.mostWithLargeDiscs && !areNumbered ? placed(data.nodes) : nil
     let few = all.map { $0.missing * 4 > data.nodes.count } ?? true
     names = few ? placed(first) : all
     let missing = (names?.missing ?? 0) + (few ? data.nodes.count - first.count : 0)
-    if missing > 0 {
+    if missing > 0, !areNumbered {
       leftOut.append("the \(missing == 1 ? "name" : "names") of \(Wording.count(missing, "node", digits: true))")
     }
   }
@@ -145,11 +146,10 @@ struct SpreadMap {
 
   func legend(_ theme: Theme) -> [Page.LegendEntry] {
     let when = data.axis.isInRounds ? "round" : hasNumbers ? "time in \(data.numberUnit.word)" : "time"
-    var entries = [Page.LegendEntry.note("\(hasNumbers ? "in a disc" : "shade"): \(when) of first hearing")]
-    if names?.isEmpty == false { entries.append(.note("beside a disc: its name")) }
+    var entries = [Page.LegendEntry.note("\(hasNumbers ? "number and shade" : "shade"): \(when) of first hearing")]
     if tellings.contains(where: { !$0.hearer.isMisled }) {
       entries.append(
-        Page.LegendEntry(words: "told it first", swatchWidth: 20) { canvas, point in
+        Page.LegendEntry(words: "who told it", swatchWidth: 20) { canvas, point in
           canvas.stroke(.line(point, point + Point(14, 0)), theme.append, width: 1.6, Tag(.legend), in: .mark)
           canvas.fill(
             Self.head(at: point + Point(20, 0), from: point + Point(13, 0)), theme.append, Tag(.legend), in: .mark)
@@ -157,7 +157,7 @@ struct SpreadMap {
     }
     if !idleLinks.isEmpty {
       entries.append(
-        SpreadLegend.entry("other link", Self.grey(theme)) {
+        SpreadLegend.entry(ground.hasAllLinks ? "other link" : "other link in use", Self.grey(theme)) {
           .line($0 - Point(7, 0), $0 + Point(7, 0))
         })
     }

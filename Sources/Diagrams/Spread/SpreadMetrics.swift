@@ -8,6 +8,8 @@ enum SpreadMetrics {
   /// More nodes than these are drawn without numbers, and more than those without a tree.
   static let mostNumbers = 80
   static let mostInTree = 250
+  /// Up to so many nodes have large discs in a tree, and all their names on a map.
+  static let mostWithLargeDiscs = 30
   /// A map has no more nodes, unless it is a grid.
   static let mostOnMap = 250
   /// Rings closer than this are no rings.

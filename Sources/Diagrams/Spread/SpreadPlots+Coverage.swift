@@ -81,7 +81,7 @@ extension SpreadPlots {
     let last = coverage.firstIndex { $0 == coverage[coverage.count - 1] } ?? 0
     let half = coverage.firstIndex { $0 * 2 >= data.nodes.count } ?? 0
     let important = [last, half]
-    let others = spacing >= 14 ? Array(points.indices) : []
+    let others = spacing >= 14 ? points.indices.filter { $0 == 0 || coverage[$0] > coverage[$0 - 1] } : []
     var isDone = Set<Int>()
     for index in important + others where isDone.insert(index).inserted {
       if index > last { continue }

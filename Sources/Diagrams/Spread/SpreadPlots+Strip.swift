@@ -100,9 +100,10 @@ extension SpreadPlots {
     canvas.add(.hatch(.rect(rect), Hatch(canvas.theme.fail.opacity(0.75), width: 1, gap: 5)), tag, in: layer)
   }
 
-  /// What the tints mean, in one or two rows.
+  /// What the heading does not say of the tints, in one or two rows.
   func drawStripKey(from top: Double, on canvas: inout Canvas) -> Double {
     let used = Set((0..<data.axis.count).flatMap(cells))
+    guard used.contains(.otherwise) || data.nodesPerRow > 1 else { return top }
     let entries: [(Cell, String)] = [
       (.notYet, "not yet"), (.first, "first hearing"), (.again, "again"), (.often, "more often"),
       (.otherwise, "another version"),

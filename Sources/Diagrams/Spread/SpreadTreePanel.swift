@@ -31,7 +31,12 @@ struct SpreadTreePanel {
     let rounds = data.axis.isInRounds ? data.lastPlace : 0
     guard radius >= SpreadMetrics.closestRings * rounds else { return nil }
     let mayName = data.nodes.count <= SpreadMetrics.mostNumbers
-    if mayName, let tree = SpreadTree(Self.nodes(data, sizes: wishes), radius: radius) {
+    // Few nodes have larger discs than their names need.
+    let extras = data.nodes.count <= SpreadMetrics.mostWithLargeDiscs && !names.isNumbered ? [4.0, 2, 0] : [0]
+    let named = extras.lazy.compactMap { extra in
+      SpreadTree(Self.nodes(data, sizes: wishes.map { $0 + extra }), radius: radius - extra)
+    }
+    if mayName, let tree = named.first(where: { _ in true }) {
       self.tree = tree
       isNamed = true
       if names.isNumbered { beside = namesBeside(canvas) }

@@ -72,22 +72,24 @@ struct SpreadLesson: Headline {
     }
     let who = nodeCount < 100 ? "\(Wording.spelled(nodeCount)) nodes" : "all \(Wording.digits(nodeCount)) nodes"
     let plain = Wording.capitalised("\(who) know \(lasting)")
+    func told(with lesson: String) -> [String] { ["\(plain); \(lesson)", "All know \(lasting); \(lesson)", plain] }
     if let missed = method?.missedByMail, missed > 0 {
       let share = Wording.share(missed, of: nodeCount)
       return ["The mail misses \(share) nodes; all know \(lasting)", plain]
     }
     if let finish = spread.finish, spread.endsDearly {
       let few = finish.nodes == 1 ? "the last one costs" : "the last few cost"
-      return ["\(plain); \(few) the most", plain]
+      return told(with: "\(few) the most")
     }
     // Who asks around finds few who know at first.
     if let half = spread.halfRound, let last = spread.lastRound, half > last - half + 1 {
-      return ["\(plain); the first half takes the longest", plain]
+      return told(with: "the start is slow")
     }
     if spread.lastRound == 1, spread.traffic.repeated == 0, spread.traffic.lostInAll == 0 {
       return ["\(plain); no message is wasted", plain]
     }
-    return [plain]
+    return 2 * spread.traffic.repeated > spread.traffic.ended && spread.traffic.asks == 0
+      ? told(with: "most messages are wasted") : [plain]
   }
 
   private var residueHeadlines: [String]? {

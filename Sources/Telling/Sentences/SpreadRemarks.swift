@@ -17,7 +17,7 @@ struct SpreadRemarks: Sentence {
     }
   }
 
-  /// "Half know by round 4. Until then 20 of 26 messages land on someone new."
+  /// "Half know by round 4. Before that, 20 of 26 messages land on someone new."
   private var coverageRemark: Prose? {
     guard nodeCount > 1 else { return nil }
     guard let half = spread.spread.half, half > spread.spread.stretch.from else {
@@ -31,11 +31,9 @@ struct SpreadRemarks: Sentence {
     guard let before = spread.beforeHalf else { return say("", "Half know \(when).") }
     // Where nothing ever lands in vain, the price says it.
     if spread.traffic.ended == spread.traffic.useful { return say("", "Half know \(when).") }
-    let rounds =
-      before.rounds == 1 ? "In round 1" : "In rounds 1 \(before.rounds == 2 ? "and" : "to") \(before.rounds)"
     let share = "\(Wording.digits(before.useful)) of \(Wording.count(before.of, message, digits: true))"
     let verb = before.useful == before.of ? "every \(message) lands" : "\(share) land"
-    return say("", "Half know \(when).", " \(rounds), \(verb) on someone new.")
+    return say("", "Half know \(when).", " Before that, \(verb) on someone new.")
   }
 
   /// "Two hear “rumor'” instead: C and G."
@@ -48,7 +46,7 @@ struct SpreadRemarks: Sentence {
     return say("", Wording.capitalised("\(who) \(what)"), count <= 6 ? ": \(words.names(nodes))." : ".")
   }
 
-  /// "Most are wasted: 248 messages for 49 first hearings; 199 tell nothing new." Some of those arrive at the same instant as
+  /// "Most messages are wasted: 199 of 248 tell nothing new." Some of those arrive at the same instant as
   /// the first.
   private func costRemark(_ words: Wording) -> Prose? {
     let traffic = spread.traffic
@@ -79,7 +77,9 @@ struct SpreadRemarks: Sentence {
     if parts.isEmpty { return say("", price, "\(newer.isEmpty ? ", and none is wasted" : "").\(newer)") }
     let rest = "; \(parts.joined(separator: ", ")).\(newer)"
     guard traffic.repeated * 2 > traffic.ended else { return say("", price, rest) }
-    return say("", "Most are wasted:", " \(price)\(rest)")
+    let all = "\(Wording.digits(traffic.repeated)) of \(Wording.digits(traffic.ended))\(since)"
+    let waste = "\(all) \(traffic.repeated == 1 ? "tells" : "tell") nothing new"
+    return say("", "Most \(message)s are wasted:", " \(([waste] + parts.dropFirst()).joined(separator: ", ")).\(newer)")
   }
 
   /// "lost", "lost at the cut", "lost: 3 on the way, 2 at nodes that were down".

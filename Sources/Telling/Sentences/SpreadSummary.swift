@@ -18,7 +18,7 @@ struct SpreadSummary: Sentence {
   private var nodeCount: Int { spread.nodeCount }
 
   func told(in words: Wording) -> String {
-    var sentences = [methodSentence(words), groundSentence, outcome]
+    var sentences = [placed(methodSentence(words)), outcome]
     if items.number > 1 {
       sentences.append("Item “\(words.text(spread.spread.what, limit: 24))” of \(Wording.word(items.number)).")
     }
@@ -35,39 +35,40 @@ struct SpreadSummary: Sentence {
     return sentences.filter { !$0.isEmpty }.joined(separator: " ")
   }
 
-  private var groundSentence: String {
-    guard let ground else { return "" }
+  /// The sentence with the network after its subject: "Push gossip on a ring: …".
+  private func placed(_ sentence: String) -> String {
+    guard let ground else { return sentence }
     let place =
       switch ground.shape {
-      case .grid(let columns): "On a grid of \(Wording.count(columns, "column"))"
-      case .ring: "On a ring"
-      case .smallWorld: "In a small world"
-      case .regular: "In a random regular network"
-      case .given: ground.hasAllLinks ? "Over \(Wording.count(ground.links.count, "given link"))" : "Over given links"
+      case .grid: "on a grid"
+      case .ring: "on a ring"
+      case .smallWorld: "in a small world"
+      case .regular: "on random links"
+      case .given: ground.hasAllLinks ? "over \(Wording.count(ground.links.count, "given link"))" : "over given links"
       }
-    return "\(place), nodes reach only their neighbours."
+    let end = sentence.firstIndex(of: ":") ?? sentence.dropLast().endIndex
+    return "\(sentence[..<end]) \(place)\(sentence[end...])"
   }
 
-  /// What came of a rumor or of mending, which the method alone does not tell: residue, traffic and waste (s and m of
-  /// Demers et al. 1987), and how long it took. Empty for other spreads, whose headline says it.
+  /// Whom a node turns to in a round: "two others", "one neighbour"; nil where the run does not show how many.
+  private var contacts: String? {
+    method?.fanout.map { count in
+      if ground != nil { return Wording.count(count, "neighbour") }
+      return count == 1 ? "one other node" : "\(Wording.word(count)) others"
+    }
+  }
+
+  /// The same in any case.
+  private var anyContacts: String { contacts ?? (ground == nil ? "others" : "neighbours") }
+
+  /// What came of a rumor, which the method alone does not tell: residue and traffic (s and m of Demers et al. 1987). Empty
+  /// for other spreads, whose headline says it.
   private var outcome: String {
     // Of a part of the run other numbers are told below the picture.
-    guard let method, method.mailsFirst || method.stop != nil, spread.traffic.sent > 0, run.isWhole else { return "" }
-    let traffic = spread.traffic
+    guard method?.stop != nil, spread.traffic.sent > 0, run.isWhole else { return "" }
     let missed = spread.unreached.count
-    let lasting =
-      spread.spread.roundLength == nil
-      ? "by \(spread.spread.stretch.to)"
-      : "after "
-        + Wording.count(missed == 0 ? spread.lastRound ?? 0 : spread.spread.lastActiveRound, "round", digits: true)
-    // A message of which one copy tells something is not in vain.
-    let vain = traffic.sent - traffic.unreceived - traffic.useful - traffic.updates
-    let reach =
-      missed == 0
-      ? "All know \(lasting)" : "Residue \(Wording.percent(missed, of: nodeCount)) \(lasting)"
-    let rate = Wording.decimal(traffic.sent, by: nodeCount)
-    let count = Wording.count(traffic.sent, "message", digits: true)
-    return "\(reach); \(count) carry the news (\(rate) a node), \(Wording.digits(vain)) in vain."
+    let reach = missed == 0 ? "All know" : "\(Wording.percent(missed, of: nodeCount)) are left out"
+    return "\(reach), at \(Wording.decimal(spread.traffic.sent, by: nodeCount)) messages a node."
   }
 
   /// How a rumor ends: "stops after one telling in vain".
@@ -85,7 +86,7 @@ struct SpreadSummary: Sentence {
 
   private func methodSentence(_ words: Wording) -> String {
     if let method, let stop = method.stop {
-      let others = method.fanout.map { $0 == 1 ? "one other node" : "\(Wording.word($0)) others" } ?? "others"
+      let others = anyContacts
       if method.kind == .pull {
         return "Rumor mongering by pull: each round, every node asks \(others), and \(stopPhrase(stop))."
       }
@@ -95,20 +96,20 @@ struct SpreadSummary: Sentence {
       return "Rumor mongering by push: each round, a node that knows tells \(others), and \(stopPhrase(stop))."
     }
     if let method, method.mailsFirst { return mendingSentence(method) }
-    let others = method?.fanout.map { $0 == 1 ? "one other node" : "\(Wording.word($0)) others" }
+    let others = contacts
     let spreading = words.dialect.words[.spreading].one
     switch method?.kind {
     case .directMail:
       return "Direct mail: the source sends to every \(ground == nil ? "other node" : "neighbour") itself."
     case .push:
-      guard let others else { return "Push \(spreading): nodes that know tell others." }
+      guard let others else { return "Push \(spreading): nodes that know tell \(anyContacts)." }
       return "Push \(spreading): each round, every node that knows tells \(others)."
     case .pull:
-      guard let others else { return "Pull \(spreading): nodes ask others for news." }
+      guard let others else { return "Pull \(spreading): nodes ask \(anyContacts) for news." }
       let who = method?.everyoneAsks ?? true ? "nodes" : "nodes that do not know"
       return "Pull \(spreading): each round, \(who) ask \(others) for news."
     case .pushPull:
-      guard let others else { return "Push-pull \(spreading): nodes tell others and ask them for news." }
+      guard let others else { return "Push-pull \(spreading): nodes tell \(anyContacts) and ask them for news." }
       return "Push-pull \(spreading): each round, nodes tell or ask \(others)."
     case .other, nil:
       let system = words.system
@@ -119,7 +120,7 @@ struct SpreadSummary: Sentence {
 
   /// Direct mail, and what mends it.
   private func mendingSentence(_ method: SpreadMethod) -> String {
-    let others = method.fanout.map { $0 == 1 ? "one other node" : "\(Wording.word($0)) others" } ?? "others"
+    let others = anyContacts
     let deed =
       switch method.kind {
       case .push: "nodes that know tell \(others)"
