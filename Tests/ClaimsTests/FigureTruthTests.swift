@@ -27,7 +27,7 @@ struct FigureTruthTests {
       }
       try add(CommandsTelling(Episodes(of: told.facts).commandFates(), told.facts).sentences, told, "commands")
       if let store = told.facts.replication {
-        try add(ConvergenceTelling(store, Caption(of: told.facts)).sentences, told, "convergence")
+        try add(ConvergenceTelling(store, of: told.facts, Caption(of: told.facts)).sentences, told, "convergence")
       }
     }
     let logs = whole.facts.logs(at: part.facts.end)

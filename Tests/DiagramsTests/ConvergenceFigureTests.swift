@@ -27,7 +27,9 @@ struct ConvergenceFigureTests {
   @Test func `values, siblings, deletions and lost writes stand in the rows`() throws {
     let scene = try scene(heal())
     try expectSnapshot(scene.dump(), named: "convergence.scene.txt")
-    #expect(Set(texts(scene)).isSuperset(of: ["x", "cart", "visits", "2 | 3", "{tea}", "1′"]))
+    #expect(
+      Set(texts(scene)).isSuperset(of: ["x", "cart", "visits", "2 | 3", "tea", "replicas differ, in value or origin"]))
+    #expect(scene.items.count { $0.tag.kind == .calloutDigit } == 2 * 3)
     #expect(marks(scene, "deletion") == ["C"] && marks(scene, "lostWrite") == [])
     #expect(try marks(self.scene(heal("conflicts=lastWriterWins")), "lostWrite") == ["A"])
   }
@@ -42,21 +44,27 @@ struct ConvergenceFigureTests {
   }
 
   @Test(arguments: ["store-swarm", "crdt-swarm"], 0..<10 as Range<UInt64>)
-  func `rows hold what was learned, and read the same only where that is the same`(name: String, seed: UInt64) throws {
+  func `rows hold what was learned, and twins are known where all read the same and differ`(name: String, seed: UInt64)
+    throws
+  {
     let timeline = try ScenarioCatalog.scenario(named: name).run(seed: seed)
     for history in KeyHistory.all(in: RunFacts(of: timeline, in: library)) {
       let row = ContentRow(history, timeline)
-      for time in Set(history.changes.values.joined().map(\.at)) where time < timeline.header.end {
+      var hasTwins = false
+      for time in Set(history.changes.values.joined().map(\.at)) {
         let truth = held(row.title, at: time, in: timeline)
         let shown = timeline.nodes.indices.map { row.value(row.changes[$0]?.last { $0.at <= time }?.contents ?? 0) }
         let versions = Set(truth.map { $0?.version })
-        #expect(Set(shown.map(\.words)).count == versions.count, "\(row.title) at \(time)")
+        hasTwins = hasTwins || Set(shown.map(\.words)).count == 1 && versions.count > 1
+        guard time < timeline.header.end else { continue }
         #expect(row.apart.contains { $0.from <= time && time < $0.to } == (versions.count > 1))
         for (value, truth) in zip(shown, truth) {
-          #expect(value.words.replacing(" | ", with: " or ").hasPrefix(truth?.value ?? ""))
+          let words = value.words.replacing(" | ", with: " or ")
+          #expect([words, "{\(words)}"].contains(truth?.value ?? ""))
           #expect(value.hasSiblings == truth?.value.contains(" or ") ?? false)
         }
       }
+      #expect(row.hasTwins(among: timeline.nodes.count) == hasTwins, "\(row.title)")
     }
     let scene = try scene(timeline)
     #expect(scene.lint(embedWidth: scene.width).failures.map(\.check.id) == [])

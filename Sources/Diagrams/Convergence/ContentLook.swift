@@ -11,7 +11,7 @@ enum ContentLook: String, CaseIterable {
     switch self {
     case .same: "all hold it"
     case .apart: "not what every replica holds"
-    case .siblings: "siblings: written without knowing of each other"
+    case .siblings: "concurrent values, all kept"
     }
   }
 
@@ -34,9 +34,9 @@ extension KeyHistory.Cause {
   var words: String {
     switch self {
     case .heard: ""
-    case .write: "a client writes"
-    case .deletion: "a client deletes"
-    case .lostWrite: "acknowledged, and lost in the end"
+    case .write: "a write"
+    case .deletion: "a deletion"
+    case .lostWrite: "an acknowledged write that is lost"
     }
   }
 

@@ -7,8 +7,8 @@ struct ContentRow {
     /// Empty where the number is all that there is to say.
     var words = ""
     var hasSiblings = false
-    /// Something else reads the same and is held at the same time, so that a prime tells them apart.
-    var isPrimed = false
+    /// What stands for the words where they have no room: "12 items"; empty where nothing does.
+    var short = ""
   }
 
   let title: String
@@ -23,18 +23,39 @@ struct ContentRow {
     title = timeline.text(history.key)
     changes = history.changes
     apart = history.apart
-    // By words, until when each number of primes is taken.
-    var taken: [String: [Instant]] = [:]
-    for contents in history.contents {
-      let words = contents.values.map(timeline.text).joined(separator: " | ").tamed(to: 160)
-      let primes = taken[words]?.firstIndex { $0 < contents.held.from } ?? taken[words]?.count ?? 0
-      if !words.isEmpty {
-        if primes == taken[words]?.count ?? 0 { taken[words, default: []].append(.zero) }
-        taken[words]?[primes] = contents.held.to
+    values = history.contents.map { contents in
+      let texts = contents.values.map(timeline.text)
+      var value = Value(words: texts.joined(separator: " | ").tamed(to: 160), hasSiblings: texts.count > 1)
+      if texts.count > 1 {
+        value.short = "\(texts.count) values"
+      } else if let set = texts.first, set.hasPrefix("{"), set.hasSuffix("}"), set.count > 2, !set.contains("…") {
+        value.words = String(set.dropFirst().dropLast()).tamed(to: 160)
+        let count = set.count { $0 == "," } + 1
+        value.short = count > 1 ? "\(count) items" : ""
       }
-      let sign = primes <= 2 ? String(repeating: "′", count: primes) : "′\(primes)"
-      values.append(Value(words: words + sign, hasSiblings: contents.values.count > 1, isPrimed: primes > 0))
+      return value
     }
+  }
+
+  /// Whether at some time all of so many replicas read the same, and yet do not hold the same. O(changes × log changes).
+  func hasTwins(among replicas: Int) -> Bool {
+    guard !values.isEmpty else { return false }
+    let all = changes.flatMap { node, own in
+      own.enumerated().map { (at: $1.at, place: $0, node: node, contents: $1.contents) }
+    }
+    .sorted { ($0.at, $0.place, $0.node) < ($1.at, $1.place, $1.node) }
+    var held: [Int: Int] = [:]
+    var (numbers, words) = ([0: replicas], [value(0).words: replicas])
+    for (index, change) in all.enumerated() {
+      for (contents, step) in [(held.updateValue(change.contents, forKey: change.node) ?? 0, -1), (change.contents, 1)]
+      {
+        numbers[contents, default: 0] += step
+        words[value(contents).words, default: 0] += step
+      }
+      guard index + 1 == all.count || all[index + 1].at > change.at else { continue }
+      if words[value(change.contents).words] == replicas, numbers[change.contents] != replicas { return true }
+    }
+    return false
   }
 
   /// The row of all keys together; `histories` tell which changes were writes.

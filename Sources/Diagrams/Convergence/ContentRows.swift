@@ -4,7 +4,7 @@ import Timelines
 
 /// For each replica a row for each key: the value that it holds, whether all others do, and the writes that it took.
 ///
-/// Tint and hatch tell how a value stands to the others, never which it is: only equal words are equal contents.
+/// Tint and hatch tell how a value stands to the others, never which it is.
 struct ContentRows {
   let story: DrawnRun
   let rows: [ContentRow]
@@ -22,15 +22,9 @@ struct ContentRows {
     var causes: Set<KeyHistory.Cause> = []
     var hasOutages = false
     var hasPauses = false
-    var hasPrimes = false
     var hasNumbers = false
-    /// Values that have a number for their words.
-    var numbered: [KeyEntry] = []
-    /// Stretches too short even for that.
+    /// Values that have no room for any words.
     var unlabelled = 0
-
-    /// A key of more values nobody reads, and long ones would be cut to look alike.
-    var key: [KeyEntry] { numbered.count <= 16 && numbered.allSatisfy { $0.words.count <= 48 } ? numbered : [] }
   }
 
   private static let rowGap = 2.5
@@ -39,7 +33,7 @@ struct ContentRows {
     self.story = story
     self.page = page
     (rows, keysLeftOut) = ContentRow.rows(story, facts, replicas: order.count)
-    rowHeight = rows.count * order.count <= 24 ? 20 : 16
+    rowHeight = rows.count * order.count <= 6 ? 28 : rows.count * order.count <= 24 ? 20 : 16
     nameSize = order.count <= 12 ? Metrics.laneNameSize : 12
     let width = page.right - page.left
     let replicas = ShownNames(order.map(story.timeline.name), size: nameSize, width: width * 0.2, sign: "no. ", canvas)

@@ -90,7 +90,8 @@ struct ContentStripe {
     }
   }
 
-  /// The value at the first place that has room for it, best on one tint, or else its number.
+  /// The value at the first place that has room for it, best on one tint, or else what stands for it. One
+  /// without words has its number.
   private func label(
     _ number: Int, in along: ClosedRange<Double>, without blocked: [ClosedRange<Double>], apart: [ClosedRange<Double>],
     _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
@@ -100,7 +101,8 @@ struct ContentStripe {
     let gaps = [blocked + edges, blocked].flatMap { Intervals.gaps(in: along, without: $0) }.filter {
       $0.upperBound - $0.lowerBound >= 8
     }
-    for words in [value.words, "#\(number)"] where !words.isEmpty && !gaps.isEmpty {
+    for words in value.words.isEmpty ? ["#\(number)"] : [value.words, value.short] where !words.isEmpty && !gaps.isEmpty
+    {
       let width = canvas.width(words, size: size, weight: .semibold)
       guard let gap = gaps.first(where: { $0.upperBound - $0.lowerBound >= width + 3 }) else { continue }
       let x = gap.lowerBound + min(4, (gap.upperBound - gap.lowerBound - width) / 2)
@@ -108,13 +110,7 @@ struct ContentStripe {
         words, size: size, weight: words == value.words ? .semibold : .regular, color: canvas.theme.ink,
         at: Point(x, middle + 3.6), halo: value.hasSiblings ? canvas.theme.paper : nil,
         Tag(.stripText, node: name, style: "\(title) #\(number)"))
-      guard words != value.words else {
-        drawn.hasPrimes = drawn.hasPrimes || value.isPrimed
-        return
-      }
-      drawn.hasNumbers = true
-      let entry = KeyEntry(label: "\(title) \(words)", words: value.words)
-      if !value.words.isEmpty, !drawn.numbered.contains(entry) { drawn.numbered.append(entry) }
+      drawn.hasNumbers = drawn.hasNumbers || value.words.isEmpty
       return
     }
     if !Intervals.gaps(in: along, without: absences).isEmpty { drawn.unlabelled += 1 }

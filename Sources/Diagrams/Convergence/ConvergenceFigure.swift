@@ -52,10 +52,10 @@ struct ConvergenceLayout {
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let words = ConvergenceTelling(facts, story.caption)
+    let words = ConvergenceTelling(facts, of: story.seen, story.caption)
     let headline = options.headline ?? words.headline
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas)
-    let callouts = SpaceTimeFigure.callouts(story, options)
+    let callouts = words.remarks(among: SpaceTimeFigure.callouts(story, options))
     let discs = Discs(callouts, enlarged: []).above
     if !discs.isEmpty {
       _ = frame.drawDiscs(discs, y: y - 4, page, on: &canvas)
@@ -66,7 +66,7 @@ struct ConvergenceLayout {
     let cuts = CutRow(story: story, order: frame.order, time: frame.time)
     y = cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
     y = rows.map { draw($0, from: y, on: &canvas) } ?? drawCounts(from: y, on: &canvas)
-    y = page.drawNotes(callouts.map(\.text), from: y + 14, on: &canvas) + 6
+    y = page.drawNotes(callouts.map(\.text), from: y + (callouts.isEmpty ? 0 : 6), on: &canvas) + 6
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline
@@ -91,7 +91,7 @@ struct ConvergenceLayout {
     if rows.keysLeftOut > 0 { y = differingKeys.draw(from: y, on: &canvas) + 4 }
     panel.drawAxis(at: y, on: &canvas)
     y = page.drawLegend(ConvergenceLegend.entries(drawn, rows, canvas.theme), from: y + 30, on: &canvas)
-    return page.drawKey(rows.names.key + drawn.key, from: y, on: &canvas)
+    return page.drawKey(rows.names.key, from: y, on: &canvas)
   }
 
   private var differingKeys: CountChart {

@@ -1,12 +1,17 @@
 import Facts
 import Scenes
 import Telling
+import Timelines
 
 /// How to read the marks of a convergence figure, and what it leaves out.
 enum ConvergenceLegend {
+  private static let mostUnremarked = 20
+
   static func entries(_ drawn: ContentRows.Drawn, _ rows: ContentRows, _ theme: Theme) -> [Page.LegendEntry] {
-    var entries = ContentLook.allCases.filter(drawn.looks.contains).map { look in
-      Page.LegendEntry(words: look.words, swatchWidth: 22) { canvas, point in
+    let hasTwins = rows.rows.contains { $0.hasTwins(among: rows.story.timeline.nodes.count) }
+    var entries = [ContentLook.apart, .siblings].filter(drawn.looks.contains).map { look in
+      let words = look == .apart && hasTwins ? "replicas differ, in value or origin" : look.words
+      return Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
         let area = Rect(center: Point(point.x + 11, point.y), width: 22, height: 13)
         look.draw(area, Tag(.legend), on: &canvas)
         canvas.stroke(.rect(area), theme.rule, width: 0.9, Tag(.legend), in: .lane)
@@ -28,9 +33,9 @@ enum ConvergenceLegend {
     }
     let keys = rows.keysLeftOut
     let notes = [
-      (drawn.hasPrimes, "′ reads the same, but comes of other writes"),
-      (drawn.hasNumbers && drawn.key.isEmpty || rows.keysLeftOut > 0, "# equal numbers of one key are equal contents"),
-      (drawn.unlabelled > 0, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),
+      (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
+      // A few narrow cells are seen for what they are.
+      (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),
       (keys > 0, "\(Wording.count(keys, "key")) only in the row of all keys"),
     ]
     return entries + notes.filter(\.0).map { .note($0.1) }

@@ -20,12 +20,11 @@ struct DivergenceStrip {
       between: (divergences.singles.map(\.stretch) + divergences.crowds.map(\.stretch)).sorted { $0.from < $1.from },
       from: story.from, until: story.to)
     {
-      drawBlock(same.from, same.to, ["hold the same", "the same", "="], differs: false, y, on: &canvas)
+      drawBlock(same.from, same.to, ["all hold the same", "the same", "same", "="], differs: false, y, on: &canvas)
     }
     for divergence in divergences.singles {
-      let keys = divergence.mostKeys == 1 ? "1 key" : "\(divergence.mostKeys) keys"
       let length = Wording.length(of: divergence.stretch)
-      let words = ["differ for \(length), in up to \(keys)", "differ for \(length)", "\(length)"]
+      let words = ["differ for \(length)", "differ"]
       drawBlock(
         divergence.stretch.from, divergence.stretch.to,
         divergence.stretch.isOpen && !divergence.stretch.isLater ? ["differ to the end", "differ"] : words,
@@ -49,7 +48,7 @@ struct DivergenceStrip {
     canvas.fill(area, fill, Tag(.strip, style: differs ? "differ" : "same"), in: .band)
     if differs {
       canvas.add(
-        .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 6)), Tag(.strip, style: "hatch"), in: .band)
+        .hatch(area, Hatch(theme.fail.opacity(0.22), width: 1, gap: 6)), Tag(.strip, style: "hatch"), in: .band)
     }
     let weight = TextRun.Weight.semibold
     guard

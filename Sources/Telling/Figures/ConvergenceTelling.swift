@@ -1,17 +1,53 @@
 package import Facts
 
-/// The words over a convergence figure: those of the run.
+/// The words of a convergence figure: those of the run, as far as they are about what replicas hold.
 package struct ConvergenceTelling {
   package let headline: String
   package let subtitle: String
-  /// Nil where the run has a lesson of its own.
-  private let lesson: NeverApart?
+  /// Nil where the lesson of the run will do.
+  private let lesson: (any Sentence)?
+  /// What is said of writes and conflicts.
+  private let contents: Set<Prose>
 
-  package init(_ store: Replication, _ caption: Caption) {
-    let lesson = store.divergences.isEmpty ? NeverApart(divergences: Count("divergences", 0)) : nil
-    headline = lesson?.told ?? caption.headline
+  /// So many remarks stand in one row below the picture.
+  private static let mostRemarks = 3
+
+  /// `store` and `caption` are those of `facts`.
+  package init(_ store: Replication, of facts: RunFacts, _ caption: Caption) {
+    let story = Story(facts)
+    let usual = story.headline().sentence
+    if store.divergences.isEmpty {
+      let never = NeverApart(divergences: Count("divergences", 0))
+      (lesson, headline) = (never, never.told)
+    } else if usual is TakesStep || usual is HashesFind, !store.divergences.contains(where: \.stretch.isOpen) {
+      // Of messages and hashes nothing is seen here.
+      let agreement = AgreeWithin(divergences: store.divergences)
+      (lesson, headline) = (agreement, agreement.title(in: story.words) ?? caption.headline)
+    } else if let reunite = usual as? SidesReunite {
+      // What stays in conflict is hatched, and has a remark.
+      let plain = SidesReunite(reunion: reunite.reunion, conflict: nil)
+      (lesson, headline) = (plain, plain.title(in: story.words) ?? caption.headline)
+    } else {
+      (lesson, headline) = (nil, caption.headline)
+    }
     subtitle = caption.subtitle
-    self.lesson = lesson
+    // When all agree stands in the row on top, and one key that both sides write makes the point.
+    let drafts = story.replicationRemarks().filter {
+      !($0.sentence is AgreeAgain || $0.sentence is AgreeAfterHeal || $0.sentence is CompareTrees)
+        && !($0.sentence is WrittenOnBothSides && $0.weight < Weight.contest(0))
+    }
+    contents = Set(drafts.map { Callout($0, in: story.words).text })
+  }
+
+  /// Those that the rows do not say by themselves, in their order: all of the author and of broken rules, and the weightiest
+  /// about contents and liars.
+  package func remarks(among callouts: [Callout]) -> [Callout] {
+    let grave = callouts.filter { $0.weight >= Weight.moreBrokenRules }
+    let others = callouts.filter {
+      !grave.contains($0) && (contents.contains($0.text) || $0.weight >= Weight.equivocation(0))
+    }
+    let kept = others.sorted { $0.weight > $1.weight }.prefix(max(0, Self.mostRemarks - grave.count))
+    return callouts.filter { grave.contains($0) || kept.contains($0) }
   }
 
   /// What is said here and not of the run.
