@@ -34,7 +34,9 @@ struct ComparisonInput {
     let shared = try command.settings.map { try Override(parsing: $0) }
     let list = try CaseList(
       names.compactMap { name in name.scenario.map { ($0, name.overrides + shared) } }, variations: variations)
-    let report = CasesReport(of: list.subjects, labels: command.label)
+    let report = CasesReport(
+      of: list.subjects, labels: command.label,
+      systems: scenarios.map { library.dialect(named: $0.system)?.title ?? "" })
     let count = seeds?.values.count ?? 1
     if let seeds, count > 1, list.cases.count > 1 || count > 12 {
       if let seeded = names.first(where: { $0.seed != nil }) {

@@ -71,11 +71,14 @@ extension ComparisonData {
         divergence: compared.divergence(of: index),
         shared: compared.comparison.sharedMessages(of: index, in: run.timeline))
     }
+    let numbers = compared.numbers.map { Number(name: $0.name, words: $0.words, values: $0.values) }
+    let told = compared.headlineNumber
     self.init(
       title: compared.headline, subtitle: compared.subtitle, parameter: parameter, rows: rows,
       matching: compared.comparison.matching,
-      numbers: compared.findings.map { Number(name: $0.name, words: $0.words) }
-        + compared.numbers.map { Number(name: $0.name, words: $0.words) }, description: compared.description)
+      numbers: numbers.filter { $0.name == told } + compared.findings.map { Number(name: $0.name, words: $0.words) }
+        + numbers.filter { $0.name != told }, description: compared.description)
+    (method, showsCourses) = (compared.method, compared.haveOneCourse)
   }
 
   /// The median run of every case, with the values of all its runs.
@@ -94,7 +97,8 @@ extension ComparisonData {
     }
     let statistics = reports.map(\.statistics)
     self.init(
-      title: cases.headline(measure, statistics), subtitle: cases.subtitle(seeds: seeds, zero: zero),
+      title: cases.headline(measure, statistics),
+      subtitle: cases.subtitle(of: rows.map(\.facts), seeds: seeds, zero: zero),
       parameter: cases.parameter,
       measure: measure.title, unit: measure.unit == .time ? .time : .count, rows: rows,
       matching: LaneMatching(of: medians.map(\.timeline)), description: cases.description(measure, statistics))
@@ -102,7 +106,7 @@ extension ComparisonData {
 
   /// Headline, differences and numbers for a terminal.
   var report: String {
-    var lines = [title, subtitle, ""]
+    var lines = [title, method.isEmpty ? subtitle : "\(subtitle) \(method)", ""]
     for row in rows where !row.remark.isEmpty { lines.append("\(row.label): \(row.remark)") }
     for row in rows {
       if let outcome = row.outcome {

@@ -109,12 +109,33 @@ struct ComparisonTests {
     }
     late.header.end = early.timeline.header.end + shift
     let data = Trial.data([early, AlignedRun(late, zero: early.zero + shift)])
-    let scene = try Trial.scene(data, .rows)
+    var options = FigureOptions()
+    options.to = .zero + early.end
+    let scene = try ComparisonFigure.scene(data, .rows, options, FixedTextMeasurer())
     let leaders = scene.items.filter { $0.tag.kind == .ribbon && $0.tag.style == "leader" }.compactMap { item in
       if case .fill(let path, _) = item.shape { path.bounds } else { nil }
     }
     #expect(leaders.count == 2)
     #expect(leaders.first?.minX == leaders.last?.minX && leaders.first?.maxX == leaders.last?.maxX)
+  }
+
+  @Test func `a row stops after its last change, and what is left out is told once`() throws {
+    let runs = try [UInt64(1), 2, 3].map { try Trial.run("raft-election", seed: $0) }
+    let scene = try Trial.scene(Trial.data(runs), .rows)
+    let styles = Set(scene.items.filter { $0.tag.kind == .arrow }.map(\.tag.style))
+    #expect(styles.contains(MessageClass.yes.word) && !styles.contains(MessageClass.append.word))
+    #expect(scene.saysWhole("Not drawn: \(scene.messages.folded) routine messages; the quiet ends of runs."))
+    var options = FigureOptions()
+    options.to = .milliseconds(400)
+    let whole = try ComparisonFigure.scene(Trial.data(runs), .rows, options, FixedTextMeasurer())
+    #expect(!whole.saysWhole("quiet ends") && whole.messages.folded > scene.messages.folded)
+  }
+
+  @Test(arguments: ["pbft", "paxos-basic", "three-phase-commit"])
+  func `the steps of a protocol are no upkeep`(name: String) throws {
+    let scene = try Trial.scene(Trial.data(try [UInt64(1), 2].map { try Trial.run(name, seed: $0) }), .rows)
+    #expect(scene.items.contains { $0.tag.kind == .arrow } && !scene.saysWhole("quiet ends"))
+    if scene.messages.total <= 2 * 60 { #expect(scene.messages.folded == 0) }
   }
 
   @Test func `a row is as high as its own nodes need`() throws {

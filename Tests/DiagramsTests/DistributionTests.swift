@@ -81,6 +81,14 @@ struct DistributionTests {
     try expectSnapshot(scene(data(rows, unit: .count)).dump(), named: "distribution-counts.scene.txt")
   }
 
+  @Test func `what a run has or has not is one bar, as long as its share`() throws {
+    let rows = [[0, 0, 0, 0], [0, 1, 0, 0], [1, 1, 1, 1]].map { DistributionData.Row(label: "\($0)", values: $0) }
+    let bars = try scene(data(rows, unit: .count)).items.compactMap { item in
+      if case .fill(let path, _) = item.shape, item.tag.kind == .bar { path.bounds?.width } else { nil }
+    }
+    #expect(bars.count == 2 && abs(4 * bars[0] - bars[1]) < 0.1)
+  }
+
   @Test func `themes differ in colours only`() throws {
     let rows = [DistributionData.Row(label: "", values: tail(200, from: 10, spread: 90_000))]
     func uncoloured(_ theme: Theme) throws -> [String] {

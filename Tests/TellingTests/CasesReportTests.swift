@@ -22,7 +22,13 @@ struct CasesReportTests {
     let loss = Header.Parameter(key: "loss", value: "5%")
     let other = CasesReport(
       of: ComparedSubjects(runs: [run("raft-pre-vote", loss), run("multi-paxos-steady")], variations: []))
-    #expect(other.labels == ["raft-pre-vote, loss 5 %", "multi-paxos-steady"])
+    #expect(other.labels == ["raft-pre-vote, 5 % loss", "multi-paxos-steady"])
+  }
+
+  @Test func `scenarios are called by their systems where each has another one`() {
+    let subjects = ComparedSubjects(runs: [run("first"), run("second")], variations: [])
+    #expect(CasesReport(of: subjects, systems: ["Raft", "Zab"]).labels == ["Raft", "Zab"])
+    #expect(CasesReport(of: subjects, systems: ["Raft", "Raft"]).labels == ["first", "second"])
   }
 
   @Test func `labels that are given replace the first ones`() {

@@ -43,7 +43,15 @@ struct ComparedRunsTests {
     let subtitles = runs.map { Caption(of: RunFacts(of: $0.timeline)).subtitle }
     #expect(subtitles[0] != subtitles[1] && subtitles.allSatisfy { $0.contains("{A} | {B, C, D, E}") })
     let subtitle = compared(runs).subtitle
-    #expect(subtitle == "raft-overwritten-entry: Raft, five nodes.")
+    #expect(subtitle == "Raft, five nodes.")
+  }
+
+  @Test func `runs that have little in common are outlined in one line`() throws {
+    let runs = try ["two-phase-commit-blocked", "three-phase-commit-crash", "paxos-commit-crash"].map { try run($0) }
+    #expect(
+      compared(runs).subtitle
+        == "Two-phase commit, Three-phase commit and Paxos Commit, three to five nodes; one crash in each run.")
+    #expect(!compared(runs).haveOneCourse && compared(runs).method == "Only roles and faults are compared.")
   }
 
   @Test func `settings in which two scenarios of one system differ are told`() throws {
@@ -71,6 +79,6 @@ struct ComparedRunsTests {
   @Test func `the axis says what zero is`() throws {
     let runs = try [run("raft-election"), run("raft-election", seed: 8)]
     let subtitle = ComparedRuns(runs, labels: ["a", "b"], zero: "the first leader", in: library).subtitle
-    #expect(subtitle.contains(" Zero is the first leader, and numbers count from there."))
+    #expect(subtitle.contains(" Time counts from the first leader."))
   }
 }

@@ -14,7 +14,7 @@ struct TableLessonTests {
     -> String
   {
     let measure = try #require(MeasureCatalog.measures.first { $0.name == name })
-    return TableLesson.of(statistics.map { Distribution(measure, "", $0) }, variation).title
+    return TableLesson.of(zip(["a", "b", "c"], statistics).map { Distribution(measure, $0, $1) }, variation).title
   }
 
   private let ranges = Variation("electionTimeout", ["300ms..350ms", "300ms..400ms", "300ms..600ms"])
@@ -30,17 +30,25 @@ struct TableLessonTests {
   }
 
   @Test func `numbers that do not all move one way, or by no more than chance, are none`() throws {
-    let neutral = "Median from 300 ms to 900 ms over three settings"
     let turning = [300_000, 900_000, 310_000].map { numbers(around: $0, spread: 100_000) }
-    #expect(try headline(ranges, turning) == neutral)
+    #expect(try headline(ranges, turning) == "A stable leader sooner with a than with b: 300 ms, not 900 ms")
     let close = [302_000, 301_000, 300_000].map { numbers(around: $0, spread: 500_000) }
-    #expect(try headline(ranges, close).hasPrefix("Median from"))
-    // Values in no order prove nothing, nor do runs that never had a leader.
+    #expect(try headline(losses, close) == "Loss hardly matters: 299–301 ms to the stable leader")
+    // Values in no order prove no trend.
     let falling = [900_000, 500_000, 300_000].map { numbers(around: $0, spread: 100_000) }
     #expect(
-      try headline(Variation("electionTimeout", ["300ms..600ms", "300ms..350ms", "300ms..400ms"]), falling) == neutral)
-    let missing = Statistics(falling[2].sorted.map(Optional.some) + [nil])
-    #expect(try headline(ranges, [falling[0], falling[1], missing]) == neutral)
+      try headline(Variation("electionTimeout", ["300ms..600ms", "300ms..350ms", "300ms..400ms"]), falling)
+        == "A stable leader sooner with c than with a: 300 ms, not 900 ms")
+  }
+
+  @Test func `few runs prove neither a difference nor that there is none`() throws {
+    let few = [[100, 300, 900], [200, 500, 800], [100, 400, 700]].map { Statistics($0.map { Int64($0) * 1_000 }) }
+    #expect(try headline(losses, few) == "No clear winner: typically 300–500 ms to the stable leader")
+  }
+
+  @Test func `of a chance there is too much, and it is never too long`() throws {
+    let rows = [300_000, 299_000, 900_000].map { numbers(around: $0, spread: 100_000) }
+    #expect(try headline(losses, rows) == "Too much loss: 900 ms to the stable leader, not 299 ms")
   }
 
   @Test func `medians that stand still under a shrinking tail are a claim about the tail`() throws {

@@ -44,7 +44,7 @@ struct CompareCommandTests {
     let one = try Data(contentsOf: folder.file("sheet1.txt"))
     #expect(try one == Data(contentsOf: folder.file("sheet3.txt")))
     let text = String(decoding: one, as: UTF8.self)
-    #expect(text.contains("median run") && text.contains("seeded runs; the bars show all of"))
+    #expect(text.contains("median run") && text.contains("runs; the bars show all"))
   }
 
   @Test func `a real cluster stands beside a simulated one, matched by role`() throws {
@@ -56,13 +56,13 @@ struct CompareCommandTests {
   }
 
   @Test(arguments: [
-    ("two-phase-commit --vary loss=0,5%,30%", "Loss 0 and loss 5 %: “commit”; loss 30 %: “abort”"),
-    ("two-phase-commit --vary loss=0,30% --seeds 0..<20", "of runs abort; loss 0: none"),
+    ("two-phase-commit --vary loss=0,5%,30%", "No loss and 5 % loss: “commit”; 30 % loss: “abort”"),
+    ("two-phase-commit --vary loss=0,30% --seeds 0..<20", "of runs abort; with no loss, none"),
     ("gossip-byzantine --vary lies=A:equivocate,C:equivocate", "C equivocates: C is convicted"),
     ("gossip-push gossip-pull", "six rounds against nine"),
     ("gossip-merkle --vary comparison=full,merkle --figure merkle", "1,332 bytes instead of 7,008"),
     ("gossip-merkle --vary comparison=full,merkle --figure convergence", "163 ms apart instead of 107 ms"),
-    ("raft-election --vary nodes=3,5,9", "9 nodes: 186 ms without a leader; 3 nodes: 236 ms"),
+    ("raft-election --vary nodes=3,5,9", "Less time leaderless with 9 nodes than with 3 nodes"),
   ])
   func `the headline is about what the protocol is for`(runs: String, ending: String) throws {
     let outcome = try Program.run(["compare"] + runs.split(separator: " ").map(String.init))

@@ -46,7 +46,8 @@ struct ColumnsLayout {
     y = drawRemarks(axis, runs, from: axis.end + 14)
     y = NumbersTable(sheet).draw(from: y + 22, on: &canvas)
     y = page.drawLegend(ComparisonLegend.entries(runs, canvas.theme), from: y, on: &canvas)
-    y = page.drawSmallPrint(([names.key] + sheet.leftOuts(runs)).joined(separator: " "), from: y + 2, on: &canvas)
+    y = page.drawSmallPrint(
+      [names.key, sheet.data.method, sheet.leftOut(runs)].joined(separator: " "), from: y + 2, on: &canvas)
     return sheet.finish(canvas, height: y + 6, runs)
   }
 
@@ -100,7 +101,7 @@ struct ColumnsLayout {
     var y = top
     for (row, run) in zip(sheet.data.rows, runs) {
       var words = row.remark.isEmpty ? "" : "\(row.label): \(row.remark)."
-      if axis.cuts(row.run) { words += " \(row.label) goes on to \(row.run.end), off this axis." }
+      if axis.cuts(row) { words += " \(row.label) goes on to \(row.run.end), off this axis." }
       if run.story == nil { words += " Nothing of \(row.label) lies on the axis." }
       for runs in sheet.wrapped(
         words, size: Own.remarkSize, width: Own.remarkWidth, color: canvas.theme.ink, on: canvas)

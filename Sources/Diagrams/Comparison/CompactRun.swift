@@ -21,7 +21,8 @@ struct CompactRun {
   private(set) var arrows: [Arrow] = []
   /// Messages that are left out because there are too many to be told apart, and what they are.
   private(set) var hidden = 0
-  private(set) var hiddenKind = ""
+  private(set) var hiddenSieve = 0
+  var hiddenKind: (one: String, many: String) { Self.sieves[hiddenSieve].kind }
   /// The last sieve that was used; nil when everything is drawn.
   private(set) var coarsest: Int?
 
@@ -42,7 +43,7 @@ struct CompactRun {
     self.positions = positions
     self.gap = gap
     self.firstMessage = firstMessage
-    guard !nodes.isEmpty, let window = axis.window(of: row.run) else {
+    guard !nodes.isEmpty, let window = axis.window(of: row) else {
       (story, time) = (nil, nil)
       return
     }
@@ -69,16 +70,16 @@ struct CompactRun {
   private mutating func chooseArrows() {
     guard let story else { return }
     arrows = story.arrows
-    guard isCrowded(0) else { return }
-    for place in Self.sieves.indices where isCrowded(place) { sift(with: place) }
+    if row.hasUpkeep { sift(with: 0) }
+    guard isCrowded(1) else { return }
+    for place in Self.sieves.indices.dropFirst() where isCrowded(place) { sift(with: place) }
   }
 
   private mutating func sift(with place: Int) {
     guard let story else { return }
-    let (kind, isKept) = Self.sieves[place]
-    let news = news
-    let kept = story.arrows.filter { isKept($0, news) }
-    if kept.count < arrows.count { (arrows, hiddenKind) = (kept, kind) }
+    let effects = Effects(row)
+    let kept = arrows.filter { Self.sieves[place].isKept($0, effects) }
+    if kept.count < arrows.count { (arrows, hiddenSieve) = (kept, place) }
     hidden = story.arrows.count - arrows.count
     coarsest = place
   }
@@ -86,38 +87,29 @@ struct CompactRun {
   /// Whether the sieve at `place` has to be used.
   private func isCrowded(_ place: Int) -> Bool {
     switch place {
-    case 0: arrows.count > Self.mostWithReplies
-    case 1:
+    case 1: arrows.count > Self.mostWithReplies
+    case 2:
       arrows.count > Self.mostArrows
         || Double(arrows.count(where: \.isRoutine)) * Self.leastSpacing > (time.map { $0.end - $0.start } ?? 0)
     default: arrows.count > Self.mostArrows
     }
   }
 
-  /// What is left out of a crowded row, from the plainest on.
-  private static let sieves: [(kind: String, isKept: @Sendable (Arrow, Set<Int>) -> Bool)] = [
-    ("routine replies", { arrow, _ in !(arrow.messageClass == .ok && arrow.isRoutine) }),
-    ("routine messages", { arrow, _ in !arrow.isRoutine }),
-    (
-      "messages that tell nothing new",
-      { arrow, news in news.isEmpty ? !arrow.isRoutine : arrow.isLost || news.contains(arrow.message) }
-    ),
-    ("messages that arrive", { arrow, _ in arrow.isLost }),
-    ("messages", { _, _ in false }),
-  ]
+  private typealias Sieve = (kind: (one: String, many: String), isKept: @Sendable (Arrow, Effects) -> Bool)
 
-  /// The messages at whose arrival their target learns something.
-  private var news: Set<Int> {
-    let events = row.run.timeline.events
-    var news: Set<Int> = []
-    for (index, event) in events.enumerated() where event.kind == .receive && index + 1 < events.count {
-      let next = events[index + 1]
-      if next.kind == .learn, next.node == event.node, next.time == event.time {
-        news.insert(Int(event.message.index))
+  /// What is left out of a row, from the plainest on: the upkeep of a leader always, the rest where it is crowded.
+  private static let sieves: [Sieve] = [
+    (("routine message", "routine messages"), { arrow, effects in !effects.isUpkeep(arrow) }),
+    (("routine message", "routine messages"), { arrow, _ in !(arrow.messageClass == .ok && arrow.isRoutine) }),
+    (("routine message", "routine messages"), { arrow, _ in !arrow.isRoutine }),
+    (
+      ("message that tells nothing new", "messages that tell nothing new"),
+      { arrow, effects in effects.news.isEmpty ? !arrow.isRoutine : arrow.isLost || effects.news.contains(arrow.message)
       }
-    }
-    return news
-  }
+    ),
+    (("message", "messages"), { arrow, _ in arrow.isLost }),
+    (("message", "messages"), { _, _ in false }),
+  ]
 
   /// Messages lie under the lanes where those are too close for tunnels.
   var layer: Canvas.Layer { hasHeads ? .message : .band }
@@ -220,7 +212,7 @@ struct CompactRun {
     _ node: NodeID, _ name: String, _ hasRibbonAtEnd: Bool, _ axes: Axes, on canvas: inout Canvas
   ) {
     // The end of a ribbon is plain enough.
-    guard !axis.cuts(row.run), !hasRibbonAtEnd else { return }
+    guard !axis.cuts(row), row.stop == nil, !hasRibbonAtEnd else { return }
     let (along, across) = (axes.time.end, axes.across(node))
     let half = max(2.5, ribbon)
     canvas.stroke(

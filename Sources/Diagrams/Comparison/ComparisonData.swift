@@ -24,6 +24,11 @@ public struct ComparisonData: Sendable {
     public var divergence: Elapsed?
     /// By message: whether it is muted because it happens in the first row too; empty when nothing is.
     public var shared: [Bool]
+    /// Where the row stops because only routine follows; nil where it goes on to the end of the run.
+    var stop: Elapsed?
+
+    /// How far it is drawn, on the shared axis.
+    var end: Elapsed { stop ?? run.end }
 
     /// `values` may come in any order. What is left out is not drawn.
     public init(
@@ -44,15 +49,18 @@ public struct ComparisonData: Sendable {
 
   /// A number in which the rows differ.
   public struct Number: Hashable, Sendable {
-    /// What is counted or measured, as the table at the foot of the sheet calls it.
+    /// What is counted or measured, as the sheet calls it.
     public var name: String
     /// By row.
     public var words: [String]
+    /// By row, for the length of a bar; empty where it is no number.
+    public var values: [Int64?]
 
     /// `words` has one text for every row of the sheet, in their order.
-    public init(name: String, words: [String]) {
+    public init(name: String, words: [String], values: [Int64?] = []) {
       self.name = name
       self.words = words
+      self.values = values
     }
   }
 
@@ -74,6 +82,10 @@ public struct ComparisonData: Sendable {
   public var numbers: [Number]
   /// For readers who cannot see the picture.
   public var description: String
+  /// How the courses of the runs were held against each other, for the small print; may be empty.
+  public var method = ""
+  /// Whether rows show where they first differ, and in grey what they share.
+  public var showsCourses = true
 
   /// ``ComparisonFigure`` takes 2 to 12 rows, and needs ``matching`` to have a lane.
   public init(

@@ -10,7 +10,7 @@ enum ComparisonLegend {
   }
 
   private static func roles(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
-    // Protocols have words of their own for a role: each is told once.
+    // Protocols have words of their own for a role: each is told once, and for many stands the common one.
     var roles: [Role: [String]] = [:]
     for run in runs {
       for lane in run.nodes.compactMap({ run.lanes[$0] }) {
@@ -22,9 +22,9 @@ enum ComparisonLegend {
     }
     return [Role.preCandidate, .candidate, .leader].compactMap { role in roles[role].map { (role, $0) } }.map {
       role, words in
-      Page.LegendEntry(words: words.joined(separator: ", "), swatchWidth: 22) {
+      Page.LegendEntry(words: words.count > 2 ? role.word : words.joined(separator: ", "), swatchWidth: 16) {
         canvas, point in
-        let rect = Rect(minX: point.x, minY: point.y - 4, maxX: point.x + 22, maxY: point.y + 4)
+        let rect = Rect(minX: point.x, minY: point.y - 4, maxX: point.x + 16, maxY: point.y + 4)
         guard role != .leader else {
           canvas.fill(.rect(rect), theme.append, Tag(.legend), in: .mark)
           return
@@ -56,7 +56,7 @@ enum ComparisonLegend {
     var entries = MessageClass.allCases.compactMap { kind -> Page.LegendEntry? in
       guard let arrows = own[kind], let arrow = arrows.first else { return nil }
       let pen = CompactRun.line(arrow, isShared: false, theme)
-      return line(Legend.words(of: arrows), pen.color, dash: pen.dash, width: pen.width * weight)
+      return line(words(of: arrows, kind), pen.color, dash: pen.dash, width: pen.width * weight)
     }
     if let lie = runs.flatMap(\.arrows).first(where: { $0.lie != nil && $0.fate != .lost(.byzantine) }) {
       let pen = CompactRun.line(lie, isShared: false, theme)
@@ -65,16 +65,31 @@ enum ComparisonLegend {
     if isShared {
       entries.append(
         line(
-          runs.count == 2 ? "grey: in both runs" : "grey: in the first run too", theme.rule, dash: [],
+          runs.count == 2 ? "in both runs" : "in the first run too", theme.rule, dash: [],
           width: 0.7 * weight))
     }
     return entries
   }
 
+  /// The names of one or two types of message; of more, what they have in common.
+  private static func words(of arrows: [Arrow], _ kind: MessageClass) -> String {
+    guard Set(arrows.map(\.kindWord)).count > 2 else { return Legend.words(of: arrows) }
+    return switch kind {
+    case .ask: "request"
+    case .yes: "consent"
+    case .no: "refusal"
+    case .append: "instruction"
+    case .ok: "receipt"
+    case .client: "client"
+    case .gossip: "gossip"
+    case .other: "other"
+    }
+  }
+
   private static func line(_ words: String, _ color: Color, dash: [Double], width: Double) -> Page.LegendEntry {
-    Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
+    Page.LegendEntry(words: words, swatchWidth: 16) { canvas, point in
       canvas.stroke(
-        .line(Point(point.x, point.y + 4), Point(point.x + 22, point.y - 4)), color, width: width, dash: dash,
+        .line(Point(point.x, point.y + 4), Point(point.x + 16, point.y - 4)), color, width: width, dash: dash,
         Tag(.legend), in: .mark)
     }
   }
@@ -115,11 +130,12 @@ enum ComparisonLegend {
     let decided = Set(deciding.map { $0.row.facts.dialect.words[.decide].done }).sorted()
     if !decided.isEmpty { entries.append(diamond(decided.joined(separator: ", "), theme)) }
     if events.contains(where: { $0.kind == .crash }) { entries.append(cross("crash", radius: 5, theme)) }
+    if kinds.contains(.restart) { entries.append(circle("restart", theme)) }
     if events.contains(where: { $0.kind == .stop }) { entries.append(square("stop", theme)) }
     if events.contains(where: { $0.kind == .partition }) {
       entries.append(
-        Page.LegendEntry(words: "network cut", swatchWidth: 22) { canvas, point in
-          let area = Path.rect(Rect(minX: point.x, minY: point.y - 2.5, maxX: point.x + 22, maxY: point.y + 2.5))
+        Page.LegendEntry(words: "network cut", swatchWidth: 16) { canvas, point in
+          let area = Path.rect(Rect(minX: point.x, minY: point.y - 2.5, maxX: point.x + 16, maxY: point.y + 2.5))
           canvas.fill(area, theme.failFill, Tag(.legend), in: .mark)
           canvas.add(.hatch(area, Hatch(theme.fail.opacity(0.6), width: 1, gap: 4)), Tag(.legend), in: .mark)
         })
@@ -161,6 +177,12 @@ enum ComparisonLegend {
   private static func disc(_ words: String, _ theme: Theme) -> Page.LegendEntry {
     Page.LegendEntry(words: words, swatchWidth: 10) { canvas, point in
       canvas.fill(.circle(Point(point.x + 5, point.y), radius: 5), theme.fail, Tag(.legend), in: .mark)
+    }
+  }
+
+  private static func circle(_ words: String, _ theme: Theme) -> Page.LegendEntry {
+    Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
+      canvas.stroke(.circle(Point(point.x + 4, point.y), radius: 3.6), theme.ink, width: 1.3, Tag(.legend), in: .mark)
     }
   }
 

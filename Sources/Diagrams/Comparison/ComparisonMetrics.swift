@@ -8,8 +8,10 @@ enum ComparisonMetrics {
   static let widestName = 72.0
   static let gap = 14.0
   /// Between plot and distributions, and their width.
-  static let columnGap = 28.0
-  static let columnWidth = 156.0
+  static let columnGap = 24.0
+  static let columnWidth = 160.0
+  /// On narrower pages numbers stand below the rows.
+  static let leastWithColumn = 640.0
   static let numberSize = 12.5
   static let numberLeading = 16.0
   static let remarkSize = 12.0
@@ -36,9 +38,11 @@ enum ComparisonMetrics {
   /// The distance of neighbouring lanes: names fit down to 13.
   static func laneGap(_ lanes: Int, rows: Int) -> Double {
     switch (lanes, rows) {
-    case (...5, ...2): 34
+    case (...3, ...2): 34
+    case (...5, ...2): 26
     case (...3, ...6): 24
     case (...5, _): 18
+    case (...9, ...2): 18
     case (...9, _): 14
     case (...20, _): 9
     default: 6

@@ -20,6 +20,10 @@ struct ComparisonSheet {
     }
     self.data = data
     for row in data.rows.indices { self.data.rows[row].label = data.rows[row].label.tamed(to: 400) }
+    for row in data.rows.indices where !data.showsCourses {
+      if data.rows[row].divergence != nil { self.data.rows[row].remark = "" }
+      (self.data.rows[row].divergence, self.data.rows[row].shared) = (nil, [])
+    }
     self.data.title = fitted(data.title, Metrics.titleSize)
     self.data.subtitle = fitted(data.subtitle, Metrics.subtitleSize)
     self.options = options
@@ -29,16 +33,15 @@ struct ComparisonSheet {
 
   /// From where to where the shared axis goes, in microseconds from the zero of each run.
   var span: (low: Int64, high: Int64) {
-    let runs = data.rows.map(\.run)
-    let reach = options.to?.microseconds ?? reach(of: runs)
+    let reach = options.to?.microseconds ?? reach
     // Without a wish the axis begins at zero: an aligned run has its past before it.
     let low = options.from?.microseconds ?? 0
     return (min(low, reach - 1), max(reach, low + 1))
   }
 
   /// The end of most runs; what a run that is torn there comes to is shown all the same unless it is far off.
-  private func reach(of runs: [AlignedRun]) -> Int64 {
-    let reach = SharedAxis.reach(of: runs)
+  private var reach: Int64 {
+    let reach = SharedAxis.reach(of: data.rows)
     guard !data.hasValues else { return reach }
     let outcomes = data.rows.compactMap(\.outcome?.at.microseconds).filter { $0 <= reach * SharedAxis.mostStretch }
     return max(reach, (outcomes.max() ?? 0) * 6 / 5)
@@ -110,8 +113,8 @@ struct ComparisonSheet {
     return KeyedNames(names, size: size, weight: weight, width: width, canvas)
   }
 
-  /// Names the lanes that nobody asked for.
-  var hiddenLanes: [String] {
+  /// The lanes that nobody asked for: "node E".
+  private var hiddenLanes: [String] {
     let hidden = data.matching.lanes.indices.filter { !shownLanes.contains($0) }
     guard !hidden.isEmpty else { return [] }
     let names = hidden.prefix(6).compactMap { lane in
@@ -120,7 +123,7 @@ struct ComparisonSheet {
       }.first
     }.map { $0.tamed(to: 120) }
     let more = hidden.count > 6 ? " and \(hidden.count - 6) more" : ""
-    return ["Not drawn: \(names.joined(separator: ", "))\(more)."]
+    return ["\(hidden.count == 1 ? "node" : "nodes") \(names.joined(separator: ", "))\(more)"]
   }
 
   /// The coarsest sieve that one of the runs needs; nil when all can be drawn whole.
@@ -134,21 +137,14 @@ struct ComparisonSheet {
     }.max()
   }
 
-  /// What is left out of the runs, as sentences.
-  func leftOuts(_ runs: [CompactRun]) -> [String] {
-    var sentences: [String] = []
-    let counts = runs.map(\.hidden)
-    if runs.count > 2, let kind = runs.first?.hiddenKind, let low = counts.min(), let high = counts.max(),
-      counts.count(where: { $0 > 0 }) > 2,
-      runs.allSatisfy({ $0.hiddenKind == kind })
-    {
-      let range = low == high ? "\(low.formattedWithSeparators)" : "\(low) to \(high.formattedWithSeparators)"
-      return ["Of each run \(range) \(kind) are not drawn."]
-    }
-    for (row, run) in zip(data.rows, runs) where run.hidden > 0 {
-      sentences.append("\(row.label): \(run.hidden.formattedWithSeparators) \(run.hiddenKind) are not drawn.")
-    }
-    return sentences
+  /// What is left out of all runs together, in one sentence; empty when nothing is. `more` is told last.
+  func leftOut(_ runs: [CompactRun], and more: [String] = []) -> String {
+    let hidden = runs.reduce(0) { $0 + $1.hidden }
+    // A coarser sieve takes all that the finer ones take.
+    let kind = runs.filter { $0.hidden > 0 }.max { $0.hiddenSieve < $1.hiddenSieve }?.hiddenKind
+    let messages = kind.map { "\(hidden.formattedWithSeparators) \(hidden == 1 ? $0.one : $0.many)" }
+    let parts = hiddenLanes + [messages].compactMap(\.self) + more
+    return parts.isEmpty ? "" : "Not drawn: \(parts.joined(separator: "; "))."
   }
 
   // MARK: Scene

@@ -243,6 +243,6 @@ struct LogsLayout {
     let at =
       isOne ? "Logs at \(logs[0].at - sheet.data.rows[0].run.zero)." : "Logs at \(instants.joined(separator: ", "))."
     let left = columns.left > 0 ? ["\(columns.left) further indices are not shown."] : []
-    return ([at, "In a cell the term and the command."] + left + sheet.hiddenLanes).joined(separator: " ")
+    return ([at, "In a cell the term and the command."] + left + [sheet.leftOut([])]).joined(separator: " ")
   }
 }

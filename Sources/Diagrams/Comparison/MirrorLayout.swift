@@ -89,9 +89,9 @@ struct MirrorLayout {
   }
 
   private func key(_ runs: [CompactRun]) -> String {
-    let ends = sheet.data.rows.filter { axis.cuts($0.run) }.map {
+    let ends = sheet.data.rows.filter { axis.cuts($0) }.map {
       "\($0.label) goes on to \($0.run.end), off this axis."
     }
-    return ([laneNames.key] + ends + sheet.leftOuts(runs)).joined(separator: " ")
+    return ([laneNames.key] + ends + [sheet.data.method, sheet.leftOut(runs)]).joined(separator: " ")
   }
 }

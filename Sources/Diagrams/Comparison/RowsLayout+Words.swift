@@ -11,12 +11,14 @@ extension RowsLayout {
   /// Draws the words of a row: at the end of its lanes what fits there, the rest below; returns the y below.
   mutating func drawWords(_ row: ComparisonData.Row, _ run: CompactRun?, middle: Double, from top: Double) -> Double {
     var y = top
-    if let outcome = row.outcome, !axis.cuts(row.run) || axis.holds(outcome.at) {
-      if !drawAtEnd(outcome, row, run, middle: middle) { y = draw(below(outcome, row), from: y, isTriangle: false) }
-    } else if axis.cuts(row.run) {
-      y = draw(beyond(row), from: y, isTriangle: false, isAtEnd: true)
+    if let outcome = row.outcome, !axis.cuts(row) || axis.holds(outcome.at) {
+      if !drawAtEnd(outcome, row, run, middle: middle) {
+        y = draw(below(outcome, row), from: y, isTriangle: false, near: axis.position(outcome.at))
+      }
+    } else if axis.cuts(row) {
+      y = draw(beyond(row), from: y, isTriangle: false, near: axis.end)
     }
-    if axis.window(of: row.run) == nil {
+    if axis.window(of: row) == nil {
       y = draw("nothing of this run lies on the axis", from: y, isTriangle: false)
     }
     // Beside a curve, the first message that differs says nothing; what values leave out does.
@@ -27,7 +29,7 @@ extension RowsLayout {
   private mutating func drawAtEnd(_ outcome: Outcome, _ row: ComparisonData.Row, _ run: CompactRun?, middle: Double)
     -> Bool
   {
-    guard let time = axis.window(of: row.run)?.time, !axis.cuts(row.run) else { return false }
+    guard let time = axis.window(of: row)?.time, !axis.cuts(row) else { return false }
     let x = time.end + 8
     guard x + canvas.width(outcome.words, size: Metrics.remarkSize) <= axis.end + 2 else { return false }
     let y = run.flatMap { run in outcome.node.flatMap(run.nodes.firstIndex).map { run.positions[$0] } } ?? middle
@@ -52,18 +54,18 @@ extension RowsLayout {
     row.run.timeline.name(node).tamed(to: 120)
   }
 
-  private mutating func draw(_ words: String, from top: Double, isTriangle: Bool, isAtEnd: Bool = false) -> Double {
+  /// Words begin at `x`, or as far before it as they need.
+  private mutating func draw(_ words: String, from top: Double, isTriangle: Bool, near x: Double = 0) -> Double {
     guard !words.isEmpty else { return top }
     var y = top + 5
-    let indent = isTriangle ? 12.0 : 0
+    let start = axis.start + (isTriangle ? 12 : 0)
     if isTriangle { sheet.drawTriangle(at: Point(axis.start + 4, y + 4), on: &canvas) }
-    let width = axis.end - axis.start - indent
-    for runs in sheet.wrapped(
-      words, size: Metrics.remarkSize, width: min(width, Metrics.remarkWidth), color: canvas.theme.ink, on: canvas)
-    {
-      let place = isAtEnd ? Point(axis.end, y + 4) : Point(axis.start + indent, y + 4)
-      let line = canvas.line(runs, size: Metrics.remarkSize, at: place, anchor: isAtEnd ? .end : .start)
-      canvas.add(.text(line), Tag(.note), in: .text)
+    let width = min(axis.end - start, Metrics.remarkWidth)
+    let lines = sheet.wrapped(words, size: Metrics.remarkSize, width: width, color: canvas.theme.ink, on: canvas)
+    let widest = lines.map { canvas.extent($0, size: Metrics.remarkSize).width }.max() ?? 0
+    let left = max(start, min(x, axis.end - widest))
+    for runs in lines {
+      canvas.add(.text(canvas.line(runs, size: Metrics.remarkSize, at: Point(left, y + 4))), Tag(.note), in: .text)
       y += Metrics.remarkLeading
     }
     return y + 1
@@ -71,18 +73,18 @@ extension RowsLayout {
 
   /// How to read the sheet, and what it leaves out.
   func key(_ runs: [CompactRun]) -> String {
-    var sentences = ValuePlot.key(to: plots, heights: "the tallest fills its row")
-    guard let gap = runs.map(\.gap).min() else {
-      let isCut = data.rows.contains { !$0.facts.cuts.isEmpty }
-      return (sentences + (isCut ? ["Hatched above a curve: the network is cut."] : [])).joined(separator: " ")
+    var sentences = ValuePlot.key(to: plots, hasConfidence: false)
+    if let gap = runs.map(\.gap).min() {
+      if Metrics.nameStep(gap) > 1 { sentences.append("Where lanes are close, not all are named.") }
+      if data.rows.contains(where: { !$0.remark.isEmpty }) { sentences.append(data.method) }
+      let stops = data.rows.contains { $0.stop != nil && !axis.cuts($0) }
+      sentences += [laneNames.key, sheet.leftOut(runs, and: stops ? ["the quiet ends of runs"] : [])]
+    } else if data.rows.contains(where: { !$0.facts.cuts.isEmpty }) {
+      sentences.append("Hatched above a curve: the network is cut.")
     }
-    if gap < 24 { sentences.append("A message that touches a lane at its end arrives.") }
-    if data.rows.contains(where: { !axis.cuts($0.run) }) {
-      sentences.append("A short bar across a lane ends what was observed.")
+    if let names = column?.leftOut, !names.isEmpty {
+      sentences.append("Also different: \(names.joined(separator: ", ")).")
     }
-    if Metrics.nameStep(gap) > 1 { sentences.append("Where lanes are close, not all are named.") }
-    sentences.append(laneNames.key)
-    sentences += sheet.hiddenLanes
-    return (sentences + sheet.leftOuts(runs)).joined(separator: " ")
+    return sentences.filter { !$0.isEmpty }.joined(separator: " ")
   }
 }

@@ -17,6 +17,8 @@ struct RowsLayout {
   private lazy var sieve = sheet.commonSieve(.right, axis)
   /// By row; empty when rows stand for single runs.
   let plots: [ValuePlot]
+  /// In the place of distributions; nil where the numbers stand in a table below.
+  let column: NumbersColumn?
   /// By row, in lines: left of the rows or, where one is too long for that, above them.
   private let labels: [[String]]
   private let areLabelsAbove: Bool
@@ -28,7 +30,9 @@ struct RowsLayout {
   var page: Page { sheet.page }
 
   init(_ data: ComparisonData, curves: [StepCurve] = [], _ options: FigureOptions, _ canvas: Canvas) {
-    let sheet = ComparisonSheet(data, options, canvas)
+    let stops = curves.isEmpty && options.to == nil
+    let start = Elapsed(microseconds: options.from?.microseconds ?? 0)
+    let sheet = ComparisonSheet(stops ? data.withoutQuietEnds(after: start) : data, options, canvas)
     self.sheet = sheet
     self.canvas = canvas
     self.curves = curves
@@ -47,22 +51,32 @@ struct RowsLayout {
       : KeyedNames(curves.map(\.most.formattedWithSeparators), size: Shared.smallSize, width: .infinity, canvas)
     names = left + (widths.max().map { $0 + Metrics.gap } ?? 0) + laneNames.width
     plots = data.hasValues ? Self.plots(of: data, upTo: right) : []
-    let end = data.hasValues ? right - Metrics.columnWidth - Metrics.columnGap : right - 4
+    column =
+      data.hasValues || options.width < Metrics.leastWithColumn ? nil : NumbersColumn(data.numbers, upTo: right, canvas)
+    let beyond = data.hasValues ? right - Metrics.columnWidth : column?.left
+    let end = beyond.map { $0 - Metrics.columnGap } ?? right - 4
     axis = Self.axis(sheet, canvas, start: names + 9, end: end)
   }
 
   /// The axis with room behind the ends of short runs for what they came to.
   private static func axis(_ sheet: ComparisonSheet, _ canvas: Canvas, start: Double, end: Double) -> SharedAxis {
     var (low, high) = sheet.span
-    guard sheet.options.to == nil else { return SharedAxis(low: low, high: high, start: start, end: end) }
+    // Runs that have more to show than what they came to need the whole width.
+    let endWithOutcomes = sheet.data.rows.allSatisfy { row in
+      let at = row.outcome?.at.microseconds ?? low
+      return row.stop != nil && row.facts.cuts.isEmpty && 3 * (at - low) > 2 * (row.end.microseconds - low)
+    }
+    guard sheet.options.to == nil, sheet.data.hasValues || endWithOutcomes else {
+      return SharedAxis(low: low, high: high, start: start, end: end)
+    }
     let reach = high
-    for row in sheet.data.rows where row.run.end.microseconds <= reach {
+    for row in sheet.data.rows where row.end.microseconds <= reach {
       guard let outcome = row.outcome else { continue }
       let words = canvas.width(outcome.words, size: Metrics.remarkSize) + 12
       let room = end - start - words
       // Words that would press the runs together go below their row instead.
-      guard words < (end - start) / (sheet.data.hasValues ? 2 : 6) else { continue }
-      let last = min(row.run.end.microseconds, reach)
+      guard words < (end - start) / 2 else { continue }
+      let last = min(row.end.microseconds, reach)
       high = max(high, low + Int64((Double(last - low) * (end - start) / room).rounded(.up)))
     }
     low = min(low, high - 1)
@@ -86,19 +100,19 @@ struct RowsLayout {
     sheet.drawTicks(axis, at: y + 4, upTo: plots.first.map { $0.axis.start - 20 }, on: &canvas)
     // A little lower, so that nobody, and no program, takes the two for one axis.
     if let values = plots.first?.axis { canvas.draw(values, at: y + 5.2, limit: page.right + 10) }
-    y += 46
-    y = NumbersTable(sheet).draw(from: y, on: &canvas)
+    y = column == nil && !data.numbers.isEmpty ? NumbersTable(sheet).draw(from: y + 46, on: &canvas) : y + 34
     y = page.drawLegend(ComparisonLegend.entries(runs, canvas.theme), from: y, on: &canvas)
-    y = page.drawSmallPrint(key(runs), from: y + 2, on: &canvas)
+    y = page.drawSmallPrint(key(runs), from: y + (runs.isEmpty ? 12 : 3), on: &canvas)
     return sheet.finish(canvas, height: y + 6, runs)
   }
 
   /// Returns the y at which the first row begins.
   private mutating func drawHeadings(at y: Double) -> Double {
     let what = [plots.isEmpty ? nil : "median run", curves.first?.what].compactMap(\.self).joined(separator: ": ")
+    let last = column?.left ?? page.right - Metrics.columnWidth
     let headings = [
       (data.parameter, page.left, Metrics.widestLabel), (what, axis.start, axis.end - axis.start),
-      (plots.isEmpty ? "" : data.measure, page.right - Metrics.columnWidth, Metrics.columnWidth),
+      (column?.heading ?? (plots.isEmpty ? "" : data.measure), last, page.right - last),
     ]
     var most = 0
     for (words, x, width) in headings {
@@ -126,10 +140,11 @@ struct RowsLayout {
     let last = run.map { $0.positions.last ?? first } ?? first + Metrics.curveHeight
     let ribbon = run?.ribbon ?? 0
     if let run { runs.append(run) }
-    if axis.cuts(row.run) { drawTear(from: first - max(ribbon, 5), to: last + max(ribbon, 5)) }
+    if axis.cuts(row) { drawTear(from: first - max(ribbon, 5), to: last + max(ribbon, 5)) }
     if let divergence { sheet.drawTriangle(at: Point(axis.position(divergence), first - ribbon - 3), on: &canvas) }
     var bottom = drawWords(row, run, middle: (first + last) / 2, from: last + Metrics.below)
     if !plots.isEmpty { bottom = max(bottom, drawDistribution(index, top: top, beside: last)) }
+    if let column { bottom = max(bottom, column.draw(row: index, top: top, middle: (first + last) / 2, on: &canvas)) }
     guard !areLabelsAbove else { return bottom + 2 }
     let half = Metrics.labelLeading * Double(labels[index].count - 1) / 2
     let baseline = max((first + last) / 2 + 5 - half, top + 18)

@@ -38,17 +38,18 @@ struct SharedAxis {
   var unit: String { step.unit }
 
   /// The part of a run that lies on the axis, with its time map; nil when none of it does.
-  func window(of run: AlignedRun) -> (from: Instant, to: Instant, time: TimeMap)? {
+  func window(of row: ComparisonData.Row) -> (from: Instant, to: Instant, time: TimeMap)? {
+    let run = row.run
     let first = min(.zero, run.timeline.events.first?.time ?? .zero)
     let from = max(first, run.zero + Elapsed(microseconds: low))
-    let to = min(run.timeline.header.end, run.zero + Elapsed(microseconds: high))
+    let to = run.zero + min(row.end, Elapsed(microseconds: high))
     guard from < to else { return nil }
     let window = TimeMap.Window(from: from, to: to, start: position(from - run.zero), end: position(to - run.zero))
     return (from, to, TimeMap(windows: [window], folds: [], scale: scale))
   }
 
   /// Whether a run goes on beyond the end of the axis.
-  func cuts(_ run: AlignedRun) -> Bool { run.end.microseconds > high }
+  func cuts(_ row: ComparisonData.Row) -> Bool { row.end.microseconds > high }
 }
 
 extension SharedAxis {
@@ -56,8 +57,8 @@ extension SharedAxis {
   static let mostStretch: Int64 = 6
 
   /// The last instant that has to be on the axis: the end of most runs, but not of those that would press the others flat.
-  static func reach(of runs: [AlignedRun]) -> Int64 {
-    let ends = runs.map(\.end.microseconds).filter { $0 > 0 }.sorted()
+  static func reach(of rows: [ComparisonData.Row]) -> Int64 {
+    let ends = rows.map(\.end.microseconds).filter { $0 > 0 }.sorted()
     guard let shortest = ends.first else { return 1 }
     return ends.last { $0 <= shortest * mostStretch } ?? shortest
   }

@@ -47,9 +47,7 @@ enum DistributionMetrics {
   static let widestParameter = 160.0
   /// The leading of a remark under a plot.
   static let remark = 16.0
-  /// Up to so many rows are high enough for four lines of numbers.
-  static let mostHighRows = 8
 
   /// How high the bars of a row may be.
-  static func plotHeight(rows: Int) -> Double { rows == 1 ? 170 : rows <= mostHighRows ? 58 : 36 }
+  static func plotHeight(rows: Int) -> Double { rows == 1 ? 190 : rows <= 3 ? 76 : rows <= 8 ? 60 : 36 }
 }

@@ -8,22 +8,8 @@ import Timelines
 extension DistributionLayout {
   /// How to read the marks.
   var key: String {
-    let heights = sharedHeight.map { share in
-      "the tallest holds \(percent(share)) of \(plots.count == 1 ? "them" : "its row")"
-    }
-    var sentences = ValuePlot.key(to: plots, heights: heights ?? "the tallest of each row fills its height")
-    if plots.count <= Metrics.mostHighRows,
-      plots.contains(where: { $0.confidence(of: $0.median) ?? $0.confidence(of: $0.tail) != nil })
-    {
-      sentences.append("In brackets: the limits of confidence.")
-    }
-    if hasCurve { sentences.append("The curve rises from none to all runs.") }
-    return sentences.joined(separator: " ")
-  }
-
-  private func percent(_ share: Double) -> String {
-    let tenths = Int((1_000 * share).rounded())
-    return tenths >= 100 || tenths.isMultiple(of: 10) ? "\((tenths + 5) / 10) %" : "\(tenths / 10).\(tenths % 10) %"
+    let heights = sharedHeight == nil && !axis.isOfShares ? ["The tallest bar fills its row."] : []
+    return (ValuePlot.key(to: plots, hasConfidence: true) + heights).joined(separator: " ")
   }
 
   /// For readers who cannot see the picture.

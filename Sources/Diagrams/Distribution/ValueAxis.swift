@@ -41,6 +41,7 @@ struct ValueAxis {
 
   init(_ data: DistributionData, start: Double, end: Double, leastBar: Double = 4, tickGap: Double = 66) {
     unit = data.unit
+    isOfShares = unit == .count && data.rows.allSatisfy { $0.censored.isEmpty && $0.values.last ?? 0 <= 1 }
     self.start = start
     self.end = end
     self.tickGap = tickGap
@@ -56,8 +57,8 @@ struct ValueAxis {
       scale = .logarithmic(
         low: low - air, high: high + air, left: start + (least > 0 ? 0 : Self.zeroRoom), bar: min(bar * 1.6, 9))
     } else {
-      // A histogram may begin anywhere; it begins at zero as long as that costs less than half of the width.
-      let origin = least > most / 2 && most > least ? least - (most - least) / 10 : 0
+      // A histogram may begin anywhere; it begins at zero as long as that costs less than a quarter of the width.
+      let origin = least > most / 4 && most > least ? least - (most - least) / 10 : 0
       let bin = Self.step(scale: (end - start) / Double(max(1, most - origin)), spacing: bar)
       let low = origin / bin * bin
       scale = .linear(low: low, high: ((most - low) / bin + 1) * bin + low, bin: bin)
@@ -90,7 +91,7 @@ struct ValueAxis {
   }
 
   /// Whether all values are 0 or 1: quantiles then say less than the share of the runs that have a 1.
-  var isOfShares: Bool { if case .linear(_, let high, _) = scale { unit == .count && high <= 2 } else { false } }
+  let isOfShares: Bool
 
   var isLogarithmic: Bool { if case .logarithmic = scale { true } else { false } }
 
@@ -135,21 +136,11 @@ struct ValueAxis {
     }
   }
 
-  /// Which runs a bar counts: "within 20 ms", "of one value", "within a factor of 1.12".
-  var barWords: String {
-    guard singleBar == nil else { return "of one value" }
-    switch scale {
-    case .linear(_, _, let bin):
-      return bin == 1 ? "of one value" : "within \(words(bin))\(unit == .count ? " values" : "")"
-    case .logarithmic(let low, let high, let left, let bar):
-      return "within a factor of \((pow(10, (high - low) * bar / (end - left)) * 100).rounded() / 100)"
-    }
-  }
-
   // MARK: Ticks
 
   /// Ticks with their numbers, and the unit that is written once behind the last one; it is empty where each has its own.
   var ticks: (all: [(along: Double, words: String)], unit: String) {
+    if isOfShares { return ([0, 50, 100].map { (start + (end - start) * Double($0) / 100, "\($0) %") }, "") }
     guard case .linear(let low, let high, _) = scale else { return (logarithmicTicks, "") }
     let pixels = (end - start) / Double(high - low)
     guard unit == .time else {

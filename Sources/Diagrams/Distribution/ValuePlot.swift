@@ -50,7 +50,8 @@ struct ValuePlot {
   }
 
   /// - Parameter full: the share of the runs that a bar of the whole height holds.
-  func draw(baseline: Double, height: Double, full: Double, on canvas: inout Canvas) {
+  func draw(baseline: Double, height: Double, full: Double, hasConfidence: Bool, on canvas: inout Canvas) {
+    guard !axis.isOfShares else { return drawShare(at: baseline - (height - Self.below) / 2, on: &canvas) }
     let theme = canvas.theme
     let foot = baseline - Self.foot
     // A bar of one run in ten thousand is still seen.
@@ -67,7 +68,7 @@ struct ValuePlot {
       canvas.stroke(
         .line(Point(from, baseline), Point(to, baseline)), theme.rule, width: 1, Tag(.axis, style: "base"), in: .lane)
     }
-    drawQuantiles(at: baseline + 7.5, on: &canvas)
+    drawQuantiles(at: baseline + 7.5, hasConfidence: hasConfidence, on: &canvas)
     guard let bound = row.censored.first else { return }
     let bar = Path.rect(Rect(minX: axis.end + 5, minY: top(row.censored.count), maxX: axis.end + 12, maxY: foot))
     canvas.add(.hatch(bar, Hatch(theme.append, width: 1.2, gap: 3)), Tag(.bar, style: "censored"), in: .band)
@@ -75,6 +76,20 @@ struct ValuePlot {
       bar, theme.append, width: 1, Tag(.bar, style: "censored"), in: .band,
       hint: "\(share(row.censored.count)) at least \(axis.words(bound))")
     drawCensored(from: bound, y: baseline - height - 9, on: &canvas)
+  }
+
+  /// Of what a run has once or not at all: one bar along the axis, as long as the share of the runs that have it.
+  private func drawShare(at y: Double, on canvas: inout Canvas) {
+    guard row.runs > 0 else { return }
+    let some = row.statistics.aboveZero
+    let x = axis.start + (axis.end - axis.start) * Double(some) / Double(row.runs)
+    canvas.fill(
+      .rect(Rect(minX: axis.start, minY: y - 11, maxX: axis.end, maxY: y + 11)), canvas.theme.panel, Tag(.panel),
+      in: .ground, hint: "\(share(row.runs - some)) without")
+    guard some > 0 else { return }
+    canvas.fill(
+      .rect(Rect(minX: axis.start, minY: y - 11, maxX: max(x, axis.start + 1), maxY: y + 11)), canvas.theme.append,
+      Tag(.bar), in: .band, hint: "\(share(some)) with")
   }
 
   private func share(_ count: Int) -> String {
@@ -106,13 +121,15 @@ struct ValuePlot {
 
   /// A line from 5 % to 95 % of the runs with a dot at the median, and under both their confidence. What is only a lower bound is
   /// open: a ring, a head.
-  private func drawQuantiles(at y: Double, on canvas: inout Canvas) {
+  private func drawQuantiles(at y: Double, hasConfidence: Bool, on canvas: inout Canvas) {
     guard let median, let tail, let first = row.statistics.estimate(50) else { return }
     let theme = canvas.theme
-    for estimate in [median, tail] {
+    for estimate in [median, tail] where hasConfidence {
       guard let low = estimate.low, let high = estimate.high, low < high else { continue }
-      let band = Rect(minX: axis.position(low), minY: y - 5, maxX: axis.position(high), maxY: y + 5)
-      canvas.fill(.rect(band), theme.append.opacity(0.3), Tag(.panel, style: "confidence"), in: .ground)
+      let band = Rect(minX: axis.position(low), minY: y - 3.5, maxX: axis.position(high), maxY: y + 3.5)
+      canvas.fill(
+        .roundedRect(band, radius: min(3.5, band.width / 2)), theme.append.opacity(0.22),
+        Tag(.panel, style: "confidence"), in: .ground)
     }
     let (right, tag) = (axis.position(tail.value), Tag(.mark, style: "quantiles"))
     canvas.stroke(.line(Point(axis.position(first.value), y), Point(right, y)), theme.ink, width: 1.2, tag, in: .mark)
@@ -127,19 +144,16 @@ struct ValuePlot {
     canvas.stroke(dot, theme.ink, width: 1.2, Tag(.mark, style: "median"), in: .mark)
   }
 
-  /// How to read such plots. `heights` says what the tallest bar stands for.
-  static func key(to plots: [ValuePlot], heights: String) -> [String] {
-    guard let axis = plots.first?.axis else { return [] }
+  /// How to read such plots.
+  static func key(to plots: [ValuePlot], hasConfidence: Bool) -> [String] {
+    guard let axis = plots.first?.axis, !axis.isOfShares else { return [] }
     let hasBands = plots.flatMap { [$0.median, $0.tail] }.contains { $0?.low ?? .max < $0?.high ?? .min }
-    var sentences =
-      axis.isLogarithmic
-      ? ["The bars stand on a logarithmic axis\(axis.zeroEnd == nil ? "" : ", with zero apart")."] : []
-    sentences.append("A bar counts the runs \(axis.barWords); \(heights).")
+    var sentences = ["Dot: median. Line: 5 % to 95 % of runs."]
+    if hasConfidence, hasBands { sentences.append("Shaded: 95 % confidence.") }
     if plots.contains(where: { !$0.row.censored.isEmpty }) {
-      sentences.append("Arrow and hatched bar: runs that were still waiting at their end.")
+      sentences.append("Hatched: runs that ended while waiting.")
     }
-    if !axis.isOfShares { sentences.append("Line: from 5 % to 95 % of the runs. Dot: median.") }
-    if hasBands { sentences.append("Shaded: 95 % confidence.") }
+    if axis.isLogarithmic { sentences.append("Bars on a logarithmic axis.") }
     return sentences
   }
 }

@@ -7,17 +7,25 @@ enum TableLesson {
     if rows.count == 1 { return HalfOfRuns(runs: rows[0]) }
     if let missing = missing(in: rows) { return missing }
     if let shares = shares(of: rows) { return shares }
-    guard let variation, let measure = rows.first?.measure else { return MediansSpan(rows: rows) }
+    guard let variation, let measure = rows.first?.measure else { return between(rows) }
     let statistics = rows.map(\.statistics)
     if let trend = Trend(measure, variation, statistics, ofTail: false) { return SettingMatters(trend: trend) }
     if MeasureWords(measure).hasTail {
       if let trend = Trend(measure, variation, statistics, ofTail: true) { return SettingMatters(trend: trend) }
       if let worst = worstEnd(rows, variation) { return worst }
     }
-    // Values in no order, and medians far apart, are told by their names.
-    let medians = statistics.compactMap(\.median)
-    let isTold = variation.order == nil || medians.max() ?? 0 > 5 * max(1, medians.min() ?? 0)
-    return isTold && !rows.contains(where: \.label.isEmpty) ? between(rows) : MediansSpan(rows: rows)
+    return between(rows, variation)
+  }
+
+  /// Whether the first has the lower quantile beyond chance: the limits of their confidence lie apart.
+  private static func isBelow(_ low: Statistics, _ high: Statistics, at thousandths: Int) -> Bool {
+    guard let most = low.estimate(thousandths)?.high, let least = high.estimate(thousandths)?.low else { return false }
+    return most < least
+  }
+
+  /// Whether the first has the lower median beyond chance.
+  private static func isBelow(_ low: Statistics, _ high: Statistics) -> Bool {
+    Statistics.falls([high, low]) == true || isBelow(low, high, at: 500)
   }
 
   /// The setting at one end is worse than every other one, beyond chance. Told of times alone, of which less is better.
@@ -26,9 +34,11 @@ enum TableLesson {
       return nil
     }
     let statistics = rows.map(\.statistics)
-    let isFirst = statistics.dropFirst().allSatisfy { Statistics.falls([statistics[0], $0]) == true }
-    let isLast = statistics.dropLast().allSatisfy { Statistics.falls([$0, statistics[rows.count - 1]]) == false }
-    guard isFirst || isLast, let best = least(rows, by: \.median) else { return nil }
+    let isFirst = statistics.dropFirst().allSatisfy { isBelow($0, statistics[0]) }
+    let isLast = statistics.dropLast().allSatisfy { isBelow($0, statistics[rows.count - 1]) }
+    guard isFirst || isLast, !areClose(rows, at: 500, percent: 10), let best = least(rows, by: \.median) else {
+      return nil
+    }
     return OneEndIsWorst(
       variation: variation, isFirst: isFirst, worst: isFirst ? rows[0] : rows[rows.count - 1], best: best)
   }
@@ -56,22 +66,29 @@ enum TableLesson {
     return SharesApart(least: low, most: high)
   }
 
-  /// Of cases that are no steps of one setting: those with the least and the most.
-  static func between(_ rows: [Distribution]) -> any TableSentence {
+  /// Of cases that show no trend: those with the least and the most, or that all are alike.
+  static func between(_ rows: [Distribution], _ variation: Variation? = nil) -> any TableSentence {
     if let missing = missing(in: rows) { return missing }
     if let shares = shares(of: rows) { return shares }
-    guard let low = least(rows, by: \.median), let high = most(rows, by: \.median),
-      let least = low.statistics.median, let most = high.statistics.median, least < most
-    else { return MediansSpan(rows: rows) }
-    // Where medians are close, the slow runs are what differs.
-    if low.measure.unit == .time, !rows.contains(where: \.statistics.isCensored), 10 * most < 11 * least,
-      let best = self.least(rows, by: { $0.quantile(950) }),
-      let worst = self.most(rows, by: { $0.quantile(950) }), let fast = best.statistics.quantile(950),
-      let slow = worst.statistics.quantile(950), 5 * slow > 6 * fast
-    {
-      return TailsApart(best: best, worst: worst)
+    guard let low = least(rows, by: \.median), let high = most(rows, by: \.median) else {
+      return MediansSpan(rows: rows)
     }
-    return MediansApart(least: low, most: high)
+    guard areClose(rows, at: 500, percent: 10) else {
+      return isBelow(low.statistics, high.statistics) ? MediansApart(least: low, most: high) : MediansSpan(rows: rows)
+    }
+    if areClose(rows, at: 950, percent: 25) { return HardlyMatters(rows: rows, variation: variation) }
+    // Where medians are close, the slow runs are what differs.
+    guard low.measure.unit == .time, !rows.contains(where: \.statistics.isCensored),
+      let best = least(rows, by: { $0.quantile(950) }), let worst = most(rows, by: { $0.quantile(950) }),
+      isBelow(best.statistics, worst.statistics, at: 950)
+    else { return MediansSpan(rows: rows) }
+    return TailsApart(best: best, worst: worst)
+  }
+
+  /// Whether all rows have that quantile, and none has it more than so many percent above the least.
+  private static func areClose(_ rows: [Distribution], at thousandths: Int, percent: Int) -> Bool {
+    let values = rows.compactMap { $0.statistics.quantile(thousandths) }.map { Double($0) }
+    return values.count == rows.count && 100 * (values.max() ?? 0) <= Double(100 + percent) * (values.min() ?? 0)
   }
 
   /// The first row with the lowest number, of those that have one.

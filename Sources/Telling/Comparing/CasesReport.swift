@@ -3,7 +3,7 @@ import Timelines
 
 /// What is said of many runs of several cases beside each other.
 public struct CasesReport: Sendable {
-  /// What the rows are called: "150–300 ms", "raft-wan, loss 5 %".
+  /// What the rows are called: "150–300 ms", "raft-wan, 5 % loss".
   public let labels: [String]
   /// What the rows differ in: "election timeout"; empty when there is no one thing.
   public let parameter: String
@@ -12,7 +12,8 @@ public struct CasesReport: Sendable {
   /// - Parameters:
   ///   - subjects: the scenarios and what varies in them, from which the rows get their names.
   ///   - labels: replace the generated ones, as far as they go.
-  public init(of subjects: ComparedSubjects, labels: [String] = []) {
+  ///   - systems: what the system of each scenario is called: "Raft". Where each has another one, they name the rows.
+  public init(of subjects: ComparedSubjects, labels: [String] = [], systems: [String] = []) {
     self.subjects = subjects
     let variations = subjects.variations
     // "on" and "off" say nothing without the name of what they switch.
@@ -21,7 +22,7 @@ public struct CasesReport: Sendable {
       // Nor does one of several values.
       || variations.count > 1
     let combinations = Variation.combinations(of: variations).map { isWordy ? Wording.settings($0) : Wording.row($0) }
-    let generated = Self.names(subjects.runs).flatMap { name in
+    let generated = Self.names(subjects.runs, systems).flatMap { name in
       combinations.map { varied in
         subjects.runs.count == 1 && !varied.isEmpty
           ? varied : [name, varied].filter { !$0.isEmpty }.joined(separator: ", ")
@@ -32,13 +33,15 @@ public struct CasesReport: Sendable {
     parameter = isNamed ? "" : variations.map { Wording.settingName($0.key) }.joined(separator: ", ")
   }
 
-  /// Names that tell the runs apart: of the scenario, or of what was set where the scenario is one.
-  private static func names(_ runs: [ComparedSubjects.Run]) -> [String] {
+  /// Names that tell the runs apart: of the system or the scenario, or of what was set where the scenario is one.
+  private static func names(_ runs: [ComparedSubjects.Run], _ systems: [String]) -> [String] {
     let isOne = Set(runs.map(\.scenario)).count == 1
     let shared = runs.dropFirst().reduce(Set(runs.first?.settings ?? [])) { $0.intersection($1.settings) }
-    return runs.map { run in
+    let areOwn = Set(systems).subtracting([""]).count == runs.count
+    return runs.enumerated().map { index, run in
+      let name = areOwn ? systems[index] : run.scenario
       let settings = Wording.settings(run.settings.filter { !shared.contains($0) })
-      if !isOne { return settings.isEmpty ? run.scenario : "\(run.scenario), \(settings)" }
+      if !isOne { return settings.isEmpty ? name : "\(name), \(settings)" }
       return settings.isEmpty ? (runs.count > 1 ? "as it is" : run.scenario) : settings
     }
   }
@@ -58,16 +61,18 @@ public struct CasesReport: Sendable {
     return "Median runs on one time axis, with distributions. \(name): \(rows.joined(separator: "; "))."
   }
 
-  /// Scenario, number of seeds, zero, and what the rows show.
+  /// Systems and sizes, zero, and what the rows show.
   ///
   /// - Parameters:
+  ///   - medians: the run that is drawn for each row.
   ///   - seeds: how many runs each row has.
   ///   - zero: what the axis calls zero: "the first leader"; nil for the start.
-  public func subtitle(seeds: Int, zero: String?) -> String {
-    let changed = subjects.runs.flatMap { $0.settings.map(\.key) } + subjects.variations.map(\.key)
-    let isOne = Set(subjects.runs.map(\.scenario)).count == 1 && Wording.keepsSummary(changed)
-    var sentences = isOne ? subjects.runs.prefix(1).map { "\(Wording.capitalised($0.summary))." } : []
-    if let zero { sentences.append("Zero is \(zero).") }
+  public func subtitle(of medians: [RunFacts], seeds: Int, zero: String?) -> String {
+    let stories = medians.map { Story($0) }
+    let about = RunsAbout(summaries: stories.map { $0.summary() }, source: nil)
+    // What befalls the median runs need not befall the others.
+    var sentences = [about.systemsAndSizes(in: stories.map(\.words), called: labels) + "."]
+    if let zero { sentences.append(Wording.origin(zero)) }
     sentences.append(RowsShowMedians(runs: Count("runs of a row", seeds)).title)
     return sentences.joined(separator: " ")
   }

@@ -83,6 +83,12 @@ public struct ComparedRuns: Sendable {
     }
   }
 
+  /// The name of the number that the headline tells; nil where it tells none.
+  public var headlineNumber: String? {
+    let lesson = runs.count > 1 ? lesson : nil
+    return ((lesson as? NumberDiffers)?.number ?? (lesson as? NumberRanges)?.number)?.measure.title
+  }
+
   /// A broken rule, another decision, another culprit; then what is grave, what differs markedly, and whatever differs.
   private var lesson: any TableSentence {
     let by = sources.difference(labels: names)
@@ -116,10 +122,22 @@ public struct ComparedRuns: Sendable {
       sentences.append(stories[0].words.told(name))
     }
     sentences += settings.map(\.title)
-    if let zero { sentences.append("Zero is \(zero), and numbers count from there.") }
-    if comparison.matching.basis == .role { sentences.append("Nodes are matched by the order in which they lead.") }
-    if !comparison.isDetailed, runs.count > 1 { sentences.append("Only roles and faults are compared.") }
+    if let zero { sentences.append(Wording.origin(zero)) }
     return sentences.filter { !$0.isEmpty }.joined(separator: " ")
+  }
+
+  /// How the courses of the runs were held against each other, where that is not plain; may be empty.
+  public var method: String {
+    let matching = comparison.matching.basis == .role ? ["Nodes are matched by the order in which they lead."] : []
+    let detail = comparison.isDetailed || runs.count < 2 ? [] : ["Only roles and faults are compared."]
+    return (matching + detail).joined(separator: " ")
+  }
+
+  /// Whether it teaches anything where runs part: they are two, or have one seed, and are of one kind and size. Runs of other
+  /// seeds part at the first random number.
+  public var haveOneCourse: Bool {
+    comparison.isDetailed && Set(facts.map(\.nodes.count)).count == 1
+      && (runs.count == 2 || sources.shared?.seed != nil)
   }
 
   /// What else differs than the names of the scenarios say.

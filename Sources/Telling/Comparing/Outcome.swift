@@ -33,6 +33,8 @@ extension AlignedRun {
       let at = (facts.requests.compactMap(\.answered?.at).max() ?? zero) - zero
       // The first election of a run is no news beside what its clients got.
       guard let lead, zero > .zero else { return Outcome(at: at, words: served.phrase) }
+      // Nor is it news beside a change of leader that all requests went well.
+      if served.refused.number + served.unanswered.number + served.stale.number == 0 { return lead }
       return Outcome(at: max(at, lead.at), node: lead.node, words: "\(lead.words); \(served.phrase)")
     }
     if let agreed = facts.agreedByTheHonest, !facts.liars.isEmpty, agreed.stretch.to >= zero {
@@ -68,10 +70,9 @@ extension AlignedRun {
   private func firstLead(_ facts: RunFacts, _ words: Wording) -> Outcome? {
     // A proposer of ballots leads nobody.
     let leads = facts.dialect.capabilities.has(.decree) ? [] : facts.leaderships
-    // Where a leader falls, what matters is who follows.
-    let fall = facts.outages.first { $0.ledTerm != nil && $0.stretch.from >= zero }.map {
-      Instant.zero + ($0.stretch.from - zero)
-    }
+    // Where a leader falls or the network is cut, what matters is who follows.
+    let outage = facts.outages.first { $0.ledTerm != nil && $0.stretch.from >= zero }?.stretch
+    let fall = (outage ?? facts.cuts.first { $0.stretch.from >= zero }?.stretch).map { Instant.zero + ($0.from - zero) }
     let successor = fall.flatMap { fall in leads.first { $0.stretch.from > fall } }
     guard let leadership = successor ?? leads.first(where: { $0.stretch.from > Instant.zero }) else { return nil }
     let at = leadership.stretch.from - Instant.zero

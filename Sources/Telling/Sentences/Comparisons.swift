@@ -67,7 +67,7 @@ struct ConvictionsDiffer: TableSentence {
 }
 
 extension ComparedBy {
-  /// What runs came to, each thing once: "loss 0 and loss 5 %: “commit”; loss 30 %: “abort”", and where that is too long
+  /// What runs came to, each thing once: "no loss and 5 % loss: “commit”; 30 % loss: “abort”", and where that is too long
   /// "Five seeds: “commit” in four, “abort” in one".
   fileprivate func grouped(_ outcomes: [String], _ labels: [String]) -> [String] {
     let groups = outcomes.indices.filter { outcomes.firstIndex(of: outcomes[$0]) == $0 }.map { first in
@@ -76,6 +76,10 @@ extension ComparedBy {
     let named = groups.map { "\(Wording.join($0.labels)): \($0.outcome)" }.joined(separator: "; ")
     let counted = groups.map { "\($0.outcome) in \(Wording.word($0.labels.count))" }.joined(separator: ", ")
     if named.count <= 64 { return [named] }
+    if groups.count == 2, let odd = groups.firstIndex(where: { $0.labels.count == 1 }), labels.count > 2 {
+      let one = "\(groups[odd].labels[0]): \(groups[odd].outcome); the others: \(groups[1 - odd].outcome)"
+      if one.count <= 64 { return [one] }
+    }
     return [
       groups.count <= 3 ? "\(opening): \(counted)" : "\(opening): \(Wording.word(groups.count)) different outcomes"
     ]
@@ -92,6 +96,7 @@ struct NumberDiffers: TableSentence {
   var wordings: [String] {
     let known = number.values.compactMap { $0 }
     guard known.count == 2 else { return [] }
+    if let alike = number.alike { return Wording.alike(number.labels, alike) }
     let (told, other) = isChange ? (known[1], known[0]) : (known[0], known[1])
     let alone = number.told(other)
     let second = alone == "no" ? "none" : alone
@@ -99,7 +104,7 @@ struct NumberDiffers: TableSentence {
   }
 }
 
-/// "Push-pull: 0.95 s to the last node; push: 1.75 s": of runs with names of their own those with the least and the most.
+/// "Fewer rounds with push-pull than with push: four, not six": of runs with names of their own those with the least and the most.
 /// Without names "Three seeds: one to three elections".
 struct NumberRanges: TableSentence {
   let by: ComparedBy
@@ -111,6 +116,10 @@ struct NumberRanges: TableSentence {
     guard let low = known.min(), let high = known.max(), low < high else {
       let share = "\(Wording.word(known.count)) of \(Wording.word(number.values.count)) runs"
       return ["\(by.opening): \(number.measure.title) in \(share)"]
+    }
+    if hasNames, let alike = number.alike {
+      // Of single runs it cannot be said that a setting does not matter.
+      return Wording.alike(number.labels, alike)
     }
     let range = "\(by.opening): \(low == 0 ? "up" : number.told(low)) to \(number.brief(high))"
     // One run against all others.
@@ -126,10 +135,8 @@ struct NumberRanges: TableSentence {
     else {
       return [range]
     }
-    let told = "\(least): \(number.brief(low)); \(most): \(number.told(high))"
-    // Scenarios and files keep their spelling; values of a setting open a sentence.
-    if case .values = by { return [Wording.capitalised(told), range] }
-    return [told, range]
+    return MeasureWords(number.measure).lessons(
+      least: (least, low == 0 ? "none" : number.told(low)), most: (most, number.told(high))) + [range]
   }
 
   /// Nil where they are too many.
@@ -142,6 +149,15 @@ struct NumberRanges: TableSentence {
 extension ComparedValues {
   fileprivate func told(_ value: Int64) -> String {
     measure.unit == .time ? measure.text(value) : Wording.word(Int(value))
+  }
+
+  /// "176–185 ms without a leader", where all runs have a time and none is more than a tenth above the least.
+  fileprivate var alike: String? {
+    let known = values.compactMap(\.self)
+    guard measure.unit == .time, known.count == values.count, let low = known.min(), let high = known.max(),
+      high - low <= low / 10
+    else { return nil }
+    return MeasureWords(measure).brief(from: told(low), to: told(high))
   }
 
   fileprivate func brief(_ value: Int64) -> String { MeasureWords(measure).brief(told(value)) }

@@ -3,8 +3,8 @@ import Timelines
 
 // What several runs are that stand beside each other, and how each of them went.
 
-/// "raft-failover: Raft, three nodes, seed 3", "Raft and Multi-Paxos, three nodes, cold start"; where the runs have nothing in
-/// common each is told: "healthy: Raft, three nodes. lossy: …".
+/// "Raft, three nodes, seed 3", "Raft and Multi-Paxos, three nodes, cold start". Where the runs have little in common each is
+/// told, "healthy: Raft, three nodes. lossy: …", or, if that takes more than a line, what is true of all.
 struct RunsAbout: Sentence {
   let summaries: [Summary]
   let source: SharedSource?
@@ -27,10 +27,13 @@ struct RunsAbout: Sentence {
     if let source {
       let clauses = zip(summaries, words).map { $0.clauses(in: $1) }
       let common = clauses.map { zip(clauses[0], $0).prefix { $0 == $1 }.count }.min() ?? 0
+      if Set(summaries.map(\.nodes.number)).count > 1 {
+        return outline(in: words, called: labels) + (source.seed.map { " Seed \($0)." } ?? "")
+      }
       let shared =
         common == clauses[0].count ? String(whole[0].dropLast()) : clauses[0].prefix(common).joined(separator: ", ")
       let told = [shared, source.seed.map { "seed \($0)" } ?? ""].filter { !$0.isEmpty }.joined(separator: ", ")
-      return told.isEmpty ? "\(source.scenario)." : "\(source.scenario): \(told)."
+      return "\(told.isEmpty ? source.scenario : told)."
     }
     // The systems, and what is the same of all.
     let systems = words.map(\.system)
@@ -39,10 +42,36 @@ struct RunsAbout: Sentence {
       return summaries[0].told(in: words[0], of: Wording.join(names))
     }
     // What is said of several is said once.
-    return whole.indices.filter { whole.firstIndex(of: whole[$0]) == $0 && !whole[$0].isEmpty }.map { first in
+    let each = whole.indices.filter { whole.firstIndex(of: whole[$0]) == $0 && !whole[$0].isEmpty }.map { first in
       let label = Wording.join(zip(labels, whole).filter { $1 == whole[first] }.map(\.0))
       return whole[first].hasPrefix(label) ? whole[first] : "\(label): \(whole[first])"
     }.joined(separator: " ")
+    return each.count <= Self.line ? each : outline(in: words, called: labels)
+  }
+
+  /// So many letters fit into one line of a subtitle.
+  private static let line = 100
+
+  /// "Raft and Zab, three to five nodes"; without the systems where most labels name theirs.
+  func systemsAndSizes(in words: [Wording], called labels: [String]) -> String {
+    let systems = words.map(\.system).reduce(into: [String]()) { if !$0.contains($1), !$1.isEmpty { $0.append($1) } }
+    let areNamed = 2 * zip(labels, words).count { $0.contains($1.system) } > labels.count
+    let sizes = summaries.map(\.nodes.number)
+    let (least, most) = (sizes.min() ?? 0, sizes.max() ?? 0)
+    let size = (least == most ? "" : "\(Wording.word(least)) to ") + Wording.count(most, "node")
+    // Of many systems the labels say enough.
+    return areNamed || systems.isEmpty || Wording.join(systems).count > Self.line * 2 / 3
+      ? Wording.capitalised(size) : "\(Wording.join(systems)), \(size)"
+  }
+
+  /// "Three nodes; one crash in each run."
+  private func outline(in words: [Wording], called labels: [String]) -> String {
+    let opening = systemsAndSizes(in: words, called: labels)
+    let troubles = summaries.map(\.troubles).map { troubles in
+      (troubles.liars.isEmpty ? [] : [Wording.count(troubles.liars.count, "liar")]) + troubles.faultCounts
+    }
+    let shared = (troubles.first ?? []).filter { trouble in troubles.allSatisfy { $0.contains(trouble) } }
+    return opening + (shared.isEmpty ? "." : "; \(Wording.join(shared)) in each run.")
   }
 }
 
@@ -82,12 +111,12 @@ struct MedianOfRow: TableSentence {
   }
 }
 
-/// "Each row shows the median of 500 seeded runs; the bars show all of them."
+/// "Each row shows the median of 500 runs; the bars show all."
 struct RowsShowMedians: TableSentence {
   let runs: Count
 
   var wordings: [String] {
-    ["Each row shows the median of \(Wording.digits(runs.number)) seeded runs; the bars show all of them."]
+    ["Each row shows the median of \(Wording.digits(runs.number)) runs; the bars show all."]
   }
 }
 
@@ -103,7 +132,9 @@ struct RunsWithoutValue: TableSentence {
     if missing > 0 {
       parts.append("\(Wording.count(missing, "run", digits: true)) \(MeasureWords(row.measure).missing(in: missing))")
     }
-    if failures.number > 0 { parts.append("\(Wording.digits(failures.number)) runs could not be made or aligned") }
+    if failures.number > 0 {
+      parts.append("\(Wording.count(failures.number, "run", digits: true)) could not be made or aligned")
+    }
     return [parts.joined(separator: "; ")]
   }
 }

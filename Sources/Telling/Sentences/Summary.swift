@@ -77,8 +77,8 @@ struct Troubles: Sentence {
       && leftOut == nil
   }
 
-  /// Every trouble counted, where descriptions would take too much room.
-  var counts: [String] {
+  /// What was done to nodes, clocks and the network, counted.
+  var faultCounts: [String] {
     var counts = [Outage.Kind.crash, .stop, .pause].compactMap { kind -> String? in
       let outages = outages(kind)
       return outages.isEmpty ? nil : count(of: outages, kind)
@@ -86,7 +86,12 @@ struct Troubles: Sentence {
     if !earlier.isEmpty { counts.append(earlierCount) }
     if !cuts.isEmpty { counts.append(cutCount) }
     if !clocks.isEmpty { counts.append(clockCount) }
-    counts += leftOutCount
+    return counts + leftOutCount
+  }
+
+  /// Every trouble counted, where descriptions would take too much room.
+  var counts: [String] {
+    var counts = faultCounts
     if let adversary { counts.append("\(Wording.count(adversary.count, "message")) held back") }
     // Wherever they were lost: all of them have their cross.
     let lost = messages.lostInAll - messages.lost(to: .refused)

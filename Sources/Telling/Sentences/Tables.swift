@@ -37,6 +37,7 @@ struct OneEndIsWorst: TableSentence {
     let isRange = variation.order == .wider
     let excess = isRange ? (isFirst ? "narrow" : "wide") : isFirst ? "short" : "long"
     let name = Wording.settingName(variation.key)
+    if Wording.amounts.contains(variation.key) { return ["Too \(isFirst ? "little" : "much") \(name): \(price)"] }
     // "Too narrow a timeout range" where the whole name of the setting does not fit a line.
     let short = name.split(separator: " ").dropFirst().joined(separator: " ")
     return [name, short].filter { !$0.isEmpty }.map { name in
@@ -87,11 +88,12 @@ struct RunsInVain: TableSentence {
     }
     // Where they are all of one row, that is the lesson.
     let only = rows.first { $0.statistics.missing == runs.number && !$0.label.isEmpty }
-    return [only.map { "\($0.label): \(told(of: $0.statistics.count + runs.number))" } ?? told(of: runs.whole ?? 0)]
+    guard let only else { return [told(of: runs.whole ?? 0)] }
+    return ["\(Wording.capitalised(Wording.with(only.label))), \(told(of: only.statistics.count + runs.number))"]
   }
 }
 
-/// "loss 30 %: 62 % of runs abort; loss 0: none": the cases with the most and the fewest such runs.
+/// "With 30 % loss, 62 % of runs abort; with no loss, none": the cases with the most and the fewest such runs.
 struct SharesApart: TableSentence {
   let least: Distribution
   let most: Distribution
@@ -102,45 +104,66 @@ struct SharesApart: TableSentence {
     }
     guard let deed = MeasureWords(most.measure).having(2) else { return [] }
     let other = least.statistics.aboveZero == 0 ? "none" : share(least)
-    return ["\(most.label): \(share(most)) of runs \(deed); \(least.label): \(other)"]
+    let worst = "\(Wording.capitalised(Wording.with(most.label))), \(share(most)) of runs \(deed)"
+    return ["\(worst); \(Wording.with(least.label)), \(other)", worst]
   }
 }
 
-/// "raft-wan: median 428 ms without a leader; raft-failover: 201 ms": the cases with the least and the most.
+/// "Fewer rounds with push-pull than with push: 4, not 6": the cases with the least and the most, by their medians.
 struct MediansApart: TableSentence {
   let least: Distribution
   let most: Distribution
 
   var wordings: [String] {
     guard let low = least.statistics.median, let high = most.statistics.median else { return [] }
-    let first = "\(least.label): median \(MeasureWords(least.measure).brief(least.measure.text(low)))"
-    return ["\(first); \(most.label): \(most.measure.text(high))"]
+    let measure = least.measure
+    return MeasureWords(measure).lessons(
+      least: (least.label, measure.text(low)), most: (most.label, measure.text(high)))
   }
 }
 
-/// "pre-vote on: 95 % at most 212 ms without a leader; pre-vote off: 480 ms": where medians are close.
+/// "Slow runs are slower with pre-vote off: 480 ms, not 212 ms": the 95 % quantiles, where medians are close.
 struct TailsApart: TableSentence {
   let best: Distribution
   let worst: Distribution
 
   var wordings: [String] {
     guard let low = best.statistics.quantile(950), let high = worst.statistics.quantile(950) else { return [] }
-    let price = MeasureWords(best.measure).brief("at most \(best.measure.text(low))")
-    return ["\(best.label): 95 % \(price); \(worst.label): \(worst.measure.text(high))"]
+    let lesson = "Slow runs are slower \(Wording.with(worst.label))"
+    let price = ": \(worst.measure.text(high)), not \(best.measure.text(low))"
+    return ["\(lesson) than \(Wording.with(best.label))\(price)", lesson + price, lesson]
   }
 }
 
-/// "Median from 187 ms to 4.58 s over four settings".
+/// "Cluster size hardly matters: 181–197 ms to the stable leader": medians and slow runs are alike in all rows.
+struct HardlyMatters: TableSentence {
+  let rows: [Distribution]
+  /// Nil where the rows differ in no one setting.
+  let variation: Variation?
+
+  var wordings: [String] {
+    guard let span = rows.medians else { return [] }
+    let alike = Wording.alike(rows.map(\.label), span)
+    guard let key = variation?.key else { return alike }
+    let name = key == "nodes" ? "cluster size" : Wording.settingName(key)
+    return ["\(name.count > 2 ? Wording.capitalised(name) : name) hardly matters: \(span)"] + alike
+  }
+}
+
+/// "No clear winner: typically 2–3 elections": the runs prove neither a difference nor that there is none.
 struct MediansSpan: TableSentence {
   let rows: [Distribution]
 
   var wordings: [String] {
-    let medians = rows.compactMap(\.statistics.median)
-    let settings = "\(Wording.word(rows.count)) settings"
-    guard let measure = rows.first?.measure, let low = medians.min(), let high = medians.max() else {
-      return ["No values over \(settings)"]
-    }
-    let (least, most) = (measure.text(low), measure.text(high))
-    return [low == high ? "Median \(least) over all \(settings)" : "Median from \(least) to \(most) over \(settings)"]
+    [rows.medians.map { "No clear winner: typically \($0)" } ?? "No values over \(Wording.word(rows.count)) settings"]
+  }
+}
+
+extension [Distribution] {
+  /// From the least to the most: "181–197 ms to the stable leader"; nil where no row has one.
+  fileprivate var medians: String? {
+    let medians = compactMap(\.statistics.median)
+    guard let measure = first?.measure, let low = medians.min(), let high = medians.max() else { return nil }
+    return MeasureWords(measure).brief(from: measure.text(low), to: measure.text(high))
   }
 }

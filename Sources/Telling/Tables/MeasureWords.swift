@@ -12,6 +12,8 @@ struct MeasureWords: Sendable {
   private var most: String
   private var same: String
   private var short: String
+  /// See ``lessOf``; for what is not counted by a noun.
+  private var advantage = ""
   /// What is counted, where the phrases take its plural.
   private var noun: (one: String, many: String)?
   /// What one run and several do that have any of it; nil where they "have" it.
@@ -28,6 +30,9 @@ struct MeasureWords: Sendable {
   /// Whether any of it is bad, so that what matters is in how many runs there is some.
   var isHarm: Bool { deed != nil }
 
+  /// What a run has that has less of it: "fewer rounds", "a leader sooner".
+  var lessOf: String { noun.map { "fewer \($0.many)" } ?? advantage }
+
   /// What a change does that shortens (or lengthens) only the long tail.
   var lessTail: String { "shortens the longest waits" }
   var moreTail: String { "lengthens the longest waits" }
@@ -42,6 +47,20 @@ struct MeasureWords: Sendable {
   func brief(_ number: String) -> String {
     guard let noun else { return short.replacing("#", with: number) }
     return "\(number) \(["1", "one"].contains(number) ? noun.one : noun.many)"
+  }
+
+  /// "176–185 ms without a leader", "2–3 elections". The unit is told once where both have the same.
+  func brief(from low: String, to high: String) -> String {
+    guard low != high else { return brief(high) }
+    let (first, last) = (low.split(separator: " "), high.split(separator: " "))
+    return brief(first.dropFirst() == last.dropFirst() ? "\(first.first ?? "")–\(high)" : "\(low) to \(high)")
+  }
+
+  /// "Fewer rounds with push-pull than with push: 4, not 6", and the same in fewer words.
+  func lessons(least: (label: String, value: String), most: (label: String, value: String)) -> [String] {
+    let opening = "\(Wording.capitalised(lessOf)) \(Wording.with(least.label))"
+    let (other, price) = (" than \(Wording.with(most.label))", ": \(least.value), not \(most.value)")
+    return [opening + other + price, opening + other, opening + price]
   }
 
   /// What is true of so many runs that have any of what is counted: "break a rule"; nil where nothing is.
@@ -152,6 +171,16 @@ struct MeasureWords: Sendable {
     "withheld": count("withheld message", "withheld messages"),
   ]
 
+  /// Where "less" and the name of the measure would not do.
+  private static let advantages = [
+    "time-to-first-leader": "a leader sooner", "time-to-stable-leader": "a stable leader sooner",
+    "time-without-leader": "less time leaderless", "longest-without-leader": "a shorter gap between leaders",
+    "end": "an earlier end", "time-to-decide": "a decision sooner", "nodes-left-out": "fewer nodes left out",
+    "updates-sent": "fewer updates", "time-to-all": "all know sooner", "last-arrival": "the last hears sooner",
+    "last-node": "the last hears sooner", "mean-arrival": "nodes hear sooner",
+    "mean-arrival-of-updates": "updates come sooner",
+  ]
+
   /// Those that have words of their own.
   static var names: Set<String> { Set(known.keys) }
 
@@ -162,6 +191,7 @@ struct MeasureWords: Sendable {
       ?? MeasureWords(
         less: "lowers “\(name)”", more: "raises “\(name)”", most: "have “\(name)” up to #", same: "have “\(name)” #",
         short: "# “\(name)”")
+    advantage = Self.advantages[measure.name] ?? "less \(name)"
   }
 
   private init(

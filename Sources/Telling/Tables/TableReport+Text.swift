@@ -37,7 +37,7 @@ extension TableReport {
     if missing > 0 {
       parts.append("\(Wording.count(missing, "run", digits: true)) \(MeasureWords(measure).missing(in: missing))")
     }
-    if row.failures > 0 { parts.append("\(Wording.digits(row.failures)) runs could not be made") }
+    if row.failures > 0 { parts.append("\(Wording.count(row.failures, "run", digits: true)) could not be made") }
     return parts.joined(separator: "; ")
   }
 

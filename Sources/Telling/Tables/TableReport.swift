@@ -52,12 +52,11 @@ public struct TableReport: Sendable {
 }
 
 extension MeasuredTable {
-  /// "Scenario raft-wan: five servers …. 10,000 runs, seeds 0–9999.", "raft-wan. … With loss 1 %."
+  /// "raft-wan: five servers …. 10,000 runs, seeds 0–9999.", "Scenario raft-wan with 1 % loss. 400 runs for each row, seeds 0–399."
   fileprivate var subtitle: String {
-    let changed = settings.map(\.key) + variations.map(\.key)
-    let about = Wording.keepsSummary(changed) ? "\(scenario): \(summary)." : "\(scenario)."
-    let shared = settings.isEmpty ? [] : ["With \(Wording.settings(settings))."]
-    return ([about, runs] + shared).joined(separator: " ")
+    let shared = settings.isEmpty ? "" : " with \(Wording.settings(settings))"
+    let isTold = !summary.isEmpty && Wording.keepsSummary(settings.map(\.key) + variations.map(\.key))
+    return isTold ? "\(scenario)\(shared): \(summary). \(runs)" : "Scenario \(scenario)\(shared). \(runs)"
   }
 
   private var runs: String {

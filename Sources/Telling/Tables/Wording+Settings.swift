@@ -49,9 +49,19 @@ extension Wording {
     return !number.isEmpty && ["us", "µs", "ms", "s", "min", "h", "%"].contains(String(unit)) ? (number, unit) : nil
   }
 
+  /// Settings of which there is more or less, and that are chances.
+  static let amounts: Set = ["loss", "duplication", "rewiring"]
+
+  /// "9 nodes", "5 % loss", "no loss", "k = 2", "backoff 3 ms".
+  private static func setting(_ name: String, at value: String) -> String {
+    if name == "nodes", Int(value) != nil { return "\(value) \(value == "1" ? "node" : name)" }
+    if amounts.contains(name) { return "\(["0", "0 %"].contains(value) ? "no" : value) \(name)" }
+    return "\(name) \(name.count > 2 ? "" : "= ")\(value)"
+  }
+
   /// "election timeout 150–300 ms", "pre-vote on", "nobody lies", "A equivocates and C corrupts".
   static func setting(_ one: Header.Parameter) -> String {
-    guard one.key == "lies" else { return "\(settingName(one.key)) \(settingValue(one.value))" }
+    guard one.key == "lies" else { return setting(settingName(one.key), at: settingValue(one.value)) }
     let liars = one.value.split(separator: ",").map { liar in
       let parts = liar.split(separator: ":", maxSplits: 1).map(String.init)
       let kinds = parts.dropFirst().flatMap { $0.split(separator: "+") }.map { kind in
@@ -65,11 +75,10 @@ extension Wording {
   /// "election timeout 150–300 ms, pre-vote on".
   static func settings(_ settings: [Header.Parameter]) -> String { settings.map(setting).joined(separator: ", ") }
 
-  /// The settings of a row: "150–300 ms", or "150–300 ms, loss 5 %" where more than one varies.
+  /// The settings of a row: "150–300 ms" under the name of the setting, or "5 nodes, 5 % loss" where more than one varies.
   static func row(_ settings: [Header.Parameter]) -> String {
-    settings.enumerated().map { index, one in
-      index == 0 && one.key != "lies" ? settingValue(one.value) : setting(one)
-    }.joined(separator: ", ")
+    guard settings.count == 1, let one = settings.first, one.key != "lies" else { return Self.settings(settings) }
+    return amounts.contains(one.key) && one.value == "0" ? "0 %" : settingValue(one.value)
   }
 
   /// What a setting does from each of its values to the next: "A wider election timeout range", "More loss".
@@ -77,11 +86,22 @@ extension Wording {
     let name = settingName(variation.key)
     switch (variation.key, variation.order) {
     case ("nodes", _): return "A larger cluster"
-    case ("loss", _), ("duplication", _), ("rewiring", _): return "More \(name)"
+    case (let key, _) where amounts.contains(key): return "More \(name)"
     case (_, .wider): return "A wider \(name) range"
     case (_, .longer): return "A longer \(name)"
     case (_, .larger), (_, nil): return "A larger \(name)"
     }
+  }
+
+  /// "Raft and Zab are alike: 181–197 ms without a leader", and the same without the names.
+  static func alike(_ labels: [String], _ numbers: String) -> [String] {
+    // "5, 7 and 9 nodes".
+    let nouns = Set(labels.map { $0.drop(while: \.isNumber) })
+    let noun = nouns.count == 1 && labels.allSatisfy { $0.first?.isNumber == true } ? nouns.first ?? "" : ""
+    let names = join(labels.map { String($0.dropLast(noun.count)) }) + noun
+    let named =
+      labels.contains { $0.isEmpty || $0.contains(",") || isClause($0) } ? [] : ["\(names) are alike: \(numbers)"]
+    return named + ["Little difference: \(numbers)"]
   }
 
   /// Whether the summary of a scenario can be said of runs in which the settings `changed` are others: it tells what happens with
@@ -92,16 +112,29 @@ extension Wording {
 }
 
 extension Wording {
-  /// A row as a sentence calls it. A bare number says nothing without the heading of its column: "loss 5 %", "9 nodes".
+  /// A row as a sentence calls it. A bare number says nothing without the heading of its column: "5 % loss", "9 nodes".
   static func called(_ label: String, under parameter: String) -> String {
-    guard !parameter.isEmpty, !label.contains(where: \.isLetter) else { return tame(label, limit: 400) }
-    return parameter == "nodes"
-      ? "\(label) \(label == "1" ? "node" : parameter)" : "\(parameter) \(parameter.count > 2 ? "" : "= ")\(label)"
+    let isBare = !parameter.isEmpty && !parameter.contains(",") && label.first?.isNumber == true
+    return isBare ? setting(parameter, at: tame(label, limit: 400)) : tame(label, limit: 400)
   }
 
-  /// A headline that opens with the name of a setting, with a capital; a symbol such as k, and every label, keeps its spelling.
+  /// What the zero of a shared axis is: "Time counts from the crash."
+  static func origin(_ zero: String) -> String { "Time counts from \(zero)." }
+
+  /// "with push-pull"; a label that is a sentence stands in quotes: "with “A lies”".
+  static func with(_ label: String) -> String { isClause(label) ? "with “\(label)”" : "with \(label)" }
+
+  /// Whether a label says what somebody does: "A crashes", "nobody lies".
+  private static func isClause(_ label: String) -> Bool {
+    let words = label.split(separator: " ")
+    guard words.count > 1 else { return false }
+    return label == "as it is" || words[1] == "lies" || words[0].count == 1 && words[0].allSatisfy(\.isUppercase)
+  }
+
+  /// A headline that opens with a setting, with a capital; a symbol such as k, and every label, keeps its spelling.
   static func opened(_ title: String, under parameter: String) -> String {
-    parameter.count > 2 && title.hasPrefix(parameter + " ") ? capitalised(title) : title
+    parameter.count > 2 && [parameter + " ", "no \(parameter)"].contains(where: title.hasPrefix)
+      ? capitalised(title) : title
   }
 }
 

@@ -1,0 +1,86 @@
+import Dialects
+import Facts
+import Timelines
+
+// What a comparison can do without: the heartbeats of a leader, and the time in which nothing else happens.
+
+/// What the messages of a run bring about where they arrive.
+struct Effects {
+  /// The messages at whose arrival their target learns something.
+  private(set) var news: Set<Int> = []
+  /// Those at whose arrival an entry or a commit follows there, or a leader steps down.
+  private var changes: Set<Int> = []
+  private let hasUpkeep: Bool
+
+  /// O(events).
+  init(_ row: ComparisonData.Row) {
+    hasUpkeep = row.hasUpkeep
+    var arrival: Event?
+    var leaders: Set<NodeID> = []
+    for event in row.run.timeline.events {
+      if event.kind == .receive { arrival = event }
+      var isChange = event.isHappening
+      if event.kind == .state {
+        isChange = event.role == .leader ? leaders.insert(event.node).inserted : leaders.remove(event.node) != nil
+      }
+      guard let arrival, isChange, event.node == arrival.node, event.time == arrival.time else { continue }
+      changes.insert(Int(arrival.message.index))
+      if event.kind == .learn { news.insert(Int(arrival.message.index)) }
+    }
+  }
+
+  /// Whether a message only keeps a leader in office. A heartbeat that is lost to a node that runs is more than that.
+  func isUpkeep(_ arrow: Arrow) -> Bool {
+    guard hasUpkeep, arrow.messageClass.isOfUpkeep, arrow.lie == nil, !arrow.isTelling else { return false }
+    return arrow.isLost
+      ? arrow.fate == .lost(.down) || arrow.messageClass == .ok && arrow.fate != .lost(.refused)
+      : !changes.contains(arrow.message)
+  }
+}
+
+extension MessageClass {
+  fileprivate var isOfUpkeep: Bool { self == .append || self == .ok }
+}
+
+extension Event {
+  fileprivate var isHappening: Bool { !isMessage && kind != .timer && kind != .note }
+}
+
+extension ComparisonData.Row {
+  /// Whether leaders are kept in office by messages. Not so where they only propose one value, or where followers send such
+  /// messages to each other, which are then steps of the protocol. O(messages).
+  var hasUpkeep: Bool {
+    guard !facts.leaderships.isEmpty, !facts.dialect.capabilities.has(.decree) else { return false }
+    let leaders = Set(facts.leaderships.map(\.node))
+    return run.timeline.messages.allSatisfy {
+      $0.messageClass != .ok || leaders.contains($0.source) || leaders.contains($0.target)
+    }
+  }
+
+  /// When the last thing happens that is no upkeep, on the shared axis; nil where no leader is kept up.
+  fileprivate var lastHappening: Elapsed? {
+    guard hasUpkeep, facts.liars.isEmpty else { return nil }
+    let timeline = run.timeline
+    let last = timeline.events.last {
+      $0.isHappening || $0.isMessage && !timeline.message($0.message).messageClass.isOfUpkeep
+    }
+    return last.flatMap { $0.time > run.zero ? $0.time - run.zero : nil }
+  }
+}
+
+extension ComparisonData {
+  /// The same with rows that stop a little after the last thing that happens in them, but not before `start`.
+  func withoutQuietEnds(after start: Elapsed) -> ComparisonData {
+    let lasts = rows.map(\.lastHappening)
+    let known = lasts.compactMap(\.self).sorted()
+    guard !known.isEmpty else { return self }
+    // Enough to see what has become of every node, and the same in all rows.
+    let margin = Elapsed(microseconds: known[(known.count - 1) / 2].microseconds / 5)
+    var data = self
+    for (index, last) in lasts.enumerated() {
+      guard let last, last > start, last + margin < rows[index].run.end else { continue }
+      data.rows[index].stop = last + margin
+    }
+    return data
+  }
+}
