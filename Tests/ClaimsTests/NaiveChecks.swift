@@ -367,6 +367,7 @@ enum NaiveChecks {
       run.divergences.contains { divergence in
         run.seen(divergence.from) == claim["from_us"].number && divergence.to == claim["to_us"].number
           && divergence.most == claim["most_keys"].number && claim["open"].flag == (divergence.to == run.end)
+          && (claim["earlier"] == .null || claim["earlier"].flag == (divergence.from < run.seen(divergence.from)))
       }
     },
     "is in conflict": { run, claim in
