@@ -24,7 +24,9 @@ struct UsualCaseTests: SpaceTimeCases {
       let discs = texts(in: scene) { $0.kind == .calloutDigit }.filter {
         path.bounds?.contains($0.text.position) ?? false
       }
-      #expect(discs.contains { $0.text.string == "\(number + 1)" }, "\(name) --seed \(seed)")
+      // A disc stands for one remark, or for several: "6–7".
+      let ranges = discs.map { $0.text.string.split(separator: "–").compactMap { Int($0) } }
+      #expect(ranges.contains { ($0[0]...$0[$0.count - 1]).contains(number + 1) }, "\(name) --seed \(seed)")
     }
     #expect(enlarged > 3)
   }

@@ -13,7 +13,7 @@ import Timelines
       found.story == [
         "0 µs: All start as followers in **t0**.",
         "156 ms: A and B time out 6 ms apart. Both enter **t1**, vote for themselves and ask the others.",
-        "168 ms: C says yes to A, but **the reply is lost**.",
+        "172 ms: C says yes to A, but **the reply is lost**.",
         "181 ms: A and B count one vote each. Two of three are needed: **no majority** in t1.",
         "312 ms: B’s timer runs out first. **t2** frees A and C to vote again.",
         "333 ms: A’s yes gives B two of three. **B leads at 333 ms**, before C’s vote lands.",

@@ -208,9 +208,7 @@ struct ArrowLayouter {
 
   /// Whether any of the lines runs through the wall.
   func meets(_ wall: Wall, _ legs: [Segment]) -> Bool {
-    let area = axes.rect(
-      along: wall.along.lowerBound, wall.along.upperBound, across: wall.across.lowerBound, wall.across.upperBound)
-    return legs.contains { $0.length(inside: area) > 0 }
+    legs.contains { $0.length(inside: axes.rect(of: wall)) > 0 }
   }
 
   private func legs(of line: Segment, past met: [Wall], _ arrow: Arrow) -> [Segment] {

@@ -39,6 +39,10 @@ struct Axes {
       minX: min(first.x, last.x), minY: min(first.y, last.y), maxX: max(first.x, last.x), maxY: max(first.y, last.y))
   }
 
+  func rect(of wall: Wall) -> Rect {
+    rect(along: wall.along.lowerBound, wall.along.upperBound, across: wall.across.lowerBound, wall.across.upperBound)
+  }
+
   func along(_ point: Point) -> Double { orientation == .down ? point.y : point.x }
   func across(_ point: Point) -> Double { orientation == .down ? point.x : point.y }
 }

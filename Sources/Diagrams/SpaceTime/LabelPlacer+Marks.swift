@@ -32,10 +32,11 @@ extension LabelPlacer {
     return best.text
   }
 
-  /// Places strong words beside a mark, or up to a line lower where something hangs below it, such as bars.
+  /// Places strong words beside a mark, or up to a line above or below it where something is in the way, such as bars.
   mutating func place(near rect: Rect, _ words: [String], color: Color, on canvas: Canvas) -> Text? {
-    for depth in [0.0, 5, 9, 13] {
-      let reach = Rect(minX: rect.minX, minY: rect.minY, maxX: rect.maxX, maxY: rect.maxY + depth)
+    for depth in [0.0, 5, -5, 9, -9, 13] {
+      let reach = Rect(
+        minX: rect.minX, minY: rect.minY + min(depth, 0), maxX: rect.maxX, maxY: rect.maxY + max(depth, 0))
       if let text = place(beside: reach, words, weight: .semibold, color: color, on: canvas) { return text }
     }
     return nil

@@ -221,7 +221,7 @@ extension Panel {
     let bars = walls.flatMap { wall in
       let (near, far) = (wall.across.lowerBound, wall.across.upperBound)
       // The strokes at the ends of a wall reach beyond it.
-      return [axes.rect(along: wall.along.lowerBound, wall.along.upperBound, across: near, far)]
+      return [axes.rect(of: wall)]
         + [wall.along.lowerBound, wall.along.upperBound].map {
           axes.rect(along: $0 - 1, $0 + 1, across: near - Metrics.wallEnd, far + Metrics.wallEnd)
         }

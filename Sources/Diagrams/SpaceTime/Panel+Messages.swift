@@ -80,11 +80,7 @@ extension Panel {
 
   func draw(_ layout: ArrowLayout, on canvas: inout Canvas) {
     var pen = Pen(layout.arrow, penWeight, theme: canvas.theme)
-    if hasBackground, layout.arrow.messageClass == .append, layout.arrow.detail.isEmpty,
-      layout.arrow.isRoutine || layout.arrow.isDoomed, evidence.isEmpty
-    {
-      pen.color = pen.color.opacity(0.75).over(style.paper)
-    }
+    if isBackground(layout) { pen.color = pen.color.opacity(0.75).over(style.paper) }
     // Where lanes stand close, a head of full length would leave no line.
     let line = min(layout.visible.length, layout.pieces.last?.length ?? 0)
     if layout.reachesTarget { pen.length = min(pen.length, max(3, line * 0.75)) }
@@ -133,6 +129,18 @@ extension Panel {
       canvas.text(
         "?", size: Metrics.labelSize, weight: .semibold, color: canvas.theme.muted, at: Point(end.x, end.y + 4),
         anchor: .middle, halo: style.paper, Tag(.unseen, message: message))
+    }
+  }
+
+  /// Whether it is an empty round that may be pale: on the tint of a wall or of evidence that would not be seen.
+  private func isBackground(_ layout: ArrowLayout) -> Bool {
+    let arrow = layout.arrow
+    guard hasBackground, evidence.isEmpty, arrow.messageClass == .append, arrow.detail.isEmpty,
+      arrow.isRoutine || arrow.isDoomed
+    else { return false }
+    return !walls.contains { wall in
+      let tint = axes.rect(of: wall).inset(by: -3)
+      return layout.pieces.contains { $0.length(inside: tint) > 0 }
     }
   }
 

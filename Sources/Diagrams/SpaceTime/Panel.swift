@@ -193,9 +193,7 @@ extension Panel {
     _ wall: Wall, beside named: [(wall: Wall, along: ClosedRange<Double>)], on canvas: inout Canvas
   ) -> ClosedRange<Double>? {
     let theme = canvas.theme
-    let rect = axes.rect(
-      along: wall.along.lowerBound, wall.along.upperBound, across: wall.across.lowerBound, wall.across.upperBound)
-    let area = Path.rect(rect)
+    let area = Path.rect(axes.rect(of: wall))
     canvas.fill(area, theme.failFill, Tag(.wall, style: "cut \(wall.cut)"), in: .band)
     canvas.add(.hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.wall, style: "hatch"), in: .band)
     for (along, instant) in [(wall.along.lowerBound, wall.from), (wall.along.upperBound, wall.to)] {

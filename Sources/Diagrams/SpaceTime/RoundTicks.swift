@@ -49,8 +49,9 @@ struct RoundTicks {
       let isOnRibbon = panel.lanes[arrow.target]?.stretches.contains {
         $0.condition.isRibbon && $0.from <= arrow.end && arrow.end <= $0.to
       }
+      let isOnPill = panel.pills.contains { $0.rect?.inset(by: -2).contains(place) ?? false }
       let rect = Self.tick(
-        at: place, clearance: isOnRibbon == true ? panel.style.ribbon + 1.5 : 2, isLost: arrow.isLost)
+        at: place, clearance: isOnRibbon == true || isOnPill ? panel.style.ribbon + 1.5 : 2, isLost: arrow.isLost)
       let tag = Tag(.mark, node: panel.story.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
       canvas.fill(.rect(rect), Self.color(isLost: arrow.isLost, canvas.theme), tag, in: .band)
       return rect
