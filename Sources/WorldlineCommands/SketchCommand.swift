@@ -13,7 +13,8 @@ struct SketchCommand: ParsableCommand {
     discussion: """
       The prompt (objects, arrangement, light, eye level, today's rule, one question) comes from shuffled decks by the day;
       no card returns within a week. The still life is composed in space and checked: overlaps, tangencies, thirds,
-      margins, tones. Without -o, or with --text, the prompt is printed as Markdown.
+      margins, tones. The eye level with all relations, and the textures layer by layer, have plates of their own:
+      --study 5 and 6. Without -o, or with --text, the prompt is printed as Markdown.
 
       Examples:
         worldline sketch -o today.pdf

@@ -74,6 +74,22 @@ struct CompositionTests {
     #expect(seen == [.tangency])
   }
 
+  @Test func `a rim that just touches the far edge of the book is a tangency`() throws {
+    let sound = try sound()
+    let reasons = (-8...8).flatMap { step in
+      var life = sound
+      life.objects[2] = life.round.placed(Turn(0, to: Vector3(-0.5, 0, 0.05 * Double(step))))
+      return CompositionCheck(life).outlines().map(\.reason)
+    }
+    #expect(reasons.contains { $0.hasPrefix("the top of the cup") })
+  }
+
+  @Test func `the lower third has to run through the middle of the book's top, not just across it`() throws {
+    var life = try sound()
+    life.camera.shift.y += Camera.aspect * 2 / 3 - 0.035 - life.flatTop
+    #expect(rules(life).contains(.thirds))
+  }
+
   @Test func `a cup that stands in the book is a fault`() throws {
     var life = try sound()
     life.objects[2] = life.round.placed(Turn(0, to: (life.flat.foot - life.round.foot) * 0.4))

@@ -5,9 +5,9 @@ import Testing
 
 /// Ink: tones as measured by our own raster, strokes that depend on their own stream only.
 struct InkTests {
-  @Test(arguments: 0...4)
-  func `the value scale goes down in even steps: L* 100, 86, 70, 52, 30`(step: Int) {
-    let lightness = ValueScale.lightness(step: step)
+  @Test(arguments: ValueScale.allCases, 0...4)
+  func `the value scale goes down in even steps: L* 100, 86, 70, 52, 30`(scale: ValueScale, step: Int) {
+    let lightness = scale.lightness(step: step)
     #expect((lightness - ValueScale.targets[step]).magnitude < 2.5, "step \(step) has L* \(lightness)")
   }
 
@@ -34,7 +34,7 @@ struct InkTests {
     let study = try Study(Prompt(StudySeed(parsing: "2026-11-24")))
     let ink = FinishedInk(study)
     #expect(ink.faults == [])
-    #expect(FinishedInk.faults(coverage: 0.02, formShade: 60, castShadow: 40).map(\.rule) == [.inkCoverage])
+    #expect(FinishedInk.faults(coverage: 0.055, formShade: 60, castShadow: 40).map(\.rule) == [.inkCoverage])
     #expect(FinishedInk.faults(coverage: 0.2, formShade: 60, castShadow: 40).map(\.rule) == [.inkCoverage])
     #expect(FinishedInk.faults(coverage: 0.1, formShade: 50, castShadow: 40).map(\.rule) == [.shadowDepth])
   }
@@ -43,10 +43,12 @@ struct InkTests {
     func strokes(_ round: ObjectKind) throws -> InkLayer {
       let light = try #require(Light(named: "left-low"))
       var life = StillLife(
-        objects: [], order: [0, 1], camera: Camera(eye: .sitting), light: light, tableDepth: 3, seed: 9)
+        objects: [], order: [0, 1, 2], camera: Camera(eye: .sitting), light: light, tableDepth: 3, seed: 9)
       var stream = Stream(9, "model")
       life.objects = [
         ObjectKind.book.model(&stream), round.model(&stream).placed(Turn(0, to: Vector3(2.4, -1, 0))),
+        // It spans the map of shadows, whose cells would otherwise shift with the round object's size.
+        ObjectKind.bottle.model(&stream).placed(Turn(0, to: Vector3(4, -2.5, 0))),
       ]
       var inker = Inker(View(life, width: 436), width: 218)
       inker.hatchSurfaces { $0 == 0 }

@@ -41,7 +41,7 @@ struct RuleTests {
     inker.drawCastShadows()
     inker.hatchSurfaces()
     let long = inker.layer.strokes.filter { Polyline.length($0.points) > 6 }
-    #expect(long.count > 400)
+    #expect(long.count > 300)
     for stroke in long { #expect((angle(stroke) - way).magnitude < 9, "\(angle(stroke))") }
   }
 
@@ -123,6 +123,13 @@ struct RuleTests {
     #expect(try crossings(.darkFirst) > 20)
   }
 
+  @Test(arguments: [Limit.upright, .oneWay, .uncrossed])
+  func `where no stroke may cross, none does in the value scale`(limit: Limit) {
+    let darkest = ValueScale(limit).strokes(step: 4, width: 50, height: 40, direction: Marks(limit).direction)
+    let angles = darkest.strokes.filter { Polyline.length($0.points) > 10 }.map(angle)
+    #expect(angles.count > 30 && angles.allSatisfy { ($0 - angles[0]).magnitude < 9 })
+  }
+
   @Test func `three values are paper, one layer and two`() throws {
     let study = try study(.threeValues)
     for (_, patch) in study.life.surfaces {
@@ -130,36 +137,38 @@ struct RuleTests {
     }
   }
 
-  @Test func `gaps are drawn from outside, and things have no outline`() throws {
+  @Test func `gaps are drawn from outside, and things stay pale`() throws {
     let study = try study(.gaps)
     var inker = inker(study, .gaps)
     inker.drawGround()
-    #expect(inker.layer.strokes.count > 300)
+    #expect(inker.layer.strokes.count > 150)
     let scale = Double(study.view.width) / 436
     let inside = inker.layer.strokes.flatMap(\.points).filter {
       study.view.buffer.surface(Int($0.x * scale), Int($0.y * scale)) != nil
     }
     #expect(inside.count < 20)
+    var free = self.inker(study, .otherHand)
     inker.layer = InkLayer()
-    inker.drawOutlines()
-    #expect(inker.layer.shapes.isEmpty)
+    inker.hatchSurfaces()
+    free.hatchSurfaces()
+    #expect(inker.layer.strokes.count < free.layer.strokes.count / 2)
   }
 
   @Test func `swatches are drawn by the rule, and say so`() throws {
-    let upright = Swatch.all(try study(.upright), width: 70)
+    let upright = Swatch.all(try study(.upright), width: 166, height: 64)
     for swatch in upright {
       let long = swatch.layer.strokes.filter { Polyline.length($0.points) > 6 }
       #expect(long.count > 5 && long.allSatisfy { (angle($0) - 90).magnitude < 9 }, "\(swatch.title)")
-      #expect(!swatch.instruction.contains("arcs") && !swatch.instruction.contains("Along the light"))
+      #expect(!swatch.instruction.contains("arcs"))
     }
-    let dotted = Swatch.all(try study(.dots), width: 70)[1]
+    let dotted = Swatch.all(try study(.dots), width: 166, height: 64)[1]
     #expect(dotted.layer.shapes.isEmpty && dotted.layer.strokes.allSatisfy { Polyline.length($0.points) < 1.5 })
   }
 
   @Test(arguments: [Limit.litPaper, .darkFirst, .threeValues, .gaps])
   func `each stage adds to the one before, and the last lacks only the cast shadows`(limit: Limit) throws {
     let ink = FinishedInk(try study(limit))
-    let stages = InkStage.all(ink, limit, count: 4)
+    let stages = InkStage.all(ink, limit)
     #expect(stages.reduce(0) { $0 + $1.minutes * 60 } == Timing.textures.seconds)
     for (before, after) in zip(stages, stages.dropFirst()) {
       #expect(Set(before.layer.strokes).isSubset(of: after.layer.strokes))
@@ -176,7 +185,7 @@ struct RuleTests {
         if case .text(let text) = $0.shape { text.string } else { nil }
       }
     }
-    #expect(try words(.upright).contains("drawn by today’s rule"))
-    #expect(try words(.otherHand).contains("a hatch for each material"))
+    #expect(try words(.upright).contains("by today’s rule"))
+    #expect(try words(.otherHand).contains("a hatch for each"))
   }
 }

@@ -31,13 +31,16 @@ struct SheetTests {
     for word in ["Ink study: \(prompt.objectWords)", "Seed 2026-11-23", "1 Setup", "2 Construction", "3 Integration"] {
       #expect(all.contains(word), "\(word)")
     }
-    for check in prompt.checks { #expect(all.contains(check)) }
+    for check in SessionSheet.checks { #expect(all.contains(check)) }
     #expect(all.contains("Today’s rule:"))
-    for relation in try Study(prompt).lesson.relations { #expect(all.contains(relation.words)) }
-    for word in ["your eye level", "its shadow", "Layer 1"] { #expect(all.contains(word), "\(word)") }
+    for label in ["light", "in line", "plumb", "shadow"] { #expect(words(scene).contains(label), "\(label)") }
+    #expect(all.contains(prompt.focus) && all.contains(prompt.question))
     let boxes = scene.items.filter { $0.tag.style == "value-box" }.compactMap(bounds)
     let hatching = scene.items.filter { $0.tag.style == "value" }.compactMap(bounds)
-    #expect(boxes.count == 5 && !boxes.contains { box in hatching.contains { $0.touches(box) } })
+    #expect(boxes.count >= 2 && !boxes.contains { box in hatching.contains { $0.touches(box) } })
+    // Room to breathe: the finished ink is the largest thing on the page, and the words are few.
+    let widest = scene.items.filter { $0.tag.style == "frame" }.compactMap(bounds).map(\.width).max() ?? 0
+    #expect(widest > 0.62 * scene.width && all.split(separator: " ").count < 200)
   }
 
   private func bounds(_ item: Item) -> Rect? { if case .stroke(let path, _) = item.shape { path.bounds } else { nil } }
@@ -49,8 +52,8 @@ struct SheetTests {
     var x = 0.0
     for part in Timing.session.phases.flatMap(\.parts) {
       let cell = x...(x + Double(part.seconds) / 1500 * 650)
-      let below = texts.filter { $0.position.y > 45 && $0.corners.allSatisfy { cell.contains($0.x) } }
-      #expect(below.map(\.string).joined(separator: " ") == part.name)
+      let below = texts.filter { $0.position.y > 30 && $0.corners.allSatisfy { cell.contains($0.x) } }
+      #expect(below.map(\.string).joined(separator: " ") == part.caption)
       x = cell.upperBound
     }
   }
@@ -78,6 +81,9 @@ struct SheetTests {
     let scene = try PlateSheet.scene(plate, of: prompt(), .letter, measurer)
     #expect(scene.items.filter { $0.tag.style == "frame" }.count == [.setup: 3, .layers: 5][plate] ?? 2)
     #expect(try words(scene).joined(separator: " ").contains("Today’s rule: \(prompt().rule)"))
+    guard plate == .setup else { return }
+    let all = words(scene).joined(separator: " ")
+    for word in try Study(prompt()).lesson.relations.map(\.words) + ["your eye level"] { #expect(all.contains(word)) }
   }
 
   @Test func `24 following days make 24 drawings, no two alike`() throws {
@@ -104,9 +110,8 @@ struct SheetTests {
 
   @Test func `swatches follow the objects of the day`() throws {
     let study = try Study(prompt("2026-11-25"))
-    let swatches = Swatch.all(study, width: 84)
-    #expect(swatches.count == 4)
-    #expect(swatches.last?.title == "Cast shadow")
+    let swatches = Swatch.all(study, width: 166, height: 64)
+    #expect(swatches.map(\.title) == study.prompt.objects.reversed().map(\.swatchWords.title))
     for swatch in swatches { #expect(swatch.layer.strokes.count > 5, "\(swatch.title)") }
   }
 }

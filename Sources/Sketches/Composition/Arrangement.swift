@@ -54,7 +54,9 @@ struct Staging: Hashable, Sendable {
     let gap = near(shape.gap, 0.3)
     // The low toe of a shoe often hides too little of the tall object: then the heel has to.
     let about = kinds[1] == .shoe && attempt % 2 == 1 ? 180.0 : 0
-    let turned = about + sign * near((turn + shape.turn).clamped(-22, 22), 11).clamped(-26, 26)
+    let meant = near((turn + shape.turn).clamped(-22, 22), 11)
+    // Seen square on, a box shows no corner and looks flat.
+    let turned = about + sign * (meant < 0 ? -1 : 1) * meant.magnitude.clamped(9, 23)
     let flat = Vector3(sign * near(shape.flat.x, 0.3), near(shape.flat.y, 0.3), 0)
     let tall = Vector3(-sign * gap / 2, flat.y, 0)
     let round = Vector3(sign * gap / 2, flat.y, 0)
@@ -80,10 +82,10 @@ struct Staging: Hashable, Sendable {
     return life
   }
 
-  /// Handles, spouts and toes point away from the middle of the picture.
+  /// Handles, spouts and toes point away from the middle of the picture; a label faces the viewer.
   private func outwards(_ kind: ObjectKind) -> Double {
     switch kind {
-    case .book, .box, .plant: 0
+    case .book, .box, .plant, .bottle: 0
     case .shoe: isMirrored ? .pi : 0
     default: (kind.role == .tall) == isMirrored ? 0 : .pi
     }
@@ -101,15 +103,15 @@ struct Placement {
 
   init(_ arrangement: Arrangement, _ kinds: [ObjectKind], _ eye: EyeLevel) {
     switch arrangement {
-    case .angle: (gap, flat, air) = (1.75, Vector3(-0.08, -0.1, 0), 0.25)
-    case .triangle: (gap, flat, air, turn) = (1.75, Vector3(-0.05, -0.7, 0), 0.25, 8)
-    case .diagonal: (gap, flat, air, turn) = (1.9, Vector3(-0.03, 0.25, 0), 0.4, -10)
+    case .angle: (gap, flat, air) = (1.65, Vector3(-0.1, -0.1, 0), 0.12)
+    case .triangle: (gap, flat, air, turn) = (1.65, Vector3(-0.05, -0.7, 0), 0.15, 8)
+    case .diagonal: (gap, flat, air, turn) = (1.7, Vector3(-0.08, 0.25, 0), 0.2, -10)
     }
     // Seen from above, depths spread more on the page.
-    air *= eye == .standing ? 0.6 : eye == .low ? 1.6 : 1
-    // From low down they stand behind each other, and need room not to touch.
-    if eye == .low, arrangement != .triangle { gap += 0.15 }
-    // A shoe is low at the toe: it stands nearer to the tall object.
-    if kinds[1] == .shoe { flat.x -= 0.1 }
+    air *= eye == .standing ? 0.5 : eye == .low ? 1.4 : 1
+    // A deeper group is drawn smaller, and has to be wider to reach from third to third.
+    if eye == .standing { gap += 0.1 }
+    // A shoe is low at the toe, and the belly of a jug keeps its foot away: the flat object has to come nearer.
+    if kinds[1] == .shoe || kinds[0] == .jug { flat.x -= 0.1 }
   }
 }

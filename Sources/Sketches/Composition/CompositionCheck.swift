@@ -8,7 +8,7 @@ struct CompositionCheck {
   static let thirdsReach = 0.03
   static let margin = 0.05
   /// The least part of the frame's height that the group fills.
-  static let leastHeight = 0.44
+  static let leastHeight = 0.62
   /// The least room between two objects on the table, in decimetres.
   static let footing = 0.04
 
@@ -47,7 +47,7 @@ struct CompositionCheck {
     }
   }
 
-  private func size() -> [CompositionFault] {
+  func size() -> [CompositionFault] {
     let group = boxes.dropFirst().reduce(boxes[0]) { $0.union($1) }
     let share = group.height / Camera.aspect
     return share >= Self.leastHeight
@@ -64,8 +64,7 @@ struct CompositionCheck {
         faults.append(CompositionFault(.thirds, "the axis of the \(name(index)) is \(distance.percent) from a third"))
       }
     }
-    let (top, third) = (life.flatTop, Camera.aspect * 2 / 3)
-    let distance = max(top.minY - third, third - top.maxY)
+    let distance = (life.flatTop - Camera.aspect * 2 / 3).magnitude
     if distance > Self.thirdsReach {
       faults.append(CompositionFault(.thirds, "the top of the \(name(1)) is \(distance.percent) from the lower third"))
     }
@@ -116,7 +115,18 @@ struct CompositionCheck {
 
   func outlines() -> [CompositionFault] {
     let shapes = Silhouettes(life)
-    return overlaps(shapes) + pairs(shapes)
+    return overlaps(shapes) + pairs(shapes) + crown()
+  }
+
+  /// How many wishes are open that no rule demands: that the group fills 70 % of the frame's height, and even 77 %; that
+  /// the round object's shadow ends inside the frame; that a fifth of the tall and of the round object's foot shows. What
+  /// has no foot seems to stand on the thing that hides it.
+  var wishes: Int {
+    let (shapes, share) = (Silhouettes(life), life.groupBox.height / Camera.aspect)
+    return [
+      share > 0.7, share > 0.77, Rect.panel(0, 0, width: 1).holds(life.shadowBox(life.round)),
+      shapes.seenOfFoot(0) > 0.2, shapes.seenOfFoot(2) > 0.2,
+    ].count { !$0 }
   }
 
   private func overlaps(_ shapes: Silhouettes) -> [CompositionFault] {
@@ -146,6 +156,21 @@ struct CompositionCheck {
       guard gap < Self.clearance else { return nil }
       return CompositionFault(.tangency, "\(name(first)) and \(name(second)) just miss each other, \(gap.percent)")
     }
+  }
+
+  /// The top of a round object in front keeps away from the edges of the book or the lid behind it.
+  private func crown() -> [CompositionFault] {
+    guard life.order[0] == 2, !life.flat.blocks.isEmpty else { return [] }
+    let body = life.round.patches[0].points.map(life.camera.frame)
+    let top = Point(life.camera.frame(life.round.top).x, Rect(around: body).minY)
+    let gaps = life.flat.topEdges.map { edge in
+      // The eye draws an edge on behind what hides it.
+      let (from, to) = (life.camera.frame(edge[0]), life.camera.frame(edge[1]))
+      let over = (to - from).unit * 0.05
+      return Segment(from - over, to + over).distance(to: top)
+    }
+    guard let gap = gaps.min(), gap < Self.clearance else { return [] }
+    return [CompositionFault(.tangency, "the top of the \(name(2)) is \(gap.percent) from an edge of the \(name(1))")]
   }
 
   /// The table's edge keeps away from tops, from feet and from the highest and lowest points of rims.

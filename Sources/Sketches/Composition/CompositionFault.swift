@@ -6,17 +6,17 @@ public struct CompositionFault: Hashable, Sendable, CustomStringConvertible {
     case overlap
     /// Outlines, the table's edge and the frame cross clearly or keep 2 % of the width apart.
     case tangency
-    /// The axes of the tall and the round object and the top of the flat one lie within 3 % of a third.
+    /// The axes of the tall and the round object and the middle of the flat one's top lie within 3 % of a third.
     case thirds
     /// Objects keep 5 % from the frame.
     case margin
-    /// The group fills at least 44 % of the frame's height.
+    /// The group fills at least 62 % of the frame's height.
     case size
     /// Ellipses open as the eye rises.
     case ellipse
     /// All cast shadows point one way, within 1°.
     case shadowDirection
-    /// 3 to 15 % of the finished panel is ink.
+    /// 6 to 15 % of the finished panel is ink.
     case inkCoverage
     /// Cast shadows are darker than form shade by 12 L* or more.
     case shadowDepth

@@ -28,6 +28,15 @@ struct Silhouettes {
     return Double(common) / Double(max(min(masks[first].count, masks[second].count), 1))
   }
 
+  /// The part of the near half of an object's foot that no object before it covers.
+  func seenOfFoot(_ index: Int) -> Double {
+    let object = life.objects[index]
+    let near = object.base.filter { $0.y <= object.foot.y }.map { life.camera.frame($0) * Double(Self.width) }
+    let before = life.order.prefix { $0 != index }
+    let seen = near.count { place in !before.contains { masks[$0].contains(place.x, place.y) } }
+    return Double(seen) / Double(max(near.count, 1))
+  }
+
   /// How deep one outline reaches into another, in parts of the frame's width; 0 when they do not overlap.
   func depth(_ first: Int, _ second: Int) -> Double {
     let common = masks[first].intersection(masks[second])

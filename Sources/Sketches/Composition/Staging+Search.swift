@@ -2,8 +2,8 @@ extension Staging {
   /// How many places are tried in one kind of arrangement before the next kind is tried.
   static let attempts = 900
 
-  /// How many more are tried, when one has passed, for one that has more to teach.
-  static let secondThoughts = 20
+  /// How many more are tried, when one has passed, for one that looks better or has more to teach.
+  static let secondThoughts = 30
 
   /// An arrangement, of a fixed order of tries, that breaks no rule of composition.
   ///
@@ -23,9 +23,12 @@ extension Staging {
         var life = staging.life(attempt: attempt, models)
         last = life.findFrame(under: otherLights) ?? life.placeTableEdge(under: otherLights)
         guard last == nil else { continue }
+        // How it looks counts double, and is quicker to tell than what it teaches.
+        let looks = 2 * CompositionCheck(life).wishes
+        guard looks < best?.wishes ?? .max else { continue }
         let lessons = ([life] + otherLights.map(life.lit)).map(Lesson.init)
         last = lessons.flatMap(\.faults).first
-        let wishes = lessons.reduce(0) { $0 + $1.wishes }
+        let wishes = lessons.reduce(looks) { $0 + $1.wishes }
         guard last == nil, wishes < best?.wishes ?? .max else { continue }
         end = min(end, attempt + Self.secondThoughts)
         let attempts = turn * Self.attempts + attempt + 1

@@ -75,7 +75,10 @@ struct View: Sendable {
       let places = patch.points.map { life.camera.frame(life.light.shadow(of: $0)) * scale }
       patch.forEachTriangle { a, b, c in
         let top = max(patch.points[a].z, patch.points[b].z, patch.points[c].z)
-        if isWanted(top) { mask.fill(places[a], places[b], places[c]) }
+        guard isWanted(top) else { return }
+        mask.fill(places[a], places[b], places[c])
+        // The light that falls through a lamp's shade would be taken for a slip of the pen.
+        if patch.material == .cloth { mask.fill(places[a - a % patch.columns], places[a], places[b]) }
       }
     }
     return mask

@@ -44,21 +44,21 @@ extension Material {
     switch self {
     case .porcelain:
       patch.name == "handle"
-        ? [HatchLayer(.around, over: 0.62, every: 2.4, width: 0.65, then: 0.8)]
+        ? [HatchLayer(.along, over: 0.6, every: 2.0, width: 0.65)]
         : [
-          HatchLayer(.around, over: 0.50, every: 2.1, width: 0.72, then: 0.66),
-          HatchLayer(.slant(52), over: 0.86, every: 2.6, width: 0.65),
+          HatchLayer(.around, over: 0.46, every: 1.8, width: 0.78, then: 0.62),
+          HatchLayer(.slant(52), over: 0.87, every: 2.8, width: 0.65),
         ]
     case .cover: coverLayers(isTop: patch.name.hasSuffix("top"))
     case .pages:
       [
-        HatchLayer(.around, over: 0.1, every: 2.3, width: 0.62, breaks: 0.16, then: 0.5),
-        HatchLayer(.slant(64), over: 0.80, every: 2.5, width: 0.7),
+        HatchLayer(.around, over: 0.1, every: 2.2, width: 0.62, breaks: 0.16, then: 0.5),
+        HatchLayer(.around, over: 0.8, every: 3.4, width: 0.7),
       ]
     case .clay:
       [
         HatchLayer(.around, over: 0.40, every: 2.0, width: 0.75, breaks: 0.08, then: 0.58),
-        HatchLayer(.along, over: 0.74, every: 2.6, width: 0.75), HatchLayer(.slant(45), over: 0.9, every: 2.4),
+        HatchLayer(.slant(38), over: 0.76, every: 2.6, width: 0.75), HatchLayer(.slant(-38), over: 0.9, every: 2.8),
       ]
     case .soil:
       [
@@ -70,40 +70,40 @@ extension Material {
     case .stem: [HatchLayer(.along, over: 0.58, every: 1.4, width: 0.7)]
     case .glass:
       [
-        HatchLayer(.along, over: 0.30, every: 1.9, width: 0.8, then: 0.5),
-        HatchLayer(.around, over: 0.66, every: 2.4, width: 0.8), HatchLayer(.slant(48), over: 0.84, every: 2.4),
+        HatchLayer(patch.name == "bottle" ? .along : .around, over: 0.30, every: 2.0, width: 1.0, then: 0.5),
+        HatchLayer(.slant(58), over: 0.78, every: 2.6, width: 0.8),
       ]
     case .paper: [HatchLayer(.around, over: 0.50, every: 2.6, width: 0.62, then: 0.7)]
     case .peel:
       [
-        HatchLayer(.along, over: 0.36, every: 2.1, width: 0.72, breaks: 0.14, then: 0.54),
-        HatchLayer(.around, over: 0.74, every: 2.6, width: 0.72), HatchLayer(.slant(40), over: 0.9, every: 2.6),
+        HatchLayer(.along, over: 0.36, every: 2.2, width: 0.75, breaks: 0.1, then: 0.56),
+        HatchLayer(.slant(55), over: 0.85, every: 2.8, width: 0.7),
       ]
     case .card: cardLayers(isTop: patch.name.hasSuffix("top"))
     case .canvas:
       [
-        HatchLayer(.around, over: 0.42, every: 2.2, width: 0.65, breaks: 0.08, then: 0.6),
-        HatchLayer(.along, over: 0.58, every: 2.4, width: 0.65, breaks: 0.08, then: 0.72),
-        HatchLayer(.slant(45), over: 0.86, every: 2.3),
+        HatchLayer(.around, over: 0.3, every: 2.3, width: 0.7, breaks: 0.06, then: 0.45),
+        HatchLayer(.along, over: 0.8, every: 2.8, width: 0.65, breaks: 0.08),
+        HatchLayer(.along, over: 0.98, every: 1.9, width: 0.9),
       ]
     case .rubber:
-      [HatchLayer(.along, over: 0.5, every: 3.0, width: 0.7), HatchLayer(.around, over: 0.76, every: 2.4, width: 0.7)]
+      patch.name.hasPrefix("lace") ? [] : [HatchLayer(.around, over: 0.66, every: 3.0, width: 0.62, breaks: 0.1)]
     case .metal:
       [
-        HatchLayer(.around, over: 0.34, every: 1.8, width: 0.8), HatchLayer(.along, over: 0.5, every: 1.8, width: 0.85),
-        HatchLayer(.slant(45), over: 0.72, every: 1.9, width: 0.85),
+        HatchLayer(.around, over: 0.34, every: 2.0, width: 0.85, then: 0.55),
+        HatchLayer(.slant(36), over: 0.76, every: 2.4, width: 0.8),
       ]
     case .cloth:
       [
-        HatchLayer(.along, over: 0.22, every: 2.5, width: 0.66, breaks: 0.05, then: 0.5),
-        HatchLayer(.around, over: 0.72, every: 2.7, width: 0.7), HatchLayer(.slant(40), over: 0.88, every: 2.6),
+        HatchLayer(.along, over: 0.22, every: 2.6, width: 0.7, breaks: 0.05, then: 0.52),
+        HatchLayer(.slant(66), over: 0.77, every: 3.0, width: 0.65),
       ]
     case .glaze:
       patch.name == "handle"
-        ? [HatchLayer(.around, over: 0.5, every: 2.2, width: 0.7, then: 0.7)]
+        ? [HatchLayer(.along, over: 0.5, every: 2.0, width: 0.7)]
         : [
           HatchLayer(.around, over: 0.46, every: 2.0, width: 0.75, then: 0.62),
-          HatchLayer(.slant(62), over: 0.76, every: 2.5, width: 0.75), HatchLayer(.slant(-50), over: 0.95, every: 2.4),
+          HatchLayer(.slant(58), over: 0.79, every: 2.6, width: 0.72),
         ]
     }
   }
@@ -111,15 +111,14 @@ extension Material {
   private func coverLayers(isTop: Bool) -> [HatchLayer] {
     isTop
       ? [
-        HatchLayer(.slant(24), over: 0.22, every: 5.0, width: 0.7, breaks: 0.42),
-        HatchLayer(.slant(24), over: 0.36, every: 2.6, breaks: 0.1, patchy: true),
-        HatchLayer(.slant(-52), over: 0.42, every: 2.8, breaks: 0.1, patchy: true),
+        HatchLayer(.slant(24), over: 0.22, every: 6.0, width: 0.7, breaks: 0.7),
+        HatchLayer(.slant(24), over: 0.48, every: 2.8, breaks: 0.1, patchy: true),
+        HatchLayer(.slant(-52), over: 0.54, every: 3.0, breaks: 0.1, patchy: true),
         HatchLayer(.slant(24), over: 0.8, every: 2.2), HatchLayer(.slant(-40), over: 0.8, every: 2.4),
       ]
       : [
-        HatchLayer(.around, over: 0.3, every: 1.8, width: 0.8, breaks: 0.1),
-        HatchLayer(.slant(58), over: 0.6, every: 2.1, width: 0.75),
-        HatchLayer(.slant(-58), over: 0.80, every: 2.3, width: 0.7),
+        HatchLayer(.around, over: 0.3, every: 2.2, width: 0.7, breaks: 0.1),
+        HatchLayer(.slant(58), over: 0.75, every: 2.4, width: 0.7),
       ]
   }
 
@@ -131,8 +130,7 @@ extension Material {
       ]
       : [
         HatchLayer(.along, over: 0.15, every: 2.6, width: 0.62, breaks: 0.1, then: 0.52),
-        HatchLayer(.slant(36), over: 0.68, every: 2.5, width: 0.72),
-        HatchLayer(.slant(-34), over: 0.88, every: 2.9, width: 0.7),
+        HatchLayer(.slant(52), over: 0.79, every: 3.0, width: 0.68),
       ]
   }
 }

@@ -20,22 +20,17 @@ extension Inker {
     for index in ranked.prefix(budget).sorted() { layer.strokes.append(fit[index]) }
   }
 
-  /// Cuts a line into strokes no longer than the rule allows, with the pen lifted between them.
-  func shortened(_ line: [Point]) -> [[Point]] {
-    guard let longest = marks.longest.map({ $0 * width }) else { return [line] }
-    let total = Polyline.length(line)
-    guard total > longest else { return [line] }
-    let lift = min(2.4, longest * 0.1)
-    let count = Int(((total + lift) / (longest + lift)).rounded(.up))
-    let step = (total + lift) / Double(count)
-    var rest = line
+  /// Cuts a line into strokes no longer than the rule allows, with the pen lifted between them. The first is of any
+  /// length, or the lifts of neighbouring lines would join to a white scratch.
+  func shortened(_ line: [Point], _ stream: inout Stream) -> [[Point]] {
+    guard let longest = marks.longest.map({ $0 * width }), Polyline.length(line) > longest else { return [line] }
     var pieces: [[Point]] = []
-    for number in 1...count {
-      guard number < count, rest.count > 1 else { break }
-      let (piece, after) = InkLayer.split(rest, at: step - lift)
+    var (rest, length) = (line, longest * stream.between(0.3, 1))
+    while rest.count > 1 {
+      let (piece, after) = InkLayer.split(rest, at: length)
       pieces.append(piece)
-      rest = after.count > 1 ? InkLayer.split(after, at: lift).after : []
+      (rest, length) = (after.count > 1 ? InkLayer.split(after, at: 1.6).after : [], longest * stream.between(0.7, 1))
     }
-    return rest.count > 1 ? pieces + [rest] : pieces
+    return pieces
   }
 }

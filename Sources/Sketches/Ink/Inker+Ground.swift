@@ -13,7 +13,7 @@ extension Inker {
     func finish(_ inker: inout Inker) {
       defer { run = [] }
       guard run.count > 3 else { return }
-      for piece in inker.shortened(run) {
+      for piece in inker.shortened(run, &stream) {
         let drawn = Self.swayed(piece, sway: 0.5, knot: 30, step: 2.4, &stream)
         inker.layer.addOutline(drawn, widths: drawn.map { _ in inker.pen * 0.95 })
       }
@@ -26,7 +26,7 @@ extension Inker {
     finish(&self)
   }
 
-  /// Hatches wall and table up to the outlines of all things, fading outwards, when the gaps are what is drawn. On other
+  /// Hatches wall and table up to the outlines of all things, when the gaps are what is drawn. On other
   /// days the ground is paper: a tone that no light makes would teach nothing.
   mutating func drawGround() {
     guard marks.drawsGaps else { return }
@@ -47,12 +47,12 @@ extension Inker {
       let wave = 1 + 0.12 * sine(at.y * 0.03 + seed) + 0.12 * sine(at.x * 0.025 + at.y * 0.015)
       return distance > 0.8 && distance < reach * ground * width * wave
     }
-    let hand = Pen(sway: 0.45, width: 0.7 * pen)
-    for (angle, reach) in [(62.0, 0.12), (62, 0.06), (24, 0.045)] {
-      hatch(free, angle: angle, spacing: 3, hand, &stream, ragged: 3) { $0.y < edge - 1 && isNear($0, reach) }
-    }
-    for (angle, reach) in [(2.0, 0.09), (-14, 0.035)] {
-      hatch(free, angle: angle, spacing: 3, hand, &stream, ragged: 3.5) { $0.y > edge + 1 && isNear($0, reach) }
+    let hand = Pen(sway: 0.3, width: 0.62 * pen)
+    let inner = Rect.panel(0, 0, width: width).inset(by: width * 0.02)
+    for (angle, isWall, reach) in [(-58.0, true, 0.1), (0, false, 0.06)] {
+      hatch(free, angle: angle, spacing: 2.7, hand, &stream, ragged: 1) {
+        ($0.y < edge) == isWall && inner.holds(Rect(from: $0)) && isNear($0, reach)
+      }
     }
   }
 

@@ -8,22 +8,26 @@ extension Inker {
     layer.pass = .outline
     for (number, object) in view.life.objects.enumerated()
     where isWanted(number) && marks(of: number).outline != .none {
-      let outline = marks(of: number).outline
+      let side = marks(of: number).outline
+      // Only the side of a body is lost in the light: without rim, foot and handle it would fall apart.
+      let outline = side == .onDarkSide ? .whole : side
       var stream = stream("\(object.kind.rawValue) outline")
       let foot = object.base.map(\.z).min() ?? 0
       for patch in object.patches {
-        // A handle has no side: without its outline it would be gone.
-        let outline = outline == .onDarkSide && patch.name == "handle" ? .whole : outline
+        let isBody = patch.name == object.patches[0].name
         let isSmall = patch.material == .stem
         let quiet = patch.isQuiet ? 0.7 : patch.material == .leaf ? 0.85 : isSmall ? 0.7 : 1
         for line in Contours.lines(patch, from: view.camera.position) {
-          trace(line, weight * quiet, foot: foot, &stream, as: outline)
+          trace(line, weight * quiet, foot: foot, &stream, as: isBody ? side : outline)
         }
         for line in patch.edgeLines {
           trace(StillObject.dense(line), weight * quiet * 0.95, foot: foot, &stream, as: outline)
         }
       }
       for line in object.details { trace(line, weight * 0.62, foot: foot, &stream, as: outline, slack: 0.03) }
+      // The dark seam between foot and table: without it, what is lit from the front floats.
+      let seam = (object.base + object.base.prefix(1)).map { $0 + ($0 - object.foot).unit * 0.012 }
+      trace(object.blocks.isEmpty ? seam : StillObject.dense(seam), weight * 1.15, foot: foot, &stream, as: outline)
     }
   }
 
@@ -48,11 +52,11 @@ extension Inker {
       let middle = line[index == 0 ? 0 : index]
       let low = 1 - (middle.z - foot).clamped(0, 0.25) / 0.25
       let shadowed = lightness(point, light)
-      if outline == .onDarkSide, shadowed < 0.42 {
+      if outline == .onDarkSide, shadowed < 0.25 {
         finish(&self)
         continue
       }
-      run.append((place(point), weight * (0.95 + 0.4 * low + 0.35 * shadowed)))
+      run.append((place(point), weight * (1.05 + 0.4 * low + 0.4 * shadowed)))
     }
     finish(&self)
   }
@@ -71,9 +75,9 @@ extension Inker {
 
   /// Sets dots along a line.
   private mutating func dot(_ run: [(at: Point, weight: Double)], _ stream: inout Stream) {
-    for at in Polyline.resampled(run.map(\.at), step: 3.1) {
+    for at in Polyline.resampled(run.map(\.at), step: 2.1) {
       let turn = stream.between(0, 2 * .pi)
-      layer.add(InkStroke([at, at + Point(cosine(turn), sine(turn)) * 0.5], width: 1.3 * pen))
+      layer.add(InkStroke([at, at + Point(cosine(turn), sine(turn)) * 0.3], width: 1.15 * pen))
     }
   }
 

@@ -11,7 +11,7 @@ extension Inker {
       var stream = stream("\(name) page \(number)")
       self.layer.pass = pass(of: layer, number)
       let chip = stream.next()
-      let hand = Pen(sway: 0.34, width: layer.width * pen)
+      let hand = Pen(sway: 0.22, width: layer.width * pen)
       hatch(mask, angle: angle, spacing: layer.spacing / density.surface, hand, &stream, ragged: 1.5) { at in
         guard let tone = tones.tone(Int(at.x * scale), Int(at.y * scale)) else { return false }
         guard layer.breaks > 0 else { return tone > layer.threshold }
@@ -47,13 +47,13 @@ extension Inker {
       var x = box.minX / scale
       while x < box.maxX / scale {
         let at = Point(x + stream.unit() * cell, y + stream.unit() * cell)
-        let (chance, size, turn) = (stream.unit(), stream.between(0.25, 0.7), stream.between(0, 2 * .pi))
+        let (chance, size, turn) = (stream.unit(), stream.between(0.15, 0.45), stream.between(0, 2 * .pi))
         x += cell
         guard mask.contains(at.x * scale, at.y * scale),
-          let tone = tones.tone(Int(at.x * scale), Int(at.y * scale)), chance < tone * tone * 1.1 + 0.05
+          let tone = tones.tone(Int(at.x * scale), Int(at.y * scale)), chance < tone * tone * 0.95 + 0.04
         else { continue }
         layer.pass = chance < 0.25 ? .first : chance < 0.6 ? .second : .accents
-        layer.add(InkStroke([at, at + Point(cosine(turn), sine(turn)) * size], width: 1.25 * pen))
+        layer.add(InkStroke([at, at + Point(cosine(turn), sine(turn)) * size], width: 1.05 * pen))
       }
       y += cell
     }

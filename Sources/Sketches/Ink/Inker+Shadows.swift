@@ -16,10 +16,10 @@ extension Inker {
       var stream = stream("\(object.kind.rawValue) shadow")
       // Strokes across a shadow that began unevenly would give it teeth.
       let soft = marks.direction == nil ? 3.5 : 0.5
-      let hand = Pen(sway: 0.4, width: 0.9 * pen)
-      hatch(mask, angle: angle, spacing: 1.5 / density.shadow, hand, &stream, ragged: soft, least: 2)
+      let hand = Pen(sway: 0.26, width: 0.85 * pen)
+      hatch(mask, angle: angle, spacing: 1.9 / density.shadow, hand, &stream, ragged: soft, least: 2)
       if marks.hasThreeValues {
-        hatch(mask, angle: angle + 52, spacing: 1.9 / density.shadow, hand, &stream, ragged: 2)
+        hatch(mask, angle: angle + 52, spacing: 2.3 / density.shadow, hand, &stream, ragged: 2)
         continue
       }
       let contact = contact(index, reach: 0.42).intersection(mask)
@@ -71,7 +71,7 @@ extension Inker {
     let margin = 0.8
     var offset = -reach
     while offset < reach {
-      let tilt = stream.around(0.012)
+      let tilt = stream.around(0.005)
       var samples: [(at: Point, isOpen: Bool)] = []
       var slack = stream.between(0, ragged)
       var isIn = false
@@ -93,7 +93,7 @@ extension Inker {
         samples.append((at, here && slack <= 0))
       }
       add(samples, hand, &stream, least: least)
-      offset += spacing * stream.between(0.88, 1.12)
+      offset += spacing * stream.between(0.92, 1.08)
     }
   }
 }

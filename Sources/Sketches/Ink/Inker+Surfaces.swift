@@ -26,7 +26,7 @@ extension Inker {
     }
     guard asked.hasGrain, !marks.hasThreeValues else { return }
     layer.pass = .second
-    if patch.material == .cover, patch.name.hasSuffix("top") { dots(patch, index, object, 420, name) }
+    if patch.material == .cover, patch.name.hasSuffix("top") { dots(patch, index, object, 560, name) }
     if patch.material == .peel { dots(patch, index, object, 130, name) }
     if patch.material == .soil { dots(patch, index, object, 60, name) }
   }
@@ -48,10 +48,15 @@ extension Inker {
       only.width += 0.2
       layers = [only]
     }
+    if asked.outline == .none, !layers.isEmpty {
+      // Every other stroke runs on through the light, or the lit edge would be lost.
+      layers[0].alternate = layers[0].alternate ?? layers[0].threshold
+      layers[0].threshold = -1
+    }
     return layers.map { layer in
       var layer = layer
-      layer.threshold = max(layer.threshold - asked.lift, asked.leastTone)
-      layer.alternate = layer.alternate.map { max($0 - asked.lift, asked.leastTone) }
+      layer.threshold = max(layer.threshold, asked.leastTone)
+      layer.alternate = layer.alternate.map { max($0, asked.leastTone) }
       return layer
     }
   }
@@ -70,10 +75,14 @@ extension Inker {
   mutating func hatch(
     _ patch: Patch, _ index: Int, _ object: Int, _ layer: HatchLayer, as pass: InkPass, _ stream: inout Stream
   ) {
-    let hand = Pen(sway: 0.34, width: layer.width * pen)
+    let hand = Pen(sway: 0.22, width: layer.width * pen)
     // A plane has one tone: chance would leave a few of its strokes standing alone, like edges that show through.
     let isEven = !layer.isPatchy && patch.normals.allSatisfy { $0.dot(patch.normals[0]) > 0.9999 }
+    func girth(_ v: Double) -> Double { (patch.position(0, v) - patch.position(0.5, v)).length }
+    let fullest = layer.direction == .along && patch.isClosed ? girth(widest(patch)) : 0
     for (number, line) in lines(patch, layer, &stream).enumerated() {
+      // Where a form narrows, as to the neck of a bottle, some strokes end: all of them would run together in black.
+      let narrowest = fullest * [0, 0.7, 0.3, 0.55][number % 4]
       let threshold = number % 2 == 1 ? layer.alternate ?? layer.threshold : layer.threshold
       // The strokes between the first ones are a darker tone already.
       self.layer.pass = pass == .first && threshold > layer.threshold ? .second : pass
@@ -88,7 +97,9 @@ extension Inker {
         } else if layer.breaks > 0, stream.unit() < layer.breaks / 9 {
           broken = stream.between(2, 7)
         }
-        var isOpen = broken <= 0 && view.buffer.shows(point, surface: index, view.camera)
+        var isOpen =
+          broken <= 0 && (narrowest == 0 || girth(v) > narrowest)
+          && view.buffer.shows(point, surface: index, view.camera)
         if isOpen {
           var tone = toner.tone(patch, object: object, u, v) + bias
           if layer.isPatchy { tone += 0.34 * Self.field(point, seed: view.life.seed) - 0.06 + shake * 0.1 }
@@ -238,8 +249,10 @@ extension Inker {
       let (u, v) = (stream.unit(), stream.unit())
       let (size, turn, chance) = (stream.between(0.5, 1.3), stream.between(0, 2 * .pi), stream.unit())
       let point = patch.position(u, v)
+      // Seen at a slant they would crowd.
+      let facing = min(patch.normal(u, v).dot((view.camera.position - point).unit) * 2.2, 1)
       guard view.buffer.shows(point, surface: index, view.camera),
-        chance < 0.25 + toner.tone(patch, object: object, u, v)
+        chance < (0.25 + toner.tone(patch, object: object, u, v)) * facing
       else { continue }
       let at = place(point)
       layer.add(InkStroke([at, at + Point(cosine(turn), sine(turn)) * size], width: 0.95 * pen))
@@ -255,21 +268,23 @@ extension Inker {
     let isBack = (view.camera.position - patch.position(0.5, 0.5)).dot(patch.normal(0.5, 0.5)) < 0
     let asked = marks(of: object)
     for side in [false, true] {
-      let mine = halves[side ? 1 : 0] + asked.lift
-      let isDarker = mine - asked.lift >= halves[side ? 0 : 1]
+      let mine = halves[side ? 1 : 0]
+      let isDarker = side ? mine >= halves[0] : mine > halves[1]
       let shade = mine + (isDarker ? 0.16 : -0.14) + (isBack ? 0.1 : 0)
       guard shade > asked.leastTone, marks.steps.map({ shade > $0.first }) ?? true else { continue }
       // Where no outline holds a leaf, close strokes have to reach its edge.
-      let isBare = asked.lift > 0
-      let gap = (shade > 0.85 ? 2.1 : isBare ? 2.5 : shade > 0.62 ? 2.9 : shade > 0.42 ? 4.2 : 6.5) / density.surface
+      let isBare = asked.outline == .none
+      let gap =
+        (shade > 0.85 || isBare && isDarker ? 2.1 : isBare || isDarker ? 2.9 : shade > 0.5 ? 4.2 : 6.5)
+        / density.surface
       let count = max(Int(tip.length / gap), 3)
       layer.pass = isDarker ? .first : .second
       for step in 0..<count {
         let start = (Double(step) + stream.between(0.2, 0.8)) / Double(count) * 0.92
-        let reach = isBare ? 1 : shade > 0.62 ? stream.between(0.75, 1.0) : stream.between(0.35, 0.75)
+        let reach = isBare ? 1 : isDarker ? stream.between(0.75, 1.0) : stream.between(0.35, 0.75)
         leafStroke(patch, index, from: start, side: side, reach: reach, slant: 0.16, hand, &stream)
       }
-      guard shade > 0.92, asked.layers > 1 else { continue }
+      guard shade > 1.05, asked.layers > 1 else { continue }
       layer.pass = marks.hasThreeValues ? .second : .accents
       for step in 0..<(count * 2 / 3) {
         let start = (Double(step) + stream.between(0.2, 0.8)) / Double(count * 2 / 3)

@@ -53,7 +53,7 @@ struct Inker {
     func finish(_ inker: inout Inker) {
       defer { run = [] }
       let trimmed = run.dropFirst(stream.below(3)).dropLast(stream.below(3))
-      for piece in inker.shortened(Array(trimmed)) where Polyline.length(piece) >= least {
+      for piece in inker.shortened(Array(trimmed), &stream) where Polyline.length(piece) >= least {
         inker.layer.add(hand.drawn(piece, &stream))
       }
     }

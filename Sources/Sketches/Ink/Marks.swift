@@ -18,8 +18,6 @@ struct Marks: Hashable, Sendable {
     var isDotted = false
     /// Whether rough surfaces get dots between their strokes.
     var hasGrain = true
-    /// Layers begin at a tone that much lighter, where no outline holds the form.
-    var lift = 0.0
   }
 
   /// The direction of all hatching on the page, in degrees clockwise from the x axis; nil follows the form.
@@ -51,12 +49,12 @@ struct Marks: Hashable, Sendable {
     case .sixty: special[.round] = OfObject(budget: 60)
     // A stroke a second, and the outline takes a third of the minute.
     case .minute: special[.flat] = OfObject(budget: 40)
-    case .noOutline: special[.tall] = OfObject(outline: .none, lift: 0.2)
-    // A thumbnail is about 14 mm; the panel is 131 mm wide on A4.
-    case .short: longest = 0.105
+    case .noOutline: special[.tall] = OfObject(outline: .none)
+    // A thumbnail is about 14 mm; the panel is 140 mm wide on A4.
+    case .short: longest = 0.1
     case .gaps:
       drawsGaps = true
-      for role in ObjectKind.Role.allCases { special[role] = OfObject(outline: .none, leastTone: 0.7, hasGrain: false) }
+      for role in ObjectKind.Role.allCases { special[role] = OfObject(leastTone: 0.72, layers: 1, hasGrain: false) }
     case .uncrossed: special[.tall] = OfObject(layers: 1, hasGrain: false)
     case .darkFirst, .otherHand: break
     }

@@ -39,12 +39,12 @@ struct Landmark {
       let feet = [.zero, lower.edges[0], lower.edges[1], lower.edges[0] + lower.edges[1]].map { lower.corner + $0 }
       return (object.topEdges.map { $0[0] } + feet).map { (name, .corner, $0) }
     }
-    // The outline of a sole begins at the heel and is at the toe halfway round, and so does that of the collar.
+    // The outline of a sole begins at the heel and is at the toe halfway round; the collar is at the heel halfway.
     let sole = Vector3(0, 0, 0.1)
-    let collar = object.construction.curves[0]
+    let (collar, ridge) = (object.construction.curves[0], object.construction.curves[1])
     return [
       (name, .heel, object.base[0] + sole), (name, .toe, object.base[object.base.count / 2] + sole),
-      ("tongue", .top, collar[collar.count / 2]), ("heel", .top, collar[0]),
+      ("tongue", .top, ridge[0]), ("heel", .top, collar[collar.count / 2]),
     ]
   }
 

@@ -55,8 +55,12 @@ struct RayTriangle: Hashable, Sendable {
   /// Whether there is both shadow and lit table beside a point of the frame, and no object near.
   private static func isOnContour(_ point: Point, _ view: View) -> Bool {
     let round = (0..<8).map { Point(cosine(Double($0) * .pi / 4), sine(Double($0) * .pi / 4)) }
-    let shaded = round.map { (point + $0 * 0.003) * Double(view.width) }.count { view.castOnTable.contains($0.x, $0.y) }
-    return (2...6).contains(shaded) && !round.contains { view.isCovered(point + $0 * 0.012) }
+    func shaded(at reach: Double) -> Int {
+      round.map { (point + $0 * reach) * Double(view.width) }.count { view.castOnTable.contains($0.x, $0.y) }
+    }
+    // A slit between two shadows is no contour: at another size it is closed.
+    return (2...6).contains(shaded(at: 0.003)) && shaded(at: 0.012) <= 4
+      && !round.contains { view.isCovered(point + $0 * 0.012) }
   }
 
   /// In the frame: the point, the table below it, its shadow.
@@ -71,11 +75,5 @@ struct RayTriangle: Hashable, Sendable {
       let place = view.camera.frame(point)
       return (place, view.object(at: place).map { ($0 != object || isCorner) && !view.isSeen(point) } ?? false)
     }
-  }
-
-  /// The part of the frame round it, at least `least` wide.
-  func window(_ camera: Camera, least: Double) -> Rect {
-    let box = Rect(around: corners(camera)).inset(by: -least / 8)
-    return box.union(Rect(center: box.center, width: least, height: 0)).window
   }
 }

@@ -41,11 +41,13 @@ struct RelationFinder {
     return points[0].flatMap { tall in points[1].flatMap { flat in points[2].map { [tall, flat, $0] } } }
   }
 
-  /// Every choice of two points of one object and one of another. The two ends of a rim are level anyway.
+  /// Every choice of two points of one object and one of another. The two ends of a rim are level anyway, and
+  /// its far side is no point that an eye finds again.
   private var extended: [[Landmark]] {
     let points = landmarks.filter { !$0.isEdge }
     return points.enumerated().flatMap { index, first in
       points[(index + 1)...].filter { $0.object == first.object && ($0.kind != first.kind || $0.kind == .corner) }
+        .filter { $0.owner != first.owner || Set([$0.kind, first.kind]) != [.top, .rim] }
         .flatMap { second in points.filter { $0.object != first.object }.map { [first, second, $0] } }
     }
   }

@@ -34,11 +34,14 @@ struct TablePlan {
 
   func place(_ point: Point) -> Point { table.center + Point(point.x - middle.x, middle.y - point.y) * scale }
 
-  /// The points of the convex parts of an object, those that lie on top last. Leaves are left out: one moves the pot.
+  /// The points of an object's handle, if it has one, and of its body. Leaves, collars and shades are left out: they
+  /// would seem to stand in the neighbour that they overhang.
   static func solids(of object: StillObject) -> [[Vector3]] {
-    let patches = object.patches.filter { !$0.material.isGreen }
-    return [true, false].map { isHandle in patches.filter { ($0.name == "handle") == isHandle }.flatMap(\.points) }
-      .filter { !$0.isEmpty }
+    object.patches.filter { $0.name == "handle" }.map(\.points) + [
+      object.patches.filter { !$0.material.isGreen && $0.name != "handle" }.flatMap(\.points).filter {
+        $0.z < StillObject.knee
+      }
+    ]
   }
 
   /// The outlines of an object's parts.

@@ -18,6 +18,6 @@ extension StillObject {
       construction: Construction(
         rings: [ring(r, 0.47), ring(0.19, 0.84)], axes: [[Vector3(0, 0, -0.1), Vector3(0, 0, 1.1)]],
         curves: [sphere(Vector3(0, 0, 0.43), r), leaf.spine]),
-      rims: [ring(r, 0.47)], top: Vector3(0, 0, 0.86), base: ring(0.24, 0))
+      rims: [ring(r, 0.47)], top: Vector3(0, 0, 0.86), base: ring(0.18, 0))
   }
 }

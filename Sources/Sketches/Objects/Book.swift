@@ -1,7 +1,7 @@
 extension StillObject {
-  /// A thick book that lies flat, its spine away from the viewer: two boards, a block of pages a little smaller.
+  /// A book that lies flat, its spine away from the viewer: two boards, a block of pages a little smaller.
   static func book() -> StillObject {
-    let (w, d, h, board, inset) = (0.98, 0.66, 0.5, 0.05, 0.045)
+    let (w, d, h, board, inset) = (0.88, 0.56, 0.46, 0.045, 0.045)
     let cover = (top: Material.cover, side: Material.cover)
     let blocks = [
       Block(Vector3(-w, -d, 0), Vector3(w, d, board)),

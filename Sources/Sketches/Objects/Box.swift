@@ -1,7 +1,7 @@
 extension StillObject {
   /// A cardboard box with a lid that overlaps it.
   static func box() -> StillObject {
-    let (w, d, h, lid, over) = (0.92, 0.60, 0.56, 0.2, 0.03)
+    let (w, d, h, lid, over) = (0.82, 0.5, 0.52, 0.18, 0.03)
     let blocks = [
       Block(Vector3(-w + over, -d + over, 0), Vector3(w - over, d - over, h - lid + 0.04)),
       Block(Vector3(-w, -d, h - lid), Vector3(w, d, h)),

@@ -1,10 +1,10 @@
 extension StillObject {
-  /// A small table lamp, switched off: a metal foot and stem under a cloth shade.
+  /// A small table lamp, switched off: a bellied metal foot under a cloth shade.
   static func lamp() -> StillObject {
-    let (low, high, wide, narrow) = (1.28, 2.08, 0.68, 0.40)
-    let foot = Curve.profile([(0.42, 0), (0.425, 0.05), (0.36, 0.10), (0.12, 0.16), (0.06, 0.24)], steps: 5)
-    let stem = Curve.profile(
-      [(0.05, 0.22), (0.045, 0.5), (0.10, 0.66), (0.115, 0.74), (0.05, 0.9), (0.045, 1.25), (0.045, 1.5)], steps: 5)
+    let (low, high, wide, narrow) = (1.36, 2.14, 0.7, 0.42)
+    let foot = Curve.profile([(0.33, 0), (0.33, 0.06), (0.26, 0.1), (0.22, 0.14)], steps: 4)
+    let belly = Curve.profile([(0.22, 0.14), (0.37, 0.34), (0.43, 0.58), (0.34, 0.84), (0.14, 1.02), (0.1, 1.12)])
+    let stem: [(radius: Double, height: Double)] = [(0.1, 1.12), (0.055, 1.14), (0.05, 1.3), (0.05, 1.5)]
     let shade: [(radius: Double, height: Double)] = (0...12).map { step in
       let part = Double(step) / 12
       return (mix(wide, narrow, part) - 0.05 * sine(.pi * part), mix(low, high, part))
@@ -16,18 +16,19 @@ extension StillObject {
     return StillObject(
       kind: .lamp,
       patches: [
-        .turned("foot", .metal, foot, edges: [.first]), .turned("stem", .metal, stem),
+        .turned("foot", .metal, foot, edges: [.first]), .turned("belly", .metal, belly, edges: [.first, .last]),
+        .turned("stem", .metal, stem),
       ].inMass("foot")
         + [
           .turned("shade", .cloth, shade, edges: [.first, .last]), .turned("inside", .cloth, inside),
         ].inMass("shade"),
       details: bands,
       construction: Construction(
-        rings: [ring(0.425, 0.03), ring(wide, low), ring(narrow, high)],
+        rings: [ring(0.33, 0.03), ring(0.43, 0.58), ring(wide, low), ring(narrow, high)],
         axes: [[Vector3(0, 0, -0.15), Vector3(0, 0, 2.35)]],
         edges: [
           [Vector3(-wide, 0, low), Vector3(-narrow, 0, high)], [Vector3(wide, 0, low), Vector3(narrow, 0, high)],
         ]),
-      rims: [ring(wide, low), ring(narrow, high)], top: Vector3(0, 0, high), base: ring(0.42, 0))
+      rims: [ring(wide, low), ring(narrow, high)], top: Vector3(0, 0, high), base: ring(0.33, 0))
   }
 }

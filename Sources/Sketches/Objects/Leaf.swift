@@ -13,15 +13,15 @@ struct Leaf: Hashable, Sendable {
   /// Leaves round the vertical through `root`, each turned against the last by the golden angle; the first ones stand
   /// highest, the last ones droop.
   static func crown(at root: Vector3, _ stream: inout Stream) -> [Leaf] {
-    let count = 12 + stream.below(3)
+    let count = 11 + stream.below(3)
     let start = stream.between(0, 2 * .pi)
     return (0..<count).map { index in
       let part = Double(index) / Double(count - 1)
       let azimuth = start + Double(index) * 2.39996 + stream.around(0.18)
       // Inner leaves stand, outer ones lean out and droop.
-      let reach = mix(0.14, 0.98, power(part, 0.85)) * stream.between(0.94, 1.08)
-      let height = mix(1.50, 0.80, power(part, 1.1)) * stream.between(0.95, 1.06)
-      let width = mix(0.115, 0.155, part) * stream.between(0.92, 1.1)
+      let reach = mix(0.2, 0.98, power(part, 0.85)) * stream.between(0.94, 1.08)
+      let height = mix(1.36, 0.74, power(part, 1.1)) * stream.between(0.95, 1.06)
+      let width = mix(0.17, 0.21, part) * stream.between(0.92, 1.1)
       let share = stream.between(0.34, 0.44)
       func leaf(toward out: Vector3) -> Leaf {
         let base = root + out * mix(0.03, 0.14, part)
@@ -51,7 +51,7 @@ struct Leaf: Hashable, Sendable {
     spine = Curve.bezier(base, middle, tip, count: 24)
     let first = Int((stalk * 24).rounded())
     rib = Array(spine[first...])
-    let eye = Vector3(0.15, -6.4, 2.75)
+    let eye = Camera(eye: .sitting).position
     let facings = rib.indices.map { [spine, rib] index in
       let tangent = (spine[min(first + index + 1, 24)] - spine[max(first + index - 1, 0)]).unit
       return (tangent: tangent, across: tangent.cross((eye - rib[index]).unit).unit)

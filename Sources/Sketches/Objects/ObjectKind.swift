@@ -48,10 +48,20 @@ public enum ObjectKind: String, CaseIterable, Sendable {
 
   /// A model at the origin; `stream` draws what differs from one to the next, such as the leaves of a plant.
   func model(_ stream: inout Stream) -> StillObject {
-    var object = shape(&stream)
-    let low = object.patches.flatMap(\.points).filter { $0.z < 0.8 }
+    var object = shape(&stream).placed(Turn(0, scale: size))
+    let low = object.patches.flatMap(\.points).filter { $0.z < StillObject.knee }
     object.footprint = Hull.around(low.map(\.onPlan), sides: 24).map { Vector3($0.x, $0.y, 0) }
     return object
+  }
+
+  /// How much larger than its mould it stands on the table: a jug has to tower over a cup to fill the frame.
+  private var size: Double {
+    switch self {
+    case .jug: 1.12
+    case .bottle, .lamp, .plant: 1.06
+    case .cup, .apple: 0.93
+    default: 1
+    }
   }
 
   private func shape(_ stream: inout Stream) -> StillObject {

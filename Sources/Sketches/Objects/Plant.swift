@@ -15,7 +15,7 @@ extension StillObject {
       ].inMass("pot")
     let leaves = Leaf.crown(at: Vector3(0, 0, height - 0.08), &stream)
     let green = leaves.flatMap(\.patches).inMass("leaves")
-    let crown = Vector3(0, 0, 1.75)
+    let crown = Vector3(0, 0, 1.65)
     return StillObject(
       kind: .plant, patches: patches + green, details: leaves.map(\.rib),
       construction: Construction(

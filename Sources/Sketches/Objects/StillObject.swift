@@ -12,6 +12,9 @@ struct StillObject: Hashable, Sendable {
     var curves: [[Vector3]] = []
   }
 
+  /// Up to this height, in decimetres, an object can knock against a flat neighbour.
+  static let knee = 0.62
+
   var kind: ObjectKind
   var patches: [Patch]
   /// Lines on the surface that are no edges of patches: seams, veins, laces.

@@ -7,9 +7,9 @@ struct InkStage {
   var minutes: Int
   var layer: InkLayer
 
-  /// The textures in the order that today's rule asks for: four stages, or three with the accents in the second layer's.
-  static func all(_ ink: FinishedInk, _ limit: Limit, count: Int) -> [InkStage] {
-    let tones: [[InkPass]] = count < 4 ? [[.first], [.second, .accents]] : [[.first], [.second], [.accents]]
+  /// The textures in the order that today's rule asks for, in four stages.
+  static func all(_ ink: FinishedInk, _ limit: Limit) -> [InkStage] {
+    let tones: [[InkPass]] = [[.first], [.second], [.accents]]
     // The largest dark is the shadow on the table.
     let steps = limit == .darkFirst ? [[.first, .shadows]] + tones.dropFirst() + [[.outline]] : [[.outline]] + tones
     return steps.indices.map { index in
@@ -24,10 +24,9 @@ struct InkStage {
 
   private static func caption(_ passes: [InkPass], _ limit: Limit) -> (title: String, words: String) {
     switch passes[0] {
-    case .outline where limit == .gaps: ("The gaps", "up to the edges of things")
+    case .outline where limit == .gaps: ("The gaps", "outlines, and the ground up to them")
     case .outline: ("Outline", limit == .darkFirst ? "last, to hold the tones" : "heavier away from the light")
     case .first: ("Layer 1", limit == .darkFirst ? "the largest dark first" : "all but the lights")
-    case .second where passes.count > 1 && limit != .threeValues: ("Layer 2, accents", "only where it is darker")
     case .second: ("Layer 2", "only where it is darker")
     case .accents, .shadows: ("Accents", "the core of the shade")
     }
@@ -37,7 +36,7 @@ struct InkStage {
 extension Page {
   /// A stage of the ink, cut to the objects.
   mutating func stage(_ stage: InkStage, of ink: FinishedInk, _ study: Study, in rect: Rect) {
-    let window = study.life.groupBox.inset(by: -0.025).window
+    let window = study.life.groupBox.inset(by: -0.025).window(for: rect)
     let whole = rect.showing(window)
     let layer = stage.layer.clipped(to: Rect(around: window.corners.map { $0 * ink.width }))
     let origin = Point(whole.minX, whole.minY)

@@ -4,13 +4,12 @@ extension Page {
   /// The solids that everything is built from, with the eye level and the edges that run to it. The panel draws back
   /// from the frame as far as it takes to show where they meet.
   mutating func construction(_ study: Study, in rect: Rect) {
-    let weight = rect.isLarge ? 1.25 : 0.7
     let edges = VanishingEdges(study.life)
     var window = study.life.groupBox.union(Rect(from: edges.meeting)).inset(by: -0.04)
     // Room for the words above the eye level.
     window.minY = min(window.minY, edges.meeting.y - 0.03 - 17 * window.height / rect.height)
     let whole = rect.showing(window)
-    for object in study.life.objects { solids(object, study, in: whole, weight) }
+    for object in study.life.objects { solids(object, study, in: whole, 1.25) }
     eyeLevel(edges, study, in: rect, whole)
     frame(rect)
   }
@@ -22,13 +21,12 @@ extension Page {
     stroke(.polyline(level), Palette.amber, width: 1.4, dash: [7, 3.5], Tag(.decoration, style: "eye-level"))
     for ray in rays { stroke(.polyline(ray), Palette.amber, dash: [3, 2], Tag(.decoration, style: "vanishing")) }
     fill(.circle(meeting, radius: 2.8), Palette.amber, Tag(.decoration, style: "vanishing"))
-    // Away from the tall object, which may reach above the eye.
-    let isRight = study.life.tall.foot.x < 0
+    // Away from the words at the meeting point.
+    let isRight = meeting.x < rect.center.x
     let free = isRight ? rect.maxX - 4 : rect.minX + 4
     let name = text(
       "your eye level", size: rect.labelSize, weight: .medium, Palette.amber, at: Point(free, meeting.y - 6.5),
       anchor: isRight ? .end : .start, halo: true)
-    guard rect.isLarge else { return }
     var room = LabelRoom(rect, lines: rays + [level]) { _ in 0 }
     room.taken = [Rect(center: meeting, width: 7, height: 7), Rect(around: name.corners).inset(by: -4)]
     label("edges meet here", near: meeting + Point(0, 6), &room)
@@ -36,10 +34,12 @@ extension Page {
     let table = [Point(rect.minX, y), Point(rect.maxX, y)]
     stroke(.polyline(table), Palette.hair)
     room.lines.append(table)
-    label("table edge", near: Point(free, y - 8), color: Palette.muted, &room)
+    label(
+      "table edge", near: Point(study.life.tall.foot.x < 0 ? rect.maxX : rect.minX, y - 8), color: Palette.muted, &room)
   }
 
-  private mutating func solids(_ object: StillObject, _ study: Study, in rect: Rect, _ weight: Double) {
+  /// The simple forms of an object, where the whole frame lies at `rect`.
+  mutating func solids(_ object: StillObject, _ study: Study, in rect: Rect, _ weight: Double) {
     let plan = object.construction
     for ring in plan.rings { dimmed(ring, study, in: rect, weight) }
     for curve in plan.curves { dimmed(StillObject.dense(curve), study, in: rect, weight * 0.8) }
@@ -55,7 +55,7 @@ extension Page {
         .polyline(line), Palette.blue.opacity(0.7), width: weight * 0.7, dash: [6, 2, 1.5, 2],
         Tag(.decoration, style: "axis"))
     }
-    for patch in object.patches where patch.isClosed && patch.material != .stem {
+    for patch in object.patches where patch.isClosed && patch.material != .stem && !patch.isQuiet {
       for line in Contours.lines(patch, from: study.life.camera.position) {
         dimmed(line, study, in: rect, weight, hidden: 0)
       }

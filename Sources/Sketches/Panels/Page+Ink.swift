@@ -13,9 +13,7 @@ extension Page {
 struct FinishedInk: Sendable {
   /// The width in pixels that distances between strokes are made for.
   static let usualWidth = 436.0
-  static let coverage = 0.03...0.15
-  /// A lighter panel is darkened once. More would blacken its shadows: things lit from the front are mostly paper.
-  static let wanted = 0.06
+  static let coverage = 0.06...0.15
   /// Cast shadows are darker than form shade by at least this, in L*.
   static let shadowStep = 12.0
 
@@ -34,16 +32,12 @@ struct FinishedInk: Sendable {
     let tones = marks.needsTones ? ToneMap(study.view, Toner(study.view)) : nil
     func drawn() -> FinishedInk { FinishedInk(study, width: width, pen: pen, density, marks, tones) }
     func darken(from coverage: Double) {
-      let lack = (Self.wanted / coverage * 1.12).clamped(1.12, 1.45)
+      let lack = (Self.coverage.lowerBound / coverage * 1.08).clamped(1.08, 1.45)
       pen *= power(lack, 0.35)
       density.surface *= power(lack, 0.7)
       density.ground *= 1.3
     }
     var best = drawn()
-    if best.coverage < Self.wanted {
-      darken(from: best.coverage)
-      best = drawn()
-    }
     for _ in 0..<12 where !best.faults.isEmpty {
       for fault in best.faults {
         if fault.rule == .shadowDepth {

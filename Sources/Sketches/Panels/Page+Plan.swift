@@ -9,7 +9,7 @@ extension Page {
     let shadows = life.objects.flatMap(plan.shadows).map { Clip.shape($0, plan.table) }.filter { $0.count > 2 }
     fill(Path(shapes: shadows), Palette.hair, Tag(.panel, style: "shadow"))
     let outlines = life.objects.map(plan.outlines)
-    // A shade or a collar may stand out over the flat one.
+    // A handle may stand out over the flat one.
     for outline in [1, 2, 0].flatMap({ outlines[$0] }) {
       fill(Path(shapes: [outline]), Palette.paper)
       stroke(Path(shapes: [outline]), Palette.ink, width: rect.isLarge ? 1.4 : 1, Tag(.decoration, style: "plan"))
@@ -28,12 +28,12 @@ extension Page {
         life.objects[index].kind.rawValue, near: plan.place(life.objects[index].foot.onPlan), color: Palette.ink, &own)
       room.taken = own.taken
     }
-    seat(study.prompt.eye, x: plan.place(life.camera.position.onPlan).x, in: rect)
+    seat(x: plan.place(life.camera.position.onPlan).x, in: rect)
     frame(rect)
   }
 
   /// An eye below the table, between "you" and how far away it is.
-  private mutating func seat(_ level: EyeLevel, x: Double, in rect: Rect) {
+  private mutating func seat(x: Double, in rect: Rect) {
     let eye = Point(x, rect.maxY - TablePlan.seat / 2)
     let (left, right) = (eye - Point(8, 0), eye + Point(8, 0))
     let lids = Path([
@@ -43,7 +43,7 @@ extension Page {
     stroke(lids, Palette.ink, Tag(.decoration, style: "eye"))
     fill(.circle(eye, radius: 2.3), Palette.ink, Tag(.decoration, style: "eye"))
     text("you", size: 11.2, weight: .medium, at: left + Point(-4, 3.6), anchor: .end)
-    let far = "\(Int(level.distance * 10)) cm" + (rect.isLarge ? " away" : "")
+    let far = "\(Int(EyeLevel.distance * 10)) cm" + (rect.isLarge ? " away" : "")
     text(far, size: 11.2, Palette.muted, at: right + Point(4, 3.6))
   }
 }

@@ -3,30 +3,45 @@ import Scenes
 extension Page {
   /// The relations of the still life over its pale outlines.
   mutating func relations(_ study: Study, in rect: Rect) {
-    var inker = Inker(study.view, width: rect.width, pen: rect.isLarge ? 0.8 : 0.5)
+    var inker = Inker(study.view, width: rect.width, pen: 0.8)
     inker.drawOutlines()
     add(inker.layer.items(at: Point(rect.minX, rect.minY), Palette.rule, Tag(.decoration, style: "outline")))
+    draw(study.lesson.relations, study, in: rect, whole: rect)
+    frame(rect)
+  }
+
+  /// The solids, as large as they fit, with the two relations that a pen held at arm's length checks at once.
+  mutating func solidsInLine(_ study: Study, in rect: Rect) {
+    let whole = rect.showing(study.life.groupBox.inset(by: -0.045))
+    for object in study.life.objects { solids(object, study, in: whole, 0.8) }
+    draw(study.lesson.relations.filter { $0.kind == .line || $0.kind == .plumb }, study, in: rect, whole: whole)
+    frame(rect)
+  }
+
+  /// Relations with their points and names in the panel `rect`, where the frame lies at `whole`.
+  private mutating func draw(_ relations: [Relation], _ study: Study, in rect: Rect, whole: Rect) {
     let weight = rect.isLarge ? 1.4 : 1
-    let relations = study.lesson.relations
-    let lines = relations.map { $0.lines.map { $0.map(rect.place) } }
+    let lines = relations.map { $0.lines.map { $0.map(whole.place) } }
+    var room = LabelRoom(rect, lines: lines.flatMap { $0 }) { study.crowding($0, in: whole) * 0.4 }
     for (relation, lines) in zip(relations, lines) {
       for line in lines { draw(line, as: relation.kind, weight) }
-      for point in relation.points where relation.kind != .gap {
-        fill(.circle(rect.place(point), radius: 1.9 * weight), relation.kind.color, Tag(.decoration, style: "landmark"))
+      for point in relation.points.map(whole.place) where relation.kind != .gap {
+        fill(.circle(point, radius: 1.9 * weight), relation.kind.color, Tag(.decoration, style: "landmark"))
+        room.taken.append(Rect(center: point, width: 6, height: 6))
       }
     }
-    if rect.isLarge {
-      var room = LabelRoom(rect, lines: lines.flatMap { $0 }) { study.crowding($0, in: rect) * 0.12 }
-      for (relation, lines) in zip(relations, lines) {
-        let line = lines[0]
-        // Line and plumb are named at their upper end, the others halfway along.
-        let isOpen = relation.kind == .plumb || relation.kind == .line
-        let upper = line[0].y < line[1].y ? line[0] : line[1]
-        let near = isOpen ? upper : line[0].toward(line[relation.kind == .gap ? 1 : 2], by: 0.5)
-        label(relation.kind.rawValue, near: near, color: relation.kind.color, &room)
+    let points = room.taken.count
+    for (relation, lines) in zip(relations, lines) {
+      let line = lines[0]
+      // Line and plumb are named at their freer end, the others halfway along.
+      let crowds = line.map { Rect(center: $0, width: 40, height: 24) }.map { box in
+        room.crowding(box) + Double(room.taken.dropFirst(points).count { $0.touches(box) })
       }
+      let isOpen = relation.kind == .plumb || relation.kind == .line
+      let near =
+        isOpen ? line[crowds[0] <= crowds[1] ? 0 : 1] : line[0].toward(line[relation.kind == .gap ? 1 : 2], by: 0.5)
+      label(relation.kind == .line ? "in line" : relation.kind.rawValue, near: near, color: relation.kind.color, &room)
     }
-    frame(rect)
   }
 
   /// A box to tick, a sample of the relation's line, and its words; returns the baseline of their last line.

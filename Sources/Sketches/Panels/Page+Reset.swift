@@ -6,17 +6,14 @@ extension Page {
     let order = study.life.objects.indices.sorted {
       study.life.camera.frame(study.life.objects[$0].foot).x < study.life.camera.frame(study.life.objects[$1].foot).x
     }
-    var line: [Point] = [Point(0.02, study.life.camera.frame(study.life.objects[order[0]].foot).y - 0.04)]
-    for (step, index) in order.enumerated() {
-      let ring = Self.loosened(study.whole(index))
-      guard !ring.isEmpty, let last = line.last else { continue }
-      // It starts at the point nearest to where the pen is, and goes a little farther than once round.
-      let start = ring.indices.min { (ring[$0] - last).length < (ring[$1] - last).length } ?? 0
-      let turn = Array(ring[start...]) + Array(ring[..<start])
-      line += turn + turn.prefix(step == order.count - 1 ? turn.count / 3 : turn.count / 6)
+    let foot = Rect(around: study.life.objects[order[0]].base.map(study.life.camera.frame))
+    var line = [Point(0.02, foot.maxY), Point(foot.minX - 0.03, foot.center.y)]
+    let exit = Point(0.985, study.life.camera.frame(study.life.objects[order[2]].foot).y)
+    let rings = order.map { Self.loosened(study.whole($0)) }.filter { !$0.isEmpty }
+    for (ring, next) in zip(rings, rings.dropFirst() + [[exit]]) {
+      line += Self.round(ring, from: line[line.count - 1], to: next)
     }
-    let end = study.life.camera.frame(study.life.objects[order[2]].foot).y
-    line += [Point(0.94, end - 0.01), Point(0.985, end)]
+    line.append(exit)
     var stream = Stream(study.life.seed, "one line")
     let smooth = Polyline.smoothed(Polyline.resampled(line, step: 0.016), times: 2, closed: false)
     let steps = Polyline.resampled(smooth.map { rect.place($0) }, step: 2)
@@ -28,14 +25,27 @@ extension Page {
     frame(rect)
   }
 
+  /// Once round a ring from its point nearest to the pen, and on by the shorter way to where it comes nearest to `next`,
+  /// so that the pen never cuts across a thing.
+  private static func round(_ ring: [Point], from pen: Point, to next: [Point]) -> [Point] {
+    func nearest(to others: [Point]) -> Int {
+      let distances = ring.map { point in others.reduce(Double.infinity) { min($0, ($1 - point).length) } }
+      return distances.indices.min { distances[$0] < distances[$1] } ?? 0
+    }
+    let (start, count) = (nearest(to: [pen]), ring.count)
+    let ahead = (nearest(to: next) - start + count) % count
+    let way = ahead <= count / 2 ? 1 : -1
+    return (0...(count + min(ahead, count - ahead))).map { ring[(start + way * $0 + 2 * count) % count] }
+  }
+
   /// An outline with its small corners lost, as a quick hand draws it.
   private static func loosened(_ ring: [Point]) -> [Point] {
     let even = Polyline.resampled(ring + ring.prefix(1), step: 0.012).dropLast()
     guard even.count > 6 else { return [] }
     let points = Array(even)
     return points.indices.map { index in
-      let near = (-2...2).map { points[(index + $0 + points.count) % points.count] }
-      return near.reduce(Point(0, 0), +) * 0.2
+      let near = (-1...1).map { points[(index + $0 + points.count) % points.count] }
+      return near.reduce(Point(0, 0), +) * (1.0 / 3)
     }
   }
 
@@ -57,7 +67,7 @@ extension Page {
     let index = 2
     let white = Path(shapes: study.view.visible(index).outlines().map { $0.map(rect.place) })
     fill(white, Palette.paper, Tag(.decoration))
-    var inker = Inker(study.view, width: rect.width, pen: 0.75)
+    var inker = Inker(study.view, width: rect.width, Density(surface: 1.4, shadow: 1.6), pen: 0.65)
     inker.drawCastShadows { $0 == index }
     inker.hatchSurfaces { $0 == index }
     inker.drawOutlines(where: { $0 == index }, weight: 0.85)

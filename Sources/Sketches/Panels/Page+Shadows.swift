@@ -1,11 +1,12 @@
 import Scenes
 
 extension Page {
-  /// Shade and cast shadows as flat shapes, and the ray that finds one point of them. A small panel shows only the
-  /// neighbourhood of the ray.
+  /// Shade and cast shadows as flat shapes, and the ray that finds one point of them. A small panel is cut to the
+  /// objects and the ray.
   mutating func shadows(_ study: Study, in rect: Rect) {
     let ray = study.lesson.ray
-    let whole = rect.isLarge ? rect : ray.map { rect.showing($0.window(study.life.camera, least: 0.56)) } ?? rect
+    let shown = Rect(around: study.life.groupBox.corners + (ray?.corners(study.life.camera) ?? []))
+    let whole = rect.isLarge ? rect : rect.showing(shown.inset(by: -0.045).window(for: rect))
     flat(ShadeShapes(study.view), study, in: rect, whole: whole)
     if let ray { draw(ray, study, in: rect, whole: whole) }
     frame(rect)
@@ -25,7 +26,7 @@ extension Page {
       let path = cut(outlines)
       if !path.elements.isEmpty { fill(path, Palette.grey(lightness), Tag(.decoration, style: "shade")) }
     }
-    var inker = Inker(study.view, width: whole.width, pen: whole.width > 400 ? 0.85 : 0.62)
+    var inker = Inker(study.view, width: whole.width, pen: whole.width > 400 ? 0.85 : 0.6)
     inker.drawOutlines()
     fill(cut(inker.layer.shapes, scale: 1 / whole.width), Palette.ink, Tag(.decoration, style: "outline"))
   }
@@ -42,9 +43,9 @@ extension Page {
     }
     arrow(from: corners[0], to: corners[2])
     fill(.circle(corners[0], radius: 2.6), Palette.amber, tag)
-    var room = LabelRoom(rect, lines: [[corners[0], corners[2]], corners]) { study.crowding($0, in: whole) * 0.08 }
+    var room = LabelRoom(rect, lines: [[corners[0], corners[2]], corners]) { study.crowding($0, in: whole) * 0.5 }
     room.taken = [corners[0], corners[2]].map { Rect(center: $0, width: 8, height: 8) }
+    label("shadow", near: corners[2], &room)
     label(ray.name, near: corners[0], &room)
-    label("its shadow", near: corners[2], &room)
   }
 }

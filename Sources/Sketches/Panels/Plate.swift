@@ -1,4 +1,4 @@
-/// The panels of a sheet that can be printed in large.
+/// What can be printed in large: the panels of a sheet, and the steps that it has no room for.
 public enum Plate: Int, CaseIterable, Sendable {
   /// Step 1: objects and shadows as flat tones, with the thirds of the frame and the way of the light.
   case masses = 1

@@ -31,12 +31,15 @@ extension Rect {
     return .panel(center.x - window.center.x * scale, center.y - window.center.y * scale, width: scale)
   }
 
-  /// The smallest part of the frame that has its proportions and holds this part of it.
-  var window: Rect {
-    let wide = min(max(width, height / Camera.aspect), 1)
-    let high = wide * Camera.aspect
-    return .panel(
-      (center.x - wide / 2).clamped(0, 1 - wide), (center.y - high / 2).clamped(0, Camera.aspect - high), width: wide)
+  /// The smallest part of the frame that holds this part of it and has the proportions of `panel`, which is no higher
+  /// than the frame's.
+  func window(for panel: Rect) -> Rect {
+    let aspect = panel.height / panel.width
+    let wide = min(max(width, height / aspect), 1)
+    let high = wide * aspect
+    let corner = Point(
+      (center.x - wide / 2).clamped(0, 1 - wide), (center.y - high / 2).clamped(0, Camera.aspect - high))
+    return Rect(around: [corner, corner + Point(wide, high)])
   }
 
   func holds(_ other: Rect) -> Bool {

@@ -25,26 +25,29 @@ struct Study: Sendable {
     masses = MassPlan(view)
   }
 
-  /// How much of a part of the frame objects and shadows cover, from 0 to 1.
-  func crowding(_ rect: Rect) -> Double {
+  /// How much of a part of the frame objects and shadows cover, from 0 to 1; a shadow counts as `shadow` of an object.
+  func crowding(_ rect: Rect, shadow: Double = 1) -> Double {
     let scale = Double(view.width)
-    var (full, count) = (0, 0)
+    var (full, count) = (0.0, 0)
     var y = rect.minY
     while y < rect.maxY {
       var x = rect.minX
       while x < rect.maxX {
         let (column, row) = (Int(x * scale), Int(y * scale))
-        if view.buffer.surface(column, row) != nil || masses.isShadow(column, row) { full += 1 }
+        full += view.buffer.surface(column, row) != nil ? 1 : masses.isShadow(column, row) ? shadow : 0
         count += 1
         x += 0.01
       }
       y += 0.01
     }
-    return count > 0 ? Double(full) / Double(count) : 0
+    return count > 0 ? full / Double(count) : 0
   }
 
   /// The same for a box on the page, where the frame lies at `frame`.
-  func crowding(_ box: Rect, in frame: Rect) -> Double { crowding(Rect(around: box.corners.map(frame.framePoint))) }
+  func crowding(_ box: Rect, in frame: Rect) -> Double {
+    // Words may lie on a shadow sooner than on a thing.
+    crowding(Rect(around: box.corners.map(frame.framePoint)), shadow: 0.05)
+  }
 
   /// Every rule that the still life, its lesson, its panels or its finished ink break.
   var faults: [CompositionFault] {

@@ -1,6 +1,6 @@
 /// Today's rule: one limit. Some are about the order of work, most about marks, and those the finished ink follows too.
 public enum Limit: String, CaseIterable, Sendable {
-  /// The lit side of the round object gets no outline.
+  /// The lit edge of the round object gets no outline.
   case litEdge = "lit-edge"
   /// The lit side of the round object gets no hatching.
   case litPaper = "lit-paper"
@@ -22,7 +22,7 @@ public enum Limit: String, CaseIterable, Sendable {
   case short
   /// One minute of drawing for the flat object; its ink has forty strokes of hatching.
   case minute
-  /// The gaps between things are drawn, not the things.
+  /// The gaps between things are hatched, and of the things only the deepest shade.
   case gaps
   /// All strokes go one way, aslant.
   case oneWay = "one-way"
@@ -32,7 +32,7 @@ public enum Limit: String, CaseIterable, Sendable {
   /// In words; {round}, {flat} and {tall} stand for the day's objects.
   var words: String {
     switch self {
-    case .litEdge: "the lit side of the {round} gets no outline."
+    case .litEdge: "the lit edge of the {round} gets no outline."
     case .litPaper: "the lit side of the {round} gets no hatching at all."
     case .upright: "only upright strokes, whatever the form."
     case .threeValues: "three values: paper, one layer, two layers."
@@ -40,11 +40,11 @@ public enum Limit: String, CaseIterable, Sendable {
     case .darkFirst: "the largest dark comes first, outlines last."
     case .otherHand: "draw step 1 with your other hand."
     case .sixty: "sixty strokes for the {round}. Count them."
-    case .noOutline: "the {tall} has no outline: its edge is where hatching stops."
+    case .noOutline: "no outline for the {tall}, only hatching."
     case .short: "no stroke longer than your thumbnail."
-    case .minute: "the pen may touch the {flat} for one minute only."
-    case .gaps: "draw the gaps between things, not the things."
-    case .oneWay: "all strokes go one way. Turn the paper, not the wrist."
+    case .minute: "only one minute of ink for the {flat}."
+    case .gaps: "hatch the gaps; keep the things pale."
+    case .oneWay: "all strokes go one way."
     case .uncrossed: "no stroke crosses another on the {tall}."
     }
   }

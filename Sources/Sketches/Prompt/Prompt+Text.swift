@@ -17,7 +17,7 @@ extension Prompt {
   /// The prompt as Markdown.
   public var markdown: String {
     let session = Timing.session.phases.map { phase in
-      let parts = phase.parts.map { "\($0.name) \($0.seconds / 60)" }.joined(separator: "; ")
+      let parts = phase.parts.map(\.caption).joined(separator: "; ")
       return "- **\(phase.name)**, \(phase.seconds / 60) min: \(parts)\n"
     }.joined()
     return """

@@ -75,7 +75,7 @@ public struct Prompt: Hashable, Sendable {
     }
   }
 
-  /// Today's rule in words: "the lit side of the cup gets no outline."
+  /// Today's rule in words: "the lit edge of the cup gets no outline."
   public var rule: String { Self.filled(limit.words, objects) }
 
   var tall: ObjectKind { objects[0] }

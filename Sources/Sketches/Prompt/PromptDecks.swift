@@ -34,7 +34,7 @@ enum PromptDecks {
   static let focuses = Deck(
     "focus",
     [
-      "the turning edge, where light becomes shade", "the contact between the nearest object and the table",
+      "the turning edge, where light becomes shade", "where the nearest object meets the table",
       "the ellipses: round at the ends, never pointed", "the air between the {tall} and the {round}",
       "the surface of the {flat}", "the light that the table throws back", "the edge that gets lost in the dark",
       "{tall part}", "{flat part}", "{round part}",

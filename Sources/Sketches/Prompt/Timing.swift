@@ -3,6 +3,9 @@ struct Timing: Hashable, Sendable {
   struct Part: Hashable, Sendable {
     var name: String
     var seconds: Int
+
+    /// Its name and its minutes: "thumbnails 3".
+    var caption: String { "\(name) \(seconds / 60)" }
   }
 
   struct Phase: Hashable, Sendable {
@@ -14,7 +17,7 @@ struct Timing: Hashable, Sendable {
   var seconds: Int
   var phases: [Phase]
 
-  static let thumbnails = Part(name: "three thumbnails", seconds: 180)
+  static let thumbnails = Part(name: "thumbnails", seconds: 180)
   static let textures = Part(name: "layered textures", seconds: InkPass.allCases.reduce(0) { $0 + $1.minutes * 60 })
 
   /// The exercise of 25 minutes: setup 5, construction 15, integration 5.
@@ -23,17 +26,17 @@ struct Timing: Hashable, Sendable {
     phases: [
       Phase(
         name: "Setup", seconds: 300,
-        parts: [Part(name: "arrange, light", seconds: 120), thumbnails]),
+        parts: [Part(name: "place", seconds: 120), thumbnails]),
       Phase(
         name: "Construction", seconds: 900,
         parts: [
-          Part(name: "basic shapes", seconds: 240), Part(name: "relationship lines", seconds: 180),
+          Part(name: "basic shapes", seconds: 240), Part(name: "relations", seconds: 180),
           textures,
         ]),
       Phase(
         name: "Integration", seconds: 300,
         parts: [
-          Part(name: "cast shadows", seconds: 120), Part(name: "relations, final details", seconds: 180),
+          Part(name: "shadows", seconds: 180), Part(name: "finish", seconds: 120),
         ]),
     ])
 

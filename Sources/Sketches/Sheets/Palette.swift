@@ -9,7 +9,6 @@ enum Palette {
   static let rule = Color(0x7A8290)
   static let hair = Color(0xD4D8DF)
   static let panel = Color(0xF3F4F7)
-  static let band = Color(0xE4E7ED)
   static let amber = Color(0x966500)
   static let blue = Color(0x2361D0)
 

@@ -14,10 +14,11 @@ public enum PlateSheet {
     page.text(
       "\(plate.title): \(study.prompt.objectWords)", size: 20, weight: .semibold, at: Point(left, 44), Tag(.title))
     page.text(prompt.printedSeed, size: 11.5, Palette.muted, at: Point(right, 44), anchor: .end)
-    let words = TextRun("Plate \(plate.rawValue) of \(Plate.allCases.count): \(plate.words).", color: Palette.muted)
+    let words = "Plate \(plate.rawValue) of \(Plate.allCases.count): \(plate.words)."
+    page.text(words, size: 12.5, Palette.muted, at: Point(left, 65), Tag(.subtitle))
     let line = page.paragraph(
-      [words] + prompt.lightAndRule, size: 12.5, leading: 16, width: right - left, at: Point(left, 65), Tag(.subtitle))
-    let room = Rect(minX: left, minY: line + 15, maxX: right, maxY: paper.layoutHeight - 27)
+      prompt.lightAndRule, size: 12.5, leading: 16, width: right - left, at: Point(left, 82), Tag(.subtitle))
+    let room = Rect(minX: left, minY: line + 18, maxX: right, maxY: paper.layoutHeight - 27)
     let width = min(room.width, (room.height - 34) / 2 / Camera.aspect)
     let panel = Rect.panel(room.center.x - width / 2, room.minY, width: width)
     switch plate {
@@ -67,7 +68,7 @@ public enum PlateSheet {
     let ink = FinishedInk(study)
     let width = (room.width - 12) / 2
     let pitch = width * Camera.aspect + 32
-    for (index, stage) in InkStage.all(ink, study.prompt.limit, count: 4).enumerated() {
+    for (index, stage) in InkStage.all(ink, study.prompt.limit).enumerated() {
       let rect = Rect.panel(
         left + Double(index % 2) * (width + 12), room.minY + 22 + Double(index / 2) * pitch, width: width)
       page.heading(index + 1, stage.title, stage.words, at: Point(rect.minX, rect.minY - 9))

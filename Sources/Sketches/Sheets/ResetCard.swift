@@ -22,7 +22,7 @@ public enum ResetCard {
       "One pen, one small page, no corrections. Breathe out before each step.", size: 12.5, Palette.muted,
       at: Point(left, y), Tag(.subtitle))
     y = page.timingBar(.reset, left: left, right: right, top: y + 16)
-    y = panels(study, &page, left: left, right: right, top: y + 24)
+    y = panels(study, &page, left: left, right: right, top: y + 32)
     guard let paper else {
       return finished(page.scene(height: y + 18), study)
     }

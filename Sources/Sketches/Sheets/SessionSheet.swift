@@ -1,14 +1,16 @@
 public import Scenes
 
-/// The sheet of 25 minutes: prompt, timing bar, the steps in the order of the work, the finished ink, swatches, and room
-/// for a value scale and three thumbnails.
+/// The sheet of 25 minutes: prompt, timing bar, a panel for each phase, the finished ink with its surfaces, and room for
+/// a value scale and three thumbnails. What needs more room to be read is on the plates: see ``PlateSheet``.
 public struct SessionSheet {
   private let study: Study
   private let paper: Paper
   private var page: Page
   private let left = 26.0
   private let right = 674.0
-  private let gap = 9.0
+  private let gap = 12.0
+  /// From a heading's baseline to what it names.
+  private let drop = 9.0
   private var y = 0.0
 
   private init(_ study: Study, _ paper: Paper, _ measurer: any TextMeasurer) {
@@ -26,19 +28,23 @@ public struct SessionSheet {
 
   private mutating func laidOut() -> Scene {
     let isTight = paper == .letter
-    let space = isTight ? 20.5 : 24
-    let ink = FinishedInk(study)
-    y = isTight ? 38 : 44
+    let space = isTight ? 25.0 : 31
+    y = isTight ? 38 : 46
     head()
-    y = page.timingBar(.session, left: left, right: right, top: y + 11) + space
-    setupAndConstruction(height: isTight ? 118 : 126)
+    y = page.timingBar(.session, left: left, right: right, top: y + 14) + space
+    phases(height: isTight ? 138 : 152)
     y += space
-    texturesAndShadows(ink)
-    y += space
-    let last = paper.layoutHeight - (isTight ? 22 : 27) - 98
-    finished(ink, bottom: last - space + 2)
-    y = last
-    thumbnailsAndChecks()
+    // The finished ink takes the height that the rows below it leave.
+    let foot = paper.layoutHeight - (isTight ? 22 : 26)
+    let thumbnails = Rect(minX: left, minY: foot - 23 - (isTight ? 99 : 114), maxX: right, maxY: foot - 23)
+    let scaleTop = thumbnails.minY - drop - space - 40
+    let ink = Rect.panel(left, y + drop, width: (scaleTop - 2 * drop - space - y) / Camera.aspect)
+    finished(in: ink)
+    surfaces(in: Rect(minX: ink.maxX + 16, minY: ink.minY, maxX: right, maxY: ink.maxY))
+    valueScale(in: Rect(minX: left, minY: scaleTop, maxX: ink.maxX, maxY: scaleTop + 40))
+    checks(at: Point(ink.maxX + 16, scaleTop))
+    yourTurn(in: thumbnails)
+    page.heading(nil, "Afterwards", study.prompt.question, at: Point(left, foot))
     var scene = page.scene(height: paper.layoutHeight, width: paper.pixels.width)
     scene.height = paper.pixels.height
     scene.title = "Ink study: \(study.prompt.objectWords)"
@@ -54,117 +60,92 @@ public struct SessionSheet {
       "Ink study: \(prompt.objectWords)", size: 20, weight: .semibold, at: Point(left, y), Tag(.title))
     page.text(
       prompt.printedSeed, size: 11.5, Palette.muted, at: Point(right, y), anchor: .end, Tag(.legendText))
-    y += 5
-    let focus = [
-      TextRun("Look at", weight: .semibold, color: Palette.ink), TextRun(prompt.focus + ".", color: Palette.muted),
-      TextRun(prompt.firstWeek?.words ?? "", weight: .semibold, color: Palette.ink),
-    ]
-    // Two lines where each fits on its own.
-    let parts = [prompt.lightAndRule, focus]
-    let isShort = parts.allSatisfy { page.lines($0, size: 12.5, width: right - left).count == 1 }
-    for part in isShort ? parts : [parts.flatMap { $0 }] {
-      y = page.paragraph(part, size: 12.5, leading: 16, width: right - left, at: Point(left, y + 16), Tag(.subtitle))
-    }
+    let week = TextRun(prompt.firstWeek?.words ?? "", weight: .semibold, color: Palette.ink)
+    y = page.paragraph(
+      prompt.lightAndRule + [week], size: 12.5, leading: 16, width: right - left, at: Point(left, y + 22),
+      Tag(.subtitle))
   }
 
-  /// The table from above, the masses, the solids, the relations; below them the relations in words.
-  private mutating func setupAndConstruction(height: Double) {
-    let framed = height / Camera.aspect
-    let free = (right - left - 2 * framed - 3 * gap) / 2
-    var x = left
-    func next(_ width: Double, _ number: Int?, _ title: String, _ words: String) -> Rect {
-      defer { x += width + gap }
-      page.heading(number, title, words, at: Point(x, y), size: 12.5)
-      return Rect(minX: x, minY: y + 8, maxX: x + width, maxY: y + 8 + height)
+  /// One panel for each phase of the timing bar, under its number and name.
+  private mutating func phases(height: Double) {
+    let width = (right - left - 2 * gap) / 3
+    let panels = zip(Timing.session.phases, ["the table from above", "solids first", "cast shadows"]).enumerated().map {
+      let x = left + Double($0) * (width + gap)
+      page.heading($0 + 1, $1.0.name, $1.1, at: Point(x, y))
+      return Rect(minX: x, minY: y + drop, maxX: x + width, maxY: y + drop + height)
     }
-    let panels = [
-      next(free, 1, "Arrange", "from above"), next(framed, nil, "Masses", "on the thirds"),
-      next(free, 2, "Solids", "in perspective"), next(framed, nil, "Relations", "check them:"),
-    ]
     page.plan(study, in: panels[0])
-    page.masses(study, in: panels[1])
-    page.construction(study, in: panels[2])
-    page.relations(study, in: panels[3])
-    y = panels[0].maxY + 17
-    let column = (right - left) / 2
-    for (index, relation) in study.lesson.relations.enumerated() {
-      let place = Point(left + Double(index % 2) * (column + 8), y + Double(index / 2) * 15.5)
-      page.entry(relation, at: place, size: 11.2, width: .infinity)
-    }
-    y += 15.5
+    page.solidsInLine(study, in: panels[1])
+    page.shadows(study, in: panels[2])
+    y = panels[0].maxY
   }
 
-  /// The textures in three stages, the last two of a plate's four in one; then how a shadow is found.
-  private mutating func texturesAndShadows(_ ink: FinishedInk) {
-    let width = (right - left - 3 * gap) / 4
-    let panels = (0..<4).map { Rect.panel(left + Double($0) * (width + gap), y + 8, width: width) }
-    let stages = InkStage.all(ink, study.prompt.limit, count: 3)
-    for (stage, rect) in zip(stages, panels) {
-      page.heading(nil, stage.title, "\(stage.minutes) min", at: Point(rect.minX, y), size: 12.5)
-      page.stage(stage, of: ink, study, in: rect)
-    }
-    page.heading(3, "Cast shadows", "", at: Point(panels[3].minX, y), size: 12.5)
-    page.shadows(study, in: panels[3])
-    y = panels[0].maxY + 13.5
-    for (words, rect) in zip(stages.map(\.words) + ["follow one ray to the table"], panels) {
-      page.text(words, size: 11.2, Palette.muted, at: Point(rect.minX, y))
-    }
+  private mutating func finished(in rect: Rect) {
+    heading("After 25 minutes", "look at \(study.prompt.focus)", over: rect)
+    page.ink(FinishedInk(study), in: rect)
   }
 
-  private mutating func finished(_ ink: FinishedInk, bottom: Double) {
-    let limit = study.prompt.limit
-    let rect = Rect.panel(left, y + 8, width: (bottom - y - 8) / Camera.aspect)
-    let x = rect.maxX + 13
-    page.heading(nil, "After 25 minutes", limit.inkWords, at: Point(left, y), size: 12.5)
-    page.heading(nil, "Surfaces", limit.isAboutMarks ? "by the same rule" : "one by one", at: Point(x, y), size: 12.5)
-    page.ink(ink, in: rect)
-    let pitch = (rect.height - 58) / 4
-    let width = (pitch - 5) / Camera.aspect
-    let words = x + width + 8
-    for (index, swatch) in Swatch.all(study, width: width).enumerated() {
-      let box = Rect.panel(x, rect.minY + Double(index) * pitch, width: width)
-      page.add(swatch.layer.items(at: Point(box.minX, box.minY), Palette.ink, Tag(.decoration, style: "swatch")))
+  /// A strip of each surface, with its name and what to do below it.
+  private mutating func surfaces(in rect: Rect) {
+    heading("Surfaces", study.prompt.limit.isAboutMarks ? "by today’s rule" : "a hatch for each", over: rect)
+    let (words, air) = (44.0, 12.0)
+    let height = (rect.height - 3 * words - 2 * air) / 3
+    for (index, swatch) in Swatch.all(study, width: rect.width, height: height).enumerated() {
+      let top = rect.minY + Double(index) * (height + words + air)
+      let box = Rect(minX: rect.minX, minY: top, maxX: rect.maxX, maxY: top + height)
+      page.add(swatch.layer.items(at: Point(box.minX, top), Palette.ink, Tag(.decoration, style: "swatch")))
       page.stroke(.rect(box), Palette.hair, width: 1)
-      page.text(swatch.title, size: 12, weight: .semibold, at: Point(words, box.minY + 9.5))
+      page.text(swatch.title, size: 12, weight: .semibold, at: Point(box.minX, box.maxY + 15))
       page.paragraph(
-        [TextRun(swatch.instruction, color: Palette.muted)], size: 11.1, leading: 12.7, width: right - words,
-        at: Point(words, box.minY + 23))
+        [TextRun(swatch.instruction, color: Palette.muted)], size: 11.5, leading: 14.5, width: box.width,
+        at: Point(box.minX, box.maxY + 29.5))
     }
-    valueScale(in: Rect(minX: x, minY: rect.maxY - 58, maxX: right, maxY: rect.maxY))
   }
 
-  /// Five empty boxes, each below a narrow sample of the tone to reach.
+  /// For each tone that today's rule allows, a sample and an empty box beside it.
   private mutating func valueScale(in rect: Rect) {
-    page.heading(nil, "Value scale", "warm up: a layer more each", at: Point(rect.minX, rect.minY + 12), size: 12.5)
-    let width = (rect.width - 4 * 5) / 5
-    for step in 0...4 {
-      let x = rect.minX + Double(step) * (width + 5)
-      let sample = Rect(minX: x, minY: rect.minY + 19, maxX: x + width, maxY: rect.minY + 29)
-      page.add(
-        ValueScale.strokes(step: step, width: width, height: sample.height).items(
-          at: Point(x, sample.minY), Palette.ink, Tag(.decoration, style: "value")))
-      page.stroke(.rect(sample), Palette.hair)
-      let empty = Rect(minX: x, minY: sample.maxY + 2, maxX: x + width, maxY: rect.maxY)
+    let (marks, scale) = (Marks(study.prompt.limit), ValueScale(study.prompt.limit))
+    heading("Value scale", "warm up: copy each tone into its box", over: rect)
+    // Paper needs no practice.
+    let steps = marks.hasThreeValues ? 2 : 4
+    let pitch = (rect.width + gap) / Double(steps)
+    for step in 1...steps {
+      let x = rect.minX + Double(step - 1) * pitch
+      let sample = Rect(minX: x, minY: rect.minY, maxX: x + (pitch - gap) / 2, maxY: rect.maxY)
+      let strokes = scale.strokes(step: step, width: sample.width, height: sample.height, direction: marks.direction)
+      page.add(strokes.items(at: Point(x, rect.minY), Palette.ink, Tag(.decoration, style: "value")))
+      page.stroke(.rect(sample), Palette.rule)
+      let empty = Rect(minX: sample.maxX, minY: rect.minY, maxX: x + pitch - gap, maxY: rect.maxY)
       page.stroke(.rect(empty), Palette.rule, Tag(.decoration, style: "value-box"))
     }
   }
 
-  private mutating func thumbnailsAndChecks() {
-    let words = "three thumbnails before the big one, \(Timing.thumbnails.seconds / 60) minutes in all"
-    page.heading(nil, "Your turn", words, at: Point(left, y), size: 12.5)
-    let width = 120.0
-    for index in 0..<3 { page.emptyFrame(.panel(left + Double(index) * (width + gap), y + 8, width: width)) }
-    let x = left + 3 * (width + gap) + 4
-    page.heading(nil, "Before you stop", "", at: Point(x, y), size: 12.5)
-    for check in study.prompt.checks {
-      y += 15.5
-      page.checkbox(at: Point(x, y))
-      page.text(check, size: 11.5, at: Point(x + 17, y))
+  private mutating func checks(at corner: Point) {
+    heading("Before you stop", "", over: Rect(from: corner))
+    for (index, check) in Self.checks.enumerated() {
+      let place = corner + Point(0, 9 + Double(index) * 15.5)
+      page.checkbox(at: place)
+      page.text(check, size: 11.5, at: place + Point(16, 0))
     }
-    page.paragraph(
-      [TextRun("Then:", weight: .semibold, color: Palette.ink), TextRun(study.prompt.question, color: Palette.muted)],
-      size: 11.5, leading: 14, width: right - x, at: Point(x, y + 20))
   }
+
+  /// The masses as the example of a thumbnail, and three empty ones.
+  private mutating func yourTurn(in rect: Rect) {
+    let width = rect.height / Camera.aspect
+    let frames = (0..<4).map { Rect.panel(left + Double($0) * (rect.width - width) / 3, rect.minY, width: width) }
+    heading("Thumbnail", "masses only", over: frames[0])
+    page.masses(study, in: frames[0], labels: false)
+    page.thirds(frames[0], Palette.blue.opacity(0.6), dash: [3, 2.5])
+    heading("Your turn", "three of your own, \(Timing.thumbnails.seconds / 60) minutes in all", over: frames[1])
+    for frame in frames.dropFirst() { page.emptyFrame(frame) }
+  }
+
+  private mutating func heading(_ title: String, _ words: String, over rect: Rect) {
+    page.heading(nil, title, words, at: Point(rect.minX, rect.minY - drop))
+  }
+
+  /// What to look for before one stops.
+  static let checks = ["No two edges just touch", "Shadows point one way", "Darkest at the contact"]
 }
 
 extension Prompt {
@@ -185,18 +166,6 @@ extension Prompt {
     guard !seed.salt.isEmpty else { return "Seed \(label)\(week)" }
     let whole = "Seed \(label), salt \(seed.salt)\(week)"
     return whole.count <= 48 ? whole : "Seed \(label), salted\(week)"
-  }
-}
-
-extension Prompt {
-  /// What to look for before one stops.
-  var checks: [String] {
-    let order = arrangement == .triangle ? [flat, round, tall] : [round, flat, tall]
-    let overlaps =
-      arrangement == .triangle
-      ? "\(order[0].rawValue.capitalizedFirst) overlaps \(order[1].rawValue) and \(order[2].rawValue)"
-      : "\(order[0].rawValue.capitalizedFirst) overlaps \(order[1].rawValue) overlaps \(order[2].rawValue)"
-    return [overlaps, "No two edges just touch", "All cast shadows point one way", "Darkest dark where things touch"]
   }
 }
 

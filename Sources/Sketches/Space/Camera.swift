@@ -2,24 +2,24 @@ import Scenes
 
 /// Where the eyes of the person who draws are.
 public enum EyeLevel: String, CaseIterable, Sendable {
-  /// 17 cm above the table: ellipses are flat, and a bottle reaches above the eye.
+  /// 26 cm above the table, just over the tallest object: ellipses are flat.
   case low
-  /// 27.5 cm above the table.
+  /// 33 cm above the table.
   case sitting
-  /// 44 cm above the table: ellipses open wide, and depths spread on the page.
+  /// 41 cm above the table: ellipses open wide, and depths spread on the page.
   case standing
 
   /// Height above the table, in decimetres.
   var height: Double {
     switch self {
-    case .low: 1.7
-    case .sitting: 2.75
-    case .standing: 4.4
+    case .low: 2.6
+    case .sitting: 3.3
+    case .standing: 4.1
     }
   }
 
-  /// From the middle of the group, in decimetres: who stands takes a step back.
-  var distance: Double { self == .standing ? 8 : 6.4 }
+  /// From the middle of the group, in decimetres. From nearer, a cup in front would dwarf the lamp behind it.
+  static let distance = 9.0
 }
 
 /// Perspective from a point before the table, and the piece of the picture plane that makes the panel.
@@ -39,7 +39,7 @@ struct Camera: Hashable, Sendable {
   var shift = Point(0.5, 0.4)
 
   init(eye: EyeLevel) {
-    position = Vector3(0.15, -eye.distance, eye.height)
+    position = Vector3(0.15, -EyeLevel.distance, eye.height)
   }
 
   /// The eye level in the frame; below 0 when it lies above it.

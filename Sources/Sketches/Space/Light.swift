@@ -6,9 +6,9 @@ public struct Light: Hashable, Sendable {
     case left
     /// From the right and a little from the front.
     case right
-    /// From behind the objects: shadows come towards the viewer, to the right.
+    /// From a little behind the objects: shadows come towards the viewer, to the right.
     case backLeft = "back-left"
-    /// From behind the objects: shadows come towards the viewer, to the left.
+    /// From a little behind the objects: shadows come towards the viewer, to the left.
     case backRight = "back-right"
     /// Over the left shoulder: shadows go away from the viewer, to the right.
     case frontLeft = "front-left"
@@ -18,12 +18,12 @@ public struct Light: Hashable, Sendable {
     /// Azimuth of the lamp in degrees, counter-clockwise from the viewer's right.
     var azimuth: Double {
       switch self {
-      case .left: 194
-      case .right: -14
-      case .backLeft: 146
-      case .backRight: 34
-      case .frontLeft: 226
-      case .frontRight: -46
+      case .left: 200
+      case .right: -20
+      case .backLeft: 162
+      case .backRight: 18
+      case .frontLeft: 220
+      case .frontRight: -40
       }
     }
 
@@ -79,6 +79,18 @@ public struct Light: Hashable, Sendable {
   var direction: Vector3 {
     let (azimuth, elevation) = (Double.degrees(side.azimuth), Double.degrees(height.elevation))
     return -Vector3(cosine(elevation) * cosine(azimuth), cosine(elevation) * sine(azimuth), sine(elevation))
+  }
+
+  /// By how much an eye that has got used to this light brightens what it reaches. Without it, things that are lit from
+  /// behind or from high up would be hatched all over, and have no form.
+  var exposure: Double {
+    let bySide =
+      switch side {
+      case .left, .right: 1.05
+      case .backLeft, .backRight: 2.0
+      case .frontLeft, .frontRight: 0.7
+      }
+    return bySide / cosine(.degrees(height.elevation))
   }
 
   /// Where the ray through `point` meets the level `height`.
