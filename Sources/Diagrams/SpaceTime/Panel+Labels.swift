@@ -8,7 +8,9 @@ extension Panel {
   func drawLabels(on canvas: inout Canvas, avoiding marks: [Rect]) -> [Int] {
     let unnamed = pills.filter { $0.rect == nil }
     let happenings = happenings(canvas.theme)
-    let flags = self.marks.filter { $0.kind == .note }
+    // Where messages have no words, notes have, and requests while they are few.
+    let areRequestsFew = self.marks.count { $0.kind == .request } <= 6
+    let flags = self.marks.filter { $0.kind == .note || $0.kind == .request && areRequestsFew }
     if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty { return [] }
     // In a story no line touches words; in a strip, words that are needed may cross one, never other words or a mark.
     let isStory = axes.orientation == .down
