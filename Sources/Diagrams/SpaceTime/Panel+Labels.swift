@@ -22,10 +22,11 @@ extension Panel {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
       let across = axes.across(pill.node)
       let bracket = axes.rect(along: first, last, across: across - style.ribbon, across + style.ribbon).inset(by: -2)
-      let text =
-        placer.place(near: bracket, [pill.words], color: canvas.theme.ink, on: canvas)
-        ?? placer.place(
+      var text = placer.place(near: bracket, [pill.words], color: canvas.theme.ink, on: canvas)
+      if text == nil, !isStory {
+        text = placer.place(
           beside: bracket, [pill.words], weight: .semibold, color: canvas.theme.ink, limit: 60, on: canvas)
+      }
       if let text { canvas.add(.text(text), Tag(.label, node: story.timeline.name(pill.node)), in: .text) }
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
