@@ -14,6 +14,12 @@ struct EventTable<Row: Hashable & Sendable>: Hashable, Sendable {
     return place < events.count && events[place] == event ? rows[place] : nil
   }
 
+  /// The same for who asks for events in their order: `cursor` begins at 0 and follows them through the rows. O(1) amortized.
+  @inline(__always) func row(of index: Int, from cursor: inout Int) -> Row? {
+    while cursor < events.count, events[cursor] < index { cursor += 1 }
+    return cursor < events.count && events[cursor] == index ? rows[cursor] : nil
+  }
+
   /// Gives `row` to event `index`, which is not before any that has one; a row that it already has is replaced.
   mutating func set(_ row: Row, ofEvent index: Int) {
     let event = UInt32(truncatingIfNeeded: index)

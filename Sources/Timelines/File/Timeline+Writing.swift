@@ -14,11 +14,9 @@ extension Timeline {
     writer.writeHeader(header, nodes: nodes, lastEvent: events.last?.time ?? .zero)
     for index in recordedEvents.indices {
       writer.writeEvent(index)
-      guard writer.bytes.count >= chunk else { continue }
-      try sink(writer.bytes)
-      writer.clear()
+      if writer.count >= chunk { try sink(writer.take()) }
     }
-    if !writer.bytes.isEmpty { try sink(writer.bytes) }
+    if writer.count > 0 { try sink(writer.take()) }
   }
 
   /// The timeline as a file of that format; reading it back gives an equal value.

@@ -3,8 +3,8 @@
 extension TimelineWriter {
   mutating func putDetails(of event: Event, _ index: Int) {
     switch event.kind {
-    case .violation: put(",\"rule\":", text: timeline.details.codes[index])
-    default: put(",\"code\":", text: timeline.details.codes[index])
+    case .violation: put(",\"rule\":", text: timeline.details.codes.row(of: index, from: &cursors.codes))
+    default: put(",\"code\":", text: timeline.details.codes.row(of: index, from: &cursors.codes))
     }
     if let grounds = timeline.details.grounds[index] {
       put(",\"peer\":", node: grounds.peer)
@@ -14,7 +14,7 @@ extension TimelineWriter {
       put(",\"index\":", number: timeline.details.indices[index])
     }
     // An operation has written its own.
-    if event.kind != .operation, let subject = timeline.details.subjects[index] {
+    if event.kind != .operation, let subject = timeline.details.subjects.row(of: index, from: &cursors.subjects) {
       put(",\"function\":", text: subject.function.value)
       put(",\"key\":", text: subject.key.value)
       put(",\"value\":", text: subject.value.value)
@@ -33,7 +33,7 @@ extension TimelineWriter {
 
   mutating func putGroupAndBounds(_ index: Int) {
     put(",\"group\":", text: timeline.details.groups[index])
-    guard let bounds = timeline.details.bounds[index] else { return }
+    guard let bounds = timeline.details.bounds.row(of: index, from: &cursors.bounds) else { return }
     put(",\"bounds\":[")
     put(bounds.lowerBound.microseconds)
     put(",")

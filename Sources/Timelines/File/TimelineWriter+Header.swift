@@ -5,7 +5,7 @@ extension TimelineWriter {
     var writer = TimelineWriter(Timeline(nodes: []))
     writer.writeHeader(
       timeline.header, version: version, nodes: timeline.nodes, lastEvent: timeline.events.last?.time ?? .zero)
-    return writer.bytes
+    return writer.take()
   }
 
   mutating func writeHeader(

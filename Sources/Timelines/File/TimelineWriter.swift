@@ -3,14 +3,16 @@
 struct TimelineWriter {
   let timeline: Timeline
   /// What is written and not yet taken.
-  private(set) var bytes: [UInt8] = []
+  private var buffer = ByteBuffer()
   /// Whether any event says more than its plain numbers.
   let hasDetails: Bool
-  private let names: [[UInt8]]
-  private let labels: [[UInt8]]
+  private let names: QuotedTexts
+  private let labels: QuotedTexts
   /// How many messages the lines so far have mentioned.
   var mentioned: UInt32 = 0
   var repeats: RepeatedMessages
+  /// How far the details are written that many events may have.
+  var cursors = (codes: 0, subjects: 0, bounds: 0)
 
   init(_ timeline: Timeline) {
     if let first = timeline.events.first, let last = timeline.events.last {
@@ -20,13 +22,19 @@ struct TimelineWriter {
     }
     self.timeline = timeline
     hasDetails = !timeline.details.isEmpty
-    names = timeline.nodes.map { JSONQuoting.quoted($0) }
-    labels = timeline.labels.map { JSONQuoting.quoted($0) }
+    names = QuotedTexts(timeline.nodes)
+    labels = QuotedTexts(timeline.labels)
     repeats = RepeatedMessages(timeline)
   }
 
-  /// Empties the buffer after its bytes were taken.
-  mutating func clear() { bytes.removeAll(keepingCapacity: true) }
+  /// How many bytes wait to be taken.
+  var count: Int { buffer.end }
+
+  /// What has been written since the last time.
+  mutating func take() -> [UInt8] {
+    defer { buffer.cut(at: 0) }
+    return Array(buffer.bytes[..<buffer.end])
+  }
 
   // MARK: Lines
 
@@ -57,35 +65,35 @@ struct TimelineWriter {
 
   @inline(__always)
   mutating func put(_ text: StaticString) {
-    text.withUTF8Buffer { bytes.append(contentsOf: $0) }
+    text.withUTF8Buffer { _ = buffer.append($0) }
   }
 
-  mutating func put(text: String) { bytes.append(contentsOf: text.utf8) }
+  mutating func put(text: String) { buffer.append(text) }
 
   mutating func put(_ number: Int64) {
-    if number < 0 { bytes.append(0x2D) }
+    if number < 0 { put("-") }
     put(number.magnitude)
   }
 
   mutating func put(_ number: UInt64) {
-    // The digits come last to first; appending them one by one takes most of the time that a file takes.
-    withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 20) { digits in
-      var place = digits.count
+    var (count, bound) = (1, UInt64(10))
+    while count < 20, number >= bound { (count, bound) = (count + 1, bound &* 10) }
+    buffer.append(atMost: count) { _, digits in
       var rest = number
-      repeat {
-        place -= 1
+      for place in digits.indices.reversed() {
         digits[place] = 0x30 + UInt8(truncatingIfNeeded: rest % 10)
         rest /= 10
-      } while rest > 0
-      bytes.append(contentsOf: UnsafeBufferPointer(rebasing: digits[place...]))
+      }
+      return count
     }
   }
 
   mutating func put(_ key: StaticString, string: String) {
     put(key)
-    bytes.append(contentsOf: JSONQuoting.quoted(string))
+    buffer.append(JSONQuoting.quoted(string))
   }
 
+  @inline(__always)
   mutating func put(_ key: StaticString, number: Int?) {
     guard let number else { return }
     put(key)
@@ -95,14 +103,15 @@ struct TimelineWriter {
   mutating func put(_ key: StaticString, word: String) {
     put(key)
     put("\"")
-    bytes.append(contentsOf: word.utf8)
+    buffer.append(word)
     put("\"")
   }
 
+  @inline(__always)
   mutating func put(_ key: StaticString, node: NodeID?) {
     guard let node else { return }
     put(key)
-    bytes.append(contentsOf: names[Int(node.index)])
+    names.write(Int(node.index), to: &buffer)
   }
 
   mutating func put(_ key: StaticString, nodes: [NodeID]) {
@@ -124,10 +133,11 @@ struct TimelineWriter {
   }
 
   /// Puts a text even when it is empty; nothing when there is none.
+  @inline(__always)
   mutating func put(_ key: StaticString, text label: LabelID?) {
     guard let label else { return }
     put(key)
-    bytes.append(contentsOf: labels[Int(label.index)])
+    labels.write(Int(label.index), to: &buffer)
   }
 
   mutating func put(_ key: StaticString = ",\"term\":", term: Term) {
@@ -135,4 +145,20 @@ struct TimelineWriter {
     put(key)
     put(Int64(term.number))
   }
+}
+
+/// Texts as JSON strings, one after the other: to write one counts no reference.
+private struct QuotedTexts {
+  private var bytes: [UInt8] = []
+  /// Where each begins, and where the last one ends.
+  private var starts = [0]
+
+  init(_ texts: [String]) {
+    for text in texts {
+      bytes += JSONQuoting.quoted(text)
+      starts.append(bytes.count)
+    }
+  }
+
+  func write(_ index: Int, to buffer: inout ByteBuffer) { buffer.append(bytes, starts[index]..<starts[index + 1]) }
 }
