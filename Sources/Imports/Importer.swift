@@ -124,41 +124,39 @@ public enum Importer {
   private static func explain(_ line: String, _ mapping: Mapping) -> String {
     let bytes = Array(line.utf8)
     var framer = Framer(mapping, zone: 0)
-    let record = Record()
-    guard framer.frame(bytes, 0..<bytes.count, into: record) else {
+    var record = Record()
+    guard framer.frame(bytes, 0..<bytes.count, into: &record) else {
       return framer.continues(bytes, 0..<bytes.count)
         ? "no framing; continues the line before it"
         : "no framing takes it; tried \(mapping.framings.map(\.name).joined(separator: ", "))"
     }
     var text = "framing \(mapping.framings[record.framing].name)"
     if record.hasTime { text += "\ntime \(TimeReader.rfc3339(record.stamp.microseconds))" }
-    if let node = record.node { text += "\nnode \(node.text)" }
-    text += "\nsentence \(record.message.text)"
+    if let node = record.node { text += "\nnode \(node)" }
+    text += "\nsentence \(record.sentence.text)"
     var book = RuleBook(mapping)
-    for identity in mapping.identities {
-      guard let selected = book.select(identity.selector, record, { _ in nil }) else { continue }
-      if let id = identity.id.evaluate({ selected.value?.field($0) ?? record.field($0) }) { text += "\nidentity \(id)" }
+    for identity in mapping.identities where book.select(identity.selector, &record) {
+      if let id = identity.id.evaluate(&record) { text += "\nidentity \(id)" }
     }
-    guard let (index, captures) = book.rule(for: record, specials: { _ in nil }) else { return text + "\nno rule" }
+    guard let index = book.rule(for: &record) else { return text + "\nno rule" }
     text += "\nrule \(mapping.rules[index].name)"
     for emit in mapping.rules[index].emits {
       let values = Attribute.allCases.compactMap { attribute -> String? in
-        emit.values[attribute]?.evaluate { captures?.field($0) ?? record.field($0) }
-          .map { "\(attribute.rawValue) \(NodeMarker.resolve($0) { $0 })" }
+        emit.values[attribute]?.evaluate(&record).map { "\(attribute.rawValue) \(NodeMarker.resolve($0) { $0 })" }
       }
       text += "\nemits \(emit.kind.rawValue)" + (values.isEmpty ? "" : ": " + values.joined(separator: ", "))
-      let said = says(emit, record, captures).joined(separator: ", ")
+      let said = says(emit, &record).joined(separator: ", ")
       if !said.isEmpty { text += (emit.kind.hasFieldsAsAttributes ? ": " : "; says ") + said }
     }
     return text
   }
 
   /// The fields that an event says, each by its key.
-  private static func says(_ emit: Emit, _ record: Record, _ captures: RuleBook.Captures?) -> [String] {
+  private static func says(_ emit: Emit, _ record: inout Record) -> [String] {
     emit.says.compactMap { saying in
       let time = { (text: String) in TimeReader.read(text)?.microseconds }
       do throws(FieldTemplate.Unfit) {
-        let value = try saying.template.value(as: saying.form, time: time) { captures?.field($0) ?? record.field($0) }
+        let value = try saying.template.value(as: saying.form, time: time, &record)
         return value.map { "\(saying.key.word) \(NodeMarker.resolve($0.description) { $0 })" }
       } catch { return "\(saying.key.word) not, for it is \(error.found)" }
     }

@@ -89,15 +89,15 @@ public enum ImporterCatalog {
   private static func score(_ mapping: Mapping, _ files: [ImportFile], _ zone: Int) -> (Int, Int, Int) {
     var framer = Framer(mapping, zone: zone)
     var book = RuleBook(mapping)
-    let record = Record()
+    var record = Record()
     var (framed, ruled, total) = (0, 0, 0)
     for file in files {
       let first = firstLines(file.bytes)
       for line in LogLines.joined(first, Array(first.indices), file.bytes, &framer).ranges where !line.isEmpty {
         total += 1
-        guard framer.frame(file.bytes, line, into: record) else { continue }
+        guard framer.frame(file.bytes, line, into: &record) else { continue }
         framed += 1
-        if book.rule(for: record, specials: { _ in nil }) != nil { ruled += 1 }
+        if book.rule(for: &record) != nil { ruled += 1 }
       }
     }
     return (framed, ruled, total)

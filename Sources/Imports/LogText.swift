@@ -37,11 +37,11 @@ public struct LogText: Sendable {
   /// "took: 2s" for every field that stands after the sentence of a JSON line: before it loggers put what all their lines have.
   private func fields(after record: Record) -> [String] {
     guard let mapping, case .json(let time, let message, _) = mapping.framings[record.framing].form,
-      let sentence = record.json.value(message.whole, in: record.bytes)
+      let sentence = record.json.value(message.whole, in: record.buffer.bytes)
     else { return [] }
     return record.json.fields.filter { $0.value.lowerBound > sentence.lowerBound }.compactMap { field in
-      let key = String(decoding: record.bytes[field.key], as: UTF8.self)
-      guard key != time?.name, let value = JSONObject.decode(record.bytes, field.value) else { return nil }
+      let key = String(decoding: record.buffer.bytes[field.key], as: UTF8.self)
+      guard key != time?.name, let value = JSONObject.decode(record.buffer.bytes, field.value) else { return nil }
       return "\(key): \(value.text)"
     }
   }
@@ -51,11 +51,11 @@ public struct LogText: Sendable {
     let number = Int(line.line) - 1
     guard logs.indices.contains(Int(line.file)), logs[Int(line.file)].lines.indices.contains(number) else { return nil }
     let log = logs[Int(line.file)]
-    let record = Record()
+    var record = Record()
     if let mapping {
       var framer = Framer(mapping, zone: 0)
-      if framer.frame(log.bytes, log.lines[number], into: record) {
-        return trimmed(([record.message.text] + fields(after: record)).joined(separator: "; "))
+      if framer.frame(log.bytes, log.lines[number], into: &record) {
+        return trimmed(([record.sentence.text] + fields(after: record)).joined(separator: "; "))
       }
     }
     return trimmed(String(decoding: log.bytes[log.lines[number]], as: UTF8.self))

@@ -16,23 +16,23 @@ import Testing
     for file in try Samples.logs(in: Samples.etcd.deletingLastPathComponent().appending(path: folder)) {
       let mapping = try ImporterCatalog.mapping(named: String(folder.prefix { $0 != "/" }))
       var (framer, book) = (Framer(mapping, zone: 0), RuleBook(mapping))
-      let record = Record()
+      var record = Record()
       guard var skimmer = Skimmer(mapping) else { continue }
       for _ in 0..<2 {
-        for line in lineRanges(of: file.bytes) where framer.frame(file.bytes, line, into: record) {
+        for line in lineRanges(of: file.bytes) where framer.frame(file.bytes, line, into: &record) {
           let glance = file.bytes.withUnsafeBufferPointer { skimmer.glance($0, line) }
-          let rule = book.rule(for: record) { _ in nil }
+          let rule = book.rule(for: &record)
           let isTold = mapping.identities.contains {
-            $0.scan ? !book.scan($0.selector, record).isEmpty : book.select($0.selector, record, { _ in nil }) != nil
+            $0.scan ? !book.scan($0.selector, &record).isEmpty : book.select($0.selector, &record)
           }
           if let glance {
             passed += 1
-            #expect(rule == nil && !isTold, "\(record.message.text)")
+            #expect(rule == nil && !isTold, "\(record.sentence.text)")
             #expect(framer.stamp(file.bytes, glance.time, framing: 0) == record.stamp)
           } else {
             read += 1
           }
-          if rule == nil, book.isDull(record.message) { skimmer.learn(record.message) }
+          if rule == nil, book.isDull(record) { skimmer.learn(record.sentence) }
         }
       }
     }

@@ -71,16 +71,18 @@ extension Dressings {
   }
 
   private func undressObject(_ bytes: [UInt8], _ range: Range<Int>) -> [Undressed] {
-    let record = Record()
-    guard record.json.scan(bytes, range) else { return [] }
-    record.bytes = bytes
+    var object = JSONObject()
+    guard object.scan(bytes, range) else { return [] }
+    func field(_ path: FieldPath) -> Slice? {
+      object.value(at: path, in: bytes).flatMap { JSONObject.decode(bytes, $0) }
+    }
     return envelopes.compactMap { envelope in
-      guard var line = record.field(envelope.line) else { return nil }
+      guard var line = field(envelope.line) else { return nil }
       while let last = line.range.last, [0x0A, 0x0D, 0x20].contains(line.bytes[last]) {
         line.range = line.range.lowerBound..<last
       }
       return line.range.isEmpty
-        ? nil : Undressed(line: line, node: envelope.nodes.lazy.compactMap { record.field($0) }.first)
+        ? nil : Undressed(line: line, node: envelope.nodes.lazy.compactMap(field).first)
     }
   }
 }

@@ -212,15 +212,17 @@ extension Assembly {
 
   private mutating func writeClient(_ draft: Draft, at instant: Instant, _ node: NodeID) {
     let text = draft[.text] ?? ""
-    let ok = draft[.ok] != "false"
-    if draft[.change] == "response", let number = requests[draft.source] {
+    guard let request = draft.request else { return }
+    if draft.isResponse, let number = requests[request] {
       timeline.recordResponse(
-        text, number: number, succeeded: ok, code: draft.fields[.code]?.text ?? "", at: instant, node: node)
+        text, number: number, succeeded: draft[.ok] != "false", code: draft.fields[.code]?.text ?? "", at: instant,
+        node: node)
       return
     }
-    requests[draft.source] = requests.count
     timeline.recordRequest(
-      text, number: requests.count - 1, function: draft.fields[.function]?.text ?? "",
-      key: draft.fields[.key]?.text, value: draft.fields[.value]?.text, at: instant, node: node)
+      text, number: requestCount, function: draft.fields[.function]?.text ?? "", key: draft.fields[.key]?.text,
+      value: draft.fields[.value]?.text, at: instant, node: node)
+    requests[request] = requestCount
+    requestCount += 1
   }
 }

@@ -30,8 +30,9 @@ struct Assembly {
   var leaders: [Int: Int] = [:]
   /// The unit of the coarsest stamps, in microseconds; 1 where all tell at least milliseconds.
   let coarsest: Int64
-  /// The numbers of requests by the line that told of them.
-  var requests: [SourceLine: Int] = [:]
+  /// For each request of the import its number in the timeline, once it is written, and how many are.
+  var requests: [Int?]
+  var requestCount = 0
   var operations = OperationNumbers()
   var openPartitions: [Int] = []
   /// The longest time by which a receipt had to be moved, by receiver and sender.
@@ -84,7 +85,8 @@ struct Assembly {
     sentAt = Array(repeating: nil, count: session.parcels.count)
     messageIDs = Array(repeating: nil, count: session.parcels.count)
     trackers = Array(repeating: NodeTracker(), count: session.nodes.names.count)
-    requests.reserveCapacity(session.indices(of: .client).count / 2)
+    requests = Array(repeating: nil, count: session.requestCount)
+    timeline.reserveCapacity(events: session.drafts.count + session.faults.count, messages: session.parcels.count)
     let unit = session.drafts.indices.reduce(1) { max($0, session.drafts[$1].resolution) }
     coarsest = unit > 1_000 ? unit : 1
   }
@@ -101,7 +103,12 @@ struct Assembly {
   /// One queue for each node and one for the network.
   private mutating func fill() {
     queues = session.sequences.map { sequence in
-      sequence.filter { !session.drafts[$0].isDropped }.map { Item(time: session.drafts[$0].time, action: .draft($0)) }
+      var queue: [Item] = []
+      queue.reserveCapacity(sequence.count + session.faults.count)
+      for index in sequence where !session.drafts[index].isDropped {
+        queue.append(Item(time: session.drafts[index].time, action: .draft(index)))
+      }
+      return queue
     }
     queues.append([])
     for (index, fault) in session.faults.enumerated() {
@@ -183,7 +190,7 @@ struct Assembly {
     var time = max(item.time, clocks[queue])
     let parcel: Int?
     switch item.action {
-    case .draft(let index): parcel = session.drafts[index].kind == .receive ? session.drafts[index].message : nil
+    case .draft(let index): parcel = session.drafts.kind(at: index) == .receive ? session.drafts[index].message : nil
     case .drop(let index): parcel = index
     case .fault: parcel = nil
     }
@@ -195,7 +202,7 @@ struct Assembly {
   }
 
   private mutating func noteSkew(_ item: Item, _ time: Int64) {
-    guard case .draft(let index) = item.action, session.drafts[index].kind == .receive,
+    guard case .draft(let index) = item.action, session.drafts.kind(at: index) == .receive,
       let peer = session.drafts[index].peer, let parcel = session.drafts[index].message, let sent = sentAt[parcel]
     else { return }
     let moved = sent - session.drafts[index].time
@@ -225,7 +232,9 @@ struct Assembly {
     timeline.header.isOrder = session.isOrder
     timeline.header.origin = session.hasWallClock ? TimeReader.rfc3339(origin) : nil
     // What is stamped with whole seconds may have happened at the end of its second.
-    let last = session.drafts.lazy.filter { !$0.isDropped }.compactMap(\.latest).max() ?? .min
+    let last = session.drafts.indices.reduce(Int64.min) { last, index in
+      session.drafts[index].isDropped ? last : max(last, session.drafts[index].latest ?? .min)
+    }
     let end = Instant(microseconds: max(0, (session.end ?? max(session.latest(), last)) - origin))
     timeline.header.end = max(end, timeline.header.end)
   }

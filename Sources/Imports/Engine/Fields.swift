@@ -17,15 +17,21 @@ struct Fields: Sendable {
   var keys: [FieldKey] { values.pairs.map(\.key).sorted { $0.rawValue < $1.rawValue } }
 
   /// The keys of those that can be settled only when all nodes are known, in the same order.
-  var unresolved: [FieldKey] {
-    values.pairs.filter { key, value in
-      switch value {
-      case .ids: true
-      case .text(let text): NodeMarker.isIn(text) || key.form?.wordRule != nil
-      default: false
-      }
-    }.map(\.key).sorted { $0.rawValue < $1.rawValue }
+  var unresolved: [FieldKey] { values.pairs.filter(Self.isUnresolved).map(\.key).sorted { $0.rawValue < $1.rawValue } }
+
+  /// Whether there are none of those.
+  var isResolved: Bool { !values.pairs.contains(where: Self.isUnresolved) }
+
+  private static func isUnresolved(_ key: FieldKey, _ value: FieldValue) -> Bool {
+    switch value {
+    case .ids: true
+    // No template has seen the name of the group, which has to be a word.
+    case .text(let text): NodeMarker.isIn(text) || key == .group
+    default: false
+    }
   }
+
+  mutating func reserveCapacity(_ count: Int) { values.reserveCapacity(count) }
 
   /// Adds what `other` says of the same thing; fields on which both disagree are left out.
   mutating func join(_ other: Fields) {
@@ -48,7 +54,7 @@ struct Fields: Sendable {
 extension Session {
   /// Replaces ids in fields by nodes and by their names, now that everything is known of them.
   mutating func resolveFields() {
-    for index in drafts.indices where !drafts[index].fields.isEmpty {
+    for index in drafts.indices where !drafts[index].isSettled && !drafts[index].fields.isEmpty {
       for key in drafts[index].fields.unresolved {
         switch drafts[index].fields[key] {
         case .ids(let ids):

@@ -39,13 +39,13 @@ struct LogLines {
   ) -> (ranges: [Range<Int>], numbers: [Int]) {
     let counts = Set(framer.mapping.framings.map(\.lineCount)).filter { $0 > 1 }.sorted(by: >)
     guard !counts.isEmpty else { return (ranges, numbers) }
-    let record = Record()
+    var record = Record()
     var joined: (ranges: [Range<Int>], numbers: [Int]) = ([], [])
     var place = 0
     while place < ranges.count {
       let count = counts.first { count in
         place + count <= ranges.count
-          && framer.frame(bytes, ranges[place].lowerBound..<ranges[place + count - 1].upperBound, into: record)
+          && framer.frame(bytes, ranges[place].lowerBound..<ranges[place + count - 1].upperBound, into: &record)
       }
       let last = place + (count ?? 1) - 1
       joined.ranges.append(ranges[place].lowerBound..<ranges[last].upperBound)
@@ -70,9 +70,9 @@ struct LogLines {
   /// Split where time falls back by more than a second, as it does between the logs of a `cat`; of a long file every hundredth line is
   /// looked at first.
   func parts(of bytes: [UInt8], _ framer: inout Framer) -> [LogLines] {
-    let record = Record()
+    var record = Record()
     func time(_ line: Int) -> Int64? {
-      framer.frame(bytes, ranges[line], into: record) && record.hasTime ? record.stamp.microseconds : nil
+      framer.frame(bytes, ranges[line], into: &record) && record.hasTime ? record.stamp.microseconds : nil
     }
     var starts = [0]
     var last: (line: Int, time: Int64)?
@@ -99,10 +99,10 @@ struct LogLines {
 
   /// How often time runs back and forth from a line to the next, by more than the unit of its stamps.
   private func steps(_ bytes: [UInt8], _ framer: inout Framer) -> (back: Int, forth: Int) {
-    let record = Record()
+    var record = Record()
     var last: TimeReader.Stamp?
     var (back, forth) = (0, 0)
-    for line in ranges.prefix(400) where framer.frame(bytes, line, into: record) && record.hasTime {
+    for line in ranges.prefix(400) where framer.frame(bytes, line, into: &record) && record.hasTime {
       let stamp = record.stamp
       if let last, stamp.microseconds != last.microseconds {
         if last.microseconds - stamp.microseconds >= max(last.resolution, stamp.resolution) {
@@ -118,10 +118,10 @@ struct LogLines {
 
   /// Puts the lines in the order of their times; those without one stay behind the line before them.
   private mutating func sort(_ bytes: [UInt8], _ framer: inout Framer) {
-    let record = Record()
+    var record = Record()
     var time = Int64.min
     let times = ranges.map { line in
-      if framer.frame(bytes, line, into: record), record.hasTime { time = record.stamp.microseconds }
+      if framer.frame(bytes, line, into: &record), record.hasTime { time = record.stamp.microseconds }
       return time
     }
     let order = ranges.indices.sorted { (times[$0], $0) < (times[$1], $1) }

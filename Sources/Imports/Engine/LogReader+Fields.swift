@@ -2,17 +2,16 @@ import Timelines
 
 extension LogReader {
   /// Reads the fields that a line says of an event. What does not fit is left out and reported once for each rule.
-  mutating func readFields(
-    of emit: Emit, into draft: inout Draft, _ field: (FieldPath) -> Slice?
-  ) {
+  mutating func readFields(of emit: Emit, into draft: inout Draft) {
     let zone = session.mapping.framings[record.framing].zone ?? session.options.zoneOffset
+    draft.fields.reserveCapacity(emit.says.count)
     for saying in emit.says {
       do throws(FieldTemplate.Unfit) {
         let time = { (text: String) in
           (TimeReader.read(text, zone: zone) ?? TimeReader.read(text, .epoch))?.microseconds
         }
         let room = FieldTemplate.importEntryLimit - countedEntries
-        let value = try saying.template.value(as: saying.form, time: time, room: room, field)
+        let value = try saying.template.value(as: saying.form, time: time, room: room, &record)
         if case .counted = saying.template, case .entries(let entries)? = value { countedEntries += entries.count }
         draft.fields[saying.key] = value
       } catch {

@@ -2,12 +2,12 @@ extension LogReader {
   /// Which group to tell of. In one log there may be thousands, each with leaders of its own.
   mutating func chooseGroup(_ files: [ImportFile], _ lines: [LogLines]) throws(ImportError) {
     guard framer.mapping.hasGroups else { return }
-    let record = Record()
+    var record = Record()
     var changes: [String: Int] = [:]
     for (file, lines) in zip(files, lines) {
-      for line in lines.ranges where framer.frame(file.bytes, line, into: record) {
-        guard let group = record.group?.text else { continue }
-        let rule = book.rule(for: record) { _ in nil }?.index
+      for line in lines.ranges where framer.frame(file.bytes, line, into: &record) {
+        guard let group = record.group else { continue }
+        let rule = book.rule(for: &record)
         let isChange = rule.map { framer.mapping.rules[$0].emits.contains { $0.kind == .role } } ?? false
         changes[group, default: 0] += isChange ? 1 : 0
       }

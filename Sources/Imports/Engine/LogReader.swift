@@ -6,13 +6,13 @@ struct LogReader {
   var framer: Framer
   var book: RuleBook
   private var skimmer: Skimmer?
-  let record = Record()
-  private let ahead = Record()
+  var record = Record()
+  private var ahead = Record()
   /// For each node the time up to which its lines have been read, and its last known term.
   private var clocks: [Int64?] = []
   private var terms: [Int?] = []
   /// What lines have said of how the system is set, by name.
-  private var settings: [String: Slice] = [:]
+  private var settings: [String: String] = [:]
   /// For each node the events with coarse stamps that a later line may still bound.
   var coarse: [[Int]] = []
   /// The receipt on the current line.
@@ -85,11 +85,11 @@ struct LogReader {
     var isTimed = false
     let clocks = zip(files, lines).map { file, lines in
       lines.ranges.map { line -> VectorClock? in
-        guard framer.frame(file.bytes, line, into: record), let node = record.node,
+        guard framer.frame(file.bytes, line, into: &record), let node = record.node,
           let text = framer.mapping.framings[record.framing].clock.flatMap({ record.field($0) })
         else { return nil }
         isTimed = isTimed || record.hasTime
-        return VectorClock(host: node, text)
+        return VectorClock(host: node, Slice(record.buffer.bytes, text))
       }
     }
     let all = clocks.joined().compactMap { $0 }
@@ -129,7 +129,7 @@ struct LogReader {
   /// The time of the next framed line, looking at no more than 50.
   private mutating func peek(_ bytes: [UInt8], _ lines: [Range<Int>], from first: Int) -> Int64? {
     for line in lines[min(first, lines.count)...].prefix(50)
-    where framer.frame(bytes, line, into: ahead) && ahead.hasTime {
+    where framer.frame(bytes, line, into: &ahead) && ahead.hasTime {
       return ahead.stamp.microseconds
     }
     return nil
@@ -166,7 +166,7 @@ struct LogReader {
         canContinue = true
         continue
       }
-      guard framer.frame(file.bytes, line, into: record) else {
+      guard framer.frame(file.bytes, line, into: &record) else {
         if canContinue, framer.continues(file.bytes, line) {
           session.report.continuations += 1
         } else {
@@ -177,7 +177,7 @@ struct LogReader {
       }
       canContinue = true
       session.report.framed += 1
-      if let other = record.group?.text, other != group { continue }
+      if let other = record.group, other != group { continue }
       clock = lines.clocks.isEmpty ? nil : lines.clocks[index]
       if !record.hasTime {
         let level = clock.map { Int64(order.level(of: $0)) }
@@ -194,7 +194,7 @@ struct LogReader {
         undated = record.stamp.microseconds
         firstUndated = firstUndated ?? undated
       }
-      let collected = record.node?.text ?? ""
+      let collected = record.node ?? ""
       let node: Int?
       if let name = namesNodes ? ownerOfRule() : nil {
         node = session.makeNode(name)
@@ -244,12 +244,10 @@ struct LogReader {
 
   /// The node that the rule of the current line says it is about.
   private mutating func ownerOfRule() -> String? {
-    guard let (index, captures) = book.rule(for: record, specials: { _ in nil }) else { return nil }
-    let (rule, field) = (
-      session.mapping.rules[index], { (path: FieldPath) in captures?.field(path) ?? self.record.field(path) }
-    )
-    guard let name = rule.node?.evaluate(field) else { return nil }
-    return rule.host?.evaluate(field).map { NodeTable.name(name, on: $0) } ?? name
+    guard let index = book.rule(for: &record), let name = session.mapping.rules[index].node?.evaluate(&record) else {
+      return nil
+    }
+    return session.mapping.rules[index].host?.evaluate(&record).map { NodeTable.name(name, on: $0) } ?? name
   }
 
   private mutating func noteTiming() {
@@ -305,42 +303,31 @@ struct LogReader {
     boundCoarseEvents(
       of: node, at: time, by: max(time, record.stamp.microseconds + unit - 1), isFine: unit <= Self.fineUnit)
     lastReceipt = nil
-    let (lastTerm, name) = (terms[node], session.name(node))
-    let settings = settings
-    let specials = { (path: FieldPath) -> Slice? in
-      switch path.name {
-      case "last.term": lastTerm.map { Slice(String($0)) }
-      case "node.name": Slice(name)
-      default: settings[String(path.name.dropFirst(8))]
-      }
+    record.history = Record.History(lastTerm: terms[node], nodeName: session.name(node), settings: settings)
+    for (index, captures) in book.identities(in: &record) {
+      record.captures = captures
+      identify(session.mapping.identities[index], node, source)
     }
-    let record = record
-    for (index, captures) in book.identities(in: record, specials: specials) {
-      identify(session.mapping.identities[index], node, source) { record.field($0, captures, specials) }
-    }
-    guard let (index, captures) = book.rule(for: record, specials: specials) else {
-      if skimmer != nil, book.isDull(record.message) { skimmer?.learn(record.message) }
+    guard let index = book.rule(for: &record) else {
+      if skimmer != nil, book.isDull(record) { skimmer?.learn(record.sentence) }
       return
     }
     session.report.ruled += 1
     session.report.hits[index].count += 1
-    let field = { (path: FieldPath) in record.field(path, captures, specials) }
-    for emit in session.mapping.rules[index].emits where RuleBook.hold(emit.conditions, field) {
-      add(emit, rule: index, node, time, lastSeen, source, field)
+    for emit in session.mapping.rules[index].emits where RuleBook.hold(emit.conditions, &record) {
+      add(emit, rule: index, node, time, lastSeen, source)
     }
   }
 
-  private mutating func identify(
-    _ identity: Identity, _ node: Int, _ source: SourceLine, _ field: (FieldPath) -> Slice?
-  ) {
-    guard let id = identity.id.evaluate(field) else { return }
+  private mutating func identify(_ identity: Identity, _ node: Int, _ source: SourceLine) {
+    guard let id = identity.id.evaluate(&record) else { return }
     if identity.isMember { session.nodes.addMember(id) }
-    if let name = identity.name?.evaluate(field) { session.nodes.call(id, name) }
-    if let other = identity.also?.evaluate(field) { session.nodes.join(id, other) }
+    if let name = identity.name?.evaluate(&record) { session.nodes.call(id, name) }
+    if let other = identity.also?.evaluate(&record) { session.nodes.join(id, other) }
     if identity.name != nil || identity.also != nil, identity.node == nil { return }
     var owner = node
     if let template = identity.node {
-      guard let name = template.evaluate(field), let other = session.makeNode(name) else { return }
+      guard let name = template.evaluate(&record), let other = session.makeNode(name) else { return }
       owner = other
     }
     if !session.nodes.tie(id, to: owner) {
@@ -352,17 +339,22 @@ struct LogReader {
   }
 
   private mutating func add(
-    _ emit: Emit, rule: Int, _ node: Int, _ time: Int64, _ lastSeen: Int64?, _ source: SourceLine,
-    _ field: (FieldPath) -> Slice?
+    _ emit: Emit, rule: Int, _ node: Int, _ time: Int64, _ lastSeen: Int64?, _ source: SourceLine
   ) {
     var draft = Draft(kind: emit.kind, node: node, time: time, source: source, rule: rule)
     draft.resolution = record.stamp.resolution
     draft.clock = clock
-    draft.hasCommonKey = emit.values[.key]?.constant != nil
-    for (attribute, template) in emit.values.pairs { draft.values[attribute] = template.evaluate(field) }
-    for attribute in emit.kind.attributes.required where draft.values[attribute] == nil { return }
+    draft.values.reserveCapacity(emit.values.pairs.count)
+    for (attribute, template) in emit.values.pairs {
+      if let text = template.evaluate(&record) {
+        draft.values[attribute] = text
+      } else if emit.kind.attributes.required.contains(attribute) {
+        return
+      }
+      if attribute == .key { draft.hasCommonKey = template.constant != nil }
+    }
     if emit.kind == .setting {
-      if let name = draft[.name] { settings[name] = draft[.value].map { Slice($0) } }
+      if let name = draft[.name] { settings[name] = draft[.value] }
       return
     }
     if let least = draft[.after].flatMap({ DurationReader.read($0) }), time - (lastSeen ?? time) < least,
@@ -370,16 +362,19 @@ struct LogReader {
     {
       return
     }
-    readFields(of: emit, into: &draft, field)
+    readFields(of: emit, into: &draft)
     if let group, record.group != nil, emit.kind.fields.optional.contains(.group) {
       draft.fields[.group] = .text(group)
     }
     for key in emit.kind.requiredFields where draft.fields[key] == nil { return }
-    draft.term = draft[.term].flatMap { Int($0) }
-    if let term = draft.term, !(0..<Int(UInt32.max)).contains(term) {
-      session.report.find(.warning, "\(session.files[Int(source.file)]):\(source.line): \(term) is no term")
-      draft.term = nil
+    if let term = draft[.term].flatMap({ Int($0) }) {
+      if (0..<Int(UInt32.max)).contains(term) {
+        draft.term = term
+      } else {
+        session.report.find(.warning, "\(session.place(source)): \(term) is no term")
+      }
     }
+    draft.isSettled = draft.fields.isResolved && !draft.values.pairs.contains { NodeMarker.isIn($0.value) }
     draft.verdict = draft[.verdict].flatMap { Verdict(rawValue: $0) } ?? .unknown
     switch emit.kind {
     case .role, .term:
@@ -417,7 +412,6 @@ struct LogReader {
       coarse[node].append(session.drafts.count)
     }
     if emit.kind == .receive { lastReceipt = session.drafts.count }
-    session.drafts.append(draft)
-    session.sequences[node].append(session.drafts.count - 1)
+    _ = session.append(consume draft)
   }
 }

@@ -9,8 +9,7 @@ public struct LogSieve {
   private var framer: Framer
   private var book: RuleBook
   private var skimmer: Skimmer
-  /// Nothing in it outlasts a line, so copies of a sieve can share it.
-  private let record = Record()
+  private var record = Record()
   /// Sentences that a rule may take.
   private var telling = SentenceSet()
 
@@ -116,12 +115,12 @@ public struct LogSieve {
       (skimmer.isDull(buffer, head), telling.contains(buffer, head.sentence))
     }
     if isKnown { return true }
-    guard framer.frame(bytes, line, into: record), record.framing == 0 else { return false }
+    guard framer.frame(bytes, line, into: &record), record.framing == 0 else { return false }
     if !tells {
-      if book.isDull(record.message) { skimmer.learn(record.message) } else { telling.insert(record.message) }
+      if book.isDull(record) { skimmer.learn(record.sentence) } else { telling.insert(record.sentence) }
     }
     // A rule may want the sentence and not its fields, as that of writes does with the reads of a debug log.
-    return book.passesOver(record)
+    return book.passesOver(&record)
   }
 
   private mutating func keepPending(_ bytes: [UInt8]) {

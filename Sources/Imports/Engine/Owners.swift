@@ -29,22 +29,22 @@ struct Owners {
     var nodes = NodeTable()
     var ids: [Source: [String]] = [:]
     var order: [Source] = []
-    let record = Record()
+    var record = Record()
     for (index, file) in files.enumerated() {
-      for line in lines[index].ranges.prefix(Self.sample) where framer.frame(file.bytes, line, into: record) {
-        if let other = record.group?.text, other != group { continue }
-        let source = Source(file: index, collected: record.node?.text ?? "")
+      for line in lines[index].ranges.prefix(Self.sample) where framer.frame(file.bytes, line, into: &record) {
+        if let other = record.group, other != group { continue }
+        let source = Source(file: index, collected: record.node ?? "")
         if source != order.last, ids[source] == nil {
           ids[source] = []
           order.append(source)
         }
-        for (place, captures) in book.identities(in: record, specials: { _ in nil }) {
+        for (place, captures) in book.identities(in: &record) {
           let identity = framer.mapping.identities[place]
-          let field = { (path: FieldPath) in record.field(path, captures) { _ in nil } }
-          guard let id = identity.id.evaluate(field) else { continue }
-          if let name = identity.name?.evaluate(field) {
+          record.captures = captures
+          guard let id = identity.id.evaluate(&record) else { continue }
+          if let name = identity.name?.evaluate(&record) {
             nodes.call(id, name)
-          } else if let other = identity.also?.evaluate(field) {
+          } else if let other = identity.also?.evaluate(&record) {
             nodes.join(id, other)
           } else if identity.node == nil, ids[source]?.contains(id) == false {
             ids[source]?.append(id)

@@ -20,12 +20,19 @@ struct RuleBook {
   /// A rule or an identity by its index, and what its pattern captured.
   typealias Match = (index: Int, captures: Captures?)
 
+  /// One that has still to be tried on a line, unless that lacks the field in which it looks.
+  private typealias Candidate = (index: Int, captures: Captures?, field: KeyMarks)
+
   /// What may take a line, as far as its sentence tells; in the order of the mapping.
-  private struct Shortlist {
-    var rules: [Match] = []
-    var identities: [Match] = []
+  private final class Shortlist {
+    let rules: [Candidate]
+    let identities: [Candidate]
     /// Whether no selector takes it that looks at sentences.
-    var isDull = true
+    let isDull: Bool
+
+    init(rules: [Candidate], identities: [Candidate], isDull: Bool) {
+      (self.rules, self.identities, self.isDull) = (rules, identities, isDull)
+    }
   }
 
   init(_ mapping: Mapping) {
@@ -53,173 +60,154 @@ struct RuleBook {
     return selector.pattern.map { $0.literal.count > 1 ? $0.literal : [] } ?? []
   }
 
-  private mutating func shortlist(for sentence: Slice) -> Shortlist {
-    if let number = recent.number(of: sentence) { return shortlists[number] }
+  @inline(__always) private mutating func shortlist(for record: Record) -> Shortlist {
+    guard let number = recent.number(of: record.buffer.bytes, record.message) else {
+      return shortlist(forNew: record.sentence)
+    }
+    return shortlists[number]
+  }
+
+  private mutating func shortlist(forNew sentence: Slice) -> Shortlist {
     if let long, sentence.equals(long.sentence) { return long.shortlist }
     if recent.isFull { (recent, shortlists) = (SentenceSet(), []) }
-    // What is captured keeps its buffer alive, which may be a large one.
-    let copy = Array(sentence.bytes[sentence.range])
-    let shortlist = makeShortlist(for: Slice(copy, copy.indices))
-    if recent.insert(sentence) { shortlists.append(shortlist) } else { long = (copy, shortlist) }
+    let shortlist = makeShortlist(for: sentence)
+    if recent.insert(sentence) {
+      shortlists.append(shortlist)
+    } else {
+      long = (Array(sentence.bytes[sentence.range]), shortlist)
+    }
     return shortlist
   }
 
   private mutating func makeShortlist(for sentence: Slice) -> Shortlist {
-    var list = Shortlist()
+    var (rules, identities, isDull): ([Candidate], [Candidate], Bool) = ([], [], true)
     let pairs = Prefilter.pairs(in: sentence.bytes[sentence.range])
     others.candidates(sentence, pairs: pairs, into: &candidates)
     for index in candidates {
       let selector = mapping.rules[index].selector
       if selector.field != nil {
-        list.rules.append((index, nil))
-      } else if let selected = fit(selector, sentence) {
-        list.rules.append((index, selected.value))
-        list.isDull = false
+        rules.append((index, nil, selector.field?.mark ?? KeyMarks()))
+      } else if let fit = fit(selector, sentence.bytes, sentence.range) {
+        rules.append((index, fit.captures, KeyMarks()))
+        isDull = false
         if selector.isUnconditional { break }
       }
     }
     if let number = sentences.number(of: sentence.bytes, sentence.range) {
-      list.rules = (list.rules + rulesOfSentences[number].map { ($0, nil) }).sorted { $0.index < $1.index }
-      list.isDull = false
+      rules = (rules + rulesOfSentences[number].map { ($0, nil, KeyMarks()) }).sorted { $0.index < $1.index }
+      isDull = false
     }
     allIdentities.candidates(sentence, pairs: pairs, into: &candidates)
     for index in candidates {
       let selector = mapping.identities[index].selector
-      if selector.field == nil, let selected = fit(selector, sentence) {
-        list.identities.append((index, selected.value))
-        list.isDull = false
+      if selector.field == nil, let fit = fit(selector, sentence.bytes, sentence.range) {
+        identities.append((index, fit.captures, KeyMarks()))
+        isDull = false
       } else if selector.field != nil || mapping.identities[index].scan {
-        list.identities.append((index, nil))
+        identities.append((index, nil, selector.field?.mark ?? KeyMarks()))
       }
     }
-    return list
+    return Shortlist(rules: rules, identities: identities, isDull: isDull)
   }
 
   /// What a selector looks at in a line; nil when the line lacks that field.
-  private static func subject(of selector: Selector, in record: Record) -> Slice? {
+  @inline(__always) private static func subject(of selector: Selector, in record: inout Record) -> Range<Int>? {
     guard let path = selector.field else { return record.message }
     return record.field(path)
   }
 
-  /// Whether no rule and no identity takes this sentence that looks at sentences at all, whatever else a line says.
-  mutating func isDull(_ sentence: Slice) -> Bool { shortlist(for: sentence).isDull }
+  /// Whether no rule and no identity takes the sentence of this line that looks at sentences at all, whatever else a line says.
+  mutating func isDull(_ record: Record) -> Bool { shortlist(for: record).isDull }
 
-  /// Whether no rule and no identity takes this line, whatever the lines before it have said.
-  mutating func passesOver(_ record: Record) -> Bool {
-    var looksBack = false
-    let specials = { (_: FieldPath) -> Slice? in
-      looksBack = true
-      return nil
-    }
-    return identities(in: record, specials: specials).isEmpty && rule(for: record, specials: specials) == nil
-      && !looksBack
+  /// Whether no rule and no identity takes a line that has just been framed, whatever the lines before it have said.
+  mutating func passesOver(_ record: inout Record) -> Bool {
+    identities(in: &record).isEmpty && rule(for: &record) == nil && !record.looksBack
   }
 
-  /// The groups of a pattern that matched. A class, so that handing it on counts one reference.
-  final class Captures {
-    private let pattern: Pattern
-    private let bytes: [UInt8]
-    private let ranges: [Range<Int>?]
-
-    /// Those of the last match of `matcher`.
-    init(of pattern: Pattern, in subject: Slice, _ matcher: PatternMatcher) {
-      self.pattern = pattern
-      bytes = subject.bytes
-      ranges = pattern.groupNames.indices.map(matcher.range)
-    }
-
-    func field(_ path: FieldPath) -> Slice? {
-      guard let group = pattern.group(named: path.name), let range = ranges[group] else { return nil }
-      return Slice(bytes, range)
-    }
-  }
-
-  /// The first rule that takes the line.
-  mutating func rule(for record: Record, specials: (FieldPath) -> Slice?) -> Match? {
-    for candidate in shortlist(for: record.message).rules {
-      if let match = confirm(candidate, mapping.rules[candidate.index].selector, record, specials) { return match }
+  /// The index of the first rule that takes the line. What its pattern captured is left in the record.
+  mutating func rule(for record: inout Record) -> Int? {
+    for (index, captures, field) in shortlist(for: record).rules
+    where record.mayHave(field) && confirm(mapping.rules[index].selector, captures, &record) {
+      return index
     }
     return nil
   }
 
   /// Where identities find ids in a line. One that scans may do so several times.
-  mutating func identities(in record: Record, specials: (FieldPath) -> Slice?) -> [Match] {
+  mutating func identities(in record: inout Record) -> [Match] {
     var found: [Match] = []
-    for candidate in shortlist(for: record.message).identities {
-      let selector = mapping.identities[candidate.index].selector
-      if mapping.identities[candidate.index].scan {
-        for captures in scan(selector, record) { found.append((candidate.index, captures)) }
-      } else if let match = confirm(candidate, selector, record, specials) {
-        found.append(match)
+    for (index, captures, field) in shortlist(for: record).identities where record.mayHave(field) {
+      let selector = mapping.identities[index].selector
+      if mapping.identities[index].scan {
+        for captures in scan(selector, &record) { found.append((index, captures)) }
+      } else if confirm(selector, captures, &record) {
+        found.append((index, record.captures))
       }
     }
     return found
   }
 
-  /// Asks of a line what its sentence has left open.
-  private mutating func confirm(
-    _ candidate: Match, _ selector: Selector, _ record: Record, _ specials: (FieldPath) -> Slice?
-  ) -> Match? {
-    if selector.field != nil { return select(selector, record, specials).map { (candidate.index, $0.value) } }
-    return accepts(selector, record, candidate.captures, specials) ? candidate : nil
+  /// Asks of a line what its sentence, of which the selector made `captures`, has left open.
+  @inline(__always) private mutating func confirm(_ selector: Selector, _ captures: Captures?, _ record: inout Record)
+    -> Bool
+  {
+    selector.field == nil ? Self.accepts(selector, captures, &record) : select(selector, &record)
   }
 
-  struct Selected { var value: Captures? }
-
-  /// What the selector's pattern captures when the selector takes the line.
-  mutating func select(
-    _ selector: Selector, _ record: Record, _ specials: (FieldPath) -> Slice?
-  ) -> Selected? {
-    guard let subject = Self.subject(of: selector, in: record), let selected = fit(selector, subject) else {
-      return nil
+  /// Whether the selector takes the line. What its pattern captured is left in the record.
+  mutating func select(_ selector: Selector, _ record: inout Record) -> Bool {
+    guard let subject = Self.subject(of: selector, in: &record), let fit = fit(selector, record.buffer.bytes, subject)
+    else {
+      return false
     }
-    return accepts(selector, record, selected.value, specials) ? selected : nil
+    return Self.accepts(selector, fit.captures, &record)
   }
 
-  /// The same, going by its texts and its pattern alone.
-  private mutating func fit(_ selector: Selector, _ subject: Slice) -> Selected? {
-    if !selector.text.isEmpty, !selector.text.contains(where: { subject.equals($0) }) { return nil }
-    guard let pattern = selector.pattern else { return Selected() }
-    guard matcher.matches(pattern, subject.bytes, subject.range) else { return nil }
-    return Selected(value: pattern.hasNames ? Captures(of: pattern, in: subject, matcher) : nil)
+  /// That a text is one that a selector looks for.
+  private struct Fit { var captures: Captures? }
+
+  /// Whether the selector takes `bytes[subject]`, going by its texts and its pattern alone.
+  private mutating func fit(_ selector: Selector, _ bytes: [UInt8], _ subject: Range<Int>) -> Fit? {
+    if !selector.text.isEmpty, !selector.text.contains(where: Slice(bytes, subject).equals) { return nil }
+    guard let pattern = selector.pattern else { return Fit() }
+    guard matcher.matches(pattern, bytes, subject) else { return nil }
+    return Fit(captures: pattern.hasNames ? Captures(of: pattern, in: bytes, matcher) : nil)
   }
 
   /// Every match of a scanning identity in its subject.
-  mutating func scan(_ selector: Selector, _ record: Record) -> [Captures] {
-    guard let subject = Self.subject(of: selector, in: record), let pattern = selector.pattern
-    else { return [] }
+  mutating func scan(_ selector: Selector, _ record: inout Record) -> [Captures] {
+    guard let subject = Self.subject(of: selector, in: &record), let pattern = selector.pattern else { return [] }
     var found: [Captures] = []
-    var start = subject.range.lowerBound
-    while start <= subject.range.upperBound, found.count < 1_000,
-      matcher.matches(pattern, subject.bytes, subject.range, from: start), let whole = matcher.range(0)
+    var start = subject.lowerBound
+    while start <= subject.upperBound, found.count < 1_000,
+      matcher.matches(pattern, record.buffer.bytes, subject, from: start), let whole = matcher.range(0)
     {
-      found.append(Captures(of: pattern, in: subject, matcher))
+      found.append(Captures(of: pattern, in: record.buffer.bytes, matcher))
       start = max(whole.upperBound, start + 1)
     }
     return found
   }
 
-  private func accepts(
-    _ selector: Selector, _ record: Record, _ captures: Captures?, _ specials: (FieldPath) -> Slice?
-  ) -> Bool {
-    if selector.isUnconditional { return true }
-    let field = { (path: FieldPath) in record.field(path, captures, specials) }
-    guard Self.hold(selector.conditions, field) else { return false }
+  private static func accepts(_ selector: Selector, _ captures: Captures?, _ record: inout Record) -> Bool {
+    record.captures = captures
+    guard hold(selector.conditions, &record) else { return false }
     guard let less = selector.less else { return true }
     for (left, right) in zip(less.left, less.right) {
-      guard let low = left.evaluate(field).flatMap({ Int64($0) }),
-        let high = right.evaluate(field).flatMap({ Int64($0) })
+      guard let low = left.evaluate(&record).flatMap({ Int64($0) }),
+        let high = right.evaluate(&record).flatMap({ Int64($0) })
       else { return false }
       if low != high { return low < high }
     }
     return false
   }
 
-  static func hold(_ conditions: [Condition], _ field: (FieldPath) -> Slice?) -> Bool {
+  static func hold(_ conditions: [Condition], _ record: inout Record) -> Bool {
     conditions.allSatisfy { condition in
-      guard let value = field(condition.field) else { return false }
-      return condition.allowed.contains { value.equals($0) }
-        || condition.same.contains { $0.evaluate(field).map { value.equals(Array($0.utf8)) } ?? false }
+      guard let value = record.value(condition.field) else { return false }
+      return condition.allowed.contains { record.buffer.holds($0, at: value) }
+        || condition.same.contains {
+          $0.evaluate(&record).map { record.buffer.holds(Array($0.utf8), at: value) } ?? false
+        }
     }
   }
 }

@@ -21,8 +21,8 @@ struct SentenceSet {
   func contains(_ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>) -> Bool { slots[slot(bytes, range)] >= 0 }
 
   /// How many sentences were added before this one; nil when it was not.
-  func number(of sentence: Slice) -> Int? {
-    let number = sentence.bytes.withUnsafeBufferPointer { slots[slot($0, sentence.range)] }
+  func number(of bytes: [UInt8], _ range: Range<Int>) -> Int? {
+    let number = bytes.withUnsafeBufferPointer { slots[slot($0, range)] }
     return number < 0 ? nil : Int(number)
   }
 

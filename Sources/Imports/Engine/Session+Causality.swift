@@ -6,7 +6,7 @@ extension Session {
   /// Where lines tell of sends and receipts, each receipt takes a send of its kind that it follows from, also when it does not say from whom
   /// it is. Where they do not, there is a message from every event of another node that a line follows from directly.
   mutating func pairByClocks() {
-    guard drafts.contains(where: { $0.clock != nil }) else { return }
+    guard mapping.hasClocks, drafts.contains(where: { $0.clock != nil }) else { return }
     struct Kind: Hashable {
       var type: String
       var target: Int

@@ -19,10 +19,10 @@ extension Session {
     guard options.infersCrashes, !hasFaultFile else { return }
     let links = linkReports()
     var doubts = Doubts(in: self)
-    for (node, sequence) in sequences.enumerated() {
+    for node in sequences.indices {
       var (isStopped, isStopping, isLeading) = (false, false, false)
       var stopping = Int64.min
-      for index in sequence where !drafts[index].isDropped {
+      for index in indices(of: .stopping, .stop, .start, .role, .send, .receive, on: node) {
         let draft = drafts[index]
         switch draft.kind {
         case .stopping: (isStopping, stopping) = (true, draft.time)
@@ -207,9 +207,9 @@ extension Session {
   /// Concludes pauses from silences that end with the report of a late heartbeat.
   mutating func inferPauses() {
     guard options.infersPauses, !hasFaultFile else { return }
-    for (node, sequence) in sequences.enumerated() {
+    for node in sequences.indices {
       var last: Int64 = .min
-      for index in sequence where drafts[index].kind == .late {
+      for index in indices(of: .late, on: node) {
         let draft = drafts[index]
         guard let late = draft[.by].flatMap({ DurationReader.read($0) }), late >= 500_000,
           let silence = draft.silence, silence.end > last, (silence.end - silence.start) * 10 >= late * 7
@@ -237,7 +237,7 @@ extension Session {
     let (doubts, leads) = (Doubts(in: self), drafts(of: .role, .leader))
     for node in lives.indices {
       var reign: (term: Int, until: Int64)?
-      for index in sequences[node] where !drafts[index].isDropped && [.role, .start].contains(drafts[index].kind) {
+      for index in indices(of: .role, .start, on: node) {
         let draft = drafts[index]
         defer { reign = draft[.role] == Role.leader.word ? draft.term.map { ($0, draft.time) } : nil }
         guard let reign, draft.kind == .role,
@@ -288,7 +288,7 @@ extension Session {
       let marks =
         faults.filter { $0.node == node }.map { ($0.time, [.crash, .stop, .pause].contains($0.kind)) }
         // A process that stops closes its connections first, whether it says so or not.
-        + sequences[node].filter { [.start, .stopping, .stop].contains(drafts[$0].kind) }
+        + indices(of: .start, .stopping, .stop, on: node)
         .map { index in
           let isStop = drafts[index].kind == .stop
           return (drafts[index].time - (isStop ? Self.farewell : 0), drafts[index].kind != .start)

@@ -100,7 +100,7 @@ extension Session {
 
   /// The first of the times that count at which others reach a node, hear from it or follow it.
   func firstSignOfLife(of node: Int, where counts: (Int64) -> Bool) -> Int64? {
-    let mentions = drafts.indices.filter { drafts[$0].peer == node && counts(drafts[$0].time) }
+    let mentions = indices(of: .receive, .leader, .link).filter { drafts[$0].peer == node && counts(drafts[$0].time) }
     return mentions.lazy.map { drafts[$0] }.filter { draft in
       guard draft.node != node, !draft.isDropped else { return false }
       switch draft.kind {
@@ -196,6 +196,9 @@ extension Session {
       }
     }
     for index in sequences[node] where !drafts[index].isDropped {
+      defer { last = drafts[index].time }
+      // These tell nothing of leaders, and may be millions.
+      guard drafts.kind(at: index) != .client else { continue }
       let draft = drafts[index]
       var belief: Belief?
       switch draft.kind {
@@ -229,7 +232,6 @@ extension Session {
         let earliest = if case .leader = belief { last } else { views[views.count - 1].time }
         views.append(View(time: draft.time, earliest: earliest, observer: node, belief: belief))
       }
-      last = draft.time
     }
     // When its log has ended, it may lead by now, whomever it followed.
     if lives[node].last < latest() {
@@ -383,9 +385,7 @@ private struct Untold {
 
   init(of node: Int, in session: Session, isComplete: Bool) {
     self.node = node
-    let own = session.sequences[node].filter {
-      [.start, .role].contains(session.drafts[$0].kind) && !session.drafts[$0].isDropped
-    }.map { session.drafts[$0] }
+    let own = session.indices(of: .start, .role, on: node).map { session.drafts[$0] }
     let roles = own.filter { $0.kind == .role }
     // A process that starts leads nobody before it says so.
     let start = own.first

@@ -22,7 +22,7 @@ extension Session {
   mutating func pair() {
     var channels: [Channel: Ends] = [:]
     var order: [Channel] = []
-    for index in timeOrder() where drafts[index].kind == .send || drafts[index].kind == .receive {
+    for index in endsByTime() {
       let draft = drafts[index]
       guard let peer = draft.peer, !draft.isDropped, draft.message == nil else { continue }
       let isSend = draft.kind == .send
@@ -86,13 +86,16 @@ extension Session {
     }
   }
 
-  /// All drafts by time; those of one node keep their order.
-  private func timeOrder() -> [Int] {
-    var rank = [Int](repeating: 0, count: drafts.count)
-    for sequence in sequences { for (place, index) in sequence.enumerated() { rank[index] = place } }
-    return sequences.joined().sorted {
-      (drafts[$0].time, rank[$0], drafts[$0].node) < (drafts[$1].time, rank[$1], drafts[$1].node)
+  /// All sends and receipts by time; those of one node keep their order.
+  private func endsByTime() -> [Int] {
+    var ends: [(time: Int64, rank: Int, node: Int, index: Int)] = []
+    for (node, sequence) in sequences.enumerated() {
+      for (rank, index) in sequence.enumerated()
+      where drafts.kind(at: index) == .send || drafts.kind(at: index) == .receive {
+        ends.append((drafts[index].time, rank, node, index))
+      }
     }
+    return ends.sorted(by: <).map(\.index)
   }
 
   private mutating func pair(_ channel: Channel, _ ends: Ends) {

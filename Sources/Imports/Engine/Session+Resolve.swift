@@ -7,7 +7,7 @@ extension Session {
     tieByElimination()
     tieByLead()
     tieByAbsence()
-    for index in drafts.indices {
+    for index in drafts.indices where !drafts[index].isSettled {
       for attribute in [Attribute.detail, .text, .reason] {
         if let text = drafts[index].values[attribute], NodeMarker.isIn(text) {
           drafts[index].values[attribute] = NodeMarker.resolve(text) { nodes.display($0) }
@@ -17,10 +17,8 @@ extension Session {
     for id in nodes.members.sorted() { _ = nodes.resolve(id) }
     sendToAll()
     // Who sends, receives or leads takes part, log or not: others may be named by lines before the one that tells that.
-    for index in drafts.indices where Self.provesNodes.contains(drafts[index].kind) && !drafts[index].isDropped {
-      findPeer(of: index)
-    }
-    for index in drafts.indices where !Self.provesNodes.contains(drafts[index].kind) { findPeer(of: index) }
+    for index in drafts.select(Self.provesNodes, among: drafts.indices) { findPeer(of: index) }
+    for index in drafts.indices where !Self.provesNodes.contains(drafts.kind(at: index)) { findPeer(of: index) }
     makeRoom()
     resolveFields()
     report.unknownIDs = nodes.unknown
@@ -30,7 +28,7 @@ extension Session {
   /// A send to `*` is one to every other node, and one to a list of ids is one to each.
   private mutating func sendToAll() {
     var isSorted = true
-    for index in drafts.indices where drafts[index].kind == .send {
+    for index in indices(of: .send) {
       guard let to = drafts[index][.to], to == "*" || to.contains(", ") else { continue }
       let others = nodes.names.indices.filter { $0 != drafts[index].node }.map { nodes.names[$0] }
       for name in to == "*" ? others : to.split(separator: ", ").map(String.init) {
@@ -47,14 +45,14 @@ extension Session {
   private static let provesNodes: [EmitKind] = [.send, .receive, .leader]
 
   private mutating func findPeer(of index: Int) {
-    guard let id = drafts[index].peerID, !mapping.unknownPeers.contains(id) else { return }
+    guard let id = drafts.peerID(at: index), !mapping.unknownPeers.contains(id) else { return }
     let (kind, hasClock) = (drafts[index].kind, drafts[index].clock != nil)
     // Vector clocks name all nodes: what a sentence calls otherwise is none.
     let peer = Self.provesNodes.contains(kind) && !hasClock ? nodes.resolve(id) : nodes.lookUp(id)
     drafts[index].peer = peer
     guard kind == .send || kind == .receive else { return }
     if hasClock, peer == nil {
-      drafts[index].kind = .note
+      drafts.turnIntoNote(index)
       drafts[index].values[.text] = drafts[index][.detail] ?? drafts[index][.type] ?? ""
     } else if peer == nil || peer == drafts[index].node && !mapping.keepsSelfMessages {
       drafts[index].isDropped = true
@@ -120,15 +118,17 @@ extension Session {
   /// they are called.
   private mutating func tieByAbsence() {
     let logged = lives.indices.filter { lives[$0].first != .max }
-    let isAnyUnknown = drafts.indices.contains { drafts[$0].peerID.map { nodes.lookUp($0) == nil } ?? false }
+    let isAnyUnknown = drafts.indices.contains { drafts.peerID(at: $0).map { nodes.lookUp($0) == nil } ?? false }
     guard logged.count > 2, isAnyUnknown else { return }
     var named: [String: Set<Int>] = [:]
     var peers: [String: Set<Int>] = [:]
     var others: [Int: Set<String>] = [:]
     var forms: [String: Set<String>] = [:]
-    for draft in drafts where !draft.isDropped {
-      guard let id = draft.peerID, !mapping.unknownPeers.contains(id) else { continue }
-      let known = nodes.lookUp(id)
+    for index in drafts.indices {
+      guard let id = drafts.peerID(at: index), !drafts[index].isDropped, !mapping.unknownPeers.contains(id) else {
+        continue
+      }
+      let (draft, known) = (drafts[index], nodes.lookUp(id))
       if known != draft.node { others[draft.node, default: []].insert(known.map { "\($0)" } ?? nodes.common(id)) }
       // What has a name and no log is another one.
       guard known == nil, nodes.displayName(id) == nil else { continue }
@@ -157,7 +157,7 @@ extension Session {
   private mutating func mergeReceipts() {
     for sequence in sequences {
       for (place, index) in sequence.enumerated()
-      where drafts[index].kind == .receive && drafts[index][.merge] == "next" && !drafts[index].isDropped {
+      where drafts.kind(at: index) == .receive && drafts[index][.merge] == "next" && !drafts[index].isDropped {
         let rest = sequence[(place + 1)...].prefix(8)
         guard let next = rest.first(where: { drafts[$0].kind == .receive && !drafts[$0].isDropped }),
           drafts[next].peer == drafts[index].peer, drafts[next][.type] == drafts[index][.type],
@@ -175,14 +175,14 @@ extension Session {
   }
 }
 
-extension Draft {
-  /// What its line calls the node of which it speaks.
-  @inline(__always) fileprivate var peerID: String? {
-    switch kind {
-    case .send, .sendFailed, .late: self[.to]
-    case .receive: self[.from]
-    case .link, .member, .clock: self[.peer]
-    case .leader: self[.leader]
+extension Drafts {
+  /// What the line of a draft calls the node of which it speaks.
+  @inline(__always) fileprivate func peerID(at index: Int) -> String? {
+    switch kind(at: index) {
+    case .send, .sendFailed, .late: self[index][.to]
+    case .receive: self[index][.from]
+    case .link, .member, .clock: self[index][.peer]
+    case .leader: self[index][.leader]
     default: nil
     }
   }

@@ -6,7 +6,7 @@ extension Session {
   /// The span of a client and that of the server which serves it are a request and its answer; that of a producer and that of a consumer
   /// are one message. They belong together when one is the other's parent, or when they share an id.
   mutating func readSpans() {
-    let spans = drafts.indices.filter { drafts[$0].kind == .span }
+    let spans = indices(of: .span)
     guard !spans.isEmpty else { return }
     var places: [String: [Int]] = [:]
     for index in spans { places[drafts[index][.id] ?? "", default: []].append(index) }
@@ -61,15 +61,13 @@ extension Session {
 
   /// A request that is printed when it is answered began earlier: it becomes two events.
   mutating func addRequest(_ draft: inout Draft) {
+    draft.request = requestCount
+    requestCount += 1
     guard let spent = draft[.spent].flatMap({ DurationReader.read($0) }), spent > 0 else { return }
+    // The two share their texts and fields, of which each is written with its own.
     var request = draft
-    request.values[.change] = "request"
-    request.fields[.code] = nil
-    draft.fields[.function] = nil
-    draft.fields[.key] = nil
-    draft.fields[.value] = nil
     request.time = max(lives[draft.node].first, draft.time - spent)
-    draft.values[.change] = "response"
     _ = insert(request)
+    draft.isResponse = true
   }
 }

@@ -21,7 +21,7 @@ extension Session {
       let partner =
         !isWhole ? nil : partners.min { abs(drafts[$0].time - draft.time) < abs(drafts[$1].time - draft.time) }
       guard let partner else {
-        drafts[index].kind = .note
+        drafts.turnIntoNote(index)
         drafts[index].fields = Fields()
         let direction = draft.kind == .send ? "sent \(draft[.type] ?? "") to" : "received \(draft[.type] ?? "") from"
         drafts[index].values[.text] = "\(direction) a peer not known yet"

@@ -44,19 +44,20 @@ extension Session {
 
   /// In the order in which they were asked for.
   func clientWrites() -> [ClientWrite] {
-    /// By its line, where the request stands among the drafts.
-    var asked: [SourceLine: Int] = [:]
+    /// Where each request stands among the drafts.
+    var asked = [Int?](repeating: nil, count: requestCount)
     var writes: [ClientWrite] = []
     for index in indices(of: .client) {
       let draft = drafts[index]
-      if draft[.change] == "response" {
-        guard let request = asked[draft.source].map({ drafts[$0] }), request.fields[.function]?.text != "read" else {
+      guard let number = draft.request else { continue }
+      if draft.isResponse {
+        guard let request = asked[number].map({ drafts[$0] }), request.fields[.function]?.text != "read" else {
           continue
         }
         writes.append(
           ClientWrite(node: draft.node, asked: request.time, answered: draft.time, isDone: draft[.ok] != "false"))
       } else {
-        asked[draft.source] = index
+        asked[number] = index
       }
     }
     writes.sort { ($0.asked, $0.node) < ($1.asked, $1.node) }

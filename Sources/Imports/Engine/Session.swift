@@ -8,10 +8,12 @@ struct Session {
   var files: [String] = []
   var report = ImportReport()
   var nodes = NodeTable()
-  var drafts: [Draft] = []
+  var drafts = Drafts()
   /// For each node its drafts in the order in which they happened there.
   var sequences: [[Int]] = []
   var parcels: [Parcel] = []
+  /// How many requests of clients lines have told.
+  var requestCount = 0
   /// For each node what its lines tell about when it was alive.
   var lives: [Life] = []
   var faults: [Fault] = []
@@ -65,25 +67,27 @@ struct Session {
   }
 
   /// Puts a draft at its time among the drafts of its node, after those of the same time.
-  mutating func insert(_ draft: Draft) -> Int {
-    let index = drafts.count
+  mutating func insert(_ draft: consuming Draft) -> Int {
+    let (index, node, time) = (drafts.count, draft.node, draft.time)
     drafts.append(draft)
-    var place = sequences[draft.node].count
-    while place > 0, drafts[sequences[draft.node][place - 1]].time > draft.time { place -= 1 }
-    sequences[draft.node].insert(index, at: place)
+    var place = sequences[node].count
+    while place > 0, drafts[sequences[node][place - 1]].time > time { place -= 1 }
+    sequences[node].insert(index, at: place)
     return index
   }
 
   /// Adds a draft regardless of its time, until the next ``sortSequences()``.
-  mutating func append(_ draft: Draft) -> Int {
+  mutating func append(_ draft: consuming Draft) -> Int {
+    sequences[draft.node].append(drafts.count)
     drafts.append(draft)
-    sequences[draft.node].append(drafts.count - 1)
     return drafts.count - 1
   }
 
   /// Brings the drafts of every node into time order; those of one time keep their order.
   mutating func sortSequences() {
     for node in sequences.indices {
+      let steps = zip(sequences[node], sequences[node].dropFirst())
+      guard steps.contains(where: { drafts[$0].time > drafts[$1].time }) else { continue }
       sequences[node] = sequences[node].enumerated()
         .sorted { (drafts[$0.element].time, $0.offset) < (drafts[$1.element].time, $1.offset) }.map(\.element)
     }
@@ -93,16 +97,14 @@ struct Session {
 
   /// Where the drafts of some kinds stand that still count, in the order in which they were read.
   ///
-  /// Passes ask for what they need and touch nothing else: a log of clients has a hundred times as much, and every copy of a draft
-  /// counts a dozen references.
-  func indices(of kinds: EmitKind...) -> [Int] { indices(among: kinds) }
+  /// Passes ask for what they need and touch nothing else, see ``Drafts``.
+  func indices(of kinds: EmitKind...) -> [Int] { drafts.select(kinds, among: drafts.indices) }
 
   /// The same drafts themselves.
-  func drafts(of kinds: EmitKind...) -> [Draft] { indices(among: kinds).map { drafts[$0] } }
+  func drafts(of kinds: EmitKind...) -> [Draft] { drafts.select(kinds, among: drafts.indices).map { drafts[$0] } }
 
-  private func indices(among kinds: [EmitKind]) -> [Int] {
-    drafts.indices.filter { kinds.contains(drafts[$0].kind) && !drafts[$0].isDropped }
-  }
+  /// Where those of one node stand, in the order in which they happened there.
+  func indices(of kinds: EmitKind..., on node: Int) -> [Int] { drafts.select(kinds, among: sequences[node]) }
 }
 
 /// Something that befell a node or the network.

@@ -15,10 +15,10 @@ struct VectorClock: Hashable {
   func follows(_ other: VectorClock) -> Bool { other.counts.allSatisfy { counts[$0.key, default: 0] >= $0.value } }
 
   /// The clock in `text`, an object from names to numbers; nil when it is something else or does not count its own node.
-  init?(host: Slice, _ text: Slice) {
+  init?(host: String, _ text: Slice) {
     var object = JSONObject()
     guard object.scan(text.bytes, text.range) else { return nil }
-    self.host = host.text
+    self.host = host
     counts = [:]
     for field in object.fields {
       let name = JSONObject.decode(text.bytes, field.key.lowerBound - 1..<field.key.upperBound + 1)?.text

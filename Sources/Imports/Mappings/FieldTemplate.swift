@@ -35,47 +35,47 @@ enum FieldTemplate: Sendable {
   /// What one line says; nil when it lacks a value that is needed. `time` reads a time of day as the line writes them;
   /// `room` is how many entries may still be counted.
   func value(
-    as form: FieldForm, time: (String) -> Int64?, room: Int = importEntryLimit, _ field: (FieldPath) -> Slice?
+    as form: FieldForm, time: (String) -> Int64?, room: Int = importEntryLimit, _ record: inout Record
   ) throws(Unfit) -> FieldValue? {
     switch (form, self) {
     case (.nodes, .single(let template)):
-      return template.items(field).map { .ids($0.map(Self.unmarked)) }
+      return template.items(&record).map { .ids($0.map(Self.unmarked)) }
     case (.nodes, .list(let list)):
-      let ids = list.map { $0.evaluate(field) }
+      let ids = list.map { $0.evaluate(&record) }
       return ids.contains(nil) ? nil : .ids(ids.compactMap { $0.map(Self.unmarked) })
-    case (.position, .list(let list)): return try position(list, field)
-    case (.bounds, .list(let list)): return try between(list, time, field)
-    case (.entries, .counted(let count, let after)): return try counted(count, after, room, field)
+    case (.position, .list(let list)): return try position(list, &record)
+    case (.bounds, .list(let list)): return try between(list, time, &record)
+    case (.entries, .counted(let count, let after)): return try counted(count, after, room, &record)
     case (.entries, .list): return .entries([])
     case (.entries, .rows(let rows)):
       var entries: [FieldValue.Entry] = []
       for row in rows {
-        guard case .position(let index, let term)? = try position(row, field) else { return nil }
-        let value = row.count > 2 ? row[2].evaluate(field) ?? "" : ""
+        guard case .position(let index, let term)? = try position(row, &record) else { return nil }
+        let value = row.count > 2 ? row[2].evaluate(&record) ?? "" : ""
         entries.append(FieldValue.Entry(index: index, term: term, value: value))
       }
       return .entries(entries)
     case (_, .single(let template)):
-      guard let text = template.evaluate(field) else { return nil }
+      guard let text = template.evaluate(&record) else { return nil }
       return try form.value(of: text)
     default: return nil
     }
   }
 
-  private func position(_ list: [Template], _ field: (FieldPath) -> Slice?) throws(Unfit) -> FieldValue? {
-    guard let text = list[0].evaluate(field), let index = try FieldForm.number(text, upTo: FieldForm.largest) else {
+  private func position(_ list: [Template], _ record: inout Record) throws(Unfit) -> FieldValue? {
+    guard let text = list[0].evaluate(&record), let index = try FieldForm.number(text, upTo: FieldForm.largest) else {
       return nil
     }
-    let term = list.count > 1 ? list[1].evaluate(field) : nil
+    let term = list.count > 1 ? list[1].evaluate(&record) : nil
     return .position(index, try term.flatMap { text throws(Unfit) in try FieldForm.term(text) })
   }
 
   private func between(
-    _ list: [Template], _ time: (String) -> Int64?, _ field: (FieldPath) -> Slice?
+    _ list: [Template], _ time: (String) -> Int64?, _ record: inout Record
   ) throws(Unfit) -> FieldValue? {
     var times: [Int64] = []
     for template in list {
-      guard let text = template.evaluate(field) else { return nil }
+      guard let text = template.evaluate(&record) else { return nil }
       guard let stamp = time(text) else { throw Unfit(found: "\"\(text.shortened())\", which is no time") }
       times.append(stamp)
     }
@@ -84,9 +84,9 @@ enum FieldTemplate: Sendable {
   }
 
   private func counted(
-    _ count: Template, _ after: Template, _ room: Int, _ field: (FieldPath) -> Slice?
+    _ count: Template, _ after: Template, _ room: Int, _ record: inout Record
   ) throws(Unfit) -> FieldValue? {
-    guard let countText = count.evaluate(field), let afterText = after.evaluate(field),
+    guard let countText = count.evaluate(&record), let afterText = after.evaluate(&record),
       let count = try FieldForm.number(countText, upTo: Self.entryLimit),
       let after = try FieldForm.number(afterText, upTo: FieldForm.largest - Self.entryLimit)
     else { return nil }
@@ -158,12 +158,14 @@ extension WordRule {
 
 extension Template {
   /// The items of a value that lists some: `(1 2 3)`, `["a","b"]`. Filters change each of them.
-  func items(_ field: (FieldPath) -> Slice?) -> [String]? {
-    guard parts.count == 1, case .hole(let paths, let filters) = parts[0] else {
-      return evaluate(field).map { Self.items(of: $0) }
+  func items(_ record: inout Record) -> [String]? {
+    guard isBare, let hole = holes.first else { return evaluate(&record).map { Self.items(of: $0) } }
+    let start = record.buffer.end
+    defer { record.buffer.cut(at: start) }
+    guard let list = hole.field(in: &record) else { return nil }
+    let items = Self.items(of: record.buffer.text(list)).map { item in
+      hole.filter(record.buffer.append(item), in: &record).map { record.buffer.text($0) }
     }
-    guard let text = paths.compactMap({ field($0)?.text }).first(where: { !$0.isEmpty }) else { return nil }
-    let items = Self.items(of: text).map { item in filters.reduce(Optional(item)) { $1.apply($0) } }
     return items.contains(nil) ? nil : items.compactMap { $0 }
   }
 

@@ -1,3 +1,5 @@
+import Timelines
+
 /// Changes the value of a hole in a template.
 enum Filter: Sendable {
   /// Decimal digits, from decimal or `0x` hexadecimal ones.
@@ -14,11 +16,11 @@ enum Filter: Sendable {
   /// The name of the node whose id this is, known once everything is read.
   case node
   /// Other words for some values; values without one stay.
-  case map([String: String])
+  case map([(from: [UInt8], to: [UInt8])])
   /// The value when there is none.
-  case or(String)
+  case or([UInt8])
   /// Another value when there is one, whatever it is.
-  case then(String)
+  case then([UInt8])
 
   static let known = "number, from-hex, hex, high32, plus N, find 'REGEX', node, map A=B …, or 'TEXT', then 'TEXT'"
 
@@ -34,8 +36,8 @@ enum Filter: Sendable {
     case "hex": self = .hex
     case "high32": self = .high32
     case "node": self = .node
-    case "or": self = .or(unquoted)
-    case "then": self = .then(unquoted)
+    case "or": self = .or(Array(unquoted.utf8))
+    case "then": self = .then(Array(unquoted.utf8))
     case "plus":
       guard let amount = Int64(argument) else {
         throw Template.Problem(found: "the filter \"\(text)\"", expected: "plus and a whole number")
@@ -48,22 +50,44 @@ enum Filter: Sendable {
           expected: "a pattern")
       }
     case "map":
-      var words: [String: String] = [:]
+      var words: [(from: [UInt8], to: [UInt8])] = []
       for pair in argument.split(separator: " ") {
         let sides = pair.split(separator: "=", maxSplits: 1)
         guard sides.count == 2 else {
           throw Template.Problem(found: "the filter \"\(text)\"", expected: "map and pairs A=B")
         }
-        words[String(sides[0])] = String(sides[1])
+        words.append((Array(sides[0].utf8), Array(sides[1].utf8)))
       }
       self = .map(words)
     default: throw Template.Problem(found: "the filter \"\(word)\"", expected: Self.known)
     }
   }
 
-  func apply(_ value: String?) -> String? {
-    if case .or(let fallback) = self { return value ?? fallback }
-    guard let value else { return nil }
+  /// What it makes of a value in the record's buffer: a part of it, or something that it adds there.
+  @inline(__always) func apply(to value: Range<Int>?, in record: inout Record) -> Range<Int>? {
+    guard let value else {
+      guard case .or(let fallback) = self else { return nil }
+      return record.buffer.append(fallback)
+    }
+    switch self {
+    case .find(let pattern):
+      guard record.matcher.matches(pattern, record.buffer.bytes, value) else { return nil }
+      for group in pattern.capturing { if let range = record.matcher.range(group) { return range } }
+      return record.matcher.range(0)
+    case .map(let words):
+      guard let place = words.indices.last(where: { record.buffer.holds(words[$0].from, at: value) }) else {
+        return value
+      }
+      return record.buffer.append(words[place].to)
+    case .or: return value
+    case .then(let text): return record.buffer.append(text)
+    case .number, .fromHex, .hex, .high32, .plus, .node:
+      return convert(record.buffer.text(value)).map { record.buffer.append($0) }
+    }
+  }
+
+  /// The filters that write a value anew; the others leave it as it is.
+  private func convert(_ value: String) -> String? {
     switch self {
     case .number: return Self.number(value).map { String($0) }
     case .fromHex: return UInt64(value, radix: 16).map { String($0) }
@@ -73,16 +97,8 @@ enum Filter: Sendable {
       guard let number = Int64(value) else { return nil }
       let (sum, overflow) = number.addingReportingOverflow(amount)
       return overflow ? nil : String(sum)
-    case .find(let pattern):
-      var matcher = PatternMatcher()
-      let slice = Slice(value)
-      guard matcher.matches(pattern, slice.bytes, slice.range) else { return nil }
-      let range = pattern.capturing.lazy.compactMap { matcher.range($0) }.first ?? matcher.range(0)
-      return range.map { Slice(slice.bytes, $0).text }
     case .node: return NodeMarker.wrap(value)
-    case .map(let words): return words[value] ?? value
-    case .or: return value
-    case .then(let text): return text
+    case .find, .map, .or, .then: return value
     }
   }
 
@@ -99,7 +115,10 @@ enum NodeMarker {
   static func wrap(_ id: String) -> String { "\(open)\(id)\(close)" }
 
   /// Whether any id is marked in `text`.
-  static func isIn(_ text: String) -> Bool { text.utf8.contains(1) }
+  static func isIn(_ text: String) -> Bool {
+    var text = text
+    return text.withUTF8 { $0.contains(1) }
+  }
 
   static func resolve(_ text: String, _ name: (String) -> String) -> String {
     guard isIn(text) else { return text }

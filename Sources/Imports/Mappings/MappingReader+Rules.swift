@@ -169,8 +169,8 @@ extension MappingReader {
   func check(_ template: Template, _ selector: Selector, at node: Node) throws(ImportError) {
     guard let fields = fieldNames else { return }
     let groups = selector.pattern?.groupNames.compactMap { $0 } ?? []
-    for case .hole(let paths, _) in template.parts {
-      let missing = paths.first { path in
+    for hole in template.holes {
+      let missing = ([hole.path] + hole.alternatives).first { path in
         !groups.contains(path.name) && !fields.contains(path.name) && !path.name.hasPrefix("setting.")
       }
       guard let path = missing else { continue }

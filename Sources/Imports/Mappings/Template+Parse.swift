@@ -5,34 +5,32 @@ extension Template {
     var expected: String
   }
 
-  init(parsing text: String) throws(Problem) {
-    parts = []
-    var literal = ""
+  convenience init(parsing text: String) throws(Problem) {
     var rest = Substring(text)
-    while let character = rest.first {
-      guard character == "{" else {
-        literal.append(character)
-        rest.removeFirst()
-        continue
-      }
-      if rest.hasPrefix("{{") {
-        literal.append("{")
-        rest.removeFirst(2)
-        continue
-      }
-      if !literal.isEmpty { parts.append(.literal(literal)) }
-      literal = ""
-      rest.removeFirst()
+    let head = Self.literal(&rest)
+    var holes: [Hole] = []
+    while rest.popFirst() != nil {
       let pieces = try Self.pieces(&rest)
-      let paths = pieces[0].split(separator: ",").map { Self.trimmed($0) }.filter { !$0.isEmpty }
-      guard !paths.isEmpty else {
+      let paths = pieces[0].split(separator: ",").map { Self.trimmed($0) }.filter { !$0.isEmpty }.map { FieldPath($0) }
+      guard let path = paths.first else {
         throw Problem(found: "a hole without a field in \"\(text)\"", expected: "{field} or {field | filter}")
       }
       var filters: [Filter] = []
       for piece in pieces.dropFirst() { filters.append(try Filter(parsing: Self.trimmed(piece[...]))) }
-      parts.append(.hole(paths.map { FieldPath($0) }, filters))
+      holes.append(
+        Hole(path: path, alternatives: Array(paths.dropFirst()), filters: filters, tail: Self.literal(&rest)))
     }
-    if !literal.isEmpty { parts.append(.literal(literal)) }
+    self.init(head: head, holes: holes)
+  }
+
+  /// The text up to the brace that opens a hole, or to the end; `{{` is a brace.
+  private static func literal(_ rest: inout Substring) -> [UInt8] {
+    var literal: [UInt8] = []
+    while let character = rest.first, character != "{" || rest.hasPrefix("{{") {
+      literal += character.utf8
+      rest.removeFirst(character == "{" ? 2 : 1)
+    }
+    return literal
   }
 
   /// The text up to the closing brace, divided at `|`; quotes protect both.

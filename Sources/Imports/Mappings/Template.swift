@@ -1,42 +1,69 @@
+import Timelines
+
 /// A text with holes: `MsgVote`, `{term}`, `{remote-peer-id, remote-member-id}`, `{zxid | number | high32}`.
 ///
 /// A hole names one or more fields, of which the first that is present counts, and filters that change the value. When a
 /// hole has no value the whole template has none.
-struct Template: Sendable {
-  enum Part: Sendable {
-    case literal(String)
-    case hole([FieldPath], [Filter])
-  }
+///
+/// It never changes, and is a class only so that handing it on counts one reference.
+final class Template: Sendable {
+  /// What stands between two braces, and the text from there to the next hole.
+  final class Hole: Sendable {
+    let path: FieldPath
+    /// The fields that count, one after the other, where that one is missing or empty.
+    let alternatives: [FieldPath]
+    let filters: [Filter]
+    let tail: [UInt8]
 
-  var parts: [Part]
-
-  /// The text, when there is no hole in it.
-  var constant: String? {
-    switch parts.count {
-    case 0: return ""
-    case 1: if case .literal(let text) = parts[0] { return text } else { return nil }
-    default: return nil
+    init(path: FieldPath, alternatives: [FieldPath], filters: [Filter], tail: [UInt8]) {
+      (self.path, self.alternatives, self.filters, self.tail) = (path, alternatives, filters, tail)
     }
-  }
 
-  /// The value for one line; `field` looks fields up.
-  func evaluate(_ field: (FieldPath) -> Slice?) -> String? {
-    var result = ""
-    for part in parts {
-      switch part {
-      case .literal(let text): result += text
-      case .hole(let paths, let filters):
-        var value: String?
-        for path in paths where value == nil {
-          value = field(path)?.text
-          if value?.isEmpty == true { value = nil }
-        }
-        for filter in filters { value = filter.apply(value) }
-        guard let value else { return nil }
-        result += value
+    /// The first of its fields that the line has and that is not empty.
+    @inline(__always) func field(in record: inout Record) -> Range<Int>? {
+      if let value = record.value(path), !value.isEmpty { return value }
+      for path in alternatives {
+        if let value = record.value(path), !value.isEmpty { return value }
       }
+      return nil
     }
-    return result
+
+    /// What its filters make of `value`, one after the other.
+    @inline(__always) func filter(_ value: Range<Int>?, in record: inout Record) -> Range<Int>? {
+      var value = value
+      for index in filters.indices { value = filters[index].apply(to: value, in: &record) }
+      return value
+    }
+  }
+
+  /// The text before the first hole.
+  let head: [UInt8]
+  let holes: [Hole]
+  /// The text, when there is no hole in it.
+  let constant: String?
+  /// Whether it is one hole and nothing else.
+  let isBare: Bool
+
+  init(head: [UInt8], holes: [Hole]) {
+    (self.head, self.holes) = (head, holes)
+    constant = holes.isEmpty ? String(decoding: head, as: UTF8.self) : nil
+    isBare = head.isEmpty && holes.count == 1 && holes[0].tail.isEmpty
+  }
+
+  /// The value for one line. It is put together at the end of the record's buffer, which is left as it was.
+  func evaluate(_ record: inout Record) -> String? {
+    if let constant { return constant }
+    let start = record.buffer.end
+    defer { record.buffer.cut(at: start) }
+    if !head.isEmpty { record.buffer.append(head) }
+    for hole in holes {
+      let end = record.buffer.end
+      guard let value = hole.filter(hole.field(in: &record), in: &record) else { return nil }
+      if isBare { return record.buffer.text(value) }
+      record.buffer.move(value, to: end)
+      record.buffer.append(hole.tail)
+    }
+    return record.buffer.text(start..<record.buffer.end)
   }
 }
 
@@ -49,11 +76,16 @@ final class FieldPath: Sendable {
   let steps: [[UInt8]]
   /// Whether it may name what the import knows and no line says: `last.term`, `node.name`, `setting.NAME`.
   let isSpecial: Bool
+  /// That of the key which an object needs to have it; none for a way, which several keys may begin.
+  let mark: KeyMarks
 
   init(_ name: String) {
     self.name = name
     whole = Array(name.utf8)
     steps = whole.split(separator: UInt8(ascii: ".")).map(Array.init)
     isSpecial = name == "last.term" || name == "node.name" || name.hasPrefix("setting.")
+    var mark = KeyMarks()
+    if steps.count <= 1, let last = whole.last { mark.add(count: whole.count, last: last) }
+    self.mark = mark
   }
 }

@@ -12,6 +12,8 @@ final class Pattern: Sendable {
   let source: String
   /// The name of each group, the whole match being group 0.
   let groupNames: [String?]
+  /// Whether any group has one.
+  let hasNames: Bool
   /// The groups that capture something, in their order.
   let capturing: [Int]
   let program: [Instruction]
@@ -35,6 +37,7 @@ final class Pattern: Sendable {
     compiler.program.append(.match)
     self.source = source
     groupNames = parser.groupNames
+    hasNames = groupNames.contains { $0 != nil }
     capturing = parser.capturing.sorted()
     program = Self.withoutFutileBacktracking(compiler.program)
     slotCount = compiler.slotCount
@@ -59,9 +62,6 @@ final class Pattern: Sendable {
   var lineCount: Int {
     1 + program.count { if case .byte(0x0A) = $0 { true } else { false } }
   }
-
-  /// Whether any group has a name.
-  var hasNames: Bool { groupNames.contains { $0 != nil } }
 
   /// The index of the group called `name`.
   func group(named name: String) -> Int? { groupNames.firstIndex { $0 == name } }

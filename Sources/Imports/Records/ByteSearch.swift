@@ -1,3 +1,5 @@
+import Timelines
+
 #if canImport(Darwin)
   import Darwin
 #else
@@ -14,12 +16,22 @@ extension [UInt8] {
   }
 }
 
+extension ByteBuffer {
+  /// Whether the bytes in `range` are `wanted`.
+  @inline(__always) func holds(_ wanted: [UInt8], at range: Range<Int>) -> Bool {
+    bytes.withUnsafeBufferPointer { $0.holds(wanted, at: range) }
+  }
+}
+
 /// What is done to every line of a log, eight bytes at a time. Nothing checks that ranges and ends lie within the buffer.
 extension UnsafeBufferPointer<UInt8> {
   /// Whether the bytes in `range` are `wanted`.
   @inline(__always) func holds(_ wanted: [UInt8], at range: Range<Int>) -> Bool {
     guard range.count == wanted.count, let base = baseAddress else { return range.isEmpty && wanted.isEmpty }
-    return memcmp(base + range.lowerBound, wanted, wanted.count) == 0
+    // Most that differ do so in their last byte, which spares the call.
+    return range.isEmpty
+      || self[range.upperBound - 1] == wanted[wanted.count - 1]
+        && memcmp(base + range.lowerBound, wanted, wanted.count) == 0
   }
 
   /// Where the first quotation mark or backslash stands from `start` on; `end` or more where there is none before it.

@@ -1,3 +1,5 @@
+import Timelines
+
 /// Finds time, sentence and node of lines by the framings of a mapping.
 struct Framer {
   let mapping: Mapping
@@ -16,32 +18,32 @@ struct Framer {
   }
 
   /// Reads `bytes[line]` into `record`; false when no framing takes it.
-  mutating func frame(_ bytes: [UInt8], _ line: Range<Int>, into record: Record) -> Bool {
+  mutating func frame(_ bytes: [UInt8], _ line: Range<Int>, into record: inout Record) -> Bool {
     record.node = nil
-    if frameWhole(bytes, line, into: record) { return true }
+    if frameWhole(bytes, line, into: &record) { return true }
     for prefix in mapping.prefixes where matcher.matches(prefix, bytes, line) {
       guard let whole = matcher.range(0), whole.lowerBound == line.lowerBound, !whole.isEmpty else { continue }
       let node = prefix.group(named: "node").flatMap { matcher.range($0) }
-      if frameWhole(bytes, whole.upperBound..<line.upperBound, into: record) {
-        if record.node == nil { record.node = node.map { Slice(bytes, $0) } }
+      if frameWhole(bytes, whole.upperBound..<line.upperBound, into: &record) {
+        if record.node == nil { record.node = node.map { Slice(bytes, $0).text } }
         return true
       }
     }
-    return frameUndressed(bytes, line, node: nil, depth: 0, into: record)
+    return frameUndressed(bytes, line, node: nil, depth: 0, into: &record)
   }
 
   /// Tools put lines into lines, and some of them do so twice: the innermost that names the node counts.
   private mutating func frameUndressed(
-    _ bytes: [UInt8], _ line: Range<Int>, node: Slice?, depth: Int, into record: Record
+    _ bytes: [UInt8], _ line: Range<Int>, node: Slice?, depth: Int, into record: inout Record
   ) -> Bool {
     guard depth < 3 else { return false }
     for inner in Dressings.standard.undress(bytes, line, &matcher) {
       let node = inner.node ?? node
-      if frameWhole(inner.line.bytes, inner.line.range, into: record) {
-        if record.node == nil { record.node = node }
+      if frameWhole(inner.line.bytes, inner.line.range, into: &record) {
+        if record.node == nil { record.node = node?.text }
         return true
       }
-      if frameUndressed(inner.line.bytes, inner.line.range, node: node, depth: depth + 1, into: record) { return true }
+      if frameUndressed(inner.line.bytes, inner.line.range, node: node, depth: depth + 1, into: &record) { return true }
     }
     return false
   }
@@ -53,22 +55,20 @@ struct Framer {
     return false
   }
 
-  private mutating func frameWhole(_ bytes: [UInt8], _ line: Range<Int>, into record: Record) -> Bool {
+  private mutating func frameWhole(_ bytes: [UInt8], _ line: Range<Int>, into record: inout Record) -> Bool {
+    let line = record.load(bytes, line)
     // By index: a copy of a framing counts a dozen references.
     for index in mapping.framings.indices {
+      record.framing = index
       let framed =
         switch mapping.framings[index].form {
-        case .json(let time, let message, let node):
-          frameJSON(bytes, line, index, time, message, node, into: record)
+        case .json(let time, let message, let node): frameJSON(line, (time, message, node), &record)
         case .regex(let pattern, let time, let message, let node):
-          frameText(bytes, line, index, pattern, (time, message, node), into: record)
+          frameText(line, pattern, (time, message, node), &record)
         }
       guard framed else { continue }
-      record.bytes = bytes
-      record.line = line
-      record.framing = index
       record.splitsPairs = mapping.framings[index].pairs
-      record.group = mapping.framings[index].group.flatMap { record.field($0) } ?? group(of: record)
+      record.group = mapping.framings[index].group.flatMap { record.text(of: $0) } ?? group(of: record)
       if let resolution = mapping.framings[index].resolution { record.stamp.resolution = resolution }
       return true
     }
@@ -76,44 +76,41 @@ struct Framer {
   }
 
   private func frameJSON(
-    _ bytes: [UInt8], _ line: Range<Int>, _ framing: Int, _ time: FieldPath?, _ message: FieldPath,
-    _ node: FieldPath?, into record: Record
+    _ line: Range<Int>, _ paths: (time: FieldPath?, message: FieldPath, node: FieldPath?), _ record: inout Record
   ) -> Bool {
-    guard let first = line.first(where: { bytes[$0] != 0x20 && bytes[$0] != 9 }), bytes[first] == UInt8(ascii: "{"),
-      record.json.scan(bytes, line)
+    guard let first = line.first(where: { record.buffer.bytes[$0] != 0x20 && record.buffer.bytes[$0] != 9 }),
+      record.buffer.bytes[first] == UInt8(ascii: "{"), record.json.scan(record.buffer.bytes, line)
     else { return false }
     record.groups = nil
-    let json = record.json
-    guard let sentence = json.field(message, in: bytes) else { return false }
-    for path in mapping.framings[framing].required where json.field(path, in: bytes) == nil { return false }
-    let written = time.flatMap { json.field($0, in: bytes) }
-    guard time == nil || written != nil, setStamp(written, framing, record) else { return false }
+    guard let sentence = record.field(paths.message) else { return false }
+    for path in mapping.framings[record.framing].required where record.field(path) == nil { return false }
+    let written = paths.time.flatMap { record.field($0) }
+    guard paths.time == nil || written != nil, setStamp(written, &record) else { return false }
     record.message = sentence
-    if let node { record.node = json.field(node, in: bytes) }
+    if let node = paths.node { record.node = record.text(of: node) }
     return true
   }
 
   private mutating func frameText(
-    _ bytes: [UInt8], _ line: Range<Int>, _ framing: Int, _ pattern: Pattern,
-    _ groups: (time: Int?, message: Int, node: Int?), into record: Record
+    _ line: Range<Int>, _ pattern: Pattern, _ groups: (time: Int?, message: Int, node: Int?), _ record: inout Record
   ) -> Bool {
-    guard matcher.matches(pattern, bytes, line), let message = matcher.range(groups.message) else { return false }
-    let time = groups.time.flatMap { matcher.range($0) }
-    guard setStamp(time.map { Slice(bytes, $0) }, framing, record) else { return false }
+    guard matcher.matches(pattern, record.buffer.bytes, line), let message = matcher.range(groups.message),
+      setStamp(groups.time.flatMap { matcher.range($0) }, &record)
+    else { return false }
     record.groups = (pattern, pattern.groupNames.indices.map { matcher.range($0) })
     // Some forms end with an object.
     let fields = pattern.group(named: "fields").flatMap { matcher.range($0) }
-    if fields.map({ !record.json.scan(bytes, $0) }) ?? true { record.json = JSONObject() }
-    record.message = Slice(bytes, message)
-    if let node = groups.node { record.node = matcher.range(node).map { Slice(bytes, $0) } }
+    if fields.map({ !record.json.scan(record.buffer.bytes, $0) }) ?? true { record.json = JSONObject() }
+    record.message = message
+    if let node = groups.node { record.node = matcher.range(node).map { record.buffer.text($0) } }
     return true
   }
 
-  private mutating func group(of record: Record) -> Slice? {
-    guard let pattern = mapping.group else { return nil }
-    let sentence = record.message
-    guard matcher.matches(pattern, sentence.bytes, sentence.range) else { return nil }
-    return pattern.group(named: "group").flatMap { matcher.range($0) }.map { Slice(sentence.bytes, $0) }
+  @inline(__always) private mutating func group(of record: Record) -> String? {
+    guard let pattern = mapping.group, matcher.matches(pattern, record.buffer.bytes, record.message),
+      let range = pattern.group(named: "group").flatMap({ matcher.range($0) })
+    else { return nil }
+    return record.buffer.text(range)
   }
 
   /// The time in `bytes[range]`, as the framing with that index writes them.
@@ -126,13 +123,13 @@ struct Framer {
   }
 
   /// Reads the time of a line, if it has one; false when `written` is something else.
-  private func setStamp(_ written: Slice?, _ framing: Int, _ record: Record) -> Bool {
+  private func setStamp(_ written: Range<Int>?, _ record: inout Record) -> Bool {
     record.hasTime = written != nil
     record.stamp = TimeReader.Stamp(microseconds: 0, resolution: 1)
     guard let written else { return true }
-    guard let stamp = stamp(written.bytes, written.range, framing: framing) else { return false }
+    guard let stamp = stamp(record.buffer.bytes, written, framing: record.framing) else { return false }
     record.stamp = stamp
     // A clock that counts from 1970 has counted more than a year.
-    return !mapping.framings[framing].time.isEpoch || stamp.microseconds > 31_536_000_000_000
+    return !mapping.framings[record.framing].time.isEpoch || stamp.microseconds > 31_536_000_000_000
   }
 }

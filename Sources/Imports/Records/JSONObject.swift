@@ -1,3 +1,5 @@
+import Timelines
+
 /// The top level of one JSON object: where its keys and values lie, nothing decoded.
 ///
 /// Reading only what a rule asks for is several times faster than building a value of every line. Nested values are
@@ -9,10 +11,12 @@ struct JSONObject {
   }
 
   private(set) var fields: [Field] = []
+  private(set) var marks = KeyMarks()
 
   /// Finds the fields of the object that `bytes[range]` holds; false when it holds something else or is cut off.
   mutating func scan(_ bytes: [UInt8], _ range: Range<Int>) -> Bool {
     fields.removeAll(keepingCapacity: true)
+    marks = KeyMarks()
     return bytes.withUnsafeBufferPointer { scan($0, range) }
   }
 
@@ -29,8 +33,12 @@ struct JSONObject {
       position = Self.skipSpace(bytes, keyEnd, range.upperBound)
       guard position < range.upperBound, bytes[position] == UInt8(ascii: ":") else { return false }
       position = Self.skipSpace(bytes, position + 1, range.upperBound)
-      guard let valueEnd = Self.skipValue(bytes, position, range.upperBound) else { return false }
+      guard
+        let valueEnd = Self.skipString(bytes, position, range.upperBound)
+          ?? Self.skipValue(bytes, position, range.upperBound)
+      else { return false }
       fields.append(Field(key: key, value: position..<valueEnd))
+      marks.add(count: key.count, last: bytes[keyEnd - 2])
       position = Self.skipSpace(bytes, valueEnd, range.upperBound)
       guard position < range.upperBound else { return false }
       if bytes[position] == UInt8(ascii: "}") {
@@ -42,40 +50,51 @@ struct JSONObject {
   }
 
   /// The raw value of the field `key`, or nil.
-  func value(_ key: [UInt8], in bytes: [UInt8]) -> Range<Int>? {
+  @inline(__always) func value(_ key: [UInt8], in bytes: [UInt8]) -> Range<Int>? {
     bytes.withUnsafeBufferPointer { bytes in fields.first { bytes.holds(key, at: $0.key) }?.value }
   }
 
-  /// The value at `path` as text, or nil.
-  func field(_ path: FieldPath, in bytes: [UInt8]) -> Slice? {
-    if let raw = value(path.whole, in: bytes) { return Self.decode(bytes, raw) }
-    return path.steps.count > 1 ? nestedField(path, in: bytes) : nil
+  /// The raw value at `path`, or nil.
+  @inline(__always) func value(at path: FieldPath, in bytes: [UInt8]) -> Range<Int>? {
+    value(path.whole, in: bytes) ?? (path.steps.count > 1 ? nestedValue(at: path, in: bytes) : nil)
   }
 
-  private func nestedField(_ path: FieldPath, in bytes: [UInt8]) -> Slice? {
+  /// Where the value at `path` lies as text, see ``decode(_:_:)``; what has escapes is added to the buffer without them.
+  func field(_ path: FieldPath, in buffer: inout ByteBuffer) -> Range<Int>? {
+    guard let raw = value(at: path, in: buffer.bytes), let (text, hasEscapes) = Self.contents(buffer.bytes, raw) else {
+      return nil
+    }
+    return hasEscapes ? buffer.append(atMost: text.count + 1) { Self.unescape($0, text, into: $1) } : text
+  }
+
+  private func nestedValue(at path: FieldPath, in bytes: [UInt8]) -> Range<Int>? {
     var object = self
     var rest = 0
     for (depth, step) in path.steps.enumerated() {
       guard let raw = object.value(step, in: bytes) else {
         // Some keys have a point in them: `{"ip": {"ip.src": …}}`.
-        let key = Array(path.whole[rest...])
-        return depth == 0 ? nil : object.value(key, in: bytes).flatMap { Self.decode(bytes, $0) }
+        return depth == 0 ? nil : object.value(Array(path.whole[rest...]), in: bytes)
       }
       rest += step.count + 1
-      if depth == path.steps.count - 1 { return Self.decode(bytes, raw) }
+      if depth == path.steps.count - 1 { return raw }
       guard object.scan(bytes, raw) else { return nil }
     }
     return nil
   }
 
-  private static func skipSpace(_ bytes: UnsafeBufferPointer<UInt8>, _ start: Int, _ end: Int) -> Int {
+  @inline(__always) private static func skipSpace(_ bytes: UnsafeBufferPointer<UInt8>, _ start: Int, _ end: Int) -> Int
+  {
     var position = start
-    while position < end, bytes[position] == 0x20 || (bytes[position] >= 9 && bytes[position] <= 13) { position += 1 }
+    while position < end, bytes[position] <= 0x20,
+      bytes[position] == 0x20 || (bytes[position] >= 9 && bytes[position] <= 13)
+    { position += 1 }
     return position
   }
 
   /// The position after the string that begins at `start`.
-  private static func skipString(_ bytes: UnsafeBufferPointer<UInt8>, _ start: Int, _ end: Int) -> Int? {
+  @inline(__always) private static func skipString(_ bytes: UnsafeBufferPointer<UInt8>, _ start: Int, _ end: Int)
+    -> Int?
+  {
     guard start < end, bytes[start] == UInt8(ascii: "\"") else { return nil }
     var position = start + 1
     while case let mark = bytes.endOfPlainText(from: position, to: end), mark < end {
@@ -119,56 +138,5 @@ struct JSONObject {
       true
     default: false
     }
-  }
-}
-
-extension JSONObject {
-  /// A raw JSON value as text: strings without their quotes and escapes, everything else as it stands; nil for `null`.
-  static func decode(_ bytes: [UInt8], _ raw: Range<Int>) -> Slice? {
-    guard let first = raw.first.map({ bytes[$0] }) else { return nil }
-    guard first == UInt8(ascii: "\"") else {
-      return first == UInt8(ascii: "n") && raw.count == 4 ? nil : Slice(bytes, raw)
-    }
-    let inner = raw.lowerBound + 1..<max(raw.lowerBound + 1, raw.upperBound - 1)
-    let end = bytes.withUnsafeBufferPointer { $0.endOfPlainText(from: inner.lowerBound, to: inner.upperBound) }
-    return end < inner.upperBound ? unescape(bytes, inner) : Slice(bytes, inner)
-  }
-
-  private static func unescape(_ bytes: [UInt8], _ range: Range<Int>) -> Slice {
-    var result: [UInt8] = []
-    result.reserveCapacity(range.count)
-    var position = range.lowerBound
-    var high: UInt32?
-    while position < range.upperBound {
-      let byte = bytes[position]
-      guard byte == UInt8(ascii: "\\"), position + 1 < range.upperBound else {
-        result.append(byte)
-        position += 1
-        continue
-      }
-      position += 2
-      switch bytes[position - 1] {
-      case UInt8(ascii: "n"): result.append(10)
-      case UInt8(ascii: "t"): result.append(9)
-      case UInt8(ascii: "r"): result.append(13)
-      case UInt8(ascii: "b"): result.append(8)
-      case UInt8(ascii: "f"): result.append(12)
-      case UInt8(ascii: "u"):
-        let digits = String(decoding: bytes[position..<min(position + 4, range.upperBound)], as: UTF8.self)
-        position = min(position + 4, range.upperBound)
-        var code = UInt32(digits, radix: 16) ?? 0xFFFD
-        if (0xD800...0xDBFF).contains(code) {
-          high = code
-          continue
-        }
-        if let first = high, (0xDC00...0xDFFF).contains(code) {
-          code = 0x10000 + (first - 0xD800) << 10 + (code - 0xDC00)
-        }
-        high = nil
-        result.append(contentsOf: String(Character(Unicode.Scalar(code) ?? "\u{FFFD}")).utf8)
-      case let other: result.append(other)
-      }
-    }
-    return Slice(result, 0..<result.count)
   }
 }

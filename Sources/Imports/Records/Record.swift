@@ -1,47 +1,89 @@
+import Timelines
+
 /// One framed line: its time, its sentence and a way to its fields. Reused from line to line.
 ///
-/// It is a class because every template is handed a way to it, and a copy would count eight references.
-final class Record {
-  var bytes: [UInt8] = []
-  var line = 0..<0
+/// Every value is a range of its ``buffer``, which costs nothing to hand on: only what an event keeps becomes a `String`.
+struct Record {
+  /// The line, and behind it whatever is made of its parts: a string without its escapes, the result of a filter.
+  var buffer = ByteBuffer()
   var framing = 0
   var stamp = TimeReader.Stamp(microseconds: 0, resolution: 1)
-  var message = Slice([], 0..<0)
-  var node: Slice?
+  var message = 0..<0
+  var node: String?
   /// Which of the groups on its node it is about.
-  var group: Slice?
+  var group: String?
   /// Whether the line says when it was printed, or where it stands in the order.
   var hasTime = true
   var json = JSONObject()
   /// For a framing by pattern: the pattern and where its groups lie.
   var groups: (pattern: Pattern, ranges: [Range<Int>?])?
   var splitsPairs = false
+  /// The groups of the rule or identity whose templates are being filled.
+  var captures: Captures?
+  /// What the lines before it have told; nil where a line is looked at alone.
+  var history: History?
+  /// Whether a template has asked for any of that.
+  private(set) var looksBack = false
+  /// The working memory of filters.
+  var matcher = PatternMatcher()
 
-  /// What a template means by a name: a group of the pattern that took the line, one of the `specials`, or a field.
-  func field(_ path: FieldPath, _ captures: RuleBook.Captures?, _ specials: (FieldPath) -> Slice?) -> Slice? {
-    if let captured = captures?.field(path) { return captured }
-    if path.isSpecial, let special = specials(path) { return special }
+  /// What a template may ask for although the line does not say it: `last.term`, `node.name`, `setting.NAME`.
+  struct History {
+    var lastTerm: Int?
+    var nodeName: String
+    var settings: [String: String]
+
+    subscript(path: FieldPath) -> String? {
+      switch path.name {
+      case "last.term": lastTerm.map { String($0) }
+      case "node.name": nodeName
+      default: settings[String(path.name.dropFirst("setting.".count))]
+      }
+    }
+  }
+
+  /// The sentence, for as long as the record stays as it is: to keep it would have the buffer copied.
+  var sentence: Slice { Slice(buffer.bytes, message) }
+
+  /// Takes `bytes[line]` in place of the line before, and tells where it lies now.
+  mutating func load(_ bytes: [UInt8], _ line: Range<Int>) -> Range<Int> {
+    (captures, history, looksBack) = (nil, nil, false)
+    buffer.cut(at: 0)
+    return buffer.append(bytes, line)
+  }
+
+  /// What a template means by a name: one of the ``captures``, something of the ``history``, or a field.
+  mutating func value(_ path: FieldPath) -> Range<Int>? {
+    if let captures, let range = captures.range(of: path) { return buffer.append(captures.bytes, range) }
+    if path.isSpecial {
+      looksBack = true
+      if let text = history?[path] { return buffer.append(text) }
+    }
     return field(path)
   }
 
   /// The value of a field of the line.
-  func field(_ path: FieldPath) -> Slice? {
+  mutating func field(_ path: FieldPath) -> Range<Int>? {
     if let groups {
-      if let index = groups.pattern.group(named: path.name), let range = groups.ranges[index] {
-        return Slice(bytes, range)
-      }
+      if let index = groups.pattern.group(named: path.name), let range = groups.ranges[index] { return range }
       if splitsPairs { return pair(path.whole) }
     }
-    return json.field(path, in: bytes)
+    return json.field(path, in: &buffer)
   }
 
+  /// False where the line is known to lack the field that has this ``FieldPath/mark``.
+  func mayHave(_ mark: KeyMarks) -> Bool { groups != nil || json.marks.covers(mark) }
+
+  /// The value of a field of the line as text.
+  mutating func text(of path: FieldPath) -> String? { field(path).map { buffer.text($0) } }
+
   /// The value of `key=value` or `key="value"` in the sentence.
-  private func pair(_ key: [UInt8]) -> Slice? {
-    let bytes = message.bytes
-    var position = message.range.lowerBound
-    let end = message.range.upperBound
+  private func pair(_ key: [UInt8]) -> Range<Int>? {
+    let bytes = buffer.bytes
+    var position = message.lowerBound
+    let end = message.upperBound
     while position + key.count < end {
-      let isStart = position == message.range.lowerBound || bytes[position - 1] == 0x20
+      let isStart = position == message.lowerBound || bytes[position - 1] == 0x20
       let valueStart = position + key.count + 1
       guard isStart, bytes[valueStart - 1] == UInt8(ascii: "="), bytes[position..<valueStart - 1].elementsEqual(key)
       else {
@@ -51,7 +93,7 @@ final class Record {
       let quoted = valueStart < end && bytes[valueStart] == UInt8(ascii: "\"")
       let first = quoted ? valueStart + 1 : valueStart
       let stop = quoted ? UInt8(ascii: "\"") : 0x20
-      return Slice(bytes, first..<(bytes[first..<end].firstIndex(of: stop) ?? end))
+      return first..<(bytes[first..<end].firstIndex(of: stop) ?? end)
     }
     return nil
   }
