@@ -94,6 +94,32 @@ struct ManyLanesTests: SpaceTimeCases {
     #expect(tears > 8)
   }
 
+  @Test func `the copy of a message does not speak for its fan`() throws {
+    var copies = 0
+    for seed in 0..<16 as Range<UInt64> {
+      let run = try run("raft-leader-isolated", seed: seed, ["duplication": "30%"])
+      let labels = words(in: try scene(run)) { $0.kind == .label && $0.message != nil }
+      let again = labels.filter { $0.hasSuffix(" again") }
+      copies += again.count
+      for label in again where label.hasPrefix("heartbeat") {
+        #expect(labels.contains { $0.hasPrefix("heartbeat") && !$0.hasSuffix(" again") }, "seed \(seed)")
+      }
+    }
+    #expect(copies > 3)
+  }
+
+  @Test(arguments: [320.0, 400, 700])
+  func `a tear has a length, and no count of the legend is cut, on a page of any width`(width: Double) throws {
+    let long = "[abcdefghijklmnopqrs, B, C, D]"
+    let quiet = try run(
+      written: "protocol: pbft\nnodes: \(long)\nduration: 380ms\nevents: [{at: 5ms, propose: x=1, to: B}]")
+    for run in [quiet, try isolation(1), try isolation(5)] {
+      let scene = try scene(run) { ($0.width, $0.orientation) = (width, .right) }
+      #expect(!words(in: scene) { $0.kind == .foldText }.contains { $0.hasPrefix("−") })
+      #expect(!words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not ") && $0.hasSuffix("…") })
+    }
+  }
+
   @Test func `two enlargements stand side by side with their lanes at the same heights`() throws {
     var pairs = 0
     for seed in 0..<6 as Range<UInt64> {

@@ -70,6 +70,7 @@ struct Arrow: Hashable {
     }
   }
   var isLost: Bool { if case .lost = fate { true } else { false } }
+  var isAnswer: Bool { messageClass == .yes || messageClass == .no || messageClass == .ok }
   /// Lost for a reason that the picture shows anyway: its target is down, or behind a cut.
   var isDoomed: Bool { fate == .lost(.down) || fate == .lost(.partition) }
 }
@@ -77,14 +78,16 @@ struct Arrow: Hashable {
 extension Arrow {
   /// The words on the arrow, from the most telling to the shortest.
   ///
+  /// - Parameter tellsLoss: whether the words of a lost one name its target; not where they stand for its whole fan.
   /// - Parameter isEvident: whether there is no other lane to which it could be on its way.
   /// - Parameter cargo: what it brings, which matters more than what it is called.
   func words(
-    target name: String, isEvident: Bool = false, withTerm: Bool, carrying cargo: String = "",
+    target name: String, tellsLoss: Bool = true, isEvident: Bool = false, withTerm: Bool, carrying cargo: String = "",
     in dialect: Dialect = .plain
   ) -> [String] {
     if let telling = tellingWords(target: name) { return Self.fitting(telling) }
     let term = self.term.isKnown ? " \(dialect.short(self.term))" : ""
+    let isLost = isLost && tellsLoss
     var words: [String]
     switch messageClass {
     case .yes where withTerm && !dialect.capabilities.hasVotes: words = [short + term, short]
@@ -107,7 +110,6 @@ extension Arrow {
 
   /// What messages of its kind are called, for legends; the class of one that has no name of its own.
   var kindWord: String {
-    let isAnswer = messageClass == .yes || messageClass == .no || messageClass == .ok
     let word = Self.fitting([isAnswer ? short : type])[0]
     return word.allSatisfy { $0.isWhitespace || $0 == "…" } ? messageClass.word : word
   }

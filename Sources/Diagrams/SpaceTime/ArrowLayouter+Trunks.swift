@@ -14,8 +14,8 @@ extension ArrowLayouter {
   /// The trunks of more nodes than these could not be told apart.
   private static let mostSenders = 3
 
-  /// What a node sends of one kind at one instant, to one side of its lane.
-  private struct Fan: Hashable {
+  /// Lines of one kind that begin at one point, which is at the edge of a lane on their side of it.
+  private struct Bundle: Hashable {
     var start: Point
     var messageClass: MessageClass
 
@@ -26,17 +26,17 @@ extension ArrowLayouter {
   /// too, with a branch to each, and the answers to them the other way round. For plots whose time runs right.
   func untangled(_ layouts: [ArrowLayout], isOverview: Bool) -> [ArrowLayout] {
     guard axes.hasManyLanes else { return layouts }
-    let fans = Dictionary(grouping: layouts, by: Fan.init)
+    let fans = Dictionary(grouping: layouts, by: Bundle.init)
     let senders = Set(fans.values.filter { $0.count > 1 }.map { $0[0].arrow.source })
     let isTangled = axes.lanes.count >= Self.tangledLanes && senders.count <= Self.mostSenders
     return layouts.map { layout in
-      let (line, isInFan) = (layout.visible, fans[Fan(layout)]?.count != 1)
+      let (line, isInFan) = (layout.visible, fans[Bundle(layout)]?.count != 1)
       if isOverview, axes.along(line.end) - axes.along(line.start) < Self.steep {
         guard isInFan, abs(axes.across(line.end) - axes.across(line.start)) > Self.twig + 5 else { return layout }
         return branching(layout, atMost: Self.twig) ?? layout
       }
       guard isTangled, !lanesBetween(line).isEmpty else { return layout }
-      let isAnswer = !isInFan && [.yes, .no, .ok].contains(layout.arrow.messageClass)
+      let isAnswer = !isInFan && layout.arrow.isAnswer
       return (isAnswer ? joining(layout) : branching(layout, atMost: .infinity)) ?? layout
     }
   }

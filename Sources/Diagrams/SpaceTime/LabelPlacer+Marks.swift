@@ -79,7 +79,8 @@ extension LabelPlacer {
     else { return .infinity }
     let grown = box.grown(by: 1.2)
     let boxes =
-      100 * obstacles.texts.count(overlapping: grown) + 60 * obstacles.solids.count(overlapping: grown)
+      100 * obstacles.texts.count(overlapping: box.grown(by: 1.2, lengthwise: Metrics.labelSize / 2)) + 60
+      * obstacles.solids.count(overlapping: grown)
       + 80 * obstacles.crosses.count(overlapping: grown)
     let reach = grown.bounds.inset(by: -4)
     let lines = obstacles.messages.near(reach).count { line in

@@ -1,4 +1,5 @@
 import Scenes
+import Timelines
 
 #if canImport(Darwin)
   import Darwin
@@ -28,21 +29,19 @@ struct LabelPlacer {
     var message: Int
     /// How the message is drawn: the words of a label have the colour of its kind.
     var kind: String
-    /// Messages of one fan-out are of one kind and leave one place at one instant.
-    var fan: [Int]
+    var fan: Fan
   }
 
   struct Request {
     var message: Int
     var kind: String
-    var fan: [Int]
+    var fan: Fan
     /// From the preferred to the shortest.
     var words: [String]
     var segment: Segment
     /// The parts of it that are seen; a label stands beside one of them, not beside a tunnel.
     var pieces: [Segment]
-    /// Messages of one group are worded alike.
-    var group: String
+    var group: Group
     /// What its type is called in full. Either all messages of a type are called so, or none.
     var name: String
     var weight: TextRun.Weight
@@ -52,12 +51,23 @@ struct LabelPlacer {
     var twins: Twins?
   }
 
+  /// What messages have in common that are worded alike.
+  struct Group: Hashable {
+    var messageClass: MessageClass
+    var type: String
+    /// Whatever else changes their words, such as a loss.
+    var traits: [Bool]
+    /// Where their words are what they carry.
+    var fan: Fan?
+  }
+
   /// What messages have in common for which one label will do.
   struct Twins: Hashable {
     /// On which side of the sender's lane they run.
     var isBehind: Bool
     var type: String
     var contents: String
+    var isDuplicate: Bool
   }
 
   /// When a label is placed at the least bad place rather than dropped.
@@ -99,7 +109,7 @@ struct LabelPlacer {
   /// The requests without the forms that others of their group or type had no room for; nil when that changes nothing.
   private static func wordedAlike(_ requests: [Request], as placed: [Placement]) -> [Request]? {
     let words = Dictionary(placed.map { ($0.message, $0.text.string) }) { first, _ in first }
-    var shortest: [String: Int] = [:]
+    var shortest: [Group: Int] = [:]
     var abridged: Set<String> = []
     for request in requests {
       guard let words = words[request.message], let form = request.words.firstIndex(of: words) else { continue }
@@ -126,7 +136,7 @@ struct LabelPlacer {
   private mutating func placeOnce(_ requests: [Request], on canvas: Canvas) -> (placed: [Placement], dropped: [Int]) {
     var placed: [Placement] = []
     var dropped: [Int] = []
-    var named: [[Int]: Set<Twins?>] = [:]
+    var named: [Fan: Set<Twins?>] = [:]
     for request in requests where request.twins == nil || named[request.fan]?.contains(request.twins) != true {
       let isRequired = request.need == .always || named[request.fan] == nil
       if let text = best(for: request, isRequired: isRequired, on: canvas) {

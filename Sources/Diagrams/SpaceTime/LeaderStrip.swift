@@ -169,7 +169,12 @@ struct LeaderStrip {
       let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
       let left = min(time.block(block.from, block.to, below: y).center.x - width / 2, time.end - width)
       let isTorn = time.folds.contains { $0.start - 4 < left + width && left < $0.end + 4 }
-      guard left >= taken, !isTorn else { continue }
+      // Above another such block they would be read as its length.
+      let isAmbiguous = placed.contains { other, _ in
+        other.isNone && other.from != block.from && time.position(other.from) < left + width
+          && left < time.position(other.to)
+      }
+      guard left >= taken, !isTorn, !isAmbiguous else { continue }
       canvas.text(
         words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: Point(left, y - 4),
         Tag(.stripText))

@@ -94,62 +94,27 @@ extension Panel {
       case .none: return false
       }
     }
-    let ordered = wanted.sorted {
-      (rank($0.arrow), $0.arrow.start, -reach($0), $0.arrow.message, $0.arrow.end)
-        < (rank($1.arrow), $1.arrow.start, -reach($1), $1.arrow.message, $1.arrow.end)
-    }
     // Text on a tint is ink. The words of an answer may come to stand on the tint of another message.
     var tinted = Set(causesOfViolations.map(\.arrow.message))
     if !evidence.isEmpty { tinted.formUnion(arrows.filter { $0.arrow.messageClass == .ok }.map(\.arrow.message)) }
-    return ordered.map { layout in
-      var arrow = layout.arrow
-      let fan = fan(arrow)
-      // Its words stand for the whole fan, and name no target.
-      if isLikeItsFan(arrow) { arrow.fate = .received }
+    return inOrderOfLabels(wanted).map { layout in
+      let arrow = layout.arrow
       let (pen, cargo) = (Pen(arrow, penWeight, theme: theme), cargo(of: arrow))
+      let tellsLoss = arrow.isLost && !isLikeItsFan(arrow)
+      let isEvident = tellsLoss && axes.isEvident(arrow)
       return LabelPlacer.Request(
-        message: arrow.message, kind: arrow.messageClass.word, fan: fan,
+        message: arrow.message, kind: arrow.messageClass.word, fan: fan(arrow),
         words: arrow.words(
-          target: story.timeline.name(arrow.target), isEvident: axes.isEvident(arrow), withTerm: style.labelsWithTerm,
-          carrying: cargo, in: story.dialect),
+          target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
+          withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect),
         segment: layout.slantedLeg ?? layout.visible, pieces: drawnPieces(layout),
-        group:
-          "\(arrow.messageClass) \(arrow.type) \(arrow.isLost) \(arrow.isUnread) \(arrow.isTelling) \(arrow.isLost && axes.isEvident(arrow)) \(cargo.isEmpty ? [] : fan)",
+        group: .init(
+          messageClass: arrow.messageClass, type: arrow.type,
+          traits: [tellsLoss, arrow.isUnread, arrow.isTelling, isEvident], fan: cargo.isEmpty ? nil : fan(arrow)),
         name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
         need: speaksForItself(arrow) ? .always : .onceInFan, twins: twins(of: arrow, carrying: cargo))
     }
-  }
-
-  /// Whether what a label says of it is true of no other message. Among many lanes, one that finds its target down or cut off is
-  /// a message of its fan like the others.
-  private func speaksForItself(_ arrow: Arrow) -> Bool {
-    arrow.isTelling || arrow.isLost && !isLikeItsFan(arrow)
-  }
-
-  func isLikeItsFan(_ arrow: Arrow) -> Bool { axes.hasManyLanes && arrow.isDoomed && !arrow.isUnread }
-
-  /// 0 is labelled first.
-  private func rank(_ arrow: Arrow) -> Int {
-    guard axes.hasManyLanes, !speaksForItself(arrow) else { return arrow.priority }
-    // The long words of broadcasts have few places, the short ones of answers many.
-    if [.yes, .no, .ok].contains(arrow.messageClass) { return arrow.priority + 4 }
-    return isLikeItsFan(arrow) ? 4 : arrow.detail.isEmpty ? 3 : 2
-  }
-
-  /// Of a fan the flattest line is labelled first: words lie along it.
-  private func reach(_ layout: ArrowLayout) -> Double {
-    guard axes.hasManyLanes else { return 0 }
-    let line = layout.slantedLeg ?? layout.visible
-    return abs(line.end.x - line.start.x) / max(line.length, 1)
-  }
-
-  /// Among many lanes, lines of a fan that say the same and run to one side share a label: one word on each crowds the fan, and says no more.
-  private func twins(of arrow: Arrow, carrying cargo: String) -> LabelPlacer.Twins? {
-    guard axes.hasManyLanes else { return nil }
-    return .init(
-      isBehind: axes.across(arrow.target) > axes.across(arrow.source), type: arrow.type,
-      contents: cargo.isEmpty ? arrow.detail : cargo)
   }
 
   /// What a leader's message brings, where its words do not say so anyway: "x=1", "commit 1"; empty for nothing.
@@ -159,29 +124,12 @@ extension Panel {
     return story.commitment(broughtBy: arrow).map { "\(story.dialect.words[.commit].many) \($0)" } ?? ""
   }
 
-  /// How many fan-outs are long enough for words, and on how many of them some of `items` stand.
-  func fanOuts(labelledIn items: [Item]) -> (labelled: Int, all: Int) {
-    let named = Set(items.compactMap { $0.tag.kind == .label ? $0.tag.message : nil })
-    let seen = arrows.filter { $0.visible.length > 16 }.map(\.arrow)
-    return (Set(seen.filter { named.contains($0.message) }.map(fan)).count, Set(seen.map(fan)).count)
-  }
-
   /// The line without the part that the head takes.
   private func drawnPieces(_ layout: ArrowLayout) -> [Segment] {
     guard layout.reachesTarget, let last = layout.pieces.last else { return layout.pieces }
     let pen = Pen(layout.arrow, penWeight, theme: .light)
     guard last.length > pen.length else { return layout.pieces.count > 1 ? layout.pieces.dropLast() : layout.pieces }
     return layout.pieces.dropLast() + [Segment(last.start, last.end.toward(last.start, by: pen.lineEnd / last.length))]
-  }
-
-  /// What a node sends of one kind at one instant. What a lost or telling message says is true of itself alone.
-  private func fan(_ arrow: Arrow) -> [Int] {
-    let own = speaksForItself(arrow) ? arrow.message + 1 : 0
-    // A leader may send entries to one node and an empty heartbeat to another.
-    let isLaden = axes.hasManyLanes && arrow.messageClass == .append && !arrow.detail.isEmpty
-    return [
-      Int(arrow.source.index), Int(arrow.start.microseconds), Int(arrow.messageClass.rawValue), own, isLaden ? 1 : 0,
-    ]
   }
 
   /// The back and both wings of a head, with the width of their lines.

@@ -19,7 +19,8 @@ struct RoundTicks {
       return
     }
     let effects = Set(story.drawnInstants)
-    let sent = Dictionary(grouping: overview.arrows.filter { $0.messageClass == .append }, by: \.source)
+    let sent = Dictionary(
+      grouping: overview.arrows.filter { $0.messageClass == .append && $0.end <= story.to }, by: \.source)
     let repeats = overview.order.flatMap { Self.repeats(among: sent[$0] ?? [], effects: effects) }
     arrows = repeats.count > Self.mostLines ? repeats : []
   }
@@ -44,7 +45,7 @@ struct RoundTicks {
 
   /// Returns where the ticks stand.
   func draw(on panel: Panel, _ canvas: inout Canvas) -> [Rect] {
-    arrows.filter { $0.end <= panel.story.to }.map { arrow in
+    arrows.map { arrow in
       let place = panel.axes.point(arrow.end, arrow.target)
       let isOnRibbon = panel.lanes[arrow.target]?.stretches.contains {
         $0.condition.isRibbon && $0.from <= arrow.end && arrow.end <= $0.to
@@ -58,9 +59,9 @@ struct RoundTicks {
     }
   }
 
-  func legend(until end: Instant, _ theme: Theme) -> [Page.LegendEntry] {
+  func legend(_ theme: Theme) -> [Page.LegendEntry] {
     [false, true].compactMap { isLost in
-      let ticked = arrows.filter { $0.isLost == isLost && $0.end <= end }
+      let ticked = arrows.filter { $0.isLost == isLost }
       guard !ticked.isEmpty else { return nil }
       let words = "\(Legend.words(of: ticked)) \(isLost ? "lost" : "received") (\(ticked.count) more)"
       return Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in

@@ -12,6 +12,7 @@ struct StripForm {
   private let votes: VoteMatrix?
   /// Routine that the overview leaves out when there is much of it: replies, and what the end of the run cuts off.
   private let hiddenRoutine: [Arrow]
+  private let hiddenGrants: [Arrow]
   /// Votes and requests for them that stand in the matrix instead.
   private let hiddenVotes: Set<Int>
   private let ticks: RoundTicks
@@ -28,28 +29,38 @@ struct StripForm {
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
     self.zoomed = zoomed?.sparing(votes)
     let tabled = zoomed == nil ? [] : votes?.messages ?? []
-    // What was lost on its way has a place that the table cannot show.
-    let lost = tabled.count > Self.many ? [] : arrows.filter { $0.isLost && !$0.isDoomed }.map(\.message)
-    hiddenVotes = tabled.subtracting(lost)
-    let routine = arrows.count > Self.many ? Self.routine(in: overview, isEnlarged: zoomed != nil) : []
-    hiddenRoutine = routine.filter { !tabled.contains($0.message) }
+    // Of a loss by chance, a copy or a lie the table says nothing.
+    let singular = arrows.filter { $0.isLost && !$0.isDoomed || $0.isDuplicate || $0.lie != nil }
+    hiddenVotes = tabled.subtracting(singular.map(\.message))
+    let isMany = arrows.count > Self.many
+    hiddenRoutine = isMany ? Self.routine(in: overview) : []
+    hiddenGrants = isMany && zoomed != nil ? Self.grants(in: overview).filter { !tabled.contains($0.message) } : []
   }
 
-  private static func routine(in overview: Overview, isEnlarged: Bool) -> [Arrow] {
-    let story = overview.story
-    let isSteep = Double(story.typicalLatency.microseconds) * overview.time.scale < ArrowLayouter.steep
-    // Many grants side by side are a blot, and the ribbon of the leader says that they came.
-    let areVotes = story.dialect.capabilities.hasVotes && !story.seen.elections.isEmpty
-    let hidesGrants = isEnlarged && isSteep && areVotes && overview.order.count > 3
-    let hidesReplies = story.hasRoutineReplies
+  private static func routine(in overview: Overview) -> [Arrow] {
+    let hidesReplies = overview.story.hasRoutineReplies
     return overview.arrows.filter { arrow in
-      switch arrow.messageClass {
       // Cut off, it would be a fragment without a meaning.
-      case .append: arrow.fate == .onItsWay
-      case .ok: arrow.fate == .onItsWay || hidesReplies && arrow.isRoutine
-      case .yes: hidesReplies && hidesGrants && arrow.fate == .received && arrow.lie == nil
-      default: false
-      }
+      let isCutOff = arrow.fate == .onItsWay && (arrow.messageClass == .ok || arrow.messageClass == .append)
+      return isCutOff || hidesReplies && arrow.messageClass == .ok && arrow.isRoutine
+    }
+  }
+
+  /// Votes for winners, where many of them would stand upright side by side: a blot, and the leader's ribbon says that they came.
+  private static func grants(in overview: Overview) -> [Arrow] {
+    let story = overview.story
+    guard overview.order.count > 3, story.dialect.capabilities.hasVotes,
+      Double(story.typicalLatency.microseconds) * overview.time.scale < ArrowLayouter.steep
+    else { return [] }
+    // A pre-vote comes before the candidacy, and a late vote after the victory.
+    let reach = story.typicalLatency * 4
+    let wins = story.seen.elections.compactMap { election -> (node: NodeID, during: ClosedRange<Instant>)? in
+      guard case .won(let node, let at) = election.outcome else { return nil }
+      return (node, (min(election.start, at) - reach)...(at + reach))
+    }
+    return overview.arrows.filter { arrow in
+      arrow.messageClass == .yes && arrow.fate == .received && arrow.lie == nil && !arrow.isDuplicate
+        && wins.contains { $0.node == arrow.target && $0.during.contains(arrow.start) }
     }
   }
 
@@ -58,7 +69,7 @@ struct StripForm {
     let (top, rows) = overview.drawHead(on: &canvas)
     let discs = Discs(overview.callouts, enlarged: [zoomed?.shown].compactMap { $0 })
     let frame = overview.frame(gap: RightFrame.overviewGap(overview.order.count, isEnlarged: zoomed != nil))
-    let hidden = hiddenVotes.union((hiddenRoutine + ticks.arrows).map(\.message))
+    let hidden = hiddenVotes.union((hiddenRoutine + hiddenGrants + ticks.arrows).map(\.message))
     let arrows = overview.arrows.filter { !hidden.contains($0.message) }
     let style = overview.style(
       ribbon: Metrics.rightRibbon, labels: zoomed != nil ? .none : story.hasRoutineReplies ? .rare : .all,
@@ -70,7 +81,7 @@ struct StripForm {
       [zoomed].compactMap { $0 }, under: frame, discs.inside, from: bottom, overview.page, on: &canvas)
     let panels = [panel] + enlarged
     let height = overview.drawFoot(
-      panels, votes: votes, own: ([], ticks.legend(until: story.to, canvas.theme) + leftOut), from: end, on: &canvas)
+      panels, votes: votes, own: ([], ticks.legend(canvas.theme) + leftOut), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, given: arrows), panels: panels)
   }
@@ -86,23 +97,22 @@ struct StripForm {
     return account
   }
 
-  /// What the overview does not draw, as an entry of the legend: "not in the overview: 82 routine replies, 6 granted votes".
+  /// What the overview does not draw, for the legend: "not in the overview: 82 routine replies, 6 grants to winners".
   private var leftOut: [Page.LegendEntry] {
-    let (grants, routine) = (
-      hiddenRoutine.filter { $0.messageClass == .yes }, hiddenRoutine.filter { $0.messageClass != .yes }
-    )
-    let vote = story.dialect.words[.vote]
-    let isReplies = routine.allSatisfy { $0.messageClass == .ok }
-    let parts = [
-      (
-        Set(routine.map(\.message)).count,
-        isReplies ? ("routine reply", "routine replies") : ("routine message", "routine messages")
-      ),
-      (Set(grants.map(\.message)).count, ("granted \(vote.one)", "granted \(vote.many)")),
-      (hiddenVotes.count, ("message of the table", "messages of the table")),
-    ].filter { $0.0 > 0 }.map { count, noun in "\(count.formattedWithSeparators) \(count == 1 ? noun.0 : noun.1)" }
-    guard !parts.isEmpty else { return [] }
-    let words = "\(zoomed == nil ? "not drawn" : "not in the overview"): \(parts.joined(separator: ", "))"
-    return [Page.LegendEntry(words: words, swatchWidth: -7) { _, _ in }]
+    func counted(_ messages: some Sequence<Int>, _ one: String, _ many: String) -> [String] {
+      let count = Set(messages).count
+      return count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? one : many)"]
+    }
+    let what = hiddenRoutine.allSatisfy { $0.messageClass == .ok } ? ("reply", "replies") : ("message", "messages")
+    let parts =
+      counted(hiddenRoutine.map(\.message), "routine \(what.0)", "routine \(what.1)")
+      + counted(hiddenGrants.map(\.message), "grant to a winner", "grants to winners")
+      + counted(hiddenVotes, "message of the table", "messages of the table")
+    let lines = overview.options.width < 660 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
+    return lines.map { line in
+      Page.LegendEntry(words: "\(zoomed == nil ? "not drawn" : "not in the overview"): \(line)", swatchWidth: -7) {
+        _, _ in
+      }
+    }
   }
 }

@@ -35,7 +35,9 @@ extension TimeMap {
     }
     guard let count else { return nil }
     let share = max(Self.leastContext / room(count), 1 / Double(6 + 2 * count))
-    let context = Elapsed(microseconds: max(Int64(Double(rest(without: count)) * share), 1))
+    // On a narrow page it must not use up what is to be torn out.
+    let most = (pauses[count - 1].to - pauses[count - 1].from).microseconds / 3
+    let context = Elapsed(microseconds: max(min(Int64(Double(rest(without: count)) * share), most), 1))
     let hidden = pauses.prefix(count).map { (from: $0.from + context, to: $0.to - context) }.sorted {
       $0.from < $1.from
     }

@@ -11,6 +11,8 @@ struct VoteMatrix {
   private let rows: [Row]
   /// Of all candidacies in the picture.
   private let total: Int
+  /// Whether any of these has not won.
+  let isContested: Bool
 
   private struct Row {
     var term: Term
@@ -61,6 +63,7 @@ struct VoteMatrix {
       row.arrows = Self.arrows(of: row, in: story)
       return row
     }
+    isContested = all.contains { if case .won($0.candidacy.node, _) = $0.outcome { false } else { true } }
     (self.story, voters, total) = (story, overview.order, all.count)
   }
 
@@ -81,9 +84,6 @@ struct VoteMatrix {
 
   /// The messages that it stands for.
   var messages: Set<Int> { Set(rows.flatMap(\.arrows).map(\.message)) }
-
-  /// Whether any of its candidates has not won.
-  var isContested: Bool { rows.contains { if case .won($0.candidacy.node, _) = $0.outcome { false } else { true } } }
 
   // MARK: Words
 

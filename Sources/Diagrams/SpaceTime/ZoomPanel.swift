@@ -76,7 +76,7 @@ struct ZoomPanel {
         labelsWithTerm: true,
         hasClients: !zoom.part.hasBurstOfRequests,
         leavesRoomForClients: zooms.contains { !$0.part.hasBurstOfRequests && $0.frame.hasClientsAtTop },
-        axisName: index == 0 ? nil : "second")
+        axisName: index == 0 ? nil : "enlargement \(index + 1)")
       let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: top, shade: nil, page, on: &canvas)
       panels.append(drawn.0)
       bottom = drawn.1

@@ -130,8 +130,14 @@ struct ZoomWindow: Hashable {
     // What follows the first fault is the story; what came before sets the scene.
     let faults = story.facts.cuts.map(\.stretch.from) + story.facts.outages.map(\.stretch.from)
     let firstFault = faults.min() ?? .zero
-    return moments.filter { story.contains($0.at) }.map { ($0.at, $0.at >= firstFault ? 3 * $0.weight : $0.weight) }
-      .sorted { $0.0 < $1.0 }
+    // What has no remark for that reason is not enlarged either.
+    let prelude = story.caption.callouts.last(where: \.setsScene).map {
+      min($0.at + story.typicalLatency * 3, firstFault)
+    }
+    return moments.filter { story.contains($0.at) && $0.at >= prelude ?? .zero }.map {
+      ($0.at, $0.at >= firstFault ? 3 * $0.weight : $0.weight)
+    }
+    .sorted { $0.0 < $1.0 }
   }
 
   /// The heaviest run of moments not longer than `length`; the later of equals.

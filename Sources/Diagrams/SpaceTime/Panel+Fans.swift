@@ -1,0 +1,59 @@
+import Scenes
+import Timelines
+
+// Which messages share a label, and which get theirs first.
+
+extension Panel {
+  func fan(_ arrow: Arrow) -> Fan {
+    Fan(
+      source: arrow.source, start: arrow.start, messageClass: arrow.messageClass,
+      isLaden: axes.hasManyLanes && arrow.messageClass == .append && !arrow.detail.isEmpty,
+      only: speaksForItself(arrow) ? arrow.message : nil)
+  }
+
+  /// Whether what a label says of it is true of no other message.
+  func speaksForItself(_ arrow: Arrow) -> Bool { arrow.isTelling || arrow.isLost && !isLikeItsFan(arrow) }
+
+  /// Among many lanes, a message of a broadcast that finds its target down or cut off is one like the others.
+  func isLikeItsFan(_ arrow: Arrow) -> Bool {
+    axes.hasManyLanes && arrow.isDoomed && !arrow.isUnread && !arrow.isAnswer
+  }
+
+  /// Among many lanes, lines of a fan that say the same and run to one side share a label: one word on each crowds the fan, and says no more.
+  func twins(of arrow: Arrow, carrying cargo: String) -> LabelPlacer.Twins? {
+    guard axes.hasManyLanes else { return nil }
+    return .init(
+      isBehind: axes.across(arrow.target) > axes.across(arrow.source), type: arrow.type,
+      contents: cargo.isEmpty ? arrow.detail : cargo, isDuplicate: arrow.isDuplicate)
+  }
+
+  /// Among many lanes the long words of broadcasts have few places, and the short ones of answers many.
+  private enum Turn: Int {
+    case singular, laden, broadcast, doomed, answer, duplicate
+  }
+
+  /// In the order in which they are labelled: the rare first, and of a fan the flattest line, since words lie along it.
+  func inOrderOfLabels(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
+    func key(_ layout: ArrowLayout) -> (Int, Int, Instant, Double, Int, Instant) {
+      let (arrow, line) = (layout.arrow, layout.slantedLeg ?? layout.visible)
+      guard axes.hasManyLanes else { return (0, arrow.priority, arrow.start, 0, arrow.message, arrow.end) }
+      let flatness = abs(line.end.x - line.start.x) / max(line.length, 1)
+      return (turn(of: arrow).rawValue, arrow.priority, arrow.start, -flatness, arrow.message, arrow.end)
+    }
+    return layouts.sorted { key($0) < key($1) }
+  }
+
+  private func turn(of arrow: Arrow) -> Turn {
+    if speaksForItself(arrow) { return .singular }
+    if arrow.isDuplicate { return .duplicate }
+    if arrow.isAnswer { return .answer }
+    return arrow.isDoomed ? .doomed : arrow.detail.isEmpty ? .broadcast : .laden
+  }
+
+  /// How many fan-outs are long enough for words, and on how many of them some of `items` stand.
+  func fanOuts(labelledIn items: [Item]) -> (labelled: Int, all: Int) {
+    let named = Set(items.compactMap { $0.tag.kind == .label ? $0.tag.message : nil })
+    let seen = arrows.filter { $0.visible.length > 16 }.map(\.arrow)
+    return (Set(seen.filter { named.contains($0.message) }.map(fan)).count, Set(seen.map(fan)).count)
+  }
+}
