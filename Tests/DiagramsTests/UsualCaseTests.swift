@@ -127,7 +127,7 @@ struct UsualCaseTests: SpaceTimeCases {
     var tables = 0
     for seed in 0..<16 as Range<UInt64> {
       let run = try run("raft-leader-isolated", seed: seed, ["nodes": "\(6 + seed % 4)", "loss": "5%"])
-      let scene = try scene(run)
+      let scene = try scene(run) { $0.enlargements = seed % 4 == 0 }
       let caption = words(in: scene) { $0.kind == .legendText }.first { $0.hasPrefix("Votes") }
       let votes = run.messages.count { [.ask, .yes].contains($0.messageClass) }
       #expect(caption != nil || votes <= 30, "seed \(seed)")

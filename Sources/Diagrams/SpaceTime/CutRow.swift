@@ -112,6 +112,6 @@ struct CutRow {
       }
     return cut.oneWay
       ? ["nothing from \(sides[0]) to \(sides[1])\(sure)", "\(sides[0]) → \(sides[1])\(sure)", "one way", "cut"]
-      : ["\(neither)\(sure)", "\(sides[0]) | \(sides[1])\(sure)", "cut"]
+      : ["\(neither)\(sure)", "\(sides[1]) cut from \(sides[0])\(sure)", "\(sides[0]) | \(sides[1])\(sure)", "cut"]
   }
 }

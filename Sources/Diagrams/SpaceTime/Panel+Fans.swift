@@ -34,26 +34,36 @@ extension Panel {
 
   /// In the order in which they are labelled: the rare first, and of a fan the flattest line, since words lie along it.
   func inOrderOfLabels(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
+    let counts = Dictionary(grouping: layouts, by: \.arrow.type).mapValues(\.count)
     func key(_ layout: ArrowLayout) -> (Int, Int, Instant, Double, Int, Instant) {
       let (arrow, line) = (layout.arrow, layout.slantedLeg ?? layout.visible)
       guard axes.hasManyLanes else { return (0, arrow.priority, arrow.start, 0, arrow.message, arrow.end) }
       let flatness = abs(line.end.x - line.start.x) / max(line.length, 1)
-      return (turn(of: arrow).rawValue, arrow.priority, arrow.start, -flatness, arrow.message, arrow.end)
+      return (turn(of: arrow, among: counts).rawValue, arrow.priority, arrow.start, -flatness, arrow.message, arrow.end)
     }
     return layouts.sorted { key($0) < key($1) }
   }
 
-  private func turn(of arrow: Arrow) -> Turn {
-    if speaksForItself(arrow) { return .singular }
+  /// - Parameter counts: of the messages of each type.
+  private func turn(of arrow: Arrow, among counts: [String: Int]) -> Turn {
+    if speaksForItself(arrow) || counts[arrow.type] == 1 { return .singular }
     if arrow.isDuplicate { return .duplicate }
     if arrow.isAnswer { return .answer }
     return arrow.isDoomed ? .doomed : arrow.detail.isEmpty ? .broadcast : .laden
   }
 
+  /// Whether some of `items` stand on a message of every type that is long enough for words.
+  func namesEveryType(in items: [Item]) -> Bool {
+    let types = count(by: \.type, labelledIn: items)
+    return types.labelled == types.all
+  }
+
   /// How many fan-outs are long enough for words, and on how many of them some of `items` stand.
-  func fanOuts(labelledIn items: [Item]) -> (labelled: Int, all: Int) {
+  func fanOuts(labelledIn items: [Item]) -> (labelled: Int, all: Int) { count(by: fan, labelledIn: items) }
+
+  private func count(by kind: (Arrow) -> some Hashable, labelledIn items: [Item]) -> (labelled: Int, all: Int) {
     let named = Set(items.compactMap { $0.tag.kind == .label ? $0.tag.message : nil })
     let seen = arrows.filter { $0.visible.length > 16 }.map(\.arrow)
-    return (Set(seen.filter { named.contains($0.message) }.map(fan)).count, Set(seen.map(fan)).count)
+    return (Set(seen.filter { named.contains($0.message) }.map(kind)).count, Set(seen.map(kind)).count)
   }
 }

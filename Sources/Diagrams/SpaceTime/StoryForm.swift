@@ -33,10 +33,13 @@ struct StoryForm {
       let (scene, panels) = StoryForm(story: story, options: options, plan: plan, callouts: callouts).scene(canvas)
       let fans = panels.map { $0.fanOuts(labelledIn: scene.items) }
       let (labelled, all) = (fans.reduce(0) { $0 + $1.labelled }, fans.reduce(0) { $0 + $1.all })
-      let isNarrow = plan.grid.hasMargin && story.nodes.count > 3
-      if labelled * 100 >= all * (isNarrow ? leastLabelled.narrow : leastLabelled.usual) { return scene }
+      if plan.grid.hasMargin, story.nodes.count > 3 {
+        let isNamed = panels.allSatisfy { $0.namesEveryType(in: scene.items) }
+        if isNamed, labelled * 100 >= all * leastLabelled.narrow { return scene }
+        continue
+      }
       // Time that runs right has no more room for the words of a few messages.
-      if !isNarrow, all <= 12, story.nodes.count <= 5 { return scene }
+      if labelled * 100 >= all * leastLabelled.usual || all <= 12 && story.nodes.count <= 5 { return scene }
       first = first ?? scene
     }
     return isForced ? first : nil

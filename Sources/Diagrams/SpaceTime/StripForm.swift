@@ -12,7 +12,8 @@ struct StripForm {
   private let votes: VoteMatrix?
   /// Routine that the overview leaves out when there is much of it: replies, and what the end of the run cuts off.
   private let hiddenRoutine: [Arrow]
-  private let hiddenGrants: [Arrow]
+  /// Votes of won elections that would be a blot.
+  private let hiddenVictories: [Arrow]
   /// Votes and requests for them that stand in the matrix instead.
   private let hiddenVotes: Set<Int>
   private let ticks: RoundTicks
@@ -34,7 +35,8 @@ struct StripForm {
     hiddenVotes = tabled.subtracting(singular.map(\.message))
     let isMany = arrows.count > Self.many
     hiddenRoutine = isMany ? Self.routine(in: overview) : []
-    hiddenGrants = isMany && zoomed != nil ? Self.grants(in: overview).filter { !tabled.contains($0.message) } : []
+    hiddenVictories =
+      isMany && zoomed != nil ? Self.votesOfVictories(in: overview).filter { !tabled.contains($0.message) } : []
   }
 
   private static func routine(in overview: Overview) -> [Arrow] {
@@ -46,21 +48,28 @@ struct StripForm {
     }
   }
 
-  /// Votes for winners, where many of them would stand upright side by side: a blot, and the leader's ribbon says that they came.
-  private static func grants(in overview: Overview) -> [Arrow] {
+  /// Of elections that were won all but the winner's requests, where they would stand upright side by side: a blot, and the leader's
+  /// ribbon says how it went.
+  private static func votesOfVictories(in overview: Overview) -> [Arrow] {
     let story = overview.story
     guard overview.order.count > 3, story.dialect.capabilities.hasVotes,
       Double(story.typicalLatency.microseconds) * overview.time.scale < ArrowLayouter.steep
     else { return [] }
     // A pre-vote comes before the candidacy, and a late vote after the victory.
     let reach = story.typicalLatency * 4
-    let wins = story.seen.elections.compactMap { election -> (node: NodeID, during: ClosedRange<Instant>)? in
-      guard case .won(let node, let at) = election.outcome else { return nil }
-      return (node, (min(election.start, at) - reach)...(at + reach))
-    }
-    return overview.arrows.filter { arrow in
-      arrow.messageClass == .yes && arrow.fate == .received && arrow.lie == nil && !arrow.isDuplicate
-        && wins.contains { $0.node == arrow.target && $0.during.contains(arrow.start) }
+    return story.seen.elections.flatMap { election -> [Arrow] in
+      guard case .won(let winner, let at) = election.outcome else { return [] }
+      let (during, candidates) = ((min(election.start, at) - reach)...(at + reach), election.candidates)
+      return overview.arrows.filter { arrow in
+        guard during.contains(arrow.start), arrow.fate == .received, arrow.lie == nil, !arrow.isDuplicate else {
+          return false
+        }
+        return switch arrow.messageClass {
+        case .yes, .no: candidates.contains(arrow.target)
+        case .ask: arrow.source != winner && candidates.contains(arrow.source)
+        default: false
+        }
+      }
     }
   }
 
@@ -69,7 +78,7 @@ struct StripForm {
     let (top, rows) = overview.drawHead(on: &canvas)
     let discs = Discs(overview.callouts, enlarged: [zoomed?.shown].compactMap { $0 })
     let frame = overview.frame(gap: RightFrame.overviewGap(overview.order.count, isEnlarged: zoomed != nil))
-    let hidden = hiddenVotes.union((hiddenRoutine + hiddenGrants + ticks.arrows).map(\.message))
+    let hidden = hiddenVotes.union((hiddenRoutine + hiddenVictories + ticks.arrows).map(\.message))
     let arrows = overview.arrows.filter { !hidden.contains($0.message) }
     let style = overview.style(
       ribbon: Metrics.rightRibbon, labels: zoomed != nil ? .none : story.hasRoutineReplies ? .rare : .all,
@@ -97,18 +106,20 @@ struct StripForm {
     return account
   }
 
-  /// What the overview does not draw, for the legend: "not in the overview: 82 routine replies, 6 grants to winners".
+  /// What the overview does not draw, for the legend: "not in the overview: 82 routine replies, 6 messages of won elections".
   private var leftOut: [Page.LegendEntry] {
     func counted(_ messages: some Sequence<Int>, _ one: String, _ many: String) -> [String] {
       let count = Set(messages).count
       return count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? one : many)"]
     }
+    let election = story.dialect.words[.election]
     let what = hiddenRoutine.allSatisfy { $0.messageClass == .ok } ? ("reply", "replies") : ("message", "messages")
     let parts =
       counted(hiddenRoutine.map(\.message), "routine \(what.0)", "routine \(what.1)")
-      + counted(hiddenGrants.map(\.message), "grant to a winner", "grants to winners")
+      + counted(hiddenVictories.map(\.message), "message of a won \(election.one)", "messages of won \(election.many)")
       + counted(hiddenVotes, "message of the table", "messages of the table")
-    let lines = overview.options.width < 660 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
+    let lines =
+      overview.options.width < 660 || parts.count > 2 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
     return lines.map { line in
       Page.LegendEntry(words: "\(zoomed == nil ? "not drawn" : "not in the overview"): \(line)", swatchWidth: -7) {
         _, _ in

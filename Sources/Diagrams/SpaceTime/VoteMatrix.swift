@@ -35,6 +35,7 @@ struct VoteMatrix {
   /// Up to this many votes and requests for them are read from their arrows.
   private static let mostArrows = 30
   private static let mostRows = 8
+  private static let rowsBelowEnlargement = 3...5
   private static let lanes = 4...9
 
   /// Nil where votes are few, or elect no leader.
@@ -54,9 +55,16 @@ struct VoteMatrix {
     func rank(_ row: Row) -> Int {
       let isEnlarged = enlarged.contains { $0.from <= row.candidacy.start && row.candidacy.start <= $0.to }
       let isWon = if case .won = row.outcome { true } else { false }
-      return isEnlarged ? 0 : isWon ? 1 : row.candidacy.votes.isEmpty ? 3 : 2
+      // Below an enlargement the table is for what the overview cannot show.
+      let (won, failed) = enlarged.isEmpty ? (1, 2) : (2, 1)
+      return isEnlarged ? 0 : isWon ? won : row.candidacy.votes.isEmpty ? 3 : failed
     }
-    let chosen = all.indices.sorted { (rank(all[$0]), $0) < (rank(all[$1]), $1) }.prefix(Self.mostRows)
+    // There the page is long already, and the later of equals are the story.
+    let needed = max(
+      all.count { rank($0) == 0 }, min(all.count { rank($0) <= 1 }, Self.rowsBelowEnlargement.upperBound))
+    let most = enlarged.isEmpty ? Self.mostRows : min(max(needed, Self.rowsBelowEnlargement.lowerBound), Self.mostRows)
+    let way = enlarged.isEmpty ? 1 : -1
+    let chosen = all.indices.sorted { (rank(all[$0]), way * $0) < (rank(all[$1]), way * $1) }.prefix(most)
     guard !chosen.isEmpty else { return nil }
     rows = chosen.sorted { (all[$0].candidacy.start, $0) < (all[$1].candidacy.start, $1) }.map { index in
       var row = all[index]

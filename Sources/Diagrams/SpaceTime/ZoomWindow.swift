@@ -22,7 +22,7 @@ struct ZoomWindow: Hashable {
   /// overview are slanted and few enough to be read there, or little happens.
   static func busiest(in overview: Overview) -> ZoomWindow? {
     let (story, span) = (overview.story, overview.time.shownLength.microseconds)
-    let isSteep = Double(story.typicalLatency.microseconds) * overview.time.scale < 22
+    let isSteep = Double(story.typicalLatency.microseconds) * overview.time.scale < (story.nodes.count > 5 ? 40 : 22)
     guard isSteep || overview.arrows.count(where: { !$0.isRoutine }) > mostMessages else { return nil }
     let moments = moments(in: story)
     guard moments.count >= 4 else { return nil }
@@ -163,9 +163,13 @@ struct ZoomWindow: Hashable {
   private static func widened(_ window: ZoomWindow, in story: DrawnRun) -> ZoomWindow {
     var result = window
     let limit = Elapsed(microseconds: (window.to - window.from).microseconds / 4)
+    // A line that begins at the very edge would lie under the first pills.
+    let air = Elapsed(microseconds: limit.microseconds / 5)
     let begun = story.arrows[..<story.arrows.partitioningIndex { $0.start > window.to }]
     for arrow in begun where arrow.end >= window.from {
-      if arrow.start < result.from, arrow.start >= window.from - limit { result.from = max(arrow.start, story.from) }
+      if arrow.start - air < result.from, arrow.start >= window.from - limit {
+        result.from = max(arrow.start - air, story.from)
+      }
       if arrow.end > result.to, arrow.end <= window.to + limit { result.to = min(arrow.end, story.to) }
     }
     return result
