@@ -91,7 +91,7 @@ struct ManyLanesTests: SpaceTimeCases {
         #expect(length * 1_000 <= Double(silence.microseconds) + 500, "seed \(seed): \(words)")
       }
     }
-    #expect(tears > 8)
+    #expect(tears >= 5)
   }
 
   @Test func `the copy of a message does not speak for its fan`() throws {

@@ -120,10 +120,7 @@ struct StripForm {
       + counted(hiddenVotes, "message of the table", "messages of the table")
     let lines =
       overview.options.width < 660 || parts.count > 2 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
-    return lines.map { line in
-      Page.LegendEntry(words: "\(zoomed == nil ? "not drawn" : "not in the overview"): \(line)", swatchWidth: -7) {
-        _, _ in
-      }
-    }
+    let opening = zoomed == nil ? "not drawn" : overview.options.width < 400 ? "not above" : "not in the overview"
+    return lines.map { Page.LegendEntry(words: "\(opening): \($0)", swatchWidth: -7) { _, _ in } }
   }
 }
