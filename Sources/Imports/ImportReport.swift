@@ -41,6 +41,12 @@ public struct ImportReport: Sendable {
   /// Rules that took no line.
   public var unusedRules: [String] { hits.filter { $0.count == 0 }.map(\.rule) }
 
+  /// What whoever gave the logs should know of them: all findings but those that only tell what the timeline shows.
+  public var reservations: [Finding] { findings.filter { !$0.text.hasPrefix(Self.twoLeaders) } }
+
+  /// How findings begin that tell of two leaders.
+  static let twoLeaders = "two leaders"
+
   /// How much a finding matters: a `note` is good to know, such as a name without a node; a `warning` says what may be
   /// wrong in the timeline, such as a clock that is behind; an `error` is what must not happen in any run: two leaders
   /// in one term.

@@ -81,11 +81,19 @@ public enum Importer {
       let first = firstLine(files[0])
       throw .nothingMatched(file: files[0].name, line: 1, found: first, format: mapping.name)
     }
+    return try conclude(&session)
+  }
+
+  /// All passes after the first.
+  static func conclude(_ session: inout Session) throws(ImportError) -> ImportResult {
+    let options = session.options
     session.collectSystems()
     session.readSpans()
     session.resolve()
     session.pairByClocks()
     try session.alignClocks()
+    session.mendBeginnings()
+    session.dropReplayedMemberships()
     session.checkOverlap()
     session.checkRoles()
     if let list = options.messageList { try MessageList.read(list, into: &session) }
@@ -93,6 +101,7 @@ public enum Importer {
     session.pair()
     session.inferSends()
     session.inferCrashes()
+    session.inferUnloggedFalls()
     session.inferPauses()
     session.inferHaltedLeaders()
     session.inferPartitions()

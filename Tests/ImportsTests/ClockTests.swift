@@ -36,6 +36,7 @@ import Timelines
   static let folders = [
     "etcd/3n-leader-kill", "etcd/3n-leader-partition", "etcd/v3516-3n-leader-kill", "etcd/3n-rolling-restart",
     "zookeeper/3s-leader-kill", "ovsdb/3n-leader-partition", "pysyncobj/3n-leader-partition",
+    "consul/3s-leader-kill",
   ]
 
   static func logs(_ folder: String) throws -> [ImportFile] {
@@ -65,6 +66,14 @@ import Timelines
   @Test(arguments: folders) func `clocks that agree are left alone`(folder: String) throws {
     let result = try Importer.import(files: try Self.logs(folder))
     #expect(!result.timeline.header.remarks.contains { $0.contains("clock of") }, "\(result.timeline.header.remarks)")
+  }
+
+  @Test func `a clock of which only one bound is known is warned of`() throws {
+    let logs = try Self.logs("consul/leader-pause")
+    #expect(try Importer.import(files: logs).timeline.header.remarks.allSatisfy { !$0.contains("clock of") })
+    let skewed = [logs[0], Self.skewed(logs[1]) { _ in 2_500_000 }, logs[2]]
+    let remarks = try Importer.import(files: skewed).timeline.header.remarks
+    #expect(remarks.contains { $0.contains("behind that of n2, and is not put right") }, "\(remarks)")
   }
 
   /// SplitMix64.

@@ -77,7 +77,7 @@ import Timelines
     }
   }
 
-  @Test(arguments: OutageTruth.folders.dropLast() + systems.filter { !$0.hasPrefix("pysyncobj") })
+  @Test(arguments: OutageTruth.folders.dropLast() + systems)
   func `with one log cut short while the others go on, nothing false is said of leaders`(folder: String) throws {
     let logs = try Self.logs(folder)
     let whole = try Told(logs)
@@ -126,10 +126,11 @@ import Timelines
     }
   }
 
-  @Test(arguments: OutageTruth.folders.dropLast())
+  @Test(arguments: OutageTruth.folders.dropLast() + systems)
   func `the time without a leader is that of the operator's record, or within its bounds`(folder: String) throws {
-    let logs = try Samples.logs(folder)
-    let (told, truth) = (try Told(logs), try Told(logs, faults: try Samples.file(folder, "truth.jsonl")))
+    let logs = try Self.logs(folder)
+    let record = try Samples.file(Self.systems.contains(folder) ? "../\(folder)" : folder, "truth.jsonl")
+    let (told, truth) = (try Told(logs), try Told(logs, faults: record))
     func gaps(_ facts: RunFacts) -> [Stretch] { facts.leaderless.filter { !$0.isStartUp } }
     let sum = gaps(truth.facts).reduce(Int64(0)) { $0 + $1.length.microseconds }
     let least = gaps(told.facts).reduce(Int64(0)) { $0 + $1.lengths.lowerBound.microseconds }

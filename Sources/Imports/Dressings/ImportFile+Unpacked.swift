@@ -14,6 +14,8 @@ extension ImportFile {
     if file.bytes.starts(with: [0xFF, 0xFE]) || file.bytes.starts(with: [0xFE, 0xFF]) {
       file.bytes = Self.utf8(ofUTF16: file.bytes)
     }
+    // A process that writes on where its log was cut off by rotation leaves a hole before its next line.
+    if file.bytes.first == 0, let first = file.bytes.firstIndex(where: { $0 != 0 }) { file.bytes.removeFirst(first) }
     if file.bytes.place(of: 0x1B) != nil { file.bytes = Self.withoutColours(file.bytes) }
     // Lines that belong together are found by what lies between them.
     if let end = file.bytes.firstIndex(of: 0x0A), end > 0, file.bytes[end - 1] == 0x0D {

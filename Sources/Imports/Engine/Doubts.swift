@@ -7,6 +7,8 @@ struct Doubts {
     var node: Int
     /// Whom it misses, where it says so; nil for whoever led.
     var leader: Int?
+    /// For how long at least the leader had been out of its reach.
+    var silence: Int64 = 0
   }
 
   /// In order of time.
@@ -16,7 +18,7 @@ struct Doubts {
     doubts = session.drafts(of: .timeout, .role, .leader).compactMap { draft in
       guard draft.kind == .leader else {
         let stands = draft.kind == .timeout || draft[.role] != Role.follower.word
-        return stands ? Doubt(time: draft.time, node: draft.node) : nil
+        return stands ? Doubt(time: draft.time, node: draft.node, silence: draft.silenceOfLeader) : nil
       }
       guard draft[.change] == "lost", let leader = draft.peer else { return nil }
       return Doubt(time: draft.time, node: draft.node, leader: leader)
@@ -25,7 +27,26 @@ struct Doubts {
 
   /// When another node first doubted `leader` after `start` and up to `end`. O(log n), and the doubts in between.
   func first(in leader: Int, from start: Int64, to end: Int64) -> Int64? {
+    doubt(in: leader, from: start, to: end)?.time
+  }
+
+  /// By when at the latest `leader` was out of reach of the node that doubted it first, and not before `start`.
+  func latestLoss(of leader: Int, from start: Int64, to end: Int64) -> Int64? {
+    doubt(in: leader, from: start, to: end).map { max(start, $0.time - $0.silence) }
+  }
+
+  private func doubt(in leader: Int, from start: Int64, to end: Int64) -> Doubt? {
     doubts[doubts.partitioningIndex { $0.time > start }...].lazy.prefix { $0.time <= end }
-      .first { $0.node != leader && $0.leader ?? leader == leader }?.time
+      .first { $0.node != leader && $0.leader ?? leader == leader }
+  }
+}
+
+extension Draft {
+  /// For how long at least a node that times out has been out of its leader's reach; zero where the log does not say how long it waits.
+  ///
+  /// Its timer counts in heartbeats, of which the first may be a short one; and the leader may have been there until the next was due.
+  var silenceOfLeader: Int64 {
+    guard kind == .timeout, let patience = self[.by].flatMap({ DurationReader.read($0) }) else { return 0 }
+    return max(0, patience - 2 * (self[.expected].flatMap { DurationReader.read($0) } ?? patience))
   }
 }

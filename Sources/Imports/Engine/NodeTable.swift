@@ -60,13 +60,25 @@ struct NodeTable {
 
   /// Whether any line ties an id to a node that looks like `id`: an address, a number.
   func hasID(_ node: Int, like id: String) -> Bool {
+    aliases.contains { $0.value == node && Self.areAlike($0.key, id) }
+  }
+
+  /// Whether two ids have the same marks between their letters and digits.
+  static func areAlike(_ id: String, _ other: String) -> Bool {
     func marks(_ id: String) -> String { id.filter { !$0.isLetter && !$0.isNumber } }
-    return aliases.contains { $0.value == node && marks($0.key) == marks(id) }
+    return marks(id) == marks(other)
   }
 
   /// Whether any line ties an id to a node that has the length of `id`, but for a leading zero: it has one of that kind already.
   func hasID(_ node: Int, asLongAs id: String) -> Bool {
     aliases.contains { $0.value == node && abs($0.key.count - id.count) <= 1 }
+  }
+
+  /// All that lines call a node, beside its name, in the order of the alphabet.
+  func ids(of node: Int) -> [String] {
+    let own = [aliases.keys.map(\.self), displayNames.keys.map(\.self), others.keys.map(\.self)].joined()
+      .filter { lookUp($0) == node }
+    return Set(own + own.compactMap { others[$0] }).subtracting([names[node]]).sorted()
   }
 
   /// Notes that two ids mean one node.

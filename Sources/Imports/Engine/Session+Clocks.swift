@@ -12,9 +12,11 @@ extension Session {
       remarks.append(
         "the times of \(name) are \(Self.difference(ahead.microseconds)) than its log has them, as asked for")
     }
+    let requests = findCandidates()
     guard options.alignsClocks, !isOrder else { return }
-    let samples =
-      ClockSample.withoutStrays(clockSamples(ofParcels: uniquePairs() + joinedPairs()) + news()) + testimony()
+    defer { checkClocks(by: requests) }
+    let messages = clockSamples(ofParcels: uniquePairs() + joinedPairs()) + clockSamples(ofRequests: requests)
+    let samples = ClockSample.withoutStrays(messages + news()) + testimony()
     guard let courses = ClockCourse.courses(from: samples, count: nodes.names.count) else {
       report.find(
         .warning,

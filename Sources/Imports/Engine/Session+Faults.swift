@@ -4,11 +4,11 @@ extension Session {
   /// Others have to print for so long after a node fell silent for good, before that is held for its end.
   static let minimumSilence: Int64 = 2_000_000
   /// How long before its last word a process that stops may begin to close its connections.
-  private static let farewell: Int64 = 500_000
+  static let farewell: Int64 = 500_000
   /// For how long a process that stops may still talk to others.
   private static let handover: Int64 = 5_000_000
   /// Within what time all peers of a process notice its death, where its connections break.
-  private static let breath: Int64 = 50_000
+  static let breath: Int64 = 50_000
 
   /// Concludes that nodes went down from starts without a stop before them, and from silences to the end that their peers
   /// noticed.
@@ -21,7 +21,7 @@ extension Session {
     var doubts = Doubts(in: self)
     for node in sequences.indices {
       var (isStopped, isStopping, isLeading) = (false, false, false)
-      var stopping = Int64.min
+      var (stopping, hasRole) = (Int64.min, false)
       for index in indices(of: .stopping, .stop, .start, .role, .send, .receive, on: node) {
         let draft = drafts[index]
         switch draft.kind {
@@ -32,12 +32,15 @@ extension Session {
           if isFirst, let fault = fallBeforeLog(of: node, start: draft.time, links[node]) { faults.append(fault) }
           if let lastSeen = draft.lastSeen, !isStopped {
             let lost = losses(links[node], from: lastSeen, to: draft.time)
+            // The line that says so may lie before its log begins, and so may the one that says that it leads.
+            let isStop = isStopping || lost.first.flatMap { self.ending(at: $0, links[node]) } == .stopped
+            let hasLed = isLeading || !hasRole && isMissed(node, from: lastSeen, to: draft.time)
             faults.append(
-              fall(of: node, from: lastSeen, to: draft.time, lost, isStop: isStopping, doubts: isLeading ? doubts : nil)
-            )
+              fall(of: node, from: lastSeen, to: draft.time, lost, isStop: isStop, doubts: hasLed ? doubts : nil))
           }
           (isStopped, isStopping, isLeading) = (false, false, false)
         case .role:
+          hasRole = true
           (isStopping, isLeading) =
             (isStopping && draft.time - stopping < Self.handover, draft[.role] == Role.leader.word)
         // Whoever stops may hand the lead over first.
@@ -66,8 +69,12 @@ extension Session {
       let missed = max(last, lost.first ?? last)
       let witnesses = lives.indices.count { $0 != node && lives[$0].first != .max && lives[$0].last > missed }
       guard let noticed = lost.last, lost.count >= witnesses, !hasLostPeers(node, before: last) else { continue }
-      // A new process would have printed: this log is cut short, and its silence is no evidence. Only connections that break at once are.
-      let isAlive = back != nil && !isStopping && (lost.count < 2 || noticed - missed > Self.breath)
+      // A new process would have printed, and so would one that stops: this log is cut short, and its silence is no evidence. Only
+      // connections that break at once are.
+      let ending = ending(at: missed, links[node])
+      if ending == .stopped, !isStopping { continue }
+      let hasDied = ending == .died && lost.count > 1 && noticed - missed <= Self.breath
+      let isAlive = !isStopping && !hasDied && (back != nil || isReached(node, after: noticed))
       guard !isAlive, end - noticed >= Self.minimumSilence || isLeading && isLed(after: noticed) else {
         // Too little is seen to say that it fell, and nothing says that it leads on.
         if isLeading, let first = lost.first {
@@ -76,7 +83,8 @@ extension Session {
         }
         continue
       }
-      faults.append(fall(of: node, from: last, to: end, lost, isStop: isStopping, doubts: isLeading ? doubts : nil))
+      let hasLed = isLeading || !hasRole && isMissed(node, from: last, to: end)
+      faults.append(fall(of: node, from: last, to: end, lost, isStop: isStopping, doubts: hasLed ? doubts : nil))
       if let back {
         faults.append(
           Fault(
@@ -86,6 +94,11 @@ extension Session {
         restart(node, after: noticed)
       }
     }
+  }
+
+  /// Whether another node says in a stretch that it has lost this one as its leader.
+  private func isMissed(_ node: Int, from start: Int64, to end: Int64) -> Bool {
+    drafts(of: .leader).contains { $0.peer == node && $0[.change] == "lost" && start < $0.time && $0.time <= end }
   }
 
   /// A node that is gone by `time`, and whose log says no more, is back when another one reaches it, hears from it or follows it.
@@ -126,10 +139,11 @@ extension Session {
       return nil
     }
     let last = lost.last ?? first
-    let earliest = last - first <= Self.breath ? first - Self.breath : seen
+    let ending = ending(at: first, reports)
+    let earliest = ending != nil && last - first <= Self.breath ? first - Self.breath : seen
     return Fault(
-      kind: .crash, time: first, bounds: min(earliest, first)...last, node: node, reason: "missed by its peers",
-      provenance: .inferred)
+      kind: ending == .stopped ? .stop : .crash, time: first, bounds: min(earliest, first)...last, node: node,
+      reason: ending == .stopped ? "" : "missed by its peers", provenance: .inferred)
   }
 
   /// `lost` is when its peers lost it, in order; perhaps nobody did. `doubts` are given where it led.
@@ -139,7 +153,8 @@ extension Session {
     // Others stand when they have missed a leader for a while, whether or not they have reported its loss.
     let successor = doubts?.first(in: node, from: lastSeen, to: end)
     var time = lost.first ?? lastSeen
-    var bounds = lastSeen...max(lastSeen, min(lost.last ?? end, successor ?? end, nextLine(of: node, after: lastSeen)))
+    let gone = doubts?.latestLoss(of: node, from: lastSeen, to: end)
+    var bounds = lastSeen...max(lastSeen, min(lost.last ?? end, gone ?? end, nextLine(of: node, after: lastSeen)))
     if isStop {
       // A process that stops says so to the end, and its peers may miss it later.
       time = lastSeen
@@ -172,6 +187,8 @@ extension Session {
     var time: Int64
     var observer: Int
     var isBroken: Bool
+    /// Nil where it does not say how its connection ended.
+    var ending: Ending?
   }
 
   /// For each node what its peers said of their links to it, in order.
@@ -180,7 +197,10 @@ extension Session {
     for index in indices(of: .link) {
       let draft = drafts[index]
       guard let peer = draft.peer, peer != draft.node, draft[.stale] != "true" else { continue }
-      reports[peer].append(LinkReport(time: draft.time, observer: draft.node, isBroken: draft[.state] == "down"))
+      let isBroken = draft[.state] == "down"
+      let ending: Ending? =
+        !isBroken ? nil : draft[.clean] == "true" ? .stopped : draft[.clean] == "false" ? .died : nil
+      reports[peer].append(LinkReport(time: draft.time, observer: draft.node, isBroken: isBroken, ending: ending))
     }
     return reports.map { $0.sorted { ($0.time, $0.observer) < ($1.time, $1.observer) } }
   }
@@ -255,9 +275,10 @@ extension Session {
             || draft.fields[.code]?.text != Self.lostQuorum && !hasLostQuorum(node, before: draft.time),
           !faults.contains(where: { $0.node == node && silence.start <= $0.time && $0.time <= silence.end })
         else { continue }
+        let gone = doubts.latestLoss(of: node, from: silence.start, to: silence.end) ?? successor
         faults.append(
           Fault(
-            kind: .pause, time: successor, bounds: silence.start...successor, node: node,
+            kind: .pause, time: gone, bounds: silence.start...gone, node: node,
             reason: "silent while another was elected", provenance: .inferred))
         faults.append(
           Fault(

@@ -16,6 +16,10 @@ extension Session {
     for node in nodes.names.indices where lives[node].first != .max || !links[node].isEmpty {
       views += isolations(of: node, in: links[node])
     }
+    // What a node is that is back without a line of its own has to be said anew.
+    for fault in faults where fault.kind == .restart && fault.node.map({ fault.time < lives[$0].first }) ?? false {
+      views.append(View(time: fault.time, earliest: fault.time, observer: nil, belief: .unseen))
+    }
     // A node's views of one time stay in order.
     views = views.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }.map(\.element)
     let hasCandidates = drafts(of: .role, .timeout).contains {
@@ -41,12 +45,21 @@ extension Session {
         if case .leads = court.standing(of: node) { true } else { untold[node].leadsOn(at: time, isDown: down[node]) }
       }
       for node in untold.indices {
+        if time < lives[node].first, hasFallen(node, at: time) {
+          untold[node].forget()
+          told[node] = nil
+          continue
+        }
         let isLed = leading.contains { $0 != node }
         guard let standing = untold[node].change(at: time, court.standing(of: node), isLed: isLed, isDown: down[node])
         else {
           continue
         }
         var earliest = min(court.earliest, time)
+        // Who led by its own last word may have fallen right after it.
+        if told[node] == nil, leading.contains(node), standing == .follows {
+          earliest = min(earliest, lives[node].last)
+        }
         // Others notice one after the other: what nothing told for a moment, the next line does.
         if let last = told[node], drafts[last][.role] == Role.unknown.word, time - drafts[last].time <= Self.moment {
           drafts[last].isDropped = true
@@ -86,11 +99,15 @@ extension Session {
   }
 
   /// Whether nobody was there before the logs begin: every process starts in its own, and no other tells of one that was there before.
-  private func areComplete() -> Bool {
-    lives.indices.allSatisfy { node in
+  func areComplete() -> Bool {
+    // Where nodes do not say whom they follow, one that starts long after most logs begin may have led them unmentioned.
+    let most = lives.map(\.first).sorted().dropFirst(lives.count / 2).first ?? .max
+    return lives.indices.allSatisfy { node in
       guard lives[node].first != .max else { return true }
       let first = sequences[node].first { !drafts[$0].isDropped && [.start, .role].contains(drafts[$0].kind) }
-      return first.map { drafts[$0].kind == .start } ?? false && firstTold(of: node) == nil
+      guard let first, drafts[first].kind == .start else { return false }
+      if !mapping.tellsOfLeaders, most != .max, drafts[first].time - most > Self.minimumSilence { return false }
+      return firstTold(of: node) == nil
     }
   }
 
@@ -105,11 +122,24 @@ extension Session {
       guard draft.node != node, !draft.isDropped else { return false }
       switch draft.kind {
       case .receive: return true
-      case .leader: return draft[.change] != "lost"
+      case .leader: return draft[.change] != "lost" && !isRepeated(draft)
       case .link: return draft[.state] != "down" && draft[.stale] != "true"
       default: return false
       }
     }.map(\.time).min()
+  }
+
+  /// Whether a node only says again whom it follows: it does so until the lock of a dead leader has run out.
+  private func isRepeated(_ view: Draft) -> Bool {
+    guard let last = lastView(of: view.node, before: view.time) else { return false }
+    return last.peer == view.peer && last.term == view.term && last[.change] != "lost"
+  }
+
+  /// The last line before `time` in which the running process of a node says whom it follows, or that it has lost it.
+  func lastView(of node: Int, before time: Int64) -> Draft? {
+    let earlier = sequences[node][..<sequences[node].partitioningIndex { drafts[$0].time >= time }]
+    let last = earlier.last { drafts[$0].kind == .leader || drafts[$0].kind == .start }
+    return last.flatMap { drafts[$0].kind == .leader ? drafts[$0] : nil }
   }
 
   /// Puts it at the end of the stretch in which it came to be: others notice late.
@@ -226,8 +256,8 @@ extension Session {
         }
       default: belief = leader(by: draft).map { .leader($0, term: draft.term) }
       }
-      // Another process begins, of which what is said of the one before it does not hold.
-      if let belief, belief != views[views.count - 1].belief || draft.kind == .start {
+      // Another process or another role begins, of which what is said later does not hold for the one before it.
+      if let belief, belief != views[views.count - 1].belief || belief == .unseen || draft.kind == .start {
         // It follows a new leader since its last line, and may have lost the old one long ago.
         let earliest = if case .leader = belief { last } else { views[views.count - 1].time }
         views.append(View(time: draft.time, earliest: earliest, observer: node, belief: belief))
@@ -275,98 +305,6 @@ extension Session {
 
 // MARK: What follows from it
 
-/// What a node is by what others hold for their leader.
-private enum Standing: Hashable {
-  case leads(term: Int?)
-  case follows
-  case unknown
-}
-
-/// What all nodes hold for their leader at one time.
-private struct Court {
-  var beliefs: [Session.Belief]
-  /// Whom all others have lost.
-  var isAlone: [Bool]
-  /// Whose log has ended: what it says of itself counts no more.
-  var hasEnded: [Bool]
-  /// Who is known to have fallen since its log ended.
-  private var isDead: [Bool]
-  /// When each of them said so.
-  private var heard: [Int64]
-  /// Since when the last thing that was heard may have been true.
-  private(set) var earliest = Int64.max
-
-  /// Whether nodes are seen to stand for election. Where a lock or a monitor makes leaders, nobody needs the others to become one.
-  private let needsMajority: Bool
-
-  init(nodes: Int, needsMajority: Bool) {
-    self.needsMajority = needsMajority
-    beliefs = Array(repeating: .unseen, count: nodes)
-    isAlone = Array(repeating: false, count: nodes)
-    hasEnded = Array(repeating: false, count: nodes)
-    isDead = Array(repeating: false, count: nodes)
-    heard = Array(repeating: .min, count: nodes)
-  }
-
-  mutating func hear(_ view: Session.View) {
-    earliest = view.earliest
-    guard let observer = view.observer else { return }
-    if view.hasEnded {
-      hasEnded[observer] = true
-      return
-    }
-    if view.isAlone == nil, hasEnded[observer] { isDead[observer] = true }
-    let doesNotLead: Bool
-    if let isAlone = view.isAlone {
-      self.isAlone[observer] = isAlone
-      doesNotLead = isAlone
-      if isAlone, hasEnded[observer] { beliefs[observer] = .unseen }
-    } else {
-      beliefs[observer] = view.belief
-      heard[observer] = view.time
-      doesNotLead = if case .leader(observer, _) = view.belief { false } else { view.belief != .unseen }
-    }
-    // Those who follow it still follow nobody until they say so: neither its return nor the end of its log makes it lead again.
-    // Of two lines with one stamp nobody knows which was first: a node leads in the second in which it stood.
-    for other in beliefs.indices where doesNotLead && other != observer && heard[other] < view.time {
-      if case .leader(observer, _) = beliefs[other] { beliefs[other] = .nobody }
-    }
-  }
-
-  func standing(of node: Int) -> Standing {
-    var (others, term, isFollowed) = (0, Int?.none, false)
-    for (observer, belief) in beliefs.enumerated() {
-      switch belief {
-      case .leader(node, _) where observer == node && hasEnded[node]: break
-      case .leader(node, let led):
-        // Who has lost it follows nobody, whether it knows that or not.
-        if isAlone[node] {
-          others += 1
-        } else {
-          isFollowed = true
-          term = [term, led].compactMap(\.self).max()
-        }
-      case .unseen: break
-      case .notItself: if observer == node, !hasEnded[node] { return .follows }
-      case .nobody, .leader:
-        if observer == node {
-          if !hasEnded[node] { return .follows }
-        } else if !hasEnded[observer] || isDead[observer] {
-          // Whom it followed at the end of its log says nothing of later.
-          others += 1
-        }
-      }
-    }
-    if isFollowed { return .leads(term: term) }
-    if !needsMajority {
-      let isAnotherFollowed = beliefs.contains { if case .leader(let leader, _) = $0 { leader != node } else { false } }
-      return isAnotherFollowed ? .follows : .unknown
-    }
-    // Without them no majority is left.
-    return others + (beliefs.count / 2 + 1) > beliefs.count ? .follows : .unknown
-  }
-}
-
 /// When a node's own lines do not tell what it is, and what others told of it last.
 private struct Untold {
   private let node: Int
@@ -401,6 +339,9 @@ private struct Untold {
   func leadsOn(at time: Int64, isDown: [(start: Int64, end: Int64)]) -> Bool {
     isLeading && time > last && !isDown.contains { $0.start <= time && time < $0.end }
   }
+
+  /// It has fallen, and is nothing of what it was.
+  mutating func forget() { standing = nil }
 
   /// What the node is from `time` on, where that is news. `isLed` is whether another one leads.
   mutating func change(

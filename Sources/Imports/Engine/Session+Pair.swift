@@ -115,17 +115,28 @@ extension Session {
       if group.sends.count == 1, group.receipts.count == 1, isPossible(group.sends[0], group.receipts[0]) {
         join(group.sends[0], group.receipts[0], channel)
       } else {
-        walkBack(group.sends, group.receipts, channel)
+        pairByTime(group.sends, group.receipts, channel)
       }
     }
     // Receipts that do not say which message it was take what is left, and so do sends.
     let restSends = ends.sends.filter { drafts[$0].message == nil }
     let restReceipts = ends.receipts.filter { drafts[$0].message == nil }
     func isKeyless(_ index: Int) -> Bool { drafts[index][.key] == nil && drafts[index].term == nil }
-    walkBack(restSends, restReceipts.filter(isKeyless), channel)
-    walkBack(
+    pairByTime(restSends, restReceipts.filter(isKeyless), channel)
+    pairByTime(
       restSends.filter { isKeyless($0) && drafts[$0].message == nil },
       restReceipts.filter { drafts[$0].message == nil && !isKeyless($0) }, channel)
+  }
+
+  /// Pairs by time. What arrives after the sender's log has ended may have left after that, too: it takes only what the others leave over.
+  private mutating func pairByTime(_ sends: [Int], _ receipts: [Int], _ channel: Channel) {
+    guard !sends.isEmpty else { return }
+    let end = isOrder || mapping.namesNodes ? .max : lives[channel.source].last
+    let place = receipts.partitioningIndex { drafts[$0].time > end }
+    walkBack(sends, Array(receipts[..<place]), channel)
+    let left = sends.reversed().prefix { drafts[$0].message == nil }
+    let soon = receipts[place...].prefix(left.count).filter { drafts[$0].time - end <= 1_000_000 }
+    walkBack(left.reversed(), soon, channel)
   }
 
   /// Pairs each receipt, latest first, with the latest send not after it and before the one paired last.

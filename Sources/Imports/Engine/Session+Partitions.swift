@@ -49,18 +49,22 @@ extension Session {
     for (place, time) in times.enumerated() {
       let until = place + 1 < times.count ? times[place + 1] : latest()
       guard let split = split(at: time, breaches, outages), until > time else { continue }
+      // Who is about to stop loses all others, and then says nothing any more.
+      let downs = split.sides.joined().flatMap { outages[$0] }.map(\.start).filter { $0 > time }
+      let agreement = min(until, downs.min() ?? until) - time
       if let open = cuts.last, open.sides == split.sides, time <= open.end + Self.minimumLength {
         cuts[cuts.count - 1].end = until
-        cuts[cuts.count - 1].agreement += until - time
+        cuts[cuts.count - 1].agreement += agreement
       } else {
         let start = max(split.start, cuts.last?.end ?? .min)
-        cuts.append(Cut(sides: split.sides, start: start, end: until, agreement: until - time))
+        cuts.append(Cut(sides: split.sides, start: start, end: until, agreement: agreement))
       }
     }
     cuts.removeAll { $0.end - $0.start < Self.minimumLength || $0.agreement < Self.minimumAgreement }
     guard !cuts.isEmpty else { return }
     let writes = clientWrites()
-    for cut in cuts { add(cut, signs, writes) }
+    let timeouts = drafts(of: .timeout).filter { $0.silenceOfLeader > 0 }
+    for cut in cuts { add(cut, signs, writes, missed: lossesOfLeader(across: cut, timeouts, outages)) }
   }
 
   private struct Cut {
@@ -78,20 +82,23 @@ extension Session {
     }
   }
 
-  private mutating func add(_ cut: Cut, _ signs: [Sign], _ all: [ClientWrite]) {
+  /// `missed` is by when leaders beyond it were out of reach.
+  private mutating func add(_ cut: Cut, _ signs: [Sign], _ all: [ClientWrite], missed: [Int64]) {
     let across = signs.filter(cut.separates)
     let writes = writes(of: all, across: cut.sides, before: cut.start)
     let heard = across.last { !$0.isBroken && $0.time < cut.start }.map { $0.sent ?? $0.time } ?? earliest()
     let contact = max(heard, writes.lastDone ?? .min)
     let before = faults.last { $0.kind == .heal }?.time ?? .min
     let stuck = writes.firstStuck.flatMap { $0.lowerBound > max(contact, before) ? $0 : nil }
-    let start = stuck?.lowerBound ?? cut.start
+    let missed = missed.filter { $0 > max(contact, before) }.min() ?? .max
+    let start = min(stuck?.lowerBound ?? cut.start, missed)
     let told = across.filter { $0.isBroken && $0.time >= cut.start }.map {
       min($0.told ?? $0.time, $0.time + Self.slowestHeartbeat)
     }
     faults.append(
       Fault(
-        kind: .partition, time: start, bounds: contact...(stuck?.upperBound ?? max(start, told.min() ?? start)),
+        kind: .partition, time: start,
+        bounds: contact...min(stuck?.upperBound ?? max(start, told.min() ?? start), missed),
         reason: stuck == nil ? "both sides report it" : "both sides report it; a write was not done",
         provenance: .inferred, sides: cut.sides))
     guard cut.end < latest() else { return }
@@ -99,6 +106,21 @@ extension Session {
     let last = max(cut.start, (across.last { $0.isBroken && $0.time < cut.end }?.time ?? cut.start) - Self.redialling)
     faults.append(
       Fault(kind: .heal, time: cut.end, bounds: last...cut.end, reason: "first contact", provenance: .inferred))
+  }
+
+  /// By when the cut was there, for each node that timed out on a running leader beyond it just before the first other sign.
+  private func lossesOfLeader(across cut: Cut, _ timeouts: [Draft], _ outages: [[(start: Int64, end: Int64)]])
+    -> [Int64]
+  {
+    timeouts.compactMap { timeout in
+      let since = timeout.time - timeout.silenceOfLeader
+      guard since < cut.start, cut.start - timeout.time <= Self.redialling,
+        let view = lastView(of: timeout.node, before: timeout.time), view[.change] != "lost", let leader = view.peer,
+        cut.separates(Sign(time: since, observer: timeout.node, peer: leader, isBroken: true)),
+        !outages[leader].contains(where: { $0.start <= timeout.time && since < $0.end })
+      else { return nil }
+      return since
+    }
   }
 
   /// The signs in time order.
@@ -127,7 +149,9 @@ extension Session {
       }
       guard let sent, sent.provenance == .logged, !isOut(parcel.target, sent.time, margin: 1_000_000),
         !isOut(parcel.source, sent.time, margin: 1_000_000),
-        received.map({ $0 - sent.time > Self.lateness }) ?? (parcel.messageClass == .ask)
+        received.map({ $0 - sent.time > Self.lateness })
+          // What comes after the end of a log is not printed in it.
+          ?? (parcel.messageClass == .ask && lives[parcel.target].last > sent.time)
       else { continue }
       signs.append(Sign(time: sent.time, observer: parcel.source, peer: parcel.target, isBroken: true))
     }

@@ -3,7 +3,7 @@ import Timelines
 extension Session {
   /// Gives a dashed send to an answer that arrived although nobody printed sending it: somebody must have answered.
   ///
-  /// It is placed before the receipt by the usual latency of the paired messages, and never before the question left.
+  /// It is placed before the receipt by the usual latency of the paired messages, and never before the question left, or arrived where that is printed.
   mutating func inferSends() {
     guard options.infersSends else { return }
     let latencies = parcels.compactMap { parcel -> Int64? in
@@ -14,7 +14,9 @@ extension Session {
     let latency = latencies.isEmpty ? 1_000 : max(1, latencies[latencies.count / 2])
     var asks: [[Int]: [Int64]] = [:]
     for parcel in parcels where parcel.messageClass == .ask {
-      if let send = parcel.send { asks[[parcel.source, parcel.target], default: []].append(drafts[send].time) }
+      for end in [parcel.send, parcel.receive].compactMap(\.self) {
+        asks[[parcel.source, parcel.target], default: []].append(drafts[end].time)
+      }
     }
     asks = asks.mapValues { $0.sorted() }
     for index in parcels.indices where parcels[index].send == nil {

@@ -38,7 +38,7 @@ extension Session {
   }
 
   private func isPartner(_ other: Draft, of draft: Draft) -> Bool {
-    guard other.message == nil, other.kind != draft.kind, other.node != draft.node,
+    guard other.message == nil, other.kind == (draft.kind == .send ? .receive : .send), other.node != draft.node,
       other.peer == nil || other.peer == draft.node, other.verdict.agrees(with: draft.verdict)
     else { return false }
     let (send, receipt) = draft.kind == .send ? (draft, other) : (other, draft)

@@ -88,7 +88,10 @@ rules:
   # Followers print it, too.
   - name: newer term
     match: '^lost leadership because received a requestVote with a newer term'
-    emit: []
+    emit: {receive: {type: RequestVote, term: newer}}
+  - name: same term
+    match: '^duplicate requestVote for same term'
+    emit: {receive: {type: RequestVote, term: '{term}'}}
   - name: vote granted
     match: '^vote granted'
     emit: {receive: {type: RequestVoteResponse, from: '{from}', term: '{term}', verdict: yes}}

@@ -105,7 +105,7 @@ rules:
   - name: election timer
     match: '^[0-9a-f]+ is starting a new election at term (?<term>\d+)$'
     emit:
-      - {timeout: {name: election, term: '{term}'}}
+      - {timeout: {name: election, term: '{term}', by: '{setting.election}', expected: '{setting.heartbeat}'}}
       - {reason: {says: {code: timeout}}}
   - name: leader elected
     match: '^raft\.node: [0-9a-f]+ elected leader (?<leader>[0-9a-f]+) at term (?<term>\d+)$'
@@ -253,9 +253,10 @@ rules:
   - name: peer active
     text: peer became active
     emit: {link: {state: up, peer: '{peer-id}'}}
+  # A process that stops ends its streams as HTTP has it; those of one that dies break off in the middle.
   - name: stream lost
     text: lost TCP streaming connection with remote peer
-    emit: {link: {state: down, peer: '{remote-peer-id}', name: stream lost}}
+    emit: {link: {state: down, peer: '{remote-peer-id}', name: stream lost, clean: "{error | find '^(unexpected|EOF)(?: EOF)?$' | map unexpected=false EOF=true}"}}
   - name: stream established
     text: established TCP streaming connection with remote peer
     emit: {link: {state: up, peer: '{remote-peer-id}'}}
@@ -272,6 +273,9 @@ rules:
   - name: stream lost, capnslog
     match: '^lost the TCP streaming connection with peer (?<peer>[0-9a-f]+)'
     emit: {link: {state: down, peer: '{peer}', name: stream lost}}
+  - name: stream broken, capnslog
+    match: '^failed to read (?<peer>[0-9a-f]+) on stream .* \(unexpected EOF\)$'
+    emit: {link: {state: down, peer: '{peer}', name: stream lost, clean: false}}
   - name: stream established, capnslog
     match: '^established a TCP streaming connection with peer (?<peer>[0-9a-f]+)'
     emit: {link: {state: up, peer: '{peer}'}}
@@ -303,6 +307,8 @@ rules:
     emit:
       - start
       - {system: {name: 'etcd {etcd-version}'}}
+      - {setting: {name: election, value: '{election-timeout}'}}
+      - {setting: {name: heartbeat, value: '{heartbeat-interval}'}}
   - name: version, capnslog
     match: '^etcd Version: (?<version>\S+)$'
     emit:

@@ -111,7 +111,7 @@ rules:
     emit: {send: {type: RequestVote, to: '{from}', term: '{term}'}}
   - name: vote request received
     match: '^lost leadership because received a requestVote with a newer term'
-    emit: {receive: {type: RequestVote}}
+    emit: {receive: {type: RequestVote, term: newer}}
   # A pre-vote asks for the next term, and a refusal tells that of the voter: the term is no key.
   - name: pre-vote asked for
     match: '^asking for pre-vote'

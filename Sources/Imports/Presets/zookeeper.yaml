@@ -46,9 +46,10 @@ rules:
   - name: vote received
     match: '^Notification: .*n\.sid:(?<from>\d+), .*n\.leader:(?<for>\d+), n\.round:(?<round>\w+),'
     emit: {receive: {type: notification, from: '{from}', key: '{for} in {round}', detail: 'for {for | node}'}}
+  # A server that is told to stop says no more than one that is killed.
   - name: link lost
     match: '^Connection broken for id (?<peer>\d+), my id = '
-    emit: {link: {state: down, peer: '{peer}', name: connection broken}}
+    emit: {link: {state: down, peer: '{peer}', name: connection broken, clean: false}}
   - name: link up
     match: '^SendWorker thread started towards (?<peer>\d+)\. '
     emit: {link: {state: up, peer: '{peer}'}}

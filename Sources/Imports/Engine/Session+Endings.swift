@@ -1,0 +1,86 @@
+import Timelines
+
+extension Session {
+  /// How a process ended, by what became of its connections.
+  enum Ending {
+    /// They broke off in the middle.
+    case died
+    /// It closed them in good order.
+    case stopped
+  }
+
+  /// How the connections of a node ended that its peers lost from `time` on; nil where no line says, or where lines differ.
+  func ending(at time: Int64, _ reports: [LinkReport]) -> Ending? {
+    let endings = Set(Self.reports(reports, inBreathAfter: time).compactMap(\.ending))
+    return endings.count == 1 ? endings.first : nil
+  }
+
+  private static func reports(_ reports: [LinkReport], inBreathAfter time: Int64) -> ArraySlice<LinkReport> {
+    reports[reports.partitioningIndex { $0.time >= time }...].prefix { $0.time <= time + breath }
+  }
+
+  /// Concludes crashes and stops of which the node's own lines say nothing, because its log is missing, begins later or ended before.
+  ///
+  /// Timeouts look the same after a cut, a pause and a death. So it takes peers that say how their connections ended: two at least, and
+  /// all that run, at once; and none of them finds it again within a second.
+  mutating func inferUnloggedFalls() {
+    guard options.infersCrashes, !hasFaultFile else { return }
+    for (node, reports) in linkReports().enumerated() {
+      let life = lives[node]
+      var past = Int64.min
+      for report in reports where report.ending != nil && report.time > past {
+        let time = report.time
+        guard life.first == .max || time < life.first - Self.absence || time > life.last + Self.breath else { continue }
+        past = time + Self.breath
+        guard let fall = unloggedFall(of: node, at: time, reports) else { continue }
+        let seen = firstSignOfLife(of: node) { $0 > past } ?? .max
+        let back = min(seen, time < life.first ? life.first : .max)
+        guard min(back, latest()) - time >= Self.absence else { continue }
+        faults.append(fall)
+        past = back
+        let isLogged = sequences[node].contains { drafts[$0].kind == .start && (time...back).contains(drafts[$0].time) }
+        guard back != .max, !isLogged else { continue }
+        faults.append(
+          Fault(
+            kind: .restart, time: back, bounds: time...back, node: node,
+            reason: back == seen ? "its peers reach it again" : "first line after", provenance: .inferred))
+      }
+    }
+  }
+
+  /// A connection that broke while its process lives is made anew sooner.
+  private static let absence: Int64 = 1_000_000
+
+  /// Nil where the peers do not agree, and where it is known already.
+  private func unloggedFall(of node: Int, at time: Int64, _ reports: [LinkReport]) -> Fault? {
+    let told = Self.reports(reports, inBreathAfter: time).filter { $0.ending != nil }
+    let (speakers, last) = (Set(told.map(\.observer)), told.last?.time ?? time)
+    guard speakers.count > 1, let ending = ending(at: time, reports), !hasFallen(node, at: time + Self.breath) else {
+      return nil
+    }
+    let outages = outages()
+    let witnesses = lives.indices.filter { other in
+      other != node && lives[other].last > last
+        && !outages[other].contains { $0.start <= time + Self.breath && time <= $0.end }
+    }
+    guard speakers.isSuperset(of: witnesses) else { return nil }
+    // One that stops closes its connections first.
+    let bounds = time - Self.breath...last + (ending == .stopped ? Self.farewell : 0)
+    return Fault(
+      kind: ending == .died ? .crash : .stop, time: time, bounds: bounds, node: node,
+      reason: ending == .died ? "no line of its own; its connections broke at once" : "", provenance: .inferred)
+  }
+
+  /// Whether a node has crashed or stopped by `time` and is not back, as far as that has been concluded.
+  func hasFallen(_ node: Int, at time: Int64) -> Bool {
+    let own = faults.filter { $0.node == node && $0.time <= time }
+    guard let fall = own.filter({ $0.kind == .crash || $0.kind == .stop }).map(\.time).max() else { return false }
+    return !own.contains { $0.kind == .restart && $0.time >= fall }
+      && !sequences[node].contains { drafts[$0].kind == .start && (fall...time).contains(drafts[$0].time) }
+  }
+
+  /// Whether any peer says that it reaches a node after `time`, be it in a report that may be stale.
+  func isReached(_ node: Int, after time: Int64) -> Bool {
+    indices(of: .link).contains { drafts[$0].peer == node && drafts[$0].time > time && drafts[$0][.state] != "down" }
+  }
+}
