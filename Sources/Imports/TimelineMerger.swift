@@ -33,7 +33,7 @@ public enum TimelineMerger {
           throw .badLine(
             file: part.file.baseName, line: 1,
             found: "message \(message), which \(parts[other.part].file.baseName) sends too",
-            expected: "ids that no two hosts give, such as n1-17; logs are imported together, not one by one")
+            expected: "ids that no two hosts give, such as n1-17")
         }
       }
     }
