@@ -21,20 +21,25 @@ struct CheckCommand: ParsableCommand {
         worldline check --dialect mine.yaml
       """.reflowed)
 
-  @Argument(help: "A timeline file, or - for standard input.")
-  var timeline: String?
+  @Argument(
+    help:
+      "A timeline file, or - for standard input; or one of each host; or the log files of a cluster, or a folder of them."
+  )
+  var timeline: [String] = []
 
   @OptionGroup var spoken: DialectArgument
+
+  @OptionGroup(title: "Options for logs") var importing: ImportArguments
 
   @OptionGroup var loudness: LoudnessArguments
 
   func run() throws {
     try Failure.reporting {
       let library = try spoken.library()
-      guard let timeline else { return try checkDialect(library) }
-      let run = try TimelineInput.read(timeline)
+      guard !timeline.isEmpty else { return try checkDialect(library) }
+      let run = try TimelineInput.read(timeline, importing).timeline
       if let dialect = library.forced { noteStrangers(dialect, run) }
-      try check(run, library, timeline)
+      try check(run, library, timeline.count == 1 ? timeline[0] : "")
     }
   }
 

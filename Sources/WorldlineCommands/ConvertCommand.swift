@@ -14,12 +14,17 @@ struct ConvertCommand: ParsableCommand {
       Both hold the same. A binary timeline is smaller and is read faster; docs/binary-timeline.md describes it.
       """.reflowed)
 
-  @Argument(help: "A timeline file, or - for standard input.")
-  var timeline: String
+  @Argument(
+    help:
+      "A timeline file, or - for standard input; or one of each host; or the log files of a cluster, or a folder of them."
+  )
+  var timeline: [String]
 
   @Option(
     name: [.short, .customLong("output")], help: "Where to write: a .jsonl or .wl file, or - for standard output.")
   var output: String = "-"
+
+  @OptionGroup(title: "Options for logs") var importing: ImportArguments
 
   @OptionGroup var loudness: LoudnessArguments
 
@@ -29,8 +34,8 @@ struct ConvertCommand: ParsableCommand {
         throw Failure(.usage, "-o \(output): the ending must be .jsonl or .wl")
       }
       try Files.requireWritable(output)
-      let run = try TimelineInput.read(timeline)
-      try Progress.during("converting \(timeline)") { try TimelineFile.write(run, to: output) }
+      let run = try TimelineInput.read(timeline, importing).timeline
+      try Progress.during("converting \(timeline.joined(separator: ", "))") { try TimelineFile.write(run, to: output) }
     }
   }
 }

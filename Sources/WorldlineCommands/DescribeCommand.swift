@@ -17,8 +17,11 @@ struct DescribeCommand: ParsableCommand {
         worldline describe run.jsonl --nodes A,C
       """.reflowed)
 
-  @Argument(help: "A timeline file, or - for standard input.")
-  var timeline: String
+  @Argument(
+    help:
+      "A timeline file, or - for standard input; or one of each host; or the log files of a cluster, or a folder of them."
+  )
+  var timeline: [String]
 
   @OptionGroup var spoken: DialectArgument
 
@@ -37,11 +40,13 @@ struct DescribeCommand: ParsableCommand {
   @Flag(help: "Print JSON instead of text.")
   var json = false
 
+  @OptionGroup(title: "Options for logs") var importing: ImportArguments
+
   @OptionGroup var loudness: LoudnessArguments
 
   func run() throws {
     try Failure.reporting {
-      let run = try TimelineInput.read(timeline)
+      let run = try TimelineInput.read(timeline, importing).timeline
       let told = try Clock.wallClock(self.clock, of: run.header)
       let facts = RunFacts(of: run, in: try spoken.library(for: run)).told(on: told)
       let clock = told ?? WallClock(of: run.header)

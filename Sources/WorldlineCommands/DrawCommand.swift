@@ -21,6 +21,8 @@ struct DrawCommand: ParsableCommand {
 
   @OptionGroup var picture: PictureArguments
 
+  @OptionGroup(title: "Options for logs") var importing: ImportArguments
+
   @OptionGroup var loudness: LoudnessArguments
 
   func run() throws {
@@ -33,18 +35,20 @@ struct DrawCommand: ParsableCommand {
 }
 
 extension DrawCommand: DrawingCommand {
-  static var noteVerb: BlockVocabulary.Verb { noteVerb(keys: ["file", "draw"]) }
+  static var noteVerb: BlockVocabulary.Verb { noteVerb(keys: ["file", "draw"], options: ImportArguments.noteOptions) }
 
   var inputs: [String] {
     get { timeline }
     set { timeline = newValue }
   }
 
-  func arguments(naming inputs: [String]) -> [String] { ["draw"] + inputs + picture.words }
+  func arguments(naming inputs: [String]) -> [String] {
+    ["draw"] + inputs + importing.words(naming: RecordedInput.name(for:)) + picture.words
+  }
 
   func illustration() throws -> Illustration {
     let fonts = LoadingFonts.next(strict: picture.strictFonts)
-    let (timeline, log) = try TimelineInput.read(timeline, isRecorded: true)
+    let (timeline, log) = try TimelineInput.read(timeline, importing, isRecorded: true)
     return try picture.illustration(of: timeline, from: log, fonts)
   }
 }

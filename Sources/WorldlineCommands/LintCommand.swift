@@ -38,6 +38,8 @@ struct LintCommand: ParsableCommand {
 
   @OptionGroup var trust: TrustArgument
 
+  @OptionGroup(title: "Options for logs") var importing: ImportArguments
+
   @OptionGroup var loudness: LoudnessArguments
 
   func run() throws {
@@ -62,11 +64,12 @@ struct LintCommand: ParsableCommand {
   }
 
   private func scene(_ measurer: PangoTextMeasurer) throws -> Scene {
+    if Illustration.isPicture(source) || source.hasSuffix(".scene") { try importing.requireNone(for: source) }
     if Illustration.isPicture(source) {
       return try Redrawing(of: RecordedPicture(at: source), isTrusted: trust.trust).illustration.scene
     }
     guard source.hasSuffix(".scene") else {
-      return try picture.scene(of: TimelineInput.read(source), measurer).scene
+      return try picture.scene(of: TimelineInput.read([source], importing).timeline, measurer).scene
     }
     do {
       return try Scene(dump: Files.text(source))

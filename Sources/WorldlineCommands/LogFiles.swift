@@ -18,8 +18,8 @@ enum LogFiles {
     return (try? Importer.recognised(files)) != nil
   }
 
-  /// Whether its name or its first bytes say so.
-  private static func isTimeline(_ name: String) -> Bool {
+  /// Whether its name or its first bytes say that a file is a timeline.
+  static func isTimeline(_ name: String) -> Bool {
     if TimelineFormat(fileName: name) != nil { return true }
     let beginning = ImportFile(name: name, bytes: (try? Files.beginning(of: name)) ?? []).bytes
     return beginning.starts(with: "{\"worldline\"".utf8) || TimelineFormat(beginning: beginning) == .binary

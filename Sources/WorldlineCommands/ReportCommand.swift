@@ -51,7 +51,7 @@ struct ReportCommand: ParsableCommand {
     if facts.begin > .zero { words += ["--from", "\(facts.begin.microseconds)us"] }
     if facts.end < facts.header.end { words += ["--to", "\(facts.end.microseconds)us"] }
     if let dialect = logs.spoken.dialect { words += ["--dialect", dialect] }
-    let command = try DrawCommand.parse(logs.inputs + words)
+    let command = try DrawCommand.parse(logs.inputs + logs.importing.words() + words)
     let fonts = LoadingFonts.next(strict: command.picture.strictFonts)
     let drawn = try command.picture.illustration(of: facts.timeline, from: log, fonts)
     // A pipe can be read only once, and a pair names no file.

@@ -8,27 +8,42 @@ import Timelines
 enum TimelineInput {
   /// Reads one run from one file or several: the logs of its nodes, NODE=FILE pairs among them, or a timeline of every host. Beside
   /// it what the logs say.
-  /// - Parameter isRecorded: A recipe will name the files.
-  static func read(_ names: [String], isRecorded: Bool = false) throws -> (timeline: Timeline, log: LogText?) {
-    let areLogs = names.allSatisfy { LogFiles.isMeant(by: $0) || LogFiles.isPair($0) } || LogFiles.areKnown(names)
-    guard areLogs, !names.isEmpty else {
-      guard names.count > 1 else { return (try read(names[0], isRecorded: isRecorded), nil) }
-      do {
-        return (
-          try TimelineMerger.merge(names.map { ImportFile(name: $0, bytes: try TimelineFile.lines(of: $0)) }), nil
-        )
-      } catch {
-        throw Failure(importing: error)
-      }
+  /// - Parameters:
+  ///   - names: At least one.
+  ///   - importing: Nil for a command without such options.
+  ///   - isRecorded: A recipe will name the files.
+  static func read(_ names: [String], _ importing: ImportArguments? = nil, isRecorded: Bool = false) throws -> (
+    timeline: Timeline, log: LogText?
+  ) {
+    let importing = try importing ?? .none
+    // Whoever brings a mapping brings logs that no importer knows.
+    let areLogs =
+      names.allSatisfy { LogFiles.isMeant(by: $0) || LogFiles.isPair($0) }
+      || importing.mapping != nil && !names.contains(where: LogFiles.isTimeline) || LogFiles.areKnown(names)
+    guard areLogs || names.count > 1 else {
+      try importing.requireNone(for: names[0])
+      return (try read(names[0], isRecorded: isRecorded), nil)
     }
     do {
-      let files = try LogFiles.read(names)
-      let what = names.count == 1 ? names[0] : "\(files.count) files"
-      let timeline = try Progress.during("importing \(what)") { try Importer.import(files: files).timeline }
-      return (timeline, try LogText(files, of: timeline))
+      guard areLogs else { return (try merge(names, importing), nil) }
+      let (result, files) = try importing.read(logs: names)
+      return (timeline(of: result), try LogText(files, of: result.timeline))
     } catch {
       throw Failure(importing: error)
     }
+  }
+
+  private static func merge(_ names: [String], _ importing: ImportArguments) throws -> Timeline {
+    let files = try names.map { ImportFile(name: $0, bytes: try TimelineFile.lines(of: $0)) }
+    if files.contains(where: Importer.isImport) { return timeline(of: try importing.merge(imports: files)) }
+    try importing.requireNone(for: names[0])
+    return try TimelineMerger.merge(files)
+  }
+
+  /// Says on the way what is amiss with the logs.
+  private static func timeline(of result: ImportResult) -> Timeline {
+    for finding in result.report.reservations { Console.note("\(finding.severity.rawValue): \(finding.text)") }
+    return result.timeline
   }
 
   static func read(_ name: String, isRecorded: Bool = false) throws -> Timeline {

@@ -28,6 +28,35 @@ struct ReportTests {
     #expect(quotes > 6)
   }
 
+  @Test func `whatever reads logs takes the options of an import, and a picture remembers them`() throws {
+    let (logs, folder) = ("Tests/ImportsTests/Fixtures/tikv/two-regions", try Scratch())
+    for (group, leader) in [("48", "n3"), ("50", "n1")] {
+      let told = try Program.run(["describe", logs, "--group", group]).output
+      #expect(told.contains("t2  \(leader)"), "\(told)")
+    }
+    for verb in [["incidents"], ["check"], ["convert"], ["lint"], ["report", "-o", "-"]] {
+      let outcome = try Program.run(verb + [logs, "--offset", "n9=+1h"])
+      #expect(outcome.status == 65 && outcome.errors.contains("no node n9"), "\(verb)")
+    }
+    let picture = folder.url.appending(path: "a.svg").path
+    #expect(try Program.run(["draw", logs, "--group", "50", "--offset", "n2=-1ms", "-o", picture]).status == 0)
+    #expect(try Program.run(["recipe", picture]).output.contains("--group 50 --offset n2=-1ms"))
+    let refused = try Program.run(["describe", "raft-election", "--group", "50"])
+    #expect(refused.status == 64 && refused.errors.contains("--group is for logs"))
+  }
+
+  @Test func `logs that are imported one by one tell together what they tell at once, and a missing one is noted`()
+    throws
+  {
+    let (logs, folder) = ("examples/etcd/3n-leader-kill", try Scratch())
+    let hosts = (1...3).map { folder.url.appending(path: "n\($0).jsonl").path }
+    for (place, host) in hosts.enumerated() {
+      #expect(try Program.run(["import", "\(logs)/n\(place + 1).log", "-o", host]).status == 0)
+    }
+    #expect(try Program.run(["describe"] + hosts).output == Program.run(["describe", logs]).output)
+    #expect(try Program.run(["describe", "\(logs)/n1.log", "\(logs)/n2.log"]).errors.contains("no line of n3"))
+  }
+
   @Test func `an instant can be a time of the day`() throws {
     let logs = "examples/etcd/3n-leader-kill"
     let told = { (from: String, to: String) in
