@@ -150,7 +150,10 @@ import Testing
       "failed to reach the peer URL", #""remote-member-id":"\#(b)""#,
       "link: name probe failed, state down, peer \(b), stale true"
     ),
-    ("starting an etcd server", #""etcd-version":"3.5.16","name":"n1""#, "start|system: name etcd 3.5.16"),
+    (
+      "starting an etcd server", #""etcd-version":"3.5.16","name":"n1""#,
+      "start|system: name etcd 3.5.16|setting: name election|setting: name heartbeat"
+    ),
     ("restarting local member", #""local-member-id":"\#(a)","commit-index":10"#, "start"),
     ("received signal; shutting down", #""signal":"terminated""#, "stopping: reason terminated"),
     (

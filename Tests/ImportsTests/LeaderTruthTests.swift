@@ -117,12 +117,14 @@ import Timelines
 
   @Test func `a member whose log is missing is not taken for the one that has left`() throws {
     let logs = try Samples.logs("5n-member-change")
-    for part in [logs.filter { $0.baseName != "n6.log" }, logs.filter { $0.baseName == "n6.log" }] {
+    // Its own log alone does not tell a member that joins from one that starts again.
+    for (part, count) in [(logs.filter { $0.baseName != "n6.log" }, 1), (logs.filter { $0.baseName == "n6.log" }, 0)] {
       let facts = try Told(part).facts
       let joined = facts.membershipChanges.flatMap { $0.joined + $0.joinedAsLearners }.map {
         facts.nodes[Int($0.index)]
       }
-      #expect(joined.count == 1 && joined.allSatisfy { $0 == "n6" || $0.hasPrefix("10.77.0.6") }, "\(joined)")
+      #expect(joined.count == count && joined.allSatisfy { $0 == "n6" || $0.hasPrefix("10.77.0.6") }, "\(joined)")
+      #expect(facts.membershipChanges.flatMap(\.promoted).count == 1)
     }
   }
 

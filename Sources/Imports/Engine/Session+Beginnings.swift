@@ -24,7 +24,7 @@ extension Session {
   /// A node that starts goes through all who ever took part. Logs that reach back to the beginning have told that before; in others it
   /// would be taken for news, so that only what the node arrives at is kept.
   mutating func dropReplayedMemberships() {
-    let isAnyTold = !indices(of: .membership).isEmpty
+    let isAnyTold = !indices(of: .membership).isEmpty && !indices(of: .start).isEmpty
     guard isAnyTold, !isOrder, !areComplete() || !beginWithFirstTerm() else { return }
     for node in sequences.indices {
       var (since, last) = (lives[node].first, Int?.none)

@@ -133,6 +133,8 @@ extension Session {
     guard !sends.isEmpty else { return }
     let end = isOrder || mapping.namesNodes ? .max : lives[channel.source].last
     let place = receipts.partitioningIndex { drafts[$0].time > end }
+    // The last message of a node may be under way when its log ends.
+    guard receipts.count - place > 1 || receipts.count > sends.count else { return walkBack(sends, receipts, channel) }
     walkBack(sends, Array(receipts[..<place]), channel)
     let left = sends.reversed().prefix { drafts[$0].message == nil }
     let soon = receipts[place...].prefix(left.count).filter { drafts[$0].time - end <= 1_000_000 }
