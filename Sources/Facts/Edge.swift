@@ -152,11 +152,12 @@ struct UntoldBorders {
     let (from, to) = (gap.from, gap.to)
     if let before = untold[untold.partitioningIndex { $0.to >= from }...].first, before.to == from {
       let last = ends[..<ends.partitioningIndex { $0 > from }].last ?? before.from
-      gap.begins = max(before.from, last)...from
+      // A leader that ends at that very instant has bounds of its own.
+      if last < from || gap.begins == nil { gap.begins = max(before.from, last)...from }
     }
     if let after = untold[untold.partitioningIndex { $0.from >= to }...].first, after.from == to {
       let next = starts[starts.partitioningIndex { $0 >= to }...].first ?? after.to
-      gap.ends = to...min(after.to, next)
+      if next > to || gap.ends == nil { gap.ends = to...min(after.to, next) }
     }
   }
 }

@@ -88,6 +88,20 @@ import Timelines
     #expect(facts.membershipChanges.isEmpty && facts.memberships.map(\.voters.count) == [3])
   }
 
+  @Test(arguments: ["3n-leader-kill", "v3516-3n-leader-kill"])
+  func `in logs that begin after a crash its bounds hold it, and so do those of the time without a leader`(
+    folder: String
+  ) throws {
+    let logs = try Samples.logs(folder).map {
+      ImportFile(name: $0.name, bytes: Array($0.bytes.dropFirst($0.bytes.count / 3)))
+    }
+    let (told, crash) = (try LeaderTruth.Told(logs), try OutageTruth.truth(folder)[0].time)
+    try #require(told.facts.outages.count == 1)
+    for stretch in told.facts.outages.map(\.stretch) + told.facts.leaderless {
+      #expect(told.origin + (stretch.begins?.lowerBound ?? stretch.from).microseconds <= crash)
+    }
+  }
+
   @Test func `a log that begins among the lines of a start has no crash there`() throws {
     var logs = try Samples.logs("3n-leader-kill")
     logs[2] = Self.rest(of: logs[2], from: try Self.lastLine(of: logs[2], with: "newRaft") - 1)

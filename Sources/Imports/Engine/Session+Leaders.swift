@@ -45,7 +45,7 @@ extension Session {
         if case .leads = court.standing(of: node) { true } else { untold[node].leadsOn(at: time, isDown: down[node]) }
       }
       for node in untold.indices {
-        if time < lives[node].first, hasFallen(node, at: time) {
+        if time < untold[node].first, hasFallen(node, at: time) {
           untold[node].forget()
           told[node] = nil
           continue
@@ -309,7 +309,7 @@ extension Session {
 private struct Untold {
   private let node: Int
   /// Its own lines tell what it is from the first of these times to the second.
-  private let first: Int64
+  let first: Int64
   private let last: Int64
   private var standing: Standing?
   /// What it was by its own last word, where that is a leader.
