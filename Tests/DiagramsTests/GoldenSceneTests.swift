@@ -29,7 +29,7 @@ struct GoldenSceneTests {
     try expectSnapshot(scene("raft-flapping-link", long).dump(), named: "texture.scene.txt")
   }
 
-  @Test(arguments: [("raft-minority-partition", [], 1), ("raft-flapping-link", [Override("heartbeat", "8ms")], 2)])
+  @Test(arguments: [("raft-minority-partition", [], 1), ("raft-flapping-link", [Override("heartbeat", "8ms")], 1)])
   func `an overview stands alone when nothing is to be enlarged`(
     name: String, overrides: [Override], enlargements: Int
   ) throws {

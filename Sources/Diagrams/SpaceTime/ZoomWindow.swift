@@ -55,8 +55,9 @@ struct ZoomWindow: Hashable {
     guard let core = focused ?? choose(where: isLegible) else { return nil }
     let window = core.framed(in: story)
     // Where no log has messages, changes of state are what there is to see.
-    let isEmpty = !story.arrows.isEmpty && story.part(from: window.from, to: window.to).arrows.isEmpty
-    return isEmpty || (window.to - window.from).microseconds > span / 2 ? nil : window
+    let count = story.part(from: window.from, to: window.to).arrows.count
+    let isOfNoUse = !story.arrows.isEmpty && !(1...2 * mostMessages).contains(count)
+    return isOfNoUse || (window.to - window.from).microseconds > span / 2 ? nil : window
   }
 
   /// The stretches of a run of thousands of messages in which most changes, the weightiest first.
@@ -110,9 +111,11 @@ struct ZoomWindow: Hashable {
   /// More than this cannot be told apart in one enlargement.
   private static let mostMessages = 64
 
-  /// With a twelfth more on either side, or what the stamps need, and with whole messages at its edges.
+  /// With a twelfth more on either side, or what stamps and messages need, and with whole messages at its edges.
   private func framed(in story: DrawnRun) -> ZoomWindow {
-    let missing = Self.leastStamps * (story.stampUnit ?? .zero).microseconds - (to - from).microseconds
+    // In less time than a message takes, all lines are level.
+    let flight = story.arrows.isEmpty ? 0 : story.typicalLatency.microseconds * 3 / 2
+    let missing = max(Self.leastStamps * (story.stampUnit ?? .zero).microseconds, flight) - (to - from).microseconds
     let margin = Elapsed(microseconds: max((to - from).microseconds / 12, (missing + 1) / 2))
     return Self.widened(ZoomWindow(from: max(from - margin, story.from), to: min(to + margin, story.to)), in: story)
   }
