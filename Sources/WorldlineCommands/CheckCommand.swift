@@ -36,7 +36,10 @@ struct CheckCommand: ParsableCommand {
   func run() throws {
     try Failure.reporting {
       let library = try spoken.library()
-      guard !timeline.isEmpty else { return try checkDialect(library) }
+      guard !timeline.isEmpty else {
+        try importing.requireNone(for: "a dialect")
+        return try checkDialect(library)
+      }
       let run = try TimelineInput.read(timeline, importing).timeline
       if let dialect = library.forced { noteStrangers(dialect, run) }
       try check(run, library, timeline.count == 1 ? timeline[0] : "")

@@ -37,13 +37,19 @@ struct DrawCommand: ParsableCommand {
 extension DrawCommand: DrawingCommand {
   static var noteVerb: BlockVocabulary.Verb { noteVerb(keys: ["file", "draw"], options: ImportArguments.noteOptions) }
 
+  /// The files of the options for logs stand last.
   var inputs: [String] {
-    get { timeline }
-    set { timeline = newValue }
+    get { timeline + importing.files }
+    set {
+      let count = importing.files.count
+      (timeline, importing.files) = (newValue.dropLast(count), newValue.suffix(count))
+    }
   }
 
   func arguments(naming inputs: [String]) -> [String] {
-    ["draw"] + inputs + importing.words(naming: RecordedInput.name(for:)) + picture.words
+    var named = self
+    named.inputs = inputs
+    return ["draw"] + named.timeline + named.importing.words() + picture.words
   }
 
   func illustration() throws -> Illustration {

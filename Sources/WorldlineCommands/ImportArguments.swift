@@ -52,9 +52,20 @@ extension ImportArguments {
   /// Those that name no file, as keys of a block in a note.
   static let noteOptions = ["timezone", "offset", "group", "date"].map { BlockVocabulary.Option($0) }
 
-  /// The options as they were given; `naming` says what a file is to be called.
-  func words(naming: (String) -> String = { $0 }) -> [String] {
-    let files = [("--map", mapping), ("--faults", faults), ("--messages", messages)].map { ($0, $1.map(naming)) }
+  /// The files that they name; as many are to be set.
+  var files: [String] {
+    get { [mapping, faults, messages].compactMap(\.self) }
+    set {
+      var names = newValue[...]
+      for path in [\Self.mapping, \.faults, \.messages] where self[keyPath: path] != nil {
+        self[keyPath: path] = names.popFirst()
+      }
+    }
+  }
+
+  /// The options as they were given.
+  func words() -> [String] {
+    let files = [("--map", mapping), ("--faults", faults), ("--messages", messages)]
     let values =
       files + [("--timezone", timezone), ("--group", group), ("--date", date)] + offset.map { ("--offset", $0) }
     let flags = [
@@ -141,7 +152,8 @@ extension ImportArguments {
   private static func offset(_ text: String) throws -> Int {
     if text == "Z" || text.lowercased() == "utc" { return 0 }
     let digits = text.dropFirst().filter { $0 != ":" }
-    guard let sign = text.first, sign == "+" || sign == "-", digits.count == 4, let hours = Int(digits.prefix(2)),
+    guard let sign = text.first, sign == "+" || sign == "-", digits.count == 4, digits.allSatisfy(\.isNumber),
+      let hours = Int(digits.prefix(2)),
       let minutes = Int(digits.suffix(2)), hours <= 14, minutes < 60
     else { throw Failure(.usage, "--timezone \(text): expected an offset such as +02:00, -05:30 or Z") }
     return (sign == "-" ? -1 : 1) * (hours * 3600 + minutes * 60)

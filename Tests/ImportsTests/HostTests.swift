@@ -28,6 +28,31 @@ import Timelines
     #expect(merged.story == whole.story && merged.lines == whole.lines)
   }
 
+  @Test func `what a node said of its links as it stopped ends no other's life or lead`() throws {
+    var logs = try Samples.logs("3n-rolling-restart")
+    logs[2] = Testimony.rest(of: logs[2], from: 281)
+    let whole = RunFacts(of: try Importer.import(files: logs).timeline)
+    let merged = RunFacts(of: try Importer.merge(timelines: try Self.timelines(logs)).timeline)
+    #expect(merged.outages.map(\.stretch.from) == whole.outages.map(\.stretch.from))
+    #expect(merged.leaderships.map(\.stretch.to) == whole.leaderships.map(\.stretch.to))
+  }
+
+  @Test func `a restart survives an import that concludes no crashes`() throws {
+    var options = ImportOptions()
+    options.infersCrashes = false
+    let hosts = try Samples.logs("3n-leader-kill").map {
+      ImportFile(name: $0.baseName, bytes: try Importer.import(files: [$0], options: options).timeline.written())
+    }
+    #expect(Testimony.kinds(try Importer.merge(timelines: hosts).timeline) == [.crash, .restart])
+  }
+
+  @Test func `a password in an address does not get into the header`() throws {
+    let log = try Samples.logs("3n-leader-kill")[0]
+    let text = String(decoding: log.bytes, as: UTF8.self).replacing("http://10.", with: "http://root:secret@10.")
+    let header = try Importer.import(files: [ImportFile(name: log.name, bytes: Array(text.utf8))]).timeline.header
+    #expect(!header.settings.isEmpty && !header.settings.contains { $0.value.contains("secret") })
+  }
+
   @Test func `their clocks are put right`() throws {
     let logs = try Samples.logs("3n-leader-kill")
     let skewed = zip(logs, [0, -900_000, 2_500_000]).map { log, ahead in Clocks.skewed(log) { _ in Int64(ahead) } }

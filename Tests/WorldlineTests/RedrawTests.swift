@@ -35,6 +35,7 @@ struct RedrawTests {
     ["run", "raft-minority-partition", "--no-enlargements", "--scale", "1"],
     ["run", "examples/scenarios/raft-split-vote.yaml", "--nodes", "A,B", "--from", "100ms", "--to", "400ms"],
     ["draw", "examples/etcd/3n-leader-kill", "--around", "election", "--orientation", "right", "--theme", "dark"],
+    ["draw", "examples/etcd/3n-leader-kill", "--faults", "examples/etcd/3n-leader-kill/truth.jsonl", "--scale", "1"],
     ["draw", "raft-pre-vote", "--subtitle", "no run\u{2028}at all 🦊"],
     ["sweep", "raft-election", "--seeds", "0..<30", "--vary", "loss=0,5%", "--measure", "elections"],
     ["compare", "raft-pre-vote@7", "raft-pre-vote@7:preVote=off:loss=1%", "--from=-50ms", "--align", "partition"],

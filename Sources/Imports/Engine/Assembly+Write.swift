@@ -64,7 +64,7 @@ extension Assembly {
     if trackers[draft.node].isDown {
       restart(
         draft.node, at: instant, reason: draft[.reason] ?? "", code: draft.fields[.code]?.text ?? "", .logged)
-    } else if !trackers[draft.node].hasStarted {
+    } else if !trackers[draft.node].hasStarted || draft.lastSeen != nil && !session.options.infersCrashes {
       note("started", draft, at: instant)
     }
     trackers[draft.node].hasStarted = true

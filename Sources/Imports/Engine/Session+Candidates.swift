@@ -29,13 +29,17 @@ extension Session {
     guard let type = voteRequestType, hasAllCandidacies else { return [] }
     let candidacies = candidacies()
     for node in sequences.indices { findNewerTerms(of: node, among: candidacies.keys.sorted()) }
+    var terms: [Int: [Int]] = [:]
+    for (term, candidates) in candidacies {
+      for candidate in candidates { terms[candidate.node, default: []].append(term) }
+    }
     var found: [Int] = []
     for index in indices(of: .receive) where drafts[index][.type] == type {
       let draft = drafts[index]
-      let possible = (draft.term.map { [$0] } ?? (draft.peer == nil ? [] : Array(candidacies.keys))).flatMap { term in
-        (candidacies[term] ?? []).filter { $0.node != draft.node && draft.peer ?? $0.node == $0.node }
-          .map { (node: $0.node, term: term) }
-      }
+      let named = draft.term.map { term in (candidacies[term] ?? []).map { (node: $0.node, term: term) } }
+      // Two of a node's candidacies are enough to know that there is not just one.
+      let stood = named ?? draft.peer.map { peer in (terms[peer] ?? []).prefix(2).map { (node: peer, term: $0) } } ?? []
+      let possible = stood.filter { $0.node != draft.node && draft.peer ?? $0.node == $0.node }
       guard possible.count == 1 else { continue }
       (drafts[index].peer, drafts[index].term) = (possible[0].node, possible[0].term)
       found.append(index)

@@ -27,19 +27,21 @@ extension Session {
     guard options.infersCrashes, !hasFaultFile else { return }
     for (node, reports) in linkReports().enumerated() {
       let life = lives[node]
+      guard reports.contains(where: { $0.ending != nil }) else { continue }
+      let (downtime, outages) = (Downtime(of: node, in: self), outages())
+      lazy var signs = signsOfLife(of: node)
       var past = Int64.min
       for report in reports where report.ending != nil && report.time > past {
         let time = report.time
         guard life.first == .max || time < life.first - Self.absence || time > life.last + Self.breath else { continue }
         past = time + Self.breath
-        guard let fall = unloggedFall(of: node, at: time, reports) else { continue }
-        let seen = firstSignOfLife(of: node) { $0 > past } ?? .max
+        guard !downtime.covers(past), let fall = unloggedFall(of: node, at: time, reports, outages) else { continue }
+        let seen = signs.first(atLeast: past + 1) ?? .max
         let back = min(seen, time < life.first ? life.first : .max)
         guard min(back, latest()) - time >= Self.absence else { continue }
         faults.append(fall)
         past = back
-        let isLogged = sequences[node].contains { drafts[$0].kind == .start && (time...back).contains(drafts[$0].time) }
-        guard back != .max, !isLogged else { continue }
+        guard back != .max, !downtime.hasStart(from: time, to: back) else { continue }
         faults.append(
           Fault(
             kind: .restart, time: back, bounds: time...back, node: node,
@@ -51,17 +53,19 @@ extension Session {
   /// A connection that broke while its process lives is made anew sooner.
   private static let absence: Int64 = 1_000_000
 
-  /// Nil where the peers do not agree, and where it is known already.
-  private func unloggedFall(of node: Int, at time: Int64, _ reports: [LinkReport]) -> Fault? {
+  /// Nil where the peers do not agree.
+  private func unloggedFall(
+    of node: Int, at time: Int64, _ reports: [LinkReport], _ outages: [[(start: Int64, end: Int64)]]
+  ) -> Fault? {
     let told = Self.reports(reports, inBreathAfter: time).filter { $0.ending != nil }
     let (speakers, last) = (Set(told.map(\.observer)), told.last?.time ?? time)
-    guard speakers.count > 1, let ending = ending(at: time, reports), !hasFallen(node, at: time + Self.breath) else {
-      return nil
-    }
-    let outages = outages()
+    guard speakers.count > 1, let ending = ending(at: time, reports) else { return nil }
     let witnesses = lives.indices.filter { other in
-      other != node && lives[other].last > last
-        && !outages[other].contains { $0.start <= time + Self.breath && time <= $0.end }
+      // The first outage is the time before its log; the others follow each other.
+      let later = outages[other].dropFirst()
+      let near = outages[other].prefix(1) + later[later.partitioningIndex { $0.end >= time }...].prefix(1)
+      return other != node && lives[other].last > last
+        && !near.contains { $0.start <= time + Self.breath && time <= $0.end }
     }
     guard speakers.isSuperset(of: witnesses) else { return nil }
     // One that stops closes its connections first.
@@ -69,14 +73,6 @@ extension Session {
     return Fault(
       kind: ending == .died ? .crash : .stop, time: time, bounds: bounds, node: node,
       reason: ending == .died ? "no line of its own; its connections broke at once" : "", provenance: .inferred)
-  }
-
-  /// Whether a node has crashed or stopped by `time` and is not back, as far as that has been concluded.
-  func hasFallen(_ node: Int, at time: Int64) -> Bool {
-    let own = faults.filter { $0.node == node && $0.time <= time }
-    guard let fall = own.filter({ $0.kind == .crash || $0.kind == .stop }).map(\.time).max() else { return false }
-    return !own.contains { $0.kind == .restart && $0.time >= fall }
-      && !sequences[node].contains { drafts[$0].kind == .start && (fall...time).contains(drafts[$0].time) }
   }
 
   /// Whether any peer says that it reaches a node after `time`, be it in a report that may be stale.

@@ -133,7 +133,10 @@ extension Session {
 
   /// How a process ended that was there before the log of its node begins; nil when others do not tell of any.
   private func fallBeforeLog(of node: Int, start: Int64, _ reports: [LinkReport]) -> Fault? {
-    let lost = losses(reports, from: .min, to: start - Life.silence)
+    // What a process said of its links ended with it.
+    let peers = lives.indices.map { Downtime(of: $0, in: self) }
+    let current = reports.filter { !peers[$0.observer].hasStart(from: $0.time + 1, to: start - Life.silence) }
+    let lost = losses(current, from: .min, to: start - Life.silence)
     let witnesses = lives.indices.count { $0 != node && lives[$0].first < start - Life.silence }
     guard let first = lost.first, lost.count == witnesses, let seen = firstTold(of: node), seen < first else {
       return nil

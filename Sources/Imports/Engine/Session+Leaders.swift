@@ -27,7 +27,7 @@ extension Session {
     }
     var court = Court(nodes: nodes.names.count, needsMajority: hasCandidates)
     var untold = nodes.names.indices.map { Untold(of: $0, in: self, isComplete: isComplete) }
-    let down = outages()
+    let (down, downtimes) = (outages(), nodes.names.indices.map { Downtime(of: $0, in: self) })
     /// For each node the draft of its last standing.
     var told: [Int: Int] = [:]
     let begin = earliest()
@@ -45,7 +45,7 @@ extension Session {
         if case .leads = court.standing(of: node) { true } else { untold[node].leadsOn(at: time, isDown: down[node]) }
       }
       for node in untold.indices {
-        if time < untold[node].first, hasFallen(node, at: time) {
+        if time < untold[node].first, downtimes[node].covers(time) {
           untold[node].forget()
           told[node] = nil
           continue
@@ -117,6 +117,11 @@ extension Session {
 
   /// The first of the times that count at which others reach a node, hear from it or follow it.
   func firstSignOfLife(of node: Int, where counts: (Int64) -> Bool) -> Int64? {
+    signsOfLife(of: node, where: counts).first
+  }
+
+  /// All of those times, in order.
+  func signsOfLife(of node: Int, where counts: (Int64) -> Bool = { _ in true }) -> [Int64] {
     let mentions = indices(of: .receive, .leader, .link).filter { drafts[$0].peer == node && counts(drafts[$0].time) }
     return mentions.lazy.map { drafts[$0] }.filter { draft in
       guard draft.node != node, !draft.isDropped else { return false }
@@ -126,7 +131,7 @@ extension Session {
       case .link: return draft[.state] != "down" && draft[.stale] != "true"
       default: return false
       }
-    }.map(\.time).min()
+    }.map(\.time).sorted()
   }
 
   /// Whether a node only says again whom it follows: it does so until the lock of a dead leader has run out.

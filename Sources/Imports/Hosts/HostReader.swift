@@ -12,6 +12,10 @@ struct HostReader {
   private let resolution: Int64
   /// When its last process was last seen, where the end of that was only concluded.
   private var lastSeen: Int64?
+  /// The time of the last line that was read, and whether one before told of a start.
+  private var lastLine: Int64?
+  private var hasStarted = false
+  private var isStopping = false
   /// The silence in which it was last concluded to have paused.
   private var pause: (start: Int64, end: Int64)?
   /// Where each receipt stands among the drafts.
@@ -44,6 +48,9 @@ struct HostReader {
       return
     }
     guard let said = said(index) else { throw host.refusal("a \(event.kind.word) event", line: index + 2) }
+    // A node that stops loses all its peers, and its timeline does not say that the next process finds them again.
+    isStopping = said.kind == .stopping || isStopping && said.kind != .start
+    if isStopping, said.kind == .link { return }
     let source = SourceLine(file: firstFile + Int(line.file), line: Int(line.line))
     var draft = Draft(kind: said.kind, node: node, time: host.time(event.time), source: source, rule: 0)
     for (attribute, value) in said.values { draft.values[attribute] = value }
@@ -55,11 +62,13 @@ struct HostReader {
     draft.fields = fields(index)
     draft.because = timeline.because(ofEvent: index).flatMap { receipts[$0] }
     switch said.kind {
-    case .start: (draft.lastSeen, lastSeen) = (lastSeen, nil)
+    // Where no end was concluded, the last line of the process before is all that is known.
+    case .start: (draft.lastSeen, lastSeen, hasStarted) = (lastSeen ?? (hasStarted ? lastLine : nil), nil, true)
     case .late: draft.silence = pause.flatMap { draft.time - $0.end < 1_000_000 ? $0 : nil }
     case .client: session.addRequest(&draft)
     default: break
     }
+    lastLine = draft.time
     let place = session.append(draft)
     if event.kind == .receive { receipts[event.message] = place }
   }

@@ -35,6 +35,10 @@ extension Importer {
       } else {
         try ImporterCatalog.mapping(named: first.format)
       }
+    guard mapping.name == first.format else {
+      throw first.refusal(
+        "an import of \(first.format)", expected: "one by the mapping \(mapping.name) that --map names")
+    }
     var session = Session(mapping: mapping, options: options)
     (session.hasTimes, session.hasWallClock) = (true, true)
     for host in hosts { try host.read(into: &session) }
@@ -47,6 +51,9 @@ extension Session {
   var ownIDs: [Header.Parameter] {
     let logged = lives.indices.filter { lives[$0].first != .max }
     guard logged.count == 1, lives.count > 1, hasWallClock else { return [] }
-    return nodes.ids(of: logged[0]).prefix(8).map { Header.Parameter(key: HostTimeline.idKey, value: $0) }
+    // An address may have a user and a password before it.
+    return nodes.ids(of: logged[0]).filter { !$0.contains("@") }.prefix(8).map {
+      Header.Parameter(key: HostTimeline.idKey, value: $0)
+    }
   }
 }
