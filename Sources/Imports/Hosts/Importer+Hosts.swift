@@ -51,9 +51,9 @@ extension Session {
   var ownIDs: [Header.Parameter] {
     let logged = lives.indices.filter { lives[$0].first != .max }
     guard logged.count == 1, lives.count > 1, hasWallClock else { return [] }
-    // An address may have a user and a password before it.
-    return nodes.ids(of: logged[0]).filter { !$0.contains("@") }.prefix(8).map {
-      Header.Parameter(key: HostTimeline.idKey, value: $0)
+    // An address may have "user:password@" before it.
+    let ids = nodes.ids(of: logged[0]).filter { id in !(id.lastIndex(of: "@").map { id[..<$0].contains(":") } ?? false)
     }
+    return ids.prefix(8).map { Header.Parameter(key: HostTimeline.idKey, value: $0) }
   }
 }
