@@ -1,6 +1,7 @@
 import Diagrams
 import Facts
 import Foundation
+import Imports
 import Scenarios
 import Scenes
 import Simulator
@@ -29,6 +30,19 @@ struct UsualCaseTests: SpaceTimeCases {
       #expect(ranges.contains { ($0[0]...$0[$0.count - 1]).contains(number + 1) }, "\(name) --seed \(seed)")
     }
     #expect(enlarged > 3)
+  }
+
+  @Test(arguments: ["3n-leader-kill", "3n-leader-partition"])
+  func `an enlargement of a log is no finer than its stamps`(name: String) throws {
+    let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../examples/etcd/\(name)")
+    let files = try ["n1.log", "n2.log", "n3.log"].map {
+      ImportFile(name: $0, bytes: Array(try Data(contentsOf: folder.appending(path: $0))))
+    }
+    let run = try Importer.import(files: files).timeline
+    let caption = try #require(words(in: try scene(run)) { $0.kind == .note }.first { $0.hasPrefix("enlarged") })
+    let factor = try #require(Int64(caption.prefix { $0 != ";" }.filter(\.isNumber)))
+    // The panel is as wide as the overview, and the stamps are milliseconds.
+    #expect(run.header.end.microseconds / factor >= 5_000, "\(caption)")
   }
 
   // MARK: Stories

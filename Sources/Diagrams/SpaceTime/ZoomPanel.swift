@@ -13,6 +13,10 @@ struct ZoomPanel {
 
   private static let mostSigns = 250
   private static let mostVotes = 20
+  /// So many pixels a message should advance.
+  private static let goodSlant = 70.0
+  /// So many units of the stamps are to scale at least.
+  private static let leastStamps: Int64 = 5
 
   /// Nil where so little moves that the enlargement would be tears and nothing between them, or so much that it is as crowded as the whole.
   ///
@@ -34,6 +38,8 @@ struct ZoomPanel {
       part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn, repeats), start: start,
       width: width,
       gap: max(42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0))))
+    // Tears may leave so little that it would show the rounding of stamps.
+    guard frame.time.shownLength >= (story.stampUnit ?? .zero) * Self.leastStamps else { return nil }
     // It has no row for crowds of cuts.
     guard part.cuts(on: frame.time).crowds.isEmpty else { return nil }
     guard 2 * (frame.time.end - frame.time.start) >= width - Metrics.rightEnd - start else { return nil }
@@ -55,8 +61,13 @@ struct ZoomPanel {
     (frame.time.windows.first?.from ?? part.from, frame.time.windows.last?.to ?? part.to)
   }
 
-  /// How many pixels a usual message advances.
-  var slant: Double { Double(part.typicalLatency.microseconds) * frame.time.scale }
+  /// From 0 to 1: how well its messages are slanted, since what stands upright is seen no better than in the overview. 1 where stamps
+  /// are too coarse for slopes to mean much.
+  var clarity: Double {
+    let latency = part.typicalLatency.microseconds
+    guard latency >= 4 * (part.stampUnit ?? .zero).microseconds else { return 1 }
+    return min(Double(latency) * frame.time.scale / Self.goodSlant, 1)
+  }
 
   /// Draws panels side by side with their lanes at the same heights, each with a funnel from the overview; returns them and the y below
   /// their axes.

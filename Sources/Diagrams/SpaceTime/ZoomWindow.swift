@@ -15,9 +15,6 @@ struct ZoomWindow: Hashable {
   /// An enlargement is at least this many units of the stamps long: below that it would show their rounding.
   private static let leastStamps: Int64 = 8
 
-  /// So many pixels a message should advance in an enlargement.
-  private static let goodSlant = 50.0
-
   /// The stretch with the most state changes, remarks and rare messages for its length; nil when the messages of the
   /// overview are slanted and few enough to be read there, or little happens.
   static func busiest(in overview: Overview) -> ZoomWindow? {
@@ -38,9 +35,8 @@ struct ZoomWindow: Hashable {
       for share in [40, 25, 16, 10, 7, largestShare] as [Int64]
       where span / share >= 3 * story.typicalLatency.microseconds {
         guard let found = heaviest(moments, within: span / share, where: fits) else { continue }
-        // What stands upright in it is seen no better than in the overview.
-        let slant = overview.enlargement(of: found.window.framed(in: story))?.slant ?? 0
-        let score = Double(found.weight) * (1 - 0.9 / Double(share)) * min(max(slant / Self.goodSlant, 0.3), 1)
+        let clarity = overview.enlargement(of: found.window.framed(in: story))?.clarity ?? 0
+        let score = Double(found.weight) * (1 - 0.9 / Double(share)) * max(clarity, 0.3)
         if score > (best?.score ?? 0) * 1.25 { best = (score, found.window) }
       }
       return best?.window
