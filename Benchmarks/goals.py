@@ -172,10 +172,10 @@ def engine(_):
     ]
 
 
-def long_log(folder, minutes, repeated):
+def long_log(folder, minutes, repeated, example="3n-leader-kill"):
     """The logs of a real etcd cluster, and for so many minutes more a hundred lines a second like one that has `repeated` in it; without
     that, the whole outage again in every minute, in later terms."""
-    source = ROOT / "examples" / "etcd" / "3n-leader-kill"
+    source = ROOT / "examples" / "etcd" / example
     samples = (source / "n2.log").read_text().splitlines(keepends=True)
     Path(folder).mkdir()
     for log in sorted(source.glob("*.log")):
@@ -208,6 +208,7 @@ def reading(ours):
              lambda build: megabytes("steady.jsonl") / build.best("convert", "steady.jsonl", "-o", "steady.wl").seconds, 300, False),
         Goal("etcd logs imported: lines that tell nothing", "MB/s", importing(long_log("dull", 25, "dial stream")), 150, False),
         Goal("etcd logs imported: a crash in every minute", "MB/s", importing(long_log("crashes", 300, None)), 150, False),
+        Goal("etcd logs imported: a cut in every minute", "MB/s", importing(long_log("cuts", 300, None, "3n-leader-partition")), 150, False),
         Goal("etcd logs imported: every line a write", "MB/s", importing(long_log("writes", 7, "KV/Put")), 150, False),
     ]
 

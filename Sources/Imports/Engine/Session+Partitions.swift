@@ -46,9 +46,12 @@ extension Session {
     let breaches = breaches(signs)
     let times = Set(breaches.flatMap { [$0.start, $0.end, $0.lowSince, $0.highSince].compactMap { $0 } }).sorted()
     var cuts: [Cut] = []
+    var (waiting, active) = (breaches.sorted { $0.start < $1.start }[...], [Breach]())
     for (place, time) in times.enumerated() {
+      while let next = waiting.first, next.start <= time { active.append(waiting.removeFirst()) }
+      active.removeAll { $0.end <= time }
       let until = place + 1 < times.count ? times[place + 1] : latest()
-      guard let split = split(at: time, breaches, outages), until > time else { continue }
+      guard let split = split(at: time, active, outages), until > time else { continue }
       // Who is about to stop loses all others, and then says nothing any more.
       let downs = split.sides.joined().flatMap { outages[$0] }.map(\.start).filter { $0 > time }
       let agreement = min(until, downs.min() ?? until) - time
@@ -63,8 +66,13 @@ extension Session {
     cuts.removeAll { $0.end - $0.start < Self.minimumLength || $0.agreement < Self.minimumAgreement }
     guard !cuts.isEmpty else { return }
     let writes = clientWrites()
-    let timeouts = drafts(of: .timeout).filter { $0.silenceOfLeader > 0 }
-    for cut in cuts { add(cut, signs, writes, missed: lossesOfLeader(across: cut, timeouts, outages)) }
+    let timeouts = drafts(of: .timeout).filter { $0.silenceOfLeader > 0 }.sorted { $0.time < $1.time }
+    let longest = timeouts.map(\.silenceOfLeader).max() ?? 0
+    for cut in cuts {
+      let near = timeouts[timeouts.partitioningIndex { $0.time >= cut.start - Self.redialling }...]
+        .prefix { $0.time - longest < cut.start }
+      add(cut, signs, writes, missed: lossesOfLeader(across: cut, Array(near), outages))
+    }
   }
 
   private struct Cut {
@@ -84,17 +92,20 @@ extension Session {
 
   /// `missed` is by when leaders beyond it were out of reach.
   private mutating func add(_ cut: Cut, _ signs: [Sign], _ all: [ClientWrite], missed: [Int64]) {
-    let across = signs.filter(cut.separates)
+    let (first, end) = (
+      signs.partitioningIndex { $0.time >= cut.start }, signs.partitioningIndex { $0.time >= cut.end }
+    )
     let writes = writes(of: all, across: cut.sides, before: cut.start)
-    let heard = across.last { !$0.isBroken && $0.time < cut.start }.map { $0.sent ?? $0.time } ?? earliest()
+    let heard = signs[..<first].last { !$0.isBroken && cut.separates($0) }.map { $0.sent ?? $0.time } ?? earliest()
     let contact = max(heard, writes.lastDone ?? .min)
     let before = faults.last { $0.kind == .heal }?.time ?? .min
     let stuck = writes.firstStuck.flatMap { $0.lowerBound > max(contact, before) ? $0 : nil }
     let missed = missed.filter { $0 > max(contact, before) }.min() ?? .max
     let start = min(stuck?.lowerBound ?? cut.start, missed)
-    let told = across.filter { $0.isBroken && $0.time >= cut.start }.map {
-      min($0.told ?? $0.time, $0.time + Self.slowestHeartbeat)
-    }
+    // No sign is told before its time, so that those after the first one and a heartbeat are not the first to be.
+    let opening = signs[first...].first { $0.isBroken && cut.separates($0) }?.time ?? cut.start
+    let told = signs[first...].prefix { $0.time <= opening + Self.slowestHeartbeat }
+      .filter { $0.isBroken && cut.separates($0) }.map { min($0.told ?? $0.time, $0.time + Self.slowestHeartbeat) }
     faults.append(
       Fault(
         kind: .partition, time: start,
@@ -103,7 +114,8 @@ extension Session {
         provenance: .inferred, sides: cut.sides))
     guard cut.end < latest() else { return }
     // Connections are dialled anew after a second, two and four (RFC 6298): what fails may do so because of an earlier loss.
-    let last = max(cut.start, (across.last { $0.isBroken && $0.time < cut.end }?.time ?? cut.start) - Self.redialling)
+    let last = max(
+      cut.start, (signs[..<end].last { $0.isBroken && cut.separates($0) }?.time ?? cut.start) - Self.redialling)
     faults.append(
       Fault(kind: .heal, time: cut.end, bounds: last...cut.end, reason: "first contact", provenance: .inferred))
   }
@@ -185,11 +197,10 @@ extension Session {
     return closed
   }
 
-  /// How the living nodes fall apart at `time`, and since when; nil when they hold together or only one side says so.
+  /// How the living nodes fall apart at `time` by the breaches that last then, and since when; nil when they hold together or only one side says so.
   private func split(
-    at time: Int64, _ breaches: [Breach], _ outages: [[(start: Int64, end: Int64)]]
+    at time: Int64, _ active: [Breach], _ outages: [[(start: Int64, end: Int64)]]
   ) -> (sides: [[Int]], start: Int64)? {
-    let active = breaches.filter { $0.start <= time && time < $0.end }
     guard !active.isEmpty else { return nil }
     let alive = nodes.names.indices.filter { node in
       lives[node].first != .max && !outages[node].contains { time >= $0.start && time < $0.end }
