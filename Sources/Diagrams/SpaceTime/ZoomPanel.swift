@@ -34,12 +34,16 @@ struct ZoomPanel {
     omitted =
       undrawn.isEmpty
       ? [] : [undrawn.allSatisfy { $0.messageClass == .ok } ? "routine replies" : "some routine messages"]
-    frame = RightFrame(
+    let gap = max(42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
+    let torn = RightFrame(
       part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn, repeats), start: start,
-      width: width,
-      gap: max(42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0))))
+      width: width, gap: gap)
     // Tears may leave so little that it would show the rounding of stamps.
-    guard frame.time.shownLength >= (story.stampUnit ?? .zero) * Self.leastStamps else { return nil }
+    let isTooFine = torn.time.shownLength < (story.stampUnit ?? .zero) * Self.leastStamps
+    guard !isTooFine || repeats.isEmpty else { return nil }
+    frame =
+      isTooFine
+      ? RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: gap) : torn
     // It has no row for crowds of cuts.
     guard part.cuts(on: frame.time).crowds.isEmpty else { return nil }
     guard 2 * (frame.time.end - frame.time.start) >= width - Metrics.rightEnd - start else { return nil }
