@@ -65,8 +65,11 @@ struct RoundTicks {
       guard !ticked.isEmpty else { return nil }
       let words = "\(Legend.words(of: ticked)) \(isLost ? "lost" : "received") (\(ticked.count) more)"
       return Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
+        // The side of the lane tells them apart.
+        let lane = point + Point(0, isLost ? -4 : 4)
+        canvas.stroke(.line(lane - Point(1, 0), lane + Point(15, 0)), theme.rule, width: 1.6, Tag(.legend), in: .mark)
         for x in [1.0, 7, 13] {
-          let rect = Self.tick(at: point + Point(x, isLost ? -3 : 3), clearance: 0, isLost: isLost)
+          let rect = Self.tick(at: lane + Point(x, 0), clearance: 2, isLost: isLost)
           canvas.fill(.rect(rect), Self.color(isLost: isLost, theme), Tag(.legend), in: .mark)
         }
       }
