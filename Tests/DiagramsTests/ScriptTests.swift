@@ -23,7 +23,7 @@ struct ScriptTests {
     .enabled(
       if: hasFonts(for: names.flatMap { $0 }), "needs fonts-noto-core, fonts-noto-cjk and fonts-noto-color-emoji"),
     arguments: names, ["", "{at: 400ms, crash: leader}"])
-  func `names in other scripts stand whole at their lanes, and cover nothing`(names: [String], event: String) throws {
+  func `names in other scripts stand whole on the page, and cover nothing`(names: [String], event: String) throws {
     let list = names.map { "'\($0)'" }.joined(separator: ", ")
     let text = "protocol: raft\nnodes: [\(list)]\nduration: \(event.isEmpty ? "300ms" : "2s")\nevents: [\(event)]"
     let run = try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: 3)

@@ -4,7 +4,7 @@ import Scenes
 import Telling
 import Timelines
 
-/// The row "writes: A t1 / nobody / not known / B t2", whatever the dialect asks, on top of a picture whose time runs right: availability
+/// The row "writes: A can commit in t1 / nobody / not known / B t2", whatever the dialect asks, on top of a picture whose time runs right: availability
 /// at a glance.
 struct LeaderStrip {
   let story: DrawnRun

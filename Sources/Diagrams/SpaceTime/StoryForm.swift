@@ -3,7 +3,7 @@ import Scenes
 import Telling
 import Timelines
 
-/// Time runs down; every message is drawn and labelled; quiet time and repeats are folded; remarks stand beside.
+/// Time runs down; every message is drawn, and fan-outs are labelled; quiet time and repeats are folded; remarks stand beside.
 struct StoryForm {
   private let story: DrawnRun
   private let options: FigureOptions

@@ -4,7 +4,7 @@ import Scenes
 import Telling
 import Timelines
 
-/// Time runs right; every message is drawn; the busiest part is enlarged below.
+/// Time runs right; a message is a line, a tick, or counted in the legend; one part is enlarged below.
 struct StripForm {
   private let overview: Overview
   private let story: DrawnRun

@@ -15,8 +15,7 @@ struct ZoomPanel {
   private static let mostVotes = 20
   /// So many pixels a message should advance.
   private static let goodSlant = 70.0
-  /// So many units of the stamps are to scale at least.
-  private static let leastStamps: Int64 = 5
+  private static let leastStampsToScale: Int64 = 5
 
   /// Nil where so little moves that the enlargement would be tears and nothing between them, or so much that it is as crowded as the whole.
   ///
@@ -39,7 +38,7 @@ struct ZoomPanel {
       part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn, repeats), start: start,
       width: width, gap: gap)
     // Tears may leave so little that it would show the rounding of stamps.
-    let isTooFine = torn.time.shownLength < (story.stampUnit ?? .zero) * Self.leastStamps
+    let isTooFine = torn.time.shownLength < (story.stampUnit ?? .zero) * Self.leastStampsToScale
     guard !isTooFine || repeats.isEmpty else { return nil }
     frame =
       isTooFine

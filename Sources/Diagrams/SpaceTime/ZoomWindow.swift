@@ -15,8 +15,8 @@ struct ZoomWindow: Hashable {
   /// An enlargement is at least this many units of the stamps long: below that it would show their rounding.
   private static let leastStamps: Int64 = 8
 
-  /// The stretch with the most state changes, remarks and rare messages for its length; nil when the messages of the
-  /// overview are slanted and few enough to be read there, or little happens.
+  /// The stretch that the headline is about, or that with the most state changes, remarks and rare messages for its length and slant;
+  /// nil when the messages of the overview are slanted and few enough to be read there, or little happens.
   static func busiest(in overview: Overview) -> ZoomWindow? {
     let (story, span) = (overview.story, overview.time.shownLength.microseconds)
     let isSteep = Double(story.typicalLatency.microseconds) * overview.time.scale < (story.nodes.count > 5 ? 40 : 22)
@@ -50,7 +50,7 @@ struct ZoomWindow: Hashable {
     }
     guard let core = focused ?? choose(where: isLegible) else { return nil }
     let window = core.framed(in: story)
-    // Where no log has messages, changes of state are what there is to see.
+    // Framed, it may hold no message or a hairball. Where no log has messages, changes of state are what there is to see.
     let count = story.part(from: window.from, to: window.to).arrows.count
     let isOfNoUse = !story.arrows.isEmpty && !(1...2 * mostMessages).contains(count)
     return isOfNoUse || (window.to - window.from).microseconds > span / 2 ? nil : window
