@@ -69,7 +69,7 @@ public struct ImportReport: Sendable {
 
   mutating func find(_ severity: Severity, _ text: String) {
     let finding = Finding(severity: severity, text: text)
-    if !findings.contains(finding), findings.count < 200 { findings.append(finding) }
+    if findings.count < 200, !findings.contains(finding) { findings.append(finding) }
   }
 }
 

@@ -22,8 +22,9 @@ import Testing
         for line in lineRanges(of: file.bytes) where framer.frame(file.bytes, line, into: &record) {
           let glance = file.bytes.withUnsafeBufferPointer { skimmer.glance($0, line) }
           let rule = book.rule(for: &record)
-          let isTold = mapping.identities.contains {
-            $0.scan ? !book.scan($0.selector, &record).isEmpty : book.select($0.selector, &record)
+          var isTold = mapping.identities.contains { !$0.scan && book.select($0.selector, &record) }
+          for identity in mapping.identities where identity.scan {
+            book.scan(identity.selector, &record) { _ in isTold = true }
           }
           if let glance {
             passed += 1
@@ -32,7 +33,7 @@ import Testing
           } else {
             read += 1
           }
-          if rule == nil, book.isDull(record) { skimmer.learn(record.sentence) }
+          if rule == nil, book.shortlist(for: record).isDull { skimmer.learn(record.sentence) }
         }
       }
     }

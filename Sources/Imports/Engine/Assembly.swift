@@ -104,22 +104,22 @@ struct Assembly {
   private mutating func fill() {
     queues = session.sequences.map { sequence in
       var queue: [Item] = []
-      queue.reserveCapacity(sequence.count + session.faults.count)
+      queue.reserveCapacity(sequence.count)
       for index in sequence where !session.drafts[index].isDropped {
         queue.append(Item(time: session.drafts[index].time, action: .draft(index)))
       }
       return queue
     }
     queues.append([])
+    var others = [[Item]](repeating: [], count: queues.count)
     for (index, fault) in session.faults.enumerated() {
-      insert(
-        Item(time: fault.time, action: .fault(index)), into: fault.node ?? queues.count - 1, isEarly: isEarly(fault))
+      others[fault.node ?? queues.count - 1].append(Item(time: fault.time, action: .fault(index)))
     }
     for (index, parcel) in session.parcels.enumerated() where parcel.lost {
       guard let send = parcel.send else { continue }
-      insert(
-        Item(time: session.drafts[send].time + 1_000, action: .drop(index)), into: queues.count - 1, isEarly: false)
+      others[queues.count - 1].append(Item(time: session.drafts[send].time + 1_000, action: .drop(index)))
     }
+    for queue in queues.indices where !others[queue].isEmpty { queues[queue] = merged(queues[queue], others[queue]) }
     origin = queues.compactMap { $0.first?.time }.min() ?? 0
     origin = min(origin, session.earliest())
     heads = Array(repeating: 0, count: queues.count)
@@ -127,11 +127,24 @@ struct Assembly {
   }
 
   /// What ends a silence stands before the first line after it; what begins one, after the last line before it.
-  private func isEarly(_ fault: Fault) -> Bool { fault.kind == .restart || fault.kind == .resume }
+  private func isEarly(_ item: Item) -> Bool {
+    guard case .fault(let index) = item.action else { return false }
+    return session.faults[index].kind == .restart || session.faults[index].kind == .resume
+  }
 
-  private mutating func insert(_ item: Item, into queue: Int, isEarly: Bool) {
-    let place = queues[queue].partitioningIndex { isEarly ? $0.time >= item.time : $0.time > item.time }
-    queues[queue].insert(item, at: place)
+  /// `queue`, which is in order, with `others` at their times. Of those of one time each early one stands before all that came before it.
+  private func merged(_ queue: [Item], _ others: [Item]) -> [Item] {
+    let ranked = others.enumerated().map { (item: $1, rank: isEarly($1) ? -1 - $0 : $0) }
+    var (merged, rest) = ([Item](), queue[...])
+    merged.reserveCapacity(queue.count + others.count)
+    for (item, rank) in ranked.sorted(by: { ($0.item.time, $0.rank) < ($1.item.time, $1.rank) }) {
+      let place = rest.partitioningIndex { rank < 0 ? $0.time >= item.time : $0.time > item.time }
+      merged += rest[..<place]
+      merged.append(item)
+      rest = rest[place...]
+    }
+    merged += rest
+    return merged
   }
 
   private mutating func merge() {

@@ -1,3 +1,5 @@
+import Timelines
+
 /// One message with the time that each of its ends has on its own clock, in microseconds.
 struct ClockSample {
   var source: Int
@@ -32,9 +34,12 @@ extension ClockSample {
       let leads = samples.map { $0.target == pair[1] ? $0.most : -$0.most }.sorted()
       // One of them is allowed by as many as any: what is possible changes there alone.
       let tried = stride(from: 0, to: leads.count, by: max(1, leads.count / 200)).map { leads[$0] }
-      let best = tried.max { left, right in
-        (samples.count { allows($0, left) }, -left) < (samples.count { allows($0, right) }, -right)
+      let there = samples.filter { $0.target == pair[1] }.map { $0.most + ClockCourse.slack }.sorted()
+      let back = samples.filter { $0.target != pair[1] }.map { $0.most + ClockCourse.slack }.sorted()
+      func refusals(of lead: Int64) -> Int {
+        there.partitioningIndex { $0 >= lead } + back.partitioningIndex { $0 >= -lead }
       }
+      let best = tried.min { (refusals(of: $0), $0) < (refusals(of: $1), $1) }
       guard let best else { return samples }
       let kept = samples.filter { allows($0, best) }
       return samples.count - kept.count <= max(1, samples.count / 20) ? kept : samples

@@ -29,3 +29,19 @@ extension [Int64] {
   /// Of sorted times. O(log count).
   func first(atLeast time: Int64) -> Int64? { self[partitioningIndex { $0 >= time }...].first }
 }
+
+/// Of the outages of one node, see ``Session/outages()``: the first may be the time before its log, and the others follow each other.
+extension [(start: Int64, end: Int64)] {
+  /// Whether one has begun by `last` and is not over at `first`. O(log count).
+  func meets(from first: Int64, to last: Int64) -> Bool {
+    guard let opening = self.first else { return false }
+    if opening.start <= last, first < opening.end { return true }
+    let next = dropFirst().partitioningIndex { $0.end > first }
+    return next < count && self[next].start <= last
+  }
+
+  func covers(_ time: Int64) -> Bool { meets(from: time, to: time) }
+
+  /// When the first one after `time` begins. O(log count).
+  func start(after time: Int64) -> Int64? { self[partitioningIndex { $0.start > time }...].first?.start }
+}

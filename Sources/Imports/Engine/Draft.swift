@@ -34,7 +34,7 @@ struct Draft {
   var resolution: Int64 = 1
   var source: SourceLine
   var rule: Int
-  /// Texts of the event; which it has follows from its kind.
+  /// Texts of the event; which it has follows from its kind. A term that is a number is ``term`` alone.
   var values: SmallTable<Attribute, String> = [:]
   /// What it says in fields of the timeline file.
   var fields = Fields()
@@ -110,14 +110,9 @@ struct Drafts: RandomAccessCollection {
 
   /// Those of `places` at which a draft of one of the `wanted` kinds stands that still counts.
   func select(_ wanted: [EmitKind], among places: some Sequence<Int>) -> [Int] {
+    let mask = wanted.reduce(UInt64(0)) { $0 | $1.bit }
     var found: [Int] = []
-    // Drafts of one kind come in runs, for each of which one answer is enough.
-    var last: (kind: EmitKind, isWanted: Bool)?
-    for place in places {
-      let kind = kinds[place]
-      if last?.kind != kind { last = (kind, wanted.contains(kind)) }
-      if last?.isWanted == true, !rows[place].isDropped { found.append(place) }
-    }
+    for place in places where kinds[place].bit & mask != 0 && !rows[place].isDropped { found.append(place) }
     return found
   }
 
@@ -133,4 +128,9 @@ struct Drafts: RandomAccessCollection {
     rows[index].kind = .note
     kinds[index] = .note
   }
+}
+
+extension EmitKind {
+  /// One bit for each kind, which is stored as its place among the cases.
+  @inline(__always) fileprivate var bit: UInt64 { 1 &<< UInt64(unsafeBitCast(self, to: UInt8.self)) }
 }

@@ -3,8 +3,16 @@ import Timelines
 /// The fields that the lines of one event or message say.
 struct Fields: Sendable {
   private var values: SmallTable<FieldKey, FieldValue> = [:]
-  /// Fields on which two lines contradict each other: nothing is known of them.
-  private(set) var contested: Set<FieldKey> = []
+  /// Fields on which two lines contradict each other: nothing is known of them. Nil for none, which counts no reference in a copy.
+  private var contradicted: [FieldKey]?
+
+  /// Those fields, in the order of the timeline file.
+  var contested: [FieldKey] { contradicted?.sorted { $0.rawValue < $1.rawValue } ?? [] }
+
+  private mutating func contest(_ key: FieldKey) {
+    values[key] = nil
+    if !contested.contains(key) { contradicted = contested + [key] }
+  }
 
   var isEmpty: Bool { values.pairs.isEmpty }
 
@@ -35,19 +43,10 @@ struct Fields: Sendable {
 
   /// Adds what `other` says of the same thing; fields on which both disagree are left out.
   mutating func join(_ other: Fields) {
-    for key in other.keys {
-      guard !contested.contains(key) else { continue }
-      if let known = values[key], known != other.values[key] {
-        values[key] = nil
-        contested.insert(key)
-      } else {
-        values[key] = other.values[key]
-      }
+    for (key, value) in other.values.pairs where contradicted?.contains(key) != true {
+      if let known = values[key], known != value { contest(key) } else { values[key] = value }
     }
-    for key in other.contested {
-      values[key] = nil
-      contested.insert(key)
-    }
+    for key in other.contested { contest(key) }
   }
 }
 
@@ -117,7 +116,7 @@ extension Session {
   mutating func fields(of send: Int, and receipt: Int) -> Fields {
     var fields = drafts[send].fields
     fields.join(drafts[receipt].messageFields)
-    for key in fields.contested.sorted(by: { $0.rawValue < $1.rawValue }) {
+    for key in fields.contested {
       report.find(
         .warning,
         "\(place(drafts[receipt].source)): the \(key.word) of a message is not that of its send at \(place(drafts[send].source)); it was left out"

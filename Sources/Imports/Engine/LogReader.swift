@@ -6,13 +6,14 @@ struct LogReader {
   var framer: Framer
   var book: RuleBook
   private var skimmer: Skimmer?
+  private var wordings = Wordings()
   var record = Record()
   private var ahead = Record()
   /// For each node the time up to which its lines have been read, and its last known term.
   private var clocks: [Int64?] = []
   private var terms: [Int?] = []
-  /// What lines have said of how the system is set, by name.
-  private var settings: [String: String] = [:]
+  /// Whose name the history of the record has.
+  private var speaker: Int?
   /// For each node the events with coarse stamps that a later line may still bound.
   var coarse: [[Int]] = []
   /// The receipt on the current line.
@@ -232,7 +233,7 @@ struct LogReader {
     else { return false }
     session.report.framed += 1
     if stamp.microseconds - before >= Session.Life.silence {
-      session.lives[node].silences.append((before, stamp.microseconds))
+      session.lives[node].addSilence(from: before, to: stamp.microseconds)
     }
     session.lives[node].last = stamp.microseconds
     clocks[node] = stamp.microseconds
@@ -290,7 +291,7 @@ struct LogReader {
       }
       time = before
     }
-    if let before, time - before >= Session.Life.silence { session.lives[node].silences.append((before, time)) }
+    if let before, time - before >= Session.Life.silence { session.lives[node].addSilence(from: before, to: time) }
     session.lives[node].first = min(session.lives[node].first, time)
     session.lives[node].last = max(session.lives[node].last, time)
     return time
@@ -303,58 +304,34 @@ struct LogReader {
     boundCoarseEvents(
       of: node, at: time, by: max(time, record.stamp.microseconds + unit - 1), isFine: unit <= Self.fineUnit)
     lastReceipt = nil
-    record.history = Record.History(lastTerm: terms[node], nodeName: session.name(node), settings: settings)
-    for (index, captures) in book.identities(in: &record) {
-      record.captures = captures
-      identify(session.mapping.identities[index], node, source)
-    }
-    guard let index = book.rule(for: &record) else {
-      if skimmer != nil, book.isDull(record) { skimmer?.learn(record.sentence) }
+    (record.hasHistory, record.history.lastTerm) = (true, terms[node])
+    if speaker != node { (speaker, record.history.nodeName) = (node, session.name(node)) }
+    let shortlist = book.shortlist(for: record)
+    book.forEachIdentity(of: shortlist, in: &record) { session.identify($0, in: &$1, of: node, source) }
+    guard let index = book.rule(of: shortlist, for: &record) else {
+      if shortlist.isDull { skimmer?.learn(record.sentence) }
       return
     }
     session.report.ruled += 1
     session.report.hits[index].count += 1
-    for emit in session.mapping.rules[index].emits where RuleBook.hold(emit.conditions, &record) {
+    for emit in session.mapping.rules[index].emits 
+    where emit.conditions.isEmpty || RuleBook.hold(emit.conditions, &record) {
       add(emit, rule: index, node, time, lastSeen, source)
-    }
-  }
-
-  private mutating func identify(_ identity: Identity, _ node: Int, _ source: SourceLine) {
-    guard let id = identity.id.evaluate(&record) else { return }
-    if identity.isMember { session.nodes.addMember(id) }
-    if let name = identity.name?.evaluate(&record) { session.nodes.call(id, name) }
-    if let other = identity.also?.evaluate(&record) { session.nodes.join(id, other) }
-    if identity.name != nil || identity.also != nil, identity.node == nil { return }
-    var owner = node
-    if let template = identity.node {
-      guard let name = template.evaluate(&record), let other = session.makeNode(name) else { return }
-      owner = other
-    }
-    if !session.nodes.tie(id, to: owner) {
-      session.report.find(
-        .warning,
-        "\(session.files[Int(source.file)]):\(source.line): \(id) is \(session.nodes.display(id)) and \(session.name(owner))"
-      )
     }
   }
 
   private mutating func add(
     _ emit: Emit, rule: Int, _ node: Int, _ time: Int64, _ lastSeen: Int64?, _ source: SourceLine
   ) {
+    guard let (wording, term) = wordings.read(emit, &record) else { return }
     var draft = Draft(kind: emit.kind, node: node, time: time, source: source, rule: rule)
+    draft.values = wording.values
+    draft.verdict = wording.verdict
+    draft.hasCommonKey = emit.hasCommonKey
     draft.resolution = record.stamp.resolution
-    draft.clock = clock
-    draft.values.reserveCapacity(emit.values.pairs.count)
-    for (attribute, template) in emit.values.pairs {
-      if let text = template.evaluate(&record) {
-        draft.values[attribute] = text
-      } else if emit.kind.attributes.required.contains(attribute) {
-        return
-      }
-      if attribute == .key { draft.hasCommonKey = template.constant != nil }
-    }
+    if clock != nil { draft.clock = clock }
     if emit.kind == .setting {
-      if let name = draft[.name] { settings[name] = draft[.value] }
+      if let name = draft[.name] { record.history.settings[name] = draft[.value] }
       return
     }
     if let least = draft[.after].flatMap({ DurationReader.read($0) }), time - (lastSeen ?? time) < least,
@@ -362,20 +339,19 @@ struct LogReader {
     {
       return
     }
-    readFields(of: emit, into: &draft)
+    if !emit.says.isEmpty { readFields(of: emit, into: &draft) }
     if let group, record.group != nil, emit.kind.fields.optional.contains(.group) {
       draft.fields[.group] = .text(group)
     }
     for key in emit.kind.requiredFields where draft.fields[key] == nil { return }
-    if let term = draft[.term].flatMap({ Int($0) }) {
+    if let term {
       if (0..<Int(UInt32.max)).contains(term) {
         draft.term = term
       } else {
         session.report.find(.warning, "\(session.place(source)): \(term) is no term")
       }
     }
-    draft.isSettled = draft.fields.isResolved && !draft.values.pairs.contains { NodeMarker.isIn($0.value) }
-    draft.verdict = draft[.verdict].flatMap { Verdict(rawValue: $0) } ?? .unknown
+    draft.isSettled = !wording.hasMarkers && draft.fields.isResolved
     switch emit.kind {
     case .role, .term:
       if draft.term == nil, let last = terms[node] {
@@ -412,6 +388,25 @@ struct LogReader {
       coarse[node].append(session.drafts.count)
     }
     if emit.kind == .receive { lastReceipt = session.drafts.count }
-    _ = session.append(consume draft)
+    _ = session.append(draft)
+  }
+}
+
+extension Session {
+  /// Notes what an identity has found in a line of `node`.
+  fileprivate mutating func identify(_ identity: Identity, in record: inout Record, of node: Int, _ source: SourceLine) {
+    guard let id = identity.id.evaluate(&record) else { return }
+    if identity.isMember { nodes.addMember(id) }
+    if let name = identity.name?.evaluate(&record) { nodes.call(id, name) }
+    if let other = identity.also?.evaluate(&record) { nodes.join(id, other) }
+    if identity.name != nil || identity.also != nil, identity.node == nil { return }
+    var owner = node
+    if let template = identity.node {
+      guard let name = template.evaluate(&record), let other = makeNode(name) else { return }
+      owner = other
+    }
+    if !nodes.tie(id, to: owner) {
+      report.find(.warning, "\(place(source)): \(id) is \(nodes.display(id)) and \(name(owner))")
+    }
   }
 }

@@ -117,7 +117,11 @@ public struct LogSieve {
     if isKnown { return true }
     guard framer.frame(bytes, line, into: &record), record.framing == 0 else { return false }
     if !tells {
-      if book.isDull(record) { skimmer.learn(record.sentence) } else { telling.insert(record.sentence) }
+      if book.shortlist(for: record).isDull {
+        skimmer.learn(record.sentence)
+      } else {
+        telling.insert(record.buffer.bytes, record.message)
+      }
     }
     // A rule may want the sentence and not its fields, as that of writes does with the reads of a debug log.
     return book.passesOver(&record)

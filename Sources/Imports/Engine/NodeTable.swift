@@ -5,6 +5,8 @@ struct NodeTable {
   private(set) var names: [String] = []
   private var indices: [String: Int] = [:]
   private var aliases: [String: Int] = [:]
+  /// Most lines say again what the one before them said of their node.
+  private var lastTie = (id: "", node: -1)
   private var displayNames: [String: String] = [:]
   /// Other ids of the nodes that have them, such as their addresses.
   private var others: [String: String] = [:]
@@ -42,11 +44,10 @@ struct NodeTable {
 
   /// Ties `id` to a node. The first tie of an id stands; the result says whether a later one contradicts it.
   mutating func tie(_ id: String, to node: Int) -> Bool {
-    guard let known = aliases[id] else {
-      aliases[id] = node
-      return true
-    }
-    return known == node
+    if lastTie.node == node, lastTie.id == id { return true }
+    guard aliases[id] ?? node == node else { return false }
+    (aliases[id], lastTie) = (node, (id, node))
+    return true
   }
 
   mutating func call(_ id: String, _ name: String) {

@@ -30,6 +30,8 @@ struct Owners {
     var ids: [Source: [String]] = [:]
     var order: [Source] = []
     var record = Record()
+    /// Most lines say again who speaks.
+    var last: (source: Source, id: String)?
     for (index, file) in files.enumerated() {
       for line in lines[index].ranges.prefix(Self.sample) where framer.frame(file.bytes, line, into: &record) {
         if let other = record.group, other != group { continue }
@@ -38,16 +40,15 @@ struct Owners {
           ids[source] = []
           order.append(source)
         }
-        for (place, captures) in book.identities(in: &record) {
-          let identity = framer.mapping.identities[place]
-          record.captures = captures
-          guard let id = identity.id.evaluate(&record) else { continue }
+        book.forEachIdentity(of: book.shortlist(for: record), in: &record) { identity, record in
+          guard let id = identity.id.evaluate(&record) else { return }
           if let name = identity.name?.evaluate(&record) {
             nodes.call(id, name)
           } else if let other = identity.also?.evaluate(&record) {
             nodes.join(id, other)
-          } else if identity.node == nil, ids[source]?.contains(id) == false {
-            ids[source]?.append(id)
+          } else if identity.node == nil, last?.id != id || last?.source != source {
+            if ids[source]?.contains(id) == false { ids[source]?.append(id) }
+            last = (source, id)
           }
         }
       }

@@ -1,113 +1,153 @@
 import Timelines
 
 /// The rules and identities of a mapping, arranged so that a line is compared with as few of them as possible.
+///
+/// What can take a sentence is found out once and kept, for most logs say the same few things again and again. All of it lies in three
+/// arrays, so that a new sentence allocates nothing.
 struct RuleBook {
-  let mapping: Mapping
-  private var matcher = PatternMatcher()
-  /// The sentences that rules give literally, and by their numbers these rules.
-  private var sentences = WordTable()
-  private var rulesOfSentences: [[Int]] = []
-  /// All other rules, in order, and the identities.
-  private var others = Prefilter()
-  private var allIdentities = Prefilter()
-  private var candidates: [Int] = []
-  /// Sentences that came up lately, and by their numbers what can take them: most logs say the same few things again and again.
-  private var recent = SentenceSet()
-  private var shortlists: [Shortlist] = []
-  /// The last sentence that was too long to be among them: each line is asked about several times.
-  private var long: (sentence: [UInt8], shortlist: Shortlist)?
-
-  /// A rule or an identity by its index, and what its pattern captured.
-  typealias Match = (index: Int, captures: Captures?)
-
-  /// One that has still to be tried on a line, unless that lacks the field in which it looks.
-  private typealias Candidate = (index: Int, captures: Captures?, field: KeyMarks)
-
-  /// What may take a line, as far as its sentence tells; in the order of the mapping.
-  private final class Shortlist {
-    let rules: [Candidate]
-    let identities: [Candidate]
-    /// Whether no selector takes it that looks at sentences.
+  /// What may take a line, as far as its sentence tells: places among the candidates, in the order of the mapping. It holds until the
+  /// book is asked about another line.
+  struct Shortlist {
+    fileprivate var rules: Range<Int>
+    fileprivate var identities: Range<Int>
+    /// Whether no selector takes it that looks at sentences, whatever else a line says.
     let isDull: Bool
-
-    init(rules: [Candidate], identities: [Candidate], isDull: Bool) {
-      (self.rules, self.identities, self.isDull) = (rules, identities, isDull)
-    }
   }
+
+  /// A selector that has still to be tried on a line.
+  private struct Candidate {
+    var selector: Int
+    /// Without the field in which it looks, a line is none of its business.
+    var field = KeyMarks()
+    /// What it captured in the sentence.
+    var captures = 0..<0
+    /// Whether the sentence alone decides.
+    var isCertain = false
+  }
+
+  /// Those of the rules, and then those of the identities.
+  private let selectors: [Selector]
+  private let identities: [Identity]
+  private let ruleCount: Int
+  private var prefilter = Prefilter()
+  private var matcher = PatternMatcher()
+  private var unfiltered: [Int] = []
+
+  private var recent = SentenceSet()
+  /// By the numbers of the recent sentences.
+  private var shortlists: [Shortlist] = []
+  private var candidates: [Candidate] = []
+  /// Counted from the beginnings of their sentences.
+  private var captures: [Capture] = []
 
   init(_ mapping: Mapping) {
-    self.mapping = mapping
-    for (index, rule) in mapping.rules.enumerated() {
-      if rule.selector.field == nil, !rule.selector.text.isEmpty {
-        for text in rule.selector.text {
-          let number = sentences.intern(text)
-          if number == rulesOfSentences.count { rulesOfSentences.append([]) }
-          rulesOfSentences[number].append(index)
-        }
-      } else {
-        others.add(index, literal: Self.literal(of: rule.selector))
-      }
-    }
-    for (index, identity) in mapping.identities.enumerated() {
-      allIdentities.add(index, literal: Self.literal(of: identity.selector))
+    selectors = mapping.rules.map(\.selector) + mapping.identities.map(\.selector)
+    (identities, ruleCount) = (mapping.identities, mapping.rules.count)
+    for (index, selector) in selectors.enumerated() {
+      for literal in Self.literals(of: selector) { prefilter.add(index, literal: literal) }
     }
   }
 
-  /// What a sentence must contain for the selector to take it.
-  private static func literal(of selector: Selector) -> [UInt8] {
-    guard selector.field == nil else { return [] }
-    if selector.text.count == 1 { return selector.text[0] }
-    return selector.pattern.map { $0.literal.count > 1 ? $0.literal : [] } ?? []
+  /// A sentence must contain one of these for the selector to take it.
+  private static func literals(of selector: Selector) -> [[UInt8]] {
+    guard selector.field == nil else { return [[]] }
+    return selector.text.isEmpty ? [selector.pattern?.literal ?? []] : selector.text
   }
 
-  @inline(__always) private mutating func shortlist(for record: Record) -> Shortlist {
-    guard let number = recent.number(of: record.buffer.bytes, record.message) else {
-      return shortlist(forNew: record.sentence)
-    }
+  // MARK: What a sentence tells
+
+  @inline(__always) mutating func shortlist(for record: Record) -> Shortlist {
+    let number = record.buffer.bytes.withUnsafeBufferPointer { recent.number(of: $0, record.message) }
+    guard let number else { return addShortlist(record.buffer.bytes, record.message) }
     return shortlists[number]
   }
 
-  private mutating func shortlist(forNew sentence: Slice) -> Shortlist {
-    if let long, sentence.equals(long.sentence) { return long.shortlist }
-    if recent.isFull { (recent, shortlists) = (SentenceSet(), []) }
-    let shortlist = makeShortlist(for: sentence)
-    if recent.insert(sentence) {
-      shortlists.append(shortlist)
-    } else {
-      long = (Array(sentence.bytes[sentence.range]), shortlist)
+  private mutating func addShortlist(_ bytes: [UInt8], _ sentence: Range<Int>) -> Shortlist {
+    if recent.isFull {
+      recent.removeAll()
+      shortlists.removeAll(keepingCapacity: true)
+      candidates.removeAll(keepingCapacity: true)
+      captures.removeAll(keepingCapacity: true)
     }
+    bytes.withUnsafeBufferPointer { prefilter.candidates($0, sentence, into: &unfiltered) }
+    let first = candidates.count
+    var (endOfRules, isTaken, isDull) = (first, false, true)
+    for place in unfiltered.indices {
+      let index = unfiltered[place]
+      let isRule = index < ruleCount
+      // No rule gets a line that one before it is certain of.
+      if isRule, isTaken { continue }
+      let selector = selectors[index]
+      if let field = selector.field {
+        candidates.append(Candidate(selector: index, field: field.mark))
+      } else if fits(selector, bytes, sentence) {
+        let start = captures.count
+        if let pattern = selector.pattern { matcher.capture(pattern, offset: -sentence.lowerBound, into: &captures) }
+        let isCertain = selector.isUnconditional
+        candidates.append(Candidate(selector: index, captures: start..<captures.count, isCertain: isCertain))
+        (isTaken, isDull) = (isCertain, false)
+      } else if !isRule, identities[index - ruleCount].scan {
+        candidates.append(Candidate(selector: index))
+      }
+      if isRule { endOfRules = candidates.count }
+    }
+    let shortlist = Shortlist(rules: first..<endOfRules, identities: endOfRules..<candidates.count, isDull: isDull)
+    recent.insert(bytes, sentence)
+    shortlists.append(shortlist)
     return shortlist
   }
 
-  private mutating func makeShortlist(for sentence: Slice) -> Shortlist {
-    var (rules, identities, isDull): ([Candidate], [Candidate], Bool) = ([], [], true)
-    let pairs = Prefilter.pairs(in: sentence.bytes[sentence.range])
-    others.candidates(sentence, pairs: pairs, into: &candidates)
-    for index in candidates {
-      let selector = mapping.rules[index].selector
-      if selector.field != nil {
-        rules.append((index, nil, selector.field?.mark ?? KeyMarks()))
-      } else if let fit = fit(selector, sentence.bytes, sentence.range) {
-        rules.append((index, fit.captures, KeyMarks()))
-        isDull = false
-        if selector.isUnconditional { break }
+  /// Whether the selector takes `bytes[subject]`, going by its texts and its pattern alone. The matcher has the groups.
+  @inline(__always) private mutating func fits(_ selector: Selector, _ bytes: [UInt8], _ subject: Range<Int>) -> Bool {
+    let hasText = bytes.withUnsafeBufferPointer { bytes in
+      selector.text.isEmpty || selector.text.contains { bytes.holds($0, at: subject) }
+    }
+    guard hasText, let pattern = selector.pattern else { return hasText }
+    return matcher.matches(pattern, bytes, subject)
+  }
+
+  // MARK: What a line tells
+
+  /// Whether no rule and no identity takes a line that has just been framed, whatever the lines before it have said.
+  mutating func passesOver(_ record: inout Record) -> Bool {
+    let shortlist = shortlist(for: record)
+    var hasID = false
+    forEachIdentity(of: shortlist, in: &record) { _, _ in hasID = true }
+    return !hasID && rule(of: shortlist, for: &record) == nil && !record.looksBack
+  }
+
+  /// The index of the first rule that takes the line. What its pattern captured is left in the record.
+  mutating func rule(for record: inout Record) -> Int? { rule(of: shortlist(for: record), for: &record) }
+
+  /// As above, where the shortlist of the line is known.
+  mutating func rule(of shortlist: Shortlist, for record: inout Record) -> Int? {
+    for place in shortlist.rules where confirm(candidates[place], &record) { return candidates[place].selector }
+    return nil
+  }
+
+  /// Tells of each identity that finds an id in a line, with what it captured in the record. One that scans may do so several times.
+  @inline(__always) mutating func forEachIdentity(
+    of shortlist: Shortlist, in record: inout Record, _ body: (Identity, inout Record) -> Void
+  ) {
+    for place in shortlist.identities where record.mayHave(candidates[place].field) {
+      let identity = identities[candidates[place].selector - ruleCount]
+      if identity.scan {
+        scan(identity.selector, &record) { body(identity, &$0) }
+      } else if confirm(candidates[place], &record) {
+        body(identity, &record)
       }
     }
-    if let number = sentences.number(of: sentence.bytes, sentence.range) {
-      rules = (rules + rulesOfSentences[number].map { ($0, nil, KeyMarks()) }).sorted { $0.index < $1.index }
-      isDull = false
+  }
+
+  /// Asks of a line what its sentence has left open.
+  @inline(__always) private mutating func confirm(_ candidate: Candidate, _ record: inout Record) -> Bool {
+    guard record.mayHave(candidate.field) else { return false }
+    if !candidate.isCertain, selectors[candidate.selector].field != nil {
+      return select(selectors[candidate.selector], &record)
     }
-    allIdentities.candidates(sentence, pairs: pairs, into: &candidates)
-    for index in candidates {
-      let selector = mapping.identities[index].selector
-      if selector.field == nil, let fit = fit(selector, sentence.bytes, sentence.range) {
-        identities.append((index, fit.captures, KeyMarks()))
-        isDull = false
-      } else if selector.field != nil || mapping.identities[index].scan {
-        identities.append((index, nil, selector.field?.mark ?? KeyMarks()))
-      }
-    }
-    return Shortlist(rules: rules, identities: identities, isDull: isDull)
+    record.dropCaptures()
+    for place in candidate.captures { record.captures.append(captures[place].moved(by: record.message.lowerBound)) }
+    return candidate.isCertain || Self.accepts(selectors[candidate.selector], &record)
   }
 
   /// What a selector looks at in a line; nil when the line lacks that field.
@@ -116,80 +156,32 @@ struct RuleBook {
     return record.field(path)
   }
 
-  /// Whether no rule and no identity takes the sentence of this line that looks at sentences at all, whatever else a line says.
-  mutating func isDull(_ record: Record) -> Bool { shortlist(for: record).isDull }
-
-  /// Whether no rule and no identity takes a line that has just been framed, whatever the lines before it have said.
-  mutating func passesOver(_ record: inout Record) -> Bool {
-    identities(in: &record).isEmpty && rule(for: &record) == nil && !record.looksBack
-  }
-
-  /// The index of the first rule that takes the line. What its pattern captured is left in the record.
-  mutating func rule(for record: inout Record) -> Int? {
-    for (index, captures, field) in shortlist(for: record).rules
-    where record.mayHave(field) && confirm(mapping.rules[index].selector, captures, &record) {
-      return index
-    }
-    return nil
-  }
-
-  /// Where identities find ids in a line. One that scans may do so several times.
-  mutating func identities(in record: inout Record) -> [Match] {
-    var found: [Match] = []
-    for (index, captures, field) in shortlist(for: record).identities where record.mayHave(field) {
-      let selector = mapping.identities[index].selector
-      if mapping.identities[index].scan {
-        for captures in scan(selector, &record) { found.append((index, captures)) }
-      } else if confirm(selector, captures, &record) {
-        found.append((index, record.captures))
-      }
-    }
-    return found
-  }
-
-  /// Asks of a line what its sentence, of which the selector made `captures`, has left open.
-  @inline(__always) private mutating func confirm(_ selector: Selector, _ captures: Captures?, _ record: inout Record)
-    -> Bool
-  {
-    selector.field == nil ? Self.accepts(selector, captures, &record) : select(selector, &record)
-  }
-
   /// Whether the selector takes the line. What its pattern captured is left in the record.
   mutating func select(_ selector: Selector, _ record: inout Record) -> Bool {
-    guard let subject = Self.subject(of: selector, in: &record), let fit = fit(selector, record.buffer.bytes, subject)
-    else {
+    guard let subject = Self.subject(of: selector, in: &record), fits(selector, record.buffer.bytes, subject) else {
       return false
     }
-    return Self.accepts(selector, fit.captures, &record)
+    record.dropCaptures()
+    if let pattern = selector.pattern { matcher.capture(pattern, into: &record.captures) }
+    return selector.isUnconditional || Self.accepts(selector, &record)
   }
 
-  /// That a text is one that a selector looks for.
-  private struct Fit { var captures: Captures? }
-
-  /// Whether the selector takes `bytes[subject]`, going by its texts and its pattern alone.
-  private mutating func fit(_ selector: Selector, _ bytes: [UInt8], _ subject: Range<Int>) -> Fit? {
-    if !selector.text.isEmpty, !selector.text.contains(where: Slice(bytes, subject).equals) { return nil }
-    guard let pattern = selector.pattern else { return Fit() }
-    guard matcher.matches(pattern, bytes, subject) else { return nil }
-    return Fit(captures: pattern.hasNames ? Captures(of: pattern, in: bytes, matcher) : nil)
-  }
-
-  /// Every match of a scanning identity in its subject.
-  mutating func scan(_ selector: Selector, _ record: inout Record) -> [Captures] {
-    guard let subject = Self.subject(of: selector, in: &record), let pattern = selector.pattern else { return [] }
-    var found: [Captures] = []
+  /// Tells of every match of a scanning identity in its subject, up to a thousand.
+  mutating func scan(_ selector: Selector, _ record: inout Record, _ body: (inout Record) -> Void) {
+    guard let subject = Self.subject(of: selector, in: &record), let pattern = selector.pattern else { return }
     var start = subject.lowerBound
-    while start <= subject.upperBound, found.count < 1_000,
-      matcher.matches(pattern, record.buffer.bytes, subject, from: start), let whole = matcher.range(0)
-    {
-      found.append(Captures(of: pattern, in: record.buffer.bytes, matcher))
+    for _ in 0..<1_000 {
+      guard start <= subject.upperBound, matcher.matches(pattern, record.buffer.bytes, subject, from: start),
+        let whole = matcher.range(0)
+      else { return }
+      record.dropCaptures()
+      matcher.capture(pattern, into: &record.captures)
+      body(&record)
       start = max(whole.upperBound, start + 1)
     }
-    return found
   }
 
-  private static func accepts(_ selector: Selector, _ captures: Captures?, _ record: inout Record) -> Bool {
-    record.captures = captures
+  private static func accepts(_ selector: Selector, _ record: inout Record) -> Bool {
     guard hold(selector.conditions, &record) else { return false }
     guard let less = selector.less else { return true }
     for (left, right) in zip(less.left, less.right) {

@@ -153,7 +153,8 @@ extension Draft {
 extension Session.Life {
   fileprivate mutating func move(_ corrected: (Int64) -> Int64) {
     guard first != .max else { return }
-    (first, last) = (corrected(first), corrected(last))
-    silences = silences.map { (corrected($0.start), corrected($0.end)) }
+    var moved = Self(first: corrected(first), last: corrected(last))
+    for silence in silences { moved.addSilence(from: corrected(silence.start), to: corrected(silence.end)) }
+    self = moved
   }
 }

@@ -181,7 +181,7 @@ extension Session {
 
   /// By when a node would have printed again, had it lived: one that has never been silent for long does not begin to be.
   private func nextLine(of node: Int, after last: Int64) -> Int64 {
-    let longest = lives[node].silences.lazy.filter { $0.end <= last }.map { $0.end - $0.start }.max() ?? Life.silence
+    let longest = lives[node].longestSilence(by: last) ?? Life.silence
     return last - lives[node].first >= longest * 10 ? last + longest : .max
   }
 
@@ -264,7 +264,7 @@ extension Session {
         let draft = drafts[index]
         defer { reign = draft[.role] == Role.leader.word ? draft.term.map { ($0, draft.time) } : nil }
         guard let reign, draft.kind == .role,
-          let silence = lives[node].silences.last(where: { $0.end <= draft.time && $0.end >= reign.until }),
+          let silence = lives[node].lastSilence(by: draft.time), silence.end >= reign.until,
           silence.end - silence.start >= Self.minimumSilence, draft.time - silence.end < 1_000_000,
           let successor = doubts.first(in: node, from: silence.start, to: silence.end)
             ?? leads.first(where: { $0.kind == .leader && $0.isLead(besides: node) && $0.time > silence.start })?.time,
@@ -297,10 +297,9 @@ extension Session {
 
   /// Whether its last words before a role were that it has lost its majority.
   private func hasLostQuorum(_ node: Int, before time: Int64) -> Bool {
-    sequences[node].contains { index in
-      drafts[index].kind == .reason && drafts[index].fields[.code]?.text == Self.lostQuorum
-        && abs(drafts[index].time - time) < 1_000_000
-    }
+    sequences[node][sequences[node].partitioningIndex { drafts[$0].time > time - 1_000_000 }...]
+      .prefix { drafts[$0].time < time + 1_000_000 }
+      .contains { drafts[$0].kind == .reason && drafts[$0].fields[.code]?.text == Self.lostQuorum }
   }
 
   /// When each node was known to be down or halted: nobody can be cut off from it then.

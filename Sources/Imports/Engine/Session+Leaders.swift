@@ -21,9 +21,9 @@ extension Session {
       views.append(View(time: fault.time, earliest: fault.time, observer: nil, belief: .unseen))
     }
     // A node's views of one time stay in order.
-    views = views.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }.map(\.element)
-    let hasCandidates = drafts(of: .role, .timeout).contains {
-      $0.kind == .timeout || [Role.candidate.word, Role.preCandidate.word].contains($0[.role])
+    views = views.sorted { $0.time < $1.time }
+    let hasCandidates = indices(of: .role, .timeout).contains {
+      drafts[$0].kind == .timeout || [Role.candidate.word, Role.preCandidate.word].contains(drafts[$0][.role])
     }
     var court = Court(nodes: nodes.names.count, needsMajority: hasCandidates)
     var untold = nodes.names.indices.map { Untold(of: $0, in: self, isComplete: isComplete) }
@@ -74,12 +74,14 @@ extension Session {
       _ = add(.follows, of: node, from: drafts[last].time, to: end - 1)
     }
     endUnseenReigns()
+    sortSequences()
     orderHandovers()
   }
 
   /// Others tell of a new leader with the stamp of a whole second, in which the old one says that it gives up: that was first.
   private mutating func orderHandovers() {
     let roles = indices(of: .role)
+    guard roles.contains(where: { drafts[$0].source == .none }) else { return }
     let printed = Dictionary(grouping: roles.map { drafts[$0] }.filter { $0.source != .none }, by: \.node)
       .mapValues { $0.sorted { $0.time < $1.time } }
     for index in roles where drafts[index].source == .none && drafts[index][.role] == Role.leader.word {
@@ -159,21 +161,25 @@ extension Session {
     case .follows: draft.values = [.role: Role.follower.word, .reason: "no majority follows it"]
     case .unknown: draft.values = [.role: Role.unknown.word, .reason: "no line tells what it is"]
     }
-    return insert(draft)
+    return append(draft)
   }
 
   /// A leader whose log ends before another one is elected may lead on, or be gone: nothing says so. The same is true of one that leads by
   /// what others say, while its own lines say nothing.
   private mutating func endUnseenReigns() {
-    let roles = drafts(of: .role)
-    let reigns = roles.filter { $0[.role] == Role.leader.word }
+    let roles = indices(of: .role)
+    let reigns = roles.filter { drafts[$0][.role] == Role.leader.word }.map { drafts[$0] }
+    let byTime = reigns.map { (time: $0.time, node: $0.node, term: $0.term ?? 0) }.sorted { $0.time < $1.time }
+    var times = [[Int64]](repeating: [], count: nodes.names.count)
+    for index in roles { times[drafts[index].node].append(drafts[index].time) }
+    for node in times.indices { times[node].sort() }
     let stops = drafts(of: .stop, .stopping)
     for reign in reigns where lives[reign.node].first != .max {
-      guard
-        let next = reigns.filter({ $0.node != reign.node && $0.term ?? 0 > reign.term ?? 0 && $0.time > reign.time })
-          .map(\.time).min(), reign.term != nil || reign.provenance == .inferred,
+      guard reign.term != nil || reign.provenance == .inferred,
+        let next = byTime[byTime.partitioningIndex { $0.time > reign.time }...]
+          .first(where: { $0.node != reign.node && $0.term > reign.term ?? 0 })?.time,
         lives[reign.node].last < next || reign.provenance == .inferred,
-        !roles.contains(where: { $0.node == reign.node && reign.time < $0.time && $0.time <= next }),
+        times[reign.node].first(atLeast: reign.time + 1) ?? .max > next,
         !faults.contains(where: { $0.node == reign.node && $0.time >= reign.time && $0.time <= next }),
         !stops.contains(where: { $0.node == reign.node && $0.time >= reign.time && $0.time <= next })
       else { continue }
@@ -181,7 +187,7 @@ extension Session {
       draft.values = [.role: Role.follower.word, .reason: "others follow another by now"]
       draft.provenance = .inferred
       draft.fields[.bounds] = .between(reign.time, next)
-      _ = insert(draft)
+      _ = append(draft)
     }
   }
 }
@@ -220,6 +226,7 @@ extension Session {
       View(time: earliest(), earliest: earliest(), observer: node, belief: isComplete ? .nobody : .unseen)
     ]
     var last = lives[node].first
+    let idle: Belief = mapping.tellsOfLeaders ? .nobody : .unseen
     /// What a line says of the time before it is true since the node spoke last, and of the time before its first line nothing is known.
     func conclude(_ belief: Belief) {
       let (view, first) = (views[views.count - 1], lives[node].first)
@@ -233,11 +240,11 @@ extension Session {
     for index in sequences[node] where !drafts[index].isDropped {
       defer { last = drafts[index].time }
       // These tell nothing of leaders, and may be millions.
-      guard drafts.kind(at: index) != .client else { continue }
+      guard drafts.kind(at: index) != .client, drafts.kind(at: index) != .link else { continue }
       let draft = drafts[index]
       var belief: Belief?
       switch draft.kind {
-      case .start: belief = mapping.tellsOfLeaders ? .nobody : .unseen
+      case .start: belief = idle
       case .stop: belief = .nobody
       case .timeout:
         // Whoever waits for an election hears nobody.
@@ -257,7 +264,7 @@ extension Session {
         default:
           // Whom it follows now is said in another line, if at all.
           if case .leader(let leader, _) = held, leader != node { break }
-          belief = mapping.tellsOfLeaders ? .nobody : .unseen
+          belief = idle
         }
       default: belief = leader(by: draft).map { .leader($0, term: draft.term) }
       }
@@ -342,7 +349,7 @@ private struct Untold {
 
   /// Whether it leads by its last word, which nobody has contradicted.
   func leadsOn(at time: Int64, isDown: [(start: Int64, end: Int64)]) -> Bool {
-    isLeading && time > last && !isDown.contains { $0.start <= time && time < $0.end }
+    isLeading && time > last && !isDown.covers(time)
   }
 
   /// It has fallen, and is nothing of what it was.
@@ -354,7 +361,7 @@ private struct Untold {
   ) -> Standing? {
     var told = told
     if time >= first {
-      guard time > last, !isDown.contains(where: { $0.start <= time && time < $0.end }) else { return nil }
+      guard time > last, !isDown.covers(time) else { return nil }
       if !hasEnded { (hasEnded, standing) = (true, isLeading ? .leads(term: nil) : nil) }
       // A log that falls silent may be a quiet one: a leader leads on while others follow it, and whoever they do not follow is none.
       if told == .unknown, isLed, !isLeading { told = .follows }

@@ -53,7 +53,7 @@ extension Session {
       let until = place + 1 < times.count ? times[place + 1] : latest()
       guard let split = split(at: time, active, outages), until > time else { continue }
       // Who is about to stop loses all others, and then says nothing any more.
-      let downs = split.sides.joined().flatMap { outages[$0] }.map(\.start).filter { $0 > time }
+      let downs = split.sides.joined().compactMap { outages[$0].start(after: time) }
       let agreement = min(until, downs.min() ?? until) - time
       if let open = cuts.last, open.sides == split.sides, time <= open.end + Self.minimumLength {
         cuts[cuts.count - 1].end = until
@@ -91,7 +91,7 @@ extension Session {
   }
 
   /// `missed` is by when leaders beyond it were out of reach.
-  private mutating func add(_ cut: Cut, _ signs: [Sign], _ all: [ClientWrite], missed: [Int64]) {
+  private mutating func add(_ cut: Cut, _ signs: [Sign], _ all: ClientWrites, missed: [Int64]) {
     let (first, end) = (
       signs.partitioningIndex { $0.time >= cut.start }, signs.partitioningIndex { $0.time >= cut.end }
     )
@@ -129,7 +129,7 @@ extension Session {
       guard since < cut.start, cut.start - timeout.time <= Self.redialling,
         let view = lastView(of: timeout.node, before: timeout.time), view[.change] != "lost", let leader = view.peer,
         cut.separates(Sign(time: since, observer: timeout.node, peer: leader, isBroken: true)),
-        !outages[leader].contains(where: { $0.start <= timeout.time && since < $0.end })
+        !outages[leader].meets(from: since, to: timeout.time)
       else { return nil }
       return since
     }
@@ -138,7 +138,7 @@ extension Session {
   /// The signs in time order.
   private func signs(_ outages: [[(start: Int64, end: Int64)]]) -> [Sign] {
     func isOut(_ node: Int, _ time: Int64, margin: Int64 = 0) -> Bool {
-      outages[node].contains { time >= $0.start && time - margin < $0.end }
+      outages[node].meets(from: time - margin, to: time)
     }
     var signs: [Sign] = []
     for index in indices(of: .link) {
@@ -203,7 +203,7 @@ extension Session {
   ) -> (sides: [[Int]], start: Int64)? {
     guard !active.isEmpty else { return nil }
     let alive = nodes.names.indices.filter { node in
-      lives[node].first != .max && !outages[node].contains { time >= $0.start && time < $0.end }
+      lives[node].first != .max && !outages[node].covers(time)
     }
     var side: [Int: Int] = [:]
     var sides: [[Int]] = []

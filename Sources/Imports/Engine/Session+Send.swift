@@ -31,8 +31,9 @@ extension Session {
         kind: .send, node: parcel.source, time: max(asked ?? earliest(), arrival - latency), source: .none)
       draft.provenance = .inferred
       draft.message = index
-      parcels[index].send = insert(draft)
+      parcels[index].send = append(draft)
     }
+    sortSequences()
   }
 
   /// The time of the first line of all.

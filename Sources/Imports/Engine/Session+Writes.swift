@@ -10,6 +10,14 @@ struct ClientWrite {
   fileprivate var leader: Int?
 }
 
+/// The writes of all clients.
+struct ClientWrites {
+  /// In the order in which they were asked for.
+  fileprivate var writes: [ClientWrite]
+  /// How long the slowest took that was done; nil where none was.
+  fileprivate var usual: Int64?
+}
+
 /// What clients' writes tell of when a cut began.
 struct CutByWrites {
   /// When the last write that had to cross it and was done was asked for; nil without one.
@@ -26,24 +34,21 @@ extension Session {
   ///
   /// A write asks for a majority, whoever leads: one that a node on a small side answers has crossed the cut, and so has one that a leader on a
   /// small side did for somebody else.
-  func writes(of all: [ClientWrite], across sides: [[Int]], before time: Int64) -> CutByWrites {
+  func writes(of all: ClientWrites, across sides: [[Int]], before time: Int64) -> CutByWrites {
     let small = Set(sides.filter { $0.count * 2 <= nodes.names.count }.flatMap(\.self))
-    let across = all.filter { write in
-      write.asked < time && (small.contains(write.node) || write.leader.map(small.contains) ?? false)
-    }
+    func crosses(_ write: ClientWrite) -> Bool { small.contains(write.node) || write.leader.map(small.contains) ?? false }
+    let earlier = all.writes[..<all.writes.partitioningIndex { $0.asked >= time }]
     var result = CutByWrites()
-    result.lastDone = across.last { $0.isDone && $0.answered < time }?.asked
-    guard let usual = all.filter(\.isDone).map({ $0.answered - $0.asked }).max() else { return result }
-    let stuck = across.first { write in
-      !write.isDone && write.asked > result.lastDone ?? .min
-        && write.answered - write.asked >= max(Self.patience, 2 * usual)
+    result.lastDone = earlier.last { $0.isDone && $0.answered < time && crosses($0) }?.asked
+    guard let usual = all.usual else { return result }
+    let stuck = earlier[earlier.partitioningIndex { $0.asked > result.lastDone ?? .min }...].first { write in
+      !write.isDone && write.answered - write.asked >= max(Self.patience, 2 * usual) && crosses(write)
     }
     result.firstStuck = stuck.map { $0.asked...min($0.asked + usual, time) }
     return result
   }
 
-  /// In the order in which they were asked for.
-  func clientWrites() -> [ClientWrite] {
+  func clientWrites() -> ClientWrites {
     /// Where each request stands among the drafts.
     var asked = [Int?](repeating: nil, count: requestCount)
     var writes: [ClientWrite] = []
@@ -62,11 +67,12 @@ extension Session {
     }
     writes.sort { ($0.asked, $0.node) < ($1.asked, $1.node) }
     addLeaders(to: &writes)
-    return writes
+    return ClientWrites(writes: writes, usual: writes.lazy.filter(\.isDone).map { $0.answered - $0.asked }.max())
   }
 
   /// Says of `writes`, which are in order, who held itself to lead in the newest term, going by what nodes said of themselves.
   private func addLeaders(to writes: inout [ClientWrite]) {
+    guard !writes.isEmpty else { return }
     var changes = drafts(of: .role, .start, .stop).sorted { $0.time < $1.time }[...]
     var terms: [Int: Int] = [:]
     for index in writes.indices {

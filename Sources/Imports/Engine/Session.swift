@@ -44,12 +44,30 @@ struct Session {
 
   /// When a node printed, in microseconds since 1970.
   struct Life {
-    var first: Int64 = .max
-    var last: Int64 = .min
+    var first: Int64
+    var last: Int64
     /// Silences of at least a quarter of a second between two lines.
-    var silences: [(start: Int64, end: Int64)] = []
+    private(set) var silences: [(start: Int64, end: Int64)] = []
+    /// For each of them the length of the longest so far.
+    private var longest: [Int64] = []
 
     static let silence: Int64 = 250_000
+
+    init(first: Int64 = .max, last: Int64 = .min) { (self.first, self.last) = (first, last) }
+
+    /// Silences come in order.
+    mutating func addSilence(from start: Int64, to end: Int64) {
+      silences.append((start, end))
+      longest.append(max(longest.last ?? 0, end - start))
+    }
+
+    /// The last silence that was over by `time`. O(log silences).
+    func lastSilence(by time: Int64) -> (start: Int64, end: Int64)? {
+      silences[..<silences.partitioningIndex { $0.end > time }].last
+    }
+
+    /// How long the longest one was that was over by `time`. O(log silences).
+    func longestSilence(by time: Int64) -> Int64? { longest[..<silences.partitioningIndex { $0.end > time }].last }
   }
 
   /// The index of the node of this name with room for its events made; nil when there are too many nodes.
@@ -66,7 +84,8 @@ struct Session {
     }
   }
 
-  /// Puts a draft at its time among the drafts of its node, after those of the same time.
+  /// Puts a draft at its time among the drafts of its node, after those of the same time. O(drafts after it): many are appended and
+  /// then sorted.
   mutating func insert(_ draft: consuming Draft) -> Int {
     let (index, node, time) = (drafts.count, draft.node, draft.time)
     drafts.append(draft)
@@ -86,10 +105,9 @@ struct Session {
   /// Brings the drafts of every node into time order; those of one time keep their order.
   mutating func sortSequences() {
     for node in sequences.indices {
-      let steps = zip(sequences[node], sequences[node].dropFirst())
-      guard steps.contains(where: { drafts[$0].time > drafts[$1].time }) else { continue }
-      sequences[node] = sequences[node].enumerated()
-        .sorted { (drafts[$0.element].time, $0.offset) < (drafts[$1.element].time, $1.offset) }.map(\.element)
+      let times = sequences[node].map { drafts[$0].time }
+      guard zip(times, times.dropFirst()).contains(where: >) else { continue }
+      sequences[node] = times.indices.sorted { times[$0] < times[$1] }.map { sequences[node][$0] }
     }
   }
 

@@ -37,7 +37,7 @@ struct Skimmer {
   }
 
   /// Remembers a sentence that no selector takes which looks at sentences.
-  mutating func learn(_ sentence: Slice) { dull.insert(sentence) }
+  mutating func learn(_ sentence: Slice) { dull.insert(sentence.bytes, sentence.range) }
 
   /// Where time and sentence of a line lie that tells nothing else; nil when it has to be read in full.
   func glance(_ bytes: UnsafeBufferPointer<UInt8>, _ line: Range<Int>) -> Glance? {
@@ -78,7 +78,7 @@ struct Skimmer {
   }
 
   /// The contents of a string without escapes that begins at `position`, which then lies behind it.
-  private func plainString(
+  @inline(__always) private func plainString(
     _ bytes: UnsafeBufferPointer<UInt8>, _ position: inout Int, _ end: Int
   ) -> Range<Int>? {
     guard position < end, bytes[position] == UInt8(ascii: "\"") else { return nil }

@@ -6,6 +6,9 @@ struct SmallTable<Key: Equatable & Sendable, Value: Sendable>: Sendable {
   /// Makes room for so many pairs and no more: there is a table for every event.
   mutating func reserveCapacity(_ count: Int) { if count > 0 { pairs.reserveCapacity(count) } }
 
+  /// Adds a key that is not there yet.
+  @inline(__always) mutating func add(_ value: consuming Value, for key: Key) { pairs.append((key, value)) }
+
   subscript(_ key: Key) -> Value? {
     @inline(__always) get { place(of: key).map { pairs[$0].value } }
     set {

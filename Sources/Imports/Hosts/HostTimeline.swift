@@ -67,7 +67,9 @@ struct HostTimeline {
     var life = Session.Life(first: origin, last: time(timeline.header.end))
     let told = timeline.events.indices.filter { timeline.sourceLine(ofEvent: $0) != nil }
     let times = [life.first] + told.map { time(timeline.events[$0].time) } + [life.last]
-    life.silences = zip(times, times.dropFirst()).filter { $1 - $0 >= Session.Life.silence }.map { ($0, $1) }
+    for (start, end) in zip(times, times.dropFirst()) where end - start >= Session.Life.silence {
+      life.addSilence(from: start, to: end)
+    }
     return life
   }
 }

@@ -76,7 +76,7 @@ enum Verdict: String, CaseIterable, Sendable {
 
 /// One way in which lines are written: where the time, the sentence and the fields stand.
 struct Framing: Sendable {
-  enum Form: Sendable {
+  indirect enum Form: Sendable {
     /// One JSON object a line; the paths of its time, sentence and node.
     case json(time: FieldPath?, message: FieldPath, node: FieldPath?)
     /// A pattern with the group `message`, and perhaps `time` and `node`; its other groups are fields.
@@ -137,21 +137,26 @@ final class Selector: Sendable {
   }
 }
 
-/// Ties the names that a system gives a node to the node.
-struct Identity: Sendable {
-  var selector: Selector
+/// Ties the names that a system gives a node to the node. A class for the same reason.
+final class Identity: Sendable {
+  let selector: Selector
   /// What the node is called in other lines.
-  var id: Template
+  let id: Template
   /// The node: its name in the files. Nil is the node of the line.
-  var node: Template?
+  let node: Template?
   /// What people call the node, for nodes that have no file of their own.
-  var name: Template?
+  let name: Template?
   /// Another id of the same node, such as its address.
-  var also: Template?
+  let also: Template?
   /// Whether every match in the field counts, not only the first.
-  var scan = false
+  let scan: Bool
   /// Whether the line shows that the node takes part, so that it is one even where its log is missing.
-  var isMember = false
+  let isMember: Bool
+
+  init(selector: Selector, id: Template, node: Template?, name: Template?, also: Template?, scan: Bool, isMember: Bool) {
+    (self.selector, self.id, self.node, self.name, self.also) = (selector, id, node, name, also)
+    (self.scan, self.isMember) = (scan, isMember)
+  }
 }
 
 /// A sentence and what it says happened.
@@ -167,14 +172,28 @@ struct Rule: Sendable {
   var line: Int
 }
 
-/// One event that a sentence stands for.
-struct Emit: Sendable {
-  var kind: EmitKind
-  var values: SmallTable<Attribute, Template> = [:]
+/// One event that a sentence stands for. A class for the same reason as a ``Selector``.
+final class Emit: Sendable {
+  let kind: EmitKind
+  let values: SmallTable<Attribute, Template>
   /// Fields of the timeline file, in its order.
-  var says: [FieldSaying] = []
+  let says: [FieldSaying]
   /// Conditions of this event alone.
-  var conditions: [Condition] = []
+  let conditions: [Condition]
+  /// The texts that are the same in every line, and the others, among which is the term.
+  let constants: [(attribute: Attribute, text: String)]
+  let variables: [(attribute: Attribute, template: Template)]
+  /// Whether its key is the same for all its messages.
+  let hasCommonKey: Bool
+
+  init(
+    kind: EmitKind, values: SmallTable<Attribute, Template> = [:], says: [FieldSaying] = [], conditions: [Condition] = []
+  ) {
+    (self.kind, self.values, self.says, self.conditions) = (kind, values, says, conditions)
+    constants = values.pairs.compactMap { key, template in key == .term ? nil : template.constant.map { (key, $0) } }
+    variables = values.pairs.filter { $0.key == .term || $0.value.constant == nil }.map { ($0.key, $0.value) }
+    hasCommonKey = values[.key]?.constant != nil
+  }
 }
 
 /// The attributes that events of a mapping can have.

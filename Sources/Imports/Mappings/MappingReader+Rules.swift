@@ -7,12 +7,13 @@ extension MappingReader {
   func identity(_ node: Node) throws(ImportError) -> Identity {
     let map = try YAMLMap(node, file: file, expected: "an identity: a table with a sentence and an id")
     try map.allow(Self.selectorKeys + ["id", "node", "name", "also", "scan", "member"])
-    var identity = Identity(
-      selector: try selector(map), id: try map.template(try map.required("id"), at: node),
-      scan: try map.flag("scan"), isMember: try map.flag("member"))
-    if let text = try map.string("node") { identity.node = try map.template(text, at: node) }
-    if let text = try map.string("name") { identity.name = try map.template(text, at: node) }
-    if let text = try map.string("also") { identity.also = try map.template(text, at: node) }
+    func template(_ key: String) throws(ImportError) -> Template? {
+      try map.string(key).map { text throws(ImportError) in try map.template(text, at: node) }
+    }
+    let identity = Identity(
+      selector: try selector(map), id: try map.template(try map.required("id"), at: node), node: try template("node"),
+      name: try template("name"), also: try template("also"), scan: try map.flag("scan"),
+      isMember: try map.flag("member"))
     try check(identity.id, identity.selector, at: node)
     if identity.scan, identity.selector.pattern == nil {
       throw map.error("scan without match", expected: "a pattern to scan for")
@@ -100,19 +101,18 @@ extension MappingReader {
     guard let (key, value) = map.rows.first(where: { $0.key.text != "when" }), let word = key.text,
       let kind = EmitKind(rawValue: word), map.rows.count == (map["when"] == nil ? 1 : 2)
     else { throw map.error("an event without one kind", expected: "one of " + kinds.joined(separator: ", ")) }
-    var emit = Emit(kind: kind)
-    if let when = map["when"] { emit.conditions = try conditions(when) }
+    let conditions = try map["when"].map { when throws(ImportError) in try self.conditions(when) } ?? []
     let fields = try YAMLMap(value, file: file, expected: "the attributes of \(word): " + attributes(kind))
-    try readAttributes(fields, selector, into: &emit)
-    return emit
+    return try emit(kind, fields, selector, when: conditions)
   }
 
-  private func readAttributes(_ map: YAMLMap, _ selector: Selector, into emit: inout Emit) throws(ImportError) {
-    let kind = emit.kind
+  private func emit(
+    _ kind: EmitKind, _ map: YAMLMap, _ selector: Selector, when conditions: [Condition]
+  ) throws(ImportError) -> Emit {
     if kind.hasFieldsAsAttributes {
-      emit.says = try sayings(map, kind, selector)
-      return
+      return Emit(kind: kind, says: try sayings(map, kind, selector), conditions: conditions)
     }
+    var (values, said): (SmallTable<Attribute, Template>, [FieldSaying]) = ([:], [])
     let (required, optional) = kind.attributes
     try map.allow((required + optional).map(\.rawValue) + (kind.fields.all.isEmpty ? [] : ["says"]))
     for attribute in required + optional {
@@ -120,19 +120,20 @@ extension MappingReader {
       let template = try map.template(text, at: place)
       try check(template, selector, at: place)
       try check(template.constant, of: attribute, at: place)
-      emit.values[attribute] = template
+      values[attribute] = template
     }
     if let says = map["says"] {
       let table = try YAMLMap(
         says, file: file, expected: "a table from fields of the timeline to their values: {code: timeout}")
-      emit.says = try sayings(table, kind, selector)
+      said = try sayings(table, kind, selector)
     }
-    if let missing = required.first(where: { emit.values[$0] == nil }) {
+    if let missing = required.first(where: { values[$0] == nil }) {
       throw map.error("\(kind.rawValue) without \(missing.rawValue)", expected: attributes(kind))
     }
-    if kind == .reason, emit.values[.text] == nil, emit.says.isEmpty {
+    if kind == .reason, values[.text] == nil, said.isEmpty {
       throw map.error("reason without text and says", expected: "one of them, or both")
     }
+    return Emit(kind: kind, values: values, says: said, conditions: conditions)
   }
 
   func attributes(_ kind: EmitKind) -> String {

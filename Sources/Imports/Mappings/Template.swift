@@ -50,20 +50,26 @@ final class Template: Sendable {
     isBare = head.isEmpty && holes.count == 1 && holes[0].tail.isEmpty
   }
 
-  /// The value for one line. It is put together at the end of the record's buffer, which is left as it was.
+  /// The value for one line. The record's buffer is left as it was.
   func evaluate(_ record: inout Record) -> String? {
     if let constant { return constant }
     let start = record.buffer.end
     defer { record.buffer.cut(at: start) }
+    return place(in: &record).map { record.text($0) }
+  }
+
+  /// Where the value lies in the record's buffer: in the line, or behind it, where it has been put together.
+  func place(in record: inout Record) -> Range<Int>? {
+    let start = record.buffer.end
     if !head.isEmpty { record.buffer.append(head) }
     for hole in holes {
       let end = record.buffer.end
       guard let value = hole.filter(hole.field(in: &record), in: &record) else { return nil }
-      if isBare { return record.buffer.text(value) }
+      if isBare { return value }
       record.buffer.move(value, to: end)
       record.buffer.append(hole.tail)
     }
-    return record.buffer.text(start..<record.buffer.end)
+    return start..<record.buffer.end
   }
 }
 
@@ -72,6 +78,7 @@ final class Template: Sendable {
 /// It never changes, and is a class only so that handing it on counts one reference and not three.
 final class FieldPath: Sendable {
   let name: String
+  let key: FieldName
   let whole: [UInt8]
   let steps: [[UInt8]]
   /// Whether it may name what the import knows and no line says: `last.term`, `node.name`, `setting.NAME`.
@@ -81,6 +88,7 @@ final class FieldPath: Sendable {
 
   init(_ name: String) {
     self.name = name
+    key = FieldName(name)
     whole = Array(name.utf8)
     steps = whole.split(separator: UInt8(ascii: ".")).map(Array.init)
     isSpecial = name == "last.term" || name == "node.name" || name.hasPrefix("setting.")

@@ -18,6 +18,9 @@ struct ByteSet: Hashable, Sendable {
 
   mutating func formUnion(_ other: ByteSet) { words |= other.words }
 
+  /// For each byte whether it is in the set: to look it up is one instruction.
+  var table: [Bool] { (0..<256).map { contains(UInt8($0)) } }
+
   var inverted: ByteSet {
     var result = self
     result.words = ~words

@@ -12,18 +12,20 @@ final class Pattern: Sendable {
   let source: String
   /// The name of each group, the whole match being group 0.
   let groupNames: [String?]
-  /// Whether any group has one.
-  let hasNames: Bool
+  /// The groups that have one, by its ``FieldName``.
+  let named: [(name: FieldName, group: Int)]
   /// The groups that capture something, in their order.
   let capturing: [Int]
   let program: [Instruction]
+  /// For each set of the program, 256 answers to whether a byte is in it.
+  let members: [Bool]
   let slotCount: Int
   /// Bytes that every match contains: looking for them first spares most lines the match.
   let literal: [UInt8]
   /// Whether a match can only begin at the start of the text.
   let isAnchored: Bool
-  /// The bytes with which a match can begin; nil where that is not plain to see.
-  let firstBytes: ByteSet?
+  /// For each byte whether a match can begin with it; empty where a match may be.
+  let firstBytes: [Bool]
   /// Whether it begins with as many of these as there are: a match that fails at the first of them fails at the others, too.
   let beginsWithRun: Bool
 
@@ -37,42 +39,50 @@ final class Pattern: Sendable {
     compiler.program.append(.match)
     self.source = source
     groupNames = parser.groupNames
-    hasNames = groupNames.contains { $0 != nil }
+    named = groupNames.enumerated().compactMap { group, name in
+      name.flatMap { parser.groupNames.firstIndex(of: $0) == group ? (FieldName($0), group) : nil }
+    }
     capturing = parser.capturing.sorted()
-    program = Self.withoutFutileBacktracking(compiler.program)
+    program = Self.withoutFutileBacktracking(compiler.program, compiler.sets)
+    members = compiler.sets.flatMap(\.table)
     slotCount = compiler.slotCount
     literal = tree.requiredLiteral
     isAnchored = tree.beginsAtStart
-    let first = program.first { !$0.isSave }
-    firstBytes = first?.requiredBytes
-    beginsWithRun = if case .run? = first { true } else { false }
+    let beginning = tree.beginning
+    firstBytes = isAnchored || beginning.mayBeEmpty ? [] : beginning.bytes.table
+    beginsWithRun = if case .run(_, minimum: 1..., maximum: .max, _)? = program.first(where: { !$0.isSave }) { true } else { false }
   }
 
   /// A run need not give bytes back where what follows it can begin with none of them: `\d+ `, `[^/]+$`.
-  private static func withoutFutileBacktracking(_ program: [Instruction]) -> [Instruction] {
+  private static func withoutFutileBacktracking(_ program: [Instruction], _ sets: [ByteSet]) -> [Instruction] {
     program.enumerated().map { place, instruction in
-      guard case .run(let set, let minimum, _) = instruction,
+      guard case .run(let set, let minimum, let maximum, _) = instruction,
         let next = program[(place + 1)...].first(where: { !$0.isSave })
       else { return instruction }
-      return .run(set, minimum: minimum, givesBack: next.canBegin(in: set))
+      return .run(set: set, minimum: minimum, maximum: maximum, givesBack: next.canBegin(in: sets[set]))
     }
   }
 
   /// How many lines a match has: every line end stands in the pattern.
   var lineCount: Int {
-    1 + program.count { if case .byte(0x0A) = $0 { true } else { false } }
+    program.reduce(1) { lines, instruction in
+      guard case .text(let word, _) = instruction else { return lines }
+      return lines + withUnsafeBytes(of: word) { $0.count { $0 == 0x0A } }
+    }
   }
 
   /// The index of the group called `name`.
   func group(named name: String) -> Int? { groupNames.firstIndex { $0 == name } }
+
+  func group(named name: FieldName) -> Int? { named.first { $0.name == name }?.group }
 }
 
 /// One step of a compiled ``Pattern``.
 enum Instruction: Sendable {
-  case byte(UInt8)
-  case set(ByteSet)
-  /// As many bytes of the set as possible, at least `minimum`; gives bytes back one by one, unless that cannot help.
-  case run(ByteSet, minimum: Int, givesBack: Bool = true)
+  /// Up to eight bytes, the first of them lowest.
+  case text(UInt64, count: Int)
+  /// As many bytes of a set as possible within the bounds; gives bytes back one by one, unless that cannot help.
+  case run(set: Int, minimum: Int, maximum: Int, givesBack: Bool = true)
   case split(first: Int, second: Int)
   case jump(Int)
   case save(Int)
@@ -86,18 +96,9 @@ enum Instruction: Sendable {
   /// Whether it may succeed where a byte of `set` comes next.
   fileprivate func canBegin(in set: ByteSet) -> Bool {
     switch self {
-    case .byte(let byte): set.contains(byte)
+    case .text(let word, _): set.contains(UInt8(truncatingIfNeeded: word))
     case .end: false
     default: true
-    }
-  }
-
-  /// One of these has to come next; nil where it may go on without taking any.
-  fileprivate var requiredBytes: ByteSet? {
-    switch self {
-    case .byte(let byte): ByteSet(byte...byte)
-    case .set(let set), .run(let set, minimum: 1..., _): set
-    default: nil
     }
   }
 }

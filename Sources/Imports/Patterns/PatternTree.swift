@@ -53,6 +53,30 @@ indirect enum PatternTree: Sendable {
     }
   }
 
+  /// The bytes with which a match can begin, and whether there is one that takes none.
+  var beginning: (bytes: ByteSet, mayBeEmpty: Bool) {
+    var bytes = ByteSet()
+    switch self {
+    case .byte(let byte): return (ByteSet(byte...byte), false)
+    case .set(let set): return (set, false)
+    case .group(let inner, _): return inner.beginning
+    case .loop(let inner, let minimum, _, _):
+      let first = inner.beginning
+      return (first.bytes, first.mayBeEmpty || minimum == 0)
+    case .either(let branches):
+      let beginnings = branches.map(\.beginning)
+      for each in beginnings { bytes.formUnion(each.bytes) }
+      return (bytes, beginnings.contains { $0.mayBeEmpty })
+    case .sequence(let parts):
+      for first in parts.lazy.map(\.beginning) {
+        bytes.formUnion(first.bytes)
+        if !first.mayBeEmpty { return (bytes, false) }
+      }
+      return (bytes, true)
+    case .empty, .start, .end, .wordBoundary: return (bytes, true)
+    }
+  }
+
   /// The set of a tree that always takes exactly one byte.
   var singleByte: ByteSet? {
     switch self {
@@ -67,18 +91,20 @@ indirect enum PatternTree: Sendable {
 struct PatternCompiler {
   var program: [Instruction] = []
   var slotCount: Int
+  /// The sets that instructions name by their places here.
+  private(set) var sets: [ByteSet] = []
 
   init(groupCount: Int) { slotCount = groupCount * 2 }
 
   mutating func emit(_ tree: PatternTree) {
     switch tree {
     case .empty: break
-    case .byte(let byte): program.append(.byte(byte))
-    case .set(let set): program.append(.set(set))
+    case .byte(let byte): program.append(.text(UInt64(byte), count: 1))
+    case .set(let set): program.append(.run(set: place(of: set), minimum: 1, maximum: 1))
     case .start: program.append(.start)
     case .end: program.append(.end)
     case .wordBoundary: program.append(.wordBoundary)
-    case .sequence(let parts): for part in parts { emit(part) }
+    case .sequence(let parts): emitSequence(parts)
     case .group(let inner, let index):
       program.append(.save(index * 2))
       emit(inner)
@@ -86,6 +112,25 @@ struct PatternCompiler {
     case .either(let branches): emitEither(branches)
     case .loop(let inner, let minimum, let maximum, let greedy):
       emitLoop(inner, minimum: minimum, maximum: maximum, greedy: greedy)
+    }
+  }
+
+  private mutating func place(of set: ByteSet) -> Int {
+    if let known = sets.firstIndex(of: set) { return known }
+    sets.append(set)
+    return sets.count - 1
+  }
+
+  /// Bytes that follow each other become one instruction, as far as a word has room.
+  private mutating func emitSequence(_ parts: [PatternTree]) {
+    var followsByte = false
+    for part in parts {
+      if followsByte, case .byte(let byte) = part, case .text(let word, let count)? = program.last, count < 8 {
+        program[program.count - 1] = .text(word | UInt64(byte) << (8 * count), count: count + 1)
+      } else {
+        emit(part)
+      }
+      followsByte = if case .byte = part { true } else { false }
     }
   }
 
@@ -107,8 +152,9 @@ struct PatternCompiler {
   }
 
   private mutating func emitLoop(_ inner: PatternTree, minimum: Int, maximum: Int?, greedy: Bool) {
-    if let set = inner.singleByte, maximum == nil, greedy {
-      program.append(.run(set, minimum: minimum))
+    // So many line ends are written out, to be counted.
+    if let set = inner.singleByte, maximum == nil || set != ByteSet(0x0A...0x0A), greedy {
+      program.append(.run(set: place(of: set), minimum: minimum, maximum: max(minimum, maximum ?? .max)))
       return
     }
     for _ in 0..<minimum { emit(inner) }

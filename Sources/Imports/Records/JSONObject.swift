@@ -21,37 +21,37 @@ struct JSONObject {
   }
 
   private mutating func scan(_ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>) -> Bool {
-    var position = Self.skipSpace(bytes, range.lowerBound, range.upperBound)
-    guard position < range.upperBound, bytes[position] == UInt8(ascii: "{") else { return false }
-    position = Self.skipSpace(bytes, position + 1, range.upperBound)
-    if position < range.upperBound, bytes[position] == UInt8(ascii: "}") {
-      return Self.skipSpace(bytes, position + 1, range.upperBound) == range.upperBound
-    }
+    let end = range.upperBound
+    guard var position = Self.skip("{", bytes, range.lowerBound, end) else { return false }
+    if let rest = Self.skip("}", bytes, position, end) { return rest == end }
     while true {
-      guard let keyEnd = Self.skipString(bytes, position, range.upperBound) else { return false }
-      let key = position + 1..<keyEnd - 1
-      position = Self.skipSpace(bytes, keyEnd, range.upperBound)
-      guard position < range.upperBound, bytes[position] == UInt8(ascii: ":") else { return false }
-      position = Self.skipSpace(bytes, position + 1, range.upperBound)
-      guard
-        let valueEnd = Self.skipString(bytes, position, range.upperBound)
-          ?? Self.skipValue(bytes, position, range.upperBound)
+      guard let keyEnd = Self.skipString(bytes, position, end) else { return false }
+      let key = Range(uncheckedBounds: (position &+ 1, keyEnd &- 1))
+      guard let start = Self.skip(":", bytes, keyEnd, end),
+        let valueEnd = Self.skipString(bytes, start, end) ?? Self.skipValue(bytes, start, end)
       else { return false }
-      fields.append(Field(key: key, value: position..<valueEnd))
-      marks.add(count: key.count, last: bytes[keyEnd - 2])
-      position = Self.skipSpace(bytes, valueEnd, range.upperBound)
-      guard position < range.upperBound else { return false }
-      if bytes[position] == UInt8(ascii: "}") {
-        return Self.skipSpace(bytes, position + 1, range.upperBound) == range.upperBound
-      }
-      guard bytes[position] == UInt8(ascii: ",") else { return false }
-      position = Self.skipSpace(bytes, position + 1, range.upperBound)
+      fields.append(Field(key: key, value: Range(uncheckedBounds: (start, valueEnd))))
+      marks.add(count: key.upperBound &- key.lowerBound, last: bytes[keyEnd &- 2])
+      guard let next = Self.skip(",", bytes, valueEnd, end) else { return Self.skip("}", bytes, valueEnd, end) == end }
+      position = next
     }
+  }
+
+  /// The position after a mark and the space around it; nil where something else comes next.
+  @inline(__always)
+  private static func skip(_ mark: Unicode.Scalar, _ bytes: UnsafeBufferPointer<UInt8>, _ start: Int, _ end: Int)
+    -> Int?
+  {
+    let position = skipSpace(bytes, start, end)
+    return position < end && bytes[position] == UInt8(ascii: mark) ? skipSpace(bytes, position &+ 1, end) : nil
   }
 
   /// The raw value of the field `key`, or nil.
   @inline(__always) func value(_ key: [UInt8], in bytes: [UInt8]) -> Range<Int>? {
-    bytes.withUnsafeBufferPointer { bytes in fields.first { bytes.holds(key, at: $0.key) }?.value }
+    bytes.withUnsafeBufferPointer { bytes in
+      for field in fields where bytes.holds(key, at: field.key) { return field.value }
+      return nil
+    }
   }
 
   /// The raw value at `path`, or nil.
@@ -96,9 +96,9 @@ struct JSONObject {
     -> Int?
   {
     guard start < end, bytes[start] == UInt8(ascii: "\"") else { return nil }
-    var position = start + 1
+    var position = start &+ 1
     while case let mark = bytes.endOfPlainText(from: position, to: end), mark < end {
-      if bytes[mark] == UInt8(ascii: "\"") { return mark + 1 }
+      if bytes[mark] == UInt8(ascii: "\"") { return mark &+ 1 }
       position = mark + 2
     }
     return nil

@@ -19,19 +19,23 @@ struct Record {
   var groups: (pattern: Pattern, ranges: [Range<Int>?])?
   var splitsPairs = false
   /// The groups of the rule or identity whose templates are being filled.
-  var captures: Captures?
-  /// What the lines before it have told; nil where a line is looked at alone.
-  var history: History?
+  var captures: [Capture] = []
+  /// What the lines before it have told.
+  var history = History()
+  /// False where a line is looked at alone.
+  var hasHistory = false
   /// Whether a template has asked for any of that.
   private(set) var looksBack = false
   /// The working memory of filters.
   var matcher = PatternMatcher()
+  private var spellings = Spellings()
 
   /// What a template may ask for although the line does not say it: `last.term`, `node.name`, `setting.NAME`.
   struct History {
     var lastTerm: Int?
-    var nodeName: String
-    var settings: [String: String]
+    var nodeName = ""
+    /// What lines have said of how the system is set, by name.
+    var settings: [String: String] = [:]
 
     subscript(path: FieldPath) -> String? {
       switch path.name {
@@ -47,17 +51,27 @@ struct Record {
 
   /// Takes `bytes[line]` in place of the line before, and tells where it lies now.
   mutating func load(_ bytes: [UInt8], _ line: Range<Int>) -> Range<Int> {
-    (captures, history, looksBack) = (nil, nil, false)
+    (hasHistory, looksBack) = (false, false)
+    dropCaptures()
     buffer.cut(at: 0)
     return buffer.append(bytes, line)
   }
 
+  @inline(__always) mutating func dropCaptures() {
+    if !captures.isEmpty { captures.removeAll(keepingCapacity: true) }
+  }
+
+  /// A value as text, with the replacement character where the bytes are not UTF-8.
+  mutating func text(_ value: Range<Int>) -> String {
+    buffer.bytes.withUnsafeBufferPointer { spellings.text(of: $0, value) }
+  }
+
   /// What a template means by a name: one of the ``captures``, something of the ``history``, or a field.
   mutating func value(_ path: FieldPath) -> Range<Int>? {
-    if let captures, let range = captures.range(of: path) { return buffer.append(captures.bytes, range) }
+    for capture in captures where capture.name == path.key { return capture.range }
     if path.isSpecial {
       looksBack = true
-      if let text = history?[path] { return buffer.append(text) }
+      if hasHistory, let text = history[path] { return buffer.append(text) }
     }
     return field(path)
   }
@@ -65,7 +79,7 @@ struct Record {
   /// The value of a field of the line.
   mutating func field(_ path: FieldPath) -> Range<Int>? {
     if let groups {
-      if let index = groups.pattern.group(named: path.name), let range = groups.ranges[index] { return range }
+      if let index = groups.pattern.group(named: path.key), let range = groups.ranges[index] { return range }
       if splitsPairs { return pair(path.whole) }
     }
     return json.field(path, in: &buffer)
@@ -75,7 +89,7 @@ struct Record {
   func mayHave(_ mark: KeyMarks) -> Bool { groups != nil || json.marks.covers(mark) }
 
   /// The value of a field of the line as text.
-  mutating func text(of path: FieldPath) -> String? { field(path).map { buffer.text($0) } }
+  mutating func text(of path: FieldPath) -> String? { field(path).map { text($0) } }
 
   /// The value of `key=value` or `key="value"` in the sentence.
   private func pair(_ key: [UInt8]) -> Range<Int>? {

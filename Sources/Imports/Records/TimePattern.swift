@@ -42,6 +42,13 @@ struct TimePattern: Sendable {
   func read(
     _ bytes: [UInt8], _ range: Range<Int>, on date: (year: Int64, month: Int64, day: Int64), zone: Int
   ) -> TimeReader.Stamp? {
+    bytes.withUnsafeBufferPointer { read($0, range, on: date, zone: zone) }
+  }
+
+  private func read(
+    _ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>, on date: (year: Int64, month: Int64, day: Int64),
+    zone: Int
+  ) -> TimeReader.Stamp? {
     var cursor = TimeReader.Cursor(bytes: bytes, position: range.lowerBound, end: range.upperBound)
     var ((year, month, day), offset) = (date, zone)
     var (hour, minute, second): (Int64, Int64, Int64) = (0, 0, 0)

@@ -1,46 +1,37 @@
 extension TimeReader {
-  /// A place in a time stamp.
+  /// A place in a time stamp, for as long as its bytes are lent.
   struct Cursor {
-    let bytes: [UInt8]
+    let bytes: UnsafeBufferPointer<UInt8>
     var position: Int
     let end: Int
 
     @inline(__always) private mutating func take(_ characters: StaticString) -> Bool {
       guard position < end else { return false }
       for offset in 0..<characters.utf8CodeUnitCount where characters.utf8Start[offset] == bytes[position] {
-        position += 1
+        position &+= 1
         return true
       }
       return false
     }
 
-    /// A whole number of that many digits; nil when it does not fit.
+    /// A whole number of that many digits, nineteen at most; nil when it does not fit.
     @inline(__always) mutating func whole(digits: ClosedRange<Int>) -> Int64? {
-      let start = position
-      var value: Int64 = 0
-      while position < end, position - start < digits.upperBound, bytes[position] &- 0x30 < 10 {
-        let (product, overflow) = value.multipliedReportingOverflow(by: 10)
-        let (sum, carry) = product.addingReportingOverflow(Int64(bytes[position] - 0x30))
-        if overflow || carry { return nil }
-        value = sum
-        position += 1
+      var (value, count) = (UInt64(0), 0)
+      while count < digits.upperBound, position < end, bytes[position] &- 0x30 < 10 {
+        value = value &* 10 &+ UInt64(bytes[position] &- 0x30)
+        (position, count) = (position &+ 1, count &+ 1)
       }
-      return position - start >= digits.lowerBound ? value : nil
+      return count >= digits.lowerBound ? Int64(exactly: value) : nil
     }
 
     /// The digits after a point as millionths, and the unit of the last digit.
-    mutating func millionths() -> (value: Int64, resolution: Int64)? {
+    @inline(__always) mutating func millionths() -> (value: Int64, resolution: Int64)? {
       let start = position
-      var value: Int64 = 0
-      var unit: Int64 = 1_000_000
-      while position < end, bytes[position] &- 0x30 < 10 {
-        if unit > 1 {
-          unit /= 10
-          value += Int64(bytes[position] - 0x30) * unit
-        }
-        position += 1
-      }
-      return position > start ? (value, unit) : nil
+      guard let value = whole(digits: 1...6) else { return nil }
+      var unit: Int64 = 1
+      for _ in position &- start..<6 { unit &*= 10 }
+      while position < end, bytes[position] &- 0x30 < 10 { position &+= 1 }
+      return (value &* unit, unit)
     }
 
     mutating func date(zone defaultZone: Int) -> Stamp? {

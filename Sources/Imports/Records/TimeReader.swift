@@ -34,6 +34,12 @@ enum TimeReader {
 
   /// The stamp in `bytes[range]`; `zone` is the offset in seconds of stamps that name none.
   static func read(_ bytes: [UInt8], _ range: Range<Int>, _ format: Format, zone: Int = 0) -> Stamp? {
+    bytes.withUnsafeBufferPointer { read($0, range, format, zone: zone) }
+  }
+
+  private static func read(_ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>, _ format: Format, zone: Int)
+    -> Stamp?
+  {
     var cursor = Cursor(bytes: bytes, position: range.lowerBound, end: range.upperBound)
     let stamp: Stamp?
     switch format {
@@ -58,10 +64,10 @@ enum TimeReader {
   /// The offset in seconds that `UTC`, `Z` or `+02:00` names.
   static func zone(_ text: String) -> Int? {
     if text == "UTC" || text == "Z" { return 0 }
-    let bytes = Array(text.utf8)
-    var cursor = Cursor(bytes: bytes, position: 0, end: bytes.count)
-    guard let offset = cursor.zone(), cursor.position == cursor.end else { return nil }
-    return offset
+    return Array(text.utf8).withUnsafeBufferPointer { bytes in
+      var cursor = Cursor(bytes: bytes, position: 0, end: bytes.count)
+      return cursor.zone().flatMap { cursor.position == cursor.end ? $0 : nil }
+    }
   }
 
   /// RFC 3339 with microseconds in UTC.
