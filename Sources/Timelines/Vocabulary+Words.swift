@@ -1,5 +1,5 @@
 // The name of a case is looked up at run time, which takes longer than writing the rest of a line: the enums whose
-// words stand in most lines spell them out.
+// words stand in most lines spell them out, or look them up once.
 
 extension EventKind {
   /// The version of the timeline file that first had it.
@@ -73,7 +73,9 @@ extension Lie {
 
 extension Provenance {
   /// The value of the key `provenance` in a timeline file.
-  public var word: String { "\(self)" }
+  public var word: String { Self.words[Int(rawValue)] }
+
+  private static let words = allCases.map { "\($0)" }
 }
 
 extension OperationPhase {
@@ -83,7 +85,9 @@ extension OperationPhase {
 
 extension TimerPhase {
   /// The value of the key `phase` of a `timer` in a timeline file.
-  public var word: String { "\(self)" }
+  public var word: String { Self.words[Int(rawValue)] }
+
+  private static let words = allCases.map { "\($0)" }
 }
 
 extension EventKind {

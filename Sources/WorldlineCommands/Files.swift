@@ -46,7 +46,7 @@ enum Files {
     let most = Reach.current.isTyped ? mostBytes : Reach.mostBytes
     var bytes: [UInt8] = []
     let status = try pieces(of: path, size: 1 << 18, toReplace: toReplace) { status, piece in
-      if bytes.isEmpty { bytes.reserveCapacity(min(Int(status.st_size), 1 << 28)) }
+      if bytes.isEmpty { bytes.reserveLargePages(for: min(Int(status.st_size), 1 << 28)) }
       bytes.append(contentsOf: piece)
       guard bytes.count <= most else { throw tooLarge(path, most) }
       return true

@@ -56,7 +56,9 @@ enum LogFiles {
     return try places.map { place in
       if Files.size(place.path) <= longest { return try whole(place) }
       var sieve = sieve
-      try Files.eachPiece(of: place.path) { piece in
+      sieve.expect(bytes: Files.size(place.path))
+      // Pieces that fit the processor's cache.
+      try Files.eachPiece(of: place.path, size: 1 << 18) { piece in
         sieve.add(piece)
         return true
       }

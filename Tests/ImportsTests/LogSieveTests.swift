@@ -38,6 +38,15 @@ import Timelines
     #expect(sieve.file(node: nil, name: "n1.log").passed == 1_000 - stay)
   }
 
+  @Test func `a stretch of telling lines keeps few of the dull ones after it`() throws {
+    func lines(_ sentence: String, _ count: Int) -> String {
+      String(repeating: #"{"level":"info","ts":"2026-11-23T03:25:18.362Z","msg":"\#(sentence)"}"# + "\n", count: count)
+    }
+    var sieve = try #require(LogSieve(try ImporterCatalog.mapping(named: "etcd")))
+    sieve.add(Array((lines("a830ee27 became leader at term 2", 6_000) + lines("nothing", 20_000)).utf8))
+    #expect((15_000..<19_000).contains(sieve.file(node: nil, name: "n1.log").passed))
+  }
+
   /// With a line every few milliseconds that no rule takes, as applying commands leaves them, now and then with a pause.
   private static func padded(_ file: ImportFile, _ numbers: inout RandomFields.Numbers) -> ImportFile {
     let lines = lineRanges(of: file.bytes).map { String(decoding: file.bytes[$0], as: UTF8.self) }

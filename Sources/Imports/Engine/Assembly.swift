@@ -148,6 +148,8 @@ struct Assembly {
   }
 
   private mutating func merge() {
+    // Apart from what changes here, so that each is lent and not copied.
+    let drafts = session.drafts
     while true {
       var best: (queue: Int, time: Int64)?
       var blocked: (queue: Int, time: Int64)?
@@ -175,7 +177,7 @@ struct Assembly {
       noteSkew(item, time)
       let instant = Instant(microseconds: time - origin)
       switch item.action {
-      case .draft(let index): write(session.drafts[index], at: instant, time)
+      case .draft(let index): write(drafts[index], at: instant, time)
       case .fault(let index): write(session.faults[index], at: instant)
       case .drop(let index): writeDrop(index, at: instant)
       }

@@ -67,7 +67,7 @@ struct Court {
           others += 1
         } else {
           isFollowed = true
-          term = [term, led].compactMap(\.self).max()
+          term = led.map { max($0, term ?? $0) } ?? term
         }
       case .unseen: break
       case .notItself: if observer == node, !hasEnded[node] { return .follows }

@@ -59,7 +59,7 @@ struct Draft {
 
   /// What its node knew of the others, where the line tells it.
   var clock: VectorClock? {
-    get { rare?.clock }
+    @inline(__always) get { rare?.clock }
     set { changeRare(to: newValue) { $0.clock = $1 } }
   }
 
@@ -116,7 +116,7 @@ struct Drafts: RandomAccessCollection {
     return found
   }
 
-  mutating func reserveCapacity(_ count: Int) { rows.reserveCapacity(count) }
+  mutating func reserveCapacity(_ count: Int) { rows.reserveLargePages(for: count) }
 
   mutating func append(_ draft: consuming Draft) {
     kinds.append(draft.kind)

@@ -2,35 +2,33 @@ import Timelines
 
 /// The fields that the lines of one event or message say.
 struct Fields: Sendable {
-  private var values: SmallTable<FieldKey, FieldValue> = [:]
-  /// Fields on which two lines contradict each other: nothing is known of them. Nil for none, which counts no reference in a copy.
-  private var contradicted: [FieldKey]?
-
-  /// Those fields, in the order of the timeline file.
-  var contested: [FieldKey] { contradicted?.sorted { $0.rawValue < $1.rawValue } ?? [] }
-
-  private mutating func contest(_ key: FieldKey) {
-    values[key] = nil
-    if !contested.contains(key) { contradicted = contested + [key] }
-  }
+  /// A field on which two lines contradict each other stays without a value: nothing is known of it.
+  private var values: SmallTable<FieldKey, FieldValue?> = [:]
 
   var isEmpty: Bool { values.pairs.isEmpty }
 
   subscript(_ key: FieldKey) -> FieldValue? {
-    get { values[key] }
-    set { values[key] = newValue }
+    @inline(__always) get { values[key] ?? nil }
+    set { values[key] = newValue.map(Optional.some) }
   }
 
-  /// The keys in the order of the timeline file.
-  var keys: [FieldKey] { values.pairs.map(\.key).sorted { $0.rawValue < $1.rawValue } }
+  /// Those on which lines contradict each other, in the order of the timeline file.
+  var contested: [FieldKey] { keys { $1 == nil } }
 
   /// The keys of those that can be settled only when all nodes are known, in the same order.
-  var unresolved: [FieldKey] { values.pairs.filter(Self.isUnresolved).map(\.key).sorted { $0.rawValue < $1.rawValue } }
+  var unresolved: [FieldKey] { keys(where: Self.isUnresolved) }
 
   /// Whether there are none of those.
   var isResolved: Bool { !values.pairs.contains(where: Self.isUnresolved) }
 
-  private static func isUnresolved(_ key: FieldKey, _ value: FieldValue) -> Bool {
+  private func keys(where counts: (FieldKey, FieldValue?) -> Bool) -> [FieldKey] {
+    var keys: [FieldKey] = []
+    for (key, value) in values.pairs where counts(key, value) { keys.append(key) }
+    if keys.count > 1 { keys.sort { $0.rawValue < $1.rawValue } }
+    return keys
+  }
+
+  private static func isUnresolved(_ key: FieldKey, _ value: FieldValue?) -> Bool {
     switch value {
     case .ids: true
     // No template has seen the name of the group, which has to be a word.
@@ -39,25 +37,26 @@ struct Fields: Sendable {
     }
   }
 
+  /// Adds a field that is not there yet.
+  mutating func add(_ value: consuming FieldValue, for key: FieldKey) { values.add(value, for: key) }
+
   mutating func reserveCapacity(_ count: Int) { values.reserveCapacity(count) }
 
   /// Adds what `other` says of the same thing; fields on which both disagree are left out.
   mutating func join(_ other: Fields) {
-    for (key, value) in other.values.pairs where contradicted?.contains(key) != true {
-      if let known = values[key], known != value { contest(key) } else { values[key] = value }
-    }
-    for key in other.contested { contest(key) }
+    for (key, value) in other.values.pairs { values[key] = .some(values[key] ?? value == value ? value : nil) }
   }
 }
 
 extension Session {
   /// Replaces ids in fields by nodes and by their names, now that everything is known of them.
   mutating func resolveFields() {
+    var lookups = Lookups()
     for index in drafts.indices where !drafts[index].isSettled && !drafts[index].fields.isEmpty {
       for key in drafts[index].fields.unresolved {
         switch drafts[index].fields[key] {
         case .ids(let ids):
-          drafts[index].fields[key] = resolve(ids, key, drafts[index])
+          drafts[index].fields[key] = resolve(ids, key, at: drafts[index].source, &lookups)
           // Without one of its learners a membership would be another one.
           if drafts[index].fields[key] == nil, key == .learners { drafts[index].isDropped = true }
         case .text(let text): drafts[index].fields[key] = resolve(text, key, drafts[index])
@@ -97,11 +96,14 @@ extension Session {
     var isLimit: Bool
   }
 
-  private mutating func resolve(_ ids: [String], _ key: FieldKey, _ draft: Draft) -> FieldValue? {
+  private mutating func resolve(_ ids: [String], _ key: FieldKey, at source: SourceLine, _ lookups: inout Lookups)
+    -> FieldValue?
+  {
     var found: [Int] = []
+    found.reserveCapacity(ids.count)
     for id in ids where !mapping.unknownPeers.contains(id) {
-      guard let node = nodes.lookUp(id) else {
-        report.find(.note, "\(place(draft.source)): no line says which node \(id) is; \(key.word) was left out")
+      guard let node = lookups.node(of: id, in: nodes) else {
+        report.find(.note, "\(place(source)): no line says which node \(id) is; \(key.word) was left out")
         return nil
       }
       if !found.contains(node) { found.append(node) }

@@ -5,17 +5,22 @@ extension LogReader {
   mutating func readFields(of emit: Emit, into draft: inout Draft) {
     let zone = session.mapping.framings[record.framing].zone ?? session.options.zoneOffset
     draft.fields.reserveCapacity(emit.says.count)
-    for saying in emit.says {
+    for index in emit.says.indices {
+      let (key, form) = (emit.says[index].key, emit.says[index].form)
       do throws(FieldTemplate.Unfit) {
         let time = { (text: String) in
           (TimeReader.read(text, zone: zone) ?? TimeReader.read(text, .epoch))?.microseconds
         }
         let room = FieldTemplate.importEntryLimit - countedEntries
-        let value = try saying.template.value(as: saying.form, time: time, room: room, &record)
-        if case .counted = saying.template, case .entries(let entries)? = value { countedEntries += entries.count }
-        draft.fields[saying.key] = value
+        guard let value = try emit.says[index].template.value(as: form, time: time, room: room, &record) else {
+          continue
+        }
+        if case .entries(let entries) = value, case .counted = emit.says[index].template {
+          countedEntries += entries.count
+        }
+        draft.fields.add(value, for: key)
       } catch {
-        session.leaveOut(saying.key, of: draft, error)
+        session.leaveOut(key, of: draft, error)
       }
     }
     if draft.fields[.because] != nil { draft.because = lastReceipt }

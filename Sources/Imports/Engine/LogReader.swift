@@ -6,6 +6,8 @@ struct LogReader {
   var framer: Framer
   var book: RuleBook
   private var skimmer: Skimmer?
+  /// Whether the last line told nothing. Such lines come in runs, and a glance at any other one is wasted.
+  private var wasDull = false
   private var wordings = Wordings()
   var record = Record()
   private var ahead = Record()
@@ -73,7 +75,8 @@ struct LogReader {
       for name in owners.sorted { _ = reader.session.makeNode(name) }
     }
     // Room costs nothing until it is used, and drafts are large to move.
-    reader.session.drafts.reserveCapacity(min(2 * lines.reduce(0) { $0 + $1.ranges.count }, 1 << 18))
+    let (lineCount, byteCount) = (lines.reduce(0) { $0 + $1.ranges.count }, files.reduce(0) { $0 + $1.bytes.count })
+    reader.session.drafts.reserveCapacity(min(2 * lineCount, byteCount / 100))
     for part in reader.order(parts, lines, owners) {
       try reader.read(parts[part], lines[part], number: places[part], part: part, owners)
     }
@@ -163,7 +166,7 @@ struct LogReader {
     for (index, line) in lines.ranges.enumerated() {
       if repetitions.continues(at: index) { continue }
       session.report.lines += 1
-      if let own, skim(file.bytes, line, own) {
+      if wasDull, let own, skim(file.bytes, line, own) {
         canContinue = true
         continue
       }
@@ -307,14 +310,18 @@ struct LogReader {
     (record.hasHistory, record.history.lastTerm) = (true, terms[node])
     if speaker != node { (speaker, record.history.nodeName) = (node, session.name(node)) }
     let shortlist = book.shortlist(for: record)
-    book.forEachIdentity(of: shortlist, in: &record) { session.identify($0, in: &$1, of: node, source) }
+    wasDull = shortlist.isDull
+    book.forEachIdentity(of: shortlist, in: &record) { identity, record in
+      wasDull = false
+      session.identify(identity, in: &record, of: node, source)
+    }
     guard let index = book.rule(of: shortlist, for: &record) else {
       if shortlist.isDull { skimmer?.learn(record.sentence) }
       return
     }
     session.report.ruled += 1
     session.report.hits[index].count += 1
-    for emit in session.mapping.rules[index].emits 
+    for emit in session.mapping.rules[index].emits
     where emit.conditions.isEmpty || RuleBook.hold(emit.conditions, &record) {
       add(emit, rule: index, node, time, lastSeen, source)
     }
@@ -325,8 +332,8 @@ struct LogReader {
   ) {
     guard let (wording, term) = wordings.read(emit, &record) else { return }
     var draft = Draft(kind: emit.kind, node: node, time: time, source: source, rule: rule)
-    draft.values = wording.values
-    draft.verdict = wording.verdict
+    draft.values = wordings[wording].values
+    draft.verdict = wordings[wording].verdict
     draft.hasCommonKey = emit.hasCommonKey
     draft.resolution = record.stamp.resolution
     if clock != nil { draft.clock = clock }
@@ -351,7 +358,7 @@ struct LogReader {
         session.report.find(.warning, "\(session.place(source)): \(term) is no term")
       }
     }
-    draft.isSettled = !wording.hasMarkers && draft.fields.isResolved
+    draft.isSettled = !wordings[wording].hasMarkers && draft.fields.isResolved
     switch emit.kind {
     case .role, .term:
       if draft.term == nil, let last = terms[node] {
@@ -394,7 +401,8 @@ struct LogReader {
 
 extension Session {
   /// Notes what an identity has found in a line of `node`.
-  fileprivate mutating func identify(_ identity: Identity, in record: inout Record, of node: Int, _ source: SourceLine) {
+  fileprivate mutating func identify(_ identity: Identity, in record: inout Record, of node: Int, _ source: SourceLine)
+  {
     guard let id = identity.id.evaluate(&record) else { return }
     if identity.isMember { nodes.addMember(id) }
     if let name = identity.name?.evaluate(&record) { nodes.call(id, name) }

@@ -24,6 +24,13 @@ public struct LogSieve {
   /// The last line that was left out, in the piece that is being read; a copy of it where it is from the one before.
   private var pending: (line: Range<Int>, number: Int, time: Int64, copy: [UInt8]?)?
 
+  /// Of the lines that were looked at since the last decision, how many there were and how many stayed.
+  private var tally = (seen: 0, kept: 0)
+  /// Up to this line all stay without a look.
+  private var unsieved = first
+
+  /// Where a quarter of so many lines stay, to look at each costs more than the others weigh, and sixteen times as many stay unseen.
+  private static let sample = 256
   /// Importers are chosen by the first lines, which stay whatever they say.
   private static let first = 5_000
 
@@ -50,6 +57,9 @@ public struct LogSieve {
     framer = Framer(mapping, zone: 0, date: (2_000, 1, 1))
     book = RuleBook(mapping)
   }
+
+  /// Makes room for a file of that size, which costs nothing as far as it is not used.
+  public mutating func expect(bytes: Int) { kept.reserveLargePages(for: min(bytes + 1, 1 << 30)) }
 
   /// Takes in the next bytes of the file, which may end in the middle of a line.
   public mutating func add(_ piece: [UInt8]) {
@@ -89,7 +99,20 @@ public struct LogSieve {
 
   private mutating func take(_ bytes: [UInt8], _ line: Range<Int>) {
     number += 1
-    guard number > Self.first, let head = bytes.withUnsafeBufferPointer({ skimmer.head($0, line) }),
+    guard number > unsieved else {
+      keepPending(bytes)
+      return keep(bytes, line, number, at: nil)
+    }
+    let before = numbers.count
+    sieve(bytes, line)
+    tally = (tally.seen + 1, tally.kept + numbers.count - before)
+    guard tally.seen == Self.sample else { return }
+    if tally.kept * 4 >= tally.seen { unsieved = number + 16 * Self.sample }
+    tally = (0, 0)
+  }
+
+  private mutating func sieve(_ bytes: [UInt8], _ line: Range<Int>) {
+    guard let head = bytes.withUnsafeBufferPointer({ skimmer.head($0, line) }),
       let stamp = framer.stamp(bytes, head.time, framing: 0),
       stamp.resolution <= LogReader.fineUnit
     else {
@@ -136,7 +159,7 @@ public struct LogSieve {
   }
 
   private mutating func keep(_ bytes: [UInt8], _ line: Range<Int>, _ number: Int, at time: Int64?) {
-    kept += bytes[line]
+    bytes.withUnsafeBufferPointer { kept.append(contentsOf: UnsafeBufferPointer(rebasing: $0[line])) }
     kept.append(0x0A)
     numbers.append(number)
     last = time ?? last

@@ -108,3 +108,17 @@ struct NodeTable {
 
   func display(_ id: String) -> String { lookUp(id).map { names[$0] } ?? displayName(id) ?? others[id] ?? id }
 }
+
+/// The nodes of the ids that a pass has looked up lately: it asks for a handful of them a million times, and a dictionary hashes each anew.
+struct Lookups {
+  /// By a quick hash of their ids.
+  private var recent = [(id: String, node: Int?)](repeating: ("", nil), count: 64)
+
+  mutating func node(of id: String, in nodes: NodeTable) -> Int? {
+    var letters = id
+    let place = letters.withUTF8 { Int($0.hash(of: $0.indices) % 64) }
+    if let node = recent[place].node, recent[place].id == id { return node }
+    recent[place] = (id, nodes.lookUp(id))
+    return recent[place].node
+  }
+}

@@ -27,6 +27,8 @@ struct RuleBook {
 
   /// Those of the rules, and then those of the identities.
   private let selectors: [Selector]
+  /// For each of them the field in which it looks, if it does not look at the sentence.
+  private let fields: [KeyMarks?]
   private let identities: [Identity]
   private let ruleCount: Int
   private var prefilter = Prefilter()
@@ -42,6 +44,7 @@ struct RuleBook {
 
   init(_ mapping: Mapping) {
     selectors = mapping.rules.map(\.selector) + mapping.identities.map(\.selector)
+    fields = selectors.map { $0.field?.mark }
     (identities, ruleCount) = (mapping.identities, mapping.rules.count)
     for (index, selector) in selectors.enumerated() {
       for literal in Self.literals(of: selector) { prefilter.add(index, literal: literal) }
@@ -77,13 +80,11 @@ struct RuleBook {
       let isRule = index < ruleCount
       // No rule gets a line that one before it is certain of.
       if isRule, isTaken { continue }
-      let selector = selectors[index]
-      if let field = selector.field {
-        candidates.append(Candidate(selector: index, field: field.mark))
-      } else if fits(selector, bytes, sentence) {
-        let start = captures.count
-        if let pattern = selector.pattern { matcher.capture(pattern, offset: -sentence.lowerBound, into: &captures) }
-        let isCertain = selector.isUnconditional
+      let start = captures.count
+      if let field = fields[index] {
+        candidates.append(Candidate(selector: index, field: field))
+      } else if selectors[index].fits(bytes, sentence, &matcher, offset: -sentence.lowerBound, into: &captures) {
+        let isCertain = selectors[index].isUnconditional
         candidates.append(Candidate(selector: index, captures: start..<captures.count, isCertain: isCertain))
         (isTaken, isDull) = (isCertain, false)
       } else if !isRule, identities[index - ruleCount].scan {
@@ -95,15 +96,6 @@ struct RuleBook {
     recent.insert(bytes, sentence)
     shortlists.append(shortlist)
     return shortlist
-  }
-
-  /// Whether the selector takes `bytes[subject]`, going by its texts and its pattern alone. The matcher has the groups.
-  @inline(__always) private mutating func fits(_ selector: Selector, _ bytes: [UInt8], _ subject: Range<Int>) -> Bool {
-    let hasText = bytes.withUnsafeBufferPointer { bytes in
-      selector.text.isEmpty || selector.text.contains { bytes.holds($0, at: subject) }
-    }
-    guard hasText, let pattern = selector.pattern else { return hasText }
-    return matcher.matches(pattern, bytes, subject)
   }
 
   // MARK: What a line tells
@@ -142,7 +134,7 @@ struct RuleBook {
   /// Asks of a line what its sentence has left open.
   @inline(__always) private mutating func confirm(_ candidate: Candidate, _ record: inout Record) -> Bool {
     guard record.mayHave(candidate.field) else { return false }
-    if !candidate.isCertain, selectors[candidate.selector].field != nil {
+    if fields[candidate.selector] != nil {
       return select(selectors[candidate.selector], &record)
     }
     record.dropCaptures()
@@ -158,11 +150,10 @@ struct RuleBook {
 
   /// Whether the selector takes the line. What its pattern captured is left in the record.
   mutating func select(_ selector: Selector, _ record: inout Record) -> Bool {
-    guard let subject = Self.subject(of: selector, in: &record), fits(selector, record.buffer.bytes, subject) else {
-      return false
-    }
     record.dropCaptures()
-    if let pattern = selector.pattern { matcher.capture(pattern, into: &record.captures) }
+    guard let subject = Self.subject(of: selector, in: &record),
+      selector.fits(record.buffer.bytes, subject, &matcher, into: &record.captures)
+    else { return false }
     return selector.isUnconditional || Self.accepts(selector, &record)
   }
 
@@ -194,12 +185,28 @@ struct RuleBook {
   }
 
   static func hold(_ conditions: [Condition], _ record: inout Record) -> Bool {
-    conditions.allSatisfy { condition in
-      guard let value = record.value(condition.field) else { return false }
-      return condition.allowed.contains { record.buffer.holds($0, at: value) }
-        || condition.same.contains {
-          $0.evaluate(&record).map { record.buffer.holds(Array($0.utf8), at: value) } ?? false
-        }
-    }
+    conditions.indices.allSatisfy { conditions[$0].holds(&record) }
+  }
+}
+
+extension Selector {
+  /// Whether it takes `bytes[subject]`, going by its texts and its pattern alone. Then it adds what that captures, `offset` bytes later.
+  fileprivate func fits(
+    _ bytes: [UInt8], _ subject: Range<Int>, _ matcher: inout PatternMatcher, offset: Int = 0,
+    into captures: inout [Capture]
+  ) -> Bool {
+    guard text.isEmpty || bytes.holds(oneOf: text, at: subject) else { return false }
+    guard let pattern else { return true }
+    guard matcher.matches(pattern, bytes, subject) else { return false }
+    matcher.capture(pattern, offset: offset, into: &captures)
+    return true
+  }
+}
+
+extension Condition {
+  @inline(__always) fileprivate func holds(_ record: inout Record) -> Bool {
+    guard let value = record.value(field) else { return false }
+    return record.buffer.bytes.holds(oneOf: allowed, at: value)
+      || same.contains { $0.evaluate(&record).map { record.buffer.holds(Array($0.utf8), at: value) } ?? false }
   }
 }

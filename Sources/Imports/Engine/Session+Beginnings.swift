@@ -41,7 +41,9 @@ extension Session {
 
   /// Whether some node says who takes part before any leads.
   private func beginWithFirstTerm() -> Bool {
-    let leads = drafts(of: .role).filter { $0[.role] == Role.leader.word } + drafts(of: .leader)
-    return drafts(of: .membership).map(\.time).min() ?? .max <= leads.map(\.time).min() ?? .max
+    let first = indices(of: .membership).map { drafts[$0].time }.min() ?? .max
+    return !indices(of: .role, .leader).contains { index in
+      drafts[index].time < first && (drafts[index].kind == .leader || drafts[index][.role] == Role.leader.word)
+    }
   }
 }

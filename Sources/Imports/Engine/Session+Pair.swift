@@ -8,8 +8,9 @@ extension Session {
     var target: Int
   }
 
-  /// The sends and receipts of one channel, by index into the drafts, in time order.
+  /// The sends and receipts of one channel, by index into the drafts.
   private struct Ends {
+    let channel: Channel
     var sends: [Int] = []
     var receipts: [Int] = []
   }
@@ -20,26 +21,12 @@ extension Session {
   /// are matched backwards in time, each receipt with the latest send not after it, never crossing: first-in-first-out
   /// would shift all later pairs by one after every lost message. Opposite verdicts never pair.
   mutating func pair() {
-    var channels: [Channel: Ends] = [:]
-    var order: [Channel] = []
-    for index in endsByTime() {
-      let draft = drafts[index]
-      guard let peer = draft.peer, !draft.isDropped, draft.message == nil else { continue }
-      let isSend = draft.kind == .send
-      let channel = Channel(
-        type: draft[.type] ?? "", source: isSend ? draft.node : peer, target: isSend ? peer : draft.node)
-      if channels[channel] == nil { order.append(channel) }
-      if isSend {
-        channels[channel, default: Ends()].sends.append(index)
-      } else {
-        channels[channel, default: Ends()].receipts.append(index)
-      }
-    }
-    for channel in order { if let ends = channels[channel] { pair(channel, ends) } }
+    let channels = channels(of: endsByTime())
+    parcels.reserveCapacity(parcels.count + channels.reduce(0) { $0 + max($1.sends.count, $1.receipts.count) })
+    for ends in channels { pair(ends) }
     pairUnknownPeers()
-    for channel in order {
-      guard let ends = channels[channel] else { continue }
-      for index in ends.sends + ends.receipts where drafts[index].message == nil { single(index, channel) }
+    for ends in channels {
+      for index in ends.sends + ends.receipts where drafts[index].message == nil { single(index, ends.channel) }
     }
     sortParcels()
   }
@@ -55,34 +42,63 @@ extension Session {
     return usualWaits[[source, target]].map { $0 < -ClockCourse.slack } ?? true
   }
 
-  /// What tells a message from others of its channel: the key that the mapping gives it, else its term.
-  private func key(_ index: Int) -> String? { drafts[index][.key] ?? drafts[index].term.map { "t\($0)" } }
+  /// Those of `ends` that have a peer and belong to no message yet, in their order.
+  private func channels(of ends: [Int]) -> [Ends] {
+    var channels: [Ends] = []
+    /// By source and target, between which there are a handful.
+    var places: [Int: [Int]] = [:]
+    for index in ends where drafts[index].message == nil && !drafts[index].isDropped {
+      guard let peer = drafts[index].peer else { continue }
+      let (isSend, node, type) = (
+        drafts.kind(at: index) == .send, drafts[index].node, drafts[index].values[.type] ?? ""
+      )
+      let (source, target) = isSend ? (node, peer) : (peer, node)
+      let way = source * NodeTable.limit + target
+      let place = places[way]?.first { channels[$0].channel.type == type } ?? channels.count
+      if place == channels.count {
+        places[way, default: []].append(place)
+        channels.append(Ends(channel: Channel(type: type, source: source, target: target)))
+      }
+      if isSend { channels[place].sends.append(index) } else { channels[place].receipts.append(index) }
+    }
+    return channels
+  }
+
+  /// The ends of a channel by what tells a message from its others: the key that the mapping gives it, else its term. A group says where
+  /// among them the sends and receipts of one key lie, each in their order.
+  private func groups(of ends: Ends) -> (ends: [Int], groups: [(sends: Range<Int>, receipts: Range<Int>)]) {
+    /// Keys as numbers below zero.
+    var numbers: [String: Int] = [:]
+    var keyed: [(key: Int, index: Int)] = []
+    for index in ends.sends + ends.receipts {
+      if let key = drafts[index].values[.key] {
+        let number = numbers[key] ?? -1 - numbers.count
+        if number == -1 - numbers.count { numbers[key] = number }
+        keyed.append((number, index))
+      } else if let term = drafts[index].term {
+        keyed.append((term, index))
+      }
+    }
+    keyed.sort { $0.key < $1.key }
+    var (groups, start) = ([(sends: Range<Int>, receipts: Range<Int>)](), 0)
+    while start < keyed.count {
+      let end = keyed[start...].firstIndex { $0.key != keyed[start].key } ?? keyed.count
+      let middle = keyed[start..<end].firstIndex { drafts.kind(at: $0.index) != .send } ?? end
+      groups.append((start..<middle, middle..<end))
+      start = end
+    }
+    return (keyed.map(\.index), groups)
+  }
 
   /// The messages that belong together whatever the clocks show: of their channel and key there is one send and one receipt.
   func uniquePairs() -> [(send: Int, receive: Int)] {
-    struct Kind: Hashable {
-      var channel: Channel
-      var key: String
-    }
-    var ends: [Kind: Ends] = [:]
-    for index in indices(of: .send, .receive) where drafts[index].message == nil {
-      let draft = drafts[index]
-      guard !draft.hasCommonKey, let peer = draft.peer,
-        let key = key(index)
-      else { continue }
-      let (source, target) = draft.kind == .send ? (draft.node, peer) : (peer, draft.node)
-      let kind = Kind(channel: Channel(type: draft[.type] ?? "", source: source, target: target), key: key)
-      if draft.kind == .send {
-        ends[kind, default: Ends()].sends.append(index)
-      } else {
-        ends[kind, default: Ends()].receipts.append(index)
+    channels(of: indices(of: .send, .receive).filter { !drafts[$0].hasCommonKey }).flatMap { channel in
+      let (ends, groups) = groups(of: channel)
+      return groups.compactMap { sends, receipts -> (send: Int, receive: Int)? in
+        guard sends.count == 1, receipts.count == 1 else { return nil }
+        let (send, receipt) = (ends[sends.lowerBound], ends[receipts.lowerBound])
+        return drafts[send].verdict.agrees(with: drafts[receipt].verdict) ? (send, receipt) : nil
       }
-    }
-    return ends.values.compactMap { ends in
-      guard ends.sends.count == 1, ends.receipts.count == 1,
-        drafts[ends.sends[0]].verdict.agrees(with: drafts[ends.receipts[0]].verdict)
-      else { return nil }
-      return (ends.sends[0], ends.receipts[0])
     }
   }
 
@@ -98,30 +114,20 @@ extension Session {
     return ends.sorted(by: <).map(\.index)
   }
 
-  private mutating func pair(_ channel: Channel, _ ends: Ends) {
-    var groups: [String: Ends] = [:]
-    var keys: [String] = []
-    for (index, isSend) in ends.sends.map({ ($0, true) }) + ends.receipts.map({ ($0, false) }) {
-      guard let key = key(index) else { continue }
-      if groups[key] == nil { keys.append(key) }
-      if isSend {
-        groups[key, default: Ends()].sends.append(index)
+  private mutating func pair(_ ends: Ends) {
+    let (channel, (keyed, groups)) = (ends.channel, groups(of: ends))
+    for (sends, receipts) in groups where !sends.isEmpty && !receipts.isEmpty {
+      let (send, receipt) = (keyed[sends.lowerBound], keyed[receipts.lowerBound])
+      if sends.count == 1, receipts.count == 1, isPossible(send, receipt) {
+        join(send, receipt, channel)
       } else {
-        groups[key, default: Ends()].receipts.append(index)
-      }
-    }
-    for key in keys {
-      guard let group = groups[key] else { continue }
-      if group.sends.count == 1, group.receipts.count == 1, isPossible(group.sends[0], group.receipts[0]) {
-        join(group.sends[0], group.receipts[0], channel)
-      } else {
-        pairByTime(group.sends, group.receipts, channel)
+        pairByTime(Array(keyed[sends]), Array(keyed[receipts]), channel)
       }
     }
     // Receipts that do not say which message it was take what is left, and so do sends.
     let restSends = ends.sends.filter { drafts[$0].message == nil }
     let restReceipts = ends.receipts.filter { drafts[$0].message == nil }
-    func isKeyless(_ index: Int) -> Bool { drafts[index][.key] == nil && drafts[index].term == nil }
+    func isKeyless(_ index: Int) -> Bool { drafts[index].term == nil && drafts[index].values[.key] == nil }
     pairByTime(restSends, restReceipts.filter(isKeyless), channel)
     pairByTime(
       restSends.filter { isKeyless($0) && drafts[$0].message == nil },
@@ -167,12 +173,15 @@ extension Session {
   mutating func join(_ send: Int, _ receipt: Int, _ channel: Channel) {
     guard drafts[send].verdict.agrees(with: drafts[receipt].verdict) else { return }
     let verdict = drafts[send].verdict == .unknown ? drafts[receipt].verdict : drafts[send].verdict
-    let details = [drafts[send][.detail], drafts[receipt][.detail]].compactMap { $0 }
+    var detail = drafts[send].values[.detail]
+    if let other = drafts[receipt].values[.detail], other != detail {
+      detail = detail.map { "\($0); \(other)" } ?? other
+    }
     parcels.append(
       Parcel(
         source: channel.source, target: channel.target, type: channel.type,
         messageClass: messageClass(channel.type, verdict), term: drafts[send].term ?? drafts[receipt].term,
-        detail: details.count == 2 && details[0] != details[1] ? details.joined(separator: "; ") : details.first ?? "",
+        detail: detail ?? "",
         fields: fields(of: send, and: receipt), send: send, receive: receipt))
     drafts[send].message = parcels.count - 1
     drafts[receipt].message = parcels.count - 1
@@ -198,7 +207,7 @@ extension Session {
   /// Parcels stand in the order in which they were sent, not in that of their channels.
   private mutating func sortParcels() {
     let time = { (parcel: Parcel) in
-      [parcel.send, parcel.receive].compactMap { $0 }.map { drafts[$0].time }.min() ?? 0
+      min(parcel.send.map { drafts[$0].time } ?? .max, parcel.receive.map { drafts[$0].time } ?? .max)
     }
     let times = parcels.map(time)
     let order = parcels.indices.sorted { (times[$0], $0) < (times[$1], $1) }

@@ -17,8 +17,10 @@ extension Session {
     for id in nodes.members.sorted() { _ = nodes.resolve(id) }
     sendToAll()
     // Who sends, receives or leads takes part, log or not: others may be named by lines before the one that tells that.
-    for index in drafts.select(Self.provesNodes, among: drafts.indices) { findPeer(of: index) }
-    for index in drafts.indices where !Self.provesNodes.contains(drafts.kind(at: index)) { findPeer(of: index) }
+    var lookups = Lookups()
+    for index in drafts.select(Self.provesNodes, among: drafts.indices) { findPeer(of: index, &lookups) }
+    lookups = Lookups()
+    for index in indices(of: .sendFailed, .late, .link, .member, .clock) { findPeer(of: index, &lookups) }
     makeRoom()
     resolveFields()
     report.unknownIDs = nodes.unknown
@@ -29,7 +31,8 @@ extension Session {
   private mutating func sendToAll() {
     var isSorted = true
     for index in indices(of: .send) {
-      guard let to = drafts[index][.to], to == "*" || to.contains(", ") else { continue }
+      guard let to = drafts[index].values[.to], to == "*" || to.utf8.contains(UInt8(ascii: ",")) && to.contains(", ")
+      else { continue }
       let others = nodes.names.indices.filter { $0 != drafts[index].node }.map { nodes.names[$0] }
       for name in to == "*" ? others : to.split(separator: ", ").map(String.init) {
         var copy = drafts[index]
@@ -44,11 +47,12 @@ extension Session {
 
   private static let provesNodes: [EmitKind] = [.send, .receive, .leader]
 
-  private mutating func findPeer(of index: Int) {
+  private mutating func findPeer(of index: Int, _ lookups: inout Lookups) {
     guard let id = drafts.peerID(at: index), !mapping.unknownPeers.contains(id) else { return }
     let (kind, hasClock) = (drafts[index].kind, drafts[index].clock != nil)
     // Vector clocks name all nodes: what a sentence calls otherwise is none.
-    let peer = Self.provesNodes.contains(kind) && !hasClock ? nodes.resolve(id) : nodes.lookUp(id)
+    let peer =
+      lookups.node(of: id, in: nodes) ?? (Self.provesNodes.contains(kind) && !hasClock ? nodes.resolve(id) : nil)
     drafts[index].peer = peer
     guard kind == .send || kind == .receive else { return }
     if hasClock, peer == nil {
@@ -102,11 +106,16 @@ extension Session {
 
   /// A term has one leader at most: who says that it leads is the one of whom others say so.
   private mutating func tieByLead() {
+    var lookups = Lookups()
+    let doubtful = indices(of: .leader).filter { index in
+      drafts[index].values[.leader].map { lookups.node(of: $0, in: nodes) == nil } ?? false
+    }
+    guard !doubtful.isEmpty else { return }
     var leaders: [Int: Int] = [:]
     for draft in drafts(of: .role) where draft[.role] == Role.leader.word {
       if let term = draft.term { leaders[term] = leaders[term] ?? draft.node }
     }
-    for draft in drafts(of: .leader) {
+    for draft in doubtful.map({ drafts[$0] }) {
       guard let id = draft[.leader], !mapping.unknownPeers.contains(id), nodes.lookUp(id) == nil,
         nodes.displayName(id) == nil, let leader = draft.term.flatMap({ leaders[$0] }), !nodes.hasID(leader, like: id)
       else { continue }
@@ -118,8 +127,7 @@ extension Session {
   /// they are called.
   private mutating func tieByAbsence() {
     let logged = lives.indices.filter { lives[$0].first != .max }
-    let isAnyUnknown = drafts.indices.contains { drafts.peerID(at: $0).map { nodes.lookUp($0) == nil } ?? false }
-    guard logged.count > 2, isAnyUnknown else { return }
+    guard logged.count > 2, namesUnknownPeer() else { return }
     var named: [String: Set<Int>] = [:]
     var peers: [String: Set<Int>] = [:]
     var others: [Int: Set<String>] = [:]
@@ -151,13 +159,19 @@ extension Session {
     for (node, ids) in ids.sorted(by: { $0.key < $1.key }) where ids.count == 1 { _ = nodes.tie(ids[0], to: node) }
   }
 
+  /// Whether any line speaks of an id that belongs to no node so far.
+  private func namesUnknownPeer() -> Bool {
+    var lookups = Lookups()
+    return drafts.indices.contains { drafts.peerID(at: $0).map { lookups.node(of: $0, in: nodes) == nil } ?? false }
+  }
+
   /// Some systems tell of one receipt in two lines; the first carries `merge: next`.
   ///
   /// The receipt stays at the first line, because what the node does in between follows from it.
   private mutating func mergeReceipts() {
     for sequence in sequences {
       for (place, index) in sequence.enumerated()
-      where drafts.kind(at: index) == .receive && drafts[index][.merge] == "next" && !drafts[index].isDropped {
+      where drafts.kind(at: index) == .receive && drafts[index].values[.merge] == "next" && !drafts[index].isDropped {
         let rest = sequence[(place + 1)...].prefix(8)
         guard let next = rest.first(where: { drafts[$0].kind == .receive && !drafts[$0].isDropped }),
           drafts[next].peer == drafts[index].peer, drafts[next][.type] == drafts[index][.type],
@@ -178,12 +192,14 @@ extension Session {
 extension Drafts {
   /// What the line of a draft calls the node of which it speaks.
   @inline(__always) fileprivate func peerID(at index: Int) -> String? {
+    let attribute: Attribute
     switch kind(at: index) {
-    case .send, .sendFailed, .late: self[index][.to]
-    case .receive: self[index][.from]
-    case .link, .member, .clock: self[index][.peer]
-    case .leader: self[index][.leader]
-    default: nil
+    case .send, .sendFailed, .late: attribute = .to
+    case .receive: attribute = .from
+    case .link, .member, .clock: attribute = .peer
+    case .leader: attribute = .leader
+    default: return nil
     }
+    return self[index].values[attribute]
   }
 }

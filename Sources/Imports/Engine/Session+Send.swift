@@ -12,11 +12,12 @@ extension Session {
       return latency >= 0 && latency < 1_000_000 ? latency : nil
     }.sorted()
     let latency = latencies.isEmpty ? 1_000 : max(1, latencies[latencies.count / 2])
-    var asks: [[Int]: [Int64]] = [:]
+    /// By source and target.
+    var asks: [Int: [Int64]] = [:]
     for parcel in parcels where parcel.messageClass == .ask {
-      for end in [parcel.send, parcel.receive].compactMap(\.self) {
-        asks[[parcel.source, parcel.target], default: []].append(drafts[end].time)
-      }
+      let way = parcel.source * NodeTable.limit + parcel.target
+      if let send = parcel.send { asks[way, default: []].append(drafts[send].time) }
+      if let receipt = parcel.receive { asks[way, default: []].append(drafts[receipt].time) }
     }
     asks = asks.mapValues { $0.sorted() }
     for index in parcels.indices where parcels[index].send == nil {
@@ -25,7 +26,7 @@ extension Session {
         lives[parcel.source].first < drafts[receive].time || lives[parcel.source].first == .max
       else { continue }
       let arrival = drafts[receive].time
-      let times = asks[[parcel.target, parcel.source]] ?? []
+      let times = asks[parcel.target * NodeTable.limit + parcel.source] ?? []
       let asked = times[..<times.partitioningIndex { $0 > arrival }].last.map { min($0 + 1, arrival) }
       var draft = Draft(
         kind: .send, node: parcel.source, time: max(asked ?? earliest(), arrival - latency), source: .none)

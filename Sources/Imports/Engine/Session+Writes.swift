@@ -36,7 +36,9 @@ extension Session {
   /// small side did for somebody else.
   func writes(of all: ClientWrites, across sides: [[Int]], before time: Int64) -> CutByWrites {
     let small = Set(sides.filter { $0.count * 2 <= nodes.names.count }.flatMap(\.self))
-    func crosses(_ write: ClientWrite) -> Bool { small.contains(write.node) || write.leader.map(small.contains) ?? false }
+    func crosses(_ write: ClientWrite) -> Bool {
+      small.contains(write.node) || write.leader.map(small.contains) ?? false
+    }
     let earlier = all.writes[..<all.writes.partitioningIndex { $0.asked >= time }]
     var result = CutByWrites()
     result.lastDone = earlier.last { $0.isDone && $0.answered < time && crosses($0) }?.asked
@@ -73,10 +75,13 @@ extension Session {
   /// Says of `writes`, which are in order, who held itself to lead in the newest term, going by what nodes said of themselves.
   private func addLeaders(to writes: inout [ClientWrite]) {
     guard !writes.isEmpty else { return }
-    var changes = drafts(of: .role, .start, .stop).sorted { $0.time < $1.time }[...]
+    var changes = indices(of: .role, .start, .stop).map { (time: drafts[$0].time, index: $0) }.sorted {
+      $0.time < $1.time
+    }[...]
     var terms: [Int: Int] = [:]
     for index in writes.indices {
-      while let change = changes.first, change.time <= writes[index].asked {
+      while let next = changes.first, next.time <= writes[index].asked {
+        let change = drafts[next.index]
         terms[change.node] = change[.role] == Role.leader.word ? change.term ?? 0 : nil
         changes.removeFirst()
       }

@@ -20,26 +20,31 @@ struct Wordings {
   /// By the numbers of their keys.
   private var recent: [Wording] = []
 
-  /// What `emit` says in the line of `record`, and its term where that is a number; nil when a text is missing without which it is no event.
-  mutating func read(_ emit: Emit, _ record: inout Record) -> (wording: Wording, term: Int?)? {
+  /// The texts that a number stands for, until the next ones are read.
+  subscript(number: Int) -> Wording { @inline(__always) _read { yield recent[number] } }
+
+  /// The number of what `emit` says in the line of `record`, and its term where that is a number. Nil when a text is missing without
+  /// which it is no event.
+  mutating func read(_ emit: Emit, _ record: inout Record) -> (wording: Int, term: Int?)? {
     let start = record.buffer.end
     defer { record.buffer.cut(at: start) }
     var term: Int?
     places.removeAll(keepingCapacity: true)
     key.cut(at: 0)
     append(Int(bitPattern: ObjectIdentifier(emit)))
-    for (attribute, template) in emit.variables {
-      var place = template.place(in: &record)
+    for index in emit.variables.indices {
+      let attribute = emit.variables[index].attribute
+      var place = emit.variables[index].template.place(in: &record)
       if place == nil, emit.kind.attributes.required.contains(attribute) { return nil }
-      if attribute == .term, let number = place.flatMap({ Int(record.buffer.text($0)) }) { (term, place) = (number, nil) }
+      if attribute == .term, let number = place.flatMap({ Int(record.buffer.text($0)) }) {
+        (term, place) = (number, nil)
+      }
       places.append(place)
       append(place?.count ?? -1)
       if let place { key.append(record.buffer.bytes, place) }
     }
-    if let number = key.bytes.withUnsafeBufferPointer({ keys.number(of: $0, 0..<key.end) }) {
-      return (recent[number], term)
-    }
-    return (add(emit, &record), term)
+    let known = key.bytes.withUnsafeBufferPointer { keys.number(of: $0, 0..<key.end) }
+    return (known ?? add(emit, &record), term)
   }
 
   @inline(__always) private mutating func append(_ number: Int) {
@@ -49,7 +54,7 @@ struct Wordings {
     }
   }
 
-  private mutating func add(_ emit: Emit, _ record: inout Record) -> Wording {
+  private mutating func add(_ emit: Emit, _ record: inout Record) -> Int {
     var wording = Wording()
     wording.values.reserveCapacity(emit.values.pairs.count)
     for (attribute, text) in emit.constants { wording.values.add(text, for: attribute) }
@@ -65,6 +70,6 @@ struct Wordings {
     }
     keys.insert(key.bytes, 0..<key.end)
     recent.append(wording)
-    return wording
+    return recent.count - 1
   }
 }

@@ -39,7 +39,7 @@ enum FieldTemplate: Sendable {
   ) throws(Unfit) -> FieldValue? {
     switch (form, self) {
     case (.nodes, .single(let template)):
-      return template.items(&record).map { .ids($0.map(Self.unmarked)) }
+      return template.items(&record).map { .ids($0.contains(where: NodeMarker.isIn) ? $0.map(Self.unmarked) : $0) }
     case (.nodes, .list(let list)):
       let ids = list.map { $0.evaluate(&record) }
       return ids.contains(nil) ? nil : .ids(ids.compactMap { $0.map(Self.unmarked) })
@@ -159,23 +159,35 @@ extension WordRule {
 extension Template {
   /// The items of a value that lists some: `(1 2 3)`, `["a","b"]`. Filters change each of them.
   func items(_ record: inout Record) -> [String]? {
-    guard isBare, let hole = holes.first else { return evaluate(&record).map { Self.items(of: $0) } }
     let start = record.buffer.end
     defer { record.buffer.cut(at: start) }
-    guard let list = hole.field(in: &record) else { return nil }
-    let items = Self.items(of: record.buffer.text(list)).map { item in
-      hole.filter(record.buffer.append(item), in: &record).map { record.buffer.text($0) }
+    let hole = isBare ? holes.first : nil
+    guard let list = hole.map({ $0.field(in: &record) }) ?? place(in: &record) else { return nil }
+    let places = Self.items(at: list, in: &record.buffer)
+    var items: [String] = []
+    items.reserveCapacity(places.count)
+    for place in places {
+      guard let item = hole.map({ $0.filter(place, in: &record) }) ?? place else { return nil }
+      items.append(record.text(item))
     }
-    return items.contains(nil) ? nil : items.compactMap { $0 }
+    return items
   }
 
-  private static func items(of text: String) -> [String] {
-    guard text.utf8.allSatisfy({ $0 < 0x80 }) else {
-      return text.split { !($0.asciiValue.map(itemBytes.contains) ?? ($0.isLetter || $0.isNumber)) }.map(String.init)
+  /// Where the items of a list lie. Those of one that is not ASCII are added to the buffer.
+  private static func items(at list: Range<Int>, in buffer: inout ByteBuffer) -> [Range<Int>] {
+    guard buffer.bytes[list].allSatisfy({ $0 < 0x80 }) else {
+      let items = buffer.text(list).split { !($0.asciiValue.map { isOfItem[Int($0)] } ?? ($0.isLetter || $0.isNumber)) }
+      return items.map { buffer.append(String($0)) }
     }
-    return Array(text.utf8).split { !itemBytes.contains($0) }.map { String(decoding: $0, as: UTF8.self) }
+    var (items, start) = ([Range<Int>](), list.lowerBound)
+    items.reserveCapacity(8)
+    for end in start...list.upperBound where end == list.upperBound || !isOfItem[Int(buffer.bytes[end])] {
+      if start < end { items.append(start..<end) }
+      start = end + 1
+    }
+    return items
   }
 
   /// What of ASCII belongs to an item: letters, digits, the marks of addresses, and those of ``NodeMarker``.
-  private static let itemBytes = "-.:@/\u{1}\u{2}".utf8.reduce(into: ByteSet.word) { $0.insert($1) }
+  private static let isOfItem = "-.:@/\u{1}\u{2}".utf8.reduce(into: ByteSet.word) { $0.insert($1) }.table
 }

@@ -81,7 +81,8 @@ enum Filter: Sendable {
       return record.buffer.append(words[place].to)
     case .or: return value
     case .then(let text): return record.buffer.append(text)
-    case .number, .fromHex, .hex, .high32, .plus, .node:
+    case .hex: return record.buffer.number(at: value).map { record.buffer.append(hexadecimal: $0) }
+    case .number, .fromHex, .high32, .plus, .node:
       return convert(record.buffer.text(value)).map { record.buffer.append($0) }
     }
   }
@@ -91,19 +92,44 @@ enum Filter: Sendable {
     switch self {
     case .number: return Self.number(value).map { String($0) }
     case .fromHex: return UInt64(value, radix: 16).map { String($0) }
-    case .hex: return UInt64(value).map { String($0, radix: 16) }
     case .high32: return Self.number(value).map { String($0 >> 32) }
     case .plus(let amount):
       guard let number = Int64(value) else { return nil }
       let (sum, overflow) = number.addingReportingOverflow(amount)
       return overflow ? nil : String(sum)
     case .node: return NodeMarker.wrap(value)
-    case .find, .map, .or, .then: return value
+    case .find, .map, .or, .then, .hex: return value
     }
   }
 
   private static func number(_ text: String) -> UInt64? {
     text.hasPrefix("0x") ? UInt64(text.dropFirst(2), radix: 16) : UInt64(text)
+  }
+}
+
+extension ByteBuffer {
+  /// What `UInt64(_:)` makes of the text in `range`. Twenty digits are too many for a string that is not on the heap.
+  fileprivate func number(at range: Range<Int>) -> UInt64? {
+    var number: UInt64 = 0
+    for digit in bytes[range].lazy.map({ $0 &- UInt8(ascii: "0") }) {
+      guard digit < 10 else { return UInt64(text(range)) }
+      let (tens, isLarge) = number.multipliedReportingOverflow(by: 10)
+      let (sum, carries) = tens.addingReportingOverflow(UInt64(digit))
+      if isLarge || carries { return nil }
+      number = sum
+    }
+    return range.isEmpty ? nil : number
+  }
+
+  fileprivate mutating func append(hexadecimal number: UInt64) -> Range<Int> {
+    let count = max(1, 16 - number.leadingZeroBitCount / 4)
+    return append(atMost: count) { _, new in
+      for place in 0..<count {
+        let digit = UInt8(truncatingIfNeeded: number &>> (4 * (count - 1 - place))) & 15
+        new[place] = digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10
+      }
+      return count
+    }
   }
 }
 

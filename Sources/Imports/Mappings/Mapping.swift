@@ -76,7 +76,7 @@ enum Verdict: String, CaseIterable, Sendable {
 
 /// One way in which lines are written: where the time, the sentence and the fields stand.
 struct Framing: Sendable {
-  indirect enum Form: Sendable {
+  enum Form: Sendable {
     /// One JSON object a line; the paths of its time, sentence and node.
     case json(time: FieldPath?, message: FieldPath, node: FieldPath?)
     /// A pattern with the group `message`, and perhaps `time` and `node`; its other groups are fields.
@@ -153,7 +153,8 @@ final class Identity: Sendable {
   /// Whether the line shows that the node takes part, so that it is one even where its log is missing.
   let isMember: Bool
 
-  init(selector: Selector, id: Template, node: Template?, name: Template?, also: Template?, scan: Bool, isMember: Bool) {
+  init(selector: Selector, id: Template, node: Template?, name: Template?, also: Template?, scan: Bool, isMember: Bool)
+  {
     (self.selector, self.id, self.node, self.name, self.also) = (selector, id, node, name, also)
     (self.scan, self.isMember) = (scan, isMember)
   }
@@ -187,7 +188,8 @@ final class Emit: Sendable {
   let hasCommonKey: Bool
 
   init(
-    kind: EmitKind, values: SmallTable<Attribute, Template> = [:], says: [FieldSaying] = [], conditions: [Condition] = []
+    kind: EmitKind, values: SmallTable<Attribute, Template> = [:], says: [FieldSaying] = [],
+    conditions: [Condition] = []
   ) {
     (self.kind, self.values, self.says, self.conditions) = (kind, values, says, conditions)
     constants = values.pairs.compactMap { key, template in key == .term ? nil : template.constant.map { (key, $0) } }

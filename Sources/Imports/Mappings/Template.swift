@@ -19,11 +19,14 @@ final class Template: Sendable {
       (self.path, self.alternatives, self.filters, self.tail) = (path, alternatives, filters, tail)
     }
 
+    /// Its field after its filters.
+    @inline(never) func value(in record: inout Record) -> Range<Int>? { filter(field(in: &record), in: &record) }
+
     /// The first of its fields that the line has and that is not empty.
     @inline(__always) func field(in record: inout Record) -> Range<Int>? {
       if let value = record.value(path), !value.isEmpty { return value }
-      for path in alternatives {
-        if let value = record.value(path), !value.isEmpty { return value }
+      for index in alternatives.indices {
+        if let value = record.value(alternatives[index]), !value.isEmpty { return value }
       }
       return nil
     }
@@ -62,12 +65,13 @@ final class Template: Sendable {
   func place(in record: inout Record) -> Range<Int>? {
     let start = record.buffer.end
     if !head.isEmpty { record.buffer.append(head) }
-    for hole in holes {
+    // By index: a copy of a hole counts a reference, which takes as long as to fill it.
+    for index in holes.indices {
       let end = record.buffer.end
-      guard let value = hole.filter(hole.field(in: &record), in: &record) else { return nil }
+      guard let value = holes[index].value(in: &record) else { return nil }
       if isBare { return value }
       record.buffer.move(value, to: end)
-      record.buffer.append(hole.tail)
+      if !holes[index].tail.isEmpty { record.buffer.append(holes[index].tail) }
     }
     return start..<record.buffer.end
   }

@@ -19,7 +19,8 @@ struct FieldName: Equatable, Sendable {
 extension PatternMatcher {
   /// Adds the named groups of the last match, which was one of `pattern`, in a text that begins `offset` bytes later.
   @inline(__always) func capture(_ pattern: Pattern, offset: Int = 0, into captures: inout [Capture]) {
-    for (name, group) in pattern.named {
+    for index in pattern.named.indices {
+      let (name, group) = pattern.named[index]
       if let range = range(group) { captures.append(Capture(name: name, range: range).moved(by: offset)) }
     }
   }

@@ -50,7 +50,8 @@ final class Pattern: Sendable {
     isAnchored = tree.beginsAtStart
     let beginning = tree.beginning
     firstBytes = isAnchored || beginning.mayBeEmpty ? [] : beginning.bytes.table
-    beginsWithRun = if case .run(_, minimum: 1..., maximum: .max, _)? = program.first(where: { !$0.isSave }) { true } else { false }
+    beginsWithRun =
+      if case .run(_, minimum: 1..., maximum: .max, _)? = program.first(where: { !$0.isSave }) { true } else { false }
   }
 
   /// A run need not give bytes back where what follows it can begin with none of them: `\d+ `, `[^/]+$`.

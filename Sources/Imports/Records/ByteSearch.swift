@@ -7,6 +7,11 @@ import Timelines
 #endif
 
 extension [UInt8] {
+  /// Whether the bytes in `range` are one of `texts`.
+  func holds(oneOf texts: [[UInt8]], at range: Range<Int>) -> Bool {
+    withUnsafeBufferPointer { bytes in texts.indices.contains { bytes.holds(texts[$0], at: range) } }
+  }
+
   /// Where `byte` first stands from `start` on. The C library looks at many bytes at once: ten times as fast as `firstIndex(of:)`.
   func place(of byte: UInt8, from start: Int = 0) -> Int? {
     withUnsafeBytes { bytes in

@@ -7,12 +7,15 @@ struct Framer {
   /// The day that times belong to which do not tell it.
   let date: (year: Int64, month: Int64, day: Int64)
   private var matcher = PatternMatcher()
+  /// The framings, each behind one reference: a copy of one would count a dozen.
+  private let framings: [Shared<Framing>]
 
   /// How many days the year has that such times belong to.
   var daysOfYear: Int64 { TimeReader.days(date.year + 1, 1, 1) - TimeReader.days(date.year, 1, 1) }
 
   init(_ mapping: Mapping, zone: Int, date: (year: Int64, month: Int64, day: Int64) = (2_000, 1, 1)) {
     self.mapping = mapping
+    framings = mapping.framings.map(Shared.init)
     self.date = date
     self.zone = zone
   }
@@ -57,33 +60,40 @@ struct Framer {
 
   private mutating func frameWhole(_ bytes: [UInt8], _ line: Range<Int>, into record: inout Record) -> Bool {
     let line = record.load(bytes, line)
-    // By index: a copy of a framing counts a dozen references.
-    for index in mapping.framings.indices {
+    for index in framings.indices {
       record.framing = index
-      let framed =
-        switch mapping.framings[index].form {
-        case .json(let time, let message, let node): frameJSON(line, (time, message, node), &record)
-        case .regex(let pattern, let time, let message, let node):
-          frameText(line, pattern, (time, message, node), &record)
-        }
-      guard framed else { continue }
-      record.splitsPairs = mapping.framings[index].pairs
-      record.group = mapping.framings[index].group.flatMap { record.text(of: $0) } ?? group(of: record)
-      if let resolution = mapping.framings[index].resolution { record.stamp.resolution = resolution }
-      return true
+      if frame(line, as: framings[index], &record) { return true }
     }
     return false
   }
 
+  @inline(never) private mutating func frame(_ line: Range<Int>, as framing: Shared<Framing>, _ record: inout Record)
+    -> Bool
+  {
+    let framed =
+      switch framing.value.form {
+      case .json(let time, let message, let node):
+        frameJSON(line, (time, message, node), framing.value.required, &record)
+      case .regex(let pattern, let time, let message, let node):
+        frameText(line, pattern, (time, message, node), &record)
+      }
+    guard framed else { return false }
+    record.splitsPairs = framing.value.pairs
+    record.group = framing.value.group.flatMap { record.text(of: $0) } ?? group(of: record)
+    if let resolution = framing.value.resolution { record.stamp.resolution = resolution }
+    return true
+  }
+
   private func frameJSON(
-    _ line: Range<Int>, _ paths: (time: FieldPath?, message: FieldPath, node: FieldPath?), _ record: inout Record
+    _ line: Range<Int>, _ paths: (time: FieldPath?, message: FieldPath, node: FieldPath?), _ required: [FieldPath],
+    _ record: inout Record
   ) -> Bool {
     guard let first = line.first(where: { record.buffer.bytes[$0] != 0x20 && record.buffer.bytes[$0] != 9 }),
       record.buffer.bytes[first] == UInt8(ascii: "{"), record.json.scan(record.buffer.bytes, line)
     else { return false }
     record.groups = nil
-    guard let sentence = record.field(paths.message) else { return false }
-    for path in mapping.framings[record.framing].required where record.field(path) == nil { return false }
+    guard let sentence = record.field(paths.message), required.indices.allSatisfy({ record.field(required[$0]) != nil })
+    else { return false }
     let written = paths.time.flatMap { record.field($0) }
     guard paths.time == nil || written != nil, setStamp(written, &record) else { return false }
     record.message = sentence
@@ -132,4 +142,11 @@ struct Framer {
     // A clock that counts from 1970 has counted more than a year.
     return !mapping.framings[record.framing].time.isEpoch || stamp.microseconds > 31_536_000_000_000
   }
+}
+
+/// A value that never changes, behind one reference.
+private final class Shared<Value> {
+  let value: Value
+
+  init(_ value: Value) { self.value = value }
 }

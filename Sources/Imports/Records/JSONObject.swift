@@ -61,7 +61,9 @@ struct JSONObject {
 
   /// Where the value at `path` lies as text, see ``decode(_:_:)``; what has escapes is added to the buffer without them.
   func field(_ path: FieldPath, in buffer: inout ByteBuffer) -> Range<Int>? {
-    guard let raw = value(at: path, in: buffer.bytes), let (text, hasEscapes) = Self.contents(buffer.bytes, raw) else {
+    guard marks.covers(path.mark), let raw = value(at: path, in: buffer.bytes),
+      let (text, hasEscapes) = Self.contents(buffer.bytes, raw)
+    else {
       return nil
     }
     return hasEscapes ? buffer.append(atMost: text.count + 1) { Self.unescape($0, text, into: $1) } : text

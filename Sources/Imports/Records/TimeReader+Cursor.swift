@@ -34,10 +34,35 @@ extension TimeReader {
       return (value &* unit, unit)
     }
 
-    mutating func date(zone defaultZone: Int) -> Stamp? {
-      guard let year = whole(digits: 4...4), year > 0, take("-/"), let month = whole(digits: 1...2), take("-/"),
+    private typealias Civil = (year: Int64, month: Int64, day: Int64, hour: Int64, minute: Int64, second: Int64)
+
+    /// `2026-11-23T03:25:16`, as nearly all logs have it: every digit has its place.
+    @inline(__always) private mutating func usualTime() -> Civil? {
+      guard position &+ 19 <= end else { return nil }
+      let (bytes, start) = (bytes, position)
+      var areDigits = true
+      func pair(_ offset: Int) -> Int64 {
+        let (tens, ones) = (bytes[start &+ offset] &- 0x30, bytes[start &+ offset &+ 1] &- 0x30)
+        if max(tens, ones) > 9 { areDigits = false }
+        return Int64(tens) &* 10 &+ Int64(ones)
+      }
+      func has(_ mark: Unicode.Scalar, _ offset: Int) -> Bool { bytes[start &+ offset] == UInt8(ascii: mark) }
+      let time = (pair(0) &* 100 &+ pair(2), pair(5), pair(8), pair(11), pair(14), pair(17))
+      guard areDigits, has("-", 4), has("-", 7), has("T", 10), has(":", 13), has(":", 16) else { return nil }
+      position &+= 19
+      return time
+    }
+
+    private mutating func anyTime() -> Civil? {
+      guard let year = whole(digits: 4...4), take("-/"), let month = whole(digits: 1...2), take("-/"),
         let day = whole(digits: 1...2), take("T t"), let hour = whole(digits: 2...2), take(":"),
-        let minute = whole(digits: 2...2), take(":"), let second = whole(digits: 2...2),
+        let minute = whole(digits: 2...2), take(":"), let second = whole(digits: 2...2)
+      else { return nil }
+      return (year, month, day, hour, minute, second)
+    }
+
+    mutating func date(zone defaultZone: Int) -> Stamp? {
+      guard let (year, month, day, hour, minute, second) = usualTime() ?? anyTime(), year > 0,
         (1...12).contains(month), (1...31).contains(day), hour < 24, minute < 60, second <= 60
       else { return nil }
       var fraction: (value: Int64, resolution: Int64) = (0, 1_000_000)

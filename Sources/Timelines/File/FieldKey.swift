@@ -11,7 +11,7 @@ package enum HeaderKey: String, CaseIterable {
 }
 
 /// A key of an event line. Each means the same, and has the same type, in every kind of event.
-package enum FieldKey: UInt8, CaseIterable {
+@usableFromInline package enum FieldKey: UInt8, CaseIterable, Sendable {
   case t, node, event, message, to, from, type, `class`, term, detail, cause, role, reason, phase, name, item, value,
     index
   case version, suspect, number, text, succeeded, sides, oneWay, partition, provenance, at
@@ -23,7 +23,15 @@ package enum FieldKey: UInt8, CaseIterable {
   case like, last, previous, commit, match, entries, vote, asked, promised, request
   case exchange, root, leaves, level, under, hashes, digests, all, items, wants
 
-  package var word: String { "\(self)" }
+  /// Written out, so that other modules compare keys without a call: an import does so dozens of times for each line.
+  @inlinable package static func == (left: FieldKey, right: FieldKey) -> Bool {
+    unsafeBitCast(left, to: UInt8.self) == unsafeBitCast(right, to: UInt8.self)
+  }
+
+  package var word: String { Self.words[Int(rawValue)] }
+
+  /// The name of a case is looked up at run time, and takes longer than to write the rest of a line.
+  private static let words = allCases.map { "\($0)" }
 }
 
 /// A set of keys, one bit each, so that a line is checked with two operations.
