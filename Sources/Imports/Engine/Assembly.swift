@@ -148,17 +148,16 @@ struct Assembly {
   }
 
   private mutating func merge() {
-    // Apart from what changes here, so that each is lent and not copied.
-    let drafts = session.drafts
     while true {
       var best: (queue: Int, time: Int64)?
       var blocked: (queue: Int, time: Int64)?
       for queue in queues.indices where heads[queue] < queues[queue].count {
         let item = queues[queue][heads[queue]]
-        let ready = readyTime(item, queue)
-        if let ready {
-          if best.map({ ready < $0.time }) ?? true { best = (queue, ready) }
-        } else if blocked.map({ item.time < $0.time }) ?? true {
+        // Nothing is ready before its time, and what waits counts only if it is earlier than the best.
+        if let best, best.time <= item.time { continue }
+        if let ready = readyTime(item, queue) {
+          if ready < best?.time ?? .max { best = (queue, ready) }
+        } else if item.time < blocked?.time ?? .max {
           blocked = (queue, item.time)
         }
       }
@@ -177,7 +176,7 @@ struct Assembly {
       noteSkew(item, time)
       let instant = Instant(microseconds: time - origin)
       switch item.action {
-      case .draft(let index): write(drafts[index], at: instant, time)
+      case .draft(let index): write(session.drafts[index], at: instant, time)
       case .fault(let index): write(session.faults[index], at: instant)
       case .drop(let index): writeDrop(index, at: instant)
       }

@@ -96,6 +96,8 @@ struct Draft {
 struct Drafts: RandomAccessCollection {
   private var rows: [Draft] = []
   private var kinds: [EmitKind] = []
+  /// A bit for each kind that there is or was.
+  private var present = EmitKind.note.bit
 
   var startIndex: Int { 0 }
   var endIndex: Int { rows.count }
@@ -111,6 +113,7 @@ struct Drafts: RandomAccessCollection {
   /// Those of `places` at which a draft of one of the `wanted` kinds stands that still counts.
   func select(_ wanted: [EmitKind], among places: some Sequence<Int>) -> [Int] {
     let mask = wanted.reduce(UInt64(0)) { $0 | $1.bit }
+    guard mask & present != 0 else { return [] }
     var found: [Int] = []
     for place in places where kinds[place].bit & mask != 0 && !rows[place].isDropped { found.append(place) }
     return found
@@ -118,7 +121,8 @@ struct Drafts: RandomAccessCollection {
 
   mutating func reserveCapacity(_ count: Int) { rows.reserveLargePages(for: count) }
 
-  mutating func append(_ draft: consuming Draft) {
+  @inline(__always) mutating func append(_ draft: consuming Draft) {
+    present |= draft.kind.bit
     kinds.append(draft.kind)
     rows.append(draft)
   }

@@ -8,18 +8,18 @@ struct LogReader {
   private var skimmer: Skimmer?
   /// Whether the last line told nothing. Such lines come in runs, and a glance at any other one is wasted.
   private var wasDull = false
-  private var wordings = Wordings()
+  var wordings = Wordings()
   var record = Record()
   private var ahead = Record()
   /// For each node the time up to which its lines have been read, and its last known term.
   private var clocks: [Int64?] = []
-  private var terms: [Int?] = []
+  var terms: [Int?] = []
   /// Whose name the history of the record has.
   private var speaker: Int?
   /// For each node the events with coarse stamps that a later line may still bound.
   var coarse: [[Int]] = []
   /// The receipt on the current line.
-  private(set) var lastReceipt: Int?
+  var lastReceipt: Int?
   /// How many entries lines have told by their number alone.
   var countedEntries = 0
   /// The order that vector clocks tell.
@@ -29,7 +29,7 @@ struct LogReader {
   /// The first time of all logs that did not tell its whole date.
   private var firstUndated: Int64?
   /// What the node of the current line knew of the others.
-  private var clock: VectorClock?
+  var clock: VectorClock?
   /// The files of which it was reported that their time runs backwards.
   private var runsBackwards = Set<String>()
   private var repetitions = Repetitions()
@@ -323,79 +323,8 @@ struct LogReader {
     session.report.hits[index].count += 1
     for emit in session.mapping.rules[index].emits
     where emit.conditions.isEmpty || RuleBook.hold(emit.conditions, &record) {
-      add(emit, rule: index, node, time, lastSeen, source)
+      add(emit, rule: index, at: Place(node: node, time: time, lastSeen: lastSeen, source: source))
     }
-  }
-
-  private mutating func add(
-    _ emit: Emit, rule: Int, _ node: Int, _ time: Int64, _ lastSeen: Int64?, _ source: SourceLine
-  ) {
-    guard let (wording, term) = wordings.read(emit, &record) else { return }
-    var draft = Draft(kind: emit.kind, node: node, time: time, source: source, rule: rule)
-    draft.values = wordings[wording].values
-    draft.verdict = wordings[wording].verdict
-    draft.hasCommonKey = emit.hasCommonKey
-    draft.resolution = record.stamp.resolution
-    if clock != nil { draft.clock = clock }
-    if emit.kind == .setting {
-      if let name = draft[.name] { record.history.settings[name] = draft[.value] }
-      return
-    }
-    if let least = draft[.after].flatMap({ DurationReader.read($0) }), time - (lastSeen ?? time) < least,
-      lastSeen != nil
-    {
-      return
-    }
-    if !emit.says.isEmpty { readFields(of: emit, into: &draft) }
-    if let group, record.group != nil, emit.kind.fields.optional.contains(.group) {
-      draft.fields[.group] = .text(group)
-    }
-    for key in emit.kind.requiredFields where draft.fields[key] == nil { return }
-    if let term {
-      if (0..<Int(UInt32.max)).contains(term) {
-        draft.term = term
-      } else {
-        session.report.find(.warning, "\(session.place(source)): \(term) is no term")
-      }
-    }
-    draft.isSettled = !wordings[wording].hasMarkers && draft.fields.isResolved
-    switch emit.kind {
-    case .role, .term:
-      if draft.term == nil, let last = terms[node] {
-        draft.term = last
-        draft.provenance = .inferred
-      }
-      terms[node] = draft.term ?? terms[node]
-    case .start:
-      guard let seen = boot(node, rule, time, lastSeen) else { return }
-      draft.lastSeen = seen.lastSeen
-    case .late:
-      // The last one may only be that between a coarse stamp and the next fine one.
-      draft.silence = session.lives[node].silences.reversed().prefix { time - $0.end < 1_000_000 }
-        .max { $0.end - $0.start < $1.end - $1.start }
-      // Where no line measures it, the silence does.
-      if draft[.by] == nil {
-        let least = draft[.expected].flatMap { DurationReader.read($0) } ?? 0
-        guard let silence = draft.silence, silence.end - silence.start >= least else { return }
-        draft.values[.by] = "\(silence.end - silence.start)us"
-      }
-    case .client: session.addRequest(&draft)
-    case .span:
-      let until = draft[.until].map { Slice($0) }
-      if let until, let end = framer.stamp(until.bytes, until.range, framing: record.framing) {
-        draft.values[.spent] = "\(max(0, end.microseconds - time))us"
-      }
-    default: break
-    }
-    if emit.kind == .stop { boots[node].rules = [] }
-    // A process learns who takes part while it starts.
-    if emit.kind != .start, emit.kind != .system, emit.kind != .membership { boots[node].lastEvent = time }
-    if record.stamp.resolution > Self.fineUnit {
-      draft.latest = max(time, record.stamp.microseconds + record.stamp.resolution - 1)
-      coarse[node].append(session.drafts.count)
-    }
-    if emit.kind == .receive { lastReceipt = session.drafts.count }
-    _ = session.append(draft)
   }
 }
 

@@ -63,11 +63,11 @@ extension Session {
   mutating func addRequest(_ draft: inout Draft) {
     draft.request = requestCount
     requestCount += 1
-    guard let spent = draft[.spent].flatMap({ DurationReader.read($0) }), spent > 0 else { return }
+    guard let spent = draft.values[.spent].flatMap({ DurationReader.read($0) }), spent > 0 else { return }
     // The two share their texts and fields, of which each is written with its own.
-    var request = draft
-    request.time = max(lives[draft.node].first, draft.time - spent)
-    _ = insert(request)
-    draft.isResponse = true
+    let answered = draft.time
+    draft.time = max(lives[draft.node].first, answered - spent)
+    _ = insert(draft)
+    (draft.time, draft.isResponse) = (answered, true)
   }
 }

@@ -91,7 +91,11 @@ struct Session {
     drafts.append(draft)
     var place = sequences[node].count
     while place > 0, drafts[sequences[node][place - 1]].time > time { place -= 1 }
-    sequences[node].insert(index, at: place)
+    if place == sequences[node].count {
+      sequences[node].append(index)
+    } else {
+      sequences[node].insert(index, at: place)
+    }
     return index
   }
 

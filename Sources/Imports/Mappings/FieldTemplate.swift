@@ -161,13 +161,12 @@ extension Template {
   func items(_ record: inout Record) -> [String]? {
     let start = record.buffer.end
     defer { record.buffer.cut(at: start) }
-    let hole = isBare ? holes.first : nil
-    guard let list = hole.map({ $0.field(in: &record) }) ?? place(in: &record) else { return nil }
+    guard let list = bare.map({ $0.field(in: &record) }) ?? place(in: &record) else { return nil }
     let places = Self.items(at: list, in: &record.buffer)
     var items: [String] = []
     items.reserveCapacity(places.count)
     for place in places {
-      guard let item = hole.map({ $0.filter(place, in: &record) }) ?? place else { return nil }
+      guard let item = bare.map({ $0.filter(place, in: &record) }) ?? place else { return nil }
       items.append(record.text(item))
     }
     return items

@@ -72,7 +72,9 @@ enum Filter: Sendable {
     switch self {
     case .find(let pattern):
       guard record.matcher.matches(pattern, record.buffer.bytes, value) else { return nil }
-      for group in pattern.capturing { if let range = record.matcher.range(group) { return range } }
+      for place in pattern.capturing.indices {
+        if let range = record.matcher.range(pattern.capturing[place]) { return range }
+      }
       return record.matcher.range(0)
     case .map(let words):
       guard let place = words.indices.last(where: { record.buffer.holds(words[$0].from, at: value) }) else {

@@ -44,13 +44,16 @@ final class Template: Sendable {
   let holes: [Hole]
   /// The text, when there is no hole in it.
   let constant: String?
-  /// Whether it is one hole and nothing else.
-  let isBare: Bool
+  /// Its hole, when it is one and nothing else. To use a constant of a class counts no reference, unlike an element of an array.
+  let bare: Hole?
+  /// The field that it stands for as it is, as most templates do.
+  private let plain: FieldPath?
 
   init(head: [UInt8], holes: [Hole]) {
     (self.head, self.holes) = (head, holes)
     constant = holes.isEmpty ? String(decoding: head, as: UTF8.self) : nil
-    isBare = head.isEmpty && holes.count == 1 && holes[0].tail.isEmpty
+    bare = head.isEmpty && holes.count == 1 && holes[0].tail.isEmpty ? holes[0] : nil
+    plain = bare.flatMap { $0.filters.isEmpty && $0.alternatives.isEmpty ? $0.path : nil }
   }
 
   /// The value for one line. The record's buffer is left as it was.
@@ -63,15 +66,16 @@ final class Template: Sendable {
 
   /// Where the value lies in the record's buffer: in the line, or behind it, where it has been put together.
   func place(in record: inout Record) -> Range<Int>? {
+    if let plain { return record.value(plain).flatMap { $0.isEmpty ? nil : $0 } }
+    if let bare { return bare.value(in: &record) }
     let start = record.buffer.end
     if !head.isEmpty { record.buffer.append(head) }
-    // By index: a copy of a hole counts a reference, which takes as long as to fill it.
     for index in holes.indices {
+      let hole = holes[index]
       let end = record.buffer.end
-      guard let value = holes[index].value(in: &record) else { return nil }
-      if isBare { return value }
+      guard let value = hole.value(in: &record) else { return nil }
       record.buffer.move(value, to: end)
-      if !holes[index].tail.isEmpty { record.buffer.append(holes[index].tail) }
+      if !hole.tail.isEmpty { record.buffer.append(hole.tail) }
     }
     return start..<record.buffer.end
   }

@@ -24,6 +24,8 @@ final class Pattern: Sendable {
   let literal: [UInt8]
   /// Whether a match can only begin at the start of the text.
   let isAnchored: Bool
+  /// Whether it begins there and never goes back.
+  let isStraight: Bool
   /// For each byte whether a match can begin with it; empty where a match may be.
   let firstBytes: [Bool]
   /// Whether it begins with as many of these as there are: a match that fails at the first of them fails at the others, too.
@@ -48,6 +50,7 @@ final class Pattern: Sendable {
     slotCount = compiler.slotCount
     literal = tree.requiredLiteral
     isAnchored = tree.beginsAtStart
+    isStraight = isAnchored && !program.contains(where: \.mayGoBack)
     let beginning = tree.beginning
     firstBytes = isAnchored || beginning.mayBeEmpty ? [] : beginning.bytes.table
     beginsWithRun =
@@ -94,11 +97,19 @@ enum Instruction: Sendable {
 
   fileprivate var isSave: Bool { if case .save = self { true } else { false } }
 
+  fileprivate var mayGoBack: Bool {
+    switch self {
+    case .split, .run(_, _, _, givesBack: true): true
+    default: false
+    }
+  }
+
   /// Whether it may succeed where a byte of `set` comes next.
   fileprivate func canBegin(in set: ByteSet) -> Bool {
     switch self {
     case .text(let word, _): set.contains(UInt8(truncatingIfNeeded: word))
-    case .end: false
+    // Nothing fails after the end of the pattern.
+    case .end, .match: false
     default: true
     }
   }

@@ -19,7 +19,11 @@ struct PatternMatcher {
   /// As above, beginning the search at `start`; `^` still means the beginning of `range`.
   mutating func matches(_ pattern: Pattern, _ bytes: [UInt8], _ range: Range<Int>, from start: Int) -> Bool {
     bytes.withUnsafeBufferPointer { bytes in
-      if pattern.literal.count > 1, !bytes.contains(pattern.literal, in: start..<range.upperBound) { return false }
+      // A pattern that has one way to go fails as soon by itself.
+      if pattern.literal.count > 1, !pattern.isStraight, !bytes.contains(pattern.literal, in: start..<range.upperBound)
+      {
+        return false
+      }
       if slots.count < pattern.slotCount { slots = Array(repeating: -1, count: pattern.slotCount) }
       return slots.withUnsafeMutableBufferPointer { slots in
         pattern.program.withUnsafeBufferPointer { program in

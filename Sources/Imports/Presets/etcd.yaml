@@ -379,12 +379,12 @@ rules:
       response type: [/etcdserverpb.KV/Put, /etcdserverpb.KV/DeleteRange, /etcdserverpb.KV/Txn]
     emit:
       client:
-        text: "{response type | find '[^/]+$'} {request content | find 'key:\"([^\"]*)\"' | or ''}"
+        text: "{response type | find '^/[^/]*/(.+)'} {request content | find 'key:\"([^\"]*)\"' | or ''}"
         spent: '{time spent}'
         ok: '{response size | map 0=false}'
         says:
-          function: "{response type | find '[^/]+$' | map Put=write DeleteRange=delete Txn=transaction}"
-          key: "{request content | find '^key:\"([^\"\\\\]*)\" *(?:value_size:\\d+ *|lease:\\d+ *|prev_kv:\\w+ *)*$'}"
+          function: "{response type | map /etcdserverpb.KV/Put=write /etcdserverpb.KV/DeleteRange=delete /etcdserverpb.KV/Txn=transaction}"
+          key: "{request content | find '^key:\"([^\"\\\\]*)\"[\\w: ]*$'}"
 
   # A member that was removed ends by itself.
   - name: removed

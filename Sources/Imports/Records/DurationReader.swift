@@ -27,8 +27,9 @@ enum DurationReader {
 
   /// So many of a unit in microseconds; nil for a word that is none.
   private static func length(_ value: Double, _ word: Bytes) -> Double? {
-    func spells(_ unit: StaticString) -> Bool {
-      word.count == unit.utf8CodeUnitCount && unit.withUTF8Buffer { word.elementsEqual($0) }
+    let letters = UnsafeBufferPointer(rebasing: word)
+    @inline(__always) func spells(_ unit: StaticString) -> Bool {
+      letters.count == unit.utf8CodeUnitCount && unit.withUTF8Buffer { letters.holds($0, at: 0) }
     }
     if spells("h") { return value * 3_600_000_000 }
     if spells("m") || spells("min") { return value * 60_000_000 }

@@ -7,15 +7,14 @@ struct Framer {
   /// The day that times belong to which do not tell it.
   let date: (year: Int64, month: Int64, day: Int64)
   private var matcher = PatternMatcher()
-  /// The framings, each behind one reference: a copy of one would count a dozen.
-  private let framings: [Shared<Framing>]
+  private let layouts: [Layout]
 
   /// How many days the year has that such times belong to.
   var daysOfYear: Int64 { TimeReader.days(date.year + 1, 1, 1) - TimeReader.days(date.year, 1, 1) }
 
   init(_ mapping: Mapping, zone: Int, date: (year: Int64, month: Int64, day: Int64) = (2_000, 1, 1)) {
     self.mapping = mapping
-    framings = mapping.framings.map(Shared.init)
+    layouts = mapping.framings.map(Layout.init)
     self.date = date
     self.zone = zone
   }
@@ -60,44 +59,38 @@ struct Framer {
 
   private mutating func frameWhole(_ bytes: [UInt8], _ line: Range<Int>, into record: inout Record) -> Bool {
     let line = record.load(bytes, line)
-    for index in framings.indices {
+    for index in layouts.indices {
       record.framing = index
-      if frame(line, as: framings[index], &record) { return true }
+      if frame(line, as: layouts[index], &record) { return true }
     }
     return false
   }
 
-  @inline(never) private mutating func frame(_ line: Range<Int>, as framing: Shared<Framing>, _ record: inout Record)
-    -> Bool
-  {
-    let framed =
-      switch framing.value.form {
-      case .json(let time, let message, let node):
-        frameJSON(line, (time, message, node), framing.value.required, &record)
-      case .regex(let pattern, let time, let message, let node):
-        frameText(line, pattern, (time, message, node), &record)
-      }
-    guard framed else { return false }
-    record.splitsPairs = framing.value.pairs
-    record.group = framing.value.group.flatMap { record.text(of: $0) } ?? group(of: record)
-    if let resolution = framing.value.resolution { record.stamp.resolution = resolution }
+  @inline(never) private mutating func frame(_ line: Range<Int>, as layout: Layout, _ record: inout Record) -> Bool {
+    if let message = layout.message {
+      guard frameJSON(line, layout, message: message, &record) else { return false }
+    } else if case .regex(let pattern, let time, let message, let node) = layout.framing.form {
+      guard frameText(line, pattern, (time, message, node), &record) else { return false }
+    }
+    record.splitsPairs = layout.framing.pairs
+    record.group = layout.framing.group.flatMap { record.text(of: $0) } ?? group(of: record)
+    if let resolution = layout.framing.resolution { record.stamp.resolution = resolution }
     return true
   }
 
-  private func frameJSON(
-    _ line: Range<Int>, _ paths: (time: FieldPath?, message: FieldPath, node: FieldPath?), _ required: [FieldPath],
-    _ record: inout Record
-  ) -> Bool {
+  private func frameJSON(_ line: Range<Int>, _ layout: Layout, message: FieldPath, _ record: inout Record) -> Bool {
     guard let first = line.first(where: { record.buffer.bytes[$0] != 0x20 && record.buffer.bytes[$0] != 9 }),
       record.buffer.bytes[first] == UInt8(ascii: "{"), record.json.scan(record.buffer.bytes, line)
     else { return false }
     record.groups = nil
-    guard let sentence = record.field(paths.message), required.indices.allSatisfy({ record.field(required[$0]) != nil })
-    else { return false }
-    let written = paths.time.flatMap { record.field($0) }
-    guard paths.time == nil || written != nil, setStamp(written, &record) else { return false }
+    guard let sentence = record.field(message) else { return false }
+    for index in layout.framing.required.indices where record.field(layout.framing.required[index]) == nil {
+      return false
+    }
+    let written = layout.time.flatMap { record.field($0) }
+    guard layout.time == nil || written != nil, setStamp(written, &record) else { return false }
     record.message = sentence
-    if let node = paths.node { record.node = record.text(of: node) }
+    if let node = layout.node { record.node = record.text(of: node) }
     return true
   }
 
@@ -144,9 +137,17 @@ struct Framer {
   }
 }
 
-/// A value that never changes, behind one reference.
-private final class Shared<Value> {
-  let value: Value
+/// A framing behind one reference, with the paths of one for JSON at hand: a copy of it would count a dozen for each line.
+private final class Layout {
+  let framing: Framing
+  let time: FieldPath?
+  /// Nil for a framing by pattern.
+  let message: FieldPath?
+  let node: FieldPath?
 
-  init(_ value: Value) { self.value = value }
+  init(_ framing: Framing) {
+    self.framing = framing
+    (time, message, node) =
+      if case .json(let time, let message, let node) = framing.form { (time, message, node) } else { (nil, nil, nil) }
+  }
 }

@@ -32,13 +32,13 @@ extension JSONObject {
     var high: UInt32?
     func put(_ byte: UInt8) {
       result[count] = byte
-      count += 1
+      count &+= 1
     }
     while position < range.upperBound {
       let byte = bytes[position]
-      guard byte == UInt8(ascii: "\\"), position + 1 < range.upperBound else {
+      guard byte == UInt8(ascii: "\\"), position &+ 1 < range.upperBound else {
         put(byte)
-        position += 1
+        position &+= 1
         continue
       }
       position += 2

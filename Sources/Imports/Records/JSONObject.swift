@@ -42,6 +42,8 @@ struct JSONObject {
   private static func skip(_ mark: Unicode.Scalar, _ bytes: UnsafeBufferPointer<UInt8>, _ start: Int, _ end: Int)
     -> Int?
   {
+    // Loggers write no space.
+    if start &+ 1 < end, bytes[start] == UInt8(ascii: mark), bytes[start &+ 1] > 0x20 { return start &+ 1 }
     let position = skipSpace(bytes, start, end)
     return position < end && bytes[position] == UInt8(ascii: mark) ? skipSpace(bytes, position &+ 1, end) : nil
   }

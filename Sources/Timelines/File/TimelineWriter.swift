@@ -77,13 +77,16 @@ struct TimelineWriter {
 
   mutating func put(_ number: UInt64) {
     var (count, bound) = (1, UInt64(10))
-    while count < 20, number >= bound { (count, bound) = (count + 1, bound &* 10) }
+    while count < 20, number >= bound { (count, bound) = (count &+ 1, bound &* 10) }
     buffer.append(atMost: count) { _, digits in
-      var rest = number
-      for place in digits.indices.reversed() {
-        digits[place] = 0x30 + UInt8(truncatingIfNeeded: rest % 10)
-        rest /= 10
+      // Two digits for each division of the whole, which is what takes time.
+      var (rest, place) = (number, count)
+      while place > 1 {
+        let pair = UInt8(truncatingIfNeeded: rest % 100)
+        (rest, place) = (rest / 100, place &- 2)
+        (digits[place], digits[place &+ 1]) = (0x30 &+ pair / 10, 0x30 &+ pair % 10)
       }
+      if place == 1 { digits[0] = 0x30 &+ UInt8(truncatingIfNeeded: rest) }
       return count
     }
   }
