@@ -10,6 +10,7 @@ The exit status is 1 when a goal is missed.
 import argparse
 import dataclasses
 import datetime
+import itertools
 import os
 import re
 import resource
@@ -173,10 +174,11 @@ def engine(_):
 
 
 def long_log(folder, minutes, repeated, example="3n-leader-kill"):
-    """The logs of a real etcd cluster, and for so many minutes more a hundred lines a second like one that has `repeated` in it; without
+    """The logs of a real etcd cluster, and for so many minutes more a hundred lines a second like those that have `repeated` in it; without
     that, the whole outage again in every minute, in later terms."""
     source = ROOT / "examples" / "etcd" / example
     samples = (source / "n2.log").read_text().splitlines(keepends=True)
+    alike = [re.split(r'(?<="ts":")[^"]+', line, maxsplit=1) for line in samples if repeated and repeated in line]
     Path(folder).mkdir()
     for log in sorted(source.glob("*.log")):
         text = log.read_text()
@@ -189,8 +191,8 @@ def long_log(folder, minutes, repeated, example="3n-leader-kill"):
                     later = re.sub(r"(?<=[Tt]erm)(:? )(\d+)", lambda term: f"{term[1]}{int(term[2]) + 20 * number}", text)
                     file.write(later.replace(first, minute))
                     continue
-                before, after = re.split(r'(?<="ts":")[^"]+', next(line for line in samples if repeated in line), maxsplit=1)
-                file.writelines(f"{before}{minute}:{ms // 1000:02}.{ms % 1000:03}Z{after}" for ms in range(0, 60_000, 10))
+                for ms, (before, after) in zip(range(0, 60_000, 10), itertools.cycle(alike)):
+                    file.write(f"{before}{minute}:{ms // 1000:02}.{ms % 1000:03}Z{after}")
     return folder
 
 
@@ -207,9 +209,9 @@ def reading(ours):
         Goal("a million messages read and converted", "MB/s",
              lambda build: megabytes("steady.jsonl") / build.best("convert", "steady.jsonl", "-o", "steady.wl").seconds, 300, False),
         Goal("etcd logs imported: lines that tell nothing", "MB/s", importing(long_log("dull", 25, "dial stream")), 150, False),
-        Goal("etcd logs imported: a crash in every minute", "MB/s", importing(long_log("crashes", 300, None)), 150, False),
-        Goal("etcd logs imported: a cut in every minute", "MB/s", importing(long_log("cuts", 300, None, "3n-leader-partition")), 150, False),
-        Goal("etcd logs imported: every line a write", "MB/s", importing(long_log("writes", 7, "KV/Put")), 150, False),
+        Goal("etcd logs imported: a crash in every minute", "MB/s", importing(long_log("crashes", 600, None)), 150, False),
+        Goal("etcd logs imported: a cut in every minute", "MB/s", importing(long_log("cuts", 1_200, None, "3n-leader-partition")), 150, False),
+        Goal("etcd logs imported: every line a write", "MB/s", importing(long_log("writes", 18, "KV/Put")), 150, False),
     ]
 
 
