@@ -156,17 +156,23 @@ def elections(_):
 
 
 @group
-def engine(_):
-    def flood(build):
-        # The difference of two sizes leaves the start of the program out. Older builds ignore `--no-hash`.
-        small, large = (build.instructions("--messages", n, "--no-hash", program="FloodBenchmark") for n in (200_000, 1_000_000))
+def engine(ours):
+    def flood(build, *options):
+        # The difference of two sizes leaves the start of the program out.
+        small, large = (build.instructions("--messages", n, *options, program="FloodBenchmark") for n in (200_000, 1_000_000))
         return (large - small) / 800_000
+
+    def unhashed(build):
+        if build != ours:
+            raise Refused("older builds ignore --no-hash")
+        return flood(build, "--no-hash")
 
     def raft(build):
         return build.best(SCENARIOS / "raft-idle.yaml", program="RunBenchmark").number("messages per second") / 1e6
 
     return [
-        Goal("a message of a flood (505 in C++)", "instructions", flood, 800),
+        Goal("a message of a flood, the timeline's hash included", "instructions", flood, 800),
+        Goal("the same without the hash (505 in C++)", "instructions", unhashed, 800),
         Goal("Raft without clients, recorded", "M messages/s", raft, 3, is_most=False),
         Goal("gossip among 10⁶ nodes, run and described", "s",
              lambda build: build.run("run", "gossip-push-pull", "--set", "nodes=1000000", statuses=(0, 1)).seconds, 9),
