@@ -20,7 +20,11 @@ struct MapLayout {
 
   /// Nodes nearer to the middle than this have their names inside the circle.
   private var inside = 0.0
+  /// Whether links to the next node but one go round the one between, by turns outside the circle and inside it.
+  private var isBraided = false
 
+  /// How far such a link stands off the circle.
+  private static let bow = 20.0
   /// Between the outermost nodes and the edge of the box.
   private static let rim = 16.0
   /// Nodes closer than this are no map.
@@ -33,7 +37,12 @@ struct MapLayout {
     case .grid(let columns): layGrid(count, columns, width, names)
     case _ where count > SpreadMetrics.mostOnMap: return nil
     case .ring: layCircle(count, width, names, isZigzag: false)
-    case .smallWorld: layCircle(count, width, names, isZigzag: count >= 20 && ground.links.count > count * 5 / 4)
+    case .smallWorld:
+      layCircle(count, width - 2 * Self.bow + 12, names, isZigzag: false)
+      isBraided = pitch >= 30
+      points = points.map { $0 + Point(Self.bow - 6, Self.bow - 6) }
+      (middle, height) = (middle.map { $0 + Point(Self.bow - 6, Self.bow - 6) }, height + 2 * Self.bow - 12)
+      if !isBraided { layCircle(count, width, names, isZigzag: count >= 20 && ground.links.count > count * 5 / 4) }
     case .given: layLayers(ground, count, width, names)
     case .regular: return nil
     }
@@ -114,6 +123,9 @@ struct MapLayout {
     pitch = min(step.x, step.y)
   }
 
+  /// How many places two nodes are apart on the circle, the shorter way round.
+  func steps(from one: Int, to other: Int) -> Int { min(abs(one - other), points.count - abs(one - other)) }
+
   /// The way from one node to another: straight, or bent round the discs of that `size` that would stand in it. Chords of a
   /// circle leave towards its middle.
   func way(from one: Int, to other: Int, size: Double) -> [Point] {
@@ -122,6 +134,14 @@ struct MapLayout {
     if length < pitch * 1.05 { return [start, end] }
     func bent(_ first: Point, _ second: Point) -> [Point] {
       Path([.move(start), .curve(first, second, to: end)]).waypoints
+    }
+    if isBraided, let middle, steps(from: one, to: other) == 2, points.count > 4 {
+      let between = (one + 2) % points.count == other ? (one + 1) % points.count : (other + 1) % points.count
+      let outwards = (points[between] - middle) * (1 / (points[between] - middle).length)
+      let apex = points[between] + outwards * (between.isMultiple(of: 2) ? -Self.bow : Self.bow)
+      // A cubic curve rises three quarters of the way to its control points.
+      let rise = (apex - start.toward(end, by: 0.5)) * (4 / 3)
+      return bent(start.toward(end, by: 0.22) + rise, start.toward(end, by: 0.78) + rise)
     }
     var ways = [[start, end]]
     if let middle {

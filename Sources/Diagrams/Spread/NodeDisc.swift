@@ -83,13 +83,15 @@ struct NodeDisc {
 extension Canvas {
   /// The line by which a node first heard, with a head if one is given; broken and in a second hue for another version.
   mutating func drawTelling(
-    _ path: Path, head: Path? = nil, to hearer: SpreadData.Hearer, _ data: SpreadData, width: Double, in layer: Layer
+    _ path: Path, head: Path? = nil, to hearer: SpreadData.Hearer, _ data: SpreadData, width: Double,
+    isShortcut: Bool = false, in layer: Layer
   ) {
     guard let message = hearer.message else { return }
     let (teller, told) = (data.timeline.name(data.timeline.message(message).source), data.timeline.name(hearer.node))
-    let (color, style) = hearer.isMisled ? (theme.fail, "lie") : (theme.append, "gossip")
+    let (color, style) =
+      hearer.isMisled ? (theme.fail, "lie") : isShortcut ? (theme.client, "shortcut") : (theme.append, "gossip")
     stroke(
-      path, color, width: width, dash: hearer.isMisled ? [4, 2] : [],
+      path, color, width: isShortcut ? 1.45 * width : width, dash: hearer.isMisled ? [4, 2] : [],
       Tag(.arrow, message: Int(message.index), node: teller, style: style), in: layer,
       hint: layer == .message ? "\(teller) tells \(told)" : nil)
     if let head { fill(head, color, Tag(.arrowHead, message: Int(message.index), node: told, style: style), in: .head) }

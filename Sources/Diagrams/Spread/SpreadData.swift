@@ -197,6 +197,26 @@ struct SpreadData {
     return counts
   }
 
+  /// By place in ``told``: the place of who told it, where that one is shown.
+  var tellers: [Int?] {
+    var places: [NodeID: Int] = [:]
+    return told.enumerated().map { index, hearer in
+      defer { places[hearer.node] = index }
+      return hearer.message.flatMap { places[timeline.message($0).source] }
+    }
+  }
+
+  /// Those that heard, but would have done so sooner had a message to them not been lost. O(events).
+  var delayed: Set<NodeID> {
+    let hearings = Dictionary(hearers.map { ($0.node, axis.place($0.time)) }) { first, _ in first }
+    var delayed: Set<NodeID> = []
+    spread.forEachArrival(in: timeline, isOnly: facts.spreads.count == 1) { arrival in
+      guard case .lost = arrival.fate, let heard = hearings[arrival.node] else { return }
+      if axis.place(arrival.time) < heard { delayed.insert(arrival.node) }
+    }
+    return delayed
+  }
+
   /// What all columns hold together.
   var total: SpreadTraffic {
     columns.reduce(into: SpreadTraffic(), +=)

@@ -3,11 +3,13 @@ import Scenes
 import Telling
 import Timelines
 
-/// How one item spreads: who told whom first as a radial tree, how many know, what messages were good for, and when every
+/// How one item spreads: who told whom first as a tree, how many know, what messages were good for, and when every
 /// node first heard.
 ///
 /// Up to 80 nodes the discs of the tree have names, up to 250 they have none; beyond that, and where a tree would be too
 /// deep for the page, the plots take its place. Where nodes reach only their neighbours, a map of them stands for the tree.
+/// The tree is radial where its rings have room, and has a column for each round otherwise. A handful of nodes without rounds
+/// have a lane each, with every message.
 enum SpreadFigure {
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
@@ -43,17 +45,20 @@ struct SpreadPage {
     var canvas = canvas
     let top = page.drawHeader(options.headline ?? telling.headline, subtitle, on: &canvas)
     let map = map(canvas)
-    let panel = map == nil ? treePanel(canvas) : nil
-    var bottom = map.map { draw($0, from: top, on: &canvas) } ?? draw(panel, from: top, on: &canvas)
-    let entries = panel == nil ? [] : SpreadLegend.entries(data, canvas.theme)
+    let lanes = map == nil ? SpreadLanes(data, page, canvas) : nil
+    let panel = map == nil && lanes == nil ? treePanel(canvas) : nil
+    var bottom =
+      map.map { draw($0, from: top, on: &canvas) } ?? lanes.map { draw($0, from: top, on: &canvas) }
+      ?? draw(panel, from: top, on: &canvas)
+    let entries = panel.map { $0.legend(canvas.theme) + SpreadLegend.entries(data, canvas.theme) } ?? []
     if !entries.isEmpty { bottom = page.drawLegend(entries, from: bottom + 12, on: &canvas) - 10 }
     if let key = panel?.key, !key.isEmpty { bottom = page.drawKey(key, from: bottom + 14, on: &canvas) - 10 }
-    bottom = drawLeftOuts(map, panel, from: bottom, on: &canvas)
+    if lanes == nil { bottom = drawLeftOuts(map, panel, from: bottom, on: &canvas) }
     var scene = Scene(width: options.width, height: (bottom + 10).rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = options.headline ?? telling.headline
     scene.description = telling.alt.isEmpty ? Caption(of: seen).alt : telling.alt
-    scene.messages = account(drawn: map?.messages ?? panel?.messages ?? 0)
+    scene.messages = lanes?.account ?? account(drawn: map?.messages ?? panel?.messages ?? 0)
     return scene
   }
 
@@ -78,6 +83,11 @@ struct SpreadPage {
     let left = isNarrow ? page.left : map.right + SpreadMetrics.gutter / 2
     let plot = DistancePlot(data: data, ground: map.ground, left: left, right: page.right)
     var beside = plot.draw(from: isNarrow ? bottom + 24 : top, on: &canvas)
+    // Where the headline cannot tell of the speed limit it tells of the price, which then has to be seen.
+    if !isNarrow, !mapHasPlots, !map.ground.hasAllLinks {
+      let plots = SpreadPlots(data, expectation, [.messages], left: left, right: page.right, canvas: canvas)
+      beside = plots.draw(from: beside + 30, on: &canvas)
+    }
     // Remarks stand beside a map that leaves them room, and otherwise below all.
     let hasRoom = !isNarrow && bottom - beside > 110
     if hasRoom { beside = drawRemarks(from: beside + 26, at: left, to: page.right, columns: 1, on: &canvas) - 14 }
@@ -93,7 +103,7 @@ struct SpreadPage {
   private var mapHasPlots: Bool { !data.facts.cuts.isEmpty || !options.callouts }
 
   /// The tree, if there is one, with plots and remarks.
-  private func draw(_ panel: SpreadTreePanel?, from top: Double, on canvas: inout Canvas) -> Double {
+  private func draw(_ panel: (any TellingPanel)?, from top: Double, on canvas: inout Canvas) -> Double {
     var bottom: Double
     if let panel, panel.right > page.left + (page.right - page.left) * 0.66, !isNarrow {
       // A large tree has the remarks beside it and the plots below.
@@ -108,6 +118,10 @@ struct SpreadPage {
       var plots = SpreadPlots(
         data, expectation, [.coverage, .messages, .strip], left: left, right: page.right, canvas: canvas)
       plots.heights = [.coverage: 108]
+      // Beside a high tree the plots grow to its foot.
+      var trial = canvas
+      let spare = isNarrow ? 0 : min(max(bottom - plots.draw(from: top, on: &trial), 0), 160)
+      plots.heights = [.coverage: 108 + 0.6 * spare, .messages: SpreadMetrics.barsHeight + 0.4 * spare]
       let beside = plots.draw(from: isNarrow ? bottom + 20 : top, on: &canvas)
       // Remarks stand in the room below a tree that is less high than the plots.
       if !isNarrow, beside - bottom > 50 {
@@ -124,15 +138,31 @@ struct SpreadPage {
     return bottom
   }
 
-  /// The tree on the left half, or on as much as makes room for names.
-  private func treePanel(_ canvas: Canvas) -> SpreadTreePanel? {
-    let width = page.right - page.left
-    if isNarrow { return SpreadTreePanel(data, left: page.left, right: page.right, canvas: canvas) }
-    let panels = [0.54, 0.58, 0.64, 0.72].lazy.compactMap {
-      SpreadTreePanel(data, left: page.left, right: page.left + (width * $0).rounded(), canvas: canvas)
-    }
+  private func draw(_ lanes: SpreadLanes, from top: Double, on canvas: inout Canvas) -> Double {
+    var bottom = page.drawLegend(lanes.legend(canvas.theme), from: lanes.draw(from: top, on: &canvas), on: &canvas)
+    bottom = page.drawKey(lanes.key, from: bottom, on: &canvas)
+    bottom = drawRemarks(from: bottom + 10, to: page.right, columns: 1, on: &canvas)
+    return lanes.leftOut.isEmpty ? bottom - 10 : page.drawSmallPrint(lanes.leftOut, from: bottom + 4, on: &canvas) - 6
+  }
+
+  /// The tree on the left half, or on as much as makes room for names: radial if that is roomy, else in columns if those fit.
+  private func treePanel(_ canvas: Canvas) -> (any TellingPanel)? {
+    let shares = isNarrow ? [1] : [0.54, 0.58, 0.64, 0.72]
+    let edges = shares.map { page.left + ((page.right - page.left) * $0).rounded() }
+    let panels = edges.lazy.compactMap { SpreadTreePanel(data, left: page.left, right: $0, canvas: canvas) }
     // The widest has room for most names, where there are any.
-    return panels.first { $0.isNamed } ?? (data.nodes.count <= SpreadMetrics.mostNumbers ? panels.last : panels.first)
+    let radial =
+      panels.first { $0.isNamed } ?? (data.nodes.count <= SpreadMetrics.mostNumbers ? panels.last : panels.first)
+    if let radial, radial.isRoomy { return radial }
+    // Plots stay beside the tree for as long as they can.
+    let (near, far) = (edges.prefix(2), edges.dropFirst(2))
+    let trials = [near, far].flatMap { edges in [false, true].flatMap { squeezes in edges.map { ($0, squeezes) } } }
+    for (right, squeezes) in trials {
+      if let columns = RoundsPanel(data, left: page.left, right: right, squeezes: squeezes, canvas: canvas) {
+        return columns
+      }
+    }
+    return radial
   }
 
   private var subtitle: String {
@@ -191,7 +221,7 @@ struct SpreadPage {
   }
 
   /// What the picture leaves out, in small letters.
-  private func drawLeftOuts(_ map: SpreadMap?, _ panel: SpreadTreePanel?, from top: Double, on canvas: inout Canvas)
+  private func drawLeftOuts(_ map: SpreadMap?, _ panel: (any TellingPanel)?, from top: Double, on canvas: inout Canvas)
     -> Double
   {
     var parts = map?.leftOut ?? []

@@ -24,6 +24,13 @@ enum SpreadLegend {
     return entries
   }
 
+  static func arrow(_ words: String, _ color: Color, width: Double = 1.6, dash: [Double] = []) -> Page.LegendEntry {
+    Page.LegendEntry(words: words, swatchWidth: 20) { canvas, point in
+      canvas.stroke(.line(point, point + Point(14, 0)), color, width: width, dash: dash, Tag(.legend), in: .mark)
+      canvas.fill(SpreadMap.head(at: point + Point(20, 0), from: point + Point(13, 0)), color, Tag(.legend), in: .mark)
+    }
+  }
+
   static func entry(
     _ words: String, _ edge: Color, fill: Color? = nil, isDashed: Bool = false, _ outline: @escaping (Point) -> Path
   ) -> Page.LegendEntry {

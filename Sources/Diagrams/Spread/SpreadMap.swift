@@ -84,7 +84,7 @@ struct SpreadMap {
     let discs = discs(movedBy: Point(0, 0))
     let area = Rect(minX: -8, minY: -6, maxX: right - left + 6, maxY: layout.height + 6)
     let layout = layout
-    let lines = tellings.map(\.way)
+    let lines = tellings.map(\.way) + (ground.shape == .smallWorld ? idleLinks : [])
     let areNumbered = data.timeline.nodes.allSatisfy { Int($0) != nil }
     func placed(_ nodes: [NodeID]) -> NamesBeside {
       NamesBeside(
@@ -130,16 +130,25 @@ struct SpreadMap {
 
   private func drawArrow(_ way: [Point], to hearer: SpreadData.Hearer, on canvas: inout Canvas) {
     let tip = way[way.count - 1]
-    let length = min(size >= 11 ? 8 : 6.5, (tip - way[0]).length * 0.75)
+    let length = min(isShortcut(hearer) ? 11 : size >= 11 ? 8 : 6.5, (tip - way[0]).length * 0.75)
     let line = Array(Array(way.reversed()).leaving(length * 0.9).reversed())
     guard length >= 3, let foot = line.last else {
       return canvas.drawTelling(.polyline(way), to: hearer, data, width: lineWidth, in: .message)
     }
     let head = Self.head(at: tip, from: tip.toward(foot, by: 1 / 0.9))
-    canvas.drawTelling(.polyline(line), head: head, to: hearer, data, width: lineWidth, in: .message)
+    canvas.drawTelling(
+      .polyline(line), head: head, to: hearer, data, width: lineWidth, isShortcut: isShortcut(hearer), in: .message)
   }
 
-  private static func head(at tip: Point, from base: Point) -> Path {
+  /// Whether a node of a small world heard across the ring, and not from one of the nearest on it.
+  private func isShortcut(_ hearer: SpreadData.Hearer) -> Bool {
+    guard ground.shape == .smallWorld, !hearer.isMisled, let message = hearer.message else { return false }
+    let steps = layout.steps(from: Int(data.timeline.message(message).source.index), to: Int(hearer.node.index))
+    // Each node has as many links to either side as there are links for each node.
+    return steps > max(2, (ground.links.count + data.nodes.count - 1) / data.nodes.count)
+  }
+
+  static func head(at tip: Point, from base: Point) -> Path {
     let aside = Point(base.y - tip.y, tip.x - base.x) * 0.44
     return .polyline([tip, base + aside, base - aside], closed: true)
   }
@@ -148,12 +157,10 @@ struct SpreadMap {
     let when = data.axis.isInRounds ? "round" : hasNumbers ? "time in \(data.numberUnit.word)" : "time"
     var entries = [Page.LegendEntry.note("\(hasNumbers ? "number and shade" : "shade"): \(when) of first hearing")]
     if tellings.contains(where: { !$0.hearer.isMisled }) {
-      entries.append(
-        Page.LegendEntry(words: "who told it", swatchWidth: 20) { canvas, point in
-          canvas.stroke(.line(point, point + Point(14, 0)), theme.append, width: 1.6, Tag(.legend), in: .mark)
-          canvas.fill(
-            Self.head(at: point + Point(20, 0), from: point + Point(13, 0)), theme.append, Tag(.legend), in: .mark)
-        })
+      entries.append(SpreadLegend.arrow("who told it", theme.append))
+    }
+    if tellings.contains(where: { isShortcut($0.hearer) }) {
+      entries.append(SpreadLegend.arrow("by a shortcut", theme.client, width: 2.3))
     }
     if !idleLinks.isEmpty {
       entries.append(

@@ -80,15 +80,18 @@ extension SpreadPlots {
     let coverage = data.coverage
     let last = coverage.firstIndex { $0 == coverage[coverage.count - 1] } ?? 0
     let half = coverage.firstIndex { $0 * 2 >= data.nodes.count } ?? 0
-    let important = [last, half]
-    let others = spacing >= 14 ? points.indices.filter { $0 == 0 || coverage[$0] > coverage[$0 - 1] } : []
+    let important = [last, half, 0]
+    let others = spacing >= 30 ? points.indices.filter { $0 == 0 || coverage[$0] > coverage[$0 - 1] } : []
     var isDone = Set<Int>()
     for index in important + others where isDone.insert(index).inserted {
       if index > last { continue }
       let words = coverage[index].formattedWithSeparators
       let width = canvas.width(words, size: Metrics.smallSize, weight: .medium)
       if width > spacing * 1.6, !important.contains(index) { continue }
-      let places = PlotLabels.around(points[index], width: width, height: 10, distance: radius + 3)
+      // A number that stands nearer to another point would be read as that one's.
+      let places = PlotLabels.around(points[index], width: width, height: 10, distance: radius + 3).filter { place in
+        points.allSatisfy { ($0 - place).length >= (points[index] - place).length }
+      }
       guard let centre = labels.place(width: width, height: 10, at: places) else { continue }
       canvas.text(
         words, size: Metrics.smallSize, weight: .medium, color: theme.ink, at: Point(centre.x, centre.y + 4),

@@ -4,14 +4,14 @@ import Telling
 import Timelines
 
 /// The tree of who told whom first: rings for rounds or times, discs for nodes, and the nodes that never heard below.
-struct SpreadTreePanel {
+struct SpreadTreePanel: TellingPanel {
   let data: SpreadData
   let tree: SpreadTree
   /// Whether every node has its name or its number.
   let isNamed: Bool
   let left: Double
   let right: Double
-  private let names: NodeNames
+  let names: NodeNames
   /// Names too long for discs, beside them, as seen from the middle; nil where they have numbers instead.
   private var beside: NamesBeside?
 
@@ -61,22 +61,27 @@ struct SpreadTreePanel {
   }
 
   private static func nodes(_ data: SpreadData, sizes: [Double]) -> [SpreadTree.Node] {
-    var place: [NodeID: Int] = [:]
+    let tellers = data.tellers
     var nodes: [SpreadTree.Node] = []
     for (index, hearer) in data.told.enumerated() {
-      var node = SpreadTree.Node(parent: nil, place: data.lateness(hearer.time), size: sizes[index])
-      let teller = hearer.message.map { data.timeline.message($0).source }
-      if let parent = teller.flatMap({ place[$0] }) {
-        node.parent = parent
-        nodes[parent].children.append(index)
-      }
-      place[hearer.node] = index
-      nodes.append(node)
+      nodes.append(SpreadTree.Node(parent: tellers[index], place: data.lateness(hearer.time), size: sizes[index]))
+      if let parent = tellers[index] { nodes[parent].children.append(index) }
     }
     return nodes
   }
 
   var messages: Int { tree.nodes.count { $0.parent != nil } }
+
+  /// Whether all have their names, and a line is seen between discs on any two rings that follow each other.
+  var isRoomy: Bool {
+    let rounds = data.axis.isInRounds ? Int(data.lastPlace) : 0
+    let need = 2 * names.largest + 8
+    return isNamed
+      && (beside != nil
+        || (0..<rounds).allSatisfy { round in
+          tree.distance(Double(round + 1) / data.lastPlace) - tree.distance(Double(round) / data.lastPlace) >= need
+        })
+  }
 
   // MARK: Names
 
@@ -105,27 +110,16 @@ struct SpreadTreePanel {
     }
   }
 
-  /// What the numbers in discs stand for.
-  var key: [KeyEntry] {
-    guard names.isNumbered else { return [] }
-    let numbered = discs(around: Point(0, 0)).filter { !$0.words.isEmpty }.map(\.node)
-    return (numbered + (namesUnreached ? data.unreached : [])).sorted().map {
-      KeyEntry(label: names.words(for: $0), words: data.timeline.name($0))
-    }
-  }
+  var key: [KeyEntry] { key(to: discs(around: Point(0, 0)).filter { !$0.words.isEmpty }.map(\.node)) }
 
-  /// How many discs are too small for a name, where others have one.
   var unnamed: Int { isNamed || !namesUnreached ? 0 : discs(around: Point(0, 0)).count(where: \.words.isEmpty) }
 
-  private var namesUnreached: Bool { data.nodes.count <= SpreadMetrics.mostNumbers }
+  func legend(_ theme: Theme) -> [Page.LegendEntry] { [] }
 
   // MARK: Drawing
 
-  /// Draws from `top` on; returns the y below.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
-    var heading = "who told whom first"
-    if !names.prefix.isEmpty { heading += ", “\(names.prefix)” left out" }
-    canvas.drawHeading([heading, "who told whom first"], at: Point(left, top), width: right - left)
+    drawHeading(at: top, on: &canvas)
     let centre = Point((left + right) / 2, top + 18 + reach)
     drawRings(centre, on: &canvas)
     drawEdges(centre, on: &canvas)
@@ -204,27 +198,4 @@ struct SpreadTreePanel {
   }
 
   private var lineWidth: Double { tree.nodes.count <= SpreadMetrics.mostNumbers ? 1.3 : 1 }
-
-  /// The nodes that never heard, hollow and dashed, in rows below the rings.
-  private func drawUnreached(from top: Double, on canvas: inout Canvas) -> Double {
-    guard !data.unreached.isEmpty else { return top }
-    let y = top + 14
-    let line = canvas.text(
-      "\(data.wordsForUnreached), \(data.unreached.count):", size: Shared.labelSize, weight: .semibold,
-      color: canvas.theme.ink, at: Point(left, y), Tag(.label, style: "never"))
-    let size = namesUnreached ? names.largest : 4.0
-    var x = left + line.extent.width + 8 + size
-    var row = y - 4
-    for node in data.unreached {
-      if x + size > right {
-        x = left + size
-        row += 2 * size + 5
-      }
-      var disc = NodeDisc(node, nil, data, at: Point(x, row), size: size)
-      if namesUnreached { disc.words = names.words(for: node) }
-      disc.draw(on: &canvas)
-      x += 2 * size + 4
-    }
-    return row + size + 10
-  }
 }

@@ -12,9 +12,14 @@ struct SpreadRemarks: Sentence {
 
   /// The most telling first.
   func told(in words: Wording) -> [Prose] {
-    [coverageRemark, misledRemark(words), costRemark(words), unreachedRemark(words), lastRemark(words)].compactMap {
-      $0
+    // Among a handful of nodes a lie is all that matters: pace and price say nothing.
+    if nodeCount <= 6, let misled = misledRemark(words) {
+      return [misled] + [unreachedRemark(words)].compactMap(\.self)
     }
+    return [coverageRemark, misledRemark(words), costRemark(words), unreachedRemark(words), lastRemark(words)]
+      .compactMap {
+        $0
+      }
   }
 
   /// "Half know by round 4. Before that, 20 of 26 messages land on someone new."
