@@ -6,12 +6,15 @@ enum ContentLook: String, CaseIterable {
   case same, apart
   /// Lies over one of the others.
   case siblings
+  /// Of a replica that does not run.
+  case absent
 
   var words: String {
     switch self {
     case .same: "all hold it"
     case .apart: "not what every replica holds"
     case .siblings: "concurrent values, all kept"
+    case .absent: "down or paused"
     }
   }
 
@@ -26,6 +29,8 @@ enum ContentLook: String, CaseIterable {
       canvas.fill(.rect(bar), theme.ask, Tag(tag.kind, node: tag.node, style: "edge"), in: .lane)
     case .siblings:
       canvas.add(.hatch(.rect(rect), Hatch(theme.ask.opacity(0.6), width: 1, gap: 5.5, angle: -45)), tag, in: .band)
+    case .absent:
+      canvas.add(.hatch(.rect(rect), Hatch(theme.rule.opacity(0.45), width: 0.8, gap: 3.5)), tag, in: .band)
     }
   }
 }
@@ -39,6 +44,9 @@ extension KeyHistory.Cause {
     case .lostWrite: "an acknowledged write that is lost"
     }
   }
+
+  /// From the middle of its mark to either side.
+  var reach: Double { self == .lostWrite ? 7 : 4 }
 
   /// A solid triangle for a write, a hollow one for a deletion, a ringed one for one that is lost.
   func draw(at centre: Point, kind: Tag.Kind, node: String?, on canvas: inout Canvas) {

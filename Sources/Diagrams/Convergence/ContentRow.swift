@@ -9,6 +9,10 @@ struct ContentRow {
     var hasSiblings = false
     /// What stands for the words where they have no room: "12 items"; empty where nothing does.
     var short = ""
+    /// How many a set holds; nil for other values.
+    var items: Int?
+    /// Tells it from those that read the same and are held at the same time: 0 for the first of them, 1 for the next.
+    var twin = 0
   }
 
   let title: String
@@ -31,31 +35,17 @@ struct ContentRow {
       } else if let set = texts.first, set.hasPrefix("{"), set.hasSuffix("}"), set.count > 2, !set.contains("…") {
         value.words = String(set.dropFirst().dropLast()).tamed(to: 160)
         let count = set.count { $0 == "," } + 1
-        value.short = count > 1 ? "\(count) items" : ""
+        (value.short, value.items) = (count > 1 ? "\(count) items" : "", count)
       }
       return value
     }
-  }
-
-  /// Whether at some time all of so many replicas read the same, and yet do not hold the same. O(changes × log changes).
-  func hasTwins(among replicas: Int) -> Bool {
-    guard !values.isEmpty else { return false }
-    let all = changes.flatMap { node, own in
-      own.enumerated().map { (at: $1.at, place: $0, node: node, contents: $1.contents) }
+    var alike: [String: [Int]] = [:]
+    for (number, contents) in history.contents.enumerated() where !values[number].words.isEmpty {
+      let others = alike[values[number].words, default: []].filter { history.contents[$0].held.to > contents.held.from }
+      let taken = Set(others.map { values[$0].twin })
+      while taken.contains(values[number].twin) { values[number].twin += 1 }
+      alike[values[number].words] = others + [number]
     }
-    .sorted { ($0.at, $0.place, $0.node) < ($1.at, $1.place, $1.node) }
-    var held: [Int: Int] = [:]
-    var (numbers, words) = ([0: replicas], [value(0).words: replicas])
-    for (index, change) in all.enumerated() {
-      for (contents, step) in [(held.updateValue(change.contents, forKey: change.node) ?? 0, -1), (change.contents, 1)]
-      {
-        numbers[contents, default: 0] += step
-        words[value(contents).words, default: 0] += step
-      }
-      guard index + 1 == all.count || all[index + 1].at > change.at else { continue }
-      if words[value(change.contents).words] == replicas, numbers[change.contents] != replicas { return true }
-    }
-    return false
   }
 
   /// The row of all keys together; `histories` tell which changes were writes.
@@ -71,6 +61,16 @@ struct ContentRow {
   }
 
   func value(_ number: Int) -> Value { values.indices.contains(number) ? values[number] : Value() }
+
+  /// What may stand for a value, the best first. Twins have primes, and from the fourth on their numbers, except where all hold one of them.
+  func wordings(of number: Int, isOfAll: Bool = false) -> [String] {
+    let value = value(number)
+    guard !value.words.isEmpty else { return ["#\(number)"] }
+    let sign = isOfAll ? "" : value.twin < Self.primes.count ? Self.primes[value.twin] : " #\(number)"
+    return [value.words + sign, value.short].filter { !$0.isEmpty }
+  }
+
+  static let primes = ["", "′", "″"]
 
   /// The rows of a picture of `replicas`, and how many keys have none of their own. Where not all have room, those stay in
   /// which the replicas differ the longest, and a last row stands for all keys.

@@ -22,9 +22,18 @@ struct ContentRows {
     var causes: Set<KeyHistory.Cause> = []
     var hasOutages = false
     var hasPauses = false
-    var hasNumbers = false
+    var hasWalls = false
+    var endsApart = false
+    private(set) var hasNumbers = false
+    private(set) var hasPrimes = false
     /// Values that have no room for any words.
     var unlabelled = 0
+
+    /// Takes note of the signs in the label of a value.
+    mutating func note(_ label: String) {
+      hasNumbers = hasNumbers || label.split(separator: " ").last?.first == "#"
+      hasPrimes = hasPrimes || ContentRow.primes.dropFirst().contains(where: label.hasSuffix)
+    }
   }
 
   private static let rowGap = 2.5

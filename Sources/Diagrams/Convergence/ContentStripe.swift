@@ -101,16 +101,17 @@ struct ContentStripe {
     let gaps = [blocked + edges, blocked].flatMap { Intervals.gaps(in: along, without: $0) }.filter {
       $0.upperBound - $0.lowerBound >= 8
     }
-    for words in value.words.isEmpty ? ["#\(number)"] : [value.words, value.short] where !words.isEmpty && !gaps.isEmpty
-    {
+    let wordings = row.wordings(of: number)
+    for words in wordings where !gaps.isEmpty {
       let width = canvas.width(words, size: size, weight: .semibold)
       guard let gap = gaps.first(where: { $0.upperBound - $0.lowerBound >= width + 3 }) else { continue }
       let x = gap.lowerBound + min(4, (gap.upperBound - gap.lowerBound - width) / 2)
       canvas.text(
-        words, size: size, weight: words == value.words ? .semibold : .regular, color: canvas.theme.ink,
+        words, size: size, weight: words == wordings[0] && !value.words.isEmpty ? .semibold : .regular,
+        color: canvas.theme.ink,
         at: Point(x, middle + 3.6), halo: value.hasSiblings ? canvas.theme.paper : nil,
         Tag(.stripText, node: name, style: "\(title) #\(number)"))
-      drawn.hasNumbers = drawn.hasNumbers || value.words.isEmpty
+      drawn.note(words)
       return
     }
     if !Intervals.gaps(in: along, without: absences).isEmpty { drawn.unlabelled += 1 }
@@ -128,8 +129,7 @@ struct ContentStripe {
       last[change.cause] = x
       drawn.causes.insert(change.cause)
       change.cause.draw(at: Point(x, across.lowerBound + 2.5), kind: .mark, node: name, on: &canvas)
-      let half = change.cause == .lostWrite ? 7.0 : 4
-      places.append((x - half)...(x + half))
+      places.append((x - change.cause.reach)...(x + change.cause.reach))
     }
     return places
   }

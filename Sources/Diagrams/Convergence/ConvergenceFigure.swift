@@ -5,6 +5,8 @@ import Timelines
 
 /// What the replicas of a store hold over time: a row for each key and replica with its value, and the walls of cuts
 /// between the replicas. Of more replicas than have room for a row each, how many hold what.
+///
+/// Few rows stand by replica, many by key (``KeyBlocks``); one set that grows by many writes is counted (``GrowthChart``).
 enum ConvergenceFigure {
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
@@ -33,6 +35,9 @@ struct ConvergenceLayout {
   private let page: Page
   /// Nil where replicas are only counted.
   private let rows: ContentRows?
+  /// At most one of them takes the place of the rows.
+  private let growth: GrowthChart?
+  private let blocks: KeyBlocks?
 
   /// More replicas than these are counted.
   static let mostReplicas = 60
@@ -41,13 +46,17 @@ struct ConvergenceLayout {
     self.story = story
     self.facts = facts
     self.options = options
-    page = Page(options)
+    let page = Page(options)
     let isCounted = story.nodes.count > Self.mostReplicas
     let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    rows = isCounted ? nil : ContentRows(story, facts, order: order, page: page, canvas)
+    let rows = isCounted ? nil : ContentRows(story, facts, order: order, page: page, canvas)
+    let growth = rows.flatMap { GrowthChart($0, order: order) }
+    let blocks = growth == nil ? rows.flatMap { KeyBlocks($0, order: order, page: page, canvas) } : nil
+    (self.page, self.rows, self.growth, self.blocks) = (page, rows, growth, blocks)
     frame = RightFrame(
-      story, order: order, from: story.from, to: story.to, start: max(rows?.start ?? 0, CountChart.start),
-      width: options.width, gap: (rows?.height ?? 0) + (order.count <= 9 ? 18 : 12))
+      story, order: order, from: story.from, to: story.to,
+      start: growth?.start(on: page) ?? blocks?.start ?? max(rows?.start ?? 0, CountChart.start),
+      width: options.width - (blocks?.endWidth ?? 0), gap: (rows?.height ?? 0) + (order.count <= 9 ? 18 : 12))
   }
 
   func scene(_ canvas: Canvas) -> Scene {
@@ -56,16 +65,27 @@ struct ConvergenceLayout {
     let headline = options.headline ?? words.headline
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas)
     let callouts = words.remarks(among: SpaceTimeFigure.callouts(story, options))
-    let discs = Discs(callouts, enlarged: []).above
-    if !discs.isEmpty {
-      _ = frame.drawDiscs(discs, y: y - 4, page, on: &canvas)
+    // A remark stands at the block of its key, where it has one.
+    let discs = Dictionary(grouping: Discs(callouts, enlarged: []).above) { blocks?.row(of: callouts[$0.first - 1]) }
+    if let above = discs[nil] {
+      _ = frame.drawDiscs(above, y: y - 4, page, on: &canvas)
       y += 22
     }
-    DivergenceStrip(story: story, facts: facts, time: frame.time).draw(from: y, on: &canvas)
-    y += Metrics.stripHeight
-    let cuts = CutRow(story: story, order: frame.order, time: frame.time)
+    y = DivergenceStrip(story: story, facts: facts, time: frame.time).draw(from: y, on: &canvas)
+    // Without lanes there are no walls, so that every cut has its words here.
+    let hasLanes = growth == nil && blocks == nil
+    let cuts = CutRow(story: story, order: hasLanes ? frame.order : [], time: frame.time)
     y = cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
-    y = rows.map { draw($0, from: y, on: &canvas) } ?? drawCounts(from: y, on: &canvas)
+    var drawn = ContentRows.Drawn()
+    if let below = growth?.draw(frame.time, page, from: y, &drawn, on: &canvas)
+      ?? blocks?.draw(frame, discs: discs, from: y, &drawn, on: &canvas)
+    {
+      drawAxis(at: below, on: &canvas)
+      y = page.drawLegend(ConvergenceLegend.entries(drawn, keysLeftOut: 0, canvas.theme), from: below + 30, on: &canvas)
+      y = page.drawKey(growth?.key ?? blocks?.key ?? [], from: y, on: &canvas)
+    } else {
+      y = rows.map { draw($0, from: y, on: &canvas) } ?? drawCounts(from: y, on: &canvas)
+    }
     y = page.drawNotes(callouts.map(\.text), from: y + (callouts.isEmpty ? 0 : 6), on: &canvas) + 6
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
@@ -90,12 +110,23 @@ struct ConvergenceLayout {
     // Where every key has its rows, they show how many differ.
     if rows.keysLeftOut > 0 { y = differingKeys.draw(from: y, on: &canvas) + 4 }
     panel.drawAxis(at: y, on: &canvas)
-    y = page.drawLegend(ConvergenceLegend.entries(drawn, rows, canvas.theme), from: y + 30, on: &canvas)
+    y = page.drawLegend(
+      ConvergenceLegend.entries(drawn, keysLeftOut: rows.keysLeftOut, canvas.theme), from: y + 30, on: &canvas)
     return page.drawKey(rows.names.key, from: y, on: &canvas)
   }
 
   private var differingKeys: CountChart {
     CountChart(title: ["keys that", "differ"], steps: facts.differing.map { ($0.at, $0.count) }, frame: frame)
+  }
+
+  private func drawAxis(at y: Double, on canvas: inout Canvas) {
+    let step = TickStep.fitting(scale: frame.time.scale, spacing: 70, upTo: story.to)
+    // A number at the very end would leave the page.
+    let last = story.to - Elapsed(microseconds: Int64(12 / frame.time.scale))
+    canvas.drawTimeAxis(
+      step.counted(story.timeline.header.isOrder), story.from...max(last, story.from), from: frame.time.start,
+      to: frame.time.end,
+      y: y, at: frame.time.position)
   }
 
   /// How many replicas hold what, and the axis; returns the y below.
@@ -109,13 +140,7 @@ struct ConvergenceLayout {
     ]
     var y = top
     for chart in charts { y = chart.draw(from: y + 12, on: &canvas) }
-    let step = TickStep.fitting(scale: frame.time.scale, spacing: 70, upTo: story.to)
-    // A number at the very end would leave the page.
-    let last = story.to - Elapsed(microseconds: Int64(12 / frame.time.scale))
-    canvas.drawTimeAxis(
-      step.counted(story.timeline.header.isOrder), story.from...max(last, story.from), from: frame.time.start,
-      to: frame.time.end,
-      y: y + 4, at: frame.time.position)
+    drawAxis(at: y + 4, on: &canvas)
     let words = "All replicas are counted; --nodes draws what up to \(Self.mostReplicas) hold."
     return page.drawLegend([.note(words)], from: y + 34, on: &canvas)
   }

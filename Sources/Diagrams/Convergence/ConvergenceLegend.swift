@@ -7,11 +7,9 @@ import Timelines
 enum ConvergenceLegend {
   private static let mostUnremarked = 20
 
-  static func entries(_ drawn: ContentRows.Drawn, _ rows: ContentRows, _ theme: Theme) -> [Page.LegendEntry] {
-    let hasTwins = rows.rows.contains { $0.hasTwins(among: rows.story.timeline.nodes.count) }
-    var entries = [ContentLook.apart, .siblings].filter(drawn.looks.contains).map { look in
-      let words = look == .apart && hasTwins ? "replicas differ, in value or origin" : look.words
-      return Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
+  static func entries(_ drawn: ContentRows.Drawn, keysLeftOut keys: Int, _ theme: Theme) -> [Page.LegendEntry] {
+    var entries = [ContentLook.apart, .siblings, .absent].filter(drawn.looks.contains).map { look in
+      Page.LegendEntry(words: look.words, swatchWidth: 22) { canvas, point in
         let area = Rect(center: Point(point.x + 11, point.y), width: 22, height: 13)
         look.draw(area, Tag(.legend), on: &canvas)
         canvas.stroke(.rect(area), theme.rule, width: 0.9, Tag(.legend), in: .lane)
@@ -31,8 +29,16 @@ enum ConvergenceLegend {
             Tag(.legend), in: .mark)
         })
     }
-    let keys = rows.keysLeftOut
+    let lines = [("network cut", Point(9, 0), drawn.hasWalls), ("differ at the end", Point(0, 6), drawn.endsApart)]
+    for (words, half, isDrawn) in lines where isDrawn {
+      entries.append(
+        Page.LegendEntry(words: words, swatchWidth: 2 * half.x + 2) { canvas, point in
+          let centre = point + Point(half.x + 1, 0)
+          canvas.stroke(.line(centre - half, centre + half), theme.fail, width: 2.4, Tag(.legend), in: .mark)
+        })
+    }
     let notes = [
+      (drawn.hasPrimes, "′ same value, other writes"),
       (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
       // A few narrow cells are seen for what they are.
       (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),

@@ -9,31 +9,47 @@ struct DivergenceStrip {
   let facts: Replication
   let time: TimeMap
 
-  func draw(from y: Double, on canvas: inout Canvas) {
-    canvas.text(
-      "all", size: Metrics.smallSize, color: canvas.theme.muted,
-      at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
+  /// Returns the y below. The longest difference always has its length: above the row where its block is too short for it.
+  func draw(from top: Double, on canvas: inout Canvas) -> Double {
     let seen = facts.divergences.filter { $0.stretch.from < story.to && $0.stretch.to > story.from }
     let divergences = Crowding(
       seen, most: RowCapacity.alone / 2, in: story.window, place: time.position, stretch: \.stretch)
-    for same in Stretch.gaps(
+    let longest = divergences.singles.map(\.stretch).max { $0.length < $1.length }
+    let y = top + (longest.map { drawAbove($0, at: top, on: &canvas) } ?? 0)
+    canvas.text(
+      "all", size: Metrics.smallSize, color: canvas.theme.muted,
+      at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
+    let agreements = Stretch.gaps(
       between: (divergences.singles.map(\.stretch) + divergences.crowds.map(\.stretch)).sorted { $0.from < $1.from },
       from: story.from, until: story.to)
-    {
-      drawBlock(same.from, same.to, ["all hold the same", "the same", "same", "="], differs: false, y, on: &canvas)
-    }
-    for divergence in divergences.singles {
-      let length = Wording.length(of: divergence.stretch)
-      let words = ["differ for \(length)", "differ"]
-      drawBlock(
-        divergence.stretch.from, divergence.stretch.to,
-        divergence.stretch.isOpen && !divergence.stretch.isLater ? ["differ to the end", "differ"] : words,
-        differs: true, y, on: &canvas)
+    for same in agreements { drawBlock(same.from, same.to, ["agree"], differs: false, y, on: &canvas) }
+    for stretch in divergences.singles.map(\.stretch) {
+      drawBlock(stretch.from, stretch.to, [words(for: stretch), "differ"], differs: true, y, on: &canvas)
     }
     for crowd in divergences.crowds {
       let words = crowd.words(counting: "times", isTimed: true).map { "differ \($0)" }.dropLast()
       canvas.drawCrowd(time.block(crowd.stretch.from, crowd.stretch.to, below: y), words: Array(words))
     }
+    return y + Metrics.stripHeight
+  }
+
+  private func words(for stretch: Stretch) -> String {
+    stretch.isOpen && !stretch.isLater ? "differ to the end" : "differ for \(Wording.length(of: stretch))"
+  }
+
+  /// The words of a difference over a bracket, unless its block takes them; returns the height that this needs.
+  private func drawAbove(_ stretch: Stretch, at y: Double, on canvas: inout Canvas) -> Double {
+    let block = time.block(max(stretch.from, story.from), min(stretch.to, story.to), below: y)
+    let words = words(for: stretch)
+    let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
+    guard width > block.width - 8 else { return 0 }
+    let x = max(min(block.center.x, time.end - width / 2), time.start + width / 2)
+    canvas.text(
+      words, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.fail, at: Point(x, y + 4), anchor: .middle,
+      Tag(.label, style: "longest"))
+    let bracket = [(block.minX, 14.0), (block.minX, 10), (block.maxX, 10), (block.maxX, 14)].map { Point($0, y + $1) }
+    canvas.stroke(.polyline(bracket), canvas.theme.fail, width: 1.2, Tag(.connector), in: .lane)
+    return 16
   }
 
   private func drawBlock(

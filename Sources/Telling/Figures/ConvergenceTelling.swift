@@ -1,4 +1,5 @@
 package import Facts
+import Timelines
 
 /// The words of a convergence figure: those of the run, as far as they are about what replicas hold.
 package struct ConvergenceTelling {
@@ -19,6 +20,8 @@ package struct ConvergenceTelling {
     if store.divergences.isEmpty {
       let never = NeverApart(divergences: Count("divergences", 0))
       (lesson, headline) = (never, never.told)
+    } else if let steady = AgreeAfterWrites(store), usual is TakesStep || usual is HashesFind || usual is AgreeWithin {
+      (lesson, headline) = (steady, steady.title(in: story.words) ?? caption.headline)
     } else if usual is TakesStep || usual is HashesFind, !store.divergences.contains(where: \.stretch.isOpen) {
       // Of messages and hashes nothing is seen here.
       let agreement = AgreeWithin(divergences: store.divergences)
@@ -59,4 +62,30 @@ private struct NeverApart: Sentence {
   let divergences: Count
 
   var told: String { "All replicas hold the same throughout" }
+}
+
+/// "60 writes in 2.37 s; 96 ms after the last all agree": how long they differ then tells of the clients, not of the
+/// store.
+private struct AgreeAfterWrites: Headline {
+  let divergence: Replication.Divergence
+  /// Those taken while it lasts, in order.
+  let writes: [Replication.ClientWrite]
+
+  private static let leastWrites = 12
+
+  /// Nil unless all agree in the end, and the longest divergence has many writes.
+  init?(_ store: Replication) {
+    guard let longest = store.divergences.max(by: { $0.stretch.length < $1.stretch.length }),
+      !store.divergences.contains(where: \.stretch.isOpen)
+    else { return nil }
+    divergence = longest
+    writes = store.writes.filter { longest.stretch.from <= $0.at && $0.at < longest.stretch.to }
+    guard writes.count >= Self.leastWrites else { return nil }
+  }
+
+  func wordings(in words: Wording) -> [String] {
+    let last = writes.last?.at ?? divergence.stretch.from
+    let taken = "\(Wording.digits(writes.count)) writes in \(last - (writes.first?.at ?? last))"
+    return ["\(taken); \(divergence.stretch.to - last) after the last all agree"]
+  }
 }

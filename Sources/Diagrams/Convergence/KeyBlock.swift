@@ -1,0 +1,149 @@
+import Facts
+import Scenes
+import Timelines
+
+/// What all replicas hold under one key, in rows without gaps. Neighbours that hold the same are one area with one label, so
+/// that agreement is a plain block and news run down it as steps.
+struct KeyBlock {
+  /// What a row shows for a while.
+  enum Holding: Hashable {
+    case nothing
+    /// A place in ``ContentRow/values``.
+    case value(Int)
+    case absent(isDown: Bool)
+  }
+
+  /// A stretch of one row in which neither what it holds changes, nor whether all hold it.
+  struct Cell {
+    let lane: Int
+    let along: ClosedRange<Double>
+    let holding: Holding
+    let isApart: Bool
+  }
+
+  let story: DrawnRun
+  let row: ContentRow
+  /// What the key is called in the picture.
+  let title: String
+  let order: [NodeID]
+  let time: TimeMap
+  let top: Double
+  let rowHeight: Double
+
+  var bottom: Double { y(order.count) }
+
+  func y(_ lane: Int) -> Double { top + rowHeight * Double(lane) }
+  func name(_ lane: Int) -> String { story.timeline.name(order[lane]) }
+
+  private func x(_ instant: Instant) -> Double { time.position(min(max(instant, story.from), story.to)) }
+  private func places(_ stretch: Stretch) -> ClosedRange<Double> {
+    x(stretch.from)...x(stretch.isOpen ? story.to : max(stretch.to, stretch.from))
+  }
+
+  func changes(_ lane: Int) -> [KeyHistory.Change] { row.changes[Int(order[lane].index)] ?? [] }
+
+  /// By lane, from left to right.
+  var cells: [[Cell]] {
+    let apart = row.apart.map(places)
+    return order.indices.map { lane in
+      let outages = story.facts.outages.filter { $0.node == order[lane] }.map { (places($0.stretch), $0.isDown) }
+      let ends = (apart + outages.map(\.0)).flatMap { [$0.lowerBound, $0.upperBound] }
+      let edges = Set(ends + changes(lane).map { x($0.at) } + [x(story.from), x(story.to)]).sorted()
+      return zip(edges, edges.dropFirst()).reduce(into: [Cell]()) { cells, ends in
+        let middle = (ends.0 + ends.1) / 2
+        let contents = changes(lane).last { x($0.at) < middle }?.contents ?? 0
+        let holding: Holding =
+          outages.first { $0.0.contains(middle) }.map { .absent(isDown: $0.1) }
+          ?? (contents > 0 ? .value(contents) : .nothing)
+        let isApart = holding == .value(contents) && apart.contains { $0.contains(middle) }
+        var start = ends.0
+        if let last = cells.last, last.holding == holding, last.isApart == isApart {
+          start = cells.removeLast().along.lowerBound
+        }
+        cells.append(Cell(lane: lane, along: start...ends.1, holding: holding, isApart: isApart))
+      }
+    }
+  }
+
+  /// Where a cut lies between a lane and the next one.
+  func walls(after lane: Int) -> [ClosedRange<Double>] {
+    story.facts.cuts.filter { lane + 1 < order.count && $0.parts(order, after: lane) }.map { places($0.stretch) }
+      .filter { $0.lowerBound < $0.upperBound }
+  }
+
+  // MARK: Drawing
+
+  func draw(_ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
+    let (theme, cells) = (canvas.theme, cells)
+    for cell in cells.joined() { fill(cell, &drawn, on: &canvas) }
+    for along in row.apart.map(places) where along.lowerBound < along.upperBound {
+      let bar = Rect(minX: along.lowerBound, minY: bottom, maxX: along.upperBound, maxY: bottom + 2.4)
+      canvas.fill(.rect(bar), theme.ask, Tag(.strip, style: "edge"), in: .message)
+    }
+    canvas.stroke(borders(cells), theme.rule, width: 0.9, Tag(.strip, style: "border"), in: .lane)
+    var marks: [[ClosedRange<Double>]] = []
+    for lane in order.indices {
+      for wall in walls(after: lane) {
+        drawn.hasWalls = true
+        let line = Path.line(Point(wall.lowerBound, y(lane + 1)), Point(wall.upperBound, y(lane + 1)))
+        canvas.stroke(line, theme.fail, width: 2.6, Tag(.wall, style: "line"), in: .message)
+      }
+      let writes = changes(lane).filter { $0.cause != .heard && story.contains($0.at) }
+      for write in writes {
+        drawn.causes.insert(write.cause)
+        write.cause.draw(
+          at: Point(x(write.at), y(lane) + rowHeight / 2 + 0.5), kind: .mark, node: name(lane), on: &canvas)
+      }
+      marks.append(writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) })
+    }
+    drawLabels(cells, without: marks, &drawn, on: &canvas)
+  }
+
+  private func fill(_ cell: Cell, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
+    let (theme, name) = (canvas.theme, name(cell.lane))
+    let rect = Rect(
+      minX: cell.along.lowerBound, minY: y(cell.lane), maxX: cell.along.upperBound, maxY: y(cell.lane + 1))
+    guard case .value(let number) = cell.holding else {
+      canvas.fill(.rect(rect), theme.paper, Tag(.knockout, node: name), in: .band)
+      if cell.holding == .nothing {
+        let line = Path.line(Point(rect.minX, rect.maxY), Point(rect.maxX, rect.maxY))
+        return canvas.stroke(line, theme.hair, width: 0.8, Tag(.grid), in: .band)
+      }
+      drawn.looks.insert(.absent)
+      return ContentLook.absent.draw(rect, Tag(.strip, node: name, style: "absent"), on: &canvas)
+    }
+    let look = cell.isApart ? ContentLook.apart : .same
+    drawn.looks.insert(look)
+    canvas.fill(
+      .rect(rect), cell.isApart ? theme.askFill : theme.panel, Tag(.strip, node: name, style: look.rawValue), in: .band,
+      hint: "\(title) #\(number) \(row.value(number).words)")
+    guard row.value(number).hasSiblings else { return }
+    drawn.looks.insert(.siblings)
+    ContentLook.siblings.draw(rect, Tag(.strip, node: name, style: "siblings"), on: &canvas)
+  }
+
+  /// Round the block, and wherever two cells that touch hold different things.
+  private func borders(_ cells: [[Cell]]) -> Path {
+    var lines = [Path.rect(Rect(minX: x(story.from), minY: top, maxX: x(story.to), maxY: bottom))]
+    for (lane, own) in cells.enumerated() {
+      for (before, cell) in zip(own, own.dropFirst()) where before.holding != cell.holding {
+        lines.append(.line(Point(cell.along.lowerBound, y(lane)), Point(cell.along.lowerBound, y(lane + 1))))
+      }
+      for cell in own where lane > 0 {
+        for above in cells[lane - 1] where above.holding != cell.holding {
+          guard let shared = above.along.shared(with: cell.along) else { continue }
+          lines.append(.line(Point(shared.lowerBound, y(lane)), Point(shared.upperBound, y(lane))))
+        }
+      }
+    }
+    return Path(lines.flatMap(\.elements))
+  }
+}
+
+extension ClosedRange<Double> {
+  /// Nil where the two have no more than a point in common.
+  func shared(with other: Self) -> Self? {
+    let (from, to) = (Swift.max(lowerBound, other.lowerBound), Swift.min(upperBound, other.upperBound))
+    return from < to ? from...to : nil
+  }
+}
