@@ -65,11 +65,13 @@ extension ComparisonData {
   init(_ compared: ComparedRuns, parameter: String) {
     let rows = compared.runs.indices.map { index in
       let run = compared.runs[index]
-      return Row(
+      var row = Row(
         label: compared.labels[index], run: run, facts: compared.wholeFacts[index],
         outcome: run.outcome(compared.facts[index]), remark: compared.remark(on: index),
         divergence: compared.divergence(of: index),
         shared: compared.comparison.sharedMessages(of: index, in: run.timeline))
+      row.lesson = compared.lesson(of: index)
+      return row
     }
     let numbers = compared.numbers.map { Number(name: $0.name, words: $0.words, values: $0.values) }
     let told = compared.headlineNumber

@@ -29,9 +29,9 @@ extension CompactRun {
     let line = Self.line(layout.arrow, isShared: isShared, canvas.theme)
     let (color, width, dash) = (line.color, line.width * weight, line.dash)
     let kind = layout.arrow.lie != nil ? "lie" : isShared ? "in all runs" : layout.arrow.messageClass.word
-    let pieces = hasHeads ? layout.pieces : [layout.visible]
+    let pieces = hasTunnels ? layout.pieces : [layout.visible]
     // Where lanes are close, halos would cut the neighbours of every message in pieces.
-    for piece in pieces where hasHeads {
+    for piece in pieces where hasTunnels {
       canvas.stroke(
         .line(piece.start, piece.end), canvas.theme.paper, width: width + 2,
         Tag(.halo, message: firstMessage + message), in: layer)
@@ -120,16 +120,14 @@ extension CompactRun {
   func drawMarks(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {
     let theme = canvas.theme
     drawCrowdsOfMarks(story, axes, on: &canvas)
-    for event in markedEvents {
+    let events = markedEvents
+    for event in events {
       let point = axes.point(event.time, event.node)
       let name = story.timeline.name(event.node)
       switch event.kind {
       case .decide:
-        let radius = min(4.5, gap * 0.25)
-        let diamond = [(0.0, -radius), (radius, 0), (0, radius), (-radius, 0)].map { point + Point($0.0, $0.1) }
-        canvas.stroke(.polyline(diamond, closed: true), theme.paper, width: 3, Tag(.halo), in: .mark)
-        canvas.fill(
-          .polyline(diamond, closed: true), theme.yes, Tag(.mark, node: name, style: "decision"), in: .mark)
+        let sign = row.signs.first { $0.value == story.timeline.text(event.label) }?.sign ?? .diamond
+        sign.draw(at: point, radius: min(5.5, gap * 0.25), Tag(.mark, node: name, style: "decision"), on: &canvas)
       case .violation:
         canvas.fill(.circle(point, radius: min(5, gap * 0.3) + 1.6), theme.paper, Tag(.halo), in: .mark)
         canvas.fill(.circle(point, radius: min(5, gap * 0.3)), theme.fail, Tag(.mark, style: "violation"), in: .mark)
@@ -139,7 +137,11 @@ extension CompactRun {
         canvas.stroke(circle, theme.fail, width: 1.8, Tag(.mark, node: name, style: "detection"), in: .mark)
         canvas.fill(.circle(point, radius: 1.5), theme.fail, Tag(.mark, node: name, style: "detection"), in: .mark)
       case .restart:
-        let circle = Path.circle(point, radius: min(3.6, gap * 0.2))
+        // What a node decides as it comes back stands inside the circle.
+        let isCovered = events.contains {
+          $0.kind == .decide && $0.node == event.node && abs(axes.along(axes.point($0.time, $0.node) - point)) < 4
+        }
+        let circle = Path.circle(point, radius: isCovered ? min(8.5, gap * 0.45) : min(3.6, gap * 0.2))
         canvas.fill(circle, theme.paper, Tag(.restart, node: name), in: .mark)
         canvas.stroke(circle, theme.ink, width: 1.3, Tag(.restart, node: name), in: .mark)
       default: continue
@@ -221,14 +223,6 @@ extension CompactRun {
         word, size: Metrics.smallSize, weight: .semibold, color: role == .leader ? theme.onSolid : theme.ink,
         at: isDown ? Point(centre.x + 4, centre.y) : Point(centre.x, centre.y + 4), anchor: .middle,
         angle: isDown ? -90 : 0, Tag(.roleWord, node: name, style: role.word))
-    }
-  }
-
-  /// A cut as a hatched bar before the first lane: walls between lanes have no room here.
-  func drawCuts(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {
-    let near = (positions.min() ?? 0) - max(ribbon, 3) - 4
-    canvas.drawCutBars(row.facts.cuts, in: story.window, place: axes.time.position) { from, to in
-      axes.rect(along: from, to, across: near - 5, near)
     }
   }
 }

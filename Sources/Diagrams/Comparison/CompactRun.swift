@@ -12,6 +12,8 @@ struct CompactRun {
   let nodes: [NodeID]
   let positions: [Double]
   let gap: Double
+  /// The lanes after which there is room for a wall. Nil where cuts have only bars, and no walls or words.
+  let walled: Set<Int>?
   /// Messages of all runs of a sheet are numbered through: what is added to those of this one.
   let firstMessage: Int
   /// Nil when nothing of the run lies on the axis.
@@ -25,6 +27,7 @@ struct CompactRun {
   var hiddenKind: (one: String, many: String) { Self.sieves[hiddenSieve].kind }
   /// The last sieve that was used; nil when everything is drawn.
   private(set) var coarsest: Int?
+  private var hasUpkeep = false
 
   /// Up to this many messages are drawn in one run, and up to this many with routine replies.
   static let mostArrows = 320
@@ -34,7 +37,7 @@ struct CompactRun {
 
   init(
     _ row: ComparisonData.Row, _ orientation: FigureOptions.Orientation, _ axis: SharedAxis, nodes: [NodeID],
-    positions: [Double], gap: Double, firstMessage: Int
+    positions: [Double], gap: Double, walled: Set<Int>? = nil, firstMessage: Int
   ) {
     self.row = row
     self.orientation = orientation
@@ -42,6 +45,7 @@ struct CompactRun {
     self.nodes = nodes
     self.positions = positions
     self.gap = gap
+    self.walled = walled
     self.firstMessage = firstMessage
     guard !nodes.isEmpty, let window = axis.window(of: row) else {
       (story, time) = (nil, nil)
@@ -70,14 +74,15 @@ struct CompactRun {
   private mutating func chooseArrows() {
     guard let story else { return }
     arrows = story.arrows
-    if row.hasUpkeep { sift(with: 0) }
+    hasUpkeep = row.hasUpkeep
+    if hasUpkeep { sift(with: 0) }
     guard isCrowded(1) else { return }
     for place in Self.sieves.indices.dropFirst() where isCrowded(place) { sift(with: place) }
   }
 
   private mutating func sift(with place: Int) {
     guard let story else { return }
-    let effects = Effects(row)
+    let effects = Effects(row, areCutsTold: walled != nil)
     let kept = arrows.filter { Self.sieves[place].isKept($0, effects) }
     if kept.count < arrows.count { (arrows, hiddenSieve) = (kept, place) }
     hidden = story.arrows.count - arrows.count
@@ -111,8 +116,10 @@ struct CompactRun {
     (("message", "messages"), { _, _ in false }),
   ]
 
-  /// Messages lie under the lanes where those are too close for tunnels.
-  var layer: Canvas.Layer { hasHeads ? .message : .band }
+  /// Not where lanes are close, nor for the steep messages of elections among many, which tunnels would make look dashed.
+  var hasTunnels: Bool { hasHeads && (nodes.count <= 3 || !hasUpkeep) }
+  /// Without tunnels, messages lie under the lanes.
+  var layer: Canvas.Layer { hasTunnels ? .message : .band }
 
   /// Half of the width of a ribbon.
   var ribbon: Double { min(8, max(1.6, gap * 0.23)) }
@@ -123,14 +130,16 @@ struct CompactRun {
   func draw(on canvas: inout Canvas) {
     guard let story, let time else { return }
     let axes = Axes(orientation: orientation, time: time, lanes: nodes, positions: positions)
-    drawCuts(story, axes, on: &canvas)
+    if walled == nil { drawCutBars(story, axes, on: &canvas) }
     for node in nodes {
       if let lane = lanes[node] { draw(lane, story, axes, on: &canvas) }
     }
     let layouter = ArrowLayouter(
-      axes: axes, lanes: lanes, walls: [], cuts: row.facts.cuts, pills: [], marks: [], ribbon: ribbon, end: time.end,
+      axes: axes, lanes: lanes, walls: walls, cuts: row.facts.cuts, pills: [], marks: [], ribbon: ribbon, end: time.end,
       dropsFragments: true, crossesMidway: true, air: hasHeads ? 0.5 : 0)
-    for layout in layouter.layouts(of: arrows) { draw(layout, story, on: &canvas) }
+    let layouts = layouter.layouts(of: arrows)
+    for layout in layouts { draw(layout, story, on: &canvas) }
+    for wall in walls { draw(wall, axes, beside: layouts, on: &canvas) }
     drawMarks(story, axes, on: &canvas)
   }
 
@@ -183,8 +192,38 @@ struct CompactRun {
           .ribbon, node: name, in: .lane, isDown: orientation == .down)
       }
     }
+    if let wait = wait(of: lane.node) { drawWait(wait, name, across, axes, on: &canvas) }
     if ribbon >= 6.5 { drawRoleWords(lane, name, axes, on: &canvas) }
     drawEnd(lane.node, name, lane.stretches.last?.condition.isRibbon ?? false, axes, on: &canvas)
+  }
+
+  /// From when a node says yes until it decides or goes down, as far as that is drawn; only in transactions, and where runs
+  /// without leaders decide differently. O(events).
+  func wait(of node: NodeID) -> Stretch? {
+    guard let story, row.facts.leaderships.isEmpty, row.facts.transaction != nil || !row.signs.isEmpty else {
+      return nil
+    }
+    let timeline = story.timeline
+    let own = timeline.events.filter { $0.node == node }
+    let decision = own.first { $0.kind == .decide }?.time
+    guard let since = own.first(where: { $0.kind == .send && timeline.message($0.message).messageClass == .yes })?.time,
+      decision != nil || row.facts.transaction?.prepared.contains(where: { $0.node == node }) == true
+    else { return nil }
+    let fall = row.facts.outages.first { $0.node == node && $0.stretch.from >= since }?.stretch.from
+    let (from, to) = (max(since, story.from), min(decision ?? story.to, fall ?? story.to, story.to))
+    return from < to ? Stretch(from: from, to: to) : nil
+  }
+
+  private func drawWait(_ wait: Stretch, _ name: String, _ across: Double, _ axes: Axes, on canvas: inout Canvas) {
+    let half = min(ribbon, 4)
+    let area = axes.rect(
+      along: axes.time.position(wait.from), axes.time.position(wait.to), across: across - half, across + half)
+    Self.drawWait(area, Tag(.strip, node: name, style: "waits"), on: &canvas)
+  }
+
+  static func drawWait(_ area: Rect, _ tag: Tag, on canvas: inout Canvas) {
+    canvas.fill(.rect(area), canvas.theme.askFill, tag, in: .lane)
+    canvas.stroke(.rect(area), canvas.theme.ask, width: 0.8, tag, in: .lane)
   }
 
   private func drawHatched(

@@ -24,8 +24,12 @@ public struct ComparisonData: Sendable {
     public var divergence: Elapsed?
     /// By message: whether it is muted because it happens in the first row too; empty when nothing is.
     public var shared: [Bool]
+    /// Why its run came to what it did, in a line above it; may be empty.
+    public var lesson = ""
     /// Where the row stops because only routine follows; nil where it goes on to the end of the run.
     var stop: Elapsed?
+    /// How decisions are marked, the same in all rows; empty where all have a diamond.
+    var signs: [(value: String, sign: DecisionSign)] = []
 
     /// How far it is drawn, on the shared axis.
     var end: Elapsed { stop ?? run.end }

@@ -6,7 +6,7 @@ import Timelines
 /// The words for what small runs draw without words; only what is on the page.
 enum ComparisonLegend {
   static func entries(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
-    roles(runs, theme) + messages(runs, theme) + marks(runs, theme)
+    roles(runs, theme) + waits(runs) + messages(runs, theme) + marks(runs, theme)
   }
 
   private static func roles(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
@@ -38,6 +38,14 @@ enum ComparisonLegend {
         }
       }
     }
+  }
+
+  private static func waits(_ runs: [CompactRun]) -> [Page.LegendEntry] {
+    guard runs.contains(where: { run in run.nodes.contains { run.wait(of: $0) != nil } }) else { return [] }
+    let entry = Page.LegendEntry(words: "said yes, undecided", swatchWidth: 18) { canvas, point in
+      CompactRun.drawWait(Rect(center: point + Point(9, 0), width: 18, height: 8), Tag(.legend), on: &canvas)
+    }
+    return [entry]
   }
 
   private static func messages(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
@@ -128,7 +136,10 @@ enum ComparisonLegend {
     if kinds.contains(.violation) { entries.append(disc("a rule is broken", theme)) }
     let deciding = runs.filter { $0.markedEvents.contains { $0.kind == .decide } }
     let decided = Set(deciding.map { $0.row.facts.dialect.words[.decide].done }).sorted()
-    if !decided.isEmpty { entries.append(diamond(decided.joined(separator: ", "), theme)) }
+    if let signs = deciding.first?.row.signs {
+      let verb = decided.joined(separator: ", ")
+      entries += signs.isEmpty ? [decision(verb, .diamond)] : signs.map { decision("\(verb) \($0.tamed(to: 24))", $1) }
+    }
     if events.contains(where: { $0.kind == .crash }) { entries.append(cross("crash", radius: 5, theme)) }
     if kinds.contains(.restart) { entries.append(circle("restart", theme)) }
     if events.contains(where: { $0.kind == .stop }) { entries.append(square("stop", theme)) }
@@ -193,10 +204,9 @@ enum ComparisonLegend {
     }
   }
 
-  private static func diamond(_ words: String, _ theme: Theme) -> Page.LegendEntry {
-    Page.LegendEntry(words: words, swatchWidth: 9) { canvas, point in
-      let corners = [(0.0, 0.0), (4.5, -4.5), (9, 0), (4.5, 4.5)].map { point + Point($0.0, $0.1) }
-      canvas.fill(.polyline(corners, closed: true), theme.yes, Tag(.legend), in: .mark)
+  private static func decision(_ words: String, _ sign: DecisionSign) -> Page.LegendEntry {
+    Page.LegendEntry(words: words, swatchWidth: 10) {
+      sign.draw(at: $1 + Point(5, 0), radius: 5, Tag(.legend), on: &$0)
     }
   }
 }

@@ -40,7 +40,8 @@ enum ComparisonMetrics {
     switch (lanes, rows) {
     case (...3, ...2): 34
     case (...5, ...2): 26
-    case (...3, ...6): 24
+    case (...3, ...3): 30
+    case (...3, ...6), (...5, ...3): 24
     case (...5, _): 18
     case (...9, ...2): 18
     case (...9, _): 14

@@ -20,6 +20,8 @@ struct ComparisonSheet {
     }
     self.data = data
     for row in data.rows.indices { self.data.rows[row].label = data.rows[row].label.tamed(to: 400) }
+    let signs = DecisionSign.signs(for: data)
+    for row in data.rows.indices { self.data.rows[row].signs = signs }
     for row in data.rows.indices where !data.showsCourses {
       if data.rows[row].divergence != nil { self.data.rows[row].remark = "" }
       (self.data.rows[row].divergence, self.data.rows[row].shared) = (nil, [])
@@ -127,12 +129,12 @@ struct ComparisonSheet {
   }
 
   /// The coarsest sieve that one of the runs needs; nil when all can be drawn whole.
-  func commonSieve(_ orientation: FigureOptions.Orientation, _ axis: SharedAxis) -> Int? {
+  func commonSieve(_ orientation: FigureOptions.Orientation, _ axis: SharedAxis, areCutsTold: Bool = false) -> Int? {
     data.rows.indices.compactMap { index in
       let members = nodes(of: index)
       return CompactRun(
         data.rows[index], orientation, axis, nodes: members.map(\.node), positions: members.map { _ in 0 }, gap: 0,
-        firstMessage: 0
+        walled: areCutsTold ? [] : nil, firstMessage: 0
       ).coarsest
     }.max()
   }

@@ -13,18 +13,26 @@ struct NumbersColumn {
   private typealias Own = ComparisonMetrics
   private static let mostOthers = 2
   private static let narrowest = 116.0
+  private static let narrowestOfWords = 64.0
 
   /// Nil without numbers, and where the most telling ones are too long for the column.
   init?(_ numbers: [ComparisonData.Number], upTo right: Double, _ canvas: Canvas) {
     guard let first = numbers.first else { return nil }
-    let others = Array(numbers.dropFirst().filter { !$0.values.contains(nil) }.prefix(Self.mostOthers))
+    let others = Array(numbers.dropFirst().filter(Self.isWorthALine).prefix(Self.mostOthers))
     let widths =
       first.words.map { canvas.width($0, size: Own.labelSize, weight: .semibold) }
       + others.flatMap { number in number.words.map { canvas.width("\(number.name): \($0)", size: Metrics.smallSize) } }
     guard let widest = widths.max(), widest <= Own.columnWidth else { return nil }
     (self.first, self.others) = (first, others)
     leftOut = numbers.dropFirst().filter { !others.contains($0) }.map(\.name)
-    (left, self.right) = (right - max(widest, Self.narrowest), right)
+    (left, self.right) = (right - max(widest, first.values.isEmpty ? Self.narrowestOfWords : Self.narrowest), right)
+  }
+
+  /// Whether every run has it, and it differs by a twentieth at least.
+  private static func isWorthALine(_ number: ComparisonData.Number) -> Bool {
+    let values = number.values.compactMap(\.self)
+    guard let least = values.min(), let most = values.max() else { return number.values.isEmpty }
+    return values.count == number.values.count && most - least >= least / 20
   }
 
   var heading: String { first.name }

@@ -1,5 +1,6 @@
 import Dialects
 import Facts
+import Telling
 import Timelines
 
 // What a comparison can do without: the heartbeats of a leader, and the time in which nothing else happens.
@@ -11,10 +12,11 @@ struct Effects {
   /// Those at whose arrival an entry or a commit follows there, or a leader steps down.
   private var changes: Set<Int> = []
   private let hasUpkeep: Bool
+  private let areCutsTold: Bool
 
   /// O(events).
-  init(_ row: ComparisonData.Row) {
-    hasUpkeep = row.hasUpkeep
+  init(_ row: ComparisonData.Row, areCutsTold: Bool) {
+    (hasUpkeep, self.areCutsTold) = (row.hasUpkeep, areCutsTold)
     var arrival: Event?
     var leaders: Set<NodeID> = []
     for event in row.run.timeline.events {
@@ -29,11 +31,13 @@ struct Effects {
     }
   }
 
-  /// Whether a message only keeps a leader in office. A heartbeat that is lost to a node that runs is more than that.
+  /// Whether a message only keeps a leader in office. A heartbeat that is lost to a node that runs is more than that,
+  /// unless a wall or words say that nothing passes.
   func isUpkeep(_ arrow: Arrow) -> Bool {
     guard hasUpkeep, arrow.messageClass.isOfUpkeep, arrow.lie == nil, !arrow.isTelling else { return false }
     return arrow.isLost
-      ? arrow.fate == .lost(.down) || arrow.messageClass == .ok && arrow.fate != .lost(.refused)
+      ? arrow.fate == .lost(.down) || areCutsTold && arrow.fate == .lost(.partition)
+        || arrow.messageClass == .ok && arrow.fate != .lost(.refused)
       : !changes.contains(arrow.message)
   }
 }
@@ -66,12 +70,26 @@ extension ComparisonData.Row {
     }
     return last.flatMap { $0.time > run.zero ? $0.time - run.zero : nil }
   }
+
+  /// When the last thing happens that bears on who leads and who can commit.
+  fileprivate var lastOfLeading: Elapsed? {
+    let stretches = facts.cuts.map(\.stretch) + facts.withoutWrites + facts.leaderless
+    let instants =
+      stretches.map { $0.isOpen && facts.cuts.map(\.stretch).contains($0) ? $0.from : $0.to }
+      + facts.elections.map(\.start) + facts.preCandidacies.map(\.start) + facts.violations.map(\.at)
+      + (facts.leaderships.map(\.stretch) + facts.outages.map(\.stretch)).map(\.from)
+    guard let last = (instants + [run.zero + (outcome?.at ?? .zero)]).max(), last > run.zero else { return nil }
+    return last - run.zero
+  }
 }
 
 extension ComparisonData {
-  /// The same with rows that stop a little after the last thing that happens in them, but not before `start`.
+  var isOfLeading: Bool { Yardstick(self) != nil && rows.allSatisfy { $0.hasUpkeep && $0.facts.liars.isEmpty } }
+
+  /// The same with rows that stop a little after the last thing that happens in them, but not before `start`. Where the
+  /// sheet is about who leads, that is the last thing that bears on it.
   func withoutQuietEnds(after start: Elapsed) -> ComparisonData {
-    let lasts = rows.map(\.lastHappening)
+    let lasts = isOfLeading ? rows.map(\.lastOfLeading) : rows.map(\.lastHappening)
     let known = lasts.compactMap(\.self).sorted()
     guard !known.isEmpty else { return self }
     // Enough to see what has become of every node, and the same in all rows.

@@ -13,7 +13,7 @@ extension RowsLayout {
     var y = top
     if let outcome = row.outcome, !axis.cuts(row) || axis.holds(outcome.at) {
       if !drawAtEnd(outcome, row, run, middle: middle) {
-        y = draw(below(outcome, row), from: y, isTriangle: false, near: axis.position(outcome.at))
+        y = drawBelow(outcome, row, from: y)
       }
     } else if axis.cuts(row) {
       y = draw(beyond(row), from: y, isTriangle: false, near: axis.end)
@@ -37,6 +37,34 @@ extension RowsLayout {
       outcome.words, size: Metrics.remarkSize, color: canvas.theme.ink, at: Point(x, y + 4),
       Tag(.note, style: "outcome"))
     return true
+  }
+
+  /// Below the lanes, tied to its instant by an angle where the words have room on one side of that.
+  private mutating func drawBelow(_ outcome: Outcome, _ row: ComparisonData.Row, from top: Double) -> Double {
+    let (words, x) = (below(outcome, row), axis.position(outcome.at))
+    let width = canvas.width(words, size: Metrics.remarkSize)
+    let way: Double = x + 10 + width <= axis.end + 12 ? 1 : -1
+    guard outcome.node != nil, axis.holds(outcome.at), width <= Metrics.remarkWidth,
+      way > 0 || x - 10 - width >= axis.start
+    else {
+      return draw(words, from: top, isTriangle: false, near: x)
+    }
+    let angle = [Point(x, top - 4), Point(x, top + 5), Point(x + 6 * way, top + 5)]
+    canvas.stroke(.polyline(angle), canvas.theme.ink, width: 1, Tag(.connector, style: "outcome"), in: .lane)
+    canvas.text(
+      words, size: Metrics.remarkSize, color: canvas.theme.ink, at: Point(x + 10 * way, top + 9),
+      anchor: way > 0 ? .start : .end, Tag(.note, style: "outcome"))
+    return top + 6 + Metrics.remarkLeading
+  }
+
+  /// Below the label of a row; returns the y below.
+  mutating func drawLesson(of row: ComparisonData.Row, from top: Double) -> Double {
+    var y = top
+    for runs in page.lines(of: Prose(row.lesson), width: page.right - page.left, canvas: canvas) {
+      y += Shared.noteLeading
+      page.draw(note: [runs], at: Point(page.left, y - 1), on: &canvas)
+    }
+    return y + (y > top ? 6 : 0)
   }
 
   private func below(_ outcome: Outcome, _ row: ComparisonData.Row) -> String {
@@ -78,7 +106,12 @@ extension RowsLayout {
       if Metrics.nameStep(gap) > 1 { sentences.append("Where lanes are close, not all are named.") }
       if data.rows.contains(where: { !$0.remark.isEmpty }) { sentences.append(data.method) }
       let stops = data.rows.contains { $0.stop != nil && !axis.cuts($0) }
-      sentences += [laneNames.key, sheet.leftOut(runs, and: stops ? ["the quiet ends of runs"] : [])]
+      sentences += [
+        laneNames.key,
+        sheet.leftOut(
+          runs,
+          and: stops ? [data.isOfLeading ? "the ends of runs" : "the quiet ends of runs"] : []),
+      ]
     } else if data.rows.contains(where: { !$0.facts.cuts.isEmpty }) {
       sentences.append("Hatched above a curve: the network is cut.")
     }

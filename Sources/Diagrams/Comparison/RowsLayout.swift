@@ -14,11 +14,12 @@ struct RowsLayout {
   /// Left edges: the names of lanes end here, and the plot begins.
   let names: Double
   let axis: SharedAxis
-  private lazy var sieve = sheet.commonSieve(.right, axis)
+  private lazy var sieve = sheet.commonSieve(.right, axis, areCutsTold: true)
   /// By row; empty when rows stand for single runs.
   let plots: [ValuePlot]
   /// In the place of distributions; nil where the numbers stand in a table below.
   let column: NumbersColumn?
+  private let yardstick: Yardstick?
   /// By row, in lines: left of the rows or, where one is too long for that, above them.
   private let labels: [[String]]
   private let areLabelsAbove: Bool
@@ -38,7 +39,8 @@ struct RowsLayout {
     self.curves = curves
     let (left, right) = (sheet.page.left, sheet.page.right)
     let beside = data.rows.indices.map { sheet.label(of: $0, width: Metrics.widestLabel, on: canvas) }
-    areLabelsAbove = beside.contains { $0.count > Metrics.mostLabelLines }
+    yardstick = curves.isEmpty ? Yardstick(data) : nil
+    areLabelsAbove = beside.contains { $0.count > Metrics.mostLabelLines } || data.rows.contains { !$0.lesson.isEmpty }
     labels = areLabelsAbove ? data.rows.indices.map { sheet.label(of: $0, width: right - left, on: canvas) } : beside
     let heading = canvas.lines(
       of: data.parameter, size: Shared.labelSize, weight: .semibold, width: Metrics.widestLabel)
@@ -128,9 +130,13 @@ struct RowsLayout {
   /// Draws one row from `top` on and returns the y below it.
   private mutating func draw(row index: Int, from top: Double, _ runs: inout [CompactRun]) -> Double {
     let row = data.rows[index]
-    let top = areLabelsAbove ? sheet.draw(label: labels[index], at: Point(page.left, top + 20), on: &canvas) + 2 : top
+    var top = areLabelsAbove ? sheet.draw(label: labels[index], at: Point(page.left, top + 20), on: &canvas) + 2 : top
+    top = drawLesson(of: row, from: top)
     let divergence = divergence(of: row)
-    let first = top + Metrics.above + (row.facts.cuts.isEmpty ? 0 : 8) + (divergence == nil ? 0 : 6)
+    if curves.isEmpty { top = drawCutRow(of: index, from: top) }
+    let hasBars = !row.facts.cuts.isEmpty && !curves.isEmpty
+    let clearance = (hasBars ? 8.0 : 0) + (divergence == nil ? 0 : 6)
+    let first = top + Metrics.above + clearance + (yardstick == nil ? 0 : Yardstick.height)
     var run: CompactRun?
     if curves.isEmpty {
       run = drawLanes(of: index, first: first)
@@ -140,6 +146,7 @@ struct RowsLayout {
     let last = run.map { $0.positions.last ?? first } ?? first + Metrics.curveHeight
     let ribbon = run?.ribbon ?? 0
     if let run { runs.append(run) }
+    yardstick?.draw(row, axis, lanes: (first - ribbon - clearance)...(last + ribbon), on: &canvas)
     if axis.cuts(row) { drawTear(from: first - max(ribbon, 5), to: last + max(ribbon, 5)) }
     if let divergence { sheet.drawTriangle(at: Point(axis.position(divergence), first - ribbon - 3), on: &canvas) }
     var bottom = drawWords(row, run, middle: (first + last) / 2, from: last + Metrics.below)
@@ -156,12 +163,33 @@ struct RowsLayout {
     row.divergence.flatMap { axis.holds($0) && curves.isEmpty ? $0 : nil }
   }
 
+  /// Cuts that walls cannot show, with the words who does not reach whom; returns the y below.
+  private mutating func drawCutRow(of index: Int, from top: Double) -> Double {
+    let (row, nodes) = (data.rows[index], nodes(of: index))
+    guard !row.facts.cuts.isEmpty, CompactRun.walledLanes(row, nodes).isEmpty else { return top }
+    let run = CompactRun(row, .right, axis, nodes: nodes, positions: nodes.map { _ in 0 }, gap: 0, firstMessage: 0)
+    guard let story = run.story, let time = run.time else { return top }
+    let cuts = CutRow(story: story, order: [], time: time)
+    return cuts.isEmpty ? top : cuts.draw(from: top + 8, isUnderStrip: false, on: &canvas) - LeaderStrip.air - 4
+  }
+
+  /// In the order of the sheet where rows are held against each other or have walls, and else in their own.
+  private func nodes(of index: Int) -> [NodeID] {
+    let nodes = sheet.nodes(of: index).map(\.node)
+    let isFree = sheet.options.nodes.isEmpty && data.rows.allSatisfy { $0.facts.cuts.isEmpty && $0.divergence == nil }
+    return isFree && !data.hasValues ? nodes.sorted() : nodes
+  }
+
   /// The lanes that the run has, and as many of their names as there is room for: all, or one in so many.
   private mutating func drawLanes(of index: Int, first: Double) -> CompactRun {
-    let (row, nodes) = (data.rows[index], sheet.nodes(of: index).map(\.node))
+    let (row, nodes) = (data.rows[index], nodes(of: index))
     let gap = Metrics.laneGap(nodes.count, rows: data.rows.count)
+    let walled = CompactRun.walledLanes(row, nodes)
+    let positions = nodes.indices.map { lane in
+      first + gap * Double(lane) + CompactRun.wallRoom * Double(walled.count { $0 < lane })
+    }
     let run = CompactRun(
-      row, .right, axis, nodes: nodes, positions: nodes.indices.map { first + gap * Double($0) }, gap: gap,
+      row, .right, axis, nodes: nodes, positions: positions, gap: gap, walled: walled,
       firstMessage: sheet.firstMessages[index]
     ).sifted(with: sieve)
     for lane in stride(from: 0, to: nodes.count, by: Metrics.nameStep(gap)) {

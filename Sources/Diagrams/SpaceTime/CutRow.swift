@@ -11,7 +11,7 @@ extension Cut {
   }
 
   /// Whether walls between lanes part all of its sides.
-  fileprivate func isWalled(among lanes: [NodeID]) -> Bool {
+  func isWalled(among lanes: [NodeID]) -> Bool {
     let sides = sides.count { side in lanes.contains { side.contains($0) } }
     return lanes.indices.dropLast().count { parts(lanes, after: $0) } >= max(sides - 1, 1)
   }

@@ -7,9 +7,7 @@ extension MeasureCatalog {
     .counting("terms-led-twice", "terms in which more than one node led") { $0.doublyLedTerms.count },
     .timing("time-without-writes", "how long no write could commit, in all, whoever led") { facts in
       guard facts.hasRoles, facts.dialect.capabilities.hasVotes else { return nil }
-      let end = Instant(microseconds: facts.sinceZero(facts.end))
-      return Stretch.gaps(between: facts.writable.map(\.stretch), until: end, knowingNothingOf: facts.untold)
-        .reduce(0) { $0 + $1.length.microseconds }
+      return facts.withoutWrites.reduce(0) { $0 + $1.length.microseconds }
     }.about(.leaders),
     .counting("stale-reads", "reads that miss a write which was acknowledged before they began") {
       $0.dialect.capabilities.has(.registers) ? $0.staleReads.count : nil
@@ -36,4 +34,12 @@ extension MeasureCatalog {
     .counting("refused", "messages that failed a check") { $0.messages.lost(to: .refused) },
     .counting("withheld", "messages withheld by liars") { $0.messages.lost(to: .byzantine) },
   ]
+}
+
+extension RunFacts {
+  /// When no write could commit, whoever led, as far as that is known; in order, counted from the zero of the run.
+  package var withoutWrites: [Stretch] {
+    Stretch.gaps(
+      between: writable.map(\.stretch), until: Instant(microseconds: sinceZero(end)), knowingNothingOf: untold)
+  }
 }

@@ -161,6 +161,11 @@ public struct ComparedRuns: Sendable {
   /// The numbers that the description gives.
   private var told: [NumberOfEachRun] { numbers.prefix(4).map { NumberOfEachRun(number: $0.compared) } }
 
+  /// The headline of one run alone, where runs of different systems decide differently: no first difference says why. Else empty.
+  public func lesson(of index: Int) -> String {
+    decisions != nil && Set(facts.map(\.header.system)).count > 1 ? Caption(stories[index]).headline : ""
+  }
+
   /// What is said of one run as such.
   package func summary(of index: Int) -> any Sentence { stories[index].summary() }
 

@@ -44,9 +44,17 @@ struct DecisionsDiffer: TableSentence {
     let told = decisions.values.map { values in
       values.isEmpty ? "no decision" : Wording.join(values.map { "“\(Wording.tame($0, limit: 24))”" })
     }
-    guard told.count == 2 else { return by.grouped(told, decisions.labels) }
+    guard told.count == 2 else { return oddOne(told) + by.grouped(told, decisions.labels) }
     let pair = isChange ? "\(told[1]) instead of \(told[0])" : "\(told[0]) against \(told[1])"
     return ["\(by.opening): \(pair)", Wording.capitalised("\(pair)")]
+  }
+
+  /// "Two-phase commit decides “abort”, the others “commit”", of runs that are no changes of one.
+  private func oddOne(_ told: [String]) -> [String] {
+    guard !isChange, Set(told).count == 2, !decisions.values.contains(where: \.isEmpty),
+      let odd = told.firstIndex(where: { one in told.count { $0 == one } == 1 })
+    else { return [] }
+    return ["\(decisions.labels[odd]) decides \(told[odd]), the others \(told[odd == 0 ? 1 : 0])"]
   }
 }
 

@@ -1,0 +1,80 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// The number that a sheet of single runs is about, shown above the lanes of a row where it comes from: the stretches of a time, or
+/// the things of a count.
+enum Yardstick: String {
+  case withoutLeader = "time without leader"
+  case withoutWrites = "time without writes"
+  case elections
+  case ballots
+
+  /// Above the first lane.
+  static let height = 20.0
+  /// More stretches or things in a row are not marked.
+  private static let most = 12
+
+  /// Nil where the most telling number is none of these, and where a row has too many of them.
+  init?(_ data: ComparisonData) {
+    guard !data.hasValues, let name = data.numbers.first?.name, let kind = Yardstick(rawValue: name),
+      data.rows.allSatisfy({ kind.stretches(of: $0).count <= Self.most })
+    else { return nil }
+    self = kind
+  }
+
+  /// Counted from the zero of the row; that of a thing is its beginning.
+  func stretches(of row: ComparisonData.Row) -> [Stretch] {
+    let facts = row.facts.since(row.run.zero)
+    switch self {
+    case .withoutLeader: return facts.leaderless
+    case .withoutWrites: return facts.withoutWrites
+    case .elections, .ballots:
+      return facts.elections.map { Instant.zero + ($0.start - row.run.zero) }.sorted().map { Stretch(from: $0, to: $0) }
+    }
+  }
+
+  /// `lanes` reach from the edge of the first to that of the last.
+  func draw(_ row: ComparisonData.Row, _ axis: SharedAxis, lanes: ClosedRange<Double>, on canvas: inout Canvas) {
+    let stretches = stretches(of: row)
+    let places = stretches.map { [$0.from, $0.to].map { axis.position($0 - .zero) } }
+    var taken = -Double.infinity
+    for (index, stretch) in stretches.enumerated() where places[index][0] <= axis.end && places[index][1] >= axis.start
+    {
+      let along = max(places[index][0], axis.start)...min(places[index][1], axis.end)
+      let next = index + 1 < places.count ? min(places[index + 1][0], axis.end) : axis.end
+      let isTime = self == .withoutLeader || self == .withoutWrites
+      let wordings =
+        isTime
+        ? ["\(self == .withoutLeader ? "no leader" : "no writes") for \(stretch.length)", "\(stretch.length)"]
+        : (index == 0 ? ["\(rawValue.dropLast()) 1"] : []) + ["\(index + 1)"]
+      mark(along, lanes, on: &canvas)
+      for words in wordings {
+        let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
+        let x = max((along.lowerBound + along.upperBound - width) / 2, axis.start - (isTime ? 0 : 4), taken + 5)
+        guard x <= along.upperBound + 2, x + width <= next + (words == wordings.last ? 8 : -8) else { continue }
+        canvas.text(
+          words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.ink,
+          at: Point(x, lanes.lowerBound - 12),
+          Tag(.label, style: "yardstick"))
+        taken = x + width
+        break
+      }
+    }
+  }
+
+  /// A bracket over a tint; for an instant, a tick over a hairline.
+  private func mark(_ along: ClosedRange<Double>, _ lanes: ClosedRange<Double>, on canvas: inout Canvas) {
+    let (theme, top) = (canvas.theme, lanes.lowerBound - 8)
+    let area = Rect(minX: along.lowerBound, minY: top, maxX: along.upperBound, maxY: lanes.upperBound + 3)
+    if area.width > 0 {
+      canvas.fill(.rect(area), theme.panel, Tag(.panel, style: "measured"), in: .ground)
+    } else {
+      canvas.stroke(
+        .line(Point(area.minX, top), Point(area.minX, area.maxY)), theme.hair, width: 1, Tag(.grid), in: .ground)
+    }
+    let bracket = [(area.minX, 5.0), (area.minX, 0), (area.maxX, 0), (area.maxX, 5)].map { Point($0, top + $1) }
+    canvas.stroke(.polyline(bracket), theme.ink, width: 1.1, Tag(.connector, style: "yardstick"), in: .lane)
+  }
+}
