@@ -138,6 +138,50 @@ struct ComparisonTests {
     if scene.messages.total <= 2 * 60 { #expect(scene.messages.folded == 0) }
   }
 
+  @Test(
+    arguments: ["raft-leader-crash", "raft-leader-isolated", "raft-pre-vote", "raft-minority-partition"],
+    0..<3 as Range<UInt64>)
+  func `the number of a sheet is marked where it comes from`(name: String, seed: UInt64) throws {
+    var data = Trial.data(try [seed, seed + 50].map { try Trial.run(name, seed: $0) })
+    for number in ["elections", "time without leader", "time without writes"] {
+      data.numbers[0].name = number
+      let measure = try #require((MeasureCatalog.measures + MeasureCatalog.ofComparisons).first { $0.title == number })
+      let values = data.rows.map { Double(measure.value($0.facts) ?? 0) }
+      let scene = try Trial.scene(data, .rows, theme: Theme.all[Int(seed)])
+      #expect(scene.lintFailures == [])
+      let marks = scene.items.filter { $0.tag == Tag(.connector, style: "yardstick") }.compactMap { item in
+        if case .stroke(let path, _) = item.shape { path.bounds } else { nil }
+      }
+      let rows = Dictionary(grouping: marks, by: \.minY).sorted { $0.key < $1.key }.map(\.value)
+      try #require(rows.count == 2)
+      if number == "elections" {
+        #expect(rows.map { Double($0.count) } == values)
+      } else {
+        let scales = zip(rows, values).map { $0.reduce(0) { $0 + $1.width } / $1 }
+        #expect(abs(scales[0] / scales[1] - 1) < 1e-6)
+      }
+    }
+  }
+
+  @Test func `a cut is a wall between its sides, or has words where something passes`() throws {
+    func scene(_ nodes: String) throws -> Scene {
+      try Trial.scene(
+        Trial.data(try [UInt64(1), 2].map { try Trial.run("raft-pre-vote", ["nodes": nodes], seed: $0) }), .rows)
+    }
+    #expect(try scene("3").items.count { $0.tag.kind == .wall && $0.tag.style != "hatch" } == 2)
+    #expect(try !scene("5").items.contains { $0.tag.kind == .wall } && scene("5").saysWhole("A, B"))
+  }
+
+  @Test func `abort and commit have shapes of their own`() throws {
+    let data = Trial.data(try ["two-phase-commit", "two-phase-commit-blocked"].map { try Trial.run($0) })
+    let scene = try Trial.scene(data, .rows, theme: .print)
+    let shapes = scene.items.filter { $0.tag.style == "decision" }.compactMap { item in
+      if case .fill(let path, _) = item.shape { path.bounds?.width.rounded() } else { nil }
+    }
+    #expect(Set(shapes).count == 2 && scene.saysWhole("decided abort") && scene.saysWhole("decided commit"))
+    #expect(scene.items.contains { $0.tag.style == "waits" } && scene.lintFailures == [])
+  }
+
   @Test func `a row is as high as its own nodes need`() throws {
     let runs = try ["3", "9"].map { try Trial.run("raft-election", ["nodes": $0]) }
     let heights = try [[0, 0], [0, 1], [1, 1]].map { pair in

@@ -28,7 +28,7 @@ struct ConvergenceFigureTests {
     let scene = try scene(heal())
     try expectSnapshot(scene.dump(), named: "convergence.scene.txt")
     #expect(
-      Set(texts(scene)).isSuperset(of: ["x", "cart", "visits", "2 | 3", "tea", "replicas differ, in value or origin"]))
+      Set(texts(scene)).isSuperset(of: ["x", "cart", "visits", "2 | 3", "tea", "1", "1′"]))
     #expect(scene.items.count { $0.tag.kind == .calloutDigit } == 2 * 3)
     #expect(marks(scene, "deletion") == ["C"] && marks(scene, "lostWrite") == [])
     #expect(try marks(self.scene(heal("conflicts=lastWriterWins")), "lostWrite") == ["A"])
@@ -44,30 +44,69 @@ struct ConvergenceFigureTests {
   }
 
   @Test(arguments: ["store-swarm", "crdt-swarm"], 0..<10 as Range<UInt64>)
-  func `rows hold what was learned, and twins are known where all read the same and differ`(name: String, seed: UInt64)
+  func `rows hold what was learned, and labels are equal only where contents are`(name: String, seed: UInt64)
     throws
   {
     let timeline = try ScenarioCatalog.scenario(named: name).run(seed: seed)
     for history in KeyHistory.all(in: RunFacts(of: timeline, in: library)) {
       let row = ContentRow(history, timeline)
-      var hasTwins = false
       for time in Set(history.changes.values.joined().map(\.at)) {
         let truth = held(row.title, at: time, in: timeline)
         let shown = timeline.nodes.indices.map { row.value(row.changes[$0]?.last { $0.at <= time }?.contents ?? 0) }
         let versions = Set(truth.map { $0?.version })
-        hasTwins = hasTwins || Set(shown.map(\.words)).count == 1 && versions.count > 1
         guard time < timeline.header.end else { continue }
         #expect(row.apart.contains { $0.from <= time && time < $0.to } == (versions.count > 1))
+        let numbers = timeline.nodes.indices.map { row.changes[$0]?.last { $0.at <= time }?.contents ?? 0 }
+        #expect(Set(numbers.map { row.wordings(of: $0)[0] }).count == versions.count)
         for (value, truth) in zip(shown, truth) {
           let words = value.words.replacing(" | ", with: " or ")
           #expect([words, "{\(words)}"].contains(truth?.value ?? ""))
           #expect(value.hasSiblings == truth?.value.contains(" or ") ?? false)
         }
       }
-      #expect(row.hasTwins(among: timeline.nodes.count) == hasTwins, "\(row.title)")
     }
     let scene = try scene(timeline)
     #expect(scene.lint(embedWidth: scene.width).failures.map(\.check.id) == [])
+  }
+
+  @Test(arguments: ["store-swarm", "crdt-swarm"], 10..<22 as Range<UInt64>)
+  func `blocks by key say what is held at the end, and mark the keys that differ then`(name: String, seed: UInt64)
+    throws
+  {
+    let timeline = try ScenarioCatalog.scenario(named: name).run(seed: seed)
+    let keys = KeyHistory.all(in: RunFacts(of: timeline, in: library)).map { timeline.text($0.key) }
+    let scene = try scene(timeline)
+    #expect(scene.lintFailures == [])
+    guard texts(scene).contains("at the end") else {
+      return #expect(keys.count * timeline.nodes.count <= 9 || keys.count > 6)
+    }
+    let agreed = keys.count { Set(held($0, at: timeline.header.end, in: timeline).map { $0?.version }).count == 1 }
+    #expect(scene.items.count { $0.tag.style == "at the end" } == agreed)
+    #expect(scene.items.count { $0.tag.style == "differs at the end" } >= 2 * (keys.count - agreed))
+    #expect(scene.items.count { $0.tag.kind == .laneName } == keys.count * timeline.nodes.count)
+    // The longest difference has its length, however short its block.
+    #expect(texts(scene).contains { $0.hasPrefix("differ for") || $0 == "differ to the end" })
+  }
+
+  @Test func `what seven replicas all hold is written once`() throws {
+    let scene = try scene(heal("nodes=7"))
+    #expect(scene.items.count { $0.tag.kind == .stripText && texts(of: $0) == "tea" } < 4)
+    #expect(scene.items.count { $0.tag.kind == .calloutDigit } == 2 * 3 && scene.lintFailures == [])
+  }
+
+  private func texts(of item: Item) -> String? { if case .text(let text) = item.shape { text.string } else { nil } }
+
+  @Test(arguments: 0..<5 as Range<UInt64>)
+  func `a set that grows is counted, with the most that a replica lacks`(seed: UInt64) throws {
+    let timeline = try ScenarioCatalog.scenario(named: "crdt-growing-set").run(seed: seed)
+    let lacks = timeline.events.filter { $0.kind == .learn }.flatMap { event in
+      let written = timeline.events.count { $0.kind == .request && $0.time <= event.time }
+      return held("s", at: event.time, in: timeline).map { written - ($0?.value.split(separator: ",").count ?? 0) }
+    }
+    let scene = try scene(timeline)
+    let levels = scene.items.filter { $0.tag.style == "level" }.compactMap(texts(of:))
+    #expect(Set(levels) == ["0", "60", "\(lacks.max() ?? 0)"])
+    #expect(scene.title.hasPrefix("60 writes in") && scene.lintFailures == [])
   }
 
   @Test(arguments: 0..<6 as Range<UInt64>)

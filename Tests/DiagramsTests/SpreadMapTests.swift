@@ -1,9 +1,9 @@
-import Diagrams
 import Facts
 import Scenarios
 import Testing
 import Timelines
 
+@testable import Diagrams
 @testable import Scenes
 
 /// A spread on the network that it ran on, and names in the figures of gossip and of stores.
@@ -77,6 +77,65 @@ struct SpreadMapTests {
     #expect(Set(diamonds) == Set(misled.map { facts.name($0.node) }))
     #expect(Set(scene.items.filter { $0.tag.style == "lie" }.compactMap(\.tag.message)).count == misled.count)
     if shape == "grid" { #expect(!misled.isEmpty) }
+  }
+
+  @Test(arguments: ["gossip-pull", "gossip-rumor", "gossip-anti-entropy"], 0..<6 as Range<UInt64>)
+  func `in columns a node stands over its round, clear of all others and of lines not its own`(
+    name: String, seed: UInt64
+  ) throws {
+    let (scene, facts) = try drawn(name, seed: seed, ["nodes=\(25 + 5 * seed)", "loss=25%"])
+    guard words(scene).contains("round of first hearing") else { return #expect(words(scene).contains("round ")) }
+    let spread = try #require(facts.widestSpread)
+    var (discs, columns): ([String: Point], [String: Double]) = ([:], [:])
+    for item in scene.items {
+      if item.tag.kind == .pill, item.tag.style == "told" {
+        discs[item.tag.node ?? ""] = item.shape.path?.bounds?.center
+      }
+      if item.tag.style == "column", case .text(let text) = item.shape { columns[text.string] = text.position.x }
+    }
+    for (node, time) in zip(spread.nodes, spread.hearings) {
+      let centre = try #require(discs[facts.name(node)])
+      let nearest = columns.min { abs($0.value - centre.x) < abs($1.value - centre.x) }
+      #expect(nearest?.key == "\(spread.round(of: time) ?? -1)")
+      #expect(discs.values.count { ($0 - centre).length < 20 } == 1)
+    }
+    for item in scene.items where item.tag.kind == .arrow {
+      let message = facts.message(MessageID(item.tag.message ?? 0))
+      let passed = discs.filter { item.shape.path?.waypoints.passes($0.value, within: 10) == true }.keys
+      #expect(Set(passed).isSubset(of: [message.source, message.target].map(facts.name)))
+    }
+    let lost = facts.timeline.events.filter { $0.kind == .drop && facts.message($0.message).messageClass != .ask }
+    let missed = zip(spread.nodes, spread.hearings).filter { node, time in
+      lost.contains { $0.node == node && spread.round(of: $0.time) ?? 0 < spread.round(of: time) ?? 0 }
+    }
+    #expect(
+      Set(scene.items.filter { $0.tag.style == "delayed" }.map(\.tag.node)) == Set(missed.map { facts.name($0.0) }))
+  }
+
+  @Test func `rings give way to columns where they would be tight`() throws {
+    #expect(try words(drawn("gossip-push", []).scene).contains("round 6"))
+    #expect(try words(drawn("gossip-push", ["fanout=1"]).scene).contains("round of first hearing"))
+  }
+
+  @Test(arguments: 0..<6 as Range<UInt64>)
+  func `a lie among three has lanes, with the messages that convict`(seed: UInt64) throws {
+    let (scene, facts) = try drawn("gossip-byzantine", seed: seed, [])
+    let drawn = Set(scene.items.filter { $0.tag.kind == .arrow }.compactMap(\.tag.message))
+    #expect(drawn == Set(facts.detections.flatMap(\.evidence).map { Int($0.index) }))
+    #expect(texts(scene).count { $0.words.hasPrefix("convicts") } == 2 && words(scene).contains("believes"))
+  }
+
+  @Test(arguments: 0..<6 as Range<UInt64>)
+  func `a small world stands on one circle, and what crosses it is a shortcut`(seed: UInt64) throws {
+    let (scene, facts) = try drawn("gossip-push", seed: seed, ["topology=small-world", "nodes=30"])
+    let centres = scene.items.filter { $0.tag.kind == .pill }.compactMap(\.shape.path?.bounds?.center)
+    let middle = centres.reduce(Point(0, 0), +) * (1 / Double(centres.count))
+    #expect(Set(centres.map { ($0 - middle).length.rounded() }).count <= 2)
+    for item in scene.items where item.tag.kind == .arrow {
+      let message = facts.message(MessageID(item.tag.message ?? 0))
+      let steps = abs(Int(message.source.index) - Int(message.target.index))
+      #expect((item.tag.style == "shortcut") == (min(steps, 30 - steps) > 2))
+    }
   }
 
   @Test func `nodes that are only numbered have no second number beside their disc`() throws {

@@ -52,7 +52,8 @@ enum Yardstick: String {
       mark(along, lanes, on: &canvas)
       for words in wordings {
         let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
-        let x = max((along.lowerBound + along.upperBound - width) / 2, axis.start - (isTime ? 0 : 4), taken + 5)
+        let x = max(
+          (along.lowerBound + along.upperBound - width) / 2, axis.start - (isTime ? 0 : 4), taken + (isTime ? 14 : 5))
         guard x <= along.upperBound + 2, x + width <= next + (words == wordings.last ? 8 : -8) else { continue }
         canvas.text(
           words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.ink,

@@ -62,11 +62,11 @@ struct ContentRow {
 
   func value(_ number: Int) -> Value { values.indices.contains(number) ? values[number] : Value() }
 
-  /// What may stand for a value, the best first. Twins have primes, and from the fourth on their numbers, except where all hold one of them.
-  func wordings(of number: Int, isOfAll: Bool = false) -> [String] {
+  /// What may stand for a value, the best first. Twins have primes, and from the fourth on their numbers, except where no twin stands beside them.
+  func wordings(of number: Int, isAlone: Bool = false) -> [String] {
     let value = value(number)
     guard !value.words.isEmpty else { return ["#\(number)"] }
-    let sign = isOfAll ? "" : value.twin < Self.primes.count ? Self.primes[value.twin] : " #\(number)"
+    let sign = isAlone ? "" : value.twin < Self.primes.count ? Self.primes[value.twin] : " #\(number)"
     return [value.words + sign, value.short].filter { !$0.isEmpty }
   }
 

@@ -72,7 +72,7 @@ extension KeyBlock {
     }
     if case .value(let number) = holding {
       (wordings, style, isHatched) = (
-        row.wordings(of: number, isOfAll: !cell.isApart), "\(title) #\(number)", row.value(number).hasSiblings
+        row.wordings(of: number, isAlone: !cell.isApart), "\(title) #\(number)", row.value(number).hasSiblings
       )
     }
     for words in wordings {

@@ -110,7 +110,10 @@ struct KeyBlocks {
 
   private func endWords(_ contents: Int, _ row: ContentRow, _ canvas: Canvas) -> String {
     guard contents > 0 else { return "no value" }
-    return row.wordings(of: contents, isOfAll: lasts(in: row).count == 1).first {
+    let hasTwin = lasts(in: row).contains {
+      $0.contents != contents && row.value($0.contents).words == row.value(contents).words
+    }
+    return row.wordings(of: contents, isAlone: !hasTwin).first {
       canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= Self.widestEnd
     }
       ?? "#\(contents)"

@@ -34,7 +34,7 @@ struct RoundsPanel: TellingPanel {
   var unnamed: Int { 0 }
 
   func legend(_ theme: Theme) -> [Page.LegendEntry] {
-    let loss = Page.LegendEntry(words: "hears later because a message to it is lost", swatchWidth: 6) { canvas, point in
+    let loss = Page.LegendEntry(words: "missed at first: a message to it is lost", swatchWidth: 6) { canvas, point in
       canvas.drawLossCross(at: point + Point(3, 0), Tag(.legend))
     }
     let block = SpreadLegend.entry("told by one node in one round", theme.append) {

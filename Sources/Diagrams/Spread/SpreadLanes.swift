@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -30,6 +31,7 @@ struct SpreadLanes {
   private static let mostNodes = 6
   private static let mostFlights = 16
   private static let ribbon = 11.0
+  private static let dots = [1.6, 2.2]
 
   /// Nil for more nodes or messages than can be followed, for rounds, and where faults would have to be drawn.
   init?(_ data: SpreadData, _ page: Page, _ canvas: Canvas) {
@@ -96,7 +98,10 @@ struct SpreadLanes {
   func legend(_ theme: Theme) -> [Page.LegendEntry] {
     let arrows = [
       (flights.contains { !$0.isOther && $0.isNews }, SpreadLegend.arrow("tells it first", theme.append, width: 2)),
-      (flights.contains { !$0.isOther && !$0.isNews }, SpreadLegend.arrow("passes it on", theme.append, width: 1.1)),
+      (
+        flights.contains { !$0.isOther && !$0.isNews },
+        SpreadLegend.arrow("passes it on", theme.append, width: 1.4, dash: Self.dots)
+      ),
       (flights.contains(where: \.isOther), SpreadLegend.arrow("tells another version", theme.fail, dash: [5, 2.5])),
     ]
     let loss = Page.LegendEntry(words: "lost", swatchWidth: 6) { $0.drawLossCross(at: $1 + Point(3, 0), Tag(.legend)) }
@@ -164,7 +169,8 @@ struct SpreadLanes {
       .circle(centre, radius: 5.5), theme.fail, width: 1.8, Tag(.mark, node: name, style: "detection"), in: .mark)
     canvas.fill(.circle(centre, radius: 2), theme.fail, Tag(.mark, node: name, style: "detection"), in: .mark)
     let suspect = names.labels[Int(conviction.suspect.index)]
-    write(["convicts \(suspect)", "convicts"], theme.ink, from: centre.x + 11, to: page.right, y, on: &canvas)
+    let accuses = data.facts.dialect.words[.accuse].one
+    write(["\(accuses) \(suspect)", accuses], theme.ink, from: centre.x + 11, to: page.right, y, on: &canvas)
   }
 
   /// The first wording that fits.
@@ -192,7 +198,8 @@ struct SpreadLanes {
     }
     let foot = flight.isLost ? to : to.toward(from, by: 9 / (to - from).length)
     canvas.stroke(
-      .line(from, foot), color, width: flight.isNews ? 2 : 1.1, dash: flight.isOther ? [5, 2.5] : [],
+      .line(from, foot), color, width: flight.isNews ? 2 : 1.4,
+      dash: flight.isOther ? [5, 2.5] : flight.isNews ? [] : Self.dots,
       Tag(.arrow, message: message, node: data.timeline.name(flight.source), style: style), in: .message)
     if !flight.isLost {
       let tag = Tag(.arrowHead, message: message, node: data.timeline.name(flight.target), style: style)

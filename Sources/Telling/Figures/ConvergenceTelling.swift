@@ -9,6 +9,8 @@ package struct ConvergenceTelling {
   private let lesson: (any Sentence)?
   /// What is said of writes and conflicts.
   private let contents: Set<Prose>
+  /// The write that begins the difference of which the headline tells, for runs of which nothing else is said.
+  private let parting: (sentence: WriteParts, callout: Callout)?
 
   /// So many remarks stand in one row below the picture.
   private static let mostRemarks = 3
@@ -40,21 +42,26 @@ package struct ConvergenceTelling {
         && !($0.sentence is WrittenOnBothSides && $0.weight < Weight.contest(0))
     }
     contents = Set(drafts.map { Callout($0, in: story.words).text })
+    let sentence = lesson is AgreeAfterWrites ? nil : WriteParts(store, facts.outages)
+    parting = sentence.map {
+      ($0, Callout(Draft($0, at: $0.write.at, node: $0.write.node, Weight.agreeAgain), in: story.words))
+    }
   }
 
   /// Those that the rows do not say by themselves, in their order: all of the author and of broken rules, and the weightiest
-  /// about contents and liars.
+  /// about contents and liars; without any, how the replicas come to differ.
   package func remarks(among callouts: [Callout]) -> [Callout] {
     let grave = callouts.filter { $0.weight >= Weight.moreBrokenRules }
     let others = callouts.filter {
       !grave.contains($0) && (contents.contains($0.text) || $0.weight >= Weight.equivocation(0))
     }
     let kept = others.sorted { $0.weight > $1.weight }.prefix(max(0, Self.mostRemarks - grave.count))
+    if let parting, grave.isEmpty, kept.isEmpty { return [parting.callout] }
     return callouts.filter { grave.contains($0) || kept.contains($0) }
   }
 
   /// What is said here and not of the run.
-  package var sentences: [any Sentence] { [lesson].compactMap { $0 } }
+  package var sentences: [any Sentence] { [lesson, parting?.sentence].compactMap { $0 } }
 }
 
 /// "All replicas hold the same throughout".
@@ -68,24 +75,51 @@ private struct NeverApart: Sentence {
 /// store.
 private struct AgreeAfterWrites: Headline {
   let divergence: Replication.Divergence
-  /// Those taken while it lasts, in order.
+  /// All, in order.
   let writes: [Replication.ClientWrite]
 
   private static let leastWrites = 12
 
-  /// Nil unless all agree in the end, and the longest divergence has many writes.
+  /// Nil unless many writes are taken in the longest divergence, and the last divergence is over and holds the last write.
   init?(_ store: Replication) {
-    guard let longest = store.divergences.max(by: { $0.stretch.length < $1.stretch.length }),
-      !store.divergences.contains(where: \.stretch.isOpen)
+    func isBusy(_ stretch: Stretch) -> Bool { store.writes.count { stretch.covers($0.at) } >= Self.leastWrites }
+    guard let last = store.divergences.last, !last.stretch.isOpen, let write = store.writes.last,
+      last.stretch.covers(write.at),
+      store.divergences.map(\.stretch).max(by: { $0.length < $1.length }).map(isBusy) == true
     else { return nil }
-    divergence = longest
-    writes = store.writes.filter { longest.stretch.from <= $0.at && $0.at < longest.stretch.to }
-    guard writes.count >= Self.leastWrites else { return nil }
+    (divergence, writes) = (last, store.writes)
   }
 
   func wordings(in words: Wording) -> [String] {
     let last = writes.last?.at ?? divergence.stretch.from
     let taken = "\(Wording.digits(writes.count)) writes in \(last - (writes.first?.at ?? last))"
     return ["\(taken); \(divergence.stretch.to - last) after the last all agree"]
+  }
+}
+
+/// "A takes y=3, and the replicas differ for 255 ms.", "C takes x=1, and the replicas still differ at the end, when B is paused."
+private struct WriteParts: Remark {
+  let write: Replication.ClientWrite
+  let divergence: Replication.Divergence
+  /// Those that last to the end, if the divergence does.
+  let outages: [Outage]
+
+  /// Of the divergence that lasts to the end, or else of the longest; nil where no write begins it.
+  init?(_ store: Replication, _ outages: [Outage]) {
+    let all = store.divergences
+    guard let told = all.first(where: \.stretch.isOpen) ?? all.max(by: { $0.stretch.length < $1.stretch.length }),
+      let write = store.writes.first(where: { $0.at == told.stretch.from })
+    else { return nil }
+    (self.write, divergence) = (write, told)
+    self.outages = told.stretch.isOpen ? Array(outages.filter(\.stretch.isOpen).prefix(2)) : []
+  }
+
+  func told(in words: Wording) -> Prose {
+    let away = Wording.join(outages.map { "\(words.name($0.node)) is \($0.isDown ? "down" : "paused")" })
+    let lasting =
+      divergence.stretch.isOpen ? "still differ \(words.atTheEnd)" : "differ for \(divergence.stretch.length)"
+    return say(
+      "", "\(words.name(write.node)) takes \(words.request(write))",
+      ", and the replicas \(lasting)\(away.isEmpty ? "" : ", when \(away)").")
   }
 }
