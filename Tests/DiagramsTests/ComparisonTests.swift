@@ -124,17 +124,17 @@ struct ComparisonTests {
     let scene = try Trial.scene(Trial.data(runs), .rows)
     let styles = Set(scene.items.filter { $0.tag.kind == .arrow }.map(\.tag.style))
     #expect(styles.contains(MessageClass.yes.word) && !styles.contains(MessageClass.append.word))
-    #expect(scene.saysWhole("Not drawn: \(scene.messages.folded) routine messages; the quiet ends of runs."))
+    #expect(scene.saysWhole("Not drawn: \(scene.messages.folded) routine messages; the ends of runs."))
     var options = FigureOptions()
     options.to = .milliseconds(400)
     let whole = try ComparisonFigure.scene(Trial.data(runs), .rows, options, FixedTextMeasurer())
-    #expect(!whole.saysWhole("quiet ends") && whole.messages.folded > scene.messages.folded)
+    #expect(!whole.saysWhole("ends of runs") && whole.messages.folded > scene.messages.folded)
   }
 
   @Test(arguments: ["pbft", "paxos-basic", "three-phase-commit"])
   func `the steps of a protocol are no upkeep`(name: String) throws {
     let scene = try Trial.scene(Trial.data(try [UInt64(1), 2].map { try Trial.run(name, seed: $0) }), .rows)
-    #expect(scene.items.contains { $0.tag.kind == .arrow } && !scene.saysWhole("quiet ends"))
+    #expect(scene.items.contains { $0.tag.kind == .arrow } && !scene.saysWhole("ends of runs"))
     if scene.messages.total <= 2 * 60 { #expect(scene.messages.folded == 0) }
   }
 
@@ -147,7 +147,7 @@ struct ComparisonTests {
       data.numbers[0].name = number
       let measure = try #require((MeasureCatalog.measures + MeasureCatalog.ofComparisons).first { $0.title == number })
       let values = data.rows.map { Double(measure.value($0.facts) ?? 0) }
-      let scene = try Trial.scene(data, .rows, theme: Theme.all[Int(seed)])
+      let scene = try Trial.scene(data, .rows, theme: seed == 1 ? .dark : .light)
       #expect(scene.lintFailures == [])
       let marks = scene.items.filter { $0.tag == Tag(.connector, style: "yardstick") }.compactMap { item in
         if case .stroke(let path, _) = item.shape { path.bounds } else { nil }
@@ -174,7 +174,7 @@ struct ComparisonTests {
 
   @Test func `abort and commit have shapes of their own`() throws {
     let data = Trial.data(try ["two-phase-commit", "two-phase-commit-blocked"].map { try Trial.run($0) })
-    let scene = try Trial.scene(data, .rows, theme: .print)
+    let scene = try Trial.scene(data, .rows)
     let shapes = scene.items.filter { $0.tag.style == "decision" }.compactMap { item in
       if case .fill(let path, _) = item.shape { path.bounds?.width.rounded() } else { nil }
     }
