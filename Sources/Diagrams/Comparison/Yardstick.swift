@@ -40,6 +40,8 @@ enum Yardstick: String {
     let stretches = stretches(of: row)
     let places = stretches.map { [$0.from, $0.to].map { axis.position($0 - .zero) } }
     var taken = -Double.infinity
+    // What the numbers are is said once in a row.
+    var isNamed = false
     for (index, stretch) in stretches.enumerated() where places[index][0] <= axis.end && places[index][1] >= axis.start
     {
       let along = max(places[index][0], axis.start)...min(places[index][1], axis.end)
@@ -50,7 +52,7 @@ enum Yardstick: String {
         ? ["\(self == .withoutLeader ? "no leader" : "no writes") for \(stretch.length)", "\(stretch.length)"]
         : (index == 0 ? ["\(rawValue.dropLast()) 1"] : []) + ["\(index + 1)"]
       mark(along, lanes, on: &canvas)
-      for words in wordings {
+      for words in wordings.suffix(isNamed ? 1 : 2) {
         let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
         let x = max(
           (along.lowerBound + along.upperBound - width) / 2, axis.start - (isTime ? 0 : 4), taken + (isTime ? 14 : 5))
@@ -59,7 +61,7 @@ enum Yardstick: String {
           words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.ink,
           at: Point(x, lanes.lowerBound - 12),
           Tag(.label, style: "yardstick"))
-        taken = x + width
+        (taken, isNamed) = (x + width, isNamed || words != wordings.last)
         break
       }
     }

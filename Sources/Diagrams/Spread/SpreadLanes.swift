@@ -24,7 +24,7 @@ struct SpreadLanes {
   private let page: Page
   private let names: ShownNames
   private let flights: [Flight]
-  /// Those that rest on a message that is drawn.
+  /// Those in the window, which reaches to all that rest on a message that is drawn.
   private let convictions: [Detection]
   private let window: ClosedRange<Instant>
 
@@ -51,7 +51,8 @@ struct SpreadLanes {
     let tenth = Elapsed(microseconds: (last - first).microseconds / 10)
     window = max(first - tenth, min(first, .zero))...(last + tenth * 3)
     names = ShownNames(data.nodes.map(data.timeline.name), size: Metrics.laneNameSize, width: 120, sign: "no. ", canvas)
-    (self.data, self.page, self.flights, self.convictions) = (data, page, flights, convictions)
+    self.convictions = data.facts.detections.filter { [window] in !$0.evidence.isEmpty && window.contains($0.at) }
+    (self.data, self.page, self.flights) = (data, page, flights)
   }
 
   /// Those that carry the item, that mislead a node, and that are evidence together with one of these. A message whose sending

@@ -44,7 +44,11 @@ struct DecisionsDiffer: TableSentence {
     let told = decisions.values.map { values in
       values.isEmpty ? "no decision" : Wording.join(values.map { "“\(Wording.tame($0, limit: 24))”" })
     }
-    guard told.count == 2 else { return oddOne(told) + by.grouped(told, decisions.labels) }
+    guard told.count == 2 else {
+      let grouped = by.grouped(told, decisions.labels)
+      let namesAll = decisions.labels.allSatisfy { grouped[0].contains($0) }
+      return namesAll ? grouped : oddOne(told) + grouped
+    }
     let pair = isChange ? "\(told[1]) instead of \(told[0])" : "\(told[0]) against \(told[1])"
     return ["\(by.opening): \(pair)", Wording.capitalised("\(pair)")]
   }
