@@ -12,6 +12,8 @@ public struct Callout: Hashable, Sendable {
   public var weight: Int
   /// Whether it tells how a run began whose story is what a later fault did: a picture with little room can do without it.
   public var setsScene = false
+  /// Whether it tells how long nobody led or could commit, which a picture may show by itself.
+  public var tellsVacancy = false
 
   /// `text` stands beside a picture: more than about 120 letters are a paragraph there.
   public init(at: Instant, node: NodeID? = nil, text: Prose, weight: Int) {

@@ -37,6 +37,7 @@ public struct Caption: Hashable, Sendable {
     callouts = remarks.map { remark in
       var callout = Callout(remark, in: words)
       callout.setsScene = story.setsScene(remark, for: lesson.sentence)
+      callout.tellsVacancy = remark.sentence is LongestVacancy
       return callout
     }
     let account = story.account()

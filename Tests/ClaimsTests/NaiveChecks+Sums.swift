@@ -130,6 +130,7 @@ extension NaiveChecks {
     "failed elections": { _ in nil },
     "lost heartbeats": { _ in nil },
     "elections after lost heartbeats": { _ in nil },
+    "leaders cut from the one before": { _ in nil },
   ]
 
   private static func seen(_ kind: String, in run: NaiveRun) -> Int {

@@ -108,8 +108,18 @@ extension Story {
   func manyLeaders() -> (any Headline)? {
     guard facts.leaderships.count > 2 else { return nil }
     let deaf = facts.elections.filter { $0.isWon && ($0.candidacies.first?.missed ?? 0) > 0 }.count
+    let partial =
+      facts.cuts.count > Episodes.detailed ? [] : facts.cuts.filter { !$0.isComplete(among: facts.nodes.count) }
+    let usurpers = zip(facts.leaderships, facts.leaderships.dropFirst()).count { old, new in
+      guard !partial.isEmpty, let election = facts.elections.first(where: { $0.term == new.term }),
+        let stood = election.candidacies.first(where: { $0.node == new.node })?.start
+      else { return false }
+      return old.stretch.to > stood
+        && partial.contains { $0.stretch.holds(at: stood) && $0.separates(old.node, from: new.node) }
+    }
     return ManyLeaders(
-      leaderships: facts.leaderships, run: run, deaf: Count("elections after lost heartbeats", deaf))
+      leaderships: facts.leaderships, run: run, deaf: Count("elections after lost heartbeats", deaf),
+      usurpers: usurpers > 1 && !facts.isImported ? Count("leaders cut from the one before", usurpers) : nil)
   }
 
   func deposedLeader() -> (any Headline)? {

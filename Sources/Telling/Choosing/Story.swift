@@ -55,11 +55,13 @@ struct Story {
     }?.at
   }
 
-  /// Whether a remark tells of the start, or of a first election that was won at once and before any fault, under a headline that is
+  /// Whether a remark tells of the start, or of a first election that was won at once and before any fault or request, under a headline that is
   /// about something else.
   func setsScene(_ remark: Draft, for headline: any Sentence) -> Bool {
     if headline is OneElection || headline is ElectedWithoutOne || headline is ElectedDespiteLosses { return false }
-    let fault = [facts.cuts.first?.stretch.from, facts.outages.first?.stretch.from].compactMap { $0 }.min()
+    let fault =
+      [facts.cuts.first?.stretch.from, facts.outages.first?.stretch.from].compactMap { $0 }.min()
+      ?? facts.requests.first?.at
     guard let fault, let first = facts.elections.first, let victory = episodes.victory(in: first), victory.at < fault,
       remark.at <= victory.at, facts.leaderships.first?.term == first.term, facts.begin == .zero
     else { return false }

@@ -206,6 +206,8 @@ struct ManyLeaders: Headline {
   let run: Span
   /// Elections that were won by a node that had missed heartbeats.
   let deaf: Count
+  /// Leaders that stood while a cut of some links kept them from the one before, which still led; nil for fewer than two.
+  var usurpers: Count?
 
   func wordings(in words: Wording) -> [String] {
     let count = leaderships.count
@@ -213,6 +215,10 @@ struct ManyLeaders: Headline {
     let what = isEachAnother ? words.leader : words.dialect.words[.leadership]
     let opening = Wording.capitalised("\(Wording.count(count, what)) in \(Wording.span(run.length))")
     if deaf.number > 1 { return ["\(opening): lost \(words.heartbeat.many), new \(words.election.many)", opening] }
+    if let usurpers {
+      let times = Wording.times(usurpers.number)
+      return ["Cut from the \(words.leader.one), a node takes over: \(times) in \(Wording.span(run.length))", opening]
+    }
     if Set(leaderships.map(\.node)).count == 1 {
       return ["\(words.name(leaderships[0].node)) is elected \(Wording.count(count, "time"))", opening]
     }
