@@ -114,7 +114,7 @@ extension CompareCommand: DrawingCommand {
     noteVerb(
       options: ["seeds", "set", "vary", "align", "form", "measure", "label"].map { .init($0) },
       pictureOptions: PictureArguments.noteOptions.filter {
-        !["orientation", "around", "enlargements", "stamps"].contains($0.key)
+        !["orientation", "around", "enlargements", "gist", "stamps"].contains($0.key)
       })
   }
 

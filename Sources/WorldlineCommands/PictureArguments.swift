@@ -86,6 +86,9 @@ struct PictureArguments: ParsableArguments {
   @Flag(inversion: .prefixedNo, help: "Enlarge the parts of a long run in which most happens.")
   var enlargements = true
 
+  @Flag(inversion: .prefixedNo, help: "Among five nodes and more, draw only the messages that decide; count the rest.")
+  var gist = true
+
   @Option(help: "Write logical clocks where messages leave and arrive, in the figure space-time: lamport or vector.")
   var stamps: LogicalClock?
 
@@ -119,6 +122,7 @@ extension PictureArguments {
     options.annotations = try annotations(on: wallClock)
     options.callouts = callouts
     options.enlargements = enlargements
+    options.gist = gist
     options.stamps = stamps.map { $0 == .lamport ? .lamport : .vector }
     return options
   }
@@ -232,6 +236,7 @@ extension PictureArguments {
     if palette { words.append("--palette") }
     if !callouts { words.append("--no-callouts") }
     if !enlargements { words.append("--no-enlargements") }
+    if !gist { words.append("--no-gist") }
     return words
   }
 
@@ -355,6 +360,6 @@ extension PictureArguments {
     + [
       BlockVocabulary.Option("nodes", .joined), BlockVocabulary.Option("palette", .flag),
       BlockVocabulary.Option("callouts", .flag),
-      BlockVocabulary.Option("enlargements", .flag),
+      BlockVocabulary.Option("enlargements", .flag), BlockVocabulary.Option("gist", .flag),
     ]
 }

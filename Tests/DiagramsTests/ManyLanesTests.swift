@@ -64,16 +64,13 @@ struct ManyLanesTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<8 as Range<UInt64>)
-  func `a broadcast passes other lanes in one trunk, at the instant of its sending`(seed: UInt64) throws {
+  func `a slanted message is one straight line, however many lanes it passes`(seed: UInt64) throws {
     let run = try run("paxos-basic", seed: seed, ["nodes": "\(6 + seed % 4)"])
-    let scene = try scene(run) { $0.orientation = .right }
-    let lanes = texts(in: scene) { $0.kind == .laneName }.map(\.text.position.y)
-    let pieces = boxes(in: scene) { $0.kind == .arrow && $0.style == "ask" }
-    let trunks = pieces.filter { $0.width < 0.01 }
-    #expect(Set(trunks.map(\.minX)).count == 1)
-    // One slanted piece for each of the other nodes, and none beyond a gap between two lanes.
-    #expect(pieces.count - trunks.count == run.nodes.count - 1)
-    #expect(pieces.allSatisfy { $0.height < lanes[1] - lanes[0] })
+    let scene = try scene(run) { ($0.orientation, $0.gist) = (.right, seed < 4) }
+    for message in run.messages.indices {
+      let slopes = boxes(in: scene) { $0.kind == .arrow && $0.message == message }.map { atan2($0.height, $0.width) }
+      #expect(slopes.allSatisfy { abs($0 - slopes[0]) < 0.01 }, "message \(message)")
+    }
     expectTruth(of: scene, "seed \(seed)")
   }
 
@@ -123,7 +120,7 @@ struct ManyLanesTests: SpaceTimeCases {
   @Test func `two enlargements stand side by side with their lanes at the same heights`() throws {
     var pairs = 0
     for seed in 0..<6 as Range<UInt64> {
-      let scene = try scene(run("raft-twenty-seconds", seed: seed))
+      let scene = try scene(run("raft-twenty-seconds", seed: seed)) { $0.gist = false }
       let panels = enlargements(in: scene)
       guard panels.count == 2 else { continue }
       pairs += 1
@@ -148,7 +145,7 @@ struct ManyLanesTests: SpaceTimeCases {
     let facts = RunFacts(of: run, in: library)
     let (cut, callouts) = (try #require(facts.cuts.first).stretch.from, Caption(of: facts).callouts)
     #expect(callouts.allSatisfy { !$0.setsScene || $0.at < cut })
-    let scene = try scene(run)
+    let scene = try scene(run) { $0.gist = false }
     for callout in callouts where callout.at < cut || !callout.setsScene {
       let isSaid = words(in: scene) { $0.kind == .note }.joined().filter { !$0.isWhitespace }
         .contains(callout.text.plain.filter { !$0.isWhitespace })

@@ -18,8 +18,10 @@ struct UsualCaseTests: SpaceTimeCases {
       let run = try run(name, seed: seed)
       let (scene, caption) = (try scene(run), Caption(of: RunFacts(of: run, in: library)))
       let panels = scene.items.filter { $0.tag.style == "enlarged" }
+      let notes = words(in: scene) { $0.kind == .note }.joined().filter { !$0.isWhitespace }
+      let said = caption.callouts.filter { notes.contains($0.text.plain.filter { !$0.isWhitespace }) }
       guard caption.headline.contains(deed), case .fill(let path, _)? = panels.first?.shape,
-        let number = caption.callouts.firstIndex(where: { $0.text.plain.contains(deed) })
+        let number = said.firstIndex(where: { $0.text.plain.contains(deed) })
       else { continue }
       enlarged += 1
       let discs = texts(in: scene) { $0.kind == .calloutDigit }.filter {
@@ -51,7 +53,7 @@ struct UsualCaseTests: SpaceTimeCases {
     var stories = 0
     for seed in 0..<30 as Range<UInt64> {
       let name = ["raft-failover", "paxos-duelling", "raft-replication"][Int(seed % 3)]
-      let scene = try scene(run(name, seed: seed))
+      let scene = try scene(run(name, seed: seed)) { $0.gist = false }
       guard runsDown(scene), scene.messages.drawn >= 25 else { continue }
       stories += 1
       var tilts: [Int: Double] = [:]
@@ -141,7 +143,7 @@ struct UsualCaseTests: SpaceTimeCases {
     var tables = 0
     for seed in 0..<16 as Range<UInt64> {
       let run = try run("raft-leader-isolated", seed: seed, ["nodes": "\(6 + seed % 4)", "loss": "5%"])
-      let scene = try scene(run) { $0.enlargements = seed % 4 == 0 }
+      let scene = try scene(run) { ($0.enlargements, $0.gist) = (seed % 4 == 0, seed % 4 == 1) }
       let caption = words(in: scene) { $0.kind == .legendText }.first { $0.hasPrefix("Votes") }
       let votes = run.messages.count { [.ask, .yes].contains($0.messageClass) }
       #expect(caption != nil || votes <= 30, "seed \(seed)")

@@ -11,8 +11,6 @@ struct ArrowLayout {
   var visible: Segment
   /// `visible` without the gaps where it tunnels under lanes.
   var pieces: [Segment]
-  /// Of a line that passes lanes at a right angle, the part in which its time goes by: words stand beside that.
-  var slantedLeg: Segment?
   /// Where it was lost, with the size of its cross.
   var cross: (at: Point, radius: Double)?
   /// The faint rest of the way of a lost message, without the gaps where it passes lanes.

@@ -50,7 +50,10 @@ struct CutRow {
     var ends: [Double] = []
     let all = story.cuts(on: time)
     crowds = all.crowds
-    cuts = all.singles.filter { !$0.isWalled(among: order) }.map { cut in
+    let unseen = all.singles.filter {
+      !$0.isWalled(among: order) && !(story.showsGist && $0.partialGap(among: order) != nil)
+    }
+    cuts = unseen.map { cut in
       let start = time.position(max(cut.stretch.from, story.from))
       let row = ends.firstIndex { $0 < start } ?? min(ends.count, Self.mostRows - 1)
       let end = time.position(min(cut.stretch.to, story.to)) + 2

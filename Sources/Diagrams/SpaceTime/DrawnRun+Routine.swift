@@ -1,4 +1,5 @@
 import Dialects
+import Facts
 import Timelines
 
 // The routine of a leader: its rhythm, and the messages of it that a plot can do without.
@@ -26,6 +27,12 @@ extension DrawnRun {
     let rounds = arrows.filter { $0.messageClass == .append && $0.detail.isEmpty && ($0.isRoutine || $0.isDoomed) }
     let (seen, instants) = (Set(rounds.filter { $0.end <= to }.map(\.start)), Set(drawnInstants).subtracting(bounds))
     return Set(rounds.filter { ($0.start < from || !seen.contains($0.start)) && !instants.contains($0.end) })
+  }
+
+  /// Whether a message is taken only after the part, when its target ends a pause: its line would run nearly level, and end nowhere.
+  func waitsForPause(_ arrow: Arrow) -> Bool {
+    arrow.end > to && arrow.end - arrow.start > typicalLatency * 2
+      && facts.outages.contains { $0.kind == .pause && $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 
   /// Acknowledgements of empty heartbeats, none of which brings anything about; empty when they are all there is to see. For parts

@@ -39,10 +39,14 @@ struct DrawnRun {
 
   /// Nil unless logical clocks are asked for.
   var stamps: ClockStamps?
+  /// Whether its picture, or a crowded enlargement of it, may do with the ``Gist``.
+  var allowsGist = false
+  /// Whether its picture draws the ``Gist`` and counts the rest.
+  var showsGist = false
 
   var dialect: Dialect { facts.dialect }
   /// What happened on lanes and to the network, messages left out, in order: of the whole run.
-  private let quietEvents: [(index: Int, event: Event)]
+  private var quietEvents: [(index: Int, event: Event)]
   /// The same by lane.
   let nodeEvents: [NodeID: [Event]]
   /// The states of nodes that only the run's own system knows, in its words.
@@ -92,6 +96,15 @@ struct DrawnRun {
     part.selfMessages = selfMessages.filter { part.contains($0.at) }
     part.outside = total - Set(part.arrows.map(\.message)).count - part.selfMessages.count
     return part
+  }
+
+  /// The same story without the commits by which the other nodes learn of the first one of an entry.
+  func withFirstCommits() -> DrawnRun {
+    var (story, committed) = (self, Set<Int>())
+    story.quietEvents.removeAll {
+      $0.event.kind == .commit && !committed.insert(timeline.entries[$0.event.entry].index).inserted
+    }
+    return story
   }
 
   /// Whether nodes pass on each other's numbers, so that a message does not tell its number by its sender.

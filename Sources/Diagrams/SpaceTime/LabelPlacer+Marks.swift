@@ -42,6 +42,20 @@ extension LabelPlacer {
     return nil
   }
 
+  /// Places the first of `words` above the middle of a bar, or near it; nil where they would cover something there.
+  mutating func place(above rect: Rect, _ words: [String], color: Color, on canvas: Canvas) -> Text? {
+    let run = TextRun(words.first ?? "", weight: .semibold, color: color)
+    let extent = canvas.extent([run], size: Metrics.labelSize)
+    let texts = [0.0, 8, -8, 16, -16, 24, -24].map { shift in
+      Text(
+        [run], size: Metrics.labelSize, at: Point(rect.center.x + shift, rect.minY - 4.5), anchor: .middle,
+        halo: Text.Halo(color: halo, width: 2.2), extent: extent)
+    }
+    guard let text = texts.first(where: { coverage(of: $0) == 0 }) else { return nil }
+    obstacles.texts.insert(OrientedBox(text))
+    return text
+  }
+
   /// Places a logical clock beside its point of a lane, on either side, and no farther from its instant than `reach`.
   mutating func place(
     stamp: String, beside rect: Rect, reach: ClosedRange<Double>, _ axes: Axes, color: Color, on canvas: Canvas

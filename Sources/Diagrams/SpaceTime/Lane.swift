@@ -131,6 +131,18 @@ struct Lane {
     return changes
   }
 
+  /// The lane with some of its terms; the states of a node that has no terms stay.
+  func keeping(_ kept: Panel.Style.Terms) -> Lane {
+    guard kept != .all else { return self }
+    var lane = self
+    lane.terms = terms.filter { change in
+      !change.word.isEmpty
+        || kept == .ofCandidates
+          && stretches.contains { $0.condition.isRibbon && $0.from <= change.at && change.at <= $0.to }
+    }
+    return lane
+  }
+
   /// The instants at which it came back from a crash or stop.
   var restarts: [Instant] {
     zip(stretches, stretches.dropFirst()).filter { $0.condition.isDown && !$1.condition.isDown }.map(\.1.from)

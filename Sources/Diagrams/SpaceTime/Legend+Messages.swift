@@ -13,7 +13,8 @@ extension Legend {
       let ofKind = drawn.map(\.arrow)
       guard var sample = ofKind.first, !ofKind.contains(where: { labelled.contains($0.message) }) else { return nil }
       sample.provenance = .logged
-      let pen = Panel.Pen(sample, panels.first?.penWeight == .full ? .full : .fine, theme: theme)
+      let weight = panels.first?.penWeight ?? .fine
+      let pen = Panel.Pen(sample, weight == .overview ? .fine : weight, theme: theme)
       return messageEntry(words(of: ofKind), pen, hasHead: drawn.contains(where: \.reachesTarget), theme)
     }
   }
@@ -36,5 +37,23 @@ extension Legend {
         .line(start, tip - unit * pen.lineEnd), pen.color, width: pen.width, dash: pen.dash, Tag(.legend), in: .mark)
       if hasHead { pen.drawHead(at: tip, along: unit, paper: theme.paper, Tag(.legend), on: &canvas) }
     }
+  }
+
+  /// Counts messages that a plot leaves out, by what they are: "not drawn: 46 answers, 4 requests, 6 that cannot arrive".
+  static func entries(counting arrows: [Arrow], opening: String, width: Double) -> [Page.LegendEntry] {
+    let kinds = [
+      ("routine message", "routine messages"), ("request", "requests"), ("answer", "answers"),
+      ("that cannot arrive", "that cannot arrive"),
+    ]
+    var messages = kinds.map { _ in Set<Int>() }
+    var seen: Set<Int> = []
+    for arrow in arrows where seen.insert(arrow.message).inserted {
+      messages[arrow.isDoomed ? 3 : arrow.isAnswer ? 2 : arrow.messageClass == .ask ? 1 : 0].insert(arrow.message)
+    }
+    let parts = zip(kinds, messages.map(\.count)).filter { $1 > 0 }.map { words, count in
+      "\(count.formattedWithSeparators) \(count == 1 ? words.0 : words.1)"
+    }
+    let lines = width < 660 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
+    return lines.map { Page.LegendEntry(words: "\(opening): \($0)", swatchWidth: -7) { _, _ in } }
   }
 }

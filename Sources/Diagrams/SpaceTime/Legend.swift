@@ -36,7 +36,10 @@ enum Legend {
         panel.axes.lanes.contains { panel.lanes[$0]?.terms.contains { $0.word.isEmpty } ?? false }
       }
     if let pill = pills.filter({ !$0.isBracket }).max(by: { $0.words < $1.words }), let rect = pill.rect {
-      entries.append(termEntry(pill.words, rect.width, "\(isOfStates ? "state" : era) from here on", theme))
+      let isOfAll = isOfStates || panels.contains { $0.style.terms == .all }
+      let meaning =
+        isOfAll ? "\(isOfStates ? "state" : era) from here on" : "\(era) in which it stands or leads"
+      entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
     if pills.contains(where: \.isBracket) {
       entries.append(bracketEntry("changes of \(isOfStates ? "state" : eras)", theme))
@@ -71,6 +74,7 @@ enum Legend {
     }
     if occurs(.stopped) { entries.append(stoppedEntry(theme)) }
     if occurs(.paused) { entries.append(pausedEntry(theme)) }
+    if panels.contains(where: { !$0.partialCuts.isEmpty }) { entries.append(PartialCut.legend) }
     entries += messageEntries(panels, labelled: labelled, theme)
     let marks = panels.flatMap(\.marks)
     if marks.contains(where: { $0.kind == .request }) { entries.append(clientEntry(theme)) }

@@ -7,7 +7,7 @@ import Timelines
 struct Overview {
   let story: DrawnRun
   let options: FigureOptions
-  let order: [NodeID]
+  private(set) var order: [NodeID]
   let time: TimeMap
   /// The messages that no fold hides.
   let arrows: [Arrow]
@@ -22,7 +22,8 @@ struct Overview {
     (self.story, self.options) = (story, options)
     order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     // How the run began, the lanes say themselves.
-    callouts = SpaceTimeFigure.callouts(story, options).filter { !$0.setsScene }
+    let told = SpaceTimeFigure.callouts(story, options).filter { !$0.setsScene }
+    callouts = story.showsGist ? Self.weightiest(of: told, in: story) : told
     let isBurst = story.hasBurstOfRequests
     signs = SignRows(story, hasClients: !isBurst)
     let start = RightFrame.plotStart(story, canvas, titles: signs.titles + (isBurst ? [ClientRow.title] : []))
@@ -41,12 +42,37 @@ struct Overview {
     annotations = AnnotationRow(options.annotations, story, time, canvas)
   }
 
+  /// The five that matter most, and all that the author wrote. What the strip shows is not said again, nor are the start and the prelude told.
+  /// Where a remark counts the faults that others have not told, all stay.
+  private static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
+    guard story.facts.outages.count <= 4, story.facts.notes.isEmpty else { return callouts }
+    func weight(_ callout: Callout) -> Int { callout.at == story.caption.focus ? .max : callout.weight }
+    let prelude = story.endOfPrelude
+    let ranked = callouts.indices.filter { index in
+      !callouts[index].tellsVacancy && (callouts[index].at > story.from || story.firstFault == story.from)
+        && (prelude.map { callouts[index].at > $0 } ?? true)
+    }
+    .sorted { (weight(callouts[$1]), $0) < (weight(callouts[$0]), $1) }
+    return ranked.prefix(5).sorted().map { callouts[$0] }
+  }
+
+  /// The same with its lanes in an order in which `arrows` are easily followed, unless the order was asked for.
+  func untangled(for arrows: [Arrow]) -> Overview {
+    var overview = self
+    if options.nodes.isEmpty { overview.order = LaneOrder.untangled(order, for: arrows, in: story) }
+    return overview
+  }
+
   var page: Page { Page(options) }
 
   func frame(gap: Double) -> RightFrame { RightFrame(story, order: order, time: time, gap: gap) }
 
   func enlargement(of window: ZoomWindow) -> ZoomPanel? {
     ZoomPanel(window, of: story, order: order, start: time.start, width: options.width)
+  }
+
+  func enlargement(of passage: ZoomWindow.Passage) -> ZoomPanel? {
+    ZoomPanel(passage.window, of: story, only: passage.arrows, order: order, start: time.start, width: options.width)
   }
 
   /// Two enlargements side by side, in order of time; nil where half a page is too narrow for one of them.
@@ -75,6 +101,10 @@ struct Overview {
     if annotations.height == 0 { strip.drawLengthsOfSlivers(above: top, on: &canvas) }
     var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
     y = CutRow(story: story, order: order, time: time).draw(from: y, isUnderStrip: strip.rows > 0, on: &canvas)
+    if let phases = Phases(of: story) {
+      phases.draw(from: y, time, .right, on: &canvas)
+      y += Phases.breadth + LeaderStrip.air
+    }
     y = clients?.draw(from: y, on: &canvas) ?? y
     return (top, signs.draw(from: y, time, on: &canvas))
   }
@@ -98,6 +128,7 @@ struct Overview {
     on canvas: inout Canvas
   ) -> Double {
     var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
+    y = LogExcerpt(of: story, width: options.width)?.draw(from: y + 4, page, on: &canvas) ?? y
     y = page.drawNotes(callouts.map(\.text), from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend(canvas.theme) ?? [])
     legend += signs.legend(time, canvas.theme)

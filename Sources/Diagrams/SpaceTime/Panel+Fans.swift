@@ -36,7 +36,7 @@ extension Panel {
   func inOrderOfLabels(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
     let counts = Dictionary(grouping: layouts, by: \.arrow.type).mapValues(\.count)
     func key(_ layout: ArrowLayout) -> (Int, Int, Instant, Double, Int, Instant) {
-      let (arrow, line) = (layout.arrow, layout.slantedLeg ?? layout.visible)
+      let (arrow, line) = (layout.arrow, layout.visible)
       guard axes.hasManyLanes else { return (0, arrow.priority, arrow.start, 0, arrow.message, arrow.end) }
       let flatness = abs(line.end.x - line.start.x) / max(line.length, 1)
       return (turn(of: arrow, among: counts).rawValue, arrow.priority, arrow.start, -flatness, arrow.message, arrow.end)

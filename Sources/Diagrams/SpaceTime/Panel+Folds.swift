@@ -11,7 +11,7 @@ extension Panel {
     let band = axes.rect(along: fold.start, fold.end, across: near, far)
     let fill = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
     let words = foldWords(fold)
-    if case .repeats = fold.tear {
+    if isFlat(fold) {
       canvas.fill(.rect(band), fill, Tag(.fold, style: "repeats"), in: .mark)
     } else {
       let edges = [fold.start, fold.end].map { zigzag(along: $0, near, far) }
@@ -33,6 +33,33 @@ extension Panel {
       text, size: Metrics.smallSize, color: canvas.theme.muted,
       at: isDown ? Point(centre.x, centre.y + 4) : Point(centre.x + 4, centre.y), anchor: .middle,
       angle: isDown ? 0 : -90, Tag(.foldText))
+  }
+
+  /// Whether what it hides is a rhythm that goes on, and no silence.
+  private func isFlat(_ fold: TimeMap.Fold) -> Bool {
+    if case .repeats = fold.tear { return true }
+    return fold.tear == .quiet && undrawn(in: fold).contains { $0.messageClass == .append && $0.start > fold.from }
+  }
+
+  /// The messages that are under way in what is quiet for a picture of the gist.
+  private func undrawn(in fold: TimeMap.Fold) -> [Arrow] {
+    story.showsGist ? story.arrows.filter { $0.start < fold.to && fold.from < $0.end } : []
+  }
+
+  /// "3 heartbeat rounds in 150 ms", "150 ms with no leader": what is true of a fold although messages are under way in it.
+  private func words(for fold: TimeMap.Fold, hiding arrows: [Arrow]) -> [String] {
+    let length = (fold.to - fold.from).description
+    let rounds = arrows.filter { $0.messageClass == .append && $0.start > fold.from }
+    if !rounds.isEmpty {
+      let count = Set(rounds.map { [$0.start.microseconds, Int64($0.source.index)] }).count
+      let kind = Set(rounds.map(\.kindWord)).count == 1 ? rounds[0].kindWord + " " : ""
+      let noun = count == 1 ? "round" : "rounds"
+      return [kind, ""].map { "\(count.formattedWithSeparators) \($0)\(noun) in \(length)" } + [length]
+    }
+    let isLeaderless = story.facts.leaderless.contains { $0.from <= fold.from && fold.to <= $0.to }
+    let asksForLeader = story.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
+    let what = isLeaderless && asksForLeader ? "with no \(story.dialect.word(.leader))" : "without a change"
+    return ["\(length) \(what)", length]
   }
 
   /// Folds reach over all lanes; down they begin at the axis.
@@ -57,6 +84,8 @@ extension Panel {
     case .repeats(let words), .routine(let words): return words
     case .quiet: break
     }
+    let undrawn = undrawn(in: fold)
+    if !undrawn.isEmpty { return words(for: fold, hiding: undrawn) }
     let length = (fold.to - fold.from).description
     if story.nodes.count < story.timeline.nodes.count {
       // Others may lead, and send to these.

@@ -14,6 +14,8 @@ extension Panel {
     /// From the longest to the shortest.
     var words: [String]
     var color: Color
+    /// Whether its words belong above it, and not beside it.
+    var isBar = false
   }
 
   /// More words than these crowd a plot.
@@ -26,7 +28,11 @@ extension Panel {
         happening(stretch, on: lane, theme)
       }
     }
-    return Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
+    let cuts = partialCuts.map {
+      Happening(at: $0.from, node: "", rect: $0.rect, words: $0.words, color: theme.fail, isBar: true)
+    }
+    return cuts.prefix(Self.mostHappenings)
+      + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
@@ -45,6 +51,13 @@ extension Panel {
       guard let lead, story.dialect.capabilities.hasVotes, !story.dialect.capabilities.has(.decree) else { return nil }
       let term = lead.term.isKnown ? " " + story.dialect.short(lead.term) : ""
       deed = (story.dialect.words[.lead].one + term, theme.append)
+    case .up where style.terms == .none && lane.restarts.contains(stretch.from): deed = ("is back", theme.ink)
+    case .up(.candidate) where style.terms == .none:
+      // Who wins is named as the leader.
+      guard let election = story.facts.elections.first(where: { $0.start == stretch.from }),
+        [.split, .failed].contains(election.outcome)
+      else { return nil }
+      deed = ("\(story.dialect.words[.stand].one) \(story.dialect.short(election.term)), in vain", theme.ask)
     default: return nil
     }
     let name = story.timeline.name(lane.node)

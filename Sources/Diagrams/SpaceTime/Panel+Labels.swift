@@ -31,7 +31,9 @@ extension Panel {
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
     for happening in happenings {
-      let text = placer.place(near: happening.rect, happening.words, color: happening.color, on: canvas)
+      let above =
+        happening.isBar ? placer.place(above: happening.rect, happening.words, color: happening.color, on: canvas) : nil
+      let text = above ?? placer.place(near: happening.rect, happening.words, color: happening.color, on: canvas)
       if let text { canvas.add(.text(text), Tag(.label, node: happening.node, style: "happening"), in: .text) }
     }
     for mark in style.labels == .none ? flags : self.marks where !mark.words.isEmpty {
@@ -83,7 +85,7 @@ extension Panel {
 
   private func requests(_ theme: Theme) -> [LabelPlacer.Request] {
     // In an enlargement much routine traffic of one kind is named once.
-    let isBusy = axes.orientation == .right && arrows.count(where: \.arrow.isRoutine) > 16
+    let isBusy = axes.orientation == .right && !story.showsGist && arrows.count(where: \.arrow.isRoutine) > 16
     var named: Set<String> = []
     let wanted = arrows.filter { layout in
       switch style.labels {
@@ -107,7 +109,7 @@ extension Panel {
         words: arrow.words(
           target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
           withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect),
-        segment: layout.slantedLeg ?? layout.visible, pieces: drawnPieces(layout),
+        segment: layout.visible, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,
           traits: [tellsLoss, arrow.isUnread, arrow.isTelling, isEvident], fan: cargo.isEmpty ? nil : fan(arrow)),
@@ -187,6 +189,6 @@ extension Panel {
           along: axes.time.position(stretch.from), axes.time.position(stretch.to), across: across - half, across + half)
       }
     }
-    return pills.compactMap { $0.rect?.inset(by: -1) } + bars + folds + lines
+    return pills.compactMap { $0.rect?.inset(by: -1) } + partialCuts.map(\.rect) + bars + folds + lines
   }
 }

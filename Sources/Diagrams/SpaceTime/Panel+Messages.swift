@@ -17,7 +17,8 @@ extension Panel {
     enum Head { case filled, hollow, open }
 
     /// How broad lines are: among many lanes fine ones leave room for each other, and in an overview heads are small too.
-    enum Weight { case full, fine, overview }
+    /// Of the few that make a gist none is faint.
+    enum Weight { case full, gist, fine, overview }
 
     var color: Color
     var width: Double
@@ -35,9 +36,10 @@ extension Panel {
       case .append: self.init(theme.append, 1.3, [], 8, .filled, .medium)
       case .ok: self.init(theme.append, 1.1, [2, 2.4], 7, .open, .medium)
       case .client, .gossip: self.init(theme.client, 1.3, [], 8, .filled, .medium)
+      case .other where weight == .gist: self.init(theme.ink, 1.85, [], 9, .open, .semibold)
       case .other: self.init(theme.muted, 1.3, [10, 2.2], 8, .open, .medium)
       }
-      if weight != .full { (width, length) = (max(width * 0.77, 1), length * 0.9) }
+      if weight != .full { (width, length) = (max(width * (weight == .gist ? 0.88 : 0.77), 1), length * 0.9) }
       if weight == .overview { length = min(length, arrow.isRoutine ? 5 : 6.5) }
       switch arrow.provenance {
       case .logged: break
@@ -76,7 +78,10 @@ extension Panel {
     }
   }
 
-  var penWeight: Pen.Weight { style.isOverview ? .overview : axes.hasManyLanes ? .fine : .full }
+  var penWeight: Pen.Weight {
+    if style.isOverview, style.labels == .none || !story.showsGist { return .overview }
+    return story.showsGist ? .gist : axes.hasManyLanes ? .fine : .full
+  }
 
   func draw(_ layout: ArrowLayout, on canvas: inout Canvas) {
     var pen = Pen(layout.arrow, penWeight, theme: canvas.theme)

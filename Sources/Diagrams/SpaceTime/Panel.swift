@@ -32,6 +32,10 @@ struct Panel {
     /// Tells its axis from that of a panel beside it.
     var axisName: String?
 
+    /// Which changes of term have a pill.
+    var terms = Terms.all
+
+    enum Terms { case all, ofCandidates, none }
     enum Labels { case all, rare, none }
   }
 
@@ -40,6 +44,7 @@ struct Panel {
   let style: Style
   let lanes: [NodeID: Lane]
   let walls: [Wall]
+  let partialCuts: [PartialCut]
   let pills: [PillLayout]
   let arrows: [ArrowLayout]
   let marks: [MarkLayout]
@@ -60,8 +65,10 @@ struct Panel {
     self.style = style
     self.area = area
     let lanes = Dictionary(uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time)) })
+      .mapValues { $0.keeping(style.terms) }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
+    partialCuts = PartialCut.all(in: story, axes)
     pills = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
     let restarts = axes.lanes.flatMap { node in
       (lanes[node]?.restarts ?? []).map {
@@ -74,10 +81,10 @@ struct Panel {
       end: axes.time.end, dropsFragments: axes.orientation == .right && !style.isOverview,
       air: axes.lanes.count > 5 ? 0.35 : axes.hasManyLanes ? 0.55 : 1)
     var layouts = layouter.layouts(of: arrows)
-    if axes.orientation == .right { layouts = layouter.untangled(layouts, isOverview: style.isOverview) }
+    if axes.orientation == .right, style.isOverview { layouts = layouter.bundled(layouts) }
     self.arrows = style.isOverview ? layouts : ArrowLayout.bridged(layouts)
     hasBackground =
-      axes.hasManyLanes && story.hasRoutineReplies && !marks.contains { $0.kind == .violation }
+      axes.hasManyLanes && !story.showsGist && story.hasRoutineReplies && !marks.contains { $0.kind == .violation }
       && (style.isOverview || arrows.contains { $0.messageClass == .append && !$0.detail.isEmpty })
     evidence = Self.evidence(among: self.arrows, story)
     causesOfViolations = marks.contains { $0.kind == .violation } ? Self.causes(among: self.arrows, story, lanes) : []
@@ -92,6 +99,7 @@ struct Panel {
     // Their ticks lie on the ribbons.
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     drawWalls(on: &canvas)
+    for cut in partialCuts { PartialCut.draw(cut.rect, Tag(.strip, style: "partial cut"), on: &canvas) }
     for cause in causesOfViolations { drawCause(cause, on: &canvas) }
     drawEvidence(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }

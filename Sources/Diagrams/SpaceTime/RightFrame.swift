@@ -68,7 +68,7 @@ struct RightFrame {
     func distance(after index: Int, hasWall: Bool) -> Double {
       // Beside a wall there is room for the crosses of what it stops, unless lanes are very many.
       guard !bars.isEmpty else {
-        return (hasWall && gap >= 40 ? max(gap, 58) : gap) + (hasWall ? Metrics.rightWall : 0)
+        return (hasWall && (gap >= 40 || story.showsGist) ? max(gap, 58) : gap) + (hasWall ? Metrics.rightWall : 0)
       }
       let wall = hasWall ? Metrics.rightWall + 2 * Metrics.wallEnd : 0
       return max(gap, bars[index].behind + wall + 8 + bars[index + 1].before)
@@ -78,11 +78,22 @@ struct RightFrame {
     var positions: [Double] = []
     var y = firstLane
     for index in order.indices {
-      if index > 0 { y += distance(after: index - 1, hasWall: cuts.contains { $0.parts(order, after: index - 1) }) }
+      let hasWall =
+        index > 0
+        && cuts.contains {
+          $0.parts(order, after: index - 1) || story.showsGist && $0.partialGap(among: order) == index - 1
+        }
+      let isAsked = story.showsGist && story.nodeEvents[order[index]]?.contains { $0.kind == .request } ?? false
+      if index > 0 {
+        y += max(distance(after: index - 1, hasWall: hasWall), isAsked ? Self.roomForClients * (hasWall ? 2.5 : 1) : 0)
+      }
       positions.append(y)
     }
     return Axes(orientation: .right, time: time, lanes: order, positions: positions, bars: bars)
   }
+
+  /// Between a lane and the one above it, for the arrows of clients.
+  private static let roomForClients = 42.0
 
   // MARK: Drawing
 
@@ -121,7 +132,7 @@ struct RightFrame {
 
   func drawNames(_ axes: Axes, on canvas: inout Canvas) {
     let names = axes.lanes.map { story.timeline.name($0) }
-    let size = gap < 34 ? 12.0 : Metrics.laneNameSize
+    let size = gap < 34 && !story.showsGist ? 12.0 : Metrics.laneNameSize
     let shown = canvas.clipped(apart: names, size: size, width: time.start - Metrics.rightNameGap - 10)
     for (index, (node, y)) in zip(axes.lanes, axes.positions).enumerated() {
       let name = names[index]

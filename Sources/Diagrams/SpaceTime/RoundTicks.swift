@@ -25,6 +25,9 @@ struct RoundTicks {
     arrows = repeats.count > Self.mostLines ? repeats : []
   }
 
+  /// Ticks for these messages, whatever they repeat.
+  init(for arrows: [Arrow]) { self.arrows = arrows }
+
   /// - Parameter sent: by one node, in order of time.
   /// - Parameter effects: instants at which something happens on a lane; a round that arrives at one is drawn.
   private static func repeats(among sent: [Arrow], effects: Set<Instant>) -> [Arrow] {

@@ -10,7 +10,8 @@ import Timelines
 /// - **strip** (time runs right): up to 400 messages beside routine replies, as lines or ticks, one part enlarged below;
 /// - **texture** (time runs right): more than that, as bars of messages received and lost, with the rare drawn.
 ///
-/// Where time runs right and a long run has little to tell, what lies between its incidents is folded first.
+/// Where time runs right and a long run has little to tell, what lies between its incidents is folded first. Among five nodes and
+/// more, all three draw the ``Gist`` of a run.
 enum SpaceTimeFigure {
   /// Up to this many messages are drawn one by one.
   static let mostArrows = 400
@@ -27,6 +28,8 @@ enum SpaceTimeFigure {
     guard story.nodes.count <= mostLanes else { throw .tooManyLanes(story.nodes.count, limit: mostLanes) }
     guard options.width >= 320 else { throw .tooNarrow(width: options.width, minimum: 320) }
     if let kind = options.stamps { story.stamps = ClockStamps(kind, of: story) }
+    story.allowsGist = options.gist && options.stamps == nil && options.isOfWhole(facts) && story.hasGist
+    story.showsGist = story.allowsGist && story.nodes.count > 4
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     // The author's remarks stand above a plot whose time runs right.
     if options.orientation != .right, options.orientation == .down || options.annotations.isEmpty,
@@ -34,9 +37,9 @@ enum SpaceTimeFigure {
     {
       return scene
     }
-    let overview = Overview(story, options, canvas)
-    if isStrip(overview) { return StripForm(overview).scene(canvas) }
-    return TextureForm(overview).scene(canvas)
+    let overview = Overview(story.showsGist ? story.withFirstCommits() : story, options, canvas)
+    guard isStrip(overview) else { return TextureForm(overview).scene(canvas) }
+    return (story.showsGist ? StripForm(gistOf: overview) : StripForm(overview)).scene(canvas)
   }
 
   /// Whether messages are few enough to be drawn one by one. The replies to a leader's rounds do not count where those stand well apart.
@@ -92,6 +95,9 @@ enum SpaceTimeFigure {
     guard options.callouts else { return [] }
     return story.caption.callouts.filter { story.contains($0.at) && ($0.node.map(story.nodes.contains) ?? true) }
   }
+
+  /// For the subtitle of a picture that leaves messages out.
+  static let gistReading = "Key messages only. "
 
   /// The scene with its words for readers who cannot see it.
   static func finish(
@@ -152,6 +158,11 @@ extension DrawnRun {
       default: nil
       }
     }
+  }
+
+  /// When the first node falls or the first cut begins; nil where that never happens.
+  var firstFault: Instant? {
+    [facts.cuts.first?.stretch.from, facts.outages.first?.stretch.from].compactMap { $0 }.min()
   }
 
   /// What nodes know of the time at their milestones, as far as it lies in the picture; such a bar is no more torn than an arrow is.

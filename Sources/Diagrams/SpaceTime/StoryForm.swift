@@ -6,6 +6,8 @@ import Timelines
 /// Time runs down; every message is drawn, and fan-outs are labelled; quiet time and repeats are folded; remarks stand beside.
 struct StoryForm {
   private let story: DrawnRun
+  /// The same with its prelude and epilogue.
+  private let whole: DrawnRun
   private let options: FigureOptions
   private let plan: StoryPlan
   private let callouts: [Callout]
@@ -19,23 +21,27 @@ struct StoryForm {
 
   /// Nil when the run is no story: it has too many messages, lanes or folds, or a cut (walls read better when time runs right); it
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
-  static func scene(_ story: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool) -> Scene? {
-    guard story.arrows.count <= mostBeforeFolding,
-      !story.hasMoreSigns(than: isForced ? mostSigns.forced : mostSigns.usual, hasClients: true)
+  static func scene(_ whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool) -> Scene? {
+    guard whole.arrows.count <= mostBeforeFolding,
+      !whole.hasMoreSigns(than: isForced ? mostSigns.forced : mostSigns.usual, hasClients: true)
     else { return nil }
+    let story = whole.showsGist ? whole.withoutPrelude.withoutEpilogue : whole
     if !isForced {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
       guard story.nodes.count <= SpaceTimeFigure.mostStoryLanes, !isCut, !story.hasBurstOfRequests else { return nil }
     }
     let callouts = SpaceTimeFigure.callouts(story, options)
     var first: Scene?
-    for plan in StoryPlan.ways(for: story, width: options.width, hasRemarks: !callouts.isEmpty, isForced: isForced) {
-      let (scene, panels) = StoryForm(story: story, options: options, plan: plan, callouts: callouts).scene(canvas)
+    for plan in StoryPlan.ways(for: story, options, hasRemarks: !callouts.isEmpty, isForced: isForced) {
+      let (scene, panels) = StoryForm(story: story, whole: whole, options: options, plan: plan, callouts: callouts)
+        .scene(canvas)
       let fans = panels.map { $0.fanOuts(labelledIn: scene.items) }
       let (labelled, all) = (fans.reduce(0) { $0 + $1.labelled }, fans.reduce(0) { $0 + $1.all })
       if plan.grid.hasMargin, story.nodes.count > 3 {
         let isNamed = panels.allSatisfy { $0.namesEveryType(in: scene.items) }
-        if isNamed, labelled * 100 >= all * leastLabelled.narrow { return scene }
+        if isNamed, labelled * 100 >= all * (story.showsGist ? leastLabelled.usual : leastLabelled.narrow) {
+          return scene
+        }
         continue
       }
       // Time that runs right has no more room for the words of a few messages.
@@ -50,7 +56,11 @@ struct StoryForm {
   private func scene(_ canvas: Canvas) -> (Scene, [Panel]) {
     var canvas = canvas
     let page = Page(options)
-    let way = plan.columns.count > 1 ? "Time runs down, and on in the second column." : "Time runs down."
+    let drawn = Set(plan.columns.flatMap(\.arrows).map(\.message))
+    let spared = story.showsGist ? whole.arrows.filter { !drawn.contains($0.message) } : []
+    let way =
+      (spared.isEmpty ? "" : SpaceTimeFigure.gistReading)
+      + (plan.columns.count > 1 ? "Time runs down, and on in the second column." : "Time runs down.")
     let top = page.drawHeader(
       SpaceTimeFigure.headline(story, options), SpaceTimeFigure.subtitle(story, options, direction: way), on: &canvas)
     var panels: [Panel] = []
@@ -60,12 +70,18 @@ struct StoryForm {
       panels.append(panel)
       bottom = max(bottom, end)
     }
+    bottom = LogExcerpt(of: story, width: options.width)?.draw(from: bottom + 18, page, on: &canvas) ?? bottom
     if !plan.grid.hasMargin, !callouts.isEmpty {
       bottom = page.drawNotes(callouts.map(\.text), from: bottom + 26, on: &canvas)
     }
-    bottom = page.drawLegend(Legend.entries(panels, on: canvas), from: bottom + 20, on: &canvas)
+    let legend =
+      Legend.entries(panels, on: canvas) + Legend.entries(counting: spared, opening: "not drawn", width: options.width)
+    bottom = page.drawLegend(legend, from: bottom + 20, on: &canvas)
     let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows))
-    return (SpaceTimeFigure.finish(canvas, story, options, height: bottom, account: account, panels: panels), panels)
+    // The picture is of the whole run, with bands for its ends; its axis is that of the story.
+    var scene = SpaceTimeFigure.finish(canvas, whole, options, height: bottom, account: account, panels: panels)
+    scene.truth.bounds = story.bounds.map(\.microseconds)
+    return (scene, panels)
   }
 
   /// Draws names, lanes, axis, and the remarks or their discs; returns the y below them.
@@ -76,9 +92,11 @@ struct StoryForm {
     let voters = plan.columns.flatMap { column in
       story.nodes.map { LaneVoters(of: $0, in: column.run).lines(width: grid.laneGap - 12, canvas).count }
     }
+    let ends = StoryEnds(of: story, in: whole)
     let start =
-      top + (story.nodes.contains(where: story.isLiar) ? 51 : 38) + Double(voters.max() ?? 0) * LaneVoters.leading
-    let order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+      top + ends.roomAbove + (story.nodes.contains(where: story.isLiar) ? 51 : 38) + Double(voters.max() ?? 0)
+      * LaneVoters.leading
+    let order = plan.order
     let time = TimeMap(column.time, scale: plan.scale, start: start)
     // Long numbers on the axis push the lanes aside.
     let shift = max(0, Panel.tickWidth(time, run, canvas) - (Metrics.downAxis - 8 - 12))
@@ -88,7 +106,7 @@ struct StoryForm {
     let firstLane = grid.firstLane + left + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
     let gap = grid.laneGap - (grid.hasMargin ? 0 : shift / Double(max(order.count - 1, 1)))
     let axes = Axes(
-      orientation: .down, time: time, lanes: order, positions: order.indices.map { firstLane + Double($0) * gap })
+      orientation: .down, time: time, lanes: order, positions: places(from: firstLane, gap: gap, canvas))
     let style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
       labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
@@ -103,17 +121,34 @@ struct StoryForm {
     let x = grid.columns == 1 ? options.width - 28 : lastLane + 28
     let notes = grid.hasMargin ? sideNotes(callouts, axes, page, x: lastLane + Metrics.downNotesGap, canvas) : []
     let discs = grid.hasMargin ? [] : discPlaces(own.map(\.element), axes)
+    let phases = Phases(of: run)?.draw(from: Metrics.downAxis + left + 4, time, .down, on: &canvas) ?? []
     panel.draw(
       on: &canvas,
-      avoiding: notes.flatMap(\.ties)
+      avoiding: phases + notes.flatMap(\.ties)
         + zip(own, discs).flatMap { boxes(ofDiscAt: Point(x, $1), of: time.position($0.element.at)) })
     panel.drawAxis(at: Metrics.downAxis + left, on: &canvas)
     draw(notes, page, on: &canvas)
     for ((number, callout), y) in zip(own, discs) {
       drawDisc(number + 1, at: Point(x, y), of: time.position(callout.at), page, on: &canvas)
     }
+    let end = ends.draw(at: panel, isFirst: index == 0, isLast: index == plan.columns.count - 1, on: &canvas)
     // Several discs at the end of the run reach below its last instant.
-    return (panel, max(time.end, notes.last?.bottom ?? 0, (discs.last ?? 0) - 2))
+    return (panel, max(end, notes.last?.bottom ?? 0, (discs.last ?? 0) - 2))
+  }
+
+  /// Where the lanes stand. In a gist, two neighbours move apart for the name of the only message of its type, and the others closer.
+  private func places(from first: Double, gap: Double, _ canvas: Canvas) -> [Double] {
+    var gaps = plan.order.dropFirst().map { _ in gap }
+    let types = Dictionary(grouping: plan.columns.flatMap(\.arrows), by: \.type)
+    for arrow in plan.columns.flatMap(\.arrows) where story.showsGist && types[arrow.type]?.count == 1 {
+      let ends = [arrow.source, arrow.target].compactMap(plan.order.firstIndex).sorted()
+      guard arrow.messageClass == .other, ends[1] == ends[0] + 1 else { continue }
+      let more = min(canvas.width(arrow.type, size: Metrics.labelSize, weight: .semibold) + 36 - gap, gap * 0.6)
+      guard more > 0 else { continue }
+      gaps = gaps.indices.map { $0 == ends[0] ? gap + more : gap - more / Double(gaps.count - 1) }
+      break
+    }
+    return gaps.reduce(into: [first]) { $0.append($0[$0.count - 1] + $1) }
   }
 
   private func drawNames(of run: DrawnRun, _ axes: Axes, _ top: Double, on canvas: inout Canvas) {

@@ -25,9 +25,13 @@ struct StoryPlan {
     var laneGap: Double
     /// The plot is at most this high.
     var height: Double
+    /// Whether few messages may fall more steeply than many.
+    var allowsSteep = true
   }
 
   let grid: Grid
+  /// The lanes from left to right.
+  let order: [NodeID]
   let columns: [Column]
   /// Pixels per microsecond.
   let scale: Double
@@ -35,7 +39,10 @@ struct StoryPlan {
   /// The degrees at which the median message falls: where the page is short, as a rule, and where events are close: of
   /// many messages, of few, and of few among many lanes, where the shortest fall far more steeply.
   private static let tilts = (least: 15.5, usual: 21.0, most: 24.0, mostOfFew: 38.0, mostOfFewInFans: 30.0)
-  private static let mostFolds = 8
+  /// A gist that falls into more pieces is better seen in a strip.
+  private static let mostFolds = (all: 8, gist: 4)
+  /// Up to this height a gist is stretched.
+  private static let usualHeight = 720.0
   /// Up to this many messages a round is drawn twice or three times rather than folded.
   private static let few = 24
   private static let margin = 17.0
@@ -46,34 +53,47 @@ struct StoryPlan {
   ///
   /// - Parameter isForced: whether the last way is one that always works, however flat or long.
   static func ways(
-    for story: DrawnRun, width: Double, hasRemarks: Bool, isForced: Bool
+    for story: DrawnRun, _ options: FigureOptions, hasRemarks: Bool, isForced: Bool
   ) -> some Sequence<StoryPlan> {
+    let width = options.width
     let lanes = story.nodes.count
     func gap(_ room: Double) -> Double { room / Double(max(lanes - 1, 1)) }
     // Many lanes move closer to the axis, and to each other, to leave the remarks their place.
-    let first = lanes > 3 ? Metrics.downFirstLane - 10 : Metrics.downFirstLane
+    let inset = Phases(of: story) == nil ? 0 : Phases.breadth
+    let first = (lanes > 3 ? Metrics.downFirstLane - 10 : Metrics.downFirstLane) + inset
     let narrow = max(gap(width - first - 262), min(leastGapBesideRemarks, gap(width - first - 208)))
     let besideRemarks = Grid(
       columns: 1, hasMargin: true, firstLane: first,
-      laneGap: lanes > 3 ? narrow : Metrics.downLaneGap + (width - 700) / 3, height: 1_050)
-    let wide = Grid(columns: 1, hasMargin: false, laneGap: gap(width - Metrics.downFirstLane - 62), height: 1_050)
-    let two = Grid(columns: 2, hasMargin: false, laneGap: gap(width / 2 - Metrics.downFirstLane - 40), height: 1_050)
+      laneGap: lanes > 3 ? narrow : Metrics.downLaneGap + (width - 700) / 3 - inset / 2, height: 1_050)
+    let wide = Grid(
+      columns: 1, hasMargin: false, firstLane: Metrics.downFirstLane + inset,
+      laneGap: gap(width - Metrics.downFirstLane - inset - 62), height: 1_050)
+    let two = Grid(
+      columns: 2, hasMargin: false, firstLane: wide.firstLane, laneGap: gap(width / 2 - wide.firstLane - 40),
+      height: 1_050)
     let hasMargin = hasRemarks && width >= 620 && besideRemarks.laneGap >= leastGapBesideRemarks
-    let single = (hasMargin ? [besideRemarks] : []) + (hasMargin && lanes <= 3 ? [] : [wide])
+    // Words lie along lines that are not steep, and need less room between the lanes there.
+    var flatter = besideRemarks
+    flatter.allowsSteep = false
+    let single =
+      (hasMargin ? [besideRemarks] + (story.showsGist ? [flatter] : []) : []) + (hasMargin && lanes <= 3 ? [] : [wide])
     let tall = single.map { grid in
       var grid = grid
       grid.height = 1_500
       return grid
     }
     let most = isForced ? SpaceTimeFigure.mostArrows : SpaceTimeFigure.mostStoryArrows
-    let (spare, all) = (Folding(story, minimumRepeats: 3), Folding(story, minimumRepeats: 1))
-    var ways = spare.arrows.count <= few ? [(spare, single[0], tilts.least)] : []
+    let gist = story.showsGist ? Folding(Gist(of: story)) : nil
+    let (spare, all) = (gist ?? Folding(story, minimumRepeats: 3), gist ?? Folding(story, minimumRepeats: 1))
+    var order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+    if let gist, options.nodes.isEmpty { order = LaneOrder.untangled(order, for: gist.arrows, in: story) }
+    var ways = gist == nil && spare.arrows.count <= few ? [(spare, single[0], tilts.least)] : []
     if all.arrows.count <= most {
       ways += (single + (two.laneGap >= 95 ? [two] : []) + tall).map { (all, $0, tilts.least) }
       if isForced { ways.append((all, tall[tall.count - 1], 5)) }
     }
-    return ways.lazy.filter { isForced || !$0.0.arrows.isEmpty }.compactMap { folding, grid, tilt in
-      StoryPlan(story, folding, grid, leastTilt: tilt, takesAnyHeight: tilt < tilts.least)
+    return ways.lazy.filter { isForced || !$0.0.arrows.isEmpty }.compactMap { [order] folding, grid, tilt in
+      StoryPlan(story, folding, grid, order, leastTilt: tilt, takesAnyHeight: tilt < tilts.least)
     }
   }
 
@@ -81,6 +101,8 @@ struct StoryPlan {
   private struct Folding {
     let repeats: [Rounds.Repeat]
     let arrows: [Arrow]
+
+    init(_ gist: Gist) { (repeats, arrows) = ([], gist.arrows) }
 
     init(_ story: DrawnRun, minimumRepeats: Int) {
       repeats = Rounds.repeats(in: story, minimum: minimumRepeats)
@@ -90,21 +112,30 @@ struct StoryPlan {
   }
 
   /// Nil when messages that fall at `leastTilt` degrees do not fit.
-  private init?(_ story: DrawnRun, _ folding: Folding, _ grid: Grid, leastTilt: Double, takesAnyHeight: Bool) {
-    let slope = Self.medianSlope(of: folding.arrows, in: story, laneGap: grid.laneGap)
+  private init?(
+    _ story: DrawnRun, _ folding: Folding, _ grid: Grid, _ order: [NodeID], leastTilt: Double, takesAnyHeight: Bool
+  ) {
+    let slope = Self.medianSlope(of: folding.arrows, in: story, order, laneGap: grid.laneGap)
     func scale(at degrees: Double) -> Double { tan(degrees * .pi / 180) / slope }
     let apart = Self.closestEvents(folding.arrows).map { 14 / Double($0) } ?? 0
     let whole = Self.column(story, folding)
-    let least = scale(at: leastTilt)
-    let ofFew = story.nodes.count > 3 ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
-    let most = folding.arrows.count <= Self.few ? ofFew : Self.tilts.most
-    var scale = min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
+    let (least, usual) = (scale(at: leastTilt), scale(at: Self.tilts.most))
+    let ofFew = story.nodes.count > 3 && !story.showsGist ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
+    let most = folding.arrows.count <= Self.few && grid.allowsSteep ? ofFew : Self.tilts.most
+    // The lines of a gist are worth their room, as long as a page of the usual height has it.
+    var scale = min(max(scale(at: Self.tilts.usual), story.showsGist ? .infinity : apart), scale(at: most))
+    let mostFolds = story.showsGist && !takesAnyHeight ? Self.mostFolds.gist : Self.mostFolds.all
     while true {
       let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)
       let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }
-      let fits = maps.allSatisfy { $0.end <= grid.height && $0.folds.count <= Self.mostFolds }
+      let height = story.showsGist && scale > usual ? Self.usualHeight : grid.height
+      let fits = maps.allSatisfy { $0.end <= height && $0.folds.count <= mostFolds }
+      // Many lines between close lanes, on half a page: they are better off with all of its width.
+      let isCramped =
+        story.showsGist && grid.hasMargin && folding.arrows.count > Self.few && maps[0].end < Self.usualHeight * 0.6
+      if isCramped, !takesAnyHeight { return nil }
       if fits && columns.count == grid.columns || takesAnyHeight && scale <= least {
-        (self.grid, self.columns, self.scale) = (grid, columns, scale)
+        (self.grid, self.order, self.columns, self.scale) = (grid, order, columns, scale)
         return
       }
       guard scale > least else { return nil }
@@ -123,14 +154,16 @@ struct StoryPlan {
     }
     anchors = Array(Set(anchors)).sorted().filter(run.contains)
     let lastAnchor = anchors.last ?? run.from
+    // After the gist only rounds are worth a fold.
+    let isOver = run.showsGist && !run.arrows.contains { $0.messageClass == .append && $0.start > lastAnchor }
     let time = TimeMap.Plan(
       from: run.from, to: run.to, anchors: anchors,
       flights: arrows.map { ($0.start, min($0.end, run.to)) } + run.doubts,
       repeats: folding.repeats.map { ($0.from, $0.to, $0.words(atEnd: $0.from >= lastAnchor)) },
-      margin: margin, foldLength: Metrics.downFold, threshold: 60,
+      margin: margin, foldLength: Metrics.downFold, threshold: run.showsGist ? 110 : 60,
       // Steps without events are as long as others.
       maximumFolds: run.facts.header.isOrder ? 0 : 40,
-      shortestTail: Elapsed(microseconds: (run.to - run.from).microseconds / 5))
+      shortestTail: Elapsed(microseconds: (run.to - run.from).microseconds / (isOver ? 1 : 5)))
     return Column(run: run, arrows: arrows, time: time)
   }
 
@@ -153,8 +186,8 @@ struct StoryPlan {
   // MARK: Scale
 
   /// Microseconds per pixel across, of the median message.
-  private static func medianSlope(of arrows: [Arrow], in story: DrawnRun, laneGap: Double) -> Double {
-    let order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+  private static func medianSlope(of arrows: [Arrow], in story: DrawnRun, _ order: [NodeID], laneGap: Double) -> Double
+  {
     let places = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
     // Lines run from the edge of one ribbon or pill to that of another.
     func breadth(_ gaps: Int) -> Double { max(Double(gaps) * laneGap - 12, 1) }

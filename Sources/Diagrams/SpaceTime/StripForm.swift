@@ -10,12 +10,10 @@ struct StripForm {
   private let story: DrawnRun
   private let zoomed: ZoomPanel?
   private let votes: VoteMatrix?
-  /// Routine that the overview leaves out when there is much of it: replies, and what the end of the run cuts off.
-  private let hiddenRoutine: [Arrow]
-  /// Votes of won elections that would be a blot.
-  private let hiddenVictories: [Arrow]
-  /// Votes and requests for them that stand in the matrix instead.
-  private let hiddenVotes: Set<Int>
+  /// The messages that the overview draws as lines.
+  private let lines: [Arrow]
+  /// What it does not draw, for the legend.
+  private let leftOut: [Page.LegendEntry]
   private let ticks: RoundTicks
 
   /// More messages than these hide each other.
@@ -32,11 +30,59 @@ struct StripForm {
     let tabled = zoomed == nil ? [] : votes?.messages ?? []
     // Of a loss by chance, a copy or a lie the table says nothing.
     let singular = arrows.filter { $0.isLost && !$0.isDoomed || $0.isDuplicate || $0.lie != nil }
-    hiddenVotes = tabled.subtracting(singular.map(\.message))
+    let hiddenVotes = tabled.subtracting(singular.map(\.message))
     let isMany = arrows.count > Self.many
-    hiddenRoutine = isMany ? Self.routine(in: overview) : []
-    hiddenVictories =
+    let hiddenRoutine = isMany ? Self.routine(in: overview) : []
+    let hiddenVictories =
       isMany && zoomed != nil ? Self.votesOfVictories(in: overview).filter { !tabled.contains($0.message) } : []
+    let hidden = hiddenVotes.union((hiddenRoutine + hiddenVictories + ticks.arrows).map(\.message))
+    lines = arrows.filter { !hidden.contains($0.message) }
+    leftOut = Self.legend(
+      counting: (hiddenRoutine, hiddenVictories, hiddenVotes), in: overview, isEnlarged: zoomed != nil)
+  }
+
+  /// The gist: where it stands too upright to be followed, its weightiest passage is enlarged, and the overview has only what is
+  /// lost or goes to one node. What else a leader sends is ticks.
+  init(gistOf plain: Overview) {
+    story = plain.story
+    let (gist, isSteep) = (Gist(of: story), ZoomWindow.isSteep(plain))
+    let isEnlarged = isSteep && plain.options.enlargements
+    let passage = isEnlarged ? ZoomWindow.passage(of: gist, in: plain) : nil
+    overview = plain.untangled(for: passage?.arrows ?? (isSteep ? [] : gist.arrows))
+    zoomed = passage.flatMap(overview.enlargement)
+    votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
+    let (kept, isAbridged) = (Set(gist.arrows.map(\.message)), zoomed != nil)
+    let stopped = Self.firstAtWalls(overview, gist: kept)
+    let singles = Set(
+      gist.exchanges.filter { $0.arrows.count <= 2 && $0.arrows[0].messageClass != .ask }.flatMap(\.arrows).map(
+        \.message))
+    lines = overview.arrows.filter { arrow in
+      if arrow.fate == .lost(.partition) { return stopped.contains(arrow.message) }
+      guard kept.contains(arrow.message) else { return false }
+      let isSingle = singles.contains(arrow.message) && ![.yes, .ok, .ask].contains(arrow.messageClass)
+      return !isAbridged || isSingle || arrow.isLost || arrow.messageClass == .other
+    }
+    let drawn = Set(lines.map(\.message))
+    let rest = overview.arrows.filter { !drawn.contains($0.message) }
+    ticks = RoundTicks(for: rest.filter { $0.messageClass == .append && $0.fate == .received && !$0.isDuplicate })
+    let ticked = Set(ticks.arrows.map(\.message))
+    leftOut = Legend.entries(
+      counting: rest.filter { !ticked.contains($0.message) },
+      opening: Self.opening(of: plain, isEnlarged: isAbridged), width: plain.options.width)
+  }
+
+  /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others. Routine
+  /// that would pass other lanes on its way to the cut is not among them.
+  private static func firstAtWalls(_ overview: Overview, gist: Set<Int>) -> Set<Int> {
+    func way(_ arrow: Arrow) -> Int {
+      (overview.order.firstIndex(of: arrow.target) ?? 0) - (overview.order.firstIndex(of: arrow.source) ?? 0)
+    }
+    let stopped = overview.arrows.filter { $0.fate == .lost(.partition) && $0.messageClass != .ok }
+    let fans = Dictionary(grouping: stopped) {
+      [Int64($0.source.index), $0.start.microseconds, Int64(way($0).signum())]
+    }
+    let nearest = fans.values.compactMap { $0.min { abs(way($0)) < abs(way($1)) } }
+    return Set(nearest.filter { abs(way($0)) == 1 || gist.contains($0.message) }.map(\.message))
   }
 
   private static func routine(in overview: Overview) -> [Arrow] {
@@ -75,16 +121,19 @@ struct StripForm {
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let (top, rows) = overview.drawHead(on: &canvas)
+    let (top, rows) = overview.drawHead(
+      reading: story.showsGist && !leftOut.isEmpty ? SpaceTimeFigure.gistReading : "", on: &canvas)
     let discs = Discs(overview.callouts, enlarged: [zoomed?.shown].compactMap { $0 })
-    let frame = overview.frame(gap: RightFrame.overviewGap(overview.order.count, isEnlarged: zoomed != nil))
-    let hidden = hiddenVotes.union((hiddenRoutine + hiddenVictories + ticks.arrows).map(\.message))
-    let arrows = overview.arrows.filter { !hidden.contains($0.message) }
-    let style = overview.style(
-      ribbon: Metrics.rightRibbon, labels: zoomed != nil ? .none : story.hasRoutineReplies ? .rare : .all,
-      hasBars: false, below: top)
+    let isAbridged = story.showsGist && zoomed != nil
+    let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: zoomed != nil)
+    let frame = overview.frame(gap: isAbridged ? min(gap, overview.order.count > 6 ? 30 : 40) : gap)
+    let isNamedOnce = story.hasRoutineReplies && !story.showsGist
+    var style = overview.style(
+      ribbon: Metrics.rightRibbon, labels: zoomed != nil ? .none : isNamedOnce ? .rare : .all, hasBars: false,
+      below: top)
+    if isAbridged || story.showsGist && overview.order.count > 6 { style.terms = .ofCandidates }
     let (panel, bottom) = frame.drawPanel(
-      style, arrows, discs.above, from: rows, shade: zoomed?.shown, ticks: ticks, overview.page, on: &canvas)
+      style, lines, discs.above, from: rows, shade: zoomed?.shown, ticks: ticks, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)
     let (enlarged, end) = ZoomPanel.draw(
       [zoomed].compactMap { $0 }, under: frame, discs.inside, from: bottom, overview.page, on: &canvas)
@@ -92,7 +141,7 @@ struct StripForm {
     let height = overview.drawFoot(
       panels, votes: votes, own: ([], ticks.legend(canvas.theme) + leftOut), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
-      canvas, story, overview.options, height: height, account: account(panels, given: arrows), panels: panels)
+      canvas, story, overview.options, height: height, account: account(panels, given: lines), panels: panels)
   }
 
   /// What the overview leaves out is drawn all the same when the enlargement shows it.
@@ -107,20 +156,26 @@ struct StripForm {
   }
 
   /// What the overview does not draw, for the legend: "not in the overview: 82 routine replies, 6 messages of won elections".
-  private var leftOut: [Page.LegendEntry] {
+  private static func legend(
+    counting hidden: (routine: [Arrow], victories: [Arrow], votes: Set<Int>), in overview: Overview, isEnlarged: Bool
+  ) -> [Page.LegendEntry] {
     func counted(_ messages: some Sequence<Int>, _ one: String, _ many: String) -> [String] {
       let count = Set(messages).count
       return count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? one : many)"]
     }
-    let election = story.dialect.words[.election]
-    let what = hiddenRoutine.allSatisfy { $0.messageClass == .ok } ? ("reply", "replies") : ("message", "messages")
+    let election = overview.story.dialect.words[.election]
+    let what = hidden.routine.allSatisfy { $0.messageClass == .ok } ? ("reply", "replies") : ("message", "messages")
     let parts =
-      counted(hiddenRoutine.map(\.message), "routine \(what.0)", "routine \(what.1)")
-      + counted(hiddenVictories.map(\.message), "message of a won \(election.one)", "messages of won \(election.many)")
-      + counted(hiddenVotes, "message of the table", "messages of the table")
+      counted(hidden.routine.map(\.message), "routine \(what.0)", "routine \(what.1)")
+      + counted(hidden.victories.map(\.message), "message of a won \(election.one)", "messages of won \(election.many)")
+      + counted(hidden.votes, "message of the table", "messages of the table")
     let lines =
       overview.options.width < 660 || parts.count > 2 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
-    let opening = zoomed == nil ? "not drawn" : overview.options.width < 400 ? "not above" : "not in the overview"
+    let opening = opening(of: overview, isEnlarged: isEnlarged)
     return lines.map { Page.LegendEntry(words: "\(opening): \($0)", swatchWidth: -7) { _, _ in } }
+  }
+
+  private static func opening(of overview: Overview, isEnlarged: Bool) -> String {
+    !isEnlarged ? "not drawn" : overview.options.width < 400 ? "not above" : "not in the overview"
   }
 }

@@ -18,6 +18,9 @@ struct TextureForm {
   private let votes: VoteMatrix?
 
   private static let mostRare = 60
+  /// Up to so many have words at their marks in place of pills.
+  private static let mostElections = 10
+  private static let mostElectionsWithArrows = 4
   /// Room for the words on a ribbon; bars begin a little beyond it.
   private static let ribbon = 6.6
   private static let clearance = 8.6
@@ -29,10 +32,14 @@ struct TextureForm {
   init(_ overview: Overview) {
     let story = overview.story
     (self.overview, self.story, order) = (overview, story, overview.order)
-    frame = overview.frame(gap: max(36, 52 - 4 * Double(max(0, order.count - 5))))
+    frame = overview.frame(
+      gap: max(story.showsGist ? 30 : 36, 52 - (story.showsGist ? 7 : 4) * Double(max(0, order.count - 5))))
     bins = TimeBins(story, overview.time, rhythm: story.heartbeatPeriod)
     rare = Self.rare(in: overview)
-    let isEnlarged = overview.options.enlargements && order.count <= Self.mostEnlargedLanes
+    // The gist of a long run is when nodes fell and who was elected, unless its headline is about one moment.
+    let isEnlarged =
+      overview.options.enlargements && order.count <= Self.mostEnlargedLanes
+      && (!story.showsGist || story.caption.focus != nil)
     let windows = isEnlarged ? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
       (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
@@ -48,10 +55,23 @@ struct TextureForm {
   private static func rare(in overview: Overview) -> [Arrow] {
     guard overview.story.countsByClass[Int(MessageClass.ask.rawValue)] > 0 else { return [] }
     let asks = overview.arrows.filter { $0.messageClass == .ask }
+    if overview.story.showsGist { return requestsOfElections(among: asks, overview.story) }
     var counts: [String: Int] = [:]
     for arrow in asks { counts[arrow.type, default: 0] += 1 }
     let rare = asks.filter { counts[$0.type, default: 0] <= overview.arrows.count / 20 }
     return rare.count <= mostRare ? rare : []
+  }
+
+  /// The requests that arrive of one candidate in each election after the prelude: the winner, or else the first. None of many elections.
+  private static func requestsOfElections(among asks: [Arrow], _ story: DrawnRun) -> [Arrow] {
+    let prelude = story.endOfPrelude ?? .zero
+    let stands = story.facts.elections.filter { $0.start >= prelude }.compactMap { election in
+      election.candidacies.first { if case .won(let winner, _) = election.outcome { $0.node == winner } else { true } }
+    }
+    // They would run through the bars of cuts that stop only some of them.
+    let isWhole = story.facts.cuts.allSatisfy { Set($0.sides.joined()).count == story.nodes.count }
+    guard stands.count <= mostElectionsWithArrows, isWhole else { return [] }
+    return asks.filter { ask in !ask.isLost && stands.contains { $0.node == ask.source && $0.start == ask.start } }
   }
 
   func scene(_ canvas: Canvas) -> Scene {
@@ -70,12 +90,14 @@ struct TextureForm {
     let axes = frame.axes(firstLane: y + first, bars: reaches)
     let bottom = (axes.positions.last ?? y) + max(30, (reaches.last?.behind ?? 0) + 6)
     drawShades(from: y + 2, to: bottom, on: &canvas)
-    let style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
+    var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
+    if story.showsGist { style.terms = story.facts.elections.count <= Self.mostElections ? .none : .ofCandidates }
     let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom - 2)
     let panel = Panel(story, axes: axes, style: style, arrows: rare, area: area, canvas: canvas)
-    let boxes = draw(bars, axes, on: &canvas) + frame.drawDiscs(discs.above, y: y + 12, overview.page, on: &canvas)
+    let boxes = draw(bars, on: panel, &canvas) + frame.drawDiscs(discs.above, y: y + 12, overview.page, on: &canvas)
     frame.drawNames(axes, on: &canvas)
     panel.draw(on: &canvas, avoiding: boxes)
+    if style.terms == .none { drawOrigins(axes, on: &canvas) }
     panel.drawAxis(at: bottom, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom, on: &canvas)
     let (enlarged, end) = ZoomPanel.draw(
@@ -86,6 +108,15 @@ struct TextureForm {
       own: (barEntries(bars, counted, canvas.theme), []), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, counted), panels: panels)
+  }
+
+  /// A dot where requests set out, since their candidate's ribbon is too short to be seen.
+  private func drawOrigins(_ axes: Axes, on canvas: inout Canvas) {
+    var origins: Set<Point> = []
+    for place in rare.map({ axes.point($0.start, $0.source) }) where origins.insert(place).inserted {
+      canvas.fill(.circle(place, radius: 5.2), canvas.theme.paper, Tag(.halo), in: .mark)
+      canvas.fill(.circle(place, radius: 4.2), canvas.theme.ask, Tag(.mark, style: "origin"), in: .mark)
+    }
   }
 
   /// Room below the bars of a lane for "B leads t2", where leaders are few.
@@ -198,7 +229,8 @@ struct TextureForm {
   }
 
   /// Returns where the bars stand.
-  private func draw(_ bars: Bars, _ axes: Axes, on canvas: inout Canvas) -> [Rect] {
+  private func draw(_ bars: Bars, on panel: Panel, _ canvas: inout Canvas) -> [Rect] {
+    let axes = panel.axes
     var boxes: [Rect] = []
     func drawBar(_ place: ClosedRange<Double>, _ top: Double, _ bottom: Double, _ color: Color, _ tag: Tag) {
       boxes.append(Rect(minX: place.lowerBound, minY: top, maxX: place.upperBound, maxY: bottom))
@@ -207,12 +239,21 @@ struct TextureForm {
     let places = bins.places
     for ((node, y), counts) in zip(zip(axes.lanes, axes.positions), bars.lanes) {
       let name = story.timeline.name(node)
-      let (above, below) = (y - Self.clearance, y + Self.clearance)
+      let broad = (panel.lanes[node]?.stretches ?? []).filter { $0.condition != .up(.follower) }
+        .map { axes.time.position($0.from)...axes.time.position($0.to) }
+      /// Without pills, bars stand right on a plain lane.
+      func clearance(_ place: ClosedRange<Double>) -> Double {
+        let isPlain =
+          panel.style.terms == .none
+          && !broad.contains { $0.lowerBound - 1 < place.upperBound && place.lowerBound < $0.upperBound + 1 }
+        return isPlain ? 2.5 : Self.clearance
+      }
       for case (let place?, let count) in zip(places, counts.received) where count > 0 {
-        let color = canvas.theme.append.opacity(0.72)
+        let (color, above) = (canvas.theme.append.opacity(0.72), y - clearance(place))
         drawBar(place, above - bars.rise(count), above, color, Tag(.bar, node: name, style: "received"))
       }
       for case (let place?, let count) in zip(places, counts.lost) where count > 0 {
+        let below = y + clearance(place)
         drawBar(place, below, below + bars.fall(count), canvas.theme.fail, Tag(.bar, node: name, style: "lost"))
       }
     }

@@ -46,9 +46,14 @@ struct VoteMatrix {
     let abilities = story.dialect.capabilities
     guard Self.lanes.contains(overview.order.count), abilities.hasVotes, !abilities.has(.decree),
       story.timeline.groups.isEmpty, overview.options.width >= 600,
-      story.seen.elections.reduce(0, { $0 + $1.candidacies.reduce(0) { $0 + $1.asks + $1.votes.count } })
-        > Self.mostArrows
+      Self.count(votesOf: story.seen.elections) > Self.mostArrows
     else { return nil }
+    // The gist shows how an election was won; only where many votes were split, and no enlargement shows it, is there more to see.
+    let split = story.seen.elections.filter { election in
+      election.outcome == .split && election.start >= story.firstFault ?? .zero
+        && !enlarged.contains { $0.from <= election.start && election.start <= $0.to }
+    }
+    if story.showsGist, overview.options.enlargements, Self.count(votesOf: split) <= Self.mostArrows { return nil }
     let all = story.seen.elections.flatMap { election in
       election.candidacies.map { Row(term: election.term, candidacy: $0, outcome: election.outcome) }
     }.filter { story.contains($0.candidacy.start) && overview.order.contains($0.candidacy.node) }
@@ -73,6 +78,11 @@ struct VoteMatrix {
     }
     isContested = all.contains { if case .won($0.candidacy.node, _) = $0.outcome { false } else { true } }
     (self.story, voters, total) = (story, overview.order, all.count)
+  }
+
+  /// With the requests for them.
+  private static func count(votesOf elections: [Election]) -> Int {
+    elections.flatMap(\.candidacies).reduce(0) { $0 + $1.asks + $1.votes.count }
   }
 
   private static func arrows(of row: Row, in story: DrawnRun) -> [Arrow] {

@@ -13,29 +13,39 @@ struct ZoomPanel {
 
   private static let mostSigns = 250
   private static let mostVotes = 20
+  /// Of more messages beside the routine only the gist is shown, among however few lanes.
+  private static let mostRare = 30
   /// So many pixels a message should advance.
   private static let goodSlant = 70.0
   private static let leastStampsToScale: Int64 = 5
 
   /// Nil where so little moves that the enlargement would be tears and nothing between them, or so much that it is as crowded as the whole.
   ///
+  /// - Parameter chosen: the messages that it shows, where they are chosen from a gist.
   /// - Parameter width: of the page, or of its part up to the right edge of the panel.
-  init?(_ window: ZoomWindow, of story: DrawnRun, order: [NodeID], start: Double, width: Double) {
-    let part = story.part(from: window.from, to: window.to)
+  init?(
+    _ window: ZoomWindow, of story: DrawnRun, only chosen: [Arrow]? = nil, order: [NodeID], start: Double, width: Double
+  ) {
+    var part = story.part(from: window.from, to: window.to)
     if part.hasMoreSigns(than: Self.mostSigns, hasClients: !part.hasBurstOfRequests) { return nil }
-    let repeats = Rounds.repeats(in: part, minimum: 2)
+    if story.allowsGist, part.arrows.count(where: { !$0.isRoutine }) > Self.mostRare { part.showsGist = true }
+    let chosen = chosen ?? (part.showsGist ? Gist(of: part).arrows : nil)
+    let repeats = chosen == nil ? Rounds.repeats(in: part, minimum: 2) : []
     let hidden = Set(repeats.flatMap(\.arrows))
-    let unfolded = part.arrows.enumerated().filter { !hidden.contains($0.offset) }.map(\.element)
-    let idle = story.hasRoutineReplies ? part.idleReplies.union(part.clippedRounds) : []
+    let unfolded = chosen ?? part.arrows.enumerated().filter { !hidden.contains($0.offset) }.map(\.element)
+    let idle = story.hasRoutineReplies && chosen == nil ? part.idleReplies.union(part.clippedRounds) : []
     let undrawn = unfolded.allSatisfy(idle.contains) ? [] : unfolded.filter(idle.contains)
     self.part = part
-    arrows = unfolded.filter { !undrawn.contains($0) }
+    let waiting =
+      unfolded.allSatisfy(part.waitsForPause) ? [] : unfolded.filter { part.waitsForPause($0) && !undrawn.contains($0) }
+    arrows = unfolded.filter { !undrawn.contains($0) && !waiting.contains($0) }
     omitted =
       undrawn.isEmpty
       ? [] : [undrawn.allSatisfy { $0.messageClass == .ok } ? "routine replies" : "some routine messages"]
+    if !waiting.isEmpty { omitted.append("what waits for a paused node") }
     let gap = max(42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
     let torn = RightFrame(
-      part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn, repeats), start: start,
+      part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn + waiting, repeats), start: start,
       width: width, gap: gap)
     // Tears may leave so little that it would show the rounding of stamps.
     let isTooFine = torn.time.shownLength < (story.stampUnit ?? .zero) * Self.leastStampsToScale
@@ -90,7 +100,9 @@ struct ZoomPanel {
         labelsWithTerm: true,
         hasClients: !zoom.part.hasBurstOfRequests,
         leavesRoomForClients: zooms.contains { !$0.part.hasBurstOfRequests && $0.frame.hasClientsAtTop },
-        axisName: index == 0 ? nil : "enlargement \(index + 1)")
+        axisName: index == 0 ? nil : "enlargement \(index + 1)",
+        // Among so many lanes, lines would run behind the pills of the nodes that they pass.
+        terms: zoom.part.showsGist && zoom.frame.order.count > 6 ? .ofCandidates : .all)
       let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: top, shade: nil, page, on: &canvas)
       panels.append(drawn.0)
       bottom = drawn.1
@@ -127,7 +139,9 @@ struct ZoomPanel {
 
   /// "enlarged 15 times", what is left out, and how exact the stamps are where the slopes of arrows depend on it.
   private func words(_ overview: RightFrame) -> String {
-    let words = enlargement(of: overview) + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
+    let words =
+      enlargement(of: overview) + (part.showsGist ? ", key messages only" : "")
+      + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
     guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }
     return "\(words); stamps: \(unit)"
   }

@@ -127,8 +127,7 @@ struct ZoomWindow: Hashable {
       moments.append((arrow.end, 1))
     }
     // What follows the first fault is the story; what came before sets the scene.
-    let faults = story.facts.cuts.map(\.stretch.from) + story.facts.outages.map(\.stretch.from)
-    let firstFault = faults.min() ?? .zero
+    let firstFault = story.firstFault ?? .zero
     // What has no remark for that reason is not enlarged either.
     let prelude = story.caption.callouts.last(where: \.setsScene).map {
       min($0.at + story.typicalLatency * 3, firstFault)

@@ -1,0 +1,55 @@
+import Dialects
+import Facts
+import Telling
+import Timelines
+
+// Which runs have a gist, and which part of them it tells.
+
+extension DrawnRun {
+  /// Whether a picture of it may do with the ``Gist``. Only a simulation tells what each message brings about; and where somebody
+  /// lies or a rule is broken, any message may be evidence.
+  var hasGist: Bool {
+    nodes.count <= 12 && !facts.isImported && !facts.header.isOrder && timeline.groups.isEmpty
+      && (dialect.capabilities.hasVotes && !facts.elections.isEmpty || facts.transaction != nil)
+      && facts.liars.isEmpty && facts.violations.isEmpty && changes.count <= 250
+  }
+
+  /// When the first leader is elected, where the run is about what comes later: no remark tells more of the start than how it went, or a
+  /// fault ends that lead.
+  var endOfPrelude: Instant? {
+    let told = caption.callouts.filter { !$0.setsScene }.map(\.at)
+    guard let victory = facts.leaderships.first?.stretch.from, victory < firstFault ?? .never,
+      victory < told.last ?? .zero,
+      !dialect.capabilities.has(.decree), !facts.notes.contains(where: { $0.at <= victory })
+    else { return nil }
+    let isOusted = firstFault != nil && facts.leaderships.count > 1 && facts.elections.count { $0.start < victory } <= 3
+    return isOusted || told[0] > victory ? victory : nil
+  }
+
+  /// The run from shortly before what it is about: its first request, or the last round of its first leader before the first fault.
+  var withoutPrelude: DrawnRun {
+    guard let victory = endOfPrelude else { return self }
+    let told = caption.callouts.first { $0.at > victory }?.at
+    let trigger = [firstFault, facts.requests.first?.at, told].compactMap { $0 }.min() ?? to
+    let round = arrows.last { $0.messageClass == .append && $0.start + typicalLatency < trigger }
+    let isAsked = trigger == facts.requests.first?.at
+    let first = round.flatMap { isAsked || $0.start <= victory ? nil : $0.start } ?? trigger
+    let start = first - Elapsed(microseconds: typicalLatency.microseconds * 2 / 3)
+    return victory < start && start < to ? part(from: start, to: to) : self
+  }
+
+  /// The run up to the exchange of its last remark, fault or request, where further exchanges follow of which nothing is told.
+  var withoutEpilogue: DrawnRun {
+    let faults = (facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)).map { $0.isOpen ? $0.from : $0.to }
+    let requests = facts.requests.flatMap { $0.attempts + [$0.answered].compactMap { $0 } }.map(\.at)
+    guard let told = caption.callouts.last?.at, let last = (faults + requests + [told]).max() else { return self }
+    let exchanges = Gist(of: self).exchanges
+    let end =
+      exchanges.filter { $0.from <= last }.reduce(last) { max($0, $1.to) }
+      + Elapsed(microseconds: typicalLatency.microseconds / 2)
+    let isUneventful = exchanges.filter { $0.from > last }.flatMap(\.arrows).allSatisfy {
+      ![.ask, .yes].contains($0.messageClass)
+    }
+    return isUneventful && exchanges.last?.from ?? last > end && end < to ? part(from: from, to: end) : self
+  }
+}

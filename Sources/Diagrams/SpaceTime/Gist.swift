@@ -1,0 +1,159 @@
+import Facts
+import Telling
+import Timelines
+
+/// The messages that decide a run of many nodes.
+///
+/// Among five nodes and more, most messages change nothing: answers beyond the majority, requests to those who have voted for a rival,
+/// a leader's routine. Drawn, they hide the few that do. What stays is
+/// - every message that changes its receiver, is lost by chance, or is of no class that votes and entries have;
+/// - the answers to a broadcast up to the one that brings something about, and all answers to a candidate that fails alone;
+/// - of a candidate that loses beside a rival only the votes that it counts, or else one answer;
+/// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry;
+/// - whatever set one of these off.
+struct Gist {
+  /// A broadcast with its answers, as far as they stay.
+  struct Exchange {
+    var arrows: [Arrow]
+    var from: Instant
+    var to: Instant
+  }
+
+  /// By start.
+  let arrows: [Arrow]
+  /// By start.
+  let exchanges: [Exchange]
+
+  /// O(messages log messages + candidacies²).
+  init(of story: DrawnRun) {
+    let links = Links(story)
+    var kept = Set(story.arrows.filter(links.speaksForItself).map(\.message))
+    kept.formUnion(links.broadcasts.map(\.message))
+    for (fan, answers) in links.answers { kept.formUnion(links.counted(answers, to: fan).map(\.message)) }
+    // Causes come before their effects.
+    for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
+      if let cause = links.cause(of: arrow) { kept.insert(cause.message) }
+    }
+    // Of a part of a run, what its edges cut off would be a fragment.
+    let last = story.bounds.count > 1 ? story.to : .never
+    arrows = story.arrows.filter { kept.contains($0.message) && $0.start >= story.from && $0.end <= last }
+    exchanges = Dictionary(grouping: arrows, by: links.origin).map { origin, arrows in
+      Exchange(arrows: arrows, from: origin.at, to: min(arrows.map(\.end).max() ?? origin.at, story.to))
+    }.sorted { ($0.from, $0.arrows[0].message) < ($1.from, $1.arrows[0].message) }
+  }
+}
+
+/// What the messages of a run have to do with each other, and with what its nodes do.
+private struct Links {
+  /// A node at an instant.
+  struct Step: Hashable {
+    var node: NodeID
+    var at: Instant
+  }
+
+  private let story: DrawnRun
+  private var arrivals: [Step: Arrow] = [:]
+  /// The steps in which a node does more than send and set its timers.
+  private let changes: Set<Step>
+  /// The steps in which a node asks for votes while a rival does, in the same term or at about the same time.
+  private let contested: Set<Step>
+  /// The steps in which a node asks for the votes that elect it.
+  private var winning: Set<Step> = []
+
+  init(_ story: DrawnRun) {
+    self.story = story
+    changes = Set(story.localEvents.filter { $0.event.kind != .timer }.map { Step(node: $1.node, at: $1.time) })
+    var fans: Set<Step> = []
+    let asks = story.arrows.filter {
+      $0.messageClass == .ask && $0.term.isKnown && $0.fate == .received
+        && fans.insert(Step(node: $0.source, at: $0.start)).inserted
+    }
+    let reach = story.typicalLatency * 2
+    let rivals = asks.filter { ask in
+      asks.contains {
+        $0.source != ask.source && ($0.term == ask.term || max($0.start - ask.start, ask.start - $0.start) < reach)
+      }
+    }
+    contested = Set(rivals.map { Step(node: $0.source, at: $0.start) })
+    for arrow in story.arrows where arrow.fate == .received {
+      arrivals[Step(node: arrow.target, at: arrow.end)] = arrow
+    }
+    winning = Set(story.arrows.filter { $0.messageClass == .yes && hasEffect($0) }.map(origin))
+  }
+
+  /// The message on whose arrival it was sent.
+  func cause(of arrow: Arrow) -> Arrow? { arrivals[Step(node: arrow.source, at: arrow.start)] }
+
+  /// The step in which it was sent or, of an answer, that in which its question was.
+  func origin(of arrow: Arrow) -> Step {
+    let first = arrow.isAnswer ? cause(of: arrow) ?? arrow : arrow
+    return Step(node: first.source, at: first.start)
+  }
+
+  /// The answers that arrive or are still on their way, by the step of their questions.
+  var answers: [Step: [Arrow]] {
+    Dictionary(grouping: story.arrows.filter { $0.isAnswer && !$0.isLost }, by: origin)
+  }
+
+  private func hasEffect(_ arrow: Arrow) -> Bool {
+    arrow.fate == .received && changes.contains(Step(node: arrow.target, at: arrow.end))
+  }
+
+  func speaksForItself(_ arrow: Arrow) -> Bool {
+    if arrow.isDoomed { return arrow.messageClass == .yes }
+    // That a rival's request has raised a term, the pill says.
+    if arrow.messageClass == .ask, !arrow.isLost, contested.contains(origin(of: arrow)),
+      !winning.contains(origin(of: arrow))
+    {
+      return story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
+    }
+    return arrow.isLost || hasEffect(arrow) || !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass)
+  }
+
+  /// Those of the answers to one broadcast that its sender has counted.
+  func counted(_ answers: [Arrow], to fan: Step) -> [Arrow] {
+    let consents = answers.filter { $0.messageClass != .no }
+    guard let last = consents.filter(hasEffect).map(\.end).max() else {
+      if contested.contains(fan) { return counted(inVain: answers, to: fan) }
+      return answers.filter { $0.messageClass == .yes || cause(of: $0)?.messageClass == .ask }
+    }
+    // A remark may name a vote that comes too late.
+    let remarks = story.caption.callouts.filter { $0.at == last }.map(\.text.plain)
+    return consents.filter { answer in
+      answer.end <= last || remarks.contains { $0.contains(" \(story.timeline.name(answer.source))’") }
+    }
+  }
+
+  /// Of the answers to a candidate that loses beside a rival, each yes that comes while it stands; without any, the first answer.
+  private func counted(inVain answers: [Arrow], to fan: Step) -> [Arrow] {
+    let end = story.nodeEvents[fan.node]?.first { $0.kind == .state && $0.time > fan.at }?.time ?? .never
+    let votes = answers.filter { $0.messageClass == .yes && $0.end < end }
+    return votes.isEmpty ? Array(answers.sorted { ($0.end, $0.message) < ($1.end, $1.message) }.prefix(1)) : votes
+  }
+
+  /// The requests of candidates without rivals, and the rounds in which a leader says something for the first time. What goes to a node
+  /// that is down is not among them.
+  var broadcasts: [Arrow] {
+    struct Saying: Hashable {
+      var source: NodeID
+      var term: Term
+      var detail: String
+    }
+    var first: [Saying: Instant] = [:]
+    let laden = story.arrows.filter { $0.messageClass == .append && !$0.detail.isEmpty }
+    return story.arrows.filter { arrow in
+      guard arrow.fate != .lost(.down) else { return false }
+      if arrow.messageClass == .ask { return !contested.contains(origin(of: arrow)) }
+      guard arrow.messageClass == .append else { return false }
+      let (saying, empty) = (
+        Saying(source: arrow.source, term: arrow.term, detail: arrow.detail),
+        Saying(source: arrow.source, term: arrow.term, detail: "")
+      )
+      // A round with entries does what an empty one would, also one that has just left.
+      for said in [saying, empty] where first[said] == nil { first[said] = arrow.start }
+      guard first[saying] == arrow.start, saying == empty else { return first[saying] == arrow.start }
+      let soon = arrow.start...(arrow.start + story.typicalLatency)
+      return !laden.contains { $0.source == arrow.source && soon.contains($0.start) }
+    }
+  }
+}

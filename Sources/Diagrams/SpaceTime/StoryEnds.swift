@@ -1,0 +1,48 @@
+import Dialects
+import Facts
+import Scenes
+import Timelines
+
+/// The bands above and below a story that stand for the prelude and the epilogue of its run, and say what these hold.
+struct StoryEnds {
+  /// Longest first; empty where the story begins, or ends, with its run.
+  private var before: [String] = []
+  private var after: [String] = []
+
+  init(of story: DrawnRun, in whole: DrawnRun) {
+    if story.from > whole.from {
+      let length = "the first \(story.from - whole.from)"
+      let leads = whole.facts.leaderships.filter { $0.stretch.from < story.from }.map { lead in
+        let term = lead.term.isKnown ? " " + whole.dialect.short(lead.term) : ""
+        return "\(whole.timeline.name(lead.node)) \(whole.dialect.words[.lead].one)\(term) from \(lead.stretch.from) on"
+      }
+      before = ["\(length): \(leads.joined(separator: ", "))", length]
+    }
+    if story.to < whole.to {
+      let (length, count) = ("the last \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
+      after = ["\(length): \(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")", length]
+    }
+  }
+
+  /// What the band above takes, with room for the first pills.
+  var roomAbove: Double { before.isEmpty ? 0 : Metrics.downRepeatFold + 6 }
+
+  /// Draws the bands that belong to a column of the story, and returns the y below all of it.
+  func draw(at panel: Panel, isFirst: Bool, isLast: Bool, on canvas: inout Canvas) -> Double {
+    let (time, height) = (panel.axes.time, Metrics.downRepeatFold)
+    if isFirst { draw(before, from: time.start - 12 - height, panel, on: &canvas) }
+    guard isLast, !after.isEmpty else { return time.end }
+    draw(after, from: time.end + 2, panel, on: &canvas)
+    return time.end + 2 + height
+  }
+
+  private func draw(_ words: [String], from y: Double, _ panel: Panel, on canvas: inout Canvas) {
+    let band = Rect(minX: panel.area.minX - 2, minY: y, maxX: panel.breadth.far - 14, maxY: y + Metrics.downRepeatFold)
+    guard let text = words.first(where: { canvas.width($0, size: Metrics.smallSize) <= band.width - 12 }) ?? words.last
+    else { return }
+    canvas.fill(.rect(band), canvas.theme.panel, Tag(.panel, style: "left out"), in: .band)
+    canvas.text(
+      text, size: Metrics.smallSize, color: canvas.theme.muted, at: band.center + Point(0, 4), anchor: .middle,
+      Tag(.foldText, style: "left out"))
+  }
+}
