@@ -310,7 +310,11 @@ struct ArrowLayouter {
         && isOverRibbon(segment.start, node)
       guard emerges || min(start, end) < position && position < max(start, end) else { continue }
       let middle = (position - start) / (end - start)
-      let half = gapHalf(at: segment.point(at: max(middle, 0)), node) / abs(end - start)
+      // Among many lanes a slanted line that crosses beside the end of a ribbon often meets its corner.
+      let edges = (axes.hasManyLanes ? [-ribbon, ribbon] : []).map { middle + $0 / abs(end - start) }
+      let meetsCorner = edges.contains { (0...1).contains($0) && isOverRibbon(segment.point(at: $0), node) }
+      let gap = gapHalf(at: segment.point(at: max(middle, 0)), node)
+      let half = max(gap, meetsCorner ? ribbon + Metrics.tunnel * air : 0) / abs(end - start)
       gaps.append((middle - half)...(middle + half))
     }
     gaps.sort { $0.lowerBound < $1.lowerBound }
