@@ -59,8 +59,14 @@ extension RunFacts {
     // At one instant the crash of one node may be uncertain, and what another does not.
     var known: [Place: ClosedRange<Instant>] = [:]
     var shared: [Instant: ClosedRange<Instant>] = [:]
+    /// By node: since when it is only known to lead because nobody has missed it.
+    var unproven: [NodeID: Instant] = [:]
     for (index, event) in timeline.events.enumerated() {
       guard let bounds = timeline.bounds(ofEvent: index) else { continue }
+      if event.kind == .note, timeline.code(ofEvent: index).map(timeline.text) == "not-missed" {
+        unproven[event.node] = bounds.lowerBound
+        continue
+      }
       let place = Place(at: event.time, node: event.node)
       known[place] = known[place] ?? bounds
       if event.node != .network { shared[event.time] = shared[event.time] ?? bounds }
@@ -72,7 +78,13 @@ extension RunFacts {
       stretch.begins = bounds(stretch.from)
       stretch.ends = stretch.isOpen ? nil : bounds(stretch.to)
     }
-    for index in leaderships.indices { bound(&leaderships[index].stretch, of: leaderships[index].node) }
+    for index in leaderships.indices {
+      let (node, stretch) = (leaderships[index].node, leaderships[index].stretch)
+      bound(&leaderships[index].stretch, of: node)
+      if stretch.isOpen, let since = unproven[node], since < stretch.to {
+        leaderships[index].stretch.ends = max(since, stretch.from)...stretch.to
+      }
+    }
     for index in writable.indices {
       bound(&writable[index].stretch, of: writable[index].node)
       // A cut ends it as well, and is no event of the node.

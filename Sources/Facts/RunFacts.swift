@@ -128,7 +128,7 @@ public struct Stretch: Hashable, Sendable {
   public var isLater = false
   /// Between which instants it began; nil when ``from`` is exact.
   public var begins: ClosedRange<Instant>?
-  /// Between which instants it was over; nil when ``to`` is exact.
+  /// Between which instants it was over; nil when ``to`` is exact. Of an open one: in which it may have been, unnoticed.
   public var ends: ClosedRange<Instant>?
 
   /// A stretch of which all is seen; `to` is the end of the observation when `isOpen`.

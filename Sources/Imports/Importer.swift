@@ -77,6 +77,7 @@ public enum Importer {
     var session = Session(mapping: mapping, options: options)
     try LogReader.read(files, into: &session)
     guard session.report.framed > 0 else { throw nothingRecognised(files, tried: [mapping.name]) }
+    try session.checkGroup()
     guard session.report.ruled > 0 else {
       let first = firstLine(files[0])
       throw .nothingMatched(file: files[0].name, line: 1, found: first, format: mapping.name)
@@ -96,6 +97,7 @@ public enum Importer {
     session.dropReplayedMemberships()
     session.checkOverlap()
     session.checkRoles()
+    session.checkCompanions()
     if let list = options.messageList { try MessageList.read(list, into: &session) }
     if let faults = options.faultFile { try FaultFile.read(faults, into: &session) }
     session.pair()
@@ -107,6 +109,7 @@ public enum Importer {
     session.inferPartitions()
     session.inferLeaders()
     session.noteMissingLogs()
+    session.keepEndings()
     let (timeline, report) = Assembly.assemble(session)
     let length = max(timeline.header.end, timeline.events.last?.time ?? .zero)
     guard length.microseconds <= FieldForm.largest else { throw .tooLong(length) }

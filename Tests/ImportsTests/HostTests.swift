@@ -37,6 +37,31 @@ import Timelines
     #expect(merged.leaderships.map(\.stretch.to) == whole.leaderships.map(\.stretch.to))
   }
 
+  @Test(arguments: [("3n-rolling-restart", 1), ("3n-leader-kill", 2)])
+  func `how the connections of a node without a log ended tells its stop from its crash`(folder: String, missing: Int)
+    throws
+  {
+    var logs = try Samples.logs(folder)
+    logs.remove(at: missing)
+    let merged = try Importer.merge(timelines: try Self.timelines(logs)).timeline
+    #expect(Testimony.kinds(merged) == Testimony.kinds(try Importer.import(files: logs).timeline))
+  }
+
+  @Test func `those of different groups are refused, and so is a group where there are none`() throws {
+    var options = ImportOptions()
+    options.group = "orders"
+    let kept = try Presets.logs("rabbitmq/leader-kill")
+    var renamed = kept[1]
+    renamed.bytes = Array(String(decoding: renamed.bytes, as: UTF8.self).replacing("orders", with: "bills").utf8)
+    let errors = [
+      #expect(throws: ImportError.self) { try Importer.merge(timelines: try Self.timelines([kept[0], renamed])) },
+      #expect(throws: ImportError.self) {
+        try Importer.import(files: try Presets.logs("consul/leader-pause"), options: options)
+      },
+    ]
+    #expect(errors.allSatisfy { $0?.description.contains("--group") ?? false })
+  }
+
   @Test func `a restart survives an import that concludes no crashes`() throws {
     var options = ImportOptions()
     options.infersCrashes = false

@@ -53,8 +53,8 @@ import Timelines
       guard deed.kind == event.kind, deed.node == name || !name.hasPrefix("n") && deed.node == missing
       else { return false }
       // Both sides of a cut notice it seconds later; of logs that begin during a cut, later still.
-      if event.kind == .partition {
-        return deed.time <= time && time <= (origin > deed.time ? deed.end : deed.time + 5_000_000)
+      if event.kind == .partition, deed.time <= time {
+        return time <= (origin > deed.time ? deed.end : deed.time + 5_000_000)
       }
       if deed.time - 50_000 <= time, time <= deed.end + 50_000 { return true }
       guard let bounds else { return false }

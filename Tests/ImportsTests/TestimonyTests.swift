@@ -96,7 +96,8 @@ import Timelines
       ImportFile(name: $0.name, bytes: Array($0.bytes.dropFirst($0.bytes.count / 3)))
     }
     let (told, crash) = (try LeaderTruth.Told(logs), try OutageTruth.truth(folder)[0].time)
-    try #require(told.facts.outages.count == 1)
+    // Where the lines are gone that say how its connections ended, it may have stopped.
+    try #require(told.facts.outages.count + told.facts.header.remarks.count { $0.contains("was down") } == 1)
     for stretch in told.facts.outages.map(\.stretch) + told.facts.leaderless {
       #expect(told.origin + (stretch.begins?.lowerBound ?? stretch.from).microseconds <= crash)
     }

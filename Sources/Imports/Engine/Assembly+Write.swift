@@ -192,8 +192,9 @@ extension Assembly {
   private mutating func writeLink(_ draft: Draft, at instant: Instant) {
     let isUp = draft[.state] != "down"
     if let peer = draft.peer {
-      // Each peer has several streams, and a probe repeats itself: only the change is news.
-      if trackers[draft.node].links.updateValue(isUp, forKey: peer) ?? true == isUp { return }
+      // Each peer has several streams, and a probe repeats itself: only the change is news, and how a connection ended.
+      let isSame = trackers[draft.node].links.updateValue(isUp, forKey: peer) ?? true == isUp
+      if isSame, draft.fields[.code]?.text.flatMap(Session.Ending.init) == nil { return }
     }
     let name = peer(draft, .peer)
     note(isUp ? "link to \(name) is back" : "link to \(name) is down" + suffix(draft[.name]), draft, at: instant)

@@ -243,7 +243,7 @@ struct Assembly {
     timeline.header.system = session.systems.isEmpty ? session.mapping.system : session.systems.joined(separator: ", ")
     timeline.header.dialects = session.mapping.dialect.map { [$0] } ?? []
     timeline.header.source = .imported(format: session.mapping.name, files: session.files)
-    timeline.header.settings = session.ownIDs
+    timeline.header.settings = session.ownIDs + session.clockSettings
     timeline.header.isOrder = session.isOrder
     timeline.header.origin = session.hasWallClock ? TimeReader.rfc3339(origin) : nil
     // What is stamped with whole seconds may have happened at the end of its second.

@@ -9,6 +9,8 @@ struct Doubts {
     var leader: Int?
     /// For how long at least the leader had been out of its reach.
     var silence: Int64 = 0
+    /// For how long it waits for a leader, where that is known.
+    var patience: Int64 = 0
   }
 
   /// In order of time.
@@ -18,7 +20,10 @@ struct Doubts {
     doubts = session.drafts(of: .timeout, .role, .leader).compactMap { draft in
       guard draft.kind == .leader else {
         let stands = draft.kind == .timeout || draft[.role] != Role.follower.word
-        return stands ? Doubt(time: draft.time, node: draft.node, silence: draft.silenceOfLeader) : nil
+        guard stands else { return nil }
+        let silence = draft.silenceOfLeader
+        return Doubt(
+          time: draft.time, node: draft.node, silence: silence, patience: silence > 0 ? draft.time - draft.since : 0)
       }
       guard draft[.change] == "lost", let leader = draft.peer else { return nil }
       return Doubt(time: draft.time, node: draft.node, leader: leader)
@@ -33,6 +38,18 @@ struct Doubts {
   /// By when at the latest `leader` was out of reach of the node that doubted it first, and not before `start`.
   func latestLoss(of leader: Int, from start: Int64, to end: Int64) -> Int64? {
     doubt(in: leader, from: start, to: end).map { max(start, $0.time - $0.silence) }
+  }
+
+  /// When `leader`, whose last line is at `start`, most likely came to be out of reach.
+  ///
+  /// Timers are drawn between one timeout and two (Raft §5.2). A last line within that time before the doubt is that of a leader that had
+  /// things to say, and said no more. An earlier one tells nothing: then the first of several timers is taken to be a short one, set
+  /// half a heartbeat before the loss.
+  func likelyLoss(of leader: Int, from start: Int64, to end: Int64) -> Int64? {
+    doubt(in: leader, from: start, to: end).map { doubt in
+      let heartbeat = (doubt.patience - doubt.silence) / 2
+      return (doubt.time - start) / 2 <= doubt.patience ? start : doubt.time - doubt.patience + heartbeat / 2
+    }
   }
 
   private func doubt(in leader: Int, from start: Int64, to end: Int64) -> Doubt? {

@@ -15,6 +15,7 @@ extension Session {
     let requests = findCandidates()
     guard options.alignsClocks, !isOrder else { return }
     defer { checkClocks(by: requests) }
+    hasUntoldClockSamples = !requests.isEmpty || !indices(of: .clock).isEmpty
     let messages = clockSamples(ofParcels: uniquePairs() + joinedPairs()) + clockSamples(ofRequests: requests)
     let samples = ClockSample.withoutStrays(messages + news()) + testimony()
     guard let courses = ClockCourse.courses(from: samples, count: nodes.names.count) else {
@@ -41,6 +42,20 @@ extension Session {
       report.find(.note, text)
       remarks.append(text)
     }
+  }
+
+  /// For the header: how far any two clocks are apart at most, where lines that are no messages of the timeline tell that.
+  var clockSettings: [Header.Parameter] {
+    let logged = lives.indices.filter { lives[$0].first != .max }
+    guard hasUntoldClockSamples, logged.count > 1, let clocks else { return [] }
+    var most: Int64 = 0
+    for node in logged {
+      for other in logged where other < node {
+        guard let lead = clocks.lead(of: node, over: other) else { return [] }
+        most = max(most, abs(lead.ahead) + lead.error)
+      }
+    }
+    return [Header.Parameter(key: "clocks-within-us", value: "\(most)")]
   }
 
   /// Keeps what the samples tell of the clocks as they are now.

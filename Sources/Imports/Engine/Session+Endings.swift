@@ -2,11 +2,33 @@ import Timelines
 
 extension Session {
   /// How a process ended, by what became of its connections.
-  enum Ending {
+  ///
+  /// The raw values are the codes of notes on links in the timeline of one host.
+  enum Ending: String {
     /// They broke off in the middle.
-    case died
+    case died = "connection-broken"
     /// It closed them in good order.
-    case stopped
+    case stopped = "connection-closed"
+  }
+
+  /// Gives the first report of each loss its ending as a code, where a single log is imported: merged with others later, it is evidence.
+  mutating func keepEndings() {
+    let logged = lives.indices.filter { lives[$0].first != .max }
+    guard logged.count == 1 else { return }
+    let reports = linkReports()
+    var lost: Set<Int> = []
+    for index in indices(of: .link, .start, on: logged[0]) {
+      let draft = drafts[index]
+      if draft.kind == .start { lost = [] }
+      guard let peer = draft.peer, draft[.stale] != "true" else { continue }
+      if draft[.state] != "down" {
+        lost.remove(peer)
+      } else if draft.fields[.code] == nil, let ending = ending(at: draft.time, reports[peer]),
+        lost.insert(peer).inserted
+      {
+        drafts[index].fields[.code] = .text(ending.rawValue)
+      }
+    }
   }
 
   /// How the connections of a node ended that its peers lost from `time` on; nil where no line says, or where lines differ.

@@ -21,7 +21,7 @@ extension Session {
     var doubts = Doubts(in: self)
     for node in sequences.indices {
       var (isStopped, isStopping, isLeading) = (false, false, false)
-      var (stopping, hasRole) = (Int64.min, false)
+      var (stopping, hasRole, hasStart) = (Int64.min, false, false)
       for index in indices(of: .stopping, .stop, .start, .role, .send, .receive, on: node) {
         let draft = drafts[index]
         switch draft.kind {
@@ -33,12 +33,17 @@ extension Session {
           if let lastSeen = draft.lastSeen, !isStopped {
             let lost = losses(links[node], from: lastSeen, to: draft.time)
             // The line that says so may lie before its log begins, and so may the one that says that it leads.
-            let isStop = isStopping || lost.first.flatMap { self.ending(at: $0, links[node]) } == .stopped
+            let ending = lost.first.flatMap { self.ending(at: $0, links[node]) }
+            let isStop = isStopping || ending == .stopped
             let hasLed = isLeading || !hasRole && isMissed(node, from: lastSeen, to: draft.time)
-            faults.append(
-              fall(of: node, from: lastSeen, to: draft.time, lost, isStop: isStop, doubts: hasLed ? doubts : nil))
+            if !hasStart, !isStop, !isLeading, ending == nil, mayHaveBeenStopping(node, until: lastSeen) {
+              noteUntoldEnd(of: node, before: draft.time)
+            } else {
+              faults.append(
+                fall(of: node, from: lastSeen, to: draft.time, lost, isStop: isStop, doubts: hasLed ? doubts : nil))
+            }
           }
-          (isStopped, isStopping, isLeading) = (false, false, false)
+          (isStopped, isStopping, isLeading, hasStart) = (false, false, false, true)
         case .role:
           hasRole = true
           (isStopping, isLeading) =
@@ -53,6 +58,8 @@ extension Session {
       if isStopped || isStopping && end - last >= Self.minimumSilence {
         let back = firstSignOfLife(of: node) { $0 > last + Self.farewell * 2 } ?? end
         let lost = losses(links[node], from: last, to: back)
+        // A process may stop a part of itself and go on, in a log that is cut short.
+        if !isStopped, lost.isEmpty { continue }
         if !isStopped {
           faults.append(fall(of: node, from: last, to: back, lost, isStop: true, doubts: isLeading ? doubts : nil))
         }
@@ -73,12 +80,13 @@ extension Session {
       // connections that break at once are.
       let ending = ending(at: missed, links[node])
       if ending == .stopped, !isStopping { continue }
+      if !hasStart, !isStopping, !isLeading, ending == nil, mayHaveBeenStopping(node, until: last) { continue }
       let hasDied = ending == .died && lost.count > 1 && noticed - missed <= Self.breath
       let isAlive = !isStopping && !hasDied && (back != nil || isReached(node, after: noticed))
       guard !isAlive, end - noticed >= Self.minimumSilence || isLeading && isLed(after: noticed) else {
         // Too little is seen to say that it fell, and nothing says that it leads on.
         if isLeading, let first = lost.first {
-          loseSight(of: node, between: last, and: first)
+          loseSight(of: node, between: last, and: first, reason: "all others have lost it")
           doubts = Doubts(in: self)
         }
         continue
@@ -94,6 +102,19 @@ extension Session {
         restart(node, after: noticed)
       }
     }
+  }
+
+  /// Whether the log of a node begins so shortly before `last` that the line may be cut off in which it says that it stops.
+  private func mayHaveBeenStopping(_ node: Int, until last: Int64) -> Bool {
+    last - lives[node].first < Self.handover && mapping.rules.contains { $0.emits.contains { $0.kind == .stopping } }
+  }
+
+  /// A process has ended, and nothing tells a crash from a stop: neither is put into the timeline.
+  private mutating func noteUntoldEnd(of node: Int, before start: Int64) {
+    untoldEnds[node] = start
+    let text = "\(name(node)) was down before its first start; its log begins too late to tell a crash from a stop"
+    report.find(.note, text)
+    remarks.append(text)
   }
 
   /// Whether another node says in a stretch that it has lost this one as its leader.
@@ -123,16 +144,16 @@ extension Session {
   }
 
   /// From `time` on nothing tells what a node is; it said so last at `last`.
-  private mutating func loseSight(of node: Int, between last: Int64, and time: Int64) {
+  mutating func loseSight(of node: Int, between last: Int64, and time: Int64, reason: String) {
     var draft = Draft(kind: .role, node: node, time: time, source: .none)
     draft.provenance = .inferred
-    draft.values = [.role: Role.unknown.word, .reason: "all others have lost it"]
+    draft.values = [.role: Role.unknown.word, .reason: reason]
     draft.fields[.bounds] = .between(last, time)
     _ = insert(draft)
   }
 
-  /// How a process ended that was there before the log of its node begins; nil when others do not tell of any.
-  private func fallBeforeLog(of node: Int, start: Int64, _ reports: [LinkReport]) -> Fault? {
+  /// How a process ended that was there before the log of its node begins; nil when others do not tell of any, or not how.
+  private mutating func fallBeforeLog(of node: Int, start: Int64, _ reports: [LinkReport]) -> Fault? {
     // What a process said of its links ended with it.
     let peers = lives.indices.map { Downtime(of: $0, in: self) }
     let current = reports.filter { !peers[$0.observer].hasStart(from: $0.time + 1, to: start - Life.silence) }
@@ -142,8 +163,11 @@ extension Session {
       return nil
     }
     let last = lost.last ?? first
-    let ending = ending(at: first, reports)
-    let earliest = ending != nil && last - first <= Self.breath ? first - Self.breath : seen
+    guard let ending = ending(at: first, reports) else {
+      noteUntoldEnd(of: node, before: start)
+      return nil
+    }
+    let earliest = last - first <= Self.breath ? first - Self.breath : seen
     return Fault(
       kind: ending == .stopped ? .stop : .crash, time: first, bounds: min(earliest, first)...last, node: node,
       reason: ending == .stopped ? "" : "missed by its peers", provenance: .inferred)
@@ -162,7 +186,7 @@ extension Session {
       // A process that stops says so to the end, and its peers may miss it later.
       time = lastSeen
     } else if let successor, lost.first.map({ successor < $0 }) ?? true {
-      time = bounds.upperBound
+      time = min(doubts?.likelyLoss(of: node, from: lastSeen, to: end) ?? successor, bounds.upperBound)
     } else if let first = lost.first, let last = lost.last, last - first <= Self.breath {
       // All connections of a process that dies break at once.
       bounds = max(lastSeen, first - Self.breath)...last
@@ -279,9 +303,10 @@ extension Session {
           !faults.contains(where: { $0.node == node && silence.start <= $0.time && $0.time <= silence.end })
         else { continue }
         let gone = doubts.latestLoss(of: node, from: silence.start, to: silence.end) ?? successor
+        let likely = doubts.likelyLoss(of: node, from: silence.start, to: silence.end) ?? gone
         faults.append(
           Fault(
-            kind: .pause, time: gone, bounds: silence.start...gone, node: node,
+            kind: .pause, time: min(likely, gone), bounds: silence.start...gone, node: node,
             reason: "silent while another was elected", provenance: .inferred))
         faults.append(
           Fault(
@@ -307,7 +332,7 @@ extension Session {
     var result = [[(start: Int64, end: Int64)]](repeating: [], count: nodes.names.count)
     for node in nodes.names.indices {
       var down: Int64? = lives[node].first == .max ? .min : nil
-      if lives[node].first != .max { result[node].append((.min, lives[node].first)) }
+      if lives[node].first != .max { result[node].append((.min, untoldEnds[node] ?? lives[node].first)) }
       let marks =
         faults.filter { $0.node == node }.map { ($0.time, [.crash, .stop, .pause].contains($0.kind)) }
         // A process that stops closes its connections first, whether it says so or not.

@@ -2,7 +2,7 @@ import Timelines
 
 extension Session {
   /// Within what time nodes notice one after the other what they all notice.
-  private static let moment: Int64 = 50_000
+  static let moment: Int64 = 50_000
 
   /// Tells what nodes were while their own lines do not say it, from what the others hold for their leader.
   ///
@@ -30,6 +30,7 @@ extension Session {
     let (down, downtimes) = (outages(), nodes.names.indices.map { Downtime(of: $0, in: self) })
     /// For each node the draft of its last standing.
     var told: [Int: Int] = [:]
+    var signs: [Int: [Int64]] = [:]
     let begin = earliest()
     if views.first?.time != begin {
       views.insert(View(time: begin, earliest: begin, observer: nil, belief: .unseen), at: 0)
@@ -60,6 +61,15 @@ extension Session {
         if told[node] == nil, leading.contains(node), standing == .follows {
           earliest = min(earliest, lives[node].last)
         }
+        // Peers that find it gone, and do not say how their connections ended, may have tried before.
+        if let last = told[node], drafts[last][.role] == Role.leader.word, court.isAlone[node],
+          ending(at: earliest, links[node]) == nil
+        {
+          let own = signs[node] ?? signsOfLife(of: node)
+          signs[node] = own
+          let proof = own[..<own.partitioningIndex { $0 >= time }].last ?? .min
+          earliest = min(earliest, max(proof, drafts[last].time))
+        }
         // Others notice one after the other: what nothing told for a moment, the next line does.
         if let last = told[node], drafts[last][.role] == Role.unknown.word, time - drafts[last].time <= Self.moment {
           drafts[last].isDropped = true
@@ -76,6 +86,7 @@ extension Session {
     endUnseenReigns()
     sortSequences()
     orderHandovers()
+    boundLastLeads(links)
   }
 
   /// Others tell of a new leader with the stamp of a whole second, in which the old one says that it gives up: that was first.
@@ -138,8 +149,15 @@ extension Session {
 
   /// Whether a node only says again whom it follows: it does so until the lock of a dead leader has run out.
   private func isRepeated(_ view: Draft) -> Bool {
-    guard let last = lastView(of: view.node, before: view.time) else { return false }
+    guard let last = lastView(of: view.node, before: view.time) else {
+      // It may have said so before its log begins.
+      return view.term == nil && view[.change] == "changed" && !hasStarted(view.node, by: view.time)
+    }
     return last.peer == view.peer && last.term == view.term && last[.change] != "lost"
+  }
+
+  private func hasStarted(_ node: Int, by time: Int64) -> Bool {
+    sequences[node].lazy.prefix { drafts[$0].time <= time }.contains { drafts.kind(at: $0) == .start }
   }
 
   /// The last line before `time` in which the running process of a node says whom it follows, or that it has lost it.

@@ -1,3 +1,5 @@
+import Timelines
+
 /// Lines of one log that end where a terminal or an export had no more room.
 struct CutLines {
   /// In bytes.
@@ -11,6 +13,9 @@ struct CutLines {
   /// What to do about them.
   static let advice =
     "take the log from its file, or with a tool that does not cut lines (journalctl --no-pager -o cat, docker logs, kubectl logs)"
+
+  /// What a caption says of them.
+  static let reservation = "lines of the logs are cut off: what they would tell is missing"
 
   /// Knows how long `lines` get, and takes in none of them.
   init(width lines: [Range<Int>]) {
@@ -38,7 +43,7 @@ struct CutLines {
   func remark(_ bytes: [UInt8]) -> String? {
     if areUsual { return "\(cut) lines are cut off after \(longest) letters, and tell nothing; \(Self.advice)" }
     guard unmatched > 0, last.upperBound == bytes.count else { return nil }
-    return "its last line seems to be cut off; what follows may lie in another file"
+    return "its last line seems to be cut off; copy the log again, or give the file that follows beside it"
   }
 }
 
@@ -46,7 +51,11 @@ extension Session {
   /// The nodes with logs that one without a log may be: it is known by an id alone, and they have none of that kind and do not speak of it.
   private func twins(of node: Int) -> [Int] {
     guard nodes.unknown.contains(where: { nodes.lookUp($0) == node }) else { return [] }
-    let speakers = Set(indices(of: .send, .receive, .link).filter { drafts[$0].peer == node }.map { drafts[$0].node })
+    // A node may vote for itself.
+    let mentions = indices(of: .send, .receive, .link).filter {
+      drafts[$0].peer == node && drafts[$0].fields[.vote] == nil
+    }
+    let speakers = Set(mentions.map { drafts[$0].node })
     return lives.indices.filter { other in
       guard lives[other].first != .max, !speakers.contains(other) else { return false }
       let ids = nodes.ids(of: other)
@@ -67,7 +76,10 @@ extension Session {
         report.find(.warning, text + "; if it is \(name(twin)), name that log so: \(name(node))=FILE")
         remarks.append(text)
       } else if lives[node].first == .max {
-        report.find(.note, "no line of \(name(node)) is among these logs; it is told by what the others say of it")
+        report.find(
+          .note,
+          "no line of \(name(node)) is among these logs; it is told by what the others say of it, unless its log is given beside them"
+        )
       } else if firstTold(of: node) != nil {
         report.find(
           .note,

@@ -58,6 +58,11 @@ extension Session {
       if let open = cuts.last, open.sides == split.sides, time <= open.end + Self.minimumLength {
         cuts[cuts.count - 1].end = until
         cuts[cuts.count - 1].agreement += agreement
+      } else if let open = cuts.last, let sides = open.sides(joinedWith: split.sides),
+        firstContact(across: open, signs, until: time) == nil
+      {
+        // A node has fallen or has come, or its log has begun: that heals nothing.
+        cuts[cuts.count - 1] = Cut(sides: sides, start: open.start, end: until, agreement: open.agreement + agreement)
       } else {
         let start = max(split.start, cuts.last?.end ?? .min)
         cuts.append(Cut(sides: split.sides, start: start, end: until, agreement: agreement))
@@ -68,11 +73,20 @@ extension Session {
     let writes = clientWrites()
     let timeouts = drafts(of: .timeout).filter { $0.silenceOfLeader > 0 }.sorted { $0.time < $1.time }
     let longest = timeouts.map(\.silenceOfLeader).max() ?? 0
-    for cut in cuts {
+    for (place, cut) in cuts.enumerated() {
+      let next = place + 1 < cuts.count ? cuts[place + 1].start : latest()
       let near = timeouts[timeouts.partitioningIndex { $0.time >= cut.start - Self.redialling }...]
         .prefix { $0.time - longest < cut.start }
-      add(cut, signs, writes, missed: lossesOfLeader(across: cut, Array(near), outages))
+      add(
+        cut, signs, writes, missed: lossesOfLeader(across: cut, Array(near), outages),
+        overBy: firstContact(across: cut, signs, until: next) ?? next)
     }
+  }
+
+  /// When something first crossed a cut from its end on.
+  private func firstContact(across cut: Cut, _ signs: [Sign], until last: Int64) -> Int64? {
+    signs[signs.partitioningIndex { $0.time >= cut.end }...].lazy.prefix { $0.time <= last }
+      .first { !$0.isBroken && cut.separates($0) }?.time
   }
 
   private struct Cut {
@@ -88,10 +102,21 @@ extension Session {
       )
       return one != nil && other != nil && one != other
     }
+
+    /// Its sides with those who are on them in `others`; nil unless each of those has nodes of just one of its own, and each of another.
+    func sides(joinedWith others: [[Int]]) -> [[Int]]? {
+      let partners = sides.map { side in others.indices.filter { !Set(side).isDisjoint(with: others[$0]) } }
+      guard partners.allSatisfy({ $0.count == 1 }), partners.joined().sorted() == Array(others.indices) else {
+        return nil
+      }
+      return zip(sides, partners).map { Set($0 + others[$1[0]]).sorted() }.sorted {
+        ($0.count, $0[0]) < ($1.count, $1[0])
+      }
+    }
   }
 
-  /// `missed` is by when leaders beyond it were out of reach.
-  private mutating func add(_ cut: Cut, _ signs: [Sign], _ all: ClientWrites, missed: [Int64]) {
+  /// `missed` is by when leaders beyond it were out of reach, and `overBy` by when it was over at the latest.
+  private mutating func add(_ cut: Cut, _ signs: [Sign], _ all: ClientWrites, missed: [Int64], overBy: Int64) {
     let (first, end) = (
       signs.partitioningIndex { $0.time >= cut.start }, signs.partitioningIndex { $0.time >= cut.end }
     )
@@ -117,7 +142,9 @@ extension Session {
     let last = max(
       cut.start, (signs[..<end].last { $0.isBroken && cut.separates($0) }?.time ?? cut.start) - Self.redialling)
     faults.append(
-      Fault(kind: .heal, time: cut.end, bounds: last...cut.end, reason: "first contact", provenance: .inferred))
+      Fault(
+        kind: .heal, time: cut.end, bounds: last...max(cut.end, overBy), reason: "first contact", provenance: .inferred)
+    )
   }
 
   /// By when the cut was there, for each node that timed out on a running leader beyond it just before the first other sign.

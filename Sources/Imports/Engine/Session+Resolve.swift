@@ -22,6 +22,7 @@ extension Session {
     lookups = Lookups()
     for index in indices(of: .sendFailed, .late, .link, .member, .clock) { findPeer(of: index, &lookups) }
     makeRoom()
+    findLeadersOfLinks()
     resolveFields()
     report.unknownIDs = nodes.unknown
     mergeReceipts()
@@ -43,6 +44,23 @@ extension Session {
       isSorted = false
     }
     if !isSorted { sortSequences() }
+  }
+
+  /// A link to `leader` is one to whom its node follows: some lines do not name it.
+  private mutating func findLeadersOfLinks() {
+    guard mapping.rules.contains(where: { $0.emits.contains { $0.values[.peer]?.constant == "leader" } }) else {
+      return
+    }
+    for node in sequences.indices {
+      var leader: Int?
+      for index in indices(of: .leader, .link, .start, on: node) {
+        if drafts.kind(at: index) != .link {
+          leader = drafts[index][.change] == "lost" ? nil : drafts[index].peer
+        } else if drafts[index][.peer] == "leader" {
+          drafts[index].peer = leader
+        }
+      }
+    }
   }
 
   private static let provesNodes: [EmitKind] = [.send, .receive, .leader]

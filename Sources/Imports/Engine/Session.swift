@@ -17,10 +17,14 @@ struct Session {
   /// For each node what its lines tell about when it was alive.
   var lives: [Life] = []
   var faults: [Fault] = []
+  /// By node: the first start in its log, where a process ended before that and nothing tells how.
+  var untoldEnds: [Int: Int64] = [:]
   /// Names of systems with their versions, in the order of appearance.
   var systems: [String] = []
   /// How far the clocks of nodes are apart once they are put right, as far as messages tell.
   var clocks: ClockBounds?
+  /// Whether those rest on lines of which the timeline has no message with both ends.
+  var hasUntoldClockSamples = false
   /// The median time that messages take from one node to another by the clocks of both, where there are at least three.
   var usualWaits: [[Int]: Int64] = [:]
   /// Corrections that a caption has to state.

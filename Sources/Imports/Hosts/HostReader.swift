@@ -66,6 +66,9 @@ struct HostReader {
     case .start: (draft.lastSeen, lastSeen, hasStarted) = (lastSeen ?? (hasStarted ? lastLine : nil), nil, true)
     case .late: draft.silence = pause.flatMap { draft.time - $0.end < 1_000_000 ? $0 : nil }
     case .client: session.addRequest(&draft)
+    case .link:
+      guard let ending = draft.fields[.code]?.text.flatMap(Session.Ending.init) else { break }
+      (draft.values[.clean], draft.fields[.code]) = ("\(ending == .stopped)", nil)
     default: break
     }
     lastLine = draft.time
@@ -91,7 +94,7 @@ struct HostReader {
     switch event.kind {
     case .state:
       return (.role, [.role: timeline.roleWord(ofEvent: index), .term: Self.word(event.term), .reason: words])
-    case .timer: return (.timeout, [.name: text])
+    case .timer: return (.timeout, notes.timeout(named: text))
     case .restart: return (.start, [.reason: words])
     case .stop: return (.stop, [.clean: "true", .reason: words])
     case .crash where text.hasPrefix("stopped"): return (.stop, [:])

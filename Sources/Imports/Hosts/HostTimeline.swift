@@ -40,6 +40,9 @@ struct HostTimeline {
     .badLine(file: file, line: line, found: found, expected: expected)
   }
 
+  /// The group that it tells of, where its node takes part in several.
+  var group: String? { timeline.events.indices.lazy.compactMap(timeline.group(ofEvent:)).first.map(timeline.text) }
+
   func time(_ instant: Instant) -> Int64 { origin + instant.microseconds }
 
   /// Adds the node with what its log said.

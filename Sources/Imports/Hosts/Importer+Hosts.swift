@@ -26,6 +26,12 @@ extension Importer {
     if let other = hosts.first(where: { $0.format != first.format }) {
       throw other.refusal("an import of \(other.format)", expected: "one of \(first.format), as \(first.file) is")
     }
+    let groups = hosts.compactMap { host in host.group.map { (host: host, name: $0) } }
+    if let one = groups.first, let other = groups.first(where: { $0.name != one.name }) {
+      throw other.host.refusal(
+        "an import of the group \(other.name.shortened())",
+        expected: "one of \(one.name.shortened()), as \(one.host.file) is: import all with the same --group")
+    }
     guard mappingFile != nil || ImporterCatalog.names.contains(first.format) else {
       throw first.refusal("an import by the mapping \(first.format)", expected: "that mapping beside it: --map FILE")
     }

@@ -4,8 +4,19 @@ import Timelines
 struct NoteReader {
   /// What the mapping can say of links.
   private let links: [Emit]
+  /// And of timers.
+  private let timeouts: [Emit]
 
-  init(_ mapping: Mapping) { links = mapping.rules.flatMap(\.emits).filter { $0.kind == .link } }
+  init(_ mapping: Mapping) {
+    let emits = mapping.rules.flatMap(\.emits)
+    (links, timeouts) = (emits.filter { $0.kind == .link }, emits.filter { $0.kind == .timeout })
+  }
+
+  /// What a rule had emitted for a timer: a timeline has its name, and the mapping may have its length.
+  func timeout(named name: String) -> [Attribute: String?] {
+    let emit = timeouts.count == 1 ? timeouts[0] : nil
+    return [.name: name, .by: emit?.values[.by]?.constant, .expected: emit?.values[.expected]?.constant]
+  }
 
   /// What a rule had emitted for a note with this text.
   func said(_ text: String) -> (kind: EmitKind, values: [Attribute: String?]) {

@@ -171,6 +171,8 @@ struct Rule: Sendable {
   var emits: [Emit]
   /// Where the rule stands in its file.
   var line: Int
+  /// The names of rules of which one takes a line in every whole log in which this one does.
+  var companions: [String] = []
 }
 
 /// One event that a sentence stands for. A class for the same reason as a ``Selector``.

@@ -23,7 +23,7 @@ extension MappingReader {
 
   func rule(_ node: Node) throws(ImportError) -> Rule {
     let map = try YAMLMap(node, file: file, expected: "a rule: a table with a sentence and emit")
-    try map.allow(Self.selectorKeys + ["name", "node", "host", "emit"])
+    try map.allow(Self.selectorKeys + ["name", "node", "host", "never-without", "emit"])
     let selector = try selector(map)
     guard let emit = map["emit"] else { throw map.error("no emit", expected: "the key emit, perhaps an empty list") }
     let items = emit.list ?? [emit]
@@ -35,7 +35,9 @@ extension MappingReader {
     let names = [try map.string("name"), try map.string("match")]
     let name = names.compactMap { $0 }.first ?? "line \(node.line)"
     let host = try map.string("host").map { text throws(ImportError) in try map.template(text, at: node) }
-    return Rule(name: name, node: owner, host: host, selector: selector, emits: emits, line: node.line)
+    return Rule(
+      name: name, node: owner, host: host, selector: selector, emits: emits, line: node.line,
+      companions: try map.texts("never-without").map(\.text))
   }
 
   private func selector(_ map: YAMLMap) throws(ImportError) -> Selector {

@@ -58,6 +58,13 @@ struct MappingReader {
     mapping.keepsSelfMessages = try top.flag("self-messages")
     for node in try top.list("identities") { mapping.identities.append(try identity(node)) }
     for node in try top.list("rules") { mapping.rules.append(try rule(node)) }
+    let names = Set(mapping.rules.map(\.name))
+    for rule in mapping.rules {
+      guard let name = rule.companions.first(where: { !names.contains($0) }) else { continue }
+      throw .badMapping(
+        file: file, line: rule.line, column: 1, found: "never-without \(name.shortened())",
+        expected: "the name of a rule")
+    }
     guard !mapping.framings.isEmpty else { throw top.error("no framings", expected: "at least one framing") }
     guard !mapping.rules.isEmpty else { throw top.error("no rules", expected: "at least one rule") }
     return mapping

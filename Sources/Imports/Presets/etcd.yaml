@@ -326,6 +326,7 @@ rules:
     emit: start
   - name: new raft
     match: '^newRaft [0-9a-f]+ \['
+    never-without: [peer listeners, 'version, capnslog', 'name, capnslog']
     emit: start
   - name: stopping
     text: received signal; shutting down

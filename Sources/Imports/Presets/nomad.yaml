@@ -78,9 +78,10 @@ rules:
   - name: follower
     match: '^entering follower state'
     emit: {role: {role: follower}}
+  # No line says how long a node waits: a second at least, times the multiplier that is set (by default 5 in Consul and Vault, 1 in Nomad).
   - name: election timeout
     match: '^(?:heartbeat timeout reached, starting election|Election timeout reached, restarting election)'
-    emit: {timeout: {name: election}}
+    emit: {timeout: {name: election, by: 1s, expected: 100ms}}
   - name: pre-votes in vain
     match: '^pre-vote campaign failed'
     emit: []

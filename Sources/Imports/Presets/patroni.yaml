@@ -32,6 +32,7 @@ continuation:
 
 # A node is called by the name that it has in Patroni, whatever its file is called. PostgreSQL knows others by their addresses.
 identities:
+  - {match: '^listening on IPv4 address "(?<address>(?:[2-9]|1[^2]|12[^7])[\d.]+)"', id: '{address}'}
   - {match: '; I am +(?<id>\S+)$', id: '{id}'}
   - {match: '; I am +(?<id>\S+)$', id: '{id}', name: '{id}'}
   - {match: 'I am (?:a secondary )?\( *(?<id>[^ )]+)\)', id: '{id}'}
@@ -53,10 +54,14 @@ rules:
   # PostgreSQL stops before Patroni does, but also when Patroni demotes or rewinds it: then a role follows. A leader keeps the lock until it has
   # stopped, but leads nobody.
   - name: PostgreSQL stops
-    match: '^received (?<how>smart|fast|immediate) shutdown request$'
+    match: '^received (?<how>smart|fast) shutdown request$'
     emit:
       - {role: {role: follower, reason: PostgreSQL stops}}
       - {stopping: {reason: 'PostgreSQL, {how}'}}
+  # So Patroni demotes a leader that has lost the lock, and goes on itself.
+  - name: PostgreSQL is ended
+    text: received immediate shutdown request
+    emit: {role: {role: follower, reason: PostgreSQL stops}}
 
   # Who leads. Where PostgreSQL prints its timelines, it names the new one a moment after the lock was acquired.
   - name: lock acquired, timeline follows
@@ -130,6 +135,10 @@ rules:
   - name: no replication
     match: 'could not connect to the primary server: connection to server at "(?<address>[^"]+)"'
     emit: {link: {state: down, peer: '{address}', name: no connection}}
+  # A primary that stops ends the stream before it hangs up.
+  - name: replication ended
+    match: '^could not send end-of-streaming message to primary'
+    emit: {link: {state: down, peer: leader, name: replication ended, clean: true}}
   - name: no store
     match: '^Error communicating with DCS'
     emit: {note: {text: does not reach the store, says: {code: store-unreachable}}}

@@ -50,8 +50,8 @@ group: '^[+-]\S+ (?:master|slave \S+ \S+ \d+ @) (?<group>\S+) '
 # Its address is what others call a Sentinel, and the server beside it.
 identities:
   - {match: '^Sentinel ID is (?<id>\w+)$', id: '{id}'}
-  - {match: '^\+sentinel sentinel (?<id>\w+) (?<host>(?:[^1]|1[^2]|12[^7])\S+) \d+ @ ', id: '{id}', name: '{host}', member: true}
-  - {match: '^\+sentinel sentinel (?<id>\w+) (?<host>(?:[^1]|1[^2]|12[^7])\S+) \d+ @ ', id: '{host}', also: '{id}'}
+  - {match: '^[+-]\S+ sentinel (?<id>\w+) (?<host>(?:[^1]|1[^2]|12[^7])\S+) \d+ @ ', id: '{id}', name: '{host}', member: true}
+  - {match: '^[+-]\S+ sentinel (?<id>\w+) (?<host>(?:[^1]|1[^2]|12[^7])\S+) \d+ @ ', id: '{host}', also: '{id}'}
 
 rules:
   - name: start
