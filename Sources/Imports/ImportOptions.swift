@@ -71,6 +71,6 @@ public struct ImportFile: Sendable {
     return parts[..<(end ?? min(1, parts.count))].joined(separator: ".")
   }
 
-  /// The folder that it lies in, without those above; empty when it is not named.
-  var folder: String { String(name.split(separator: "/").dropLast().last ?? "") }
+  /// The folders that it lies in, as far as they are named, the nearest first.
+  var folders: [String] { name.split(separator: "/").dropLast().reversed().map(String.init) }
 }

@@ -51,6 +51,28 @@ import Timelines
     ("Elasticsearch", { #"{"_source":{"message":\#(quoted($1)),"host":{"name":"\#($0)"}}}"# }),
   ]
 
+  @Test(arguments: ["zookeeper/3s-leader-kill", "patroni/leader-kill"])
+  func `nodes are told apart deep in folders, in one file, and behind the names of pods`(folder: String) throws {
+    let logs = try Presets.logs(folder)
+    let deep = logs.map { ImportFile(name: "pods/\($0.baseName.prefix(2))/server/0.log", bytes: $0.bytes) }
+    let named = logs.flatMap { file in
+      String(decoding: file.bytes, as: UTF8.self).split(separator: "\n").map {
+        "\(file.baseName.prefix(2)) server \($0)"
+      }
+    }
+    let joined = ImportFile(name: "all.log", bytes: logs.flatMap(\.bytes))
+    for files in [logs, deep, [joined], [log("stern", named)]] {
+      let timeline = try Importer.import(files: files, format: String(folder.prefix { $0 != "/" })).timeline
+      #expect(timeline.nodes.count == 3 && Testimony.kinds(timeline) == [.crash, .restart], "\(files[0].name)")
+    }
+  }
+
+  @Test func `logs in one file that do not say whose they are, are refused with the fix`() throws {
+    let joined = ImportFile(name: "all.log", bytes: try Presets.logs("nomad/leader-partition").flatMap(\.bytes))
+    let error = #expect(throws: ImportError.self) { try Importer.import(files: [joined], format: "nomad") }
+    #expect(error?.description.contains("a file of its own") == true)
+  }
+
   @Test(arguments: prefixes.indices)
   func `one file of all nodes tells the same story, whatever collected it`(index: Int) throws {
     let (name, dress) = Self.prefixes[index]

@@ -16,7 +16,8 @@ prefixes:
   - '^\[pod/(?<node>[\w.-]+)/[\w.-]+\] '                                                             # kubectl logs --prefix
   - '^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) '                                                   # docker logs -t, kubectl logs --timestamps
   - '^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) (?<node>[\w./-]+) '                                 # aws logs tail
-  - '^(?:[\w.-]+ )?(?<node>[\w.-]+) (?:\+ |- |› )?[\w.-]+ '                                          # stern
+  - '^(?:[\w.-]+ )?(?<node>[\w.-]+) (?:\+ |- |› )?\w[\w.-]* '                                        # stern
+  - '^(?<node>[\w.]*[\d-][\w.-]*) \w[\w.-]* '                                                        # stern, before a line that begins with a day
 
 # JSON objects with the line in a field; a table in that field is the line itself.
 envelopes:

@@ -90,6 +90,19 @@ struct LogLines {
     }
   }
 
+  /// Refuses a file in which time begins anew again and again with other lines, unless it is said whose it is: a `cat` of logs that do not
+  /// name their nodes. Once a clock may have been set.
+  static func refuseSeveralLogs(_ parts: [LogLines], in file: ImportFile) throws(ImportError) {
+    guard file.node == nil, parts.count > 2, parts.allSatisfy({ $0.ranges.count >= 20 }) else { return }
+    // Exports of one log may overlap.
+    let first = file.bytes[parts[1].ranges[0]]
+    guard !parts[0].ranges.contains(where: { file.bytes[$0] == first }) else { return }
+    throw .badLine(
+      file: file.baseName, line: parts[1].numbers[0],
+      found: "\(parts.count) logs one after the other that do not say whose they are",
+      expected: "each in a file of its own; or NODE=FILE, if they are of one node whose clock was set back")
+  }
+
   /// Whether nearly every second line is the one before it.
   private func isDoubled(_ bytes: [UInt8]) -> Bool {
     let sample = ranges.prefix(1_000).filter { !$0.isEmpty }

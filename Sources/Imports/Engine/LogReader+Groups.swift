@@ -13,10 +13,11 @@ extension LogReader {
       }
     }
     let busiest = changes.sorted { ($1.value, $0.key.count, $0.key) < ($0.value, $1.key.count, $1.key) }.map(\.key)
-    if let asked = session.options.group, !busiest.isEmpty, !busiest.contains(asked) {
+    if let asked = session.options.group, !busiest.contains(asked) {
       throw .badLine(
         file: files[0].baseName, line: 1, found: "no group \(asked.shortened()) in these logs",
-        expected: "one of " + busiest.prefix(12).joined(separator: ", "))
+        expected: busiest.isEmpty
+          ? "no --group, for they name none" : "one of " + busiest.prefix(12).joined(separator: ", "))
     }
     group = session.options.group ?? busiest.first
     guard busiest.count > 1, let group else { return }

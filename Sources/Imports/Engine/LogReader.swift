@@ -55,13 +55,15 @@ struct LogReader {
     /// The place among those given of each file that is read; a `cat` of several logs is read as these.
     var places = Array(files.indices)
     var owners = Owners(files, lines, group: reader.group, &reader.framer)
-    if !session.mapping.namesNodes, owners.mixed != nil || lines.contains(where: \.isLong) {
+    if !session.mapping.namesNodes, owners.mixed != nil || files.count == 1 || lines.contains(where: \.isLong) {
       let parts = zip(files, lines).map { $1.parts(of: $0.bytes, &reader.framer) }
       let split = parts.indices.flatMap { place in parts[place].map { _ in place } }
       if split != places {
         let named = Owners(split.map { files[$0] }, Array(parts.joined()), group: reader.group, &reader.framer)
         if named.mixed == nil, named.count > owners.count {
           (places, lines, owners) = (split, Array(parts.joined()), named)
+        } else if files.count == 1, owners.count == 1, owners.mixed == nil {
+          try LogLines.refuseSeveralLogs(parts[0], in: files[0])
         }
       }
     }
@@ -156,6 +158,7 @@ struct LogReader {
       if repetitions.count > 0 {
         session.report.find(.note, "\(file.baseName): \(repetitions.count) lines had been read before, and count once")
       }
+      if cut.areUsual, !session.remarks.contains(CutLines.reservation) { session.remarks.append(CutLines.reservation) }
       if let remark = cut.remark(file.bytes) { session.report.find(.note, "\(file.baseName): \(remark)") }
     }
     session.report.lines += file.passed

@@ -21,10 +21,8 @@ struct Owners {
   init(_ files: [ImportFile], _ lines: [LogLines], group: String?, _ framer: inout Framer) {
     self.files = files
     // In several folders one name means several nodes.
-    let folders = Dictionary(grouping: files.indices) { files[$0].stem }.mapValues { Set($0.map { files[$0].folder }) }
-    stems = files.map { file in
-      (folders[file.stem]?.count ?? 0) > 1 && !file.folder.isEmpty ? file.folder : file.stem
-    }
+    let levels = Dictionary(grouping: files, by: \.stem).mapValues { Self.level(telling: Set($0.map(\.folders))) }
+    stems = files.map { file in levels[file.stem]?.flatMap { file.folders.dropFirst($0).first } ?? file.stem }
     var book = RuleBook(framer.mapping)
     var nodes = NodeTable()
     var ids: [Source: [String]] = [:]
@@ -56,6 +54,14 @@ struct Owners {
     name(order, ids, nodes)
   }
 
+  /// How far up the nearest folders lie that tell most of `paths` apart; nil where there is only one.
+  private static func level(telling paths: Set<[String]>) -> Int? {
+    guard paths.count > 1 else { return nil }
+    let counts = (0..<(paths.map(\.count).max() ?? 0)).map { level in Set(paths.map { $0.dropFirst(level).first }).count
+    }
+    return counts.max().flatMap(counts.firstIndex)
+  }
+
   /// Sources that share an id are one node.
   private mutating func name(_ order: [Source], _ ids: [Source: [String]], _ nodes: NodeTable) {
     var nameOfID: [String: String] = [:]
@@ -63,7 +69,12 @@ struct Owners {
       let own = ids[source] ?? []
       let told = Set(own.compactMap(nodes.displayName))
       let known = own.compactMap { nameOfID[$0] }.first
-      let fallback = source.collected.isEmpty ? stems[source.file] : source.collected
+      var fallback = source.collected.isEmpty ? stems[source.file] : source.collected
+      // The parts of a `cat` have one file name: they are told apart by their ids, and one without any goes on.
+      if source.collected.isEmpty, files.count(where: { $0.name == files[source.file].name }) > 1 {
+        let isFirst = source.file == 0 || files[source.file - 1].name != files[source.file].name
+        fallback = own.first ?? (isFirst ? nil : names[Source(file: source.file - 1, collected: "")]) ?? fallback
+      }
       // One that has several names is the log of several nodes.
       if told.count > 1, source.collected.isEmpty, files[source.file].node == nil, mixed == nil {
         mixed = (source.file, told.sorted())
