@@ -23,6 +23,8 @@ package struct Wording {
 
   /// Whether somebody may have led of whom nothing tells it.
   private(set) var isLeaderUntold = false
+  /// Whether the run comes from logs, which begin anywhere and do not tell all.
+  private(set) var isOfLogs = false
   /// Tells instants as the time of day.
   private(set) var clock: WallClock?
   /// Whether time passes between a client's asking and the `request` of a node: on the network, or in a queue.
@@ -45,6 +47,7 @@ package struct Wording {
       partLength: facts.begin > .zero ? facts.end - facts.begin : nil,
       seenUntil: facts.end < facts.header.end ? facts.end : nil, isFinal: facts.header.isQuiet)
     isLeaderUntold = !facts.leaderUnknown.isEmpty
+    isOfLogs = facts.isImported
     clock = facts.clock
     requestsWait = facts.header.settings.contains { ["clients", "disk", "service"].contains($0.key) }
   }

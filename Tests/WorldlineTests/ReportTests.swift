@@ -28,6 +28,17 @@ struct ReportTests {
     #expect(quotes > 6)
   }
 
+  @Test func `an election is called clean only where the logs tell what came before it`() throws {
+    let logs = (1...4).map { "Tests/ImportsTests/Fixtures/nomad/leader-kill-5/n\($0).log" }
+    #expect(try Program.run(["describe"] + logs).output.hasPrefix("n4 leads t3 at 8.61 s\n"))
+  }
+
+  @Test func `a page knows what lines that are no messages tell of clocks`() throws {
+    let page = try Program.run(["report", "Tests/ImportsTests/Fixtures/consul/3s-leader-kill", "-o", "-"]).output
+    #expect(page.contains("## What is not known") && !page.contains("Whether the clocks"))
+    #expect(page.contains("a timeout later: n3.log:65 `heartbeat timeout reached"))
+  }
+
   @Test func `whatever reads logs takes the options of an import, and a picture remembers them`() throws {
     let (logs, folder) = ("Tests/ImportsTests/Fixtures/tikv/two-regions", try Scratch())
     for (group, leader) in [("48", "n3"), ("50", "n1")] {

@@ -95,6 +95,9 @@ extension Story {
     guard facts.leaderships.count == 1 || facts.leaderships.first?.node == winner else {
       return NewLeader(election: election)
     }
+    // No system that is known begins with a later term than the second.
+    let isLater = election.term.isKnown && election.term.number > 2
+    if facts.isImported, isLater || mayFollowTrouble(won) { return NewLeader(election: election) }
     // What finds nobody up is no news: that the node is down is.
     let (lost, all) = facts.losses(until: won)
     let down = facts.outages.filter(\.isFromStart)
@@ -107,6 +110,13 @@ extension Story {
     }
     let writes = run.isWhole ? facts.writesWaitedFor(from: .zero, to: won) : 0
     return OneElection(election: election, writes: writes == 0 ? nil : Count("writes before the first leader", writes))
+  }
+
+  /// Whether something went wrong before an instant, or logs do not tell who led then: that election may not be the cluster's first.
+  private func mayFollowTrouble(_ time: Instant) -> Bool {
+    let troubles =
+      facts.outages.filter { !$0.isFromStart }.map(\.stretch) + facts.cuts.map(\.stretch) + facts.leaderUnknown
+    return troubles.contains { $0.from < time }
   }
 
   func noLeader() -> (any Headline)? {

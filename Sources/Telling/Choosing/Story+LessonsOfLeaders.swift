@@ -99,6 +99,8 @@ extension Story {
       let division = episodes.divisions.first, leader.stretch.isOpen, division.leader?.node == leader.node,
       division.partsLeader
     else { return nil }
+    // It may have been elected because of the cut.
+    if let earliest = division.cut.stretch.begins?.lowerBound, earliest < leader.stretch.from { return nil }
     return LeadsThroughCuts(
       division: division, leader: leader, majority: episodes.majority(of: leader.node, at: division.cut.stretch.from),
       cuts: Count("cuts", facts.cuts.count))

@@ -72,7 +72,10 @@ public struct IncidentPage {
   private var conclusions: [String] {
     let falls = facts.outages.filter { $0.provenance != .logged && !$0.stretch.isEarlier }.map { outage in
       let last = evidence.lastLine(of: outage.node, until: outage.stretch.from)
-      return conclude("\(words.name(outage.node)) \(words.falls(outage))", outage.stretch.start, last)
+      let latest = outage.stretch.begins?.upperBound ?? outage.stretch.from
+      let doubt =
+        outage.ledTerm == nil ? nil : evidence.firstDoubt(in: outage.node, from: latest, to: outage.stretch.to)
+      return conclude("\(words.name(outage.node)) \(words.falls(outage))", outage.stretch.start, last, missed: doubt)
     }
     let cuts = facts.cuts.filter { $0.provenance != .logged && !$0.stretch.isEarlier }.flatMap { cut in
       [conclude("the network is cut \(words.sides(cut.sides))", cut.stretch.start, nil)]
@@ -81,7 +84,8 @@ public struct IncidentPage {
     return falls + cuts
   }
 
-  private func conclude(_ what: String, _ edge: Edge, _ last: SourceLine?) -> String {
+  /// `missed` is cited where no line stands at the edge itself, which lies a timeout before it.
+  private func conclude(_ what: String, _ edge: Edge, _ last: SourceLine?, missed: SourceLine? = nil) -> String {
     var text = "\(words.instant(edge.at)): \(Self.escaped(what))"
     if let bounds = edge.bounds, bounds.lowerBound < bounds.upperBound {
       text += ", between \(words.instant(bounds.lowerBound)) and \(words.instant(bounds.upperBound))"
@@ -91,6 +95,7 @@ public struct IncidentPage {
     let later = edge.bounds.map { $0.upperBound == edge.at ? [] : evidence.entries(at: $0.upperBound) } ?? []
     let signs = evidence.entries(at: edge.at) + later
     if !signs.isEmpty { text += " First signs: \(signs.prefix(3).map { cite($0.line) }.joined(separator: "; "))." }
+    if signs.isEmpty, let missed { text += " It is missed a timeout later: \(cite(missed))." }
     return text
   }
 
@@ -102,7 +107,12 @@ public struct IncidentPage {
     let missing =
       silent.isEmpty
       ? [] : ["No log of \(Wording.join(silent.map(words.name))) was read: what is said of it comes from the others."]
-    return missing + untold
+    let unproven = facts.leaderships.filter(\.stretch.isOpen).compactMap { lead in
+      lead.stretch.ends.map {
+        "Whether \(Self.escaped(words.name(lead.node))) still ran after \(words.instant($0.lowerBound)): no line shows it, and nobody has missed it."
+      }
+    }
+    return missing + untold + unproven
       + facts.header.remarks.map { Wording.capitalised(Self.escaped(Wording.tame($0, limit: 200))) + "." }
       + [clocks(of: facts.nodeIDs.filter { !silent.contains($0) })].compactMap { $0 }
   }

@@ -45,6 +45,14 @@ package struct LogEvidence {
     return (candidates.last { [.state, .stop, .restart].contains($0.kind) } ?? candidates.first)?.line
   }
 
+  /// The first line in a stretch in which another node than `node` times out or changes its role.
+  func firstDoubt(in node: NodeID, from start: Instant, to end: Instant) -> SourceLine? {
+    let events = facts.timeline.events
+    return events[events.partitioningIndex { $0.time >= start }...].prefix { $0.time <= end }.indices.lazy
+      .filter { events[$0].node != node && [.timer, .state].contains(events[$0].kind) }
+      .compactMap(facts.timeline.sourceLine(ofEvent:)).first
+  }
+
   /// The last line that a node printed until `time`.
   func lastLine(of node: NodeID, until time: Instant) -> SourceLine? {
     let events = facts.timeline.events

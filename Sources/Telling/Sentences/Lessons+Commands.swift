@@ -114,6 +114,7 @@ struct MessagesCounted: Headline {
       nodes.number == 1
       ? "one node, \(Wording.count(count, "message"))"
       : "\(Wording.count(count, "message")) among \(Wording.count(nodes.number, "node"))"
+    if count == 0, words.isOfLogs, nodes.number > 1 { return ["The logs tell of \(among)"] }
     let lost = messages.lostInAll
     return [Wording.capitalised(lost > 0 ? "\(among), \(Wording.word(lost)) lost" : among)]
   }

@@ -145,8 +145,10 @@ struct NewLeader: Headline {
 
   func wordings(in words: Wording) -> [String] {
     guard case .won(let winner, let at) = election.outcome else { return [] }
+    // The time since a log began would be taken for that without a leader.
+    let when = words.isOfLogs ? "at \(words.instant(at))" : words.after(at)
     return [
-      "\(words.name(winner)) \(words.lead.one)\(words.era("", election.term)) \(words.after(at))",
+      "\(words.name(winner)) \(words.lead.one)\(words.era("", election.term)) \(when)",
       "One \(words.election.one)",
     ]
   }
