@@ -102,6 +102,7 @@ public enum Importer {
     if let faults = options.faultFile { try FaultFile.read(faults, into: &session) }
     session.pair()
     session.inferSends()
+    session.collectLinks()
     session.inferCrashes()
     session.inferUnloggedFalls()
     session.inferPauses()

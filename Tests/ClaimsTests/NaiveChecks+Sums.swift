@@ -122,6 +122,19 @@ extension NaiveChecks {
             && isDeposedWithoutNeed(lead, in: run)
         }
     },
+    "leaders cut from the one before": { run in
+      guard run.begin == 0 else { return nil }
+      let leads = run.leads.sorted { $0.from < $1.from }
+      return zip(leads, leads.dropFirst()).count { old, new in
+        let stood = run.events("state", on: new.node).first {
+          $0.text("role") == "candidate" && $0.number("term") == new.term
+        }
+        guard let time = stood?.time, old.to > time else { return false }
+        return run.cuts.contains { cut in
+          cut.holds(at: time) && cut.stops(old.node, new.node) && cut.sides.joined().count < run.nodes.count
+        }
+      }
+    },
     // What a sentence counts of one election or of one exchange, which another claim beside it names.
     "cuts until this one": { _ in nil },
     "keys that crossed": { _ in nil },
@@ -130,7 +143,6 @@ extension NaiveChecks {
     "failed elections": { _ in nil },
     "lost heartbeats": { _ in nil },
     "elections after lost heartbeats": { _ in nil },
-    "leaders cut from the one before": { _ in nil },
   ]
 
   private static func seen(_ kind: String, in run: NaiveRun) -> Int {

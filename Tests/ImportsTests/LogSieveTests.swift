@@ -47,6 +47,15 @@ import Timelines
     #expect((15_000..<19_000).contains(sieve.file(node: nil, name: "n1.log").passed))
   }
 
+  @Test func `a log of few dull lines a second is sieved to its end`() throws {
+    let lines = (0..<30_000).map { line in
+      #"{"level":"info","ts":"\#(TimeReader.rfc3339(1_800_000_000_000_000 + Int64(line) * 100_000))","msg":"nothing"}"#
+    }
+    var sieve = try #require(LogSieve(try ImporterCatalog.mapping(named: "etcd")))
+    sieve.add(Array(lines.joined(separator: "\n").utf8))
+    #expect(sieve.file(node: nil, name: "n1.log").passed > 8_000)
+  }
+
   /// With a line every few milliseconds that no rule takes, as applying commands leaves them, now and then with a pause.
   private static func padded(_ file: ImportFile, _ numbers: inout RandomFields.Numbers) -> ImportFile {
     let lines = lineRanges(of: file.bytes).map { String(decoding: file.bytes[$0], as: UTF8.self) }

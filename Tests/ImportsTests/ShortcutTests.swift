@@ -56,7 +56,7 @@ import Timelines
       (0...numbers.below(3)).map { _ in
         let atom = depth > 0 && numbers.below(4) == 0 ? "(\(sequence(depth: depth - 1))|\(pick("a", "1b")))" : ""
         guard atom.isEmpty else { return atom + pick("", "?") }
-        return pick("a", "b", "[ab]", #"\d"#, "[^a]", "abababab1a") + pick("", "", "+", "*", "?", "{2,3}", "+?")
+        return pick("a", "b", "[ab]", #"\d"#, "[^a]", "abababab1a") + pick("", "", "+", "*", "?", "{2,3}", "+?", "{0}")
       }.joined()
     }
     var (matcher, matched) = (PatternMatcher(), 0)

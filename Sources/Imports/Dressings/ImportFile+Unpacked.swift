@@ -76,11 +76,8 @@ extension ImportFile {
       if parts.contains(where: { mark.elementsEqual($0) }) { return (first + 10, true) }
       return ends.contains { mark.elementsEqual($0) } ? (first + 10, false) : nil
     }
-    // A runtime marks every line, so that the first ones tell whether it has written them.
-    let isMarked = bytes.withUnsafeBufferPointer { bytes in
-      (parts + ends).contains { bytes.contains($0, in: 0..<min(bytes.count, 1 << 18)) }
-    }
-    guard isMarked else { return bytes }
+    // Most logs have no such mark anywhere, which is seen sooner than where their lines are.
+    guard bytes.withUnsafeBufferPointer({ $0.contains(Array(" P ".utf8), in: $0.indices) }) else { return bytes }
     let lines = lineRanges(of: bytes)
     guard lines.contains(where: { content($0)?.isPart ?? false }) else { return bytes }
     var joined: [UInt8] = []

@@ -17,7 +17,8 @@ struct Doubts {
   private let doubts: [Doubt]
 
   init(in session: Session) {
-    doubts = session.drafts(of: .timeout, .role, .leader).compactMap { draft in
+    doubts = session.indices(of: .timeout, .role, .leader).compactMap { index in
+      let draft = session.drafts[index]
       guard draft.kind == .leader else {
         let stands = draft.kind == .timeout || draft[.role] != Role.follower.word
         guard stands else { return nil }

@@ -44,7 +44,10 @@ struct Fields: Sendable {
 
   /// Adds what `other` says of the same thing; fields on which both disagree are left out.
   mutating func join(_ other: Fields) {
-    for (key, value) in other.values.pairs { values[key] = .some(values[key] ?? value == value ? value : nil) }
+    for (key, value) in other.values.pairs {
+      let isAgreed = values[key].map { $0 == value } ?? true
+      values[key] = .some(isAgreed ? value : nil)
+    }
   }
 }
 

@@ -43,6 +43,7 @@ extension LogReader {
       draft.fields[.group] = .text(group)
     }
     for key in emit.kind.requiredFields where draft.fields[key] == nil { return nil }
+    // A draft takes no number for its term that is out of range.
     draft.term = term
     if let term, draft.term == nil {
       session.report.find(.warning, "\(session.place(place.source)): \(term) is no term")

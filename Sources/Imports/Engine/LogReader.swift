@@ -174,7 +174,10 @@ struct LogReader {
         continue
       }
       guard framer.frame(file.bytes, line, into: &record) else {
-        if canContinue, framer.continues(file.bytes, line) {
+        // A line that is damaged behind a dull sentence counts the same wherever it stands.
+        if !wasDull, let own, skim(file.bytes, line, own) {
+          canContinue = true
+        } else if canContinue, framer.continues(file.bytes, line) {
           session.report.continuations += 1
         } else {
           session.report.unmatched += 1

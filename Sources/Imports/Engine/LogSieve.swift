@@ -24,12 +24,12 @@ public struct LogSieve {
   /// The last line that was left out, in the piece that is being read; a copy of it where it is from the one before.
   private var pending: (line: Range<Int>, number: Int, time: Int64, copy: [UInt8]?)?
 
-  /// Of the lines that were looked at since the last decision, how many there were and how many stayed.
-  private var tally = (seen: 0, kept: 0)
+  /// Of the lines that were looked at since the last decision, how many there were and how many may tell something.
+  private var tally = (seen: 0, telling: 0)
   /// Up to this line all stay without a look.
   private var unsieved = first
 
-  /// Where a quarter of so many lines stay, to look at each costs more than the others weigh, and sixteen times as many stay unseen.
+  /// Where a quarter of so many lines may tell something, to look at each costs more than the others weigh, and sixteen times as many stay unseen.
   private static let sample = 256
   /// Importers are chosen by the first lines, which stay whatever they say.
   private static let first = 5_000
@@ -103,15 +103,15 @@ public struct LogSieve {
       keepPending(bytes)
       return keep(bytes, line, number, at: nil)
     }
-    let before = numbers.count
-    sieve(bytes, line)
-    tally = (tally.seen + 1, tally.kept + numbers.count - before)
+    let tells = sieve(bytes, line)
+    tally = (tally.seen + 1, tally.telling + (tells ? 1 : 0))
     guard tally.seen == Self.sample else { return }
-    if tally.kept * 4 >= tally.seen { unsieved = number + 16 * Self.sample }
+    if tally.telling * 4 >= tally.seen { unsieved = number + 16 * Self.sample }
     tally = (0, 0)
   }
 
-  private mutating func sieve(_ bytes: [UInt8], _ line: Range<Int>) {
+  /// Keeps a line or leaves it out; false for one that tells nothing, whichever it is.
+  private mutating func sieve(_ bytes: [UInt8], _ line: Range<Int>) -> Bool {
     guard let head = bytes.withUnsafeBufferPointer({ skimmer.head($0, line) }),
       let stamp = framer.stamp(bytes, head.time, framing: 0),
       stamp.resolution <= LogReader.fineUnit
@@ -119,17 +119,19 @@ public struct LogSieve {
       // Of a line without a time nobody knows how long it was silent before.
       keepPending(bytes)
       keep(bytes, line, number, at: nil)
-      return
+      return true
     }
     let time = stamp.microseconds
     if let last, time - last >= Session.Life.silence { keepPending(bytes) }
-    if isDull(bytes, line, head), let last, time >= last, time - last < Session.Life.silence {
+    let isDull = isDull(bytes, line, head)
+    if isDull, let last, time >= last, time - last < Session.Life.silence {
       pending = (line, number, time, nil)
       passed += 1
-      return
+      return false
     }
     pending = nil
     keep(bytes, line, number, at: time)
+    return !isDull
   }
 
   /// Whether a line tells nothing. Sentences are looked into when they come up first.
@@ -143,7 +145,7 @@ public struct LogSieve {
       if book.shortlist(for: record).isDull {
         skimmer.learn(record.sentence)
       } else {
-        telling.insert(record.buffer.bytes, record.message)
+        telling.insertShort(record.sentence)
       }
     }
     // A rule may want the sentence and not its fields, as that of writes does with the reads of a debug log.

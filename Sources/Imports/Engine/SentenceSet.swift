@@ -27,6 +27,11 @@ struct SentenceSet {
     places.append(letters.append(bytes, range))
   }
 
+  /// For a set that is never emptied: long sentences seldom come again, and would fill it.
+  mutating func insertShort(_ sentence: Slice) {
+    if sentence.range.count <= 200 { insert(sentence.bytes, sentence.range) }
+  }
+
   /// How many sentences were added before this one; nil when it was not.
   func number(of bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>) -> Int? {
     let number = slots[slot(bytes, range)]

@@ -28,10 +28,10 @@ extension Session {
     guard isAnyTold, !isOrder, !areComplete() || !beginWithFirstTerm() else { return }
     for node in sequences.indices {
       var (since, last) = (lives[node].first, Int?.none)
-      for index in sequences[node] where [.start, .membership].contains(drafts[index].kind) {
+      for index in indices(of: .start, .membership, on: node) {
         if drafts[index].kind == .start {
           (since, last) = (drafts[index].time, nil)
-        } else if !drafts[index].isDropped, drafts[index].time - since <= Self.replay {
+        } else if drafts[index].time - since <= Self.replay {
           if let last { drafts[last].isDropped = true }
           (since, last) = (drafts[index].time, index)
         }

@@ -118,7 +118,8 @@ extension Session {
       var term: Int
     }
     var reigns: [Reign: Int64] = [:]
-    for draft in drafts(of: .role) where draft[.role] == Role.leader.word {
+    for index in indices(of: .role) where drafts[index].values[.role] == Role.leader.word {
+      let draft = drafts[index]
       guard let term = draft.term, draft.provenance == .logged else { continue }
       reigns[Reign(node: draft.node, term: term)] = min(reigns[Reign(node: draft.node, term: term)] ?? .max, draft.time)
     }

@@ -15,7 +15,6 @@ extension Session {
   mutating func keepEndings() {
     let logged = lives.indices.filter { lives[$0].first != .max }
     guard logged.count == 1 else { return }
-    let reports = linkReports()
     var lost: Set<Int> = []
     for index in indices(of: .link, .start, on: logged[0]) {
       let draft = drafts[index]
@@ -23,7 +22,7 @@ extension Session {
       guard let peer = draft.peer, draft[.stale] != "true" else { continue }
       if draft[.state] != "down" {
         lost.remove(peer)
-      } else if draft.fields[.code] == nil, let ending = ending(at: draft.time, reports[peer]),
+      } else if draft.fields[.code] == nil, let ending = ending(at: draft.time, links[peer]),
         lost.insert(peer).inserted
       {
         drafts[index].fields[.code] = .text(ending.rawValue)
@@ -47,10 +46,11 @@ extension Session {
   /// all that run, at once; and none of them finds it again within a second.
   mutating func inferUnloggedFalls() {
     guard options.infersCrashes, !hasFaultFile else { return }
-    for (node, reports) in linkReports().enumerated() {
+    for (node, reports) in links.enumerated() {
       let life = lives[node]
       guard reports.contains(where: { $0.ending != nil }) else { continue }
-      let (downtime, outages) = (Downtime(of: node, in: self), outages())
+      lazy var downtime = Downtime(of: node, in: self)
+      lazy var outages = self.outages()
       lazy var signs = signsOfLife(of: node)
       var past = Int64.min
       for report in reports where report.ending != nil && report.time > past {

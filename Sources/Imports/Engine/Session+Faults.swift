@@ -17,12 +17,13 @@ extension Session {
   /// for a process that dies takes its connections with it.
   mutating func inferCrashes() {
     guard options.infersCrashes, !hasFaultFile else { return }
-    let links = linkReports()
     var doubts = Doubts(in: self)
     for node in sequences.indices {
       var (isStopped, isStopping, isLeading) = (false, false, false)
       var (stopping, hasRole, hasStart) = (Int64.min, false, false)
       for index in indices(of: .stopping, .stop, .start, .role, .send, .receive, on: node) {
+        // Nothing but whether it stops is asked of messages, which are most.
+        if !isStopping, [.send, .receive].contains(drafts.kind(at: index)) { continue }
         let draft = drafts[index]
         switch draft.kind {
         case .stopping: (isStopping, stopping) = (true, draft.time)
@@ -56,7 +57,7 @@ extension Session {
       let (last, end) = (lives[node].last, latest())
       guard last != .min else { continue }
       if isStopped || isStopping && end - last >= Self.minimumSilence {
-        let back = firstSignOfLife(of: node) { $0 > last + Self.farewell * 2 } ?? end
+        let back = signsOfLife(of: node, after: last + Self.farewell * 2).first ?? end
         let lost = losses(links[node], from: last, to: back)
         // A process may stop a part of itself and go on, in a log that is cut short.
         if !isStopped, lost.isEmpty { continue }
@@ -124,7 +125,7 @@ extension Session {
 
   /// A node that is gone by `time`, and whose log says no more, is back when another one reaches it, hears from it or follows it.
   private mutating func restart(_ node: Int, after time: Int64) {
-    guard let heard = firstSignOfLife(of: node, where: { $0 > time + Self.farewell * 2 }) else { return }
+    guard let heard = signsOfLife(of: node, after: time + Self.farewell * 2).first else { return }
     faults.append(
       Fault(
         kind: .restart, time: heard, bounds: time...heard, node: node, reason: "its peers reach it again",
@@ -218,8 +219,8 @@ extension Session {
     var ending: Ending?
   }
 
-  /// For each node what its peers said of their links to it, in order.
-  func linkReports() -> [[LinkReport]] {
+  /// Finds the ``links``, once peers and times are what they will be.
+  mutating func collectLinks() {
     var reports = [[LinkReport]](repeating: [], count: nodes.names.count)
     for index in indices(of: .link) {
       let draft = drafts[index]
@@ -229,7 +230,7 @@ extension Session {
         !isBroken ? nil : draft[.clean] == "true" ? .stopped : draft[.clean] == "false" ? .died : nil
       reports[peer].append(LinkReport(time: draft.time, observer: draft.node, isBroken: isBroken, ending: ending))
     }
-    return reports.map { $0.sorted { ($0.time, $0.observer) < ($1.time, $1.observer) } }
+    links = reports.map { $0.sorted { ($0.time, $0.observer) < ($1.time, $1.observer) } }
   }
 
   /// When each peer lost a node in a stretch and did not find it again, in order.
@@ -281,7 +282,8 @@ extension Session {
   /// one that ran would have, whether it was cut off or not.
   mutating func inferHaltedLeaders() {
     guard options.infersPauses, !hasFaultFile, mapping.tellsOfLostQuorum else { return }
-    let (doubts, leads) = (Doubts(in: self), drafts(of: .role, .leader))
+    lazy var doubts = Doubts(in: self)
+    lazy var leads = drafts(of: .role, .leader)
     for node in lives.indices {
       var reign: (term: Int, until: Int64)?
       for index in indices(of: .role, .start, on: node) {

@@ -8,7 +8,7 @@ extension Session {
   ///
   /// A quiet leader and a dead one look the same until somebody misses it. Where another node has, nothing is known of it from then on.
   /// Where none has, a note at the end says so, with bounds that begin at its last sign of life.
-  mutating func boundLastLeads(_ links: [[LinkReport]]) {
+  mutating func boundLastLeads() {
     guard !hasFaultFile else { return }
     let end = latest()
     let leads = nodes.names.indices.compactMap(lastLead)
@@ -18,7 +18,7 @@ extension Session {
     for lead in leads {
       let node = lead.node
       let told = max(lead.time, lives[node].last, written ?? .min, end - Self.longestPatience)
-      let proof = signsOfLife(of: node) { $0 > told }.last ?? told
+      let proof = signsOfLife(of: node, after: told).last ?? told
       guard proof < end - Self.moment else { continue }
       doubts = doubts ?? Doubts(in: self)
       let lost = links[node].first { $0.isBroken && $0.time > proof }?.time

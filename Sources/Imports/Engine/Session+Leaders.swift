@@ -10,7 +10,6 @@ extension Session {
   /// nothing is known. A node may have held on to its lead for longer than others followed it.
   mutating func inferLeaders() {
     guard options.infersLeaders, !isOrder, !indices(of: .role).isEmpty else { return }
-    let links = linkReports()
     let isComplete = areComplete()
     var views = nodes.names.indices.flatMap { self.views(of: $0, isComplete: isComplete) }
     for node in nodes.names.indices where lives[node].first != .max || !links[node].isEmpty {
@@ -30,6 +29,7 @@ extension Session {
     let (down, downtimes) = (outages(), nodes.names.indices.map { Downtime(of: $0, in: self) })
     /// For each node the draft of its last standing.
     var told: [Int: Int] = [:]
+    let firstNew = drafts.count
     var signs: [Int: [Int64]] = [:]
     let begin = earliest()
     if views.first?.time != begin {
@@ -83,10 +83,11 @@ extension Session {
       guard let end = untold[node].end, end > drafts[last].time else { continue }
       _ = add(.follows, of: node, from: drafts[last].time, to: end - 1)
     }
+    for index in firstNew..<drafts.count { sequences[drafts[index].node].append(index) }
     endUnseenReigns()
     sortSequences()
     orderHandovers()
-    boundLastLeads(links)
+    boundLastLeads()
   }
 
   /// Others tell of a new leader with the stamp of a whole second, in which the old one says that it gives up: that was first.
@@ -126,18 +127,17 @@ extension Session {
 
   /// When others first told of a process that its own log does not have, because it begins later: that they reach it, hear from it or
   /// follow it.
-  func firstTold(of node: Int) -> Int64? { firstSignOfLife(of: node) { $0 < lives[node].first - Life.silence } }
+  func firstTold(of node: Int) -> Int64? { signsOfLife(of: node, before: lives[node].first - Life.silence).first }
 
-  /// The first of the times that count at which others reach a node, hear from it or follow it.
-  func firstSignOfLife(of node: Int, where counts: (Int64) -> Bool) -> Int64? {
-    signsOfLife(of: node, where: counts).first
-  }
-
-  /// All of those times, in order.
-  func signsOfLife(of node: Int, where counts: (Int64) -> Bool = { _ in true }) -> [Int64] {
-    let mentions = indices(of: .receive, .leader, .link).filter { drafts[$0].peer == node && counts(drafts[$0].time) }
+  /// The times in a stretch at which others reach a node, hear from it or follow it, in order. O(drafts in the stretch).
+  func signsOfLife(of node: Int, after start: Int64 = .min, before end: Int64 = .max) -> [Int64] {
+    let mentions = sequences.flatMap { own in
+      let first = own.partitioningIndex { drafts[$0].time > start }
+      let stretch = own[first..<own[first...].partitioningIndex { drafts[$0].time >= end }]
+      return drafts.select([.receive, .leader, .link], among: stretch).filter { drafts[$0].peer == node }
+    }
     return mentions.lazy.map { drafts[$0] }.filter { draft in
-      guard draft.node != node, !draft.isDropped else { return false }
+      guard draft.node != node else { return false }
       switch draft.kind {
       case .receive: return true
       case .leader: return draft[.change] != "lost" && !isRepeated(draft)
@@ -167,7 +167,8 @@ extension Session {
     return last.flatMap { drafts[$0].kind == .leader ? drafts[$0] : nil }
   }
 
-  /// Puts it at the end of the stretch in which it came to be: others notice late.
+  /// Puts it at the end of the stretch in which it came to be: others notice late. It is in no sequence yet, for these are searched
+  /// meanwhile.
   private mutating func add(_ standing: Standing, of node: Int, from earliest: Int64, to time: Int64) -> Int {
     var draft = Draft(kind: .role, node: node, time: time, source: .none)
     draft.provenance = .inferred
@@ -179,14 +180,15 @@ extension Session {
     case .follows: draft.values = [.role: Role.follower.word, .reason: "no majority follows it"]
     case .unknown: draft.values = [.role: Role.unknown.word, .reason: "no line tells what it is"]
     }
-    return append(draft)
+    drafts.append(draft)
+    return drafts.count - 1
   }
 
   /// A leader whose log ends before another one is elected may lead on, or be gone: nothing says so. The same is true of one that leads by
   /// what others say, while its own lines say nothing.
   private mutating func endUnseenReigns() {
     let roles = indices(of: .role)
-    let reigns = roles.filter { drafts[$0][.role] == Role.leader.word }.map { drafts[$0] }
+    let reigns = roles.filter { drafts[$0].values[.role] == Role.leader.word }.map { drafts[$0] }
     let byTime = reigns.map { (time: $0.time, node: $0.node, term: $0.term ?? 0) }.sorted { $0.time < $1.time }
     var times = [[Int64]](repeating: [], count: nodes.names.count)
     for index in roles { times[drafts[index].node].append(drafts[index].time) }
@@ -258,7 +260,7 @@ extension Session {
     for index in sequences[node] where !drafts[index].isDropped {
       defer { last = drafts[index].time }
       // These tell nothing of leaders, and may be millions.
-      guard drafts.kind(at: index) != .client, drafts.kind(at: index) != .link else { continue }
+      if [.client, .link, .note, .membership, .reason].contains(drafts.kind(at: index)) { continue }
       let draft = drafts[index]
       var belief: Belief?
       switch draft.kind {
@@ -353,7 +355,7 @@ private struct Untold {
 
   init(of node: Int, in session: Session, isComplete: Bool) {
     self.node = node
-    let own = session.indices(of: .start, .role, on: node).map { session.drafts[$0] }
+    let own = session.indices(of: .start, .role, on: node).lazy.map { session.drafts[$0] }
     let roles = own.filter { $0.kind == .role }
     // A process that starts leads nobody before it says so.
     let start = own.first

@@ -45,19 +45,17 @@ extension Session {
   /// Those of `ends` that have a peer and belong to no message yet, in their order.
   private func channels(of ends: [Int]) -> [Ends] {
     var channels: [Ends] = []
-    /// By source and target, between which there are a handful.
-    var places: [Int: [Int]] = [:]
+    var places: [Channel: Int] = [:]
     for index in ends where drafts[index].message == nil && !drafts[index].isDropped {
       guard let peer = drafts[index].peer else { continue }
       let (isSend, node, type) = (
         drafts.kind(at: index) == .send, drafts[index].node, drafts[index].values[.type] ?? ""
       )
-      let (source, target) = isSend ? (node, peer) : (peer, node)
-      let way = source * NodeTable.limit + target
-      let place = places[way]?.first { channels[$0].channel.type == type } ?? channels.count
+      let channel = Channel(type: type, source: isSend ? node : peer, target: isSend ? peer : node)
+      let place = places[channel] ?? channels.count
       if place == channels.count {
-        places[way, default: []].append(place)
-        channels.append(Ends(channel: Channel(type: type, source: source, target: target)))
+        places[channel] = place
+        channels.append(Ends(channel: channel))
       }
       if isSend { channels[place].sends.append(index) } else { channels[place].receipts.append(index) }
     }

@@ -23,6 +23,15 @@ private struct Sign {
   var told: Int64?
 }
 
+/// A node gives up waiting for its leader, which has been out of its reach for `silence` at least.
+private struct Timeout {
+  let node: Int
+  let time: Int64
+  let silence: Int64
+
+  init(_ draft: Draft) { (node, time, silence) = (draft.node, draft.time, draft.silenceOfLeader) }
+}
+
 extension Session {
   private static let minimumLength: Int64 = 1_000_000
   /// How long all sides have to hold the others for gone. A process that was halted and wakes up does so for a moment.
@@ -71,8 +80,10 @@ extension Session {
     cuts.removeAll { $0.end - $0.start < Self.minimumLength || $0.agreement < Self.minimumAgreement }
     guard !cuts.isEmpty else { return }
     let writes = clientWrites()
-    let timeouts = drafts(of: .timeout).filter { $0.silenceOfLeader > 0 }.sorted { $0.time < $1.time }
-    let longest = timeouts.map(\.silenceOfLeader).max() ?? 0
+    let timeouts = indices(of: .timeout).map { Timeout(drafts[$0]) }.filter { $0.silence > 0 }.sorted {
+      $0.time < $1.time
+    }
+    let longest = timeouts.map(\.silence).max() ?? 0
     for (place, cut) in cuts.enumerated() {
       let next = place + 1 < cuts.count ? cuts[place + 1].start : latest()
       let near = timeouts[timeouts.partitioningIndex { $0.time >= cut.start - Self.redialling }...]
@@ -148,11 +159,11 @@ extension Session {
   }
 
   /// By when the cut was there, for each node that timed out on a running leader beyond it just before the first other sign.
-  private func lossesOfLeader(across cut: Cut, _ timeouts: [Draft], _ outages: [[(start: Int64, end: Int64)]])
+  private func lossesOfLeader(across cut: Cut, _ timeouts: [Timeout], _ outages: [[(start: Int64, end: Int64)]])
     -> [Int64]
   {
     timeouts.compactMap { timeout in
-      let since = timeout.time - timeout.silenceOfLeader
+      let since = timeout.time - timeout.silence
       guard since < cut.start, cut.start - timeout.time <= Self.redialling,
         let view = lastView(of: timeout.node, before: timeout.time), view[.change] != "lost", let leader = view.peer,
         cut.separates(Sign(time: since, observer: timeout.node, peer: leader, isBroken: true)),
@@ -179,8 +190,9 @@ extension Session {
           time: isBroken ? draft.since : draft.time, observer: draft.node, peer: peer, isBroken: isBroken,
           told: draft.time))
     }
+    signs.reserveCapacity(signs.count + 2 * parcels.count)
     for parcel in parcels where parcel.source != parcel.target {
-      let sent = parcel.send.map { drafts[$0] }
+      let sent = parcel.send.map { (time: drafts[$0].time, provenance: drafts[$0].provenance) }
       let received = parcel.receive.map { drafts[$0].time }
       if let received {
         signs.append(

@@ -17,6 +17,8 @@ struct Session {
   /// For each node what its lines tell about when it was alive.
   var lives: [Life] = []
   var faults: [Fault] = []
+  /// For each node what its peers said of their links to it, in order.
+  var links: [[LinkReport]] = []
   /// By node: the first start in its log, where a process ended before that and nothing tells how.
   var untoldEnds: [Int: Int64] = [:]
   /// Names of systems with their versions, in the order of appearance.

@@ -37,7 +37,7 @@ struct Skimmer {
   }
 
   /// Remembers a sentence that no selector takes which looks at sentences.
-  mutating func learn(_ sentence: Slice) { dull.insert(sentence.bytes, sentence.range) }
+  mutating func learn(_ sentence: Slice) { dull.insertShort(sentence) }
 
   /// Where time and sentence of a line lie that tells nothing else; nil when it has to be read in full.
   func glance(_ bytes: UnsafeBufferPointer<UInt8>, _ line: Range<Int>) -> Glance? {

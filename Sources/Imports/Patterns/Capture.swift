@@ -9,7 +9,8 @@ struct Capture {
   }
 }
 
-/// The name of a group or a field as a hash of 64 bits, which is compared in one instruction. A mapping has a few dozen names.
+/// The name of a group or a field as a hash of 64 bits, which is compared in one instruction. Of the few dozen names in a mapping, two
+/// have the same one in 10¹⁶ mappings.
 struct FieldName: Equatable, Sendable {
   private let hash: UInt64
 

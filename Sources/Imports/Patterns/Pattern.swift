@@ -26,7 +26,7 @@ final class Pattern: Sendable {
   let isAnchored: Bool
   /// Whether it begins there and never goes back.
   let isStraight: Bool
-  /// For each byte whether a match can begin with it; empty where a match may be.
+  /// For each byte whether a match can begin with it; no table where the place is fixed, or where a match may take no byte.
   let firstBytes: [Bool]
   /// Whether it begins with as many of these as there are: a match that fails at the first of them fails at the others, too.
   let beginsWithRun: Bool

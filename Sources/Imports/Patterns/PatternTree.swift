@@ -60,6 +60,7 @@ indirect enum PatternTree: Sendable {
     case .byte(let byte): return (ByteSet(byte...byte), false)
     case .set(let set): return (set, false)
     case .group(let inner, _): return inner.beginning
+    case .loop(_, _, maximum: 0, _): return (bytes, true)
     case .loop(let inner, let minimum, _, _):
       let first = inner.beginning
       return (first.bytes, first.mayBeEmpty || minimum == 0)

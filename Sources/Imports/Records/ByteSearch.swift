@@ -62,13 +62,15 @@ extension UnsafeBufferPointer<UInt8> {
     return Swift.min(position, end)
   }
 
-  /// Whether `wanted` stands anywhere in `range`. Its first and last byte are looked for at sixteen places at once (Muła, 2016).
+  /// Whether `wanted` stands anywhere in `range`. Its middle and last byte are looked for at sixteen places at once (after Muła, 2016).
   func contains(_ wanted: [UInt8], in range: Range<Int>) -> Bool {
-    guard let first = wanted.first, let last = wanted.last else { return true }
+    guard let last = wanted.last else { return true }
+    let half = (wanted.count - 1) / 2
+    let middle = wanted[half]
     var position = range.lowerBound
     while position &+ wanted.count <= range.upperBound {
       if position &+ wanted.count &+ 15 <= count {
-        let fits = lanes(at: position, with: first) .& lanes(at: position &+ wanted.count &- 1, with: last)
+        let fits = lanes(at: position &+ half, with: middle) .& lanes(at: position &+ wanted.count &- 1, with: last)
         guard let lane = Self.firstLane(of: fits) else {
           position &+= 16
           continue

@@ -17,10 +17,6 @@ struct Slice {
   var text: String {
     bytes.withUnsafeBufferPointer { String(decoding: UnsafeBufferPointer(rebasing: $0[range]), as: UTF8.self) }
   }
-
-  func equals(_ other: [UInt8]) -> Bool {
-    bytes.withUnsafeBufferPointer { $0.holds(other, at: range) }
-  }
 }
 
 /// Where in a buffer its lines lie, without their line ends.
