@@ -1,4 +1,5 @@
 import Synchronization
+import Timelines
 
 #if canImport(Darwin)
   import Darwin
