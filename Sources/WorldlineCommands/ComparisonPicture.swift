@@ -71,6 +71,10 @@ extension ComparisonData {
         divergence: compared.divergence(of: index),
         shared: compared.comparison.sharedMessages(of: index, in: run.timeline))
       row.lesson = compared.lesson(of: index)
+      let lanes = compared.comparison.matching.lanes
+      if let lane = compared.comparison.divergences[index]?.lane, lanes.indices.contains(lane) {
+        row.divergingNode = lanes[lane][index]
+      }
       return row
     }
     let numbers = compared.numbers.map { Number(name: $0.name, words: $0.words, values: $0.values) }

@@ -182,6 +182,23 @@ struct ComparisonTests {
     #expect(scene.items.contains { $0.tag.style == "waits" } && scene.lintFailures == [])
   }
 
+  @Test func `messages that no eye could follow are counted, not drawn`() throws {
+    let data = Trial.data(try [UInt64(1), 2].map { try Trial.run("raft-election", ["nodes": "9"], seed: $0) })
+    let scene = try Trial.scene(data, .rows)
+    let drawn = Set(scene.items.compactMap { $0.tag.kind == .arrow ? $0.tag.message : nil })
+    #expect(!drawn.isEmpty && scene.saysWhole("too close to follow"))
+    var options = FigureOptions()
+    options.to = .milliseconds(5_000)
+    let upright = try ComparisonFigure.scene(data, .rows, options, FixedTextMeasurer())
+    #expect(!upright.items.contains { $0.tag.kind == .arrow })
+    for scene in [scene, upright] { Trial.check(scene, data, "nine nodes") }
+  }
+
+  @Test func `what runs share is told from their requests on paper without colours`() throws {
+    let data = Trial.data(try ["two-phase-commit", "two-phase-commit-blocked"].map { try Trial.run($0) })
+    #expect(try Trial.scene(data, .rows, theme: .print).lintFailures == [])
+  }
+
   @Test func `a row is as high as its own nodes need`() throws {
     let runs = try ["3", "9"].map { try Trial.run("raft-election", ["nodes": $0]) }
     let heights = try [[0, 0], [0, 1], [1, 1]].map { pair in

@@ -7,12 +7,17 @@ import Timelines
 // Messages and marks of a small run. Heads are left out where lanes are close: time runs one way, so that a line that
 // touches a lane at its later end arrives there.
 
+extension Theme {
+  /// Of messages that happen in the first run too: paler than lanes where requests are grey as well.
+  var shared: Color { rule.difference(from: ask) < 11 ? rule.mixed(with: paper, by: 0.22) : rule }
+}
+
 extension CompactRun {
   /// Colour, width and dash of a message. Widths differ clearly from kind to kind, because heads are small or missing.
   static func line(_ arrow: Arrow, isShared: Bool, _ theme: Theme) -> (color: Color, width: Double, dash: [Double]) {
     let pen = Panel.Pen(arrow, .overview, theme: theme)
     if arrow.lie != nil { return (theme.fail, 1.6, Diagrams.Metrics.liarDash) }
-    if isShared { return (theme.rule, 0.7, pen.dash) }
+    if isShared { return (theme.shared, 0.7, pen.dash) }
     switch arrow.messageClass {
     case .append, .ok, .no, .gossip: return (pen.color, 1, pen.dash)
     case .yes: return (pen.color, 2, pen.dash)
@@ -20,15 +25,19 @@ extension CompactRun {
     }
   }
 
+  static func plainLine(_ theme: Theme) -> (color: Color, width: Double, dash: [Double]) { (theme.muted, 1, []) }
+
   /// Where lanes are close, all lines are thinner in one proportion.
   var weight: Double { hasHeads ? 1 : 0.8 }
 
   func draw(_ layout: ArrowLayout, _ story: DrawnRun, on canvas: inout Canvas) {
     let message = layout.arrow.message
     let isShared = row.shared.indices.contains(message) && row.shared[message]
-    let line = Self.line(layout.arrow, isShared: isShared, canvas.theme)
+    let isPlain = isPlain && layout.arrow.lie == nil
+    let line = isPlain ? Self.plainLine(canvas.theme) : Self.line(layout.arrow, isShared: isShared, canvas.theme)
     let (color, width, dash) = (line.color, line.width * weight, line.dash)
-    let kind = layout.arrow.lie != nil ? "lie" : isShared ? "in all runs" : layout.arrow.messageClass.word
+    let kind =
+      layout.arrow.lie != nil ? "lie" : isPlain ? "message" : isShared ? "in all runs" : layout.arrow.messageClass.word
     let pieces = hasTunnels ? layout.pieces : [layout.visible]
     // Where lanes are close, halos would cut the neighbours of every message in pieces.
     for piece in pieces where hasTunnels {

@@ -25,6 +25,8 @@ struct CompactRun {
   private(set) var hidden = 0
   private(set) var hiddenSieve = 0
   var hiddenKind: (one: String, many: String) { Self.sieves[hiddenSieve].kind }
+  /// Messages that are left out beside those, because no eye could follow them.
+  private(set) var untraced = 0
   /// The last sieve that was used; nil when everything is drawn.
   private(set) var coarsest: Int?
   private var hasUpkeep = false
@@ -32,6 +34,8 @@ struct CompactRun {
   /// Up to this many messages are drawn in one run, and up to this many with routine replies.
   static let mostArrows = 320
   static let mostWithReplies = 60
+  /// Of more than these, the sieves leave little anyway.
+  private static let mostTraced = 20_000
   /// Routine messages need this many pixels each.
   static let leastSpacing = 2.5
 
@@ -76,16 +80,28 @@ struct CompactRun {
     arrows = story.arrows
     hasUpkeep = row.hasUpkeep
     if hasUpkeep { sift(with: 0) }
+    let before = arrows.count
+    if row.hasElections, arrows.count <= Self.mostTraced {
+      let effects = Effects(row, areCutsTold: walled != nil)
+      let advance = Double((row.latency ?? story.typicalLatency).microseconds) * axis.scale
+      arrows = arrows.filter(Tracing(arrows, of: story, effects, advance: advance).canFollow)
+    }
+    if isPlain { arrows.removeAll { $0.fate == .lost(.down) } }
+    untraced = before - arrows.count
     guard isCrowded(1) else { return }
     for place in Self.sieves.indices.dropFirst() where isCrowded(place) { sift(with: place) }
   }
+
+  /// Beside runs of other systems that decide otherwise, kinds of messages cannot be compared: all have one pen, and those to a node that
+  /// is down are left out.
+  var isPlain: Bool { !row.lesson.isEmpty }
 
   private mutating func sift(with place: Int) {
     guard let story else { return }
     let effects = Effects(row, areCutsTold: walled != nil)
     let kept = arrows.filter { Self.sieves[place].isKept($0, effects) }
     if kept.count < arrows.count { (arrows, hiddenSieve) = (kept, place) }
-    hidden = story.arrows.count - arrows.count
+    hidden = story.arrows.count - arrows.count - untraced
     coarsest = place
   }
 
@@ -117,7 +133,7 @@ struct CompactRun {
   ]
 
   /// Not where lanes are close, nor for the steep messages of elections among many, which tunnels would make look dashed.
-  var hasTunnels: Bool { hasHeads && (nodes.count <= 3 || !hasUpkeep) }
+  var hasTunnels: Bool { hasHeads && !isPlain && (nodes.count <= 3 || !hasUpkeep) }
   /// Without tunnels, messages lie under the lanes.
   var layer: Canvas.Layer { hasTunnels ? .message : .band }
 

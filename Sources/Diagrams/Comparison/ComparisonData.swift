@@ -22,12 +22,16 @@ public struct ComparisonData: Sendable {
     public var remark: String
     /// Where it first differs from the first row, on the shared axis.
     public var divergence: Elapsed?
+    /// At which of its nodes it does; nil where that is not known.
+    public var divergingNode: NodeID?
     /// By message: whether it is muted because it happens in the first row too; empty when nothing is.
     public var shared: [Bool]
     /// Why its run came to what it did, in a line above it; may be empty.
     public var lesson = ""
     /// Where the row stops because only routine follows; nil where it goes on to the end of the run.
     var stop: Elapsed?
+    /// How long a message usually takes in the slowest run of the sheet, so that all rows leave out alike.
+    var latency: Elapsed?
     /// How decisions are marked, the same in all rows; empty where all have a diamond.
     var signs: [(value: String, sign: DecisionSign)] = []
 

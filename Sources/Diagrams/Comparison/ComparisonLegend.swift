@@ -52,7 +52,7 @@ enum ComparisonLegend {
     let weight = runs.first?.weight ?? 1
     var own: [MessageClass: [Arrow]] = [:]
     var isShared = false
-    for run in runs {
+    for run in runs where !run.isPlain {
       for arrow in run.arrows where arrow.lie == nil {
         if run.row.shared.indices.contains(arrow.message), run.row.shared[arrow.message] {
           isShared = true
@@ -66,6 +66,10 @@ enum ComparisonLegend {
       let pen = CompactRun.line(arrow, isShared: false, theme)
       return line(words(of: arrows, kind), pen.color, dash: pen.dash, width: pen.width * weight)
     }
+    if runs.contains(where: { $0.isPlain && !$0.arrows.isEmpty }) {
+      let pen = CompactRun.plainLine(theme)
+      entries.append(line("message", pen.color, dash: pen.dash, width: pen.width * weight))
+    }
     if let lie = runs.flatMap(\.arrows).first(where: { $0.lie != nil && $0.fate != .lost(.byzantine) }) {
       let pen = CompactRun.line(lie, isShared: false, theme)
       entries.append(line("tampered with", pen.color, dash: pen.dash, width: pen.width * weight))
@@ -73,7 +77,7 @@ enum ComparisonLegend {
     if isShared {
       entries.append(
         line(
-          runs.count == 2 ? "in both runs" : "in the first run too", theme.rule, dash: [],
+          runs.count == 2 ? "in both runs" : "in the first run too", theme.shared, dash: [],
           width: 0.7 * weight))
     }
     return entries

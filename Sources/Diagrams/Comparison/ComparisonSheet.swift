@@ -21,7 +21,8 @@ struct ComparisonSheet {
     self.data = data
     for row in data.rows.indices { self.data.rows[row].label = data.rows[row].label.tamed(to: 400) }
     let signs = DecisionSign.signs(for: data)
-    for row in data.rows.indices { self.data.rows[row].signs = signs }
+    let latency = data.rows.compactMap(\.medianLatency).max()
+    for row in data.rows.indices { (self.data.rows[row].signs, self.data.rows[row].latency) = (signs, latency) }
     for row in data.rows.indices where !data.showsCourses {
       if data.rows[row].divergence != nil { self.data.rows[row].remark = "" }
       (self.data.rows[row].divergence, self.data.rows[row].shared) = (nil, [])
@@ -145,7 +146,10 @@ struct ComparisonSheet {
     // A coarser sieve takes all that the finer ones take.
     let kind = runs.filter { $0.hidden > 0 }.max { $0.hiddenSieve < $1.hiddenSieve }?.hiddenKind
     let messages = kind.map { "\(hidden.formattedWithSeparators) \(hidden == 1 ? $0.one : $0.many)" }
-    let parts = hiddenLanes + [messages].compactMap(\.self) + more
+    let untraced = runs.reduce(0) { $0 + $1.untraced }
+    let why = runs.contains(where: \.isPlain) ? "to a node that is down, or too close to follow" : "too close to follow"
+    let others = untraced > 0 ? "\(Wording.count(untraced, "message", digits: true)) \(why)" : nil
+    let parts = hiddenLanes + [messages, others].compactMap(\.self) + more
     return parts.isEmpty ? "" : "Not drawn: \(parts.joined(separator: "; "))."
   }
 
@@ -165,7 +169,7 @@ struct ComparisonSheet {
     var account = Scene.MessageAccount()
     account.total = data.rows.reduce(0) { $0 + $1.run.timeline.messages.count }
     account.drawn = Set(scene.items.compactMap { $0.tag.kind == .arrow ? $0.tag.message : nil }).count
-    account.folded = runs.reduce(0) { $0 + $1.hidden }
+    account.folded = runs.reduce(0) { $0 + $1.hidden + $1.untraced }
     account.outside = account.total - account.drawn - account.folded
     return account
   }

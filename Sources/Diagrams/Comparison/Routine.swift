@@ -10,7 +10,7 @@ struct Effects {
   /// The messages at whose arrival their target learns something.
   private(set) var news: Set<Int> = []
   /// Those at whose arrival an entry or a commit follows there, or a leader steps down.
-  private var changes: Set<Int> = []
+  private(set) var changes: Set<Int> = []
   private let hasUpkeep: Bool
   private let areCutsTold: Bool
 

@@ -12,8 +12,8 @@ extension RowsLayout {
   mutating func drawWords(_ row: ComparisonData.Row, _ run: CompactRun?, middle: Double, from top: Double) -> Double {
     var y = top
     if let outcome = row.outcome, !axis.cuts(row) || axis.holds(outcome.at) {
-      if !drawAtEnd(outcome, row, run, middle: middle) {
-        y = drawBelow(outcome, row, from: y)
+      if !drawAtEnd(outcome, row, run, middle: middle), !drawUnderLane(outcome, row, run) {
+        y = drawBelow(outcome, row, run, from: y)
       }
     } else if axis.cuts(row) {
       y = draw(beyond(row), from: y, isTriangle: false, near: axis.end)
@@ -22,7 +22,33 @@ extension RowsLayout {
       y = draw("nothing of this run lies on the axis", from: y, isTriangle: false)
     }
     // Beside a curve, the first message that differs says nothing; what values leave out does.
-    return run == nil && plots.isEmpty ? y : draw(row.remark, from: y, isTriangle: divergence(of: row) != nil)
+    let isSilent = run == nil && plots.isEmpty || labels(sharing: row.remark).count > 1
+    return isSilent ? y : draw(row.remark, from: y, isTriangle: divergence(of: row) != nil)
+  }
+
+  /// The labels of the rows whose values leave out the same, which the foot then says once.
+  private func labels(sharing remark: String) -> [String] {
+    plots.isEmpty || remark.isEmpty ? [] : data.rows.filter { $0.remark == remark && $0.divergence == nil }.map(\.label)
+  }
+
+  /// Between the lane that the outcome is about and the next one, where nothing else is.
+  private mutating func drawUnderLane(_ outcome: Outcome, _ row: ComparisonData.Row, _ run: CompactRun?) -> Bool {
+    guard let run, axis.holds(outcome.at), let lane = outcome.node.flatMap(run.nodes.firstIndex) else { return false }
+    let x = axis.position(outcome.at) + 2
+    for words in [below(outcome, row), outcome.words] {
+      let along = x...x + canvas.width(words, size: Metrics.remarkSize)
+      guard along.upperBound <= axis.end, run.isFree(along, below: lane) else { continue }
+      let top = run.positions[lane] + run.ribbon
+      if yardstick == .elections || yardstick == .ballots {
+        // Their hairlines pass behind the words.
+        let patch = Rect(minX: x, minY: top + 2, maxX: along.upperBound + 2, maxY: top + 16)
+        canvas.fill(.rect(patch), canvas.theme.paper, Tag(.knockout), in: .band)
+      }
+      canvas.text(
+        words, size: Metrics.remarkSize, color: canvas.theme.ink, at: Point(x, top + 13), Tag(.note, style: "outcome"))
+      return true
+    }
+    return false
   }
 
   /// Right of the end of the lane that the outcome is about, when the run ends early enough.
@@ -39,12 +65,19 @@ extension RowsLayout {
     return true
   }
 
-  /// Below the lanes, tied to its instant by an angle where the words have room on one side of that.
-  private mutating func drawBelow(_ outcome: Outcome, _ row: ComparisonData.Row, from top: Double) -> Double {
+  /// Below the lanes, tied to its instant by an angle where the words have room on one side of that, and no ribbon of another node is above.
+  private mutating func drawBelow(_ outcome: Outcome, _ row: ComparisonData.Row, _ run: CompactRun?, from top: Double)
+    -> Double
+  {
+    let last = run.flatMap { run in run.nodes.last.flatMap { run.lanes[$0] } }
+    let at = row.run.zero + outcome.at
+    let isMisleading =
+      last?.node != outcome.node
+      && last?.stretches.contains { $0.condition.isRibbon && $0.from <= at && at <= $0.to } ?? false
     let (words, x) = (below(outcome, row), axis.position(outcome.at))
     let width = canvas.width(words, size: Metrics.remarkSize)
     let way: Double = x + 10 + width <= axis.end + 12 ? 1 : -1
-    guard outcome.node != nil, axis.holds(outcome.at), width <= Metrics.remarkWidth,
+    guard outcome.node != nil, !isMisleading, axis.holds(outcome.at), width <= Metrics.remarkWidth,
       way > 0 || x - 10 - width >= axis.start
     else {
       return draw(words, from: top, isTriangle: false, near: x)
@@ -102,6 +135,11 @@ extension RowsLayout {
   /// How to read the sheet, and what it leaves out.
   func key(_ runs: [CompactRun]) -> String {
     var sentences = ValuePlot.key(to: plots, hasConfidence: false)
+    for row in data.rows {
+      let labels = labels(sharing: row.remark)
+      guard labels.count > 1, labels[0] == row.label else { continue }
+      sentences.append("In each of the rows \(Wording.join(labels)), \(row.remark).")
+    }
     if let gap = runs.map(\.gap).min() {
       if Metrics.nameStep(gap) > 1 { sentences.append("Where lanes are close, not all are named.") }
       if data.rows.contains(where: { !$0.remark.isEmpty }) { sentences.append(data.method) }
@@ -119,5 +157,29 @@ extension RowsLayout {
       sentences.append("Also different: \(names.joined(separator: ", ")).")
     }
     return sentences.filter { !$0.isEmpty }.joined(separator: " ")
+  }
+}
+
+extension CompactRun {
+  /// Whether a line of words has room between a lane and the next one, clear of messages, walls, ribbons and marks.
+  fileprivate func isFree(_ along: ClosedRange<Double>, below lane: Int) -> Bool {
+    guard let time, hasHeads, markedEvents.isEmpty, lane + 1 < nodes.count, walled?.contains(lane) != true else {
+      return false
+    }
+    func isInTheWay(_ from: Instant, _ to: Instant) -> Bool {
+      time.position(from) < along.upperBound + 4 && time.position(to) > along.lowerBound - 2
+    }
+    func passes(_ arrow: Arrow) -> Bool {
+      guard let source = nodes.firstIndex(of: arrow.source), let target = nodes.firstIndex(of: arrow.target) else {
+        return false
+      }
+      let isStopped = arrow.fate == .lost(.partition) && (walled ?? []).contains { (source <= $0) != (lane <= $0) }
+      return !isStopped && (source <= lane) != (target <= lane)
+    }
+    let parting = row.divergence.map { row.run.zero + $0 }
+    let isMarked = row.divergingNode == nodes[lane + 1] && parting.map { isInTheWay($0, $0) } ?? false
+    let next = lanes[nodes[lane + 1]]?.stretches ?? []
+    return !isMarked && !arrows.contains { passes($0) && isInTheWay($0.start, $0.end) }
+      && next.allSatisfy { $0.condition == .up(.follower) || !isInTheWay($0.from, $0.to) }
   }
 }

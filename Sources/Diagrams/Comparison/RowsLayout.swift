@@ -19,7 +19,7 @@ struct RowsLayout {
   let plots: [ValuePlot]
   /// In the place of distributions; nil where the numbers stand in a table below.
   let column: NumbersColumn?
-  private let yardstick: Yardstick?
+  let yardstick: Yardstick?
   /// By row, in lines: left of the rows or, where one is too long for that, above them.
   private let labels: [[String]]
   private let areLabelsAbove: Bool
@@ -39,7 +39,6 @@ struct RowsLayout {
     self.curves = curves
     let (left, right) = (sheet.page.left, sheet.page.right)
     let beside = data.rows.indices.map { sheet.label(of: $0, width: Metrics.widestLabel, on: canvas) }
-    yardstick = curves.isEmpty ? Yardstick(data) : nil
     areLabelsAbove = beside.contains { $0.count > Metrics.mostLabelLines } || data.rows.contains { !$0.lesson.isEmpty }
     labels = areLabelsAbove ? data.rows.indices.map { sheet.label(of: $0, width: right - left, on: canvas) } : beside
     let heading = canvas.lines(
@@ -58,6 +57,7 @@ struct RowsLayout {
     let beyond = data.hasValues ? right - Metrics.columnWidth : column?.left
     let end = beyond.map { $0 - Metrics.columnGap } ?? right - 4
     axis = Self.axis(sheet, canvas, start: names + 9, end: end)
+    yardstick = curves.isEmpty ? Yardstick(data, on: axis) : nil
   }
 
   /// The axis with room behind the ends of short runs for what they came to.
@@ -66,7 +66,8 @@ struct RowsLayout {
     // Runs that have more to show than what they came to need the whole width.
     let endWithOutcomes = sheet.data.rows.allSatisfy { row in
       let at = row.outcome?.at.microseconds ?? low
-      return row.stop != nil && row.facts.cuts.isEmpty && 3 * (at - low) > 2 * (row.end.microseconds - low)
+      return row.end.microseconds > high
+        || row.stop != nil && row.facts.cuts.isEmpty && 3 * (at - low) > 2 * (row.end.microseconds - low)
     }
     guard sheet.options.to == nil, sheet.data.hasValues || endWithOutcomes else {
       return SharedAxis(low: low, high: high, start: start, end: end)
@@ -148,7 +149,10 @@ struct RowsLayout {
     if let run { runs.append(run) }
     yardstick?.draw(row, axis, lanes: (first - ribbon - clearance)...(last + ribbon), on: &canvas)
     if axis.cuts(row) { drawTear(from: first - max(ribbon, 5), to: last + max(ribbon, 5)) }
-    if let divergence { sheet.drawTriangle(at: Point(axis.position(divergence), first - ribbon - 3), on: &canvas) }
+    if let divergence {
+      let lane = run.flatMap { divergingPosition(of: index, $0) } ?? first
+      sheet.drawTriangle(at: Point(axis.position(divergence), lane - ribbon - (lane == first ? 3 : 1)), on: &canvas)
+    }
     var bottom = drawWords(row, run, middle: (first + last) / 2, from: last + Metrics.below)
     if !plots.isEmpty { bottom = max(bottom, drawDistribution(index, top: top, beside: last)) }
     if let column { bottom = max(bottom, column.draw(row: index, top: top, middle: (first + last) / 2, on: &canvas)) }
@@ -161,6 +165,11 @@ struct RowsLayout {
   /// Where a run first differs, if that is marked: a curve does not show the event.
   func divergence(of row: ComparisonData.Row) -> Elapsed? {
     row.divergence.flatMap { axis.holds($0) && curves.isEmpty ? $0 : nil }
+  }
+
+  /// Where the lane lies on which a run first differs, if there is room for a triangle above it.
+  private func divergingPosition(of index: Int, _ run: CompactRun) -> Double? {
+    run.hasHeads ? data.rows[index].divergingNode.flatMap(run.nodes.firstIndex).map { run.positions[$0] } : nil
   }
 
   /// Cuts that walls cannot show, with the words who does not reach whom; returns the y below.
@@ -177,7 +186,11 @@ struct RowsLayout {
   private func nodes(of index: Int) -> [NodeID] {
     let nodes = sheet.nodes(of: index).map(\.node)
     let isFree = sheet.options.nodes.isEmpty && data.rows.allSatisfy { $0.facts.cuts.isEmpty && $0.divergence == nil }
-    return isFree && !data.hasValues ? nodes.sorted() : nodes
+    guard isFree, !data.hasValues else { return nodes }
+    // Namesakes of the nodes of the first run keep the order that they have there.
+    let (own, known) = (data.rows[index].run.timeline, data.rows[0].run.timeline.nodes)
+    var namesakes = known.flatMap { name in nodes.filter { own.name($0) == name } }[...]
+    return nodes.sorted().map { known.contains(own.name($0)) ? namesakes.popFirst() ?? $0 : $0 }
   }
 
   /// The lanes that the run has, and as many of their names as there is room for: all, or one in so many.

@@ -16,10 +16,11 @@ enum Yardstick: String {
   /// More stretches or things in a row are not marked.
   private static let most = 12
 
-  /// Nil where the most telling number is none of these, and where a row has too many of them.
-  init?(_ data: ComparisonData) {
+  /// Nil where the most telling number is none of these, and where a row has too many of them, on `axis` if one is given.
+  init?(_ data: ComparisonData, on axis: SharedAxis? = nil) {
+    let end = axis.map { Instant(microseconds: $0.high) } ?? .never
     guard !data.hasValues, let name = data.numbers.first?.name, let kind = Yardstick(rawValue: name),
-      data.rows.allSatisfy({ kind.stretches(of: $0).count <= Self.most })
+      data.rows.allSatisfy({ kind.stretches(of: $0).count { $0.from <= end } <= Self.most })
     else { return nil }
     self = kind
   }

@@ -30,9 +30,10 @@ struct FirstDifference: CourseSentence {
     case (let here?, let there?) where here == there: return "\(at): \(here), in another way than in \(label)"
     case (let here?, let there?) where isFirstHere && isFirstThere: return "\(at): \(here); \(label): \(there)"
     case (let here?, _) where isFirstHere:
-      return "\(at): \(here), \(divergence.isLater ? "later" : "not so") in \(label)"
+      return "\(at): \(here); in the first run \(divergence.isLater ? "that comes later" : "that does not happen")"
     case (_, let there?):
-      return "\(at): in \(label) \(there), \(divergence.isLater ? "and here later" : "and not here")"
+      return
+        "\(at): in the first run \(there); here \(divergence.isLater ? "that comes later" : "that does not happen")"
     default: return at
     }
   }

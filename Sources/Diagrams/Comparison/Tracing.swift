@@ -1,0 +1,70 @@
+import Dialects
+import Facts
+import Timelines
+
+/// Which messages of a small run with elections can be followed by eye.
+struct Tracing {
+  private let story: DrawnRun
+  private let effects: Effects
+  private let isUpright: Bool
+  /// The votes that a candidate counts, and the requests that they answer.
+  private var counted: Set<Int> = []
+
+  /// Messages that advance by fewer pixels cover their answers, among few nodes and among many.
+  private static let leastAdvance = (few: 2.5, many: 3.5)
+  /// From so many nodes on, a whole election is a knot.
+  private static let manyNodes = 5
+
+  /// O(messages × leaderships).
+  ///
+  /// - Parameter advance: by how many pixels the usual message of the sheet does.
+  init(_ arrows: [Arrow], of story: DrawnRun, _ effects: Effects, advance: Double) {
+    (self.story, self.effects) = (story, effects)
+    isUpright = advance < (story.nodes.count < Self.manyNodes ? Self.leastAdvance.few : Self.leastAdvance.many)
+    var asked: [[NodeID]: Int] = [:]
+    for arrow in arrows {
+      if arrow.messageClass == .ask, !arrow.isLost { asked[[arrow.source, arrow.target]] = arrow.message }
+      guard arrow.messageClass == .yes, !isLate(arrow) else { continue }
+      counted.insert(arrow.message)
+      if let request = asked[[arrow.target, arrow.source]] { counted.insert(request) }
+    }
+  }
+
+  /// Of upright messages only those that a cut stops, and refusals that end a lead. Among many nodes, of an election only the votes
+  /// that count, their requests, and what is lost on its way to a node that runs.
+  func canFollow(_ arrow: Arrow) -> Bool {
+    if arrow.lie != nil || arrow.isTelling || arrow.fate == .lost(.partition) { return true }
+    if arrow.messageClass == .no, effects.changes.contains(arrow.message) { return true }
+    if isUpright { return false }
+    guard story.nodes.count >= Self.manyNodes, [.ask, .yes, .no].contains(arrow.messageClass) else { return true }
+    return counted.contains(arrow.message) || arrow.isLost && arrow.fate != .lost(.down)
+  }
+
+  /// Whether a vote comes when its candidate leads already.
+  private func isLate(_ vote: Arrow) -> Bool {
+    story.facts.leaderships.contains {
+      $0.node == vote.target && $0.stretch.from < vote.end && vote.end <= $0.stretch.to
+    }
+  }
+}
+
+extension ComparisonData.Row {
+  /// Whether its nodes elect leaders, or try to.
+  var hasElections: Bool {
+    let capabilities = facts.dialect.capabilities
+    return hasUpkeep
+      || facts.leaderships.isEmpty && !facts.elections.isEmpty && capabilities.hasVotes && !capabilities.has(.decree)
+  }
+
+  /// The median time that its first thousand arrivals were on their way; nil where none is seen at both ends.
+  var medianLatency: Elapsed? {
+    var sent: [MessageID: Instant] = [:]
+    var latencies: [Elapsed] = []
+    for event in run.timeline.events {
+      if event.kind == .send { sent[event.message] = event.time }
+      if event.kind == .receive, let start = sent[event.message] { latencies.append(event.time - start) }
+      if latencies.count == 1_000 { break }
+    }
+    return latencies.isEmpty ? nil : latencies.sorted()[latencies.count / 2]
+  }
+}
