@@ -126,6 +126,7 @@ enum Weight {
   static func heal(_ index: Int) -> Int { cut(index) - 4 }
   static let lessForPlainHeal = 30
   static let moreFaults = 50
+  static let cutRecurs = 57
   static let clock = 51
   static func disk(losesPromises: Bool) -> Int { losesPromises ? 87 : 61 }
   static func hindrance(_ index: Int, stopsWrites: Bool) -> Int { (stopsWrites ? 84 : 58) - index }
@@ -142,6 +143,7 @@ enum Weight {
   static func moreElections(_ count: Int) -> Int { count > 6 ? 79 : 52 }
   /// How it all began matters less where more happened later.
   static func victory(endsGap: Bool, isPrelude: Bool) -> Int { endsGap ? 78 : isPrelude ? 54 : 74 }
+  static let takeover = 77
   static let standsCutOff = 68
   static let splitVote = 66
   static let moreAttempts = 58

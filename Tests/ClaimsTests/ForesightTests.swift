@@ -17,7 +17,7 @@ struct ForesightTests {
   private static let chosenLater: [any Remark.Type] = [
     CompareTrees.self, EntryOverwritten.self, GivesUpWrite.self, PreparesBallot.self, Proposes.self, Stands.self,
     StandsCutOff.self, CommandCommitted.self, TakesEffectOnce.self, Equivocates.self, Wins.self, Outbids.self,
-    RequestsLost.self,
+    RequestsLost.self, StandsBehindCut.self,
   ]
 
   /// Sentences that become true with a loss, a last answer or a last copy, whose instant they do not name.

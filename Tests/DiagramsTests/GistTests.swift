@@ -98,7 +98,7 @@ struct GistTests: SpaceTimeCases {
 
   @Test(arguments: 0..<4 as Range<UInt64>)
   func `a cut of some links is a bar between the lanes of its sides, in a texture without pills`(seed: UInt64) throws {
-    let scene = try scene(run("raft-flapping-link", seed: seed, ["nodes": "\(6 + seed)"]))
+    let scene = try scene(run("raft-flapping-link", seed: seed, ["nodes": "\(6 + seed)"])) { $0.enlargements = false }
     let heights = Dictionary(texts(in: scene) { $0.kind == .laneName }.map { ($0.text.string, $0.text.position.y) }) {
       y, _ in y
     }
@@ -108,6 +108,20 @@ struct GistTests: SpaceTimeCases {
     #expect(bars.count == 3 && bars.allSatisfy { heights["B"] ?? .infinity < $0.minY && $0.maxY < heights["C"] ?? 0 })
     #expect(words(in: scene) { $0.style == "happening" }.contains("C cut from A, B"))
     #expect(!scene.items.contains { $0.tag.kind == .pill || $0.tag.style == "enlarged" })
+    expectTruth(of: scene, "seed \(seed)")
+  }
+
+  @Test(arguments: [(6, 7_912), (7, 9_460), (5, 2_668)] as [(Int, UInt64)])
+  func `of links that fail again and again one takeover is told and enlarged, and the others are counted`(
+    nodes: Int, seed: UInt64
+  ) throws {
+    let run = try run("raft-flapping-link", seed: seed, ["nodes": "\(nodes)"])
+    let (scene, facts) = (try scene(run), RunFacts(of: run, in: library))
+    #expect(facts.leaderships.count == 6)
+    #expect(scene.saysWhole("C gets no heartbeats") && scene.saysWhole("Four more times"))
+    #expect(!scene.saysWhole("The second cut"))
+    #expect(scene.items.contains { $0.tag.kind == .arrow && $0.tag.style == MessageClass.yes.word })
+    #expect(words(in: scene) { $0.kind == .roleWord }.contains("leads t1"))
     expectTruth(of: scene, "seed \(seed)")
   }
 

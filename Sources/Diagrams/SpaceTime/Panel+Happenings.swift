@@ -18,6 +18,19 @@ extension Panel {
     var isBar = false
   }
 
+  /// Whether a leader's ribbon says "leads t2" itself: among the bars of links that fail again and again, words find no steady place.
+  var namesTermsInRibbons: Bool { style.hasBars && style.terms == .none && partialCuts.count > 1 }
+
+  /// What stands in a ribbon of that length.
+  func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
+    guard role == .leader, namesTermsInRibbons,
+      let lead = story.facts.leaderships.first(where: { $0.node == node && $0.stretch.holds(at: stretch.from) })
+    else { return story.dialect.ribbon(role) }
+    let term = story.dialect.short(lead.term)
+    let words = "\(story.dialect.words[.lead].one) \(term)"
+    return canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room ? words : term
+  }
+
   /// More words than these crowd a plot.
   private static let mostHappenings = 10
 
@@ -28,7 +41,11 @@ extension Panel {
         happening(stretch, on: lane, theme)
       }
     }
-    let cuts = partialCuts.map {
+    // Of equal bars in a texture the first speaks for all.
+    let named = partialCuts.filter { cut in
+      !namesTermsInRibbons || partialCuts.first { $0.words == cut.words }?.from == cut.from
+    }
+    let cuts = named.map {
       Happening(at: $0.from, node: "", rect: $0.rect, words: $0.words, color: theme.fail, isBar: true)
     }
     return cuts.prefix(Self.mostHappenings)
@@ -44,6 +61,7 @@ extension Panel {
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
     case .up(.leader) where style.isOverview:
+      if namesTermsInRibbons { return nil }
       // One that goes on after a pause has led before.
       let leads = story.facts.leaderships
       let lead = leads[leads.partitioningIndex { $0.stretch.from >= stretch.from }...]

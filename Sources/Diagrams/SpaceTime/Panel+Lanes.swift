@@ -192,7 +192,8 @@ extension Panel {
       guard case .up(let role) = stretch.condition, stretch.condition.isRibbon else { continue }
       let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
       let isLeader = role == .leader
-      let width = canvas.width(story.dialect.ribbon(role), size: Metrics.roleSize, weight: .semibold)
+      let word = word(in: stretch, of: lane.node, role, room: to - from, canvas)
+      let width = canvas.width(word, size: Metrics.roleSize, weight: .semibold)
       guard to > from else { continue }
       let gaps = Intervals.gaps(in: from...to, without: blocked).filter { $0.upperBound - $0.lowerBound >= width + 10 }
       // Down: once per ribbon, in its longest free part. Right: at the head of every long part, as one reads along.
@@ -208,12 +209,13 @@ extension Panel {
           $0.lowerBound + min(10, ($0.upperBound - $0.lowerBound - width) / 2) + width / 2
         }
       }
-      for place in places { drawRoleWord(stretch, role, width, at: place, lane.node, name, on: &canvas) }
+      for place in places { drawRoleWord(word, stretch, role, width, at: place, lane.node, name, on: &canvas) }
     }
   }
 
   private func drawRoleWord(
-    _ stretch: Lane.Stretch, _ role: Role, _ width: Double, at along: Double, _ node: NodeID, _ name: String,
+    _ word: String, _ stretch: Lane.Stretch, _ role: Role, _ width: Double, at along: Double, _ node: NodeID,
+    _ name: String,
     on canvas: inout Canvas
   ) {
     let theme = canvas.theme
@@ -228,7 +230,7 @@ extension Panel {
     let centre = axes.point(along: along, across: across)
     let position = axes.orientation == .down ? Point(centre.x + 4, centre.y) : Point(centre.x, centre.y + 4)
     canvas.text(
-      story.dialect.ribbon(role), size: Metrics.roleSize, weight: .semibold,
+      word, size: Metrics.roleSize, weight: .semibold,
       color: isLeader && !stretch.isConcluded ? theme.onSolid : theme.ink,
       at: position, anchor: .middle, angle: axes.orientation == .down ? -90 : 0,
       Tag(.roleWord, node: name, style: role.word))

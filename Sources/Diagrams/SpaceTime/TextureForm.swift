@@ -21,19 +21,23 @@ struct TextureForm {
   /// Up to so many have words at their marks in place of pills.
   private static let mostElections = 10
   private static let mostElectionsWithArrows = 4
+  private static let mostTakeoversWithArrows = 7
   /// Room for the words on a ribbon; bars begin a little beyond it.
   private static let ribbon = 6.6
   private static let clearance = 8.6
   /// The most that bars may rise, among few lanes, and hang down.
   private static let tallest = 34.0
   private static let deepest = 12.0
+  /// Between lanes that only follow, beside links that fail.
+  private static let idleGap = 22.0
   private static let mostEnlargedLanes = 9
 
   init(_ overview: Overview) {
     let story = overview.story
     (self.overview, self.story, order) = (overview, story, overview.order)
-    frame = overview.frame(
-      gap: max(story.showsGist ? 30 : 36, 52 - (story.showsGist ? 7 : 4) * Double(max(0, order.count - 5))))
+    let usual = max(story.showsGist ? 30 : 36, 52 - (story.showsGist ? 7 : 4) * Double(max(0, order.count - 5)))
+    let isFlapping = Self.hasFlappingLinks(story)
+    frame = overview.frame(gap: isFlapping ? Self.idleGap : usual)
     bins = TimeBins(story, overview.time, rhythm: story.heartbeatPeriod)
     rare = Self.rare(in: overview)
     // The gist of a long run is when nodes fell and who was elected, unless its headline is about one moment.
@@ -41,14 +45,43 @@ struct TextureForm {
       overview.options.enlargements && order.count <= Self.mostEnlargedLanes
       && (!story.showsGist || story.caption.focus != nil)
     let windows = isEnlarged ? ZoomWindow.busiestInLongRun(overview) : []
+    // Why links that fail unseat a leader is seen only in the messages of one election.
+    let passage =
+      isFlapping && !isEnlarged && overview.options.enlargements && order.count <= Self.mostEnlargedLanes
+      ? Self.election(in: overview) : nil
     let zooms =
-      (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
+      passage.flatMap(overview.enlargement).map { [$0] }
+      ?? (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
       ?? Array(windows.compactMap(overview.enlargement).prefix(1))
     // Of elections that were won at once, an enlargement says enough.
     let votes = VoteMatrix(of: overview, enlarged: zooms.map(\.shown)).flatMap {
       zooms.isEmpty || $0.isContested ? $0 : nil
     }
     (self.zooms, self.votes) = (zooms.map { $0.sparing(votes) }, votes)
+  }
+
+  /// Whether the gist is shown of a run in which some links are cut more than once, and no cut parts all nodes.
+  private static func hasFlappingLinks(_ story: DrawnRun) -> Bool {
+    let cuts = story.facts.cuts
+    return story.showsGist && cuts.count > 1 && !cuts.contains { $0.isComplete(among: story.nodes.count) }
+  }
+
+  /// The weightiest passage from its first request to its last answer, without the heartbeats that only announce a new leader.
+  private static func election(in overview: Overview) -> ZoomWindow.Passage? {
+    let (story, leads) = (overview.story, overview.story.facts.leaderships)
+    guard var passage = ZoomWindow.passage(of: Gist(of: story), in: overview) else { return nil }
+    let (all, latency) = (passage.arrows, story.typicalLatency)
+    passage.arrows.removeAll { arrow in
+      // Without them, a short wait for the next message would be torn.
+      let wait = all.first { $0.start > arrow.start }.map { $0.start - arrow.start } ?? .zero
+      return arrow.messageClass == .append && !(latency..<latency * 4).contains(wait)
+        && leads.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
+        && !leads.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
+    }
+    guard let first = passage.arrows.first?.start, let last = passage.arrows.map(\.end).max() else { return nil }
+    let air = Elapsed(microseconds: latency.microseconds / 2)
+    passage.window = ZoomWindow(from: max(first - air, story.from), to: min(last + air, story.to))
+    return passage
   }
 
   /// Requests of kinds that make up less than 5 % of the traffic; none when they are too many to be told apart.
@@ -68,9 +101,10 @@ struct TextureForm {
     let stands = story.facts.elections.filter { $0.start >= prelude }.compactMap { election in
       election.candidacies.first { if case .won(let winner, _) = election.outcome { $0.node == winner } else { true } }
     }
-    // They would run through the bars of cuts that stop only some of them.
+    // They run through the bars of cuts that stop only some of them, which is worth it where those are the story.
     let isWhole = story.facts.cuts.allSatisfy { Set($0.sides.joined()).count == story.nodes.count }
-    guard stands.count <= mostElectionsWithArrows, isWhole else { return [] }
+    let most = hasFlappingLinks(story) ? mostTakeoversWithArrows : isWhole ? mostElectionsWithArrows : 0
+    guard stands.count <= most else { return [] }
     return asks.filter { ask in !ask.isLost && stands.contains { $0.node == ask.source && $0.start == ask.start } }
   }
 
@@ -122,7 +156,7 @@ struct TextureForm {
   /// Room below the bars of a lane for "B leads t2", where leaders are few.
   private func wordRoom(_ node: NodeID) -> Double {
     let leads = story.seen.leaderships
-    guard story.dialect.capabilities.hasVotes, leads.count <= 6 else { return 0 }
+    guard story.dialect.capabilities.hasVotes, leads.count <= 6, !Self.hasFlappingLinks(story) else { return 0 }
     return leads.contains { $0.node == node && $0.stretch.from > story.from } ? 14 : 0
   }
 

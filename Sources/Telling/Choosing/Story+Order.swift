@@ -27,7 +27,7 @@ extension Moment {
     case let disk as DiskChanges where disk.fault.kind == .unsynced: self.init(.crash, isAfter: true)
     case is DiskChanges, is Complains: self.init(.note)
     case is ComesBack, is WakesOutlived: self.init(.restart, .resume)
-    case is NetworkCut, is LeaderCut: self.init(.partition)
+    case is NetworkCut, is LeaderCut, is CutSparesLeader: self.init(.partition)
     case is Healed: self.init(.heal)
     case is ClockGoesWrong: self.init(.clock)
     case is HandsOver: self.init(.transfer)
@@ -36,7 +36,7 @@ extension Moment {
     case is RuleBroken, is MoreRulesBroken: self.init(.violation)
     case is Stands, is StandsAgain, is SeveralStand, is MissesHeartbeats, is LosesPatience, is PreparesBallot,
       is Outbids,
-      is StandsInVain:
+      is StandsInVain, is StandsBehindCut:
       self.init(.state, roles: [.candidate])
     case is StepsDownOnMessage, is GivesUp, is HealedWithNews, is AsksFirst:
       self.init(.state, roles: Role.allCases.filter { $0 != .leader })

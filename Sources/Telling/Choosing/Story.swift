@@ -84,6 +84,7 @@ struct Story {
         + gapRemarks()
         + preVoteRemarks() + (facts.replication == nil ? spreadRemarks() : replicationRemarks()) + commandRemarks()
         + transactionRemarks() + groupRemarks() + operationRemarks()
+      drafts = withFlappingToldOnce(drafts)
     }
     // The only loss of a run may be what its protocol's steps answer.
     let hasRoom = drafts.count < 3 || facts.firstLosses.count == 1 && milestone() != nil

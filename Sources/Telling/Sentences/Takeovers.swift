@@ -1,0 +1,61 @@
+import Dialects
+import Facts
+import Timelines
+
+/// A node that a cut of some links parts from the leader stands for election while that still leads, and wins.
+struct Takeover: Sentence {
+  let cut: Cut
+  let old: Leadership
+  let new: Leadership
+  let election: Election
+
+  /// When the winner began to stand.
+  var start: Instant { election.candidacies.first { $0.node == new.node }?.start ?? election.start }
+}
+
+/// "Cut from A, C gets no heartbeats. It times out and stands in t2."
+struct StandsBehindCut: Remark {
+  let takeover: Takeover
+
+  func told(in words: Wording) -> Prose {
+    let (old, new) = (words.name(takeover.old.node), words.name(takeover.new.node))
+    return say(
+      "Cut from \(old), ", "\(new) gets no \(words.heartbeat.many)",
+      ". It times out and \(words.stand.one) \(words.term(takeover.election.term)).")
+  }
+}
+
+/// "Four more times from here on, a node that is cut from the leader times out and takes over."
+struct MoreTakeovers: Remark {
+  let takeovers: [Takeover]
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", Wording.capitalised(Wording.count(takeovers.count, "more time")),
+      " from here on, a node that is cut from the \(words.leader.one) times out and takes over.")
+  }
+}
+
+/// "The same links are cut two more times from here on."
+struct CutRecurs: Remark {
+  let cuts: [Cut]
+
+  func told(in words: Wording) -> Prose {
+    say("The same links are cut ", Wording.count(cuts.count, "more time"), " from here on.")
+  }
+}
+
+/// "The first cut. {A, B} | {C}. E, the leader, is on neither side."
+struct CutSparesLeader: Remark {
+  let cut: Cut
+  /// Which one it is.
+  let place: Count
+  let leader: Leadership
+
+  func told(in words: Wording) -> Prose {
+    let sides = Wording.capitalised(words.sides(cut.sides))
+    return say(
+      "", words.opening(of: cut, place),
+      " \(sides). \(words.name(leader.node)), the \(words.leader.one), is on neither side.")
+  }
+}
