@@ -35,7 +35,12 @@ extension RowsLayout {
   private mutating func drawUnderLane(_ outcome: Outcome, _ row: ComparisonData.Row, _ run: CompactRun?) -> Bool {
     guard let run, axis.holds(outcome.at), let lane = outcome.node.flatMap(run.nodes.firstIndex) else { return false }
     let x = axis.position(outcome.at) + 2
-    for words in [below(outcome, row), outcome.words] {
+    let whole = below(outcome, row)
+    // Above the lanes, elections have their numbers.
+    for words in [whole]
+      + (yardstick == .elections && !name(run.nodes[lane], row).contains(",")
+        ? [String(whole.prefix { $0 != "," })] : [])
+    {
       let along = x...x + canvas.width(words, size: Metrics.remarkSize)
       guard along.upperBound <= axis.end, run.isFree(along, below: lane) else { continue }
       let top = run.positions[lane] + run.ribbon

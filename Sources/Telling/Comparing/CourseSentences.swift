@@ -30,10 +30,10 @@ struct FirstDifference: CourseSentence {
     case (let here?, let there?) where here == there: return "\(at): \(here), in another way than in \(label)"
     case (let here?, let there?) where isFirstHere && isFirstThere: return "\(at): \(here); \(label): \(there)"
     case (let here?, _) where isFirstHere:
-      return "\(at): \(here); in the first run \(divergence.isLater ? "that comes later" : "that does not happen")"
+      return "\(at): \(here), \(divergence.isLater ? "sooner than" : "but not") in the first run"
     case (_, let there?):
       return
-        "\(at): in the first run \(there); here \(divergence.isLater ? "that comes later" : "that does not happen")"
+        "\(at): in the first run \(there), \(divergence.isLater ? "sooner than" : "but not") in this one"
     default: return at
     }
   }
