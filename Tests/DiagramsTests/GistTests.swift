@@ -118,7 +118,7 @@ struct GistTests: SpaceTimeCases {
     let run = try run("raft-flapping-link", seed: seed, ["nodes": "\(nodes)"])
     let (scene, facts) = (try scene(run), RunFacts(of: run, in: library))
     #expect(facts.leaderships.count == 6)
-    #expect(scene.saysWhole("C gets no heartbeats") && scene.saysWhole("Four more times"))
+    #expect(scene.saysWhole("C, cut from A, gets no heartbeats") && scene.saysWhole("Four more times"))
     #expect(!scene.saysWhole("The second cut"))
     #expect(scene.items.contains { $0.tag.kind == .arrow && $0.tag.style == MessageClass.yes.word })
     #expect(words(in: scene) { $0.kind == .roleWord }.contains("leads t1"))

@@ -40,10 +40,12 @@ struct TextureForm {
     frame = overview.frame(gap: isFlapping ? Self.idleGap : usual)
     bins = TimeBins(story, overview.time, rhythm: story.heartbeatPeriod)
     rare = Self.rare(in: overview)
-    // The gist of a long run is when nodes fell and who was elected, unless its headline is about one moment.
+    // The gist of a long run is when nodes fell and who was elected, unless its headline is about one moment, or its elections are
+    // too many to be told in words.
     let isEnlarged =
       overview.options.enlargements && order.count <= Self.mostEnlargedLanes
-      && (!story.showsGist || story.caption.focus != nil)
+      && (!story.showsGist || story.caption.focus != nil
+        || !isFlapping && story.facts.elections.count > Self.mostElections)
     let windows = isEnlarged ? ZoomWindow.busiestInLongRun(overview) : []
     // Why links that fail unseat a leader is seen only in the messages of one election.
     let passage =

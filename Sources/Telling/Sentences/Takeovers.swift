@@ -13,14 +13,14 @@ struct Takeover: Sentence {
   var start: Instant { election.candidacies.first { $0.node == new.node }?.start ?? election.start }
 }
 
-/// "Cut from A, C gets no heartbeats. It times out and stands in t2."
+/// "C, cut from A, gets no heartbeats. It times out and stands in t2."
 struct StandsBehindCut: Remark {
   let takeover: Takeover
 
   func told(in words: Wording) -> Prose {
     let (old, new) = (words.name(takeover.old.node), words.name(takeover.new.node))
     return say(
-      "Cut from \(old), ", "\(new) gets no \(words.heartbeat.many)",
+      "\(new), cut from \(old), ", "gets no \(words.heartbeat.many)",
       ". It times out and \(words.stand.one) \(words.term(takeover.election.term)).")
   }
 }
