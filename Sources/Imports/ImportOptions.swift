@@ -45,12 +45,15 @@ public struct ImportFile: Sendable {
   /// The file's name or path, for error messages and for the header.
   public var name: String
   /// The whole file, without a byte order mark.
-  public var bytes: [UInt8]
+  public var bytes: [UInt8] { didSet { plainLines = nil } }
   /// The numbers that its lines had before they were taken out of a document; nil when they count from 1.
   var lineNumbers: [Int]?
   /// The numbers that its lines have in a file of which only some were kept, and how many others there are.
   var keptLines: [Int]?
   var passed = 0
+  /// Where its lines lie, if whoever read it has seen that they have no colours, no parts and no carriage returns: to find that out
+  /// later takes three passes over memory that is in no cache any more.
+  var plainLines: [Range<Int>]?
 
   /// Takes a byte order mark off `bytes`, which would hide the first line.
   public init(node: String? = nil, name: String, bytes: [UInt8]) {

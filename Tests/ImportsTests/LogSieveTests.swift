@@ -44,7 +44,7 @@ import Timelines
     }
     var sieve = try #require(LogSieve(try ImporterCatalog.mapping(named: "etcd")))
     sieve.add(Array((lines("a830ee27 became leader at term 2", 6_000) + lines("nothing", 20_000)).utf8))
-    #expect((15_000..<19_000).contains(sieve.file(node: nil, name: "n1.log").passed))
+    #expect((18_000..<19_900).contains(sieve.file(node: nil, name: "n1.log").passed))
   }
 
   @Test func `a log of few dull lines a second is sieved to its end`() throws {
@@ -54,6 +54,17 @@ import Timelines
     var sieve = try #require(LogSieve(try ImporterCatalog.mapping(named: "etcd")))
     sieve.add(Array(lines.joined(separator: "\n").utf8))
     #expect(sieve.file(node: nil, name: "n1.log").passed > 8_000)
+  }
+
+  @Test(arguments: ["", "\u{1B}[0m", "\r", " P "], [1, 7, 1_000])
+  func `the lines of what is kept are known only where it needs no undressing`(mark: String, size: Int) throws {
+    let bytes = Array("one\n\ntwo\(mark)\nthree\n".utf8)
+    var sieve = try #require(LogSieve(try ImporterCatalog.mapping(named: "etcd")))
+    for start in stride(from: 0, to: bytes.count, by: size) { sieve.add(Array(bytes[start...].prefix(size))) }
+    var file = sieve.file(node: nil, name: "n1.log")
+    #expect(file.plainLines == (mark.isEmpty ? lineRanges(of: file.bytes) : nil))
+    file.bytes.removeFirst()
+    #expect(file.plainLines == nil)
   }
 
   /// With a line every few milliseconds that no rule takes, as applying commands leaves them, now and then with a pause.

@@ -16,7 +16,7 @@ extension ImportFile {
     }
     // A process that writes on where its log was cut off by rotation leaves a hole before its next line.
     if file.bytes.first == 0, let first = file.bytes.firstIndex(where: { $0 != 0 }) { file.bytes.removeFirst(first) }
-    if file.bytes.place(of: 0x1B) != nil { file.bytes = Self.withoutColours(file.bytes) }
+    if file.plainLines == nil, file.bytes.place(of: 0x1B) != nil { file.bytes = Self.withoutColours(file.bytes) }
     // Lines that belong together are found by what lies between them.
     if let end = file.bytes.firstIndex(of: 0x0A), end > 0, file.bytes[end - 1] == 0x0D {
       file.bytes.removeAll { $0 == 0x0D }
@@ -27,7 +27,7 @@ extension ImportFile {
       if let lines = nested.read(file.bytes) { return file.holding(lines) }
     }
     if let table = CommaSeparated(file.bytes, columns: Dressings.standard.columns) { file.bytes = table.objects() }
-    file.bytes = Self.joiningParts(file.bytes)
+    if file.plainLines == nil { file.bytes = Self.joiningParts(file.bytes) }
     return file
   }
 
@@ -64,6 +64,13 @@ extension ImportFile {
     return plain
   }
 
+  private static let markOfPart = Array(" P ".utf8)
+
+  /// Whether `bytes` may have colours or parts of lines.
+  static func mayBeDressed(_ bytes: [UInt8]) -> Bool {
+    bytes.place(of: 0x1B) != nil || bytes.withUnsafeBufferPointer { $0.contains(markOfPart, in: $0.indices) }
+  }
+
   /// Container runtimes write long lines in parts, marked `P`, up to the last one, marked `F`.
   private static func joiningParts(_ bytes: [UInt8]) -> [UInt8] {
     let parts = [" stdout P ", " stderr P "].map { Array($0.utf8) }
@@ -77,7 +84,7 @@ extension ImportFile {
       return ends.contains { mark.elementsEqual($0) } ? (first + 10, false) : nil
     }
     // Most logs have no such mark anywhere, which is seen sooner than where their lines are.
-    guard bytes.withUnsafeBufferPointer({ $0.contains(Array(" P ".utf8), in: $0.indices) }) else { return bytes }
+    guard bytes.withUnsafeBufferPointer({ $0.contains(markOfPart, in: $0.indices) }) else { return bytes }
     let lines = lineRanges(of: bytes)
     guard lines.contains(where: { content($0)?.isPart ?? false }) else { return bytes }
     var joined: [UInt8] = []

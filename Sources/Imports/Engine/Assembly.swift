@@ -104,7 +104,7 @@ struct Assembly {
   private mutating func fill() {
     queues = session.sequences.map { sequence in
       var queue: [Item] = []
-      queue.reserveCapacity(sequence.count)
+      queue.reserveLargePages(for: sequence.count)
       for index in sequence where !session.drafts[index].isDropped {
         queue.append(Item(time: session.drafts[index].time, action: .draft(index)))
       }
@@ -136,7 +136,7 @@ struct Assembly {
   private func merged(_ queue: [Item], _ others: [Item]) -> [Item] {
     let ranked = others.enumerated().map { (item: $1, rank: isEarly($1) ? -1 - $0 : $0) }
     var (merged, rest) = ([Item](), queue[...])
-    merged.reserveCapacity(queue.count + others.count)
+    merged.reserveLargePages(for: queue.count + others.count)
     for (item, rank) in ranked.sorted(by: { ($0.item.time, $0.rank) < ($1.item.time, $1.rank) }) {
       let place = rest.partitioningIndex { rank < 0 ? $0.time >= item.time : $0.time > item.time }
       merged += rest[..<place]

@@ -11,7 +11,7 @@ struct LogLines {
   /// Takes `bytes` as they are, but for exports that have the newest line first, and for those that have every line twice.
   init(_ file: ImportFile, _ framer: inout Framer) {
     let bytes = file.bytes
-    ranges = lineRanges(of: bytes)
+    ranges = file.plainLines ?? lineRanges(of: bytes)
     numbers = file.lineNumbers ?? file.keptLines ?? Array(1...max(1, ranges.count))
     (ranges, numbers) = Self.joined(ranges, numbers, bytes, &framer)
     if framer.mapping.hasSpans { sort(bytes, &framer) }

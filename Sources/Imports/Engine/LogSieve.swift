@@ -15,6 +15,8 @@ public struct LogSieve {
 
   private var kept: [UInt8] = []
   private var numbers: [Int] = []
+  /// See ``ImportFile/plainLines``.
+  private var plainLines: [Range<Int>]? = []
   private var passed = 0
   /// The beginning of a line of which the rest is still to come.
   private var rest: [UInt8] = []
@@ -28,8 +30,10 @@ public struct LogSieve {
   private var tally = (seen: 0, telling: 0)
   /// Up to this line all stay without a look.
   private var unsieved = first
+  private var leap = sample
 
-  /// Where a quarter of so many lines may tell something, to look at each costs more than the others weigh, and sixteen times as many stay unseen.
+  /// Where a quarter of so many lines may tell something, to look at each costs more than the others weigh. Then twice as many stay
+  /// unseen, and twice as many again each time that it is still so, up to 16,384.
   private static let sample = 256
   /// Importers are chosen by the first lines, which stay whatever they say.
   private static let first = 5_000
@@ -59,10 +63,17 @@ public struct LogSieve {
   }
 
   /// Makes room for a file of that size, which costs nothing as far as it is not used.
-  public mutating func expect(bytes: Int) { kept.reserveLargePages(for: min(bytes + 1, 1 << 30)) }
+  public mutating func expect(bytes: Int) {
+    kept.reserveLargePages(for: min(bytes + 1, 1 << 30))
+    // Few lines are shorter.
+    let lines = min(bytes, 1 << 30) / 128
+    numbers.reserveCapacity(lines)
+    plainLines?.reserveCapacity(lines)
+  }
 
   /// Takes in the next bytes of the file, which may end in the middle of a line.
   public mutating func add(_ piece: [UInt8]) {
+    if ImportFile.mayBeDressed(piece) { plainLines = nil }
     var start = 0
     if !rest.isEmpty {
       guard let stop = piece.place(of: 0x0A) else {
@@ -70,6 +81,7 @@ public struct LogSieve {
         return
       }
       let line = rest + piece[..<stop]
+      if ImportFile.mayBeDressed(line) { plainLines = nil }
       take(line, 0..<line.count)
       copyPending(from: line)
       start = stop + 1
@@ -89,11 +101,14 @@ public struct LogSieve {
 
   /// What was kept of the file, as an import takes it.
   public mutating func file(node: String?, name: String) -> ImportFile {
+    if ImportFile.mayBeDressed(rest) { plainLines = nil }
     if !rest.isEmpty { take(rest, 0..<rest.count) }
     keepPending(rest)
     if kept.last == 0x0A { kept.removeLast() }
     var file = ImportFile(node: node, name: name, bytes: kept)
     if passed > 0 { (file.keptLines, file.passed) = (numbers, passed) }
+    // A last line that is empty is none, and a byte order mark moves all.
+    if plainLines?.last?.isEmpty == false, file.bytes.count == kept.count { file.plainLines = plainLines }
     return file
   }
 
@@ -106,7 +121,9 @@ public struct LogSieve {
     let tells = sieve(bytes, line)
     tally = (tally.seen + 1, tally.telling + (tells ? 1 : 0))
     guard tally.seen == Self.sample else { return }
-    if tally.telling * 4 >= tally.seen { unsieved = number + 16 * Self.sample }
+    let isDense = tally.telling * 4 >= tally.seen
+    leap = isDense ? min(2 * leap, 64 * Self.sample) : Self.sample
+    if isDense { unsieved = number + leap }
     tally = (0, 0)
   }
 
@@ -161,6 +178,8 @@ public struct LogSieve {
   }
 
   private mutating func keep(_ bytes: [UInt8], _ line: Range<Int>, _ number: Int, at time: Int64?) {
+    if !line.isEmpty, bytes[line.upperBound - 1] == 0x0D { plainLines = nil }
+    plainLines?.append(kept.count..<kept.count + line.count)
     bytes.withUnsafeBufferPointer { kept.append(contentsOf: UnsafeBufferPointer(rebasing: $0[line])) }
     kept.append(0x0A)
     numbers.append(number)

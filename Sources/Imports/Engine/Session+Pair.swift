@@ -22,7 +22,7 @@ extension Session {
   /// would shift all later pairs by one after every lost message. Opposite verdicts never pair.
   mutating func pair() {
     let channels = channels(of: endsByTime())
-    parcels.reserveCapacity(parcels.count + channels.reduce(0) { $0 + max($1.sends.count, $1.receipts.count) })
+    parcels.reserveLargePages(for: parcels.count + channels.reduce(0) { $0 + max($1.sends.count, $1.receipts.count) })
     for ends in channels { pair(ends) }
     pairUnknownPeers()
     for ends in channels {

@@ -179,7 +179,9 @@ extension Session {
       outages[node].meets(from: time - margin, to: time)
     }
     var signs: [Sign] = []
-    for index in indices(of: .link) {
+    let links = indices(of: .link)
+    signs.reserveLargePages(for: links.count + 2 * parcels.count)
+    for index in links {
       let draft = drafts[index]
       guard let peer = draft.peer, peer != draft.node else { continue }
       let isBroken = draft[.state] == "down"
@@ -190,23 +192,24 @@ extension Session {
           time: isBroken ? draft.since : draft.time, observer: draft.node, peer: peer, isBroken: isBroken,
           told: draft.time))
     }
-    signs.reserveCapacity(signs.count + 2 * parcels.count)
-    for parcel in parcels where parcel.source != parcel.target {
-      let sent = parcel.send.map { (time: drafts[$0].time, provenance: drafts[$0].provenance) }
-      let received = parcel.receive.map { drafts[$0].time }
+    for index in parcels.indices where parcels[index].source != parcels[index].target {
+      let (source, target) = (parcels[index].source, parcels[index].target)
+      let sent = parcels[index].send.map { (time: drafts[$0].time, provenance: drafts[$0].provenance) }
+      let received = parcels[index].receive.map { drafts[$0].time }
       if let received {
         signs.append(
-          Sign(time: received, observer: parcel.target, peer: parcel.source, isBroken: false, sent: sent?.time))
+          Sign(time: received, observer: target, peer: source, isBroken: false, sent: sent?.time))
       }
-      guard let sent, sent.provenance == .logged, !isOut(parcel.target, sent.time, margin: 1_000_000),
-        !isOut(parcel.source, sent.time, margin: 1_000_000),
+      guard let sent, sent.provenance == .logged, !isOut(target, sent.time, margin: 1_000_000),
+        !isOut(source, sent.time, margin: 1_000_000),
         received.map({ $0 - sent.time > Self.lateness })
           // What comes after the end of a log is not printed in it.
-          ?? (parcel.messageClass == .ask && lives[parcel.target].last > sent.time)
+          ?? (parcels[index].messageClass == .ask && lives[target].last > sent.time)
       else { continue }
-      signs.append(Sign(time: sent.time, observer: parcel.source, peer: parcel.target, isBroken: true))
+      signs.append(Sign(time: sent.time, observer: source, peer: target, isBroken: true))
     }
-    return signs.sorted { ($0.time, $0.isBroken ? 0 : 1, $0.observer) < ($1.time, $1.isBroken ? 0 : 1, $1.observer) }
+    signs.sort { ($0.time, $0.isBroken ? 0 : 1, $0.observer) < ($1.time, $1.isBroken ? 0 : 1, $1.observer) }
+    return signs
   }
 
   private func breaches(_ signs: [Sign]) -> [Breach] {

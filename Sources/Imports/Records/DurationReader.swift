@@ -1,21 +1,23 @@
 /// Reads lengths of time as Go and people write them: `3.818386111s`, `1m30s`, `250ms`, `12µs`.
 enum DurationReader {
-  private typealias Bytes = Swift.Slice<UnsafeBufferPointer<UInt8>>
+  private typealias Bytes = UnsafeBufferPointer<UInt8>
 
   /// The length in microseconds, or nil when `text` is not one. A bare number counts `unit` microseconds.
   static func read(_ text: String, bareUnit unit: Double? = nil) -> Int64? {
     var text = text
-    return text.withUTF8 { read($0[...], bareUnit: unit) }
+    return text.withUTF8 { read($0, bareUnit: unit) }
   }
 
   private static func read(_ bytes: Bytes, bareUnit unit: Double?) -> Int64? {
-    var rest = bytes
-    var total = 0.0
-    guard !rest.isEmpty else { return nil }
-    while !rest.isEmpty {
-      let digits = rest.prefix(while: isOfNumber)
-      let word = rest[digits.endIndex...].prefix { !isOfNumber($0) }
-      rest = rest[word.endIndex...]
+    var (position, total) = (bytes.startIndex, 0.0)
+    guard !bytes.isEmpty else { return nil }
+    func take(number: Bool) -> Bytes {
+      let start = position
+      while position < bytes.endIndex, isOfNumber(bytes[position]) == number { position += 1 }
+      return Bytes(rebasing: bytes[start..<position])
+    }
+    while position < bytes.endIndex {
+      let (digits, word) = (take(number: true), take(number: false))
       guard let value = number(digits), let length = word.isEmpty ? unit.map({ value * $0 }) : length(value, word)
       else {
         return nil
@@ -27,9 +29,8 @@ enum DurationReader {
 
   /// So many of a unit in microseconds; nil for a word that is none.
   private static func length(_ value: Double, _ word: Bytes) -> Double? {
-    let letters = UnsafeBufferPointer(rebasing: word)
     @inline(__always) func spells(_ unit: StaticString) -> Bool {
-      letters.count == unit.utf8CodeUnitCount && unit.withUTF8Buffer { letters.holds($0, at: 0) }
+      word.count == unit.utf8CodeUnitCount && unit.withUTF8Buffer { word.holds($0, at: 0) }
     }
     if spells("h") { return value * 3_600_000_000 }
     if spells("m") || spells("min") { return value * 60_000_000 }

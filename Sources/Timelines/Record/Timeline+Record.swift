@@ -4,8 +4,8 @@
 extension Timeline {
   /// Makes room, so that a long run of known size is not copied as it grows.
   public mutating func reserveCapacity(events: Int, messages: Int) {
-    recordedEvents.reserveCapacity(events)
-    recordedMessages.reserveCapacity(messages)
+    recordedEvents.reserveLargePages(for: events)
+    recordedMessages.reserveLargePages(for: messages)
   }
 
   // MARK: Of any event
