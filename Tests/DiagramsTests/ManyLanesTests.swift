@@ -42,11 +42,11 @@ struct ManyLanesTests: SpaceTimeCases {
 
   @Test(arguments: 0..<10 as Range<UInt64>)
   func `every message of an overview is a line, a tick, or counted in the legend`(seed: UInt64) throws {
-    let run = try isolation(seed)
-    let scene = try scene(run)
+    let (run, isEnlarged) = (try isolation(seed), seed < 5)
+    let scene = try scene(run) { $0.enlargements = isEnlarged }
     // A texture has bars.
     guard !scene.items.contains(where: { $0.tag.kind == .bar }) else { return #expect(run.messages.count > 400) }
-    let edge = try #require(enlargements(in: scene).first).minY
+    let edge = isEnlarged ? try #require(enlargements(in: scene).first).minY : scene.height
     let lines = Set(
       scene.items.compactMap { item -> Int? in
         guard item.tag.kind == .arrow, case .stroke(let path, _) = item.shape else { return nil }
@@ -57,8 +57,8 @@ struct ManyLanesTests: SpaceTimeCases {
       entries.flatMap { $0.split { !$0.isNumber } }.compactMap { Int($0) }.reduce(0, +)
     }
     let ticks = scene.items.count { $0.tag.kind == .mark && ["round", "round lost"].contains($0.tag.style) }
-    #expect(ticks > 20 && ticks == count(in: legend.filter { $0.hasSuffix(" more)") }))
-    let counted = count(in: legend.filter { $0.hasPrefix("not in the overview") })
+    #expect((isEnlarged ? ticks == 0 : ticks > 20) && ticks == count(in: legend.filter { $0.hasSuffix(" more)") }))
+    let counted = count(in: legend.filter { $0.hasPrefix(isEnlarged ? "not in the overview" : "not drawn") })
     #expect(lines.count + ticks + counted == run.messages.count)
     expectTruth(of: scene, "seed \(seed)")
   }

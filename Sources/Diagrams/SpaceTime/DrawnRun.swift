@@ -16,7 +16,7 @@ struct DrawnRun {
   private(set) var from: Instant
   private(set) var to: Instant
   /// The nodes that get a lane, in timeline order; ``LaneOrder`` arranges them.
-  let nodes: [NodeID]
+  private(set) var nodes: [NodeID]
   /// Messages with an end inside the window and both nodes on lanes, by start.
   private(set) var arrows: [Arrow] = []
   /// How many of them are of each class, by its raw value; in a part, of the whole.
@@ -96,6 +96,14 @@ struct DrawnRun {
     part.selfMessages = selfMessages.filter { part.contains($0.at) }
     part.outside = total - Set(part.arrows.map(\.message)).count - part.selfMessages.count
     return part
+  }
+
+  /// The same story on some of its lanes. Its arrows stay, for the words of folds: a panel is given those that it draws.
+  func narrowed(to lanes: [NodeID]) -> DrawnRun {
+    var story = self
+    story.nodes = nodes.filter(lanes.contains)
+    story.selfMessages = selfMessages.filter { lanes.contains($0.node) }
+    return story
   }
 
   /// The same story without the commits by which the other nodes learn of the first one of an entry.

@@ -88,6 +88,8 @@ struct LabelPlacer {
   let steepest: Double
   /// The cost up to which a label that is needed is placed.
   let tolerance: Double
+  /// Words that follow each other more closely than this many pixels are read as one.
+  var wordGap = Metrics.labelSize / 2
 
   /// Places as many labels as possible; the words of those that found no place are returned as dropped messages.
   ///
@@ -244,8 +246,7 @@ struct LabelPlacer {
       box.bounds.maxY <= area.maxY
     else { return .infinity }
     let grown = box.grown(by: 1.2)
-    // Words that follow each other closely are read as one.
-    let apart = box.grown(by: 1.2, lengthwise: Metrics.labelSize / 2)
+    let apart = box.grown(by: 1.2, lengthwise: wordGap)
     var cost = own
     for text in obstacles.texts.near(apart.bounds) where apart.overlaps(text) { cost += 100 }
     if cost >= least { return .infinity }

@@ -63,16 +63,31 @@ struct Overview {
     return overview
   }
 
+  /// The same with its last lane first.
+  var upsideDown: Overview {
+    var overview = self
+    overview.order.reverse()
+    return overview
+  }
+
   var page: Page { Page(options) }
 
-  func frame(gap: Double) -> RightFrame { RightFrame(story, order: order, time: time, gap: gap) }
+  func frame(gap: Double, bystanders: Bystanders? = nil) -> RightFrame {
+    let lanes = order.filter { bystanders?.nodes.contains($0) != true }
+    var frame = RightFrame(story.narrowed(to: lanes), order: lanes, time: time, gap: gap)
+    frame.bystanders = bystanders
+    return frame
+  }
 
   func enlargement(of window: ZoomWindow) -> ZoomPanel? {
     ZoomPanel(window, of: story, order: order, start: time.start, width: options.width)
   }
 
   func enlargement(of passage: ZoomWindow.Passage) -> ZoomPanel? {
-    ZoomPanel(passage.window, of: story, only: passage.arrows, order: order, start: time.start, width: options.width)
+    let lanes = order.filter { !passage.absent.contains($0) }
+    return ZoomPanel(
+      passage.window, of: story.narrowed(to: lanes), only: passage.arrows, order: lanes, start: time.start,
+      width: options.width)
   }
 
   /// Two enlargements side by side, in order of time; nil where half a page is too narrow for one of them.

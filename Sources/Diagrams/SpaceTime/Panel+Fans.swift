@@ -11,6 +11,15 @@ extension Panel {
       only: speaksForItself(arrow) ? arrow.message : nil)
   }
 
+  /// The fan with which a message shares its label. In an enlarged gist the acknowledgements to one node are one: they end close together.
+  func labelledFan(_ arrow: Arrow) -> Fan {
+    guard story.showsGist, axes.orientation == .right, arrow.messageClass == .ok, !speaksForItself(arrow) else {
+      return fan(arrow)
+    }
+    let window = axes.time.windows.last { $0.from <= arrow.start }
+    return Fan(source: arrow.target, start: window?.from ?? story.from, messageClass: .ok, isLaden: false, only: nil)
+  }
+
   /// Whether what a label says of it is true of no other message.
   func speaksForItself(_ arrow: Arrow) -> Bool { arrow.isTelling || arrow.isLost && !isLikeItsFan(arrow) }
 

@@ -10,7 +10,7 @@ extension Panel {
     let (near, far) = foldBreadth
     let band = axes.rect(along: fold.start, fold.end, across: near, far)
     let fill = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
-    let words = foldWords(fold)
+    let words = wordsWithHeal(fold)
     if isFlat(fold) {
       canvas.fill(.rect(band), fill, Tag(.fold, style: "repeats"), in: .mark)
     } else {
@@ -38,6 +38,8 @@ extension Panel {
   /// Whether what it hides is a rhythm that goes on, and no silence.
   private func isFlat(_ fold: TimeMap.Fold) -> Bool {
     if case .repeats = fold.tear { return true }
+    // Side by side in an enlargement, two kinds of tears would be a riddle.
+    guard axes.orientation == .down else { return false }
     return fold.tear == .quiet && undrawn(in: fold).contains { $0.messageClass == .append && $0.start > fold.from }
   }
 
@@ -78,6 +80,13 @@ extension Panel {
     }
   }
 
+  /// The words of a fold, which begin with the end of a cut where it hides one.
+  private func wordsWithHeal(_ fold: TimeMap.Fold) -> [String] {
+    let heals = story.facts.cuts.map(\.stretch.to).filter { fold.from < $0 && $0 < fold.to && axes.time.isFolded($0) }
+    guard fold.tear == .quiet, !heals.isEmpty else { return foldWords(fold) }
+    return ["the cut heals within these \(fold.to - fold.from)", "\(fold.to - fold.from): the cut heals"]
+  }
+
   /// What is folded away, longest wording first.
   private func foldWords(_ fold: TimeMap.Fold) -> [String] {
     switch fold.tear {
@@ -87,7 +96,7 @@ extension Panel {
     let undrawn = undrawn(in: fold)
     if !undrawn.isEmpty { return words(for: fold, hiding: undrawn) }
     let length = (fold.to - fold.from).description
-    if story.nodes.count < story.timeline.nodes.count {
+    if story.nodes.count < story.timeline.nodes.count, !story.showsGist {
       // Others may lead, and send to these.
       return ["nothing between these nodes for \(length)", "nothing between these for \(length)", length]
     }
@@ -140,6 +149,7 @@ extension Panel {
     let step = tickStep
     var last: (instant: Instant, along: Double, width: Double)?
     for window in axes.time.windows where window.end - window.start > 4 {
+      let step = self.step(in: window, usually: step)
       let ticks = step.ticks(from: window.from, to: window.to)
       // A stub without a number would be a speck.
       guard window.end - window.start > 14 || !ticks.isEmpty || !isDown else { continue }
@@ -166,6 +176,14 @@ extension Panel {
     if last != nil, isDown || story.facts.clock == nil {
       drawUnit(story.facts.clock?.zone ?? step.unit, at: across, on: &canvas)
     }
+  }
+
+  /// A finer step for a window of an enlarged gist that would have no number.
+  private func step(in window: TimeMap.Window, usually usual: TickStep) -> TickStep {
+    guard story.showsGist, axes.orientation == .right, !style.isOverview else { return usual }
+    let finer = [30.0, 12].map { TickStep.fitting(scale: axes.time.scale, spacing: $0, upTo: story.to) }
+    return ([usual] + finer).first { $0.unit == usual.unit && !$0.ticks(from: window.from, to: window.to).isEmpty }
+      ?? usual
   }
 
   private var tickStep: TickStep {

@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 // Words at the signs of a plot, so that it is read without its numbered remarks: "A crashes", "B leads t2".
@@ -48,8 +49,39 @@ extension Panel {
     let cuts = named.map {
       Happening(at: $0.from, node: "", rect: $0.rect, words: $0.words, color: theme.fail, isBar: true)
     }
-    return cuts.prefix(Self.mostHappenings)
+    return overwriting(theme) + cuts.prefix(Self.mostHappenings)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
+  }
+
+  /// "x=3 overwrites x=2" in an enlargement, where the headline is about that.
+  private func overwriting(_ theme: Theme) -> [Happening] {
+    guard axes.orientation == .right, !style.isOverview, let lost = story.overwritingOfHeadline,
+      axes.lanes.contains(lost.node), !axes.time.isFolded(lost.at)
+    else { return [] }
+    let (old, new) = (story.timeline.text(lost.old).tamed(to: 16), story.timeline.text(lost.new).tamed(to: 16))
+    let rect = Rect(center: axes.point(lost.at, lost.node), width: 18, height: 2 * style.ribbon + 4)
+    return [
+      Happening(
+        at: lost.at, node: story.timeline.name(lost.node), rect: rect,
+        words: ["\(new) overwrites \(old)", "\(old) overwritten"], color: theme.fail, isBar: true)
+    ]
+  }
+
+  /// Whether a message of an enlargement brings the entry that the headline is about.
+  func isOverwriting(_ arrow: Arrow) -> Bool {
+    guard axes.orientation == .right, !style.isOverview, let lost = story.overwritingOfHeadline else { return false }
+    return arrow.target == lost.node && arrow.end == lost.at
+  }
+
+  /// "try 2: x+=1" before the words of a request that a client makes more than once.
+  func words(of mark: MarkLayout) -> [String] {
+    guard mark.kind == .request, story.showsGist, axes.orientation == .right, let first = mark.words.first else {
+      return mark.words
+    }
+    let attempt = story.facts.requests.lazy.filter { $0.attempts.count > 1 }.compactMap { request in
+      request.attempts.firstIndex { $0.at == mark.at && $0.node == mark.node }
+    }.first
+    return (attempt.map { ["try \($0 + 1): \(first)", "try \($0 + 1)"] } ?? []) + mark.words
   }
 
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {

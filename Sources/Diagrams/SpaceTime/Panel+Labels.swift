@@ -17,6 +17,7 @@ extension Panel {
     var placer = LabelPlacer(
       obstacles: obstacles(marks), area: area, halo: style.paper, steepest: isStory || axes.hasManyLanes ? 30 : 14,
       tolerance: isStory || axes.hasManyLanes ? 40 : 58)
+    if !isStory, story.showsGist { placer.wordGap = 2 * Metrics.labelSize }
     // Changes without room for a pill are named beside their bracket.
     for pill in unnamed {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
@@ -38,7 +39,7 @@ extension Panel {
     }
     for mark in style.labels == .none ? flags : self.marks where !mark.words.isEmpty {
       let color = mark.kind.color(canvas.theme)
-      if let text = placer.place(beside: mark.rect, mark.words, weight: .semibold, color: color, on: canvas) {
+      if let text = placer.place(beside: mark.rect, words(of: mark), weight: .semibold, color: color, on: canvas) {
         canvas.add(
           .text(legible(text, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
       }
@@ -105,7 +106,7 @@ extension Panel {
       let tellsLoss = arrow.isLost && !isLikeItsFan(arrow)
       let isEvident = tellsLoss && axes.isEvident(arrow)
       return LabelPlacer.Request(
-        message: arrow.message, kind: arrow.messageClass.word, fan: fan(arrow),
+        message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: arrow.words(
           target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
           withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect),

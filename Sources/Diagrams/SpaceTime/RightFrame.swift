@@ -9,6 +9,8 @@ struct RightFrame {
   let order: [NodeID]
   let time: TimeMap
   let gap: Double
+  /// The nodes that share a row below the lanes.
+  var bystanders: Bystanders?
 
   /// With `folding`, quiet time between the given messages and the given repeats are folded; without, all time is to
   /// scale from end to end. Time in which an undrawn message is on its way is not quiet. The plot begins at `start`, with the
@@ -24,7 +26,8 @@ struct RightFrame {
     self.gap = gap
     let length = width - Metrics.rightEnd - start
     let arrows = folding?.arrows ?? []
-    let drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
+    var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
+    if story.showsGist { drawn = Self.withoutLoneHeals(drawn, in: story) }
     let (first, last) = (drawn.min() ?? to, drawn.max() ?? from)
     let undrawn = (folding?.undrawn ?? []).filter { $0.start < last && $0.end > first }
     let anchors = (drawn + undrawn.flatMap { [$0.start, $0.end] }.filter { first < $0 && $0 < last }).sorted()
@@ -35,6 +38,14 @@ struct RightFrame {
       foldLength: Metrics.rightFold, threshold: 0, maximumFolds: folding == nil ? 0 : 3,
       shortestTail: folding == nil ? .zero : to - from)
     time = TimeMap(plan, start: start, length: length, largestShare: 0.2)
+  }
+
+  /// The end of a cut, far from all else, would be a sliver between two tears. It goes into one tear, whose words tell of it.
+  private static func withoutLoneHeals(_ instants: [Instant], in story: DrawnRun) -> [Instant] {
+    let (heals, reach) = (story.facts.cuts.map(\.stretch.to), story.typicalLatency * 2)
+    return instants.filter { instant in
+      !heals.contains(instant) || instants.count { instant - reach < $0 && $0 < instant + reach } > 1
+    }
   }
 
   init(_ story: DrawnRun, order: [NodeID], time: TimeMap, gap: Double) {
@@ -110,8 +121,9 @@ struct RightFrame {
     shade: (from: Instant, to: Instant)?, ticks: RoundTicks? = nil, _ page: Page, on canvas: inout Canvas
   ) -> (Panel, Double) {
     let hasClients = style.hasClients && hasClientsAtTop || style.leavesRoomForClients
-    let axes = axes(firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients ? 16 : 0))
-    let bottom = (axes.positions.last ?? y) + 30
+    let hasWords = !style.isOverview && story.overwritingOfHeadline.map { $0.node == order.first } ?? false
+    let axes = axes(firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients || hasWords ? 16 : 0))
+    let bottom = (axes.positions.last ?? y) + 30 + (bystanders == nil ? 0 : Bystanders.height)
     if let shade {
       let rect = Rect(minX: time.position(shade.from), minY: y + 2, maxX: time.position(shade.to), maxY: bottom)
       canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "enlarged below"), in: .ground)
@@ -124,7 +136,8 @@ struct RightFrame {
     let panel = Panel(story, axes: axes, style: style, arrows: arrows, area: area, canvas: canvas)
     drawNames(axes, on: &canvas)
     let marks = drawDiscs(discs, y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
-    let boxes = marks + (ticks?.draw(on: panel, &canvas) ?? [])
+    var boxes = marks + (ticks?.draw(on: panel, &canvas) ?? [])
+    if let row = bystanders?.draw(at: bottom - 22, time, story, on: &canvas) { boxes.append(row) }
     panel.draw(on: &canvas, avoiding: boxes)
     panel.drawAxis(at: bottom, on: &canvas)
     return (panel, bottom + 26)

@@ -15,6 +15,7 @@ struct StripForm {
   /// What it does not draw, for the legend.
   private let leftOut: [Page.LegendEntry]
   private let ticks: RoundTicks
+  private let bystanders: Bystanders?
 
   /// More messages than these hide each other.
   private static let many = 60
@@ -24,7 +25,7 @@ struct StripForm {
     (self.overview, story) = (overview, overview.story)
     let busiest = overview.options.enlargements ? ZoomWindow.busiest(in: overview) : nil
     let zoomed = busiest.flatMap(overview.enlargement)
-    ticks = RoundTicks(overview)
+    (ticks, bystanders) = (RoundTicks(overview), nil)
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
     self.zoomed = zoomed?.sparing(votes)
     let tabled = zoomed == nil ? [] : votes?.messages ?? []
@@ -42,21 +43,24 @@ struct StripForm {
   }
 
   /// The gist: where it stands too upright to be followed, its weightiest passage is enlarged, and the overview has only what is
-  /// lost or goes to one node. What else a leader sends is ticks.
+  /// lost or goes to one node, on the lanes of those who do more than follow. Without an enlargement, what else a leader sends is ticks.
   init(gistOf plain: Overview) {
     story = plain.story
     let (gist, isSteep) = (Gist(of: story), ZoomWindow.isSteep(plain))
     let isEnlarged = isSteep && plain.options.enlargements
     let passage = isEnlarged ? ZoomWindow.passage(of: gist, in: plain) : nil
-    overview = plain.untangled(for: passage?.arrows ?? (isSteep ? [] : gist.arrows))
+    let untangled = plain.untangled(for: passage?.arrows ?? (isSteep ? [] : gist.arrows))
+    (overview, bystanders) = Self.withBystanders(untangled, gist: gist, passage: passage)
     zoomed = passage.flatMap(overview.enlargement)
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
     let (kept, isAbridged) = (Set(gist.arrows.map(\.message)), zoomed != nil)
-    let stopped = Self.firstAtWalls(overview, gist: kept)
+    let lanes = overview.frame(gap: 0, bystanders: bystanders).order
+    let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
+    let stopped = Self.firstAtWalls(between, on: lanes, gist: kept)
     let singles = Set(
       gist.exchanges.filter { $0.arrows.count <= 2 && $0.arrows[0].messageClass != .ask }.flatMap(\.arrows).map(
         \.message))
-    lines = overview.arrows.filter { arrow in
+    lines = between.filter { arrow in
       if arrow.fate == .lost(.partition) { return stopped.contains(arrow.message) }
       guard kept.contains(arrow.message) else { return false }
       let isSingle = singles.contains(arrow.message) && ![.yes, .ok, .ask].contains(arrow.messageClass)
@@ -64,20 +68,39 @@ struct StripForm {
     }
     let drawn = Set(lines.map(\.message))
     let rest = overview.arrows.filter { !drawn.contains($0.message) }
-    ticks = RoundTicks(for: rest.filter { $0.messageClass == .append && $0.fate == .received && !$0.isDuplicate })
+    ticks = RoundTicks(
+      for: isAbridged ? [] : rest.filter { $0.messageClass == .append && $0.fate == .received && !$0.isDuplicate })
     let ticked = Set(ticks.arrows.map(\.message))
     leftOut = Legend.entries(
       counting: rest.filter { !ticked.contains($0.message) },
       opening: Self.opening(of: plain, isEnlarged: isAbridged), width: plain.options.width)
   }
 
+  /// Who shares a row above an enlargement, and the overview turned so that the row is on their side of every cut. Between the others
+  /// runs all that is lost by chance, or is neither vote nor entry, unless the enlargement shows it.
+  private static func withBystanders(
+    _ overview: Overview, gist: Gist, passage: ZoomWindow.Passage?
+  ) -> (Overview, Bystanders?) {
+    guard let passage, overview.options.nodes.isEmpty, overview.enlargement(of: passage) != nil else {
+      return (overview, nil)
+    }
+    let rare = gist.arrows.filter {
+      ($0.isLost && !$0.isDoomed || $0.messageClass == .other) && !passage.arrows.contains($0)
+    }
+    let needed = Set(rare.flatMap { [$0.source, $0.target] })
+    for turned in [overview, overview.upsideDown] {
+      if let row = Bystanders(among: turned.order, of: turned.story, but: needed) { return (turned, row) }
+    }
+    return (overview, nil)
+  }
+
   /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others. Routine
   /// that would pass other lanes on its way to the cut is not among them.
-  private static func firstAtWalls(_ overview: Overview, gist: Set<Int>) -> Set<Int> {
+  private static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], gist: Set<Int>) -> Set<Int> {
     func way(_ arrow: Arrow) -> Int {
-      (overview.order.firstIndex(of: arrow.target) ?? 0) - (overview.order.firstIndex(of: arrow.source) ?? 0)
+      (lanes.firstIndex(of: arrow.target) ?? 0) - (lanes.firstIndex(of: arrow.source) ?? 0)
     }
-    let stopped = overview.arrows.filter { $0.fate == .lost(.partition) && $0.messageClass != .ok }
+    let stopped = arrows.filter { $0.fate == .lost(.partition) && $0.messageClass != .ok }
     let fans = Dictionary(grouping: stopped) {
       [Int64($0.source.index), $0.start.microseconds, Int64(way($0).signum())]
     }
@@ -126,7 +149,8 @@ struct StripForm {
     let discs = Discs(overview.callouts, enlarged: [zoomed?.shown].compactMap { $0 })
     let isAbridged = story.showsGist && zoomed != nil
     let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: zoomed != nil)
-    let frame = overview.frame(gap: isAbridged ? min(gap, overview.order.count > 6 ? 30 : 40) : gap)
+    let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
+    let frame = overview.frame(gap: isAbridged ? min(gap, lanes > 6 ? 30 : 40) : gap, bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsGist
     var style = overview.style(
       ribbon: Metrics.rightRibbon, labels: zoomed != nil ? .none : isNamedOnce ? .rare : .all, hasBars: false,

@@ -43,6 +43,10 @@ struct ZoomPanel {
       undrawn.isEmpty
       ? [] : [undrawn.allSatisfy { $0.messageClass == .ok } ? "routine replies" : "some routine messages"]
     if !waiting.isEmpty { omitted.append("what waits for a paused node") }
+    let absent = story.timeline.nodeIDs.filter { !order.contains($0) }.map { story.timeline.name($0) }
+    if story.showsGist, !absent.isEmpty {
+      omitted.append(absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes")
+    }
     let gap = max(42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
     let torn = RightFrame(
       part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn + waiting, repeats), start: start,
@@ -102,7 +106,7 @@ struct ZoomPanel {
         leavesRoomForClients: zooms.contains { !$0.part.hasBurstOfRequests && $0.frame.hasClientsAtTop },
         axisName: index == 0 ? nil : "enlargement \(index + 1)",
         // Among so many lanes, lines would run behind the pills of the nodes that they pass.
-        terms: zoom.part.showsGist && zoom.frame.order.count > 6 ? .ofCandidates : .all)
+        terms: zoom.part.showsGist && zoom.part.timeline.nodes.count > 6 ? .ofCandidates : .all)
       let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: top, shade: nil, page, on: &canvas)
       panels.append(drawn.0)
       bottom = drawn.1

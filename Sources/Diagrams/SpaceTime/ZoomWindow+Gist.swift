@@ -2,11 +2,18 @@ import Facts
 import Telling
 import Timelines
 
+extension DrawnRun {
+  /// The overwritten entry that the headline of a gist is about.
+  var overwritingOfHeadline: Overwriting? { showsGist ? facts.overwritings.first { $0.at == caption.focus } : nil }
+}
+
 extension ZoomWindow {
   /// A few exchanges in a row that an enlargement shows whole.
   struct Passage {
     var window: ZoomWindow
     var arrows: [Arrow]
+    /// The nodes that get no lane in it.
+    var absent: Set<NodeID> = []
   }
 
   /// Messages that advance by this many pixels are read in the overview.
@@ -16,6 +23,8 @@ extension ZoomWindow {
   private static let tearingLatencies = 1.6
   /// Less than the remark on a fault or on a victory weighs.
   private static let costOfTear = 50
+  /// More messages than these crowd a passage.
+  private static let crowd = 24
 
   /// Whether the messages of an overview stand too upright to be followed.
   static func isSteep(_ overview: Overview) -> Bool {
@@ -29,9 +38,14 @@ extension ZoomWindow {
     let steps = steps(of: gist, in: story)
     let latency = Double(max(story.typicalLatency.microseconds, 1))
     var best: (score: Int, passage: Passage)?
-    for first in steps.indices where !isSecondToAsk(first, in: steps) {
+    // Of an entry that is overwritten, the tale begins when its successor is asked for.
+    let overwriting = story.overwritingOfHeadline
+    let earliest = overwriting.flatMap { lost in story.facts.requests.last { $0.text == lost.new }?.at } ?? story.from
+    for first in steps.indices where !isSecondToAsk(first, in: steps) && steps[first].from >= earliest {
       var passage = Passage(window: ZoomWindow(from: steps[first].from, to: steps[first].from), arrows: [])
       var (toScale, tears, idle) = (0.0, 0, 0)
+      // Between the request for that successor and its arrival, a cut heals.
+      let freeTears = overwriting != nil && steps[first].from == earliest ? 2 : 0
       for step in steps[first...] {
         let isTorn = Double((step.from - passage.window.to).microseconds) / latency > tearingLatencies
         let added = max(step.to, passage.window.to) - (isTorn ? step.from : passage.window.to)
@@ -41,18 +55,48 @@ extension ZoomWindow {
         passage.arrows += step.arrows
         guard toScale <= mostLatencies, tears <= 3, passage.arrows.count <= 2 * story.nodes.count + 12 else { break }
         // Messages are welcome where a remark tells of their exchange.
-        if weight(of: ZoomWindow(from: step.from, to: step.to), in: overview) == 0 { idle += step.arrows.count + 1 }
+        // One at the start of a round with its answers tells of the victory before it; a crowded passage can spare any round.
+        let isCrowded = passage.arrows.count > crowd
+        let isRound = step.arrows.contains { $0.messageClass == .ok || isCrowded && $0.messageClass == .append }
+        let own = ZoomWindow(from: step.from + .microseconds(isRound ? 1 : 0), to: step.to)
+        let isSuccessor = overwriting != nil && step.from == earliest
+        if weight(of: own, in: overview) == 0, !isSuccessor { idle += step.arrows.count + 1 }
         let weight = weight(of: passage.window, in: overview)
-        let score = weight + passage.arrows.count - 4 * idle - costOfTear * tears
+        let score = weight + passage.arrows.count - 4 * idle - costOfTear * max(tears - freeTears, 0)
         if weight > 0, passage.arrows.count > 3, score > best?.score ?? 0 { best = (score, passage) }
       }
     }
     guard var passage = best?.passage else { return nil }
+    // The answer shows that the new entry is taken, and keeps that instant off the edge.
+    if let lost = overwriting, passage.window.contains(lost.at),
+      let answer = story.arrows.first(where: { $0.source == lost.node && $0.start == lost.at && $0.end <= story.to }),
+      !passage.arrows.contains(answer)
+    {
+      passage.arrows.append(answer)
+      passage.window.to = max(passage.window.to, answer.end)
+    }
     let air = Elapsed(microseconds: Int64(latency / 2))
     passage.window = ZoomWindow(
       from: max(passage.window.from - air, story.from), to: min(passage.window.to + air, story.to))
     passage.arrows.sort { ($0.start, $0.message, $0.end) < ($1.start, $1.message, $1.end) }
-    return passage
+    return overview.order.count > 6 && overview.options.nodes.isEmpty
+      ? withoutListeners(passage, in: overview) : passage
+  }
+
+  /// The passage without the nodes that only hear broadcasts in it: what is left is the majority that decides.
+  private static func withoutListeners(_ passage: Passage, in overview: Overview) -> Passage {
+    let fans = Dictionary(grouping: passage.arrows) { [Int64($0.source.index), $0.start.microseconds] }.values
+    let addressed = fans.flatMap { fan in fan.filter { fan.count <= 2 || $0.isLost && !$0.isDoomed } }
+    let named = overview.callouts.filter { passage.window.contains($0.at) }.compactMap(\.node)
+    let lanes = overview.story.part(from: passage.window.from, to: passage.window.to)
+      .lanes(among: overview.order, with: Set(passage.arrows.map(\.source) + addressed.map(\.target) + named))
+    let absent = Set(overview.order).subtracting(lanes)
+    // A broadcast that nobody answers needs those who hear it.
+    guard !absent.isEmpty, fans.allSatisfy({ $0.contains { !absent.contains($0.target) } }), lanes.count > 3 else {
+      return passage
+    }
+    return Passage(
+      window: passage.window, arrows: passage.arrows.filter { !absent.contains($0.target) }, absent: absent)
   }
 
   /// Whether a step is a request for votes while that of a rival is under way: a passage has both or neither.
@@ -72,9 +116,13 @@ extension ZoomWindow {
       .sorted { ($0.element.from, $0.offset) < ($1.element.from, $1.offset) }.map(\.element)
   }
 
-  /// Of the remarks in it: minor ones are not worth a tear, and what the headline is about outweighs any two others.
+  /// Of the remarks in it: minor ones are not worth a tear, and what the headline is about outweighs any two others. The
+  /// answer to a client does not: the round before it is like any other.
   private static func weight(of window: ZoomWindow, in overview: Overview) -> Int {
-    overview.callouts.filter { window.contains($0.at) }.reduce(0) { $0 + max(2 * $1.weight - 90, 10) }
-      + (overview.story.caption.focus.map(window.contains) ?? false ? 200 : 0)
+    let focus = overview.story.caption.focus
+    let isAnswer = focus != nil && overview.story.facts.requests.contains { $0.answered?.at == focus }
+    let remarks = overview.callouts.filter { window.contains($0.at) }
+    return remarks.reduce(0) { $0 + (isAnswer && $1.at == focus ? 10 : max(2 * $1.weight - 90, 10)) }
+      + (!isAnswer && focus.map(window.contains) ?? false ? 200 : 0)
   }
 }
