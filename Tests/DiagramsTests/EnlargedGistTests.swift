@@ -36,11 +36,15 @@ struct EnlargedGistTests: SpaceTimeCases {
   }
 
   @Test(arguments: [(5, 8_781), (7, 6_456), (9, 9_393)] as [(Int, UInt64)])
-  func `an overwritten entry has words, one tear before it, and few words on answers`(nodes: Int, seed: UInt64) throws {
+  func `an overwritten entry has words, at most one tear before it, and few words on answers`(nodes: Int, seed: UInt64)
+    throws
+  {
     let scene = try strip(run("raft-overwritten-entry", seed: seed, ["nodes": "\(nodes)"]))
     #expect(words(in: scene) { $0.style == "happening" }.contains("x=3 overwrites x=2"))
     let tears = words(in: scene) { $0.kind == .foldText }
-    #expect(tears.count == 1 && tears[0].contains("the cut heals") == (nodes < 9), "\(tears)")
+    #expect(tears.map { $0.contains("the cut heals") } == (nodes < 9 ? [true] : []), "\(tears)")
+    // Where the old leader is refused first, that is tale enough.
+    #expect(try lanes(of: scene).enlarged.count == (nodes < 9 ? 5 : 3))
     #expect(!scene.items.contains { $0.tag.style == "repeats" })
     #expect(words(in: scene) { $0.kind == .label }.count { $0 == "ok" } <= 3)
     expectTruth(of: scene, "seed \(seed)")

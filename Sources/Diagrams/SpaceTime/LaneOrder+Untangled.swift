@@ -109,7 +109,7 @@ private struct Tangle {
       let (before, after) = (
         across(one, at: first) - across(other, at: first), across(one, at: last) - across(other, at: last)
       )
-      if before * after < -1e-9 { cost += Self.costs.crossing * max(one.weight, other.weight) }
+      if before * after < -1e-9 { cost += Self.costs.crossing }
     }
     return cost
   }

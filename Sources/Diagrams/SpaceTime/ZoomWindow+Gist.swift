@@ -38,13 +38,12 @@ extension ZoomWindow {
     let steps = steps(of: gist, in: story)
     let latency = Double(max(story.typicalLatency.microseconds, 1))
     var best: (score: Int, passage: Passage)?
-    // Of an entry that is overwritten, the tale begins when its successor is asked for.
     let overwriting = story.overwritingOfHeadline
-    let earliest = overwriting.flatMap { lost in story.facts.requests.last { $0.text == lost.new }?.at } ?? story.from
+    let earliest = overwriting.flatMap { start(of: $0, gist, in: story) } ?? story.from
     for first in steps.indices where !isSecondToAsk(first, in: steps) && steps[first].from >= earliest {
       var passage = Passage(window: ZoomWindow(from: steps[first].from, to: steps[first].from), arrows: [])
       var (toScale, tears, idle) = (0.0, 0, 0)
-      // Between the request for that successor and its arrival, a cut heals.
+      // Before an entry is overwritten, a cut heals and rounds go by.
       let freeTears = overwriting != nil && steps[first].from == earliest ? 2 : 0
       for step in steps[first...] {
         let isTorn = Double((step.from - passage.window.to).microseconds) / latency > tearingLatencies
@@ -59,11 +58,13 @@ extension ZoomWindow {
         let isCrowded = passage.arrows.count > crowd
         let isRound = step.arrows.contains { $0.messageClass == .ok || isCrowded && $0.messageClass == .append }
         let own = ZoomWindow(from: step.from + .microseconds(isRound ? 1 : 0), to: step.to)
-        let isSuccessor = overwriting != nil && step.from == earliest
-        if weight(of: own, in: overview) == 0, !isSuccessor { idle += step.arrows.count + 1 }
+        let isOpening = overwriting != nil && step.from == earliest
+        if weight(of: own, in: overview) == 0, !isOpening { idle += step.arrows.count + 1 }
         let weight = weight(of: passage.window, in: overview)
         let score = weight + passage.arrows.count - 4 * idle - costOfTear * max(tears - freeTears, 0)
-        if weight > 0, passage.arrows.count > 3, score > best?.score ?? 0 { best = (score, passage) }
+        if weight > 0, passage.arrows.count > (overwriting == nil ? 3 : 2), score > best?.score ?? 0 {
+          best = (score, passage)
+        }
       }
     }
     guard var passage = best?.passage else { return nil }
@@ -75,28 +76,39 @@ extension ZoomWindow {
       passage.arrows.append(answer)
       passage.window.to = max(passage.window.to, answer.end)
     }
+    if overview.options.nodes.isEmpty { passage = withoutListeners(passage, in: overview) }
     let air = Elapsed(microseconds: Int64(latency / 2))
     passage.window = ZoomWindow(
       from: max(passage.window.from - air, story.from), to: min(passage.window.to + air, story.to))
     passage.arrows.sort { ($0.start, $0.message, $0.end) < ($1.start, $1.message, $1.end) }
-    return overview.order.count > 6 && overview.options.nodes.isEmpty
-      ? withoutListeners(passage, in: overview) : passage
+    return passage
   }
 
-  /// The passage without the nodes that only hear broadcasts in it: what is left is the majority that decides.
+  /// Where the tale of an overwritten entry begins: at the heal, if several messages follow that, or else when its successor is asked for.
+  private static func start(of lost: Overwriting, _ gist: Gist, in story: DrawnRun) -> Instant? {
+    let heal = story.facts.cuts.map(\.stretch.to).filter { $0 <= lost.at }.max() ?? lost.at
+    if gist.arrows.count(where: { heal <= $0.start && $0.end <= lost.at }) > 2 { return heal }
+    return story.facts.requests.last { $0.text == lost.new }?.at
+  }
+
+  /// The passage without the nodes that only hear broadcasts in it: what is left is the majority that decides. Up to six nodes
+  /// all stay, unless nothing is broadcast.
   private static func withoutListeners(_ passage: Passage, in overview: Overview) -> Passage {
     let fans = Dictionary(grouping: passage.arrows) { [Int64($0.source.index), $0.start.microseconds] }.values
     let addressed = fans.flatMap { fan in fan.filter { fan.count <= 2 || $0.isLost && !$0.isDoomed } }
-    let named = overview.callouts.filter { passage.window.contains($0.at) }.compactMap(\.node)
-    let lanes = overview.story.part(from: passage.window.from, to: passage.window.to)
-      .lanes(among: overview.order, with: Set(passage.arrows.map(\.source) + addressed.map(\.target) + named))
-    let absent = Set(overview.order).subtracting(lanes)
+    let remarks = overview.callouts.filter { passage.window.contains($0.at) }
+    let needed = passage.arrows.map(\.source) + addressed.map(\.target) + remarks.compactMap(\.node)
+    let part = overview.story.part(from: passage.window.from, to: passage.window.to)
+    let lanes = part.lanes(among: overview.order, with: Set(needed))
     // A broadcast that nobody answers needs those who hear it.
-    guard !absent.isEmpty, fans.allSatisfy({ $0.contains { !absent.contains($0.target) } }), lanes.count > 3 else {
-      return passage
-    }
+    let isHeard = lanes.count > 3 && fans.allSatisfy { $0.contains { lanes.contains($0.target) } }
+    guard lanes.count < overview.order.count, fans.allSatisfy({ $0.count <= 2 }) || overview.order.count > 6 && isHeard
+    else { return passage }
+    let arrows = passage.arrows.filter { lanes.contains($0.target) }
+    let last = min((arrows.map(\.end) + remarks.map(\.at)).max() ?? .never, passage.window.to)
     return Passage(
-      window: passage.window, arrows: passage.arrows.filter { !absent.contains($0.target) }, absent: absent)
+      window: ZoomWindow(from: passage.window.from, to: last), arrows: arrows,
+      absent: Set(overview.order).subtracting(lanes))
   }
 
   /// Whether a step is a request for votes while that of a rival is under way: a passage has both or neither.
