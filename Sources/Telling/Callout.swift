@@ -14,6 +14,8 @@ public struct Callout: Hashable, Sendable {
   public var setsScene = false
   /// Whether it tells how long nobody led or could commit, which a picture may show by itself.
   public var tellsVacancy = false
+  /// Whether it tells of a lost message. Its instant is that at which the message would have arrived; a picture has the cross earlier.
+  public var tellsLoss = false
 
   /// `text` stands beside a picture: more than about 120 letters are a paragraph there.
   public init(at: Instant, node: NodeID? = nil, text: Prose, weight: Int) {

@@ -38,6 +38,8 @@ public struct Caption: Hashable, Sendable {
       var callout = Callout(remark, in: words)
       callout.setsScene = story.setsScene(remark, for: lesson.sentence)
       callout.tellsVacancy = remark.sentence is LongestVacancy
+      callout.tellsLoss =
+        remark.sentence is VotesLost || remark.sentence is RequestsLost || remark.sentence is MessageLost
       return callout
     }
     let account = story.account()

@@ -9,6 +9,8 @@ struct Discs {
     var first: Int
     var last: Int
     var at: Instant
+    /// Whether it stands for one remark, which tells of a lost message.
+    var tellsLoss = false
   }
 
   let above: [Disc]
@@ -30,7 +32,7 @@ struct Discs {
     var above: [Disc] = []
     var inside: [[Disc]] = windows.map { _ in [] }
     for (index, callout) in callouts.enumerated() {
-      let disc = Disc(first: index + 1, last: index + 1, at: callout.at)
+      let disc = Disc(first: index + 1, last: index + 1, at: callout.at, tellsLoss: callout.tellsLoss)
       guard let place = windows.firstIndex(where: { $0.from <= callout.at && callout.at <= $0.to }) else {
         above.append(disc)
         continue

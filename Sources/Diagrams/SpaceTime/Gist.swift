@@ -19,14 +19,24 @@ struct Gist {
     var to: Instant
   }
 
+  /// The answer that stands for all those to a candidate that gets no vote.
+  enum Refusal {
+    case first
+    /// That of the nearest of these lanes, if possible of one that is no candidate itself.
+    case nearest(among: [NodeID])
+    case omitted
+  }
+
   /// By start.
   let arrows: [Arrow]
   /// By start.
   let exchanges: [Exchange]
 
   /// O(messages log messages + candidacies²).
-  init(of story: DrawnRun) {
-    let links = Links(story)
+  ///
+  /// - Parameter refusal: which answer stays of those to a candidate that gets no vote.
+  init(of story: DrawnRun, refusal: Refusal = .first) {
+    let links = Links(story, refusal: refusal)
     var kept = Set(story.arrows.filter(links.speaksForItself).map(\.message))
     kept.formUnion(links.broadcasts.map(\.message))
     for (fan, answers) in links.answers { kept.formUnion(links.counted(answers, to: fan).map(\.message)) }
@@ -52,6 +62,7 @@ private struct Links {
   }
 
   private let story: DrawnRun
+  private let refusal: Gist.Refusal
   private var arrivals: [Step: Arrow] = [:]
   /// The steps in which a node does more than send and set its timers.
   private let changes: Set<Step>
@@ -60,8 +71,8 @@ private struct Links {
   /// The steps in which a node asks for the votes that elect it.
   private var winning: Set<Step> = []
 
-  init(_ story: DrawnRun) {
-    self.story = story
+  init(_ story: DrawnRun, refusal: Gist.Refusal) {
+    (self.story, self.refusal) = (story, refusal)
     changes = Set(story.localEvents.filter { $0.event.kind != .timer }.map { Step(node: $1.node, at: $1.time) })
     var fans: Set<Step> = []
     let asks = story.arrows.filter {
@@ -124,11 +135,25 @@ private struct Links {
     }
   }
 
-  /// Of the answers to a candidate that loses beside a rival, each yes that comes while it stands; without any, the first answer.
+  /// Of the answers to a candidate that loses beside a rival, each yes that comes while it stands; without any, one answer.
   private func counted(inVain answers: [Arrow], to fan: Step) -> [Arrow] {
     let end = story.nodeEvents[fan.node]?.first { $0.kind == .state && $0.time > fan.at }?.time ?? .never
     let votes = answers.filter { $0.messageClass == .yes && $0.end < end }
-    return votes.isEmpty ? Array(answers.sorted { ($0.end, $0.message) < ($1.end, $1.message) }.prefix(1)) : votes
+    guard votes.isEmpty else { return votes }
+    var lanes: [NodeID] = []
+    switch refusal {
+    case .omitted: return []
+    case .nearest(let order): lanes = order
+    case .first: break
+    }
+    func rank(_ answer: Arrow) -> (Int, Instant, Int) {
+      guard let from = lanes.firstIndex(of: answer.source), let to = lanes.firstIndex(of: fan.node) else {
+        return (0, answer.end, answer.message)
+      }
+      let isRival = contested.contains { $0.node == answer.source }
+      return (2 * abs(from - to) + (isRival ? 1 : 0), answer.end, answer.message)
+    }
+    return answers.min { rank($0) < rank($1) }.map { [$0] } ?? []
   }
 
   /// The requests of candidates without rivals, and the rounds in which a leader says something for the first time. What goes to a node

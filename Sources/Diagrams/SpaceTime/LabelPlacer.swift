@@ -90,6 +90,8 @@ struct LabelPlacer {
   let tolerance: Double
   /// Words that follow each other more closely than this many pixels are read as one.
   var wordGap = Metrics.labelSize / 2
+  /// Where they can, labels of messages keep so many pixels from lanes and pills.
+  var air = 0.0
 
   /// Places as many labels as possible; the words of those that found no place are returned as dropped messages.
   ///
@@ -252,6 +254,7 @@ struct LabelPlacer {
     if cost >= least { return .infinity }
     for solid in obstacles.solids.near(grown.bounds) where grown.overlaps(solid) { cost += 60 }
     for cross in obstacles.crosses.near(grown.bounds) where grown.overlaps(cross) { cost += 80 }
+    if air > 0, obstacles.solids.count(overlapping: box.grown(by: 1.2, lengthwise: air)) > 0 { cost += 12 }
     if cost >= least { return .infinity }
     for line in obstacles.messages.near(grown.bounds) where grown.bounds.touches(line.segment.bounds) {
       let isOwn = line.message == request.message

@@ -55,7 +55,8 @@ struct Lane {
     joinCrowds(in: story, on: time)
   }
 
-  private init(_ node: NodeID, in story: DrawnRun) {
+  /// The lane with all its stretches, however short, and without ``outages``.
+  init(_ node: NodeID, in story: DrawnRun) {
     self.node = node
     var condition = Condition.up(.member)
     var role = Role.member

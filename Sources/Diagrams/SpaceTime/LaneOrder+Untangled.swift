@@ -11,8 +11,35 @@ extension LaneOrder {
   static func untangled(_ order: [NodeID], for arrows: [Arrow], in story: DrawnRun) -> [NodeID] {
     guard order.count <= 9, arrows.count <= SpaceTimeFigure.mostStoryArrows else { return order }
     let tangle = Tangle(arrows, given: order, in: story)
-    let given = tangle.cost(of: order)
-    var best = (order: order, cost: given)
+    let best = improved(order, tangle)
+    return best.cost < tangle.cost(of: order) - max(2, tangle.cost(ofLinesIn: order) / 8) ? best.order : order
+  }
+
+  /// The same for a story, whose lines also keep off ribbons and the arrows of clients. It has few lanes, and every line is looked at:
+  /// the search begins from several orders, and takes any gain.
+  static func untangled(story: DrawnRun, _ order: [NodeID], for arrows: [Arrow]) -> [NodeID] {
+    guard order.count <= SpaceTimeFigure.mostStoryLanes, arrows.count <= SpaceTimeFigure.mostStoryArrows else {
+      return untangled(order, for: arrows, in: story)
+    }
+    let tangle = Tangle(arrows, given: order, in: story, isStory: true)
+    let first = improved(order, tangle)
+    let half = order.count / 2
+    let others = [Array(first.order.reversed()), Array(order[half...] + order[..<half])].map { improved($0, tangle) }
+    return others.reduce(first) { $1.cost < $0.cost ? $1 : $0 }.order
+  }
+
+  /// The nodes that ask for votes. The steepest lines, and most words, are beside them.
+  static func hubs(of arrows: [Arrow]) -> Set<NodeID> {
+    Set(arrows.filter { $0.messageClass == .ask }.map(\.source))
+  }
+
+  /// How the gaps between the lanes of a story compare: those beside `hubs` are wider.
+  static func gaps(between order: [NodeID], hubs: Set<NodeID>) -> [Double] {
+    zip(order, order.dropFirst()).map { hubs.contains($0) || hubs.contains($1) ? 1.25 : 1 }
+  }
+
+  private static func improved(_ order: [NodeID], _ tangle: Tangle) -> (order: [NodeID], cost: Double) {
+    var best = (order: order, cost: tangle.cost(of: order))
     for _ in 0..<2 * order.count {
       let before = best
       for from in order.indices {
@@ -28,7 +55,7 @@ extension LaneOrder {
       }
       if best.order == before.order { break }
     }
-    return best.cost < given - max(2, tangle.cost(ofLinesIn: order) / 8) ? best.order : order
+    return best
   }
 }
 
@@ -51,13 +78,20 @@ private struct Tangle {
   private let ends: [[Double]]
   private let places: [NodeID: Int]
   private let cuts: [Cut]
+  /// Of a story, by place in the given order: when a lane is a ribbon, and when a client comes to it.
+  private var ribbons: [[ClosedRange<Double>]]
+  private var clients: [[Double]]
+  private var hubs: Set<NodeID> = []
+  private var swap = Self.costs.swap
 
   /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides.
   private static let costs = (passing: 0.6, grazing: 3.0, crossing: 0.7, swap: 0.4, cut: 1_000.0)
+  /// In a story: what passing a ribbon costs more, and a line through the arrow of a client; two lanes that swap sides.
+  private static let storyCosts = (ribbon: 1.2, client: 3.0, swap: 0.1)
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
   private static let near = 0.2
 
-  init(_ arrows: [Arrow], given order: [NodeID], in story: DrawnRun) {
+  init(_ arrows: [Arrow], given order: [NodeID], in story: DrawnRun, isStory: Bool = false) {
     let places = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
     let unit = Double(max(story.typicalLatency.microseconds, 1))
     let types = Dictionary(grouping: arrows, by: \.type)
@@ -77,30 +111,51 @@ private struct Tangle {
     }
     var known: Set<[[NodeID]]> = []
     (self.lines, self.places, cuts) = (lines, places, story.facts.cuts.filter { known.insert($0.sides).inserted })
+    (ribbons, clients) = (order.map { _ in [] }, order.map { _ in [] })
+    guard isStory else { return }
+    func time(_ instant: Instant) -> Double { Double(instant.microseconds) / unit }
+    ribbons = order.map {
+      Lane($0, in: story).stretches.filter(\.condition.isRibbon).map { time($0.from)...time($0.to) }
+    }
+    clients = order.map { node in
+      story.localEvents.filter { $0.event.kind == .request && $0.event.node == node }.map { time($0.event.time) }
+    }
+    (hubs, swap) = (LaneOrder.hubs(of: story.arrows), Self.storyCosts.swap)
   }
 
   func cost(of order: [NodeID]) -> Double {
     let given = order.map { places[$0] ?? 0 }
     let swaps = given.indices.reduce(0) { sum, place in sum + given[..<place].count { $0 > given[place] } }
     let torn = LaneOrder.brokenSides(order, cuts.map(\.sides)) + cuts.count { $0.gap(among: order) == nil }
-    return cost(ofLinesIn: order) + Self.costs.swap * Double(swaps) + Self.costs.cut * Double(torn)
+    return cost(ofLinesIn: order) + swap * Double(swaps) + Self.costs.cut * Double(torn)
   }
 
   func cost(ofLinesIn order: [NodeID]) -> Double {
     let given = order.map { places[$0] ?? 0 }
     var place = given
     for (index, lane) in given.enumerated() { place[lane] = index }
+    let positions = LaneOrder.gaps(between: order, hubs: hubs).reduce(into: [0.0]) { $0.append($0[$0.count - 1] + $1) }
     var cost = 0.0
     for line in lines {
       let (from, to) = (place[line.source], place[line.target])
+      func time(at position: Double) -> Double {
+        line.start + (line.end - line.start) * (position - positions[from]) / (positions[to] - positions[from])
+      }
       for passed in min(from, to) + 1..<max(from, to) {
-        let at = line.start + (line.end - line.start) * Double(passed - from) / Double(to - from)
+        let at = time(at: positions[passed])
         let grazes = ends[given[passed]].contains { abs($0 - at) < Self.near }
         cost += line.weight * (Self.costs.passing + (grazes ? Self.costs.grazing : 0))
+        if ribbons[given[passed]].contains(where: { $0.contains(at) }) { cost += Self.storyCosts.ribbon }
+      }
+      // Clients come from the left. What a request sets off leaves beside it in any order.
+      for lane in min(from, to) + 1...max(from, to) {
+        for request in clients[given[lane]] where request != line.start {
+          if abs(request - time(at: positions[lane] - 0.35)) < 2 * Self.near { cost += Self.storyCosts.client }
+        }
       }
     }
     func across(_ line: Line, at time: Double) -> Double {
-      let (from, to) = (Double(place[line.source]), Double(place[line.target]))
+      let (from, to) = (positions[place[line.source]], positions[place[line.target]])
       return from + (to - from) * (time - line.start) / max(line.end - line.start, 1e-9)
     }
     for (one, other) in meetings {

@@ -70,7 +70,12 @@ struct MarkLayout: Hashable {
       case .request, .response:
         let event = story.timeline.events[sign.source]
         let words = words(ofClient: event, isDecided: decided.contains(event.label), story)
-        marks.append(outer(sign.kind, event, words, axes, edge(at: sign), after: marks))
+        // In a fan of falling lines a falling response would be one more.
+        let isLevel =
+          story.showsGist && axes.orientation == .down && sign.kind != .request
+          && story.arrows.contains { $0.source == sign.node && $0.start == sign.at }
+          && !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil }
+        marks.append(outer(sign.kind, event, words, axes, edge(at: sign), isLevel: isLevel, after: marks))
       default:
         if sign.kind == .decision { decided.insert(story.timeline.events[sign.source].label) }
         marks.append(inner(sign, story, style, axes))
@@ -140,16 +145,17 @@ struct MarkLayout: Hashable {
   }
 
   private static func outer(
-    _ kind: Kind, _ event: Event, _ text: String, _ axes: Axes, _ ribbon: Double, after others: [MarkLayout]
+    _ kind: Kind, _ event: Event, _ text: String, _ axes: Axes, _ ribbon: Double, isLevel: Bool,
+    after others: [MarkLayout]
   ) -> MarkLayout {
     let along = axes.time.position(event.time)
     let across = axes.across(event.node)
     let isRequest = kind == .request
-    let edge = axes.point(along: along + (isRequest ? -3 : 3), across: across - ribbon - 2)
+    let edge = axes.point(along: along + (isRequest ? -3 : isLevel ? -1 : 3), across: across - ribbon - 2)
     // Several clients at one instant are told apart by the slant of their arrows.
     let beside = others.lazy.reversed().prefix { $0.at == event.time }
       .filter { $0.node == event.node && $0.outside != nil && ($0.kind == .request) == isRequest }.prefix(4)
-    let slant = 12 + 9 * Double(beside.count)
+    let slant = isLevel ? -1 : 12 + 9 * Double(beside.count)
     // At the end of the plot a response goes straight out.
     let reach = isRequest ? max(-slant, axes.time.start - along) : min(slant, axes.time.end - along - 3)
     let far = axes.point(along: along + reach, across: across - ribbon - 20)

@@ -137,7 +137,7 @@ struct RightFrame {
     let area = Rect(minX: time.start + 2, minY: y + 2, maxX: time.end - 2, maxY: bottom - 4)
     let panel = Panel(story, axes: axes, style: style, arrows: arrows, area: area, canvas: canvas)
     drawNames(axes, on: &canvas)
-    let marks = drawDiscs(discs, y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
+    let marks = drawDiscs(panel.atCrosses(discs), y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
     var boxes = marks + (ticks?.draw(on: panel, &canvas) ?? [])
     if let row = bystanders?.draw(at: bottom - 22, time, story, on: &canvas) { boxes.append(row) }
     panel.draw(on: &canvas, avoiding: boxes)

@@ -16,8 +16,11 @@ struct StoryForm {
   private static let mostBeforeFolding = 4_000
   /// Nor are runs in which so much else happens.
   private static let mostSigns = (usual: 250, forced: 1_000)
-  /// Of so many of a hundred fan-outs a message has to bear words; more where lanes have moved closer for the remarks.
-  private static let leastLabelled = (usual: 75, narrow: 85)
+  /// Of so many of a hundred fan-outs a message has to bear words; more where lanes have moved closer for the remarks, fewer
+  /// in a gist, where most are answers that look like the one beside them.
+  private static let leastLabelled = (usual: 75, narrow: 85, gist: 66)
+  /// Pixels between two remarks in the margin: at less they read as one paragraph.
+  private static let betweenNotes = 12.0
 
   /// Nil when the run is no story: it has too many messages, lanes or folds, or a cut (walls read better when time runs right); it
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
@@ -39,7 +42,7 @@ struct StoryForm {
       let (labelled, all) = (fans.reduce(0) { $0 + $1.labelled }, fans.reduce(0) { $0 + $1.all })
       if plan.grid.hasMargin, story.nodes.count > 3 {
         let isNamed = panels.allSatisfy { $0.namesEveryType(in: scene.items) }
-        if isNamed, labelled * 100 >= all * (story.showsGist ? leastLabelled.usual : leastLabelled.narrow) {
+        if isNamed, labelled * 100 >= all * (story.showsGist ? leastLabelled.gist : leastLabelled.narrow) {
           return scene
         }
         continue
@@ -107,45 +110,53 @@ struct StoryForm {
     let gap = grid.laneGap - (grid.hasMargin ? 0 : shift / Double(max(order.count - 1, 1)))
     let axes = Axes(
       orientation: .down, time: time, lanes: order, positions: places(from: firstLane, gap: gap, canvas))
-    let style = Panel.Style(
+    var style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
       labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
     let lastLane = axes.positions.last ?? firstLane
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)
-    let panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
+    var panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
+    if story.showsGist, plan.columns.count == 1, panel.hasLineBehindFollowersPill {
+      style.terms = .ofCandidates
+      panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
+    }
     drawNames(of: run, axes, top, on: &canvas)
     let own = callouts.enumerated().filter {
       $0.element.at >= run.from && ($0.element.at < run.to || run.to == story.to)
     }
     let x = grid.columns == 1 ? options.width - 28 : lastLane + 28
-    let notes = grid.hasMargin ? sideNotes(callouts, axes, page, x: lastLane + Metrics.downNotesGap, canvas) : []
-    let discs = grid.hasMargin ? [] : discPlaces(own.map(\.element), axes)
+    let notes = grid.hasMargin ? sideNotes(callouts, panel, page, x: lastLane + Metrics.downNotesGap, canvas) : []
+    let discs = grid.hasMargin ? [] : discPlaces(own.map(\.element), panel)
     let phases = Phases(of: run)?.draw(from: Metrics.downAxis + left + 4, time, .down, on: &canvas) ?? []
     panel.draw(
       on: &canvas,
       avoiding: phases + notes.flatMap(\.ties)
-        + zip(own, discs).flatMap { boxes(ofDiscAt: Point(x, $1), of: time.position($0.element.at)) })
+        + zip(own, discs).flatMap { boxes(ofDiscAt: Point(x, $1), of: panel.place(of: $0.element)) })
     panel.drawAxis(at: Metrics.downAxis + left, on: &canvas)
     draw(notes, page, on: &canvas)
     for ((number, callout), y) in zip(own, discs) {
-      drawDisc(number + 1, at: Point(x, y), of: time.position(callout.at), page, on: &canvas)
+      drawDisc(number + 1, at: Point(x, y), of: panel.place(of: callout), page, on: &canvas)
     }
     let end = ends.draw(at: panel, isFirst: index == 0, isLast: index == plan.columns.count - 1, on: &canvas)
     // Several discs at the end of the run reach below its last instant.
     return (panel, max(end, notes.last?.bottom ?? 0, (discs.last ?? 0) - 2))
   }
 
-  /// Where the lanes stand. In a gist, two neighbours move apart for the name of the only message of its type, and the others closer.
+  /// Where the lanes stand. In a gist, the gaps beside a node that asks for votes are wider; and two neighbours move apart for the name of
+  /// the only message of its type, and the others closer.
   private func places(from first: Double, gap: Double, _ canvas: Canvas) -> [Double] {
-    var gaps = plan.order.dropFirst().map { _ in gap }
+    let hubs = story.showsGist ? LaneOrder.hubs(of: story.arrows) : []
+    let shares = LaneOrder.gaps(between: plan.order, hubs: hubs)
+    var gaps = shares.map { $0 * (Double(shares.count) / shares.reduce(0, +)) * gap }
     let types = Dictionary(grouping: plan.columns.flatMap(\.arrows), by: \.type)
     for arrow in plan.columns.flatMap(\.arrows) where story.showsGist && types[arrow.type]?.count == 1 {
       let ends = [arrow.source, arrow.target].compactMap(plan.order.firstIndex).sorted()
       guard arrow.messageClass == .other, ends[1] == ends[0] + 1 else { continue }
-      let more = min(canvas.width(arrow.type, size: Metrics.labelSize, weight: .semibold) + 36 - gap, gap * 0.6)
+      let more = min(
+        canvas.width(arrow.type, size: Metrics.labelSize, weight: .semibold) + 36 - gaps[ends[0]], gap * 0.6)
       guard more > 0 else { continue }
-      gaps = gaps.indices.map { $0 == ends[0] ? gap + more : gap - more / Double(gaps.count - 1) }
+      gaps = gaps.indices.map { gaps[$0] + ($0 == ends[0] ? more : -more / Double(gaps.count - 1)) }
       break
     }
     return gaps.reduce(into: [first]) { $0.append($0[$0.count - 1] + $1) }
@@ -178,6 +189,8 @@ struct StoryForm {
     let lines: [[TextRun]]
     let position: Point
     let tie: [Point]
+    /// Whether the tie points to a cross, and has its colour.
+    let tellsLoss: Bool
 
     /// Boxes of the parts of the tie.
     var ties: [Rect] {
@@ -189,33 +202,38 @@ struct StoryForm {
   /// Remarks in a column at the height of their instants; those that crowd each other make way upwards and downwards, and are tied
   /// by an elbow.
   private func sideNotes(
-    _ callouts: [Callout], _ axes: Axes, _ page: Page, x: Double, _ canvas: Canvas
+    _ callouts: [Callout], _ panel: Panel, _ page: Page, x: Double, _ canvas: Canvas
   ) -> [SideNote] {
+    let places = callouts.map(panel.place)
+    let callouts = callouts.indices.sorted { (places[$0], $0) < (places[$1], $1) }.map { callouts[$0] }
     let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
-    let anchors = callouts.map { axes.time.position($0.at) }
+    let anchors = places.sorted()
     let levels = Intervals.spread(
-      anchors, lengths: texts.map { Double($0.count) * Metrics.noteLeading + 6 }, from: axes.time.start - 9)
+      anchors, lengths: texts.map { Double($0.count) * Metrics.noteLeading + Self.betweenNotes },
+      from: panel.axes.time.start - 9)
     return texts.indices.map { index in
       let (anchor, level) = (anchors[index], levels[index])
       let tie =
-        abs(level - anchor) < 0.5
+        abs(level - anchor) < 4
         ? [Point(x - 22, anchor), Point(x - 7, anchor)]
         : [Point(x - 28, anchor), Point(x - 22, anchor), Point(x - 13, level), Point(x - 7, level)]
-      return SideNote(lines: texts[index], position: Point(x, level + 4), tie: tie)
+      return SideNote(
+        lines: texts[index], position: Point(x, level + 4), tie: tie, tellsLoss: callouts[index].tellsLoss)
     }
   }
 
   private func draw(_ notes: [SideNote], _ page: Page, on canvas: inout Canvas) {
     for note in notes {
-      canvas.stroke(.polyline(note.tie), canvas.theme.rule, width: 1, Tag(.connector), in: .lane)
+      let color = note.tellsLoss ? canvas.theme.fail : canvas.theme.rule
+      canvas.stroke(.polyline(note.tie), color, width: note.tellsLoss ? 1.5 : 1, Tag(.connector), in: .lane)
       page.draw(note: note.lines, at: note.position, on: &canvas)
     }
   }
 
   /// The y of each disc: at its instant, or below the one before.
-  private func discPlaces(_ callouts: [Callout], _ axes: Axes) -> [Double] {
+  private func discPlaces(_ callouts: [Callout], _ panel: Panel) -> [Double] {
     callouts.reduce(into: []) { places, callout in
-      places.append(max(axes.time.position(callout.at), (places.last ?? -.infinity) + 21))
+      places.append(max(panel.place(of: callout), (places.last ?? -.infinity) + 21))
     }
   }
 
@@ -237,5 +255,22 @@ struct StoryForm {
       canvas.stroke(.line(tie.start, tie.end), canvas.theme.rule, width: 1, Tag(.connector), in: .lane)
     }
     page.drawDisc(number, at: centre, on: &canvas)
+  }
+}
+
+extension Panel {
+  /// Whether a line runs behind the pill of a node that neither stands nor leads, or touches it: the node would seem to pass it on.
+  fileprivate var hasLineBehindFollowersPill: Bool {
+    pills.contains { pill in
+      guard let rect = pill.rect, let lane = lanes[pill.node] else { return false }
+      let isOnRibbon = lane.stretches.contains {
+        $0.condition.isRibbon && axes.time.position($0.from) <= rect.maxY && rect.minY <= axes.time.position($0.to)
+      }
+      return !isOnRibbon
+        && arrows.contains {
+          $0.arrow.source != pill.node && $0.arrow.target != pill.node
+            && $0.visible.length(inside: rect.inset(by: -3)) > 0
+        }
+    }
   }
 }

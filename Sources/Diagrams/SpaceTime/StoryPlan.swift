@@ -25,8 +25,19 @@ struct StoryPlan {
     var laneGap: Double
     /// The plot is at most this high.
     var height: Double
-    /// Whether few messages may fall more steeply than many.
-    var allowsSteep = true
+    /// How far a gist is stretched at most.
+    var stretch = Stretch.flattest
+  }
+
+  /// A scale for a gist: the median message falls at `tilt` degrees, or more steeply where a usual latency would be less than `fall` pixels.
+  struct Stretch: Equatable {
+    var tilt: Double
+    var fall: Double
+
+    /// The best first: steep lines part, and pass pills at a distance; but words lie along lines that are not steep, and need less room
+    /// between the lanes there.
+    static let all = [Self(tilt: 42, fall: 100), Self(tilt: 36, fall: 86), Self(tilt: 30, fall: 72), flattest]
+    static let flattest = Self(tilt: 24, fall: 60)
   }
 
   let grid: Grid
@@ -39,10 +50,10 @@ struct StoryPlan {
   /// The degrees at which the median message falls: where the page is short, as a rule, and where events are close: of
   /// many messages, of few, and of few among many lanes, where the shortest fall far more steeply.
   private static let tilts = (least: 15.5, usual: 21.0, most: 24.0, mostOfFew: 38.0, mostOfFewInFans: 30.0)
-  /// A gist that falls into more pieces is better seen in a strip.
+  /// A gist that falls into more pieces is better seen in a strip; the band for a prelude is one of its folds.
   private static let mostFolds = (all: 8, gist: 4)
   /// Up to this height a gist is stretched.
-  private static let usualHeight = 720.0
+  private static let usualHeight = 780.0
   /// Up to this many messages a round is drawn twice or three times rather than folded.
   private static let few = 24
   private static let margin = 17.0
@@ -72,21 +83,26 @@ struct StoryPlan {
       columns: 2, hasMargin: false, firstLane: wide.firstLane, laneGap: gap(width / 2 - wide.firstLane - 40),
       height: 1_050)
     let hasMargin = hasRemarks && width >= 620 && besideRemarks.laneGap >= leastGapBesideRemarks
-    // Words lie along lines that are not steep, and need less room between the lanes there.
-    var flatter = besideRemarks
-    flatter.allowsSteep = false
-    let single =
-      (hasMargin ? [besideRemarks] + (story.showsGist ? [flatter] : []) : []) + (hasMargin && lanes <= 3 ? [] : [wide])
-    let tall = single.map { grid in
+    let grids = (hasMargin ? [besideRemarks] : []) + (hasMargin && lanes <= 3 ? [] : [wide])
+    let single = grids.flatMap { grid in
+      (story.showsGist ? Stretch.all : [.flattest]).map { stretch in
+        var grid = grid
+        grid.stretch = stretch
+        return grid
+      }
+    }
+    let tall = grids.map { grid in
       var grid = grid
       grid.height = 1_500
       return grid
     }
     let most = isForced ? SpaceTimeFigure.mostArrows : SpaceTimeFigure.mostStoryArrows
-    let gist = story.showsGist ? Folding(Gist(of: story)) : nil
-    let (spare, all) = (gist ?? Folding(story, minimumRepeats: 3), gist ?? Folding(story, minimumRepeats: 1))
     var order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    if let gist, options.nodes.isEmpty { order = LaneOrder.untangled(order, for: gist.arrows, in: story) }
+    if story.showsGist, options.nodes.isEmpty {
+      order = LaneOrder.untangled(story: story, order, for: Gist(of: story, refusal: .omitted).arrows)
+    }
+    let gist = story.showsGist ? Folding(Gist(of: story, refusal: .nearest(among: order))) : nil
+    let (spare, all) = (gist ?? Folding(story, minimumRepeats: 3), gist ?? Folding(story, minimumRepeats: 1))
     var ways = gist == nil && spare.arrows.count <= few ? [(spare, single[0], tilts.least)] : []
     if all.arrows.count <= most {
       ways += (single + (two.laneGap >= 95 ? [two] : []) + tall).map { (all, $0, tilts.least) }
@@ -120,11 +136,14 @@ struct StoryPlan {
     let apart = Self.closestEvents(folding.arrows).map { 14 / Double($0) } ?? 0
     let whole = Self.column(story, folding)
     let (least, usual) = (scale(at: leastTilt), scale(at: Self.tilts.most))
-    let ofFew = story.nodes.count > 3 && !story.showsGist ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
-    let most = folding.arrows.count <= Self.few && grid.allowsSteep ? ofFew : Self.tilts.most
+    let ofFew = story.nodes.count > 3 ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
+    let most = folding.arrows.count <= Self.few ? ofFew : Self.tilts.most
     // The lines of a gist are worth their room, as long as a page of the usual height has it.
-    var scale = min(max(scale(at: Self.tilts.usual), story.showsGist ? .infinity : apart), scale(at: most))
-    let mostFolds = story.showsGist && !takesAnyHeight ? Self.mostFolds.gist : Self.mostFolds.all
+    let stretched = max(
+      scale(at: grid.stretch.tilt), grid.stretch.fall / Double(max(story.typicalLatency.microseconds, 1)))
+    var scale = story.showsGist ? stretched : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
+    let mostFolds =
+      story.showsGist && !takesAnyHeight ? Self.mostFolds.gist - (story.from > .zero ? 1 : 0) : Self.mostFolds.all
     while true {
       let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)
       let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }
@@ -132,7 +151,7 @@ struct StoryPlan {
       let fits = maps.allSatisfy { $0.end <= height && $0.folds.count <= mostFolds }
       // Many lines between close lanes, on half a page: they are better off with all of its width.
       let isCramped =
-        story.showsGist && grid.hasMargin && folding.arrows.count > Self.few && maps[0].end < Self.usualHeight * 0.6
+        story.showsGist && grid.hasMargin && folding.arrows.count > Self.few && maps[0].end < Self.usualHeight * 0.55
       if isCramped, !takesAnyHeight { return nil }
       if fits && columns.count == grid.columns || takesAnyHeight && scale <= least {
         (self.grid, self.order, self.columns, self.scale) = (grid, order, columns, scale)
@@ -160,7 +179,7 @@ struct StoryPlan {
       from: run.from, to: run.to, anchors: anchors,
       flights: arrows.map { ($0.start, min($0.end, run.to)) } + run.doubts,
       repeats: folding.repeats.map { ($0.from, $0.to, $0.words(atEnd: $0.from >= lastAnchor)) },
-      margin: margin, foldLength: Metrics.downFold, threshold: run.showsGist ? 110 : 60,
+      margin: margin, foldLength: Metrics.downFold, threshold: run.showsGist ? 130 : 60,
       // Steps without events are as long as others.
       maximumFolds: run.facts.header.isOrder ? 0 : 40,
       shortestTail: Elapsed(microseconds: (run.to - run.from).microseconds / (isOver ? 1 : 5)))

@@ -1,0 +1,30 @@
+import Scenes
+import Telling
+import Timelines
+
+// A message is known to be lost when it would have arrived, and its cross stands on its way there. The remark belongs to the cross.
+
+extension Panel {
+  /// Where along the axis a remark belongs: at the cross of the loss that it tells of, or else at its instant.
+  func place(of callout: Callout) -> Double {
+    (callout.tellsLoss ? cross(dueAt: callout.at) : nil) ?? axes.time.position(callout.at)
+  }
+
+  /// The discs with those of losses moved to their crosses, but not before the disc with the number below.
+  func atCrosses(_ discs: [Discs.Disc]) -> [Discs.Disc] {
+    discs.reduce(into: []) { moved, disc in
+      var disc = disc
+      if disc.tellsLoss, disc.first == disc.last, let cross = cross(dueAt: disc.at) {
+        // No fold tears a message, so that the way back from its end is to scale.
+        let lead = Elapsed(microseconds: Int64((axes.time.position(disc.at) - cross) / axes.time.scale))
+        disc.at = max(disc.at - lead, moved.last?.at ?? .zero)
+      }
+      moved.append(disc)
+    }
+  }
+
+  /// Where along the axis the cross stands of a message that would have arrived at `instant`; nil when the panel has none.
+  private func cross(dueAt instant: Instant) -> Double? {
+    arrows.lazy.filter { $0.arrow.end == instant }.compactMap(\.cross).first.map { axes.along($0.at) }
+  }
+}
