@@ -241,6 +241,17 @@ struct LabelPlacer {
 
   private static let misleading = 70.0
 
+  /// Words with less than half of their ``air`` give way to shorter ones, and stand only where they are needed; but "accept x" is worth
+  /// a tight place, since "x" alone says too little.
+  private func wedging(of box: OrientedBox, _ request: Request) -> Double {
+    func isNear(_ room: Double) -> Bool {
+      obstacles.solids.count(overlapping: box.grown(by: 1.2, lengthwise: room)) > 0
+    }
+    guard air > 0, isNear(air) else { return 0 }
+    guard isNear(air / 2) else { return 7 }
+    return request.group.messageClass == .append ? 12 : Self.limit
+  }
+
   /// What stands against `text` there; infinite as soon as it is no better than `least`.
   private func cost(of text: Text, _ request: Request, _ own: Double, below least: Double) -> Double {
     let box = OrientedBox(text)
@@ -254,7 +265,7 @@ struct LabelPlacer {
     if cost >= least { return .infinity }
     for solid in obstacles.solids.near(grown.bounds) where grown.overlaps(solid) { cost += 60 }
     for cross in obstacles.crosses.near(grown.bounds) where grown.overlaps(cross) { cost += 80 }
-    if air > 0, obstacles.solids.count(overlapping: box.grown(by: 1.2, lengthwise: air)) > 0 { cost += 12 }
+    cost += wedging(of: box, request)
     if cost >= least { return .infinity }
     for line in obstacles.messages.near(grown.bounds) where grown.bounds.touches(line.segment.bounds) {
       let isOwn = line.message == request.message

@@ -69,6 +69,8 @@ private struct Tangle {
     var end: Double
     /// How much it matters that it is easily followed: most where it is lost by chance, or the only one of its type.
     var weight: Double
+    /// Whether it asks for a vote, or gives one.
+    var isVote: Bool
   }
 
   private let lines: [Line]
@@ -82,12 +84,12 @@ private struct Tangle {
   private var ribbons: [[ClosedRange<Double>]]
   private var clients: [[Double]]
   private var hubs: Set<NodeID> = []
-  private var swap = Self.costs.swap
+  private let isStory: Bool
 
   /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides.
   private static let costs = (passing: 0.6, grazing: 3.0, crossing: 0.7, swap: 0.4, cut: 1_000.0)
-  /// In a story: what passing a ribbon costs more, and a line through the arrow of a client; two lanes that swap sides.
-  private static let storyCosts = (ribbon: 1.2, client: 3.0, swap: 0.1)
+  /// In a story: what passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client; two lanes that swap sides.
+  private static let storyCosts = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, swap: 0.1)
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
   private static let near = 0.2
 
@@ -98,8 +100,9 @@ private struct Tangle {
     let lines = arrows.map {
       Line(
         source: places[$0.source] ?? 0, target: places[$0.target] ?? 0, start: Double($0.start.microseconds) / unit,
-        end: Double($0.end.microseconds) / unit, weight: $0.isLost && !$0.isDoomed || types[$0.type]?.count == 1 ? 4 : 1
-      )
+        end: Double($0.end.microseconds) / unit,
+        weight: $0.isLost && !$0.isDoomed || types[$0.type]?.count == 1 ? 4 : 1,
+        isVote: $0.messageClass == .ask || $0.messageClass == .yes)
     }
     meetings = lines.indices.flatMap { one in
       lines.indices[..<one].filter {
@@ -112,6 +115,7 @@ private struct Tangle {
     var known: Set<[[NodeID]]> = []
     (self.lines, self.places, cuts) = (lines, places, story.facts.cuts.filter { known.insert($0.sides).inserted })
     (ribbons, clients) = (order.map { _ in [] }, order.map { _ in [] })
+    self.isStory = isStory
     guard isStory else { return }
     func time(_ instant: Instant) -> Double { Double(instant.microseconds) / unit }
     ribbons = order.map {
@@ -120,13 +124,14 @@ private struct Tangle {
     clients = order.map { node in
       story.localEvents.filter { $0.event.kind == .request && $0.event.node == node }.map { time($0.event.time) }
     }
-    (hubs, swap) = (LaneOrder.hubs(of: story.arrows), Self.storyCosts.swap)
+    hubs = LaneOrder.hubs(of: story.arrows)
   }
 
   func cost(of order: [NodeID]) -> Double {
     let given = order.map { places[$0] ?? 0 }
     let swaps = given.indices.reduce(0) { sum, place in sum + given[..<place].count { $0 > given[place] } }
     let torn = LaneOrder.brokenSides(order, cuts.map(\.sides)) + cuts.count { $0.gap(among: order) == nil }
+    let swap = isStory ? Self.storyCosts.swap : Self.costs.swap
     return cost(ofLinesIn: order) + swap * Double(swaps) + Self.costs.cut * Double(torn)
   }
 
@@ -145,7 +150,9 @@ private struct Tangle {
         let at = time(at: positions[passed])
         let grazes = ends[given[passed]].contains { abs($0 - at) < Self.near }
         cost += line.weight * (Self.costs.passing + (grazes ? Self.costs.grazing : 0))
-        if ribbons[given[passed]].contains(where: { $0.contains(at) }) { cost += Self.storyCosts.ribbon }
+        if ribbons[given[passed]].contains(where: { $0.contains(at) }) {
+          cost += line.isVote ? Self.storyCosts.voteUnderRibbon : Self.storyCosts.ribbon
+        }
       }
       // Clients come from the left. What a request sets off leaves beside it in any order.
       for lane in min(from, to) + 1...max(from, to) {
@@ -164,7 +171,7 @@ private struct Tangle {
       let (before, after) = (
         across(one, at: first) - across(other, at: first), across(one, at: last) - across(other, at: last)
       )
-      if before * after < -1e-9 { cost += Self.costs.crossing }
+      if before * after < -1e-9 { cost += Self.costs.crossing * (isStory ? max(one.weight, other.weight) : 1) }
     }
     return cost
   }

@@ -16,7 +16,7 @@ extension Panel {
     let isStory = axes.orientation == .down
     var placer = LabelPlacer(
       obstacles: obstacles(marks), area: area, halo: style.paper, steepest: isStory || axes.hasManyLanes ? 30 : 14,
-      tolerance: isStory || axes.hasManyLanes ? 40 : 58, air: isStory && story.showsGist ? 6 : 0)
+      tolerance: isStory || axes.hasManyLanes ? 40 : 58, air: isStory && story.showsGist ? 8 : 0)
     if !isStory, story.showsGist { placer.wordGap = 2 * Metrics.labelSize }
     // Changes without room for a pill are named beside their bracket.
     for pill in unnamed {
