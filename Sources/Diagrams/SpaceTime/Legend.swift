@@ -37,8 +37,9 @@ enum Legend {
       }
     if let pill = pills.filter({ !$0.isBracket }).max(by: { $0.words < $1.words }), let rect = pill.rect {
       let isOfAll = isOfStates || panels.contains { $0.style.terms == .all }
+      let leads = (panels.first?.story.dialect ?? .plain).words[.lead].one
       let meaning =
-        isOfAll ? "\(isOfStates ? "state" : era) from here on" : "\(era) in which it stands or leads"
+        isOfAll ? "\(isOfStates ? "state" : era) from here on" : "\(era) in which it stands or \(leads)"
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
     if pills.contains(where: \.isBracket) {

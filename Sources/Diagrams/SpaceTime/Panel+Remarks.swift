@@ -10,17 +10,17 @@ extension Panel {
     (callout.tellsLoss ? cross(dueAt: callout.at) : nil) ?? axes.time.position(callout.at)
   }
 
-  /// The discs with those of losses moved to their crosses, but not before the disc with the number below.
+  /// The discs with those of losses moved to their crosses, in the order in which they then stand.
   func atCrosses(_ discs: [Discs.Disc]) -> [Discs.Disc] {
-    discs.reduce(into: []) { moved, disc in
+    discs.map { disc in
       var disc = disc
       if disc.tellsLoss, disc.first == disc.last, let cross = cross(dueAt: disc.at) {
         // No fold tears a message, so that the way back from its end is to scale.
         let lead = Elapsed(microseconds: Int64((axes.time.position(disc.at) - cross) / axes.time.scale))
-        disc.at = max(disc.at - lead, moved.last?.at ?? .zero)
+        disc.at = disc.at - lead
       }
-      moved.append(disc)
-    }
+      return disc
+    }.sorted { ($0.at, $0.first) < ($1.at, $1.first) }
   }
 
   /// Where along the axis the cross stands of a message that would have arrived at `instant`; nil when the panel has none.

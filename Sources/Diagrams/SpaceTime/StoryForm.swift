@@ -19,8 +19,8 @@ struct StoryForm {
   /// Of so many of a hundred fan-outs a message has to bear words; more where lanes have moved closer for the remarks, fewer
   /// in a gist, where most are answers that look like the one beside them.
   private static let leastLabelled = (usual: 75, narrow: 85, gist: 66)
-  /// Pixels between two remarks in the margin: at less they read as one paragraph.
-  private static let betweenNotes = 12.0
+  /// Pixels between two remarks in the margin: the narrow ones beside a gist would read as one paragraph at less.
+  private var betweenNotes: Double { story.showsGist ? 12 : 6 }
 
   /// Nil when the run is no story: it has too many messages, lanes or folds, or a cut (walls read better when time runs right); it
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
@@ -209,12 +209,12 @@ struct StoryForm {
     let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
     let anchors = places.sorted()
     let levels = Intervals.spread(
-      anchors, lengths: texts.map { Double($0.count) * Metrics.noteLeading + Self.betweenNotes },
+      anchors, lengths: texts.map { Double($0.count) * Metrics.noteLeading + betweenNotes },
       from: panel.axes.time.start - 9)
     return texts.indices.map { index in
       let (anchor, level) = (anchors[index], levels[index])
       let tie =
-        abs(level - anchor) < 4
+        abs(level - anchor) < 5
         ? [Point(x - 22, anchor), Point(x - 7, anchor)]
         : [Point(x - 28, anchor), Point(x - 22, anchor), Point(x - 13, level), Point(x - 7, level)]
       return SideNote(
