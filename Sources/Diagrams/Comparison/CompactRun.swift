@@ -84,7 +84,7 @@ struct CompactRun {
     if row.hasElections, arrows.count <= Self.mostTraced {
       let effects = Effects(row, areCutsTold: walled != nil)
       let advance = Double((row.latency ?? story.typicalLatency).microseconds) * axis.scale
-      arrows = arrows.filter(Tracing(arrows, of: story, effects, advance: advance).canFollow)
+      arrows = arrows.filter(Traceability(arrows, of: story, effects, advance: advance).canFollow)
     }
     if isPlain { arrows.removeAll { $0.fate == .lost(.down) } }
     untraced = before - arrows.count

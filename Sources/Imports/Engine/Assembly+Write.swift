@@ -151,8 +151,9 @@ extension Assembly {
     if term.isKnown, let other = leaders.updateValue(draft.node, forKey: Int(term.number)), other != draft.node {
       report.find(.error, "two leaders in term \(term.number): \(session.name(other)) and \(session.name(draft.node))")
     }
-    for (other, tracker) in trackers.enumerated()
-    where other != draft.node && tracker.role == Role.leader.word && tracker.term != term {
+    for other in trackers.indices
+    where other != draft.node && trackers[other].role == Role.leader.word && trackers[other].term != term {
+      let tracker = trackers[other]
       report.find(
         .note,
         "two leaders at once: \(session.name(draft.node)) (\(term)) while \(session.name(other)) still leads (\(tracker.term ?? .unknown))"

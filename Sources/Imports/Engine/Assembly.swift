@@ -29,7 +29,9 @@ struct Assembly {
   var trackers: [NodeTracker]
   var leaders: [Int: Int] = [:]
   /// The unit of the coarsest stamps, in microseconds; 1 where all tell at least milliseconds.
-  let coarsest: Int64
+  private(set) var coarsest: Int64 = 1
+  /// By when the last of those with coarse stamps has happened.
+  private var latestOfCoarse = Int64.min
   /// For each request of the import its number in the timeline, once it is written, and how many are.
   var requests: [Int?]
   var requestCount = 0
@@ -87,8 +89,6 @@ struct Assembly {
     trackers = Array(repeating: NodeTracker(), count: session.nodes.names.count)
     requests = Array(repeating: nil, count: session.requestCount)
     timeline.reserveCapacity(events: session.drafts.count + session.faults.count, messages: session.parcels.count)
-    let unit = session.drafts.indices.reduce(1) { max($0, session.drafts[$1].resolution) }
-    coarsest = unit > 1_000 ? unit : 1
   }
 
   /// The timeline of `session` and its report.
@@ -102,21 +102,26 @@ struct Assembly {
 
   /// One queue for each node and one for the network.
   private mutating func fill() {
-    queues = session.sequences.map { sequence in
+    var unit: Int64 = 1
+    for sequence in session.sequences {
       var queue: [Item] = []
       queue.reserveLargePages(for: sequence.count)
-      for index in sequence where !session.drafts[index].isDropped {
+      for index in sequence {
+        unit = max(unit, session.drafts[index].resolution)
+        if session.drafts[index].isDropped { continue }
+        latestOfCoarse = max(latestOfCoarse, session.drafts[index].latest ?? .min)
         queue.append(Item(time: session.drafts[index].time, action: .draft(index)))
       }
-      return queue
+      queues.append(queue)
     }
+    coarsest = unit > 1_000 ? unit : 1
     queues.append([])
     var others = [[Item]](repeating: [], count: queues.count)
     for (index, fault) in session.faults.enumerated() {
       others[fault.node ?? queues.count - 1].append(Item(time: fault.time, action: .fault(index)))
     }
-    for (index, parcel) in session.parcels.enumerated() where parcel.lost {
-      guard let send = parcel.send else { continue }
+    for index in session.parcels.indices where session.parcels[index].lost {
+      guard let send = session.parcels[index].send else { continue }
       others[queues.count - 1].append(Item(time: session.drafts[send].time + 1_000, action: .drop(index)))
     }
     for queue in queues.indices where !others[queue].isEmpty { queues[queue] = merged(queues[queue], others[queue]) }
@@ -247,10 +252,7 @@ struct Assembly {
     timeline.header.isOrder = session.isOrder
     timeline.header.origin = session.hasWallClock ? TimeReader.rfc3339(origin) : nil
     // What is stamped with whole seconds may have happened at the end of its second.
-    let last = session.drafts.indices.reduce(Int64.min) { last, index in
-      session.drafts[index].isDropped ? last : max(last, session.drafts[index].latest ?? .min)
-    }
-    let end = Instant(microseconds: max(0, (session.end ?? max(session.latest(), last)) - origin))
+    let end = Instant(microseconds: max(0, (session.end ?? max(session.latest(), latestOfCoarse)) - origin))
     timeline.header.end = max(end, timeline.header.end)
   }
 }

@@ -53,7 +53,7 @@ struct Draft {
 
   /// When it happened at the latest, where its stamp has a coarse unit; at the earliest it was ``time``.
   var latest: Int64? {
-    get { rare?.latest }
+    @inline(__always) get { rare?.latest }
     set { changeRare(to: newValue) { $0.latest = $1 } }
   }
 

@@ -53,9 +53,9 @@ struct Fields: Sendable {
 
 extension Session {
   /// Replaces ids in fields by nodes and by their names, now that everything is known of them.
-  mutating func resolveFields() {
+  mutating func resolveFields(of unsettled: [Int]) {
     var lookups = Lookups()
-    for index in drafts.indices where !drafts[index].isSettled && !drafts[index].fields.isEmpty {
+    for index in unsettled where !drafts[index].fields.isEmpty {
       for key in drafts[index].fields.unresolved {
         switch drafts[index].fields[key] {
         case .ids(let ids):

@@ -223,12 +223,12 @@ extension Session {
   mutating func collectLinks() {
     var reports = [[LinkReport]](repeating: [], count: nodes.names.count)
     for index in indices(of: .link) {
-      let draft = drafts[index]
-      guard let peer = draft.peer, peer != draft.node, draft[.stale] != "true" else { continue }
-      let isBroken = draft[.state] == "down"
+      let (time, observer, texts) = (drafts[index].time, drafts[index].node, drafts[index].values)
+      guard let peer = drafts[index].peer, peer != observer, texts[.stale] != "true" else { continue }
+      let isBroken = texts[.state] == "down"
       let ending: Ending? =
-        !isBroken ? nil : draft[.clean] == "true" ? .stopped : draft[.clean] == "false" ? .died : nil
-      reports[peer].append(LinkReport(time: draft.time, observer: draft.node, isBroken: isBroken, ending: ending))
+        !isBroken ? nil : texts[.clean] == "true" ? .stopped : texts[.clean] == "false" ? .died : nil
+      reports[peer].append(LinkReport(time: time, observer: observer, isBroken: isBroken, ending: ending))
     }
     links = reports.map { $0.sorted { ($0.time, $0.observer) < ($1.time, $1.observer) } }
   }

@@ -7,7 +7,8 @@ extension Session {
     tieByElimination()
     tieByLead()
     tieByAbsence()
-    for index in drafts.indices where !drafts[index].isSettled {
+    var unsettled = drafts.indices.filter { !drafts[$0].isSettled }
+    for index in unsettled {
       for attribute in [Attribute.detail, .text, .reason] {
         if let text = drafts[index].values[attribute], NodeMarker.isIn(text) {
           drafts[index].values[attribute] = NodeMarker.resolve(text) { nodes.display($0) }
@@ -15,7 +16,9 @@ extension Session {
       }
     }
     for id in nodes.members.sorted() { _ = nodes.resolve(id) }
+    let count = drafts.count
     sendToAll()
+    unsettled += count..<drafts.count
     // Who sends, receives or leads takes part, log or not: others may be named by lines before the one that tells that.
     var lookups = Lookups()
     for index in drafts.select(Self.provesNodes, among: drafts.indices) { findPeer(of: index, &lookups) }
@@ -23,7 +26,7 @@ extension Session {
     for index in indices(of: .sendFailed, .late, .link, .member, .clock) { findPeer(of: index, &lookups) }
     makeRoom()
     findLeadersOfLinks()
-    resolveFields()
+    resolveFields(of: unsettled)
     report.unknownIDs = nodes.unknown
     mergeReceipts()
   }
@@ -67,7 +70,8 @@ extension Session {
 
   private mutating func findPeer(of index: Int, _ lookups: inout Lookups) {
     guard let id = drafts.peerID(at: index), !mapping.unknownPeers.contains(id) else { return }
-    let (kind, hasClock) = (drafts[index].kind, drafts[index].clock != nil)
+    let kind = drafts.kind(at: index)
+    let hasClock = Self.provesNodes.contains(kind) && drafts[index].clock != nil
     // Vector clocks name all nodes: what a sentence calls otherwise is none.
     let peer =
       lookups.node(of: id, in: nodes) ?? (Self.provesNodes.contains(kind) && !hasClock ? nodes.resolve(id) : nil)

@@ -28,6 +28,8 @@ final class Pattern: Sendable {
   let isStraight: Bool
   /// For each byte whether a match can begin with it; no table where the place is fixed, or where a match may take no byte.
   let firstBytes: [Bool]
+  /// The first instruction that does more than note a place.
+  let opening: Instruction?
   /// Whether it begins with as many of these as there are: a match that fails at the first of them fails at the others, too.
   let beginsWithRun: Bool
 
@@ -53,8 +55,8 @@ final class Pattern: Sendable {
     isStraight = isAnchored && !program.contains(where: \.mayGoBack)
     let beginning = tree.beginning
     firstBytes = isAnchored || beginning.mayBeEmpty ? [] : beginning.bytes.table
-    beginsWithRun =
-      if case .run(_, minimum: 1..., maximum: .max, _)? = program.first(where: { !$0.isSave }) { true } else { false }
+    opening = program.first { !$0.isSave }
+    beginsWithRun = if case .run(_, minimum: 1..., maximum: .max, _)? = opening { true } else { false }
   }
 
   /// A run need not give bytes back where what follows it can begin with none of them: `\d+ `, `[^/]+$`.

@@ -57,7 +57,7 @@ private struct Search {
 
   @inline(__always) mutating func finds(_ pattern: Pattern, from start: Int, _ stack: inout [Entry]) -> Bool {
     if pattern.isAnchored { return start == range.lowerBound && run(at: start, &stack) }
-    let beginsWithRun = pattern.beginsWithRun
+    let (beginsWithRun, opening) = (pattern.beginsWithRun, pattern.opening)
     return pattern.firstBytes.withUnsafeBufferPointer { first in
       var position = start
       func skip(while canBegin: Bool) {
@@ -65,12 +65,18 @@ private struct Search {
       }
       while position <= range.upperBound, steps > 0 {
         if !first.isEmpty { skip(while: false) }
-        if run(at: position, &stack) { return true }
+        if beginsAs(opening, at: position), run(at: position, &stack) { return true }
         position &+= 1
         if beginsWithRun { skip(while: true) }
       }
       return false
     }
+  }
+
+  /// False where a text with which every match begins does not stand there: that is seen sooner than a run is set up.
+  @inline(__always) private func beginsAs(_ opening: Instruction?, at position: Int) -> Bool {
+    guard case .text(let word, let count)? = opening else { return true }
+    return position &+ count <= range.upperBound && bytes.word(at: position, count: count) == word
   }
 
   private mutating func run(at start: Int, _ stack: inout [Entry]) -> Bool {

@@ -3,7 +3,7 @@ import Facts
 import Timelines
 
 /// Which messages of a small run with elections can be followed by eye.
-struct Tracing {
+struct Traceability {
   private let story: DrawnRun
   private let effects: Effects
   private let isUpright: Bool
