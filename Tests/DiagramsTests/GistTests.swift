@@ -97,16 +97,15 @@ struct GistTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<4 as Range<UInt64>)
-  func `a cut of some links is a bar between the lanes of its sides, in a texture without pills`(seed: UInt64) throws {
+  func `a cut of some links stands above the lanes, for messages pass between them, in a texture without pills`(
+    seed: UInt64
+  ) throws {
     let scene = try scene(run("raft-flapping-link", seed: seed, ["nodes": "\(6 + seed)"])) { $0.enlargements = false }
-    let heights = Dictionary(texts(in: scene) { $0.kind == .laneName }.map { ($0.text.string, $0.text.position.y) }) {
-      y, _ in y
+    let top = try #require(texts(in: scene) { $0.kind == .laneName }.map(\.text.position.y).min())
+    let hatched = scene.items.compactMap { item -> Rect? in
+      if item.tag.kind == .strip, case .hatch(let path, _) = item.shape { path.bounds } else { nil }
     }
-    let bars = scene.items.compactMap { item -> Rect? in
-      if item.tag.style == "partial cut", case .fill(let path, _) = item.shape { path.bounds } else { nil }
-    }
-    #expect(bars.count == 3 && bars.allSatisfy { heights["B"] ?? .infinity < $0.minY && $0.maxY < heights["C"] ?? 0 })
-    #expect(words(in: scene) { $0.style == "happening" }.contains("C cut from A, B"))
+    #expect(hatched.count >= 3 && hatched.allSatisfy { $0.maxY < top })
     #expect(!scene.items.contains { $0.tag.kind == .pill || $0.tag.style == "enlarged" })
     expectTruth(of: scene, "seed \(seed)")
   }

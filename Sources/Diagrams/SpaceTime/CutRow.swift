@@ -10,6 +10,13 @@ extension Cut {
     }
   }
 
+  /// The lane after which its two sides meet: all of one stand before, all of the other behind. Nil where they do not.
+  func gap(among lanes: [NodeID]) -> Int? {
+    let places = sides.map { $0.compactMap(lanes.firstIndex).sorted() }.sorted { $0.first ?? 0 < $1.first ?? 0 }
+    guard places.count == 2, let last = places[0].last, places[1].first == last + 1 else { return nil }
+    return last
+  }
+
   /// Whether walls between lanes part all of its sides.
   func isWalled(among lanes: [NodeID]) -> Bool {
     let sides = sides.count { side in lanes.contains { side.contains($0) } }
@@ -50,10 +57,7 @@ struct CutRow {
     var ends: [Double] = []
     let all = story.cuts(on: time)
     crowds = all.crowds
-    let unseen = all.singles.filter {
-      !$0.isWalled(among: order) && !(story.showsGist && $0.partialGap(among: order) != nil)
-    }
-    cuts = unseen.map { cut in
+    cuts = all.singles.filter { !$0.isWalled(among: order) }.map { cut in
       let start = time.position(max(cut.stretch.from, story.from))
       let row = ends.firstIndex { $0 < start } ?? min(ends.count, Self.mostRows - 1)
       let end = time.position(min(cut.stretch.to, story.to)) + 2

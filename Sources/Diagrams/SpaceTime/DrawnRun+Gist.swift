@@ -53,3 +53,10 @@ extension DrawnRun {
     return isUneventful && exchanges.last?.from ?? last > end && end < to ? part(from: from, to: end) : self
   }
 }
+
+extension DrawnRun {
+  /// Whether the gist is shown of a run in which some links are cut more than once, and no cut parts all nodes.
+  var hasFlappingLinks: Bool {
+    showsGist && facts.cuts.count > 1 && !facts.cuts.contains { $0.isComplete(among: nodes.count) }
+  }
+}

@@ -75,7 +75,6 @@ enum Legend {
     }
     if occurs(.stopped) { entries.append(stoppedEntry(theme)) }
     if occurs(.paused) { entries.append(pausedEntry(theme)) }
-    if panels.contains(where: { !$0.partialCuts.isEmpty }) { entries.append(PartialCut.legend) }
     entries += messageEntries(panels, labelled: labelled, theme)
     let marks = panels.flatMap(\.marks)
     if marks.contains(where: { $0.kind == .request }) { entries.append(clientEntry(theme)) }

@@ -20,7 +20,7 @@ extension Panel {
   }
 
   /// Whether a leader's ribbon says "leads t2" itself: among the bars of links that fail again and again, words find no steady place.
-  var namesTermsInRibbons: Bool { style.hasBars && style.terms == .none && partialCuts.count > 1 }
+  var namesTermsInRibbons: Bool { style.hasBars && style.terms == .none && story.hasFlappingLinks }
 
   /// What stands in a ribbon of that length.
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
@@ -42,14 +42,7 @@ extension Panel {
         happening(stretch, on: lane, theme)
       }
     }
-    // Of equal bars in a texture the first speaks for all.
-    let named = partialCuts.filter { cut in
-      !namesTermsInRibbons || partialCuts.first { $0.words == cut.words }?.from == cut.from
-    }
-    let cuts = named.map {
-      Happening(at: $0.from, node: "", rect: $0.rect, words: $0.words, color: theme.fail, isBar: true)
-    }
-    return overwriting(theme) + cuts.prefix(Self.mostHappenings)
+    return overwriting(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 

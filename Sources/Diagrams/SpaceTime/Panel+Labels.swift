@@ -190,6 +190,6 @@ extension Panel {
           along: axes.time.position(stretch.from), axes.time.position(stretch.to), across: across - half, across + half)
       }
     }
-    return pills.compactMap { $0.rect?.inset(by: -1) } + partialCuts.map(\.rect) + bars + folds + lines
+    return pills.compactMap { $0.rect?.inset(by: -1) } + bars + folds + lines
   }
 }

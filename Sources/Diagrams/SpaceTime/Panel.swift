@@ -44,7 +44,6 @@ struct Panel {
   let style: Style
   let lanes: [NodeID: Lane]
   let walls: [Wall]
-  let partialCuts: [PartialCut]
   let pills: [PillLayout]
   let arrows: [ArrowLayout]
   let marks: [MarkLayout]
@@ -68,7 +67,6 @@ struct Panel {
       .mapValues { $0.keeping(style.terms) }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
-    partialCuts = PartialCut.all(in: story, axes)
     pills = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
     let restarts = axes.lanes.flatMap { node in
       (lanes[node]?.restarts ?? []).map {
@@ -99,7 +97,6 @@ struct Panel {
     // Their ticks lie on the ribbons.
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     drawWalls(on: &canvas)
-    for cut in partialCuts { PartialCut.draw(cut.rect, Tag(.strip, style: "partial cut"), on: &canvas) }
     for cause in causesOfViolations { drawCause(cause, on: &canvas) }
     drawEvidence(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }

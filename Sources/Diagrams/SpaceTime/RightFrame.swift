@@ -91,11 +91,7 @@ struct RightFrame {
     var positions: [Double] = []
     var y = firstLane
     for index in order.indices {
-      let hasWall =
-        index > 0
-        && cuts.contains {
-          $0.parts(order, after: index - 1) || story.showsGist && $0.partialGap(among: order) == index - 1
-        }
+      let hasWall = index > 0 && cuts.contains { $0.parts(order, after: index - 1) }
       let isAsked = story.showsGist && story.nodeEvents[order[index]]?.contains { $0.kind == .request } ?? false
       if index > 0 {
         y += max(distance(after: index - 1, hasWall: hasWall), isAsked ? Self.roomForClients * (hasWall ? 2.5 : 1) : 0)

@@ -36,7 +36,7 @@ struct TextureForm {
     let story = overview.story
     (self.overview, self.story, order) = (overview, story, overview.order)
     let usual = max(story.showsGist ? 30 : 36, 52 - (story.showsGist ? 7 : 4) * Double(max(0, order.count - 5)))
-    let isFlapping = Self.hasFlappingLinks(story)
+    let isFlapping = story.hasFlappingLinks
     frame = overview.frame(gap: isFlapping ? Self.idleGap : usual)
     bins = TimeBins(story, overview.time, rhythm: story.heartbeatPeriod)
     rare = Self.rare(in: overview)
@@ -60,12 +60,6 @@ struct TextureForm {
       zooms.isEmpty || $0.isContested ? $0 : nil
     }
     (self.zooms, self.votes) = (zooms.map { $0.sparing(votes) }, votes)
-  }
-
-  /// Whether the gist is shown of a run in which some links are cut more than once, and no cut parts all nodes.
-  private static func hasFlappingLinks(_ story: DrawnRun) -> Bool {
-    let cuts = story.facts.cuts
-    return story.showsGist && cuts.count > 1 && !cuts.contains { $0.isComplete(among: story.nodes.count) }
   }
 
   /// The weightiest passage from its first request to its last answer, without the heartbeats that only announce a new leader.
@@ -103,9 +97,9 @@ struct TextureForm {
     let stands = story.facts.elections.filter { $0.start >= prelude }.compactMap { election in
       election.candidacies.first { if case .won(let winner, _) = election.outcome { $0.node == winner } else { true } }
     }
-    // They run through the bars of cuts that stop only some of them, which is worth it where those are the story.
+    // Where cuts stop only some of them, they are worth their room only if those are the story.
     let isWhole = story.facts.cuts.allSatisfy { Set($0.sides.joined()).count == story.nodes.count }
-    let most = hasFlappingLinks(story) ? mostTakeoversWithArrows : isWhole ? mostElectionsWithArrows : 0
+    let most = story.hasFlappingLinks ? mostTakeoversWithArrows : isWhole ? mostElectionsWithArrows : 0
     guard stands.count <= most else { return [] }
     return asks.filter { ask in !ask.isLost && stands.contains { $0.node == ask.source && $0.start == ask.start } }
   }
@@ -158,7 +152,7 @@ struct TextureForm {
   /// Room below the bars of a lane for "B leads t2", where leaders are few.
   private func wordRoom(_ node: NodeID) -> Double {
     let leads = story.seen.leaderships
-    guard story.dialect.capabilities.hasVotes, leads.count <= 6, !Self.hasFlappingLinks(story) else { return 0 }
+    guard story.dialect.capabilities.hasVotes, leads.count <= 6, !story.hasFlappingLinks else { return 0 }
     return leads.contains { $0.node == node && $0.stretch.from > story.from } ? 14 : 0
   }
 
