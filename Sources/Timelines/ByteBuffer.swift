@@ -8,7 +8,7 @@
   package init() {}
 
   /// The whole room, of which what lies beyond ``end`` means nothing. To keep it while the buffer changes has it copied.
-  @inlinable package var bytes: [UInt8] { room }
+  @inlinable package var bytes: [UInt8] { _read { yield room } }
   @inlinable package var end: Int { used }
 
   /// Gives up what lies from `place` on.

@@ -44,7 +44,8 @@ enum LogFiles {
       ImportFile(node: place.node, name: place.path, bytes: try Files.read(place.path))
     }
     guard places.contains(where: { Files.size($0.path) > longest }) else { return try places.map(whole) }
-    let heads = try places.map { place in
+    let isToBeFound = format == "auto" && mapping == nil
+    let heads = try (isToBeFound ? places : []).map { place in
       var head: [UInt8] = []
       try Files.eachPiece(of: place.path) { piece in
         head = piece

@@ -66,9 +66,9 @@ extension ImportFile {
 
   private static let markOfPart = Array(" P ".utf8)
 
-  /// Whether `bytes` may have colours or parts of lines.
-  static func mayBeDressed(_ bytes: [UInt8]) -> Bool {
-    bytes.place(of: 0x1B) != nil || bytes.withUnsafeBufferPointer { $0.contains(markOfPart, in: $0.indices) }
+  /// Whether a line may be part of a longer one. Those begin with a time.
+  static func mayBePart(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
+    bytes.first != UInt8(ascii: "{") && bytes.contains(markOfPart, in: bytes.indices)
   }
 
   /// Container runtimes write long lines in parts, marked `P`, up to the last one, marked `F`.

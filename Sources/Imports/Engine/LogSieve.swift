@@ -73,7 +73,7 @@ public struct LogSieve {
 
   /// Takes in the next bytes of the file, which may end in the middle of a line.
   public mutating func add(_ piece: [UInt8]) {
-    if ImportFile.mayBeDressed(piece) { plainLines = nil }
+    if piece.place(of: 0x1B) != nil { plainLines = nil }
     var start = 0
     if !rest.isEmpty {
       guard let stop = piece.place(of: 0x0A) else {
@@ -81,7 +81,6 @@ public struct LogSieve {
         return
       }
       let line = rest + piece[..<stop]
-      if ImportFile.mayBeDressed(line) { plainLines = nil }
       take(line, 0..<line.count)
       copyPending(from: line)
       start = stop + 1
@@ -101,7 +100,6 @@ public struct LogSieve {
 
   /// What was kept of the file, as an import takes it.
   public mutating func file(node: String?, name: String) -> ImportFile {
-    if ImportFile.mayBeDressed(rest) { plainLines = nil }
     if !rest.isEmpty { take(rest, 0..<rest.count) }
     keepPending(rest)
     if kept.last == 0x0A { kept.removeLast() }
@@ -178,9 +176,12 @@ public struct LogSieve {
   }
 
   private mutating func keep(_ bytes: [UInt8], _ line: Range<Int>, _ number: Int, at time: Int64?) {
-    if !line.isEmpty, bytes[line.upperBound - 1] == 0x0D { plainLines = nil }
     plainLines?.append(kept.count..<kept.count + line.count)
-    bytes.withUnsafeBufferPointer { kept.append(contentsOf: UnsafeBufferPointer(rebasing: $0[line])) }
+    bytes.withUnsafeBufferPointer { bytes in
+      let letters = UnsafeBufferPointer(rebasing: bytes[line])
+      if letters.last == 0x0D || ImportFile.mayBePart(letters) { plainLines = nil }
+      kept.append(contentsOf: letters)
+    }
     kept.append(0x0A)
     numbers.append(number)
     last = time ?? last

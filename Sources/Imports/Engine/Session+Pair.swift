@@ -210,9 +210,9 @@ extension Session {
     let times = parcels.map(time)
     let order = parcels.indices.sorted { (times[$0], $0) < (times[$1], $1) }
     parcels = order.map { parcels[$0] }
-    for (index, parcel) in parcels.enumerated() {
-      if let send = parcel.send { drafts[send].message = index }
-      if let receive = parcel.receive { drafts[receive].message = index }
+    for index in parcels.indices {
+      if let send = parcels[index].send { drafts[send].message = index }
+      if let receive = parcels[index].receive { drafts[receive].message = index }
     }
   }
 }

@@ -6,7 +6,8 @@ extension Session {
     tieByMessages()
     tieByElimination()
     tieByLead()
-    tieByAbsence()
+    var strangers = findKnownPeers()
+    if !strangers.isEmpty { tieByAbsence() }
     var unsettled = drafts.indices.filter { !drafts[$0].isSettled }
     for index in unsettled {
       for attribute in [Attribute.detail, .text, .reason] {
@@ -17,13 +18,12 @@ extension Session {
     }
     for id in nodes.members.sorted() { _ = nodes.resolve(id) }
     let count = drafts.count
-    sendToAll()
+    sendToAll(among: strangers)
     unsettled += count..<drafts.count
     // Who sends, receives or leads takes part, log or not: others may be named by lines before the one that tells that.
-    var lookups = Lookups()
-    for index in drafts.select(Self.provesNodes, among: drafts.indices) { findPeer(of: index, &lookups) }
-    lookups = Lookups()
-    for index in indices(of: .sendFailed, .late, .link, .member, .clock) { findPeer(of: index, &lookups) }
+    strangers += count..<drafts.count
+    for index in drafts.select(Self.provesNodes, among: strangers) { findPeer(of: index) }
+    for index in drafts.select([.sendFailed, .late, .link, .member, .clock], among: strangers) { findPeer(of: index) }
     makeRoom()
     findLeadersOfLinks()
     resolveFields(of: unsettled)
@@ -32,10 +32,10 @@ extension Session {
   }
 
   /// A send to `*` is one to every other node, and one to a list of ids is one to each.
-  private mutating func sendToAll() {
+  private mutating func sendToAll(among strangers: [Int]) {
     var isSorted = true
-    for index in indices(of: .send) {
-      guard let to = drafts[index].values[.to], to == "*" || to.utf8.contains(UInt8(ascii: ",")) && to.contains(", ")
+    for index in drafts.select([.send], among: strangers) {
+      guard let to = drafts[index].values[.to], to == "*" || to.contains(", ")
       else { continue }
       let others = nodes.names.indices.filter { $0 != drafts[index].node }.map { nodes.names[$0] }
       for name in to == "*" ? others : to.split(separator: ", ").map(String.init) {
@@ -68,16 +68,32 @@ extension Session {
 
   private static let provesNodes: [EmitKind] = [.send, .receive, .leader]
 
-  private mutating func findPeer(of index: Int, _ lookups: inout Lookups) {
+  /// Gives their peers to the drafts that speak of an id which belongs to a node by now, as nearly all do; returns where the others stand.
+  private mutating func findKnownPeers() -> [Int] {
+    var (lookups, strangers) = (Lookups(), [Int]())
+    for index in drafts.indices {
+      guard let id = drafts.peerID(at: index) else { continue }
+      if let peer = lookups.node(of: id, in: nodes), !mapping.unknownPeers.contains(id) {
+        setPeer(peer, of: index)
+      } else {
+        strangers.append(index)
+      }
+    }
+    return strangers
+  }
+
+  private mutating func findPeer(of index: Int) {
     guard let id = drafts.peerID(at: index), !mapping.unknownPeers.contains(id) else { return }
-    let kind = drafts.kind(at: index)
-    let hasClock = Self.provesNodes.contains(kind) && drafts[index].clock != nil
     // Vector clocks name all nodes: what a sentence calls otherwise is none.
-    let peer =
-      lookups.node(of: id, in: nodes) ?? (Self.provesNodes.contains(kind) && !hasClock ? nodes.resolve(id) : nil)
+    let provesNode = Self.provesNodes.contains(drafts.kind(at: index)) && drafts[index].clock == nil
+    setPeer(provesNode ? nodes.resolve(id) : nodes.lookUp(id), of: index)
+  }
+
+  private mutating func setPeer(_ peer: Int?, of index: Int) {
+    let kind = drafts.kind(at: index)
     drafts[index].peer = peer
     guard kind == .send || kind == .receive else { return }
-    if hasClock, peer == nil {
+    if peer == nil, drafts[index].clock != nil {
       drafts.turnIntoNote(index)
       drafts[index].values[.text] = drafts[index][.detail] ?? drafts[index][.type] ?? ""
     } else if peer == nil || peer == drafts[index].node && !mapping.keepsSelfMessages {
@@ -149,7 +165,7 @@ extension Session {
   /// they are called.
   private mutating func tieByAbsence() {
     let logged = lives.indices.filter { lives[$0].first != .max }
-    guard logged.count > 2, namesUnknownPeer() else { return }
+    guard logged.count > 2 else { return }
     var named: [String: Set<Int>] = [:]
     var peers: [String: Set<Int>] = [:]
     var others: [Int: Set<String>] = [:]
@@ -179,12 +195,6 @@ extension Session {
       ids[silent[0], default: []].append(id)
     }
     for (node, ids) in ids.sorted(by: { $0.key < $1.key }) where ids.count == 1 { _ = nodes.tie(ids[0], to: node) }
-  }
-
-  /// Whether any line speaks of an id that belongs to no node so far.
-  private func namesUnknownPeer() -> Bool {
-    var lookups = Lookups()
-    return drafts.indices.contains { drafts.peerID(at: $0).map { lookups.node(of: $0, in: nodes) == nil } ?? false }
   }
 
   /// Some systems tell of one receipt in two lines; the first carries `merge: next`.

@@ -44,16 +44,19 @@ final class Template: Sendable {
   let holes: [Hole]
   /// The text, when there is no hole in it.
   let constant: String?
-  /// Its hole, when it is one and nothing else. To use a constant of a class counts no reference, unlike an element of an array.
+  /// Its hole, when it is one and nothing else.
   let bare: Hole?
   /// The field that it stands for as it is, as most templates do.
   private let plain: FieldPath?
+  /// Its name, by which a group of a pattern is found without counting a reference.
+  private let plainName: FieldName?
 
   init(head: [UInt8], holes: [Hole]) {
     (self.head, self.holes) = (head, holes)
     constant = holes.isEmpty ? String(decoding: head, as: UTF8.self) : nil
     bare = head.isEmpty && holes.count == 1 && holes[0].tail.isEmpty ? holes[0] : nil
     plain = bare.flatMap { $0.filters.isEmpty && $0.alternatives.isEmpty ? $0.path : nil }
+    plainName = plain?.key
   }
 
   /// The value for one line. The record's buffer is left as it was.
@@ -66,6 +69,7 @@ final class Template: Sendable {
 
   /// Where the value lies in the record's buffer: in the line, or behind it, where it has been put together.
   func place(in record: inout Record) -> Range<Int>? {
+    if let plainName, let value = record.captured(plainName) { return value.isEmpty ? nil : value }
     if let plain { return record.value(plain).flatMap { $0.isEmpty ? nil : $0 } }
     if let bare { return bare.value(in: &record) }
     let start = record.buffer.end

@@ -66,7 +66,7 @@ struct Framer {
     return false
   }
 
-  @inline(never) private mutating func frame(_ line: Range<Int>, as layout: Layout, _ record: inout Record) -> Bool {
+  @inline(__always) private mutating func frame(_ line: Range<Int>, as layout: Layout, _ record: inout Record) -> Bool {
     if let message = layout.message {
       guard frameJSON(line, layout, message: message, &record) else { return false }
     } else if case .regex(let pattern, let time, let message, let node) = layout.framing.form {
@@ -78,7 +78,9 @@ struct Framer {
     return true
   }
 
-  private func frameJSON(_ line: Range<Int>, _ layout: Layout, message: FieldPath, _ record: inout Record) -> Bool {
+  @inline(__always) private func frameJSON(
+    _ line: Range<Int>, _ layout: Layout, message: FieldPath, _ record: inout Record
+  ) -> Bool {
     guard let first = line.first(where: { record.buffer.bytes[$0] != 0x20 && record.buffer.bytes[$0] != 9 }),
       record.buffer.bytes[first] == UInt8(ascii: "{"), record.json.scan(record.buffer.bytes, line)
     else { return false }

@@ -66,9 +66,14 @@ struct Record {
     buffer.bytes.withUnsafeBufferPointer { spellings.text(of: $0, value) }
   }
 
+  @inline(__always) func captured(_ name: FieldName) -> Range<Int>? {
+    for capture in captures where capture.name == name { return capture.range }
+    return nil
+  }
+
   /// What a template means by a name: one of the ``captures``, something of the ``history``, or a field.
   mutating func value(_ path: FieldPath) -> Range<Int>? {
-    for capture in captures where capture.name == path.key { return capture.range }
+    if let value = captured(path.key) { return value }
     if path.isSpecial {
       looksBack = true
       if hasHistory, let text = history[path] { return buffer.append(text) }
