@@ -4,7 +4,8 @@ import Timelines
 /// length.
 ///
 /// What it leaves out are lines that only show that their node lives: no rule takes them. One in a quarter of
-/// a second stays, and those on both sides of a silence, so that an import finds the same in what is kept as in the whole file.
+/// a second stays, and those on both sides of a silence, so that an import finds the same in what is kept as in the whole file. Where
+/// many lines tell something, stretches are kept whole.
 public struct LogSieve {
   private var framer: Framer
   private var book: RuleBook
