@@ -20,19 +20,83 @@ struct EnlargedGistTests: SpaceTimeCases {
 
   private func names(in list: Substring) -> Set<String> { Set(list.split(separator: ", ").map(String.init)) }
 
-  @Test(arguments: 0..<6 as Range<UInt64>)
-  func `those who only follow share a row, and a node without a lane is named`(seed: UInt64) throws {
-    let run = try run(seed < 3 ? "raft-failover" : "raft-leader-isolated", seed: seed, ["nodes": "9"])
+  private func arrows(of kind: MessageClass, in scene: Scene) -> Set<Int> {
+    Set(scene.items.filter { $0.tag.kind == .arrowHead && $0.tag.style == kind.word }.compactMap(\.tag.message))
+  }
+
+  @Test(arguments: 0..<12 as Range<UInt64>)
+  func `overview and enlargement have the same lanes, and a node without one only follows and is named`(seed: UInt64)
+    throws
+  {
+    let name = ["raft-failover", "raft-leader-isolated", "raft-overwritten-entry"][Int(seed % 3)]
+    let run = try run(name, seed: seed, ["nodes": seed < 6 ? "9" : "7"])
     let (scene, all) = (try strip(run), Set(run.nodeIDs.map(run.name)))
     let (lanes, row) = (try lanes(of: scene), words(in: scene) { $0.style == "bystanders" })
-    let followers = names(in: try #require(row.last).prefix { $0 != ":" })
-    let actors = run.events.filter { $0.kind == .crash || $0.kind == .state && $0.role != .follower }
-    #expect(lanes.above == Set(actors.map { run.name($0.node) }))
-    #expect(followers == all.subtracting(lanes.above) && row.first == "\(followers.count) more")
-    let caption = try #require(words(in: scene) { $0.kind == .note }.first { $0.hasPrefix("enlarged") })
-    let absent = caption.split(separator: "without ").dropFirst().first.map(names) ?? []
-    #expect(absent == all.subtracting(lanes.enlarged) && lanes.enlarged.count >= 5)
+    #expect(lanes.above == lanes.enlarged)
+    let followers = row.last.map { names(in: $0.prefix { $0 != ":" }) } ?? []
+    #expect(followers == all.subtracting(lanes.above) && (row.first ?? "0 more") == "\(followers.count) more")
+    let start = Instant(microseconds: try #require(scene.truth.window).lowerBound)
+    let actors = run.events.filter {
+      $0.time >= start && ($0.kind == .crash || $0.kind == .state && $0.role != .follower)
+    }
+    #expect(followers.isDisjoint(with: actors.map { run.name($0.node) }))
+    let caption = words(in: scene) { $0.kind == .note }.first { $0.hasPrefix("enlarged") } ?? ""
+    #expect(caption.split(separator: "without ").dropFirst().first.map(names) ?? [] == followers)
     expectTruth(of: scene, "seed \(seed)")
+  }
+
+  @Test(arguments: 0..<6 as Range<UInt64>)
+  func `a strip about a fault begins after the first election, and says so`(seed: UInt64) throws {
+    let run = try run("raft-leader-isolated", seed: seed, ["nodes": "\(5 + seed % 5)"])
+    let (scene, facts) = (try strip(run), RunFacts(of: run, in: library))
+    let start = Instant(microseconds: try #require(scene.truth.window).lowerBound)
+    #expect(facts.leaderships[0].stretch.from < start && start < facts.cuts[0].stretch.from)
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not in the overview: the start, ") })
+    // The election and the end of the old leader, far apart, each with a shade of its own.
+    #expect(scene.items.count { $0.tag.style == "enlarged below" } == 2)
+  }
+
+  @Test(arguments: 0..<8 as Range<UInt64>)
+  func `the words quorum stand on the vote at whose arrival its candidate leads`(seed: UInt64) throws {
+    let run = try run("raft-failover", seed: seed, ["nodes": "\(6 + seed % 4)"])
+    let (scene, facts) = (try strip(run), RunFacts(of: run, in: library))
+    let labels = texts(in: scene) { $0.kind == .label }.filter { $0.text.string.hasSuffix(": quorum") }
+    let lead = try #require(facts.leaderships.last)
+    let arrival = run.events.first { $0.kind == .receive && $0.node == lead.node && $0.time == lead.stretch.from }
+    #expect(labels.map(\.tag.message) == [arrival.map { Int($0.message.index) }])
+  }
+
+  @Test func `a rival that loses says so in its ribbon, and its votes are not drawn`() throws {
+    let scene = try strip(run("raft-leader-isolated", seed: 4_239, ["nodes": "9"]))
+    #expect(words(in: scene) { $0.kind == .roleWord }.contains("candidate, loses to A"))
+    #expect(arrows(of: .yes, in: scene).count == 4)
+  }
+
+  @Test(arguments: 0..<6 as Range<UInt64>)
+  func `where the enlargement tells all there is no overview, and a split vote has its tallies`(seed: UInt64) throws {
+    let run = try run(written: "protocol: raft\nnodes: 9\nduration: 700ms\n", seed: seed)
+    let (scene, facts) = (try strip(run), RunFacts(of: run, in: library))
+    guard facts.elections.count <= 2 else { return }
+    #expect(!scene.items.contains { $0.tag.style == "enlarged" } && !arrows(of: .yes, in: scene).isEmpty)
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not drawn: the start, the end") })
+    expectTruth(of: scene, "seed \(seed)")
+  }
+
+  @Test func `the tally of a candidate is the votes that are drawn, and its own`() throws {
+    let scene = try strip(run("raft-split-vote", seed: 4_679, ["nodes": "9"]))
+    let tallies = texts(in: scene) { $0.style == "happening" }.map {
+      "\($0.tag.node ?? "") \($0.text.string.prefix(6))"
+    }
+    #expect(tallies.sorted() == ["A 4 of 9", "B 1 of 9", "C 4 of 9"])
+    #expect(arrows(of: .yes, in: scene).count == 3 + 3 + 4)
+  }
+
+  @Test func `lines that would be a blot in an overview are counted, and none begins beyond the next lane`() throws {
+    let run = try run("omega-paxos-storm", seed: 17_653_665_963_409_938_807)
+    let scene = try scene(run)
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.contains(/\d+ lost$/) })
+    expectTruth(of: scene, "with its enlargement")
+    expectTruth(of: try self.scene(run) { $0.enlargements = false }, "without")
   }
 
   @Test(arguments: [(5, 8_781), (7, 6_456), (9, 9_393)] as [(Int, UInt64)])
@@ -50,10 +114,10 @@ struct EnlargedGistTests: SpaceTimeCases {
     expectTruth(of: scene, "seed \(seed)")
   }
 
-  @Test func `the tries of a client are numbered, and the election between them is enlarged`() throws {
+  @Test func `the tries of a client are numbered, and the one that is answered is enlarged`() throws {
     let scene = try strip(run("raft-client-retry", seed: 2_819, ["nodes": "9"]))
     let labels = words(in: scene) { $0.kind == .label }
     #expect(Set(labels.filter { $0.hasPrefix("try ") }.map { $0.prefix(5) }) == ["try 1", "try 2", "try 3"])
-    #expect(labels.contains("yes"))
+    #expect(labels.contains("x+=1 committed") && labels.contains("ok: quorum"))
   }
 }

@@ -107,6 +107,7 @@ struct GistTests: SpaceTimeCases {
     }
     #expect(hatched.count >= 3 && hatched.allSatisfy { $0.maxY < top })
     #expect(!scene.items.contains { $0.tag.kind == .pill || $0.tag.style == "enlarged" })
+    #expect(scene.items.filter { $0.tag.style == "severed" }.compactMap(\.tag.node).sorted().joined() == "AAABBBCCC")
     expectTruth(of: scene, "seed \(seed)")
   }
 
@@ -117,11 +118,17 @@ struct GistTests: SpaceTimeCases {
     let run = try run("raft-flapping-link", seed: seed, ["nodes": "\(nodes)"])
     let (scene, facts) = (try scene(run), RunFacts(of: run, in: library))
     #expect(facts.leaderships.count == 6)
-    #expect(scene.saysWhole("C, cut from A, gets no heartbeats") && scene.saysWhole("Four more times"))
+    #expect(scene.saysWhole("C, cut from A, gets no heartbeats") && scene.saysWhole("Four more takeovers"))
     #expect(!scene.saysWhole("The second cut"))
     #expect(scene.items.contains { $0.tag.kind == .arrow && $0.tag.style == MessageClass.yes.word })
     #expect(words(in: scene) { $0.kind == .roleWord }.contains("leads t1"))
     expectTruth(of: scene, "seed \(seed)")
+  }
+
+  @Test func `a split vote among takeovers is not the headline of a picture that tells of the takeovers`() throws {
+    let run = try run("raft-flapping-link", seed: 2_104, ["nodes": "5"])
+    #expect(RunFacts(of: run, in: library).elections.contains { $0.outcome == .split })
+    #expect(try scene(run).title.hasPrefix("Cut from the leader, a node takes over"))
   }
 
   @Test func `the log shows the entry that is overwritten, and the copy that has no effect`() throws {

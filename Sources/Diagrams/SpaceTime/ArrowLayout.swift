@@ -66,6 +66,9 @@ struct ArrowLayouter {
     }
   }
 
+  /// Half of a pill, and the air of a tunnel under it.
+  private static let clearOfNextLane = 14.0
+
   /// Both ends have the time of their events; only their places across the lanes give way to what lies there.
   private func flight(of arrow: Arrow) -> Segment {
     let (from, to) = (axes.across(arrow.source), axes.across(arrow.target))
@@ -74,7 +77,10 @@ struct ArrowLayouter {
     let room = max(abs(to - from) / 2 - 4, 0)
     func end(_ instant: Instant, _ node: NodeID, _ across: Double, _ way: Double) -> Point {
       let along = axes.time.extrapolated(instant)
-      return axes.point(along: along, across: across + way * min(reach(of: node, along, way), room))
+      // A line that began under the next lane would seem to come from there.
+      let next = axes.positions.map { way * ($0 - across) }.filter { $0 > 0 }.min() ?? .infinity
+      let offset = min(reach(of: node, along, way), room, max(next - Self.clearOfNextLane, next / 2))
+      return axes.point(along: along, across: across + way * offset)
     }
     return Segment(end(arrow.start, arrow.source, from, way), end(arrow.end, arrow.target, to, -way))
   }
@@ -325,8 +331,8 @@ struct ArrowLayouter {
       from = max(from, gap.upperBound)
     }
     if from < 1 { pieces.append(Segment(segment.point(at: from), segment.end)) }
-    // Less than that is a speck.
-    let seen = pieces.filter { $0.length > 4 }
+    // Less than that is a speck, unless it is all that shows where the line begins.
+    let seen = pieces.filter { $0.length > 4 || $0.start == segment.start && $0.length > 0.5 }
     return seen.isEmpty ? [segment] : seen
   }
 

@@ -3,24 +3,19 @@ import Facts
 import Scenes
 import Timelines
 
-/// The nodes that only follow, as one row below the lanes of an overview. A lane for each would be a page of empty lines above the
-/// enlargement, in which their messages are read.
+/// The nodes that only follow and have no part in the enlargement, as one row below the lanes of an overview.
 struct Bystanders {
   let nodes: [NodeID]
 
   /// What the row adds to a plot, in pixels.
   static let height = 28.0
 
-  /// Nil where they are fewer than two, or a cut parts one of them from the last lane, below which they stand.
-  ///
-  /// - Parameter needed: nodes that keep their lanes in any case.
-  init?(among order: [NodeID], of story: DrawnRun, but needed: Set<NodeID>) {
-    let lanes = story.lanes(among: order, with: needed)
-    let nodes = order.filter { !lanes.contains($0) }.sorted()
+  /// Nil where they are fewer than two, or a cut parts one of them from the last of `lanes`, below which they stand.
+  init?(_ nodes: Set<NodeID>, below lanes: [NodeID], of story: DrawnRun) {
     guard nodes.count > 1, let last = lanes.last,
-      story.facts.cuts.allSatisfy({ $0.sides.contains { Set($0).isSuperset(of: nodes + [last]) } })
+      story.facts.cuts.allSatisfy({ $0.sides.contains { Set($0).isSuperset(of: nodes.union([last])) } })
     else { return nil }
-    self.nodes = nodes
+    self.nodes = nodes.sorted()
   }
 
   /// Draws a bundle of lines with the names in it, and returns the room that it takes.

@@ -10,13 +10,6 @@ extension Cut {
     }
   }
 
-  /// The lane after which its two sides meet: all of one stand before, all of the other behind. Nil where they do not.
-  func gap(among lanes: [NodeID]) -> Int? {
-    let places = sides.map { $0.compactMap(lanes.firstIndex).sorted() }.sorted { $0.first ?? 0 < $1.first ?? 0 }
-    guard places.count == 2, let last = places[0].last, places[1].first == last + 1 else { return nil }
-    return last
-  }
-
   /// Whether walls between lanes part all of its sides.
   func isWalled(among lanes: [NodeID]) -> Bool {
     let sides = sides.count { side in lanes.contains { side.contains($0) } }
@@ -86,12 +79,13 @@ struct CutRow {
       let room = time.unfolded(rect)
       guard
         let text = words.first(where: {
-          canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= room.width - 12
+          canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= room.width - 3
         })
       else { continue }
       let width = canvas.width(text, size: Metrics.labelSize, weight: .semibold)
       canvas.fill(
-        .rect(Rect(center: room.center, width: width + 8, height: rect.height)), theme.failFill, Tag(.knockout),
+        .rect(Rect(center: room.center, width: min(width + 8, room.width), height: rect.height)), theme.failFill,
+        Tag(.knockout),
         in: .band)
       canvas.text(
         text, size: Metrics.labelSize, weight: .semibold, color: theme.fail,

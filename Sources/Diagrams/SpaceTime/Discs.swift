@@ -2,7 +2,7 @@ import Facts
 import Telling
 import Timelines
 
-/// The numbered discs of a picture whose time runs right: those of an enlargement stand in it, and as one range in the
+/// The numbered discs of a picture whose time runs right: those of an enlargement stand in it, and as one range for each of its parts in the
 /// overview, so that both rows read in order.
 struct Discs {
   struct Disc: Hashable {
@@ -28,28 +28,26 @@ struct Discs {
     }
   }
 
-  init(_ callouts: [Callout], enlarged windows: [(from: Instant, to: Instant)]) {
+  /// - Parameter zooms: of each enlargement its parts, by time.
+  init(_ callouts: [Callout], enlarged zooms: [[(from: Instant, to: Instant)]]) {
+    let parts = zooms.enumerated().flatMap { zoom, parts in parts.map { (zoom: zoom, from: $0.from, to: $0.to) } }
     var above: [Disc] = []
-    var inside: [[Disc]] = windows.map { _ in [] }
+    var inside: [[Disc]] = zooms.map { _ in [] }
+    var before: Int?
     for (index, callout) in callouts.enumerated() {
       let disc = Disc(first: index + 1, last: index + 1, at: callout.at, tellsLoss: callout.tellsLoss)
-      guard let place = windows.firstIndex(where: { $0.from <= callout.at && callout.at <= $0.to }) else {
-        above.append(disc)
-        continue
-      }
-      if let previous = inside[place].last, let range = above.last, range.last == previous.last {
+      let place = parts.firstIndex { $0.from <= callout.at && callout.at <= $0.to }
+      if let place, place == before {
         above[above.count - 1].last = disc.last
-        above[above.count - 1].at = middle(windows[place])
+        above[above.count - 1].at = Instant(
+          microseconds: (parts[place].from.microseconds + parts[place].to.microseconds) / 2)
       } else {
         above.append(disc)
       }
-      inside[place].append(disc)
+      if let place { inside[parts[place].zoom].append(disc) }
+      before = place
     }
     self.above = above
     self.inside = inside
-
-    func middle(_ window: (from: Instant, to: Instant)) -> Instant {
-      Instant(microseconds: (window.from.microseconds + window.to.microseconds) / 2)
-    }
   }
 }

@@ -55,6 +55,15 @@ extension DrawnRun {
 }
 
 extension DrawnRun {
+  /// The run from when its first leader is known, where that is only the prelude to a fault or a request; nil where it is not.
+  var afterFirstElection: DrawnRun? {
+    guard let victory = endOfPrelude, let trigger = [firstFault, facts.requests.first?.at].compactMap(\.self).min(),
+      trigger > victory
+    else { return nil }
+    let start = victory + max(min(typicalLatency * 3, trigger - victory - typicalLatency * 3), .microseconds(1))
+    return start < to ? part(from: start, to: to) : nil
+  }
+
   /// Whether the gist is shown of a run in which some links are cut more than once, and no cut parts all nodes.
   var hasFlappingLinks: Bool {
     showsGist && facts.cuts.count > 1 && !facts.cuts.contains { $0.isComplete(among: nodes.count) }

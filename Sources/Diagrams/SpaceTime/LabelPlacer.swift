@@ -49,6 +49,8 @@ struct LabelPlacer {
     var need: Need
     /// Of the twins in a fan only one is labelled; nil for a message that has none.
     var twins: Twins?
+    /// What it costs more to stand before or above the line, and behind or below it.
+    var sides = (before: 0.0, behind: 3.0)
   }
 
   /// What messages have in common that are worded alike.
@@ -90,6 +92,8 @@ struct LabelPlacer {
   let tolerance: Double
   /// Words that follow each other more closely than this many pixels are read as one.
   var wordGap = Metrics.labelSize / 2
+  /// The same for words above each other; where they can, they keep as far from a lane above or below.
+  var lineGap = 1.2
   /// Where they can, labels of messages keep so many pixels from lanes and pills.
   var air = 0.0
 
@@ -161,7 +165,8 @@ struct LabelPlacer {
       let extent = canvas.extent([run], size: Metrics.labelSize)
       var least: (cost: Double, text: Text)?
       let height = (extent.ascent + extent.descent) * 0.76
-      for place in places(along: request.segment, request.pieces) {
+      for var place in places(along: request.segment, request.pieces) {
+        place.cost += place.isBelow ? request.sides.behind : request.sides.before
         let best = least?.cost ?? .infinity
         guard place.cost < best else { continue }
         let text = text(run, extent, height: height, at: place, along: request.segment)
@@ -191,7 +196,7 @@ struct LabelPlacer {
       let base = segment.point(at: fraction)
       guard pieces.contains(where: { $0.length > 14 && $0.distance(to: base) < 1 }) else { return [] }
       let cost = 6 * abs(fraction - 0.45)
-      return [Place(base: base, isBelow: false, cost: cost), Place(base: base, isBelow: true, cost: cost + 3)]
+      return [Place(base: base, isBelow: false, cost: cost), Place(base: base, isBelow: true, cost: cost)]
     }
   }
 
@@ -208,7 +213,7 @@ struct LabelPlacer {
     let halo = Text.Halo(color: halo, width: 2.2)
     if abs(angle) > steepest {
       let slope = abs(direction.y) < 0.01 ? 0 : abs(direction.x / direction.y)
-      let offset = 4.5 + 0.38 * height * slope
+      let offset = 4.5 + (lineGap > 2 ? 0.55 : 0.38) * height * slope
       return Text(
         [run], size: Metrics.labelSize, at: Point(place.base.x + side * offset, place.base.y + middle),
         anchor: place.isBelow ? .start : .end, angle: 0, halo: halo, extent: extent)
@@ -259,9 +264,13 @@ struct LabelPlacer {
       box.bounds.maxY <= area.maxY
     else { return .infinity }
     let grown = box.grown(by: 1.2)
-    let apart = box.grown(by: 1.2, lengthwise: wordGap)
+    let apart = box.grown(by: lineGap, lengthwise: wordGap)
     var cost = own
     for text in obstacles.texts.near(apart.bounds) where apart.overlaps(text) { cost += 100 }
+    if lineGap > 2 {
+      if obstacles.texts.count(overlapping: box.grown(by: 3 * lineGap)) > 0 { cost += 5 }
+      if obstacles.solids.count(overlapping: box.grown(by: lineGap, lengthwise: 0)) > 0 { cost += 8 }
+    }
     if cost >= least { return .infinity }
     for solid in obstacles.solids.near(grown.bounds) where grown.overlaps(solid) { cost += 60 }
     for cross in obstacles.crosses.near(grown.bounds) where grown.overlaps(cross) { cost += 80 }

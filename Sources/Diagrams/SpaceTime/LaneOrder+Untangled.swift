@@ -18,9 +18,7 @@ extension LaneOrder {
   /// The same for a story, whose lines also keep off ribbons and the arrows of clients. It has few lanes, and every line is looked at:
   /// the search begins from several orders, and takes any gain.
   static func untangled(story: DrawnRun, _ order: [NodeID], for arrows: [Arrow]) -> [NodeID] {
-    guard order.count <= SpaceTimeFigure.mostStoryLanes, arrows.count <= SpaceTimeFigure.mostStoryArrows else {
-      return untangled(order, for: arrows, in: story)
-    }
+    guard order.count <= 9, arrows.count <= SpaceTimeFigure.mostStoryArrows else { return order }
     let tangle = Tangle(arrows, given: order, in: story, isStory: true)
     let first = improved(order, tangle)
     let half = order.count / 2
@@ -80,7 +78,7 @@ private struct Tangle {
   private let ends: [[Double]]
   private let places: [NodeID: Int]
   private let cuts: [Cut]
-  /// Of a story, by place in the given order: when a lane is a ribbon, and when a client comes to it.
+  /// Of a story, by place in the given order: when a lane is a ribbon or down, and when a client comes to it.
   private var ribbons: [[ClosedRange<Double>]]
   private var clients: [[Double]]
   private var hubs: Set<NodeID> = []
@@ -113,13 +111,16 @@ private struct Tangle {
       Array(Set(lines.filter { $0.source == lane }.map(\.start) + lines.filter { $0.target == lane }.map(\.end)))
     }
     var known: Set<[[NodeID]]> = []
-    (self.lines, self.places, cuts) = (lines, places, story.facts.cuts.filter { known.insert($0.sides).inserted })
+    // A cut of some links has no wall in any order.
+    let walled = story.facts.cuts.filter { $0.isComplete(among: story.timeline.nodes.count) }
+    (self.lines, self.places, cuts) = (lines, places, walled.filter { known.insert($0.sides).inserted })
     (ribbons, clients) = (order.map { _ in [] }, order.map { _ in [] })
     self.isStory = isStory
     guard isStory else { return }
     func time(_ instant: Instant) -> Double { Double(instant.microseconds) / unit }
     ribbons = order.map {
-      Lane($0, in: story).stretches.filter(\.condition.isRibbon).map { time($0.from)...time($0.to) }
+      Lane($0, in: story).stretches.filter { $0.condition.isRibbon || $0.condition.isDown }
+        .map { time($0.from)...time($0.to) }
     }
     clients = order.map { node in
       story.localEvents.filter { $0.event.kind == .request && $0.event.node == node }.map { time($0.event.time) }
@@ -130,7 +131,7 @@ private struct Tangle {
   func cost(of order: [NodeID]) -> Double {
     let given = order.map { places[$0] ?? 0 }
     let swaps = given.indices.reduce(0) { sum, place in sum + given[..<place].count { $0 > given[place] } }
-    let torn = LaneOrder.brokenSides(order, cuts.map(\.sides)) + cuts.count { $0.gap(among: order) == nil }
+    let torn = LaneOrder.brokenSides(order, cuts.map(\.sides))
     let swap = isStory ? Self.storyCosts.swap : Self.costs.swap
     return cost(ofLinesIn: order) + swap * Double(swaps) + Self.costs.cut * Double(torn)
   }

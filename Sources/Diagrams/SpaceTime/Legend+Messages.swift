@@ -40,19 +40,25 @@ extension Legend {
   }
 
   /// Counts messages that a plot leaves out, by what they are: "not drawn: 46 answers, 4 requests, 6 that cannot arrive".
-  static func entries(counting arrows: [Arrow], opening: String, width: Double) -> [Page.LegendEntry] {
+  ///
+  /// - Parameter first: what else it leaves out.
+  static func entries(
+    counting arrows: [Arrow], after first: String? = nil, opening: String, width: Double
+  ) -> [Page.LegendEntry] {
     let kinds = [
       ("routine message", "routine messages"), ("request", "requests"), ("answer", "answers"),
-      ("that cannot arrive", "that cannot arrive"),
+      ("that cannot arrive", "that cannot arrive"), ("lost", "lost"),
     ]
     var messages = kinds.map { _ in Set<Int>() }
     var seen: Set<Int> = []
     for arrow in arrows where seen.insert(arrow.message).inserted {
-      messages[arrow.isDoomed ? 3 : arrow.isAnswer ? 2 : arrow.messageClass == .ask ? 1 : 0].insert(arrow.message)
+      let kind = arrow.isDoomed ? 3 : arrow.isLost ? 4 : arrow.isAnswer ? 2 : arrow.messageClass == .ask ? 1 : 0
+      messages[kind].insert(arrow.message)
     }
-    let parts = zip(kinds, messages.map(\.count)).filter { $1 > 0 }.map { words, count in
+    let counts = zip(kinds, messages.map(\.count)).filter { $1 > 0 }.map { words, count in
       "\(count.formattedWithSeparators) \(count == 1 ? words.0 : words.1)"
     }
+    let parts = [first].compactMap(\.self) + counts
     let lines = width < 660 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
     return lines.map { Page.LegendEntry(words: "\(opening): \($0)", swatchWidth: -7) { _, _ in } }
   }

@@ -5,17 +5,17 @@ import Timelines
 
 /// What a strip and a texture share: the order of lanes, the axis of time, the rows above the lanes, and all that stands below the plots.
 struct Overview {
-  let story: DrawnRun
+  private(set) var story: DrawnRun
   let options: FigureOptions
   private(set) var order: [NodeID]
-  let time: TimeMap
+  private(set) var time: TimeMap
   /// The messages that no fold hides.
   let arrows: [Arrow]
   let callouts: [Callout]
   /// Nil where requests are few enough for arrows on the lanes.
   private let clients: ClientRow?
   private let signs: SignRows
-  private let strip: LeaderStrip
+  private var strip: LeaderStrip
   private let annotations: AnnotationRow
 
   init(_ story: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
@@ -23,7 +23,7 @@ struct Overview {
     order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     // How the run began, the lanes say themselves.
     let told = SpaceTimeFigure.callouts(story, options).filter { !$0.setsScene }
-    callouts = story.showsGist ? Self.weightiest(of: told, in: story) : told
+    callouts = story.showsGist ? Self.byCrosses(Self.weightiest(of: told, in: story), in: story) : told
     let isBurst = story.hasBurstOfRequests
     signs = SignRows(story, hasClients: !isBurst)
     let start = RightFrame.plotStart(story, canvas, titles: signs.titles + (isBurst ? [ClientRow.title] : []))
@@ -56,17 +56,50 @@ struct Overview {
     return ranked.prefix(5).sorted().map { callouts[$0] }
   }
 
+  /// The remarks in the order of their discs: that on a lost message stands above its cross, about half of its way before it is missed.
+  private static func byCrosses(_ callouts: [Callout], in story: DrawnRun) -> [Callout] {
+    func place(_ callout: Callout) -> Instant {
+      guard callout.tellsLoss, let lost = story.arrows.first(where: { $0.isLost && $0.end == callout.at }) else {
+        return callout.at
+      }
+      return lost.start + Elapsed(microseconds: (lost.end - lost.start).microseconds / 2)
+    }
+    return callouts.enumerated().sorted { (place($0.element), $0.offset) < (place($1.element), $1.offset) }.map(
+      \.element)
+  }
+
   /// The same with its lanes in an order in which `arrows` are easily followed, unless the order was asked for.
   func untangled(for arrows: [Arrow]) -> Overview {
     var overview = self
-    if options.nodes.isEmpty { overview.order = LaneOrder.untangled(order, for: arrows, in: story) }
+    if options.nodes.isEmpty { overview.order = untangled(order, for: arrows) }
     return overview
   }
 
-  /// The same with its last lane first.
-  var upsideDown: Overview {
+  /// The same for a passage, with the nodes that are absent from it in a row below the others. Nil where they cannot stand there.
+  func untangled(for passage: Passage) -> (Overview, Bystanders)? {
+    let lanes = untangled(order.filter { !passage.absent.contains($0) }, for: passage.essentials(in: story))
+    for turned in [lanes, lanes.reversed()] {
+      guard let row = Bystanders(passage.absent, below: turned, of: story) else { continue }
+      var overview = self
+      overview.order = turned + row.nodes
+      return (overview, row)
+    }
+    return nil
+  }
+
+  /// Upside down an order is as good: the first leader stands above the second, as they are told.
+  private func untangled(_ lanes: [NodeID], for arrows: [Arrow]) -> [NodeID] {
+    let order = LaneOrder.untangled(story: story, lanes, for: arrows)
+    let places = story.facts.leaderships.compactMap { order.firstIndex(of: $0.node) }
+    guard let first = places.first, let second = places.first(where: { $0 != first }) else { return order }
+    return first < second ? order : order.reversed()
+  }
+
+  /// The same for a part of the run on its own axis of time; nil where it has rows that tell of more than that part.
+  func limited(to part: DrawnRun, on time: TimeMap) -> Overview? {
+    guard clients == nil, signs.titles.isEmpty, options.annotations.isEmpty else { return nil }
     var overview = self
-    overview.order.reverse()
+    (overview.story, overview.time, overview.strip) = (part, time, LeaderStrip(story: part, time: time))
     return overview
   }
 
@@ -83,10 +116,12 @@ struct Overview {
     ZoomPanel(window, of: story, order: order, start: time.start, width: options.width)
   }
 
-  func enlargement(of passage: ZoomWindow.Passage) -> ZoomPanel? {
+  func enlargement(of passage: Passage) -> ZoomPanel? {
     let lanes = order.filter { !passage.absent.contains($0) }
+    let passage = passage.laid(on: lanes, in: self)
     return ZoomPanel(
-      passage.window, of: story.narrowed(to: lanes), only: passage.arrows, order: lanes, start: time.start,
+      passage.windowWithAir(in: self), of: story.narrowed(to: lanes), only: passage.arrows, order: lanes,
+      start: time.start,
       width: options.width)
   }
 

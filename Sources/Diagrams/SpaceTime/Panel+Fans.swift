@@ -1,3 +1,4 @@
+import Facts
 import Scenes
 import Timelines
 
@@ -11,17 +12,32 @@ extension Panel {
       only: speaksForItself(arrow) ? arrow.message : nil)
   }
 
-  /// The fan with which a message shares its label. In an enlarged gist the acknowledgements to one node are one: they end close together.
+  /// The fan with which a message shares its label. In a gist whose time runs right the consents to one node are one: they end close together.
   func labelledFan(_ arrow: Arrow) -> Fan {
-    guard story.showsGist, axes.orientation == .right, arrow.messageClass == .ok, !speaksForItself(arrow) else {
-      return fan(arrow)
-    }
+    guard story.showsGist, axes.orientation == .right, [.yes, .ok].contains(arrow.messageClass), !speaksForItself(arrow)
+    else { return fan(arrow) }
     let window = axes.time.windows.last { $0.from <= arrow.start }
-    return Fan(source: arrow.target, start: window?.from ?? story.from, messageClass: .ok, isLaden: false, only: nil)
+    return Fan(
+      source: arrow.target, start: window?.from ?? story.from, messageClass: arrow.messageClass, isLaden: false,
+      only: nil)
   }
 
   /// Whether what a label says of it is true of no other message.
-  func speaksForItself(_ arrow: Arrow) -> Bool { arrow.isTelling || arrow.isLost && !isLikeItsFan(arrow) }
+  func speaksForItself(_ arrow: Arrow) -> Bool {
+    arrow.isTelling || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow)
+  }
+
+  /// Whether it is the one among several consents of an enlarged gist by which its receiver leads, commits or decides.
+  func completesQuorum(_ arrow: Arrow) -> Bool {
+    guard isLabelledGist, story.facts.transaction == nil, [.yes, .ok].contains(arrow.messageClass),
+      arrow.fate == .received
+    else { return false }
+    let consents = arrows.map(\.arrow).filter { $0.target == arrow.target && $0.messageClass == arrow.messageClass }
+    guard consents.count > 1, consents.count(where: { $0.end == arrow.end }) == 1 else { return false }
+    return story.nodeEvents[arrow.target]?.contains {
+      $0.time == arrow.end && ($0.kind == .commit || $0.kind == .decide || $0.kind == .state && $0.role == .leader)
+    } ?? false
+  }
 
   /// Among many lanes, a message of a broadcast that finds its target down or cut off is one like the others.
   func isLikeItsFan(_ arrow: Arrow) -> Bool {
@@ -32,7 +48,7 @@ extension Panel {
   func twins(of arrow: Arrow, carrying cargo: String) -> LabelPlacer.Twins? {
     guard axes.hasManyLanes else { return nil }
     return .init(
-      isBehind: axes.across(arrow.target) > axes.across(arrow.source), type: arrow.type,
+      isBehind: !isLabelledGist && axes.across(arrow.target) > axes.across(arrow.source), type: arrow.type,
       contents: cargo.isEmpty ? arrow.detail : cargo, isDuplicate: arrow.isDuplicate)
   }
 
@@ -48,7 +64,12 @@ extension Panel {
       let (arrow, line) = (layout.arrow, layout.visible)
       guard axes.hasManyLanes else { return (0, arrow.priority, arrow.start, 0, arrow.message, arrow.end) }
       let flatness = abs(line.end.x - line.start.x) / max(line.length, 1)
-      return (turn(of: arrow, among: counts).rawValue, arrow.priority, arrow.start, -flatness, arrow.message, arrow.end)
+      let turn = turn(of: arrow, among: counts).rawValue
+      // Level words stand outside a fan: before its steepest line, or behind the last of its answers.
+      if isLabelledGist {
+        return (turn, arrow.priority, .zero, arrow.isAnswer ? -line.end.x : flatness, arrow.message, arrow.end)
+      }
+      return (turn, arrow.priority, arrow.start, -flatness, arrow.message, arrow.end)
     }
     return layouts.sorted { key($0) < key($1) }
   }

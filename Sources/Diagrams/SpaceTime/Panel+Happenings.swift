@@ -16,7 +16,7 @@ extension Panel {
     var words: [String]
     var color: Color
     /// Whether its words belong above it, and not beside it.
-    var isBar = false
+    var standsAbove = false
   }
 
   /// Whether a leader's ribbon says "leads t2" itself: among the bars of links that fail again and again, words find no steady place.
@@ -24,12 +24,28 @@ extension Panel {
 
   /// What stands in a ribbon of that length.
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
+    if role == .candidate, let words = defeat(in: stretch, of: node),
+      canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room
+    {
+      return words
+    }
     guard role == .leader, namesTermsInRibbons,
       let lead = story.facts.leaderships.first(where: { $0.node == node && $0.stretch.holds(at: stretch.from) })
     else { return story.dialect.ribbon(role) }
     let term = story.dialect.short(lead.term)
     let words = "\(story.dialect.words[.lead].one) \(term)"
     return canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room ? words : term
+  }
+
+  /// "candidate, loses to B" in an enlarged gist, which has few of a loser's messages or none.
+  private func defeat(in stretch: Lane.Stretch, of node: NodeID) -> String? {
+    guard isLabelledGist else { return nil }
+    let stood = story.facts.elections.filter { $0.candidacies.contains { $0.node == node && $0.start < stretch.to } }
+    guard let election = stood.last, case .won(let winner, let at) = election.outcome, winner != node,
+      story.contains(at),
+      election.candidacies.contains(where: { $0.node == node && $0.start == stretch.from })
+    else { return nil }
+    return "\(story.dialect.ribbon(.candidate)), loses to \(story.timeline.name(winner))"
   }
 
   /// More words than these crowd a plot.
@@ -42,8 +58,41 @@ extension Panel {
         happening(stretch, on: lane, theme)
       }
     }
-    return overwriting(theme)
+    return overwriting(theme) + absences(theme) + tallies(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
+  }
+
+  /// "A is down" in an enlarged gist that begins after the crash.
+  private func absences(_ theme: Theme) -> [Happening] {
+    guard isLabelledGist else { return [] }
+    return axes.lanes.filter {
+      lanes[$0]?.stretches.first.map { $0.condition.isDown && $0.from <= story.from } ?? false
+    }
+    .map { node in
+      let (name, place) = (story.timeline.name(node), Point(axes.time.start + 44, axes.across(node)))
+      return Happening(
+        at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
+        words: name.count <= 8 ? ["\(name) is down", "down"] : ["down"], color: theme.fail, standsAbove: true)
+    }
+  }
+
+  /// "4 of 9 votes" where a candidate of a split election has counted its last one, or its own alone.
+  private func tallies(_ theme: Theme) -> [Happening] {
+    guard isLabelledGist, story.facts.hasFixedVoters, story.facts.memberships.isEmpty else { return [] }
+    let split = story.facts.elections.filter { $0.outcome == .split && story.contains($0.start) }
+    return split.flatMap(\.candidacies).compactMap { candidacy in
+      let votes = candidacy.votes.filter(\.isGrant).compactMap(\.received).filter { $0 < candidacy.end ?? .never }
+      let at = votes.max() ?? candidacy.start + story.typicalLatency * 2
+      guard story.contains(at), at < candidacy.end ?? .never, !axes.time.isFolded(at),
+        axes.lanes.contains(candidacy.node)
+      else { return nil }
+      let count = "\(candidacy.granted.count + 1) of \(story.timeline.nodes.count)"
+      guard votes.count >= candidacy.granted.count else { return nil }
+      return Happening(
+        at: at, node: story.timeline.name(candidacy.node),
+        rect: Rect(center: axes.point(at, candidacy.node), width: 14, height: 2 * style.ribbon + 4),
+        words: ["\(count) votes", count], color: theme.ink)
+    }
   }
 
   /// "x=3 overwrites x=2" in an enlargement, where the headline is about that.
@@ -56,7 +105,7 @@ extension Panel {
     return [
       Happening(
         at: lost.at, node: story.timeline.name(lost.node), rect: rect,
-        words: ["\(new) overwrites \(old)", "\(old) overwritten"], color: theme.fail, isBar: true)
+        words: ["\(new) overwrites \(old)", "\(old) overwritten"], color: theme.fail, standsAbove: true)
     ]
   }
 

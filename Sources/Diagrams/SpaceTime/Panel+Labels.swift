@@ -15,9 +15,10 @@ extension Panel {
     // In a story no line touches words; in a strip, words that are needed may cross one, never other words or a mark.
     let isStory = axes.orientation == .down
     var placer = LabelPlacer(
-      obstacles: obstacles(marks), area: area, halo: style.paper, steepest: isStory || axes.hasManyLanes ? 30 : 14,
+      obstacles: obstacles(marks), area: area, halo: style.paper,
+      steepest: isStory || axes.hasManyLanes && !isLabelledGist ? 30 : 14,
       tolerance: isStory || axes.hasManyLanes ? 40 : 58, air: isStory && story.showsGist ? 8 : 0)
-    if !isStory, story.showsGist { placer.wordGap = 2 * Metrics.labelSize }
+    if !isStory, story.showsGist { (placer.wordGap, placer.lineGap, placer.air) = (2 * Metrics.labelSize, 6, 8) }
     // Changes without room for a pill are named beside their bracket.
     for pill in unnamed {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
@@ -31,19 +32,17 @@ extension Panel {
       if let text { canvas.add(.text(text), Tag(.label, node: story.timeline.name(pill.node)), in: .text) }
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
+    let signs = style.labels == .none ? flags : self.marks
+    // The first request stands at the edge of the plot, and its words have few places.
+    let early = signs.filter { !isStory && story.showsGist && $0.kind == .request }.prefix(1)
+    for mark in early { drawWords(of: mark, with: &placer, on: &canvas) }
     for happening in happenings {
-      let above =
-        happening.isBar ? placer.place(above: happening.rect, happening.words, color: happening.color, on: canvas) : nil
-      let text = above ?? placer.place(near: happening.rect, happening.words, color: happening.color, on: canvas)
+      let (rect, words, color) = (happening.rect, happening.words, happening.color)
+      let above = happening.standsAbove ? placer.place(above: rect, words, color: color, on: canvas) : nil
+      let text = above ?? placer.place(near: rect, words, color: color, on: canvas)
       if let text { canvas.add(.text(text), Tag(.label, node: happening.node, style: "happening"), in: .text) }
     }
-    for mark in style.labels == .none ? flags : self.marks where !mark.words.isEmpty {
-      let color = mark.kind.color(canvas.theme)
-      if let text = placer.place(beside: mark.rect, words(of: mark), weight: .semibold, color: color, on: canvas) {
-        canvas.add(
-          .text(legible(text, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
-      }
-    }
+    for mark in signs where !early.contains(mark) { drawWords(of: mark, with: &placer, on: &canvas) }
     if style.labels == .none { return [] }
     let result = placer.place(requests(canvas.theme), on: canvas)
     for placement in result.placed {
@@ -55,6 +54,15 @@ extension Panel {
       canvas.add(.text(legible(placement.text, canvas.theme)), tag, in: .text)
     }
     return result.dropped
+  }
+
+  private func drawWords(of mark: MarkLayout, with placer: inout LabelPlacer, on canvas: inout Canvas) {
+    guard !mark.words.isEmpty else { return }
+    let (words, color) = (words(of: mark), mark.kind.color(canvas.theme))
+    var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, on: canvas)
+    if text == nil, isLabelledGist { text = placer.place(near: mark.rect, words, color: color, on: canvas) }
+    guard let text else { return }
+    canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
   }
 
   /// The text in ink where it stands on the tint of a message.
@@ -105,18 +113,22 @@ extension Panel {
       let (pen, cargo) = (Pen(arrow, penWeight, theme: theme), cargo(of: arrow))
       let tellsLoss = arrow.isLost && !isLikeItsFan(arrow)
       let isEvident = tellsLoss && axes.isEvident(arrow)
+      let decides = completesQuorum(arrow)
+      let words = arrow.words(
+        target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
+        withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect)
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
-        words: arrow.words(
-          target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
-          withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect),
+        words: (decides ? ["\(words[0]): quorum"] : []) + words,
         segment: layout.visible, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,
-          traits: [tellsLoss, arrow.isUnread, arrow.isTelling, isEvident], fan: cargo.isEmpty ? nil : fan(arrow)),
+          traits: [tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides],
+          fan: cargo.isEmpty ? nil : fan(arrow)),
         name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
-        need: speaksForItself(arrow) ? .always : .onceInFan, twins: twins(of: arrow, carrying: cargo))
+        need: speaksForItself(arrow) ? .always : .onceInFan, twins: twins(of: arrow, carrying: cargo),
+        sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9))
     }
   }
 

@@ -192,9 +192,9 @@ extension Panel {
       guard case .up(let role) = stretch.condition, stretch.condition.isRibbon else { continue }
       let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
       let isLeader = role == .leader
-      let word = word(in: stretch, of: lane.node, role, room: to - from, canvas)
+      guard to > from, let room = Intervals.longestGap(in: from...to, without: blocked) else { continue }
+      let word = word(in: stretch, of: lane.node, role, room: room.upperBound - room.lowerBound, canvas)
       let width = canvas.width(word, size: Metrics.roleSize, weight: .semibold)
-      guard to > from else { continue }
       let gaps = Intervals.gaps(in: from...to, without: blocked).filter { $0.upperBound - $0.lowerBound >= width + 10 }
       // Down: once per ribbon, in its longest free part. Right: at the head of every long part, as one reads along.
       let places: [Double]

@@ -87,6 +87,7 @@ extension Panel {
     var pen = Pen(layout.arrow, penWeight, theme: canvas.theme)
     if isBackground(layout) { pen.color = pen.color.opacity(0.75).over(style.paper) }
     if isOverwriting(layout.arrow) { (pen.width, pen.length) = (2.4, 10) }
+    if isLabelledGist { pen.width = widthInGist(layout.arrow) ?? pen.width }
     // Where lanes stand close, a head of full length would leave no line.
     let line = min(layout.visible.length, layout.pieces.last?.length ?? 0)
     if layout.reachesTarget { pen.length = min(pen.length, max(3, line * 0.75)) }
@@ -136,6 +137,13 @@ extension Panel {
         "?", size: Metrics.labelSize, weight: .semibold, color: canvas.theme.muted, at: Point(end.x, end.y + 4),
         anchor: .middle, halo: style.paper, Tag(.unseen, message: message))
     }
+  }
+
+  /// Beside the consent that decides, and in a crowd, a yes is fine; no acknowledgement is faint. Nil for other messages.
+  private func widthInGist(_ arrow: Arrow) -> Double? {
+    guard [.yes, .ok].contains(arrow.messageClass) else { return nil }
+    if completesQuorum(arrow) { return 2.3 }
+    return arrow.messageClass == .ok || arrows.count(where: { $0.arrow.messageClass == .yes }) > 1 ? 1.5 : nil
   }
 
   /// Whether it is an empty round that may be pale: on the tint of a wall or of evidence that would not be seen.

@@ -12,7 +12,7 @@ extension Panel {
 
   /// The discs with those of losses moved to their crosses, in the order in which they then stand.
   func atCrosses(_ discs: [Discs.Disc]) -> [Discs.Disc] {
-    discs.map { disc in
+    let moved = discs.map { disc in
       var disc = disc
       if disc.tellsLoss, disc.first == disc.last, let cross = cross(dueAt: disc.at) {
         // No fold tears a message, so that the way back from its end is to scale.
@@ -20,7 +20,16 @@ extension Panel {
         disc.at = disc.at - lead
       }
       return disc
-    }.sorted { ($0.at, $0.first) < ($1.at, $1.first) }
+    }
+    guard story.showsGist else { return moved.sorted { ($0.at, $0.first) < ($1.at, $1.first) } }
+    // The remarks of a gist are numbered by where crosses usually stand: no disc passes another for a few pixels.
+    return moved.enumerated().map { index, disc in
+      guard disc.tellsLoss else { return disc }
+      var disc = disc
+      if index + 1 < moved.count { disc.at = min(disc.at, moved[index + 1].at) }
+      if index > 0 { disc.at = max(disc.at, moved[index - 1].at) }
+      return disc
+    }
   }
 
   /// Where along the axis the cross stands of a message that would have arrived at `instant`; nil when the panel has none.

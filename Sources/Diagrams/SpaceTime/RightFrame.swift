@@ -27,7 +27,7 @@ struct RightFrame {
     let length = width - Metrics.rightEnd - start
     let arrows = folding?.arrows ?? []
     var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
-    if story.showsGist { drawn = Self.withoutLoneHeals(drawn, in: story) }
+    if story.showsGist { drawn = Self.withoutSlivers(drawn, in: story, arrows) }
     let (first, last) = (drawn.min() ?? to, drawn.max() ?? from)
     let undrawn = (folding?.undrawn ?? []).filter { $0.start < last && $0.end > first }
     let anchors = (drawn + undrawn.flatMap { [$0.start, $0.end] }.filter { first < $0 && $0 < last }).sorted()
@@ -42,11 +42,16 @@ struct RightFrame {
     time = TimeMap(plan, start: start, length: length, largestShare: 0.2)
   }
 
-  /// The end of a cut, far from all else, would be a sliver between two tears. It goes into one tear, whose words tell of it.
-  private static func withoutLoneHeals(_ instants: [Instant], in story: DrawnRun) -> [Instant] {
-    let (heals, reach) = (story.facts.cuts.map(\.stretch.to), story.typicalLatency * 2)
+  /// The end of a cut, or a client that is turned away, far from all else, would be a sliver between two tears. It goes into one tear,
+  /// whose words tell of a heal; the overview shows both.
+  private static func withoutSlivers(_ instants: [Instant], in story: DrawnRun, _ arrows: [Arrow]) -> [Instant] {
+    let clients = story.localEvents.filter { $0.event.kind == .request || $0.event.kind == .response }.map(\.event.time)
+    let minor = Set(story.facts.cuts.map(\.stretch.to) + clients)
+      .subtracting(story.changes.filter { change in !story.facts.cuts.contains { $0.stretch.to == change } })
+      .subtracting(arrows.flatMap { [$0.start, $0.end] })
+    let (others, reach) = (instants.filter { !minor.contains($0) }, story.typicalLatency * 2)
     return instants.filter { instant in
-      !heals.contains(instant) || instants.count { instant - reach < $0 && $0 < instant + reach } > 1
+      !minor.contains(instant) || others.contains { instant - reach < $0 && $0 < instant + reach }
     }
   }
 
@@ -116,13 +121,13 @@ struct RightFrame {
   /// Draws discs, lanes, messages and axis from `y` on; returns the panel and the y below its axis.
   func drawPanel(
     _ style: Panel.Style, _ arrows: [Arrow], _ discs: [Discs.Disc], from y: Double,
-    shade: (from: Instant, to: Instant)?, ticks: RoundTicks? = nil, _ page: Page, on canvas: inout Canvas
+    shades: [(from: Instant, to: Instant)] = [], ticks: RoundTicks? = nil, _ page: Page, on canvas: inout Canvas
   ) -> (Panel, Double) {
     let hasClients = style.hasClients && hasClientsAtTop || style.leavesRoomForClients
     let hasWords = !style.isOverview && story.overwritingOfHeadline.map { $0.node == order.first } ?? false
     let axes = axes(firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients || hasWords ? 16 : 0))
     let bottom = (axes.positions.last ?? y) + 30 + (bystanders == nil ? 0 : Bystanders.height)
-    if let shade {
+    for shade in shades {
       let rect = Rect(minX: time.position(shade.from), minY: y + 2, maxX: time.position(shade.to), maxY: bottom)
       canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "enlarged below"), in: .ground)
     }
@@ -155,6 +160,10 @@ struct RightFrame {
           "liar", size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail,
           at: Point(time.start - Metrics.rightNameGap, y + size * 0.36 + 12), anchor: .end,
           Tag(.roleWord, node: name, style: "liar"))
+      } else if story.showsGist, node == story.facts.transaction?.manager, gap >= 30 {
+        canvas.text(
+          "manager", size: Metrics.smallSize, color: canvas.theme.muted,
+          at: Point(time.start - 6, y + size * 0.36 + 13), anchor: .end, Tag(.roleWord, node: name, style: "manager"))
       }
       let (voters, taken) = (LaneVoters(of: node, in: story), story.isLiar(node) ? 1 : 0)
       // Below the last lane the unit of the axis stands.
@@ -171,7 +180,9 @@ struct RightFrame {
   func drawDiscs(
     _ discs: [Discs.Disc], y: Double, reach: Double = 19, _ page: Page, on canvas: inout Canvas
   ) -> [Rect] {
-    let discs = Discs.joined(discs) { time.position($1.at) - time.position($0.at) < 7 }
+    let ranges = Discs.joined(discs) { time.position($1.at) - time.position($0.at) < 7 }
+    // Among the few remarks of a gist, two at one instant have room side by side.
+    let discs = story.showsGist && ranges.count + 1 >= discs.count ? discs : ranges
     let widths = discs.map { $0.first == $0.last ? 18.0 : 32.0 }
     let instants = discs.map { min(max(time.position($0.at), time.start), time.end) }
     var places = zip(instants, widths).map { min($0, time.end - $1 / 2) }
@@ -186,7 +197,9 @@ struct RightFrame {
     }
     var boxes = zip(places, widths).map { Rect(center: Point($0, y), width: $1, height: 18) }
     for (index, disc) in discs.enumerated() {
-      if abs(places[index] - instants[index]) > 3 {
+      // In a gist the second of two leans on the first: its tie would seem to point at the first lane.
+      let leans = story.showsGist && index > 0 && abs(places[index - 1] - instants[index - 1]) <= 3
+      if abs(places[index] - instants[index]) > 3, !leans {
         boxes.append(Segment(Point(places[index], y + 11), Point(instants[index], y + reach)).bounds.inset(by: -0.5))
         canvas.stroke(
           .polyline([Point(places[index], y), Point(places[index], y + 11), Point(instants[index], y + reach)]),

@@ -1,3 +1,4 @@
+import Facts
 import Scenes
 import Timelines
 
@@ -25,8 +26,19 @@ struct RoundTicks {
     arrows = repeats.count > Self.mostLines ? repeats : []
   }
 
-  /// Ticks for these messages, whatever they repeat.
-  init(for arrows: [Arrow]) { self.arrows = arrows }
+  /// Ticks for those of `arrows` by which followers hear from a leader, whatever they repeat; but none where a pill stands.
+  init(among arrows: [Arrow], in overview: Overview) {
+    let (story, time) = (overview.story, overview.time)
+    let pills = story.nodeEvents.mapValues { events in
+      [time.start] + events.filter { $0.kind == .state && story.contains($0.time) }.map { time.position($0.time) }
+    }
+    self.arrows = arrows.filter { arrow in
+      let place = time.position(arrow.end)
+      return arrow.messageClass == .append && arrow.fate == .received && !arrow.isDuplicate && story.contains(arrow.end)
+        && pills[arrow.target]?.contains { abs($0 - place) < Metrics.pillMinimumWidth / 2 + 3 } != true
+        && !story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }
+    }
+  }
 
   /// - Parameter sent: by one node, in order of time.
   /// - Parameter effects: instants at which something happens on a lane; a round that arrives at one is drawn.

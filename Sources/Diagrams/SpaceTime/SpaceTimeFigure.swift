@@ -39,7 +39,9 @@ enum SpaceTimeFigure {
     }
     let overview = Overview(story.showsGist ? story.withFirstCommits() : story, options, canvas)
     guard isStrip(overview) else { return TextureForm(overview).scene(canvas) }
-    return (story.showsGist ? StripForm(gistOf: overview) : StripForm(overview)).scene(canvas)
+    guard story.showsGist else { return StripForm(overview).scene(canvas) }
+    let later = options.annotations.isEmpty ? overview.story.afterFirstElection : nil
+    return StripForm(gistOf: later.map { Overview($0, options, canvas) } ?? overview, in: story).scene(canvas)
   }
 
   /// Whether messages are few enough to be drawn one by one. The replies to a leader's rounds do not count where those stand well apart.

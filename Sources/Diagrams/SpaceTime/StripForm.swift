@@ -16,6 +16,8 @@ struct StripForm {
   private let leftOut: [Page.LegendEntry]
   private let ticks: RoundTicks
   private let bystanders: Bystanders?
+  /// The enlargement as a picture of its own, where that tells all.
+  private var alone: PassageForm?
 
   /// More messages than these hide each other.
   private static let many = 60
@@ -35,68 +37,107 @@ struct StripForm {
     let isMany = arrows.count > Self.many
     let hiddenRoutine = isMany ? Self.routine(in: overview) : []
     let hiddenVictories =
-      isMany && zoomed != nil ? Self.votesOfVictories(in: overview).filter { !tabled.contains($0.message) } : []
+      zoomed != nil ? Self.votesOfVictories(in: overview).filter { !tabled.contains($0.message) } : []
     let hidden = hiddenVotes.union((hiddenRoutine + hiddenVictories + ticks.arrows).map(\.message))
     lines = arrows.filter { !hidden.contains($0.message) }
     leftOut = Self.legend(
       counting: (hiddenRoutine, hiddenVictories, hiddenVotes), in: overview, isEnlarged: zoomed != nil)
   }
 
-  /// The gist: where it stands too upright to be followed, its weightiest passage is enlarged, and the overview has only what is
-  /// lost or goes to one node, on the lanes of those who do more than follow. Without an enlargement, what else a leader sends is ticks.
-  init(gistOf plain: Overview) {
+  /// The gist: where it stands too upright to be followed, its weightiest passage is enlarged on the same lanes, and the overview has only
+  /// what is lost, or goes to one node and has a remark. What else a leader sends is ticks.
+  ///
+  /// - Parameter whole: the run with its prelude, whose messages are counted too.
+  init(gistOf plain: Overview, in whole: DrawnRun) {
     story = plain.story
-    let (gist, isSteep) = (Gist(of: story), ZoomWindow.isSteep(plain))
-    let isEnlarged = isSteep && plain.options.enlargements
-    let passage = isEnlarged ? ZoomWindow.passage(of: gist, in: plain) : nil
-    let untangled = plain.untangled(for: passage?.arrows ?? (isSteep ? [] : gist.arrows))
-    (overview, bystanders) = Self.withBystanders(untangled, gist: gist, passage: passage)
-    zoomed = passage.flatMap(overview.enlargement)
+    let gist = Gist(of: story)
+    (overview, bystanders, zoomed) = Self.arranged(plain, gist)
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
-    let (kept, isAbridged) = (Set(gist.arrows.map(\.message)), zoomed != nil)
     let lanes = overview.frame(gap: 0, bystanders: bystanders).order
     let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
-    let stopped = Self.firstAtWalls(between, on: lanes, gist: kept)
-    let singles = Set(
-      gist.exchanges.filter { $0.arrows.count <= 2 && $0.arrows[0].messageClass != .ask }.flatMap(\.arrows).map(
-        \.message))
-    lines = between.filter { arrow in
-      if arrow.fate == .lost(.partition) { return stopped.contains(arrow.message) }
-      guard kept.contains(arrow.message) else { return false }
-      let isSingle = singles.contains(arrow.message) && ![.yes, .ok, .ask].contains(arrow.messageClass)
-      return !isAbridged || isSingle || arrow.isLost || arrow.messageClass == .other
-    }
+    lines = Self.lines(of: gist, among: between, on: lanes, overview, above: zoomed)
     let drawn = Set(lines.map(\.message))
     let rest = overview.arrows.filter { !drawn.contains($0.message) }
-    ticks = RoundTicks(
-      for: isAbridged ? [] : rest.filter { $0.messageClass == .append && $0.fate == .received && !$0.isDuplicate })
+    ticks = RoundTicks(among: rest.filter { lanes.contains($0.target) }, in: overview)
     let ticked = Set(ticks.arrows.map(\.message))
+    let prelude = whole.arrows.filter { $0.end < plain.story.from }
     leftOut = Legend.entries(
-      counting: rest.filter { !ticked.contains($0.message) },
-      opening: Self.opening(of: plain, isEnlarged: isAbridged), width: plain.options.width)
+      counting: prelude + rest.filter { !ticked.contains($0.message) },
+      after: story.from > whole.from ? "the start" : nil,
+      opening: Self.opening(of: plain, isEnlarged: zoomed != nil), width: plain.options.width)
+    if let zoomed, votes == nil { alone = PassageForm(zoomed, under: overview, bystanders, in: whole) }
   }
 
-  /// Who shares a row above an enlargement, and the overview turned so that the row is on their side of every cut. Between the others
-  /// runs all that is lost by chance, or is neither vote nor entry, unless the enlargement shows it.
-  private static func withBystanders(
-    _ overview: Overview, gist: Gist, passage: ZoomWindow.Passage?
-  ) -> (Overview, Bystanders?) {
-    guard let passage, overview.options.nodes.isEmpty, overview.enlargement(of: passage) != nil else {
-      return (overview, nil)
+  /// The order of the lanes, who shares a row below them, and the enlargement. Between the lanes runs all that is lost by chance.
+  private static func arranged(_ plain: Overview, _ gist: Gist) -> (Overview, Bystanders?, ZoomPanel?) {
+    guard ZoomWindow.isSteep(plain) else { return (plain.untangled(for: gist.arrows), nil, nil) }
+    guard plain.options.enlargements, let passage = ZoomWindow.passage(of: gist, in: plain) else {
+      return (plain, nil, nil)
     }
-    let rare = gist.arrows.filter {
-      ($0.isLost && !$0.isDoomed || $0.messageClass == .other) && !passage.arrows.contains($0)
-    }
+    let rare = gist.arrows.filter { $0.isLost && !$0.isDoomed }
     let needed = Set(rare.flatMap { [$0.source, $0.target] })
-    for turned in [overview, overview.upsideDown] {
-      if let row = Bystanders(among: turned.order, of: turned.story, but: needed) { return (turned, row) }
+    let fewer = passage.without(passage.listeners(in: plain, during: plain.story, but: needed))
+    if fewer.absent.count > 1, let (overview, row) = plain.untangled(for: fewer),
+      let zoomed = overview.enlargement(of: fewer)
+    {
+      return (overview, row, zoomed)
     }
-    return (overview, nil)
+    let overview = plain.untangled(for: passage.essentials(in: plain.story))
+    return (overview, nil, overview.enlargement(of: passage))
   }
 
-  /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others. Routine
-  /// that would pass other lanes on its way to the cut is not among them.
-  private static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], gist: Set<Int>) -> Set<Int> {
+  /// The messages that the overview of a gist draws as lines.
+  private static func lines(
+    of gist: Gist, among arrows: [Arrow], on lanes: [NodeID], _ overview: Overview, above zoomed: ZoomPanel?
+  ) -> [Arrow] {
+    let kept = Set(gist.arrows.map(\.message))
+    let stopped = firstAtWalls(arrows, on: lanes, passing: zoomed == nil ? kept : [])
+    guard let zoomed else {
+      return arrows.filter { ($0.fate == .lost(.partition) ? stopped : kept).contains($0.message) }
+    }
+    let remarked = gist.exchanges.filter { exchange in
+      exchange.arrows.count <= 2 && overview.callouts.contains { exchange.from <= $0.at && $0.at <= exchange.to }
+    }
+    let told = Set(remarked.flatMap(\.arrows).filter { ![.yes, .ok, .ask].contains($0.messageClass) }.map(\.message))
+    let clients = overview.story.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
+    func isAmongClients(_ arrow: Arrow) -> Bool {
+      lanes.firstIndex(of: arrow.target) ?? 0 < lanes.firstIndex(of: arrow.source) ?? 0
+        && clients.contains {
+          $0.node == arrow.source
+            && abs(overview.time.position($0.time) - overview.time.position(arrow.start)) < roomOfClient
+        }
+    }
+    let parts = zoomed.parts(under: overview.time)
+    let lines = arrows.filter { arrow in
+      let isEnlarged = parts.contains { $0.from <= arrow.start && arrow.start <= $0.to }
+      if arrow.fate == .lost(.partition) {
+        return stopped.contains(arrow.message) && !isAmongClients(arrow) && !(isEnlarged && arrow.messageClass == .ask)
+      }
+      return told.contains(arrow.message) && !isEnlarged
+        || arrow.isLost && !arrow.isDoomed && !zoomed.arrows.contains(arrow)
+    }
+    return withoutBlots(lines, overview.time)
+  }
+
+  /// How far the arrow of a client and its words reach along a lane, in pixels.
+  private static let roomOfClient = 48.0
+  /// More lines than these within so many pixels of an overview are a blot.
+  private static let blot = (lines: 8, breadth: 24.0)
+
+  /// - Parameter lines: by start.
+  private static func withoutBlots(_ lines: [Arrow], _ time: TimeMap) -> [Arrow] {
+    let places = lines.map { time.position($0.start) }
+    var blotted: Set<Int> = []
+    for first in places.indices.dropLast(blot.lines) where places[first + blot.lines] - places[first] < blot.breadth {
+      blotted.formUnion(first...(first + blot.lines))
+    }
+    return lines.indices.filter { !blotted.contains($0) }.map { lines[$0] }
+  }
+
+  /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others.
+  ///
+  /// - Parameter passing: the messages that may pass other lanes on their way to the cut.
+  private static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], passing: Set<Int>) -> Set<Int> {
     func way(_ arrow: Arrow) -> Int {
       (lanes.firstIndex(of: arrow.target) ?? 0) - (lanes.firstIndex(of: arrow.source) ?? 0)
     }
@@ -105,7 +146,7 @@ struct StripForm {
       [Int64($0.source.index), $0.start.microseconds, Int64(way($0).signum())]
     }
     let nearest = fans.values.compactMap { $0.min { abs(way($0)) < abs(way($1)) } }
-    return Set(nearest.filter { abs(way($0)) == 1 || gist.contains($0.message) }.map(\.message))
+    return Set(nearest.filter { abs(way($0)) == 1 || passing.contains($0.message) }.map(\.message))
   }
 
   private static func routine(in overview: Overview) -> [Arrow] {
@@ -121,7 +162,7 @@ struct StripForm {
   /// ribbon says how it went.
   private static func votesOfVictories(in overview: Overview) -> [Arrow] {
     let story = overview.story
-    guard overview.order.count > 3, story.dialect.capabilities.hasVotes,
+    guard story.dialect.capabilities.hasVotes,
       Double(story.typicalLatency.microseconds) * overview.time.scale < ArrowLayouter.steep
     else { return [] }
     // A pre-vote comes before the candidacy, and a late vote after the victory.
@@ -143,21 +184,26 @@ struct StripForm {
   }
 
   func scene(_ canvas: Canvas) -> Scene {
+    if let alone { return alone.scene(canvas) }
     var canvas = canvas
     let (top, rows) = overview.drawHead(
       reading: story.showsGist && !leftOut.isEmpty ? SpaceTimeFigure.gistReading : "", on: &canvas)
-    let discs = Discs(overview.callouts, enlarged: [zoomed?.shown].compactMap { $0 })
+    let parts = zoomed?.parts(under: overview.time) ?? []
+    let discs = Discs(overview.callouts, enlarged: zoomed == nil ? [] : [parts])
     let isAbridged = story.showsGist && zoomed != nil
     let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: zoomed != nil)
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
-    let frame = overview.frame(gap: isAbridged ? min(gap, lanes > 6 ? 30 : 40) : gap, bystanders: bystanders)
+    let frame = overview.frame(
+      gap: isAbridged ? min(gap, lanes > 6 ? 30 : lanes > 4 ? 33 : 40) : gap, bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsGist
     var style = overview.style(
       ribbon: Metrics.rightRibbon, labels: zoomed != nil ? .none : isNamedOnce ? .rare : .all, hasBars: false,
       below: top)
-    if isAbridged || story.showsGist && overview.order.count > 6 { style.terms = .ofCandidates }
+    // Where one leader takes over from another, a pill on each lane says who has heard of it; more columns of them say nothing.
+    let isTakeover = story.facts.leaderships.count > 1 && story.facts.elections.count { story.contains($0.start) } == 1
+    if isAbridged ? !isTakeover : story.showsGist && lanes > 6 { style.terms = .ofCandidates }
     let (panel, bottom) = frame.drawPanel(
-      style, lines, discs.above, from: rows, shade: zoomed?.shown, ticks: ticks, overview.page, on: &canvas)
+      style, lines, discs.above, from: rows, shades: parts, ticks: ticks, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)
     let (enlarged, end) = ZoomPanel.draw(
       [zoomed].compactMap { $0 }, under: frame, discs.inside, from: bottom, overview.page, on: &canvas)

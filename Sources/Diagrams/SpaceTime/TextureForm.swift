@@ -32,25 +32,26 @@ struct TextureForm {
   private static let idleGap = 22.0
   private static let mostEnlargedLanes = 9
 
-  init(_ overview: Overview) {
-    let story = overview.story
-    (self.overview, self.story, order) = (overview, story, overview.order)
-    let usual = max(story.showsGist ? 30 : 36, 52 - (story.showsGist ? 7 : 4) * Double(max(0, order.count - 5)))
+  init(_ plain: Overview) {
+    let story = plain.story
     let isFlapping = story.hasFlappingLinks
-    frame = overview.frame(gap: isFlapping ? Self.idleGap : usual)
-    bins = TimeBins(story, overview.time, rhythm: story.heartbeatPeriod)
-    rare = Self.rare(in: overview)
+    let mayEnlarge = plain.options.enlargements && plain.order.count <= Self.mostEnlargedLanes
     // The gist of a long run is when nodes fell and who was elected, unless its headline is about one moment, or its elections are
     // too many to be told in words.
     let isEnlarged =
-      overview.options.enlargements && order.count <= Self.mostEnlargedLanes
+      mayEnlarge
       && (!story.showsGist || story.caption.focus != nil
         || !isFlapping && story.facts.elections.count > Self.mostElections)
-    let windows = isEnlarged ? ZoomWindow.busiestInLongRun(overview) : []
     // Why links that fail unseat a leader is seen only in the messages of one election.
-    let passage =
-      isFlapping && !isEnlarged && overview.options.enlargements && order.count <= Self.mostEnlargedLanes
-      ? Self.election(in: overview) : nil
+    let passage = isFlapping && !isEnlarged && mayEnlarge ? Self.election(in: plain) : nil
+    let overview = passage.map { plain.untangled(for: $0.essentials(in: story)) } ?? plain
+    (self.overview, self.story, order) = (overview, story, overview.order)
+    let usual = max(story.showsGist ? 30 : 36, 52 - (story.showsGist ? 7 : 4) * Double(max(0, order.count - 5)))
+    frame = overview.frame(gap: isFlapping ? Self.idleGap : usual)
+    bins = TimeBins(story, overview.time, rhythm: story.heartbeatPeriod)
+    // Where one election is enlarged, the requests of the others would only cut the bars to pieces.
+    rare = passage == nil ? Self.rare(in: overview) : []
+    let windows = isEnlarged ? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
       passage.flatMap(overview.enlargement).map { [$0] }
       ?? (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
@@ -62,21 +63,15 @@ struct TextureForm {
     (self.zooms, self.votes) = (zooms.map { $0.sparing(votes) }, votes)
   }
 
-  /// The weightiest passage from its first request to its last answer, without the heartbeats that only announce a new leader.
-  private static func election(in overview: Overview) -> ZoomWindow.Passage? {
+  /// The first election of the weightiest passage, from its first request to its last answer.
+  private static func election(in overview: Overview) -> Passage? {
     let (story, leads) = (overview.story, overview.story.facts.leaderships)
     guard var passage = ZoomWindow.passage(of: Gist(of: story), in: overview) else { return nil }
-    let (all, latency) = (passage.arrows, story.typicalLatency)
-    passage.arrows.removeAll { arrow in
-      // Without them, a short wait for the next message would be torn.
-      let wait = all.first { $0.start > arrow.start }.map { $0.start - arrow.start } ?? .zero
-      return arrow.messageClass == .append && !(latency..<latency * 4).contains(wait)
-        && leads.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
-        && !leads.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
-    }
+    let victory = leads.map(\.stretch.from).first(where: passage.window.contains) ?? .never
+    let next = passage.arrows.first { $0.messageClass == .ask && $0.start > victory }?.start ?? .never
+    passage.arrows.removeAll { $0.start >= next }
     guard let first = passage.arrows.first?.start, let last = passage.arrows.map(\.end).max() else { return nil }
-    let air = Elapsed(microseconds: latency.microseconds / 2)
-    passage.window = ZoomWindow(from: max(first - air, story.from), to: min(last + air, story.to))
+    passage.window = ZoomWindow(from: first, to: last)
     return passage
   }
 
@@ -110,7 +105,7 @@ struct TextureForm {
       reading: rare.isEmpty ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. ",
       on: &canvas)
     let callouts = overview.callouts
-    let discs = Discs(callouts, enlarged: zooms.map(\.shown))
+    let discs = Discs(callouts, enlarged: zooms.map { $0.parts(under: frame.time) })
     let counted = count()
     let bars = Bars(counted.lanes, tallest: order.count <= Self.mostEnlargedLanes ? Self.tallest : Self.tallest / 2)
     let first = max(callouts.isEmpty ? 36 : 66, bars.reach(of: 0).before + (callouts.isEmpty ? 4 : 34))
@@ -120,6 +115,7 @@ struct TextureForm {
     let axes = frame.axes(firstLane: y + first, bars: reaches)
     let bottom = (axes.positions.last ?? y) + max(30, (reaches.last?.behind ?? 0) + 6)
     drawShades(from: y + 2, to: bottom, on: &canvas)
+    let severed = drawSeveredLanes(axes, on: &canvas)
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     if story.showsGist { style.terms = story.facts.elections.count <= Self.mostElections ? .none : .ofCandidates }
     let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom - 2)
@@ -135,9 +131,29 @@ struct TextureForm {
     let panels = [panel] + enlarged
     let height = overview.drawFoot(
       panels, votes: votes,
-      own: (barEntries(bars, counted, canvas.theme), []), from: end, on: &canvas)
+      own: (barEntries(bars, counted, canvas.theme) + severed, []), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, counted), panels: panels)
+  }
+
+  /// Links that fail have no wall, for others pass between their lanes. These lanes are tinted meanwhile; returns the legend of that.
+  private func drawSeveredLanes(_ axes: Axes, on canvas: inout Canvas) -> [Page.LegendEntry] {
+    guard story.hasFlappingLinks else { return [] }
+    let tint = canvas.theme.failFill
+    for cut in story.cuts(on: axes.time).singles {
+      let (from, to) = (max(cut.stretch.from, story.from), min(cut.stretch.to, story.to))
+      for node in cut.sides.joined() where order.contains(node) {
+        let lane = axes.across(node)
+        let band = axes.rect(along: axes.time.position(from), axes.time.position(to), across: lane - 10, lane + 15)
+        canvas.fill(.rect(band), tint, Tag(.panel, node: story.timeline.name(node), style: "severed"), in: .ground)
+      }
+    }
+    return [
+      Page.LegendEntry(words: "a link of this node is cut", swatchWidth: 18) { canvas, point in
+        let swatch = Rect(center: point + Point(9, 0), width: 18, height: 12)
+        canvas.fill(.rect(swatch), tint, Tag(.panel, style: "legend"), in: .band)
+      }
+    ]
   }
 
   /// A dot where requests set out, since their candidate's ribbon is too short to be seen.
@@ -172,8 +188,8 @@ struct TextureForm {
 
   /// Marks what is enlarged: at least three pixels.
   private func drawShades(from top: Double, to bottom: Double, on canvas: inout Canvas) {
-    for zoom in zooms {
-      let (start, end) = (frame.time.position(zoom.shown.from), frame.time.position(zoom.shown.to))
+    for part in zooms.flatMap({ $0.parts(under: frame.time) }) {
+      let (start, end) = (frame.time.position(part.from), frame.time.position(part.to))
       let area = Rect(
         center: Point((start + end) / 2, (top + bottom) / 2), width: max(end - start, 3), height: bottom - top)
       canvas.fill(.rect(area), canvas.theme.panel, Tag(.panel, style: "enlarged below"), in: .ground)

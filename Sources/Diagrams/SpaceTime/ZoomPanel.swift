@@ -5,8 +5,8 @@ import Timelines
 /// An enlarged part of a run, drawn below its overview: quiet time and repeated rounds are folded, routine that would be in
 /// the way is left out, and what is left is labelled.
 struct ZoomPanel {
-  private let part: DrawnRun
-  private let frame: RightFrame
+  let part: DrawnRun
+  let frame: RightFrame
   private(set) var arrows: [Arrow]
   /// What is not drawn: "routine replies".
   private var omitted: [String]
@@ -47,7 +47,8 @@ struct ZoomPanel {
     if story.showsGist, !absent.isEmpty {
       omitted.append(absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes")
     }
-    let gap = max(42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
+    let gap = max(
+      part.showsGist && order.count < 9 ? 50 : 42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
     let torn = RightFrame(
       part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn + waiting, repeats), start: start,
       width: width, gap: gap)
@@ -78,6 +79,27 @@ struct ZoomPanel {
     (frame.time.windows.first?.from ?? part.from, frame.time.windows.last?.to ?? part.to)
   }
 
+  /// What it shows, in the parts that an overview tells apart: a gist may tear out more than it keeps.
+  func parts(under overview: TimeMap) -> [(from: Instant, to: Instant)] {
+    guard part.showsGist else { return [shown] }
+    return frame.time.windows.reduce(into: []) { parts, window in
+      if let last = parts.last, overview.position(window.from) - overview.position(last.to) < Self.leastGapBetweenParts
+      {
+        parts[parts.count - 1].to = window.to
+      } else {
+        parts.append((window.from, window.to))
+      }
+    }
+  }
+
+  /// In pixels of the overview.
+  private static let leastGapBetweenParts = 190.0
+
+  /// Among many lanes, lines would run behind the pills of the followers that they pass.
+  var terms: Panel.Style.Terms {
+    part.showsGist && part.timeline.nodes.count > 4 && frame.order.count > 3 ? .ofCandidates : .all
+  }
+
   /// From 0 to 1: how well its messages are slanted, since what stands upright is seen no better than in the overview. 1 where stamps
   /// are too coarse for slopes to mean much.
   var clarity: Double {
@@ -105,28 +127,50 @@ struct ZoomPanel {
         hasClients: !zoom.part.hasBurstOfRequests,
         leavesRoomForClients: zooms.contains { !$0.part.hasBurstOfRequests && $0.frame.hasClientsAtTop },
         axisName: index == 0 ? nil : "enlargement \(index + 1)",
-        // Among so many lanes, lines would run behind the pills of the nodes that they pass.
-        terms: zoom.part.showsGist && zoom.part.timeline.nodes.count > 6 ? .ofCandidates : .all)
-      let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: top, shade: nil, page, on: &canvas)
+        terms: zoom.terms)
+      let drawn = zoom.frame.drawPanel(
+        style, zoom.arrows, discs[index], from: zooms.count == 1 ? zoom.drawCuts(from: top, on: &canvas) : top, page,
+        on: &canvas)
       panels.append(drawn.0)
       bottom = drawn.1
     }
     return (panels, bottom)
   }
 
+  /// Draws the cuts of a gist that have no wall, as in the overview, and returns where they end.
+  private func drawCuts(from y: Double, on canvas: inout Canvas) -> Double {
+    let row = CutRow(story: part, order: frame.order, time: frame.time)
+    guard part.showsGist, !row.isEmpty else { return y }
+    let end = row.draw(from: y + 3, isUnderStrip: false, on: &canvas)
+    let ground = Rect(minX: frame.time.start, minY: y - 1, maxX: frame.time.end, maxY: end)
+    canvas.fill(.rect(ground), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)
+    return end
+  }
+
   private static let funnelHeight = 22.0
   private static let captionLeading = 13.0
+  /// About 75 letters.
+  private static let widestCaption = 390.0
 
   private func drawFunnel(
     under overview: RightFrame, _ caption: [String], from y: Double, to top: Double, on canvas: inout Canvas
   ) {
     let (left, right, mouth) = (frame.time.start, frame.time.end, y + Self.funnelHeight)
-    let sides = [(shown.from, left), (shown.to, right)].map {
-      [Point(overview.time.position($0), y), Point($1, mouth)]
+    let parts = parts(under: overview.time)
+    for (index, part) in parts.enumerated() {
+      let edges = [
+        (part.from, index == 0 ? left : frame.time.position(part.from)),
+        (part.to, index == parts.count - 1 ? right : frame.time.position(part.to)),
+      ]
+      let sides = edges.map { [Point(overview.time.position($0), y), Point($1, mouth)] }
+      let funnel = sides[0] + edges.map { Point($1, top) } + sides[1].reversed()
+      canvas.fill(.polyline(funnel, closed: true), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)
+      for side in sides { canvas.stroke(.polyline(side), canvas.theme.rule, width: 0.9, Tag(.connector), in: .ground) }
     }
-    let funnel = sides[0] + [Point(left, top), Point(right, top)] + sides[1].reversed()
-    canvas.fill(.polyline(funnel, closed: true), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)
-    for side in sides { canvas.stroke(.polyline(side), canvas.theme.rule, width: 0.9, Tag(.connector), in: .ground) }
+    if parts.count > 1 {
+      let band = Rect(minX: left, minY: mouth, maxX: right, maxY: top)
+      canvas.fill(.rect(band), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)
+    }
     for (index, line) in caption.enumerated() {
       canvas.text(
         line, size: Metrics.smallSize, color: canvas.theme.muted,
@@ -136,7 +180,8 @@ struct ZoomPanel {
 
   private func caption(_ overview: RightFrame, _ canvas: Canvas) -> [String] {
     canvas.wrap(
-      Prose(words(overview)), size: Metrics.smallSize, width: frame.time.end - frame.time.start - 4,
+      Prose(words(overview)), size: Metrics.smallSize,
+      width: min(frame.time.end - frame.time.start - 4, Self.widestCaption),
       color: canvas.theme.muted
     ).map { $0.map(\.string).joined() }
   }

@@ -55,7 +55,7 @@ extension Story {
     // Somebody leads whose election is not seen.
     if won == nil, !facts.leaderships.isEmpty { return nil }
     // Where leaders come and go, those between two of them are not the lesson.
-    if facts.leaderships.count > 6 { return nil }
+    if facts.leaderships.count > 6 || tellsOfTakeovers { return nil }
     let tries = facts.elections.prefix { !$0.isWon }
     let previous = facts.leaderships.last { $0.stretch.from < first.start }
     if previous == nil, let won, tries.contains(where: { $0.term == first.term }),

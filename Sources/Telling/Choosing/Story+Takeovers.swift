@@ -15,6 +15,9 @@ extension Story {
       && episodes.divisions.allSatisfy { $0.leader == nil || $0.reachesMajority }
   }
 
+  /// Whether its remarks are about nodes that take over again and again; a split vote among these is then not the lesson.
+  var tellsOfTakeovers: Bool { hasFlappingLinks && takeovers.count > 1 }
+
   private var takeovers: [Takeover] {
     zip(facts.leaderships, facts.leaderships.dropFirst()).prefix(Episodes.detailed).compactMap { old, new in
       guard let election = facts.elections.first(where: { $0.term == new.term }),

@@ -1,0 +1,44 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// A strip whose enlargement holds all that is told of the run. The overview would only say where that is, and is left out.
+struct PassageForm {
+  private let overview: Overview
+  private let zoom: ZoomPanel
+  private let bystanders: Bystanders?
+  private let whole: DrawnRun
+
+  /// Nil where a remark, a fault, a client or a change of role lies outside the enlargement, or a message that is lost by chance.
+  init?(_ zoom: ZoomPanel, under overview: Overview, _ bystanders: Bystanders?, in whole: DrawnRun) {
+    let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
+    let instants =
+      overview.callouts.map(\.at) + facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)
+      + facts.requests.flatMap(\.attempts).map(\.at) + facts.notes.map(\.at)
+    guard whole.firstFault == nil, instants.allSatisfy(shown.contains),
+      whole.arrows.allSatisfy({ !$0.isLost || zoom.arrows.contains($0) }),
+      let limited = overview.limited(to: zoom.part, on: zoom.frame.time)
+    else { return nil }
+    (self.overview, self.zoom, self.bystanders, self.whole) = (limited, zoom, bystanders, whole)
+  }
+
+  func scene(_ canvas: Canvas) -> Scene {
+    var canvas = canvas
+    let (top, rows) = overview.drawHead(reading: SpaceTimeFigure.gistReading, on: &canvas)
+    var style = overview.style(ribbon: Metrics.rightZoomRibbon, labels: .all, hasBars: false, below: top)
+    (style.isOverview, style.terms) = (false, zoom.terms)
+    var frame = zoom.frame
+    frame.bystanders = bystanders
+    let discs = Discs(overview.callouts, enlarged: []).above
+    let (panel, bottom) = frame.drawPanel(style, zoom.arrows, discs, from: rows, overview.page, on: &canvas)
+    let drawn = Set(panel.arrows.map(\.arrow.message))
+    let leftOut = Legend.entries(
+      counting: whole.arrows.filter { !drawn.contains($0.message) }, after: "the start, the end", opening: "not drawn",
+      width: overview.options.width)
+    let height = overview.drawFoot([panel], votes: nil, own: ([], leftOut), from: bottom, on: &canvas)
+    return SpaceTimeFigure.finish(
+      canvas, zoom.part, overview.options, height: height, account: zoom.part.account(of: [panel], with: zoom.arrows),
+      panels: [panel])
+  }
+}
