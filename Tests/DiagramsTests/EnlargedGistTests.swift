@@ -35,7 +35,7 @@ struct EnlargedGistTests: SpaceTimeCases {
     #expect(lanes.above == lanes.enlarged)
     let followers = row.last.map { names(in: $0.prefix { $0 != ":" }) } ?? []
     #expect(followers == all.subtracting(lanes.above) && (row.first ?? "0 more") == "\(followers.count) more")
-    let start = Instant(microseconds: try #require(scene.truth.window).lowerBound)
+    let start = Instant(microseconds: try #require(scene.truth.axis).lowerBound)
     let actors = run.events.filter {
       $0.time >= start && ($0.kind == .crash || $0.kind == .state && $0.role != .follower)
     }
@@ -49,7 +49,7 @@ struct EnlargedGistTests: SpaceTimeCases {
   func `a strip about a fault begins after the first election, and says so`(seed: UInt64) throws {
     let run = try run("raft-leader-isolated", seed: seed, ["nodes": "\(5 + seed % 5)"])
     let (scene, facts) = (try strip(run), RunFacts(of: run, in: library))
-    let start = Instant(microseconds: try #require(scene.truth.window).lowerBound)
+    let start = Instant(microseconds: try #require(scene.truth.axis).lowerBound)
     #expect(facts.leaderships[0].stretch.from < start && start < facts.cuts[0].stretch.from)
     #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not in the overview: the start, ") })
     // The election and the end of the old leader, far apart, each with a shade of its own.
@@ -73,7 +73,7 @@ struct EnlargedGistTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<6 as Range<UInt64>)
-  func `where the enlargement tells all there is no overview, and a split vote has its tallies`(seed: UInt64) throws {
+  func `where the enlargement tells all there is no overview`(seed: UInt64) throws {
     let run = try run(written: "protocol: raft\nnodes: 9\nduration: 700ms\n", seed: seed)
     let (scene, facts) = (try strip(run), RunFacts(of: run, in: library))
     guard facts.elections.count <= 2 else { return }
@@ -118,6 +118,6 @@ struct EnlargedGistTests: SpaceTimeCases {
     let scene = try strip(run("raft-client-retry", seed: 2_819, ["nodes": "9"]))
     let labels = words(in: scene) { $0.kind == .label }
     #expect(Set(labels.filter { $0.hasPrefix("try ") }.map { $0.prefix(5) }) == ["try 1", "try 2", "try 3"])
-    #expect(labels.contains("x+=1 committed") && labels.contains("ok: quorum"))
+    #expect(labels.contains("x+=1 committed") && !labels.contains("yes"))
   }
 }

@@ -39,7 +39,9 @@ struct GoldenSceneTests {
     #expect(lanes(whole) == lanes(alone) * (1 + enlargements))
     #expect(alone.height < whole.height * 0.75)
     #expect(alone.messages.total == whole.messages.total)
-    #expect(alone.messages.drawn <= whole.messages.drawn)
+    // Above an enlargement the votes of elections that were won are only counted.
+    let votes = Set(alone.items.filter { $0.tag.style == MessageClass.yes.word }.compactMap(\.tag.message))
+    #expect(alone.messages.drawn - votes.count <= whole.messages.drawn)
     let account = alone.messages
     #expect(account.total == account.drawn + account.folded + account.texture + account.outside)
   }

@@ -206,7 +206,8 @@ extension ArrowLayouter {
     // Where a lane hides nearly all of it, it goes on a little behind the lane.
     guard layout.ghosts.reduce(0, { $0 + $1.length }) < 9, best.fraction < 0.6 else { return }
     let behind = min(rest + (2 * (ribbon + Metrics.tunnel) + 22) / max(layout.flight.length, 60), 0.85)
-    layout.ghosts = tunnelled(Segment(ghostStart, layout.flight.point(at: behind)), layout.arrow)
+    let longer = Segment(ghostStart, layout.flight.point(at: behind))
+    if axes.along(longer.end) <= self.end { layout.ghosts = tunnelled(longer, layout.arrow) }
   }
 
   /// Where a message ends that is lost by chance on the very line of another one, which its cross would call lost; nil for all others.

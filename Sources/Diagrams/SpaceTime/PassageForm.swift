@@ -39,6 +39,6 @@ struct PassageForm {
     let height = overview.drawFoot([panel], votes: nil, own: ([], leftOut), from: bottom, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, zoom.part, overview.options, height: height, account: zoom.part.account(of: [panel], with: zoom.arrows),
-      panels: [panel])
+      panels: [panel], of: whole)
   }
 }

@@ -38,10 +38,12 @@ enum SpaceTimeFigure {
       return scene
     }
     let overview = Overview(story.showsGist ? story.withFirstCommits() : story, options, canvas)
-    guard isStrip(overview) else { return TextureForm(overview).scene(canvas) }
-    guard story.showsGist else { return StripForm(overview).scene(canvas) }
-    let later = options.annotations.isEmpty ? overview.story.afterFirstElection : nil
-    return StripForm(gistOf: later.map { Overview($0, options, canvas) } ?? overview, in: story).scene(canvas)
+    guard story.showsGist else {
+      return isStrip(overview) ? StripForm(overview).scene(canvas) : TextureForm(overview).scene(canvas)
+    }
+    let later = options.enlargements && options.annotations.isEmpty ? overview.story.afterFirstElection : nil
+    let strip = later.map { Overview($0, options, canvas) } ?? overview
+    return isStrip(strip) ? StripForm(gistOf: strip, in: story).scene(canvas) : TextureForm(overview).scene(canvas)
   }
 
   /// Whether messages are few enough to be drawn one by one. The replies to a leader's rounds do not count where those stand well apart.
@@ -102,23 +104,26 @@ enum SpaceTimeFigure {
   static let gistReading = "Key messages only. "
 
   /// The scene with its words for readers who cannot see it.
+  ///
+  /// - Parameter whole: what the picture is of, where it says that it leaves out the start or the end of that; its axis is that of `story`.
   static func finish(
     _ canvas: Canvas, _ story: DrawnRun, _ options: FigureOptions, height: Double, account: Scene.MessageAccount,
-    panels: [Panel]
+    panels: [Panel], of whole: DrawnRun? = nil
   ) -> Scene {
+    let window = (whole ?? story).window
     var scene = Scene(width: options.width, height: height.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline(story, options)
     scene.description = story.caption.alt
     scene.messages = account.counting(panels)
     scene.truth = panels.map(\.truth).reduce(SceneTruth(), +)
-    scene.truth.window = story.from.microseconds...story.to.microseconds
+    scene.truth.window = window.lowerBound.microseconds...window.upperBound.microseconds
     scene.truth.bounds = story.bounds.map(\.microseconds)
     let windows = panels.flatMap(\.axes.time.windows)
     if let first = windows.map(\.from).min(), let last = windows.map(\.to).max() {
       scene.truth.axis = first.microseconds...last.microseconds
     }
-    let (facts, window) = (story.facts, story.from...story.to)
+    let facts = story.facts
     scene.truth.told = OnDemand {
       Caption.sayings(of: options.seen(of: facts)).filter { $0.at.map(window.contains) ?? true }.map { saying in
         .init(text: saying.text, instants: saying.instants.map(\.microseconds), isForGood: saying.isForGood)

@@ -8,6 +8,8 @@ import Timelines
 struct StripForm {
   private let overview: Overview
   private let story: DrawnRun
+  /// With the prelude that a gist leaves out.
+  private let whole: DrawnRun
   private let zoomed: ZoomPanel?
   private let votes: VoteMatrix?
   /// The messages that the overview draws as lines.
@@ -24,7 +26,7 @@ struct StripForm {
 
   init(_ overview: Overview) {
     let arrows = overview.arrows
-    (self.overview, story) = (overview, overview.story)
+    (self.overview, story, whole) = (overview, overview.story, overview.story)
     let busiest = overview.options.enlargements ? ZoomWindow.busiest(in: overview) : nil
     let zoomed = busiest.flatMap(overview.enlargement)
     (ticks, bystanders) = (RoundTicks(overview), nil)
@@ -46,10 +48,8 @@ struct StripForm {
 
   /// The gist: where it stands too upright to be followed, its weightiest passage is enlarged on the same lanes, and the overview has only
   /// what is lost, or goes to one node and has a remark. What else a leader sends is ticks.
-  ///
-  /// - Parameter whole: the run with its prelude, whose messages are counted too.
   init(gistOf plain: Overview, in whole: DrawnRun) {
-    story = plain.story
+    (story, self.whole) = (plain.story, whole)
     let gist = Gist(of: story)
     (overview, bystanders, zoomed) = Self.arranged(plain, gist)
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
@@ -211,7 +211,8 @@ struct StripForm {
     let height = overview.drawFoot(
       panels, votes: votes, own: ([], ticks.legend(canvas.theme) + leftOut), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
-      canvas, story, overview.options, height: height, account: account(panels, given: lines), panels: panels)
+      canvas, story, overview.options, height: height, account: account(panels, given: lines), panels: panels,
+      of: whole)
   }
 
   /// What the overview leaves out is drawn all the same when the enlargement shows it.
