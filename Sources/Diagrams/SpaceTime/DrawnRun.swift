@@ -43,6 +43,8 @@ struct DrawnRun {
   var allowsGist = false
   /// Whether its picture draws the ``Gist`` and counts the rest.
   var showsGist = false
+  /// Whether a strip of it may count the messages that would hide each other, in place of drawing them.
+  var sparesCrowds = false
 
   var dialect: Dialect { facts.dialect }
   /// What happened on lanes and to the network, messages left out, in order: of the whole run.

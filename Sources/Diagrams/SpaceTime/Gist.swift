@@ -6,7 +6,7 @@ import Timelines
 ///
 /// Among five nodes and more, most messages change nothing: answers beyond the majority, requests to those who have voted for a rival,
 /// a leader's routine. Drawn, they hide the few that do. What stays is
-/// - every message that changes its receiver, is lost by chance, or is of no class that votes and entries have;
+/// - every message that changes its receiver, is lost by chance, or is of no class that votes and entries have, but for signs of life;
 /// - the answers to a broadcast up to the one that brings something about, and all answers to a candidate that fails alone;
 /// - of a candidate that loses beside a rival only the votes that it counts, or else one answer;
 /// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry;
@@ -118,7 +118,10 @@ private struct Links {
     {
       return story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
     }
-    return arrow.isLost || hasEffect(arrow) || !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass)
+    if arrow.isLost || hasEffect(arrow) { return true }
+    // What leaves of its own accord and changes nothing is a sign of life.
+    let isPrompted = cause(of: arrow) != nil || changes.contains(Step(node: arrow.source, at: arrow.start))
+    return isPrompted && !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass)
   }
 
   /// Those of the answers to one broadcast that its sender has counted.

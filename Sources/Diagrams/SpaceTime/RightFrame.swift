@@ -31,8 +31,11 @@ struct RightFrame {
     let (first, last) = (drawn.min() ?? to, drawn.max() ?? from)
     let undrawn = (folding?.undrawn ?? []).filter { $0.start < last && $0.end > first }
     let anchors = (drawn + undrawn.flatMap { [$0.start, $0.end] }.filter { first < $0 && $0 < last }).sorted()
-    // In a gist, a tear for so short a pause would disturb more than the pause.
-    let breaths = zip(anchors, anchors.dropFirst()).filter { story.showsGist && $1 - $0 < story.typicalLatency * 2 }
+    // In a gist, and at the edge of any plot, a tear for so short a pause would disturb more than the pause.
+    let breaths = zip(anchors, anchors.dropFirst()).filter { begin, end in
+      story.showsGist
+        ? end - begin < story.typicalLatency * 2 : (begin == from || end == to) && end - begin <= story.typicalLatency
+    }
     let plan = TimeMap.Plan(
       from: from, to: to, anchors: anchors,
       flights: (arrows + undrawn).map { ($0.start, $0.end) } + story.doubts + breaths.map { (from: $0, to: $1) },

@@ -6,7 +6,7 @@ import Timelines
 /// arrives, below for each that does not. As lines over many lanes they would be a curtain before all that happens.
 struct RoundTicks {
   /// Empty where repeats are few enough for lines.
-  let arrows: [Arrow]
+  private(set) var arrows: [Arrow]
 
   private static let mostLines = 30
   /// So many of equal rounds in a row are drawn before the ticks begin.
@@ -38,6 +38,13 @@ struct RoundTicks {
         && pills[arrow.target]?.contains { abs($0 - place) < Metrics.pillMinimumWidth / 2 + 3 } != true
         && !story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }
     }
+  }
+
+  /// The same with a tick for each of these messages too, whatever they are.
+  func adding(_ others: [Arrow]) -> RoundTicks {
+    var ticks = self
+    ticks.arrows += others
+    return ticks
   }
 
   /// - Parameter sent: by one node, in order of time.

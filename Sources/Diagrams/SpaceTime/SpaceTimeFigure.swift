@@ -28,7 +28,9 @@ enum SpaceTimeFigure {
     guard story.nodes.count <= mostLanes else { throw .tooManyLanes(story.nodes.count, limit: mostLanes) }
     guard options.width >= 320 else { throw .tooNarrow(width: options.width, minimum: 320) }
     if let kind = options.stamps { story.stamps = ClockStamps(kind, of: story) }
-    story.allowsGist = options.gist && options.stamps == nil && options.isOfWhole(facts) && story.hasGist
+    let maySpare = options.gist && options.stamps == nil && options.isOfWhole(facts)
+    story.sparesCrowds = maySpare && !facts.isImported && !facts.header.isOrder && facts.violations.isEmpty
+    story.allowsGist = maySpare && story.hasGist
     story.showsGist = story.allowsGist && story.nodes.count > 4
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     // The author's remarks stand above a plot whose time runs right.

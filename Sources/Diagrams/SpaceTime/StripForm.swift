@@ -29,7 +29,8 @@ struct StripForm {
     (self.overview, story, whole) = (overview, overview.story, overview.story)
     let busiest = overview.options.enlargements ? ZoomWindow.busiest(in: overview) : nil
     let zoomed = busiest.flatMap(overview.enlargement)
-    (ticks, bystanders) = (RoundTicks(overview), nil)
+    let rounds = RoundTicks(overview)
+    bystanders = nil
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
     self.zoomed = zoomed?.sparing(votes)
     let tabled = zoomed == nil ? [] : votes?.messages ?? []
@@ -40,10 +41,15 @@ struct StripForm {
     let hiddenRoutine = isMany ? Self.routine(in: overview) : []
     let hiddenVictories =
       zoomed != nil ? Self.votesOfVictories(in: overview).filter { !tabled.contains($0.message) } : []
-    let hidden = hiddenVotes.union((hiddenRoutine + hiddenVictories + ticks.arrows).map(\.message))
-    lines = arrows.filter { !hidden.contains($0.message) }
+    let hidden = hiddenVotes.union((hiddenRoutine + hiddenVictories + rounds.arrows).map(\.message))
+    let left = arrows.filter { !hidden.contains($0.message) }
+    let blotted = zoomed == nil ? [] : Self.blotted(among: left, in: overview)
+    ticks = rounds.adding(blotted)
+    let surplus = story.surplusOfAllToAll.intersection(left.map(\.message)).subtracting(blotted.map(\.message))
+    let spared = surplus.union(blotted.map(\.message))
+    lines = left.filter { !spared.contains($0.message) }
     leftOut = Self.legend(
-      counting: (hiddenRoutine, hiddenVictories, hiddenVotes), in: overview, isEnlarged: zoomed != nil)
+      counting: (hiddenRoutine, hiddenVictories, hiddenVotes, surplus), in: overview, isEnlarged: zoomed != nil)
   }
 
   /// The gist: where it stands too upright to be followed, its weightiest passage is enlarged on the same lanes, and the overview has only
@@ -116,23 +122,12 @@ struct StripForm {
       return told.contains(arrow.message) && !isEnlarged
         || arrow.isLost && !arrow.isDoomed && !zoomed.arrows.contains(arrow)
     }
-    return withoutBlots(lines, overview.time)
+    let blots = overview.time.blots(of: lines)
+    return lines.filter { line in !blots.contains { $0.contains(overview.time.position(line.start)) } }
   }
 
   /// How far the arrow of a client and its words reach along a lane, in pixels.
   private static let roomOfClient = 48.0
-  /// More lines than these within so many pixels of an overview are a blot.
-  private static let blot = (lines: 8, breadth: 24.0)
-
-  /// - Parameter lines: by start.
-  private static func withoutBlots(_ lines: [Arrow], _ time: TimeMap) -> [Arrow] {
-    let places = lines.map { time.position($0.start) }
-    var blotted: Set<Int> = []
-    for first in places.indices.dropLast(blot.lines) where places[first + blot.lines] - places[first] < blot.breadth {
-      blotted.formUnion(first...(first + blot.lines))
-    }
-    return lines.indices.filter { !blotted.contains($0) }.map { lines[$0] }
-  }
 
   /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others.
   ///
@@ -147,6 +142,17 @@ struct StripForm {
     }
     let nearest = fans.values.compactMap { $0.min { abs(way($0)) < abs(way($1)) } }
     return Set(nearest.filter { abs(way($0)) == 1 || passing.contains($0.message) }.map(\.message))
+  }
+
+  /// The plain arrivals among lines that would be a blot above an enlargement.
+  private static func blotted(among lines: [Arrow], in overview: Overview) -> [Arrow] {
+    guard overview.story.sparesCrowds, overview.order.count > 3 else { return [] }
+    let blots = overview.time.blots(of: lines.filter { !$0.isRoutine && !$0.isDoomed && !$0.isDuplicate })
+    let twice = Set(lines.filter(\.isDuplicate).map(\.message))
+    return lines.filter { line in
+      line.fate == .received && line.lie == nil && !line.isTelling && !twice.contains(line.message)
+        && overview.story.contains(line.end) && blots.contains { $0.contains(overview.time.position(line.start)) }
+    }
   }
 
   private static func routine(in overview: Overview) -> [Arrow] {
@@ -228,7 +234,8 @@ struct StripForm {
 
   /// What the overview does not draw, for the legend: "not in the overview: 82 routine replies, 6 messages of won elections".
   private static func legend(
-    counting hidden: (routine: [Arrow], victories: [Arrow], votes: Set<Int>), in overview: Overview, isEnlarged: Bool
+    counting hidden: (routine: [Arrow], victories: [Arrow], votes: Set<Int>, allToAll: Set<Int>), in overview: Overview,
+    isEnlarged: Bool
   ) -> [Page.LegendEntry] {
     func counted(_ messages: some Sequence<Int>, _ one: String, _ many: String) -> [String] {
       let count = Set(messages).count
@@ -240,6 +247,7 @@ struct StripForm {
       counted(hidden.routine.map(\.message), "routine \(what.0)", "routine \(what.1)")
       + counted(hidden.victories.map(\.message), "message of a won \(election.one)", "messages of won \(election.many)")
       + counted(hidden.votes, "message of the table", "messages of the table")
+      + counted(hidden.allToAll, "message from all to all", "messages from all to all")
     let lines =
       overview.options.width < 660 || parts.count > 2 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
     let opening = opening(of: overview, isEnlarged: isEnlarged)

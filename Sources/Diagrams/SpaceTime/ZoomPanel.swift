@@ -26,6 +26,7 @@ struct ZoomPanel {
   init?(
     _ window: ZoomWindow, of story: DrawnRun, only chosen: [Arrow]? = nil, order: [NodeID], start: Double, width: Double
   ) {
+    let window = chosen == nil ? window.withoutSilentEnds(in: story) : window
     var part = story.part(from: window.from, to: window.to)
     if part.hasMoreSigns(than: Self.mostSigns, hasClients: !part.hasBurstOfRequests) { return nil }
     if story.allowsGist, part.arrows.count(where: { !$0.isRoutine }) > Self.mostRare { part.showsGist = true }
@@ -38,11 +39,19 @@ struct ZoomPanel {
     self.part = part
     let waiting =
       unfolded.allSatisfy(part.waitsForPause) ? [] : unfolded.filter { part.waitsForPause($0) && !undrawn.contains($0) }
-    arrows = unfolded.filter { !undrawn.contains($0) && !waiting.contains($0) }
+    // A round may begin before the window, and end after it.
+    let reach = story.typicalLatency * 3
+    let around = story.part(from: max(window.from - reach, story.from), to: min(window.to + reach, story.to))
+    let allToAll = chosen == nil ? around.surplusOfAllToAll : []
+    let shown = unfolded.filter { !undrawn.contains($0) && !waiting.contains($0) }
+    let surplus =
+      shown.allSatisfy { allToAll.contains($0.message) } ? [] : shown.filter { allToAll.contains($0.message) }
+    arrows = shown.filter { !surplus.contains($0) }
     omitted =
       undrawn.isEmpty
       ? [] : [undrawn.allSatisfy { $0.messageClass == .ok } ? "routine replies" : "some routine messages"]
     if !waiting.isEmpty { omitted.append("what waits for a paused node") }
+    if !surplus.isEmpty { omitted.append("most of what all send to all") }
     let absent = story.timeline.nodeIDs.filter { !order.contains($0) }.map { story.timeline.name($0) }
     if story.showsGist, !absent.isEmpty {
       omitted.append(absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes")
@@ -50,7 +59,8 @@ struct ZoomPanel {
     let gap = max(
       part.showsGist && order.count < 9 ? 50 : 42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
     let torn = RightFrame(
-      part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn + waiting, repeats), start: start,
+      part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn + waiting + surplus, repeats),
+      start: start,
       width: width, gap: gap)
     // Tears may leave so little that it would show the rounding of stamps.
     let isTooFine = torn.time.shownLength < (story.stampUnit ?? .zero) * Self.leastStampsToScale

@@ -23,7 +23,9 @@ struct ZoomWindow: Hashable {
     guard isSteep || overview.arrows.count(where: { !$0.isRoutine }) > mostMessages else { return nil }
     let moments = moments(in: story)
     guard moments.count >= 4 else { return nil }
-    let (starts, ends) = (overview.arrows.map(\.start), overview.arrows.map(\.end).sorted())
+    let surplus = story.surplusOfAllToAll
+    let arrows = overview.arrows.filter { !surplus.contains($0.message) }
+    let (starts, ends) = (arrows.map(\.start), arrows.map(\.end).sorted())
     /// A stretch is of no use where its messages hide each other.
     func isLegible(_ window: ZoomWindow) -> Bool {
       starts.partitioningIndex { $0 > window.to } - ends.partitioningIndex { $0 >= window.from } <= mostMessages
@@ -51,7 +53,7 @@ struct ZoomWindow: Hashable {
     guard let core = focused ?? choose(where: isLegible) else { return nil }
     let window = core.framed(in: story)
     // Framed, it may hold no message or a hairball. Where no log has messages, changes of state are what there is to see.
-    let count = story.part(from: window.from, to: window.to).arrows.count
+    let count = story.part(from: window.from, to: window.to).arrows.count { !surplus.contains($0.message) }
     let isOfNoUse = !story.arrows.isEmpty && !(1...2 * mostMessages).contains(count)
     return isOfNoUse || (window.to - window.from).microseconds > span / 2 ? nil : window
   }
@@ -114,6 +116,19 @@ struct ZoomWindow: Hashable {
     let missing = max(Self.leastStamps * (story.stampUnit ?? .zero).microseconds, flight) - (to - from).microseconds
     let margin = Elapsed(microseconds: max((to - from).microseconds / 12, (missing + 1) / 2))
     return Self.widened(ZoomWindow(from: max(from - margin, story.from), to: min(to + margin, story.to)), in: story)
+  }
+
+  /// Without long silences at its ends, each of which would be a tear with nothing beyond it. Stamps may need them.
+  func withoutSilentEnds(in story: DrawnRun) -> ZoomWindow {
+    let part = story.part(from: from, to: to)
+    let instants =
+      part.drawnInstants.filter { from < $0 && $0 < to } + part.arrows.flatMap { [$0.start, $0.end] }
+      + story.caption.callouts.map(\.at).filter(contains)
+    guard story.stampUnit == nil, !part.arrows.isEmpty, let first = instants.min(), let last = instants.max() else {
+      return self
+    }
+    let air = Elapsed(microseconds: story.typicalLatency.microseconds / 2)
+    return ZoomWindow(from: max(from, first - air), to: min(to, last + air))
   }
 
   /// What happens when, and how much it matters.

@@ -1,0 +1,76 @@
+import Facts
+import Telling
+import Timelines
+
+// Two ways in which messages of any protocol hide each other, and what a strip spares of them.
+
+extension DrawnRun {
+  /// So many senders make a round in which all tell all, and so many messages.
+  private static let leastAllToAll = (senders: 4, messages: 20)
+
+  /// Of the rounds in which all nodes tell all others the same, the messages that a picture can do without. What stays is what one node
+  /// hears until that is enough for it, what visibly changes any other, and what is lost by chance or lied. O(messages log messages).
+  var surplusOfAllToAll: Set<Int> {
+    guard sparesCrowds, nodes.count > Self.leastAllToAll.senders else { return [] }
+    struct Step: Hashable {
+      var node: NodeID
+      var at: Instant
+    }
+    let changes = Set(localEvents.filter { $0.event.kind != .timer }.map { Step(node: $1.node, at: $1.time) })
+    let sent = Dictionary(grouping: arrows) { Step(node: $0.source, at: $0.start) }
+    func changesReceiver(_ arrow: Arrow) -> Bool { changes.contains(Step(node: arrow.target, at: arrow.end)) }
+    func isEnough(_ arrow: Arrow) -> Bool {
+      changesReceiver(arrow)
+        || sent[Step(node: arrow.target, at: arrow.end)]?.contains { $0.type != arrow.type } ?? false
+    }
+    let broadcast = sent.values.flatMap { Dictionary(grouping: $0, by: \.type).values }
+      .filter { $0.count >= nodes.count - 2 }.flatMap(\.self)
+    let rounds = Dictionary(grouping: broadcast, by: \.type).values.flatMap(rounds)
+      .filter { $0.count >= Self.leastAllToAll.messages && Set($0.map(\.source)).count >= Self.leastAllToAll.senders }
+    let surplus = rounds.flatMap { round -> [Arrow] in
+      let arrivals = round.filter { $0.fate == .received }.sorted { ($0.end, $0.message) < ($1.end, $1.message) }
+      // The node that a remark is about, or else the first for which it is enough, as it is for the last time.
+      let told = arrivals.last { arrow in isEnough(arrow) && caption.callouts.contains { $0.at == arrow.end } }
+      let witness = (told ?? arrivals.first(where: isEnough) ?? arrivals.first)?.target
+      let last = arrivals.last { $0.target == witness && isEnough($0) }?.end ?? .never
+      return round.filter { arrow in
+        if arrow.lie != nil || arrow.isTelling || arrow.isLost && !arrow.isDoomed { return false }
+        return arrow.fate != .received || !changesReceiver(arrow) && (arrow.target != witness || arrow.end > last)
+      }
+    }
+    return Set(surplus.map(\.message))
+  }
+
+  /// Broadcasts of one type, parted where none leaves for two latencies or a node sends a second one.
+  private func rounds(of arrows: [Arrow]) -> [[Arrow]] {
+    arrows.sorted { ($0.start, $0.message) < ($1.start, $1.message) }.reduce(into: []) { rounds, arrow in
+      if let round = rounds.last, let last = round.last, arrow.start - last.start <= typicalLatency * 2,
+        round.first(where: { $0.source == arrow.source })?.start ?? arrow.start == arrow.start
+      {
+        rounds[rounds.count - 1].append(arrow)
+      } else {
+        rounds.append([arrow])
+      }
+    }
+  }
+}
+
+extension TimeMap {
+  /// So many lines that begin within so many pixels are a blot.
+  private static let blot = (lines: 8, breadth: 24.0)
+
+  /// Where along the axis so many of `lines` begin that they are a blot.
+  ///
+  /// - Parameter lines: by start.
+  func blots(of lines: [Arrow]) -> [ClosedRange<Double>] {
+    let places = lines.map { position($0.start) }
+    return zip(places, places.dropFirst(Self.blot.lines - 1)).filter { $1 - $0 < Self.blot.breadth }
+      .reduce(into: []) { blots, run in
+        if let last = blots.last, run.0 <= last.upperBound {
+          blots[blots.count - 1] = last.lowerBound...run.1
+        } else {
+          blots.append(run.0...run.1)
+        }
+      }
+  }
+}
