@@ -91,10 +91,10 @@ struct EnlargedGistTests: SpaceTimeCases {
     #expect(arrows(of: .yes, in: scene).count == 3 + 3 + 4)
   }
 
-  @Test func `lines that would be a blot in an overview are counted, and none begins beyond the next lane`() throws {
+  @Test func `many losses in an overview are ticks, and none begins beyond the next lane`() throws {
     let run = try run("omega-paxos-storm", seed: 17_653_665_963_409_938_807)
     let scene = try scene(run)
-    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.contains(/\d+ lost$/) })
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.contains(/lost \(\d+ more\)$/) })
     expectTruth(of: scene, "with its enlargement")
     expectTruth(of: try self.scene(run) { $0.enlargements = false }, "without")
   }

@@ -56,15 +56,15 @@ extension DrawnRun {
 }
 
 extension TimeMap {
-  /// So many lines that begin within so many pixels are a blot.
-  private static let blot = (lines: 8, breadth: 24.0)
+  /// In pixels: lines that begin within this are seen as one mass, if they are many.
+  private static let breadthOfBlot = 24.0
 
-  /// Where along the axis so many of `lines` begin that they are a blot.
+  /// Where along the axis at least `least` of `lines` begin close together.
   ///
   /// - Parameter lines: by start.
-  func blots(of lines: [Arrow]) -> [ClosedRange<Double>] {
+  func blots(of lines: [Arrow], least: Int = 8) -> [ClosedRange<Double>] {
     let places = lines.map { position($0.start) }
-    return zip(places, places.dropFirst(Self.blot.lines - 1)).filter { $1 - $0 < Self.blot.breadth }
+    return zip(places, places.dropFirst(least - 1)).filter { $1 - $0 < Self.breadthOfBlot }
       .reduce(into: []) { blots, run in
         if let last = blots.last, run.0 <= last.upperBound {
           blots[blots.count - 1] = last.lowerBound...run.1

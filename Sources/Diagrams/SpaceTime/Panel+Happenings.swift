@@ -76,7 +76,7 @@ extension Panel {
     }
   }
 
-  /// "4 of 9 votes" where a candidate of a split election has counted its last one, or its own alone.
+  /// "4 of 9 votes" where a candidate of a split election has counted its last one, or its own alone, if all are drawn.
   private func tallies(_ theme: Theme) -> [Happening] {
     guard isLabelledGist, story.facts.hasFixedVoters, story.facts.memberships.isEmpty else { return [] }
     let split = story.facts.elections.filter { $0.outcome == .split && story.contains($0.start) }
@@ -87,7 +87,10 @@ extension Panel {
         axes.lanes.contains(candidacy.node)
       else { return nil }
       let count = "\(candidacy.granted.count + 1) of \(story.timeline.nodes.count)"
-      guard votes.count >= candidacy.granted.count else { return nil }
+      let areDrawn = votes.allSatisfy { vote in
+        arrows.contains { $0.arrow.target == candidacy.node && $0.arrow.end == vote }
+      }
+      guard areDrawn, votes.count >= candidacy.granted.count else { return nil }
       return Happening(
         at: at, node: story.timeline.name(candidacy.node),
         rect: Rect(center: axes.point(at, candidacy.node), width: 14, height: 2 * style.ribbon + 4),

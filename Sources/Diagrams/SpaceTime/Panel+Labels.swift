@@ -182,7 +182,7 @@ extension Panel {
     return obstacles
   }
 
-  /// Pills, walls, folds and lanes.
+  /// Pills and their brackets, walls, folds and lanes.
   private var solids: [Rect] {
     let bars = walls.flatMap { wall in
       let (near, far) = (wall.across.lowerBound, wall.across.upperBound)
@@ -202,6 +202,10 @@ extension Panel {
           along: axes.time.position(stretch.from), axes.time.position(stretch.to), across: across - half, across + half)
       }
     }
-    return pills.compactMap { $0.rect?.inset(by: -1) } + bars + folds + lines
+    let brackets = pills.filter(\.isBracket).map { pill in
+      let (across, half) = (axes.across(pill.node), style.ribbon + 1.3)
+      return axes.rect(along: pill.changes.first ?? 0, pill.changes.last ?? 0, across: across - half, across + half)
+    }
+    return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines
   }
 }

@@ -39,7 +39,9 @@ extension Panel {
       case .other where weight == .gist: self.init(theme.ink, 1.85, [], 9, .open, .semibold)
       case .other: self.init(theme.muted, 1.3, [10, 2.2], 8, .open, .medium)
       }
-      if weight != .full { (width, length) = (max(width * (weight == .gist ? 0.88 : 0.77), 1), length * 0.9) }
+      // A request that is lost has no head: only its width tells it from a yes, which may be in an overview.
+      let isBold = weight == .gist && !(arrow.isLost && arrow.messageClass == .ask)
+      if weight != .full { (width, length) = (max(width * (isBold ? 0.88 : 0.77), 1), length * 0.9) }
       if weight == .overview { length = min(length, arrow.isRoutine ? 5 : 6.5) }
       switch arrow.provenance {
       case .logged: break
@@ -141,7 +143,7 @@ extension Panel {
 
   /// Beside the consent that decides, and in a crowd, a yes is fine; no acknowledgement is faint. Nil for other messages.
   private func widthInGist(_ arrow: Arrow) -> Double? {
-    guard [.yes, .ok].contains(arrow.messageClass) else { return nil }
+    guard [.yes, .ok].contains(arrow.messageClass), !arrow.isLost else { return nil }
     if completesQuorum(arrow) { return 2.3 }
     return arrow.messageClass == .ok || arrows.count(where: { $0.arrow.messageClass == .yes }) > 1 ? 1.5 : nil
   }

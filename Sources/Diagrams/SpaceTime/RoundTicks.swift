@@ -85,7 +85,9 @@ struct RoundTicks {
     [false, true].compactMap { isLost in
       let ticked = arrows.filter { $0.isLost == isLost }
       guard !ticked.isEmpty else { return nil }
-      let words = "\(Legend.words(of: ticked)) \(isLost ? "lost" : "received") (\(ticked.count) more)"
+      // "no received" would not be read as a name.
+      let what = ticked.contains(where: \.isAnswer) ? "message" : Legend.words(of: ticked)
+      let words = "\(what) \(isLost ? "lost" : "received") (\(ticked.count) more)"
       return Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
         // The side of the lane tells them apart.
         let lane = point + Point(0, isLost ? -4 : 4)

@@ -61,10 +61,13 @@ struct StripForm {
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
     let lanes = overview.frame(gap: 0, bystanders: bystanders).order
     let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
-    lines = Self.lines(of: gist, among: between, on: lanes, overview, above: zoomed)
+    let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zoomed)
+    let losses = zoomed == nil ? [] : Self.commonLosses(among: wanted, in: overview)
+    let others = wanted.filter { !losses.contains($0) }
+    lines = zoomed == nil ? others : Self.withoutBlots(others, in: overview)
     let drawn = Set(lines.map(\.message))
     let rest = overview.arrows.filter { !drawn.contains($0.message) }
-    ticks = RoundTicks(among: rest.filter { lanes.contains($0.target) }, in: overview)
+    ticks = RoundTicks(among: rest.filter { lanes.contains($0.target) }, in: overview).adding(losses)
     let ticked = Set(ticks.arrows.map(\.message))
     let prelude = whole.arrows.filter { $0.end < plain.story.from }
     leftOut = Legend.entries(
@@ -114,7 +117,7 @@ struct StripForm {
         }
     }
     let parts = zoomed.parts(under: overview.time)
-    let lines = arrows.filter { arrow in
+    return arrows.filter { arrow in
       let isEnlarged = parts.contains { $0.from <= arrow.start && arrow.start <= $0.to }
       if arrow.fate == .lost(.partition) {
         return stopped.contains(arrow.message) && !isAmongClients(arrow) && !(isEnlarged && arrow.messageClass == .ask)
@@ -122,8 +125,21 @@ struct StripForm {
       return told.contains(arrow.message) && !isEnlarged
         || arrow.isLost && !arrow.isDoomed && !zoomed.arrows.contains(arrow)
     }
+  }
+
+  /// Where more than a dozen are lost by chance, those of which no remark tells.
+  private static func commonLosses(among lines: [Arrow], in overview: Overview) -> [Arrow] {
+    let lost = lines.filter { $0.isLost && !$0.isDoomed && overview.story.contains($0.end) }
+    return lost.count > 12 ? lost.filter { arrow in !overview.callouts.contains { $0.at == arrow.end } } : []
+  }
+
+  /// A line of which a remark tells stays.
+  private static func withoutBlots(_ lines: [Arrow], in overview: Overview) -> [Arrow] {
     let blots = overview.time.blots(of: lines)
-    return lines.filter { line in !blots.contains { $0.contains(overview.time.position(line.start)) } }
+    return lines.filter { line in
+      !blots.contains { $0.contains(overview.time.position(line.start)) }
+        || overview.callouts.contains { $0.at == line.end }
+    }
   }
 
   /// How far the arrow of a client and its words reach along a lane, in pixels.
@@ -146,8 +162,10 @@ struct StripForm {
 
   /// The plain arrivals among lines that would be a blot above an enlargement.
   private static func blotted(among lines: [Arrow], in overview: Overview) -> [Arrow] {
-    guard overview.story.sparesCrowds, overview.order.count > 3 else { return [] }
-    let blots = overview.time.blots(of: lines.filter { !$0.isRoutine && !$0.isDoomed && !$0.isDuplicate })
+    guard overview.story.sparesCrowds else { return [] }
+    // Routine runs in parallel, and among three lanes little crosses: it takes twice as many.
+    let crossing = overview.order.count > 3 ? lines.filter { !$0.isRoutine && !$0.isDoomed && !$0.isDuplicate } : []
+    let blots = overview.time.blots(of: crossing) + overview.time.blots(of: lines, least: 16)
     let twice = Set(lines.filter(\.isDuplicate).map(\.message))
     return lines.filter { line in
       line.fate == .received && line.lie == nil && !line.isTelling && !twice.contains(line.message)

@@ -51,7 +51,7 @@ extension ZoomWindow {
         let added = max(step.to, passage.window.to) - (isTorn ? step.from : passage.window.to)
         toScale += Double(added.microseconds) / latency
         tears += isTorn ? 1 : 0
-        hasMessagesSinceTear = !step.arrows.isEmpty || hasMessagesSinceTear && !isTorn
+        hasMessagesSinceTear = !step.arrows.allSatisfy(\.isDoomed) || hasMessagesSinceTear && !isTorn
         passage.window.to = max(passage.window.to, step.to)
         passage.arrows += step.arrows
         guard toScale <= mostLatencies, tears < costsOfTears.count, passage.arrows.count <= 3 * story.nodes.count + 7
@@ -64,8 +64,10 @@ extension ZoomWindow {
         if weight(of: own, in: overview) == 0, step.from != opening { idle += step.arrows.count + 1 }
         let weight = weight(of: passage.window, in: overview)
         let excess = max(passage.arrows.count - crowd, 0)
-        let score = weight + passage.arrows.count - 4 * idle - 12 * excess - costsOfTears[tears]
-        if weight > 0, hasMessagesSinceTear, passage.arrows.count > (overwriting == nil ? 3 : 2),
+        // What cannot arrive is mostly spared later.
+        let shown = passage.arrows.count { !$0.isDoomed }
+        let score = weight + shown - 4 * idle - 12 * excess - costsOfTears[tears]
+        if weight > 0, hasMessagesSinceTear, shown > (overwriting == nil ? 3 : 2),
           score > best?.score ?? 0
         {
           best = (score, passage)
