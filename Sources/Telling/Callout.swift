@@ -12,6 +12,8 @@ public struct Callout: Hashable, Sendable {
   public var weight: Int
   /// Whether it tells how a run began whose story is what a later fault did: a picture with little room can do without it.
   public var setsScene = false
+  /// Whether it tells what follows when all that the headline says has happened: a picture may end before it.
+  public var isAftermath = false
   /// Whether it tells how long nobody led or could commit, which a picture may show by itself.
   public var tellsVacancy = false
   /// Whether it tells of a lost message. Its instant is that at which the message would have arrived; a picture has the cross earlier.

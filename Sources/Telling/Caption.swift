@@ -37,6 +37,7 @@ public struct Caption: Hashable, Sendable {
     callouts = remarks.map { remark in
       var callout = Callout(remark, in: words)
       callout.setsScene = story.setsScene(remark, for: lesson.sentence)
+      callout.isAftermath = story.isAftermath(remark, of: lesson.sentence)
       callout.tellsVacancy = remark.sentence is LongestVacancy
       callout.tellsLoss =
         remark.sentence is VotesLost || remark.sentence is RequestsLost || remark.sentence is MessageLost

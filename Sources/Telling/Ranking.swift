@@ -112,6 +112,8 @@ enum Weight {
   static let repairedLogs = 77
   static let takesEffectOnce = 83
   static let finishedCommand = 81
+  static let reportsCommand = 75
+  static let arrival = 45
   static let askedAgain = 75
   static let stranded = 75
   static let repeatedCommitment = 72

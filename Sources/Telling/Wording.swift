@@ -5,7 +5,7 @@ package import Timelines
 /// How nodes, numbers and lists are put into sentences.
 package struct Wording {
   private var names: [String]
-  /// Some names are bare numbers, told as "node 2".
+  /// Some names are bare numbers or "I", told as "node 2".
   private let countsNodes: Bool
   /// What the run's protocol calls things.
   let dialect: Dialect
@@ -64,10 +64,13 @@ package struct Wording {
     self.system = Self.tame(system, limit: 32)
     names = NameCut.fitting(nodes.map { Self.tame($0, limit: 120) }, to: 24).enumerated().map { index, tamed in
       if tamed.isEmpty { return "node \(index + 1)" }
-      return tamed.allSatisfy(\.isNumber) ? "node \(tamed)" : tamed
+      return Self.needsNoun(tamed) ? "node \(tamed)" : tamed
     }
-    countsNodes = nodes.contains { $0.allSatisfy(\.isNumber) }
+    countsNodes = nodes.contains(where: Self.needsNoun)
   }
+
+  /// Whether a name would be read as a count, or as the one who speaks: "I decides".
+  private static func needsNoun(_ name: String) -> Bool { name == "I" || name.allSatisfy(\.isNumber) }
 
   /// The same with shorter names, where they stand beside the marks of a figure.
   func abbreviated(to limit: Int) -> Wording {

@@ -17,12 +17,15 @@ struct ForesightTests {
   private static let chosenLater: [any Remark.Type] = [
     CompareTrees.self, EntryOverwritten.self, GivesUpWrite.self, PreparesBallot.self, Proposes.self, Stands.self,
     StandsCutOff.self, CommandCommitted.self, TakesEffectOnce.self, Equivocates.self, Wins.self, Outbids.self,
-    RequestsLost.self, StandsBehindCut.self,
+    RequestsLost.self, StandsBehindCut.self, StandsAsTold.self, CommandArrives.self, ReportsCommand.self,
+    AllPrepared.self,
+    ManagerDecides.self,
   ]
 
   /// Sentences that become true with a loss, a last answer or a last copy, whose instant they do not name.
   private static let untimed: [any Remark.Type] = [
-    NoMajority.self, PreparedFirst.self, ReachesNoMajority.self, VotesLost.self, VotesSplit.self,
+    NoMajority.self, PreparedFirst.self, ReachesNoMajority.self, VotesLost.self, VotesSplit.self, AllPrepared.self,
+    ReportsCommand.self,
   ]
 
   @Test(arguments: TruthTests.protocols, ["swarm", "storm"])

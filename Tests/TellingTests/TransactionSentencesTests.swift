@@ -31,6 +31,22 @@ import Timelines
     #expect(Told(timeline).headline == "Two phases: all three nodes commit in 22 ms")
   }
 
+  @Test
+  func
+    `the remarks tell each step, and the last one has the length of the headline, which the subtitle does not rival`()
+  {
+    var timeline = prepared([0, 1])
+    decide("commit", &timeline)
+    let found = Told(timeline)
+    #expect(
+      found.callouts.dropFirst().map(\.text.plain) == [
+        "Now both are prepared: each waits for TM’s word.", "Nobody has refused, so TM decides “commit” for all.",
+        "Every node has decided “commit”, 22 ms after A was prepared.",
+      ])
+    #expect(found.callouts.map(\.at.microseconds) == [10_000, 15_000, 30_000, 32_000])
+    #expect(found.subtitle == "Two-phase commit, three nodes.")
+  }
+
   @Test func `whoever refuses is named`() {
     var timeline = prepared([0])
     let refusal = timeline.recordSend(

@@ -17,7 +17,8 @@ extension Story {
   /// System, size and troubles.
   func summary() -> Summary {
     Summary(
-      nodes: nodes, distance: Distance(of: facts.header), settings: facts.toldSettings, run: run, troubles: troubles)
+      nodes: nodes, distance: Distance(of: facts.header), settings: facts.toldSettings, run: run, troubles: troubles,
+      tellsLength: facts.transaction == nil)
   }
 
   /// Every node starts as a follower and nobody has led before.

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -30,6 +31,8 @@ extension Story {
       remark(on: $0, isInherited: true, Weight.finishedCommand)
     }
     let isNews = episodes.falls.isEmpty && episodes.divisions.isEmpty
+    drafts += episodes.inheritedCommands().prefix(1).compactMap { remark(onReportOf: $0.command) }
+    if isNews, plain.count <= 2, let first = plain.first { drafts += remarks(onArrivalOf: first) }
     let told = plain.count > 3 ? 1 : 3
     for (index, command) in plain.prefix(told).enumerated() {
       let weight = Weight.commitment(isNews: isNews, isLast: index == plain.count - 1)
@@ -50,6 +53,34 @@ extension Story {
     Draft(
       CommandCommitted(command: command, isInherited: isInherited, nodes: Count("nodes", facts.nodes.count)),
       at: command.commitment.at, node: command.commitment.node, weight)
+  }
+
+  /// Among five nodes and more a picture begins here, and shows the answers up to the majority only: it says how many that is.
+  private func remarks(onArrivalOf command: Command) -> [Draft] {
+    let (asked, commitment) = (command.request.attempts[0], command.commitment)
+    guard facts.nodes.count > 4, !facts.isImported, !words.requestsWait, majority.isKnown, facts.hasFixedVoters,
+      facts.violations.isEmpty, facts.liars.isEmpty, facts.handovers.isEmpty, words.dialect.capabilities.has(.log),
+      asked.node == commitment.node, commitment.holders.count >= majority.size
+    else { return [] }
+    return [Draft(CommandArrives(command: command, majority: majority), at: asked.at, node: asked.node, Weight.arrival)]
+  }
+
+  /// The first promise from which the node that finishes a command hears of it, before it leads.
+  private func remark(onReportOf command: Command) -> Draft? {
+    let (heir, text) = (command.commitment.node, command.request.text)
+    guard words.dialect.capabilities.has(.slots), facts.liars.isEmpty,
+      let election = facts.elections.last(where: { $0.isWon && $0.start < command.commitment.at }),
+      case .won(heir, let victory) = election.outcome
+    else { return nil }
+    let votes = election.candidacies.filter { $0.node == heir }.flatMap(\.votes).filter {
+      $0.isGrant && $0.reason == text && $0.received ?? .never <= victory
+    }
+    guard let vote = votes.min(by: { $0.received ?? .never < $1.received ?? .never }), let sent = vote.sent,
+      let promise = facts.timeline.messages.first(where: {
+        $0.messageClass == .yes && $0.source == vote.voter && $0.term == election.term && $0.detail == text
+      })
+    else { return nil }
+    return Draft(ReportsCommand(promise: promise), at: sent, node: vote.voter, Weight.reportsCommand)
   }
 
   // MARK: Commands asked for again

@@ -83,6 +83,8 @@ extension Story {
     let remark: any Remark
     if election.rivals.count > 1 {
       remark = SeveralStand(election: election)
+    } else if let handover = facts.handovers.prefix(4).first(where: { self.election(after: $0) == election }) {
+      remark = StandsAsTold(election: election, handover: handover)
     } else if let impatience = episodes.impatience(in: election) {
       remark = LosesPatience(election: election, impatience: impatience)
     } else if first.missed > 0, first.timedOut, let leader = episodes.leader(at: first.start),
@@ -101,6 +103,14 @@ extension Story {
     // Several have begun when the last of them has.
     let last = election.rivals.last ?? first
     return Draft(remark, at: last.start, node: last.node, Weight.start(isContest: election.rivals.count > 1))
+  }
+
+  /// The next election of a simulated run, if the successor stands in it alone, without having timed out, and wins.
+  func election(after handover: Handover) -> Election? {
+    guard !facts.isImported, let next = facts.elections.first(where: { $0.start >= handover.at }), next.isWon,
+      next.candidates == [handover.successor], !next.candidacies[0].timedOut
+    else { return nil }
+    return next
   }
 
   /// Votes that were granted and did not arrive, told together where one candidate lost several in the same way.

@@ -119,7 +119,9 @@ extension Story {
   /// Leaders that make way.
   func handoverRemarks() -> [Draft] {
     facts.handovers.prefix(4).enumerated().map { index, handover in
-      Draft(HandsOver(handover: handover), at: handover.at, node: handover.node, Weight.handover(index))
+      Draft(
+        HandsOver(handover: handover), at: handover.at, node: handover.node,
+        Weight.handover(index))
     }
   }
 

@@ -132,7 +132,7 @@ extension Story {
       if let handover = facts.handovers.first(where: {
         $0.node == leadership.node && leadership.stretch.covers($0.at) && $0.successor == message.source
       }) {
-        return HandsOver(handover: handover)
+        return HandsOver(handover: handover, election: election(after: handover))
       }
       let isOutlived = facts.leaderships.contains { other in
         other.term > leadership.term && other.stretch.from <= leadership.stretch.to

@@ -31,7 +31,7 @@ extension Story {
   func spreadRemarks() -> [Draft] {
     // Where somebody lies, that is the story.
     guard facts.liars.isEmpty else { return [] }
-    return newsRemarks() + decisionRemarks() + tossRemarks()
+    return newsRemarks() + (remarksOnSmoothTransaction() ?? decisionRemarks()) + tossRemarks()
   }
 
   private func tossRemarks() -> [Draft] {

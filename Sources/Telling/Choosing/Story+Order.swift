@@ -36,7 +36,7 @@ extension Moment {
     case is RuleBroken, is MoreRulesBroken: self.init(.violation)
     case is Stands, is StandsAgain, is SeveralStand, is MissesHeartbeats, is LosesPatience, is PreparesBallot,
       is Outbids,
-      is StandsInVain, is StandsBehindCut:
+      is StandsInVain, is StandsBehindCut, is StandsAsTold:
       self.init(.state, roles: [.candidate])
     case is StepsDownOnMessage, is GivesUp, is HealedWithNews, is AsksFirst:
       self.init(.state, roles: Role.allCases.filter { $0 != .leader })
@@ -47,8 +47,8 @@ extension Moment {
     case is MembersChange: self.init(.membership)
     case is CommandCommitted: self.init(.commit)
     case is EntryOverwritten, is Discards: self.init(.truncate)
-    case is AskedAgain: self.init(.request)
-    case is DecidesValue, is DecidesFirst, is AllDecided: self.init(.decide)
+    case is AskedAgain, is CommandArrives: self.init(.request)
+    case is DecidesValue, is DecidesFirst, is AllDecided, is ManagerDecides, is AllHaveEnded: self.init(.decide)
     case is HasNews, is HearsLast: self.init(.learn)
     case is Accuses: self.init(.detect)
     default: return nil

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -24,6 +25,27 @@ extension Story {
     return TransactionEnds(
       transaction: transaction, decision: decision,
       lost: loss.map { MessageLost(message: facts.message($0.message), loss: $0) })
+  }
+
+  /// The steps of a transaction that goes by the book: all get ready, and then the manager decides for all. Nil for any other run.
+  func remarksOnSmoothTransaction() -> [Draft]? {
+    guard let transaction = facts.transaction, let decision = facts.decisions.first,
+      let last = transaction.prepared.last,
+      facts.decisions.count == 1, decision.nodes.count == facts.nodes.count, facts.nodes.count > 2,
+      decision.nodes.first == transaction.manager, transaction.prepared.count == facts.nodes.count - 1,
+      transaction.refuser == nil, last.at < decision.stretch.from, facts.outages.isEmpty, facts.violations.isEmpty,
+      words.text(decision.what) == words.dialect.capabilities.goodEnd, facts.begin == .zero, facts.shown == nil,
+      facts.milestones.isEmpty
+    else { return nil }
+    return [
+      Draft(AllPrepared(transaction: transaction), at: last.at, node: last.node, Weight.preparedFirst),
+      Draft(
+        ManagerDecides(transaction: transaction, decision: decision), at: decision.stretch.from,
+        node: transaction.manager, Weight.decides),
+      Draft(
+        AllHaveEnded(transaction: transaction, decision: decision), at: decision.stretch.to, node: decision.nodes.last,
+        Weight.allDecide),
+    ]
   }
 
   func transactionRemarks() -> [Draft] {

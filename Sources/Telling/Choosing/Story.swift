@@ -70,6 +70,18 @@ struct Story {
     return sentence is AllStart || sentence is Stands || sentence is SeveralStand || sentence is Wins
   }
 
+  /// Whether a remark tells of a restart after the last change of leaders, under a headline about a fall; or of a later command, under one
+  /// about the command that a new leader has finished.
+  func isAftermath(_ remark: Draft, of headline: any Sentence) -> Bool {
+    if headline is LeaderFalls, facts.leaderships.count > 1, let last = facts.leaderships.last {
+      return remark.at > last.stretch.from && remark.sentence is ComesBack
+    }
+    guard headline is AnotherFinishes, let finished = episodes.inheritedCommands().last?.command.commitment.at else {
+      return false
+    }
+    return remark.at > finished && (remark.sentence is CommandCommitted || remark.sentence is ComesBack)
+  }
+
   /// Every teller contributes.
   func allRemarks() -> [Draft] {
     var drafts =

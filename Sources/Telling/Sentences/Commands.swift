@@ -36,6 +36,29 @@ struct CommandCommitted: Remark {
   }
 }
 
+/// "A is asked for x=1. To commit it, three of five need to hold it."
+struct CommandArrives: Remark {
+  let command: Command
+  let majority: Majority
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.name(command.commitment.node)) is asked for \(words.value(command.request.text))",
+      ". To \(words.commit.many) it, \(words.share(majority)) need to hold it.")
+  }
+}
+
+/// "C’s promise reports x1, which it has accepted before."
+struct ReportsCommand: Remark {
+  let promise: Message
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "\(words.possessive(promise.source)) \(words.answer.one) ", "reports \(words.value(promise.detail))",
+      ", which it has accepted before.")
+  }
+}
+
 /// "Four more commands are committed, each 40 ms to 52 ms after it arrived."
 struct MoreCommitted: Remark {
   let commands: [Command]

@@ -86,6 +86,18 @@ struct Stands: Remark {
   }
 }
 
+/// "B does not wait for its timer. It enters t2 and asks for votes."
+struct StandsAsTold: Remark {
+  let election: Election
+  let handover: Handover
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "\(words.name(handover.successor)) does not wait for its timer. It enters ", words.term(election.term),
+      " and asks for \(words.vote.many).")
+  }
+}
+
 /// "C says yes to A, but the reply is lost."
 struct VotesLost: Remark {
   let grants: LostGrants

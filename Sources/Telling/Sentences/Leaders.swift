@@ -62,13 +62,20 @@ struct GivesUp: Remark {
   }
 }
 
-/// "A hands over to B."
+/// "A hands over to B", and as a remark with what that means.
 struct HandsOver: Remark, Headline {
   let handover: Handover
+  /// That which the successor wins before any timer has run out; nil where it is otherwise, or not known.
+  var election: Election?
 
-  func told(in words: Wording) -> Prose { say("", sentence(in: words), ".") }
+  func told(in words: Wording) -> Prose {
+    let means = words.isOfLogs ? "" : ": it wants \(words.name(handover.successor)) to stand at once"
+    return say("", sentence(in: words), means + ".")
+  }
 
-  func wordings(in words: Wording) -> [String] { [sentence(in: words)] }
+  func wordings(in words: Wording) -> [String] {
+    (election == nil ? [] : ["\(sentence(in: words)), and nobody waits for a timeout"]) + [sentence(in: words)]
+  }
 
   private func sentence(in words: Wording) -> String {
     "\(words.name(handover.node)) hands over to \(words.name(handover.successor))"

@@ -200,6 +200,8 @@ struct Summary: Sentence {
   var settings: [SettingInForce]
   let run: Span
   let troubles: Troubles
+  /// Whether it says how long a run without troubles is; beside a headline with a length of its own that would be a riddle.
+  var tellsLength = true
 
   /// Troubles are counted, not described, where the sentence would not fit in one line.
   private static let limit = 100
@@ -231,7 +233,7 @@ struct Summary: Sentence {
     let faults = troubles.phrases(in: words)
     if troubles.isColdStart, troubles.isOnTheWay, run.isWhole {
       opening.append("cold start")
-    } else if faults.isEmpty, run.isWhole {
+    } else if faults.isEmpty, run.isWhole, tellsLength {
       // Behind a setting, a bare length would be read as its value.
       opening.append(Wording.span(run.length) + (told.isEmpty ? "" : " in all"))
     }

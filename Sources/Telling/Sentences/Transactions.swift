@@ -17,6 +17,43 @@ struct PreparedFirst: Remark {
   }
 }
 
+/// "Now all three are prepared: each waits for M’s word."
+struct AllPrepared: Remark {
+  let transaction: Transaction
+
+  func told(in words: Wording) -> Prose {
+    let count = transaction.prepared.count
+    return say(
+      "Now ", "\(count == 2 ? "both" : "all \(Wording.word(count))") are \(words.prepare.done)",
+      ": each waits for \(words.possessive(transaction.manager)) word.")
+  }
+}
+
+/// "Nobody has refused, so M decides “commit” for all."
+struct ManagerDecides: Remark {
+  let transaction: Transaction
+  let decision: Spread
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "Nobody has refused, so ", "\(words.name(transaction.manager)) \(words.decide.one)",
+      " “\(words.text(decision.what, limit: 24))” for all.")
+  }
+}
+
+/// "Every node has decided “commit”, 43 ms after A was prepared."
+struct AllHaveEnded: Remark {
+  let transaction: Transaction
+  let decision: Spread
+
+  func told(in words: Wording) -> Prose {
+    let since = transaction.prepared.first.map {
+      ", \(decision.stretch.to - $0.at) after \(words.name($0.node)) was \(words.prepare.done)"
+    }
+    return say("", "Every node has \(words.decide.done)", " “\(words.text(decision.what, limit: 24))”\(since ?? "").")
+  }
+}
+
 /// "M’s “abort” has not reached A by the end: it is still prepared."
 struct StaysPrepared: Remark {
   let unheard: UnheardDecision
