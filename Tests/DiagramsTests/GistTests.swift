@@ -47,13 +47,15 @@ struct GistTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<6 as Range<UInt64>)
-  func `a story has bands for its prelude and epilogue, and every fault between them`(seed: UInt64) throws {
+  func `a story has bands for its prelude and epilogue, and every fault between them or in them`(seed: UInt64) throws {
     let run = try run("raft-leader-crash", seed: seed, ["nodes": "\(5 + seed % 3)"])
     let scene = try scene(run) { $0.orientation = .down }
     let (axis, bands) = (try #require(scene.truth.axis), words(in: scene) { $0.style == "left out" })
     #expect(bands.first?.hasPrefix("the first \(Elapsed(microseconds: axis.lowerBound)): ") == true, "\(bands)")
     #expect(bands.count == 2 && bands[1].hasPrefix("the last "), "\(bands)")
-    #expect(run.events.allSatisfy { ![.crash, .restart].contains($0.kind) || axis.contains($0.time.microseconds) })
+    for event in run.events where [.crash, .restart].contains(event.kind) && !axis.contains(event.time.microseconds) {
+      #expect(event.kind == .restart && bands.last?.hasSuffix(": \(run.name(event.node)) is back") == true, "\(bands)")
+    }
   }
 
   @Test(arguments: 0..<4 as Range<UInt64>)

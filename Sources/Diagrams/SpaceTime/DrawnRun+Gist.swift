@@ -26,23 +26,30 @@ extension DrawnRun {
     return isOusted || told[0] > victory ? victory : nil
   }
 
-  /// The run from shortly before what it is about: its first request, or the last round of its first leader before the first fault.
+  /// The run from shortly before what it is about: its first request or fault, or the round of its first leader that is under way then.
   var withoutPrelude: DrawnRun {
     guard let victory = endOfPrelude else { return self }
     let told = caption.callouts.first { $0.at > victory }?.at
     let trigger = [firstFault, facts.requests.first?.at, told].compactMap { $0 }.min() ?? to
-    let round = arrows.last { $0.messageClass == .append && $0.start + typicalLatency < trigger }
+    let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
     let isAsked = trigger == facts.requests.first?.at
     let first = round.flatMap { isAsked || $0.start <= victory ? nil : $0.start } ?? trigger
-    let start = first - Elapsed(microseconds: typicalLatency.microseconds * 2 / 3)
+    // Before a fault, the ribbon of the leader needs room for its word.
+    let lead = first == firstFault ? typicalLatency.microseconds * 5 / 4 : typicalLatency.microseconds * 2 / 3
+    let start = first - Elapsed(microseconds: lead)
     return victory < start && start < to ? part(from: start, to: to) : self
   }
 
-  /// The run up to the exchange of its last remark, fault or request, where further exchanges follow of which nothing is told.
+  /// The run up to the exchange of its last remark, fault or request, where further exchanges follow of which nothing is told; or
+  /// without the aftermath of what its headline says.
   var withoutEpilogue: DrawnRun {
     let faults = (facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)).map { $0.isOpen ? $0.from : $0.to }
     let requests = facts.requests.flatMap { $0.attempts + [$0.answered].compactMap { $0 } }.map(\.at)
-    guard let told = caption.callouts.last?.at, let last = (faults + requests + [told]).max() else { return self }
+    guard let told = caption.callouts.last(where: { !$0.isAftermath })?.at else { return self }
+    let isOver =
+      caption.callouts.last?.isAftermath == true && facts.cuts.isEmpty
+      && facts.outages.allSatisfy { $0.stretch.from < told }
+    let last = isOver ? told : (faults + requests).reduce(told, max)
     let exchanges = Gist(of: self).exchanges
     let end =
       exchanges.filter { $0.from <= last }.reduce(last) { max($0, $1.to) }

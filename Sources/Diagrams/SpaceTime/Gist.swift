@@ -35,10 +35,18 @@ struct Gist {
   /// O(messages log messages + candidacies²).
   ///
   /// - Parameter refusal: which answer stays of those to a candidate that gets no vote.
-  init(of story: DrawnRun, refusal: Refusal = .first) {
+  /// - Parameter sparesGreetings: whether the empty first round of a leader that sends entries later is left out, but for what changes its receiver.
+  init(of story: DrawnRun, refusal: Refusal = .first, sparesGreetings: Bool = false) {
     let links = Links(story, refusal: refusal)
     var kept = Set(story.arrows.filter(links.speaksForItself).map(\.message))
-    kept.formUnion(links.broadcasts.map(\.message))
+    let broadcasts = links.broadcasts
+    func isGreeting(_ arrow: Arrow) -> Bool {
+      arrow.messageClass == .append && arrow.detail.isEmpty
+        && broadcasts.contains {
+          $0.messageClass == .append && $0.source == arrow.source && $0.term == arrow.term && !$0.detail.isEmpty
+        }
+    }
+    kept.formUnion(broadcasts.filter { !sparesGreetings || !isGreeting($0) }.map(\.message))
     for (fan, answers) in links.answers { kept.formUnion(links.counted(answers, to: fan).map(\.message)) }
     // Causes come before their effects.
     for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
@@ -112,11 +120,12 @@ private struct Links {
 
   func speaksForItself(_ arrow: Arrow) -> Bool {
     if arrow.isDoomed { return arrow.messageClass == .yes }
-    // That a rival's request has raised a term, the pill says.
+    // A request of a rival that loses matters where it ends a ribbon.
     if arrow.messageClass == .ask, !arrow.isLost, contested.contains(origin(of: arrow)),
       !winning.contains(origin(of: arrow))
     {
       return story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
+        || story.facts.elections.lazy.flatMap(\.candidacies).contains { $0.node == arrow.target && $0.end == arrow.end }
     }
     if arrow.isLost || hasEffect(arrow) { return true }
     // What leaves of its own accord and changes nothing is a sign of life.

@@ -90,12 +90,27 @@ struct LabelPlacer {
   let steepest: Double
   /// The cost up to which a label that is needed is placed.
   let tolerance: Double
-  /// Words that follow each other more closely than this many pixels are read as one.
-  var wordGap = Metrics.labelSize / 2
-  /// The same for words above each other; where they can, they keep as far from a lane above or below.
-  var lineGap = 1.2
-  /// Where they can, labels of messages keep so many pixels from lanes and pills.
-  var air = 0.0
+  let manner: Manner
+
+  /// How much room words ask for.
+  enum Manner {
+    /// Lines are many, and any free place will do.
+    case dense
+    /// Lines are few and bold, as in the story of a gist. Words keep their descenders off them and do not stand in stacks, and those of
+    /// answers stand nearer to their senders: towards their target the lines run together.
+    case sparse
+    /// Lines are few and flat, as in the enlargement of a gist. Words lie level, and keep clear of each other and of the lanes.
+    case level
+
+    /// Words that are closer than this, in pixels, are read as one.
+    var gap: (lengthwise: Double, above: Double) {
+      self == .level ? (2 * Metrics.labelSize, 6) : (Metrics.labelSize / 2, 1.2)
+    }
+    /// Where they can, words keep so many pixels from other words.
+    var elbowRoom: Double { self == .level ? 18 : 10 }
+    /// Where they can, labels of messages keep so many pixels from lanes and pills.
+    var air: Double { self == .dense ? 0 : 8 }
+  }
 
   /// Places as many labels as possible; the words of those that found no place are returned as dropped messages.
   ///
@@ -165,8 +180,7 @@ struct LabelPlacer {
       let extent = canvas.extent([run], size: Metrics.labelSize)
       var least: (cost: Double, text: Text)?
       let height = (extent.ascent + extent.descent) * 0.76
-      for var place in places(along: request.segment, request.pieces) {
-        place.cost += place.isBelow ? request.sides.behind : request.sides.before
+      for place in places(for: request) {
         let best = least?.cost ?? .infinity
         guard place.cost < best else { continue }
         let text = text(run, extent, height: height, at: place, along: request.segment)
@@ -189,14 +203,19 @@ struct LabelPlacer {
     var cost: Double
   }
 
-  private func places(along segment: Segment, _ pieces: [Segment]) -> [Place] {
+  private func places(for request: Request) -> [Place] {
+    let (segment, pieces) = (request.segment, request.pieces)
+    let best = manner == .sparse && [.yes, .ok].contains(request.group.messageClass) ? 0.33 : 0.45
     guard segment.length > 4 else { return [] }
     return (5...35).flatMap { step -> [Place] in
       let fraction = Double(step) / 40
       let base = segment.point(at: fraction)
       guard pieces.contains(where: { $0.length > 14 && $0.distance(to: base) < 1 }) else { return [] }
-      let cost = 6 * abs(fraction - 0.45)
-      return [Place(base: base, isBelow: false, cost: cost), Place(base: base, isBelow: true, cost: cost)]
+      let cost = 6 * abs(fraction - best)
+      return [
+        Place(base: base, isBelow: false, cost: cost + request.sides.before),
+        Place(base: base, isBelow: true, cost: cost + request.sides.behind),
+      ]
     }
   }
 
@@ -213,13 +232,13 @@ struct LabelPlacer {
     let halo = Text.Halo(color: halo, width: 2.2)
     if abs(angle) > steepest {
       let slope = abs(direction.y) < 0.01 ? 0 : abs(direction.x / direction.y)
-      let offset = 4.5 + (lineGap > 2 ? 0.55 : 0.38) * height * slope
+      let offset = 4.5 + (manner == .level ? 0.55 : 0.38) * height * slope
       return Text(
         [run], size: Metrics.labelSize, at: Point(place.base.x + side * offset, place.base.y + middle),
         anchor: place.isBelow ? .start : .end, angle: 0, halo: halo, extent: extent)
     }
     let normal = Point(0, side).rotated(degrees: angle)
-    let centre = place.base + normal * (height / 2 + 2.6)
+    let centre = place.base + normal * (height / 2 + (manner == .sparse && !place.isBelow ? 3.7 : 2.6))
     return Text(
       [run], size: Metrics.labelSize, at: centre + Point(0, middle).rotated(degrees: angle), anchor: .middle,
       angle: angle,
@@ -246,15 +265,16 @@ struct LabelPlacer {
 
   private static let misleading = 70.0
 
-  /// Words with less than half of their ``air`` give way to shorter ones, and stand only where they are needed; but "accept x" is worth
+  /// Words with less than half of their ``Manner/air`` give way to shorter ones, and stand only where they are needed; but "accept x" is worth
   /// a tight place, since "x" alone says too little.
   private func wedging(of box: OrientedBox, _ request: Request) -> Double {
     func isNear(_ room: Double) -> Bool {
       obstacles.solids.count(overlapping: box.grown(by: 1.2, lengthwise: room)) > 0
     }
+    let air = manner.air
     guard air > 0, isNear(air) else { return 0 }
     guard isNear(air / 2) else { return 7 }
-    return request.group.messageClass == .append ? 12 : Self.limit
+    return request.group.messageClass == .append || request.group.fan != nil ? 12 : Self.limit
   }
 
   /// What stands against `text` there; infinite as soon as it is no better than `least`.
@@ -264,17 +284,17 @@ struct LabelPlacer {
       box.bounds.maxY <= area.maxY
     else { return .infinity }
     let grown = box.grown(by: 1.2)
-    let apart = box.grown(by: lineGap, lengthwise: wordGap)
+    let apart = box.grown(by: manner.gap.above, lengthwise: manner.gap.lengthwise)
     var cost = own
     for text in obstacles.texts.near(apart.bounds) where apart.overlaps(text) { cost += 100 }
-    if lineGap > 2 {
-      if obstacles.texts.count(overlapping: box.grown(by: 3 * lineGap)) > 0 { cost += 5 }
-      if obstacles.solids.count(overlapping: box.grown(by: lineGap, lengthwise: 0)) > 0 { cost += 8 }
-    }
     if cost >= least { return .infinity }
     for solid in obstacles.solids.near(grown.bounds) where grown.overlaps(solid) { cost += 60 }
     for cross in obstacles.crosses.near(grown.bounds) where grown.overlaps(cross) { cost += 80 }
     cost += wedging(of: box, request)
+    if manner != .dense, obstacles.texts.count(overlapping: box.grown(by: manner.elbowRoom)) > 0 { cost += 5 }
+    if manner == .level, obstacles.solids.count(overlapping: box.grown(by: manner.gap.above, lengthwise: 0)) > 0 {
+      cost += 8
+    }
     if cost >= least { return .infinity }
     for line in obstacles.messages.near(grown.bounds) where grown.bounds.touches(line.segment.bounds) {
       let isOwn = line.message == request.message

@@ -5,51 +5,53 @@ import Timelines
 // by the nodes that it passes. From the middle they part.
 
 extension LaneOrder {
-  /// An order of the lanes in which `arrows` are easier to follow, and no cut is shown worse; `order` itself where little is gained.
+  /// The best few orders of the lanes, in which `arrows` are easy to follow, keep off ribbons and the arrows of clients, and no cut is shown
+  /// worse; each with what it costs more than the first. `order` itself where lanes or arrows are too many.
   ///
-  /// Moves the lane, or swaps the two, by which most is gained, as long as that helps. O(lanes² · arrows²) a move.
-  static func untangled(_ order: [NodeID], for arrows: [Arrow], in story: DrawnRun) -> [NodeID] {
-    guard order.count <= 9, arrows.count <= SpaceTimeFigure.mostStoryArrows else { return order }
+  /// From several orders on, it moves the lane, or swaps the two, by which most is gained, as long as that helps. O(lanes² · arrows²) a move.
+  static func choices(for story: DrawnRun, _ order: [NodeID], arrows: [Arrow]) -> [(order: [NodeID], excess: Double)] {
+    guard order.count <= 9, arrows.count <= SpaceTimeFigure.mostStoryArrows else { return [(order, 0)] }
     let tangle = Tangle(arrows, given: order, in: story)
-    let best = improved(order, tangle)
-    return best.cost < tangle.cost(of: order) - max(2, tangle.cost(ofLinesIn: order) / 8) ? best.order : order
-  }
-
-  /// The same for a story, whose lines also keep off ribbons and the arrows of clients. It has few lanes, and every line is looked at:
-  /// the search begins from several orders, and takes any gain.
-  static func untangled(story: DrawnRun, _ order: [NodeID], for arrows: [Arrow]) -> [NodeID] {
-    guard order.count <= 9, arrows.count <= SpaceTimeFigure.mostStoryArrows else { return order }
-    let tangle = Tangle(arrows, given: order, in: story, isStory: true)
     let first = improved(order, tangle)
     let half = order.count / 2
     let others = [Array(first.order.reversed()), Array(order[half...] + order[..<half])].map { improved($0, tangle) }
-    return others.reduce(first) { $1.cost < $0.cost ? $1 : $0 }.order
+    let best = others.reduce(first) { $1.cost < $0.cost ? $1 : $0 }
+    var known: Set<[NodeID]> = [best.order]
+    let near = (([first] + others).map(\.order) + neighbours(of: best.order)).filter { known.insert($0).inserted }
+      .map { (order: $0, excess: max(tangle.cost(of: $0) - best.cost, 0)) }
+    return [(best.order, 0)] + near.sorted { $0.excess < $1.excess }.prefix(4)
   }
 
-  /// The nodes that ask for votes. The steepest lines, and most words, are beside them.
+  /// The nodes that ask for votes or, where none does, send entries. The steepest lines, and most words, are beside them.
   static func hubs(of arrows: [Arrow]) -> Set<NodeID> {
-    Set(arrows.filter { $0.messageClass == .ask }.map(\.source))
+    let asks = arrows.filter { $0.messageClass == .ask }
+    return Set((asks.isEmpty ? arrows.filter { $0.messageClass == .append } : asks).map(\.source))
   }
 
   /// How the gaps between the lanes of a story compare: those beside `hubs` are wider.
   static func gaps(between order: [NodeID], hubs: Set<NodeID>) -> [Double] {
-    zip(order, order.dropFirst()).map { hubs.contains($0) || hubs.contains($1) ? 1.25 : 1 }
+    zip(order, order.dropFirst()).map { hubs.contains($0) || hubs.contains($1) ? 1.35 : 1 }
+  }
+
+  /// The orders in which one lane has moved, or two have swapped places.
+  private static func neighbours(of order: [NodeID]) -> [[NodeID]] {
+    order.indices.flatMap { from in
+      order.indices.filter { $0 != from }.flatMap { to in
+        var (moved, swapped) = (order, order)
+        moved.insert(moved.remove(at: from), at: to)
+        swapped.swapAt(from, to)
+        return from + 1 < to ? [moved, swapped] : [moved]
+      }
+    }
   }
 
   private static func improved(_ order: [NodeID], _ tangle: Tangle) -> (order: [NodeID], cost: Double) {
     var best = (order: order, cost: tangle.cost(of: order))
     for _ in 0..<2 * order.count {
       let before = best
-      for from in order.indices {
-        for to in order.indices where to != from {
-          var (moved, swapped) = (before.order, before.order)
-          moved.insert(moved.remove(at: from), at: to)
-          swapped.swapAt(from, to)
-          for candidate in from + 1 < to ? [moved, swapped] : [moved] {
-            let cost = tangle.cost(of: candidate)
-            if cost < best.cost { best = (candidate, cost) }
-          }
-        }
+      for candidate in neighbours(of: before.order) {
+        let cost = tangle.cost(of: candidate)
+        if cost < best.cost { best = (candidate, cost) }
       }
       if best.order == before.order { break }
     }
@@ -78,20 +80,19 @@ private struct Tangle {
   private let ends: [[Double]]
   private let places: [NodeID: Int]
   private let cuts: [Cut]
-  /// Of a story, by place in the given order: when a lane is a ribbon or down, and when a client comes to it.
-  private var ribbons: [[ClosedRange<Double>]]
-  private var clients: [[Double]]
-  private var hubs: Set<NodeID> = []
-  private let isStory: Bool
+  /// By place in the given order: when a lane is a ribbon or down, and when a client comes to it.
+  private let ribbons: [[ClosedRange<Double>]]
+  private let clients: [[Double]]
+  private let hubs: Set<NodeID>
 
   /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides.
-  private static let costs = (passing: 0.6, grazing: 3.0, crossing: 0.7, swap: 0.4, cut: 1_000.0)
-  /// In a story: what passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client; two lanes that swap sides.
-  private static let storyCosts = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, swap: 0.1)
+  private static let costs = (passing: 0.6, grazing: 3.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
+  /// What passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client.
+  private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0)
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
   private static let near = 0.2
 
-  init(_ arrows: [Arrow], given order: [NodeID], in story: DrawnRun, isStory: Bool = false) {
+  init(_ arrows: [Arrow], given order: [NodeID], in story: DrawnRun) {
     let places = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
     let unit = Double(max(story.typicalLatency.microseconds, 1))
     let types = Dictionary(grouping: arrows, by: \.type)
@@ -114,9 +115,6 @@ private struct Tangle {
     // A cut of some links has no wall in any order.
     let walled = story.facts.cuts.filter { $0.isComplete(among: story.timeline.nodes.count) }
     (self.lines, self.places, cuts) = (lines, places, walled.filter { known.insert($0.sides).inserted })
-    (ribbons, clients) = (order.map { _ in [] }, order.map { _ in [] })
-    self.isStory = isStory
-    guard isStory else { return }
     func time(_ instant: Instant) -> Double { Double(instant.microseconds) / unit }
     ribbons = order.map {
       Lane($0, in: story).stretches.filter { $0.condition.isRibbon || $0.condition.isDown }
@@ -132,11 +130,10 @@ private struct Tangle {
     let given = order.map { places[$0] ?? 0 }
     let swaps = given.indices.reduce(0) { sum, place in sum + given[..<place].count { $0 > given[place] } }
     let torn = LaneOrder.brokenSides(order, cuts.map(\.sides))
-    let swap = isStory ? Self.storyCosts.swap : Self.costs.swap
-    return cost(ofLinesIn: order) + swap * Double(swaps) + Self.costs.cut * Double(torn)
+    return cost(ofLinesIn: order) + Self.costs.swap * Double(swaps) + Self.costs.cut * Double(torn)
   }
 
-  func cost(ofLinesIn order: [NodeID]) -> Double {
+  private func cost(ofLinesIn order: [NodeID]) -> Double {
     let given = order.map { places[$0] ?? 0 }
     var place = given
     for (index, lane) in given.enumerated() { place[lane] = index }
@@ -152,13 +149,13 @@ private struct Tangle {
         let grazes = ends[given[passed]].contains { abs($0 - at) < Self.near }
         cost += line.weight * (Self.costs.passing + (grazes ? Self.costs.grazing : 0))
         if ribbons[given[passed]].contains(where: { $0.contains(at) }) {
-          cost += line.isVote ? Self.storyCosts.voteUnderRibbon : Self.storyCosts.ribbon
+          cost += line.isVote ? Self.surcharges.voteUnderRibbon : Self.surcharges.ribbon
         }
       }
       // Clients come from the left. What a request sets off leaves beside it in any order.
       for lane in min(from, to) + 1...max(from, to) {
         for request in clients[given[lane]] where request != line.start {
-          if abs(request - time(at: positions[lane] - 0.35)) < 2 * Self.near { cost += Self.storyCosts.client }
+          if abs(request - time(at: positions[lane] - 0.35)) < 2 * Self.near { cost += Self.surcharges.client }
         }
       }
     }
@@ -172,7 +169,7 @@ private struct Tangle {
       let (before, after) = (
         across(one, at: first) - across(other, at: first), across(one, at: last) - across(other, at: last)
       )
-      if before * after < -1e-9 { cost += Self.costs.crossing * (isStory ? max(one.weight, other.weight) : 1) }
+      if before * after < -1e-9 { cost += Self.costs.crossing * max(one.weight, other.weight) }
     }
     return cost
   }

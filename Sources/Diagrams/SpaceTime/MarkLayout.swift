@@ -52,15 +52,20 @@ struct MarkLayout: Hashable {
   /// The marks of a panel. Every index of a replicated log is named at the first node that commits it, every decided value at the
   /// first node that decides it.
   static func marks(
-    in story: DrawnRun, _ axes: Axes, _ style: Panel.Style, beside pills: [PillLayout],
+    in story: DrawnRun, _ axes: Axes, _ style: Panel.Style, on lanes: [NodeID: Lane], beside pills: [PillLayout],
     _ restarts: [(node: NodeID, rect: Rect)]
   ) -> [MarkLayout] {
-    /// How far from the middle of its lane the arrow of a client ends: at the ribbon, or at a pill that is broader.
+    /// How far from the middle of its lane the arrow of a client ends: at the line, the ribbon, or a pill that is broader.
     func edge(at sign: Sign) -> Double {
       guard axes.orientation == .down else { return style.ribbon }
       let place = axes.point(sign.at, sign.node)
       let pill = pills.lazy.compactMap(\.rect).first { $0.inset(by: -9).contains(place) }
-      return max(style.ribbon, (pill?.width ?? 0) / 2)
+      let isOnRibbon = lanes[sign.node]?.stretches.contains {
+        $0.condition.isRibbon && $0.from <= sign.at && sign.at <= $0.to
+      }
+      // An answer may leave from the sign of a decision.
+      let isAtSign = sign.kind == .response(succeeded: true)
+      return max(isOnRibbon == true || isAtSign ? style.ribbon : 0, (pill?.width ?? 0) / 2)
     }
     var decided: Set<LabelID> = []
     var marks: [MarkLayout] = []

@@ -91,6 +91,17 @@ extension Panel {
   /// How many fan-outs are long enough for words, and on how many of them some of `items` stand.
   func fanOuts(labelledIn items: [Item]) -> (labelled: Int, all: Int) { count(by: fan, labelledIn: items) }
 
+  /// How many broadcasts, lost messages included, have none of `items` on any of their lines.
+  func broadcasts(unlabelledIn items: [Item]) -> Int {
+    let named = Set(items.compactMap { $0.tag.kind == .label ? $0.tag.message : nil })
+    func broadcast(_ arrow: Arrow) -> Fan {
+      Fan(source: arrow.source, start: arrow.start, messageClass: arrow.messageClass, isLaden: false, only: nil)
+    }
+    return Dictionary(grouping: arrows.map(\.arrow), by: broadcast).values.count { lines in
+      lines.count > 1 && !lines.contains { named.contains($0.message) }
+    }
+  }
+
   private func count(by kind: (Arrow) -> some Hashable, labelledIn items: [Item]) -> (labelled: Int, all: Int) {
     let named = Set(items.compactMap { $0.tag.kind == .label ? $0.tag.message : nil })
     let seen = arrows.filter { $0.visible.length > 16 }.map(\.arrow)

@@ -118,15 +118,23 @@ extension Panel {
     return arrow.target == lost.node && arrow.end == lost.at
   }
 
-  /// "try 2: x+=1" before the words of a request that a client makes more than once.
+  /// The words of a mark; in a gist "try 2: x+=1" before those of a request that a client makes more than once.
   func words(of mark: MarkLayout) -> [String] {
-    guard mark.kind == .request, story.showsGist, axes.orientation == .right, let first = mark.words.first else {
-      return mark.words
+    guard story.showsGist, let first = mark.words.first else { return mark.words }
+    // Between the close lanes of a story one word is better than none.
+    let isLong = axes.orientation == .down && first.contains(" ")
+    switch mark.kind {
+    case .request:
+      let attempt = story.facts.requests.lazy.filter { $0.attempts.count > 1 }.compactMap { request in
+        request.attempts.firstIndex { $0.at == mark.at && $0.node == mark.node }
+      }.first
+      return (attempt.map { ["try \($0 + 1): \(first)", "try \($0 + 1)"] } ?? []) + mark.words
+        + (isLong ? [String(first.prefix { $0 != " " })] : [])
+    case .response(succeeded: true) where isLong: return mark.words + ["ok"]
+    // The bare value would stand beside that of the answer to the client.
+    case .decision where isLong && marks.contains { $0.outside != nil && $0.at == mark.at }: return [first]
+    default: return mark.words
     }
-    let attempt = story.facts.requests.lazy.filter { $0.attempts.count > 1 }.compactMap { request in
-      request.attempts.firstIndex { $0.at == mark.at && $0.node == mark.node }
-    }.first
-    return (attempt.map { ["try \($0 + 1): \(first)", "try \($0 + 1)"] } ?? []) + mark.words
   }
 
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {

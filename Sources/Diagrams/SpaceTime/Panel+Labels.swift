@@ -1,4 +1,5 @@
 import Dialects
+import Facts
 import Scenes
 import Timelines
 
@@ -17,8 +18,7 @@ extension Panel {
     var placer = LabelPlacer(
       obstacles: obstacles(marks), area: area, halo: style.paper,
       steepest: isStory || axes.hasManyLanes && !isLabelledGist ? 30 : 14,
-      tolerance: isStory || axes.hasManyLanes ? 40 : 58, air: isStory && story.showsGist ? 8 : 0)
-    if !isStory, story.showsGist { (placer.wordGap, placer.lineGap, placer.air) = (2 * Metrics.labelSize, 6, 8) }
+      tolerance: isStory || axes.hasManyLanes ? 40 : 58, manner: !story.showsGist ? .dense : isStory ? .sparse : .level)
     // Changes without room for a pill are named beside their bracket.
     for pill in unnamed {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
@@ -132,8 +132,13 @@ extension Panel {
     }
   }
 
-  /// What a leader's message brings, where its words do not say so anyway: "x=1", "commit 1"; empty for nothing.
+  /// What a leader's message brings, or a promise reports, where its words do not say so anyway: "x=1", "commit 1"; empty for nothing.
   private func cargo(of arrow: Arrow) -> String {
+    if arrow.messageClass == .yes, !style.isOverview, story.dialect.capabilities.has(.slots), story.facts.liars.isEmpty,
+      story.dialect.capabilities.hasVotes, !arrow.isLost
+    {
+      return arrow.detail.count <= 8 ? arrow.detail : ""
+    }
     guard arrow.messageClass == .append, !arrow.saysDetail, !style.isOverview else { return "" }
     if !arrow.detail.isEmpty { return arrow.detail.count <= 16 ? arrow.detail : "" }
     return story.commitment(broughtBy: arrow).map { "\(story.dialect.words[.commit].many) \($0)" } ?? ""

@@ -73,7 +73,7 @@ struct Panel {
         (node: node, rect: Rect(center: axes.point($0, node), width: 12, height: 12))
       }
     }
-    marks = MarkLayout.marks(in: story, axes, style, beside: pills, restarts)
+    marks = MarkLayout.marks(in: story, axes, style, on: lanes, beside: pills, restarts)
     let layouter = ArrowLayouter(
       axes: axes, lanes: lanes, walls: walls, cuts: story.facts.cuts, pills: pills, marks: marks, ribbon: style.ribbon,
       end: axes.time.end, dropsFragments: axes.orientation == .right && !style.isOverview,

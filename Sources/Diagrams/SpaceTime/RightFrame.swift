@@ -72,7 +72,8 @@ struct RightFrame {
       canvas.width($0.replacing("then", with: "voters"), size: Metrics.smallSize)
     }
     let longest = min((widths + voters).max() ?? 0, Metrics.rightLongestName)
-    let rows = [story.dialect.stripQuestion, story.facts.membershipChanges.isEmpty ? nil : MemberRow.title]
+    let manager = story.showsGist && story.facts.transaction != nil ? story.dialect.words[.manager].one : nil
+    let rows = [manager, story.dialect.stripQuestion, story.facts.membershipChanges.isEmpty ? nil : MemberRow.title]
     let question = (titles + rows.compactMap { $0 }).map { canvas.width($0, size: Metrics.smallSize) }.max() ?? 0
     return max(Metrics.rightPlotStart, (10 + longest + Metrics.rightNameGap).rounded(.up), (question + 18).rounded(.up))
   }
@@ -165,7 +166,7 @@ struct RightFrame {
           Tag(.roleWord, node: name, style: "liar"))
       } else if story.showsGist, node == story.facts.transaction?.manager, gap >= 30 {
         canvas.text(
-          "manager", size: Metrics.smallSize, color: canvas.theme.muted,
+          story.dialect.words[.manager].one, size: Metrics.smallSize, color: canvas.theme.muted,
           at: Point(time.start - 6, y + size * 0.36 + 13), anchor: .end, Tag(.roleWord, node: name, style: "manager"))
       }
       let (voters, taken) = (LaneVoters(of: node, in: story), story.isLiar(node) ? 1 : 0)

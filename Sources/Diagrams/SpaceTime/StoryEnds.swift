@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// The bands above and below a story that stand for the prelude and the epilogue of its run, and say what these hold.
@@ -20,7 +21,12 @@ struct StoryEnds {
     }
     if story.to < whole.to {
       let (length, count) = ("the last \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
-      after = ["\(length): \(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")", length]
+      let messages = "\(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
+      let deeds = whole.caption.callouts.filter { $0.at > story.to }.map { callout in
+        callout.text.spans.filter(\.isStrong).map(\.text).joined()
+      }
+      after =
+        (deeds.isEmpty ? [] : ["\(length): \(deeds.joined(separator: ", "))"]) + ["\(length): \(messages)", length]
     }
   }
 

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -19,8 +20,8 @@ struct StoryForm {
   /// Of so many of a hundred fan-outs a message has to bear words; more where lanes have moved closer for the remarks, fewer
   /// in a gist, where most are answers that look like the one beside them.
   private static let leastLabelled = (usual: 75, narrow: 85, gist: 66)
-  /// Pixels between two remarks in the margin: the narrow ones beside a gist would read as one paragraph at less.
-  private var betweenNotes: Double { story.showsGist ? 12 : 6 }
+  /// Pixels between two remarks in the margin: a blank line where the plot is long enough, so that they are not read as one paragraph.
+  private static let betweenNotes = (usual: 17.0, least: 8.0)
 
   /// Nil when the run is no story: it has too many messages, lanes or folds, or a cut (walls read better when time runs right); it
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
@@ -35,23 +36,46 @@ struct StoryForm {
     }
     let callouts = SpaceTimeFigure.callouts(story, options)
     var first: Scene?
-    for plan in StoryPlan.ways(for: story, options, hasRemarks: !callouts.isEmpty, isForced: isForced) {
-      let (scene, panels) = StoryForm(story: story, whole: whole, options: options, plan: plan, callouts: callouts)
-        .scene(canvas)
-      let fans = panels.map { $0.fanOuts(labelledIn: scene.items) }
-      let (labelled, all) = (fans.reduce(0) { $0 + $1.labelled }, fans.reduce(0) { $0 + $1.all })
-      if plan.grid.hasMargin, story.nodes.count > 3 {
-        let isNamed = panels.allSatisfy { $0.namesEveryType(in: scene.items) }
-        if isNamed, labelled * 100 >= all * (story.showsGist ? leastLabelled.gist : leastLabelled.narrow) {
-          return scene
-        }
+    var best: (scene: Scene, cost: Double)?
+    for way in StoryPlan.ways(for: story, options, hasRemarks: !callouts.isEmpty, isForced: isForced) {
+      if let best, best.cost <= way.handicap + StoryFlaws.negligible { break }
+      guard let plan = way.plan() else { continue }
+      let form = StoryForm(story: story, whole: whole, options: options, plan: plan, callouts: callouts)
+      let (scene, panels) = form.scene(canvas)
+      guard form.isLabelled(scene, panels) else {
+        if !plan.grid.hasMargin || story.nodes.count <= 3 { first = first ?? scene }
         continue
       }
-      // Time that runs right has no more room for the words of a few messages.
-      if labelled * 100 >= all * leastLabelled.usual || all <= 12 && story.nodes.count <= 5 { return scene }
-      first = first ?? scene
+      guard way.handicap.isFinite else {
+        return StoryFlaws.isSound(panels, in: scene) ? scene : form.flatter(canvas) ?? scene
+      }
+      let cost = way.handicap + StoryFlaws.cost(of: panels, in: scene)
+      if cost < best?.cost ?? .infinity { best = (scene, cost) }
     }
-    return isForced ? first : nil
+    return best?.scene ?? (isForced ? first : nil)
+  }
+
+  /// The story at a slightly smaller scale at which it is sound; nil where none is.
+  private func flatter(_ canvas: Canvas) -> Scene? {
+    for share in [0.93, 0.86, 0.79] {
+      let form = StoryForm(
+        story: story, whole: whole, options: options, plan: plan.flattened(to: share), callouts: callouts)
+      let (scene, panels) = form.scene(canvas)
+      if StoryFlaws.isSound(panels, in: scene), form.isLabelled(scene, panels) { return scene }
+    }
+    return nil
+  }
+
+  /// Whether enough messages have found room for their words.
+  private func isLabelled(_ scene: Scene, _ panels: [Panel]) -> Bool {
+    let fans = panels.map { $0.fanOuts(labelledIn: scene.items) }
+    let (labelled, all) = (fans.reduce(0) { $0 + $1.labelled }, fans.reduce(0) { $0 + $1.all })
+    if plan.grid.hasMargin, story.nodes.count > 3 {
+      let least = story.showsGist ? Self.leastLabelled.gist : Self.leastLabelled.narrow
+      return labelled * 100 >= all * least && panels.allSatisfy { $0.namesEveryType(in: scene.items) }
+    }
+    // Time that runs right has no more room for the words of a few messages.
+    return labelled * 100 >= all * Self.leastLabelled.usual || all <= 12 && story.nodes.count <= 5
   }
 
   // MARK: Layout
@@ -82,8 +106,8 @@ struct StoryForm {
     bottom = page.drawLegend(legend, from: bottom + 20, on: &canvas)
     let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows))
     // The picture is of the whole run, with bands for its ends; its axis is that of the story.
-    var scene = SpaceTimeFigure.finish(canvas, whole, options, height: bottom, account: account, panels: panels)
-    scene.truth.bounds = story.bounds.map(\.microseconds)
+    let scene = SpaceTimeFigure.finish(
+      canvas, story, options, height: bottom, account: account, panels: panels, of: whole)
     return (scene, panels)
   }
 
@@ -97,7 +121,7 @@ struct StoryForm {
     }
     let ends = StoryEnds(of: story, in: whole)
     let start =
-      top + ends.roomAbove + (story.nodes.contains(where: story.isLiar) ? 51 : 38) + Double(voters.max() ?? 0)
+      top + ends.roomAbove + (story.nodes.contains { title(of: $0) != nil } ? 51 : 38) + Double(voters.max() ?? 0)
       * LaneVoters.leading
     let order = plan.order
     let time = TimeMap(column.time, scale: plan.scale, start: start)
@@ -106,8 +130,9 @@ struct StoryForm {
     let left = shift + Double(index) * (width - 10)
     // Where two lanes leave room, what clients ask for gets it.
     let hasClients = story.localEvents.contains { $0.event.kind == .request && $0.event.node == order.first }
-    let firstLane = grid.firstLane + left + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
-    let gap = grid.laneGap - (grid.hasMargin ? 0 : shift / Double(max(order.count - 1, 1)))
+    let room = story.showsGist ? roomForClients(canvas) : 0
+    let firstLane = grid.firstLane + left + room + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
+    let gap = grid.laneGap - (room + (grid.hasMargin ? 0 : shift)) / Double(max(order.count - 1, 1))
     let axes = Axes(
       orientation: .down, time: time, lanes: order, positions: places(from: firstLane, gap: gap, canvas))
     var style = Panel.Style(
@@ -117,7 +142,7 @@ struct StoryForm {
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)
     var panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
-    if story.showsGist, plan.columns.count == 1, panel.hasLineBehindFollowersPill {
+    if story.showsGist, plan.columns.count == 1, panel.hasMisleadingPill {
       style.terms = .ofCandidates
       panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
     }
@@ -143,12 +168,25 @@ struct StoryForm {
     return (panel, max(end, notes.last?.bottom ?? 0, (discs.last ?? 0) - 2))
   }
 
-  /// Where the lanes stand. In a gist, the gaps beside a node that asks for votes are wider; and two neighbours move apart for the name of
-  /// the only message of its type, and the others closer.
+  /// What the first lane of a gist moves to the right, so that the words of its clients have room beside the axis.
+  private func roomForClients(_ canvas: Canvas) -> Double {
+    let asked = story.localEvents.map(\.event).filter { $0.kind == .request && $0.node == plan.order.first }
+    let widths = asked.map { canvas.width(story.timeline.text($0.label), size: Metrics.labelSize, weight: .semibold) }
+    // Beside a plain line words have room on either side.
+    let most = story.facts.hasRoles ? 46.0 : 16
+    return widths.max().map { min(max($0 - 12, 20), most) } ?? 0
+  }
+
+  /// What stands under the name of a node, and whether it warns of it.
+  private func title(of node: NodeID) -> (word: String, isWarning: Bool)? {
+    if story.isLiar(node) { return ("liar", true) }
+    let manager = story.dialect.words[.manager].one
+    return story.showsGist && node == story.facts.transaction?.manager ? (manager, false) : nil
+  }
+
+  /// Where the lanes stand. In a gist two neighbours move apart for the name of the only message of its type, and the others closer.
   private func places(from first: Double, gap: Double, _ canvas: Canvas) -> [Double] {
-    let hubs = story.showsGist ? LaneOrder.hubs(of: story.arrows) : []
-    let shares = LaneOrder.gaps(between: plan.order, hubs: hubs)
-    var gaps = shares.map { $0 * (Double(shares.count) / shares.reduce(0, +)) * gap }
+    var gaps = StoryPlan.gaps(between: plan.order, in: story, mean: gap)
     let types = Dictionary(grouping: plan.columns.flatMap(\.arrows), by: \.type)
     for arrow in plan.columns.flatMap(\.arrows) where story.showsGist && types[arrow.type]?.count == 1 {
       let ends = [arrow.source, arrow.target].compactMap(plan.order.firstIndex).sorted()
@@ -171,13 +209,13 @@ struct StoryForm {
       canvas.text(
         shown[index], size: Metrics.laneNameSize, weight: .semibold, color: canvas.theme.ink, at: Point(x, top + 16),
         anchor: .middle, Tag(.laneName, node: name))
-      if story.isLiar(node) {
+      if let (word, isWarning) = title(of: node) {
         canvas.text(
-          "liar", size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: Point(x, top + 30),
-          anchor: .middle, Tag(.roleWord, node: name, style: "liar"))
+          word, size: Metrics.smallSize, weight: .semibold, color: isWarning ? canvas.theme.fail : canvas.theme.muted,
+          at: Point(x, top + 30), anchor: .middle, Tag(.roleWord, node: name, style: isWarning ? "liar" : "manager"))
       }
       let voters = LaneVoters(of: node, in: run)
-      let first = Point(x, top + (story.isLiar(node) ? 43 : 30))
+      let first = Point(x, top + (title(of: node) == nil ? 30 : 43))
       voters.draw(voters.lines(width: room, canvas), at: first, anchor: .middle, on: &canvas)
     }
   }
@@ -208,9 +246,10 @@ struct StoryForm {
     let callouts = callouts.indices.sorted { (places[$0], $0) < (places[$1], $1) }.map { callouts[$0] }
     let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
     let anchors = places.sorted()
-    let levels = Intervals.spread(
-      anchors, lengths: texts.map { Double($0.count) * Metrics.noteLeading + betweenNotes },
-      from: panel.axes.time.start - 9)
+    let heights = texts.map { Double($0.count) * Metrics.noteLeading }
+    let spare = (panel.axes.time.end - panel.axes.time.start - heights.reduce(0, +)) / Double(max(heights.count, 1))
+    let between = min(max(spare, Self.betweenNotes.least), Self.betweenNotes.usual)
+    let levels = Intervals.spread(anchors, lengths: heights.map { $0 + between }, from: panel.axes.time.start - 9)
     return texts.indices.map { index in
       let (anchor, level) = (anchors[index], levels[index])
       let tie =
@@ -255,22 +294,5 @@ struct StoryForm {
       canvas.stroke(.line(tie.start, tie.end), canvas.theme.rule, width: 1, Tag(.connector), in: .lane)
     }
     page.drawDisc(number, at: centre, on: &canvas)
-  }
-}
-
-extension Panel {
-  /// Whether a line runs behind the pill of a node that neither stands nor leads, or touches it: the node would seem to pass it on.
-  fileprivate var hasLineBehindFollowersPill: Bool {
-    pills.contains { pill in
-      guard let rect = pill.rect, let lane = lanes[pill.node] else { return false }
-      let isOnRibbon = lane.stretches.contains {
-        $0.condition.isRibbon && axes.time.position($0.from) <= rect.maxY && rect.minY <= axes.time.position($0.to)
-      }
-      return !isOnRibbon
-        && arrows.contains {
-          $0.arrow.source != pill.node && $0.arrow.target != pill.node
-            && $0.visible.length(inside: rect.inset(by: -3)) > 0
-        }
-    }
   }
 }

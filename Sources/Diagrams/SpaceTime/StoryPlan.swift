@@ -25,19 +25,17 @@ struct StoryPlan {
     var laneGap: Double
     /// The plot is at most this high.
     var height: Double
-    /// How far a gist is stretched at most.
-    var stretch = Stretch.flattest
+    /// The degrees at which the median message of a gist falls, where the page has room for that.
+    var tilt = StoryPlan.tilts.most
   }
 
-  /// A scale for a gist: the median message falls at `tilt` degrees, or more steeply where a usual latency would be less than `fall` pixels.
-  struct Stretch: Equatable {
-    var tilt: Double
-    var fall: Double
-
-    /// The best first: steep lines part, and pass pills at a distance; but words lie along lines that are not steep, and need less room
-    /// between the lanes there.
-    static let all = [Self(tilt: 42, fall: 100), Self(tilt: 36, fall: 86), Self(tilt: 30, fall: 72), flattest]
-    static let flattest = Self(tilt: 24, fall: 60)
+  /// A way before it is worked out.
+  struct Way {
+    /// What it is worse than the first way, if nothing is amiss in either; in the units of ``StoryFlaws``.
+    /// Infinite for one that is taken only where none before it will do.
+    var handicap = Double.infinity
+    /// Nil when the story does not fit like that.
+    let plan: () -> StoryPlan?
   }
 
   let grid: Grid
@@ -45,34 +43,101 @@ struct StoryPlan {
   let order: [NodeID]
   let columns: [Column]
   /// Pixels per microsecond.
-  let scale: Double
+  private(set) var scale: Double
 
   /// The degrees at which the median message falls: where the page is short, as a rule, and where events are close: of
   /// many messages, of few, and of few among many lanes, where the shortest fall far more steeply.
-  private static let tilts = (least: 15.5, usual: 21.0, most: 24.0, mostOfFew: 38.0, mostOfFewInFans: 30.0)
+  fileprivate static let tilts = (least: 15.5, usual: 21.0, most: 24.0, mostOfFew: 38.0, mostOfFewInFans: 30.0)
   /// A gist that falls into more pieces is better seen in a strip; the band for a prelude is one of its folds.
   private static let mostFolds = (all: 8, gist: 4)
+  /// The handicap of a gist whose remarks stand below it.
+  private static let remarksBelow = 10.0
+  /// The tilts that are tried for a gist, with their handicaps. Between close lanes few messages need to be steep to stand apart.
+  private static let gistTilts = (
+    ofMany: [(21.5, 0.0), (tilts.most, 0)], ofFew: [(tilts.most, 0.0), (30, 1), (36, 2), (42, 3), (48, 4)]
+  )
   /// Up to this height a gist is stretched.
   private static let usualHeight = 780.0
   /// Up to this many messages a round is drawn twice or three times rather than folded.
-  private static let few = 24
+  static let few = 24
   private static let margin = 17.0
   /// Between lanes that are closer than this, words have no room.
-  private static let leastGapBesideRemarks = 65.0
+  private static let leastGapBesideRemarks = (usual: 65.0, gist: 63.0)
 
-  /// The ways in which the story fits the page, the best first; each is worked out when it is asked for.
+  /// The ways in which the story may fit the page, the best first.
   ///
   /// - Parameter isForced: whether the last way is one that always works, however flat or long.
-  static func ways(
-    for story: DrawnRun, _ options: FigureOptions, hasRemarks: Bool, isForced: Bool
-  ) -> some Sequence<StoryPlan> {
-    let width = options.width
+  static func ways(for story: DrawnRun, _ options: FigureOptions, hasRemarks: Bool, isForced: Bool) -> [Way] {
+    let (single, two) = grids(for: story, width: options.width, hasRemarks: hasRemarks)
+    let tall = single.map { grid in
+      var grid = grid
+      grid.height = 1_500
+      return grid
+    }
+    let given = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+    let orders = story.showsGist ? gists(of: story, given, isFixed: !options.nodes.isEmpty) : []
+    let (order, all) = orders.first.map { ($0.order, $0.folding) } ?? (given, Folding(story, minimumRepeats: 1))
+    func way(_ folding: Folding, _ grid: Grid, tilt: Double = tilts.least) -> Way {
+      Way {
+        guard isForced || !folding.arrows.isEmpty else { return nil }
+        return StoryPlan(story, folding, grid, order, leastTilt: tilt, takesAnyHeight: tilt < tilts.least)
+      }
+    }
+    let spare = story.showsGist ? nil : Folding(story, minimumRepeats: 3)
+    var ways = spare.flatMap { $0.arrows.count <= few ? [way($0, single[0])] : nil } ?? []
+    guard all.arrows.count <= (isForced ? SpaceTimeFigure.mostArrows : SpaceTimeFigure.mostStoryArrows) else {
+      return ways
+    }
+    if story.showsGist, !all.arrows.isEmpty {
+      ways = single.flatMap { self.ways(for: story, orders, $0, hasRemarks: hasRemarks) }.sorted {
+        $0.handicap < $1.handicap
+      }
+    } else {
+      ways += single.map { way(all, $0) }
+    }
+    return ways + (two + tall).map { way(all, $0) } + (isForced ? [way(all, tall[tall.count - 1], tilt: 5)] : [])
+  }
+
+  /// An order of the lanes with what it is worse than the best one, and the gist that goes with it.
+  private typealias Arrangement = (order: [NodeID], excess: Double, folding: Folding)
+
+  private static func gists(of story: DrawnRun, _ given: [NodeID], isFixed: Bool) -> [Arrangement] {
+    func gist(_ refusal: Gist.Refusal) -> Gist { Gist(of: story, refusal: refusal, sparesGreetings: true) }
+    let orders = isFixed ? [(given, 0)] : LaneOrder.choices(for: story, given, arrows: gist(.omitted).arrows)
+    return orders.map { ($0.order, $0.excess, Folding(gist(.nearest(among: $0.order)))) }
+  }
+
+  /// The few most promising ways for a gist on one grid: each order of the lanes at each tilt.
+  private static func ways(for story: DrawnRun, _ orders: [Arrangement], _ grid: Grid, hasRemarks: Bool) -> [Way] {
+    let isSecondChoice = hasRemarks && !grid.hasMargin
+    var ways: [Way] = []
+    for (order, excess, folding) in orders {
+      var scale = 0.0
+      for (tilt, handicap) in folding.arrows.count <= few ? gistTilts.ofFew : gistTilts.ofMany {
+        var grid = grid
+        grid.tilt = tilt
+        // Where the page limits the scale, a steeper way is the same again.
+        guard let plan = StoryPlan(story, folding, grid, order, leastTilt: tilts.least, takesAnyHeight: false),
+          plan.scale > scale * 1.05
+        else { continue }
+        scale = plan.scale
+        let cost = handicap + 0.7 * excess + StoryFlaws.cost(ofFall: plan.fall)
+        ways.append(Way(handicap: cost + (isSecondChoice ? remarksBelow : 0)) { plan })
+      }
+    }
+    return Array(ways.sorted { $0.handicap < $1.handicap }.prefix(isSecondChoice ? 3 : 7))
+  }
+
+  /// The grids of one column, that with remarks beside the lanes first; and that of two columns, where lanes are few enough.
+  private static func grids(for story: DrawnRun, width: Double, hasRemarks: Bool) -> (single: [Grid], two: [Grid]) {
     let lanes = story.nodes.count
     func gap(_ room: Double) -> Double { room / Double(max(lanes - 1, 1)) }
     // Many lanes move closer to the axis, and to each other, to leave the remarks their place.
     let inset = Phases(of: story) == nil ? 0 : Phases.breadth
-    let first = (lanes > 3 ? Metrics.downFirstLane - 10 : Metrics.downFirstLane) + inset
-    let narrow = max(gap(width - first - 262), min(leastGapBesideRemarks, gap(width - first - 208)))
+    let first = Metrics.downFirstLane - (story.showsGist ? 20 : lanes > 3 ? 10 : 0) + inset
+    let margin = story.showsGist ? (lanes > 5 ? 218.0 : 232) : 262
+    let least = story.showsGist ? leastGapBesideRemarks.gist : leastGapBesideRemarks.usual
+    let narrow = max(gap(width - first - margin), min(least, gap(width - first - 208)))
     let besideRemarks = Grid(
       columns: 1, hasMargin: true, firstLane: first,
       laneGap: lanes > 3 ? narrow : Metrics.downLaneGap + (width - 700) / 3 - inset / 2, height: 1_050)
@@ -82,35 +147,10 @@ struct StoryPlan {
     let two = Grid(
       columns: 2, hasMargin: false, firstLane: wide.firstLane, laneGap: gap(width / 2 - wide.firstLane - 40),
       height: 1_050)
-    let hasMargin = hasRemarks && width >= 620 && besideRemarks.laneGap >= leastGapBesideRemarks
-    let grids = (hasMargin ? [besideRemarks] : []) + (hasMargin && lanes <= 3 ? [] : [wide])
-    let single = grids.flatMap { grid in
-      (story.showsGist ? Stretch.all : [.flattest]).map { stretch in
-        var grid = grid
-        grid.stretch = stretch
-        return grid
-      }
-    }
-    let tall = grids.map { grid in
-      var grid = grid
-      grid.height = 1_500
-      return grid
-    }
-    let most = isForced ? SpaceTimeFigure.mostArrows : SpaceTimeFigure.mostStoryArrows
-    var order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    if story.showsGist, options.nodes.isEmpty {
-      order = LaneOrder.untangled(story: story, order, for: Gist(of: story, refusal: .omitted).arrows)
-    }
-    let gist = story.showsGist ? Folding(Gist(of: story, refusal: .nearest(among: order))) : nil
-    let (spare, all) = (gist ?? Folding(story, minimumRepeats: 3), gist ?? Folding(story, minimumRepeats: 1))
-    var ways = gist == nil && spare.arrows.count <= few ? [(spare, single[0], tilts.least)] : []
-    if all.arrows.count <= most {
-      ways += (single + (two.laneGap >= 95 ? [two] : []) + tall).map { (all, $0, tilts.least) }
-      if isForced { ways.append((all, tall[tall.count - 1], 5)) }
-    }
-    return ways.lazy.filter { isForced || !$0.0.arrows.isEmpty }.compactMap { [order] folding, grid, tilt in
-      StoryPlan(story, folding, grid, order, leastTilt: tilt, takesAnyHeight: tilt < tilts.least)
-    }
+    let hasMargin = hasRemarks && width >= 620 && besideRemarks.laneGap >= least
+    return (
+      (hasMargin ? [besideRemarks] : []) + (hasMargin && lanes <= 3 ? [] : [wide]), two.laneGap >= 95 ? [two] : []
+    )
   }
 
   /// The rounds that repeat at least so often, and the messages that are left.
@@ -127,6 +167,16 @@ struct StoryPlan {
     }
   }
 
+  /// The same at a part of its scale.
+  func flattened(to share: Double) -> StoryPlan {
+    var plan = self
+    plan.scale *= share
+    return plan
+  }
+
+  /// The pixels that a usual latency takes.
+  var fall: Double { Double(columns[0].run.typicalLatency.microseconds) * scale }
+
   /// Nil when messages that fall at `leastTilt` degrees do not fit.
   private init?(
     _ story: DrawnRun, _ folding: Folding, _ grid: Grid, _ order: [NodeID], leastTilt: Double, takesAnyHeight: Bool
@@ -138,10 +188,7 @@ struct StoryPlan {
     let (least, usual) = (scale(at: leastTilt), scale(at: Self.tilts.most))
     let ofFew = story.nodes.count > 3 ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
     let most = folding.arrows.count <= Self.few ? ofFew : Self.tilts.most
-    // The lines of a gist are worth their room, as long as a page of the usual height has it.
-    let stretched = max(
-      scale(at: grid.stretch.tilt), grid.stretch.fall / Double(max(story.typicalLatency.microseconds, 1)))
-    var scale = story.showsGist ? stretched : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
+    var scale = story.showsGist ? scale(at: grid.tilt) : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
     let mostFolds =
       story.showsGist && !takesAnyHeight ? Self.mostFolds.gist - (story.from > .zero ? 1 : 0) : Self.mostFolds.all
     while true {
@@ -149,10 +196,6 @@ struct StoryPlan {
       let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }
       let height = story.showsGist && scale > usual ? Self.usualHeight : grid.height
       let fits = maps.allSatisfy { $0.end <= height && $0.folds.count <= mostFolds }
-      // Many lines between close lanes, on half a page: they are better off with all of its width.
-      let isCramped =
-        story.showsGist && grid.hasMargin && folding.arrows.count > Self.few && maps[0].end < Self.usualHeight * 0.55
-      if isCramped, !takesAnyHeight { return nil }
       if fits && columns.count == grid.columns || takesAnyHeight && scale <= least {
         (self.grid, self.order, self.columns, self.scale) = (grid, order, columns, scale)
         return
@@ -175,9 +218,11 @@ struct StoryPlan {
     let lastAnchor = anchors.last ?? run.from
     // After the gist only rounds are worth a fold.
     let isOver = run.showsGist && !run.arrows.contains { $0.messageClass == .append && $0.start > lastAnchor }
+    // However steep a gist is, a pause of a round trip is not worth a tear.
+    let breaths = zip(anchors, anchors.dropFirst()).filter { run.showsGist && $1 - $0 < run.typicalLatency * 2 }
     let time = TimeMap.Plan(
       from: run.from, to: run.to, anchors: anchors,
-      flights: arrows.map { ($0.start, min($0.end, run.to)) } + run.doubts,
+      flights: arrows.map { ($0.start, min($0.end, run.to)) } + run.doubts + breaths.map { ($0, $1) },
       repeats: folding.repeats.map { ($0.from, $0.to, $0.words(atEnd: $0.from >= lastAnchor)) },
       margin: margin, foldLength: Metrics.downFold, threshold: run.showsGist ? 130 : 60,
       // Steps without events are as long as others.
@@ -207,14 +252,23 @@ struct StoryPlan {
   /// Microseconds per pixel across, of the median message.
   private static func medianSlope(of arrows: [Arrow], in story: DrawnRun, _ order: [NodeID], laneGap: Double) -> Double
   {
-    let places = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
+    let gaps = gaps(between: order, in: story, mean: laneGap)
+    let places = Dictionary(
+      uniqueKeysWithValues: zip(order, gaps.reduce(into: [0.0]) { $0.append($0[$0.count - 1] + $1) }))
     // Lines run from the edge of one ribbon or pill to that of another.
-    func breadth(_ gaps: Int) -> Double { max(Double(gaps) * laneGap - 12, 1) }
+    func breadth(_ distance: Double) -> Double { max(distance - (story.showsGist ? 16 : 12), 1) }
     let slopes = arrows.filter { $0.end > $0.start }.map { arrow in
       Double((arrow.end - arrow.start).microseconds)
         / breadth(abs((places[arrow.source] ?? 0) - (places[arrow.target] ?? 0)))
     }.sorted()
-    return slopes.isEmpty ? Double(max(story.typicalLatency.microseconds, 1)) / breadth(1) : slopes[slopes.count / 2]
+    return slopes.isEmpty
+      ? Double(max(story.typicalLatency.microseconds, 1)) / breadth(laneGap) : slopes[slopes.count / 2]
+  }
+
+  /// The pixels between neighbouring lanes. In a gist, the gaps beside a node that broadcasts are wider.
+  static func gaps(between order: [NodeID], in story: DrawnRun, mean: Double) -> [Double] {
+    let shares = LaneOrder.gaps(between: order, hubs: story.showsGist ? LaneOrder.hubs(of: story.arrows) : [])
+    return shares.map { $0 * (Double(shares.count) / shares.reduce(0, +)) * mean }
   }
 
   /// The smallest positive distance in microseconds between two message ends on one lane.

@@ -1,0 +1,98 @@
+import Scenes
+import Timelines
+
+/// What is amiss in one layout of a story. Of the ways to lay a gist out, that with the least cost is drawn.
+enum StoryFlaws {
+  /// No other way is tried for a gain of so little.
+  static let negligible = 0.5
+
+  /// What it costs that a usual latency takes so few pixels: below 80, pills, heads and words crowd each other, and below 52 badly.
+  static func cost(ofFall pixels: Double) -> Double { max(80 - pixels, 0) / 4 + max(52 - pixels, 0) }
+
+  /// What the flaws of a scene cost together; a single message without words costs 2. O(messages²).
+  static func cost(of panels: [Panel], in scene: Scene) -> Double {
+    panels.reduce(displacement(in: scene) / 12) { $0 + cost(ofLinesIn: $1) + cost(ofWordsIn: $1, scene.items) }
+  }
+
+  /// Whether a story of many messages falls at 15° to 25°, and has words on every broadcast; true of one with few.
+  static func isSound(_ panels: [Panel], in scene: Scene) -> Bool {
+    let lines = panels.flatMap(\.arrows).map(\.flight)
+    guard scene.messages.drawn > StoryPlan.few, !lines.isEmpty else { return true }
+    let slopes = lines.map { $0.bounds.height / max($0.bounds.width, 1) }.sorted()
+    return Self.slopes.contains(slopes[slopes.count / 2])
+      && panels.allSatisfy { $0.broadcasts(unlabelledIn: scene.items) == 0 }
+  }
+
+  /// The tangents of 15° and 25°.
+  private static let slopes = 0.268...0.466
+
+  private static func cost(ofLinesIn panel: Panel) -> Double {
+    let broken = panel.pills.reduce(0) { $0 + panel.lines(behind: $1) }
+    let crossings = panel.arrows.reduce(0) { $0 + $1.bridges.count }
+    let barePills = panel.style.terms == .all ? 0 : 2
+    return Double(5 * (broken + panel.linesOverClients) + 2 * panel.mergedLines + crossings + barePills)
+  }
+
+  private static func cost(ofWordsIn panel: Panel, _ items: [Item]) -> Double {
+    let fans = panel.fanOuts(labelledIn: items)
+    let labels = items.filter { $0.tag.kind == .label }
+    // "x1" says less than "promise x1".
+    let bare = panel.arrows.map(\.arrow).count { arrow in
+      !arrow.detail.isEmpty && labels.contains { $0.tag.message == arrow.message && $0.tag.style == "cargo" }
+    }
+    let silentMarks =
+      panel.marks.count { !$0.words.isEmpty } - labels.count { $0.tag.message == nil && $0.tag.style == nil }
+    return Double(10 * panel.broadcasts(unlabelledIn: items) + 2 * (fans.all - fans.labelled) + max(silentMarks, 0))
+      + 0.7 * Double(bare)
+  }
+
+  /// The pixels by which remarks stand off their instants, beyond half a line each.
+  private static func displacement(in scene: Scene) -> Double {
+    scene.items.reduce(0) { sum, item in
+      guard item.tag.kind == .connector, case .stroke(let path, _) = item.shape, let tie = path.bounds else {
+        return sum
+      }
+      return sum + max(tie.height - Metrics.noteLeading / 2, 0)
+    }
+  }
+}
+
+extension Panel {
+  /// How many arrows of clients have a line on them or through them.
+  fileprivate var linesOverClients: Int {
+    marks.compactMap(\.outside).count { end in arrows.contains { $0.visible.distance(to: end) < 5 } }
+  }
+
+  /// How many lines lie along a longer one from end to end.
+  fileprivate var mergedLines: Int {
+    let lines = arrows.map(\.visible)
+    return lines.count { line in
+      lines.contains { $0.length > line.length && $0.distance(to: line.start) < 4 && $0.distance(to: line.end) < 4 }
+    }
+  }
+
+  /// How many messages between other nodes run behind a pill, or touch it.
+  fileprivate func lines(behind pill: PillLayout) -> Int {
+    guard let rect = pill.rect?.inset(by: -3) else { return 0 }
+    return arrows.count {
+      $0.arrow.source != pill.node && $0.arrow.target != pill.node && $0.visible.length(inside: rect) > 0
+    }
+  }
+
+  /// Whether a node that neither stands nor leads has a pill that misleads: a line runs behind it, so that the node seems to pass that
+  /// on; or the message that brings its term is not drawn.
+  var hasMisleadingPill: Bool {
+    pills.contains { pill in
+      guard let rect = pill.rect, let lane = lanes[pill.node] else { return false }
+      let isOnRibbon = lane.stretches.contains {
+        $0.condition.isRibbon && axes.time.position($0.from) <= rect.maxY && rect.minY <= axes.time.position($0.to)
+      }
+      func isBrought(_ arrow: Arrow) -> Bool {
+        arrow.target == pill.node && arrow.fate == .received && arrow.end > story.from
+          && pill.changes.contains(axes.time.position(arrow.end))
+      }
+      let isUnexplained = story.arrows.contains(where: isBrought) && !arrows.map(\.arrow).contains(where: isBrought)
+      return !isOnRibbon && (isUnexplained || lines(behind: pill) > 0)
+    }
+  }
+}
