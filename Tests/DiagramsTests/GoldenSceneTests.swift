@@ -3,6 +3,7 @@ import Facts
 import Scenarios
 import Scenes
 import Testing
+import Timelines
 
 /// The scene of one picture a form, as text with fixed letter widths, so that no font and no drawing library matters.
 struct GoldenSceneTests {
