@@ -72,6 +72,9 @@ package struct Wording {
   /// Whether a name would be read as a count, or as the one who speaks: "I decides".
   private static func needsNoun(_ name: String) -> Bool { name == "I" || name.allSatisfy(\.isNumber) }
 
+  /// A name as the subject of a few words in a picture: "node I", since "I leads" would be read as a slip.
+  package static func subject(_ name: String) -> String { name == "I" ? "node \(name)" : name }
+
   /// The same with shorter names, where they stand beside the marks of a figure.
   func abbreviated(to limit: Int) -> Wording {
     var short = self
@@ -113,13 +116,17 @@ package struct Wording {
     return isCounted && nodes.count > 1 ? Self.capitalised(list) : list
   }
 
-  /// "{A, B} | {C}", or "{five nodes} | {C}" when a side is too long to write out.
+  /// "{A, B} | {C}"; "{A} | {the other six}" or "{six nodes} | {C}" when a side is too long to write out.
   func sides(_ sides: [[NodeID]]) -> String {
     if sides.count > 3 { return "into \(Self.count(sides.count, "side"))" }
-    return sides.map { side in
+    let lists = sides.map { side -> String? in
       let joined = side.map(name).joined(separator: ", ")
-      return "{\(joined.count <= 24 && side.count <= 5 ? joined : Self.count(side.count, "node"))}"
-    }.joined(separator: " | ")
+      return joined.count <= 24 && side.count <= 5 ? joined : nil
+    }
+    if sides.count == 2, let first = lists[0], lists[1] == nil, sides[1].count > 1, !leavesOutNodes(sides) {
+      return "{\(first)} | {the other \(Self.word(sides[1].count))}"
+    }
+    return zip(sides, lists).map { "{\($1 ?? Self.count($0.count, "node"))}" }.joined(separator: " | ")
   }
 
   /// Whether some node is on no side of a cut, and so reaches all.

@@ -35,7 +35,7 @@ struct CrowdTests: SpaceTimeCases {
     let (scene, full) = (try scene(run), try scene(run) { $0.gist = false })
     func ticks(_ scene: Scene) -> Int { scene.items.count { $0.tag.style == "round" } }
     #expect(ticks(scene) > ticks(full) + 200 && drawn(in: scene).count < drawn(in: full).count - 200)
-    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasSuffix("received (\(ticks(scene)) more)") })
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasSuffix("received (\(ticks(scene)))") })
     expectTruth(of: scene, "bully")
   }
 

@@ -25,7 +25,7 @@ struct EnlargedGistTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<12 as Range<UInt64>)
-  func `overview and enlargement have the same lanes, and a node without one only follows and is named`(seed: UInt64)
+  func `overview and enlargement have the same lanes, and a node without one never leads and is named`(seed: UInt64)
     throws
   {
     let name = ["raft-failover", "raft-leader-isolated", "raft-overwritten-entry"][Int(seed % 3)]
@@ -37,7 +37,7 @@ struct EnlargedGistTests: SpaceTimeCases {
     #expect(followers == all.subtracting(lanes.above) && (row.first ?? "0 more") == "\(followers.count) more")
     let start = Instant(microseconds: try #require(scene.truth.axis).lowerBound)
     let actors = run.events.filter {
-      $0.time >= start && ($0.kind == .crash || $0.kind == .state && $0.role != .follower)
+      $0.time >= start && ($0.kind == .crash || $0.kind == .state && $0.role == .leader)
     }
     #expect(followers.isDisjoint(with: actors.map { run.name($0.node) }))
     let caption = words(in: scene) { $0.kind == .note }.first { $0.hasPrefix("enlarged") } ?? ""
@@ -51,7 +51,8 @@ struct EnlargedGistTests: SpaceTimeCases {
     let (scene, facts) = (try strip(run), RunFacts(of: run, in: library))
     let start = Instant(microseconds: try #require(scene.truth.axis).lowerBound)
     #expect(facts.leaderships[0].stretch.from < start && start < facts.cuts[0].stretch.from)
-    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not in the overview: the start, ") })
+    #expect(
+      words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not in the overview: the start and ") })
     // The election and the end of the old leader, far apart, each with a shade of its own.
     #expect(scene.items.count { $0.tag.style == "enlarged below" } == 2)
   }
@@ -82,6 +83,23 @@ struct EnlargedGistTests: SpaceTimeCases {
     expectTruth(of: scene, "seed \(seed)")
   }
 
+  @Test func `a crash and the election after it are one panel, without remarks on votes that are not drawn`() throws {
+    let scene = try strip(run("multi-paxos-failover", seed: 4_708, ["nodes": "9"]))
+    #expect(!scene.items.contains { $0.tag.style == "enlarged" } && scene.items.contains { $0.tag.kind == .crash })
+    #expect(words(in: scene) { $0.kind == .roleWord }.contains("candidate, loses to H"))
+    #expect(!scene.saysWhole("F counts three promises"))
+    expectTruth(of: scene, "failover")
+  }
+
+  @Test(arguments: [(6, 1_643), (5, 1_872)] as [(Int, UInt64)])
+  func `a refusal that would lie on the line of an overwriting entry is neither drawn nor told`(
+    nodes: Int, seed: UInt64
+  ) throws {
+    let scene = try strip(run("raft-overwritten-entry", seed: seed, ["nodes": "\(nodes)"]))
+    #expect(arrows(of: .no, in: scene).isEmpty && !scene.saysWhole("steps down"))
+    #expect(words(in: scene) { $0.kind == .label }.contains("x=3 committed"))
+  }
+
   @Test func `the tally of a candidate is the votes that are drawn, and its own`() throws {
     let scene = try strip(run("raft-split-vote", seed: 4_679, ["nodes": "9"]))
     let tallies = texts(in: scene) { $0.style == "happening" }.map {
@@ -94,7 +112,7 @@ struct EnlargedGistTests: SpaceTimeCases {
   @Test func `many losses in an overview are ticks, and none begins beyond the next lane`() throws {
     let run = try run("omega-paxos-storm", seed: 17_653_665_963_409_938_807)
     let scene = try scene(run)
-    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.contains(/lost \(\d+ more\)$/) })
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.contains(/lost \(\d+\)$/) })
     expectTruth(of: scene, "with its enlargement")
     expectTruth(of: try self.scene(run) { $0.enlargements = false }, "without")
   }
@@ -114,10 +132,11 @@ struct EnlargedGistTests: SpaceTimeCases {
     expectTruth(of: scene, "seed \(seed)")
   }
 
-  @Test func `the tries of a client are numbered, and the one that is answered is enlarged`() throws {
+  @Test func `the tries of a client are numbered, and the first and the last are enlarged side by side`() throws {
     let scene = try strip(run("raft-client-retry", seed: 2_819, ["nodes": "9"]))
     let labels = words(in: scene) { $0.kind == .label }
     #expect(Set(labels.filter { $0.hasPrefix("try ") }.map { $0.prefix(5) }) == ["try 1", "try 2", "try 3"])
-    #expect(labels.contains("x+=1 committed") && !labels.contains("yes"))
+    #expect(scene.items.count { $0.tag.style == "enlarged" } == 2 && !labels.contains("yes"))
+    #expect(labels.count { $0.hasPrefix("try 1") } == 2 && !scene.saysWhole("asks the others"))
   }
 }

@@ -57,7 +57,7 @@ struct ManyLanesTests: SpaceTimeCases {
       entries.flatMap { $0.split { !$0.isNumber } }.compactMap { Int($0) }.reduce(0, +)
     }
     let ticks = scene.items.count { $0.tag.kind == .mark && ["round", "round lost"].contains($0.tag.style) }
-    #expect(ticks > 20 && ticks == count(in: legend.filter { $0.hasSuffix(" more)") }))
+    #expect(ticks > 20 && ticks == count(in: legend.filter { $0.contains(/(received|lost) \(\d+\)$/) }))
     let counted = count(in: legend.filter { $0.hasPrefix(isEnlarged ? "not in the overview" : "not drawn") })
     #expect(lines.count + ticks + counted == run.messages.count)
     expectTruth(of: scene, "seed \(seed)")

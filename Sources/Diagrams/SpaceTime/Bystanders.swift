@@ -3,7 +3,7 @@ import Facts
 import Scenes
 import Timelines
 
-/// The nodes that only follow and have no part in the enlargement, as one row below the lanes of an overview.
+/// The nodes that never lead and have no part in the enlargement, as one row below the lanes of an overview.
 struct Bystanders {
   let nodes: [NodeID]
 
@@ -13,7 +13,9 @@ struct Bystanders {
   /// Nil where they are fewer than two, or a cut parts one of them from the last of `lanes`, below which they stand.
   init?(_ nodes: Set<NodeID>, below lanes: [NodeID], of story: DrawnRun) {
     guard nodes.count > 1, let last = lanes.last,
-      story.facts.cuts.allSatisfy({ $0.sides.contains { Set($0).isSuperset(of: nodes.union([last])) } })
+      story.facts.cuts.allSatisfy({ cut in
+        nodes.isDisjoint(with: cut.sides.joined()) || cut.sides.contains { Set($0).isSuperset(of: nodes.union([last])) }
+      })
     else { return nil }
     self.nodes = nodes.sorted()
   }
@@ -21,7 +23,10 @@ struct Bystanders {
   /// Draws a bundle of lines with the names in it, and returns the room that it takes.
   func draw(at y: Double, _ time: TimeMap, _ story: DrawnRun, on canvas: inout Canvas) -> Rect {
     let row = Rect(minX: time.start, minY: y - 7, maxX: time.end, maxY: y + 7)
-    let (room, role) = (time.unfolded(row), "\(story.dialect.noun(.follower).many) throughout")
+    let room = time.unfolded(row)
+    let role =
+      nodes.allSatisfy(story.onlyFollows)
+      ? "\(story.dialect.noun(.follower).many) throughout" : "none of them \(story.dialect.words[.lead].one)"
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
     let words = ["\(names): \(role)", role].first { canvas.width($0, size: Metrics.smallSize) + 40 <= room.width }
     let gap = (from: room.minX + 14, to: room.minX + 26 + canvas.width(words ?? "", size: Metrics.smallSize))
@@ -48,26 +53,34 @@ struct Bystanders {
 }
 
 extension DrawnRun {
-  /// Those of `order` that are `needed` or do more than follow, and one of each side of a cut. All of them where members change, or
-  /// where a cut is no wall.
+  /// Those of `order` that are `needed`, lead, or have a sign on their lane; one of each side of a wall, and all whose links alone are cut.
+  /// All of them where members change, or where a cut of all nodes is no wall.
   func lanes(among order: [NodeID], with needed: Set<NodeID>) -> [NodeID] {
-    let areWalls = facts.cuts.allSatisfy { cut in order.indices.dropLast().contains { cut.parts(order, after: $0) } }
+    let (whole, partial) = (
+      facts.cuts.filter { $0.sides.joined().count == order.count },
+      facts.cuts.filter { $0.sides.joined().count < order.count }
+    )
+    let areWalls = whole.allSatisfy { cut in order.indices.dropLast().contains { cut.parts(order, after: $0) } }
     guard areWalls, facts.membershipChanges.isEmpty, facts.milestones.isEmpty, facts.transaction == nil else {
       return order
     }
-    var kept = needed.union(order.filter { !onlyFollows($0) })
-    for side in facts.cuts.flatMap(\.sides) where kept.isDisjoint(with: side) { kept.formUnion(side.prefix(1)) }
+    var kept = needed.union(order.filter { roles(of: $0).contains(.leader) || hasSigns($0) })
+      .union(partial.flatMap { $0.sides.joined() })
+    for side in whole.flatMap(\.sides) where kept.isDisjoint(with: side) { kept.formUnion(side.prefix(1)) }
     return kept.isEmpty ? order : order.filter(kept.contains)
   }
 
-  /// Whether a node is up and a follower from end to end, and has no sign on its lane.
-  private func onlyFollows(_ node: NodeID) -> Bool {
+  fileprivate func onlyFollows(_ node: NodeID) -> Bool { roles(of: node).allSatisfy { $0 == .follower } }
+
+  private func roles(of node: NodeID) -> [Role] {
     let states = (nodeEvents[node] ?? []).filter { $0.kind == .state && $0.time <= to }
-    let held = states.filter { $0.time < from }.suffix(1) + states.filter { $0.time >= from }
-    return held.allSatisfy { $0.role == .follower }
-      && !facts.outages.contains { $0.node == node && $0.stretch.from <= to && from <= $0.stretch.to }
-      && !facts.overwritings.contains { $0.node == node && contains($0.at) }
-      && !localEvents.contains { _, event in
+    return (states.filter { $0.time < from }.suffix(1) + states.filter { $0.time >= from }).map(\.role)
+  }
+
+  private func hasSigns(_ node: NodeID) -> Bool {
+    facts.outages.contains { $0.node == node && $0.stretch.from <= to && from <= $0.stretch.to }
+      || facts.overwritings.contains { $0.node == node && contains($0.at) }
+      || localEvents.contains { _, event in
         event.node == node && [.request, .response, .commit, .decide, .detect, .note].contains(event.kind)
       }
   }

@@ -86,9 +86,9 @@ private struct Tangle {
   private let hubs: Set<NodeID>
 
   /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides.
-  private static let costs = (passing: 0.6, grazing: 3.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
-  /// What passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client.
-  private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0)
+  private static let costs = (passing: 0.9, grazing: 3.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
+  /// What passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client; two heads at one place.
+  private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, merging: 2.5)
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
   private static let near = 0.2
 
@@ -100,7 +100,7 @@ private struct Tangle {
       Line(
         source: places[$0.source] ?? 0, target: places[$0.target] ?? 0, start: Double($0.start.microseconds) / unit,
         end: Double($0.end.microseconds) / unit,
-        weight: $0.isLost && !$0.isDoomed || types[$0.type]?.count == 1 ? 4 : 1,
+        weight: $0.isLost && !$0.isDoomed || types[$0.type]?.count == 1 && $0.messageClass != .append ? 4 : 1,
         isVote: $0.messageClass == .ask || $0.messageClass == .yes)
     }
     meetings = lines.indices.flatMap { one in
@@ -169,6 +169,9 @@ private struct Tangle {
       let (before, after) = (
         across(one, at: first) - across(other, at: first), across(one, at: last) - across(other, at: last)
       )
+      // Lines that come from one side and end together are seen as one.
+      let side = (place[one.source] - place[one.target]) * (place[other.source] - place[other.target])
+      if one.target == other.target, side > 0, abs(one.end - other.end) < Self.near { cost += Self.surcharges.merging }
       if before * after < -1e-9 { cost += Self.costs.crossing * max(one.weight, other.weight) }
     }
     return cost

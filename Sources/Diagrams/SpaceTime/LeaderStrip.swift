@@ -67,7 +67,8 @@ struct LeaderStrip {
       }
       let writers = facts.writable.flatMap { writer -> [Block] in
         let (node, term) = (story.timeline.name(writer.node), story.dialect.short(writer.term))
-        let sentence = "\(node) can \(story.dialect.words[.commit].many)\(writer.term.isKnown ? " in \(term)" : "")"
+        let sentence =
+          "\(Wording.subject(node)) can \(story.dialect.words[.commit].many)\(writer.term.isKnown ? " in \(term)" : "")"
         let words = [sentence] + name(writer.node, writer.term)
         return proven(writer.stretch).map {
           Block(from: $0.from, to: $0.to, words: words, leader: node)

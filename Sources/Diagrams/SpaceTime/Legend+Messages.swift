@@ -40,11 +40,7 @@ extension Legend {
   }
 
   /// Counts messages that a plot leaves out, by what they are: "not drawn: 46 answers, 4 requests, 6 that cannot arrive".
-  ///
-  /// - Parameter first: what else it leaves out.
-  static func entries(
-    counting arrows: [Arrow], after first: String? = nil, opening: String, width: Double
-  ) -> [Page.LegendEntry] {
+  static func entries(counting arrows: [Arrow], opening: String, width: Double) -> [Page.LegendEntry] {
     let kinds = [
       ("routine message", "routine messages"), ("request", "requests"), ("answer", "answers"),
       ("that cannot arrive", "that cannot arrive"), ("lost", "lost"),
@@ -55,11 +51,19 @@ extension Legend {
       let kind = arrow.isDoomed ? 3 : arrow.isLost ? 4 : arrow.isAnswer ? 2 : arrow.messageClass == .ask ? 1 : 0
       messages[kind].insert(arrow.message)
     }
-    let counts = zip(kinds, messages.map(\.count)).filter { $1 > 0 }.map { words, count in
+    let parts = zip(kinds, messages.map(\.count)).filter { $1 > 0 }.map { words, count in
       "\(count.formattedWithSeparators) \(count == 1 ? words.0 : words.1)"
     }
-    let parts = [first].compactMap(\.self) + counts
     let lines = width < 660 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
     return lines.map { Page.LegendEntry(words: "\(opening): \($0)", swatchWidth: -7) { _, _ in } }
+  }
+
+  /// The same in one number, for a picture whose legend is long enough: "not drawn: the start and 412 messages".
+  static func entry(counting arrows: [Arrow], besides others: [String], opening: String) -> [Page.LegendEntry] {
+    let count = Set(arrows.map(\.message)).count
+    let parts = others + (count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? "message" : "messages")"])
+    guard let last = parts.last else { return [] }
+    let list = parts.count == 1 ? last : parts.dropLast().joined(separator: ", ") + " and " + last
+    return [Page.LegendEntry(words: "\(opening): \(list)", swatchWidth: -7) { _, _ in }]
   }
 }

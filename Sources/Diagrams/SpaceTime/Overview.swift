@@ -11,7 +11,7 @@ struct Overview {
   private(set) var time: TimeMap
   /// The messages that no fold hides.
   let arrows: [Arrow]
-  let callouts: [Callout]
+  private(set) var callouts: [Callout]
   /// Nil where requests are few enough for arrows on the lanes.
   private let clients: ClientRow?
   private let signs: SignRows
@@ -75,6 +75,22 @@ struct Overview {
     return overview
   }
 
+  /// The same without the remarks on what a passage spares, but for that which the headline is about.
+  func withoutRemarks(sparedBy passage: Passage) -> Overview {
+    var overview = self
+    // That a winner has asked for votes goes without saying where these are not enlarged.
+    func isImplied(_ callout: Callout) -> Bool {
+      !passage.window.contains(callout.at)
+        && story.facts.elections.contains { election in
+          guard case .won(let winner, let at) = election.outcome else { return false }
+          return winner == callout.node && election.start == callout.at
+            && callouts.contains { $0.at == at && $0.weight > callout.weight }
+        }
+    }
+    overview.callouts.removeAll { $0.at != story.caption.focus && (passage.spares($0) || isImplied($0)) }
+    return overview
+  }
+
   /// The same for a passage, with the nodes that are absent from it in a row below the others. Nil where they cannot stand there.
   func untangled(for passage: Passage) -> (Overview, Bystanders)? {
     let lanes = untangled(order.filter { !passage.absent.contains($0) }, for: passage.essentials(in: story))
@@ -117,17 +133,32 @@ struct Overview {
   }
 
   func enlargement(of passage: Passage) -> ZoomPanel? {
+    enlargement(of: passage, start: time.start, width: options.width)
+  }
+
+  /// Two passages side by side; nil where half a page is too narrow for one of them.
+  func enlargements(of first: Passage, beside second: Passage) -> [ZoomPanel]? {
+    guard halfWidth - time.start >= Self.narrowestEnlargement else { return nil }
+    let panels = [first, second].enumerated().compactMap { index, passage in
+      let left = Double(index) * halfWidth
+      return enlargement(of: passage, start: left + time.start, width: left + halfWidth + 20)
+    }
+    return panels.count == 2 ? panels : nil
+  }
+
+  private func enlargement(of passage: Passage, start: Double, width: Double) -> ZoomPanel? {
     let lanes = order.filter { !passage.absent.contains($0) }
     let passage = passage.laid(on: lanes, in: self)
     return ZoomPanel(
-      passage.windowWithAir(in: self), of: story.narrowed(to: lanes), only: passage.arrows, order: lanes,
-      start: time.start,
-      width: options.width)
+      passage.windowWithAir(in: self, isHalf: width - start < options.width / 2), of: story.narrowed(to: lanes),
+      only: passage.arrows, order: lanes, start: start, width: width)
   }
+
+  private var halfWidth: Double { options.width / 2 - 10 }
 
   /// Two enlargements side by side, in order of time; nil where half a page is too narrow for one of them.
   func enlargements(of first: ZoomWindow, beside second: ZoomWindow) -> [ZoomPanel]? {
-    let half = options.width / 2 - 10
+    let half = halfWidth
     guard order.count <= 5, half - time.start >= Self.narrowestEnlargement else { return nil }
     let panels = [first, second].sorted { $0.from < $1.from }.enumerated().compactMap { index, window in
       let left = Double(index) * half

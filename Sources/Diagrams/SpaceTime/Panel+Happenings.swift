@@ -19,15 +19,17 @@ extension Panel {
     var standsAbove = false
   }
 
-  /// Whether a leader's ribbon says "leads t2" itself: among the bars of links that fail again and again, words find no steady place.
-  var namesTermsInRibbons: Bool { style.hasBars && style.terms == .none && story.hasFlappingLinks }
+  /// Whether a leader's ribbon says "leads t2" itself: where links fail again and again, words find no steady place.
+  var namesTermsInRibbons: Bool { style.terms == .none && story.hasFlappingLinks }
 
   /// What stands in a ribbon of that length.
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
-    if role == .candidate, let words = defeat(in: stretch, of: node),
-      canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room
-    {
-      return words
+    if role == .candidate, let winner = victor(over: stretch, of: node) {
+      let loses = "loses to \(Wording.subject(story.timeline.name(winner)))"
+      let words = ["\(story.dialect.ribbon(role)), \(loses)", loses].first {
+        canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room
+      }
+      if let words { return words }
     }
     guard role == .leader, namesTermsInRibbons,
       let lead = story.facts.leaderships.first(where: { $0.node == node && $0.stretch.holds(at: stretch.from) })
@@ -37,15 +39,20 @@ extension Panel {
     return canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room ? words : term
   }
 
-  /// "candidate, loses to B" in an enlarged gist, which has few of a loser's messages or none.
-  private func defeat(in stretch: Lane.Stretch, of node: NodeID) -> String? {
+  /// Who wins where a candidate of an enlarged gist does not, in the same term or with the ballot that outbids it: few of a loser's
+  /// messages are drawn, or none.
+  private func victor(over stretch: Lane.Stretch, of node: NodeID) -> NodeID? {
     guard isLabelledGist else { return nil }
-    let stood = story.facts.elections.filter { $0.candidacies.contains { $0.node == node && $0.start < stretch.to } }
-    guard let election = stood.last, case .won(let winner, let at) = election.outcome, winner != node,
-      story.contains(at),
-      election.candidacies.contains(where: { $0.node == node && $0.start == stretch.from })
+    let elections = story.facts.elections
+    guard
+      let last = elections.lastIndex(where: { $0.candidacies.contains { $0.node == node && $0.start < stretch.to } }),
+      elections[last].candidacies.contains(where: { $0.node == node && $0.start == stretch.from })
     else { return nil }
-    return "\(story.dialect.ribbon(.candidate)), loses to \(story.timeline.name(winner))"
+    let outbidding = story.arrows.first { $0.messageClass == .ask && $0.target == node && $0.end == stretch.to }
+    let hasBallots = story.dialect.capabilities.has(.slots) || story.dialect.capabilities.has(.decree)
+    let election = hasBallots ? elections.first { $0.term == outbidding?.term } : elections[last]
+    guard case .won(let winner, let at)? = election?.outcome, winner != node, story.contains(at) else { return nil }
+    return winner
   }
 
   /// More words than these crowd a plot.
@@ -72,7 +79,8 @@ extension Panel {
       let (name, place) = (story.timeline.name(node), Point(axes.time.start + 44, axes.across(node)))
       return Happening(
         at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
-        words: name.count <= 8 ? ["\(name) is down", "down"] : ["down"], color: theme.fail, standsAbove: true)
+        words: name.count <= 8 ? ["\(Wording.subject(name)) is down", "down"] : ["down"], color: theme.fail,
+        standsAbove: true)
     }
   }
 
@@ -130,6 +138,11 @@ extension Panel {
       }.first
       return (attempt.map { ["try \($0 + 1): \(first)", "try \($0 + 1)"] } ?? []) + mark.words
         + (isLong ? [String(first.prefix { $0 != " " })] : [])
+    // The words of the commit say it, and need the room.
+    case .response(succeeded: true)
+    where isLabelledGist && marks.contains { $0.kind == .request && $0.words == mark.words }
+      && marks.contains { $0.kind == .commit && $0.at == mark.at }:
+      return []
     case .response(succeeded: true) where isLong: return mark.words + ["ok"]
     // The bare value would stand beside that of the answer to the client.
     case .decision where isLong && marks.contains { $0.outside != nil && $0.at == mark.at }: return [first]
@@ -155,7 +168,7 @@ extension Panel {
       let term = lead.term.isKnown ? " " + story.dialect.short(lead.term) : ""
       deed = (story.dialect.words[.lead].one + term, theme.append)
     case .up where style.terms == .none && lane.restarts.contains(stretch.from): deed = ("is back", theme.ink)
-    case .up(.candidate) where style.terms == .none:
+    case .up(.candidate) where style.terms == .none && style.hasBars:
       // Who wins is named as the leader.
       guard let election = story.facts.elections.first(where: { $0.start == stretch.from }),
         [.split, .failed].contains(election.outcome)
@@ -166,7 +179,7 @@ extension Panel {
     let name = story.timeline.name(lane.node)
     let (along, across) = (axes.time.position(stretch.from), axes.across(lane.node))
     let rect = axes.rect(along: along - 9, along + 9, across: across - style.ribbon - 2, across + style.ribbon + 2)
-    let words = (name.count <= 8 ? ["\(name) \(deed.words)"] : []) + [deed.words]
+    let words = (name.count <= 8 ? ["\(Wording.subject(name)) \(deed.words)"] : []) + [deed.words]
     return Happening(at: stretch.from, node: name, rect: rect, words: words, color: deed.color)
   }
 }

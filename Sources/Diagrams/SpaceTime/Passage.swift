@@ -10,6 +10,12 @@ struct Passage {
   var arrows: [Arrow]
   /// The nodes that get no lane in it.
   var absent: Set<NodeID> = []
+  /// The candidates whose votes it spares.
+  private(set) var losers: Set<NodeID> = []
+  /// Other messages of its time that it spares, although remarks may tell of them.
+  var spared: [Arrow] = []
+
+  init(window: ZoomWindow, arrows: [Arrow]) { (self.window, self.arrows) = (window, arrows) }
 
   /// A passage that is shorter has messages so flat that they run along the lanes they pass.
   private static let leastLatencies: Int64 = 6
@@ -30,13 +36,71 @@ struct Passage {
         && victories.contains { $0.stretch.from - arrow.start < story.typicalLatency * 5 }
     }
     var passage = self
-    if story.nodes.count > 5 { passage.arrows.removeAll(where: isOfLoser) }
+    if story.nodes.count > 5 {
+      passage.arrows.removeAll(where: isOfLoser)
+      passage.losers = askers.subtracting(passage.arrows.filter { $0.messageClass == .ask }.map(\.source))
+    }
     let kept = passage.arrows
     passage.arrows.removeAll { ask in
-      ask.messageClass == .ask && !ask.isLost && !kept.contains { isAnswered(ask, by: $0) }
-        && !story.facts.leaderships.contains { $0.node == ask.target && $0.stretch.to == ask.end }
+      ask.messageClass == .ask && !ask.isLost && !kept.contains { isAnswered(ask, by: $0) } && !deposes(ask, story)
     }
     return passage
+  }
+
+  /// Among more than six nodes, of a broadcast that is answered only the lines that are: different nodes answer each round first.
+  func withoutUnanswered(in story: DrawnRun) -> Passage {
+    guard story.nodes.count > 6 else { return self }
+    func isAnswered(_ arrow: Arrow) -> Bool {
+      arrows.contains { $0.isAnswer && $0.source == arrow.target && $0.start == arrow.end }
+    }
+    var passage = self
+    passage.arrows.removeAll { arrow in
+      !arrow.isAnswer && arrow.fate == .received && !isAnswered(arrow) && !deposes(arrow, story)
+        && arrows.contains {
+          $0.source == arrow.source && $0.start == arrow.start && $0.type == arrow.type && isAnswered($0)
+        }
+    }
+    return passage
+  }
+
+  /// Its first election, with what deposes the old leader soon after.
+  func untilFirstTakeover(in story: DrawnRun) -> Passage {
+    guard let victory = story.facts.leaderships.map(\.stretch.from).first(where: window.contains) else { return self }
+    let next = arrows.first { $0.messageClass == .ask && $0.start > victory }?.start ?? .never
+    var passage = self
+    passage.arrows.removeAll { $0.start >= min(next, victory + story.typicalLatency * 5) }
+    passage.window.to = passage.arrows.map(\.end).max() ?? victory
+    return passage
+  }
+
+  /// The same from the crash before it on, where that is all that is told beside it; nil where more is.
+  func fromCrash(in overview: Overview) -> Passage? {
+    let story = overview.story
+    guard let crash = story.firstFault, story.facts.outages.count == 1, story.facts.cuts.isEmpty, crash < window.from,
+      story.facts.outages[0].stretch.isOpen, story.facts.requests.isEmpty,
+      overview.callouts.allSatisfy({ $0.at == crash || window.contains($0.at) })
+    else { return nil }
+    var passage = self
+    passage.window.from = max(crash - story.typicalLatency, story.from)
+    return passage
+  }
+
+  /// Where it shows the last try of a client, the first one on the same lanes: the round by which the command got into the logs.
+  func firstTry(of gist: Gist, in story: DrawnRun) -> Passage? {
+    let answered = story.facts.requests.first { $0.answered?.at == story.caption.focus && $0.attempts.count > 1 }
+    guard let first = answered?.attempts.first?.at, story.contains(first), first < window.from,
+      let round = gist.exchanges.first(where: { $0.from == first })
+    else { return nil }
+    let crash = story.firstFault.flatMap { first < $0 && $0 - first < story.typicalLatency * 3 ? $0 : nil }
+    return Passage(window: ZoomWindow(from: first, to: max(round.to, crash ?? first)), arrows: round.arrows).without(
+      absent)
+  }
+
+  /// Whether a remark tells of a candidate or a message that it spares, so that a reader would look for them in vain.
+  func spares(_ callout: Callout) -> Bool {
+    guard window.contains(callout.at), let node = callout.node else { return false }
+    func isTold(_ arrow: Arrow) -> Bool { arrow.target == node && arrow.end == callout.at }
+    return losers.contains(node) || spared.contains(where: isTold) && !arrows.contains(where: isTold)
   }
 
   /// The nodes that only hear broadcasts in it and only follow in `part` of the run: what is left is the majority that decides.
@@ -46,8 +110,8 @@ struct Passage {
   func listeners(in overview: Overview, during part: DrawnRun, but needed: Set<NodeID> = []) -> Set<NodeID> {
     let fans = Dictionary(grouping: arrows) { [Int64($0.source.index), $0.start.microseconds] }.values
     let addressed = fans.flatMap { fan in fan.filter { fan.count <= 2 || $0.isLost && !$0.isDoomed } }
-    let remarks = overview.callouts.filter { window.contains($0.at) }
-    let active = arrows.map(\.source) + addressed.map(\.target) + remarks.compactMap(\.node)
+    let rivals = part.facts.elections.flatMap(\.candidacies).filter { window.contains($0.start) }.map(\.node)
+    let active = arrows.map(\.source) + addressed.map(\.target) + rivals + overview.callouts.compactMap(\.node)
     let lanes = part.lanes(among: overview.order, with: needed.union(active))
     // A broadcast that nobody answers needs those who hear it.
     let isHeard = lanes.count > 3 && fans.allSatisfy { $0.contains { lanes.contains($0.target) } }
@@ -58,7 +122,9 @@ struct Passage {
 
   /// The same on all lanes but those of `nodes`.
   func without(_ nodes: Set<NodeID>) -> Passage {
-    Passage(window: window, arrows: arrows.filter { !nodes.contains($0.target) }, absent: nodes)
+    var passage = self
+    (passage.arrows, passage.absent) = (arrows.filter { !nodes.contains($0.target) }, nodes)
+    return passage
   }
 
   /// The messages that have to be followed, and for which lanes are arranged.
@@ -85,10 +151,13 @@ struct Passage {
 
   /// Its time, with half a latency before and after it; with more where its messages would lie too flat without, but not so much that
   /// another remark or client comes into sight.
-  func windowWithAir(in overview: Overview) -> ZoomWindow {
+  ///
+  /// - Parameter isHalf: whether it has half of a page.
+  func windowWithAir(in overview: Overview, isHalf: Bool) -> ZoomWindow {
     let story = overview.story
     let latency = story.typicalLatency.microseconds
-    let lack = Self.leastLatencies * latency - (window.to - window.from).microseconds
+    let lack =
+      (isHalf ? Self.leastLatencies / 2 : Self.leastLatencies) * latency - (window.to - window.from).microseconds
     let half = Elapsed(microseconds: latency / 2)
     let air = Elapsed(microseconds: min(max(lack / 2, latency / 2), latency * 9 / 5))
     let others =
@@ -107,10 +176,12 @@ struct Passage {
 
   /// Whether it is of the first round of a leader, has no answer here, and deposes nobody.
   private func isGreeting(_ arrow: Arrow, _ story: DrawnRun) -> Bool {
-    let leads = story.facts.leaderships
-    return arrow.messageClass == .append && !arrow.isLost
-      && leads.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
-      && !leads.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
+    arrow.messageClass == .append && !arrow.isLost && !deposes(arrow, story)
+      && story.facts.leaderships.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
       && !arrows.contains { $0.messageClass == .ok && $0.target == arrow.source }
+  }
+
+  private func deposes(_ arrow: Arrow, _ story: DrawnRun) -> Bool {
+    story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 }

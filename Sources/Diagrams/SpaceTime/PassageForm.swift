@@ -13,11 +13,13 @@ struct PassageForm {
   /// Nil where a remark, a fault, a client or a change of role lies outside the enlargement, or a message that is lost by chance.
   init?(_ zoom: ZoomPanel, under overview: Overview, _ bystanders: Bystanders?, in whole: DrawnRun) {
     let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
+    let changes = (facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)).filter(overview.story.contains)
+    let outages = facts.outages.map(\.stretch).flatMap { $0.isOpen ? [$0.from] : [$0.from, $0.to] }
     let instants =
-      overview.callouts.map(\.at) + facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)
-      + facts.requests.flatMap(\.attempts).map(\.at) + facts.notes.map(\.at)
-    guard whole.firstFault == nil, instants.allSatisfy(shown.contains),
-      whole.arrows.allSatisfy({ !$0.isLost || zoom.arrows.contains($0) }),
+      overview.callouts.map(\.at) + changes + outages + facts.requests.flatMap(\.attempts).map(\.at)
+      + facts.notes.map(\.at)
+    guard facts.cuts.isEmpty, instants.allSatisfy(shown.contains),
+      whole.arrows.allSatisfy({ !$0.isLost || $0.isDoomed || zoom.arrows.contains($0) }),
       let limited = overview.limited(to: zoom.part, on: zoom.frame.time)
     else { return nil }
     (self.overview, self.zoom, self.bystanders, self.whole) = (limited, zoom, bystanders, whole)
@@ -33,9 +35,9 @@ struct PassageForm {
     let discs = Discs(overview.callouts, enlarged: []).above
     let (panel, bottom) = frame.drawPanel(style, zoom.arrows, discs, from: rows, overview.page, on: &canvas)
     let drawn = Set(panel.arrows.map(\.arrow.message))
-    let leftOut = Legend.entries(
-      counting: whole.arrows.filter { !drawn.contains($0.message) }, after: "the start, the end", opening: "not drawn",
-      width: overview.options.width)
+    let leftOut = Legend.entry(
+      counting: whole.arrows.filter { !drawn.contains($0.message) }, besides: ["the start", "the end"],
+      opening: "not drawn")
     let height = overview.drawFoot([panel], votes: nil, own: ([], leftOut), from: bottom, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, zoom.part, overview.options, height: height, account: zoom.part.account(of: [panel], with: zoom.arrows),

@@ -27,7 +27,13 @@ struct RightFrame {
     let length = width - Metrics.rightEnd - start
     let arrows = folding?.arrows ?? []
     var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
-    if story.showsGist { drawn = Self.withoutSlivers(drawn, in: story, arrows) }
+    if story.showsGist {
+      // Before a tear there is room for the word in a leader's ribbon, and for those on a commit.
+      let commits = story.localEvents.filter { $0.event.kind == .commit }.map(\.event.time)
+      let rooms = (story.facts.leaderships.map(\.stretch.from) + commits).map { $0 + story.typicalLatency }
+      drawn =
+        Self.withoutSlivers(drawn, in: story, arrows) + rooms.filter { from + story.typicalLatency < $0 && $0 < to }
+    }
     let (first, last) = (drawn.min() ?? to, drawn.max() ?? from)
     let undrawn = (folding?.undrawn ?? []).filter { $0.start < last && $0.end > first }
     let anchors = (drawn + undrawn.flatMap { [$0.start, $0.end] }.filter { first < $0 && $0 < last }).sorted()

@@ -26,10 +26,11 @@ struct RoundTicks {
     arrows = repeats.count > Self.mostLines ? repeats : []
   }
 
-  /// Ticks for those of `arrows` by which followers hear from a leader, whatever they repeat; but none where a pill stands.
-  init(among arrows: [Arrow], in overview: Overview) {
+  /// Ticks for those of `arrows` by which followers hear from a leader, whatever they repeat; but none where a pill stands, if
+  /// followers have pills.
+  init(among arrows: [Arrow], in overview: Overview, terms: Panel.Style.Terms) {
     let (story, time) = (overview.story, overview.time)
-    let pills = story.nodeEvents.mapValues { events in
+    let pills = (terms == .all ? story.nodeEvents : [:]).mapValues { events in
       [time.start] + events.filter { $0.kind == .state && story.contains($0.time) }.map { time.position($0.time) }
     }
     self.arrows = arrows.filter { arrow in
@@ -85,9 +86,10 @@ struct RoundTicks {
     [false, true].compactMap { isLost in
       let ticked = arrows.filter { $0.isLost == isLost }
       guard !ticked.isEmpty else { return nil }
-      // "no received" would not be read as a name.
-      let what = ticked.contains(where: \.isAnswer) ? "message" : Legend.words(of: ticked)
-      let words = "\(what) \(isLost ? "lost" : "received") (\(ticked.count) more)"
+      // Several names would be a line of their own, and "no received" would not be read as one.
+      let what =
+        ticked.contains(where: \.isAnswer) || Set(ticked.map(\.type)).count > 1 ? "message" : Legend.words(of: ticked)
+      let words = "\(what) \(isLost ? "lost" : "received") (\(ticked.count))"
       return Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
         // The side of the lane tells them apart.
         let lane = point + Point(0, isLost ? -4 : 4)

@@ -52,6 +52,12 @@ enum SpaceTimeFigure {
   private static func isStrip(_ overview: Overview) -> Bool {
     let (story, arrows) = (overview.story, overview.arrows)
     guard arrows.count > mostArrows else { return true }
+    // A gist has ticks for them, which need less room than lines.
+    if story.showsGist, arrows.count <= 4 * mostArrows, story.facts.elections.count <= 10, overview.options.enlargements
+    {
+      let rounds = Double(arrows.count { $0.messageClass == .append }) / Double(story.nodes.count - 1)
+      if rounds * 7 <= overview.time.end - overview.time.start { return true }
+    }
     guard arrows.count <= 2 * mostArrows, story.hasRoutineReplies, let period = story.heartbeatPeriod else {
       return false
     }

@@ -10,7 +10,7 @@ struct StripForm {
   private let story: DrawnRun
   /// With the prelude that a gist leaves out.
   private let whole: DrawnRun
-  private let zoomed: ZoomPanel?
+  private let zooms: [ZoomPanel]
   private let votes: VoteMatrix?
   /// The messages that the overview draws as lines.
   private let lines: [Arrow]
@@ -18,6 +18,7 @@ struct StripForm {
   private let leftOut: [Page.LegendEntry]
   private let ticks: RoundTicks
   private let bystanders: Bystanders?
+  private var terms = Panel.Style.Terms.all
   /// The enlargement as a picture of its own, where that tells all.
   private var alone: PassageForm?
 
@@ -32,7 +33,7 @@ struct StripForm {
     let rounds = RoundTicks(overview)
     bystanders = nil
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
-    self.zoomed = zoomed?.sparing(votes)
+    zooms = [zoomed?.sparing(votes)].compactMap { $0 }
     let tabled = zoomed == nil ? [] : votes?.messages ?? []
     // Of a loss by chance, a copy or a lie the table says nothing.
     let singular = arrows.filter { $0.isLost && !$0.isDoomed || $0.isDuplicate || $0.lie != nil }
@@ -52,112 +53,20 @@ struct StripForm {
       counting: (hiddenRoutine, hiddenVictories, hiddenVotes, surplus), in: overview, isEnlarged: zoomed != nil)
   }
 
-  /// The gist: where it stands too upright to be followed, its weightiest passage is enlarged on the same lanes, and the overview has only
-  /// what is lost, or goes to one node and has a remark. What else a leader sends is ticks.
+  /// The gist: where it stands too upright to be followed, its weightiest passage is enlarged on the same lanes.
   init(gistOf plain: Overview, in whole: DrawnRun) {
-    (story, self.whole) = (plain.story, whole)
-    let gist = Gist(of: story)
-    (overview, bystanders, zoomed) = Self.arranged(plain, gist)
-    votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
-    let lanes = overview.frame(gap: 0, bystanders: bystanders).order
-    let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
-    let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zoomed)
-    let losses = zoomed == nil ? [] : Self.commonLosses(among: wanted, in: overview)
-    let others = wanted.filter { !losses.contains($0) }
-    lines = zoomed == nil ? others : Self.withoutBlots(others, in: overview)
-    let drawn = Set(lines.map(\.message))
-    let rest = overview.arrows.filter { !drawn.contains($0.message) }
-    ticks = RoundTicks(among: rest.filter { lanes.contains($0.target) }, in: overview).adding(losses)
-    let ticked = Set(ticks.arrows.map(\.message))
-    let prelude = whole.arrows.filter { $0.end < plain.story.from }
-    leftOut = Legend.entries(
-      counting: prelude + rest.filter { !ticked.contains($0.message) },
-      after: story.from > whole.from ? "the start" : nil,
-      opening: Self.opening(of: plain, isEnlarged: zoomed != nil), width: plain.options.width)
-    if let zoomed, votes == nil { alone = PassageForm(zoomed, under: overview, bystanders, in: whole) }
-  }
-
-  /// The order of the lanes, who shares a row below them, and the enlargement. Between the lanes runs all that is lost by chance.
-  private static func arranged(_ plain: Overview, _ gist: Gist) -> (Overview, Bystanders?, ZoomPanel?) {
-    guard ZoomWindow.isSteep(plain) else { return (plain.untangled(for: gist.arrows), nil, nil) }
-    guard plain.options.enlargements, let passage = ZoomWindow.passage(of: gist, in: plain) else {
-      return (plain, nil, nil)
+    let plan = GistStrip(plain)
+    (story, self.whole, overview) = (plain.story, whole, plan.overview)
+    (bystanders, zooms, lines, ticks, terms) = (plan.bystanders, plan.zooms, plan.lines, plan.ticks, plan.terms)
+    votes = VoteMatrix(of: overview, enlarged: zooms.map(\.shown))
+    let shown = Set((lines + ticks.arrows).map(\.message))
+    let rest = (whole.arrows.filter { $0.end < plain.story.from } + overview.arrows).filter {
+      !shown.contains($0.message)
     }
-    let rare = gist.arrows.filter { $0.isLost && !$0.isDoomed }
-    let needed = Set(rare.flatMap { [$0.source, $0.target] })
-    let fewer = passage.without(passage.listeners(in: plain, during: plain.story, but: needed))
-    if fewer.absent.count > 1, let (overview, row) = plain.untangled(for: fewer),
-      let zoomed = overview.enlargement(of: fewer)
-    {
-      return (overview, row, zoomed)
-    }
-    let overview = plain.untangled(for: passage.essentials(in: plain.story))
-    return (overview, nil, overview.enlargement(of: passage))
-  }
-
-  /// The messages that the overview of a gist draws as lines.
-  private static func lines(
-    of gist: Gist, among arrows: [Arrow], on lanes: [NodeID], _ overview: Overview, above zoomed: ZoomPanel?
-  ) -> [Arrow] {
-    let kept = Set(gist.arrows.map(\.message))
-    let stopped = firstAtWalls(arrows, on: lanes, passing: zoomed == nil ? kept : [])
-    guard let zoomed else {
-      return arrows.filter { ($0.fate == .lost(.partition) ? stopped : kept).contains($0.message) }
-    }
-    let remarked = gist.exchanges.filter { exchange in
-      exchange.arrows.count <= 2 && overview.callouts.contains { exchange.from <= $0.at && $0.at <= exchange.to }
-    }
-    let told = Set(remarked.flatMap(\.arrows).filter { ![.yes, .ok, .ask].contains($0.messageClass) }.map(\.message))
-    let clients = overview.story.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
-    func isAmongClients(_ arrow: Arrow) -> Bool {
-      lanes.firstIndex(of: arrow.target) ?? 0 < lanes.firstIndex(of: arrow.source) ?? 0
-        && clients.contains {
-          $0.node == arrow.source
-            && abs(overview.time.position($0.time) - overview.time.position(arrow.start)) < roomOfClient
-        }
-    }
-    let parts = zoomed.parts(under: overview.time)
-    return arrows.filter { arrow in
-      let isEnlarged = parts.contains { $0.from <= arrow.start && arrow.start <= $0.to }
-      if arrow.fate == .lost(.partition) {
-        return stopped.contains(arrow.message) && !isAmongClients(arrow) && !(isEnlarged && arrow.messageClass == .ask)
-      }
-      return told.contains(arrow.message) && !isEnlarged
-        || arrow.isLost && !arrow.isDoomed && !zoomed.arrows.contains(arrow)
-    }
-  }
-
-  /// Where more than a dozen are lost by chance, those of which no remark tells.
-  private static func commonLosses(among lines: [Arrow], in overview: Overview) -> [Arrow] {
-    let lost = lines.filter { $0.isLost && !$0.isDoomed && overview.story.contains($0.end) }
-    return lost.count > 12 ? lost.filter { arrow in !overview.callouts.contains { $0.at == arrow.end } } : []
-  }
-
-  /// A line of which a remark tells stays.
-  private static func withoutBlots(_ lines: [Arrow], in overview: Overview) -> [Arrow] {
-    let blots = overview.time.blots(of: lines)
-    return lines.filter { line in
-      !blots.contains { $0.contains(overview.time.position(line.start)) }
-        || overview.callouts.contains { $0.at == line.end }
-    }
-  }
-
-  /// How far the arrow of a client and its words reach along a lane, in pixels.
-  private static let roomOfClient = 48.0
-
-  /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others.
-  ///
-  /// - Parameter passing: the messages that may pass other lanes on their way to the cut.
-  private static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], passing: Set<Int>) -> Set<Int> {
-    func way(_ arrow: Arrow) -> Int {
-      (lanes.firstIndex(of: arrow.target) ?? 0) - (lanes.firstIndex(of: arrow.source) ?? 0)
-    }
-    let stopped = arrows.filter { $0.fate == .lost(.partition) && $0.messageClass != .ok }
-    let fans = Dictionary(grouping: stopped) {
-      [Int64($0.source.index), $0.start.microseconds, Int64(way($0).signum())]
-    }
-    let nearest = fans.values.compactMap { $0.min { abs(way($0)) < abs(way($1)) } }
-    return Set(nearest.filter { abs(way($0)) == 1 || passing.contains($0.message) }.map(\.message))
+    leftOut = Legend.entry(
+      counting: rest, besides: story.from > whole.from ? ["the start"] : [],
+      opening: Self.opening(of: plain, isEnlarged: !zooms.isEmpty))
+    if zooms.count == 1, votes == nil { alone = PassageForm(zooms[0], under: overview, bystanders, in: whole) }
   }
 
   /// The plain arrivals among lines that would be a blot above an enlargement.
@@ -212,25 +121,22 @@ struct StripForm {
     var canvas = canvas
     let (top, rows) = overview.drawHead(
       reading: story.showsGist && !leftOut.isEmpty ? SpaceTimeFigure.gistReading : "", on: &canvas)
-    let parts = zoomed?.parts(under: overview.time) ?? []
-    let discs = Discs(overview.callouts, enlarged: zoomed == nil ? [] : [parts])
-    let isAbridged = story.showsGist && zoomed != nil
-    let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: zoomed != nil)
+    let parts = zooms.map { $0.parts(under: overview.time) }
+    let discs = Discs(overview.callouts, enlarged: parts)
+    let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
-    let frame = overview.frame(
-      gap: isAbridged ? min(gap, lanes > 6 ? 30 : lanes > 4 ? 33 : 40) : gap, bystanders: bystanders)
+    let closer = story.showsGist && !zooms.isEmpty ? (lanes > 6 ? 30.0 : lanes > 4 ? 33 : 40) : gap
+    let frame = overview.frame(gap: min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsGist
     var style = overview.style(
-      ribbon: Metrics.rightRibbon, labels: zoomed != nil ? .none : isNamedOnce ? .rare : .all, hasBars: false,
+      ribbon: Metrics.rightRibbon, labels: !zooms.isEmpty ? .none : isNamedOnce ? .rare : .all, hasBars: false,
       below: top)
-    // Where one leader takes over from another, a pill on each lane says who has heard of it; more columns of them say nothing.
-    let isTakeover = story.facts.leaderships.count > 1 && story.facts.elections.count { story.contains($0.start) } == 1
-    if isAbridged ? !isTakeover : story.showsGist && lanes > 6 { style.terms = .ofCandidates }
+    style.terms = terms
     let (panel, bottom) = frame.drawPanel(
-      style, lines, discs.above, from: rows, shades: parts, ticks: ticks, overview.page, on: &canvas)
+      style, lines, discs.above, from: rows, shades: parts.flatMap(\.self), ticks: ticks, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)
     let (enlarged, end) = ZoomPanel.draw(
-      [zoomed].compactMap { $0 }, under: frame, discs.inside, from: bottom, overview.page, on: &canvas)
+      zooms, under: frame, discs.inside, from: bottom, overview.page, on: &canvas)
     let panels = [panel] + enlarged
     let height = overview.drawFoot(
       panels, votes: votes, own: ([], ticks.legend(canvas.theme) + leftOut), from: end, on: &canvas)

@@ -43,7 +43,7 @@ struct TextureForm {
       && (!story.showsGist || story.caption.focus != nil
         || !isFlapping && story.facts.elections.count > Self.mostElections)
     // Why links that fail unseat a leader is seen only in the messages of one election.
-    let passage = isFlapping && !isEnlarged && mayEnlarge ? Self.election(in: plain) : nil
+    let passage = isFlapping && !isEnlarged && mayEnlarge ? ZoomWindow.passage(of: Gist(of: story), in: plain) : nil
     let overview = passage.map { plain.untangled(for: $0.essentials(in: story)) } ?? plain
     (self.overview, self.story, order) = (overview, story, overview.order)
     let usual = max(story.showsGist ? 30 : 36, 52 - (story.showsGist ? 7 : 4) * Double(max(0, order.count - 5)))
@@ -61,18 +61,6 @@ struct TextureForm {
       zooms.isEmpty || $0.isContested ? $0 : nil
     }
     (self.zooms, self.votes) = (zooms.map { $0.sparing(votes) }, votes)
-  }
-
-  /// The first election of the weightiest passage, from its first request to its last answer.
-  private static func election(in overview: Overview) -> Passage? {
-    let (story, leads) = (overview.story, overview.story.facts.leaderships)
-    guard var passage = ZoomWindow.passage(of: Gist(of: story), in: overview) else { return nil }
-    let victory = leads.map(\.stretch.from).first(where: passage.window.contains) ?? .never
-    let next = passage.arrows.first { $0.messageClass == .ask && $0.start > victory }?.start ?? .never
-    passage.arrows.removeAll { $0.start >= next }
-    guard let first = passage.arrows.first?.start, let last = passage.arrows.map(\.end).max() else { return nil }
-    passage.window = ZoomWindow(from: first, to: last)
-    return passage
   }
 
   /// Requests of kinds that make up less than 5 % of the traffic; none when they are too many to be told apart.
@@ -115,7 +103,6 @@ struct TextureForm {
     let axes = frame.axes(firstLane: y + first, bars: reaches)
     let bottom = (axes.positions.last ?? y) + max(30, (reaches.last?.behind ?? 0) + 6)
     drawShades(from: y + 2, to: bottom, on: &canvas)
-    let severed = drawSeveredLanes(axes, on: &canvas)
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     if story.showsGist { style.terms = story.facts.elections.count <= Self.mostElections ? .none : .ofCandidates }
     let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom - 2)
@@ -131,29 +118,9 @@ struct TextureForm {
     let panels = [panel] + enlarged
     let height = overview.drawFoot(
       panels, votes: votes,
-      own: (barEntries(bars, counted, canvas.theme) + severed, []), from: end, on: &canvas)
+      own: (barEntries(bars, counted, canvas.theme), []), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, counted), panels: panels)
-  }
-
-  /// Links that fail have no wall, for others pass between their lanes. These lanes are tinted meanwhile; returns the legend of that.
-  private func drawSeveredLanes(_ axes: Axes, on canvas: inout Canvas) -> [Page.LegendEntry] {
-    guard story.hasFlappingLinks else { return [] }
-    let tint = canvas.theme.failFill
-    for cut in story.cuts(on: axes.time).singles {
-      let (from, to) = (max(cut.stretch.from, story.from), min(cut.stretch.to, story.to))
-      for node in cut.sides.joined() where order.contains(node) {
-        let lane = axes.across(node)
-        let band = axes.rect(along: axes.time.position(from), axes.time.position(to), across: lane - 10, lane + 15)
-        canvas.fill(.rect(band), tint, Tag(.panel, node: story.timeline.name(node), style: "severed"), in: .ground)
-      }
-    }
-    return [
-      Page.LegendEntry(words: "a link of this node is cut", swatchWidth: 18) { canvas, point in
-        let swatch = Rect(center: point + Point(9, 0), width: 18, height: 12)
-        canvas.fill(.rect(swatch), tint, Tag(.panel, style: "legend"), in: .band)
-      }
-    ]
   }
 
   /// A dot where requests set out, since their candidate's ribbon is too short to be seen.

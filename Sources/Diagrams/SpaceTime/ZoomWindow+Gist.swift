@@ -27,11 +27,12 @@ extension ZoomWindow {
   /// nil when no remark tells of any. It neither begins nor ends with a fault far from all messages: that the overview shows as well.
   static func passage(of gist: Gist, in overview: Overview) -> Passage? {
     let story = overview.story
-    let steps = steps(of: gist, in: story)
+    let overwriting = story.overwritingOfHeadline
+    let muddled = overwriting.map { muddle(before: $0, gist, in: story) } ?? []
+    let steps = steps(of: gist, in: story).filter { !$0.arrows.contains(where: muddled.contains) }
     let latency = Double(max(story.typicalLatency.microseconds, 1))
     var best: (score: Int, passage: Passage)?
-    let overwriting = story.overwritingOfHeadline
-    let earliest = overwriting.flatMap { start(of: $0, gist, in: story) } ?? story.from
+    let earliest = overwriting.flatMap { start(of: $0, steps, in: story) } ?? story.from
     let opening = overwriting == nil ? nil : steps.first { $0.from >= earliest && !$0.arrows.isEmpty }?.from
     // A victory is not shown without the votes for it, unless the round after it is what the headline is about.
     let victories = Set(story.facts.leaderships.map(\.stretch.from))
@@ -84,13 +85,25 @@ extension ZoomWindow {
       passage.window.to = max(passage.window.to, answer.end)
     }
     passage.arrows.sort { ($0.start, $0.message, $0.end) < ($1.start, $1.message, $1.end) }
-    return passage.withoutLosers(in: story)
+    passage.spared = muddled
+    if story.hasFlappingLinks { passage = passage.untilFirstTakeover(in: story) }
+    return passage.withoutLosers(in: story).withoutUnanswered(in: story)
+  }
+
+  /// The refusals that are on their way to a node together with the entry that overwrites its own: they would lie on that line.
+  private static func muddle(before lost: Overwriting, _ gist: Gist, in story: DrawnRun) -> [Arrow] {
+    guard let bringer = gist.arrows.first(where: { $0.target == lost.node && $0.end == lost.at }) else { return [] }
+    let air = Elapsed(microseconds: story.typicalLatency.microseconds / 2)
+    return gist.arrows.filter { refusal in
+      let clear = refusal.source == bringer.source ? lost.at - air : min(lost.at - air, bringer.start + air)
+      return refusal.messageClass == .no && refusal.target == lost.node && clear < refusal.end && refusal.end <= lost.at
+    }
   }
 
   /// Where the tale of an overwritten entry begins: at the heal, if several messages follow that, or else when its successor is asked for.
-  private static func start(of lost: Overwriting, _ gist: Gist, in story: DrawnRun) -> Instant? {
+  private static func start(of lost: Overwriting, _ steps: [Gist.Exchange], in story: DrawnRun) -> Instant? {
     let heal = story.facts.cuts.map(\.stretch.to).filter { $0 <= lost.at }.max() ?? lost.at
-    if gist.arrows.count(where: { heal <= $0.start && $0.end <= lost.at }) > 2 { return heal }
+    if steps.flatMap(\.arrows).count(where: { heal <= $0.start && $0.end <= lost.at }) > 2 { return heal }
     return story.facts.requests.last { $0.text == lost.new }?.at
   }
 

@@ -217,6 +217,11 @@ struct ManyLeaders: Headline {
     if deaf.number > 1 { return ["\(opening): lost \(words.heartbeat.many), new \(words.election.many)", opening] }
     if let usurpers {
       let times = Wording.times(usurpers.number)
+      // A reader counts all changes.
+      if usurpers.number < count - 1 {
+        let share = Wording.capitalised("\(Wording.word(usurpers.number)) of \(Wording.count(count - 1, "takeover"))")
+        return ["\(share) are by a node cut from the \(words.leader.one)", opening]
+      }
       return ["Cut from the \(words.leader.one), a node takes over: \(times) in \(Wording.span(run.length))", opening]
     }
     if Set(leaderships.map(\.node)).count == 1 {

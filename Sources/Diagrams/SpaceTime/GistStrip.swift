@@ -1,0 +1,131 @@
+import Facts
+import Telling
+import Timelines
+
+/// What the strip of a ``Gist`` shows where. Above an enlargement the overview has only what is lost, or goes to one node and has a
+/// remark; what else a leader sends is ticks.
+struct GistStrip {
+  /// With its lanes in their order, and the remarks that are left.
+  let overview: Overview
+  let bystanders: Bystanders?
+  /// None, one, or two side by side.
+  let zooms: [ZoomPanel]
+  /// The messages that the overview draws as lines.
+  let lines: [Arrow]
+  let ticks: RoundTicks
+  /// Which changes have pills in the overview.
+  let terms: Panel.Style.Terms
+
+  init(_ plain: Overview) {
+    let gist = Gist(of: plain.story)
+    (overview, bystanders, zooms) = Self.arranged(plain, gist)
+    let lanes = overview.frame(gap: 0, bystanders: bystanders).order
+    let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
+    let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zooms)
+    var losses = zooms.isEmpty ? [] : Self.commonLosses(among: wanted, in: overview)
+    let others = wanted.filter { !losses.contains($0) }
+    lines = zooms.isEmpty ? others : Self.withoutBlots(others, in: overview)
+    if !zooms.isEmpty, plain.story.hasFlappingLinks {
+      // No wall stands where links fail: the ticks of a node that misses its leader hang down.
+      losses += between.filter {
+        $0.fate == .lost(.partition) && $0.messageClass == .append && plain.story.contains($0.end)
+      }
+    }
+    let drawn = Set(lines.map(\.message))
+    let rest = overview.arrows.filter { !drawn.contains($0.message) && lanes.contains($0.target) }
+    terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
+    ticks = RoundTicks(among: rest, in: overview, terms: terms).adding(losses)
+  }
+
+  /// Where one leader takes over from another, a pill on each lane says who has heard of it; more columns of them say nothing.
+  private static func terms(of story: DrawnRun, lanes: Int, isEnlarged: Bool) -> Panel.Style.Terms {
+    guard isEnlarged else { return lanes > 6 ? .ofCandidates : .all }
+    if story.hasFlappingLinks { return .none }
+    let isTakeover = story.facts.leaderships.count > 1 && story.facts.elections.count { story.contains($0.start) } == 1
+    return isTakeover ? .all : .ofCandidates
+  }
+
+  /// The order of the lanes, who shares a row below them, and the enlargement. Between the lanes runs all that is lost by chance.
+  private static func arranged(_ plain: Overview, _ gist: Gist) -> (Overview, Bystanders?, [ZoomPanel]) {
+    guard ZoomWindow.isSteep(plain) else { return (plain.untangled(for: gist.arrows), nil, []) }
+    guard plain.options.enlargements, let weightiest = ZoomWindow.passage(of: gist, in: plain) else {
+      return (plain, nil, [])
+    }
+    let told = plain.withoutRemarks(sparedBy: weightiest)
+    let passage = weightiest.fromCrash(in: told) ?? weightiest
+    let needed = Set(gist.arrows.filter { $0.isLost && !$0.isDoomed }.flatMap { [$0.source, $0.target] })
+    let fewer = passage.without(passage.listeners(in: told, during: told.story, but: needed))
+    let arranged = fewer.absent.count > 1 ? told.untangled(for: fewer) : nil
+    let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: told.story))
+    let shown = arranged == nil ? passage : fewer
+    let pair = shown.firstTry(of: gist, in: told.story).flatMap { overview.enlargements(of: $0, beside: shown) }
+    guard let zooms = pair ?? overview.enlargement(of: shown).map({ [$0] }) else { return (plain, nil, []) }
+    return (overview, arranged?.1, zooms)
+  }
+
+  /// The messages that the overview of a gist draws as lines.
+  private static func lines(
+    of gist: Gist, among arrows: [Arrow], on lanes: [NodeID], _ overview: Overview, above zooms: [ZoomPanel]
+  ) -> [Arrow] {
+    let kept = Set(gist.arrows.map(\.message))
+    let stopped = firstAtWalls(arrows, on: lanes, passing: zooms.isEmpty ? kept : [])
+    guard !zooms.isEmpty else {
+      return arrows.filter { ($0.fate == .lost(.partition) ? stopped : kept).contains($0.message) }
+    }
+    let remarked = gist.exchanges.filter { exchange in
+      exchange.arrows.count <= 2 && overview.callouts.contains { exchange.from <= $0.at && $0.at <= exchange.to }
+    }
+    let told = Set(remarked.flatMap(\.arrows).filter { ![.yes, .ok, .ask].contains($0.messageClass) }.map(\.message))
+    let clients = overview.story.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
+    func isAmongClients(_ arrow: Arrow) -> Bool {
+      lanes.firstIndex(of: arrow.target) ?? 0 < lanes.firstIndex(of: arrow.source) ?? 0
+        && clients.contains {
+          $0.node == arrow.source
+            && abs(overview.time.position($0.time) - overview.time.position(arrow.start)) < roomOfClient
+        }
+    }
+    let parts = zooms.flatMap { $0.parts(under: overview.time) }
+    return arrows.filter { arrow in
+      let isEnlarged = parts.contains { $0.from <= arrow.start && arrow.start <= $0.to }
+      if arrow.fate == .lost(.partition) {
+        if overview.story.hasFlappingLinks { return false }
+        return stopped.contains(arrow.message) && !isAmongClients(arrow) && !(isEnlarged && arrow.messageClass == .ask)
+      }
+      return told.contains(arrow.message) && !isEnlarged && !overview.story.hasFlappingLinks
+        || arrow.isLost && !arrow.isDoomed && !zooms.contains { $0.arrows.contains(arrow) }
+    }
+  }
+
+  /// Where more than a dozen are lost by chance, those of which no remark tells.
+  private static func commonLosses(among lines: [Arrow], in overview: Overview) -> [Arrow] {
+    let lost = lines.filter { $0.isLost && !$0.isDoomed && overview.story.contains($0.end) }
+    return lost.count > 12 ? lost.filter { arrow in !overview.callouts.contains { $0.at == arrow.end } } : []
+  }
+
+  /// A line of which a remark tells stays.
+  private static func withoutBlots(_ lines: [Arrow], in overview: Overview) -> [Arrow] {
+    let blots = overview.time.blots(of: lines)
+    return lines.filter { line in
+      !blots.contains { $0.contains(overview.time.position(line.start)) }
+        || overview.callouts.contains { $0.at == line.end }
+    }
+  }
+
+  /// How far the arrow of a client and its words reach along a lane, in pixels.
+  private static let roomOfClient = 48.0
+
+  /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others.
+  ///
+  /// - Parameter passing: the messages that may pass other lanes on their way to the cut.
+  private static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], passing: Set<Int>) -> Set<Int> {
+    func way(_ arrow: Arrow) -> Int {
+      (lanes.firstIndex(of: arrow.target) ?? 0) - (lanes.firstIndex(of: arrow.source) ?? 0)
+    }
+    let stopped = arrows.filter { $0.fate == .lost(.partition) && $0.messageClass != .ok }
+    let fans = Dictionary(grouping: stopped) {
+      [Int64($0.source.index), $0.start.microseconds, Int64(way($0).signum())]
+    }
+    let nearest = fans.values.compactMap { $0.min { abs(way($0)) < abs(way($1)) } }
+    return Set(nearest.filter { abs(way($0)) == 1 || passing.contains($0.message) }.map(\.message))
+  }
+}
