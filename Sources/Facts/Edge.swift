@@ -59,14 +59,9 @@ extension RunFacts {
     // At one instant the crash of one node may be uncertain, and what another does not.
     var known: [Place: ClosedRange<Instant>] = [:]
     var shared: [Instant: ClosedRange<Instant>] = [:]
-    /// By node: since when it is only known to lead because nobody has missed it.
-    var unproven: [NodeID: Instant] = [:]
+    let unproven = timeline.unmissedLeaders
     for (index, event) in timeline.events.enumerated() {
-      guard let bounds = timeline.bounds(ofEvent: index) else { continue }
-      if event.kind == .note, timeline.code(ofEvent: index).map(timeline.text) == "not-missed" {
-        unproven[event.node] = bounds.lowerBound
-        continue
-      }
+      guard let bounds = timeline.bounds(ofEvent: index), !timeline.isNotMissed(event: index) else { continue }
       let place = Place(at: event.time, node: event.node)
       known[place] = known[place] ?? bounds
       if event.node != .network { shared[event.time] = shared[event.time] ?? bounds }

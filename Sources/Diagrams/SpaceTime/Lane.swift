@@ -114,12 +114,23 @@ struct Lane {
       // It fell at the last instant: its mark stands at the end of the lane.
       stretches.append(Stretch(condition: condition, from: story.to, to: story.to, provenance: provenance))
     }
+    if isImported { endLeadAtLastProof(in: story) }
     // A node that is down when the window begins has no term to show until it is back.
     let isDown = stretches.first?.condition.isDown ?? false
     if let startTerm, let at = isDown ? restarts.first : story.from {
       terms.insert(Change(at: at, term: startTerm, isBefore: true), at: 0)
     }
     if terms.isEmpty { terms = Self.states(story.states[node] ?? [], from: story.from, to: story.to) }
+  }
+
+  /// A leader that nobody has missed may be dead: nothing is known of it after its last sign of life.
+  private mutating func endLeadAtLastProof(in story: DrawnRun) {
+    guard let lead = stretches.last, lead.condition == .up(.leader),
+      let proof = story.facts.leaderships.last(where: { $0.node == node })?.unprovenFrom, proof < lead.to
+    else { return }
+    stretches[stretches.count - 1].to = proof
+    if proof < lead.from { stretches.removeLast() }
+    stretches.append(Stretch(condition: .unknown, from: max(proof, lead.from), to: lead.to, provenance: .inferred))
   }
 
   /// Every change from one state to another that the page shows, and the one before it.

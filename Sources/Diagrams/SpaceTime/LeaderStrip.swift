@@ -24,12 +24,14 @@ struct LeaderStrip {
     var isUnproven = false
     /// Who is said to lead.
     var leader: String?
+    /// Whose lead it tells of.
+    var node: NodeID?
   }
 
   init(story: DrawnRun, time: TimeMap) {
     self.story = story
     self.time = time
-    let answers = story.dialect.strip.map { Self.answers(to: $0, story) } ?? []
+    let answers = story.dialect.strip.map { Self.untilLastProof(Self.answers(to: $0, story), story) } ?? []
     // What is so all the time needs no strip, unless it says who.
     let isNews = answers.contains { $0.isNone } || answers.contains { !$0.words.isEmpty && !$0.isNone }
     let blocks = isNews ? answers.filter { $0.from < story.to && story.from < $0.to } : []
@@ -71,7 +73,7 @@ struct LeaderStrip {
           "\(Wording.subject(node)) can \(story.dialect.words[.commit].many)\(writer.term.isKnown ? " in \(term)" : "")"
         let words = [sentence] + name(writer.node, writer.term)
         return proven(writer.stretch).map {
-          Block(from: $0.from, to: $0.to, words: words, leader: node)
+          Block(from: $0.from, to: $0.to, words: words, leader: node, node: writer.node)
         }
       }
       return writers + nobody(facts.unwritable.flatMap(proven)) + unknown(facts.writesUnknown)
@@ -86,7 +88,8 @@ struct LeaderStrip {
     case .leader:
       guard !facts.leaderships.isEmpty else { return [] }
       let leads = facts.leadershipsAwake.flatMap { lead -> [Block] in
-        let whole = Block(from: lead.stretch.from, to: lead.stretch.to, words: name(lead.node, lead.term))
+        let whole = Block(
+          from: lead.stretch.from, to: lead.stretch.to, words: name(lead.node, lead.term), node: lead.node)
         guard let stale = lead.staleFrom, stale < lead.stretch.to else { return [whole] }
         var (before, after) = (whole, whole)
         before.to = stale
@@ -109,6 +112,22 @@ struct LeaderStrip {
       return Stretch.gaps(between: apart, from: facts.begin, until: facts.end).map {
         Block(from: $0.from, to: $0.to, words: [])
       } + nobody(apart)
+    }
+  }
+
+  /// The blocks of leaders that nobody has missed end at their last signs of life; the rest is not known.
+  private static func untilLastProof(_ blocks: [Block], _ story: DrawnRun) -> [Block] {
+    story.facts.leaderships.reduce(blocks) { blocks, lead in
+      guard let proof = lead.unprovenFrom else { return blocks }
+      let words = ["not known: \(story.timeline.name(lead.node)) may be gone", "not known", "?"]
+      return blocks.flatMap { block -> [Block] in
+        guard block.node == lead.node, proof < block.to else { return [block] }
+        var proven = block
+        proven.to = proof
+        let rest = Block(from: max(proof, block.from), to: block.to, words: words, isUnknown: true)
+        // The first row is not that of a stale one.
+        return (block.from < proof ? [proven] : []) + (block.isStale ? [] : [rest])
+      }
     }
   }
 

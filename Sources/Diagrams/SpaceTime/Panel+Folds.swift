@@ -110,6 +110,13 @@ extension Panel {
     // Lines that say nothing of messages or roles are not drawn.
     let isSilent = !story.timeline.events.contains { fold.from < $0.time && $0.time < fold.to }
     let silence = isImported && isSilent ? "no event" : "no messages"
+    // The fold hides where its lane ceases to be known.
+    let unproven = story.facts.leaderships.first { lead in
+      axes.lanes.contains(lead.node) && lead.unprovenFrom.map { fold.from <= $0 && $0 < fold.to } ?? false
+    }
+    if let name = unproven.map({ story.timeline.name($0.node) }) {
+      return ["\(silence) for \(length); \(name) may be gone", "\(silence) for \(length)", length]
+    }
     // One that is paused still holds itself to be the leader.
     let hasLeader = story.facts.leaderships.contains {
       axes.lanes.contains($0.node) && $0.stretch.from <= fold.from && fold.from < $0.stretch.to

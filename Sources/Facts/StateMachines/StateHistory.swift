@@ -112,7 +112,9 @@ public struct StateHistory: Hashable, Sendable {
       }
       walkers[index].enter(step.state, at: event.time)
     }
+    let unmissed = timeline.unmissedLeaders
     stays = nodes.map { node in
+      if let proof = unmissed[node], proof < window.to { walkers[Int(node.index)].vanish(at: proof) }
       walkers[Int(node.index)].finish()
       return walkers[Int(node.index)].stay
     }

@@ -84,7 +84,7 @@ private struct JSONFacts {
       ("leaderless_most_us", sum(facts.leaderless.map(\.lengths.upperBound))),
       ("unknown_us", sum(facts.leaderUnknown.map(\.length))),
       ("unknown_least_us", sum(facts.leaderUnknown.map(\.lengths.lowerBound))),
-      ("unknown_most_us", sum(facts.leaderUnknown.map(\.lengths.upperBound))),
+      ("unknown_most_us", sum(facts.leaderUnknown.map(\.lengths.upperBound) + [facts.unprovenEnd])),
     ]
   }
 

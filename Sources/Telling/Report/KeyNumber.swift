@@ -27,7 +27,9 @@ extension RunFacts {
     func counted(_ stretches: [Stretch]) -> [Stretch] {
       leaderships.isEmpty ? stretches : stretches.filter { !$0.isStartUp }
     }
-    func none(isKnown: Bool) -> String { isKnown ? "0 s" : "not known" }
+    func none(isKnown: Bool) -> String {
+      !isKnown ? "not known" : unprovenEnd > .zero ? "up to \(unprovenEnd)" : "0 s"
+    }
     var numbers: [KeyNumber] = []
     if dialect.strip?.asks == .writer, isComplete {
       let standstills = counted(unwritable)

@@ -73,8 +73,7 @@ extension RunFacts {
         leadership.staleFrom.map {
           $0 == begin && leadership.stretch.isEarlier ? ", stale already" : ", stale from \(words.instant($0))"
         } ?? ""
-      let proof = leadership.stretch.isOpen ? leadership.stretch.ends?.lowerBound : nil
-      let unproven = proof.map { ", not proven after \(words.instant($0))" } ?? ""
+      let unproven = leadership.unprovenFrom.map { ", not proven after \(words.instant($0))" } ?? ""
       return [
         words.leader.one, leadership.term.isKnown ? words.term(leadership.term) : "", words.name(leadership.node),
         span(leadership.stretch, words) + stale + unproven,
