@@ -107,6 +107,25 @@ import Testing
     ),
     ("\(a) [commit: 5] restored snapshot [index: 68, term: 2]", "note: text restores the snapshot up to index 68"),
     ("newRaft \(a) [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]", "start"),
+    // Until 3.0.
+    (
+      "\(a) [logterm: 2, index: 11] sent vote request to \(b) at term 3",
+      "send: term 3, type MsgVote, to \(b); says last [11,2]"
+    ),
+    (
+      "\(a) [logterm: 1, index: 3, vote: 0] voted for \(b) [logterm: 1, index: 3] at term 2",
+      "receive: term 2, type MsgVote, from \(b); says last [3,1]|send: term 2, type MsgVoteResp, to \(b), verdict yes; says vote \(b)"
+    ),
+    (
+      "\(a) [logterm: 1, index: 3, vote: \(a)] rejected vote from \(b) [logterm: 1, index: 3] at term 2",
+      "receive: term 2, type MsgVote, from \(b); says last [3,1]|send: term 2, type MsgVoteResp, to \(b), verdict no"
+    ),
+    (
+      "\(a) [logterm: 1, index: 3, vote: 0] ignored vote from \(b) [logterm: 1, index: 3] at term 1: lease is not expired (remaining ticks: 1)",
+      "receive: type MsgVote, from \(b), detail ignored: lease not expired; says last [3,1]"
+    ),
+    ("\(a) received vote from \(b) at term 2", "receive: term 2, type MsgVoteResp, from \(b), verdict yes"),
+    ("\(a) received vote rejection from \(b) at term 2", "receive: term 2, type MsgVoteResp, from \(b), verdict no"),
     ("closed etcd server", "stop: clean true"),
     ("triggering snapshot", "note: text takes a snapshot"),
     (
@@ -126,6 +145,13 @@ import Testing
     let explained = try Importer.explain(zap(0, sentence), format: "etcd").split(separator: "\n")
     let found = explained.filter { $0.hasPrefix("emits ") }.map { $0.dropFirst(6) }
     #expect(found.joined(separator: "|") == emits)
+  }
+
+  @Test func `a line of 3.6 names its library, and says the same`() throws {
+    let line =
+      #"{"level":"info","ts":"2026-11-23T03:25:16.173271Z","logger":"raft","caller":"v3@v3.6.0/raft.go:970","#
+      + #""msg":"\#(Self.a) became leader at term 2"}"#
+    #expect(try Importer.explain(line, format: "etcd").hasSuffix("emits role: role leader, term 2"))
   }
 
   static let fields: [(sentence: String, fields: String, emits: String)] = [

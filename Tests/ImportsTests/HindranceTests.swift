@@ -29,6 +29,15 @@ import Timelines
       "dropped internal Raft message since sending buffer is full (overloaded network)",
       #""message-type":"MsgHeartbeat","remote-peer-id":"b2""#, .fullBuffers
     ),
+    // As they were said before there were fields.
+    ("sync duration of 1.2s, expected less than 1s", "", .slowDisk),
+    ("request with result size:4 took too long (111.4ms) to execute", "", .slowCommands),
+    ("apply entries took too long [12.5ms for 1 entries]", "", .slowCommands),
+    ("timed out waiting for read index response", "", .slowReads),
+    (
+      "dropped internal raft message to b2 since streamMsg's sending buffer is full (bad/overloaded network)", "",
+      .fullBuffers
+    ),
   ]
 
   @Test(arguments: complaints)

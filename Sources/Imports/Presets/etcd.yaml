@@ -1,7 +1,8 @@
-# Logs of etcd 3.4 and 3.5 (and of other users of its raft library), at info or debug level.
+# Logs of etcd 2 to 3.6 (and of other users of its raft library), at info or debug level. Clusters were run of 3.4 and 3.5; of the others
+# only public lines were available.
 # How to read this file: docs/mapping-files.md. The sentences are the same in all framings.
 name: etcd
-title: etcd 3.4 and 3.5 server logs (zap JSON, zap console, capnslog), one file a node
+title: etcd 2 to 3.6 server logs (zap JSON, zap console, capnslog), one file a node
 system: etcd
 
 dialect:
@@ -216,6 +217,30 @@ rules:
     match: 'has received (?<yes>\d+) (?<type>\w+) votes and (?<no>\d+) vote rejections$'
     emit: {note: {text: '{yes} votes for, {no} against'}}
 
+  # Until 3.0 the lines of an election name no type of message, and there are no pre-votes.
+  - name: vote request sent, until 3.0
+    match: '\[logterm: (?<logterm>\d+), index: (?<index>\d+)\] sent vote request to (?<to>[0-9a-f]+) at term (?<term>\d+)$'
+    emit: {send: {type: MsgVote, to: '{to}', term: '{term}', says: {last: ['{index}', '{logterm}']}}}
+  - name: vote granted, until 3.0
+    match: '\] voted for (?<from>[0-9a-f]+) \[logterm: (?<theirterm>\d+), index: (?<theirindex>\d+)\] at term (?<term>\d+)$'
+    emit:
+      - {receive: {type: MsgVote, from: '{from}', term: '{term}', says: {last: ['{theirindex}', '{theirterm}']}}}
+      - {send: {type: MsgVoteResp, to: '{from}', term: '{term}', verdict: yes, says: {vote: '{from}'}}}
+  - name: vote refused, until 3.0
+    match: '\] rejected vote from (?<from>[0-9a-f]+) \[logterm: (?<theirterm>\d+), index: (?<theirindex>\d+)\] at term (?<term>\d+)$'
+    emit:
+      - {receive: {type: MsgVote, from: '{from}', term: '{term}', says: {last: ['{theirindex}', '{theirterm}']}}}
+      - {send: {type: MsgVoteResp, to: '{from}', term: '{term}', verdict: no}}
+  - name: vote ignored, until 3.0
+    match: '\] ignored vote from (?<from>[0-9a-f]+) \[logterm: (?<theirterm>\d+), index: (?<theirindex>\d+)\] at term \d+: lease is not expired'
+    emit: {receive: {type: MsgVote, from: '{from}', detail: 'ignored: lease not expired', says: {last: ['{theirindex}', '{theirterm}']}}}
+  - name: vote refusal received, until 3.0
+    match: ' received vote rejection from (?<from>[0-9a-f]+) at term (?<term>\d+)$'
+    emit: {receive: {type: MsgVoteResp, from: '{from}', term: '{term}', verdict: no}}
+  - name: vote received, until 3.0
+    match: ' received vote from (?<from>[0-9a-f]+) at term (?<term>\d+)$'
+    emit: {receive: {type: MsgVoteResp, from: '{from}', term: '{term}', verdict: yes}}
+
   # Leadership transfer
   - name: transfer begins
     match: '\[term (?<term>\d+)\] starts to transfer leadership to (?<to>[0-9a-f]+)$'
@@ -357,6 +382,24 @@ rules:
   - name: message dropped
     match: '^dropped (?:internal )?Raft message since sending buffer is full'
     emit: {note: {text: 'drops {message-type} to {remote-peer-id}', says: {code: full-buffers}}}
+  - name: alarm, capnslog
+    match: '^alarm (?<alarm>\w+) raised by peer '
+    emit: {note: {text: 'raises the alarm {alarm}', says: {code: refuses-writes}}}
+  - name: alarm over, capnslog
+    match: '^alarm disarmed .*alarm:(?<alarm>\w+)'
+    emit: {note: {text: 'disarms the alarm {alarm}', says: {code: takes-writes}}}
+  - name: slow disk, capnslog
+    match: '^sync duration of (?<took>\S+), expected less than '
+    emit: {note: {text: 'fdatasync takes {took}', says: {code: slow-disk}}}
+  - name: slow command, capnslog
+    match: ' took too long [(\[](?<took>[\d.]+\w+)(?:\) to execute| for \d+ entries)'
+    emit: {note: {text: 'takes {took} to apply a request', says: {code: slow-commands}}}
+  - name: slow read, capnslog
+    match: '^timed out waiting for read index response'
+    emit: {note: {text: waits for the leader to confirm a read, says: {code: slow-reads}}}
+  - name: message dropped, capnslog
+    match: '^dropped (?:internal raft message|Msg\w+) to (?<to>[0-9a-f]+) since .* sending buffer is full'
+    emit: {note: {text: 'drops a message to {to | node}', says: {code: full-buffers}}}
 
   # Snapshots
   - name: snapshot taken

@@ -30,6 +30,12 @@ messages:
 
 identities:
   - {match: '\[RaftManager (?:nodeId|id)=(?<id>\d+)\]', id: '{id}'}
+  # The first five voters, whether or not their logs are given.
+  - {match: 'Completed transition to .*? voters=\[(?<id>\d+)', id: '{id}', also: '{id}', member: true}
+  - {match: 'Completed transition to .*? voters=\[\d+, (?<id>\d+)', id: '{id}', also: '{id}', member: true}
+  - {match: 'Completed transition to .*? voters=\[\d+, \d+, (?<id>\d+)', id: '{id}', also: '{id}', member: true}
+  - {match: 'Completed transition to .*? voters=\[\d+, \d+, \d+, (?<id>\d+)', id: '{id}', also: '{id}', member: true}
+  - {match: 'Completed transition to .*? voters=\[\d+, \d+, \d+, \d+, (?<id>\d+)', id: '{id}', also: '{id}', member: true}
 
 rules:
   - name: start
@@ -42,7 +48,7 @@ rules:
   # Roles. A line tells the new state first and then the one before it; which parts a state has depends on the version.
   # The state before tells who granted a vote, since 3.5 and but for 3.9. The leader itself is one of them.
   - name: leader
-    match: 'Completed transition to Leader\(localId=\d+, epoch=(?<epoch>\d+)'
+    match: 'Completed transition to Leader\(.*?epoch=(?<epoch>\d+)'
     emit:
       - {receive: {type: VoteResponse, from: "{message | find '(\\d+)=(?:VoterState\\(replicaKey=ReplicaKey\\([^)]*\\), state=)?GRANTED'}", term: '{epoch}', verdict: yes}}
       - {receive: {type: VoteResponse, from: "{message | find 'GRANTED.*?(\\d+)=(?:VoterState\\(replicaKey=ReplicaKey\\([^)]*\\), state=)?GRANTED'}", term: '{epoch}', verdict: yes}}
