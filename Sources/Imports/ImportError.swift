@@ -52,6 +52,8 @@ extension ImportError: CustomStringConvertible {
         + "file of its own (NODE=FILE), or in a form that names the node in every line, such as that of journalctl -o json"
     case .noSuchNode(let name, let known):
       "found no node \(name.shortened()) in the logs; they have \(known.prefix(12).joined(separator: ", "))"
+    case .otherZone(let node, .zero):
+      "the clock of \(node) agrees with the others, as their messages tell; import without --offset \(node)"
     case .otherZone(let node, let ahead):
       "the clock of \(node) is \(Elapsed(microseconds: abs(ahead.microseconds))) \(ahead < .zero ? "behind" : "ahead of") the others; if that is its time zone, import with --offset \(node)=\(ahead < .zero ? "-" : "+")\(abs(ahead.microseconds) / 60_000_000)min"
     case .tooLong(let length):

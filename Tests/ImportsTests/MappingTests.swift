@@ -76,7 +76,7 @@ import Timelines
     #expect(timeline.nodes == ["a", "b"])
     #expect(
       timeline.story == [
-        "0 a state follower t?", "1 a state candidate t4", "1 b state follower t?", "2 a send vote a>b t4 ask",
+        "0 a state follower t?", "0 b state unknown t?", "1 a state candidate t4", "2 a send vote a>b t4 ask",
         "3 a state leader t4",
       ])
     #expect(timeline.events.last?.provenance == .inferred)

@@ -84,6 +84,65 @@ import Timelines
     #expect(timeline.events(.heal).allSatisfy { timeline.clock($0) >= deeds[0].end })
   }
 
+  /// The recorded clusters that ``OutageTruth`` does not cut, which does the same to the other ones of etcd.
+  static let recorded = [
+    "consul/3s-leader-kill", "zookeeper/3s-leader-kill", "ovsdb/3n-leader-partition", "pysyncobj/3n-leader-partition",
+    "etcd/3n-capnslog-leader-kill",
+  ]
+
+  @Test(arguments: recorded)
+  func `cut at twenty instants, or without any one log, no claim is false`(folder: String) throws {
+    let (logs, deeds) = (try Presets.logs(folder), try OutageTruth.truth("../\(folder)"))
+    let truth = try LeaderTruth.Told(logs, faults: try Samples.file("../\(folder)", "truth.jsonl"))
+    func check(_ timeline: Timeline, _ part: Comment, missing: String? = nil) {
+      let told = LeaderTruth.Told(timeline)
+      let faults = OutageTruth.faults(timeline).compactMap { OutageTruth.fault(timeline, $0, deeds, missing: missing) }
+      #expect(faults + LeaderTruth.falsehoods(told, truth) == [], part)
+      #expect(told.facts.overlaps.isEmpty || !truth.facts.overlaps.isEmpty, part)
+    }
+    for log in logs {
+      let others = try Importer.import(files: logs.filter { $0.name != log.name }).timeline
+      check(others, "without \(log.baseName)", missing: String(log.baseName.prefix(2)))
+    }
+    // From the first lead on: before it there is nothing to claim.
+    let first = truth.origin + (truth.facts.leaderships.first?.stretch.from ?? .zero).microseconds
+    let length = truth.origin + truth.facts.end.microseconds - first
+    for step in Int64(1)...20 {
+      let part = Part.until((first + length * (step * 7_919 % 1_000) / 1_000 - deeds[0].time) / 1_000, folder)
+      check(try part.imported().timeline, "\(part.testDescription)")
+    }
+  }
+
+  @Test(arguments: ["etcd/3n-leader-kill", "consul/3s-leader-kill"])
+  func `a crash that is concluded names the last line of its process`(folder: String) throws {
+    let logs = try Presets.logs(folder)
+    let timeline = try Importer.import(files: logs).timeline
+    let crash = try #require(timeline.events.firstIndex { $0.kind == .crash })
+    let source = try #require(timeline.sourceLine(ofEvent: crash))
+    let times = logs[Int(source.file)].bytes.split(separator: 0x0A, omittingEmptySubsequences: false).map(
+      Self.time(in:))
+    let death = try OutageTruth.truth("../\(folder)")[0].time
+    #expect(times.lastIndex { $0 ?? .max <= death } == Int(source.line) - 1)
+  }
+
+  @Test func `lines that are cut off tell of no smaller cluster`() throws {
+    let logs = try Samples.logs("v3516-3n-leader-kill").map { log in
+      let lines = log.bytes.split(separator: 0x0A).map { $0.prefix(200) }
+      return ImportFile(name: log.name, bytes: Array(lines.joined(separator: [0x0A])))
+    }
+    let facts = try LeaderTruth.Told(logs).facts
+    #expect(facts.writable.map(\.term) == [Term(2), Term(3)] && facts.lostMajority == nil)
+  }
+
+  @Test func `lines that threads have written out of order tell what they tell sorted`() throws {
+    let logs = try Samples.logs("v3516-3n-leader-kill")
+    let sorted = logs.map { log in
+      let lines = log.bytes.split(separator: 0x0A).sorted { Self.time(in: $0) ?? 0 < Self.time(in: $1) ?? 0 }
+      return ImportFile(name: log.name, bytes: Array(lines.joined(separator: [0x0A])))
+    }
+    #expect(try LeaderTruth.Told(logs).facts.outages == LeaderTruth.Told(sorted).facts.outages)
+  }
+
   @Test func `a leader that nobody has missed leads to the end, but is not proven to`() throws {
     let facts = LeaderTruth.Told(try Part.until(900, "nomad/leader-kill-5").imported().timeline).facts
     let lead = try #require(facts.leaderships.last).stretch

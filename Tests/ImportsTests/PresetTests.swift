@@ -18,6 +18,7 @@ import Timelines
     ("mongodb/leader-partition", ["1 n1", "2 n3"], ["partition"]),
     ("rabbitmq/leader-kill", ["1 n1", "2 n3"], ["crash n1"]),
     ("rabbitmq/leader-partition", ["1 n1", "2 n3"], ["partition"]),
+    ("kafka/leader-kill", ["1 n1", "2 n2"], ["crash n1"]),
   ]
 
   static func logs(_ folder: String) throws -> [ImportFile] {
@@ -40,6 +41,21 @@ import Timelines
     #expect(told == faults)
     #expect(!result.timeline.messages.isEmpty)
     #expect(!result.report.findings.contains { $0.severity == .error }, "\(result.report.findings)")
+  }
+
+  @Test(arguments: ["kafka/leader-kill", "tikv/two-regions", "cockroachdb/one-range"])
+  func `where no cluster was run, the crash is that of the record`(folder: String) throws {
+    let timeline = try Importer.import(files: try Self.logs(folder)).timeline
+    let deeds = try OutageTruth.truth("../\(folder)")
+    #expect(OutageTruth.faults(timeline).map { OutageTruth.fault(timeline, $0, deeds) } == [nil])
+  }
+
+  @Test(arguments: ["etcd/3n-leader-kill", "consul/3s-leader-kill", "consul/leader-pause", "nomad/leader-partition"])
+  func `nodes that the user names are those of which the logs speak by other names`(folder: String) throws {
+    let logs = try Self.logs(folder)
+    let named = zip(["a", "b", "c"], logs).map { ImportFile(node: $0, name: $1.name, bytes: $1.bytes) }
+    let (plain, timeline) = (try Importer.import(files: logs).timeline, try Importer.import(files: named).timeline)
+    #expect(timeline.nodes == ["a", "b", "c"] && timeline.events.map(\.node) == plain.events.map(\.node))
   }
 
   /// Systems whose leader holds a lock or is appointed, so that it has no term or only later one.

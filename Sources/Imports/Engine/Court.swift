@@ -85,7 +85,8 @@ struct Court {
       let isAnotherFollowed = beliefs.contains { if case .leader(let leader, _) = $0 { leader != node } else { false } }
       return isAnotherFollowed ? .follows : .unknown
     }
-    // Without them no majority is left.
-    return others + (beliefs.count / 2 + 1) > beliefs.count ? .follows : .unknown
+    // Without them no majority is left. Logs that speak of two nodes are those of a part of a cluster.
+    let size = max(beliefs.count, 3)
+    return others + (size / 2 + 1) > size ? .follows : .unknown
   }
 }

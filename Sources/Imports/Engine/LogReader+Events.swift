@@ -11,14 +11,27 @@ extension LogReader {
 
   /// Adds the event that the current line stands for by `emit`, unless it lacks something.
   mutating func add(_ emit: Emit, rule: Int, at place: Place) {
-    guard let draft = draft(of: emit, rule: rule, at: place) else { return }
+    guard var draft = draft(of: emit, rule: rule, at: place) else { return }
     let (node, time) = (place.node, place.time)
     if emit.kind == .stop { boots[node].rules = [] }
     // A process learns who takes part while it starts.
     if emit.kind != .start, emit.kind != .system, emit.kind != .membership { boots[node].lastEvent = time }
     if record.stamp.resolution > Self.fineUnit { coarse[node].append(session.drafts.count) }
     if emit.kind == .receive { lastReceipt = session.drafts.count }
-    _ = session.append(draft)
+    if emit.kind == .link, isOvertaken(at: place) {
+      draft.time = record.stamp.microseconds
+      _ = session.insert(draft)
+    } else {
+      _ = session.append(draft)
+    }
+  }
+
+  /// Whether the line of another thread came between the stamp of the current one and its writing. Every connection has a thread, and
+  /// what it says of its link keeps its own time, as it does in an export that sorts lines.
+  private func isOvertaken(at place: Place) -> Bool {
+    let stamp = record.stamp
+    return (1...10_000).contains(place.time - stamp.microseconds) && stamp.resolution <= Self.fineUnit
+      && stamp.microseconds >= session.lives[place.node].first
   }
 
   private mutating func draft(of emit: Emit, rule: Int, at place: Place) -> Draft? {
@@ -69,6 +82,7 @@ extension LogReader {
     case .start:
       guard let seen = boot(node, draft.rule, time, lastSeen) else { return false }
       draft.lastSeen = seen.lastSeen
+      if let last = seen.lastSeen { returns.append(Return(node: node, lastSeen: last, line: Int(draft.source.line))) }
     case .late:
       // The last one may only be that between a coarse stamp and the next fine one.
       draft.silence = session.lives[node].silences.reversed().prefix { time - $0.end < 1_000_000 }

@@ -10,7 +10,7 @@ struct LogReader {
   private var wasDull = false
   var wordings = Wordings()
   var record = Record()
-  private var ahead = Record()
+  var ahead = Record()
   /// For each node the time up to which its lines have been read, and its last known term.
   private var clocks: [Int64?] = []
   var terms: [Int?] = []
@@ -35,6 +35,8 @@ struct LogReader {
   private var repetitions = Repetitions()
   /// For each node what its current process has said.
   var boots: [Boot] = []
+  /// The starts in the current file that follow another process, in order.
+  var returns: [Return] = []
 
   init(_ session: Session) {
     self.session = session
@@ -70,6 +72,7 @@ struct LogReader {
     if let mixed = owners.mixed, !session.mapping.namesNodes {
       throw .severalNodes(file: files[mixed.file].baseName, nodes: mixed.nodes)
     }
+    for (name, given) in owners.renamed { reader.session.nodes.rename(name, to: given) }
     let parts = places.map { files[$0] }
     if session.mapping.hasClocks {
       reader.readClocks(parts, &lines)
@@ -231,6 +234,7 @@ struct LogReader {
       let time = place(node, file, lines, index)
       apply(node, time, SourceLine(file: number, line: lines.numbers[index]))
     }
+    findLastLines(in: file, lines, number: number, of: own.map { nodes.merging(["": $0]) { $1 } } ?? nodes)
   }
 
   /// Takes a line that tells nothing but that its node lives; false when it has to be read in full.

@@ -8,6 +8,8 @@ struct NodeTable {
   /// Most lines say again what the one before them said of their node.
   private var lastTie = (id: "", node: -1)
   private var displayNames: [String: String] = [:]
+  /// What the user calls a node, by the name that it would have otherwise, and that other logs may go on using.
+  private var givenNames: [String: String] = [:]
   /// Other ids of the nodes that have them, such as their addresses.
   private var others: [String: String] = [:]
   /// Ids of nodes that take part, whether or not they have a log.
@@ -54,6 +56,11 @@ struct NodeTable {
     if displayNames[id] == nil { displayNames[id] = name }
   }
 
+  mutating func rename(_ name: String, to given: String) { givenNames[name] = given }
+
+  /// Whether any line gives an id this name.
+  func isDisplayName(_ name: String) -> Bool { displayNames.values.contains(name) }
+
   mutating func addMember(_ id: String) { if members.count < Self.limit { members.insert(id) } }
 
   /// Whether any line ties an id to a node.
@@ -90,8 +97,10 @@ struct NodeTable {
 
   /// The node that `id` means, if any line said so.
   func lookUp(_ id: String) -> Int? {
-    aliases[id] ?? indices[id] ?? displayName(id).flatMap { indices[$0] } ?? others[id].flatMap { aliases[$0] }
+    aliases[id] ?? node(called: id) ?? displayName(id).flatMap(node(called:)) ?? others[id].flatMap { aliases[$0] }
   }
+
+  private func node(called name: String) -> Int? { indices[name] ?? givenNames[name].flatMap { indices[$0] } }
 
   /// What people call the node of `id`, if any line said so.
   func displayName(_ id: String) -> String? { displayNames[id] ?? others[id].flatMap { displayNames[$0] } }

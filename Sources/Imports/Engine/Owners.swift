@@ -11,6 +11,8 @@ struct Owners {
   private var names: [Source: String] = [:]
   /// A file in which several nodes speak, with their names, and nothing tells whose line is whose.
   private(set) var mixed: (file: Int, nodes: [String])?
+  /// The nodes that the user has named (`NODE=FILE`), with the names that they would have otherwise.
+  private(set) var renamed: [(name: String, given: String)] = []
   private let files: [ImportFile]
   private let stems: [String]
 
@@ -79,7 +81,10 @@ struct Owners {
       if told.count > 1, source.collected.isEmpty, files[source.file].node == nil, mixed == nil {
         mixed = (source.file, told.sorted())
       }
-      let name = files[source.file].node ?? (told.count == 1 ? told.first : nil) ?? known ?? fallback
+      let usual = (told.count == 1 ? told.first : nil) ?? known ?? fallback
+      let name = files[source.file].node ?? usual
+      // A name that the logs know puts that of a file right, which may be another node's.
+      if name != usual, !nodes.isDisplayName(name) { renamed.append((usual, name)) }
       names[source] = name
       for id in own where nameOfID[id] == nil { nameOfID[id] = name }
     }

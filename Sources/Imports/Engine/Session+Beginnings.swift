@@ -24,6 +24,10 @@ extension Session {
   /// A node that starts goes through all who ever took part. Logs that reach back to the beginning have told that before; in others it
   /// would be taken for news, so that only what the node arrives at is kept.
   mutating func dropReplayedMemberships() {
+    // Of lines that are cut off, those that name most members are lost first: what is left would be a smaller cluster.
+    if remarks.contains(CutLines.reservation) {
+      for index in indices(of: .membership) { drafts[index].isDropped = true }
+    }
     let isAnyTold = !indices(of: .membership).isEmpty && !indices(of: .start).isEmpty
     guard isAnyTold, !isOrder, !areComplete() || !beginWithFirstTerm() else { return }
     for node in sequences.indices {

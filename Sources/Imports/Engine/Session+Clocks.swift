@@ -171,6 +171,7 @@ extension Session.Life {
     guard first != .max else { return }
     var moved = Self(first: corrected(first), last: corrected(last))
     for silence in silences { moved.addSilence(from: corrected(silence.start), to: corrected(silence.end)) }
+    moved.lastLines = lastLines.map { (corrected($0.time), $0.line) }
     self = moved
   }
 }

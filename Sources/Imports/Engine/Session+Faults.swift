@@ -196,7 +196,8 @@ extension Session {
     let missed = lost.first.map { "; missed by its peers \(Elapsed(microseconds: $0 - lastSeen)) later" } ?? ""
     return Fault(
       kind: isStop ? .stop : .crash, time: time, bounds: bounds, node: node,
-      reason: isStop ? "" : back + missed, provenance: .inferred)
+      reason: isStop ? "" : back + missed, provenance: .inferred,
+      source: isStop ? .none : lives[node].lastLine(at: lastSeen) ?? .none)
   }
 
   /// Whether any node came to lead after `time`.

@@ -56,6 +56,8 @@ struct Session {
     private(set) var silences: [(start: Int64, end: Int64)] = []
     /// For each of them the length of the longest so far.
     private var longest: [Int64] = []
+    /// The last lines of its processes, in order, as far as they were found.
+    var lastLines: [(time: Int64, line: SourceLine)] = []
 
     static let silence: Int64 = 250_000
 
@@ -70,6 +72,11 @@ struct Session {
     /// The last silence that was over by `time`. O(log silences).
     func lastSilence(by time: Int64) -> (start: Int64, end: Int64)? {
       silences[..<silences.partitioningIndex { $0.end > time }].last
+    }
+
+    /// The last line of the process that fell silent at `time`. O(log processes).
+    func lastLine(at time: Int64) -> SourceLine? {
+      lastLines[lastLines.partitioningIndex { $0.time >= time }...].first.flatMap { $0.time == time ? $0.line : nil }
     }
 
     /// How long the longest one was that was over by `time`. O(log silences).

@@ -43,6 +43,13 @@ struct HostReader {
     guard Int(line.file) + firstFile < session.files.count else {
       throw host.refusal("a line of a log that 'source' does not name", line: index + 2)
     }
+    let source = SourceLine(file: firstFile + Int(line.file), line: Int(line.line))
+    // The line of a crash that was concluded is the last one before it.
+    if event.kind == .crash, event.provenance == .inferred {
+      remember(concluded: index)
+      if let lastSeen { session.lives[node].lastLines.append((lastSeen, source)) }
+      return
+    }
     if event.kind == .request, answered.contains(event.number) {
       requests[event.number] = index
       return
@@ -51,7 +58,6 @@ struct HostReader {
     // A node that stops loses all its peers, and its timeline does not say that the next process finds them again.
     isStopping = said.kind == .stopping || isStopping && said.kind != .start
     if isStopping, said.kind == .link { return }
-    let source = SourceLine(file: firstFile + Int(line.file), line: Int(line.line))
     var draft = Draft(kind: said.kind, node: node, time: host.time(event.time), source: source, rule: 0)
     for (attribute, value) in said.values { draft.values[attribute] = value }
     draft.provenance = event.provenance

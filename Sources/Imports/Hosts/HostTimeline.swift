@@ -68,7 +68,10 @@ struct HostTimeline {
   /// Lines that told nothing are not in a timeline: between two that are, the node may have been silent.
   private func life() -> Session.Life {
     var life = Session.Life(first: origin, last: time(timeline.header.end))
-    let told = timeline.events.indices.filter { timeline.sourceLine(ofEvent: $0) != nil }
+    let told = timeline.events.indices.filter { index in
+      let event = timeline.events[index]
+      return timeline.sourceLine(ofEvent: index) != nil && (event.kind != .crash || event.provenance != .inferred)
+    }
     let times = [life.first] + told.map { time(timeline.events[$0].time) } + [life.last]
     for (start, end) in zip(times, times.dropFirst()) where end - start >= Session.Life.silence {
       life.addSilence(from: start, to: end)
