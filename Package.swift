@@ -80,7 +80,8 @@ let package = Package(
       name: "WorldlineCommands",
       dependencies: [
         "Timelines", "Simulator", "Dialects", "Protocols", "Scenarios", "Imports", "Facts", "Telling", "Checks",
-        "Sweeps", "Science", "Scenes", "Diagrams", "Sketches", "CairoRenderer", "Notes", "CBacktrace", argumentParser,
+        "Sweeps", "Science", "Scenes", "Diagrams", "Sketches", "CairoRenderer", "Notes", "CBacktrace", "StrictYAML",
+        argumentParser,
       ],
       swiftSettings: strict, plugins: ["BuildOrigin"]),
     .executableTarget(

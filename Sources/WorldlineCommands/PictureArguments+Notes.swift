@@ -1,5 +1,6 @@
 import Diagrams
 import Facts
+import StrictYAML
 import Timelines
 
 extension PictureArguments {
@@ -7,7 +8,11 @@ extension PictureArguments {
   func noteLines() throws -> [(place: String, line: String)] {
     let own = note.map { (place: "--note", line: $0) }
     guard let notes else { return own }
-    let lines = try Files.text(notes).split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    let text = try Files.text(notes)
+    if notes.hasSuffix(".yaml") || notes.hasSuffix(".yml"), let items = try Self.notes(inYAML: text, file: notes) {
+      return own + items
+    }
+    let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     return own
       + lines.enumerated().compactMap { index, line in
         // An item of a list in YAML, or a plain line.
@@ -15,6 +20,31 @@ extension PictureArguments {
         if line.hasPrefix("- ") { line = line.dropFirst(2).trimmingBlanks }
         return line.isEmpty || line.hasPrefix("#") ? nil : ("\(notes):\(index + 1)", String(line))
       }
+  }
+
+  /// The notes of a list of `03:25:14 pager` or `{at: 03:25:14, text: pager}`, or of a table from instants to words; nil for plain lines.
+  private static func notes(inYAML text: String, file: String) throws -> [(place: String, line: String)]? {
+    let expected = "expected an instant and words, such as '03:25:14 pager' or '{at: 03:25:14, text: pager}'"
+    let root: StrictYAML.Node?
+    do { root = try StrictYAML.Node(yaml: text) } catch {
+      throw Failure(reading: "\(file):\(error.line):\(error.column): found \(error.found); expected \(error.expected)")
+    }
+    guard let root, root.text == nil else { return nil }
+    return try (root.list ?? [root]).flatMap { item -> [(place: String, line: String)] in
+      if let line = item.text { return [("\(file):\(item.line)", line)] }
+      let rows = (item.table ?? []).compactMap { key, value in
+        key.text.flatMap { name in value.text.map { (line: key.line, name: name, text: $0) } }
+      }
+      guard rows.count == item.table?.count else {
+        throw Failure(reading: "\(file):\(item.line): found a list or table in a note; \(expected)")
+      }
+      if rows.count == 2, let at = rows.first(where: { $0.name == "at" }),
+        let words = rows.first(where: { $0.name == "text" })
+      {
+        return [("\(file):\(at.line)", "\(at.text) \(words.text)")]
+      }
+      return rows.map { ("\(file):\($0.line)", "\($0.name): \($0.text)") }
+    }
   }
 
   /// An instant and a few words for every note: "03:25:14 pager" or "03:25:14: pager".

@@ -17,8 +17,8 @@ struct ReportTests {
     for match in text.matches(of: /(n[123])\.log:(\d+) `([^`]*)`/) {
       let log = Program.root.appending(path: "examples/etcd/3n-\(name)/\(match.1).log")
       let lines = try String(contentsOf: log, encoding: .utf8).components(separatedBy: "\n")
-      let line = lines[try #require(Int(match.2)) - 1]
-      // The sentence, then fields of the line by their names; the last may be cut.
+      let line = lines[try #require(Int(match.2)) - 1].replacing("\\\"", with: "\"")
+      // The sentence, then fields of the line by their names; some may be cut or left out.
       for part in match.3.components(separatedBy: "; ") where !part.hasSuffix("…") {
         let pieces = part.split(separator: ": ", maxSplits: 1)
         #expect(pieces.allSatisfy { line.contains($0) }, "\(match.1).log:\(match.2): \(part)")
@@ -66,6 +66,24 @@ struct ReportTests {
     }
     #expect(try Program.run(["describe"] + hosts).output == Program.run(["describe", logs]).output)
     #expect(try Program.run(["describe", "\(logs)/n1.log", "\(logs)/n2.log"]).errors.contains("no line of n3"))
+  }
+
+  @Test func `a page tells of a request that failed and of an entry that was lost`() throws {
+    let page = try Program.run(["report", "examples/etcd/3n-leader-partition", "-o", "-"]).output
+    #expect(page.contains("| n2 | The request “Put minority” **fails after 2 s**. | n2.log:98 "))
+    #expect(page.contains("| n2 | **n2 discards entry 12**"))
+  }
+
+  @Test(arguments: [
+    "- 03:25:33 pager", "- \"03:25:33 pager\"", "- {at: 03:25:33, text: pager}", "03:25:33: pager", "03:25:33 pager",
+  ])
+  func `notes are read in every form that YAML has for them`(notes: String) throws {
+    let folder = try Scratch()
+    let (file, picture) = (folder.url.appending(path: "notes.yaml"), folder.url.appending(path: "a.svg").path)
+    try notes.write(to: file, atomically: true, encoding: .utf8)
+    let outcome = try Program.run(["draw", "examples/etcd/3n-leader-partition", "--notes", file.path, "-o", picture])
+    #expect(outcome.status == 0, "\(outcome.errors)")
+    #expect(try Program.run(["recipe", picture]).output.contains(/--note '03:25:33:? pager'/))
   }
 
   @Test func `an instant can be a time of the day`() throws {

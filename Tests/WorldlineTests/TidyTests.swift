@@ -32,7 +32,7 @@ struct TidyTests {
     ],
     "WorldlineCommands": [
       "Timelines", "Simulator", "Dialects", "Protocols", "Scenarios", "Imports", "Facts", "Telling", "Checks",
-      "Sweeps", "Science", "Scenes", "Diagrams", "CairoRenderer", "Sketches", "Notes", "CBacktrace",
+      "Sweeps", "Science", "Scenes", "Diagrams", "CairoRenderer", "Sketches", "Notes", "CBacktrace", "StrictYAML",
     ],
   ]
 

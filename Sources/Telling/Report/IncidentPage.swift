@@ -31,7 +31,7 @@ public struct IncidentPage {
     let others = facts.incidents
     if others.count > 1 { parts += ["## Incidents", IncidentList(of: facts).markdown] }
     if !caption.callouts.isEmpty {
-      parts += ["## What happened", Self.table([timeTitle, "node", "event", "log"], caption.callouts.map(row))]
+      parts += ["## What happened", Self.table([timeTitle, "node", "event", "log"], happenings)]
     }
     let conclusions = conclusions
     if !conclusions.isEmpty { parts += ["## What is concluded, and from what", list(conclusions)] }
@@ -48,11 +48,33 @@ public struct IncidentPage {
 
   // MARK: Rows and lists
 
-  private func row(_ callout: Callout) -> [String] {
-    [
-      words.instant(callout.at), callout.node.map(words.name) ?? "", strong(callout.text),
-      evidence.line(for: callout).map(cite) ?? "concluded",
-    ]
+  /// The remarks of the picture, and between them what it has no room for and a post-mortem is asked: the first requests that failed, and
+  /// entries that were lost.
+  private var happenings: [[String]] {
+    var rows = caption.callouts.map { row($0.at, $0.node, strong($0.text), evidence.line(for: $0)) }
+    func line(_ kind: EventKind, at time: Instant, on node: NodeID) -> SourceLine? {
+      evidence.entries(at: time).first { $0.kind == kind && $0.node == node }?.line
+    }
+    var others = facts.discards.prefix(3).map { discard in
+      let told = strong(Discards(discard: discard).told(in: words))
+      return row(discard.at, discard.node, told, line(.truncate, at: discard.at, on: discard.node))
+    }
+    for request in facts.requests.filter({ facts.isImported && !$0.succeeded }).prefix(3) {
+      guard let asked = request.attempts.first else { continue }
+      let fate = request.answered.map { "fails after \($0.at - asked.at)" } ?? "gets no answer"
+      let told = "The request “\(Self.escaped(words.text(request.text, limit: 60)))” **\(fate)**."
+      others.append(row(asked.at, asked.node, told, line(.request, at: asked.at, on: asked.node)))
+    }
+    for other in others where !rows.contains(where: { $0.at == other.at && $0.cells[2] == other.cells[2] }) {
+      rows.insert(other, at: rows.firstIndex { $0.at > other.at } ?? rows.count)
+    }
+    return rows.map(\.cells)
+  }
+
+  private func row(_ at: Instant, _ node: NodeID?, _ event: String, _ line: SourceLine?) -> (
+    at: Instant, cells: [String]
+  ) {
+    (at, [words.instant(at), node.map(words.name) ?? "", event, line.map(cite) ?? "concluded"])
   }
 
   private func strong(_ text: Prose) -> String {
@@ -107,12 +129,15 @@ public struct IncidentPage {
     let missing =
       silent.isEmpty
       ? [] : ["No log of \(Wording.join(silent.map(words.name))) was read: what is said of it comes from the others."]
-    let unproven = facts.leaderships.filter(\.stretch.isOpen).compactMap { lead in
-      lead.stretch.ends.map {
-        "Whether \(Self.escaped(words.name(lead.node))) still ran after \(words.instant($0.lowerBound)): no line shows it, and nobody has missed it."
+    let unproven = facts.leaderships.compactMap { lead in
+      lead.unprovenFrom.map {
+        "Whether \(Self.escaped(words.name(lead.node))) still ran after \(words.instant($0)): no line shows it, and nobody has missed it."
       }
     }
-    return missing + untold + unproven
+    let unlogged =
+      facts.isImported && !facts.requests.isEmpty
+      ? ["How many requests failed in all: only those are counted that a node has logged."] : []
+    return missing + untold + unproven + unlogged
       + facts.header.remarks.map { Wording.capitalised(Self.escaped(Wording.tame($0, limit: 200))) + "." }
       + [clocks(of: facts.nodeIDs.filter { !silent.contains($0) })].compactMap { $0 }
   }
@@ -133,8 +158,23 @@ public struct IncidentPage {
   private func cite(_ line: SourceLine) -> String {
     guard let place = evidence.place(of: line).map(Self.escaped) else { return "" }
     guard let text = quote(line) else { return place }
-    let tamed = Wording.tame(text, limit: 160).replacing("`", with: "'").replacing("|", with: "\\|")
+    let tamed = Self.shortened(text).replacing("`", with: "'").replacing("|", with: "\\|")
     return "\(place) `\(tamed)`"
+  }
+
+  /// A long line without its middle: the last field tells most, such as an error.
+  private static func shortened(_ line: String) -> String {
+    let parts = line.split(separator: "; ")
+    guard line.count > 160, parts.count > 2, let first = parts.first, let last = parts.last else {
+      return Wording.tame(line, limit: 160)
+    }
+    var kept = Wording.tame(String(first), limit: 160)
+    let end = Wording.tame(String(last), limit: 80)
+    for part in parts.dropFirst().dropLast() {
+      guard kept.count + part.count + end.count <= 150 else { return "\(kept); …; \(end)" }
+      kept += "; \(Wording.tame(String(part), limit: 160))"
+    }
+    return "\(kept); \(end)"
   }
 
   // MARK: Markdown

@@ -30,7 +30,9 @@ package struct LogEvidence {
     let events = facts.timeline.events
     let first = events.partitioningIndex { $0.time >= time }
     return events[first...].prefix { $0.time == time }.indices.compactMap { index in
-      facts.timeline.sourceLine(ofEvent: index).map {
+      // The line of a crash that was concluded is the last one before it, and tells of something else.
+      if events[index].kind == .crash, events[index].provenance == .inferred { return nil }
+      return facts.timeline.sourceLine(ofEvent: index).map {
         Entry(node: events[index].node, kind: events[index].kind, line: $0)
       }
     }
@@ -42,7 +44,8 @@ package struct LogEvidence {
     let own = all.filter { callout.node == nil || $0.node == callout.node }
     // What a node has become says more than what it did on the way there, and the last of it most.
     let candidates = own.isEmpty ? all : own
-    return (candidates.last { [.state, .stop, .restart].contains($0.kind) } ?? candidates.first)?.line
+    let change = candidates.last { [.state, .stop, .restart].contains($0.kind) }
+    return (change ?? all.first { $0.kind == .membership } ?? candidates.first)?.line
   }
 
   /// The first line in a stretch in which another node than `node` times out or changes its role.
@@ -53,7 +56,7 @@ package struct LogEvidence {
       .compactMap(facts.timeline.sourceLine(ofEvent:)).first
   }
 
-  /// The last line that a node printed until `time`.
+  /// The last line of a node until `time` that the timeline knows: that of a crash is the last of its process.
   func lastLine(of node: NodeID, until time: Instant) -> SourceLine? {
     let events = facts.timeline.events
     return events.indices.last { index in
