@@ -58,7 +58,7 @@ struct GistStrip {
     let arranged = fewer.absent.count > 1 ? told.untangled(for: fewer) : nil
     let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: told.story))
     let shown = arranged == nil ? passage : fewer
-    let pair = shown.firstTry(of: gist, in: told.story).flatMap { overview.enlargements(of: $0, beside: shown) }
+    let pair = shown.firstRound(of: gist, in: told.story).flatMap { overview.enlargements(of: $0, beside: shown) }
     guard let zooms = pair ?? overview.enlargement(of: shown).map({ [$0] }) else { return (plain, nil, []) }
     return (overview, arranged?.1, zooms)
   }

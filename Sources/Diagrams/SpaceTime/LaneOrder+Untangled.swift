@@ -67,7 +67,7 @@ private struct Tangle {
     /// In typical latencies.
     var start: Double
     var end: Double
-    /// How much it matters that it is easily followed: most where it is lost by chance, or the only one of its type.
+    /// How much it matters that it is easily followed: most where it is lost by chance, or the only one of its type; then where it elects.
     var weight: Double
     /// Whether it asks for a vote, or gives one.
     var isVote: Bool
@@ -96,11 +96,15 @@ private struct Tangle {
     let places = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
     let unit = Double(max(story.typicalLatency.microseconds, 1))
     let types = Dictionary(grouping: arrows, by: \.type)
+    func elects(_ arrow: Arrow) -> Bool {
+      story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.from == arrow.end }
+    }
     let lines = arrows.map {
       Line(
         source: places[$0.source] ?? 0, target: places[$0.target] ?? 0, start: Double($0.start.microseconds) / unit,
         end: Double($0.end.microseconds) / unit,
-        weight: $0.isLost && !$0.isDoomed || types[$0.type]?.count == 1 && $0.messageClass != .append ? 4 : 1,
+        weight: $0.isLost && !$0.isDoomed || types[$0.type]?.count == 1 && $0.messageClass != .append
+          ? 4 : elects($0) ? 2.5 : 1,
         isVote: $0.messageClass == .ask || $0.messageClass == .yes)
     }
     meetings = lines.indices.flatMap { one in

@@ -136,13 +136,14 @@ struct Overview {
     enlargement(of: passage, start: time.start, width: options.width)
   }
 
-  /// Two passages side by side; nil where half a page is too narrow for one of them.
+  /// A passage of one round, and a wider one beside it; nil where the page is too narrow.
   func enlargements(of first: Passage, beside second: Passage) -> [ZoomPanel]? {
     guard halfWidth - time.start >= Self.narrowestEnlargement else { return nil }
-    let panels = [first, second].enumerated().compactMap { index, passage in
-      let left = Double(index) * halfWidth
-      return enlargement(of: passage, start: left + time.start, width: left + halfWidth + 20)
-    }
+    let left = (options.width * 0.37).rounded()
+    let panels = [
+      enlargement(of: first, start: time.start, width: left + 20),
+      enlargement(of: second, start: left + time.start, width: options.width),
+    ].compactMap(\.self)
     return panels.count == 2 ? panels : nil
   }
 
@@ -150,7 +151,7 @@ struct Overview {
     let lanes = order.filter { !passage.absent.contains($0) }
     let passage = passage.laid(on: lanes, in: self)
     return ZoomPanel(
-      passage.windowWithAir(in: self, isHalf: width - start < options.width / 2), of: story.narrowed(to: lanes),
+      passage.windowWithAir(in: self, isHalf: width - start < options.width * 0.6), of: story.narrowed(to: lanes),
       only: passage.arrows, order: lanes, start: start, width: width)
   }
 
@@ -179,7 +180,7 @@ struct Overview {
     let top = page.drawHeader(
       SpaceTimeFigure.headline(story, options), SpaceTimeFigure.subtitle(story, options, direction: way), on: &canvas)
     strip.draw(from: top + annotations.height, on: &canvas)
-    if annotations.height == 0 { strip.drawLengthsOfSlivers(above: top, on: &canvas) }
+    if annotations.height == 0, !story.hasFlappingLinks { strip.drawLengthsOfSlivers(above: top, on: &canvas) }
     var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
     y = CutRow(story: story, order: order, time: time).draw(from: y, isUnderStrip: strip.rows > 0, on: &canvas)
     if let phases = Phases(of: story) {

@@ -18,7 +18,8 @@ extension Panel {
     var placer = LabelPlacer(
       obstacles: obstacles(marks), area: area, halo: style.paper,
       steepest: isStory || axes.hasManyLanes && !isLabelledGist ? 30 : 14,
-      tolerance: isStory || axes.hasManyLanes ? 40 : 58, manner: !story.showsGist ? .dense : isStory ? .sparse : .level)
+      tolerance: isLabelledGist ? 30 : isStory || axes.hasManyLanes ? 40 : 58,
+      manner: !story.showsGist ? .dense : isStory ? .sparse : .level)
     // Changes without room for a pill are named beside their bracket.
     for pill in unnamed {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
@@ -119,7 +120,7 @@ extension Panel {
         withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect)
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
-        words: (decides ? ["\(words[0]): quorum"] : []) + words,
+        words: (decides ? ["\(arrow.short): quorum"] : []) + words,
         segment: layout.visible, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,

@@ -85,15 +85,18 @@ struct Passage {
     return passage
   }
 
-  /// Where it shows the last try of a client, the first one on the same lanes: the round by which the command got into the logs.
-  func firstTry(of gist: Gist, in story: DrawnRun) -> Passage? {
-    let answered = story.facts.requests.first { $0.answered?.at == story.caption.focus && $0.attempts.count > 1 }
-    guard let first = answered?.attempts.first?.at, story.contains(first), first < window.from,
-      let round = gist.exchanges.first(where: { $0.from == first })
+  /// Where it shows what the headline is about, and that is a command whose first leader has crashed with it: the round by which the
+  /// command got into the logs, on the same lanes.
+  func firstRound(of gist: Gist, in story: DrawnRun) -> Passage? {
+    guard story.caption.focus.map(window.contains) ?? false, let crash = story.facts.outages.first?.stretch.from,
+      crash < window.from,
+      let asked = story.facts.requests.compactMap(\.attempts.first?.at).last(where: { $0 < crash }),
+      story.contains(asked), crash - asked < story.typicalLatency * 3,
+      let round = gist.exchanges.first(where: { $0.from == asked }), round.to < window.from
     else { return nil }
-    let crash = story.firstFault.flatMap { first < $0 && $0 - first < story.typicalLatency * 3 ? $0 : nil }
-    return Passage(window: ZoomWindow(from: first, to: max(round.to, crash ?? first)), arrows: round.arrows).without(
-      absent)
+    let arrows = round.arrows.filter { !$0.isAnswer }
+    let end = arrows.map(\.end).reduce(crash, max)
+    return Passage(window: ZoomWindow(from: asked, to: end), arrows: arrows).without(absent)
   }
 
   /// Whether a remark tells of a candidate or a message that it spares, so that a reader would look for them in vain.
@@ -156,8 +159,9 @@ struct Passage {
   func windowWithAir(in overview: Overview, isHalf: Bool) -> ZoomWindow {
     let story = overview.story
     let latency = story.typicalLatency.microseconds
-    let lack =
-      (isHalf ? Self.leastLatencies / 2 : Self.leastLatencies) * latency - (window.to - window.from).microseconds
+    // Many lines need the width more than a slope.
+    let least = isHalf ? Self.leastLatencies / 2 : arrows.count > 9 ? Self.leastLatencies - 2 : Self.leastLatencies
+    let lack = least * latency - (window.to - window.from).microseconds
     let half = Elapsed(microseconds: latency / 2)
     let air = Elapsed(microseconds: min(max(lack / 2, latency / 2), latency * 9 / 5))
     let others =

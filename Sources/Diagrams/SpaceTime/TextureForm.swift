@@ -42,16 +42,18 @@ struct TextureForm {
       mayEnlarge
       && (!story.showsGist || story.caption.focus != nil
         || !isFlapping && story.facts.elections.count > Self.mostElections)
-    // Why links that fail unseat a leader is seen only in the messages of one election.
-    let passage = isFlapping && !isEnlarged && mayEnlarge ? ZoomWindow.passage(of: Gist(of: story), in: plain) : nil
-    let overview = passage.map { plain.untangled(for: $0.essentials(in: story)) } ?? plain
+    // Why links that fail unseat a leader is seen only in the messages of one election; and in a short run one would be a smear.
+    let isShort = Double(story.typicalLatency.microseconds) * plain.time.scale > 2
+    let hasPassage = mayEnlarge && story.showsGist && (isFlapping && !isEnlarged || isShort)
+    let passage = hasPassage ? ZoomWindow.passage(of: Gist(of: story), in: plain) : nil
+    let overview = passage.map { plain.withoutRemarks(sparedBy: $0).untangled(for: $0.essentials(in: story)) } ?? plain
     (self.overview, self.story, order) = (overview, story, overview.order)
     let usual = max(story.showsGist ? 30 : 36, 52 - (story.showsGist ? 7 : 4) * Double(max(0, order.count - 5)))
     frame = overview.frame(gap: isFlapping ? Self.idleGap : usual)
     bins = TimeBins(story, overview.time, rhythm: story.heartbeatPeriod)
     // Where one election is enlarged, the requests of the others would only cut the bars to pieces.
     rare = passage == nil ? Self.rare(in: overview) : []
-    let windows = isEnlarged ? ZoomWindow.busiestInLongRun(overview) : []
+    let windows = isEnlarged && passage == nil ? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
       passage.flatMap(overview.enlargement).map { [$0] }
       ?? (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
