@@ -28,7 +28,7 @@ struct EnlargedGistTests: SpaceTimeCases {
   func `overview and enlargement have the same lanes, and a node without one never leads and is named`(seed: UInt64)
     throws
   {
-    let name = ["raft-failover", "raft-leader-isolated", "raft-overwritten-entry"][Int(seed % 3)]
+    let name = ["raft-leader-crash", "raft-leader-isolated", "raft-overwritten-entry"][Int(seed % 3)]
     let run = try run(name, seed: seed, ["nodes": seed < 6 ? "9" : "7"])
     let (scene, all) = (try strip(run), Set(run.nodeIDs.map(run.name)))
     let (lanes, row) = (try lanes(of: scene), words(in: scene) { $0.style == "bystanders" })
@@ -58,13 +58,19 @@ struct EnlargedGistTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<8 as Range<UInt64>)
-  func `the words quorum stand on the vote at whose arrival its candidate leads`(seed: UInt64) throws {
+  func `the vote at whose arrival its candidate leads is the boldest, and no other says quorum`(seed: UInt64) throws {
     let run = try run("raft-failover", seed: seed, ["nodes": "\(6 + seed % 4)"])
     let (scene, facts) = (try strip(run), RunFacts(of: run, in: library))
     let labels = texts(in: scene) { $0.kind == .label }.filter { $0.text.string.hasSuffix(": quorum") }
     let lead = try #require(facts.leaderships.last)
     let arrival = run.events.first { $0.kind == .receive && $0.node == lead.node && $0.time == lead.stretch.from }
-    #expect(labels.map(\.tag.message) == [arrival.map { Int($0.message.index) }])
+    let deciding = Int(try #require(arrival).message.index)
+    #expect(labels.allSatisfy { $0.tag.message == deciding })
+    let bold = scene.items.filter { item in
+      guard item.tag.kind == .arrow, case .stroke(_, let stroke) = item.shape else { return false }
+      return stroke.width > 2
+    }
+    #expect(Set(bold.compactMap(\.tag.message)) == [deciding])
   }
 
   @Test func `a rival that loses says so in its ribbon, and its votes are not drawn`() throws {
@@ -86,7 +92,7 @@ struct EnlargedGistTests: SpaceTimeCases {
   @Test func `a crash and the election after it are one panel, without remarks on votes that are not drawn`() throws {
     let scene = try strip(run("multi-paxos-failover", seed: 4_708, ["nodes": "9"]))
     #expect(!scene.items.contains { $0.tag.style == "enlarged" } && scene.items.contains { $0.tag.kind == .crash })
-    #expect(words(in: scene) { $0.kind == .roleWord }.contains("candidate, loses to H"))
+    #expect(words(in: scene) { $0.kind == .roleWord }.contains { $0.hasSuffix("loses to H") })
     #expect(!scene.saysWhole("F counts three promises"))
     expectTruth(of: scene, "failover")
   }

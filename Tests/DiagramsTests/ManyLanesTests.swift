@@ -95,7 +95,7 @@ struct ManyLanesTests: SpaceTimeCases {
     var copies = 0
     for seed in 0..<16 as Range<UInt64> {
       let run = try run("raft-leader-isolated", seed: seed, ["duplication": "30%"])
-      let labels = words(in: try scene(run)) { $0.kind == .label && $0.message != nil }
+      let labels = words(in: try scene(run) { $0.gist = false }) { $0.kind == .label && $0.message != nil }
       let again = labels.filter { $0.hasSuffix(" again") }
       copies += again.count
       for label in again where label.hasPrefix("heartbeat") {

@@ -85,6 +85,8 @@ extension ZoomWindow {
       passage.window.to = max(passage.window.to, answer.end)
     }
     passage.arrows.sort { ($0.start, $0.message, $0.end) < ($1.start, $1.message, $1.end) }
+    // A copy changes nothing.
+    passage.arrows.removeAll(where: \.isDuplicate)
     passage.spared = muddled
     if story.hasFlappingLinks { passage = passage.untilFirstTakeover(in: story) }
     return passage.withoutLosers(in: story).withoutUnanswered(in: story)
