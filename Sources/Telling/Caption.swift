@@ -8,6 +8,8 @@ public struct Caption: Hashable, Sendable {
   public var headline = ""
   /// System, size, fault: "Raft, three nodes, cold start."
   public var subtitle = ""
+  /// The subtitle for a picture that ends before the aftermath: it promises no restart.
+  package var subtitleBeforeAftermath = ""
   /// The story in numbered remarks, by instant.
   public var callouts: [Callout] = []
   /// Two to four true sentences for readers who cannot see a picture.
@@ -26,14 +28,17 @@ public struct Caption: Hashable, Sendable {
     let (lesson, remarks) = (story.headline(), story.remarks())
     headline = words.opened(lesson.text)
     focus = Story.focus(of: lesson.sentence, among: remarks)
-    let summary = story.summary()
-    subtitle = words.opened(summary.told(in: words))
     let names = story.facts.sharedName.map(words.told)
-    if let names { subtitle += (subtitle.isEmpty ? "" : " ") + names }
-    if let shown = story.facts.shown {
-      let hidden = story.facts.nodeIDs.filter { !shown.contains($0) }
-      subtitle += " \(words.opening(hidden)) left out."
+    func told(_ summary: Summary) -> String {
+      var text = words.opened(summary.told(in: words))
+      if let names { text += (text.isEmpty ? "" : " ") + names }
+      guard let shown = story.facts.shown else { return text }
+      return text + " \(words.opening(story.facts.nodeIDs.filter { !shown.contains($0) })) left out."
     }
+    var summary = story.summary()
+    subtitle = told(summary)
+    summary.troubles.tellsReturn = false
+    subtitleBeforeAftermath = told(summary)
     callouts = remarks.map { remark in
       var callout = Callout(remark, in: words)
       callout.setsScene = story.setsScene(remark, for: lesson.sentence)

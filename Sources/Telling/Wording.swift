@@ -33,6 +33,7 @@ package struct Wording {
   var isCutOut: Bool { partLength != nil }
   /// Whether a run has one node, and no others to ask.
   var isAboutOneNode: Bool { names.count == 1 }
+  var nodeCount: Int { names.count }
   /// Whom a node asks when it asks all: "the others", or "the other".
   var others: String { names.count == 2 ? "the other" : "the others" }
 

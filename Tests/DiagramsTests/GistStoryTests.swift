@@ -83,7 +83,8 @@ struct GistStoryTests: SpaceTimeCases {
     let promises = labels.filter { $0.tag.message.map { run.messages[$0].messageClass == .yes } ?? false }
     #expect(!promises.isEmpty && promises.allSatisfy { $0.text.string.hasSuffix("x1") })
     #expect(scene.saysWhole("promise reports x1") && !labels.contains { $0.text.string.contains("x3") })
-    #expect(words(in: scene) { $0.style == "left out" }.last?.hasSuffix(": x3 is committed, A is back") == true)
+    #expect(
+      words(in: scene) { $0.style == "left out" }.last?.hasSuffix(": another command is committed, A is back") == true)
   }
 
   @Test(arguments: [("multi-paxos-failover", 2_262), ("multi-paxos-leader-crash", 5_967)] as [(String, UInt64)])
@@ -134,7 +135,8 @@ struct GistStoryTests: SpaceTimeCases {
   }
 
   @Test func `a leader that sends entries later has no empty round, and the tries of a client are numbered`() throws {
-    let labels = words(in: try scene(run("raft-client-retry", seed: 3_868, ["nodes": "5"]))) { $0.kind == .label }
+    let scene = try scene(run("raft-client-retry", seed: 3_868, ["nodes": "5"])) { $0.orientation = .down }
+    let labels = words(in: scene) { $0.kind == .label }
     #expect(!labels.contains("heartbeat") && labels.contains { $0.hasPrefix("try 3") }, "\(labels)")
   }
 
@@ -146,5 +148,10 @@ struct GistStoryTests: SpaceTimeCases {
 
   @Test func `a run that six bands would chop up is a strip`() throws {
     #expect(!runsDown(try scene(run("raft-client-retry", seed: 7_121, ["nodes": "7"]))))
+  }
+
+  @Test func `a story has four bands at most, with those at its ends`() throws {
+    let scene = try scene(run("raft-client-retry", seed: 5_699, ["nodes": "7"]))
+    #expect(runsDown(scene) && words(in: scene) { $0.kind == .foldText }.count == 4)
   }
 }

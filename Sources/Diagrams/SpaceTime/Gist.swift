@@ -147,7 +147,8 @@ private struct Links {
     }
   }
 
-  /// Of the answers to a candidate that loses beside a rival, each yes that comes while it stands; without any, one answer.
+  /// Of the answers to a candidate that loses beside a rival, each yes that comes while it stands; without any, one answer. Of the nearest
+  /// lane only the request, where the answer comes too late to matter.
   private func counted(inVain answers: [Arrow], to fan: Step) -> [Arrow] {
     let end = story.nodeEvents[fan.node]?.first { $0.kind == .state && $0.time > fan.at }?.time ?? .never
     let votes = answers.filter { $0.messageClass == .yes && $0.end < end }
@@ -165,7 +166,8 @@ private struct Links {
       let isRival = contested.contains { $0.node == answer.source }
       return (2 * abs(from - to) + (isRival ? 1 : 0), answer.end, answer.message)
     }
-    return answers.min { rank($0) < rank($1) }.map { [$0] } ?? []
+    guard let answer = answers.min(by: { rank($0) < rank($1) }) else { return [] }
+    return [lanes.isEmpty || answer.end < end ? answer : cause(of: answer) ?? answer]
   }
 
   /// The requests of candidates without rivals, and the rounds in which a leader says something for the first time. What goes to a node

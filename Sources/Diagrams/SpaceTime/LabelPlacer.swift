@@ -18,6 +18,8 @@ struct LabelPlacer {
     /// Lanes, pills, walls, folds.
     var solids = GridIndex<OrientedBox>()
     var crosses = GridIndex<OrientedBox>()
+    /// Crosses that would seem to be named by any words near them, each with its message.
+    var losses: [(at: Point, message: Int)] = []
     var texts = GridIndex<OrientedBox>()
   }
 
@@ -160,10 +162,17 @@ struct LabelPlacer {
     var placed: [Placement] = []
     var dropped: [Int] = []
     var named: [Fan: Set<Twins?>] = [:]
+    var worded: Set<Group> = []
     for request in requests where request.twins == nil || named[request.fan]?.contains(request.twins) != true {
-      let isRequired = request.need == .always || named[request.fan] == nil
-      if let text = best(for: request, isRequired: isRequired, on: canvas) {
+      // Among few lines an answer that looks like one with words is not worth a bad place.
+      let isKnown =
+        manner == .sparse && [.yes, .ok].contains(request.group.messageClass) && worded.contains(request.group)
+      let isRequired = request.need == .always || named[request.fan] == nil && !isKnown
+      if let text = best(
+        for: request, isRequired: isRequired, limit: isKnown && !isRequired ? Self.limit / 2 : Self.limit, on: canvas)
+      {
         named[request.fan, default: []].insert(request.twins)
+        worded.insert(request.group)
         obstacles.texts.insert(OrientedBox(text))
         placed.append(Placement(message: request.message, text: text))
       } else {
@@ -173,7 +182,7 @@ struct LabelPlacer {
     return (placed, dropped)
   }
 
-  private func best(for request: Request, isRequired: Bool, on canvas: Canvas) -> Text? {
+  private func best(for request: Request, isRequired: Bool, limit: Double, on canvas: Canvas) -> Text? {
     var fallback: (cost: Double, text: Text)?
     for words in request.words {
       let run = TextRun(words, weight: request.weight, color: request.color)
@@ -188,7 +197,7 @@ struct LabelPlacer {
         if cost < best - 1e-9 { least = (cost, text) }
       }
       guard let least else { continue }
-      if least.cost < Self.limit { return least.text }
+      if least.cost < limit { return least.text }
       if least.cost < (fallback?.cost ?? .infinity) { fallback = least }
     }
     guard isRequired, let fallback, fallback.cost < tolerance else { return nil }
@@ -219,14 +228,19 @@ struct LabelPlacer {
     }
   }
 
+  /// The degrees by which words along a line are turned, from −90 to 90.
+  private static func angle(of segment: Segment) -> Double {
+    let direction = segment.end - segment.start
+    let angle = atan2(direction.y, direction.x) * 180 / .pi
+    return angle > 90 ? angle - 180 : angle <= -90 ? angle + 180 : angle
+  }
+
   /// The words beside a place: along the line, or upright where that is steep.
   private func text(_ run: TextRun, _ extent: TextExtent, height: Double, at place: Place, along segment: Segment)
     -> Text
   {
     let direction = segment.end - segment.start
-    var angle = atan2(direction.y, direction.x) * 180 / .pi
-    if angle > 90 { angle -= 180 }
-    if angle <= -90 { angle += 180 }
+    let angle = Self.angle(of: segment)
     let middle = (extent.ascent - extent.descent) / 2
     let side: Double = place.isBelow ? 1 : -1
     let halo = Text.Halo(color: halo, width: 2.2)
@@ -264,6 +278,8 @@ struct LabelPlacer {
   }
 
   private static let misleading = 70.0
+  /// Pixels from the middle of a cross within which words are read as those of its message.
+  private static let clearOfLoss = 18.0
 
   /// Words with less than half of their ``Manner/air`` give way to shorter ones, and stand only where they are needed; but "accept x" is worth
   /// a tight place, since "x" alone says too little.
@@ -290,6 +306,9 @@ struct LabelPlacer {
     if cost >= least { return .infinity }
     for solid in obstacles.solids.near(grown.bounds) where grown.overlaps(solid) { cost += 60 }
     for cross in obstacles.crosses.near(grown.bounds) where grown.overlaps(cross) { cost += 80 }
+    for loss in obstacles.losses where loss.message != request.message {
+      if box.distance(to: Segment(loss.at, loss.at)) < Self.clearOfLoss { cost += 40 }
+    }
     cost += wedging(of: box, request)
     if manner != .dense, obstacles.texts.count(overlapping: box.grown(by: manner.elbowRoom)) > 0 { cost += 5 }
     if manner == .level, obstacles.solids.count(overlapping: box.grown(by: manner.gap.above, lengthwise: 0)) > 0 {

@@ -5,13 +5,21 @@ import Timelines
 // by the nodes that it passes. From the middle they part.
 
 extension LaneOrder {
+  /// What the lines of an election cost more than others: where two of them cross, and where one passes a lane.
+  struct VoteCosts {
+    var crossing = 0.0
+    var passing = 0.0
+  }
+
   /// The best few orders of the lanes, in which `arrows` are easy to follow, keep off ribbons and the arrows of clients, and no cut is shown
   /// worse; each with what it costs more than the first. `order` itself where lanes or arrows are too many.
   ///
   /// From several orders on, it moves the lane, or swaps the two, by which most is gained, as long as that helps. O(lanes² · arrows²) a move.
-  static func choices(for story: DrawnRun, _ order: [NodeID], arrows: [Arrow]) -> [(order: [NodeID], excess: Double)] {
+  static func choices(for story: DrawnRun, _ order: [NodeID], arrows: [Arrow], votes: VoteCosts = .init()) -> [(
+    order: [NodeID], excess: Double
+  )] {
     guard order.count <= 9, arrows.count <= SpaceTimeFigure.mostStoryArrows else { return [(order, 0)] }
-    let tangle = Tangle(arrows, given: order, in: story)
+    let tangle = Tangle(arrows, given: order, in: story, votes: votes)
     let first = improved(order, tangle)
     let half = order.count / 2
     let others = [Array(first.order.reversed()), Array(order[half...] + order[..<half])].map { improved($0, tangle) }
@@ -20,6 +28,12 @@ extension LaneOrder {
     let near = (([first] + others).map(\.order) + neighbours(of: best.order)).filter { known.insert($0).inserted }
       .map { (order: $0, excess: max(tangle.cost(of: $0) - best.cost, 0)) }
     return [(best.order, 0)] + near.sorted { $0.excess < $1.excess }.prefix(4)
+  }
+
+  /// How often requests for votes and votes cross each other on lanes in this order.
+  static func knots(of arrows: [Arrow], in story: DrawnRun, _ order: [NodeID]) -> Int {
+    let costs = [0, 1].map { Tangle(arrows, given: order, in: story, votes: .init(crossing: $0)).cost(of: order) }
+    return Int((costs[1] - costs[0]).rounded())
   }
 
   /// The nodes that ask for votes or, where none does, send entries. The steepest lines, and most words, are beside them.
@@ -84,6 +98,7 @@ private struct Tangle {
   private let ribbons: [[ClosedRange<Double>]]
   private let clients: [[Double]]
   private let hubs: Set<NodeID>
+  private let votes: LaneOrder.VoteCosts
 
   /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides.
   private static let costs = (passing: 0.9, grazing: 3.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
@@ -92,7 +107,8 @@ private struct Tangle {
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
   private static let near = 0.2
 
-  init(_ arrows: [Arrow], given order: [NodeID], in story: DrawnRun) {
+  init(_ arrows: [Arrow], given order: [NodeID], in story: DrawnRun, votes: LaneOrder.VoteCosts) {
+    self.votes = votes
     let places = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
     let unit = Double(max(story.typicalLatency.microseconds, 1))
     let types = Dictionary(grouping: arrows, by: \.type)
@@ -152,6 +168,7 @@ private struct Tangle {
         let at = time(at: positions[passed])
         let grazes = ends[given[passed]].contains { abs($0 - at) < Self.near }
         cost += line.weight * (Self.costs.passing + (grazes ? Self.costs.grazing : 0))
+        if line.isVote { cost += votes.passing }
         if ribbons[given[passed]].contains(where: { $0.contains(at) }) {
           cost += line.isVote ? Self.surcharges.voteUnderRibbon : Self.surcharges.ribbon
         }
@@ -176,7 +193,8 @@ private struct Tangle {
       // Lines that come from one side and end together are seen as one.
       let side = (place[one.source] - place[one.target]) * (place[other.source] - place[other.target])
       if one.target == other.target, side > 0, abs(one.end - other.end) < Self.near { cost += Self.surcharges.merging }
-      if before * after < -1e-9 { cost += Self.costs.crossing * max(one.weight, other.weight) }
+      guard before * after < -1e-9 else { continue }
+      cost += Self.costs.crossing * max(one.weight, other.weight) + (one.isVote && other.isVote ? votes.crossing : 0)
     }
     return cost
   }

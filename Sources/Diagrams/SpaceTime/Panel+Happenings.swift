@@ -39,10 +39,10 @@ extension Panel {
     return canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room ? words : term
   }
 
-  /// Who wins where a candidate of an enlarged gist does not, in the same term or with the ballot that outbids it: few of a loser's
+  /// Who wins where a candidate of a labelled gist does not, in the same term or with the ballot that outbids it: few of a loser's
   /// messages are drawn, or none.
   private func victor(over stretch: Lane.Stretch, of node: NodeID) -> NodeID? {
-    guard isLabelledGist else { return nil }
+    guard story.showsGist, style.labels == .all else { return nil }
     let elections = story.facts.elections
     guard
       let last = elections.lastIndex(where: { $0.candidacies.contains { $0.node == node && $0.start < stretch.to } }),

@@ -180,6 +180,7 @@ extension Panel {
       if let cross = layout.cross {
         let size = 2 * cross.radius + 5
         obstacles.crosses.insert([Rect(center: cross.at, width: size, height: size)])
+        if axes.orientation == .down, !arrow.isDoomed { obstacles.losses.append((cross.at, arrow.message)) }
       }
       if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }

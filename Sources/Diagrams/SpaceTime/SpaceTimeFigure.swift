@@ -72,11 +72,14 @@ enum SpaceTimeFigure {
   }
 
   /// The subtitle with the direction of time, and what is left out of the picture.
-  static func subtitle(_ story: DrawnRun, _ options: FigureOptions, direction: String) -> String {
+  ///
+  /// - Parameter opening: stands for the subtitle of the caption.
+  static func subtitle(_ story: DrawnRun, _ options: FigureOptions, direction: String, opening: String? = nil) -> String
+  {
     if let subtitle = options.subtitle { return subtitle }
     let isOrder = story.timeline.header.isOrder
     let way = isOrder ? direction.replacing("Time runs", with: "Order, not time, runs") : direction
-    var sentences = [story.caption.subtitle, way].filter { !$0.isEmpty }
+    var sentences = [opening ?? story.caption.subtitle, way].filter { !$0.isEmpty }
     if let clock = story.facts.clock {
       sentences.append("\(clock.date(story.from)), times in \(clock.zone).")
     } else if let origin = story.timeline.header.origin {

@@ -22,12 +22,19 @@ struct StoryEnds {
     if story.to < whole.to {
       let (length, count) = ("the last \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
       let messages = "\(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
-      let deeds = whole.caption.callouts.filter { $0.at > story.to }.map { callout in
-        callout.text.spans.filter(\.isStrong).map(\.text).joined()
-      }
+      let deeds = Self.deeds(after: story.to, in: whole)
       after =
         (deeds.isEmpty ? [] : ["\(length): \(deeds.joined(separator: ", "))"]) + ["\(length): \(messages)", length]
     }
+  }
+
+  /// What the remarks after an instant tell, each once. A command that the picture has not shown goes without its name.
+  private static func deeds(after end: Instant, in whole: DrawnRun) -> [String] {
+    var known: Set<String> = []
+    return whole.caption.callouts.filter { $0.at > end }.map { callout in
+      whole.facts.commitments.contains { $0.at == callout.at }
+        ? "another command is committed" : callout.text.spans.filter(\.isStrong).map(\.text).joined()
+    }.filter { known.insert($0).inserted }
   }
 
   /// What the band above takes, with room for the first pills.

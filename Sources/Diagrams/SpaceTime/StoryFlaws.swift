@@ -6,8 +6,8 @@ enum StoryFlaws {
   /// No other way is tried for a gain of so little.
   static let negligible = 0.5
 
-  /// What it costs that a usual latency takes so few pixels: below 80, pills, heads and words crowd each other, and below 52 badly.
-  static func cost(ofFall pixels: Double) -> Double { max(80 - pixels, 0) / 4 + max(52 - pixels, 0) }
+  /// What it costs that a usual latency takes so few pixels: below 90, pills, heads and words crowd each other, and below 52 badly.
+  static func cost(ofFall pixels: Double) -> Double { max(90 - pixels, 0) / 3 + max(52 - pixels, 0) }
 
   /// What the flaws of a scene cost together; a single message without words costs 2. O(messages²).
   static func cost(of panels: [Panel], in scene: Scene) -> Double {
@@ -28,9 +28,11 @@ enum StoryFlaws {
 
   private static func cost(ofLinesIn panel: Panel) -> Double {
     let broken = panel.pills.reduce(0) { $0 + panel.lines(behind: $1) }
-    let crossings = panel.arrows.reduce(0) { $0 + $1.bridges.count }
+    // A bold line that cuts another one makes a knot.
+    let crossings = panel.arrows.reduce(0) { $0 + $1.bridges.count * ($1.arrow.messageClass == .yes ? 3 : 1) }
     let barePills = panel.style.terms == .all ? 0 : 2
-    return Double(5 * (broken + panel.linesOverClients) + 2 * panel.mergedLines + crossings + barePills)
+    return Double(
+      5 * (broken + panel.linesOverClients) + 3 * panel.mergedLines + 2 * panel.clashingHeads + crossings + barePills)
   }
 
   private static func cost(ofWordsIn panel: Panel, _ items: [Item]) -> Double {
@@ -46,13 +48,13 @@ enum StoryFlaws {
       + 0.7 * Double(bare)
   }
 
-  /// The pixels by which remarks stand off their instants, beyond half a line each.
+  /// The pixels by which remarks stand off their instants, and a line more for each tie that is bent.
   private static func displacement(in scene: Scene) -> Double {
     scene.items.reduce(0) { sum, item in
       guard item.tag.kind == .connector, case .stroke(let path, _) = item.shape, let tie = path.bounds else {
         return sum
       }
-      return sum + max(tie.height - Metrics.noteLeading / 2, 0)
+      return sum + (tie.height > 0 ? tie.height + Metrics.noteLeading : 0)
     }
   }
 }
@@ -67,20 +69,27 @@ extension Panel {
   fileprivate var mergedLines: Int {
     let lines = arrows.map(\.visible)
     return lines.count { line in
-      lines.contains { $0.length > line.length && $0.distance(to: line.start) < 4 && $0.distance(to: line.end) < 4 }
+      lines.contains { $0.length > line.length && $0.distance(to: line.start) < 6 && $0.distance(to: line.end) < 6 }
     }
   }
 
-  /// How many messages between other nodes run behind a pill, or touch it.
+  /// How many heads lie on that of an earlier message.
+  fileprivate var clashingHeads: Int {
+    let tips = arrows.filter(\.reachesTarget).map(\.visible.end)
+    return tips.indices.count { index in tips[..<index].contains { ($0 - tips[index]).length < 7 } }
+  }
+
+  /// How many messages between other nodes run behind a pill or touch it, and how many of its own node have an end under it.
   fileprivate func lines(behind pill: PillLayout) -> Int {
     guard let rect = pill.rect?.inset(by: -3) else { return 0 }
     return arrows.count {
-      $0.arrow.source != pill.node && $0.arrow.target != pill.node && $0.visible.length(inside: rect) > 0
+      $0.arrow.source == pill.node || $0.arrow.target == pill.node
+        ? $0.visible.length(inside: rect.inset(by: 3)) > 2 : $0.visible.length(inside: rect) > 0
     }
   }
 
   /// Whether a node that neither stands nor leads has a pill that misleads: a line runs behind it, so that the node seems to pass that
-  /// on; or the message that brings its term is not drawn.
+  /// on, or it hides a head; or the message that brings its term is not drawn.
   var hasMisleadingPill: Bool {
     pills.contains { pill in
       guard let rect = pill.rect, let lane = lanes[pill.node] else { return false }

@@ -88,8 +88,11 @@ struct StoryForm {
     let way =
       (spared.isEmpty ? "" : SpaceTimeFigure.gistReading)
       + (plan.columns.count > 1 ? "Time runs down, and on in the second column." : "Time runs down.")
-    let top = page.drawHeader(
-      SpaceTimeFigure.headline(story, options), SpaceTimeFigure.subtitle(story, options, direction: way), on: &canvas)
+    let endsEarly =
+      story.facts.outages.contains { !$0.stretch.isOpen && story.to < $0.stretch.to } && story.to < whole.to
+    let subtitle = SpaceTimeFigure.subtitle(
+      story, options, direction: way, opening: endsEarly ? story.caption.subtitleBeforeAftermath : nil)
+    let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas)
     var panels: [Panel] = []
     var bottom = top
     for index in plan.columns.indices {
@@ -237,27 +240,47 @@ struct StoryForm {
     var bottom: Double { position.y + Double(lines.count - 1) * Metrics.noteLeading + 4 }
   }
 
-  /// Remarks in a column at the height of their instants; those that crowd each other make way upwards and downwards, and are tied
-  /// by an elbow.
+  /// Remarks in a column at the height of their instants; those of one instant are one paragraph. Where they crowd each other they move up,
+  /// as far as a straight tie still meets one of their lines; beyond that they make way downwards, and are tied by an elbow.
   private func sideNotes(
     _ callouts: [Callout], _ panel: Panel, _ page: Page, x: Double, _ canvas: Canvas
   ) -> [SideNote] {
-    let places = callouts.map(panel.place)
-    let callouts = callouts.indices.sorted { (places[$0], $0) < (places[$1], $1) }.map { callouts[$0] }
+    let callouts = paragraphs(of: callouts, panel)
     let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
-    let anchors = places.sorted()
+    let anchors = callouts.map(panel.place)
     let heights = texts.map { Double($0.count) * Metrics.noteLeading }
     let spare = (panel.axes.time.end - panel.axes.time.start - heights.reduce(0, +)) / Double(max(heights.count, 1))
     let between = min(max(spare, Self.betweenNotes.least), Self.betweenNotes.usual)
-    let levels = Intervals.spread(anchors, lengths: heights.map { $0 + between }, from: panel.axes.time.start - 9)
+    let reaches = heights.map { $0 - Metrics.noteLeading }
+    var wishes = anchors
+    for index in wishes.indices.dropLast().reversed() {
+      // By whole lines, so that no tie points between two.
+      let lack = anchors[index] + heights[index] + between - wishes[index + 1]
+      let lines = max((lack - 2) / Metrics.noteLeading, 0).rounded(.up)
+      wishes[index] -= min(lines * Metrics.noteLeading, reaches[index])
+    }
+    let levels = Intervals.spread(wishes, lengths: heights.map { $0 + between }, from: panel.axes.time.start - 9)
     return texts.indices.map { index in
       let (anchor, level) = (anchors[index], levels[index])
+      let nearest = min(max(anchor, level), level + reaches[index])
       let tie =
-        abs(level - anchor) < 5
+        abs(nearest - anchor) < 5
         ? [Point(x - 22, anchor), Point(x - 7, anchor)]
-        : [Point(x - 28, anchor), Point(x - 22, anchor), Point(x - 13, level), Point(x - 7, level)]
+        : [Point(x - 28, anchor), Point(x - 22, anchor), Point(x - 13, nearest), Point(x - 7, nearest)]
       return SideNote(
         lines: texts[index], position: Point(x, level + 4), tie: tie, tellsLoss: callouts[index].tellsLoss)
+    }
+  }
+
+  /// The remarks from top to bottom; those whose ties could not be told apart are joined.
+  private func paragraphs(of callouts: [Callout], _ panel: Panel) -> [Callout] {
+    let places = callouts.map(panel.place)
+    return callouts.indices.sorted { (places[$0], $0) < (places[$1], $1) }.reduce(into: []) { joined, index in
+      let callout = callouts[index]
+      guard story.showsGist, let last = joined.last, last.tellsLoss == callout.tellsLoss,
+        places[index] - panel.place(of: last) < Metrics.noteLeading * 0.75
+      else { return joined.append(callout) }
+      joined[joined.count - 1].text = last.text + " " + callout.text
     }
   }
 

@@ -48,10 +48,12 @@ struct StoryPlan {
   /// The degrees at which the median message falls: where the page is short, as a rule, and where events are close: of
   /// many messages, of few, and of few among many lanes, where the shortest fall far more steeply.
   fileprivate static let tilts = (least: 15.5, usual: 21.0, most: 24.0, mostOfFew: 38.0, mostOfFewInFans: 30.0)
-  /// A gist that falls into more pieces is better seen in a strip; the band for a prelude is one of its folds.
+  /// A gist that falls into more pieces is better seen in a strip; the bands for a prelude and an epilogue are among its folds.
   private static let mostFolds = (all: 8, gist: 4)
   /// The handicap of a gist whose remarks stand below it.
   private static let remarksBelow = 10.0
+  /// The bold lines of an election are what a reader follows.
+  private static let voteCosts = LaneOrder.VoteCosts(crossing: 2, passing: 0.5)
   /// The tilts that are tried for a gist, with their handicaps. Between close lanes few messages need to be steep to stand apart.
   private static let gistTilts = (
     ofMany: [(21.5, 0.0), (tilts.most, 0)], ofFew: [(tilts.most, 0.0), (30, 1), (36, 2), (42, 3), (48, 4)]
@@ -102,9 +104,32 @@ struct StoryPlan {
   private typealias Arrangement = (order: [NodeID], excess: Double, folding: Folding)
 
   private static func gists(of story: DrawnRun, _ given: [NodeID], isFixed: Bool) -> [Arrangement] {
-    func gist(_ refusal: Gist.Refusal) -> Gist { Gist(of: story, refusal: refusal, sparesGreetings: true) }
-    let orders = isFixed ? [(given, 0)] : LaneOrder.choices(for: story, given, arrows: gist(.omitted).arrows)
-    return orders.map { ($0.order, $0.excess, Folding(gist(.nearest(among: $0.order)))) }
+    func gist(_ refusal: Gist.Refusal) -> [Arrow] { Gist(of: story, refusal: refusal, sparesGreetings: true).arrows }
+    let arrows = gist(.omitted)
+    func orders(without spared: Set<Arrow>) -> [(order: [NodeID], excess: Double)] {
+      let arrows = arrows.filter { !spared.contains($0) }
+      return isFixed ? [(given, 0)] : LaneOrder.choices(for: story, given, arrows: arrows, votes: voteCosts)
+    }
+    var (spared, choices) = (Set<Arrow>(), orders(without: []))
+    let idle = story.nodes.count > 5 ? idleRequests(among: arrows, in: story) : []
+    if !idle.isEmpty, LaneOrder.knots(of: arrows, in: story, choices[0].order) > 0 {
+      (spared, choices) = (idle, orders(without: idle))
+    }
+    return choices.map { order, excess in
+      (order, excess, Folding(gist: gist(.nearest(among: order)).filter { !spared.contains($0) }))
+    }
+  }
+
+  /// The requests for votes that have no answer among `arrows` and end no ribbon, of broadcasts that have some.
+  private static func idleRequests(among arrows: [Arrow], in story: DrawnRun) -> Set<Arrow> {
+    let asks = arrows.filter { $0.messageClass == .ask && $0.fate == .received }
+    let answered = asks.filter { ask in arrows.contains { $0.source == ask.target && $0.start == ask.end } }
+    let candidacies = story.facts.elections.flatMap(\.candidacies)
+    return Set(asks).subtracting(answered).filter { ask in
+      answered.contains { $0.source == ask.source && $0.start == ask.start }
+        && !story.facts.leaderships.contains { $0.node == ask.target && $0.stretch.to == ask.end }
+        && !candidacies.contains { $0.node == ask.target && $0.end == ask.end }
+    }
   }
 
   /// The few most promising ways for a gist on one grid: each order of the lanes at each tilt.
@@ -158,7 +183,7 @@ struct StoryPlan {
     let repeats: [Rounds.Repeat]
     let arrows: [Arrow]
 
-    init(_ gist: Gist) { (repeats, arrows) = ([], gist.arrows) }
+    init(gist: [Arrow]) { (repeats, arrows) = ([], gist) }
 
     init(_ story: DrawnRun, minimumRepeats: Int) {
       repeats = Rounds.repeats(in: story, minimum: minimumRepeats)
@@ -189,8 +214,8 @@ struct StoryPlan {
     let ofFew = story.nodes.count > 3 ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
     let most = folding.arrows.count <= Self.few ? ofFew : Self.tilts.most
     var scale = story.showsGist ? scale(at: grid.tilt) : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
-    let mostFolds =
-      story.showsGist && !takesAnyHeight ? Self.mostFolds.gist - (story.from > .zero ? 1 : 0) : Self.mostFolds.all
+    let bands = (story.from > .zero ? 1 : 0) + (story.to < story.facts.end ? 1 : 0)
+    let mostFolds = story.showsGist && !takesAnyHeight ? Self.mostFolds.gist - bands : Self.mostFolds.all
     while true {
       let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)
       let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }

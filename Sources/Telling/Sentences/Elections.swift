@@ -2,7 +2,8 @@ import Dialects
 import Facts
 import Timelines
 
-/// "A and B time out 3 ms apart. Both enter t1, vote for themselves and ask the others."
+/// "A and B time out 3 ms apart. Both enter t1, vote for themselves and ask the others." Among five nodes and more it does
+/// not speak of their requests, of which a picture has only a few.
 struct SeveralStand: Remark {
   let election: Election
 
@@ -15,7 +16,8 @@ struct SeveralStand: Remark {
     let spaced = apart == .zero ? "at once" : rivals.count == 2 ? "\(apart) apart" : "within \(apart)"
     return say(
       "\(who) \(timedOut ? "time out" : "stand") \(spaced). \(all) enter ", "\(words.term(election.term))",
-      ", \(words.cast.many) for themselves and ask the others.")
+      words.nodeCount > 4
+        ? " and \(words.cast.many) for themselves." : ", \(words.cast.many) for themselves and ask the others.")
   }
 }
 
@@ -78,10 +80,12 @@ struct Stands: Remark {
     let name = words.name(first.node)
     guard first.timedOut else { return say("\(name) \(words.stand.one) ", "\(words.term(election.term))", ".") }
     if words.isAboutOneNode { return say("\(name) times out and enters ", words.term(election.term), ".") }
+    // Among so many a picture may have only the requests that win.
+    let whom = words.nodeCount > 5 ? "for \(words.vote.many)" : words.others
     return words.votesAreSpent
       ? say(
         "\(name) times out, enters ", "\(words.term(election.term))",
-        " and asks \(asksVotersOnly ? "the other voters" : words.others).")
+        " and asks \(asksVotersOnly ? "the other voters" : whom).")
       : say("\(name) times out and \(words.stand.one) ", words.term(election.term), ".")
   }
 }
@@ -169,7 +173,8 @@ struct NoMajority: Remark {
     let refusals = candidacy.refusalsInTime
     guard count == 1, !refusals.isEmpty else {
       let end = "\(words.era("in", election.term))."
-      return say("\(name) counts \(words.votes(count)).\(words.needed(majority))", "no majority", end)
+      let whose = count == 1 ? ", its own" : ""
+      return say("\(name) counts \(words.votes(count))\(whose).\(words.needed(majority))", "no majority", end)
     }
     let refused = Set(refusals.map(\.voter)).sorted()
     return say(

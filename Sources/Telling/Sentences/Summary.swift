@@ -17,6 +17,8 @@ struct Troubles: Sentence {
   let adversary: Adversary?
   /// Crashes, stops and pauses of nodes that are left out; nil for none.
   let leftOut: Count?
+  /// Whether it says when a node that has crashed is back.
+  var tellsReturn = true
 
   /// Those that began in view.
   private func outages(_ kind: Outage.Kind) -> [Outage] { outages.filter { $0.kind == kind && !$0.stretch.isEarlier } }
@@ -159,6 +161,7 @@ struct Troubles: Sentence {
     case .crash:
       let opening = "\(name) \(isLogged ? "crashes" : "falls silent") \(words.into(outage.stretch.from))"
       if outage.stretch.isOpen { return opening + (isLogged ? " and stays down" : " and does not print again") }
+      guard tellsReturn else { return opening }
       return opening
         + (isLogged
           ? " and is back \(length) later"
@@ -199,7 +202,7 @@ struct Summary: Sentence {
   let distance: Distance?
   var settings: [SettingInForce]
   let run: Span
-  let troubles: Troubles
+  var troubles: Troubles
   /// Whether it says how long a run without troubles is; beside a headline with a length of its own that would be a riddle.
   var tellsLength = true
 
