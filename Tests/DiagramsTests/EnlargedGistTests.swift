@@ -1,5 +1,6 @@
 import Diagrams
 import Facts
+import Scenarios
 import Scenes
 import Testing
 import Timelines
@@ -104,6 +105,32 @@ struct EnlargedGistTests: SpaceTimeCases {
     let scene = try strip(run("raft-overwritten-entry", seed: seed, ["nodes": "\(nodes)"]))
     #expect(arrows(of: .no, in: scene).isEmpty && !scene.saysWhole("steps down"))
     #expect(words(in: scene) { $0.kind == .label }.contains("x=3 committed"))
+  }
+
+  @Test(
+    arguments: [("raft-client-retry", 7, 87), ("raft-client-retry", 6, 6_214), ("raft-disk-faults", 9, 41)]
+      as [(String, Int, UInt64)])
+  func `a commit is shown with a majority of acknowledgements, also where they answer two rounds`(
+    name: String, nodes: Int, seed: UInt64
+  ) throws {
+    let run = try run(name, seed: seed, ["nodes": "\(nodes)"])
+    let drawn = arrows(of: .ok, in: try strip(run))
+    #expect(2 * (Set(drawn.map { run.messages[$0].source }).count + 1) > nodes)
+  }
+
+  @Test func `the start is not said to be missing where the picture begins with the run`() throws {
+    let scene = try strip(run("raft-election", seed: 1, ["nodes": "9", "firstTimeouts": "A:1ms"]))
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not drawn: the end and ") })
+  }
+
+  @Test func `an author's note on a loser stays among the remarks`() throws {
+    let plain = try run("raft-leader-isolated", seed: 4_239, ["nodes": "9"])
+    let stood = try #require(RunFacts(of: plain, in: library).elections.last?.candidacies.last)
+    let note = "  - {at: \(stood.start.microseconds + 5_000)us, note: too late, of: \(plain.name(stood.node))}\n"
+    let text = try ScenarioCatalog.yaml(named: "raft-leader-isolated").replacing("events:\n", with: "events:\n" + note)
+    let run = try Scenario(reading: text, file: "s.yaml", name: "s").run(
+      seed: 4_239, overrides: [Override("nodes", "9")])
+    #expect(try strip(run).saysWhole("Note on H: too late"))
   }
 
   @Test func `the tally of a candidate is the votes that are drawn, and its own`() throws {

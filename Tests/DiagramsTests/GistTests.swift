@@ -129,7 +129,7 @@ struct GistTests: SpaceTimeCases {
   @Test func `a split vote among takeovers is not the headline of a picture that tells of the takeovers`() throws {
     let run = try run("raft-flapping-link", seed: 2_104, ["nodes": "5"])
     #expect(RunFacts(of: run, in: library).elections.contains { $0.outcome == .split })
-    #expect(try scene(run).title.hasSuffix("takeovers are by a node cut from the leader"))
+    #expect(try scene(run).title.hasSuffix("as links to the leader fail"))
   }
 
   @Test func `the log shows the entry that is overwritten, and the copy that has no effect`() throws {

@@ -9,7 +9,7 @@ extension DrawnRun {
   private static let leastAllToAll = (senders: 4, messages: 20)
 
   /// Of the rounds in which all nodes tell all others the same, the messages that a picture can do without. What stays is what one node
-  /// hears until that is enough for it, what visibly changes any other, and what is lost by chance or lied. O(messages log messages).
+  /// hears until that is enough for it, what visibly changes any other, and what is lost by chance or lied. O(messages × lanes²).
   var surplusOfAllToAll: Set<Int> {
     guard sparesCrowds, nodes.count > Self.leastAllToAll.senders else { return [] }
     struct Step: Hashable {

@@ -78,6 +78,8 @@ private struct Links {
   private let contested: Set<Step>
   /// The steps in which a node asks for the votes that elect it.
   private var winning: Set<Step> = []
+  /// By message: the round whose entries it repeats.
+  private var firstRounds: [Int: Step] = [:]
 
   init(_ story: DrawnRun, refusal: Gist.Refusal) {
     (self.story, self.refusal) = (story, refusal)
@@ -97,16 +99,27 @@ private struct Links {
     for arrow in story.arrows where arrow.fate == .received {
       arrivals[Step(node: arrow.target, at: arrow.end)] = arrow
     }
+    var latest: [NodeID: Arrow] = [:]
+    for arrow in story.arrows where arrow.messageClass == .append && !arrow.detail.isEmpty {
+      if let round = latest[arrow.source], round.detail == arrow.detail, round.term == arrow.term,
+        arrow.start - round.start <= story.typicalLatency * 5
+      {
+        firstRounds[arrow.message] = Step(node: arrow.source, at: round.start)
+      } else {
+        latest[arrow.source] = arrow
+      }
+    }
     winning = Set(story.arrows.filter { $0.messageClass == .yes && hasEffect($0) }.map(origin))
   }
 
   /// The message on whose arrival it was sent.
   func cause(of arrow: Arrow) -> Arrow? { arrivals[Step(node: arrow.source, at: arrow.start)] }
 
-  /// The step in which it was sent or, of an answer, that in which its question was.
+  /// The step in which it was sent or, of an answer, that in which its question was. A round that repeats the entries of one that is
+  /// still under way belongs to that: the answers to both make the majority.
   func origin(of arrow: Arrow) -> Step {
     let first = arrow.isAnswer ? cause(of: arrow) ?? arrow : arrow
-    return Step(node: first.source, at: first.start)
+    return firstRounds[first.message] ?? Step(node: first.source, at: first.start)
   }
 
   /// The answers that arrive or are still on their way, by the step of their questions.
@@ -142,7 +155,12 @@ private struct Links {
     }
     // A remark may name a vote that comes too late.
     let remarks = story.caption.callouts.filter { $0.at == last }.map(\.text.plain)
-    return consents.filter { answer in
+    // Who acknowledges two rounds counts once.
+    var senders: Set<NodeID> = []
+    let distinct = consents.sorted { ($0.end, $0.message) < ($1.end, $1.message) }.filter {
+      senders.insert($0.source).inserted || $0.messageClass != .ok || hasEffect($0)
+    }
+    return distinct.filter { answer in
       answer.end <= last || remarks.contains { $0.contains(" \(story.timeline.name(answer.source))’") }
     }
   }

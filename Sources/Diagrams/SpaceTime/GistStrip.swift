@@ -13,6 +13,8 @@ struct GistStrip {
   /// The messages that the overview draws as lines.
   let lines: [Arrow]
   let ticks: RoundTicks
+  /// Whether only the nodes whose links are cut have ticks.
+  let hasTicksOfFew: Bool
   /// Which changes have pills in the overview.
   let terms: Panel.Style.Terms
 
@@ -32,7 +34,11 @@ struct GistStrip {
       }
     }
     let drawn = Set(lines.map(\.message))
-    let rest = overview.arrows.filter { !drawn.contains($0.message) && lanes.contains($0.target) }
+    // Where links fail again and again, those who hear every leader would be rows of ticks that say nothing.
+    let isFlapping = plain.story.hasFlappingLinks && !zooms.isEmpty
+    let hearers = isFlapping ? lanes.filter(plain.story.facts.cuts.flatMap { $0.sides.joined() }.contains) : lanes
+    hasTicksOfFew = hearers.count < lanes.count
+    let rest = overview.arrows.filter { !drawn.contains($0.message) && hearers.contains($0.target) }
     terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
     ticks = RoundTicks(among: rest, in: overview, terms: terms).adding(losses)
   }
@@ -73,7 +79,8 @@ struct GistStrip {
       return arrows.filter { ($0.fate == .lost(.partition) ? stopped : kept).contains($0.message) }
     }
     let remarked = gist.exchanges.filter { exchange in
-      exchange.arrows.count <= 2 && overview.callouts.contains { exchange.from <= $0.at && $0.at <= exchange.to }
+      exchange.arrows.count <= 2
+        && overview.callouts.contains { $0.at == exchange.to && $0.node == exchange.arrows.last?.target }
     }
     let told = Set(remarked.flatMap(\.arrows).filter { ![.yes, .ok, .ask].contains($0.messageClass) }.map(\.message))
     let clients = overview.story.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }

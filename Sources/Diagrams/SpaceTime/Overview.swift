@@ -80,14 +80,14 @@ struct Overview {
     var overview = self
     // That a winner has asked for votes goes without saying where these are not enlarged.
     func isImplied(_ callout: Callout) -> Bool {
-      !passage.window.contains(callout.at)
+      !passage.window.contains(callout.at) && story.facts.notes.isEmpty
         && story.facts.elections.contains { election in
           guard case .won(let winner, let at) = election.outcome else { return false }
           return winner == callout.node && election.start == callout.at
             && callouts.contains { $0.at == at && $0.weight > callout.weight }
         }
     }
-    overview.callouts.removeAll { $0.at != story.caption.focus && (passage.spares($0) || isImplied($0)) }
+    overview.callouts.removeAll { $0.at != story.caption.focus && (passage.spares($0, in: story) || isImplied($0)) }
     return overview
   }
 

@@ -27,13 +27,20 @@ extension Panel {
     arrow.isTelling || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow)
   }
 
-  /// Whether it is the one among several consents of an enlarged gist by which its receiver leads, commits or decides.
+  /// Whether it is the consent by which its receiver leads, commits or decides, in a gist that shows a majority of them. In a story only
+  /// acknowledgements are told apart so: its votes have their remark beside them.
   func completesQuorum(_ arrow: Arrow) -> Bool {
-    guard isLabelledGist, story.facts.transaction == nil, [.yes, .ok].contains(arrow.messageClass),
-      arrow.fate == .received
+    guard isLabelledGist && arrow.messageClass == .yes || stressesAcknowledgements && arrow.messageClass == .ok,
+      story.facts.transaction == nil, arrow.fate == .received
     else { return false }
-    let consents = arrows.map(\.arrow).filter { $0.target == arrow.target && $0.messageClass == arrow.messageClass }
-    guard consents.count > 1, consents.count(where: { $0.end == arrow.end }) == 1 else { return false }
+    let consents = arrows.map(\.arrow).filter {
+      $0.target == arrow.target && $0.messageClass == arrow.messageClass && $0.fate == .received && $0.end <= arrow.end
+        && $0.term == arrow.term
+    }
+    let (senders, voters) = (Set(consents.map(\.source)).count, story.timeline.nodes.count)
+    guard senders > 1, 2 * (senders + 1) > voters, consents.count(where: { $0.end == arrow.end }) == 1 else {
+      return false
+    }
     return story.nodeEvents[arrow.target]?.contains {
       $0.time == arrow.end && ($0.kind == .commit || $0.kind == .decide || $0.kind == .state && $0.role == .leader)
     } ?? false

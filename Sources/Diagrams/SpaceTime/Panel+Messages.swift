@@ -89,7 +89,9 @@ extension Panel {
     var pen = Pen(layout.arrow, penWeight, theme: canvas.theme)
     if isBackground(layout) { pen.color = pen.color.opacity(0.75).over(style.paper) }
     if isOverwriting(layout.arrow) { (pen.width, pen.length) = (2.4, 10) }
-    if isLabelledGist { pen.width = widthInGist(layout.arrow) ?? pen.width }
+    if isLabelledGist || stressesAcknowledgements && layout.arrow.messageClass == .ok {
+      pen.width = widthInGist(layout.arrow) ?? pen.width
+    }
     // Where lanes stand close, a head of full length would leave no line.
     let line = min(layout.visible.length, layout.pieces.last?.length ?? 0)
     if layout.reachesTarget { pen.length = min(pen.length, max(3, line * 0.75)) }

@@ -113,6 +113,9 @@ struct Panel {
   /// Whether it is the panel of a gist whose time runs right and in which every line is to be followed.
   var isLabelledGist: Bool { story.showsGist && axes.orientation == .right && style.labels == .all }
 
+  /// Whether acknowledgements are few enough to be drawn strong: in the story of a gist as well.
+  var stressesAcknowledgements: Bool { story.showsGist && style.labels == .all }
+
   /// Whether a ribbon lies wholly under a pill.
   func isHidden(_ stretch: Lane.Stretch, of node: NodeID) -> Bool {
     guard stretch.condition.isRibbon else { return false }

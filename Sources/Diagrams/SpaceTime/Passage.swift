@@ -51,7 +51,11 @@ struct Passage {
   func withoutUnanswered(in story: DrawnRun) -> Passage {
     guard story.nodes.count > 6 else { return self }
     func isAnswered(_ arrow: Arrow) -> Bool {
-      arrows.contains { $0.isAnswer && $0.source == arrow.target && $0.start == arrow.end }
+      // One that refuses later has learnt its term from it.
+      arrows.contains {
+        $0.isAnswer && $0.source == arrow.target
+          && ($0.start == arrow.end || $0.messageClass == .no && $0.start > arrow.end)
+      }
     }
     var passage = self
     passage.arrows.removeAll { arrow in
@@ -100,8 +104,12 @@ struct Passage {
   }
 
   /// Whether a remark tells of a candidate or a message that it spares, so that a reader would look for them in vain.
-  func spares(_ callout: Callout) -> Bool {
-    guard window.contains(callout.at), let node = callout.node else { return false }
+  /// An author's note, a fault and a loss are told in any case.
+  func spares(_ callout: Callout, in story: DrawnRun) -> Bool {
+    let faults = story.facts.outages.flatMap { [$0.stretch.from, $0.stretch.to] }
+    guard window.contains(callout.at), let node = callout.node, !callout.tellsLoss, !faults.contains(callout.at),
+      !story.facts.notes.contains(where: { $0.at == callout.at })
+    else { return false }
     func isTold(_ arrow: Arrow) -> Bool { arrow.target == node && arrow.end == callout.at }
     return losers.contains(node) || spared.contains(where: isTold) && !arrows.contains(where: isTold)
   }

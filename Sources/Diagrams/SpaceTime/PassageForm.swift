@@ -36,7 +36,8 @@ struct PassageForm {
     let (panel, bottom) = frame.drawPanel(style, zoom.arrows, discs, from: rows, overview.page, on: &canvas)
     let drawn = Set(panel.arrows.map(\.arrow.message))
     let leftOut = Legend.entry(
-      counting: whole.arrows.filter { !drawn.contains($0.message) }, besides: ["the start", "the end"],
+      counting: whole.arrows.filter { !drawn.contains($0.message) },
+      besides: (zoom.shown.from > whole.from ? ["the start"] : []) + (zoom.shown.to < whole.to ? ["the end"] : []),
       opening: "not drawn")
     let height = overview.drawFoot([panel], votes: nil, own: ([], leftOut), from: bottom, on: &canvas)
     return SpaceTimeFigure.finish(

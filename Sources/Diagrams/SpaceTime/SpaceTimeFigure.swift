@@ -32,6 +32,7 @@ enum SpaceTimeFigure {
     story.sparesCrowds = maySpare && !facts.isImported && !facts.header.isOrder && facts.violations.isEmpty
     story.allowsGist = maySpare && story.hasGist
     story.showsGist = story.allowsGist && story.nodes.count > 4
+    if story.showsGist { story = story.withFirstCommits() }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     // The author's remarks stand above a plot whose time runs right.
     if options.orientation != .right, options.orientation == .down || options.annotations.isEmpty,
@@ -39,7 +40,7 @@ enum SpaceTimeFigure {
     {
       return scene
     }
-    let overview = Overview(story.showsGist ? story.withFirstCommits() : story, options, canvas)
+    let overview = Overview(story, options, canvas)
     guard story.showsGist else {
       return isStrip(overview) ? StripForm(overview).scene(canvas) : TextureForm(overview).scene(canvas)
     }

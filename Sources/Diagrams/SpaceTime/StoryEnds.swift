@@ -15,7 +15,8 @@ struct StoryEnds {
       let length = "the first \(story.from - whole.from)"
       let leads = whole.facts.leaderships.filter { $0.stretch.from < story.from }.map { lead in
         let term = lead.term.isKnown ? " " + whole.dialect.short(lead.term) : ""
-        return "\(whole.timeline.name(lead.node)) \(whole.dialect.words[.lead].one)\(term) from \(lead.stretch.from) on"
+        let name = Wording.subject(whole.timeline.name(lead.node))
+        return "\(name) \(whole.dialect.words[.lead].one)\(term) from \(lead.stretch.from) on"
       }
       before = ["\(length): \(leads.joined(separator: ", "))", length]
     }

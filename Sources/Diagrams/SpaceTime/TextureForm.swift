@@ -46,16 +46,18 @@ struct TextureForm {
     let isShort = Double(story.typicalLatency.microseconds) * plain.time.scale > 2
     let hasPassage = mayEnlarge && story.showsGist && (isFlapping && !isEnlarged || isShort)
     let passage = hasPassage ? ZoomWindow.passage(of: Gist(of: story), in: plain) : nil
-    let overview = passage.map { plain.withoutRemarks(sparedBy: $0).untangled(for: $0.essentials(in: story)) } ?? plain
+    let arranged = passage.map { plain.withoutRemarks(sparedBy: $0).untangled(for: $0.essentials(in: story)) }
+    let election = passage.flatMap { arranged?.enlargement(of: $0) }
+    let overview = election == nil ? plain : arranged ?? plain
     (self.overview, self.story, order) = (overview, story, overview.order)
     let usual = max(story.showsGist ? 30 : 36, 52 - (story.showsGist ? 7 : 4) * Double(max(0, order.count - 5)))
     frame = overview.frame(gap: isFlapping ? Self.idleGap : usual)
     bins = TimeBins(story, overview.time, rhythm: story.heartbeatPeriod)
     // Where one election is enlarged, the requests of the others would only cut the bars to pieces.
-    rare = passage == nil ? Self.rare(in: overview) : []
-    let windows = isEnlarged && passage == nil ? ZoomWindow.busiestInLongRun(overview) : []
+    rare = election == nil ? Self.rare(in: overview) : []
+    let windows = isEnlarged && election == nil ? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
-      passage.flatMap(overview.enlargement).map { [$0] }
+      election.map { [$0] }
       ?? (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
       ?? Array(windows.compactMap(overview.enlargement).prefix(1))
     // Of elections that were won at once, an enlargement says enough.

@@ -53,7 +53,12 @@ struct VoteMatrix {
       election.outcome == .split && election.start >= story.firstFault ?? .zero
         && !enlarged.contains { $0.from <= election.start && election.start <= $0.to }
     }
-    if story.showsGist, overview.options.enlargements, Self.count(votesOf: split) <= Self.mostArrows { return nil }
+    // Nor is there where the headline is about one moment.
+    if story.showsGist, overview.options.enlargements,
+      Self.count(votesOf: split) <= Self.mostArrows || story.caption.focus != nil
+    {
+      return nil
+    }
     let all = story.seen.elections.flatMap { election in
       election.candidacies.map { Row(term: election.term, candidacy: $0, outcome: election.outcome) }
     }.filter { story.contains($0.candidacy.start) && overview.order.contains($0.candidacy.node) }

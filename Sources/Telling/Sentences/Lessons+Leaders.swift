@@ -217,11 +217,8 @@ struct ManyLeaders: Headline {
     if deaf.number > 1 { return ["\(opening): lost \(words.heartbeat.many), new \(words.election.many)", opening] }
     if let usurpers {
       let times = Wording.times(usurpers.number)
-      // A reader counts all changes.
-      if usurpers.number < count - 1 {
-        let share = Wording.capitalised("\(Wording.word(usurpers.number)) of \(Wording.count(count - 1, "takeover"))")
-        return ["\(share) are by a node cut from the \(words.leader.one)", opening]
-      }
+      // A reader would count all changes, and look for those that are meant.
+      if usurpers.number < count - 1 { return ["\(opening), as links to the \(words.leader.one) fail", opening] }
       return ["Cut from the \(words.leader.one), a node takes over: \(times) in \(Wording.span(run.length))", opening]
     }
     if Set(leaderships.map(\.node)).count == 1 {
