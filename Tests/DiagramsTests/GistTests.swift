@@ -126,6 +126,16 @@ struct GistTests: SpaceTimeCases {
     expectTruth(of: scene, "seed \(seed)")
   }
 
+  @Test(arguments: [(6, 1_049), (7, 9_567), (5, 5_946)] as [(Int, UInt64)])
+  func `links that fail have a wall where only their nodes have lanes, and nothing arrives through it`(
+    nodes: Int, seed: UInt64
+  ) throws {
+    let scene = try scene(run("raft-flapping-link", seed: seed, ["nodes": "\(nodes)"]))
+    #expect(scene.items.count { $0.tag.kind == .wall && $0.tag.style == "hatch" } == 3)
+    #expect(words(in: scene) { $0.style == "bystanders" }.contains { $0.hasSuffix("reach both sides throughout") })
+    expectTruth(of: scene, "seed \(seed)")
+  }
+
   @Test func `a split vote among takeovers is not the headline of a picture that tells of the takeovers`() throws {
     let run = try run("raft-flapping-link", seed: 2_104, ["nodes": "5"])
     #expect(RunFacts(of: run, in: library).elections.contains { $0.outcome == .split })

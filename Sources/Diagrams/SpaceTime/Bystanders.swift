@@ -24,9 +24,13 @@ struct Bystanders {
   func draw(at y: Double, _ time: TimeMap, _ story: DrawnRun, on canvas: inout Canvas) -> Rect {
     let row = Rect(minX: time.start, minY: y - 7, maxX: time.end, maxY: y + 7)
     let room = time.unfolded(row)
+    let areUncut =
+      !story.facts.cuts.isEmpty && story.facts.cuts.allSatisfy { Set($0.sides.joined()).isDisjoint(with: nodes) }
     let role =
-      nodes.allSatisfy(story.onlyFollows)
-      ? "\(story.dialect.noun(.follower).many) throughout" : "none of them \(story.dialect.words[.lead].one)"
+      areUncut
+      ? "reach both sides throughout"
+      : nodes.allSatisfy(story.onlyFollows)
+        ? "\(story.dialect.noun(.follower).many) throughout" : "none of them \(story.dialect.words[.lead].one)"
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
     let words = ["\(names): \(role)", role].first { canvas.width($0, size: Metrics.smallSize) + 40 <= room.width }
     let gap = (from: room.minX + 14, to: room.minX + 26 + canvas.width(words ?? "", size: Metrics.smallSize))

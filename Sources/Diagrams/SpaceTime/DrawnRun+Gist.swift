@@ -71,8 +71,19 @@ extension DrawnRun {
     return start < to ? part(from: start, to: to) : nil
   }
 
+  /// Whether a lead ends as it arrives.
+  func deposes(_ arrow: Arrow) -> Bool {
+    facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
+  }
+
+  /// Whether it is of the first round of a leader, arrives, and deposes nobody.
+  func isGreeting(_ arrow: Arrow) -> Bool {
+    arrow.messageClass == .append && !arrow.isLost && !deposes(arrow)
+      && facts.leaderships.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
+  }
+
   /// Whether the gist is shown of a run in which some links are cut more than once, and no cut parts all nodes.
   var hasFlappingLinks: Bool {
-    showsGist && facts.cuts.count > 1 && !facts.cuts.contains { $0.isComplete(among: nodes.count) }
+    showsGist && facts.cuts.count > 1 && !facts.cuts.contains { $0.isComplete(among: timeline.nodes.count) }
   }
 }

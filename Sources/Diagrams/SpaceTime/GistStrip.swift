@@ -13,8 +13,6 @@ struct GistStrip {
   /// The messages that the overview draws as lines.
   let lines: [Arrow]
   let ticks: RoundTicks
-  /// Whether only the nodes whose links are cut have ticks.
-  let hasTicksOfFew: Bool
   /// Which changes have pills in the overview.
   let terms: Panel.Style.Terms
 
@@ -27,18 +25,14 @@ struct GistStrip {
     var losses = zooms.isEmpty ? [] : Self.commonLosses(among: wanted, in: overview)
     let others = wanted.filter { !losses.contains($0) }
     lines = zooms.isEmpty ? others : Self.withoutBlots(others, in: overview)
-    if !zooms.isEmpty, plain.story.hasFlappingLinks {
-      // No wall stands where links fail: the ticks of a node that misses its leader hang down.
+    if !zooms.isEmpty, plain.story.hasFlappingLinks, bystanders == nil {
+      // No wall stands where others pass between the lanes: the ticks of a node that misses its leader hang down.
       losses += between.filter {
         $0.fate == .lost(.partition) && $0.messageClass == .append && plain.story.contains($0.end)
       }
     }
     let drawn = Set(lines.map(\.message))
-    // Where links fail again and again, those who hear every leader would be rows of ticks that say nothing.
-    let isFlapping = plain.story.hasFlappingLinks && !zooms.isEmpty
-    let hearers = isFlapping ? lanes.filter(plain.story.facts.cuts.flatMap { $0.sides.joined() }.contains) : lanes
-    hasTicksOfFew = hearers.count < lanes.count
-    let rest = overview.arrows.filter { !drawn.contains($0.message) && hearers.contains($0.target) }
+    let rest = overview.arrows.filter { !drawn.contains($0.message) && lanes.contains($0.target) }
     terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
     ticks = RoundTicks(among: rest, in: overview, terms: terms).adding(losses)
   }
@@ -58,10 +52,19 @@ struct GistStrip {
       return (plain, nil, [])
     }
     let told = plain.withoutRemarks(sparedBy: weightiest)
+    if let (overview, row) = told.walledOff {
+      // Votes go to those who reach both sides, who have no lanes above: the enlargement has its own, and no wall.
+      let busy = weightiest.essentials(in: told.story).flatMap { [$0.source, $0.target] }
+      let idle = Set(told.order).subtracting(busy + [told.story.facts.leaderships.first?.node].compactMap(\.self))
+      let own = weightiest.without(idle)
+      if let zoom = told.untangled(for: own.essentials(in: told.story)).enlargement(of: own) {
+        return (overview, row, [zoom])
+      }
+    }
     let passage = weightiest.fromCrash(in: told) ?? weightiest
     let needed = Set(gist.arrows.filter { $0.isLost && !$0.isDoomed }.flatMap { [$0.source, $0.target] })
     let fewer = passage.without(passage.listeners(in: told, during: told.story, but: needed))
-    let arranged = fewer.absent.count > 1 ? told.untangled(for: fewer) : nil
+    let arranged = fewer.absent.count > 1 && !told.story.hasFlappingLinks ? told.untangled(for: fewer) : nil
     let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: told.story))
     let shown = arranged == nil ? passage : fewer
     let pair = shown.firstRound(of: gist, in: told.story).flatMap { overview.enlargements(of: $0, beside: shown) }
@@ -95,7 +98,9 @@ struct GistStrip {
     return arrows.filter { arrow in
       let isEnlarged = parts.contains { $0.from <= arrow.start && arrow.start <= $0.to }
       if arrow.fate == .lost(.partition) {
-        if overview.story.hasFlappingLinks { return false }
+        if overview.story.hasFlappingLinks, lanes.count == overview.order.count || arrow.messageClass == .ask {
+          return false
+        }
         return stopped.contains(arrow.message) && !isAmongClients(arrow) && !(isEnlarged && arrow.messageClass == .ask)
       }
       return told.contains(arrow.message) && !isEnlarged && !overview.story.hasFlappingLinks

@@ -8,6 +8,8 @@ struct Overview {
   private(set) var story: DrawnRun
   let options: FigureOptions
   private(set) var order: [NodeID]
+  /// How many of them walls have to part; the others reach both sides.
+  private var laneCount = Int.max
   private(set) var time: TimeMap
   /// The messages that no fold hides.
   let arrows: [Arrow]
@@ -103,6 +105,24 @@ struct Overview {
     return nil
   }
 
+  /// Where the same links fail again and again and only their nodes lead: these alone on lanes, so that a wall parts them and nothing passes
+  /// it, and all others in a row below. Nil elsewhere.
+  var walledOff: (Overview, Bystanders)? {
+    let (cuts, leaders) = (story.facts.cuts, story.facts.leaderships.map(\.node))
+    guard story.hasFlappingLinks, options.nodes.isEmpty, let sides = cuts.first?.sides, sides.count == 2,
+      cuts.allSatisfy({ $0.sides == sides && !$0.oneWay }),
+      Set(story.lanes(among: order, with: [])) == Set(sides.joined())
+    else { return nil }
+    // Who leads first stands at the wall.
+    func rank(_ node: NodeID) -> (Int, NodeID) { (-(leaders.firstIndex(of: node) ?? leaders.count), node) }
+    let ranked = sides.map { $0.sorted { rank($0) < rank($1) } }
+    let lanes = ranked[0] + ranked[1].reversed()
+    guard let row = Bystanders(Set(order).subtracting(lanes), below: lanes, of: story) else { return nil }
+    var overview = self
+    (overview.order, overview.laneCount) = (lanes + row.nodes, lanes.count)
+    return (overview, row)
+  }
+
   /// Upside down an order is as good: the first leader stands above the second, as they are told.
   private func untangled(_ lanes: [NodeID], for arrows: [Arrow]) -> [NodeID] {
     let order = LaneOrder.choices(for: story, lanes, arrows: arrows)[0].order
@@ -182,7 +202,8 @@ struct Overview {
     strip.draw(from: top + annotations.height, on: &canvas)
     if annotations.height == 0, !story.hasFlappingLinks { strip.drawLengthsOfSlivers(above: top, on: &canvas) }
     var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
-    y = CutRow(story: story, order: order, time: time).draw(from: y, isUnderStrip: strip.rows > 0, on: &canvas)
+    y = CutRow(story: story, order: Array(order.prefix(laneCount)), time: time).draw(
+      from: y, isUnderStrip: strip.rows > 0, on: &canvas)
     if let phases = Phases(of: story) {
       phases.draw(from: y, time, .right, on: &canvas)
       y += Phases.breadth + LeaderStrip.air

@@ -34,8 +34,9 @@ extension Panel {
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
     let signs = style.labels == .none ? flags : self.marks
-    // The first request stands at the edge of the plot, and its words have few places.
-    let early = signs.filter { !isStory && story.showsGist && $0.kind == .request }.prefix(1)
+    // The first request stands at the edge of the plot, and its words have few places. Tries are what a picture of them is about.
+    let early = signs.filter { !isStory && story.showsGist && $0.kind == .request }
+      .prefix(story.facts.requests.contains { $0.attempts.count > 1 } ? .max : 1)
     for mark in early { drawWords(of: mark, with: &placer, on: &canvas) }
     for happening in happenings {
       let (rect, words, color) = (happening.rect, happening.words, happening.color)
@@ -61,7 +62,9 @@ extension Panel {
     guard !mark.words.isEmpty else { return }
     let (words, color) = (words(of: mark), mark.kind.color(canvas.theme))
     var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, on: canvas)
-    if text == nil, isLabelledGist { text = placer.place(near: mark.rect, words, color: color, on: canvas) }
+    if text == nil, isLabelledGist || story.showsGist && mark.kind == .commit {
+      text = placer.place(near: mark.rect, words, color: color, on: canvas)
+    }
     guard let text else { return }
     canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
   }

@@ -42,7 +42,7 @@ struct Passage {
     }
     let kept = passage.arrows
     passage.arrows.removeAll { ask in
-      ask.messageClass == .ask && !ask.isLost && !kept.contains { isAnswered(ask, by: $0) } && !deposes(ask, story)
+      ask.messageClass == .ask && !ask.isLost && !kept.contains { isAnswered(ask, by: $0) } && !story.deposes(ask)
     }
     return passage
   }
@@ -59,7 +59,7 @@ struct Passage {
     }
     var passage = self
     passage.arrows.removeAll { arrow in
-      !arrow.isAnswer && arrow.fate == .received && !isAnswered(arrow) && !deposes(arrow, story)
+      !arrow.isAnswer && arrow.fate == .received && !isAnswered(arrow) && !story.deposes(arrow)
         && arrows.contains {
           $0.source == arrow.source && $0.start == arrow.start && $0.type == arrow.type && isAnswered($0)
         }
@@ -188,12 +188,6 @@ struct Passage {
 
   /// Whether it is of the first round of a leader, has no answer here, and deposes nobody.
   private func isGreeting(_ arrow: Arrow, _ story: DrawnRun) -> Bool {
-    arrow.messageClass == .append && !arrow.isLost && !deposes(arrow, story)
-      && story.facts.leaderships.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
-      && !arrows.contains { $0.messageClass == .ok && $0.target == arrow.source }
-  }
-
-  private func deposes(_ arrow: Arrow, _ story: DrawnRun) -> Bool {
-    story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
+    story.isGreeting(arrow) && !arrows.contains { $0.messageClass == .ok && $0.target == arrow.source }
   }
 }

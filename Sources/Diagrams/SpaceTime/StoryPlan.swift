@@ -116,7 +116,12 @@ struct StoryPlan {
       (spared, choices) = (idle, orders(without: idle))
     }
     return choices.map { order, excess in
-      (order, excess, Folding(gist: gist(.nearest(among: order)).filter { !spared.contains($0) }))
+      // Among six nodes and more an empty first round is shown to the lanes beside its leader: farther lines would cut the votes.
+      func isFar(_ arrow: Arrow) -> Bool {
+        story.nodes.count > 5 && arrow.detail.isEmpty && story.isGreeting(arrow)
+          && abs((order.firstIndex(of: arrow.source) ?? 0) - (order.firstIndex(of: arrow.target) ?? 0)) > 1
+      }
+      return (order, excess, Folding(gist: gist(.nearest(among: order)).filter { !spared.contains($0) && !isFar($0) }))
     }
   }
 
@@ -127,7 +132,7 @@ struct StoryPlan {
     let candidacies = story.facts.elections.flatMap(\.candidacies)
     return Set(asks).subtracting(answered).filter { ask in
       answered.contains { $0.source == ask.source && $0.start == ask.start }
-        && !story.facts.leaderships.contains { $0.node == ask.target && $0.stretch.to == ask.end }
+        && !story.deposes(ask)
         && !candidacies.contains { $0.node == ask.target && $0.end == ask.end }
     }
   }
@@ -238,6 +243,11 @@ struct StoryPlan {
     for arrow in arrows {
       anchors.append(arrow.start)
       if arrow.fate != .onItsWay { anchors.append(arrow.end) }
+    }
+    if run.showsGist {
+      // Before a band there is room for the words on a commit.
+      let room = Elapsed(microseconds: run.typicalLatency.microseconds / 3)
+      anchors += run.localEvents.filter { $0.event.kind == .commit }.map { $0.event.time + room }
     }
     anchors = Array(Set(anchors)).sorted().filter(run.contains)
     let lastAnchor = anchors.last ?? run.from

@@ -63,11 +63,9 @@ struct StripForm {
     let rest = (whole.arrows.filter { $0.end < plain.story.from } + overview.arrows).filter {
       !shown.contains($0.message)
     }
-    let opening = Self.opening(of: plain, isEnlarged: !zooms.isEmpty)
-    let scope = Page.LegendEntry(words: "ticks only on lanes whose links are cut", swatchWidth: -7) { _, _ in }
-    leftOut =
-      (plan.hasTicksOfFew ? [scope] : [])
-      + Legend.entry(counting: rest, besides: story.from > whole.from ? ["the start"] : [], opening: opening)
+    leftOut = Legend.entry(
+      counting: rest, besides: story.from > whole.from ? ["the start"] : [],
+      opening: Self.opening(of: plain, isEnlarged: !zooms.isEmpty))
     if zooms.count == 1, votes == nil { alone = PassageForm(zooms[0], under: overview, bystanders, in: whole) }
   }
 
