@@ -76,7 +76,7 @@ struct EnlargedGistTests: SpaceTimeCases {
 
   @Test func `a rival that loses says so in its ribbon, and its votes are not drawn`() throws {
     let scene = try strip(run("raft-leader-isolated", seed: 4_239, ["nodes": "9"]))
-    #expect(words(in: scene) { $0.kind == .roleWord }.contains("candidate, loses to A"))
+    #expect(words(in: scene) { $0.kind == .roleWord }.contains { $0.hasPrefix("candidate, loses to A") })
     #expect(arrows(of: .yes, in: scene).count == 4)
   }
 

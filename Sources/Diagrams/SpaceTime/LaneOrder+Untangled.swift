@@ -15,11 +15,14 @@ extension LaneOrder {
   /// worse; each with what it costs more than the first. `order` itself where lanes or arrows are too many.
   ///
   /// From several orders on, it moves the lane, or swaps the two, by which most is gained, as long as that helps. O(lanes² · arrows²) a move.
-  static func choices(for story: DrawnRun, _ order: [NodeID], arrows: [Arrow], votes: VoteCosts = .init()) -> [(
-    order: [NodeID], excess: Double
-  )] {
+  ///
+  /// - Parameter isEven: whether all lanes stand equally far apart, as where time runs right.
+  static func choices(
+    for story: DrawnRun, _ order: [NodeID], arrows: [Arrow], votes: VoteCosts = .init(), isEven: Bool = false
+  ) -> [(order: [NodeID], excess: Double)] {
     guard order.count <= 9, arrows.count <= SpaceTimeFigure.mostStoryArrows else { return [(order, 0)] }
-    let tangle = Tangle(arrows, given: order, in: story, votes: votes)
+    var tangle = Tangle(arrows, given: order, in: story, votes: votes)
+    if isEven { tangle.hubs = [] }
     let first = improved(order, tangle)
     let half = order.count / 2
     let others = [Array(first.order.reversed()), Array(order[half...] + order[..<half])].map { improved($0, tangle) }
@@ -97,11 +100,11 @@ private struct Tangle {
   /// By place in the given order: when a lane is a ribbon or down, and when a client comes to it.
   private let ribbons: [[ClosedRange<Double>]]
   private let clients: [[Double]]
-  private let hubs: Set<NodeID>
+  var hubs: Set<NodeID>
   private let votes: LaneOrder.VoteCosts
 
   /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides.
-  private static let costs = (passing: 0.9, grazing: 3.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
+  private static let costs = (passing: 0.9, grazing: 5.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
   /// What passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client; two heads at one place.
   private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, merging: 2.5)
   /// In latencies: a line that passes so near to the end of another one seems to end there too.

@@ -26,10 +26,12 @@ extension Panel {
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
     if role == .candidate, let winner = victor(over: stretch, of: node) {
       let loses = "loses to \(Wording.subject(story.timeline.name(winner)))"
-      let words = ["\(story.dialect.ribbon(role)), \(loses)", loses].first {
+      let plain = "\(story.dialect.ribbon(role)), \(loses)"
+      let words = (reason(ofDefeat: stretch, of: node).map { ["\(plain) with \($0)"] } ?? []) + [plain, loses]
+      let fitting = words.first {
         canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room
       }
-      if let words { return words }
+      if let fitting { return fitting }
     }
     guard role == .leader, namesTermsInRibbons,
       let lead = story.facts.leaderships.first(where: { $0.node == node && $0.stretch.holds(at: stretch.from) })
@@ -53,6 +55,16 @@ extension Panel {
     let election = hasBallots ? elections.first { $0.term == outbidding?.term } : elections[last]
     guard case .won(let winner, let at)? = election?.outcome, winner != node, story.contains(at) else { return nil }
     return winner
+  }
+
+  /// "3 of 9 votes", its own among them, in an enlargement: that is why it loses, and they are not drawn.
+  private func reason(ofDefeat stretch: Lane.Stretch, of node: NodeID) -> String? {
+    let candidacy = story.facts.elections.lazy.flatMap(\.candidacies).first {
+      $0.node == node && $0.start == stretch.from
+    }
+    guard isLabelledGist, story.facts.memberships.isEmpty, let candidacy, let end = candidacy.end else { return nil }
+    let votes = Set(candidacy.votes.filter { $0.isGrant && $0.received ?? .never < end }.map(\.voter)).count + 1
+    return "\(votes) of \(story.timeline.nodes.count) \(story.dialect.words[.vote].many)"
   }
 
   /// More words than these crowd a plot.

@@ -111,7 +111,11 @@ struct Passage {
       !story.facts.notes.contains(where: { $0.at == callout.at })
     else { return false }
     func isTold(_ arrow: Arrow) -> Bool { arrow.target == node && arrow.end == callout.at }
-    return losers.contains(node) || spared.contains(where: isTold) && !arrows.contains(where: isTold)
+    // That several stand in one term, their ribbons show.
+    let isContest = story.facts.elections.contains { election in
+      election.candidacies.count > 1 && election.candidacies.contains { $0.start == callout.at }
+    }
+    return losers.contains(node) && !isContest || spared.contains(where: isTold) && !arrows.contains(where: isTold)
   }
 
   /// The nodes that only hear broadcasts in it and only follow in `part` of the run: what is left is the majority that decides.

@@ -115,10 +115,14 @@ struct StoryPlan {
     if !idle.isEmpty, LaneOrder.knots(of: arrows, in: story, choices[0].order) > 0 {
       (spared, choices) = (idle, orders(without: idle))
     }
+    let hasLateVote = arrows.contains { vote in
+      vote.messageClass == .yes
+        && story.facts.leaderships.contains { $0.node == vote.target && $0.stretch.from < vote.end }
+    }
     return choices.map { order, excess in
-      // Among six nodes and more an empty first round is shown to the lanes beside its leader: farther lines would cut the votes.
+      // Among six nodes and more an empty first round would cut a late vote: it is shown to the lanes beside its leader.
       func isFar(_ arrow: Arrow) -> Bool {
-        story.nodes.count > 5 && arrow.detail.isEmpty && story.isGreeting(arrow)
+        story.nodes.count > 5 && hasLateVote && arrow.detail.isEmpty && story.isGreeting(arrow)
           && abs((order.firstIndex(of: arrow.source) ?? 0) - (order.firstIndex(of: arrow.target) ?? 0)) > 1
       }
       return (order, excess, Folding(gist: gist(.nearest(among: order)).filter { !spared.contains($0) && !isFar($0) }))
