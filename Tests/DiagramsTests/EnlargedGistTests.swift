@@ -128,8 +128,7 @@ struct EnlargedGistTests: SpaceTimeCases {
     let stood = try #require(RunFacts(of: plain, in: library).elections.last?.candidacies.last)
     let note = "  - {at: \(stood.start.microseconds + 5_000)us, note: too late, of: \(plain.name(stood.node))}\n"
     let text = try ScenarioCatalog.yaml(named: "raft-leader-isolated").replacing("events:\n", with: "events:\n" + note)
-    let run = try Scenario(reading: text, file: "s.yaml", name: "s").run(
-      seed: 4_239, overrides: [Override("nodes", "9")])
+    let run = try run(written: text.replacing("nodes: [A, B, C, D, E]", with: "nodes: 9"), seed: 4_239)
     #expect(try strip(run).saysWhole("Note on H: too late"))
   }
 

@@ -21,7 +21,9 @@ struct GistStoryTests: SpaceTimeCases {
     let scene = try scene(run("raft-lost-vote", seed: seed, ["nodes": "\(nodes)"]))
     let cross = try #require(boxes(in: scene) { $0.kind == .lostCross }.first).center.y
     let ties = boxes(in: scene) { $0.kind == .connector }
-    #expect(ties.contains { abs($0.minY - cross) < 0.5 || abs($0.maxY - cross) < 0.5 })
+    // Where remarks stand below, its disc is there.
+    let discs = boxes(in: scene) { $0.kind == .callout }.map(\.center.y)
+    #expect((ties.flatMap { [$0.minY, $0.maxY] } + discs).contains { abs($0 - cross) < 0.5 })
   }
 
   @Test func `where time runs right, its disc stands above the cross`() throws {
