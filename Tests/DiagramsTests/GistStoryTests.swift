@@ -7,15 +7,6 @@ import Timelines
 
 /// In a story of five nodes and more, lines, pills and remarks keep out of each other's way.
 struct GistStoryTests: SpaceTimeCases {
-  private func boxes(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [Rect] {
-    scene.items.filter { fits($0.tag) }.compactMap { item in
-      switch item.shape {
-      case .stroke(let path, _), .fill(let path, _): path.bounds
-      default: nil
-      }
-    }
-  }
-
   @Test(arguments: [(5, 3_161), (7, 545), (5, 29)] as [(Int, UInt64)])
   func `the remark on a lost vote is tied to the height of its cross`(nodes: Int, seed: UInt64) throws {
     let scene = try scene(run("raft-lost-vote", seed: seed, ["nodes": "\(nodes)"]))

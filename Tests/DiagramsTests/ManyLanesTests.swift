@@ -9,15 +9,6 @@ import Timelines
 
 /// Space-time pictures of four to nine nodes: what keeps them calm, and that they stay true by it.
 struct ManyLanesTests: SpaceTimeCases {
-  private func boxes(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [Rect] {
-    scene.items.filter { fits($0.tag) }.compactMap { item in
-      switch item.shape {
-      case .fill(let path, _), .stroke(let path, _): path.bounds
-      default: nil
-      }
-    }
-  }
-
   private func enlargements(in scene: Scene) -> [Rect] { boxes(in: scene) { $0.style == "enlarged" } }
 
   private func isolation(_ seed: UInt64, from least: UInt64 = 5) throws -> Timeline {

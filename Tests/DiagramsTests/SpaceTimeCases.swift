@@ -31,6 +31,15 @@ extension SpaceTimeCases {
     texts(in: scene, where: fits).map(\.text.string)
   }
 
+  func boxes(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [Rect] {
+    scene.items.filter { fits($0.tag) }.compactMap { item in
+      switch item.shape {
+      case .stroke(let path, _), .fill(let path, _): path.bounds
+      default: nil
+      }
+    }
+  }
+
   func runsDown(_ scene: Scene) -> Bool {
     words(in: scene) { $0.kind == .subtitle }.joined(separator: " ").contains("Time runs down")
   }

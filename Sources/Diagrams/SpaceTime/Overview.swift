@@ -93,7 +93,7 @@ struct Overview {
     return overview
   }
 
-  /// The same for a passage, with the nodes that are absent from it in a row below the others. Nil where they cannot stand there.
+  /// The same with its lanes in the best order for a passage, and the nodes that are absent from it in a row below the others. Nil where they cannot stand there.
   func untangled(for passage: Passage) -> (Overview, Bystanders)? {
     let lanes = untangled(order.filter { !passage.absent.contains($0) }, for: passage.essentials(in: story))
     for turned in [lanes, lanes.reversed()] {

@@ -21,7 +21,7 @@ struct Passage {
   private static let leastLatencies: Int64 = 6
 
   /// Among more than five nodes without the votes of those who lose beside a winner, since their ribbons say so; a vote that is lost by
-  /// chance stays, with its request. Where rivals remain, without the requests that have no answer here.
+  /// chance stays, with its request. Where several ask, also without the requests that have no answer here.
   func withoutLosers(in story: DrawnRun) -> Passage {
     let askers = Set(arrows.filter { $0.messageClass == .ask }.map(\.source))
     guard askers.count > 1 else { return self }
@@ -118,7 +118,7 @@ struct Passage {
     return losers.contains(node) && !isContest || spared.contains(where: isTold) && !arrows.contains(where: isTold)
   }
 
-  /// The nodes that only hear broadcasts in it and only follow in `part` of the run: what is left is the majority that decides.
+  /// The nodes that only hear broadcasts in it, and neither lead nor have a sign or a remark in `part` of the run: what is left is the majority that decides.
   /// Up to six nodes there are none, unless nothing is broadcast.
   ///
   /// - Parameter needed: nodes that are none of them in any case.
@@ -167,7 +167,7 @@ struct Passage {
   /// Its time, with half a latency before and after it; with more where its messages would lie too flat without, but not so much that
   /// another remark or client comes into sight.
   ///
-  /// - Parameter isHalf: whether it has half of a page.
+  /// - Parameter isHalf: whether it shares the width of the page with another one.
   func windowWithAir(in overview: Overview, isHalf: Bool) -> ZoomWindow {
     let story = overview.story
     let latency = story.typicalLatency.microseconds

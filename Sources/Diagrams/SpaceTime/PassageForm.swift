@@ -10,7 +10,7 @@ struct PassageForm {
   private let bystanders: Bystanders?
   private let whole: DrawnRun
 
-  /// Nil where a remark, a fault, a client or a change of role lies outside the enlargement, or a message that is lost by chance.
+  /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement.
   init?(_ zoom: ZoomPanel, under overview: Overview, _ bystanders: Bystanders?, in whole: DrawnRun) {
     let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
     let changes = (facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)).filter(overview.story.contains)

@@ -7,7 +7,7 @@ import Timelines
 ///
 /// Three forms, chosen by what the run holds:
 /// - **story** (time runs down): as many messages as can be labelled, all drawn, remarks beside them;
-/// - **strip** (time runs right): up to 400 messages beside routine replies, as lines or ticks, one part enlarged below;
+/// - **strip** (time runs right): up to 400 messages beside routine replies, or more of a gist, as lines or ticks; one part or two are enlarged below, or stand alone;
 /// - **texture** (time runs right): more than that, as bars of messages received and lost, with the rare drawn.
 ///
 /// Where time runs right and a long run has little to tell, what lies between its incidents is folded first. Among five nodes and
