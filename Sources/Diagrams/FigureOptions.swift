@@ -20,7 +20,7 @@ public struct FigureOptions: Sendable {
   }
 
   /// The colours; a theme can also be read from a file.
-  public var theme: Theme = .light
+  @Boxed public var theme: Theme = .light
   /// Nil chooses by the run.
   public var orientation: Orientation?
   /// Logical pixels; the width at which the picture will be embedded.
@@ -53,7 +53,7 @@ public struct FigureOptions: Sendable {
   /// What the author says of instants of the run; drawn where time runs right.
   public var annotations: [Annotation] = []
   /// What the figure post-mortem holds the run against.
-  public var compared: ComparedRun?
+  @Boxed public var compared: ComparedRun?
   /// What a line of the run's logs says, for figures that quote them; nil for one that is not at hand.
   public var quote: @Sendable (SourceLine) -> String? = { _ in nil }
 

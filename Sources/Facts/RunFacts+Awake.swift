@@ -6,16 +6,13 @@ extension RunFacts {
   package var leadershipsAwake: [Leadership] {
     let pauses = Dictionary(grouping: outages.filter { $0.kind == .pause }, by: \.node)
     if pauses.isEmpty { return leaderships }
-    return leaderships.flatMap { leadership in
+    let parts = leaderships.flatMap { leadership -> [Leadership] in
       let own = pauses[leadership.node] ?? []
-      let during = own[own.partitioningIndex { $0.stretch.to > leadership.stretch.from }...].prefix {
-        $0.stretch.from < leadership.stretch.to
-      }
+      let first = own.partitioningIndex { $0.stretch.to > leadership.stretch.from }
+      let during = own[first...].prefix { $0.stretch.from < leadership.stretch.to }
       return leadership.parts(without: during.map(\.stretch))
-    }.enumerated().sorted { left, right in
-      left.element.stretch.from == right.element.stretch.from
-        ? left.offset < right.offset : left.element.stretch.from < right.element.stretch.from
-    }.map(\.element)
+    }
+    return parts.sorted { $0.stretch.from < $1.stretch.from }
   }
 }
 

@@ -4,8 +4,8 @@ public import Timelines
 /// What a timeline shows, derived from its events alone, so that simulated and imported runs get the same sentences.
 public struct RunFacts: Hashable, Sendable {
   /// What the run's protocol calls things; sentences and figures take their words from it.
-  public var dialect = Dialect.plain
-  var source = FactSource()
+  @Boxed public var dialect = Dialect.plain
+  @Boxed var source = FactSource()
   /// What instants are counted from, on the clock of the timeline; see ``since(_:)``.
   public internal(set) var zero = Instant.zero
   /// The clock on which instants are told; nil where they are told as distances from the start of the run. See ``told(on:)``.

@@ -8,7 +8,7 @@ package struct Wording {
   /// Some names are bare numbers or "I", told as "node 2".
   private let countsNodes: Bool
   /// What the run's protocol calls things.
-  let dialect: Dialect
+  @Boxed private(set) var dialect: Dialect
 
   /// Every text that facts point at, by label.
   let texts: [String]

@@ -29,7 +29,7 @@ enum ChainFigure {
 /// Lays one picture out.
 private struct ChainPicture {
   let tree: BlockTree
-  let facts: RunFacts
+  @Boxed private(set) var facts: RunFacts
   let options: FigureOptions
   private let telling: ChainTelling
   /// By block: 0 for the chain that is kept, 1 and on below it.

@@ -29,7 +29,7 @@ enum CommandsFigure {
 /// Lays one picture out.
 private struct CommandsPicture {
   let fates: [CommandFate]
-  let facts: RunFacts
+  @Boxed private(set) var facts: RunFacts
   let options: FigureOptions
   private let telling: CommandsTelling
   /// Of the widest note, so that none runs out of the page.

@@ -17,7 +17,7 @@ struct CompactRun {
   /// Messages of all runs of a sheet are numbered through: what is added to those of this one.
   let firstMessage: Int
   /// Nil when nothing of the run lies on the axis.
-  let story: DrawnRun?
+  @Boxed private(set) var story: DrawnRun?
   let time: TimeMap?
   private(set) var lanes: [NodeID: Lane] = [:]
   private(set) var arrows: [Arrow] = []

@@ -11,7 +11,7 @@ public struct ComparisonData: Sendable {
     /// The run that is drawn, with the instant of its own clock that lies at zero of the shared axis.
     public var run: AlignedRun
     /// Of the whole run, not since its zero.
-    public var facts: RunFacts
+    @Boxed public var facts: RunFacts
     /// What it came to, for the end of its row.
     public var outcome: Outcome?
     /// The measure of all runs that this one stands for, ascending; empty when it stands for itself.

@@ -4,7 +4,7 @@ import Timelines
 
 /// Which messages of a small run with elections can be followed by eye.
 struct Traceability {
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let effects: Effects
   private let isUpright: Bool
   /// The votes that a candidate counts, and the requests that they answer.

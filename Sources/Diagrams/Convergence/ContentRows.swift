@@ -6,7 +6,7 @@ import Timelines
 ///
 /// Tint and hatch tell how a value stands to the others, never which it is.
 struct ContentRows {
-  let story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   let rows: [ContentRow]
   /// Keys without a row of their own.
   let keysLeftOut: Int

@@ -5,7 +5,7 @@ import Timelines
 
 /// One row of one replica.
 struct ContentStripe {
-  let story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   let row: ContentRow
   /// What the row is called in the picture.
   let title: String

@@ -28,7 +28,7 @@ enum ConvergenceFigure {
 
 /// Lays one picture out.
 struct ConvergenceLayout {
-  let story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   let facts: Replication
   let options: FigureOptions
   private let frame: RightFrame

@@ -5,7 +5,7 @@ import Timelines
 
 /// The row on top that tells when all replicas hold the same and when they do not.
 struct DivergenceStrip {
-  let story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   let facts: Replication
   let time: TimeMap
 

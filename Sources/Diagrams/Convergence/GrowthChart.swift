@@ -7,7 +7,7 @@ import Timelines
 struct GrowthChart {
   private typealias Steps = [(at: Instant, count: Int)]
 
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let row: ContentRow
   private let order: [NodeID]
   private let names: ShownNames

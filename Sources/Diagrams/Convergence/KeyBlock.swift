@@ -21,7 +21,7 @@ struct KeyBlock {
     let isApart: Bool
   }
 
-  let story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   let row: ContentRow
   /// What the key is called in the picture.
   let title: String

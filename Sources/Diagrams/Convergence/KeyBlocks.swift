@@ -6,7 +6,7 @@ import Timelines
 /// The rows of a convergence figure by key instead of by replica, and right of them what is held at the end. Where rows are many,
 /// those that have to be compared then lie together.
 struct KeyBlocks {
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let rows: [ContentRow]
   private let order: [NodeID]
   private let page: Page
@@ -25,7 +25,9 @@ struct KeyBlocks {
 
   /// Nil where rows by replica show it better.
   init?(_ contents: ContentRows, order: [NodeID], page: Page, _ canvas: Canvas) {
-    (story, rows) = (contents.story, contents.rows)
+    let story = contents.story
+    self.story = story
+    rows = contents.rows
     let faults = story.facts.outages.count + story.facts.cuts.count
     guard (2...Self.mostReplicas).contains(order.count), contents.keysLeftOut == 0, page.width >= 560,
       rows.count * order.count > Self.mostByReplica || !story.facts.outages.isEmpty, faults <= Self.mostChanges,

@@ -2,6 +2,7 @@ import Dialects
 import Facts
 import Scenes
 import Telling
+import Timelines
 
 /// A scene in the making: it measures and places text, and keeps items in layers so that drawing order does not depend
 /// on the order in which parts are laid out.
@@ -11,7 +12,7 @@ struct Canvas {
     case ground, band, lane, ghost, message, head, mark, text, front
   }
 
-  let theme: Theme
+  @Boxed private(set) var theme: Theme
   private let measurer: any TextMeasurer
   /// Words that stand on one line with the number after them.
   private let counted: [String]

@@ -7,7 +7,7 @@ import Timelines
 /// The rows of a ``GroupsFigure``. Each method draws from a y downwards and returns where it ends.
 struct GroupRows {
   private let history: GroupHistory
-  private let facts: RunFacts
+  @Boxed private var facts: RunFacts
   private let telling: GroupsTelling
   /// The nodes that are shown, with what is drawn on their sub-lanes.
   private let lanes: [(node: NodeID, name: String, replicas: [(group: LabelID, pieces: [Piece])])]

@@ -34,7 +34,7 @@ enum LogGridFigure {
 
 /// Lays one grid out.
 struct LogGrid {
-  let facts: RunFacts
+  @Boxed private(set) var facts: RunFacts
   let logs: ReplicatedLogs
   let nodes: [NodeID]
   let options: FigureOptions

@@ -30,7 +30,7 @@ enum OperationsFigure {
 /// Lays one picture out.
 private struct OperationsPicture {
   let window: ClosedRange<Instant>
-  let facts: RunFacts
+  @Boxed private(set) var facts: RunFacts
   let options: FigureOptions
   private let telling: OperationsTelling
   /// What stands in a row: what one client did one after the other. Who did several things at once has several rows.

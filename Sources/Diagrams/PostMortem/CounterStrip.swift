@@ -1,14 +1,14 @@
 public import Facts
 import Scenes
 import Telling
-import Timelines
+public import Timelines
 
 /// Another run to hold a picture against, such as the same fault under a counter-measure.
 public struct ComparedRun: Sendable {
   /// What it is called in the picture.
   public var name: String
   /// What is told of it; its dialect says what its strip asks.
-  public var facts: RunFacts
+  @Boxed public var facts: RunFacts
 
   /// A run under a name of its own.
   public init(name: String, facts: RunFacts) { (self.name, self.facts) = (name, facts) }

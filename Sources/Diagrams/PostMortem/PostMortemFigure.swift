@@ -26,7 +26,7 @@ enum PostMortemFigure {
 
 /// Lays the page out: beside the plot where it is wide, below it otherwise, stand the causes.
 private struct PostMortemPage {
-  private let run: DrawnRun
+  @Boxed private var run: DrawnRun
   private let options: FigureOptions
   private let order: [NodeID]
   private let start: Double

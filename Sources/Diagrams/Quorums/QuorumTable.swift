@@ -5,7 +5,7 @@ import Timelines
 
 /// The rows of discs, their labels and what they share.
 struct QuorumTable {
-  let timeline: Timeline
+  @Boxed private(set) var timeline: Timeline
   let words: QuorumTelling
   let nodes: [NodeID]
   let heads: QuorumHeads

@@ -9,7 +9,7 @@ struct ClientRow {
   private static let height = 18.0
   private static let wordsHeight = 16.0
 
-  private let run: DrawnRun
+  @Boxed private var run: DrawnRun
   private let time: TimeMap
   /// Where something was done.
   private let done: [Double]

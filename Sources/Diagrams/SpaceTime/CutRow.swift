@@ -35,7 +35,7 @@ extension Crowding<Cut> {
 /// a row below those.
 struct CutRow {
   private let time: TimeMap
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let cuts: [(cut: Cut, row: Int)]
   private let crowds: [Crowding<Cut>.Crowd]
 

@@ -6,10 +6,10 @@ import Timelines
 
 /// The part of a timeline that one picture tells: its window, its lanes and the messages between them.
 struct DrawnRun {
-  let timeline: Timeline
-  let facts: RunFacts
+  @Boxed private(set) var timeline: Timeline
+  @Boxed private(set) var facts: RunFacts
   /// The facts of the part that is drawn.
-  let seen: RunFacts
+  @Boxed private(set) var seen: RunFacts
   /// What is said of it; empty where a picture has no room for words.
   let caption: Caption
   /// What the picture covers.
@@ -63,7 +63,8 @@ struct DrawnRun {
   ) throws(DiagramError) {
     self.timeline = timeline
     self.facts = facts
-    seen = caption == nil ? options.seen(of: facts) : facts
+    let seen = caption == nil ? options.seen(of: facts) : facts
+    self.seen = seen
     self.caption = caption ?? Caption(of: seen)
     flights = timeline.flights()
     firstSeen = Self.lateNodes(timeline)

@@ -69,7 +69,7 @@ private struct Links {
     var at: Instant
   }
 
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let refusal: Gist.Refusal
   private var arrivals: [Step: Arrow] = [:]
   /// The steps in which a node does more than send and set its timers.

@@ -10,7 +10,7 @@ struct LaneVoters {
   static let widest = 112.0
   private static let mostLines = 3
 
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let node: NodeID
   /// In order, each by its halves; one more than have a line at most, and none where all vote throughout.
   private var configurations: [[[NodeID]]] = []

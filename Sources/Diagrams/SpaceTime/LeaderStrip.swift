@@ -7,7 +7,7 @@ import Timelines
 /// The row "writes: A can commit in t1 / nobody / not known / B t2", whatever the dialect asks, on top of a picture whose time runs right: availability
 /// at a glance.
 struct LeaderStrip {
-  let story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   let time: TimeMap
   private let placed: [(block: Block, row: Int)]
   private let crowds: [(crowd: Crowding<Block>.Crowd, row: Int)]

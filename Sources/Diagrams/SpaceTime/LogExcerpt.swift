@@ -16,7 +16,7 @@ struct LogExcerpt {
     var words = ""
   }
 
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let logs: [(title: String, cells: [Cell])]
 
   private static let mostCells = 6

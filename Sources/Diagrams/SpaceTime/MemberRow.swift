@@ -7,7 +7,7 @@ import Timelines
 /// The row "members" of a run in which they change: how many vote from when on, and who came or went.
 struct MemberRow {
   static let title = "members"
-  private let run: DrawnRun
+  @Boxed private var run: DrawnRun
   private let time: TimeMap
   /// By the places of the changes among those of the run.
   private let parts: Crowding<Int>

@@ -5,7 +5,7 @@ import Timelines
 
 /// What a strip and a texture share: the order of lanes, the axis of time, the rows above the lanes, and all that stands below the plots.
 struct Overview {
-  private(set) var story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   let options: FigureOptions
   private(set) var order: [NodeID]
   /// How many of them walls have to part; the others reach both sides.

@@ -39,7 +39,7 @@ struct Panel {
     enum Labels { case all, rare, none }
   }
 
-  let story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   let axes: Axes
   let style: Style
   let lanes: [NodeID: Lane]

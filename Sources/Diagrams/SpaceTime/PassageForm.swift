@@ -8,7 +8,7 @@ struct PassageForm {
   private let overview: Overview
   private let zoom: ZoomPanel
   private let bystanders: Bystanders?
-  private let whole: DrawnRun
+  @Boxed private var whole: DrawnRun
 
   /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement.
   init?(_ zoom: ZoomPanel, under overview: Overview, _ bystanders: Bystanders?, in whole: DrawnRun) {

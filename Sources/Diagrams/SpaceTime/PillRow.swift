@@ -45,7 +45,7 @@ struct PillRow {
   private let axes: Axes
   private let style: Panel.Style
   private let canvas: Canvas
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let barriers: [Barrier]
 
   init(_ lane: Lane, _ story: DrawnRun, _ axes: Axes, _ style: Panel.Style, _ canvas: Canvas) {

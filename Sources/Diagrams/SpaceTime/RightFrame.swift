@@ -5,7 +5,7 @@ import Timelines
 
 /// A plot whose time runs right: its time map, its lanes from top to bottom.
 struct RightFrame {
-  let story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   let order: [NodeID]
   let time: TimeMap
   let gap: Double

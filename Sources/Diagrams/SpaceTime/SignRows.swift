@@ -12,7 +12,7 @@ struct SignRows {
     var signs: [Sign]
   }
 
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let rows: [Row]
 
   private static let height = 18.0

@@ -6,9 +6,9 @@ import Timelines
 
 /// Time runs down; every message is drawn, and fan-outs are labelled; quiet time and repeats are folded; remarks stand beside.
 struct StoryForm {
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   /// The same with its prelude and epilogue.
-  private let whole: DrawnRun
+  @Boxed private var whole: DrawnRun
   private let options: FigureOptions
   private let plan: StoryPlan
   private let callouts: [Callout]

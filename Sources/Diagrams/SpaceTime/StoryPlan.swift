@@ -11,7 +11,7 @@ import Timelines
 struct StoryPlan {
   /// A part of the run, or all of it, with the messages that are not folded.
   struct Column {
-    var run: DrawnRun
+    @Boxed var run: DrawnRun
     var arrows: [Arrow]
     var time: TimeMap.Plan
   }

@@ -7,9 +7,9 @@ import Timelines
 /// Time runs right; a message is a line, a tick, or counted in the legend; one part is enlarged below.
 struct StripForm {
   private let overview: Overview
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   /// With the prelude that a gist leaves out.
-  private let whole: DrawnRun
+  @Boxed private var whole: DrawnRun
   private let zooms: [ZoomPanel]
   private let votes: VoteMatrix?
   /// The messages that the overview draws as lines.
@@ -46,7 +46,7 @@ struct StripForm {
     let left = arrows.filter { !hidden.contains($0.message) }
     let blotted = zoomed == nil ? [] : Self.blotted(among: left, in: overview)
     ticks = rounds.adding(blotted)
-    let surplus = story.surplusOfAllToAll.intersection(left.map(\.message)).subtracting(blotted.map(\.message))
+    let surplus = overview.story.surplusOfAllToAll.intersection(left.map(\.message)).subtracting(blotted.map(\.message))
     let spared = surplus.union(blotted.map(\.message))
     lines = left.filter { !spared.contains($0.message) }
     leftOut = Self.legend(
@@ -64,7 +64,7 @@ struct StripForm {
       !shown.contains($0.message)
     }
     leftOut = Legend.entry(
-      counting: rest, besides: story.from > whole.from ? ["the start"] : [],
+      counting: rest, besides: plain.story.from > whole.from ? ["the start"] : [],
       opening: Self.opening(of: plain, isEnlarged: !zooms.isEmpty))
     if zooms.count == 1, votes == nil { alone = PassageForm(zooms[0], under: overview, bystanders, in: whole) }
   }

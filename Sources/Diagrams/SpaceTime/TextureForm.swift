@@ -8,7 +8,7 @@ import Timelines
 /// moments at which most changes are enlarged below, message by message.
 struct TextureForm {
   private let overview: Overview
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let order: [NodeID]
   private let frame: RightFrame
   private let bins: TimeBins

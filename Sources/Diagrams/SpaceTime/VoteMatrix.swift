@@ -6,7 +6,7 @@ import Timelines
 
 /// Many votes as a table: a row for each candidacy, a column for each voter, and in each cell what became of the vote, and when.
 struct VoteMatrix {
-  private let story: DrawnRun
+  @Boxed private var story: DrawnRun
   private let voters: [NodeID]
   private let rows: [Row]
   /// Of all candidacies in the picture.

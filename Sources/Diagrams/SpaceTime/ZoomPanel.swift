@@ -5,7 +5,7 @@ import Timelines
 /// An enlarged part of a run, drawn below its overview: quiet time and repeated rounds are folded, routine that would be in
 /// the way is left out, and what is left is labelled.
 struct ZoomPanel {
-  let part: DrawnRun
+  @Boxed private(set) var part: DrawnRun
   let frame: RightFrame
   private(set) var arrows: [Arrow]
   /// What is not drawn: "routine replies".

@@ -3,11 +3,11 @@ import Timelines
 
 /// What a spread picture shows: one item, the chosen nodes and window, counted into the columns of the axis.
 struct SpreadData {
-  let timeline: Timeline
-  let facts: RunFacts
+  @Boxed private(set) var timeline: Timeline
+  @Boxed private(set) var facts: RunFacts
   let spread: Spread
   /// What can be seen in the part that is drawn, and of the item.
-  let seen: RunFacts
+  @Boxed private(set) var seen: RunFacts
   let seenSpread: Spread
   let method: SpreadMethod?
   /// The nodes shown, in node order.
@@ -49,7 +49,8 @@ struct SpreadData {
     self.timeline = timeline
     self.facts = facts
     guard !timeline.nodes.isEmpty else { throw .noNodes }
-    seen = options.seen(of: facts)
+    let seen = options.seen(of: facts)
+    self.seen = seen
     seenSpread = try Self.item(seen, facts, options)
     let what = seenSpread.what
     guard let spread = facts.spreads.first(where: { $0.what == what }) else { throw .noNodes }

@@ -28,7 +28,7 @@ struct SpreadPage {
   let options: FigureOptions
   private let page: Page
   /// What can be seen in the part that is drawn.
-  private let seen: RunFacts
+  @Boxed private var seen: RunFacts
   private let telling: SpreadTelling
   private let expectation: SpreadExpectation
 
@@ -37,7 +37,7 @@ struct SpreadPage {
     self.options = options
     page = Page(options)
     seen = data.seen
-    telling = seen.telling(of: data.seenSpread, by: data.method)
+    telling = data.seen.telling(of: data.seenSpread, by: data.method)
     expectation = data.facts.expectation(of: data.spread, by: data.method)
   }
 

@@ -37,8 +37,8 @@ enum StateMachineFigure {
 
 /// Lays one picture out: header, machine, what it does not show, the states over time, rows of shares.
 struct StateMachinePicture {
-  let timeline: Timeline
-  let facts: RunFacts
+  @Boxed private(set) var timeline: Timeline
+  @Boxed private(set) var facts: RunFacts
   let history: StateHistory
   let options: FigureOptions
 

@@ -6,7 +6,7 @@ package import Timelines
 /// An episode claims that one thing led to another only where the events prove it: the very message that carried the
 /// newer term, the very vote that was missing to a majority.
 package struct Episodes: Sendable {
-  package let facts: RunFacts
+  @Boxed package private(set) var facts: RunFacts
   package let majority: Majority
   /// What clients asked for and got.
   package private(set) var commands: [Command] = []

@@ -5,8 +5,8 @@ import Timelines
 /// Chooses what to say of a run. It makes sentences of facts and composes no words; what mattered most is decided by
 /// ``Lesson`` and ``Weight``.
 struct Story {
-  let facts: RunFacts
-  let episodes: Episodes
+  @Boxed private(set) var facts: RunFacts
+  @Boxed private(set) var episodes: Episodes
   let accusations: Accusations
   let words: Wording
 

@@ -3,7 +3,7 @@ import Timelines
 
 /// One spread as JSON: lists of nodes stand in the order of hearing, lists beside them run parallel.
 struct JSONSpread {
-  let facts: RunFacts
+  @Boxed private(set) var facts: RunFacts
   let spread: Spread
 
   /// What is told of decisions too, and besides who told whom, when, at what cost.

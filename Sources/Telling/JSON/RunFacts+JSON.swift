@@ -17,7 +17,7 @@ extension RunFacts {
 }
 
 private struct JSONFacts {
-  let facts: RunFacts
+  @Boxed private(set) var facts: RunFacts
   let story: Story
 
   var value: JSONValue {

@@ -5,7 +5,7 @@ public import Timelines
 /// A page about an outage, in Markdown, that can be pasted into a post-mortem: what happened, when and by which lines of the logs,
 /// what of it is concluded and from what, and what the logs do not tell.
 public struct IncidentPage {
-  private let facts: RunFacts
+  @Boxed private var facts: RunFacts
   private let words: Wording
   private let caption: Caption
   private let evidence: LogEvidence

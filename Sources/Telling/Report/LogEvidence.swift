@@ -10,7 +10,7 @@ package struct LogEvidence {
     package var line: SourceLine
   }
 
-  private let facts: RunFacts
+  @Boxed private var facts: RunFacts
 
   package init(of facts: RunFacts) { self.facts = facts }
 
