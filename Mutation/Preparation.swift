@@ -30,6 +30,8 @@ struct Preparation {
     var site: Site
     var line: Int
     var text: String
+    /// How many places with this text the file has before it.
+    var repetition: Int
   }
 
   /// Writes the mutants of `modules` without those whose place is in `refused`: they do not compile.
@@ -49,15 +51,21 @@ struct Preparation {
         finder.walk(file)
         let converter = SourceLocationConverter(fileName: path, tree: file)
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+        var repetitions: [String: Int] = [:]
         for site in finder.sites {
-          let line = converter.location(for: AbsolutePosition(utf8Offset: site.offset)).line
+          let location = converter.location(for: AbsolutePosition(utf8Offset: site.offset))
+          let line = location.line
           let code = lines[line - 1].trimmingCharacters(in: .whitespaces)
-          found.append(Found(path: path, site: site, line: line, text: "\(site.change.words): \(code)"))
+          let text = "\(site.change.words) in column \(location.column): \(code)"
+          found.append(Found(path: path, site: site, line: line, text: text, repetition: repetitions[text] ?? 0))
+          repetitions[text, default: 0] += 1
         }
       }
       var numbers: [String: [Site: Int]] = [:]
-      // The order of a place depends on its seed and itself alone, so that a refused neighbour changes nothing.
-      let drawn = found.sorted { rank($0) < rank($1) }.filter { !refused.contains("\($0.path):\($0.line)") }
+      // The order of a place depends on the seed and its own line alone: neither a refused neighbour nor an edit elsewhere changes it.
+      let drawn = found.map { (rank($0), $0) }.sorted { $0.0 < $1.0 }.map(\.1).filter {
+        !refused.contains("\($0.path):\($0.line)")
+      }
       for each in drawn.prefix(count) {
         let number = mutants.count
         numbers[each.path, default: [:]][each.site] = number
@@ -81,7 +89,7 @@ struct Preparation {
 
   private func rank(_ found: Found) -> UInt64 {
     var hash: UInt64 = 0xCBF2_9CE4_8422_2325 ^ (seed &* 0x9E37_79B9_7F4A_7C15)
-    for byte in "\(found.path):\(found.site.offset):\(found.site.change.words)".utf8 {
+    for byte in "\(found.repetition):\(found.path):\(found.text)".utf8 {
       hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3
     }
     return hash ^ (hash >> 29)

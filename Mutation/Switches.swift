@@ -21,9 +21,9 @@ let switches = """
     return bytes.assumingMemoryBound(to: UInt8.self)
   }()
 
-  @inlinable
-  func mutantIsOn(_ number: Int) -> Bool {
-    if let mutantsMet { mutantsMet[number] = 1 }
+  @usableFromInline @inline(never)
+  func mutantIsOn(_ number: Int, _ matters: Bool = true) -> Bool {
+    if matters, let mutantsMet { mutantsMet[number] = 1 }
     return number == mutantThatIsOn
   }
 

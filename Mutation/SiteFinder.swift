@@ -45,7 +45,11 @@ final class SiteFinder: SyntaxVisitor {
       let isChange =
         infix?.is(AssignmentExprSyntax.self) == true
         || infix?.as(BinaryOperatorExprSyntax.self)?.operator.text.hasSuffix("=") == true
-      if expression.is(FunctionCallExprSyntax.self) || isChange { add(expression, .delete) }
+      // An initializer that leaves out a property, or the other initializer, does not compile.
+      let initializes =
+        node.parent?.parent?.is(InitializerDeclSyntax.self) == true
+        && (infix?.is(AssignmentExprSyntax.self) == true || expression.trimmedDescription.hasPrefix("self.init"))
+      if expression.is(FunctionCallExprSyntax.self) || isChange, !initializes { add(expression, .delete) }
     }
     return .visitChildren
   }

@@ -31,9 +31,16 @@ final class Mutator: SyntaxRewriter {
     else { return inner }
     let text = infix.trimmedDescription
     let changed = "\(infix.leftOperand.trimmedDescription) \(other) \(infix.rightOperand.trimmedDescription)"
-    return name.hasSuffix("=") && !["<=", ">=", "==", "!="].contains(name)
-      ? expression("if mutantIsOn(\(number)) { \(changed) } else { \(text) }", for: node)
-      : expression("(mutantIsOn(\(number)) ? (\(changed)) : (\(text)))", for: node)
+    if ["+=", "-="].contains(name) {
+      return expression("if mutantIsOn(\(number)) { \(changed) } else { \(text) }", for: node)
+    }
+    // A bound is met only where both sides are equal. To ask that, they are worked out twice, which no call may mind.
+    let isPlainBound =
+      ["<", "<=", ">", ">="].contains(name)
+      && !node.trimmedDescription.replacing(/\b(abs|min|max)\(/, with: "").contains(/\w\(|\{/)
+    let condition =
+      isPlainBound ? ", \(infix.leftOperand.trimmedDescription) == \(infix.rightOperand.trimmedDescription)" : ""
+    return expression("(mutantIsOn(\(number)\(condition)) ? (\(changed)) : (\(text)))", for: node)
   }
 
   override func visit(_ node: ConditionElementSyntax) -> ConditionElementSyntax {
