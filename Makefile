@@ -6,12 +6,16 @@ WORLDLINE = .build/release/worldline
 STATIC = $(if $(wildcard $(dir $(shell command -v $(SWIFT)))../lib/swift_static),--static-swift-stdlib)
 # Warnings are errors here and not in the manifest, so that the package can be depended on.
 STRICT = -Xswiftc -warnings-as-errors
+# Debug information takes a sixth of the time of a build. Only `make dist` has it, for a file of its own.
+SYMBOLS = none
+# One job more than there are processors: a module that others wait for begins sooner.
+JOBS = -j $(shell expr $$(getconf _NPROCESSORS_ONLN) + 1)
+RELEASE = -c release $(STRICT) $(JOBS) -debug-info-format $(SYMBOLS)
 DEMO = demo
 # Optimised tests run nine times as fast as others, which pays for the longer build. The program is built without what
 # they need, so each has a folder of its own.
-# Tests carry no debug information, without which they compile a tenth faster.
 # They leave nothing in the user's cache of notes.
-TEST = WORLDLINE_CACHE= .ci/quiet $(SWIFT) test -c release $(STRICT) -debug-info-format none -Xswiftc -enable-testing --scratch-path .build-tests
+TEST = WORLDLINE_CACHE= .ci/quiet $(SWIFT) test $(RELEASE) -Xswiftc -enable-testing --scratch-path .build-tests
 
 .DEFAULT_GOAL := help
 .PHONY: help setup build demo install dist release test soak fuzz mutate gallery science reference docs api lint format bench clean
@@ -23,7 +27,7 @@ setup: ## Install missing system packages (cairo, pango, other libraries, the fo
 	@.ci/setup
 
 build: setup ## Build the release binary, .build/release/worldline
-	@.ci/quiet $(SWIFT) build -c release $(STRICT) $(STATIC) --product worldline
+	@.ci/quiet $(SWIFT) build $(RELEASE) $(STATIC) --product worldline
 
 demo: build ## Simulate a split vote, import a real etcd log, draw both
 	@mkdir -p $(DEMO)
@@ -45,6 +49,7 @@ demo: build ## Simulate a split vote, import a real etcd log, draw both
 install: build ## Put program, manual page and completions below PREFIX=/usr/local
 	@PREFIX="$(PREFIX)" packaging/install
 
+dist: SYMBOLS = dwarf
 dist: build ## Pack the program into dist/: an archive and, on Debian, a .deb
 	@packaging/make-dist
 
@@ -76,8 +81,8 @@ gallery: build ## Draw the pictures of output/ and of the notes again, and many 
 	@$(WORLDLINE) report examples/etcd/3n-leader-partition -o output/reports/leader-partition.md
 	@$(WORLDLINE) notes --all examples/notes/*.md docs/why-consensus-is-harder.md
 
-mutate: setup ## Change COUNT=20 places of MODULE=Facts, and see which changes no test notices
-	@Mutation/run "$(or $(MODULE),Facts)" $(or $(COUNT),20) $(or $(SEED),1)
+mutate: setup ## Change COUNT=20 places of MODULE=Facts, and see which changes no test notices; AGAIN=1 with new tests
+	@Mutation/run $(if $(AGAIN),again,"$(or $(MODULE),Facts)" $(or $(COUNT),20) $(or $(SEED),1))
 
 reference: build ## Write docs/reference and the schema of scenario files from the program
 	@$(WORLDLINE) reference docs
@@ -99,7 +104,7 @@ format: ## Format all Swift files
 	@$(SWIFT) format --in-place --recursive --parallel Package.swift Sources Tests Benchmarks Fuzz Mutation examples packaging
 
 bench: setup ## Measure speed against its goals; BEFORE=FOLDER of another build, LARGE=1 for runs of 20 GB
-	@.ci/quiet $(SWIFT) build -c release $(STRICT) $(STATIC)
+	@.ci/quiet $(SWIFT) build $(RELEASE) $(STATIC)
 	@STATIC="$(STATIC)" Benchmarks/compare-plain-c.sh
 	@$(WORLDLINE) run raft-minority-partition -o .build/story.txt
 	@STATIC="$(STATIC)" Benchmarks/compare-plain-c.sh .build/story.txt $(WORLDLINE) run raft-minority-partition -o
