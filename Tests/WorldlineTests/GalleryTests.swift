@@ -5,30 +5,22 @@ import Testing
 
 /// The committed gallery is what today's code draws.
 struct GalleryTests {
-  @Test func `no committed picture is stale`() throws {
-    let index = try String(contentsOf: Program.root.appending(path: "output/README.md"), encoding: .utf8)
-    guard index.contains("\nDrawn with \(Renderer.libraries), text in ") else {
-      // Other versions of the libraries measure texts otherwise; the golden scenes still hold the layout.
-      print("gallery not compared: it was committed with other libraries than \(Renderer.libraries)")
-      return
-    }
+  @Test(.enabled(if: Program.drawsLikeTheGallery, "it was committed with other libraries than \(Renderer.libraries)"))
+  func `no committed picture is stale`() throws {
     let outcome = try Program.run(["gallery", "examples/gallery.txt", "-o", "output", "--check"])
     #expect(outcome.status == 0, "make gallery: \(outcome.errors)")
   }
 
-  @Test func `what no committed picture shows has a digest that is not stale`() throws {
-    let index = try String(contentsOf: Program.root.appending(path: "output/README.md"), encoding: .utf8)
-    guard index.contains("\nDrawn with \(Renderer.libraries), text in ") else {
-      print("scenes not compared: they were noted with other libraries than \(Renderer.libraries)")
-      return
+  @Test func `the check of digests names the picture that shows something else`() throws {
+    let folder = try Scratch()
+    func scenes(ofSeed seed: Int, _ flags: String...) throws -> Program.Outcome {
+      let list = try folder.write("one: run raft-election\ntwo: run raft-election --seed \(seed)\n", to: "list.txt")
+      return try Program.run(["gallery", list, "--scenes", folder.path("scenes.txt")] + flags)
     }
-    let lists = ["examples/gallery.txt", "examples/more-pictures.txt"]
-    let outcome = try Program.run(["gallery"] + lists + ["--scenes", "output/scenes.txt", "--check"])
-    #expect(outcome.status == 0, "make gallery: \(outcome.errors)")
-    let names = try String(contentsOf: Program.root.appending(path: "output/scenes.txt"), encoding: .utf8)
-    for scenario in try Program.scenarios() {
-      #expect(names.contains("\n\(scenario) ") || names.hasPrefix("\(scenario) "), "no list draws \(scenario)")
-    }
+    #expect(try scenes(ofSeed: 2).status == 0 && scenes(ofSeed: 2, "--check").status == 0)
+    let stale = try scenes(ofSeed: 3, "--check")
+    #expect(
+      stale.status == 1 && stale.errors.contains("two: it shows something else") && !stale.errors.contains("one:"))
   }
 
   @Test func `the committed pictures are few and small`() throws {

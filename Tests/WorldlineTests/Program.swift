@@ -1,3 +1,4 @@
+import CairoRenderer
 import Foundation
 import Testing
 
@@ -15,6 +16,14 @@ struct Program {
 
   /// Where the programs of this build lie.
   static let products = URL(filePath: CommandLine.arguments[0]).resolvingSymlinksInPath().deletingLastPathComponent()
+
+  /// What a file below the folder of the package holds; nothing where there is none.
+  static func text(of path: String) -> String {
+    (try? String(contentsOf: root.appending(path: path), encoding: .utf8)) ?? ""
+  }
+
+  /// Other versions of the libraries measure texts otherwise than those of the gallery; the golden scenes still hold the layout.
+  static let drawsLikeTheGallery = text(of: "output/README.md").contains("\nDrawn with \(Renderer.libraries), text in ")
 
   /// The names of the built-in scenarios.
   static func scenarios() throws -> [String] {
