@@ -31,7 +31,6 @@ struct Composer {
     defer { parser.deallocate() }
     guard yaml_parser_initialize(parser) == 1 else { fatalError("no memory for reading YAML") }
     defer { yaml_parser_delete(parser) }
-    yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
     return try Array(text.utf8).withUnsafeBufferPointer { bytes throws(YAMLProblem) in
       yaml_parser_set_input_string(parser, bytes.baseAddress, bytes.count)
       return try Composer(parser: parser).document()

@@ -41,6 +41,22 @@ struct MessageTypesTests {
     #expect(types(.answers, of: [("MsgVoteResp", .yes), ("MsgAppResp", .no)], in: dialect) == ["MsgVoteResp"])
   }
 
+  static let classes: [(use: MessageUse, kinds: [MessageClass])] = [
+    (.asks, [.ask]), (.answers, [.yes, .no]), (.appends, [.append]), (.acknowledges, [.ok]),
+  ]
+
+  @Test(arguments: classes)
+  func `a message is of a use only in the classes of that use`(use: MessageUse, kinds: [MessageClass]) {
+    let all = MessageClass.allCases.map { (type: $0.word, kind: $0) }
+    #expect(types(use, of: all, in: .plain) == kinds.map(\.word))
+    var named = Dialect.plain
+    named.capabilities.bind([NamePattern("Mine")], to: use)
+    for kind in MessageClass.allCases {
+      let expected = kinds.contains(kind) ? ["Mine"] : kinds.map(\.word)
+      #expect(types(use, of: all + [("Mine", kind)], in: named) == expected, "\(kind)")
+    }
+  }
+
   @Test func `a name without stars stands for itself alone`() {
     #expect(NamePattern("Vote").matches("Vote") && !NamePattern("Vote").matches("vote"))
     #expect(NamePattern("*vote*").matches("RequestVOTE") && !NamePattern("*vote*", ignoresCase: false).matches("Vote"))

@@ -47,6 +47,22 @@ struct EdgeListTests {
     #expect(small.remark == nil)
   }
 
+  @Test func `of many parts three are named, and of a large part eight nodes`() throws {
+    func remark(chain: Int, nodes: Int) throws -> String {
+      let text = (1..<chain).map { "\($0) \($0 + 1)\n" }.joined()
+      return try EdgeList(reading: text, file: "n.txt", nodes: (1...nodes).map { "\($0)" }).remark ?? ""
+    }
+    #expect(try remark(chain: 2, nodes: 5).hasSuffix("4 parts that no edge joins: {1, 2}, {3}, {4} and 1 more"))
+    #expect(try remark(chain: 12, nodes: 13).hasSuffix("10, 11, 12}, {13}"))
+    #expect(try remark(chain: 13, nodes: 14).hasSuffix("{1, 2, 3, 4, 5, 6, 7, 8 and 5 more}, {14}"))
+  }
+
+  @Test func `lists are equal when their edges and their nodes are`() throws {
+    #expect(try read("A B") == read("A  B # again"))
+    #expect(try read("A B") != read("A C"))
+    #expect(try read("A B") != EdgeList(reading: "A B", file: "n.txt", nodes: ["A", "B"]))
+  }
+
   @Test func `a scenario names the file, and takes its edges as if it had said them itself`() throws {
     let yaml = "protocol: gossip\nnodes: [A, B, C]\nduration: 2s\nsettings: {topology: {file: n.txt}}\n"
     var scenario = try Scenario(reading: yaml, file: "s.yaml", name: "s")

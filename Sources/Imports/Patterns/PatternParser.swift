@@ -31,9 +31,9 @@ struct PatternParser {
   }
 
   private mutating func either() throws(PatternError) -> PatternTree {
+    guard depth <= 100 else { throw error("groups are nested more than 100 deep") }
     depth += 1
     defer { depth -= 1 }
-    guard depth < 100 else { throw error("groups are nested more than 100 deep") }
     var branches = [try sequence()]
     while take("|") { branches.append(try sequence()) }
     return branches.count == 1 ? branches[0] : .either(branches)
