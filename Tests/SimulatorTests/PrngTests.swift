@@ -39,4 +39,12 @@ struct PrngTests {
     let drawn = Set((0..<100).map { _ in prng.draw(in: .microseconds(3) ... .microseconds(5)) })
     #expect(drawn == [.microseconds(3), .microseconds(4), .microseconds(5)])
   }
+
+  @Test(arguments: [1, 32, 63])
+  func `a draw below a power of two rejects nothing: it is the highest bits of the next number`(bits: Int) {
+    var (drawing, plain) = (Prng(seed: 7), Prng(seed: 7))
+    let drawn = (0..<50).map { _ in drawing.draw(below: UInt64(1) << bits) }
+    let highest = (0..<50).map { _ in plain.next() >> (64 - bits) }
+    #expect(drawn == highest)
+  }
 }
