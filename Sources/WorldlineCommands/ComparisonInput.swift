@@ -38,7 +38,13 @@ struct ComparisonInput {
       of: list.subjects, labels: command.label,
       systems: scenarios.map { library.dialect(named: $0.system)?.title ?? "" })
     let count = seeds?.values.count ?? 1
-    if let seeds, count > 1, list.cases.count > 1 || count > 12 {
+    if list.cases.count == 1, count > 12 {
+      throw Failure(
+        .usage,
+        "\(count) seeds of one scenario do not fit one sheet; compare at most 12, add --vary key=a,b, or use 'worldline sweep'"
+      )
+    }
+    if let seeds, count > 1, list.cases.count > 1 {
       if let seeded = names.first(where: { $0.seed != nil }) {
         throw Failure(.usage, "\(seeded.text) names a seed, and --seeds names others; leave one out")
       }

@@ -112,4 +112,10 @@ struct CompareCommandTests {
     let missing = try Program.run(["compare", "empty.jsonl", "no.jsonl"], in: folder.url)
     #expect(missing.status == 65 && missing.errors.contains("no such file"), "\(missing.errors)")
   }
+
+  @Test func `too many seeds of one scenario are told as that`() throws {
+    let scratch = try Scratch()
+    let outcome = try Program.run(["compare", "raft-election", "--seeds", "1...13", "-o", scratch.path("c.svg")])
+    #expect(outcome.status == 64 && outcome.errors.contains("13 seeds of one scenario"), "\(outcome.errors)")
+  }
 }

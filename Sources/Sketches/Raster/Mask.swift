@@ -74,8 +74,8 @@ struct Mask: Hashable, Sendable {
     }
   }
 
-  /// For each pixel the distance in pixels to the nearest one outside of the mask, up to `limit` (two passes, 3-4 chamfer).
-  func distanceInside(limit: Int = 1_000) -> [Int] {
+  /// For each pixel the distance to the nearest one outside of the mask, in thirds of a pixel (two passes, 3-4 chamfer).
+  func distanceInside() -> [Int] {
     distances(from: { $0 <= 127 }, edgeCounts: true)
   }
 

@@ -125,9 +125,10 @@ struct LiesAndAccusers: Description {
   func told(in words: Wording) -> String {
     let phrase = words.lies(of: liars) ?? ""
     if detections.isEmpty {
-      let who = Wording.count(Set(doubts.map(\.node)).count, "node")
+      let doubters = Set(doubts.map(\.node)).count
+      let who = "\(Wording.count(doubters, "node")) \(doubters == 1 ? "notices" : "notice")"
       return doubts.isEmpty
-        ? "\(phrase); \(Wording.fate(of: liars))" : "\(phrase); \(who) notice it and nobody can tell who lies"
+        ? "\(phrase); \(Wording.fate(of: liars))" : "\(phrase); \(who) it and nobody can tell who lies"
     }
     let parts = detections.prefix(4).map {
       "\(words.name($0.node)) \(words.verb(of: $0).one) \(words.name($0.suspect)) at \(words.instant($0.at))"
