@@ -85,13 +85,15 @@ struct TidyTests {
     let patterns = try names.map { name in
       let camel = name.split(separator: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
       let word = name == "store" ? #""store""# : #"(?i:\b\#(name.replacing("-", with: "[- ]"))\b)"#
-      return (name, try Regex(#"\#(word)|is\#(camel)\b"#))
+      return (name, String(name.prefix { $0 != "-" }), try Regex(#"\#(word)|is\#(camel)\b"#))
     }
     for module in ["Timelines", "Dialects", "Facts", "Telling", "Checks", "Diagrams", "Sweeps"] {
       for (path, text) in try swiftFiles(under: "Sources/\(module)") where !isExempt(path) {
         for (number, line) in text.split(separator: "\n", omittingEmptySubsequences: false).enumerated() {
           let code = line.firstRange(of: "//").map { line[..<$0.lowerBound] } ?? line
-          for (name, pattern) in patterns where code.contains(pattern) {
+          // Patterns are slow, and nearly every line lacks the letters.
+          let letters = code.lowercased()
+          for (name, firstWord, pattern) in patterns where strstr(letters, firstWord) != nil && code.contains(pattern) {
             Issue.record("\(path):\(number + 1) knows \(name)")
           }
         }
