@@ -115,7 +115,7 @@ let package = Package(
     tests(of: "Imports", ["Timelines", "Dialects", "Facts"], fixtures: true),
     tests(of: "Telling", ["Timelines", "Dialects", "Facts", "Checks", "Protocols", "Scenarios", "Imports"]),
     tests(of: "Sweeps", ["Timelines", "Protocols", "Scenarios", "Facts"]),
-    tests(of: "Science", ["Timelines", "Scenarios", "Facts", "Sweeps"]),
+    tests(of: "Science", ["Timelines", "Scenarios", "Facts", "Sweeps"], exclude: ["Fixtures"]),
     tests(of: "Notes"),
     tests(of: "Scenes"),
     tests(

@@ -84,7 +84,7 @@ final class Trial: Sendable {
       guard tried == 0 || spent + seconds <= budget else { continue }
       // A change that makes the program run for ever is noticed, too.
       let run = tests.run(
-        batch.flatMap(\.tests), environment: ["WORLDLINE_MUTANT": "\(mutant.number)"], seconds: 5 + 4 * seconds)
+        batch.flatMap(\.tests), environment: ["WORLDLINE_MUTANT": "\(mutant.number)"], seconds: 15 + 5 * seconds)
       if batch.count == 1 { record(batch[0], in: mutant.module, noticed: run.failure != nil) }
       if let failure = run.failure { return .noticed(by: failure) }
       spent += run.seconds

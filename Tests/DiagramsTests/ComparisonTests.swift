@@ -351,7 +351,7 @@ struct ComparisonTests {
 enum Happened: Sendable { case none, crash, firstLeader }
 
 /// Comparisons for tests, made without the command line.
-private enum Trial {
+enum Trial {
   static func run(
     _ scenario: String, _ settings: [String: String] = [:], seed: UInt64? = nil, align: Happened = .none
   ) throws -> AlignedRun {

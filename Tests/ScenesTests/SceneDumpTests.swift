@@ -71,4 +71,44 @@ struct SceneDumpTests {
     scene.items = []
     #expect(scene.dump(decimals: 6).hasPrefix("scene 0.333333 x 2 on #000000\n"))
   }
+
+  @Test func `a name stands in quotes only where it would read as something else`() {
+    let quoted = ["m0", "m9", "@a", "a b", "a|", "é", ""]
+    for name in quoted + ["m", "m/", "m:", "n1", "a@", "!~"] {
+      var scene = Scene(width: 1, height: 2, background: Color(0))
+      scene.items = [Item(.fill(Path([.close]), Color(0)), Tag(.bar, style: name))]
+      let word = quoted.contains(name) ? "\"\(name)\"" : name
+      #expect(scene.dump().hasSuffix("\nbar \(word) | fill #000000 | Z\n"))
+    }
+  }
+
+  @Test func `controls and separators of lines are escaped, and read back`() throws {
+    var scene = Scene(width: -0.05, height: 1_000_000, background: Color(0, alpha: 0))
+    scene.title = "\u{1F} ~\u{7F}\u{9F}\u{A0}\u{2028}\u{2029}\t\\"
+    (scene.messages.deliveries, scene.messages.losses) = (0, 4_294_967_295)
+    let lines = scene.dump().split(separator: "\n").map(String.init)
+    #expect(lines[0] == "scene -0.05 x 1000000 on #000000/0")
+    #expect(lines[1] == #"title "\u001f ~\u007f\u009f\#u{A0}\u2028\u2029\t\\""#)
+    #expect(try Scene(dump: scene.dump()) == scene)
+  }
+
+  @Test func `an error says what was expected and shows forty letters of what is there`() {
+    let (page, forty) = ("scene 1 x 2 on #FFFFFF\n", String(repeating: "z", count: 40))
+    let errors: [(String, String)] = [
+      ("", #"line 1: expected "scene", found the end of the line"#),
+      ("scene \(forty)z", #"line 1: expected a number, found "\#(forty)""#),
+      ("scene 1000001", #"line 1: expected a number, found "1000001""#),
+      ("scene -1000001", #"line 1: expected a number, found "-1000001""#),
+      ("scene -1000000 y", #"line 1: expected "x", found "y""#),
+      ("scene 1 x 2 on #FFFFFF/1.1", "line 1: expected a colour such as #2361D0 or #2361D0/0.5, found \"#FFFFFF/1.1\""),
+      (page + "losses -1", #"line 2: expected a whole number, found "-1""#),
+      (page + "\nlosses 1 2", #"line 3: expected the end of the line, found "2""#),
+      (page + "recipe x", #"line 2: expected a string in quotes, found "x""#),
+      (page + #"recipe "x"#, #"line 2: expected a closing quote, found ""x""#),
+    ]
+    for (dump, expected) in errors {
+      let error = #expect(throws: SceneDumpError.self) { try Scene(dump: dump) }
+      #expect(error?.description == expected)
+    }
+  }
 }

@@ -165,7 +165,7 @@ struct ResumeTests {
 }
 
 /// A folder that is gone when the test ends.
-private final class Folder {
+final class Folder {
   private let base: URL
 
   init() throws {

@@ -26,6 +26,16 @@ struct ConsoleTests {
     #expect(try terminal("TERM=dumb \(program) check \(run)")?.contains("\u{1B}[3") == false)
   }
 
+  @Test func `only a terminal is told what takes so long`() throws {
+    let scratch = try Scratch()
+    let run = scratch.path("run.jsonl")
+    _ = try Program.run(["run", "raft-election", "--timeline", run])
+    #expect(!(try Program.run(["describe", run]).errors.contains("reading")))
+    let program = Program.products.appending(path: "worldline").path
+    guard let shown = try terminal("TERM=xterm \(program) describe \(run)") else { return }
+    #expect(shown.contains("reading \(run) …"))
+  }
+
   @Test func `every command is quiet or verbose when asked`() throws {
     let scratch = try Scratch()
     let commands = [

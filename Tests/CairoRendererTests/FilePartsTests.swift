@@ -1,0 +1,74 @@
+import Scenes
+import Testing
+
+@testable import CairoRenderer
+
+/// Chunks, palettes and the ends of files.
+struct FilePartsTests {
+  @Test func `a chunk is its length, type, data and checksum, and a part of one is none`() throws {
+    let end = PNGChunks.chunk("IEND", [])
+    #expect(end == [0, 0, 0, 0, 0x49, 0x45, 0x4E, 0x44, 0xAE, 0x42, 0x60, 0x82])
+    let file = PNGChunks.signature + PNGChunks.internationalText("Key", "a\0b") + end
+    let chunks = try #require(PNGChunks.parse(file))
+    #expect(chunks.map(PNGChunks.frame) == [8..<30, 30..<42] && PNGChunks.text(of: chunks[0]) == "ab")
+    #expect(PNGChunks.isText("Key", chunks[0]) && !PNGChunks.isText("Ke", chunks[0]))
+    #expect((0...42).filter { PNGChunks.parse(Array(file.prefix($0))) != nil } == [8, 30, 42])
+    #expect(
+      [7, 8, 30, 42].map { Recipe.condition(of: Array(file.prefix($0))) } == [.foreign, .truncated, .truncated, .whole])
+  }
+
+  @Test func `a palette has the 24 most frequent colours, and others that are more than 12 away`() throws {
+    #expect(PNGPalette(of: [5, 5, 9, 7, 7, 1, 7, 3, 3])?.colors == [7, 3, 5, 1, 9])
+    let frequent: [UInt32] = Array(0..<24) + Array(0..<24)
+    let palette = try #require(PNGPalette(of: frequent + [35, 0x0C00, 0x0C_0000]))
+    #expect(palette.colors == Array(0..<24) && palette.place(of: 35) == 23 && palette.place(of: 0x0C00) == 0)
+    for far: UInt32 in [36, 0x0D00, 0x0D_0000] { #expect(PNGPalette(of: frequent + [far])?.colors.last == far) }
+    #expect(PNGPalette(of: [0x123456])?.chunk == PNGChunks.chunk("PLTE", [0x12, 0x34, 0x56]))
+  }
+
+  @Test func `a palette ends at 256 colours`() {
+    let colors = (0..<257).map { (index: UInt32) -> UInt32 in index / 16 * 0x0E00 + index % 16 * 0x0E }
+    #expect(PNGPalette(of: colors.dropLast())?.colors.count == 256 && PNGPalette(of: colors) == nil)
+  }
+
+  @Test func `a document is known by its beginning and whole by its end`() {
+    let padding = String(repeating: " ", count: 2_044)
+    let cases: [(String, String?, Recipe.Condition)] = [
+      ("%PDF-", "pdf", .truncated), ("%PDF-%%EOF", "pdf", .whole), ("<svg></svg>", "svg", .whole),
+      (padding + "<svg", "svg", .truncated), (padding + " <svg", nil, .foreign), ("", nil, .foreign),
+    ]
+    for (text, ending, condition) in cases {
+      #expect(Recipe.ending(of: Array(text.utf8)) == ending && Recipe.condition(of: Array(text.utf8)) == condition)
+    }
+  }
+
+  @Test func `a word is found from either end of a file`() {
+    let file = Array("abab".utf8)
+    #expect([0, 1, 2, 3, -1].map { file.range(of: "ab", from: $0) } == [0..<2, 2..<4, 2..<4, nil, nil])
+    #expect(file.range(of: "abab") == 0..<4 && file.range(of: "ababa") == nil && file.range(of: "") == nil)
+    #expect(["ab", "aba", "abab", "bb", ""].map(file.lastRange) == [2..<4, 0..<3, 0..<4, nil, nil])
+  }
+
+  @Test func `a line has spaces for line ends, no other controls, and an end`() {
+    #expect(sanitized("a\u{8}\t\r\u{E}\u{1F}~\u{7F}\u{85}\u{9F}\u{A0}\u{2028}\u{FEFF}\u{FFFF}") == "a  ~ \u{A0} ")
+    #expect(sanitized("a\u{7F}") == "a" && sanitized("a\u{1F}") == "a")
+    for letter in ["a", "ü"] {
+      let longest = String(repeating: letter, count: 16_384)
+      #expect(sanitized(longest) == longest && sanitized(longest + "b") == longest + "…")
+    }
+  }
+
+  @Test func `lines are shaped alike when only their colours differ`() {
+    func key(
+      _ string: String = "a", _ weight: TextRun.Weight = .regular, color: UInt32 = 0, runs: Int = 1, size: Double = 9,
+      tabular: Bool = false
+    ) -> LineKey {
+      let run = TextRun(string, weight: weight, color: Color(color))
+      return LineKey(runs: Array(repeating: run, count: runs), size: size, tabular: tabular)
+    }
+    #expect(key() == key(color: 1) && key().hashValue == key(color: 1).hashValue)
+    for other in [key("b"), key("a", .medium), key(runs: 2), key(size: 8), key(tabular: true)] {
+      #expect(key() != other)
+    }
+  }
+}
