@@ -156,7 +156,7 @@ struct ComparisonInput {
   }
 
   private func distributions(_ list: CaseList, _ report: CasesReport, _ seeds: Seeds) throws -> ComparisonData {
-    try check(list.cases.count == 1 ? 1 : list.cases.count)
+    try check(list.cases.count)
     let (total, _) = list.cases.count.multipliedReportingOverflow(by: seeds.count)
     try Reach.check(runs: total)
     let measure = try askedMeasure() ?? principalMeasure(of: list.cases, seeds: seeds)
