@@ -6,7 +6,7 @@ WORLDLINE = .build/release/worldline
 STATIC = $(if $(wildcard $(dir $(shell command -v $(SWIFT)))../lib/swift_static),--static-swift-stdlib)
 # Warnings are errors here and not in the manifest, so that the package can be depended on.
 STRICT = -Xswiftc -warnings-as-errors
-# Debug information takes a sixth of the time of a build. Only `make dist` has it, for a file of its own.
+# Debug information makes a build slower. Only `make dist` has it, for a file of its own.
 SYMBOLS = none
 # One job more than there are processors: a module that others wait for begins sooner.
 JOBS = -j $(shell expr $$(getconf _NPROCESSORS_ONLN) + 1)
