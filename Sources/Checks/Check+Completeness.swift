@@ -11,7 +11,7 @@ extension Check {
     rule:
       "An entry committed in a term is in the logs of the leaders of all later terms (Ongaro and Ousterhout 2014, §5.4, Leader Completeness)."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     guard LogReplay.hasFollowers(timeline) else { return Finding(reservation: "no leader is elected") }
     var walk = CompletenessWalk(facts)
     for (index, event) in timeline.events.enumerated() where event.node != .network {

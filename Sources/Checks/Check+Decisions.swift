@@ -26,7 +26,7 @@ extension Check {
   static let oneDecision = Check(
     name: "one decision", rule: "No two nodes decide differently, for a log in no slot (Lamport 2001, §2.1)."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     var first: [Int?: (index: Int, value: LabelID)] = [:]
     for (index, event) in timeline.events.enumerated() {

@@ -7,7 +7,7 @@ extension Check {
   static let honestUnaccused = Check(
     name: "no honest node accused", rule: "Whoever an honest node convicts by evidence has lied (PeerReview §4.1)."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     if facts.isImported {
       finding.reservation = "an imported run does not know who lied"
@@ -31,7 +31,7 @@ extension Check {
   static let evidenceWasSeen = Check(
     name: "evidence was seen", rule: "A node names as evidence only messages that reached it."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     var seen: Set<MessageID> = []
     var pending: [(index: Int, missing: [MessageID])] = []

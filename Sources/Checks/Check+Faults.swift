@@ -7,7 +7,7 @@ extension Check {
   static let nothingReceivedWhileDown = Check(
     name: "no message received by a crashed node", rule: "Between its crash and its restart a node receives nothing."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     var end = [Int?](repeating: nil, count: timeline.nodes.count)
     for (index, event) in timeline.events.enumerated() {
@@ -33,7 +33,7 @@ extension Check {
   static let nothingCrossesACut = Check(
     name: "no message crosses a cut", rule: "What is sent into a cut does not arrive while the cut stands."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     if facts.isImported {
       finding.reservation = "an imported cut is inferred, and late deliveries are real"
@@ -71,7 +71,7 @@ extension Check {
   static let noViolation = Check(
     name: "no violation recorded", rule: "The run itself recorded no broken rule."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     for (index, event) in timeline.events.enumerated() where event.kind == .violation {
       finding.fail([index], at: event.time, .recorded(event.label))

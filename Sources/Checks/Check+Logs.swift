@@ -11,7 +11,7 @@ extension Check {
     name: "leaders only append",
     rule: "A leader never removes or overwrites entries of its log (Ongaro and Ousterhout 2014, §5.3)."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     replay(facts) { replay, event, index in
       guard event.kind == .append || event.kind == .truncate, let since = replay.leadership(of: event.node) else {
@@ -38,7 +38,7 @@ extension Check {
     rule:
       "Logs that hold an entry of the same index and term are the same up to it (Ongaro and Ousterhout 2014, §5.3, Log Matching)."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     struct Position: Hashable {
       var index: Int
       var term: Term

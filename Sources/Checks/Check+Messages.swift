@@ -7,7 +7,7 @@ extension Check {
   static let noReceiveBeforeSend = Check(
     name: "no receive before its send", rule: "A message that was seen leaving arrives no earlier than it left."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     for flight in timeline.flights() {
       guard let send = flight.send, let receive = flight.receive else { continue }
@@ -27,7 +27,7 @@ extension Check {
   static let everyReceiveHasSend = Check(
     name: "every receive has a send", rule: "Nothing arrives that nobody sent."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     var unsent = 0
     let isSimulated = if case .simulated = timeline.header.source { true } else { false }

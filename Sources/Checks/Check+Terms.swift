@@ -9,7 +9,7 @@ extension Check {
     name: "one leader per term",
     rule: "At most one node leads in a term (Ongaro and Ousterhout 2014, §5.2, Election Safety)."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     var firstWin: [Term: Int] = [:]
     for (index, event) in timeline.events.enumerated()
@@ -81,7 +81,7 @@ extension Check {
     name: "terms never decrease",
     rule: "A node's term never falls between two restarts (Ongaro and Ousterhout 2014, §5.1)."
   ) { facts in
-    let (timeline, dialect) = (facts.timeline, facts.dialect)
+    let timeline = facts.timeline
     var finding = Finding()
     var highest = [Int?](repeating: nil, count: timeline.nodes.count)
     for (index, event) in timeline.events.enumerated() {
