@@ -34,7 +34,11 @@ struct MarkdownLine {
     indent < 4 && (fence != nil || quoted != nil || itemColumn != nil || html(afterParagraph: true) != nil || isHeading)
   }
 
-  private var isHeading: Bool { text.first == UInt8(ascii: "#") }
+  /// One to six "#", and then a blank or nothing.
+  var isHeading: Bool {
+    let marks = text.prefix { $0 == UInt8(ascii: "#") }.count
+    return (1...6).contains(marks) && (marks == text.count || text[marks] == 0x20 || text[marks] == 0x09)
+  }
 
   // MARK: Containers
 

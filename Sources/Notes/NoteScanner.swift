@@ -97,7 +97,7 @@ struct NoteScanner {
       inner = Inner()
       return try scanInner(line.dropping(columns: column), index)
     }
-    isInParagraph = true
+    isInParagraph = !line.isHeading
     try findNumbers(index, first: line)
   }
 

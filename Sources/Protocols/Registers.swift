@@ -39,7 +39,7 @@ struct Registers: Hashable, Sendable {
   private mutating func execute(_ command: String) -> String {
     if let name = ClientCommand.key(readBy: command) { return values[name].map { "\(name)=\($0)" } ?? "no \(name)" }
     let sides = command.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-    guard sides.count == 2 else { return command }
+    guard sides.count == 2, !sides[0].hasSuffix("-") else { return command }
     let (adds, operand) = (sides[0].hasSuffix("+"), Int(sides[1]))
     if adds, operand == nil { return command }
     let name = String(adds ? sides[0].dropLast() : sides[0])

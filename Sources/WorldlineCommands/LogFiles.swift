@@ -7,7 +7,7 @@ enum LogFiles {
 
   /// Whether a name stands for logs rather than for a timeline file.
   static func isMeant(by name: String) -> Bool {
-    Files.isFolder(name) || endings.contains { name.hasSuffix($0) }
+    Files.isFolder(name) || endings.contains { name.hasSuffix($0) } && !isTimeline(name)
   }
 
   /// Whether a file, whatever it is called, holds no timeline but something that an importer knows, such as a history or a trace.

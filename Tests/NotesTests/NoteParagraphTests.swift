@@ -9,14 +9,14 @@ struct NoteParagraphTests {
     try Note(reading: Array(text.replacing("§", with: "<!-- worldline: a of b -->7<!-- / -->").utf8), file: "n.md")
   }
 
-  @Test(arguments: ["a", "> a", "- a\nlazy", "- a\n", "- a\nlazy\n"])
+  @Test(arguments: ["a", "#tag", "> a", "- a\nlazy", "- a\n", "- a\nlazy\n"])
   func `an indented line goes on with a paragraph or an item`(before: String) throws {
     #expect(try note(before + "\n    x §").numbers.count == 1)
   }
 
   @Test(arguments: [
     "a\n", "a\n```\n```", "a\n<!-- c -->", "> a\n> ```\n> ```", "> a\n> <!-- c -->", "> a\n>", "- a\n\nb\n",
-    "- a\n# b\n", "- a\n> b\n", "- a\n<!-- c -->", "- a\n```\n```",
+    "- a\n# b\n", "- a\n> b\n", "- a\n<!-- c -->", "- a\n```\n```", "# a", "a\n##",
   ])
   func `an indented line is code where paragraphs and items have ended`(before: String) throws {
     #expect(try note(before + "\n    x §").numbers.isEmpty)

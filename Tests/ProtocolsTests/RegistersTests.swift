@@ -6,9 +6,10 @@ import Testing
 struct RegistersTests {
   @Test func `commands set, add and read, and any other is its own answer`() {
     var registers = Registers()
-    let commands = ["get x", "x+=2", "x+=-5", "x+=a", "get x", "x=a=b", "x+=1", "hello", "y=", "get y"]
+    let commands = ["get x", "x+=2", "x+=-5", "x+=a", "get x", "x=a=b", "x+=1", "x-=1", "hello", "y=", "get y"]
     let answers = commands.map { registers.apply($0, number: nil) }
-    #expect(answers == ["no x", "x=2", "x=-3", "x+=a", "x=-3", "x=a=b", "x=1", "hello", "y=", "y="])
+    #expect(answers == ["no x", "x=2", "x=-3", "x+=a", "x=-3", "x=a=b", "x=1", "x-=1", "hello", "y=", "y="])
+    #expect(registers.value(of: "x-") == nil)
   }
 
   @Test func `a request is executed once for as long as its answer is remembered (Raft 8)`() {

@@ -68,8 +68,10 @@ struct ImportOptionTests {
     #expect(fromLog.status == 0, "\(fromLog.errors)")
     for name in ["run.wl", "run.jsonl"] {
       _ = try Program.run(["import", "etcd", "a1.out", "-o", name], in: folder.url)
-      try FileManager.default.moveItem(at: folder.file(name), to: folder.file(name + ".old"))
-      #expect(try Program.run(["describe", name + ".old"], in: folder.url).output == fromLog.output)
+      for other in [name + ".old", name + ".log"] {
+        try FileManager.default.copyItem(at: folder.file(name), to: folder.file(other))
+        #expect(try Program.run(["describe", other], in: folder.url).output == fromLog.output, "\(other)")
+      }
     }
   }
 }
