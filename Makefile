@@ -12,10 +12,8 @@ SYMBOLS = none
 JOBS = -j $(shell expr $$(getconf _NPROCESSORS_ONLN) + 1)
 RELEASE = -c release $(STRICT) $(JOBS) -debug-info-format $(SYMBOLS)
 DEMO = demo
-# Optimised tests run nine times as fast as others, which pays for the longer build. The program is built without what
-# they need, so each has a folder of its own.
-# They leave nothing in the user's cache of notes.
-TEST = WORLDLINE_CACHE= .ci/quiet $(SWIFT) test $(RELEASE) -Xswiftc -enable-testing --scratch-path .build-tests
+# An optimised library runs its tests nine times as fast, which pays for the longer build.
+TEST = SWIFT="$(SWIFT)" .ci/test $(RELEASE)
 
 .DEFAULT_GOAL := help
 .PHONY: help setup build demo install dist release test soak fuzz mutate gallery science reference docs api lint format bench clean
