@@ -16,7 +16,7 @@ settings:
   electionTimeout: 3s..4500ms
 events:
   - {at: 2500ms, propose: "x=1", to: A}
-  - {at: 5s, partition: [[A], [B, C]]}
+  - {at: 5s, partition: [[A], [others]]}
   - {at: 6s, propose: get x, to: A}
   - {at: 22s, propose: "x=2", to: leader}
   - {at: 23s, propose: get x, to: A}

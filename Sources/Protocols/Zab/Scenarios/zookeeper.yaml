@@ -10,7 +10,7 @@ network: {latency: 1ms..3ms, order: sent}
 settings: {heartbeat: 1s, syncLimit: 10s..10s, finalizeWait: 200ms}
 events:
   - {at: 2500ms, propose: "x=1", to: C}
-  - {at: 5s, partition: [[C], [A, B]]}
+  - {at: 5s, partition: [[C], [others]]}
   - {at: 8s, propose: get x, to: C}
   - {when: a node becomes leader (2nd), after: 1s, propose: "x=2", to: leader}
   - {when: a node becomes leader (2nd), after: 2s, propose: get x, to: C}

@@ -18,7 +18,7 @@ settings:
   lease: 2900ms
 events:
   - {at: 2500ms, propose: "x=1", to: A}
-  - {at: 5s, partition: [[A], [B, C]]}
+  - {at: 5s, partition: [[A], [others]]}
   - {at: 6s, propose: get x, to: A}
   - {when: a node becomes leader (2nd), after: 1s, propose: "x=2", to: leader}
   - {when: a node becomes leader (2nd), after: 2s, propose: get x, to: A}

@@ -18,7 +18,7 @@ settings:
   lease: 2500ms
 events:
   - {at: 2500ms, propose: "x=1", to: A}
-  - {at: 5000ms, partition: [[A], [B, C]]}
+  - {at: 5000ms, partition: [[A], [others]]}
   - {at: 6000ms, propose: get x, to: A}
   - {when: a node becomes leader (2nd), after: 1000ms, propose: "x=2", to: leader}
   - {when: a node becomes leader (2nd), after: 2000ms, propose: get x, to: A}

@@ -17,7 +17,7 @@ settings:
   reads: readIndex
 events:
   - {at: 500ms, propose: "x=1", to: A}
-  - {at: 1000ms, partition: [[A], [B, C]]}
+  - {at: 1000ms, partition: [[A], [others]]}
   - {at: 1200ms, propose: get x, to: A}
   - {when: a node becomes leader (2nd), after: 200ms, propose: "x=2", to: leader}
   - {when: a node becomes leader (2nd), after: 400ms, propose: get x, to: A}

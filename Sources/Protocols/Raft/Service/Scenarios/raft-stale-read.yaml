@@ -11,7 +11,7 @@ settings:
   flaws: [readsAlone]
 events:
   - {at: 120ms, propose: "x=1", to: A}
-  - {at: 220ms, partition: [[A], [B, C]]}
+  - {at: 220ms, partition: [[A], [others]]}
   - {when: a node becomes leader (2nd), after: 40ms, propose: "x=2", to: leader}
   - {when: a node becomes leader (2nd), after: 120ms, propose: get x, to: A}
   - {when: a node becomes leader (2nd), after: 220ms, heal: all}
