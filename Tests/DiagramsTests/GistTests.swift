@@ -52,7 +52,7 @@ struct GistTests: SpaceTimeCases {
     let scene = try scene(run) { $0.orientation = .down }
     let (axis, bands) = (try #require(scene.truth.axis), words(in: scene) { $0.style == "left out" })
     #expect(bands.first?.hasPrefix("the first \(Elapsed(microseconds: axis.lowerBound)): ") == true, "\(bands)")
-    #expect(bands.count == 2 && bands[1].hasPrefix("the last "), "\(bands)")
+    #expect(bands.count == 2 && bands[1].hasPrefix("in the next "), "\(bands)")
     for event in run.events where [.crash, .restart].contains(event.kind) && !axis.contains(event.time.microseconds) {
       #expect(event.kind == .restart && bands.last?.hasSuffix(": \(run.name(event.node)) is back") == true, "\(bands)")
     }

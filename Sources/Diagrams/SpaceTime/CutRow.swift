@@ -20,6 +20,15 @@ extension Cut {
 extension DrawnRun {
   /// The cuts that have a part on an axis of it.
   func cuts(on time: TimeMap) -> Crowding<Cut> { Crowding(facts.cuts, in: window, place: time.position) }
+
+  /// Whether it dies at a cut for which no wall stands between lanes in this order.
+  func isStoppedWithoutWall(_ arrow: Arrow, among lanes: [NodeID]) -> Bool {
+    arrow.fate == .lost(.partition)
+      && !facts.cuts.contains {
+        $0.stretch.from <= arrow.end && arrow.start <= $0.stretch.to && $0.separates(arrow.source, from: arrow.target)
+          && $0.isWalled(among: lanes)
+      }
+  }
 }
 
 extension Crowding<Cut> {

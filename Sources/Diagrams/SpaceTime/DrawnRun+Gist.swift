@@ -7,11 +7,17 @@ import Timelines
 
 extension DrawnRun {
   /// Whether a picture of it may do with the ``Gist``. Only a simulation tells what each message brings about; and where somebody
-  /// lies or a rule is broken, any message may be evidence.
+  /// lies or a message breaks a rule, any message may be evidence.
   var hasGist: Bool {
     nodes.count <= 12 && !facts.isImported && !facts.header.isOrder && timeline.groups.isEmpty
       && (dialect.capabilities.hasVotes && !facts.elections.isEmpty || facts.transaction != nil)
-      && facts.liars.isEmpty && facts.violations.isEmpty && changes.count <= 250
+      && facts.liars.isEmpty && facts.violations.allSatisfy(isAnswerOutOfHand) && changes.count <= 250
+  }
+
+  /// Whether a node breaks the rule as it answers a client at once, and asks nobody.
+  private func isAnswerOutOfHand(_ violation: Violation) -> Bool {
+    let kinds = (nodeEvents[violation.node] ?? []).filter { $0.time == violation.at }.map(\.kind)
+    return kinds.contains(.request) && kinds.contains(.response)
   }
 
   /// When the first leader is elected, where the run is about what comes later: no remark tells more of the start than how it went, or a
@@ -26,23 +32,34 @@ extension DrawnRun {
     return isOusted || told[0] > victory ? victory : nil
   }
 
+  /// Where one leader serves many commands one after the other and nothing goes wrong: shortly after the second is answered. The
+  /// election and these two stand for the run.
+  private var endOfSamples: Instant? {
+    let requests = facts.requests
+    guard requests.count > 3, firstFault == nil, facts.leaderships.count == 1, facts.elections.count == 1,
+      facts.notes.isEmpty, facts.milestones.isEmpty, facts.membershipChanges.isEmpty, !arrows.contains(where: \.isLost),
+      facts.commitments.count(where: { $0.value != .empty }) == requests.count,
+      requests.allSatisfy({ $0.attempts.count == 1 }), let answer = requests[1].answered?.at, answer < requests[2].at
+    else { return nil }
+    return min(answer + Elapsed(microseconds: typicalLatency.microseconds / 2), requests[2].at - .microseconds(1))
+  }
+
   /// The run from shortly before what it is about: its first request or fault, or the round of its first leader that is under way then.
   var withoutPrelude: DrawnRun {
-    guard let victory = endOfPrelude else { return self }
+    guard let victory = endOfPrelude, endOfSamples == nil else { return self }
     let told = caption.callouts.first { $0.at > victory }?.at
     let trigger = [firstFault, facts.requests.first?.at, told].compactMap { $0 }.min() ?? to
     let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
     let isAsked = trigger == facts.requests.first?.at
     let first = round.flatMap { isAsked || $0.start <= victory ? nil : $0.start } ?? trigger
-    // Before a fault, the ribbon of the leader needs room for its word.
-    let lead = first == firstFault ? typicalLatency.microseconds * 5 / 4 : typicalLatency.microseconds * 2 / 3
-    let start = first - Elapsed(microseconds: lead)
+    let start = first - Elapsed(microseconds: typicalLatency.microseconds * 2 / 3)
     return victory < start && start < to ? part(from: start, to: to) : self
   }
 
   /// The run up to the exchange of its last remark, fault or request, where further exchanges follow of which nothing is told; or
   /// without the aftermath of what its headline says.
   var withoutEpilogue: DrawnRun {
+    if let end = endOfSamples { return part(from: from, to: end) }
     let faults = (facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)).map { $0.isOpen ? $0.from : $0.to }
     let requests = facts.requests.flatMap { $0.attempts + [$0.answered].compactMap { $0 } }.map(\.at)
     guard let told = caption.callouts.last(where: { !$0.isAftermath })?.at else { return self }
@@ -74,6 +91,20 @@ extension DrawnRun {
   /// Whether a lead ends as it arrives.
   func deposes(_ arrow: Arrow) -> Bool {
     facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
+  }
+
+  /// Whether it is a leader's, and ends the asking of a node that was cut from that leader and has stayed in its term.
+  func bringsBack(_ arrow: Arrow) -> Bool {
+    guard arrow.messageClass == .append, arrow.fate == .received,
+      let asked = facts.preCandidacies.last(where: { $0.node == arrow.target && $0.start < arrow.end }),
+      asked.term == arrow.term,
+      facts.cuts.contains(where: { $0.stretch.holds(at: asked.start) && $0.separates(arrow.source, from: arrow.target) }
+      )
+    else { return false }
+    let next = nodeEvents[arrow.target]?.first {
+      $0.kind == .state && $0.time > asked.start && $0.role != .preCandidate
+    }
+    return next?.time == arrow.end && next?.role == .follower
   }
 
   /// Whether it is of the first round of a leader, arrives, and deposes nobody.

@@ -109,11 +109,16 @@ struct DrawnRun {
     return story
   }
 
-  /// The same story without the commits by which the other nodes learn of the first one of an entry.
+  /// The same story without the commits by which the other nodes learn of the first one of an entry, and without those of
+  /// entries that nobody has asked for, unless a remark tells of them.
   func withFirstCommits() -> DrawnRun {
     var (story, committed) = (self, Set<Int>())
-    story.quietEvents.removeAll {
-      $0.event.kind == .commit && !committed.insert(timeline.entries[$0.event.entry].index).inserted
+    story.quietEvents.removeAll { _, event in
+      guard event.kind == .commit else { return false }
+      let (entry, filler) = (timeline.entries[event.entry], dialect.capabilities.filler)
+      guard committed.insert(entry.index).inserted else { return true }
+      return !filler.isEmpty && timeline.text(entry.value) == filler
+        && !caption.callouts.contains { $0.at == event.time }
     }
     return story
   }

@@ -25,11 +25,9 @@ struct GistStrip {
     var losses = zooms.isEmpty ? [] : Self.commonLosses(among: wanted, in: overview)
     let others = wanted.filter { !losses.contains($0) }
     lines = zooms.isEmpty ? others : Self.withoutBlots(others, in: overview)
-    if !zooms.isEmpty, plain.story.hasFlappingLinks, bystanders == nil {
-      // No wall stands where others pass between the lanes: the ticks of a node that misses its leader hang down.
-      losses += between.filter {
-        $0.fate == .lost(.partition) && $0.messageClass == .append && plain.story.contains($0.end)
-      }
+    // Where no wall stands, a node that misses its leader has crosses in place of its ticks.
+    losses += (zooms.isEmpty ? [] : between).filter {
+      $0.messageClass == .append && plain.story.contains($0.end) && plain.story.isStoppedWithoutWall($0, among: lanes)
     }
     let drawn = Set(lines.map(\.message))
     let rest = overview.arrows.filter { !drawn.contains($0.message) && lanes.contains($0.target) }
@@ -61,13 +59,15 @@ struct GistStrip {
         return (overview, row, [zoom])
       }
     }
-    let passage = weightiest.fromCrash(in: told) ?? weightiest
+    let passage = weightiest.fromCrash(in: told) ?? weightiest.untilReturn(in: told.story)
     let needed = Set(gist.arrows.filter { $0.isLost && !$0.isDoomed }.flatMap { [$0.source, $0.target] })
     let fewer = passage.without(passage.listeners(in: told, during: told.story, but: needed))
     let arranged = fewer.absent.count > 1 && !told.story.hasFlappingLinks ? told.untangled(for: fewer) : nil
     let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: told.story))
     let shown = arranged == nil ? passage : fewer
-    let pair = shown.firstRound(of: gist, in: told.story).flatMap { overview.enlargements(of: $0, beside: shown) }
+    let pair = shown.firstRound(of: gist, in: told.story).flatMap {
+      overview.enlargements(of: $0, beside: shown.lastRound(of: gist, in: told.story))
+    }
     guard let zooms = pair ?? overview.enlargement(of: shown).map({ [$0] }) else { return (plain, nil, []) }
     return (overview, arranged?.1, zooms)
   }
@@ -98,9 +98,8 @@ struct GistStrip {
     return arrows.filter { arrow in
       let isEnlarged = parts.contains { $0.from <= arrow.start && arrow.start <= $0.to }
       if arrow.fate == .lost(.partition) {
-        if overview.story.hasFlappingLinks, lanes.count == overview.order.count || arrow.messageClass == .ask {
-          return false
-        }
+        if overview.story.isStoppedWithoutWall(arrow, among: lanes) { return false }
+        if overview.story.hasFlappingLinks, arrow.messageClass == .ask { return false }
         return stopped.contains(arrow.message) && !isAmongClients(arrow) && !(isEnlarged && arrow.messageClass == .ask)
       }
       return told.contains(arrow.message) && !isEnlarged && !overview.story.hasFlappingLinks

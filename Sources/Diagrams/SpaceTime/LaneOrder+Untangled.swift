@@ -97,14 +97,17 @@ private struct Tangle {
   private let ends: [[Double]]
   private let places: [NodeID: Int]
   private let cuts: [Cut]
+  /// The sides of the cuts that have a tint in place of a wall.
+  private let tinted: [[[NodeID]]]
   /// By place in the given order: when a lane is a ribbon or down, and when a client comes to it.
   private let ribbons: [[ClosedRange<Double>]]
   private let clients: [[Double]]
   var hubs: Set<NodeID>
   private let votes: LaneOrder.VoteCosts
 
-  /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides.
-  private static let costs = (passing: 0.9, grazing: 5.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
+  /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides; a side of a
+  /// cut that is torn apart, with a wall and with a tint.
+  private static let costs = (passing: 0.9, grazing: 5.0, crossing: 0.7, swap: 0.1, cut: 1_000.0, tint: 8.0)
   /// What passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client; two heads at one place.
   private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, merging: 2.5)
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
@@ -137,6 +140,7 @@ private struct Tangle {
     var known: Set<[[NodeID]]> = []
     // A cut of some links has no wall in any order.
     let walled = story.facts.cuts.filter { $0.isComplete(among: story.timeline.nodes.count) }
+    tinted = Array(Set(story.facts.cuts.filter { $0.isTinted(among: story.timeline.nodes.count) }.map(\.sides)))
     (self.lines, self.places, cuts) = (lines, places, walled.filter { known.insert($0.sides).inserted })
     func time(_ instant: Instant) -> Double { Double(instant.microseconds) / unit }
     ribbons = order.map {
@@ -154,6 +158,7 @@ private struct Tangle {
     let swaps = given.indices.reduce(0) { sum, place in sum + given[..<place].count { $0 > given[place] } }
     let torn = LaneOrder.brokenSides(order, cuts.map(\.sides))
     return cost(ofLinesIn: order) + Self.costs.swap * Double(swaps) + Self.costs.cut * Double(torn)
+      + Self.costs.tint * Double(LaneOrder.brokenSides(order, tinted))
   }
 
   private func cost(ofLinesIn order: [NodeID]) -> Double {

@@ -39,11 +39,12 @@ extension Legend {
     }
   }
 
-  /// Counts messages that a plot leaves out, by what they are: "not drawn: 46 answers, 4 requests, 6 that cannot arrive".
+  /// Counts messages that a plot leaves out, by what they are: "not drawn: 46 answers, 4 requests, 6 to a node that is down".
   static func entries(counting arrows: [Arrow], opening: String, width: Double) -> [Page.LegendEntry] {
+    let doomed = arrows.contains { $0.fate == .lost(.partition) } ? "that cannot arrive" : "to a node that is down"
     let kinds = [
       ("routine message", "routine messages"), ("request", "requests"), ("answer", "answers"),
-      ("that cannot arrive", "that cannot arrive"), ("lost", "lost"),
+      (doomed, doomed), ("lost", "lost"),
     ]
     var messages = kinds.map { _ in Set<Int>() }
     var seen: Set<Int> = []

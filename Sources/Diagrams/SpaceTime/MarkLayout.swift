@@ -49,15 +49,21 @@ struct MarkLayout: Hashable {
   /// Between which instants the node knows the time to lie.
   var bounds: ClosedRange<Instant>?
 
+  var isMilestone: Bool { if case .milestone = kind { true } else { false } }
+
   /// The marks of a panel. Every index of a replicated log is named at the first node that commits it, every decided value at the
   /// first node that decides it.
   static func marks(
     in story: DrawnRun, _ axes: Axes, _ style: Panel.Style, on lanes: [NodeID: Lane], beside pills: [PillLayout],
     _ restarts: [(node: NodeID, rect: Rect)]
   ) -> [MarkLayout] {
-    /// How far from the middle of its lane the arrow of a client ends: at the line, the ribbon, or a pill that is broader.
+    /// How far from the middle of its lane the arrow of a client ends: at the line, the ribbon, a pill that is broader, or the bars.
     func edge(at sign: Sign) -> Double {
-      guard axes.orientation == .down else { return style.ribbon }
+      guard axes.orientation == .down else {
+        let along = axes.time.position(sign.at)
+        let bars = style.skyline[sign.node]?.filter { $0.along.overlaps((along - 9)...(along + 9)) }
+        return max(style.ribbon, bars?.map(\.height).max() ?? 0)
+      }
       let place = axes.point(sign.at, sign.node)
       let pill = pills.lazy.compactMap(\.rect).first { $0.inset(by: -9).contains(place) }
       let isOnRibbon = lanes[sign.node]?.stretches.contains {
@@ -102,7 +108,7 @@ struct MarkLayout: Hashable {
     var mark = MarkLayout(
       kind: sign.kind, at: sign.at, node: sign.node, point: point, rect: Rect(center: point, width: size, height: size),
       words: words(ofFact: sign, story, style) ?? words(ofEvent: sign, story).map(shortened), outside: nil)
-    if case .milestone = sign.kind { mark.bounds = story.facts.milestones[sign.source].bounds }
+    if mark.isMilestone { mark.bounds = story.facts.milestones[sign.source].bounds }
     return mark
   }
 

@@ -159,7 +159,8 @@ struct Overview {
   /// A passage of one round, and a wider one beside it; nil where the page is too narrow.
   func enlargements(of first: Passage, beside second: Passage) -> [ZoomPanel]? {
     guard halfWidth - time.start >= Self.narrowestEnlargement else { return nil }
-    let left = (options.width * 0.37).rounded()
+    let isOneRound = Set(second.arrows.filter { !$0.isAnswer }.map(\.start)).count == 1
+    let left = (options.width * (isOneRound ? 0.44 : 0.37)).rounded()
     let panels = [
       enlargement(of: first, start: time.start, width: left + 20),
       enlargement(of: second, start: left + time.start, width: options.width),

@@ -12,9 +12,9 @@ extension Panel {
       only: speaksForItself(arrow) ? arrow.message : nil)
   }
 
-  /// The fan with which a message shares its label. In a gist whose time runs right the consents to one node are one: they end close together.
+  /// The fan with which a message shares its label. In a gist whose time runs right the answers of one kind to one node are one: they end close together.
   func labelledFan(_ arrow: Arrow) -> Fan {
-    guard story.showsGist, axes.orientation == .right, [.yes, .ok].contains(arrow.messageClass), !speaksForItself(arrow)
+    guard story.showsGist, axes.orientation == .right, arrow.isAnswer, !speaksForItself(arrow)
     else { return fan(arrow) }
     let window = axes.time.windows.last { $0.from <= arrow.start }
     return Fan(

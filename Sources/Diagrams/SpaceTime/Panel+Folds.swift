@@ -56,7 +56,9 @@ extension Panel {
       let count = Set(rounds.map { [$0.start.microseconds, Int64($0.source.index)] }).count
       let kind = Set(rounds.map(\.kindWord)).count == 1 ? rounds[0].kindWord + " " : ""
       let noun = count == 1 ? "round" : "rounds"
-      return [kind, ""].map { "\(count.formattedWithSeparators) \($0)\(noun) in \(length)" } + [length]
+      let counted = "\(count.formattedWithSeparators) \(kind)\(noun) in \(length)"
+      // "2 rounds" alone would be a riddle.
+      return (kind.isEmpty ? [] : [counted]) + ["\(length) left out", length]
     }
     let isLeaderless = story.facts.leaderless.contains { $0.from <= fold.from && fold.to <= $0.to }
     let asksForLeader = story.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false

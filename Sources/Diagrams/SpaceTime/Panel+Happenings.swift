@@ -77,7 +77,7 @@ extension Panel {
         happening(stretch, on: lane, theme)
       }
     }
-    return overwriting(theme) + absences(theme) + tallies(theme)
+    return overwriting(theme) + absences(theme) + tallies(theme) + wordsOfSeverances(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
@@ -167,6 +167,10 @@ extension Panel {
     guard stretch.provenance == .logged, !stretch.isConcluded else { return nil }
     let deed: (words: String, color: Color)
     switch stretch.condition {
+    // A remark in the margin stands right beside it.
+    case .crashed
+    where story.showsGist && !style.quotesNotes && story.caption.callouts.contains { $0.at == stretch.from }:
+      return nil
     case .crashed: deed = ("crashes", theme.fail)
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
@@ -179,6 +183,11 @@ extension Panel {
       guard let lead, story.dialect.capabilities.hasVotes, !story.dialect.capabilities.has(.decree) else { return nil }
       let term = lead.term.isKnown ? " " + story.dialect.short(lead.term) : ""
       deed = (story.dialect.words[.lead].one + term, theme.append)
+    case .up(.follower) where axes.orientation == .right && !style.isOverview:
+      guard let call = arrows.map(\.arrow).first(where: { $0.target == lane.node && $0.end == stretch.from }),
+        story.bringsBack(call)
+      else { return nil }
+      deed = ("follows again", theme.ink)
     case .up where style.terms == .none && lane.restarts.contains(stretch.from): deed = ("is back", theme.ink)
     case .up(.candidate) where style.terms == .none && style.hasBars:
       // Who wins is named as the leader.

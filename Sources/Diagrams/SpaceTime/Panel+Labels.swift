@@ -9,9 +9,10 @@ extension Panel {
   func drawLabels(on canvas: inout Canvas, avoiding marks: [Rect]) -> [Int] {
     let unnamed = pills.filter { $0.rect == nil }
     let happenings = happenings(canvas.theme)
-    // Where messages have no words, notes have, and requests while they are few.
+    // Where messages have no words, notes have, and requests and milestones while they are few.
     let areRequestsFew = self.marks.count { $0.kind == .request } <= 6
-    let flags = self.marks.filter { $0.kind == .note || $0.kind == .request && areRequestsFew }
+    let steps = story.showsGist && story.facts.milestones.count <= 3 ? self.marks.filter(\.isMilestone) : []
+    let flags = self.marks.filter { $0.kind == .note || $0.kind == .request && areRequestsFew } + steps
     if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty { return [] }
     // In a story no line touches words; in a strip, words that are needed may cross one, never other words or a mark.
     let isStory = axes.orientation == .down
@@ -19,7 +20,7 @@ extension Panel {
       obstacles: obstacles(marks), area: area, halo: style.paper,
       steepest: isStory || axes.hasManyLanes && !isLabelledGist ? 30 : 14,
       tolerance: isLabelledGist ? 30 : isStory || axes.hasManyLanes ? 40 : 58,
-      manner: !story.showsGist ? .dense : isStory ? .sparse : .level)
+      manner: penWeight != .gist && !story.showsGist ? .dense : isStory ? .sparse : .level)
     // Changes without room for a pill are named beside their bracket.
     for pill in unnamed {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
@@ -62,7 +63,7 @@ extension Panel {
     guard !mark.words.isEmpty else { return }
     let (words, color) = (words(of: mark), mark.kind.color(canvas.theme))
     var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, on: canvas)
-    if text == nil, isLabelledGist || story.showsGist && mark.kind == .commit {
+    if text == nil, story.showsGist, axes.orientation == .right || mark.kind == .commit {
       text = placer.place(near: mark.rect, words, color: color, on: canvas)
     }
     guard let text else { return }

@@ -82,7 +82,8 @@ extension Panel {
 
   var penWeight: Pen.Weight {
     if style.isOverview, style.labels == .none || !story.showsGist { return .overview }
-    return story.showsGist ? .gist : axes.hasManyLanes ? .fine : .full
+    return story.showsGist || axes.orientation == .down && story.hasTwoPhases
+      ? .gist : axes.hasManyLanes ? .fine : .full
   }
 
   func draw(_ layout: ArrowLayout, on canvas: inout Canvas) {
@@ -92,6 +93,7 @@ extension Panel {
     if isLabelledGist || stressesAcknowledgements && layout.arrow.messageClass == .ok {
       pen.width = widthInGist(layout.arrow) ?? pen.width
     }
+    if runsIntoAnother(layout) { pen.width = min(pen.width, 1.5) }
     // Where lanes stand close, a head of full length would leave no line.
     let line = min(layout.visible.length, layout.pieces.last?.length ?? 0)
     if layout.reachesTarget { pen.length = min(pen.length, max(3, line * 0.75)) }
@@ -148,6 +150,17 @@ extension Panel {
     guard [.yes, .ok].contains(arrow.messageClass), !arrow.isLost else { return nil }
     if completesQuorum(arrow) { return 2.3 }
     return arrow.messageClass == .ok || arrows.count(where: { $0.arrow.messageClass == .yes }) > 1 ? 1.5 : nil
+  }
+
+  /// Whether it is a yes of an enlargement that ends on one which came just before it: two bold lines would be a blot.
+  private func runsIntoAnother(_ layout: ArrowLayout) -> Bool {
+    guard axes.orientation == .right, !style.isOverview, !story.showsGist, layout.arrow.messageClass == .yes,
+      layout.reachesTarget
+    else { return false }
+    return arrows.contains {
+      $0.arrow.messageClass == .yes && $0.reachesTarget && $0.arrow.end < layout.arrow.end
+        && ($0.visible.end - layout.visible.end).length < 7
+    }
   }
 
   /// Whether it is an empty round that may be pale: on the tint of a wall or of evidence that would not be seen.

@@ -17,6 +17,9 @@ struct Panel {
     /// lines keep the bars off.
     var hasBars = false
 
+    /// How high the bars of each lane rise, and where along the axis: the arrows of clients end on top of them.
+    var skyline: [NodeID: [(along: ClosedRange<Double>, height: Double)]] = [:]
+
     /// Whether what clients ask for is drawn on the lanes, and not in a row of its own.
     var hasClients = true
 
@@ -97,6 +100,7 @@ struct Panel {
     // Their ticks lie on the ribbons.
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     drawWalls(on: &canvas)
+    drawSeverances(on: &canvas)
     for cause in causesOfViolations { drawCause(cause, on: &canvas) }
     drawEvidence(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }
@@ -116,14 +120,16 @@ struct Panel {
   /// Whether acknowledgements are few enough to be drawn strong: in the story of a gist as well.
   var stressesAcknowledgements: Bool { story.showsGist && style.labels == .all }
 
-  /// Whether a ribbon lies wholly under a pill.
+  /// Whether a ribbon lies under a pill, or in a gist is a sliver that nobody would look up.
   func isHidden(_ stretch: Lane.Stretch, of node: NodeID) -> Bool {
     guard stretch.condition.isRibbon else { return false }
     let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
+    let sliver = story.showsGist && stretch.condition != .up(.leader) ? 4.0 : 0
+    if to - from < sliver { return true }
     return pills.contains { pill in
       guard pill.node == node, let rect = pill.rect else { return false }
       let (near, far) = axes.orientation == .down ? (rect.minY, rect.maxY) : (rect.minX, rect.maxX)
-      return near <= from && to <= far
+      return near <= from && to <= far + sliver
     }
   }
 

@@ -89,6 +89,29 @@ struct Passage {
     return passage
   }
 
+  /// Where it shows a node that asks in vain behind a cut: with the message by which that follows again.
+  func untilReturn(in story: DrawnRun) -> Passage {
+    guard story.facts.leaderships.count == 1, let ask = arrows.first(where: { $0.messageClass == .ask }),
+      let call = story.arrows.first(where: { $0.target == ask.source && $0.start > window.to && story.bringsBack($0) }),
+      call.end <= story.to
+    else { return self }
+    var passage = self
+    passage.arrows.append(call)
+    passage.window.to = min(call.end + story.typicalLatency, story.to)
+    return passage
+  }
+
+  /// The exchange of which the headline tells, where an election comes before it: beside ``firstRound(of:in:)`` the overview says enough of that.
+  func lastRound(of gist: Gist, in story: DrawnRun) -> Passage {
+    guard let round = gist.exchanges.last(where: { $0.arrows.contains { $0.end == story.caption.focus } }),
+      round.from > window.from, arrows.contains(where: { $0.start >= round.from })
+    else { return self }
+    var passage = self
+    passage.arrows.removeAll { $0.start < round.from }
+    passage.window.from = round.from
+    return passage
+  }
+
   /// Where it shows what the headline is about, and that is a command whose first leader has crashed with it: the round by which the
   /// command got into the logs, on the same lanes.
   func firstRound(of gist: Gist, in story: DrawnRun) -> Passage? {
@@ -186,8 +209,9 @@ struct Passage {
     if let heal = story.facts.cuts.map(\.stretch.to).first(where: (from...window.from).contains) {
       from = min(from, heal - story.typicalLatency)
     }
-    return ZoomWindow(
-      from: max(from, story.from), to: min(max(min(window.to + air, after), window.to + half), story.to))
+    let isBroken = story.facts.violations.contains { $0.at == window.to }
+    let to = max(min(window.to + (isBroken ? half * 3 : air), after), window.to + half)
+    return ZoomWindow(from: max(from, story.from), to: min(to, story.to))
   }
 
   /// Whether it is of the first round of a leader, has no answer here, and deposes nobody.

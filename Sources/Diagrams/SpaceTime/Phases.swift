@@ -50,3 +50,8 @@ struct Phases {
     }
   }
 }
+
+extension DrawnRun {
+  /// Whether it is of one transaction in two ``Phases``.
+  var hasTwoPhases: Bool { facts.transaction != nil && Phases(of: self) != nil }
+}

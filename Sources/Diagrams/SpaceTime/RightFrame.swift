@@ -28,9 +28,11 @@ struct RightFrame {
     let arrows = folding?.arrows ?? []
     var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
     if story.showsGist {
-      // Before a tear there is room for the word in a leader's ribbon, and for those on a commit.
+      // Before a tear there is room for the word in a leader's ribbon, for those on a commit, and round a broken rule.
       let commits = story.localEvents.filter { $0.event.kind == .commit }.map(\.event.time)
-      let rooms = (story.facts.leaderships.map(\.stretch.from) + commits).map { $0 + story.typicalLatency }
+      let rooms =
+        (story.facts.leaderships.map(\.stretch.from) + commits).map { $0 + story.typicalLatency }
+        + story.facts.violations.flatMap { [$0.at - story.typicalLatency, $0.at + story.typicalLatency] }
       drawn =
         Self.withoutSlivers(drawn, in: story, arrows) + rooms.filter { from + story.typicalLatency < $0 && $0 < to }
     }
@@ -103,11 +105,14 @@ struct RightFrame {
     }
     // An enlargement has the gaps of its overview, whichever cuts it shows; crowds have no walls.
     let cuts = story.facts.cuts.count > RowCapacity.alone / 2 ? story.cuts(on: time).singles : story.facts.cuts
+    let unwalled = story.showsGist && bars.isEmpty && gap < 42 ? cuts.filter { !$0.isWalled(among: order) } : []
+    let tinted = Set(unwalled.filter { $0.isTinted(among: story.timeline.nodes.count) }.flatMap { $0.sides.joined() })
     var positions: [Double] = []
     var y = firstLane
     for index in order.indices {
       let hasWall = index > 0 && cuts.contains { $0.parts(order, after: index - 1) }
       let isAsked = story.showsGist && story.nodeEvents[order[index]]?.contains { $0.kind == .request } ?? false
+      if index > 0, tinted.contains(order[index - 1]) || tinted.contains(order[index]) { y += Self.roomForTint }
       if index > 0 {
         y += max(distance(after: index - 1, hasWall: hasWall), isAsked ? Self.roomForClients * (hasWall ? 2.5 : 1) : 0)
       }
@@ -118,6 +123,8 @@ struct RightFrame {
 
   /// Between a lane and the one above it, for the arrows of clients.
   private static let roomForClients = 42.0
+  /// What close lanes move apart beside the tint of a cut.
+  private static let roomForTint = 8.0
 
   // MARK: Drawing
 
@@ -146,7 +153,14 @@ struct RightFrame {
       canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "enlarged"), in: .ground)
     }
     let area = Rect(minX: time.start + 2, minY: y + 2, maxX: time.end - 2, maxY: bottom - 4)
-    let panel = Panel(story, axes: axes, style: style, arrows: arrows, area: area, canvas: canvas)
+    var panel = Panel(story, axes: axes, style: style, arrows: arrows, area: area, canvas: canvas)
+    if panel.isLabelledGist, style.terms == .ofCandidates {
+      // Followers have pills too where none of them is in the way.
+      var style = style
+      style.terms = .all
+      let full = Panel(story, axes: axes, style: style, arrows: arrows, area: area, canvas: canvas)
+      if !full.hasMisleadingPill { panel = full }
+    }
     drawNames(axes, on: &canvas)
     let marks = drawDiscs(panel.atCrosses(discs), y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
     var boxes = marks + (ticks?.draw(on: panel, &canvas) ?? [])
@@ -190,9 +204,11 @@ struct RightFrame {
   func drawDiscs(
     _ discs: [Discs.Disc], y: Double, reach: Double = 19, _ page: Page, on canvas: inout Canvas
   ) -> [Rect] {
-    let ranges = Discs.joined(discs) { time.position($1.at) - time.position($0.at) < 7 }
-    // Among the few remarks of a gist, two at one instant have room side by side.
-    let discs = story.showsGist && ranges.count + 1 >= discs.count ? discs : ranges
+    func distance(_ one: Discs.Disc, _ other: Discs.Disc) -> Double { time.position(other.at) - time.position(one.at) }
+    // Among the few remarks of a gist, two at one instant have room side by side; a third would be pushed far from its own.
+    let isBunched = story.showsGist && zip(discs, discs.dropFirst(2)).contains { distance($0, $1) < 38 }
+    let ranges = Discs.joined(discs) { distance($0, $1) < (isBunched ? 38 : 7) }
+    let discs = story.showsGist && !isBunched && ranges.count + 1 >= discs.count ? discs : ranges
     let widths = discs.map { $0.first == $0.last ? 18.0 : 32.0 }
     let instants = discs.map { min(max(time.position($0.at), time.start), time.end) }
     var places = zip(instants, widths).map { min($0, time.end - $1 / 2) }

@@ -8,6 +8,9 @@ struct RoundTicks {
   /// Empty where repeats are few enough for lines.
   private(set) var arrows: [Arrow]
 
+  /// Whether what a cut stops is a cross, as at a wall.
+  private var hasCrosses = false
+
   private static let mostLines = 30
   /// So many of equal rounds in a row are drawn before the ticks begin.
   private static let drawnRounds = 2
@@ -30,6 +33,7 @@ struct RoundTicks {
   /// followers have pills.
   init(among arrows: [Arrow], in overview: Overview, terms: Panel.Style.Terms) {
     let (story, time) = (overview.story, overview.time)
+    hasCrosses = true
     let pills = (terms == .all ? story.nodeEvents : [:]).mapValues { events in
       [time.start] + events.filter { $0.kind == .state && story.contains($0.time) }.map { time.position($0.time) }
     }
@@ -68,43 +72,67 @@ struct RoundTicks {
 
   /// Returns where the ticks stand.
   func draw(on panel: Panel, _ canvas: inout Canvas) -> [Rect] {
-    arrows.map { arrow in
+    let tints = panel.severances.map(\.rect)
+    return arrows.map { arrow in
       let place = panel.axes.point(arrow.end, arrow.target)
       let isOnRibbon = panel.lanes[arrow.target]?.stretches.contains {
         $0.condition.isRibbon && $0.from <= arrow.end && arrow.end <= $0.to
       }
       let isOnPill = panel.pills.contains { $0.rect?.inset(by: -2).contains(place) ?? false }
+      // The crosses in a tint stand in one row, clear of any ribbon.
+      let isInTint = arrow.isLost && tints.contains { $0.contains(place) }
       let rect = Self.tick(
-        at: place, clearance: isOnRibbon == true || isOnPill ? panel.style.ribbon + 1.5 : 2, isLost: arrow.isLost)
+        at: place, clearance: isOnRibbon == true || isOnPill || isInTint ? panel.style.ribbon + 1.5 : 2,
+        isLost: arrow.isLost)
       let tag = Tag(.mark, node: panel.story.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
-      canvas.fill(.rect(rect), Self.color(isLost: arrow.isLost, canvas.theme), tag, in: .band)
-      return rect
+      return Self.draw(rect, as: look(of: arrow), tag, on: &canvas)
     }
   }
 
   func legend(_ theme: Theme) -> [Page.LegendEntry] {
-    [false, true].compactMap { isLost in
-      let ticked = arrows.filter { $0.isLost == isLost }
+    Look.allCases.compactMap { look in
+      let ticked = arrows.filter { self.look(of: $0) == look }
       guard !ticked.isEmpty else { return nil }
       // Several names would be a line of their own, and "no received" would not be read as one.
       let what =
         ticked.contains(where: \.isAnswer) || Set(ticked.map(\.type)).count > 1 ? "message" : Legend.words(of: ticked)
-      let words = "\(what) \(isLost ? "lost" : "received") (\(ticked.count))"
-      return Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
+      return Page.LegendEntry(words: "\(what) \(look.rawValue) (\(ticked.count))", swatchWidth: 14) { canvas, point in
         // The side of the lane tells them apart.
-        let lane = point + Point(0, isLost ? -4 : 4)
+        let lane = point + Point(0, look == .received ? 4 : -4)
         canvas.stroke(.line(lane - Point(1, 0), lane + Point(15, 0)), theme.rule, width: 1.6, Tag(.legend), in: .mark)
-        for x in [1.0, 7, 13] {
-          let rect = Self.tick(at: lane + Point(x, 0), clearance: 2, isLost: isLost)
-          canvas.fill(.rect(rect), Self.color(isLost: isLost, theme), Tag(.legend), in: .mark)
+        for x in look == .stopped ? [7] : [1.0, 7, 13] {
+          let rect = Self.tick(at: lane + Point(x, 0), clearance: 2, isLost: look != .received)
+          Self.draw(rect, as: look, Tag(.legend), on: &canvas)
         }
       }
     }
   }
 
+  /// With its words in the legend.
+  private enum Look: String, CaseIterable {
+    case received, lost
+    case stopped = "stopped by the cut"
+  }
+
+  private func look(of arrow: Arrow) -> Look {
+    !arrow.isLost ? .received : hasCrosses && arrow.fate == .lost(.partition) ? .stopped : .lost
+  }
+
+  /// Returns what it covers.
+  @discardableResult
+  private static func draw(_ tick: Rect, as look: Look, _ tag: Tag, on canvas: inout Canvas) -> Rect {
+    let layer: Canvas.Layer = tag.kind == .legend ? .mark : .band
+    guard look == .stopped else {
+      canvas.fill(.rect(tick), look == .lost ? canvas.theme.fail : canvas.theme.append.opacity(0.75), tag, in: layer)
+      return tick
+    }
+    let box = Rect(center: tick.center + Point(0, 0.5), width: 5, height: 5)
+    let arms = [(box.minY, box.maxY), (box.maxY, box.minY)].map { Path.line(Point(box.minX, $0), Point(box.maxX, $1)) }
+    canvas.stroke(Path(arms.flatMap(\.elements)), canvas.theme.fail, width: 1.5, tag, in: layer)
+    return box
+  }
+
   private static func tick(at place: Point, clearance: Double, isLost: Bool) -> Rect {
     Rect(center: place + Point(0, (isLost ? 1 : -1) * (clearance + height / 2)), width: 2, height: height)
   }
-
-  private static func color(isLost: Bool, _ theme: Theme) -> Color { isLost ? theme.fail : theme.append.opacity(0.75) }
 }

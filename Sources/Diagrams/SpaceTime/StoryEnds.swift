@@ -21,7 +21,7 @@ struct StoryEnds {
       before = ["\(length): \(leads.joined(separator: ", "))", length]
     }
     if story.to < whole.to {
-      let (length, count) = ("the last \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
+      let (length, count) = ("in the next \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
       let messages = "\(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
       let deeds = Self.deeds(after: story.to, in: whole)
       after =
@@ -32,9 +32,11 @@ struct StoryEnds {
   /// What the remarks after an instant tell, each once. A command that the picture has not shown goes without its name.
   private static func deeds(after end: Instant, in whole: DrawnRun) -> [String] {
     var known: Set<String> = []
+    let commands = whole.facts.commitments.count { $0.at > end && $0.value != .empty }
+    let commits = commands > 1 ? "\(Wording.word(commands)) more commands are" : "another command is"
     return whole.caption.callouts.filter { $0.at > end }.map { callout in
       whole.facts.commitments.contains { $0.at == callout.at }
-        ? "another command is committed" : callout.text.spans.filter(\.isStrong).map(\.text).joined()
+        ? "\(commits) committed" : callout.text.spans.filter(\.isStrong).map(\.text).joined()
     }.filter { known.insert($0).inserted }
   }
 

@@ -30,7 +30,7 @@ enum StoryFlaws {
     let broken = panel.pills.reduce(0) { $0 + panel.lines(behind: $1) }
     // A bold line that cuts another one makes a knot.
     let crossings = panel.arrows.reduce(0) { $0 + $1.bridges.count * ($1.arrow.messageClass == .yes ? 3 : 1) }
-    let barePills = panel.style.terms == .all ? 0 : 2
+    let barePills = panel.style.terms == .all ? 0 : 12
     return Double(
       5 * (broken + panel.linesOverClients) + 3 * panel.mergedLines + 2 * panel.clashingHeads + crossings + barePills)
   }
@@ -93,8 +93,9 @@ extension Panel {
   var hasMisleadingPill: Bool {
     pills.contains { pill in
       guard let rect = pill.rect, let lane = lanes[pill.node] else { return false }
+      let (near, far) = axes.orientation == .down ? (rect.minY, rect.maxY) : (rect.minX, rect.maxX)
       let isOnRibbon = lane.stretches.contains {
-        $0.condition.isRibbon && axes.time.position($0.from) <= rect.maxY && rect.minY <= axes.time.position($0.to)
+        $0.condition.isRibbon && axes.time.position($0.from) <= far && near <= axes.time.position($0.to)
       }
       func isBrought(_ arrow: Arrow) -> Bool {
         arrow.target == pill.node && arrow.fate == .received && arrow.end > story.from

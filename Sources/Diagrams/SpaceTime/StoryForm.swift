@@ -133,7 +133,7 @@ struct StoryForm {
     let left = shift + Double(index) * (width - 10)
     // Where two lanes leave room, what clients ask for gets it.
     let hasClients = story.localEvents.contains { $0.event.kind == .request && $0.event.node == order.first }
-    let room = story.showsGist ? roomForClients(canvas) : 0
+    let room = story.showsGist || story.hasTwoPhases ? roomForClients(canvas) : 0
     let firstLane = grid.firstLane + left + room + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
     let gap = grid.laneGap - (room + (grid.hasMargin ? 0 : shift)) / Double(max(order.count - 1, 1))
     let axes = Axes(
@@ -184,7 +184,8 @@ struct StoryForm {
   private func title(of node: NodeID) -> (word: String, isWarning: Bool)? {
     if story.isLiar(node) { return ("liar", true) }
     let manager = story.dialect.words[.manager].one
-    return story.showsGist && node == story.facts.transaction?.manager ? (manager, false) : nil
+    let isNamed = story.showsGist || story.hasTwoPhases
+    return isNamed && node == story.facts.transaction?.manager ? (manager, false) : nil
   }
 
   /// Where the lanes stand. In a gist two neighbours move apart for the name of the only message of its type, and the others closer.

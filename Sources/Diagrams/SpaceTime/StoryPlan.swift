@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -129,9 +130,12 @@ struct StoryPlan {
     }
   }
 
-  /// The requests for votes that have no answer among `arrows` and end no ribbon, of broadcasts that have some.
+  /// The requests for votes, or to accept a single value, that have no answer among `arrows` and end no ribbon, of broadcasts that have some.
   private static func idleRequests(among arrows: [Arrow], in story: DrawnRun) -> Set<Arrow> {
-    let asks = arrows.filter { $0.messageClass == .ask && $0.fate == .received }
+    let hasOneValue = story.dialect.capabilities.has(.decree)
+    let asks = arrows.filter {
+      ($0.messageClass == .ask || hasOneValue && $0.messageClass == .append) && $0.fate == .received
+    }
     let answered = asks.filter { ask in arrows.contains { $0.source == ask.target && $0.start == ask.end } }
     let candidacies = story.facts.elections.flatMap(\.candidacies)
     return Set(asks).subtracting(answered).filter { ask in
@@ -257,8 +261,9 @@ struct StoryPlan {
     let lastAnchor = anchors.last ?? run.from
     // After the gist only rounds are worth a fold.
     let isOver = run.showsGist && !run.arrows.contains { $0.messageClass == .append && $0.start > lastAnchor }
-    // However steep a gist is, a pause of a round trip is not worth a tear.
-    let breaths = zip(anchors, anchors.dropFirst()).filter { run.showsGist && $1 - $0 < run.typicalLatency * 2 }
+    // However steep a gist or a transaction is, a pause of a round trip is not worth a tear.
+    let isSparse = run.showsGist || run.hasTwoPhases
+    let breaths = zip(anchors, anchors.dropFirst()).filter { isSparse && $1 - $0 < run.typicalLatency * 2 }
     let time = TimeMap.Plan(
       from: run.from, to: run.to, anchors: anchors,
       flights: arrows.map { ($0.start, min($0.end, run.to)) } + run.doubts + breaths.map { ($0, $1) },

@@ -28,6 +28,8 @@ struct TextureForm {
   /// The most that bars may rise, among few lanes, and hang down.
   private static let tallest = 34.0
   private static let deepest = 12.0
+  /// Above the bars, for the arrows of clients.
+  private static let roomForClients = 16.0
   /// Between lanes that only follow, beside links that fail.
   private static let idleGap = 22.0
   private static let mostEnlargedLanes = 9
@@ -100,14 +102,19 @@ struct TextureForm {
     let discs = Discs(callouts, enlarged: zooms.map { $0.parts(under: frame.time) })
     let counted = count()
     let bars = Bars(counted.lanes, tallest: order.count <= Self.mostEnlargedLanes ? Self.tallest : Self.tallest / 2)
-    let first = max(callouts.isEmpty ? 36 : 66, bars.reach(of: 0).before + (callouts.isEmpty ? 4 : 34))
-    let reaches = order.indices.map {
-      (before: bars.reach(of: $0).before, behind: bars.reach(of: $0).behind + wordRoom(order[$0]))
+    var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
+    if style.hasClients { style.skyline = skyline(of: bars) }
+    let reaches = order.indices.map { index in
+      let (reach, node) = (bars.reach(of: index), order[index])
+      return (
+        before: reach.before + (style.skyline[node] == nil ? 0 : Self.roomForClients),
+        behind: reach.behind + wordRoom(node)
+      )
     }
+    let first = max(callouts.isEmpty ? 36 : 66, (reaches.first?.before ?? 0) + (callouts.isEmpty ? 4 : 34))
     let axes = frame.axes(firstLane: y + first, bars: reaches)
     let bottom = (axes.positions.last ?? y) + max(30, (reaches.last?.behind ?? 0) + 6)
     drawShades(from: y + 2, to: bottom, on: &canvas)
-    var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     if story.showsGist { style.terms = story.facts.elections.count <= Self.mostElections ? .none : .ofCandidates }
     let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom - 2)
     let panel = Panel(story, axes: axes, style: style, arrows: rare, area: area, canvas: canvas)
@@ -125,6 +132,16 @@ struct TextureForm {
       own: (barEntries(bars, counted, canvas.theme), []), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, counted), panels: panels)
+  }
+
+  /// The bars of the lanes to which clients come.
+  private func skyline(of bars: Bars) -> [NodeID: [(along: ClosedRange<Double>, height: Double)]] {
+    let asked = Set(story.localEvents.filter { $0.event.kind == .request }.map(\.event.node))
+    return zip(order, bars.lanes).filter { asked.contains($0.0) }.reduce(into: [:]) { skyline, lane in
+      skyline[lane.0] = zip(bins.places, lane.1.received).compactMap { place, count in
+        place.flatMap { count > 0 ? ($0, Self.clearance + bars.rise(count)) : nil }
+      }
+    }
   }
 
   /// A dot where requests set out, since their candidate's ribbon is too short to be seen.

@@ -31,6 +31,8 @@ extension TimeMap {
       if count == 1, rest(without: 1) < total / 2, pauses[0].to == story.to, story.isSilent(after: pauses[0].from) {
         return true
       }
+      // Nor is much where the routine goes on to the end.
+      if count == 1, rest(without: 1) <= total / 3, pauses[0].to == story.to { return true }
       return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
     }
     guard let count else { return nil }

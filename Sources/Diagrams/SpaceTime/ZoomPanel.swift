@@ -1,3 +1,4 @@
+import Facts
 import Scenes
 import Telling
 import Timelines
@@ -148,10 +149,13 @@ struct ZoomPanel {
     return (panels, bottom)
   }
 
-  /// Draws the cuts of a gist that have no wall, as in the overview, and returns where they end.
+  /// Draws the cuts of a gist that have neither a wall nor a tint on a lane, as in the overview, and returns where they end.
   private func drawCuts(from y: Double, on canvas: inout Canvas) -> Double {
     let row = CutRow(story: part, order: frame.order, time: frame.time)
-    guard part.showsGist, !row.isEmpty else { return y }
+    let areTinted = part.cuts(on: frame.time).singles.allSatisfy { cut in
+      cut.isTinted(among: part.timeline.nodes.count) && cut.sides.joined().contains(where: frame.order.contains)
+    }
+    guard part.showsGist, !row.isEmpty, !areTinted else { return y }
     let end = row.draw(from: y + 3, isUnderStrip: false, on: &canvas)
     let ground = Rect(minX: frame.time.start, minY: y - 1, maxX: frame.time.end, maxY: end)
     canvas.fill(.rect(ground), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)

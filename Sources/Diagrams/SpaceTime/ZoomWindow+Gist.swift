@@ -25,6 +25,7 @@ extension ZoomWindow {
 
   /// The exchanges in a row of which the weightiest remarks tell, with the faults between them, where they are few enough to be followed;
   /// nil when no remark tells of any. It neither begins nor ends with a fault far from all messages: that the overview shows as well.
+  /// It may end with the request that the headline is about.
   static func passage(of gist: Gist, in overview: Overview) -> Passage? {
     let story = overview.story
     let overwriting = story.overwritingOfHeadline
@@ -52,7 +53,8 @@ extension ZoomWindow {
         let added = max(step.to, passage.window.to) - (isTorn ? step.from : passage.window.to)
         toScale += Double(added.microseconds) / latency
         tears += isTorn ? 1 : 0
-        hasMessagesSinceTear = !step.arrows.allSatisfy(\.isDoomed) || hasMessagesSinceTear && !isTorn
+        let isFocus = step.arrows.isEmpty && step.from == story.caption.focus
+        hasMessagesSinceTear = isFocus || !step.arrows.allSatisfy(\.isDoomed) || hasMessagesSinceTear && !isTorn
         passage.window.to = max(passage.window.to, step.to)
         passage.arrows += step.arrows
         guard toScale <= mostLatencies, tears < costsOfTears.count, passage.arrows.count <= 3 * story.nodes.count + 7

@@ -1,0 +1,47 @@
+import Diagrams
+import Facts
+import Scenarios
+import Scenes
+import Testing
+import Timelines
+
+/// Where other nodes reach both sides of a cut, its sides are tinted, and what it stops is a cross on the lane that misses it.
+struct CutLinksTests: SpaceTimeCases {
+  private func strip(_ seed: UInt64) throws -> (run: Timeline, scene: Scene) {
+    let name = seed.isMultiple(of: 2) ? "raft-pre-vote" : "raft-minority-partition"
+    let run = try run(name, seed: seed, ["nodes": "\(5 + seed % 5)"])
+    return (run, try scene(run))
+  }
+
+  @Test(arguments: 0..<10 as Range<UInt64>)
+  func `the lanes of both sides lie in a tint, and no other does`(seed: UInt64) throws {
+    let (_, scene) = try strip(seed)
+    let tints = boxes(in: scene) { $0.kind == .panel && $0.style == "severed" }
+    #expect(!scene.items.contains { $0.tag.kind == .wall })
+    for (tag, name) in texts(in: scene, where: { $0.kind == .laneName }) {
+      let isTinted = tints.contains { ($0.minY...$0.maxY).contains(name.position.y - 5) }
+      #expect(isTinted == ["A", "B", "C"].contains(tag.node), "\(name.string) at \(name.position.y)")
+    }
+    #expect(words(in: scene) { $0.style == "happening" }.contains { $0.contains("cut from") })
+    expectTruth(of: scene, "seed \(seed)")
+  }
+
+  @Test(arguments: 0..<10 as Range<UInt64>)
+  func `a lane has as many crosses as the cut stops heartbeats to it`(seed: UInt64) throws {
+    let (run, scene) = try strip(seed)
+    let missed = run.events.filter { $0.kind == .drop && run.message($0.message).messageClass == .append }
+      .map { run.name(run.message($0.message).target) }
+    let crosses = scene.items.filter { $0.tag.style == "round lost" }.compactMap(\.tag.node)
+    #expect(!missed.isEmpty && crosses.sorted() == missed.sorted())
+    #expect(words(in: scene) { $0.kind == .legendText }.contains("heartbeat stopped by the cut (\(missed.count))"))
+  }
+
+  @Test(arguments: [0, 2, 4, 6, 8] as [UInt64])
+  func `the message by which a node that asked in vain follows again is enlarged`(seed: UInt64) throws {
+    let (run, scene) = try strip(seed)
+    let back = try #require(run.events.last { $0.kind == .state && run.name($0.node) == "C" })
+    let call = try #require(run.events.first { $0.kind == .receive && $0.time == back.time })
+    #expect(scene.items.contains { $0.tag.kind == .arrowHead && $0.tag.message == Int(call.message.index) })
+    #expect(words(in: scene) { $0.style == "happening" }.contains { $0.hasSuffix("follows again") })
+  }
+}
