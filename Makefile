@@ -12,7 +12,7 @@ SYMBOLS = none
 JOBS = -j $(shell expr $$(getconf _NPROCESSORS_ONLN) + 1)
 RELEASE = -c release $(STRICT) $(JOBS) -debug-info-format $(SYMBOLS)
 DEMO = demo
-# An optimised library runs its tests nine times as fast, which pays for the longer build.
+# The tests draw thousands of runs, which needs an optimised library.
 TEST = SWIFT="$(SWIFT)" .ci/test $(RELEASE)
 
 .DEFAULT_GOAL := help

@@ -36,6 +36,13 @@ struct CutLinksTests: SpaceTimeCases {
     #expect(words(in: scene) { $0.kind == .legendText }.contains("heartbeat stopped by the cut (\(missed.count))"))
   }
 
+  @Test(arguments: [(5, 100_005), (8, 623_809), (8, 252_159)] as [(Int, UInt64)])
+  func `words on a tint have their contrast`(nodes: Int, seed: UInt64) throws {
+    let scene = try scene(try run("raft-minority-partition", seed: seed, ["nodes": "\(nodes)", "loss": "10%"]))
+    let contrast = try #require(scene.lint().results.first { $0.check.id == "L5" })
+    #expect(!contrast.hasFailed, "\(contrast.offenders)")
+  }
+
   @Test func `the message by which a node that asked in vain follows again is enlarged`() throws {
     var worded = 0
     for seed in [0, 2, 4, 6, 8] as [UInt64] {

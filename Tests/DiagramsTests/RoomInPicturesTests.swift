@@ -37,6 +37,7 @@ struct RoomInPicturesTests: SpaceTimeCases {
   @Test(arguments: 0..<4 as Range<UInt64>)
   func `a stale read among many nodes is enlarged, behind the write that it misses`(seed: UInt64) throws {
     let scene = try scene(try run("raft-stale-read", seed: seed, ["nodes": "\(5 + seed)"]))
+    #expect(words(in: scene) { $0.kind == .subtitle }.joined(separator: " ").contains("Key messages only"))
     let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first)
     #expect(boxes(in: scene) { $0.style == "violation" }.count { enlargement.contains($0.center) } == 1)
     #expect(boxes(in: scene) { $0.style == "commit" }.contains { enlargement.contains($0.center) })

@@ -115,13 +115,15 @@ struct DrawnRun {
     var (story, committed) = (self, Set<Int>())
     story.quietEvents.removeAll { _, event in
       guard event.kind == .commit else { return false }
-      let (entry, filler) = (timeline.entries[event.entry], dialect.capabilities.filler)
+      let entry = timeline.entries[event.entry]
       guard committed.insert(entry.index).inserted else { return true }
-      return !filler.isEmpty && timeline.text(entry.value) == filler
-        && !caption.callouts.contains { $0.at == event.time }
+      return isFiller(entry.value) && !caption.callouts.contains { $0.at == event.time }
     }
     return story
   }
+
+  /// Whether it is the value of an entry that no client has asked for, such as the first of a new leader.
+  func isFiller(_ value: LabelID) -> Bool { value != .empty && timeline.text(value) == dialect.capabilities.filler }
 
   /// Whether nodes pass on each other's numbers, so that a message does not tell its number by its sender.
   var passesNumbersOn: Bool {

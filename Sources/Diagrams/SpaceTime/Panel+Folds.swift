@@ -48,7 +48,7 @@ extension Panel {
     story.showsGist ? story.arrows.filter { $0.start < fold.to && fold.from < $0.end } : []
   }
 
-  /// "3 heartbeat rounds in 150 ms", "150 ms with no leader": what is true of a fold although messages are under way in it.
+  /// "3 heartbeat rounds in 150 ms", "150 ms left out", "150 ms with no leader": what is true of a fold although messages are under way in it.
   private func words(for fold: TimeMap.Fold, hiding arrows: [Arrow]) -> [String] {
     let length = (fold.to - fold.from).description
     let rounds = arrows.filter { $0.messageClass == .append && $0.start > fold.from }

@@ -70,11 +70,12 @@ extension Panel {
     canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
   }
 
-  /// The text in ink where it stands on the tint of a message.
+  /// The text in ink where it stands on the tint of a message; and on that of a cut, where the colour of requests is too pale.
   private func legible(_ text: Text, _ theme: Theme) -> Text {
     let box = OrientedBox(text)
     let isTinted = (causesOfViolations + evidence).flatMap(\.pieces).contains { box.distance(to: $0) < 5.5 }
-    guard isTinted else { return text }
+    let isPale = text.runs.contains { $0.color == theme.ask } && severances.contains { box.bounds.touches($0.rect) }
+    guard isTinted || isPale else { return text }
     var text = text
     for index in text.runs.indices { text.runs[index].color = theme.ink }
     return text

@@ -149,7 +149,11 @@ extension Panel {
   private func widthInGist(_ arrow: Arrow) -> Double? {
     guard [.yes, .ok].contains(arrow.messageClass), !arrow.isLost else { return nil }
     if completesQuorum(arrow) { return 2.3 }
-    return arrow.messageClass == .ok || arrows.count(where: { $0.arrow.messageClass == .yes }) > 1 ? 1.5 : nil
+    if arrow.messageClass == .ok { return 1.5 }
+    let votes = arrows.map(\.arrow).filter { $0.messageClass == .yes }
+    // Without a bold one among them, only their colour would tell them from what a leader sends.
+    let areTold = votes.contains(where: completesQuorum) || !arrows.contains { $0.arrow.messageClass == .append }
+    return votes.count > 1 && areTold ? 1.5 : nil
   }
 
   /// Whether it is a yes of an enlargement that ends on one which came just before it: two bold lines would be a blot.

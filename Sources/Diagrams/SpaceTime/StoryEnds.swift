@@ -32,7 +32,7 @@ struct StoryEnds {
   /// What the remarks after an instant tell, each once. A command that the picture has not shown goes without its name.
   private static func deeds(after end: Instant, in whole: DrawnRun) -> [String] {
     var known: Set<String> = []
-    let commands = whole.facts.commitments.count { $0.at > end && $0.value != .empty }
+    let commands = whole.facts.commitments.count { $0.at > end && $0.value != .empty && !whole.isFiller($0.value) }
     let commits = commands > 1 ? "\(Wording.word(commands)) more commands are" : "another command is"
     return whole.caption.callouts.filter { $0.at > end }.map { callout in
       whole.facts.commitments.contains { $0.at == callout.at }

@@ -171,7 +171,7 @@ struct StoryForm {
     return (panel, max(end, notes.last?.bottom ?? 0, (discs.last ?? 0) - 2))
   }
 
-  /// What the first lane of a gist moves to the right, so that the words of its clients have room beside the axis.
+  /// What the first lane of a gist or a transaction moves to the right, so that the words of its clients have room beside the axis.
   private func roomForClients(_ canvas: Canvas) -> Double {
     let asked = story.localEvents.map(\.event).filter { $0.kind == .request && $0.node == plan.order.first }
     let widths = asked.map { canvas.width(story.timeline.text($0.label), size: Metrics.labelSize, weight: .semibold) }

@@ -107,7 +107,7 @@ struct ZoomPanel {
   /// In pixels of the overview.
   private static let leastGapBetweenParts = 190.0
 
-  /// Among many lanes, lines would run behind the pills of the followers that they pass.
+  /// Among many lanes, lines may run behind the pills of the followers that they pass; its frame adds them where none does.
   var terms: Panel.Style.Terms {
     part.showsGist && part.timeline.nodes.count > 4 && frame.order.count > 3 ? .ofCandidates : .all
   }
