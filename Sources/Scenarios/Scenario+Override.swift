@@ -29,7 +29,7 @@ extension Scenario {
       guard let found = nodeNames(value, upTo: limit) else {
         throw bad("a number from 1 to \(limit) or different names such as A,B,C")
       }
-      nodes = found
+      nodes = Int(value) == nil ? found : keepingOwnNames(in: found)
     case "seed":
       guard let found = UInt64(value) else { throw bad("a whole number such as 7") }
       seed = found
@@ -54,6 +54,19 @@ extension Scenario {
       guard let isOn = flaw.isOn(value) else { throw bad(flaw.expected) }
       network.machines[keyPath: flaw.flag] = isOn
     }
+  }
+
+  /// As many nodes as `letters`. Where the scenario speaks of a node that has a name of its own among lettered ones, as of the manager `TM`,
+  /// such names stay, before the letters or after them.
+  private func keepingOwnNames(in letters: [String]) -> [String] {
+    let lettered = Set(nodeNames("\(nodes.count)", upTo: 26) ?? [])
+    let (own, first) = (nodes.filter { !lettered.contains($0) }, nodes.firstIndex(where: lettered.contains))
+    guard let first, own.count < letters.count, letters[0] == "A",
+      namedNodes().contains(where: { own.contains($0.name) && !letters.contains($0.name) })
+    else { return letters }
+    var names = own
+    names.insert(contentsOf: letters.filter { !own.contains($0) }.prefix(letters.count - own.count), at: first)
+    return names
   }
 
   /// What ends the run: a sentence as after `when:`, or `violation` for a broken rule.

@@ -74,7 +74,8 @@ extension Scenario {
     }
   }
 
-  private func namedNodes() -> [(place: String, name: String)] {
+  /// The nodes that the scenario speaks of, each with where it does.
+  func namedNodes() -> [(place: String, name: String)] {
     var named: [(place: String, name: String)] = []
     for setting in settings {
       named += setting.value.namedNodes.map { (setting.key, $0) }

@@ -20,6 +20,17 @@ struct OverrideTests {
     }
   }
 
+  @Test(arguments: [
+    ("two-phase-commit-blocked", "6", "A B C D E TM"), ("three-phase-commit-crash", "5", "TM A B C D"),
+    ("paxos-commit-crash", "7", "A B C D P Q R"), ("two-phase-commit", "5", "A B C D E"),
+  ])
+  func `among more nodes, those that a scenario speaks of keep their names`(name: String, count: String, names: String)
+    throws
+  {
+    let run = try ScenarioCatalog.scenario(named: name).run(overrides: [Override("nodes", count)])
+    #expect(run.nodeIDs.map(run.name).joined(separator: " ") == names)
+  }
+
   @Test func `an overridden setting is used and stands in the header`() throws {
     let timeline = try run("electionTimeout=400ms..500ms", "latency = 1ms..2ms")
     let timeouts = timeline.events.filter { $0.kind == .timer }.map(\.time)
