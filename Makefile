@@ -2,8 +2,12 @@
 
 SWIFT ?= swift
 WORLDLINE = .build/release/worldline
+TOOLS = $(dir $(shell command -v $(SWIFT)))
 # Where the toolchain can, the program carries its Swift libraries: it starts faster and runs where there is no Swift.
-STATIC = $(if $(wildcard $(dir $(shell command -v $(SWIFT)))../lib/swift_static),--static-swift-stdlib)
+STATIC = $(if $(wildcard $(TOOLS)../lib/swift_static),--static-swift-stdlib $(if $(wildcard $(TOOLS)ld.lld),$(SMALL)))
+# A fifth less: docs/decisions/the-program-is-linked-small.md says what each of these gains.
+SMALL = $(addprefix -Xswiftc ,-Xfrontend -function-sections -Xfrontend -internalize-at-link -use-ld=lld -Xclang-linker -no-pie) \
+	$(addprefix -Xlinker ,--icf=all --no-export-dynamic -z nostart-stop-gc)
 # Warnings are errors here and not in the manifest, so that the package can be depended on.
 STRICT = -Xswiftc -warnings-as-errors
 # Debug information makes a build slower. Only `make dist` has it, for a file of its own.
@@ -12,8 +16,10 @@ SYMBOLS = none
 JOBS = -j $(shell expr $$(getconf _NPROCESSORS_ONLN) + 1)
 RELEASE = -c release $(STRICT) $(JOBS) -debug-info-format $(SYMBOLS)
 DEMO = demo
-# The tests draw thousands of runs, which needs an optimised library.
-TEST = SWIFT="$(SWIFT)" .ci/test $(RELEASE)
+BUILD = SWIFT="$(SWIFT)" .ci/swift build .build $(RELEASE) $(STATIC)
+# The tests draw thousands of runs, which needs an optimised library. They have a folder of their own, since the program is built
+# without what they need, and leave nothing in the user's cache of notes.
+TEST = WORLDLINE_CACHE= SWIFT="$(SWIFT)" .ci/swift test .build-tests -Xswiftc -enable-testing --disable-xctest $(RELEASE)
 
 .DEFAULT_GOAL := help
 .PHONY: help setup build demo install dist release test soak fuzz mutate gallery science reference docs api lint format bench clean
@@ -25,7 +31,7 @@ setup: ## Install missing system packages (cairo, pango, other libraries, the fo
 	@.ci/setup
 
 build: setup ## Build the release binary, .build/release/worldline
-	@.ci/quiet $(SWIFT) build $(RELEASE) $(STATIC) --product worldline
+	@$(BUILD) --product worldline
 
 demo: build ## Simulate a split vote, import a real etcd log, draw both
 	@mkdir -p $(DEMO)
@@ -102,10 +108,10 @@ format: ## Format all Swift files
 	@$(SWIFT) format --in-place --recursive --parallel Package.swift Sources Tests Benchmarks Fuzz Mutation examples packaging
 
 bench: setup ## Measure speed against its goals; BEFORE=FOLDER of another build, LARGE=1 for runs of 20 GB
-	@.ci/quiet $(SWIFT) build $(RELEASE) $(STATIC)
-	@STATIC="$(STATIC)" Benchmarks/compare-plain-c.sh
+	@$(BUILD)
+	@BUILT=1 Benchmarks/compare-plain-c.sh
 	@$(WORLDLINE) run raft-minority-partition -o .build/story.txt
-	@STATIC="$(STATIC)" Benchmarks/compare-plain-c.sh .build/story.txt $(WORLDLINE) run raft-minority-partition -o
+	@BUILT=1 Benchmarks/compare-plain-c.sh .build/story.txt $(WORLDLINE) run raft-minority-partition -o
 	@python3 Benchmarks/goals.py .build/release $(if $(BEFORE),--before "$(BEFORE)") $(if $(LARGE),--large)
 
 clean: ## Remove what was built

@@ -12,8 +12,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# With other options than those of the last build, everything would be compiled again.
-swift build -c release ${STATIC:-} --product SceneToC >&2
+# `make bench` has built it, with options of its own.
+[ -n "${BUILT:-}" ] || swift build -c release --product SceneToC >&2
 tool=$(swift build -c release --show-bin-path)/SceneToC
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
