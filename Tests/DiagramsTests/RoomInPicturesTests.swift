@@ -41,6 +41,8 @@ struct RoomInPicturesTests: SpaceTimeCases {
     let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first)
     #expect(boxes(in: scene) { $0.style == "violation" }.count { enlargement.contains($0.center) } == 1)
     #expect(boxes(in: scene) { $0.style == "commit" }.contains { enlargement.contains($0.center) })
+    #expect(scene.title == "Broken: a client reads 1, though x=2 was acknowledged")
+    #expect(scene.truth.told.make().count { $0.text.lowercased().contains("stale read") } == 1)
     expectTruth(of: scene, "seed \(seed)")
   }
 }

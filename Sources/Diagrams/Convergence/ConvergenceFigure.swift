@@ -68,7 +68,7 @@ struct ConvergenceLayout {
       options.callouts && story.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
     }
     // A remark stands at the block of its key, where it has one.
-    let discs = Dictionary(grouping: Discs(callouts, enlarged: []).above) { blocks?.row(of: callouts[$0.first - 1]) }
+    let discs = Dictionary(grouping: Discs.each(of: callouts)) { blocks?.row(of: callouts[$0.first - 1]) }
     if let above = discs[nil] {
       _ = frame.drawDiscs(above, y: y - 4, page, on: &canvas)
       y += 22

@@ -111,7 +111,7 @@ private struct PostMortemPage {
       paper: canvas.theme.paper, ribbon: Metrics.rightRibbon, isOverview: true, labels: .rare, labelsWithTerm: true,
       hasClients: false)
     let (panel, bottom) = frame.drawPanel(
-      style, arrows, Discs(callouts, enlarged: []).above, from: y, page, on: &canvas)
+      style, arrows, Discs.each(of: callouts), from: y, page, on: &canvas)
     annotations.draw(from: top, to: bottom - 26, on: &canvas)
     for along in panel.ticks {
       canvas.stroke(

@@ -26,7 +26,7 @@ extension ArrowLayout {
     return result
   }
 
-  /// Ends of the message below that no bridge may cover, in pixels.
+  /// Ends of the message below that no bridge may cover, in pixels; more before its head, which would stand alone.
   private static let protected = 13.0
   /// Lines that meet at less than this angle are both drawn whole, in degrees.
   private static let leastAngle = 15.0
@@ -43,7 +43,7 @@ extension ArrowLayout {
     )
     guard t > 0, t < 1, u > 0, u < 1 else { return nil }
     let point = over.point(at: t)
-    guard (point - end.start).length > protected, (point - end.end).length > protected else { return nil }
+    guard (point - end.start).length > protected, (point - end.end).length > 1.6 * protected else { return nil }
     let half = min(4.2 / sine, 12)
     let reach = half / over.length
     return Segment(over.point(at: max(0, t - reach)), over.point(at: min(1, t + reach)))

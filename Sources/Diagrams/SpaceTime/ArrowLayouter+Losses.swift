@@ -65,7 +65,9 @@ extension ArrowLayouter {
     return layouts.map { layout in
       guard let cross = layout.cross, cross.radius < 4 else { return layout }
       let line = layout.visible
-      let first = layout.arrow.loss(cuts, lanes[layout.arrow.target]).map { axes.time.extrapolated($0.lowerBound) } ?? 0
+      let loss = layout.arrow.loss(cuts, lanes[layout.arrow.target])
+      let (first, last) =
+        loss.map { (axes.time.extrapolated($0.lowerBound), axes.time.extrapolated($0.upperBound)) } ?? (0, 0)
       let earlier = stride(from: distance, through: max(line.length - 1.5 * distance, 0), by: distance).map { back in
         line.end + (line.start - line.end) * (back / max(line.length, 1))
       }
@@ -77,7 +79,9 @@ extension ArrowLayouter {
           && !hasLane(between: place, line.end)
       }
       var layout = layout
-      if let free, free != line.end {
+      // Without room they are one cross: two that nearly coincide would be a blot.
+      let shared = taken.first { ($0 - line.end).length < 3 && first <= axes.along($0) && axes.along($0) <= last }
+      if let free = free ?? shared, free != line.end {
         layout.visible = Segment(line.start, free)
         layout.cross = (free, cross.radius)
         layout.pieces = tunnelled(layout.visible, layout.arrow)

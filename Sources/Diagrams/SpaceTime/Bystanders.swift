@@ -26,11 +26,13 @@ struct Bystanders {
     let room = time.unfolded(row)
     let areUncut =
       !story.facts.cuts.isEmpty && story.facts.cuts.allSatisfy { Set($0.sides.joined()).isDisjoint(with: nodes) }
+    let stands = nodes.allSatisfy { story.roles(of: $0).contains(.candidate) }
     let role =
       areUncut
       ? "reach both sides throughout"
       : nodes.allSatisfy(story.onlyFollows)
-        ? "\(story.dialect.noun(.follower).many) throughout" : "none of them \(story.dialect.words[.lead].one)"
+        ? "\(story.dialect.noun(.follower).many) throughout"
+        : "\(stands ? "\(story.dialect.noun(.candidate).many) at times; " : "")none of them \(story.dialect.words[.lead].one)"
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
     let words = ["\(names): \(role)", role].first { canvas.width($0, size: Metrics.smallSize) + 40 <= room.width }
     let gap = (from: room.minX + 14, to: room.minX + 26 + canvas.width(words ?? "", size: Metrics.smallSize))
@@ -65,7 +67,9 @@ extension DrawnRun {
       facts.cuts.filter { $0.sides.joined().count < order.count }
     )
     let areWalls = whole.allSatisfy { cut in order.indices.dropLast().contains { cut.parts(order, after: $0) } }
-    guard areWalls, facts.membershipChanges.isEmpty, facts.milestones.isEmpty, facts.transaction == nil else {
+    guard areWalls, facts.membershipChanges.isEmpty, !dialect.milestones.contains(where: \.isJoined),
+      facts.transaction == nil
+    else {
       return order
     }
     var kept = needed.union(order.filter { roles(of: $0).contains(.leader) || hasSigns($0) })
@@ -76,13 +80,14 @@ extension DrawnRun {
 
   fileprivate func onlyFollows(_ node: NodeID) -> Bool { roles(of: node).allSatisfy { $0 == .follower } }
 
-  private func roles(of node: NodeID) -> [Role] {
+  fileprivate func roles(of node: NodeID) -> [Role] {
     let states = (nodeEvents[node] ?? []).filter { $0.kind == .state && $0.time <= to }
     return (states.filter { $0.time < from }.suffix(1) + states.filter { $0.time >= from }).map(\.role)
   }
 
   private func hasSigns(_ node: NodeID) -> Bool {
     facts.outages.contains { $0.node == node && $0.stretch.from <= to && from <= $0.stretch.to }
+      || facts.milestones.contains { $0.node == node && contains($0.at) }
       || facts.overwritings.contains { $0.node == node && contains($0.at) }
       || localEvents.contains { _, event in
         event.node == node && [.request, .response, .commit, .decide, .detect, .note].contains(event.kind)

@@ -80,10 +80,10 @@ struct CutRow {
     for (cut, row) in cuts {
       let rect = time.block(max(cut.stretch.from, story.from), min(cut.stretch.to, story.to), row: row, below: y)
       let area = Path.roundedRect(rect, radius: 2)
-      let words = words(for: cut)
+      let words = cut.words(in: story.timeline)
       canvas.fill(area, theme.failFill, Tag(.strip, style: "cut"), in: .band, hint: words[0])
       canvas.add(
-        .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7, angle: -45)), Tag(.strip, style: "hatch"),
+        .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.strip, style: "hatch"),
         in: .band)
       let room = time.unfolded(rect)
       guard
@@ -106,22 +106,25 @@ struct CutRow {
     }
     return y + Double(last + 1) * (Metrics.stripHeight + 2) + LeaderStrip.air
   }
+}
 
+extension Cut {
   /// "A, B do not reach C, and vice versa", "A and B do not reach each other", longest first.
-  private func words(for cut: Cut) -> [String] {
+  func words(in timeline: Timeline) -> [String] {
     // One way, all others hear each other, on however many sides they stand.
-    let parts = cut.oneWay ? [cut.sides[0], Array(cut.sides.dropFirst().joined())] : cut.sides
-    let sides = parts.map { $0.map(story.timeline.name).joined(separator: ", ") }
-    let sure = cut.provenance == .logged ? "" : ", inferred"
-    guard sides.count == 2 else { return [sides.joined(separator: " | ") + sure, "cut\(sure)", "cut"] }
+    let parts = oneWay ? [sides[0], Array(sides.dropFirst().joined())] : sides
+    let names = parts.map { $0.map(timeline.name).joined(separator: ", ") }
+    let sure = provenance == .logged ? "" : ", inferred"
+    guard names.count == 2 else { return [names.joined(separator: " | ") + sure, "cut\(sure)", "cut"] }
+    if oneWay {
+      return ["nothing from \(names[0]) to \(names[1])\(sure)", "\(names[0]) → \(names[1])\(sure)", "one way", "cut"]
+    }
     let neither =
-      switch (cut.sides[0].count, cut.sides[1].count) {
-      case (1, 1): "\(sides[0]) and \(sides[1]) do not reach each other"
-      case (1, _): "\(sides[0]) does not reach \(sides[1]), and vice versa"
-      default: "\(sides[0]) do not reach \(sides[1]), and vice versa"
+      switch (sides[0].count, sides[1].count) {
+      case (1, 1): "\(names[0]) and \(names[1]) do not reach each other"
+      case (1, _): "\(names[0]) does not reach \(names[1]), and vice versa"
+      default: "\(names[0]) do not reach \(names[1]), and vice versa"
       }
-    return cut.oneWay
-      ? ["nothing from \(sides[0]) to \(sides[1])\(sure)", "\(sides[0]) → \(sides[1])\(sure)", "one way", "cut"]
-      : ["\(neither)\(sure)", "\(sides[1]) cut from \(sides[0])\(sure)", "\(sides[0]) | \(sides[1])\(sure)", "cut"]
+    return ["\(neither)\(sure)", "\(names[1]) cut from \(names[0])\(sure)", "\(names[0]) | \(names[1])\(sure)", "cut"]
   }
 }

@@ -28,19 +28,30 @@ struct Discs {
     }
   }
 
-  /// - Parameter zooms: of each enlargement its parts, by time.
-  init(_ callouts: [Callout], enlarged zooms: [[(from: Instant, to: Instant)]]) {
-    let parts = zooms.enumerated().flatMap { zoom, parts in parts.map { (zoom: zoom, from: $0.from, to: $0.to) } }
+  /// Those of a picture without enlargements.
+  static func each(of callouts: [Callout]) -> [Disc] {
+    callouts.enumerated().map { Disc(first: $0 + 1, last: $0 + 1, at: $1.at, tellsLoss: $1.tellsLoss) }
+  }
+
+  /// A remark on what a gist tears out of its enlargement stands in the overview alone.
+  init(_ callouts: [Callout], enlarged zooms: [ZoomPanel], under time: TimeMap) {
+    let parts = zooms.enumerated().flatMap { index, zoom in
+      zoom.parts(under: time).map { (zoom: index, from: $0.from, to: $0.to) }
+    }
     var above: [Disc] = []
     var inside: [[Disc]] = zooms.map { _ in [] }
     var before: Int?
-    for (index, callout) in callouts.enumerated() {
-      let disc = Disc(first: index + 1, last: index + 1, at: callout.at, tellsLoss: callout.tellsLoss)
-      let place = parts.firstIndex { $0.from <= callout.at && callout.at <= $0.to }
+    for (disc, callout) in zip(Self.each(of: callouts), callouts) {
+      let place = parts.firstIndex {
+        $0.from <= callout.at && callout.at <= $0.to
+          && !(zooms[$0.zoom].part.showsGist && zooms[$0.zoom].frame.time.isFolded(callout.at))
+      }
       if let place, place == before {
         above[above.count - 1].last = disc.last
-        above[above.count - 1].at = Instant(
-          microseconds: (parts[place].from.microseconds + parts[place].to.microseconds) / 2)
+        // It stands at that of its remarks which is nearest to the middle.
+        let middle = parts[place].from + Elapsed(microseconds: (parts[place].to - parts[place].from).microseconds / 2)
+        let last = above[above.count - 1].at
+        if callout.at - middle < middle - last { above[above.count - 1].at = callout.at }
       } else {
         above.append(disc)
       }

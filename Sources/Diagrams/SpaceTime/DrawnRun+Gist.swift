@@ -88,6 +88,12 @@ extension DrawnRun {
     return start < to ? part(from: start, to: to) : nil
   }
 
+  /// Whether it arrives at a node that leads, and goes on leading.
+  func reachesLeader(_ arrow: Arrow) -> Bool {
+    arrow.fate == .received
+      && facts.leaderships.contains { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }
+  }
+
   /// Whether a lead ends as it arrives.
   func deposes(_ arrow: Arrow) -> Bool {
     facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }

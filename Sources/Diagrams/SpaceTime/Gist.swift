@@ -4,7 +4,7 @@ import Timelines
 
 /// The messages that decide a run of many nodes.
 ///
-/// Among five nodes and more, most messages change nothing: answers beyond the majority, requests to those who have voted for a rival,
+/// Among four nodes and more, most messages change nothing: answers beyond the majority, requests to those who have voted for a rival,
 /// a leader's routine. Drawn, they hide the few that do. What stays is
 /// - every message that changes its receiver, is lost by chance, or is of no class that votes and entries have, but for signs of life;
 /// - the answers to a broadcast up to the one that brings something about, and all answers to a candidate that fails alone;
@@ -48,6 +48,10 @@ struct Gist {
     }
     kept.formUnion(broadcasts.filter { !sparesGreetings || !isGreeting($0) }.map(\.message))
     for (fan, answers) in links.answers { kept.formUnion(links.counted(answers, to: fan).map(\.message)) }
+    // Once a transaction is decided, only what tells a node so is news.
+    if story.facts.transaction != nil, let decision = story.facts.decided.first?.at {
+      kept.subtract(story.arrows.filter { $0.end > decision && !$0.isLost && !links.hasEffect($0) }.map(\.message))
+    }
     // Causes come before their effects.
     for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
       if let cause = links.cause(of: arrow) { kept.insert(cause.message) }
@@ -105,7 +109,7 @@ private struct Links {
         arrow.start - round.start <= story.typicalLatency * 5
       {
         firstRounds[arrow.message] = Step(node: arrow.source, at: round.start)
-      } else {
+      } else if !arrow.isDoomed {
         latest[arrow.source] = arrow
       }
     }
@@ -127,7 +131,7 @@ private struct Links {
     Dictionary(grouping: story.arrows.filter { $0.isAnswer && !$0.isLost }, by: origin)
   }
 
-  private func hasEffect(_ arrow: Arrow) -> Bool {
+  func hasEffect(_ arrow: Arrow) -> Bool {
     arrow.fate == .received && changes.contains(Step(node: arrow.target, at: arrow.end))
   }
 

@@ -18,7 +18,10 @@ struct GistStrip {
 
   init(_ plain: Overview) {
     let gist = Gist(of: plain.story)
-    (overview, bystanders, zooms) = Self.arranged(plain, gist)
+    let isSteep = ZoomWindow.isSteep(plain)
+    let enlarged = isSteep && plain.options.enlargements ? EnlargedGist(gist, in: plain) : nil
+    overview = enlarged?.overview ?? (isSteep ? plain : plain.untangled(for: gist.arrows))
+    (bystanders, zooms) = (enlarged?.bystanders, enlarged?.zooms ?? [])
     let lanes = overview.frame(gap: 0, bystanders: bystanders).order
     let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
     let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zooms)
@@ -40,36 +43,8 @@ struct GistStrip {
     guard isEnlarged else { return lanes > 6 ? .ofCandidates : .all }
     if story.hasFlappingLinks { return .none }
     let isTakeover = story.facts.leaderships.count > 1 && story.facts.elections.count { story.contains($0.start) } == 1
-    return isTakeover ? .all : .ofCandidates
-  }
-
-  /// The order of the lanes, who shares a row below them, and the enlargement. Between the lanes runs all that is lost by chance.
-  private static func arranged(_ plain: Overview, _ gist: Gist) -> (Overview, Bystanders?, [ZoomPanel]) {
-    guard ZoomWindow.isSteep(plain) else { return (plain.untangled(for: gist.arrows), nil, []) }
-    guard plain.options.enlargements, let weightiest = ZoomWindow.passage(of: gist, in: plain) else {
-      return (plain, nil, [])
-    }
-    let told = plain.withoutRemarks(sparedBy: weightiest)
-    if let (overview, row) = told.walledOff {
-      // Votes go to those who reach both sides, who have no lanes above: the enlargement has its own, and no wall.
-      let busy = weightiest.essentials(in: told.story).flatMap { [$0.source, $0.target] }
-      let idle = Set(told.order).subtracting(busy + [told.story.facts.leaderships.first?.node].compactMap(\.self))
-      let own = weightiest.without(idle)
-      if let zoom = told.untangled(for: own.essentials(in: told.story)).enlargement(of: own) {
-        return (overview, row, [zoom])
-      }
-    }
-    let passage = weightiest.fromCrash(in: told) ?? weightiest.untilReturn(in: told.story)
-    let needed = Set(gist.arrows.filter { $0.isLost && !$0.isDoomed }.flatMap { [$0.source, $0.target] })
-    let fewer = passage.without(passage.listeners(in: told, during: told.story, but: needed))
-    let arranged = fewer.absent.count > 1 && !told.story.hasFlappingLinks ? told.untangled(for: fewer) : nil
-    let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: told.story))
-    let shown = arranged == nil ? passage : fewer
-    let pair = shown.firstRound(of: gist, in: told.story).flatMap {
-      overview.enlargements(of: $0, beside: shown.lastRound(of: gist, in: told.story))
-    }
-    guard let zooms = pair ?? overview.enlargement(of: shown).map({ [$0] }) else { return (plain, nil, []) }
-    return (overview, arranged?.1, zooms)
+    let isSteady = story.facts.leaderships.count == 1 && !story.facts.elections.contains { story.contains($0.start) }
+    return isTakeover || isSteady ? .all : .ofCandidates
   }
 
   /// The messages that the overview of a gist draws as lines.
@@ -94,13 +69,21 @@ struct GistStrip {
             && abs(overview.time.position($0.time) - overview.time.position(arrow.start)) < roomOfClient
         }
     }
+    // Its cross would merge with the stroke there.
+    func isAtEndOfWall(_ arrow: Arrow) -> Bool {
+      let (from, to) = (overview.time.position(arrow.start) - 4, overview.time.position(arrow.end) + 2)
+      return overview.story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }.contains {
+        $0 < overview.story.to && (from...to).contains(overview.time.position($0))
+      }
+    }
     let parts = zooms.flatMap { $0.parts(under: overview.time) }
     return arrows.filter { arrow in
       let isEnlarged = parts.contains { $0.from <= arrow.start && arrow.start <= $0.to }
       if arrow.fate == .lost(.partition) {
         if overview.story.isStoppedWithoutWall(arrow, among: lanes) { return false }
         if overview.story.hasFlappingLinks, arrow.messageClass == .ask { return false }
-        return stopped.contains(arrow.message) && !isAmongClients(arrow) && !(isEnlarged && arrow.messageClass == .ask)
+        return stopped.contains(arrow.message) && !isAmongClients(arrow) && !isAtEndOfWall(arrow)
+          && !(isEnlarged && arrow.messageClass == .ask)
       }
       return told.contains(arrow.message) && !isEnlarged && !overview.story.hasFlappingLinks
         || arrow.isLost && !arrow.isDoomed && !zooms.contains { $0.arrows.contains(arrow) }

@@ -3,8 +3,11 @@ import Scenes
 extension LabelPlacer {
   /// Places horizontal words beside a mark, at the cheapest of its sides; drops them when all places cover something, as `limit` says
   /// how much.
+  ///
+  /// - Parameter isLeading: whether they belong before the mark rather than after it.
   mutating func place(
-    beside rect: Rect, _ words: [String], weight: TextRun.Weight, color: Color, limit: Double = 34, on canvas: Canvas
+    beside rect: Rect, _ words: [String], weight: TextRun.Weight, color: Color, limit: Double = 34,
+    isLeading: Bool = false, on canvas: Canvas
   ) -> Text? {
     var best: (cost: Double, text: Text)?
     for (rank, string) in words.enumerated() {
@@ -23,7 +26,7 @@ extension LabelPlacer {
         let text = Text(
           [run], size: Metrics.labelSize, at: place.0, anchor: place.1, halo: Text.Halo(color: halo, width: 2.2),
           extent: extent)
-        let cost = coverage(of: text) + Double(order) + 10 * Double(rank)
+        let cost = coverage(of: text) + Double(isLeading && order < 2 ? 1 - order : order) + 10 * Double(rank)
         if cost < (best?.cost ?? .infinity) { best = (cost, text) }
       }
     }

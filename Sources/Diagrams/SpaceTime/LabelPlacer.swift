@@ -41,6 +41,8 @@ struct LabelPlacer {
     /// From the preferred to the shortest.
     var words: [String]
     var segment: Segment
+    /// Half of the width with which it is drawn.
+    var half: Double
     /// The parts of it that are seen; a label stands beside one of them, not beside a tunnel.
     var pieces: [Segment]
     var group: Group
@@ -192,7 +194,7 @@ struct LabelPlacer {
       for place in places(for: request) {
         let best = least?.cost ?? .infinity
         guard place.cost < best else { continue }
-        let text = text(run, extent, height: height, at: place, along: request.segment)
+        let text = text(run, extent, height: height, at: place, beside: request)
         let cost = cost(of: text, request, place.cost, below: best)
         if cost < best - 1e-9 { least = (cost, text) }
       }
@@ -236,23 +238,29 @@ struct LabelPlacer {
   }
 
   /// The words beside a place: along the line, or upright where that is steep.
-  private func text(_ run: TextRun, _ extent: TextExtent, height: Double, at place: Place, along segment: Segment)
+  private func text(_ run: TextRun, _ extent: TextExtent, height: Double, at place: Place, beside request: Request)
     -> Text
   {
+    let segment = request.segment
     let direction = segment.end - segment.start
     let angle = Self.angle(of: segment)
     let middle = (extent.ascent - extent.descent) / 2
     let side: Double = place.isBelow ? 1 : -1
     let halo = Text.Halo(color: halo, width: 2.2)
+    // Where there is room, the halo of the words takes nothing from their line.
+    let clearance = request.half + halo.width
     if abs(angle) > steepest {
       let slope = abs(direction.y) < 0.01 ? 0 : abs(direction.x / direction.y)
-      let offset = 4.5 + (manner == .level ? 0.55 : 0.38) * height * slope
+      let offset =
+        manner == .dense
+        ? 4.5 + 0.38 * height * slope : height / 2 * slope + max(4.5, clearance * (1 + slope * slope).squareRoot())
       return Text(
         [run], size: Metrics.labelSize, at: Point(place.base.x + side * offset, place.base.y + middle),
         anchor: place.isBelow ? .start : .end, angle: 0, halo: halo, extent: extent)
     }
     let normal = Point(0, side).rotated(degrees: angle)
-    let centre = place.base + normal * (height / 2 + (manner == .sparse && !place.isBelow ? 3.7 : 2.6))
+    let distance = manner == .dense ? 2.6 : clearance + (place.isBelow ? 0 : Self.descender)
+    let centre = place.base + normal * (height / 2 + distance)
     return Text(
       [run], size: Metrics.labelSize, at: centre + Point(0, middle).rotated(degrees: angle), anchor: .middle,
       angle: angle,
@@ -277,6 +285,8 @@ struct LabelPlacer {
     return cost
   }
 
+  /// Pixels by which the tails of letters reach below the box of their words.
+  private static let descender = 1.0
   private static let misleading = 70.0
   /// Pixels from the middle of a cross within which words are read as those of its message.
   private static let clearOfLoss = 18.0

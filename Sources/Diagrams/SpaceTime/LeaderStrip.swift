@@ -223,6 +223,11 @@ struct LeaderStrip {
     guard from < to else { return }
     let rect = time.block(from, to, row: row, below: y)
     let area = Path.roundedRect(rect, radius: 2)
+    // Of a hatch there would be specks.
+    if block.isNone, rect.width < 6 {
+      let tick = Rect(center: rect.center, width: max(rect.width, 1.5), height: rect.height)
+      return canvas.fill(.rect(tick), theme.fail, Tag(.strip, style: "none"), in: .band)
+    }
     let fill = block.isNone ? theme.failFill : block.isStale || block.isUnknown ? theme.panel : theme.appendFill
     let style = block.isNone ? "none" : block.isUnknown ? "unknown" : block.isUnproven ? "unproven" : "leader"
     canvas.fill(area, fill, Tag(.strip, node: block.leader, style: style), in: .band)
@@ -237,11 +242,19 @@ struct LeaderStrip {
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 6)), Tag(.strip, style: "hatch"), in: .band)
     }
-    let room = time.unfolded(rect)
+    // In a gist a block is named where it begins, too: a blank one before a tear would be read as nobody's.
+    let (longest, head) = (time.unfolded(rect), time.folds.first { rect.minX < $0.start && $0.end < rect.maxX })
+    let first = head.map { Rect(minX: rect.minX, minY: rect.minY, maxX: $0.start - 4, maxY: rect.maxY) }
+    let rooms = [first.flatMap { story.showsGist && $0.maxX < longest.minX ? $0 : nil }, longest].compactMap(\.self)
+    for room in rooms { drawWords(of: block, in: room, on: fill, &canvas) }
+  }
+
+  private func drawWords(of block: Block, in room: Rect, on fill: Color, _ canvas: inout Canvas) {
     guard let words = words(for: block, in: room, canvas) else { return }
+    let theme = canvas.theme
     let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
     if block.isNone || block.isUnproven {
-      let patch = Rect(center: room.center, width: width + 8, height: rect.height)
+      let patch = Rect(center: room.center, width: width + 8, height: room.height)
       canvas.fill(.rect(patch), fill, Tag(.knockout), in: .band)
     }
     canvas.text(

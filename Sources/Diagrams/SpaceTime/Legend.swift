@@ -75,10 +75,13 @@ enum Legend {
     }
     if occurs(.stopped) { entries.append(stoppedEntry(theme)) }
     if occurs(.paused) { entries.append(pausedEntry(theme)) }
-    entries += messageEntries(panels, labelled: labelled, theme)
+    entries += messageEntries(
+      panels, labelled: labelled.union(panels.flatMap(\.explainedRefusals).map(\.message)), theme)
     let marks = panels.flatMap(\.marks)
     if marks.contains(where: { $0.kind == .request }) { entries.append(clientEntry(theme)) }
     if marks.contains(where: { $0.kind == .response(succeeded: false) }) { entries.append(refusalEntry(theme)) }
+    if marks.contains(where: { $0.kind == .miss }) { entries.append(missEntry(theme)) }
+    entries += waitEntries(panels, theme)
     if marks.contains(where: { $0.kind == .hindrance }) {
       entries.append(
         Page.LegendEntry(words: "a node complains", swatchWidth: 12) { canvas, point in
@@ -263,6 +266,15 @@ enum Legend {
 
   private static func refusalEntry(_ theme: Theme) -> Page.LegendEntry {
     clientEntry("client: refused", theme.fail, [3, 2])
+  }
+
+  private static func missEntry(_ theme: Theme) -> Page.LegendEntry {
+    let request = clientEntry(theme)
+    return Page.LegendEntry(words: "client: finds it down", swatchWidth: 22) { canvas, point in
+      request.draw(&canvas, point)
+      let box = Rect(center: point + Point(18, 4), width: 6, height: 6)
+      canvas.stroke(.cross(in: box), theme.fail, width: 1.6, Tag(.legend), in: .mark)
+    }
   }
 
   private static func clientEntry(_ words: String, _ color: Color, _ dash: [Double]) -> Page.LegendEntry {

@@ -10,6 +10,8 @@ struct MarkLayout: Hashable {
   enum Kind: Hashable {
     case request
     case response(succeeded: Bool)
+    /// A client finds the node down, and has no answer from it.
+    case miss
     case commit
     case decision
     case violation
@@ -59,16 +61,20 @@ struct MarkLayout: Hashable {
   ) -> [MarkLayout] {
     /// How far from the middle of its lane the arrow of a client ends: at the line, the ribbon, a pill that is broader, or the bars.
     func edge(at sign: Sign) -> Double {
-      guard axes.orientation == .down else {
-        let along = axes.time.position(sign.at)
-        let bars = style.skyline[sign.node]?.filter { $0.along.overlaps((along - 9)...(along + 9)) }
-        return max(style.ribbon, bars?.map(\.height).max() ?? 0)
-      }
-      let place = axes.point(sign.at, sign.node)
-      let pill = pills.lazy.compactMap(\.rect).first { $0.inset(by: -9).contains(place) }
       let isOnRibbon = lanes[sign.node]?.stretches.contains {
         $0.condition.isRibbon && $0.from <= sign.at && sign.at <= $0.to
       }
+      guard axes.orientation == .down else {
+        let along = axes.time.position(sign.at)
+        let bars = style.skyline[sign.node]?.filter { $0.along.overlaps((along - 9)...(along + 9)) }
+        // Between the close lanes of a gist it would float.
+        let isBare =
+          story.showsGist && isOnRibbon != true
+          && !pills.contains { $0.rect?.inset(by: -14).contains(axes.point(sign.at, sign.node)) ?? false }
+        return max(isBare ? 1 : style.ribbon, bars?.map(\.height).max() ?? 0)
+      }
+      let place = axes.point(sign.at, sign.node)
+      let pill = pills.lazy.compactMap(\.rect).first { $0.inset(by: -9).contains(place) }
       // An answer may leave from the sign of a decision.
       let isAtSign = sign.kind == .response(succeeded: true)
       return max(isOnRibbon == true || isAtSign ? style.ribbon : 0, (pill?.width ?? 0) / 2)
@@ -87,6 +93,7 @@ struct MarkLayout: Hashable {
           && story.arrows.contains { $0.source == sign.node && $0.start == sign.at }
           && !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil }
         marks.append(outer(sign.kind, event, words, axes, edge(at: sign), isLevel: isLevel, after: marks))
+      case .miss: marks.append(miss(sign, axes, edge(at: sign)))
       default:
         if sign.kind == .decision { decided.insert(story.timeline.events[sign.source].label) }
         marks.append(inner(sign, story, style, axes))
@@ -175,6 +182,16 @@ struct MarkLayout: Hashable {
       words: text.isEmpty ? [] : [shortened(text)], outside: far)
   }
 
+  /// A cross at the tip of the request.
+  private static func miss(_ sign: Sign, _ axes: Axes, _ edge: Double) -> MarkLayout {
+    let (along, across) = (axes.time.position(sign.at), axes.across(sign.node))
+    let point = axes.point(along: along + 2, across: across - max(edge, 4) - 1)
+    return MarkLayout(
+      kind: .miss, at: sign.at, node: sign.node, point: point, rect: Rect(center: point, width: 7, height: 7),
+      words: [],
+      outside: point)
+  }
+
   private static func shortened(_ text: String) -> String {
     text.count > 24 ? String(text.prefix(23)) + "…" : text
   }
@@ -184,7 +201,7 @@ extension MarkLayout.Kind {
   /// Half of the size of its sign on a lane.
   fileprivate var radius: Double {
     switch self {
-    case .milestone, .voters, .request, .response: 4.5
+    case .milestone, .voters, .request, .response, .miss: 4.5
     case .commit: 5
     case .sync: 6
     case .decision, .hindrance, .diskFault, .note: 6.5
@@ -198,7 +215,7 @@ extension MarkLayout.Kind {
   func color(_ theme: Theme) -> Color {
     switch self {
     case .request, .response(succeeded: true): theme.client
-    case .response(succeeded: false), .violation, .equivocation, .detection, .doubt, .diskFault: theme.fail
+    case .response(succeeded: false), .miss, .violation, .equivocation, .detection, .doubt, .diskFault: theme.fail
     case .sync, .milestone, .voters, .note: theme.ink
     case .commit, .decision: theme.yes
     case .hindrance: theme.ask

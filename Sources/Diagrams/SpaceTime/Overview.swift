@@ -90,6 +90,14 @@ struct Overview {
         }
     }
     overview.callouts.removeAll { $0.at != story.caption.focus && (passage.spares($0, in: story) || isImplied($0)) }
+    // Nor is the vote that elects it named, where the next remark says that it leads.
+    let told = overview.callouts
+    overview.callouts = told.indices.filter { index in
+      let at = told[index].at
+      return index == told.count - 1 || told[index + 1].at != at || passage.window.contains(at)
+        || !story.facts.notes.isEmpty
+        || !story.facts.overlaps.contains { $0.stretch.from == at }
+    }.map { told[$0] }
     return overview
   }
 
@@ -105,22 +113,55 @@ struct Overview {
     return nil
   }
 
-  /// Where the same links fail again and again and only their nodes lead: these alone on lanes, so that a wall parts them and nothing passes
-  /// it, and all others in a row below. Nil elsewhere.
+  /// The same on about five lanes, with the others, who only follow like one of those, in a row below; nil where there are none such.
+  var withFewFollowers: (Overview, Bystanders)? {
+    guard story.showsGist, options.nodes.isEmpty else { return nil }
+    let failed = story.facts.elections.filter { [.split, .failed].contains($0.outcome) }.compactMap(\.candidates.first)
+    let named = order.filter { node in callouts.contains { $0.tells(of: story.timeline.name(node)) } }
+    let needed = story.lanes(among: order, with: Set(callouts.compactMap(\.node) + failed + named))
+    let ways = [order, order.reversed()].compactMap { order -> (Overview, Bystanders)? in
+      let alike = order.filter { node in
+        !needed.contains(node)
+          && story.facts.cuts.allSatisfy {
+            $0.sides.contains { $0.contains(node) && $0.contains(order[order.count - 1]) }
+          }
+      }
+      let absent = alike.dropFirst().suffix(order.count > 5 ? max(order.count - 5, 2) : 0)
+      var overview = self
+      let lanes = order.filter { !absent.contains($0) }
+      overview.order = lanes + absent
+      return Bystanders(Set(absent), below: lanes, of: story).map { (overview, $0) }
+    }
+    return ways.max { $0.1.nodes.count < $1.1.nodes.count }
+  }
+
+  /// Where some links fail, once or again and again: their nodes alone on lanes, so that a wall parts them and nothing passes it, and all
+  /// others in a row below. One of those that leads or has a sign stands between the sides, in place of the wall. Nil elsewhere.
   var walledOff: (Overview, Bystanders)? {
     let (cuts, leaders) = (story.facts.cuts, story.facts.leaderships.map(\.node))
-    guard story.hasFlappingLinks, options.nodes.isEmpty, let sides = cuts.first?.sides, sides.count == 2,
-      cuts.allSatisfy({ $0.sides == sides && !$0.oneWay }),
-      Set(story.lanes(among: order, with: [])) == Set(sides.joined())
+    guard story.showsGist, options.nodes.isEmpty, let sides = cuts.first?.sides,
+      cuts.allSatisfy({ $0.sides == sides && $0.isTinted(among: story.timeline.nodes.count) })
     else { return nil }
+    let between = story.lanes(among: order, with: []).filter { !sides.joined().contains($0) }
     // Who leads first stands at the wall.
     func rank(_ node: NodeID) -> (Int, NodeID) { (-(leaders.firstIndex(of: node) ?? leaders.count), node) }
     let ranked = sides.map { $0.sorted { rank($0) < rank($1) } }
-    let lanes = ranked[0] + ranked[1].reversed()
+    let lanes = ranked[0] + between + ranked[1].reversed()
     guard let row = Bystanders(Set(order).subtracting(lanes), below: lanes, of: story) else { return nil }
     var overview = self
     (overview.order, overview.laneCount) = (lanes + row.nodes, lanes.count)
     return (overview, row)
+  }
+
+  /// The enlargement below ``walledOff``. Votes go to those who reach both sides: it has lanes of its own, those that take part, and no wall.
+  func enlargement(onOwnLanes passage: Passage) -> ZoomPanel? {
+    let own = passage.withoutIdle(among: order, in: story)
+    var overview = self
+    overview.order = untangled(order.filter { !own.absent.contains($0) }, for: own.essentials(in: story))
+    // The sides stand as they do above.
+    let sides = story.facts.cuts[0].sides.compactMap { side in overview.order.firstIndex(where: side.contains) }
+    if sides.count == 2, sides[0] > sides[1] { overview.order.reverse() }
+    return overview.enlargement(of: own)
   }
 
   /// Upside down an order is as good: the first leader stands above the second, as they are told.
@@ -238,5 +279,12 @@ struct Overview {
     legend += signs.legend(time, canvas.theme)
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
     return page.drawLegend(legend + own.after, from: y + 10, on: &canvas)
+  }
+}
+
+extension Callout {
+  /// Whether a name is one of its words, as in "F’s yes".
+  fileprivate func tells(of name: String) -> Bool {
+    text.plain.split { " ’,.:".contains($0) }.contains { $0 == name }
   }
 }

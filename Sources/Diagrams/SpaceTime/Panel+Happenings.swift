@@ -77,7 +77,7 @@ extension Panel {
         happening(stretch, on: lane, theme)
       }
     }
-    return overwriting(theme) + absences(theme) + tallies(theme) + wordsOfSeverances(theme)
+    return overwriting(theme) + absences(theme) + tallies(theme) + reasons(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
@@ -118,6 +118,25 @@ extension Panel {
     }
   }
 
+  /// The refusals of an enlargement that are all that comes of a node's asking behind a cut: their reason is what is to be learnt.
+  var explainedRefusals: [Arrow] {
+    guard isLabelledGist, story.facts.leaderships.count == 1, !story.facts.cuts.isEmpty else { return [] }
+    return arrows.map(\.arrow).filter { $0.messageClass == .no && (1...16).contains($0.detail.count) }
+  }
+
+  /// "no: hears leader A" where a refusal sets out, on the side away from its line.
+  private func reasons(_ theme: Theme) -> [Happening] {
+    explainedRefusals.map { refusal in
+      let (place, isAbove) = (
+        axes.point(refusal.start, refusal.source), axes.across(refusal.source) < axes.across(refusal.target)
+      )
+      return Happening(
+        at: refusal.start, node: story.timeline.name(refusal.source),
+        rect: Rect(center: place + Point(0, isAbove ? -10 : 10), width: 2, height: 2),
+        words: ["no: \(refusal.detail)", "no"], color: theme.neutral)
+    }
+  }
+
   /// "x=3 overwrites x=2" in an enlargement, where the headline is about that.
   private func overwriting(_ theme: Theme) -> [Happening] {
     guard axes.orientation == .right, !style.isOverview, let lost = story.overwritingOfHeadline,
@@ -155,7 +174,14 @@ extension Panel {
     where isLabelledGist && marks.contains { $0.kind == .request && $0.words == mark.words }
       && marks.contains { $0.kind == .commit && $0.at == mark.at }:
       return []
+    case .response(succeeded: false) where style.labels == .none: return ["refused"]
+    // The answer says it, and the legend names the sign.
+    case .milestone
+    where style.labels == .none && marks.contains { $0.kind == .response(succeeded: false) && $0.at == mark.at }:
+      return []
     case .response(succeeded: true) where isLong: return mark.words + ["ok"]
+    // A remark in the margin stands right beside it.
+    case .commit where !style.quotesNotes && story.caption.callouts.contains { $0.at == mark.at }: return []
     // The bare value would stand beside that of the answer to the client.
     case .decision where isLong && marks.contains { $0.outside != nil && $0.at == mark.at }: return [first]
     default: return mark.words
@@ -189,10 +215,16 @@ extension Panel {
       else { return nil }
       deed = ("follows again", theme.ink)
     case .up where style.terms == .none && lane.restarts.contains(stretch.from): deed = ("is back", theme.ink)
-    case .up(.candidate) where style.terms == .none && style.hasBars:
-      // Who wins is named as the leader.
-      guard let election = story.facts.elections.first(where: { $0.start == stretch.from }),
-        [.split, .failed].contains(election.outcome)
+    case .up(.candidate) where style.terms == .none && style.isOverview:
+      // Who wins is named as the leader; of those who lose beside it, one whose ribbon is seen.
+      let election = story.facts.elections.first {
+        $0.candidacies.contains { $0.node == lane.node && $0.start == stretch.from }
+      }
+      guard let election,
+        !story.facts.leaderships.contains(where: { $0.node == lane.node && $0.stretch.from == stretch.to }),
+        stretch.to < story.to,
+        election.start == stretch.from && [.split, .failed].contains(election.outcome)
+          || !isHidden(stretch, of: lane.node)
       else { return nil }
       deed = ("\(story.dialect.words[.stand].one) \(story.dialect.short(election.term)), in vain", theme.ask)
     default: return nil
@@ -201,6 +233,11 @@ extension Panel {
     let (along, across) = (axes.time.position(stretch.from), axes.across(lane.node))
     let rect = axes.rect(along: along - 9, along + 9, across: across - style.ribbon - 2, across + style.ribbon + 2)
     let words = (name.count <= 8 ? ["\(Wording.subject(name)) \(deed.words)"] : []) + [deed.words]
+    // In the texture of a gist a leader has no bars, and its words stand above its ribbon.
+    if style.hasBars, story.showsGist, stretch.condition == .up(.leader), axes.time.position(stretch.to) - along > 70 {
+      let head = axes.rect(along: along + 4, along + 66, across: across - style.ribbon - 1, across + style.ribbon + 2)
+      return Happening(at: stretch.from, node: name, rect: head, words: words, color: deed.color, standsAbove: true)
+    }
     return Happening(at: stretch.from, node: name, rect: rect, words: words, color: deed.color)
   }
 }

@@ -12,7 +12,9 @@ extension Panel {
     // Where messages have no words, notes have, and requests and milestones while they are few.
     let areRequestsFew = self.marks.count { $0.kind == .request } <= 6
     let steps = story.showsGist && story.facts.milestones.count <= 3 ? self.marks.filter(\.isMilestone) : []
-    let flags = self.marks.filter { $0.kind == .note || $0.kind == .request && areRequestsFew } + steps
+    let flags =
+      self.marks.filter { $0.kind == .note || $0.kind == .request && areRequestsFew } + steps
+      + (areRequestsFew && story.showsGist ? self.marks.filter(answersRead) : [])
     if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty { return [] }
     // In a story no line touches words; in a strip, words that are needed may cross one, never other words or a mark.
     let isStory = axes.orientation == .down
@@ -20,7 +22,7 @@ extension Panel {
       obstacles: obstacles(marks), area: area, halo: style.paper,
       steepest: isStory || axes.hasManyLanes && !isLabelledGist ? 30 : 14,
       tolerance: isLabelledGist ? 30 : isStory || axes.hasManyLanes ? 40 : 58,
-      manner: penWeight != .gist && !story.showsGist ? .dense : isStory ? .sparse : .level)
+      manner: manner)
     // Changes without room for a pill are named beside their bracket.
     for pill in unnamed {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
@@ -35,9 +37,9 @@ extension Panel {
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
     let signs = style.labels == .none ? flags : self.marks
-    // The first request stands at the edge of the plot, and its words have few places. Tries are what a picture of them is about.
+    // The first request stands at the edge of the plot, and its words have few places. A few, and tries, are what a picture is about.
     let early = signs.filter { !isStory && story.showsGist && $0.kind == .request }
-      .prefix(story.facts.requests.contains { $0.attempts.count > 1 } ? .max : 1)
+      .prefix(story.facts.requests.count <= 4 || story.facts.requests.contains { $0.attempts.count > 1 } ? .max : 1)
     for mark in early { drawWords(of: mark, with: &placer, on: &canvas) }
     for happening in happenings {
       let (rect, words, color) = (happening.rect, happening.words, happening.color)
@@ -59,10 +61,23 @@ extension Panel {
     return result.dropped
   }
 
+  private var manner: LabelPlacer.Manner {
+    let isSparse = penWeight == .gist || story.showsGist
+    guard axes.orientation == .right else { return isSparse ? .sparse : .dense }
+    return isSparse || !style.isOverview && arrows.count <= 12 ? .level : .dense
+  }
+
+  /// Whether it is the answer to a read, which says what was read, or that nothing was.
+  private func answersRead(_ mark: MarkLayout) -> Bool {
+    [.response(succeeded: true), .response(succeeded: false)].contains(mark.kind)
+      && story.facts.requests.contains { $0.answered?.at == mark.at && $0.function.map(story.timeline.text) == "read" }
+  }
+
   private func drawWords(of mark: MarkLayout, with placer: inout LabelPlacer, on canvas: inout Canvas) {
-    guard !mark.words.isEmpty else { return }
     let (words, color) = (words(of: mark), mark.kind.color(canvas.theme))
-    var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, on: canvas)
+    guard !words.isEmpty else { return }
+    let isLeading = story.showsGist && axes.orientation == .right && mark.kind == .request
+    var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, isLeading: isLeading, on: canvas)
     if text == nil, story.showsGist, axes.orientation == .right || mark.kind == .commit {
       text = placer.place(near: mark.rect, words, color: color, on: canvas)
     }
@@ -102,11 +117,12 @@ extension Panel {
     // In an enlargement much routine traffic of one kind is named once.
     let isBusy = axes.orientation == .right && !story.showsGist && arrows.count(where: \.arrow.isRoutine) > 16
     var named: Set<String> = []
+    let explained = explainedRefusals
     let wanted = arrows.filter { layout in
       switch style.labels {
       case .all where isBusy && layout.arrow.isRoutine:
         return layout.visible.length > 16 && named.insert(layout.arrow.type).inserted
-      case .all: return layout.visible.length > 16
+      case .all: return layout.visible.length > 16 && !explained.contains(layout.arrow)
       case .rare: return !layout.arrow.isRoutine && layout.arrow.messageClass != .ok && layout.visible.length > 16
       case .none: return false
       }
@@ -116,7 +132,7 @@ extension Panel {
     if !evidence.isEmpty { tinted.formUnion(arrows.filter { $0.arrow.messageClass == .ok }.map(\.arrow.message)) }
     return inOrderOfLabels(wanted).map { layout in
       let arrow = layout.arrow
-      let (pen, cargo) = (Pen(arrow, penWeight, theme: theme), cargo(of: arrow))
+      let (pen, cargo) = (pen(for: layout, theme), cargo(of: arrow))
       let tellsLoss = arrow.isLost && !isLikeItsFan(arrow)
       let isEvident = tellsLoss && axes.isEvident(arrow)
       let decides = completesQuorum(arrow)
@@ -126,7 +142,7 @@ extension Panel {
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: (decides ? ["\(arrow.short): quorum"] : []) + words,
-        segment: layout.visible, pieces: drawnPieces(layout),
+        segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,
           traits: [tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides],
@@ -173,7 +189,7 @@ extension Panel {
     var obstacles = LabelPlacer.Obstacles()
     for layout in arrows {
       let arrow = layout.arrow
-      let half = Pen(arrow, penWeight, theme: .light).width / 2
+      let half = pen(for: layout, .light).width / 2
       for segment in layout.pieces + layout.ghosts {
         let line = LabelPlacer.Line(
           segment: segment, half: half, message: arrow.message, kind: arrow.messageClass.word, fan: fan(arrow))
@@ -190,7 +206,7 @@ extension Panel {
       if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }
     obstacles.solids.insert(solids)
-    obstacles.crosses.insert(marks + signs + self.marks.map(\.rect))
+    obstacles.crosses.insert(marks + signs + self.marks.map(\.rect) + waits.map(\.bounds))
     return obstacles
   }
 

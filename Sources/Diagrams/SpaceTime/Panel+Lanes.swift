@@ -44,6 +44,9 @@ extension Panel {
 
   // MARK: Ribbons
 
+  /// In pixels.
+  static let leastHatched = 5.0
+
   private func drawRibbon(
     _ stretch: Lane.Stretch, _ name: String, solid: Bool, _ from: Double, _ to: Double, _ lane: Lane,
     on canvas: inout Canvas
@@ -62,6 +65,11 @@ extension Panel {
       return
     }
     let role = if case .up(let role) = stretch.condition { role.word } else { "candidate" }
+    // In the overview of a gist, so short a ribbon would be a speck: the lane takes its colour.
+    if story.showsGist, style.isOverview, isHidden(stretch, of: lane.node) {
+      let line = Path.line(axes.point(along: from, across: across), axes.point(along: to, across: across))
+      return canvas.stroke(line, theme.ask, width: 3, Tag(.lane, node: name, style: role), in: .lane)
+    }
     canvas.fill(area, theme.askFill, Tag(.ribbon, node: name, style: role), in: .lane)
     let hatch = Hatch(
       theme.ask.opacity(0.55), width: 1, gap: role == "candidate" ? 5.5 : 9, angle: role == "candidate" ? 45 : -45)
@@ -121,12 +129,7 @@ extension Panel {
       canvas.fill(.circle(point, radius: radius + 6), halo ?? style.paper, Tag(.halo), in: .mark)
       canvas.stroke(ring, canvas.theme.fail, width: 1.3, dash: [2.6, 2.1], tag, in: .mark)
     }
-    let arms = [(-1.0, -1.0, 1.0, 1.0), (-1.0, 1.0, 1.0, -1.0)].map { arm in
-      Path.line(
-        Point(point.x + arm.0 * radius, point.y + arm.1 * radius),
-        Point(point.x + arm.2 * radius, point.y + arm.3 * radius))
-    }
-    let cross = Path(arms.flatMap(\.elements))
+    let cross = Path.cross(in: Rect(center: point, width: 2 * radius, height: 2 * radius))
     // Below all crosses: the halo of one must not cut its neighbour.
     if let halo, !isInferred { canvas.fill(.circle(point, radius: radius + 3), halo, Tag(.halo), in: .head) }
     canvas.stroke(cross, canvas.theme.fail, width: width, tag, in: .mark)
@@ -244,5 +247,13 @@ extension Canvas {
     let inner = rect.inset(by: 0.6)
     stroke(
       .rect(inner), theme.append, width: 1.2, dash: [4, 2.5], Tag(.ribbon, node: tag.node, style: "edge"), in: .lane)
+  }
+}
+
+extension Path {
+  /// Both diagonals.
+  static func cross(in box: Rect) -> Path {
+    let arms = [(box.minY, box.maxY), (box.maxY, box.minY)].map { Path.line(Point(box.minX, $0), Point(box.maxX, $1)) }
+    return Path(arms.flatMap(\.elements))
   }
 }

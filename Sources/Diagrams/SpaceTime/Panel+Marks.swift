@@ -10,6 +10,8 @@ extension Panel {
     let name = story.timeline.name(mark.node)
     switch mark.kind {
     case .request, .response: drawClient(mark, name, on: &canvas)
+    case .miss:
+      drawCross(at: mark.point, radius: 3, width: 1.6, halo: nil, Tag(.mark, node: name, style: "miss"), on: &canvas)
     case .commit, .decision:
       let radius = mark.rect.width / 2
       let diamond = Path.polyline(

@@ -86,14 +86,22 @@ extension Panel {
       ? .gist : axes.hasManyLanes ? .fine : .full
   }
 
-  func draw(_ layout: ArrowLayout, on canvas: inout Canvas) {
-    var pen = Pen(layout.arrow, penWeight, theme: canvas.theme)
-    if isBackground(layout) { pen.color = pen.color.opacity(0.75).over(style.paper) }
+  /// The pen of its kind, as broad as the message matters among the others.
+  func pen(for layout: ArrowLayout, _ theme: Theme) -> Pen {
+    var pen = Pen(layout.arrow, penWeight, theme: theme)
     if isOverwriting(layout.arrow) { (pen.width, pen.length) = (2.4, 10) }
     if isLabelledGist || stressesAcknowledgements && layout.arrow.messageClass == .ok {
       pen.width = widthInGist(layout.arrow) ?? pen.width
+      // A small open head on a bold line would be a blot.
+      if pen.head == .open, pen.width > 2 { pen.length = 9 }
     }
     if runsIntoAnother(layout) { pen.width = min(pen.width, 1.5) }
+    return pen
+  }
+
+  func draw(_ layout: ArrowLayout, on canvas: inout Canvas) {
+    var pen = pen(for: layout, canvas.theme)
+    if isBackground(layout) { pen.color = pen.color.opacity(0.75).over(style.paper) }
     // Where lanes stand close, a head of full length would leave no line.
     let line = min(layout.visible.length, layout.pieces.last?.length ?? 0)
     if layout.reachesTarget { pen.length = min(pen.length, max(3, line * 0.75)) }
@@ -129,8 +137,8 @@ extension Panel {
       let isSmall =
         !isBlocked && (style.isOverview && layout.arrow.fate != .lost(.refused) || isLikeItsFan(layout.arrow))
       drawCross(
-        at: cross.at, radius: isExpected ? (isBlocked ? 2.1 : 2.7) : isSmall ? 4 : cross.radius,
-        width: isExpected ? 1.15 : isBlocked ? 1.5 : isSmall ? 1.9 : 2.4,
+        at: cross.at, radius: isExpected ? (isBlocked && !hasFewCrosses ? 2.1 : 2.7) : isSmall ? 4 : cross.radius,
+        width: isExpected && !hasFewCrosses ? 1.15 : isBlocked ? 1.5 : isSmall ? 1.9 : 2.4,
         // Crosses at a wall stand in a row; one on a bar would drown in it.
         halo: isBlocked && !style.hasBars ? nil : style.paper,
         Tag(isBlocked ? .blockedCross : .lostCross, message: message), on: &canvas)
@@ -178,6 +186,8 @@ extension Panel {
       return layout.pieces.contains { $0.length(inside: tint) > 0 }
     }
   }
+
+  private var hasFewCrosses: Bool { story.showsGist && arrows.count <= 22 }
 
   /// That a leader's routine does not reach a node that is down or cut off, the lane and the wall of an overview have said already.
   private func isExpected(_ arrow: Arrow) -> Bool {
@@ -228,7 +238,7 @@ extension Panel.Pen {
       canvas.fill(outline, paper, Tag(.halo), in: .head)
       canvas.stroke(outline, color, width: 1.3 * size, tag, in: .head)
     case .open:
-      canvas.stroke(.polyline([wings[0], tip, wings[1]]), color, width: max(width, 1.2), tag, in: .head)
+      canvas.stroke(.polyline([wings[0], tip, wings[1]]), color, width: min(max(width, 1.2), 1.7), tag, in: .head)
     }
   }
 }

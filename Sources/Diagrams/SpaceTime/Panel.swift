@@ -101,6 +101,7 @@ struct Panel {
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     drawWalls(on: &canvas)
     drawSeverances(on: &canvas)
+    drawWaits(on: &canvas)
     for cause in causesOfViolations { drawCause(cause, on: &canvas) }
     drawEvidence(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }
@@ -124,7 +125,7 @@ struct Panel {
   func isHidden(_ stretch: Lane.Stretch, of node: NodeID) -> Bool {
     guard stretch.condition.isRibbon else { return false }
     let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
-    let sliver = story.showsGist && stretch.condition != .up(.leader) ? 4.0 : 0
+    let sliver = story.showsGist && stretch.condition != .up(.leader) ? Self.leastHatched : 0
     if to - from < sliver { return true }
     return pills.contains { pill in
       guard pill.node == node, let rect = pill.rect else { return false }
@@ -194,7 +195,11 @@ extension Panel {
   }
 
   private static func words(_ cut: Cut, _ story: DrawnRun) -> [String] {
-    cut.provenance == .logged
+    // Nodes that have no lane may reach both sides.
+    if story.showsGist, cut.isTinted(among: story.timeline.nodes.count) {
+      return cut.words(in: story.timeline).prefix(2) + ["links cut", "cut"]
+    }
+    return cut.provenance == .logged
       ? ["network cut: nothing passes", "network cut", "cut"] : ["network cut, inferred", "cut, inferred", "cut?"]
   }
 

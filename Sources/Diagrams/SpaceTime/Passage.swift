@@ -96,7 +96,9 @@ struct Passage {
       call.end <= story.to
     else { return self }
     var passage = self
-    passage.arrows.append(call)
+    // One round stands for all.
+    let next = arrows.first { $0.messageClass == .ask && $0.start > ask.start }?.start ?? .never
+    passage.arrows = arrows.filter { $0.start < next } + [call]
     passage.window.to = min(call.end + story.typicalLatency, story.to)
     return passage
   }
@@ -165,6 +167,12 @@ struct Passage {
     return passage
   }
 
+  /// The same on the lanes of the first leader and of the messages that have to be followed.
+  func withoutIdle(among lanes: [NodeID], in story: DrawnRun) -> Passage {
+    let busy = essentials(in: story).flatMap { [$0.source, $0.target] }
+    return without(Set(lanes).subtracting(busy + story.facts.leaderships.prefix(1).map(\.node)))
+  }
+
   /// The messages that have to be followed, and for which lanes are arranged.
   func essentials(in story: DrawnRun) -> [Arrow] { arrows.filter { !$0.isDoomed && !isGreeting($0, story) } }
 
@@ -194,8 +202,10 @@ struct Passage {
   func windowWithAir(in overview: Overview, isHalf: Bool) -> ZoomWindow {
     let story = overview.story
     let latency = story.typicalLatency.microseconds
-    // Many lines need the width more than a slope.
-    let least = isHalf ? Self.leastLatencies / 2 : arrows.count > 9 ? Self.leastLatencies - 2 : Self.leastLatencies
+    // Many lines need the width more than a slope, and one round has no use for so much air.
+    let isOneRound = Set(arrows.filter { !$0.isAnswer }.map(\.start)).count == 1
+    let least =
+      isHalf ? Self.leastLatencies / 2 : arrows.count > 9 || isOneRound ? Self.leastLatencies - 2 : Self.leastLatencies
     let lack = least * latency - (window.to - window.from).microseconds
     let half = Elapsed(microseconds: latency / 2)
     let air = Elapsed(microseconds: min(max(lack / 2, latency / 2), latency * 9 / 5))
@@ -210,7 +220,7 @@ struct Passage {
       from = min(from, heal - story.typicalLatency)
     }
     let isBroken = story.facts.violations.contains { $0.at == window.to }
-    let to = max(min(window.to + (isBroken ? half * 3 : air), after), window.to + half)
+    let to = max(min(window.to + (isBroken ? half : air), after), window.to + half)
     return ZoomWindow(from: max(from, story.from), to: min(to, story.to))
   }
 

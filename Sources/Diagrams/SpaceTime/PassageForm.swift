@@ -10,7 +10,7 @@ struct PassageForm {
   private let bystanders: Bystanders?
   @Boxed private var whole: DrawnRun
 
-  /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement.
+  /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement, or a client in a tear.
   init?(_ zoom: ZoomPanel, under overview: Overview, _ bystanders: Bystanders?, in whole: DrawnRun) {
     let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
     let changes = (facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)).filter(overview.story.contains)
@@ -19,6 +19,7 @@ struct PassageForm {
       overview.callouts.map(\.at) + changes + outages + facts.requests.flatMap(\.attempts).map(\.at)
       + facts.notes.map(\.at)
     guard facts.cuts.isEmpty, instants.allSatisfy(shown.contains),
+      !facts.requests.flatMap(\.attempts).contains(where: { zoom.frame.time.isFolded($0.at) }),
       whole.arrows.allSatisfy({ !$0.isLost || $0.isDoomed || zoom.arrows.contains($0) }),
       let limited = overview.limited(to: zoom.part, on: zoom.frame.time)
     else { return nil }
@@ -32,7 +33,7 @@ struct PassageForm {
     (style.isOverview, style.terms) = (false, zoom.terms)
     var frame = zoom.frame
     frame.bystanders = bystanders
-    let discs = Discs(overview.callouts, enlarged: []).above
+    let discs = Discs.each(of: overview.callouts)
     let (panel, bottom) = frame.drawPanel(style, zoom.arrows, discs, from: rows, overview.page, on: &canvas)
     let drawn = Set(panel.arrows.map(\.arrow.message))
     let leftOut = Legend.entry(

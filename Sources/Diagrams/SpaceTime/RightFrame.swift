@@ -30,9 +30,10 @@ struct RightFrame {
     if story.showsGist {
       // Before a tear there is room for the word in a leader's ribbon, for those on a commit, and round a broken rule.
       let commits = story.localEvents.filter { $0.event.kind == .commit }.map(\.event.time)
+      let half = Elapsed(microseconds: story.typicalLatency.microseconds / 2)
       let rooms =
         (story.facts.leaderships.map(\.stretch.from) + commits).map { $0 + story.typicalLatency }
-        + story.facts.violations.flatMap { [$0.at - story.typicalLatency, $0.at + story.typicalLatency] }
+        + story.facts.violations.flatMap { [$0.at - half, $0.at + half] }
       drawn =
         Self.withoutSlivers(drawn, in: story, arrows) + rooms.filter { from + story.typicalLatency < $0 && $0 < to }
     }
@@ -111,10 +112,14 @@ struct RightFrame {
     var y = firstLane
     for index in order.indices {
       let hasWall = index > 0 && cuts.contains { $0.parts(order, after: index - 1) }
-      let isAsked = story.showsGist && story.nodeEvents[order[index]]?.contains { $0.kind == .request } ?? false
+      let isAsked = story.showsGist && story.isAsked(order[index])
       if index > 0, tinted.contains(order[index - 1]) || tinted.contains(order[index]) { y += Self.roomForTint }
+      // "B leads t2" stands below a ribbon that has clients above it.
+      let hasWords =
+        index > 0 && story.showsGist && story.isAsked(order[index - 1]) && story.comesToLead(order[index - 1])
       if index > 0 {
-        y += max(distance(after: index - 1, hasWall: hasWall), isAsked ? Self.roomForClients * (hasWall ? 2.5 : 1) : 0)
+        let room = isAsked ? Self.roomForClients * (hasWall ? 2.5 : 1) : hasWords ? Self.roomForClients : 0
+        y += max(distance(after: index - 1, hasWall: hasWall), room)
       }
       positions.append(y)
     }
@@ -159,7 +164,10 @@ struct RightFrame {
       var style = style
       style.terms = .all
       let full = Panel(story, axes: axes, style: style, arrows: arrows, area: area, canvas: canvas)
-      if !full.hasMisleadingPill { panel = full }
+      // Where one refuses a leader, its term is the reason, and has to be seen.
+      if !full.hasMisleadingPill || arrows.contains(where: { $0.messageClass == .no && story.deposes($0) }) {
+        panel = full
+      }
     }
     drawNames(axes, on: &canvas)
     let marks = drawDiscs(panel.atCrosses(discs), y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
@@ -207,7 +215,7 @@ struct RightFrame {
     func distance(_ one: Discs.Disc, _ other: Discs.Disc) -> Double { time.position(other.at) - time.position(one.at) }
     // Among the few remarks of a gist, two at one instant have room side by side; a third would be pushed far from its own.
     let isBunched = story.showsGist && zip(discs, discs.dropFirst(2)).contains { distance($0, $1) < 38 }
-    let ranges = Discs.joined(discs) { distance($0, $1) < (isBunched ? 38 : 7) }
+    let ranges = Discs.joined(discs) { distance($0, $1) < (isBunched ? 14 : 7) }
     let discs = story.showsGist && !isBunched && ranges.count + 1 >= discs.count ? discs : ranges
     let widths = discs.map { $0.first == $0.last ? 18.0 : 32.0 }
     let instants = discs.map { min(max(time.position($0.at), time.start), time.end) }
@@ -234,5 +242,13 @@ struct RightFrame {
       page.drawRange(disc.first, disc.last, at: Point(places[index], y), on: &canvas)
     }
     return boxes
+  }
+}
+
+extension DrawnRun {
+  fileprivate func isAsked(_ node: NodeID) -> Bool { nodeEvents[node]?.contains { $0.kind == .request } ?? false }
+
+  fileprivate func comesToLead(_ node: NodeID) -> Bool {
+    facts.leaderships.contains { $0.node == node && from < $0.stretch.from && $0.stretch.from < to }
   }
 }

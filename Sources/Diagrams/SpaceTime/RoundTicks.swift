@@ -41,7 +41,7 @@ struct RoundTicks {
       let place = time.position(arrow.end)
       return arrow.messageClass == .append && arrow.fate == .received && !arrow.isDuplicate && story.contains(arrow.end)
         && pills[arrow.target]?.contains { abs($0 - place) < Metrics.pillMinimumWidth / 2 + 3 } != true
-        && !story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }
+        && !story.reachesLeader(arrow)
     }
   }
 
@@ -74,15 +74,17 @@ struct RoundTicks {
   func draw(on panel: Panel, _ canvas: inout Canvas) -> [Rect] {
     let tints = panel.severances.map(\.rect)
     return arrows.map { arrow in
-      let place = panel.axes.point(arrow.end, arrow.target)
-      let isOnRibbon = panel.lanes[arrow.target]?.stretches.contains {
+      let ribbon = panel.lanes[arrow.target]?.stretches.last {
         $0.condition.isRibbon && $0.from <= arrow.end && arrow.end <= $0.to
       }
+      // What ends a ribbon stands right after it, in line with the ticks that follow.
+      let endsRibbon = hasCrosses && ribbon?.to == arrow.end && arrow.end < panel.story.to
+      let place = panel.axes.point(arrow.end, arrow.target) + Point(endsRibbon ? 1 : 0, 0)
       let isOnPill = panel.pills.contains { $0.rect?.inset(by: -2).contains(place) ?? false }
       // The crosses in a tint stand in one row, clear of any ribbon.
       let isInTint = arrow.isLost && tints.contains { $0.contains(place) }
       let rect = Self.tick(
-        at: place, clearance: isOnRibbon == true || isOnPill || isInTint ? panel.style.ribbon + 1.5 : 2,
+        at: place, clearance: ribbon != nil && !endsRibbon || isOnPill || isInTint ? panel.style.ribbon + 1.5 : 2,
         isLost: arrow.isLost)
       let tag = Tag(.mark, node: panel.story.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
       return Self.draw(rect, as: look(of: arrow), tag, on: &canvas)
@@ -127,8 +129,7 @@ struct RoundTicks {
       return tick
     }
     let box = Rect(center: tick.center + Point(0, 0.5), width: 5, height: 5)
-    let arms = [(box.minY, box.maxY), (box.maxY, box.minY)].map { Path.line(Point(box.minX, $0), Point(box.maxX, $1)) }
-    canvas.stroke(Path(arms.flatMap(\.elements)), canvas.theme.fail, width: 1.5, tag, in: layer)
+    canvas.stroke(.cross(in: box), canvas.theme.fail, width: 1.5, tag, in: layer)
     return box
   }
 

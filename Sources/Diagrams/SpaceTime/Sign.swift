@@ -89,7 +89,9 @@ struct Signs {
       if event.node == .network { return nil }
       switch event.kind {
       case .request where hasClients: return sign(.request)
-      case .response where hasClients: return sign(.response(succeeded: event.succeeded))
+      case .response where hasClients:
+        let isDown = !event.succeeded && timeline.code(ofEvent: index).map(timeline.text) == "down"
+        return sign(isDown ? .miss : .response(succeeded: event.succeeded))
       case .commit where marksCommits:
         let isFirst = committed.insert(timeline.entries[event.entry].index).inserted
         return isFirst || !isOverview ? sign(.commit, isFirst: isFirst) : nil

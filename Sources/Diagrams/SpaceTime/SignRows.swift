@@ -32,6 +32,7 @@ struct SignRows {
     switch kind {
     case .request: "requests"
     case .response(let succeeded): succeeded ? "responses" : "refusals"
+    case .miss: "requests to a node that is down"
     case .commit: dialect.words[.commit].done
     case .decision: dialect.words[.decide].done
     case .violation: "rules broken"

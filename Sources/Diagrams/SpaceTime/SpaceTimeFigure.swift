@@ -10,7 +10,7 @@ import Timelines
 /// - **strip** (time runs right): up to 400 messages beside routine replies, or more of a gist, as lines or ticks; one part or two are enlarged below, or stand alone;
 /// - **texture** (time runs right): more than that, as bars of messages received and lost, with the rare drawn.
 ///
-/// Where time runs right and a long run has little to tell, what lies between its incidents is folded first. Among five nodes and
+/// Where time runs right and a long run has little to tell, what lies between its incidents is folded first. Among four nodes and
 /// more, all three draw the ``Gist`` of a run.
 enum SpaceTimeFigure {
   /// Up to this many messages are drawn one by one.
@@ -31,7 +31,7 @@ enum SpaceTimeFigure {
     let maySpare = options.gist && options.stamps == nil && options.isOfWhole(facts)
     story.sparesCrowds = maySpare && !facts.isImported && !facts.header.isOrder && facts.violations.isEmpty
     story.allowsGist = maySpare && story.hasGist
-    story.showsGist = story.allowsGist && story.nodes.count > 4
+    story.showsGist = story.allowsGist && story.nodes.count > 3
     if story.showsGist { story = story.withFirstCommits() }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     // The author's remarks stand above a plot whose time runs right.

@@ -43,7 +43,7 @@ enum StoryFlaws {
       !arrow.detail.isEmpty && labels.contains { $0.tag.message == arrow.message && $0.tag.style == "cargo" }
     }
     let silentMarks =
-      panel.marks.count { !$0.words.isEmpty } - labels.count { $0.tag.message == nil && $0.tag.style == nil }
+      panel.marks.count { !panel.words(of: $0).isEmpty } - labels.count { $0.tag.message == nil && $0.tag.style == nil }
     return Double(10 * panel.broadcasts(unlabelledIn: items) + 2 * (fans.all - fans.labelled) + max(silentMarks, 0))
       + 0.7 * Double(bare)
   }

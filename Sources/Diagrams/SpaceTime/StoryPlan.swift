@@ -52,7 +52,7 @@ struct StoryPlan {
   /// A gist that falls into more pieces is better seen in a strip; the bands for a prelude and an epilogue are among its folds.
   private static let mostFolds = (all: 8, gist: 4)
   /// The handicap of a gist whose remarks stand below it.
-  private static let remarksBelow = 10.0
+  private static let remarksBelow = 22.0
   /// The bold lines of an election are what a reader follows.
   private static let voteCosts = LaneOrder.VoteCosts(crossing: 2, passing: 0.5)
   /// The tilts that are tried for a gist, with their handicaps. Between close lanes few messages need to be steep to stand apart.

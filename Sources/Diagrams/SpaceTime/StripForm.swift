@@ -122,7 +122,7 @@ struct StripForm {
     let (top, rows) = overview.drawHead(
       reading: story.showsGist && !leftOut.isEmpty ? SpaceTimeFigure.gistReading : "", on: &canvas)
     let parts = zooms.map { $0.parts(under: overview.time) }
-    let discs = Discs(overview.callouts, enlarged: parts)
+    let discs = Discs(overview.callouts, enlarged: zooms, under: overview.time)
     let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
     let closer = story.showsGist && !zooms.isEmpty ? (lanes > 6 ? 30.0 : lanes > 4 ? 33 : 40) : gap

@@ -12,7 +12,12 @@ struct TimeBins {
   /// - Parameter rhythm: of what is counted. A bar is made as long, up to a dozen pixels, so that not every other one is empty.
   init(_ story: DrawnRun, _ time: TimeMap, rhythm: Elapsed? = nil) {
     let beat = Double(rhythm?.microseconds ?? 0) * time.scale * 0.98
-    let bin = TickStep.fitting(scale: time.scale, spacing: (5...12).contains(beat) ? beat : 5).microseconds
+    var bin = TickStep.fitting(scale: time.scale, spacing: (5...12).contains(beat) ? beat : 5).microseconds
+    // Two and a half rounds in a bar would be a saw.
+    if story.showsGist, let period = rhythm?.microseconds, bin < 4 * period, !bin.isMultiple(of: period) {
+      let longer = TickStep.fitting(scale: time.scale, spacing: Double(bin) * time.scale * 1.5).microseconds
+      if Double(longer) * time.scale <= 12, longer.isMultiple(of: period) { bin = longer }
+    }
     (length, self.time, window) = (Elapsed(microseconds: bin), time, story.window)
     numbers = time.windows.map { window in
       let first = ((window.from - story.from).microseconds + bin - 1) / bin

@@ -33,6 +33,9 @@ extension TimeMap {
       }
       // Nor is much where the routine goes on to the end.
       if count == 1, rest(without: 1) <= total / 3, pauses[0].to == story.to { return true }
+      // Nor between the bars of a gist, where one stretch takes two fifths of the run.
+      let hasBars = story.arrows.count > 4 * SpaceTimeFigure.mostArrows && total > 50 * least
+      if count == 1, story.showsGist, hasBars, shortest * 5 >= total * 2 { return true }
       return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
     }
     guard let count else { return nil }
@@ -80,7 +83,10 @@ extension DrawnRun {
       $0 != .append && $0 != .ok && (1...Self.mostIncidental.messages).contains(countsByClass[Int($0.rawValue)])
     }
     let mask = rare.reduce(0) { $0 | 1 << Int($1.rawValue) }
-    var flights = arrows.indices.filter { mask >> Int(arrows[$0].messageClass.rawValue) & 1 == 1 }.map {
+    // In a gist, what cannot arrive is no incident.
+    var flights = arrows.indices.filter {
+      mask >> Int(arrows[$0].messageClass.rawValue) & 1 == 1 && !(showsGist && arrows[$0].isDoomed)
+    }.map {
       (from: arrows[$0].start, to: arrows[$0].end)
     }
     // How long a fault lasts, and how long nobody can write, is what a reader has come to see.

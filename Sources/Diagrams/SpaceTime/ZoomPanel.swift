@@ -133,29 +133,25 @@ struct ZoomPanel {
     var (panels, bottom) = ([Panel](), y)
     for (index, zoom) in zooms.enumerated() {
       zoom.drawFunnel(under: overview, captions[index], from: y, to: top, on: &canvas)
+      let rows = zooms.count == 1 ? zoom.drawCuts(from: top, on: &canvas) : top
       let style = Panel.Style(
         paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all,
         labelsWithTerm: true,
-        hasClients: !zoom.part.hasBurstOfRequests,
+        hasClients: !zoom.part.hasBurstOfRequests, tearsFrom: rows > top ? top : nil,
         leavesRoomForClients: zooms.contains { !$0.part.hasBurstOfRequests && $0.frame.hasClientsAtTop },
         axisName: index == 0 ? nil : "enlargement \(index + 1)",
         terms: zoom.terms)
-      let drawn = zoom.frame.drawPanel(
-        style, zoom.arrows, discs[index], from: zooms.count == 1 ? zoom.drawCuts(from: top, on: &canvas) : top, page,
-        on: &canvas)
+      let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: rows, page, on: &canvas)
       panels.append(drawn.0)
       bottom = drawn.1
     }
     return (panels, bottom)
   }
 
-  /// Draws the cuts of a gist that have neither a wall nor a tint on a lane, as in the overview, and returns where they end.
+  /// Draws the cuts of a gist that have no wall, and returns where they end.
   private func drawCuts(from y: Double, on canvas: inout Canvas) -> Double {
     let row = CutRow(story: part, order: frame.order, time: frame.time)
-    let areTinted = part.cuts(on: frame.time).singles.allSatisfy { cut in
-      cut.isTinted(among: part.timeline.nodes.count) && cut.sides.joined().contains(where: frame.order.contains)
-    }
-    guard part.showsGist, !row.isEmpty, !areTinted else { return y }
+    guard part.showsGist, !row.isEmpty else { return y }
     let end = row.draw(from: y + 3, isUnderStrip: false, on: &canvas)
     let ground = Rect(minX: frame.time.start, minY: y - 1, maxX: frame.time.end, maxY: end)
     canvas.fill(.rect(ground), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)

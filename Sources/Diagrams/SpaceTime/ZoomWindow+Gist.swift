@@ -5,6 +5,11 @@ import Timelines
 extension DrawnRun {
   /// The overwritten entry that the headline of a gist is about.
   var overwritingOfHeadline: Overwriting? { showsGist ? facts.overwritings.first { $0.at == caption.focus } : nil }
+
+  /// When the write was asked for that the stale read of the headline misses.
+  fileprivate var missedWriteOfHeadline: Instant? {
+    caption.focus.flatMap { focus in facts.staleReads.first { $0.read.completed == focus }?.write.invoked }
+  }
 }
 
 extension ZoomWindow {
@@ -33,8 +38,8 @@ extension ZoomWindow {
     let steps = steps(of: gist, in: story).filter { !$0.arrows.contains(where: muddled.contains) }
     let latency = Double(max(story.typicalLatency.microseconds, 1))
     var best: (score: Int, passage: Passage)?
-    let earliest = overwriting.flatMap { start(of: $0, steps, in: story) } ?? story.from
-    let opening = overwriting == nil ? nil : steps.first { $0.from >= earliest && !$0.arrows.isEmpty }?.from
+    let earliest = overwriting.flatMap { start(of: $0, steps, in: story) } ?? story.missedWriteOfHeadline ?? story.from
+    let opening = earliest == story.from ? nil : steps.first { $0.from >= earliest && !$0.arrows.isEmpty }?.from
     // A victory is not shown without the votes for it, unless the round after it is what the headline is about.
     let victories = Set(story.facts.leaderships.map(\.stretch.from))
     for first in steps.indices where !isSecondToAsk(first, in: steps) && steps[first].from >= earliest {
@@ -86,6 +91,13 @@ extension ZoomWindow {
       passage.arrows.append(answer)
       passage.window.to = max(passage.window.to, answer.end)
     }
+    // What ends a lead in it may have been set off just before it.
+    let deposing = steps.filter { step in
+      step.from < passage.window.from && step.arrows.count <= 2
+        && step.arrows.contains { story.deposes($0) && passage.window.contains($0.end) }
+    }
+    passage.arrows += deposing.flatMap(\.arrows)
+    passage.window.from = deposing.first?.from ?? passage.window.from
     passage.arrows.sort { ($0.start, $0.message, $0.end) < ($1.start, $1.message, $1.end) }
     // A copy changes nothing.
     passage.arrows.removeAll(where: \.isDuplicate)

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -7,7 +8,15 @@ extension Story {
       return TwoLeadersInTerm(term: doubled, votes: episodes.doubleVotes(in: doubled.term))
     }
     guard let first = facts.violations.first else { return nil }
+    if facts.violations.count == 1, let read = forbiddenRead(first) { return read }
     return rivalChanges(before: first) ?? RulesBroken(first: first, all: Count("broken rules", facts.violations.count))
+  }
+
+  /// The stale read that its node answers as it breaks a rule: that names values, where the rule names places in a log.
+  func forbiddenRead(_ violation: Violation) -> ForbiddenRead? {
+    guard words.dialect.capabilities.has(.registers), !facts.isImported, violation.node != .network else { return nil }
+    let missed = facts.staleReads.first { $0.read.completed == violation.at && $0.read.node == violation.node }
+    return missed.map { ForbiddenRead(missed: $0, violation: violation) }
   }
 
   /// Two leaders have each changed one voter, and the second did not have the change of the first.
@@ -26,7 +35,8 @@ extension Story {
   func violationRemarks() -> [Draft] {
     var drafts = facts.violations.prefix(3).map { violation in
       Draft(
-        RuleBroken(violation: violation), at: violation.at, node: violation.node == .network ? nil : violation.node,
+        forbiddenRead(violation) ?? RuleBroken(violation: violation), at: violation.at,
+        node: violation.node == .network ? nil : violation.node,
         Weight.brokenRule)
     }
     if facts.violations.count > 3 {

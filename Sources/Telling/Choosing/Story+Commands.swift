@@ -55,10 +55,10 @@ extension Story {
       at: command.commitment.at, node: command.commitment.node, weight)
   }
 
-  /// Among five nodes and more a picture begins here, and shows the answers up to the majority only: it says how many that is.
+  /// Among four nodes and more a picture begins here, and shows the answers up to the majority only: it says how many that is.
   private func remarks(onArrivalOf command: Command) -> [Draft] {
     let (asked, commitment) = (command.request.attempts[0], command.commitment)
-    guard facts.nodes.count > 4, !facts.isImported, !words.requestsWait, majority.isKnown, facts.hasFixedVoters,
+    guard facts.nodes.count > 3, !facts.isImported, !words.requestsWait, majority.isKnown, facts.hasFixedVoters,
       facts.violations.isEmpty, facts.liars.isEmpty, facts.handovers.isEmpty, words.dialect.capabilities.has(.log),
       asked.node == commitment.node, commitment.holders.count >= majority.size
     else { return [] }

@@ -22,7 +22,9 @@ extension Story {
     let stale = facts.staleReads.filter { $0.read.completed ?? .never <= facts.end }.prefix(2)
     let ended =
       facts.hasRoles || facts.requests.count > Episodes.detailed ? [] : facts.requests.filter { $0.wait == nil }
-    return stale.map {
+    // One that breaks a rule is told with the rules.
+    let forbidden = facts.violations.prefix(3).compactMap(forbiddenRead).map(\.missed)
+    return stale.filter { !forbidden.contains($0) }.map {
       Draft(
         StaleRead(missed: $0), at: $0.read.completed ?? facts.end, node: $0.read.node == .network ? nil : $0.read.node,
         Weight.staleRead)

@@ -33,7 +33,7 @@ extension Moment {
     case is HandsOver: self.init(.transfer)
     case let step as TakesStep: self.init(.note, text: step.milestone.text)
     case let remark as AuthorNotes: self.init(.note, text: remark.note.text)
-    case is RuleBroken, is MoreRulesBroken: self.init(.violation)
+    case is RuleBroken, is ForbiddenRead, is MoreRulesBroken: self.init(.violation)
     case is Stands, is StandsAgain, is SeveralStand, is MissesHeartbeats, is LosesPatience, is PreparesBallot,
       is Outbids,
       is StandsInVain, is StandsBehindCut, is StandsAsTold:

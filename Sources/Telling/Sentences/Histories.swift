@@ -16,12 +16,27 @@ struct StaleRead: Headline, Remark {
     ]
   }
 
-  func told(in words: Wording) -> Prose {
+  func told(in words: Wording) -> Prose { say("", "A stale read:", " \(finding)") }
+
+  /// "1 for x, after x=2 was acknowledged."
+  var finding: String {
     let (read, write) = (missed.read, missed.write)
     let (key, seen) = (Wording.tame(read.key ?? "", limit: 16), Wording.tame(read.value ?? "nothing", limit: 16))
-    return say(
-      "", "A stale read:",
-      " \(seen) for \(key), after \(key)=\(Wording.tame(write.value ?? "", limit: 16)) was acknowledged.")
+    return "\(seen) for \(key), after \(key)=\(Wording.tame(write.value ?? "", limit: 16)) was acknowledged."
+  }
+}
+
+/// "Broken: a client reads 1, though x=2 was acknowledged": a stale read where the protocol has promised that there is none.
+struct ForbiddenRead: Headline, Remark {
+  let missed: MissedWrite
+  let violation: Violation
+
+  func wordings(in words: Wording) -> [String] {
+    StaleRead(missed: missed).wordings(in: words).map { "Broken: a" + $0.dropFirst() }
+  }
+
+  func told(in words: Wording) -> Prose {
+    say("", "Broken: a stale read.", " \(words.name(violation.node)) answers \(StaleRead(missed: missed).finding)")
   }
 }
 

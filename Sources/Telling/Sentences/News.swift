@@ -91,8 +91,9 @@ struct DecideApart: Headline {
   let decisions: [Spread]
 
   func wordings(in words: Wording) -> [String] {
-    let parts = decisions.map { decision in
-      "\(words.list(decision.nodes.sorted())) \(words.decide.form(decision.nodes.count)) “\(words.text(decision.what, limit: 16))”"
+    let parts = decisions.enumerated().map { index, decision in
+      let who = index == 0 ? words.opening(decision.nodes.sorted()) : words.list(decision.nodes.sorted())
+      return "\(who) \(words.decide.form(decision.nodes.count)) “\(words.text(decision.what, limit: 16))”"
     }
     return [parts.joined(separator: ", ")] + SeveralDecided(decisions: decisions).wordings(in: words)
   }

@@ -33,7 +33,7 @@ struct OfficeShared: Headline {
   func wordings(in words: Wording) -> [String] {
     let length = Wording.length(of: shared.stretch)
     return [
-      "\(words.list(shared.leaders)) \(words.lead.many) at once for \(length)",
+      "\(words.opening(shared.leaders)) \(words.lead.many) at once for \(length)",
       "\(Wording.capitalised(Wording.count(shared.leaders.count, words.leader))) at once for \(length)",
     ]
   }

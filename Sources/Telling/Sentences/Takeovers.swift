@@ -25,14 +25,14 @@ struct StandsBehindCut: Remark {
   }
 }
 
-/// "Four more takeovers from here on are by a node that is cut from the leader."
+/// "Four more takeovers follow, each by a node that is cut from the leader."
 struct MoreTakeovers: Remark {
   let takeovers: [Takeover]
 
   func told(in words: Wording) -> Prose {
     say(
       "", Wording.capitalised(Wording.count(takeovers.count, "more takeover")),
-      " from here on \(takeovers.count > 1 ? "are" : "is") by a node that is cut from the \(words.leader.one).")
+      " \(takeovers.count > 1 ? "follow, each" : "follows,") by a node that is cut from the \(words.leader.one).")
   }
 }
 

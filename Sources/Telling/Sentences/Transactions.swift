@@ -83,7 +83,7 @@ struct WaitsForManager: Remark {
 
   func told(in words: Wording) -> Prose {
     say(
-      "\(words.list(wait.nodes)) \(wait.nodes.count == 1 ? "is" : "are") \(words.prepare.done) and ",
+      "\(words.opening(wait.nodes)) \(wait.nodes.count == 1 ? "is" : "are") \(words.prepare.done) and ",
       "can neither \(words.commit.many) nor \(words.abort.many)",
       " while \(words.name(wait.outage.node)) is \(wait.outage.kind == .pause ? "paused" : "down").")
   }

@@ -1,0 +1,74 @@
+import Dialects
+import Facts
+import Scenes
+import Timelines
+
+// Waiting takes time and has no event: a client for its answer, a prepared node for the decision.
+
+extension Panel {
+  /// In the overview of a gist, from each request to its answer, where that is too far away to be taken for it.
+  var waits: [Segment] {
+    guard story.showsGist, style.isOverview, story.facts.requests.count <= 6 else { return [] }
+    return story.facts.requests.compactMap { request in
+      guard let answer = request.answered, let asked = request.attempts.last, asked.node == answer.node,
+        let from = marks.first(where: { $0.kind == .request && $0.at == asked.at && $0.node == asked.node })?.point,
+        let to = marks.first(where: { $0.kind != .request && $0.outside != nil && $0.at == answer.at })?.point,
+        to.x - from.x > 45, to.y == from.y
+      else { return nil }
+      return Segment(from + Point(3, -1), to + Point(-3, -1))
+    }
+  }
+
+  /// Along the lanes of a story, from where a node is prepared to where it learns the decision or goes down.
+  var doubtsOfPrepared: [Rect] {
+    guard axes.orientation == .down, story.hasTwoPhases, let transaction = story.facts.transaction else { return [] }
+    return transaction.prepared.filter { axes.lanes.contains($0.node) }.compactMap { prepared in
+      let end = story.nodeEvents[prepared.node]?.first {
+        $0.time >= prepared.at && [.decide, .crash, .stop].contains($0.kind)
+      }
+      let (from, to, lane) = (
+        max(prepared.at, story.from), min(end?.time ?? .never, story.to), axes.across(prepared.node)
+      )
+      return from < to
+        ? axes.rect(along: axes.time.position(from), axes.time.position(to), across: lane - 4, lane + 4) : nil
+    }
+  }
+
+  func drawWaits(on canvas: inout Canvas) {
+    for wait in waits {
+      canvas.stroke(
+        .line(wait.start, wait.end), canvas.theme.client, width: 1.2, dash: Self.dashOfWait,
+        Tag(.decoration, style: "wait"), in: .band)
+    }
+    for band in doubtsOfPrepared {
+      canvas.fill(.rect(band), canvas.theme.askFill, Tag(.panel, style: "prepared"), in: .ground)
+    }
+  }
+
+  fileprivate static let dashOfWait = [1.5, 2.5]
+}
+
+extension Legend {
+  static func waitEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
+    var entries: [Page.LegendEntry] = []
+    if panels.contains(where: { !$0.waits.isEmpty }) {
+      entries.append(
+        Page.LegendEntry(words: "client: waits", swatchWidth: 18) { canvas, point in
+          canvas.stroke(
+            .line(point, point + Point(18, 0)), theme.client, width: 1.2, dash: Panel.dashOfWait, Tag(.legend),
+            in: .mark)
+        })
+    }
+    if let panel = panels.first(where: { !$0.doubtsOfPrepared.isEmpty }) {
+      let words = "\(panel.story.dialect.words[.prepare].done), waits for the decision"
+      entries.append(
+        Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
+          let band = Rect(center: point + Point(4, 0), width: 8, height: 16)
+          canvas.fill(.rect(band), theme.askFill, Tag(.legend), in: .band)
+          canvas.stroke(
+            .line(point + Point(4, -8), point + Point(4, 8)), theme.rule, width: 1.6, Tag(.legend), in: .mark)
+        })
+    }
+    return entries
+  }
+}

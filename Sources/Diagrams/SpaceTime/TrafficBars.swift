@@ -1,0 +1,169 @@
+import Facts
+import Scenes
+import Timelines
+
+/// The bars of a texture: on each lane what it receives above, and below what does not reach it.
+struct TrafficBars {
+  /// The counts of one lane, by bar.
+  private struct Counts {
+    var received: [Int]
+    var lost: [Int]
+  }
+
+  private let bins: TimeBins
+  /// From top to bottom.
+  private var lanes: [Counts]
+  /// Of the messages that are not drawn one by one, each once however often it arrives: those of the bars, those of folds, and those
+  /// that a gist spares.
+  private var binned = 0
+  private var folded = 0
+  private var spared = (all: 0, byChance: 0)
+  /// Whether any is known to be lost.
+  private var hasLosses = false
+  /// The largest counts.
+  private var most = (received: 0, lost: 0)
+  /// Height of one message: the same above and below, but in a gist, where what a cut stops is drawn quietly.
+  private var unit = (received: 0.0, lost: 0.0)
+
+  /// From a lane to its bars: beside a ribbon, and on a plain line.
+  private static let clearance = (ribbon: 8.6, plain: 2.5)
+  /// The most that bars may rise, among few lanes, and hang down.
+  private static let limits = (usual: (rise: 34.0, fall: 12.0), gist: (rise: 14.0, fall: 7.0))
+  private static let fewLanes = 9
+  private static let mostByChance = 60
+
+  /// Counts messages by the instant at which they were due. O(messages).
+  ///
+  /// A gist has bars for what leaders send, as followers hear it or cuts stop it. Replies would say the same again, and dwarf it; that a node is down,
+  /// its lane says; and beside a cut, a steady loss by chance would be specks all over.
+  init(_ story: DrawnRun, on order: [NodeID], _ time: TimeMap, besides drawn: [Arrow]) {
+    bins = TimeBins(story, time, rhythm: story.heartbeatPeriod)
+    let zeros = Array(repeating: 0, count: bins.count)
+    lanes = order.map { _ in Counts(received: zeros, lost: zeros) }
+    let rows = story.timeline.nodeIDs.map { order.firstIndex(of: $0) }
+    let drawn = Set(drawn.map(\.message))
+    let sparesReplies = story.showsGist && story.hasRoutineReplies
+    let sparesChance =
+      sparesReplies && story.arrows.contains { $0.fate == .lost(.partition) }
+      && story.arrows.count { $0.isLost && !$0.isDoomed } > Self.mostByChance
+    for arrow in story.arrows where arrow.messageClass != .ask || !drawn.contains(arrow.message) {
+      let once = arrow.isDuplicate ? 0 : 1
+      guard let bar = bins.bar(of: arrow.end) else {
+        folded += once
+        continue
+      }
+      let isByChance = sparesChance && arrow.isLost && !arrow.isDoomed
+      let isSpared =
+        isByChance
+        || sparesReplies
+          && (arrow.isAnswer || arrow.messageClass == .ask || arrow.fate == .lost(.down) || story.reachesLeader(arrow))
+      guard !isSpared, let row = rows[Int(arrow.target.index)] else {
+        spared.all += once
+        if isByChance { spared.byChance += once }
+        continue
+      }
+      binned += once
+      guard arrow.end <= story.to else { continue }
+      switch arrow.fate {
+      case .received, .unsent: lanes[row].received[bar] += 1
+      case .lost, .unseen:
+        lanes[row].lost[bar] += 1
+        if arrow.isLost { hasLosses = true }
+      case .onItsWay: break
+      }
+    }
+    for message in story.selfMessages {
+      guard let bar = bins.bar(of: message.at), let row = rows[Int(message.node.index)] else {
+        folded += 1
+        continue
+      }
+      binned += 1
+      lanes[row].received[bar] += 1
+    }
+    most = (lanes.flatMap(\.received).max() ?? 0, lanes.flatMap(\.lost).max() ?? 0)
+    let limits = sparesReplies ? Self.limits.gist : Self.limits.usual
+    let tallest = order.count <= Self.fewLanes || sparesReplies ? limits.rise : limits.rise / 2
+    let (above, below) = (tallest / Double(max(most.received, 1)), limits.fall / Double(max(most.lost, 1)))
+    unit = (sparesReplies ? above : min(above, below), min(above, below))
+  }
+
+  /// How many messages are neither drawn nor in a bar.
+  var uncounted: Int { folded + spared.all }
+
+  /// Heights of bars; few messages are seen as well.
+  private func rise(_ received: Int) -> Double { received == 0 ? 0 : max(Double(received) * unit.received, 1) }
+  private func fall(_ lost: Int) -> Double { lost == 0 ? 0 : max(Double(lost) * unit.lost, 2) }
+
+  /// How far the bars of each lane reach above and below it.
+  var reaches: [(before: Double, behind: Double)] {
+    lanes.map {
+      (Self.clearance.ribbon + rise($0.received.max() ?? 0), Self.clearance.ribbon + fall($0.lost.max() ?? 0))
+    }
+  }
+
+  /// How high the bars of a lane rise, and where along the axis.
+  func skyline(of lane: Int) -> [(along: ClosedRange<Double>, height: Double)] {
+    zip(bins.places, lanes[lane].received).compactMap { place, count in
+      place.flatMap { count > 0 ? ($0, Self.clearance.ribbon + rise(count)) : nil }
+    }
+  }
+
+  /// Returns where the bars stand.
+  func draw(on panel: Panel, _ canvas: inout Canvas) -> [Rect] {
+    let (axes, places, theme) = (panel.axes, bins.places, canvas.theme)
+    var boxes: [Rect] = []
+    func drawBar(_ place: ClosedRange<Double>, _ top: Double, _ bottom: Double, _ color: Color, _ tag: Tag) {
+      boxes.append(Rect(minX: place.lowerBound, minY: top, maxX: place.upperBound, maxY: bottom))
+      canvas.fill(.rect(boxes[boxes.count - 1]), color, tag, in: .band)
+    }
+    for ((node, y), counts) in zip(zip(axes.lanes, axes.positions), lanes) {
+      let name = panel.story.timeline.name(node)
+      let broad = (panel.lanes[node]?.stretches ?? []).filter { $0.condition != .up(.follower) }
+        .map { axes.time.position($0.from)...axes.time.position($0.to) }
+        .filter { $0.upperBound - $0.lowerBound >= Panel.leastHatched }
+      /// Without pills, bars stand right on a plain lane; at the end of a ribbon, on the plain part of their place.
+      func stand(_ place: ClosedRange<Double>) -> (place: ClosedRange<Double>, clearance: Double) {
+        guard panel.style.terms == .none else { return (place, Self.clearance.ribbon) }
+        let plain = Intervals.longestGap(
+          in: place, without: broad.map { ($0.lowerBound - 0.8)...($0.upperBound + 0.8) })
+        guard let plain, plain.upperBound - plain.lowerBound >= min(1.5, place.upperBound - place.lowerBound) else {
+          return (place, Self.clearance.ribbon)
+        }
+        return (plain, Self.clearance.plain)
+      }
+      for case (let place?, let count) in zip(places, counts.received) where count > 0 {
+        let (place, clearance) = stand(place)
+        let tag = Tag(.bar, node: name, style: "received")
+        drawBar(place, y - clearance - rise(count), y - clearance, Self.color(theme), tag)
+      }
+      for case (let place?, let count) in zip(places, counts.lost) where count > 0 {
+        let (place, clearance) = stand(place)
+        drawBar(place, y + clearance, y + clearance + fall(count), theme.fail, Tag(.bar, node: name, style: "lost"))
+      }
+    }
+    return boxes
+  }
+
+  private static func color(_ theme: Theme) -> Color { theme.append.opacity(0.72) }
+
+  func legend(_ theme: Theme) -> [Page.LegendEntry] {
+    let (all, tallest) = (binned.formattedWithSeparators, most.received.formattedWithSeparators)
+    let received = "\(all) messages in bars: received per \(bins.length) (tallest = \(tallest))"
+    let fate = !hasLosses ? "no receipt seen" : spared.byChance > 0 ? "stopped by a cut" : "lost"
+    let lost = "\(fate) (deepest = \(most.lost.formattedWithSeparators))"
+    return [.bars(received, Self.color(theme), isRising: true)]
+      + (most.lost > 0 ? [.bars(lost, theme.fail, isRising: false)] : [])
+  }
+
+  /// "not in bars: 5,210 replies and others, 412 of them lost by chance".
+  var leftOut: [Page.LegendEntry] {
+    guard spared.all > 0 else { return [] }
+    let chance = spared.byChance > 0 ? ", \(spared.byChance.formattedWithSeparators) of them lost by chance" : ""
+    let what = spared.all == 1 ? "message" : "replies and others"
+    return [
+      Page.LegendEntry(words: "not in bars: \(spared.all.formattedWithSeparators) \(what)\(chance)", swatchWidth: -7) {
+        _, _ in
+      }
+    ]
+  }
+}

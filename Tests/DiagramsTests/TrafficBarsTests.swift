@@ -1,0 +1,43 @@
+import Diagrams
+import Scenes
+import Testing
+import Timelines
+
+/// The bars of a gist are what leaders send; the legend counts all else.
+struct TrafficBarsTests: SpaceTimeCases {
+  /// The number of the legend that stands before `words`.
+  private func number(before words: String, in scene: Scene) -> Int? {
+    let legend = self.words(in: scene) { $0.kind == .legendText }.joined(separator: " ")
+    return legend.firstRange(of: " " + words).flatMap {
+      Int(legend[..<$0.lowerBound].split(separator: " ").last?.filter(\.isNumber) ?? "")
+    }
+  }
+
+  @Test(arguments: 0..<3 as Range<UInt64>)
+  func `a few lanes stand for all, no follower’s bars are dwarfed, and every message is counted`(seed: UInt64) throws {
+    let run = try run("raft-twenty-seconds", seed: seed, ["nodes": "\(5 + 2 * seed)"])
+    let scene = try scene(run)
+    let lanes = words(in: scene) { $0.kind == .laneName }
+    let heights = lanes.compactMap { node in
+      boxes(in: scene) { $0.style == "received" && $0.node == node }.map(\.height).max()
+    }
+    #expect(lanes.count <= 6 && heights.count == lanes.count && heights.allSatisfy { $0 > 10 })
+    #expect(run.events.allSatisfy { $0.kind != .state || $0.role != .leader || lanes.contains(run.name($0.node)) })
+    let (inBars, others) = (
+      number(before: "messages in bars", in: scene), number(before: "replies and others", in: scene)
+    )
+    #expect(try #require(inBars) + #require(others) + scene.messages.drawn == run.events.count { $0.kind == .send })
+    expectTruth(of: scene, "seed \(seed)")
+  }
+
+  @Test(arguments: 0..<2 as Range<UInt64>)
+  func `beside a cut a steady loss by chance is counted, and red bars stand only at the cut`(seed: UInt64) throws {
+    let run = try run("raft-twenty-seconds", seed: seed, ["nodes": "\(6 + seed)", "loss": "3%"])
+    let scene = try scene(run)
+    let wall = try #require(boxes(in: scene) { $0.kind == .wall }.first)
+    let lost = boxes(in: scene) { $0.style == "lost" && $0.kind == .bar }
+    #expect(!lost.isEmpty && lost.allSatisfy { wall.minX - 8 < $0.minX && $0.maxX < wall.maxX + 8 })
+    let byChance = run.events.count { $0.kind == .drop && ![.partition, .down].contains($0.cause) }
+    #expect(number(before: "of them lost by chance", in: scene) == byChance)
+  }
+}
