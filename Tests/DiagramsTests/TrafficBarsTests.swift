@@ -30,6 +30,25 @@ struct TrafficBarsTests: SpaceTimeCases {
     expectTruth(of: scene, "seed \(seed)")
   }
 
+  @Test(arguments: [("etcd", "20ms", 13_077), ("cockroachdb", "50ms", 16_893)] as [(String, String, UInt64)])
+  func `remarks that stand at one spot are enlarged on the lanes of their nodes`(
+    name: String, heartbeat: String, seed: UInt64
+  ) throws {
+    let scene = try scene(try run(name, seed: seed, ["nodes": name == "etcd" ? "5" : "7", "heartbeat": heartbeat]))
+    let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first)
+    #expect(texts(in: scene) { $0.kind == .laneName }.count { $0.text.position.y > enlargement.minY } == 2)
+    #expect(words(in: scene) { $0.kind == .note }.contains { $0.hasSuffix("without messages and the other nodes") })
+    #expect(words(in: scene) { $0.kind == .roleWord }.contains("A leads t1"))
+    expectTruth(of: scene, name)
+  }
+
+  @Test(arguments: [216_214, 340_792] as [UInt64])
+  func `bars keep off the end of a leader’s ribbon`(seed: UInt64) throws {
+    let scene = try scene(try run("etcd", seed: seed, ["nodes": "6", "heartbeat": "20ms"])) { $0.theme = .dark }
+    let contrast = try #require(scene.lint().results.first { $0.check.id == "L6" })
+    #expect(!contrast.hasFailed, "\(contrast.offenders)")
+  }
+
   @Test(arguments: 0..<2 as Range<UInt64>)
   func `beside a cut a steady loss by chance is counted, and red bars stand only at the cut`(seed: UInt64) throws {
     let run = try run("raft-twenty-seconds", seed: seed, ["nodes": "\(6 + seed)", "loss": "3%"])

@@ -19,6 +19,18 @@ extension Legend {
     }
   }
 
+  /// The bold acknowledgement, where none has found room to say what it is.
+  static func quorumEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
+    let isSaid = canvas.items.contains {
+      if case .text(let text) = $0.shape { $0.tag.kind == .label && text.string.hasSuffix(": quorum") } else { false }
+    }
+    return panels.filter { $0.stressesAcknowledgements && !isSaid }.flatMap { panel in
+      panel.arrows.filter { $0.arrow.messageClass == .ok && panel.completesQuorum($0.arrow) }.map {
+        messageEntry("completes the quorum", panel.pen(for: $0, canvas.theme), hasHead: true, canvas.theme)
+      }
+    }.suffix(1)
+  }
+
   /// "heartbeat, AppendEntries": what the messages are called, the most frequent first.
   static func words(of arrows: [Arrow]) -> String {
     var messages: [String: Set<Int>] = [:]

@@ -46,6 +46,15 @@ enum Legend {
       entries.append(bracketEntry("changes of \(isOfStates ? "state" : eras)", theme))
     }
     if hasRoles, occurs(.up(.follower)) { entries.append(lineEntry(word(.follower), theme)) }
+    // No pill stands on them, and no requests leave them.
+    if panels.first?.story.hasFlappingLinks == true,
+      canvas.items.contains(where: { $0.tag.kind == .lane && $0.tag.style == "candidate" })
+    {
+      entries.append(
+        Page.LegendEntry(words: "\(word(.candidate)), briefly", swatchWidth: 5) { canvas, point in
+          canvas.stroke(.line(point, point + Point(5, 0)), theme.ask, width: 3, Tag(.legend), in: .mark)
+        })
+    }
     // A story has room for a whole legend; under other plots it leaves out what is written on the ribbons.
     let written = Set(
       canvas.items.compactMap { item -> String? in
@@ -77,6 +86,7 @@ enum Legend {
     if occurs(.paused) { entries.append(pausedEntry(theme)) }
     entries += messageEntries(
       panels, labelled: labelled.union(panels.flatMap(\.explainedRefusals).map(\.message)), theme)
+    entries += quorumEntries(panels, on: canvas)
     let marks = panels.flatMap(\.marks)
     if marks.contains(where: { $0.kind == .request }) { entries.append(clientEntry(theme)) }
     if marks.contains(where: { $0.kind == .response(succeeded: false) }) { entries.append(refusalEntry(theme)) }

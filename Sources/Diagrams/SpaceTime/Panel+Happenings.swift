@@ -19,8 +19,8 @@ extension Panel {
     var standsAbove = false
   }
 
-  /// Whether a leader's ribbon says "leads t2" itself: where links fail again and again, words find no steady place.
-  var namesTermsInRibbons: Bool { style.terms == .none && story.hasFlappingLinks }
+  /// Whether a leader's ribbon says "leads t2" itself: between bars, and where links fail again and again, words find no steady place.
+  var namesTermsInRibbons: Bool { style.terms == .none && story.showsGist }
 
   /// What stands in a ribbon of that length.
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
@@ -37,8 +37,9 @@ extension Panel {
       let lead = story.facts.leaderships.first(where: { $0.node == node && $0.stretch.holds(at: stretch.from) })
     else { return story.dialect.ribbon(role) }
     let term = story.dialect.short(lead.term)
-    let words = "\(story.dialect.words[.lead].one) \(term)"
-    return canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room ? words : term
+    let (name, deed) = (story.timeline.name(node), "\(story.dialect.words[.lead].one) \(term)")
+    let words = (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.subject(name)) \(deed)"] : []) + [deed]
+    return words.first { canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room } ?? term
   }
 
   /// Who wins where a candidate of a labelled gist does not, in the same term or with the ballot that outbids it: few of a loser's
@@ -162,6 +163,9 @@ extension Panel {
     guard story.showsGist, let first = mark.words.first else { return mark.words }
     // Between the close lanes of a story one word is better than none.
     let isLong = axes.orientation == .down && first.contains(" ")
+    func isTold(_ other: MarkLayout) -> Bool {
+      other.kind == .commit && story.caption.callouts.contains { $0.at == other.at }
+    }
     switch mark.kind {
     case .request:
       let attempt = story.facts.requests.lazy.filter { $0.attempts.count > 1 }.compactMap { request in
@@ -180,8 +184,8 @@ extension Panel {
     where style.labels == .none && marks.contains { $0.kind == .response(succeeded: false) && $0.at == mark.at }:
       return []
     case .response(succeeded: true) where isLong: return mark.words + ["ok"]
-    // A remark in the margin stands right beside it.
-    case .commit where !style.quotesNotes && story.caption.callouts.contains { $0.at == mark.at }: return []
+    // A remark in the margin says it, of this one or of one like it.
+    case .commit where !style.quotesNotes && marks.contains(where: isTold): return []
     // The bare value would stand beside that of the answer to the client.
     case .decision where isLong && marks.contains { $0.outside != nil && $0.at == mark.at }: return [first]
     default: return mark.words
@@ -201,7 +205,8 @@ extension Panel {
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
     case .up(.leader) where style.isOverview:
-      if namesTermsInRibbons { return nil }
+      let isLong = axes.time.position(stretch.to) - axes.time.position(stretch.from) > 70
+      if namesTermsInRibbons, isLong || story.hasFlappingLinks { return nil }
       // One that goes on after a pause has led before.
       let leads = story.facts.leaderships
       let lead = leads[leads.partitioningIndex { $0.stretch.from >= stretch.from }...]
@@ -216,7 +221,7 @@ extension Panel {
       deed = ("follows again", theme.ink)
     case .up where style.terms == .none && lane.restarts.contains(stretch.from): deed = ("is back", theme.ink)
     case .up(.candidate) where style.terms == .none && style.isOverview:
-      // Who wins is named as the leader; of those who lose beside it, one whose ribbon is seen.
+      // Who wins is named as the leader; of those who lose beside it, one whose ribbon is seen, and too short for its word.
       let election = story.facts.elections.first {
         $0.candidacies.contains { $0.node == lane.node && $0.start == stretch.from }
       }
@@ -224,7 +229,7 @@ extension Panel {
         !story.facts.leaderships.contains(where: { $0.node == lane.node && $0.stretch.from == stretch.to }),
         stretch.to < story.to,
         election.start == stretch.from && [.split, .failed].contains(election.outcome)
-          || !isHidden(stretch, of: lane.node)
+          || !isHidden(stretch, of: lane.node) && axes.time.position(stretch.to) - axes.time.position(stretch.from) < 66
       else { return nil }
       deed = ("\(story.dialect.words[.stand].one) \(story.dialect.short(election.term)), in vain", theme.ask)
     default: return nil
@@ -233,11 +238,6 @@ extension Panel {
     let (along, across) = (axes.time.position(stretch.from), axes.across(lane.node))
     let rect = axes.rect(along: along - 9, along + 9, across: across - style.ribbon - 2, across + style.ribbon + 2)
     let words = (name.count <= 8 ? ["\(Wording.subject(name)) \(deed.words)"] : []) + [deed.words]
-    // In the texture of a gist a leader has no bars, and its words stand above its ribbon.
-    if style.hasBars, story.showsGist, stretch.condition == .up(.leader), axes.time.position(stretch.to) - along > 70 {
-      let head = axes.rect(along: along + 4, along + 66, across: across - style.ribbon - 1, across + style.ribbon + 2)
-      return Happening(at: stretch.from, node: name, rect: head, words: words, color: deed.color, standsAbove: true)
-    }
     return Happening(at: stretch.from, node: name, rect: rect, words: words, color: deed.color)
   }
 }

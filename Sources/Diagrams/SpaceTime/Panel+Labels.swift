@@ -45,7 +45,9 @@ extension Panel {
       let (rect, words, color) = (happening.rect, happening.words, happening.color)
       let above = happening.standsAbove ? placer.place(above: rect, words, color: color, on: canvas) : nil
       let text = above ?? placer.place(near: rect, words, color: color, on: canvas)
-      if let text { canvas.add(.text(text), Tag(.label, node: happening.node, style: "happening"), in: .text) }
+      if let text {
+        canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: happening.node, style: "happening"), in: .text)
+      }
     }
     for mark in signs where !early.contains(mark) { drawWords(of: mark, with: &placer, on: &canvas) }
     if style.labels == .none { return [] }

@@ -41,10 +41,12 @@ extension Panel {
         Tag(.decoration, style: "wait"), in: .band)
     }
     for band in doubtsOfPrepared {
-      canvas.fill(.rect(band), canvas.theme.askFill, Tag(.panel, style: "prepared"), in: .ground)
+      canvas.fill(.rect(band), Self.tintOfPrepared(canvas.theme), Tag(.panel, style: "prepared"), in: .ground)
     }
   }
 
+  /// Pale enough for the lane to be seen on it.
+  fileprivate static func tintOfPrepared(_ theme: Theme) -> Color { theme.askFill.opacity(0.85).over(theme.paper) }
   fileprivate static let dashOfWait = [1.5, 2.5]
 }
 
@@ -64,7 +66,7 @@ extension Legend {
       entries.append(
         Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
           let band = Rect(center: point + Point(4, 0), width: 8, height: 16)
-          canvas.fill(.rect(band), theme.askFill, Tag(.legend), in: .band)
+          canvas.fill(.rect(band), Panel.tintOfPrepared(theme), Tag(.legend), in: .band)
           canvas.stroke(
             .line(point + Point(4, -8), point + Point(4, 8)), theme.rule, width: 1.6, Tag(.legend), in: .mark)
         })

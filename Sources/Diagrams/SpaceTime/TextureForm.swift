@@ -56,6 +56,7 @@ struct TextureForm {
     let windows = isEnlarged && election == nil ? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
       election
+      ?? (mayEnlarge && story.showsGist && !isEnlarged ? overview.enlargementOfBunch : nil).map { [$0] }
       ?? (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
       ?? Array(windows.compactMap(overview.enlargement).prefix(1))
     // Of elections that were won at once, an enlargement says enough.

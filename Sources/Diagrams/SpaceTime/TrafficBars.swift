@@ -125,7 +125,7 @@ struct TrafficBars {
       func stand(_ place: ClosedRange<Double>) -> (place: ClosedRange<Double>, clearance: Double) {
         guard panel.style.terms == .none else { return (place, Self.clearance.ribbon) }
         let plain = Intervals.longestGap(
-          in: place, without: broad.map { ($0.lowerBound - 0.8)...($0.upperBound + 0.8) })
+          in: place, without: broad.map { ($0.lowerBound - 2)...($0.upperBound + 2) })
         guard let plain, plain.upperBound - plain.lowerBound >= min(1.5, place.upperBound - place.lowerBound) else {
           return (place, Self.clearance.ribbon)
         }

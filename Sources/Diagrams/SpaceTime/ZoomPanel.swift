@@ -75,6 +75,13 @@ struct ZoomPanel {
     guard 2 * (frame.time.end - frame.time.start) >= width - Metrics.rightEnd - start else { return nil }
   }
 
+  /// A moment at which much changes, all to scale, on the lanes on which it does and without messages: those are too quick for it.
+  init(changesIn window: ZoomWindow, of story: DrawnRun, order: [NodeID], start: Double, width: Double) {
+    let part = story.narrowed(to: order).part(from: window.from, to: window.to)
+    (self.part, arrows, omitted) = (part, [], ["messages", "the other nodes"])
+    frame = RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: 44)
+  }
+
   /// Without the refusals that stand in the table, where votes are so many that they hide each other.
   func sparing(_ votes: VoteMatrix?) -> ZoomPanel {
     let tabled = votes?.messages ?? []
@@ -200,7 +207,7 @@ struct ZoomPanel {
   /// "enlarged 15 times", what is left out, and how exact the stamps are where the slopes of arrows depend on it.
   private func words(_ overview: RightFrame) -> String {
     let words =
-      enlargement(of: overview) + (part.showsGist ? ", key messages only" : "")
+      enlargement(of: overview) + (part.showsGist && !arrows.isEmpty ? ", key messages only" : "")
       + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
     guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }
     return "\(words); stamps: \(unit)"
