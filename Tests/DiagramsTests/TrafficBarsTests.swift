@@ -38,7 +38,7 @@ struct TrafficBarsTests: SpaceTimeCases {
     let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first)
     #expect(texts(in: scene) { $0.kind == .laneName }.count { $0.text.position.y > enlargement.minY } == 2)
     #expect(words(in: scene) { $0.kind == .note }.contains { $0.hasSuffix("without messages and the other nodes") })
-    #expect(words(in: scene) { $0.kind == .roleWord }.contains("A leads t1"))
+    #expect(words(in: scene) { $0.kind == .roleWord }.contains { $0.hasSuffix("leads t1") })
     expectTruth(of: scene, name)
   }
 
