@@ -30,9 +30,8 @@ extension RunPlan {
     run(program, named: system, settings, invariants: invariants, clientRetry: clientRetry, bindingLiars: true)
   }
 
-  /// The same for protocols that bear liars.
-  ///
-  /// - Parameter bindingLiars: whether the invariants must hold of what liars hold as well, who are honest to themselves.
+  /// The same for protocols that bear liars. `bindingLiars` says whether the invariants must hold of what liars hold as well,
+  /// who are honest to themselves.
   @inlinable
   public func run<Program: Falsifiable>(
     _ program: Program.Type, named system: String, _ settings: Program.Settings,

@@ -45,7 +45,7 @@ public protocol NodeProgram {
   mutating func receive(_ payload: Payload, from source: NodeID, _ turn: inout Turn<Payload, Timer>)
   /// `timer` ran out. It is no longer set.
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Payload, Timer>)
-  /// A client outside asks for `command`; answered by ``Turn/respond(_:to:succeeded:code:key:value:leader:)``, now or later. A client
+  /// A client outside asks for `command`; answered by ``Turn/respond(_:to:succeeded:code:key:value:leader:quorum:)``, now or later. A client
   /// that asks again does so under the same number.
   mutating func request(_ command: String, number: Int, _ turn: inout Turn<Payload, Timer>)
 

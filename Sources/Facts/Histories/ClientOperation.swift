@@ -14,7 +14,7 @@ public struct ClientOperation: Hashable, Sendable {
 
   /// Pairs its steps; no other operation of the run has it.
   public var number: Int
-  /// The lane on which it is told; ``Timelines/NodeID/network`` for none.
+  /// The lane on which it is told; `NodeID.network` for none.
   public var node: NodeID
   /// The client, which does one thing at a time; nil when not told.
   public var process: String?

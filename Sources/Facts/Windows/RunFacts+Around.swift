@@ -18,6 +18,7 @@ extension RunFacts {
   /// The neighbourhood of a landmark: as long as it lasts and half as much again on either side, at least 20 ms and at most
   /// two seconds.
   ///
+  /// - Parameter landmark: The kind of incident.
   /// - Parameter number: Which one, in order of time from 1; nil is ``windowAroundElection``, and the first of all else.
   /// - Returns: Nil when the run has none of that number.
   public func window(around landmark: Landmark, number: Int? = nil) -> Stretch? {

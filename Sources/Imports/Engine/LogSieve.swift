@@ -39,8 +39,9 @@ public struct LogSieve {
   /// Importers are chosen by the first lines, which stay whatever they say.
   private static let first = 5_000
 
-  /// Nil where lines say more than their time and sentence, or where no importer understands the `heads` of the files.
+  /// Nil where lines say more than their time and sentence, or where no importer understands the files.
   /// - Parameters:
+  ///   - heads: The first lines of each file.
   ///   - format: The importer that is to read the files, if it is not found by their first lines.
   ///   - mappingFile: The user's own in its place.
   public init?(for heads: [ImportFile], format: String = "auto", mappingFile: ImportFile? = nil) {

@@ -18,7 +18,7 @@ public import Timelines
 ///
 /// Each file next to this one is a topic of the paper. Options beyond the basic algorithm are off unless a setting asks
 /// for them. What a service needs beside that (reads, sessions, changes of the members, snapshots, handing over) lies in
-/// `Service/`, and is there only with ``Settings/service``.
+/// `Service/`, and is there only in the protocol `raft-service`.
 public struct Raft: NodeProgram {
   // MARK: Persistent state on all servers (Figure 2)
 

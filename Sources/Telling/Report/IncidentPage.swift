@@ -12,8 +12,9 @@ public struct IncidentPage {
   /// The text of a line of a log.
   private let quote: (SourceLine) -> String?
 
-  /// A page about `facts`, which may be those of a part of a run.
+  /// A page about a run, or about a part of one.
   ///
+  /// - Parameter facts: What the page tells.
   /// - Parameter quote: The text of a line of a log; nil where the logs are not at hand.
   public init(of facts: RunFacts, quoting quote: @escaping (SourceLine) -> String?) {
     self.facts = facts
