@@ -377,7 +377,14 @@ struct CommitTracker {
     requests[known].answered = ClientRequest.Attempt(at: event.time, node: event.node)
     requests[known].succeeded = event.succeeded
     requests[known].answer = event.label
-    requests[known].foundNodeDown = !event.succeeded && timeline.code(ofEvent: index).map(timeline.text) == "down"
+    requests[known].foundNodeDown = timeline.foundNodeDown(atResponse: index)
     requests[known].answerValue = timeline.value(ofEvent: index)
+  }
+}
+
+extension Timeline {
+  /// Whether the response among its events only says that the node was down, and so is no answer of that node.
+  package func foundNodeDown(atResponse index: Int) -> Bool {
+    !events[index].succeeded && code(ofEvent: index).map(text) == "down"
   }
 }

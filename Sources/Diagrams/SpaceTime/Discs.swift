@@ -28,7 +28,7 @@ struct Discs {
     }
   }
 
-  /// Those of a picture without enlargements.
+  /// One for each remark, as in a picture without enlargements.
   static func each(of callouts: [Callout]) -> [Disc] {
     callouts.enumerated().map { Disc(first: $0 + 1, last: $0 + 1, at: $1.at, tellsLoss: $1.tellsLoss) }
   }

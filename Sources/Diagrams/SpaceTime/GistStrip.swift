@@ -38,7 +38,7 @@ struct GistStrip {
     ticks = RoundTicks(among: rest, in: overview, terms: terms).adding(losses)
   }
 
-  /// Where one leader takes over from another, a pill on each lane says who has heard of it; more columns of them say nothing.
+  /// Under one leader, or where one takes over from another, a pill on each lane says who has heard of it; more columns of them say nothing.
   private static func terms(of story: DrawnRun, lanes: Int, isEnlarged: Bool) -> Panel.Style.Terms {
     guard isEnlarged else { return lanes > 6 ? .ofCandidates : .all }
     if story.hasFlappingLinks { return .none }

@@ -140,7 +140,7 @@ private struct Tangle {
     var known: Set<[[NodeID]]> = []
     // A cut of some links has no wall in any order.
     let walled = story.facts.cuts.filter { $0.isComplete(among: story.timeline.nodes.count) }
-    tinted = Array(Set(story.facts.cuts.filter { $0.isTinted(among: story.timeline.nodes.count) }.map(\.sides)))
+    tinted = Array(Set(story.facts.cuts.filter { $0.isOfSomeLinks(among: story.timeline.nodes.count) }.map(\.sides)))
     (self.lines, self.places, cuts) = (lines, places, walled.filter { known.insert($0.sides).inserted })
     func time(_ instant: Instant) -> Double { Double(instant.microseconds) / unit }
     ribbons = order.map {

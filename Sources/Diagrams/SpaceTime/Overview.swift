@@ -140,7 +140,7 @@ struct Overview {
   var walledOff: (Overview, Bystanders)? {
     let (cuts, leaders) = (story.facts.cuts, story.facts.leaderships.map(\.node))
     guard story.showsGist, options.nodes.isEmpty, let sides = cuts.first?.sides,
-      cuts.allSatisfy({ $0.sides == sides && $0.isTinted(among: story.timeline.nodes.count) })
+      cuts.allSatisfy({ $0.sides == sides && $0.isOfSomeLinks(among: story.timeline.nodes.count) })
     else { return nil }
     let between = story.lanes(among: order, with: []).filter { !sides.joined().contains($0) }
     // Who leads first stands at the wall.

@@ -137,8 +137,8 @@ extension Panel {
       let isSmall =
         !isBlocked && (style.isOverview && layout.arrow.fate != .lost(.refused) || isLikeItsFan(layout.arrow))
       drawCross(
-        at: cross.at, radius: isExpected ? (isBlocked && !hasFewCrosses ? 2.1 : 2.7) : isSmall ? 4 : cross.radius,
-        width: isExpected && !hasFewCrosses ? 1.15 : isBlocked ? 1.5 : isSmall ? 1.9 : 2.4,
+        at: cross.at, radius: isExpected ? (isBlocked && !hasFewLines ? 2.1 : 2.7) : isSmall ? 4 : cross.radius,
+        width: isExpected && !hasFewLines ? 1.15 : isBlocked ? 1.5 : isSmall ? 1.9 : 2.4,
         // Crosses at a wall stand in a row; one on a bar would drown in it.
         halo: isBlocked && !style.hasBars ? nil : style.paper,
         Tag(isBlocked ? .blockedCross : .lostCross, message: message), on: &canvas)
@@ -187,7 +187,8 @@ extension Panel {
     }
   }
 
-  private var hasFewCrosses: Bool { story.showsGist && arrows.count <= 22 }
+  /// Whether their crosses have room to be drawn larger.
+  private var hasFewLines: Bool { story.showsGist && arrows.count <= 22 }
 
   /// That a leader's routine does not reach a node that is down or cut off, the lane and the wall of an overview have said already.
   private func isExpected(_ arrow: Arrow) -> Bool {

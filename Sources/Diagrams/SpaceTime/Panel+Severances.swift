@@ -17,7 +17,7 @@ extension Panel {
   var severances: [Severance] {
     guard story.showsGist, style.isOverview, !style.hasBars else { return [] }
     return story.cuts(on: axes.time).singles.filter { !$0.isWalled(among: axes.lanes) }.flatMap { cut in
-      guard cut.isTinted(among: story.timeline.nodes.count) else { return [Severance]() }
+      guard cut.isOfSomeLinks(among: story.timeline.nodes.count) else { return [Severance]() }
       let (from, to) = (max(cut.stretch.from, story.from), min(cut.stretch.to, story.to))
       // Below a lane there is room for the crosses of what is stopped.
       let reach = (above: 4.0, below: 11.0)
@@ -50,7 +50,7 @@ extension Panel {
 
 extension Cut {
   /// Whether it cuts some links of a run of `count` nodes for certain, in both directions, between two sides.
-  func isTinted(among count: Int) -> Bool {
+  func isOfSomeLinks(among count: Int) -> Bool {
     sides.count == 2 && !oneWay && provenance == .logged && !isComplete(among: count)
   }
 }

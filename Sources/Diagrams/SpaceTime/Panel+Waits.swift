@@ -20,7 +20,7 @@ extension Panel {
   }
 
   /// Along the lanes of a story, from where a node is prepared to where it learns the decision or goes down.
-  var doubtsOfPrepared: [Rect] {
+  var preparedBands: [Rect] {
     guard axes.orientation == .down, story.hasTwoPhases, let transaction = story.facts.transaction else { return [] }
     return transaction.prepared.filter { axes.lanes.contains($0.node) }.compactMap { prepared in
       let end = story.nodeEvents[prepared.node]?.first {
@@ -40,7 +40,7 @@ extension Panel {
         .line(wait.start, wait.end), canvas.theme.client, width: 1.2, dash: Self.dashOfWait,
         Tag(.decoration, style: "wait"), in: .band)
     }
-    for band in doubtsOfPrepared {
+    for band in preparedBands {
       canvas.fill(.rect(band), Self.tintOfPrepared(canvas.theme), Tag(.panel, style: "prepared"), in: .ground)
     }
   }
@@ -61,7 +61,7 @@ extension Legend {
             in: .mark)
         })
     }
-    if let panel = panels.first(where: { !$0.doubtsOfPrepared.isEmpty }) {
+    if let panel = panels.first(where: { !$0.preparedBands.isEmpty }) {
       let words = "\(panel.story.dialect.words[.prepare].done), waits for the decision"
       entries.append(
         Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in

@@ -196,7 +196,7 @@ extension Panel {
 
   private static func words(_ cut: Cut, _ story: DrawnRun) -> [String] {
     // Nodes that have no lane may reach both sides.
-    if story.showsGist, cut.isTinted(among: story.timeline.nodes.count) {
+    if story.showsGist, cut.isOfSomeLinks(among: story.timeline.nodes.count) {
       return cut.words(in: story.timeline).prefix(2) + ["links cut", "cut"]
     }
     return cut.provenance == .logged

@@ -107,7 +107,8 @@ struct RightFrame {
     // An enlargement has the gaps of its overview, whichever cuts it shows; crowds have no walls.
     let cuts = story.facts.cuts.count > RowCapacity.alone / 2 ? story.cuts(on: time).singles : story.facts.cuts
     let unwalled = story.showsGist && bars.isEmpty && gap < 42 ? cuts.filter { !$0.isWalled(among: order) } : []
-    let tinted = Set(unwalled.filter { $0.isTinted(among: story.timeline.nodes.count) }.flatMap { $0.sides.joined() })
+    let tinted = Set(
+      unwalled.filter { $0.isOfSomeLinks(among: story.timeline.nodes.count) }.flatMap { $0.sides.joined() })
     var positions: [Double] = []
     var y = firstLane
     for index in order.indices {

@@ -90,8 +90,7 @@ struct Signs {
       switch event.kind {
       case .request where hasClients: return sign(.request)
       case .response where hasClients:
-        let isDown = !event.succeeded && timeline.code(ofEvent: index).map(timeline.text) == "down"
-        return sign(isDown ? .miss : .response(succeeded: event.succeeded))
+        return sign(timeline.foundNodeDown(atResponse: index) ? .miss : .response(succeeded: event.succeeded))
       case .commit where marksCommits:
         let isFirst = committed.insert(timeline.entries[event.entry].index).inserted
         return isFirst || !isOverview ? sign(.commit, isFirst: isFirst) : nil
