@@ -8,6 +8,8 @@ public struct Callout: Hashable, Sendable {
   public var node: NodeID?
   /// The words that lead, set strong, then the rest.
   public var text: Prose
+  /// The same without the message by which it came about, for a picture that does not draw that; nil where it names none.
+  package var brief: Prose?
   /// Larger matters more; a picture with little room keeps the largest.
   public var weight: Int
   /// Whether it tells how a run began whose story is what a later fault did: a picture with little room can do without it.
@@ -33,5 +35,6 @@ public struct Callout: Hashable, Sendable {
   init(_ draft: Draft, in words: Wording) {
     let text = words.opened(draft.sentence.told(in: words)).clipped(to: Self.limit)
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
+    brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }
   }
 }

@@ -5,7 +5,7 @@ import Scenes
 import Testing
 import Timelines
 
-/// Where other nodes reach both sides of a cut, a wall stands only in a plot in which they have no lanes; elsewhere its sides are tinted.
+/// Where other nodes reach both sides of a cut, a wall stands between these sides, and no line goes through it.
 struct CutLinksTests: SpaceTimeCases {
   private func strip(_ seed: UInt64, nodes: Int? = nil) throws -> (run: Timeline, scene: Scene) {
     let name = seed.isMultiple(of: 2) ? "raft-pre-vote" : "raft-minority-partition"
@@ -13,34 +13,56 @@ struct CutLinksTests: SpaceTimeCases {
     return (run, try scene(run))
   }
 
-  @Test(arguments: 0..<10 as Range<UInt64>)
-  func `a wall names the sides that it parts, and those who reach both share a row`(seed: UInt64) throws {
-    let (_, scene) = try strip(seed)
+  @Test(arguments: 0..<24 as Range<UInt64>)
+  func `overview and enlargement have the same lanes, and in both a wall names the sides that it parts`(seed: UInt64)
+    throws
+  {
+    let (_, scene) = try strip(seed, nodes: 4 + Int(seed / 2 % 6))
     let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first)
-    let above = texts(in: scene) { $0.kind == .laneName }.filter { $0.text.position.y < enlargement.minY }
-    #expect(Set(above.map(\.text.string)) == ["A", "B", "C"])
-    #expect(words(in: scene) { $0.kind == .wallText } == ["A, B do not reach C, and vice versa"])
-    #expect(words(in: scene) { $0.style == "bystanders" }.last?.hasSuffix("reach both sides throughout") == true)
-    #expect(!scene.items.contains { $0.tag.style == "severed" })
+    let names = texts(in: scene) { $0.kind == .laneName }.map(\.text)
+    let (above, below) = (
+      names.filter { $0.position.y < enlargement.minY }, names.filter { $0.position.y > enlargement.minY }
+    )
+    #expect(above.map(\.string) == below.map(\.string))
+    let walls = boxes(in: scene) { $0.kind == .wall && $0.style?.hasPrefix("cut ") == true }
+    #expect(walls.count == 2)
+    for (wall, names) in zip(walls, [above, below]) {
+      let before = Set(names.filter { $0.position.y < wall.minY }.map(\.string))
+      #expect(before.contains("A") == before.contains("B") && before.contains("A") != before.contains("C"))
+    }
+    let said = words(in: scene) { $0.kind == .wallText }
+    #expect(!said.isEmpty && said.allSatisfy { $0.hasPrefix("C cut from A, B") })
     expectTruth(of: scene, "seed \(seed)")
   }
 
-  @Test(arguments: 0..<4 as Range<UInt64>)
-  func `beside one node that reaches both, the sides are tinted and have a cross for each heartbeat that is stopped`(
-    seed: UInt64
-  ) throws {
-    let (run, scene) = try strip(2 * seed, nodes: 4)
-    let tints = boxes(in: scene) { $0.kind == .panel && $0.style == "severed" }
-    #expect(!scene.items.contains { $0.tag.kind == .wall })
-    for (tag, name) in texts(in: scene, where: { $0.kind == .laneName }).prefix(4) {
-      let isTinted = tints.contains { ($0.minY...$0.maxY).contains(name.position.y - 5) }
-      #expect(isTinted == (tag.node != "D"), "\(name.string) at \(name.position.y)")
+  @Test func `the answer that ends a lead is seen to arrive, also from beyond the wall`() throws {
+    var detours = 0
+    for seed in stride(from: 1 as UInt64, to: 40, by: 2) {
+      let (run, scene) = try strip(seed)
+      let end = try #require(RunFacts(of: run, in: library).leaderships.first).stretch.to
+      guard let answer = run.events.first(where: { $0.kind == .receive && $0.time == end }) else { continue }
+      if scene.items.contains(where: { $0.tag.kind == .arrowHead && $0.tag.message == Int(answer.message.index) }) {
+        continue
+      }
+      detours += 1
+      #expect(scene.items.contains { $0.tag.style == "detour" && $0.tag.node == "A" }, "seed \(seed)")
+      let from = "from \(run.name(run.message(answer.message).source))"
+      #expect(words(in: scene) { $0.style == "happening" }.contains { $0.hasPrefix(from) }, "seed \(seed)")
     }
-    let missed = run.events.filter { $0.kind == .drop && run.message($0.message).messageClass == .append }
-      .map { run.name(run.message($0.message).target) }
-    let crosses = scene.items.filter { $0.tag.style == "round lost" }.compactMap(\.tag.node)
-    #expect(!missed.isEmpty && crosses.sorted() == missed.sorted())
-    expectTruth(of: scene, "seed \(seed)")
+    #expect(detours >= 5)
+  }
+
+  @Test func `a short overlap of two leaders is measured`() throws {
+    var measured = 0
+    for seed in stride(from: 1 as UInt64, to: 40, by: 2) {
+      let (run, scene) = try strip(seed)
+      for said in words(in: scene, where: { $0.style == "happening" }) where said.hasPrefix("two leaders for") {
+        let overlap = try #require(RunFacts(of: run, in: library).overlaps.first).stretch
+        #expect(said == "two leaders for \(overlap.to - overlap.from)")
+        measured += 1
+      }
+    }
+    #expect(measured >= 5)
   }
 
   @Test(arguments: [0, 2, 4, 6, 8] as [UInt64])
@@ -51,11 +73,25 @@ struct CutLinksTests: SpaceTimeCases {
     #expect(words(in: scene) { $0.style == "happening" }.contains("no: hears leader A"))
   }
 
-  @Test(arguments: [(5, 100_005), (8, 623_809), (8, 252_159)] as [(Int, UInt64)])
-  func `words on a tint have their contrast`(nodes: Int, seed: UInt64) throws {
-    let scene = try scene(try run("raft-minority-partition", seed: seed, ["nodes": "\(nodes)", "loss": "10%"]))
-    let contrast = try #require(scene.lint().results.first { $0.check.id == "L5" })
-    #expect(!contrast.hasFailed, "\(contrast.offenders)")
+  @Test(arguments: 0..<10 as Range<UInt64>)
+  func `what is lost by chance on its way around a cut does not die at the wall`(seed: UInt64) throws {
+    let run = try run("raft-minority-partition", seed: seed, ["nodes": "\(5 + seed % 5)", "loss": "2%"])
+    let scene = try scene(run)
+    let enlargement = boxes(in: scene) { $0.style == "enlarged" }.first?.minY ?? .infinity
+    let names = texts(in: scene) { $0.kind == .laneName }.map(\.text).filter { $0.position.y < enlargement }
+    let walls = boxes(in: scene) { $0.kind == .wall && $0.style?.hasPrefix("cut ") == true }
+    let cut = try #require(RunFacts(of: run, in: library).cuts.first).stretch
+    for drop in run.events where drop.kind == .drop && cut.holds(at: drop.time) {
+      guard let wall = walls.first,
+        scene.items.contains(where: { $0.tag.kind == .lostCross && $0.tag.message == Int(drop.message.index) })
+      else { continue }
+      let message = run.message(drop.message)
+      let sides = [message.source, message.target].map { node in
+        names.contains { $0.string == run.name(node) && $0.position.y < wall.minY }
+      }
+      #expect(sides[0] == sides[1], "message \(drop.message.index)")
+    }
+    expectTruth(of: scene, "seed \(seed)")
   }
 
   @Test func `the message by which a node that asked in vain follows again is enlarged`() throws {

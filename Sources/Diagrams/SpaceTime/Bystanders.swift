@@ -10,9 +10,9 @@ struct Bystanders {
   /// What the row adds to a plot, in pixels.
   static let height = 28.0
 
-  /// Nil where they are fewer than two, or a cut parts one of them from the last of `lanes`, below which they stand.
+  /// Nil where there are none, or a cut parts one of them from the last of `lanes`, below which they stand.
   init?(_ nodes: Set<NodeID>, below lanes: [NodeID], of story: DrawnRun) {
-    guard nodes.count > 1, let last = lanes.last,
+    guard !nodes.isEmpty, let last = lanes.last,
       story.facts.cuts.allSatisfy({ cut in
         nodes.isDisjoint(with: cut.sides.joined()) || cut.sides.contains { Set($0).isSuperset(of: nodes.union([last])) }
       })
@@ -20,26 +20,32 @@ struct Bystanders {
     self.nodes = nodes.sorted()
   }
 
+  /// "followers throughout", or what else is true of all of them.
+  private func role(in story: DrawnRun) -> String {
+    let (dialect, cuts, isOne) = (story.dialect, story.facts.cuts, nodes.count == 1)
+    func noun(_ role: Role) -> String { isOne ? dialect.noun(role).one : dialect.noun(role).many }
+    if !cuts.isEmpty, cuts.allSatisfy({ Set($0.sides.joined()).isDisjoint(with: nodes) }) {
+      return "\(isOne ? "reaches" : "reach") both sides throughout"
+    }
+    if story.isDuel, nodes.allSatisfy(story.onlyFollows), !isOne { return "none of them \(dialect.words[.stand].one)" }
+    if nodes.allSatisfy(story.onlyFollows) { return "\(noun(.follower)) throughout" }
+    if isOne { return "at no time \(noun(.leader))" }
+    let stands = nodes.allSatisfy { story.roles(of: $0).contains(.candidate) }
+    return "\(stands ? "\(noun(.candidate)) at times; " : "")none of them \(dialect.words[.lead].one)"
+  }
+
   /// Draws a bundle of lines with the names in it, and returns the room that it takes.
   func draw(at y: Double, _ time: TimeMap, _ story: DrawnRun, on canvas: inout Canvas) -> Rect {
     let row = Rect(minX: time.start, minY: y - 7, maxX: time.end, maxY: y + 7)
     let room = time.unfolded(row)
-    let areUncut =
-      !story.facts.cuts.isEmpty && story.facts.cuts.allSatisfy { Set($0.sides.joined()).isDisjoint(with: nodes) }
-    let stands = nodes.allSatisfy { story.roles(of: $0).contains(.candidate) }
-    let role =
-      areUncut
-      ? "reach both sides throughout"
-      : nodes.allSatisfy(story.onlyFollows)
-        ? "\(story.dialect.noun(.follower).many) throughout"
-        : "\(stands ? "\(story.dialect.noun(.candidate).many) at times; " : "")none of them \(story.dialect.words[.lead].one)"
+    let role = role(in: story)
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
     let words = ["\(names): \(role)", role].first { canvas.width($0, size: Metrics.smallSize) + 40 <= room.width }
     let gap = (from: room.minX + 14, to: room.minX + 26 + canvas.width(words ?? "", size: Metrics.smallSize))
     for window in time.windows {
       let isParted = words != nil && window.start < gap.from && gap.to < window.end
       for (from, to) in isParted ? [(window.start, gap.from), (gap.to, window.end)] : [(window.start, window.end)] {
-        for line in [y - 3, y, y + 3] {
+        for line in nodes.count == 1 ? [y] : [y - 3, y, y + 3] {
           canvas.stroke(
             .line(Point(from, line), Point(to, line)), canvas.theme.rule, width: 0.8,
             Tag(.connector, style: "bystanders"), in: .lane)
@@ -61,7 +67,9 @@ struct Bystanders {
 extension DrawnRun {
   /// Those of `order` that are `needed`, lead, or have a sign on their lane; one of each side of a wall, and all whose links alone are cut.
   /// All of them where members change, or where a cut of all nodes is no wall.
-  func lanes(among order: [NodeID], with needed: Set<NodeID>) -> [NodeID] {
+  ///
+  /// - Parameter hasClients: whether what clients ask for stands on the lanes.
+  func lanes(among order: [NodeID], with needed: Set<NodeID>, hasClients: Bool = true) -> [NodeID] {
     let (whole, partial) = (
       facts.cuts.filter { $0.sides.joined().count == order.count },
       facts.cuts.filter { $0.sides.joined().count < order.count }
@@ -72,7 +80,7 @@ extension DrawnRun {
     else {
       return order
     }
-    var kept = needed.union(order.filter { roles(of: $0).contains(.leader) || hasSigns($0) })
+    var kept = needed.union(order.filter { roles(of: $0).contains(.leader) || hasSigns($0, hasClients: hasClients) })
       .union(partial.flatMap { $0.sides.joined() })
     for side in whole.flatMap(\.sides) where kept.isDisjoint(with: side) { kept.formUnion(side.prefix(1)) }
     return kept.isEmpty ? order : order.filter(kept.contains)
@@ -85,12 +93,13 @@ extension DrawnRun {
     return (states.filter { $0.time < from }.suffix(1) + states.filter { $0.time >= from }).map(\.role)
   }
 
-  private func hasSigns(_ node: NodeID) -> Bool {
+  private func hasSigns(_ node: NodeID, hasClients: Bool) -> Bool {
     facts.outages.contains { $0.node == node && $0.stretch.from <= to && from <= $0.stretch.to }
       || facts.milestones.contains { $0.node == node && contains($0.at) }
       || facts.overwritings.contains { $0.node == node && contains($0.at) }
       || localEvents.contains { _, event in
-        event.node == node && [.request, .response, .commit, .decide, .detect, .note].contains(event.kind)
+        event.node == node
+          && ((hasClients ? [.request, .response] : []) + [.commit, .decide, .detect, .note]).contains(event.kind)
       }
   }
 }

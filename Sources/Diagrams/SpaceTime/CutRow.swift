@@ -26,7 +26,7 @@ extension DrawnRun {
     arrow.fate == .lost(.partition)
       && !facts.cuts.contains {
         $0.stretch.from <= arrow.end && arrow.start <= $0.stretch.to && $0.separates(arrow.source, from: arrow.target)
-          && $0.isWalled(among: lanes)
+          && isWalled($0, among: lanes)
       }
   }
 }
@@ -59,7 +59,7 @@ struct CutRow {
     var ends: [Double] = []
     let all = story.cuts(on: time)
     crowds = all.crowds
-    cuts = all.singles.filter { !$0.isWalled(among: order) }.map { cut in
+    cuts = all.singles.filter { !story.isWalled($0, among: order) }.map { cut in
       let start = time.position(max(cut.stretch.from, story.from))
       let row = ends.firstIndex { $0 < start } ?? min(ends.count, Self.mostRows - 1)
       let end = time.position(min(cut.stretch.to, story.to)) + 2

@@ -29,11 +29,18 @@ struct GistStrip {
     let others = wanted.filter { !losses.contains($0) }
     lines = zooms.isEmpty ? others : Self.withoutBlots(others, in: overview)
     // Where no wall stands, a node that misses its leader has crosses in place of its ticks.
-    losses += (zooms.isEmpty ? [] : between).filter {
-      $0.messageClass == .append && plain.story.contains($0.end) && plain.story.isStoppedWithoutWall($0, among: lanes)
+    losses += (zooms.isEmpty ? [] : between).filter { [overview] in
+      $0.messageClass == .append && plain.story.contains($0.end)
+        && overview.story.isStoppedWithoutWall($0, among: lanes)
+    }
+    // What is lost by chance on its way around a wall is a tick: at the wall it would seem to die of the cut.
+    losses += between.filter { [story = overview.story] in
+      $0.isLost && !$0.isDoomed && story.contains($0.end) && story.piercesWall($0, among: lanes)
     }
     let drawn = Set(lines.map(\.message))
-    let rest = overview.arrows.filter { !drawn.contains($0.message) && lanes.contains($0.target) }
+    // Under leaders that come and go, ticks would be a fringe on every lane.
+    let isTicked = !plain.story.hasFlappingLinks && !plain.story.isDuel || zooms.isEmpty
+    let rest = overview.arrows.filter { isTicked && !drawn.contains($0.message) && lanes.contains($0.target) }
     terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
     ticks = RoundTicks(among: rest, in: overview, terms: terms).adding(losses)
   }
@@ -42,6 +49,7 @@ struct GistStrip {
   private static func terms(of story: DrawnRun, lanes: Int, isEnlarged: Bool) -> Panel.Style.Terms {
     guard isEnlarged else { return lanes > 6 ? .ofCandidates : .all }
     if story.hasFlappingLinks { return .none }
+    if story.isDuel { return .own }
     let isTakeover = story.facts.leaderships.count > 1 && story.facts.elections.count { story.contains($0.start) } == 1
     let isSteady = story.facts.leaderships.count == 1 && !story.facts.elections.contains { story.contains($0.start) }
     return isTakeover || isSteady ? .all : .ofCandidates
@@ -63,7 +71,7 @@ struct GistStrip {
     let told = Set(remarked.flatMap(\.arrows).filter { ![.yes, .ok, .ask].contains($0.messageClass) }.map(\.message))
     let clients = overview.story.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
     func isAmongClients(_ arrow: Arrow) -> Bool {
-      lanes.firstIndex(of: arrow.target) ?? 0 < lanes.firstIndex(of: arrow.source) ?? 0
+      lanes.way(of: arrow) < 0
         && clients.contains {
           $0.node == arrow.source
             && abs(overview.time.position($0.time) - overview.time.position(arrow.start)) < roomOfClient
@@ -85,6 +93,7 @@ struct GistStrip {
         return stopped.contains(arrow.message) && !isAmongClients(arrow) && !isAtEndOfWall(arrow)
           && !(isEnlarged && arrow.messageClass == .ask)
       }
+      if overview.story.piercesWall(arrow, among: lanes) { return false }
       return told.contains(arrow.message) && !isEnlarged && !overview.story.hasFlappingLinks
         || arrow.isLost && !arrow.isDoomed && !zooms.contains { $0.arrows.contains(arrow) }
     }
@@ -112,9 +121,7 @@ struct GistStrip {
   ///
   /// - Parameter passing: the messages that may pass other lanes on their way to the cut.
   private static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], passing: Set<Int>) -> Set<Int> {
-    func way(_ arrow: Arrow) -> Int {
-      (lanes.firstIndex(of: arrow.target) ?? 0) - (lanes.firstIndex(of: arrow.source) ?? 0)
-    }
+    let way = lanes.way
     let stopped = arrows.filter { $0.fate == .lost(.partition) && $0.messageClass != .ok }
     let fans = Dictionary(grouping: stopped) {
       [Int64($0.source.index), $0.start.microseconds, Int64(way($0).signum())]

@@ -144,15 +144,34 @@ struct Lane {
   }
 
   /// The lane with some of its terms; the states of a node that has no terms stay.
-  func keeping(_ kept: Panel.Style.Terms) -> Lane {
-    guard kept != .all else { return self }
+  func keeping(_ style: Panel.Style, in story: DrawnRun) -> Lane {
+    guard style.terms != .all else { return self }
+    let elections = style.terms == .own ? story.facts.elections : []
+    let stands = elections.flatMap(\.candidacies).filter {
+      $0.node == node
+    }
     var lane = self
     lane.terms = terms.filter { change in
-      !change.word.isEmpty
-        || kept == .ofCandidates
-          && stretches.contains { $0.condition.isRibbon && $0.from <= change.at && change.at <= $0.to }
+      switch style.terms {
+      case _ where !change.word.isEmpty: true
+      case .ofCandidates: stretches.contains { $0.condition.isRibbon && $0.from <= change.at && change.at <= $0.to }
+      case .own: stands.isEmpty ? !style.isOverview : stands.contains { $0.start == change.at }
+      case .all, .none: false
+      }
     }
     return lane
+  }
+
+  /// Its stretches, of which that of a candidate ends where it stands again.
+  var stretchesByTerm: [Stretch] {
+    stretches.flatMap { whole -> [Stretch] in
+      let again = terms.map(\.at).filter { whole.condition == .up(.candidate) && whole.from < $0 && $0 < whole.to }
+      return zip([whole.from] + again, again + [whole.to]).map { from, to in
+        var part = whole
+        (part.from, part.to) = (from, to)
+        return part
+      }
+    }
   }
 
   /// The instants at which it came back from a crash or stop.

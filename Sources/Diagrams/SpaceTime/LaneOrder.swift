@@ -67,3 +67,8 @@ enum LaneOrder {
     return order
   }
 }
+
+extension [NodeID] {
+  /// How many lanes down a message goes, among lanes in this order.
+  func way(of arrow: Arrow) -> Int { (firstIndex(of: arrow.target) ?? 0) - (firstIndex(of: arrow.source) ?? 0) }
+}

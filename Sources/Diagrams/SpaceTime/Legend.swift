@@ -37,9 +37,10 @@ enum Legend {
       }
     if let pill = pills.filter({ !$0.isBracket }).max(by: { $0.words < $1.words }), let rect = pill.rect {
       let isOfAll = isOfStates || panels.contains { $0.style.terms == .all }
-      let leads = (panels.first?.story.dialect ?? .plain).words[.lead].one
       let meaning =
-        isOfAll ? "\(isOfStates ? "state" : era) from here on" : "\(era) in which it stands or \(leads)"
+        panels.contains { $0.style.terms == .own }
+        ? "\(era) that it \(dialect.words[.stand].one), or is told of"
+        : "\(isOfStates ? "state" : era) from here on" + (isOfAll ? "" : ", where a role changes")
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
     if pills.contains(where: \.isBracket) {
@@ -106,9 +107,9 @@ enum Legend {
     }
     if marks.contains(where: { $0.kind == .sync }) { entries.append(diskEntry(isFault: false, theme)) }
     if marks.contains(where: { $0.kind == .diskFault }) { entries.append(diskEntry(isFault: true, theme)) }
-    if marks.contains(where: { $0.kind == .commit }) { entries.append(diamondEntry(settled, 5, theme)) }
+    if marks.contains(where: { $0.kind == .commit }) { entries.append(diamondEntry(settled, 5, theme.yes)) }
     if marks.contains(where: { $0.kind == .decision }) {
-      entries.append(diamondEntry(dialect.words[.decide].done, 6.5, theme))
+      entries.append(diamondEntry(dialect.words[.decide].done, 6.5, panels[0].color(of: .decision, theme)))
     }
     if marks.contains(where: { $0.kind == .violation }) { entries.append(violationEntry(theme)) }
     if panels.contains(where: { !$0.causesOfViolations.isEmpty }) { entries.append(causeEntry(theme)) }
@@ -299,11 +300,11 @@ enum Legend {
     }
   }
 
-  private static func diamondEntry(_ words: String, _ radius: Double, _ theme: Theme) -> Page.LegendEntry {
+  private static func diamondEntry(_ words: String, _ radius: Double, _ color: Color) -> Page.LegendEntry {
     Page.LegendEntry(words: words, swatchWidth: 2 * radius) { canvas, point in
       let corners = [(0.0, 0.0), (radius, -radius), (2 * radius, 0), (radius, radius)]
       canvas.fill(
-        .polyline(corners.map { point + Point($0.0, $0.1) }, closed: true), theme.yes, Tag(.legend), in: .mark)
+        .polyline(corners.map { point + Point($0.0, $0.1) }, closed: true), color, Tag(.legend), in: .mark)
     }
   }
 

@@ -15,6 +15,11 @@ extension MarkLayout {
     for index in marks.indices.sorted(by: { (marks[$0].rank, $0) < (marks[$1].rank, $1) })
     where marks[index].outside == nil {
       let mark = marks[index]
+      if mark.kind == .decision, restarts.contains(where: { ($0.rect.center - mark.point).length < 0.01 }) {
+        (marks[index].rect, marks[index].isInRing) = (mark.rect.inset(by: -MarkLayout.roomOfRing), true)
+        taken.insert(marks[index], within: marks[index].rect)
+        continue
+      }
       // The lane is kept free for the crash or the restart that comes with a fault of a disk.
       let boxes =
         pills.filter { $0.node == mark.node }.compactMap(\.rect)
@@ -27,6 +32,9 @@ extension MarkLayout {
     }
     return marks
   }
+
+  /// From the tips of a decision to the ring round it.
+  static let roomOfRing = 3.0
 
   /// In pixels: round the broadest pill.
   private static let farthestMove = 200.0

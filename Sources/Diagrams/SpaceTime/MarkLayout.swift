@@ -51,6 +51,9 @@ struct MarkLayout: Hashable {
   /// Between which instants the node knows the time to lie.
   var bounds: ClosedRange<Instant>?
 
+  /// Whether it is a decision that a node makes as it comes back: it stands in the ring of the restart, which grows for it.
+  var isInRing = false
+
   var isMilestone: Bool { if case .milestone = kind { true } else { false } }
 
   /// The marks of a panel. Every index of a replicated log is named at the first node that commits it, every decided value at the

@@ -8,14 +8,13 @@ struct Overview {
   @Boxed private(set) var story: DrawnRun
   let options: FigureOptions
   private(set) var order: [NodeID]
-  /// How many of them walls have to part; the others reach both sides.
-  private var laneCount = Int.max
   private(set) var time: TimeMap
   /// The messages that no fold hides.
   let arrows: [Arrow]
   private(set) var callouts: [Callout]
   /// Nil where requests are few enough for arrows on the lanes.
   private let clients: ClientRow?
+  let tries: TryRow?
   private let signs: SignRows
   private var strip: LeaderStrip
   private let annotations: AnnotationRow
@@ -25,7 +24,7 @@ struct Overview {
     order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     // How the run began, the lanes say themselves.
     let told = SpaceTimeFigure.callouts(story, options).filter { !$0.setsScene }
-    callouts = story.showsGist ? Self.byCrosses(Self.weightiest(of: told, in: story), in: story) : told
+    callouts = story.showsGist ? Self.weightiest(of: told, in: story).inOrderOfCrosses(in: story) : told
     let isBurst = story.hasBurstOfRequests
     signs = SignRows(story, hasClients: !isBurst)
     let start = RightFrame.plotStart(story, canvas, titles: signs.titles + (isBurst ? [ClientRow.title] : []))
@@ -40,6 +39,7 @@ struct Overview {
       ? story.arrows
       : story.arrows.filter { arrow in !time.folds.contains { arrow.start < $0.to && $0.from < arrow.end } }
     clients = isBurst ? ClientRow(story, time) : nil
+    tries = TryRow(story, time)
     strip = LeaderStrip(story: story, time: time)
     annotations = AnnotationRow(options.annotations, story, time, canvas)
   }
@@ -58,23 +58,28 @@ struct Overview {
     return ranked.prefix(5).sorted().map { callouts[$0] }
   }
 
-  /// The remarks in the order of their discs: that on a lost message stands above its cross, about half of its way before it is missed.
-  private static func byCrosses(_ callouts: [Callout], in story: DrawnRun) -> [Callout] {
-    func place(_ callout: Callout) -> Instant {
-      guard callout.tellsLoss, let lost = story.arrows.first(where: { $0.isLost && $0.end == callout.at }) else {
-        return callout.at
-      }
-      return lost.start + Elapsed(microseconds: (lost.end - lost.start).microseconds / 2)
-    }
-    return callouts.enumerated().sorted { (place($0.element), $0.offset) < (place($1.element), $1.offset) }.map(
-      \.element)
-  }
-
   /// The same with its lanes in an order in which `arrows` are easily followed, unless the order was asked for.
   func untangled(for arrows: [Arrow]) -> Overview {
     var overview = self
     if options.nodes.isEmpty { overview.order = untangled(order, for: arrows) }
     return overview
+  }
+
+  /// The same with a wall for its cuts of some links; nil where it has none such.
+  var severed: Overview? {
+    guard options.nodes.isEmpty, let severance = Severance(of: story) else { return nil }
+    var overview = self
+    overview.story.severance = severance
+    overview.order = severance.arranged(order, leaders: story.facts.leaderships.map(\.node))
+    return overview
+  }
+
+  /// The same on these lanes, with all other nodes in a row below; nil where they cannot stand there.
+  func narrowed(to lanes: [NodeID]) -> (Overview, Bystanders)? {
+    guard let row = Bystanders(Set(order).subtracting(lanes), below: lanes, of: story) else { return nil }
+    var overview = self
+    overview.order = lanes + row.nodes
+    return (overview, row)
   }
 
   /// The same without the remarks on what a passage spares, but for that which the headline is about.
@@ -85,7 +90,8 @@ struct Overview {
       !passage.window.contains(callout.at) && story.facts.notes.isEmpty
         && story.facts.elections.contains { election in
           guard case .won(let winner, let at) = election.outcome else { return false }
-          return winner == callout.node && election.start == callout.at
+          return (winner == callout.node || election.candidacies.count > 1)
+            && election.candidacies.contains { $0.start == callout.at }
             && callouts.contains { $0.at == at && $0.weight > callout.weight }
         }
     }
@@ -101,16 +107,19 @@ struct Overview {
     return overview
   }
 
+  /// The same with remarks that name no message which is not among `drawn`.
+  func telling(of drawn: [Arrow]) -> Overview {
+    var overview = self
+    for (index, callout) in callouts.enumerated() where !drawn.contains(where: { $0.end == callout.at }) {
+      overview.callouts[index].text = callout.brief ?? callout.text
+    }
+    return overview
+  }
+
   /// The same with its lanes in the best order for a passage, and the nodes that are absent from it in a row below the others. Nil where they cannot stand there.
   func untangled(for passage: Passage) -> (Overview, Bystanders)? {
     let lanes = untangled(order.filter { !passage.absent.contains($0) }, for: passage.essentials(in: story))
-    for turned in [lanes, lanes.reversed()] {
-      guard let row = Bystanders(passage.absent, below: turned, of: story) else { continue }
-      var overview = self
-      overview.order = turned + row.nodes
-      return (overview, row)
-    }
-    return nil
+    return narrowed(to: lanes) ?? narrowed(to: lanes.reversed())
   }
 
   /// The same on about five lanes, with the others, who only follow like one of those, in a row below; nil where there are none such.
@@ -130,43 +139,14 @@ struct Overview {
       var overview = self
       let lanes = order.filter { !absent.contains($0) }
       overview.order = lanes + absent
-      return Bystanders(Set(absent), below: lanes, of: story).map { (overview, $0) }
+      return absent.count < 2 ? nil : Bystanders(Set(absent), below: lanes, of: story).map { (overview, $0) }
     }
     return ways.max { $0.1.nodes.count < $1.1.nodes.count }
   }
 
-  /// Where some links fail, once or again and again: their nodes alone on lanes, so that a wall parts them and nothing passes it, and all
-  /// others in a row below. One of those that leads or has a sign stands between the sides, in place of the wall. Nil elsewhere.
-  var walledOff: (Overview, Bystanders)? {
-    let (cuts, leaders) = (story.facts.cuts, story.facts.leaderships.map(\.node))
-    guard story.showsGist, options.nodes.isEmpty, let sides = cuts.first?.sides,
-      cuts.allSatisfy({ $0.sides == sides && $0.isOfSomeLinks(among: story.timeline.nodes.count) })
-    else { return nil }
-    let between = story.lanes(among: order, with: []).filter { !sides.joined().contains($0) }
-    // Who leads first stands at the wall.
-    func rank(_ node: NodeID) -> (Int, NodeID) { (-(leaders.firstIndex(of: node) ?? leaders.count), node) }
-    let ranked = sides.map { $0.sorted { rank($0) < rank($1) } }
-    let lanes = ranked[0] + between + ranked[1].reversed()
-    guard let row = Bystanders(Set(order).subtracting(lanes), below: lanes, of: story) else { return nil }
-    var overview = self
-    (overview.order, overview.laneCount) = (lanes + row.nodes, lanes.count)
-    return (overview, row)
-  }
-
-  /// The enlargement below ``walledOff``. Votes go to those who reach both sides: it has lanes of its own, those that take part, and no wall.
-  func enlargement(onOwnLanes passage: Passage) -> ZoomPanel? {
-    let own = passage.withoutIdle(among: order, in: story)
-    var overview = self
-    overview.order = untangled(order.filter { !own.absent.contains($0) }, for: own.essentials(in: story))
-    // The sides stand as they do above.
-    let sides = story.facts.cuts[0].sides.compactMap { side in overview.order.firstIndex(where: side.contains) }
-    if sides.count == 2, sides[0] > sides[1] { overview.order.reverse() }
-    return overview.enlargement(of: own)
-  }
-
   /// Upside down an order is as good: the first leader stands above the second, as they are told.
   private func untangled(_ lanes: [NodeID], for arrows: [Arrow]) -> [NodeID] {
-    let order = LaneOrder.choices(for: story, lanes, arrows: arrows, isEven: true)[0].order
+    let order = LaneOrder.choices(for: story, lanes, arrows: arrows, votes: .init(crossing: 3), isEven: true)[0].order
     let places = story.facts.leaderships.compactMap { order.firstIndex(of: $0.node) }
     guard let first = places.first, let second = places.first(where: { $0 != first }) else { return order }
     return first < second ? order : order.reversed()
@@ -174,9 +154,10 @@ struct Overview {
 
   /// The same for a part of the run on its own axis of time; nil where it has rows that tell of more than that part.
   func limited(to part: DrawnRun, on time: TimeMap) -> Overview? {
-    guard clients == nil, signs.titles.isEmpty, options.annotations.isEmpty else { return nil }
+    guard clients == nil, tries == nil, signs.titles.isEmpty, options.annotations.isEmpty else { return nil }
     var overview = self
     (overview.story, overview.time, overview.strip) = (part, time, LeaderStrip(story: part, time: time))
+    overview.callouts.removeAll { !part.contains($0.at) }
     return overview
   }
 
@@ -195,6 +176,14 @@ struct Overview {
 
   func enlargement(of passage: Passage) -> ZoomPanel? {
     enlargement(of: passage, start: time.start, width: options.width)
+  }
+
+  /// With all its messages, and nothing torn out.
+  func enlargement(ofAll passage: Passage) -> ZoomPanel? {
+    let lanes = order.filter { !passage.absent.contains($0) }
+    return ZoomPanel(
+      passage.window, of: story.narrowed(to: lanes), only: passage.arrows, order: lanes, start: time.start,
+      width: options.width, mayTear: false)
   }
 
   /// Of the three remarks or more that stand at one spot; nil where none do, or where they are of one instant or one node.
@@ -220,7 +209,7 @@ struct Overview {
   func enlargements(of first: Passage, beside second: Passage) -> [ZoomPanel]? {
     guard halfWidth - time.start >= Self.narrowestEnlargement else { return nil }
     let isOneRound = Set(second.arrows.filter { !$0.isAnswer }.map(\.start)).count == 1
-    let left = (options.width * (isOneRound ? 0.44 : 0.37)).rounded()
+    let left = (options.width * (isOneRound ? 0.42 : 0.33)).rounded()
     let panels = [
       enlargement(of: first, start: time.start, width: left + 20),
       enlargement(of: second, start: left + time.start, width: options.width),
@@ -258,17 +247,18 @@ struct Overview {
   func drawHead(reading: String = "", on canvas: inout Canvas) -> (top: Double, bottom: Double) {
     let way =
       reading + (time.folds.isEmpty ? "Time runs right." : "Time runs right, and is torn where nothing changes.")
-    let top = page.drawHeader(
-      SpaceTimeFigure.headline(story, options), SpaceTimeFigure.subtitle(story, options, direction: way), on: &canvas)
+    let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
+    let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas)
     strip.draw(from: top + annotations.height, on: &canvas)
     if annotations.height == 0, !story.hasFlappingLinks { strip.drawLengthsOfSlivers(above: top, on: &canvas) }
     var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
-    y = CutRow(story: story, order: Array(order.prefix(laneCount)), time: time).draw(
+    y = CutRow(story: story, order: order, time: time).draw(
       from: y, isUnderStrip: strip.rows > 0, on: &canvas)
     if let phases = Phases(of: story) {
       phases.draw(from: y, time, .right, on: &canvas)
       y += Phases.breadth + LeaderStrip.air
     }
+    y = tries?.draw(from: y, on: &canvas) ?? y
     y = clients?.draw(from: y, on: &canvas) ?? y
     return (top, signs.draw(from: y, time, on: &canvas))
   }
@@ -277,7 +267,7 @@ struct Overview {
   func style(ribbon: Double, labels: Panel.Style.Labels, hasBars: Bool, below top: Double) -> Panel.Style {
     Panel.Style(
       paper: options.theme.paper, ribbon: ribbon, isOverview: true, labels: labels, labelsWithTerm: !hasBars,
-      hasBars: hasBars, hasClients: clients == nil, tearsFrom: top + annotations.height - 4)
+      hasBars: hasBars, hasClients: clients == nil && tries == nil, tearsFrom: top + annotations.height - 4)
   }
 
   func drawAnnotations(from top: Double, to axis: Double, on canvas: inout Canvas) {

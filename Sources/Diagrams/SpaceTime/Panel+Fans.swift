@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 // Which messages share a label, and which get theirs first.
@@ -24,13 +25,18 @@ extension Panel {
 
   /// Whether what a label says of it is true of no other message.
   func speaksForItself(_ arrow: Arrow) -> Bool {
-    arrow.isTelling || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow)
+    arrow.isTelling || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow) || isReport(arrow)
   }
 
-  /// Whether it is the consent by which its receiver leads, commits or decides, in a gist that shows a majority of them. In a story only
-  /// acknowledgements are told apart so: its votes have their remark beside them.
+  /// Whether it is a vote that brings something of which a remark tells.
+  private func isReport(_ arrow: Arrow) -> Bool {
+    isLabelledGist && arrow.messageClass == .yes && !arrow.detail.isEmpty
+      && story.caption.callouts.contains { $0.at == arrow.start || $0.at == arrow.end }
+  }
+
+  /// Whether it is the consent by which its receiver leads, commits or decides, in a gist that shows a majority of them.
   func completesQuorum(_ arrow: Arrow) -> Bool {
-    guard isLabelledGist && arrow.messageClass == .yes || stressesAcknowledgements && arrow.messageClass == .ok,
+    guard stressesVotes && arrow.messageClass == .yes || stressesAcknowledgements && arrow.messageClass == .ok,
       story.facts.transaction == nil, arrow.fate == .received
     else { return false }
     let consents = arrows.map(\.arrow).filter {

@@ -24,15 +24,10 @@ extension Panel {
 
   /// What stands in a ribbon of that length.
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
-    if role == .candidate, let winner = victor(over: stretch, of: node) {
-      let loses = "loses to \(Wording.subject(story.timeline.name(winner)))"
-      let plain = "\(story.dialect.ribbon(role)), \(loses)"
-      let words = (reason(ofDefeat: stretch, of: node).map { ["\(plain) with \($0)"] } ?? []) + [plain, loses]
-      let fitting = words.first {
-        canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room
-      }
-      if let fitting { return fitting }
+    let fitting = (role == .candidate ? words(ofCandidate: stretch, of: node) : []).first {
+      canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room
     }
+    if let fitting { return fitting }
     guard role == .leader, namesTermsInRibbons,
       let lead = story.facts.leaderships.first(where: { $0.node == node && $0.stretch.holds(at: stretch.from) })
     else { return story.dialect.ribbon(role) }
@@ -40,6 +35,20 @@ extension Panel {
     let (name, deed) = (story.timeline.name(node), "\(story.dialect.words[.lead].one) \(term)")
     let words = (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.subject(name)) \(deed)"] : []) + [deed]
     return words.first { canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room } ?? term
+  }
+
+  /// "candidate, loses to B with 3 of 9 votes", in a split vote "candidate, 4 of 9 votes", and their shorter forms; none for others.
+  private func words(ofCandidate stretch: Lane.Stretch, of node: NodeID) -> [String] {
+    let (role, tally) = (story.dialect.ribbon(.candidate), tally(of: stretch, of: node))
+    if let winner = victor(over: stretch, of: node) {
+      let loses = "loses to \(Wording.subject(story.timeline.name(winner)))"
+      return (tally.map { ["\(role), \(loses) with \($0)"] } ?? []) + ["\(role), \(loses)", loses]
+    }
+    let isSplit = story.facts.elections.contains { election in
+      election.outcome == .split && election.candidacies.contains { $0.node == node && $0.start == stretch.from }
+    }
+    guard isSplit, story.facts.hasFixedVoters, let tally else { return [] }
+    return ["\(role), \(tally)", tally]
   }
 
   /// Who wins where a candidate of a labelled gist does not, in the same term or with the ballot that outbids it: few of a loser's
@@ -58,8 +67,8 @@ extension Panel {
     return winner
   }
 
-  /// "3 of 9 votes", its own among them, in an enlargement: that is why it loses, and they are not drawn.
-  private func reason(ofDefeat stretch: Lane.Stretch, of node: NodeID) -> String? {
+  /// "3 of 9 votes", its own among them, in an enlargement.
+  private func tally(of stretch: Lane.Stretch, of node: NodeID) -> String? {
     let candidacy = story.facts.elections.lazy.flatMap(\.candidacies).first {
       $0.node == node && $0.start == stretch.from
     }
@@ -78,7 +87,8 @@ extension Panel {
         happening(stretch, on: lane, theme)
       }
     }
-    return overwriting(theme) + absences(theme) + tallies(theme) + reasons(theme)
+    return overwriting(theme) + [overlap(theme), wordsOfDetour(theme)].compactMap(\.self) + absences(theme)
+      + reasons(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
@@ -94,28 +104,6 @@ extension Panel {
         at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
         words: name.count <= 8 ? ["\(Wording.subject(name)) is down", "down"] : ["down"], color: theme.fail,
         standsAbove: true)
-    }
-  }
-
-  /// "4 of 9 votes" where a candidate of a split election has counted its last one, or its own alone, if all are drawn.
-  private func tallies(_ theme: Theme) -> [Happening] {
-    guard isLabelledGist, story.facts.hasFixedVoters, story.facts.memberships.isEmpty else { return [] }
-    let split = story.facts.elections.filter { $0.outcome == .split && story.contains($0.start) }
-    return split.flatMap(\.candidacies).compactMap { candidacy in
-      let votes = candidacy.votes.filter(\.isGrant).compactMap(\.received).filter { $0 < candidacy.end ?? .never }
-      let at = votes.max() ?? candidacy.start + story.typicalLatency * 2
-      guard story.contains(at), at < candidacy.end ?? .never, !axes.time.isFolded(at),
-        axes.lanes.contains(candidacy.node)
-      else { return nil }
-      let count = "\(candidacy.granted.count + 1) of \(story.timeline.nodes.count)"
-      let areDrawn = votes.allSatisfy { vote in
-        arrows.contains { $0.arrow.target == candidacy.node && $0.arrow.end == vote }
-      }
-      guard areDrawn, votes.count >= candidacy.granted.count else { return nil }
-      return Happening(
-        at: at, node: story.timeline.name(candidacy.node),
-        rect: Rect(center: axes.point(at, candidacy.node), width: 14, height: 2 * style.ribbon + 4),
-        words: ["\(count) votes", count], color: theme.ink)
     }
   }
 
@@ -181,7 +169,8 @@ extension Panel {
     case .response(succeeded: false) where style.labels == .none: return ["refused"]
     // The answer says it, and the legend names the sign.
     case .milestone
-    where style.labels == .none && marks.contains { $0.kind == .response(succeeded: false) && $0.at == mark.at }:
+    where (style.labels == .none || isLabelledGist)
+      && marks.contains { $0.kind == .response(succeeded: false) && $0.at == mark.at }:
       return []
     case .response(succeeded: true) where isLong: return mark.words + ["ok"]
     // A remark in the margin says it, of this one or of one like it.

@@ -20,7 +20,7 @@ extension Panel {
     let isStory = axes.orientation == .down
     var placer = LabelPlacer(
       obstacles: obstacles(marks), area: area, halo: style.paper,
-      steepest: isStory || axes.hasManyLanes && !isLabelledGist ? 30 : 14,
+      steepest: isStory || axes.hasManyLanes && !isLabelledGist ? 30 : isLabelledGist ? 4 : 14,
       tolerance: isLabelledGist ? 30 : isStory || axes.hasManyLanes ? 40 : 58,
       manner: manner)
     // Changes without room for a pill are named beside their bracket.
@@ -36,7 +36,7 @@ extension Panel {
       if let text { canvas.add(.text(text), Tag(.label, node: story.timeline.name(pill.node)), in: .text) }
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
-    let signs = style.labels == .none ? flags : self.marks
+    let signs = (style.labels == .none ? flags : self.marks).filter { style.wordedBelow?.contains($0.at) != true }
     // The first request stands at the edge of the plot, and its words have few places. A few, and tries, are what a picture is about.
     let early = signs.filter { !isStory && story.showsGist && $0.kind == .request }
       .prefix(story.facts.requests.count <= 4 || story.facts.requests.contains { $0.attempts.count > 1 } ? .max : 1)
@@ -76,7 +76,7 @@ extension Panel {
   }
 
   private func drawWords(of mark: MarkLayout, with placer: inout LabelPlacer, on canvas: inout Canvas) {
-    let (words, color) = (words(of: mark), mark.kind.color(canvas.theme))
+    let (words, color) = (words(of: mark), self.color(of: mark.kind, canvas.theme))
     guard !words.isEmpty else { return }
     let isLeading = story.showsGist && axes.orientation == .right && mark.kind == .request
     var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, isLeading: isLeading, on: canvas)
@@ -87,12 +87,12 @@ extension Panel {
     canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
   }
 
-  /// The text in ink where it stands on the tint of a message; and on that of a cut, where the colour of requests is too pale.
+  /// The text in ink where it stands on the tint of a message.
   private func legible(_ text: Text, _ theme: Theme) -> Text {
     let box = OrientedBox(text)
-    let isTinted = (causesOfViolations + evidence).flatMap(\.pieces).contains { box.distance(to: $0) < 5.5 }
-    let isPale = text.runs.contains { $0.color == theme.ask } && severances.contains { box.bounds.touches($0.rect) }
-    guard isTinted || isPale else { return text }
+    guard (causesOfViolations + evidence).flatMap(\.pieces).contains(where: { box.distance(to: $0) < 5.5 }) else {
+      return text
+    }
     var text = text
     for index in text.runs.indices { text.runs[index].color = theme.ink }
     return text
@@ -122,7 +122,8 @@ extension Panel {
     let explained = explainedRefusals
     let wanted = arrows.filter { layout in
       switch style.labels {
-      case .all where isBusy && layout.arrow.isRoutine:
+      case .all
+      where isBusy && layout.arrow.isRoutine || isLabelledGist && layout.arrow.isDoomed && !layout.arrow.isAnswer:
         return layout.visible.length > 16 && named.insert(layout.arrow.type).inserted
       case .all: return layout.visible.length > 16 && !explained.contains(layout.arrow)
       case .rare: return !layout.arrow.isRoutine && layout.arrow.messageClass != .ok && layout.visible.length > 16
@@ -143,7 +144,8 @@ extension Panel {
         withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect)
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
-        words: (decides ? ["\(arrow.short): quorum"] : []) + words,
+        words: (decides ? ["\(arrow.short): quorum"] : [])
+          + words.filter { !isLabelledGist || !arrow.isAnswer || $0 != cargo },
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,
@@ -207,8 +209,9 @@ extension Panel {
       }
       if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }
-    obstacles.solids.insert(solids)
-    obstacles.crosses.insert(marks + signs + self.marks.map(\.rect) + waits.map(\.bounds))
+    obstacles.solids.insert(solids + [overlap(.light)?.rect].compactMap(\.self))
+    obstacles.crosses.insert(
+      marks + signs + self.marks.map(\.rect) + (waits + [detour?.line].compactMap(\.self)).map(\.bounds))
     return obstacles
   }
 

@@ -13,12 +13,17 @@ extension Panel {
     case .miss:
       drawCross(at: mark.point, radius: 3, width: 1.6, halo: nil, Tag(.mark, node: name, style: "miss"), on: &canvas)
     case .commit, .decision:
-      let radius = mark.rect.width / 2
+      let radius = mark.rect.width / 2 - (mark.isInRing ? MarkLayout.roomOfRing : 0)
+      if mark.isInRing {
+        let ring = Path.circle(mark.point, radius: mark.rect.width / 2)
+        canvas.fill(ring, self.style.paper, Tag(.halo), in: .mark)
+        canvas.stroke(ring, theme.ink, width: 1.7, Tag(.decoration, node: name, style: "ring"), in: .mark)
+      }
       let diamond = Path.polyline(
         [(0.0, -radius), (radius, 0), (0, radius), (-radius, 0)].map { mark.point + Point($0.0, $0.1) }, closed: true)
       let style = mark.kind == .commit ? "commit" : "decision"
-      canvas.stroke(diamond, self.style.paper, width: 3, Tag(.halo), in: .mark)
-      canvas.fill(diamond, theme.yes, Tag(.mark, node: name, style: style), in: .mark)
+      if !mark.isInRing { canvas.stroke(diamond, self.style.paper, width: 3, Tag(.halo), in: .mark) }
+      canvas.fill(diamond, color(of: mark.kind, theme), Tag(.mark, node: name, style: style), in: .mark)
     case .equivocation, .detection, .doubt: drawFinding(mark, name, on: &canvas)
     case .hindrance:
       canvas.drawComplaint(at: mark.point, paper: self.style.paper, Tag(.mark, node: name, style: "hindrance"))
@@ -37,6 +42,11 @@ extension Panel {
         at: Point(mark.point.x, mark.point.y + 4.6),
         anchor: .middle, Tag(.calloutDigit))
     }
+  }
+
+  /// Green would make an abort look like a success.
+  func color(of kind: MarkLayout.Kind, _ theme: Theme) -> Color {
+    kind == .decision && story.isAborted ? theme.ink : kind.color(theme)
   }
 
   /// What lies beneath the marks of milestones: the bar of a node's doubt about the time, and the line that joins those of one cut.

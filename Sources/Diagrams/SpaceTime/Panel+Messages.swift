@@ -90,11 +90,13 @@ extension Panel {
   func pen(for layout: ArrowLayout, _ theme: Theme) -> Pen {
     var pen = Pen(layout.arrow, penWeight, theme: theme)
     if isOverwriting(layout.arrow) { (pen.width, pen.length) = (2.4, 10) }
-    if isLabelledGist || stressesAcknowledgements && layout.arrow.messageClass == .ok {
+    if stressesVotes || stressesAcknowledgements && layout.arrow.messageClass == .ok {
       pen.width = widthInGist(layout.arrow) ?? pen.width
       // A small open head on a bold line would be a blot.
       if pen.head == .open, pen.width > 2 { pen.length = 9 }
     }
+    // Without a head only its width tells it from a request that is lost above.
+    if isLabelledGist, layout.arrow.isDoomed, layout.arrow.messageClass == .append { pen.width = 1 }
     if runsIntoAnother(layout) { pen.width = min(pen.width, 1.5) }
     return pen
   }

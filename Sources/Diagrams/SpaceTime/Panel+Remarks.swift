@@ -37,3 +37,16 @@ extension Panel {
     arrows.lazy.filter { $0.arrow.end == instant }.compactMap(\.cross).first.map { axes.along($0.at) }
   }
 }
+
+extension [Callout] {
+  /// In the order of their discs in a gist: that on a lost message stands at its cross, about half of its way before it is missed.
+  func inOrderOfCrosses(in story: DrawnRun) -> [Callout] {
+    func place(_ callout: Callout) -> Instant {
+      guard story.showsGist, callout.tellsLoss,
+        let lost = story.arrows.first(where: { $0.isLost && $0.end == callout.at })
+      else { return callout.at }
+      return lost.start + Elapsed(microseconds: (lost.end - lost.start).microseconds / 2)
+    }
+    return enumerated().sorted { (place($0.element), $0.offset) < (place($1.element), $1.offset) }.map(\.element)
+  }
+}

@@ -6,11 +6,14 @@ import Timelines
 // Waiting takes time and has no event: a client for its answer, a prepared node for the decision.
 
 extension Panel {
-  /// In the overview of a gist, from each request to its answer, where that is too far away to be taken for it.
+  /// In a gist without lines that could be followed, from each request to its answer, where that is too far away to be taken for it.
   var waits: [Segment] {
-    guard story.showsGist, style.isOverview, story.facts.requests.count <= 6 else { return [] }
+    guard story.showsGist, style.isOverview || isLabelledGist && arrows.allSatisfy(\.arrow.isDoomed),
+      story.facts.requests.count <= 6, story.facts.transaction == nil, !story.isDuel
+    else { return [] }
     return story.facts.requests.compactMap { request in
       guard let answer = request.answered, let asked = request.attempts.last, asked.node == answer.node,
+        style.wordedBelow?.contains(asked.at) != true,
         let from = marks.first(where: { $0.kind == .request && $0.at == asked.at && $0.node == asked.node })?.point,
         let to = marks.first(where: { $0.kind != .request && $0.outside != nil && $0.at == answer.at })?.point,
         to.x - from.x > 45, to.y == from.y
@@ -19,9 +22,10 @@ extension Panel {
     }
   }
 
-  /// Along the lanes of a story, from where a node is prepared to where it learns the decision or goes down.
+  /// Along the lanes of a story or a gist, from where a node is prepared to where it learns the decision or goes down.
   var preparedBands: [Rect] {
-    guard axes.orientation == .down, story.hasTwoPhases, let transaction = story.facts.transaction else { return [] }
+    guard axes.orientation == .down || story.showsGist, story.hasTwoPhases, let transaction = story.facts.transaction
+    else { return [] }
     return transaction.prepared.filter { axes.lanes.contains($0.node) }.compactMap { prepared in
       let end = story.nodeEvents[prepared.node]?.first {
         $0.time >= prepared.at && [.decide, .crash, .stop].contains($0.kind)
@@ -63,12 +67,13 @@ extension Legend {
     }
     if let panel = panels.first(where: { !$0.preparedBands.isEmpty }) {
       let words = "\(panel.story.dialect.words[.prepare].done), waits for the decision"
+      let (axes, width) = (panel.axes, panel.axes.orientation == .down ? 8.0 : 16)
       entries.append(
-        Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
-          let band = Rect(center: point + Point(4, 0), width: 8, height: 16)
+        Page.LegendEntry(words: words, swatchWidth: width) { canvas, point in
+          let (half, centre) = (axes.point(along: 8, across: 0), point + Point(width / 2, 0))
+          let band = Rect(center: centre, width: width, height: 24 - width)
           canvas.fill(.rect(band), Panel.tintOfPrepared(theme), Tag(.legend), in: .band)
-          canvas.stroke(
-            .line(point + Point(4, -8), point + Point(4, 8)), theme.rule, width: 1.6, Tag(.legend), in: .mark)
+          canvas.stroke(.line(centre - half, centre + half), theme.rule, width: 1.6, Tag(.legend), in: .mark)
         })
     }
     return entries

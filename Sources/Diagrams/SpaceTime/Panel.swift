@@ -23,6 +23,9 @@ struct Panel {
     /// Whether what clients ask for is drawn on the lanes, and not in a row of its own.
     var hasClients = true
 
+    /// Between these instants an enlargement has the words of clients, and their waits.
+    var wordedBelow: ClosedRange<Instant>?
+
     /// Whether the words of an author's note stand at its flag; in a margin they are beside it anyway.
     var quotesNotes = true
 
@@ -38,7 +41,11 @@ struct Panel {
     /// Which changes of term have a pill.
     var terms = Terms.all
 
-    enum Terms { case all, ofCandidates, none }
+    enum Terms {
+      case all, ofCandidates, none
+      /// Of candidates only the terms in which they stand; of other nodes all, but in an overview.
+      case own
+    }
     enum Labels { case all, rare, none }
   }
 
@@ -67,7 +74,7 @@ struct Panel {
     self.style = style
     self.area = area
     let lanes = Dictionary(uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time)) })
-      .mapValues { $0.keeping(style.terms) }
+      .mapValues { $0.keeping(style, in: story) }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
     pills = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
@@ -100,7 +107,8 @@ struct Panel {
     // Their ticks lie on the ribbons.
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     drawWalls(on: &canvas)
-    drawSeverances(on: &canvas)
+    drawOverlap(on: &canvas)
+    drawDetour(on: &canvas)
     drawWaits(on: &canvas)
     for cause in causesOfViolations { drawCause(cause, on: &canvas) }
     drawEvidence(on: &canvas)
@@ -117,6 +125,9 @@ struct Panel {
 
   /// Whether it is the panel of a gist whose time runs right and in which every line is to be followed.
   var isLabelledGist: Bool { story.showsGist && axes.orientation == .right && style.labels == .all }
+
+  /// Whether the vote that elects is told from the others: in a story of few lanes its remark beside it is enough.
+  var stressesVotes: Bool { isLabelledGist || stressesAcknowledgements && axes.lanes.count > 5 }
 
   /// Whether acknowledgements are few enough to be drawn strong: in the story of a gist as well.
   var stressesAcknowledgements: Bool { story.showsGist && style.labels == .all }
@@ -184,7 +195,7 @@ extension Panel {
       let from = axes.time.position(max(cut.stretch.from, story.from))
       let to = axes.time.position(min(cut.stretch.to, story.to))
       return axes.lanes.indices.dropLast().compactMap { index -> Wall? in
-        guard cut.parts(axes.lanes, after: index) else { return nil }
+        guard story.hasWall(of: cut, among: axes.lanes, after: index) else { return nil }
         let middle = axes.middle(after: index)
         let half = Metrics.rightWall / 2
         return Wall(
@@ -196,8 +207,9 @@ extension Panel {
 
   private static func words(_ cut: Cut, _ story: DrawnRun) -> [String] {
     // Nodes that have no lane may reach both sides.
-    if story.showsGist, cut.isOfSomeLinks(among: story.timeline.nodes.count) {
-      return cut.words(in: story.timeline).prefix(2) + ["links cut", "cut"]
+    if story.severance != nil { return cut.wordsOfSeverance(in: story.timeline) }
+    if story.showsGist, cut.provenance == .logged, !cut.isComplete(among: story.timeline.nodes.count) {
+      return cut.words(in: story.timeline)
     }
     return cut.provenance == .logged
       ? ["network cut: nothing passes", "network cut", "cut"] : ["network cut, inferred", "cut, inferred", "cut?"]

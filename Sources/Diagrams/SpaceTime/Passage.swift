@@ -98,7 +98,10 @@ struct Passage {
     var passage = self
     // One round stands for all.
     let next = arrows.first { $0.messageClass == .ask && $0.start > ask.start }?.start ?? .never
-    passage.arrows = arrows.filter { $0.start < next } + [call]
+    let round = arrows.filter { $0.start < next }
+    // And three refusals for all, since they have one reason.
+    let others = round.filter { $0.messageClass == .no }.sorted { $0.end < $1.end }.dropFirst(3).map(\.source)
+    passage.arrows = round.filter { !others.contains($0.source) && !others.contains($0.target) } + [call]
     passage.window.to = min(call.end + story.typicalLatency, story.to)
     return passage
   }
@@ -128,6 +131,32 @@ struct Passage {
     return Passage(window: ZoomWindow(from: asked, to: end), arrows: arrows).without(absent)
   }
 
+  /// The same from its ``firstRound(of:in:)`` on, with the election between them, where a vote of that reports the command.
+  func fromFirstRound(of gist: Gist, in story: DrawnRun) -> Passage? {
+    guard let first = firstRound(of: gist, in: story),
+      let victory = story.facts.leaderships.last(where: { $0.stretch.from <= window.to })?.stretch.from,
+      let election = gist.exchanges.first(where: { $0.arrows.contains { $0.messageClass == .yes && $0.end == victory } }
+      ),
+      election.arrows.contains(where: { $0.messageClass == .yes && !$0.detail.isEmpty })
+    else { return nil }
+    var passage = self
+    passage.arrows = (election.arrows.filter { !arrows.contains($0) } + arrows).sorted { $0.start < $1.start }
+    passage = passage.withoutUnanswered(in: story)
+    // It matters whom the first round reaches of those who vote later.
+    let reached = first.arrows.filter { arrow in election.arrows.contains { $0.source == arrow.target } }
+    (passage.window.from, passage.arrows) = (first.window.from, reached + passage.arrows)
+    return passage
+  }
+
+  /// Of a first round from an outer lane, whose lines would be a bundle: those to the nearest lane, and to the nodes at which remarks stand.
+  func thinned(on lanes: [NodeID], in overview: Overview) -> Passage {
+    var passage = self
+    passage.arrows.removeAll { arrow in
+      abs(lanes.way(of: arrow)) > 1 && !overview.callouts.contains { $0.node == arrow.target }
+    }
+    return passage
+  }
+
   /// Whether a remark tells of a candidate or a message that it spares, so that a reader would look for them in vain.
   /// An author's note, a fault and a loss are told in any case.
   func spares(_ callout: Callout, in story: DrawnRun) -> Bool {
@@ -144,7 +173,7 @@ struct Passage {
   }
 
   /// The nodes that only hear broadcasts in it, and neither lead nor have a sign or a remark in `part` of the run: what is left is the majority that decides.
-  /// Up to six nodes there are none, unless nothing is broadcast.
+  /// Up to five nodes there are none, unless nothing is broadcast.
   ///
   /// - Parameter needed: nodes that are none of them in any case.
   func listeners(in overview: Overview, during part: DrawnRun, but needed: Set<NodeID> = []) -> Set<NodeID> {
@@ -152,10 +181,10 @@ struct Passage {
     let addressed = fans.flatMap { fan in fan.filter { fan.count <= 2 || $0.isLost && !$0.isDoomed } }
     let rivals = part.facts.elections.flatMap(\.candidacies).filter { window.contains($0.start) }.map(\.node)
     let active = arrows.map(\.source) + addressed.map(\.target) + rivals + overview.callouts.compactMap(\.node)
-    let lanes = part.lanes(among: overview.order, with: needed.union(active))
+    let lanes = part.lanes(among: overview.order, with: needed.union(active), hasClients: overview.tries == nil)
     // A broadcast that nobody answers needs those who hear it.
     let isHeard = lanes.count > 3 && fans.allSatisfy { $0.contains { lanes.contains($0.target) } }
-    guard overview.options.nodes.isEmpty, fans.allSatisfy({ $0.count <= 2 }) || overview.order.count > 6 && isHeard
+    guard overview.options.nodes.isEmpty, fans.allSatisfy({ $0.count <= 2 }) || overview.order.count > 5 && isHeard
     else { return [] }
     return Set(overview.order).subtracting(lanes)
   }
@@ -165,12 +194,6 @@ struct Passage {
     var passage = self
     (passage.arrows, passage.absent) = (arrows.filter { !nodes.contains($0.target) }, nodes)
     return passage
-  }
-
-  /// The same on the lanes of the first leader and of the messages that have to be followed.
-  func withoutIdle(among lanes: [NodeID], in story: DrawnRun) -> Passage {
-    let busy = essentials(in: story).flatMap { [$0.source, $0.target] }
-    return without(Set(lanes).subtracting(busy + story.facts.leaderships.prefix(1).map(\.node)))
   }
 
   /// The messages that have to be followed, and for which lanes are arranged.
@@ -183,16 +206,51 @@ struct Passage {
     let essentials = essentials(in: story)
     var passage = self
     passage.arrows.removeAll { arrow in
+      if story.piercesWall(arrow, among: lanes) { return true }
       guard !essentials.contains(arrow) else { return false }
       guard let from = lanes.firstIndex(of: arrow.source), let to = lanes.firstIndex(of: arrow.target),
         abs(from - to) == 1
       else { return true }
-      if arrow.isDoomed { return !story.facts.cuts.contains { $0.parts(lanes, after: min(from, to)) } }
+      if arrow.fate == .lost(.down), arrow.messageClass == .yes { return false }
+      // That a leader does not reach those behind a wall, the overview shows again and again.
+      if arrow.isDoomed, story.severance != nil, arrow.messageClass == .append { return true }
+      if arrow.isDoomed {
+        return !story.facts.cuts.contains { story.hasWall(of: $0, among: lanes, after: min(from, to)) }
+      }
       return essentials.contains { $0.target == arrow.source && $0.start < arrow.start && arrow.start < $0.end }
     }
     let remarks = overview.callouts.map(\.at).filter(window.contains)
     passage.window.to = min((passage.arrows.map(\.end) + remarks).max() ?? .never, window.to)
+    let told = losers.sorted().flatMap { tale(ofLoser: $0, on: lanes, in: story) }.filter {
+      !passage.arrows.contains($0)
+    }
+    // One line of a round on either side is enough.
+    passage.arrows.removeAll { greeting in
+      !essentials.contains(greeting)
+        && told.contains { $0.start == greeting.start && lanes.way(of: $0) * lanes.way(of: greeting) > 0 }
+    }
+    passage.arrows = (passage.arrows + told).sorted { ($0.start, $0.message, $0.end) < ($1.start, $1.message, $1.end) }
+    passage.window.to = told.map(\.end).reduce(passage.window.to, max)
     return passage
+  }
+
+  /// Of a candidate whose votes are spared: its request to a lane beside it, the answer if that comes while it stands,
+  /// and the message that ends its candidacy.
+  private func tale(ofLoser node: NodeID, on lanes: [NodeID], in story: DrawnRun) -> [Arrow] {
+    let candidacy = story.facts.elections.flatMap(\.candidacies).first { $0.node == node && window.contains($0.start) }
+    guard let candidacy, let place = lanes.firstIndex(of: node) else { return [] }
+    let last = min(window.to + story.typicalLatency * 2, story.to)
+    let near = story.arrows.filter { $0.fate == .received && $0.start >= candidacy.start && $0.end <= last }
+    // Towards the winner the lines would run among its votes.
+    let beside = [place + 1, place - 1].filter(lanes.indices.contains).map { lanes[$0] }
+      .filter { lane in !story.facts.leaderships.contains { $0.node == lane && window.contains($0.stretch.from) } }
+    // What a rival answers is no news.
+    let asks = near.filter { $0.source == node && $0.start == candidacy.start && beside.contains($0.target) }
+    let ask = asks.first { !losers.contains($0.target) } ?? asks.first
+    let answer = near.first { $0.isAnswer && $0.source == ask?.target && $0.start == ask?.end }
+    let ending = near.first { $0.target == node && $0.end == candidacy.end && lanes.contains($0.source) }
+    let told = [ask, answer.flatMap { $0.end < candidacy.end ?? .never ? $0 : nil }, ending].compactMap(\.self)
+    return told.filter { !story.piercesWall($0, among: lanes) }
   }
 
   /// Its time, with half a latency before and after it; with more where its messages would lie too flat without, but not so much that

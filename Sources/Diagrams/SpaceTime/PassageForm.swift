@@ -10,16 +10,22 @@ struct PassageForm {
   private let bystanders: Bystanders?
   @Boxed private var whole: DrawnRun
 
-  /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement, or a client in a tear.
+  /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement,
+  /// but for an aftermath; or a client in a tear. Of what clients see, it is enough that it has all remarks.
   init?(_ zoom: ZoomPanel, under overview: Overview, _ bystanders: Bystanders?, in whole: DrawnRun) {
     let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
     let changes = (facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)).filter(overview.story.contains)
-    let outages = facts.outages.map(\.stretch).flatMap { $0.isOpen ? [$0.from] : [$0.from, $0.to] }
+    let told = overview.callouts.filter { !$0.isAftermath }
+    let sequels =
+      facts.outages.filter { !$0.stretch.isOpen }.map(\.stretch.to) + facts.requests.flatMap(\.attempts).map(\.at)
+    // What follows when all that the headline says has happened need not be seen.
+    let isOver = overview.story.caption.callouts.last?.isAftermath == true
     let instants =
-      overview.callouts.map(\.at) + changes + outages + facts.requests.flatMap(\.attempts).map(\.at)
-      + facts.notes.map(\.at)
-    guard facts.cuts.isEmpty, instants.allSatisfy(shown.contains),
-      !facts.requests.flatMap(\.attempts).contains(where: { zoom.frame.time.isFolded($0.at) }),
+      told.map(\.at) + changes + facts.outages.map(\.stretch.from) + facts.notes.map(\.at)
+      + sequels.filter { !isOver || $0 <= shown.upperBound }
+    let isAll = facts.cuts.isEmpty && instants.allSatisfy(shown.contains)
+    guard isAll || zoom.isOfClients && (told.map(\.at) + facts.notes.map(\.at)).allSatisfy(shown.contains),
+      !facts.requests.flatMap(\.attempts).contains(where: { shown.contains($0.at) && zoom.frame.time.isFolded($0.at) }),
       whole.arrows.allSatisfy({ !$0.isLost || $0.isDoomed || zoom.arrows.contains($0) }),
       let limited = overview.limited(to: zoom.part, on: zoom.frame.time)
     else { return nil }

@@ -6,6 +6,7 @@ import Timelines
 /// The two phases of a transaction, as bands along the axis of time: until its manager decides, and until the last node knows.
 struct Phases {
   private let phases: [(from: Instant, to: Instant, words: [String])]
+  private let isAborted: Bool
 
   /// Across the axis.
   static let breadth = 17.0
@@ -17,6 +18,7 @@ struct Phases {
       story.countsByClass[Int(MessageClass.append.rawValue)] == 0,
       story.countsByClass[Int(MessageClass.ok.rawValue)] == 0
     else { return nil }
+    isAborted = story.isAborted
     let end = story.facts.decided.last?.at ?? decision.at
     let deeds = [story.dialect.words[.prepare].many, story.timeline.text(decision.value).tamed(to: 24)]
     phases = [(start, decision.at), (decision.at, end)].enumerated().compactMap { index, phase in
@@ -32,7 +34,13 @@ struct Phases {
   @discardableResult
   func draw(from near: Double, _ time: TimeMap, _ way: FigureOptions.Orientation, on canvas: inout Canvas) -> [Rect] {
     let axes = Axes(orientation: way, time: time, lanes: [], positions: [])
-    return zip(phases, [canvas.theme.askFill, canvas.theme.yesFill]).map { phase, fill in
+    return zip(
+      phases,
+      [
+        canvas.theme.askFill,
+        isAborted ? canvas.theme.rule.opacity(0.3).over(canvas.theme.paper) : canvas.theme.yesFill,
+      ]
+    ).map { phase, fill in
       let from = time.position(phase.from) + 0.75
       let along = from...max(time.position(phase.to) - 0.75, from + 1)
       let band = axes.rect(along: from, along.upperBound, across: near, near + Self.breadth)
@@ -52,6 +60,12 @@ struct Phases {
 }
 
 extension DrawnRun {
+  /// Whether it is of one transaction, and all who decide abort that.
+  var isAborted: Bool {
+    facts.transaction != nil && !facts.decided.isEmpty
+      && facts.decided.allSatisfy { timeline.text($0.value) == dialect.words[.abort].many }
+  }
+
   /// Whether it is of one transaction in two ``Phases``.
   var hasTwoPhases: Bool { facts.transaction != nil && Phases(of: self) != nil }
 }

@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// A plot whose time runs right: its time map, its lanes from top to bottom.
@@ -28,12 +29,19 @@ struct RightFrame {
     let arrows = folding?.arrows ?? []
     var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
     if story.showsGist {
-      // Before a tear there is room for the word in a leader's ribbon, for those on a commit, and round a broken rule.
+      // Before a tear there is room for the word in a leader's ribbon, for those on a commit, for the disc of a remark, and round a
+      // broken rule; after one for a ``Panel/detour``.
       let commits = story.localEvents.filter { $0.event.kind == .commit }.map(\.event.time)
       let half = Elapsed(microseconds: story.typicalLatency.microseconds / 2)
+      let remarked = story.caption.callouts.map(\.at).filter { at in
+        arrows.contains { $0.start <= at && at < $0.end + story.typicalLatency * 2 }
+      }
       let rooms =
         (story.facts.leaderships.map(\.stretch.from) + commits).map { $0 + story.typicalLatency }
         + story.facts.violations.flatMap { [$0.at - half, $0.at + half] }
+        + remarked.map { $0 + Elapsed(microseconds: half.microseconds / 2) }
+        + (story.severance == nil
+          ? [] : story.facts.leaderships.filter { !$0.stretch.isOpen }.map { $0.stretch.to - half * 3 })
       drawn =
         Self.withoutSlivers(drawn, in: story, arrows) + rooms.filter { from + story.typicalLatency < $0 && $0 < to }
     }
@@ -94,7 +102,7 @@ struct RightFrame {
   }
 
   /// Lanes from `firstLane` down, with room for a wall where a cut separates neighbours, beside the bars if there are any.
-  func axes(firstLane: Double, bars: [(before: Double, behind: Double)] = []) -> Axes {
+  func axes(firstLane: Double, bars: [(before: Double, behind: Double)] = [], hasClients: Bool = true) -> Axes {
     /// From the lane to the next one. Between bars it is what these need.
     func distance(after index: Int, hasWall: Bool) -> Double {
       // Beside a wall there is room for the crosses of what it stops, unless lanes are very many.
@@ -106,15 +114,11 @@ struct RightFrame {
     }
     // An enlargement has the gaps of its overview, whichever cuts it shows; crowds have no walls.
     let cuts = story.facts.cuts.count > RowCapacity.alone / 2 ? story.cuts(on: time).singles : story.facts.cuts
-    let unwalled = story.showsGist && bars.isEmpty && gap < 42 ? cuts.filter { !$0.isWalled(among: order) } : []
-    let tinted = Set(
-      unwalled.filter { $0.isOfSomeLinks(among: story.timeline.nodes.count) }.flatMap { $0.sides.joined() })
     var positions: [Double] = []
     var y = firstLane
     for index in order.indices {
-      let hasWall = index > 0 && cuts.contains { $0.parts(order, after: index - 1) }
-      let isAsked = story.showsGist && story.isAsked(order[index])
-      if index > 0, tinted.contains(order[index - 1]) || tinted.contains(order[index]) { y += Self.roomForTint }
+      let hasWall = index > 0 && cuts.contains { story.hasWall(of: $0, among: order, after: index - 1) }
+      let isAsked = hasClients && story.showsGist && story.isAsked(order[index])
       // "B leads t2" stands below a ribbon that has clients above it.
       let hasWords =
         index > 0 && story.showsGist && story.isAsked(order[index - 1]) && story.comesToLead(order[index - 1])
@@ -129,8 +133,6 @@ struct RightFrame {
 
   /// Between a lane and the one above it, for the arrows of clients.
   private static let roomForClients = 42.0
-  /// What close lanes move apart beside the tint of a cut.
-  private static let roomForTint = 8.0
 
   // MARK: Drawing
 
@@ -148,7 +150,9 @@ struct RightFrame {
   ) -> (Panel, Double) {
     let hasClients = style.hasClients && hasClientsAtTop || style.leavesRoomForClients
     let hasWords = !style.isOverview && story.overwritingOfHeadline.map { $0.node == order.first } ?? false
-    let axes = axes(firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients || hasWords ? 16 : 0))
+    let axes = axes(
+      firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients || hasWords ? 16 : 0),
+      hasClients: style.hasClients)
     let bottom = (axes.positions.last ?? y) + 30 + (bystanders == nil ? 0 : Bystanders.height)
     for shade in shades {
       let rect = Rect(minX: time.position(shade.from), minY: y + 2, maxX: time.position(shade.to), maxY: bottom)

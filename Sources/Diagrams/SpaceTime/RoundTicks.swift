@@ -72,8 +72,7 @@ struct RoundTicks {
 
   /// Returns where the ticks stand.
   func draw(on panel: Panel, _ canvas: inout Canvas) -> [Rect] {
-    let tints = panel.severances.map(\.rect)
-    return arrows.map { arrow in
+    arrows.map { arrow in
       let ribbon = panel.lanes[arrow.target]?.stretches.last {
         $0.condition.isRibbon && $0.from <= arrow.end && arrow.end <= $0.to
       }
@@ -81,10 +80,8 @@ struct RoundTicks {
       let endsRibbon = hasCrosses && ribbon?.to == arrow.end && arrow.end < panel.story.to
       let place = panel.axes.point(arrow.end, arrow.target) + Point(endsRibbon ? 1 : 0, 0)
       let isOnPill = panel.pills.contains { $0.rect?.inset(by: -2).contains(place) ?? false }
-      // The crosses in a tint stand in one row, clear of any ribbon.
-      let isInTint = arrow.isLost && tints.contains { $0.contains(place) }
       let rect = Self.tick(
-        at: place, clearance: ribbon != nil && !endsRibbon || isOnPill || isInTint ? panel.style.ribbon + 1.5 : 2,
+        at: place, clearance: ribbon != nil && !endsRibbon || isOnPill ? panel.style.ribbon + 1.5 : 2,
         isLost: arrow.isLost)
       let tag = Tag(.mark, node: panel.story.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
       return Self.draw(rect, as: look(of: arrow), tag, on: &canvas)

@@ -57,7 +57,7 @@ enum SpaceTimeFigure {
     if story.showsGist, arrows.count <= 4 * mostArrows, story.facts.elections.count <= 10, overview.options.enlargements
     {
       let rounds = Double(arrows.count { $0.messageClass == .append }) / Double(story.nodes.count - 1)
-      if rounds * 7 <= overview.time.end - overview.time.start { return true }
+      if story.hasFlappingLinks || rounds * 7 <= overview.time.end - overview.time.start { return true }
     }
     guard arrows.count <= 2 * mostArrows, story.hasRoutineReplies, let period = story.heartbeatPeriod else {
       return false
@@ -73,14 +73,14 @@ enum SpaceTimeFigure {
   }
 
   /// The subtitle with the direction of time, and what is left out of the picture.
-  ///
-  /// - Parameter opening: stands for the subtitle of the caption.
-  static func subtitle(_ story: DrawnRun, _ options: FigureOptions, direction: String, opening: String? = nil) -> String
-  {
+  static func subtitle(_ story: DrawnRun, _ options: FigureOptions, direction: String) -> String {
     if let subtitle = options.subtitle { return subtitle }
     let isOrder = story.timeline.header.isOrder
     let way = isOrder ? direction.replacing("Time runs", with: "Order, not time, runs") : direction
-    var sentences = [opening ?? story.caption.subtitle, way].filter { !$0.isEmpty }
+    let endsEarly = story.showsGist && story.facts.outages.contains { !$0.stretch.isOpen && story.to < $0.stretch.to }
+    var sentences = [endsEarly ? story.caption.subtitleBeforeAftermath : story.caption.subtitle, way].filter {
+      !$0.isEmpty
+    }
     if let clock = story.facts.clock {
       sentences.append("\(clock.date(story.from)), times in \(clock.zone).")
     } else if let origin = story.timeline.header.origin {

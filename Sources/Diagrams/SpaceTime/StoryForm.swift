@@ -34,7 +34,7 @@ struct StoryForm {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
       guard story.nodes.count <= SpaceTimeFigure.mostStoryLanes, !isCut, !story.hasBurstOfRequests else { return nil }
     }
-    let callouts = SpaceTimeFigure.callouts(story, options)
+    let callouts = SpaceTimeFigure.callouts(story, options).inOrderOfCrosses(in: story)
     var first: Scene?
     var best: (scene: Scene, cost: Double)?
     for way in StoryPlan.ways(for: story, options, hasRemarks: !callouts.isEmpty, isForced: isForced) {
@@ -88,10 +88,7 @@ struct StoryForm {
     let way =
       (spared.isEmpty ? "" : SpaceTimeFigure.gistReading)
       + (plan.columns.count > 1 ? "Time runs down, and on in the second column." : "Time runs down.")
-    let endsEarly =
-      story.facts.outages.contains { !$0.stretch.isOpen && story.to < $0.stretch.to } && story.to < whole.to
-    let subtitle = SpaceTimeFigure.subtitle(
-      story, options, direction: way, opening: endsEarly ? story.caption.subtitleBeforeAftermath : nil)
+    let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
     let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas)
     var panels: [Panel] = []
     var bottom = top

@@ -113,8 +113,12 @@ struct StoryPlan {
     }
     var (spared, choices) = (Set<Arrow>(), orders(without: []))
     let idle = story.nodes.count > 5 ? idleRequests(among: arrows, in: story) : []
-    if !idle.isEmpty, LaneOrder.knots(of: arrows, in: story, choices[0].order) > 0 {
-      (spared, choices) = (idle, orders(without: idle))
+    let knots = idle.isEmpty ? 0 : LaneOrder.knots(of: arrows, in: story, choices[0].order)
+    if knots > 0 {
+      // A node whose request is spared seems not to be asked: that has to be worth more than one crossing.
+      let fewer = orders(without: idle)
+      let left = LaneOrder.knots(of: arrows.filter { !idle.contains($0) }, in: story, fewer[0].order)
+      if knots > left + 1 { (spared, choices) = (idle, fewer) }
     }
     let hasLateVote = arrows.contains { vote in
       vote.messageClass == .yes

@@ -56,7 +56,9 @@ struct StripForm {
   /// The gist: where it stands too upright to be followed, its weightiest passage is enlarged on the same lanes.
   init(gistOf plain: Overview, in whole: DrawnRun) {
     let plan = GistStrip(plain)
-    (story, self.whole, overview) = (plain.story, whole, plan.overview)
+    (story, self.whole, overview) = (
+      plan.overview.story, whole, plan.overview.telling(of: plan.lines + plan.zooms.flatMap(\.arrows))
+    )
     (bystanders, zooms, lines, ticks, terms) = (plan.bystanders, plan.zooms, plan.lines, plan.ticks, plan.terms)
     votes = VoteMatrix(of: overview, enlarged: zooms.map(\.shown))
     let shown = Set((lines + ticks.arrows).map(\.message))
@@ -132,6 +134,7 @@ struct StripForm {
       ribbon: Metrics.rightRibbon, labels: !zooms.isEmpty ? .none : isNamedOnce ? .rare : .all, hasBars: false,
       below: top)
     style.terms = terms
+    style.wordedBelow = zooms.first { $0.isOfClients }.map { $0.shown.from...$0.shown.to }
     let (panel, bottom) = frame.drawPanel(
       style, lines, discs.above, from: rows, shades: parts.flatMap(\.self), ticks: ticks, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)

@@ -44,7 +44,7 @@ struct TextureForm {
     let fewer = arranged == nil && !isEnlarged ? plain.withFewFollowers : nil
     let (overview, election) = (arranged?.overview ?? fewer?.0 ?? plain, arranged?.zooms)
     let bystanders = arranged?.bystanders ?? fewer?.1
-    (self.overview, self.story) = (overview, story)
+    self.story = story
     let crowd = Double(max(0, overview.order.count - (bystanders?.nodes.count ?? 0) - 5))
     let gap = story.showsGist ? max(44, (election == nil ? 60 : 50) - 4 * crowd) : max(36, 52 - 4 * crowd)
     frame = overview.frame(gap: gap, bystanders: bystanders)
@@ -63,6 +63,7 @@ struct TextureForm {
     let votes = VoteMatrix(of: overview, enlarged: zooms.map(\.shown)).flatMap {
       zooms.isEmpty || $0.isContested ? $0 : nil
     }
+    self.overview = story.showsGist && votes == nil ? overview.telling(of: zooms.flatMap(\.arrows)) : overview
     (self.zooms, self.votes) = (zooms.map { $0.sparing(votes) }, votes)
   }
 

@@ -56,6 +56,8 @@ struct VoteMatrix {
     // Nor is there where the headline is about one moment.
     if story.showsGist, overview.options.enlargements,
       Self.count(votesOf: split) <= Self.mostArrows || story.caption.focus != nil
+        || split.count
+          < story.seen.elections.count(where: { $0.outcome == .split && $0.start >= story.firstFault ?? .zero })
     {
       return nil
     }

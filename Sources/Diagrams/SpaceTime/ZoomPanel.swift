@@ -25,7 +25,9 @@ struct ZoomPanel {
   /// - Parameter chosen: the messages that it shows, where they are chosen from a gist.
   /// - Parameter width: of the page, or of its part up to the right edge of the panel.
   init?(
-    _ window: ZoomWindow, of story: DrawnRun, only chosen: [Arrow]? = nil, order: [NodeID], start: Double, width: Double
+    _ window: ZoomWindow, of story: DrawnRun, only chosen: [Arrow]? = nil, order: [NodeID], start: Double,
+    width: Double,
+    mayTear: Bool = true
   ) {
     let window = chosen == nil ? window.withoutSilentEnds(in: story) : window
     var part = story.part(from: window.from, to: window.to)
@@ -59,7 +61,8 @@ struct ZoomPanel {
       omitted.append(absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes")
     }
     let gap = max(
-      part.showsGist && order.count < 9 ? 50 : 42, Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
+      part.isDuel && order.count == 3 ? 104 : part.showsGist && order.count < 9 ? 50 : 42,
+      Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
     let torn = RightFrame(
       part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn + waiting + surplus, repeats),
       start: start,
@@ -68,7 +71,7 @@ struct ZoomPanel {
     let isTooFine = torn.time.shownLength < (story.stampUnit ?? .zero) * Self.leastStampsToScale
     guard !isTooFine || repeats.isEmpty else { return nil }
     frame =
-      isTooFine
+      isTooFine || !mayTear
       ? RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: gap) : torn
     // It has no row for crowds of cuts.
     guard part.cuts(on: frame.time).crowds.isEmpty else { return nil }
@@ -93,6 +96,9 @@ struct ZoomPanel {
     return panel
   }
 
+  /// Whether it shows what clients see of a gist, and no message that arrives.
+  var isOfClients: Bool { part.showsGist && !arrows.isEmpty && arrows.allSatisfy(\.isDoomed) }
+
   /// What the panel really shows: the window without the quiet at its ends.
   var shown: (from: Instant, to: Instant) {
     (frame.time.windows.first?.from ?? part.from, frame.time.windows.last?.to ?? part.to)
@@ -116,7 +122,8 @@ struct ZoomPanel {
 
   /// Among many lanes, lines may run behind the pills of the followers that they pass; its frame adds them where none does.
   var terms: Panel.Style.Terms {
-    part.showsGist && part.timeline.nodes.count > 4 && frame.order.count > 3 ? .ofCandidates : .all
+    if part.isDuel { return .own }
+    return part.showsGist && part.timeline.nodes.count > 4 && frame.order.count > 3 ? .ofCandidates : .all
   }
 
   /// From 0 to 1: how well its messages are slanted, since what stands upright is seen no better than in the overview. 1 where stamps
@@ -207,7 +214,8 @@ struct ZoomPanel {
   /// "enlarged 15 times", what is left out, and how exact the stamps are where the slopes of arrows depend on it.
   private func words(_ overview: RightFrame) -> String {
     let words =
-      enlargement(of: overview) + (part.showsGist && !arrows.isEmpty ? ", key messages only" : "")
+      enlargement(of: overview)
+      + (part.showsGist && !arrows.isEmpty && frame.time.end - frame.time.start > 210 ? ", key messages only" : "")
       + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
     guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }
     return "\(words); stamps: \(unit)"

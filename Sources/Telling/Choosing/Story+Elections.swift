@@ -36,6 +36,10 @@ extension Story {
     {
       return [remark(onCutOff: node, run, division)]
     }
+    // Of three that are under way together, none is the one after which others follow.
+    if run.count > 2, run[run.count - 1].start < first.candidacies[0].end ?? .zero, !words.votesAreSpent {
+      return [Draft(MoreAttempts(elections: run.sorted { $0.term < $1.term }), at: first.start, Weight.moreAttempts)]
+    }
     let opening = remarks(on: first, after: previous, decay: 0)
     let rest = Array(run.dropFirst())
     if rest.count == 1 { return opening + remarks(on: rest[0], after: first, decay: 4) }
@@ -150,7 +154,8 @@ extension Story {
   private func remark(on victory: Victory) -> Draft {
     var victory = victory
     // Of nodes that are left out only their part in it is not told.
-    if !isShown(victory.lateVoter) { victory.lateVoter = nil }
+    // Among many nodes some vote is always late.
+    if !isShown(victory.lateVoter) || facts.nodes.count > 5 { victory.lateVoter = nil }
     if !isShown(victory.decidingVoter) { victory.decidingVoter = nil }
     // How it all began matters less where more happened later.
     let isPrelude =

@@ -43,7 +43,13 @@ extension Story {
     told.append(Draft(StandsBehindCut(takeover: first), at: first.start, node: first.new.node, Weight.takeover))
     // A count of some of them would be wrong.
     if let next = rest.first, facts.leaderships.count <= Episodes.detailed {
-      told.append(Draft(MoreTakeovers(takeovers: rest), at: next.start, node: next.new.node, Weight.takeover))
+      let others = facts.leaderships.filter { lead in
+        lead.stretch.from > first.new.stretch.from && !rest.contains { $0.new == lead }
+      }
+      let areUncut = others.allSatisfy { lead in !facts.cuts.contains { $0.stretch.holds(at: lead.stretch.from) } }
+      let more = MoreTakeovers(
+        takeovers: rest, afterHeals: areUncut && rest.count <= 3 && others.count <= 3 ? others : [], cuts: facts.cuts)
+      told.append(Draft(more, at: next.start, node: next.new.node, Weight.takeover))
     }
     return told
   }

@@ -56,7 +56,7 @@ struct MoreBallots: Remark {
 }
 
 /// "A’s promise gives B two of three. B proposes x, which A has accepted, not y."
-struct Proposes: Remark {
+struct Proposes: RemarkOnMessage {
   let proposal: Proposal
   let majority: Majority
 
@@ -71,6 +71,12 @@ struct Proposes: Remark {
       opening.isEmpty ? "" : opening + ". ", "\(name) proposes \(words.value(value))", ending(value, words))
   }
 
+  func toldBriefly(in words: Wording) -> Prose {
+    var proposal = proposal
+    if proposal.value != nil { proposal.decidingVoter = nil }
+    return Proposes(proposal: proposal, majority: majority).told(in: words)
+  }
+
   /// Why it is not what the proposer was asked for.
   private func ending(_ value: LabelID, _ words: Wording) -> String {
     guard let own = proposal.own, own != value else { return "." }
@@ -83,7 +89,7 @@ struct Proposes: Remark {
 }
 
 /// "A’s acceptance gives B two of three. B decides x, 31 ms after it was asked."
-struct DecidesFirst: Remark {
+struct DecidesFirst: RemarkOnMessage {
   let first: FirstDecision
   let majority: Majority
 
@@ -102,6 +108,12 @@ struct DecidesFirst: Remark {
         return at == request.at ? " as soon as \(asked)." : ", \(at - request.at) after \(asked)."
       } ?? "."
     return say(opening, "\(name) \(words.decide.one) \(words.value(first.decision.value))", ending)
+  }
+
+  func toldBriefly(in words: Wording) -> Prose {
+    var first = first
+    first.decidingVoter = nil
+    return DecidesFirst(first: first, majority: majority).told(in: words)
   }
 }
 

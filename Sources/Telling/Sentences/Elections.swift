@@ -191,7 +191,7 @@ struct NoMajority: Remark {
 }
 
 /// "C’s yes gives A two of three. A leads t2, 341 ms after B’s crash."
-struct Wins: Remark {
+struct Wins: RemarkOnMessage {
   let victory: Victory
   let majority: Majority
 
@@ -206,6 +206,12 @@ struct Wins: Remark {
     }
     let ending = victory.lateVoter.map { ", before \(words.possessive($0)) \(words.vote.one) lands." } ?? "."
     return say(opening, "\(name) \(words.lead.one) at \(words.instant(victory.at))", ending)
+  }
+
+  func toldBriefly(in words: Wording) -> Prose {
+    var victory = victory
+    (victory.decidingVoter, victory.lateVoter) = (nil, nil)
+    return Wins(victory: victory, majority: majority).told(in: words)
   }
 
   /// What the time without a leader before an election was due to, as far as it is known.

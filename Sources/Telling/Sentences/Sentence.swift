@@ -18,6 +18,12 @@ protocol Remark: Sentence {
   func told(in words: Wording) -> Prose
 }
 
+/// A remark that names the message by which something came about, and can do without.
+protocol RemarkOnMessage: Remark {
+  /// For a picture that does not have the message.
+  func toldBriefly(in words: Wording) -> Prose
+}
+
 /// A sentence that can stand above a picture.
 protocol Headline: Sentence {
   /// Longest first.

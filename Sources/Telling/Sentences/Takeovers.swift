@@ -25,14 +25,22 @@ struct StandsBehindCut: Remark {
   }
 }
 
-/// "Four more takeovers follow, each by a node that is cut from the leader."
+/// "Two more takeovers, t3 and t5, each by a node that is cut from the leader. The leads of t4 and t6 begin after a heal."
 struct MoreTakeovers: Remark {
   let takeovers: [Takeover]
+  /// All other leads since the first takeover, where each begins while no link is cut.
+  let afterHeals: [Leadership]
+  let cuts: [Cut]
 
   func told(in words: Wording) -> Prose {
-    say(
-      "", Wording.capitalised(Wording.count(takeovers.count, "more takeover")),
-      " \(takeovers.count > 1 ? "follow, each" : "follows,") by a node that is cut from the \(words.leader.one).")
+    let (count, isOne) = (Wording.capitalised(Wording.count(takeovers.count, "more takeover")), takeovers.count == 1)
+    let cause = "by a node that is cut from the \(words.leader.one)."
+    guard !afterHeals.isEmpty else { return say("", count, " \(isOne ? "follows," : "follow, each") \(cause)") }
+    let (own, others) = (words.terms(takeovers.map(\.new.term)), words.terms(afterHeals.map(\.term)))
+    return say(
+      "", count,
+      ", \(own), \(isOne ? "" : "each ")\(cause) The \(afterHeals.count == 1 ? "lead" : "leads") of \(others)"
+        + " \(afterHeals.count == 1 ? "begins" : "begin") after a heal.")
   }
 }
 

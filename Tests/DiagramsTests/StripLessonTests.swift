@@ -1,0 +1,115 @@
+import Diagrams
+import Facts
+import Scenarios
+import Scenes
+import Testing
+import Timelines
+
+/// The strip of many nodes draws what its headline and its remarks speak of.
+struct StripLessonTests: SpaceTimeCases {
+  private struct Strip {
+    let run: Timeline
+    let facts: RunFacts
+    let scene: Scene
+
+    /// The receipts of the messages that have a head in it.
+    var receipts: [Event] {
+      let drawn = Set(scene.items.filter { $0.tag.kind == .arrowHead }.compactMap(\.tag.message))
+      return run.events.filter { $0.kind == .receive && drawn.contains(Int($0.message.index)) }
+    }
+  }
+
+  private func strip(_ name: String, _ seed: UInt64) throws -> Strip {
+    let run = try run(name, seed: seed, ["nodes": "\(8 + seed % 2)"])
+    let scene = try scene(run)
+    expectTruth(of: scene, "\(name), seed \(seed)")
+    return Strip(run: run, facts: RunFacts(of: run, in: library), scene: scene)
+  }
+
+  @Test(arguments: 0..<8 as Range<UInt64>)
+  func `a duel shows an acceptor that promises to both proposers and refuses one`(seed: UInt64) throws {
+    let strip = try strip("paxos-duelling", seed)
+    try #require(strip.facts.elections.count > 2)
+    let answers = strip.receipts.map { strip.run.message($0.message) }.filter { [.yes, .no].contains($0.messageClass) }
+    #expect(Set(answers.map(\.source)).count == 1 && Set(answers.map(\.target)).count == 2)
+    #expect(answers.contains { $0.messageClass == .no })
+    #expect(!words(in: strip.scene) { $0.kind == .pillText }.contains { $0.contains("–") })
+  }
+
+  @Test(arguments: 0..<8 as Range<UInt64>)
+  func `a blocked commit shows who waits, and the decision on its way to all`(seed: UInt64) throws {
+    let strip = try strip("two-phase-commit-blocked", seed)
+    let decisions = strip.facts.decided.dropFirst().map(\.at)
+    #expect(Set(strip.receipts.map(\.time)).isSuperset(of: decisions))
+    #expect(boxes(in: strip.scene) { $0.style == "prepared" }.count == strip.facts.transaction?.prepared.count)
+    let lanes = boxes(in: strip.scene) { $0.kind == .lane }.map(\.center.y)
+    let diamonds = strip.scene.items.filter { $0.tag.style == "decision" }
+    #expect(diamonds.count == strip.run.nodes.count)
+    for diamond in diamonds {
+      guard case .fill(let path, let color) = diamond.shape, let place = path.bounds?.center else { continue }
+      #expect(color != Theme.light.yes && lanes.contains { abs($0 - place.y) < 0.1 })
+    }
+  }
+
+  @Test func `each try of a client has a block that says what came of it`() throws {
+    var retried = 0
+    for seed in 0..<10 as Range<UInt64> {
+      let strip = try strip("raft-client-retry", seed)
+      let attempts = try #require(strip.facts.requests.first).attempts
+      guard (3...8).contains(attempts.count) else { continue }
+      retried += 1
+      let blocks = strip.scene.items.filter { $0.tag.kind == .strip && $0.tag.style == "try" }
+      #expect(blocks.map(\.tag.node) == attempts.map { strip.run.name($0.node) })
+      for said in words(in: strip.scene, where: { $0.kind == .stripText && $0.style == "try" }) where said.contains(":")
+      {
+        let number = try #require(Int(said.split { !$0.isNumber }[0]))
+        let isDown = number > 1 && attempts[number - 1].node == strip.facts.outages[0].node
+        #expect(said.hasSuffix("down") == isDown && said.hasSuffix("done") == (number == attempts.count), "\(said)")
+      }
+    }
+    #expect(retried >= 5)
+  }
+
+  @Test(arguments: ["raft-client-retry", "etcd", "raft-twenty-seconds", "paxos-duelling"], 0..<3 as Range<UInt64>)
+  func `a remark names the vote that elects only where that is drawn`(name: String, seed: UInt64) throws {
+    let strip = try strip(name, seed)
+    let consents = strip.receipts.filter { [.yes, .ok].contains(strip.run.message($0.message).messageClass) }
+    for node in strip.run.nodeIDs where !consents.contains(where: { strip.run.message($0.message).source == node }) {
+      for word in ["yes", "promise", "acceptance"] {
+        #expect(!strip.scene.saysWhole("\(strip.run.name(node))’s \(word) gives"))
+      }
+    }
+  }
+
+  @Test(arguments: 0..<8 as Range<UInt64>)
+  func `the promise that reports a command is drawn`(seed: UInt64) throws {
+    let strip = try strip("multi-paxos-leader-crash", seed)
+    let voters = strip.receipts.map { strip.run.message($0.message) }.filter { $0.messageClass == .yes }.map(\.source)
+    for node in strip.run.nodeIDs where strip.scene.saysWhole("\(strip.run.name(node))’s promise reports") {
+      #expect(voters.contains(node))
+    }
+  }
+
+  @Test func `a rival that loses is seen to ask, and to hear of the winner`() throws {
+    var losers = 0
+    for seed in 0..<16 as Range<UInt64> {
+      let strip = try strip("raft-split-vote", seed)
+      guard strip.facts.elections.count == 1, case .won(let winner, _) = strip.facts.elections[0].outcome else {
+        continue
+      }
+      for candidacy in strip.facts.elections[0].candidacies where candidacy.node != winner {
+        losers += 1
+        #expect(strip.receipts.contains { $0.time == candidacy.end }, "seed \(seed)")
+        #expect(strip.receipts.contains { strip.run.message($0.message).source == candidacy.node }, "seed \(seed)")
+      }
+    }
+    #expect(losers >= 4)
+  }
+
+  @Test(arguments: 0..<3 as Range<UInt64>)
+  func `a read that waits for a second and is refused fills the page`(seed: UInt64) throws {
+    let strip = try strip("etcd", seed)
+    let wait = try #require(boxes(in: strip.scene) { $0.style == "wait" }.first)
+    #expect(wait.width > strip.scene.width / 2)
+  }
+}
