@@ -17,7 +17,7 @@ struct CutLinksTests: SpaceTimeCases {
   func `overview and enlargement have the same lanes, and in both a wall names the sides that it parts`(seed: UInt64)
     throws
   {
-    let (_, scene) = try strip(seed, nodes: 4 + Int(seed / 2 % 6))
+    let (_, scene) = try strip(seed, nodes: 5 + Int(seed / 2 % 5))
     let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first)
     let names = texts(in: scene) { $0.kind == .laneName }.map(\.text)
     let (above, below) = (
@@ -33,6 +33,19 @@ struct CutLinksTests: SpaceTimeCases {
     let said = words(in: scene) { $0.kind == .wallText }
     #expect(!said.isEmpty && said.allSatisfy { $0.hasPrefix("C cut from A, B") })
     expectTruth(of: scene, "seed \(seed)")
+  }
+
+  @Test func `where one node votes for both sides, the cut is a row, with a cross for each heartbeat that it stops`()
+    throws
+  {
+    let (run, scene) = try strip(1, nodes: 4)
+    #expect(!scene.items.contains { $0.tag.kind == .wall })
+    #expect(words(in: scene) { $0.kind == .stripText }.contains("A, B do not reach C, and vice versa"))
+    let missed = run.events.filter { $0.kind == .drop && run.message($0.message).messageClass == .append }
+      .map { run.name(run.message($0.message).target) }
+    let crosses = scene.items.filter { $0.tag.style == "round lost" }.compactMap(\.tag.node)
+    #expect(!missed.isEmpty && crosses.sorted() == missed.sorted())
+    expectTruth(of: scene, "four nodes")
   }
 
   @Test func `the answer that ends a lead is seen to arrive, also from beyond the wall`() throws {

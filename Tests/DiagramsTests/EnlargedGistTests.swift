@@ -134,8 +134,8 @@ struct EnlargedGistTests: SpaceTimeCases {
 
   @Test func `the tally of a candidate is the votes that are drawn, and its own`() throws {
     let scene = try strip(run("raft-split-vote", seed: 4_679, ["nodes": "9"]))
-    let tallies = texts(in: scene) { $0.style == "happening" }.map {
-      "\($0.tag.node ?? "") \($0.text.string.prefix(6))"
+    let tallies = texts(in: scene) { $0.kind == .roleWord }.compactMap { tag, text in
+      text.string.firstMatch(of: /\d of 9/).map { "\(tag.node ?? "") \($0.output)" }
     }
     #expect(tallies.sorted() == ["A 4 of 9", "B 1 of 9", "C 4 of 9"])
     #expect(arrows(of: .yes, in: scene).count == 3 + 3 + 4)
@@ -167,8 +167,9 @@ struct EnlargedGistTests: SpaceTimeCases {
   @Test func `the tries of a client are numbered, and the first and the last are enlarged side by side`() throws {
     let scene = try strip(run("raft-client-retry", seed: 2_819, ["nodes": "9"]))
     let labels = words(in: scene) { $0.kind == .label }
-    #expect(Set(labels.filter { $0.hasPrefix("try ") }.map { $0.prefix(5) }) == ["try 1", "try 2", "try 3"])
+    #expect(words(in: scene) { $0.style == "try" }.map { $0.prefix(5) } == ["try 1", "try 2", "try 3"])
+    #expect(labels.filter { $0.hasPrefix("try ") }.map { $0.prefix(5) } == ["try 1", "try 3"])
     #expect(scene.items.count { $0.tag.style == "enlarged" } == 2 && !labels.contains("yes"))
-    #expect(labels.count { $0.hasPrefix("try 1") } == 2 && !scene.saysWhole("asks the others"))
+    #expect(!scene.saysWhole("asks the others"))
   }
 }

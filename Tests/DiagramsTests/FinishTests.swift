@@ -23,9 +23,11 @@ struct FinishTests: SpaceTimeCases {
     let run = try run("raft-client-retry", seed: 56_598, ["nodes": "7"])
     let scene = try scene(run)
     #expect(run.events.contains { $0.kind == .response && run.name($0.node) == "A" })
-    let marks = scene.items.filter { $0.tag.kind == .mark && $0.tag.node == "A" }.map(\.tag.style)
+    #expect(words(in: scene) { $0.style == "try" }.contains { $0.hasSuffix("down") })
+    let story = try self.scene(run) { $0.orientation = .down }
+    let marks = story.items.filter { $0.tag.kind == .mark && $0.tag.node == "A" }.map(\.tag.style)
     #expect(marks.contains("miss") && !marks.contains("response"))
-    #expect(words(in: scene) { $0.kind == .legendText }.contains("client: finds it down"))
+    #expect(words(in: story) { $0.kind == .legendText }.contains("client: finds it down"))
   }
 
   @Test(arguments: [65_379, 1, 2, 3, 4, 5] as [UInt64])
@@ -41,17 +43,21 @@ struct FinishTests: SpaceTimeCases {
     let lead = try #require(states.first { $0.role == .leader })
     let end = try #require(states.first { $0.node == lead.node && $0.time > lead.time })
     let cause = try #require(run.events.first { $0.kind == .receive && $0.time == end.time && $0.node == end.node })
-    #expect(try scene(run).items.contains { $0.tag.kind == .arrowHead && $0.tag.message == Int(cause.message.index) })
+    let scene = try scene(run)
+    let isWhole = scene.items.contains { $0.tag.kind == .arrowHead && $0.tag.message == Int(cause.message.index) }
+    let from = "from \(run.name(run.message(cause.message).source))"
+    #expect(isWhole || words(in: scene) { $0.style == "happening" }.contains { $0.hasPrefix(from) })
   }
 
   @Test(arguments: [2_071, 1, 2, 3, 4] as [UInt64])
   func `every try of a client is drawn`(seed: UInt64) throws {
     let run = try run("raft-client-retry", seed: seed, ["nodes": "5"])
     let scene = try scene(run)
-    // Each has a line and a head.
+    // Each has a line and a head, or a block.
     let arrows = boxes(in: scene) { $0.kind == .mark && $0.style == "request" }
     let below = boxes(in: scene) { $0.style == "enlarged" }.first?.minY ?? .infinity
-    #expect(arrows.count { $0.maxY < below } == 2 * run.events.count { $0.kind == .request })
+    let blocks = boxes(in: scene) { $0.kind == .strip && $0.style == "try" }
+    #expect(arrows.count { $0.maxY < below } + 2 * blocks.count == 2 * run.events.count { $0.kind == .request })
   }
 
   @Test(arguments: 0..<3 as Range<UInt64>)

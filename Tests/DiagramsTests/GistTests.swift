@@ -127,13 +127,23 @@ struct GistTests: SpaceTimeCases {
   }
 
   @Test(arguments: [(6, 1_049), (7, 9_567), (5, 5_946)] as [(Int, UInt64)])
-  func `links that fail have a wall where only their nodes have lanes, and nothing arrives through it`(
+  func `links that fail have a wall each time, and in the enlargement, and nothing arrives through it`(
     nodes: Int, seed: UInt64
   ) throws {
     let scene = try scene(run("raft-flapping-link", seed: seed, ["nodes": "\(nodes)"]))
-    #expect(scene.items.count { $0.tag.kind == .wall && $0.tag.style == "hatch" } == 3)
-    #expect(words(in: scene) { $0.style == "bystanders" }.contains { $0.hasSuffix("reach both sides throughout") })
+    #expect(scene.items.count { $0.tag.kind == .wall && $0.tag.style == "hatch" } == 3 + 1)
+    #expect(words(in: scene) { $0.kind == .wallText }.contains("C cut from A, B; the others reach both sides"))
     expectTruth(of: scene, "seed \(seed)")
+  }
+
+  @Test func `the leads that follow a heal are counted beside the takeovers`() throws {
+    let run = try run("raft-flapping-link", seed: 602_477, ["nodes": "6"])
+    let facts = RunFacts(of: run, in: library)
+    let uncut = facts.leaderships.dropFirst().filter { lead in
+      !facts.cuts.contains { $0.stretch.holds(at: lead.stretch.from) }
+    }
+    #expect(uncut.map(\.term.number) == [4, 6])
+    #expect(try scene(run).saysWhole("t4 and t6 follow a heal"))
   }
 
   @Test func `a split vote among takeovers is not the headline of a picture that tells of the takeovers`() throws {

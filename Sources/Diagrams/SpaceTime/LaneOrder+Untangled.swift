@@ -171,7 +171,7 @@ private struct Tangle {
     let near = order[...wall]
     let through = detours.filter { near.contains($0.source) != near.contains($0.target) }
     let parted = order.indices.filter { severance.sides.joined().contains(order[$0]) }
-    let aloof = parted.map { (leaders.contains(order[$0]) ? 1 : 0.3) * Double(max(wall - $0, $0 - wall - 1)) }
+    let aloof = parted.map { (leaders.contains(order[$0]) ? 5 : 0.3) * Double(max(wall - $0, $0 - wall - 1)) }
     return through.reduce(0) { $0 + ($1.isSpare ? Self.costs.aloof : Self.costs.cut) }
       + Self.costs.aloof * aloof.reduce(0, +)
   }

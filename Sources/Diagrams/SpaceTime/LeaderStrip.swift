@@ -185,12 +185,7 @@ struct LeaderStrip {
     guard slivers.count <= 4 else { return }
     var taken = time.start
     for block in slivers {
-      // A remark may tell how long nobody led, which is another time.
-      let none =
-        story.showsGist && !story.facts.cuts.isEmpty
-          && !story.facts.cuts[0].isComplete(among: story.timeline.nodes.count) && story.dialect.strip?.asks == .writer
-        ? story.dialect.stripQuestion : nil
-      let words = "\(none.map { "no \($0)" } ?? block.words[0]) for \(block.to - block.from)"
+      let words = "\(nameOfSliver ?? block.words[0]) for \(block.to - block.from)"
       let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
       let left = min(time.block(block.from, block.to, below: y).center.x - width / 2, time.end - width)
       let isTorn = time.folds.contains { $0.start - 4 < left + width && left < $0.end + 4 }
@@ -205,6 +200,14 @@ struct LeaderStrip {
         Tag(.stripText))
       taken = left + width + 10
     }
+  }
+
+  /// "no writes" behind a cut of some links. There a remark tells how long nobody leads, or two do, and that is another time.
+  private var nameOfSliver: String? {
+    guard story.showsGist, story.dialect.strip?.asks == .writer, let cut = story.facts.cuts.first,
+      !cut.isComplete(among: story.timeline.nodes.count)
+    else { return nil }
+    return story.dialect.stripQuestion.map { "no \($0)" }
   }
 
   /// The longest of its words that fit.

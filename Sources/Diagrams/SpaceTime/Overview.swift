@@ -85,9 +85,10 @@ struct Overview {
   /// The same without the remarks on what a passage spares, but for that which the headline is about.
   func withoutRemarks(sparedBy passage: Passage) -> Overview {
     var overview = self
-    // That a winner has asked for votes goes without saying where these are not enlarged.
+    // That a winner and its rivals have asked for votes goes without saying where these are not enlarged.
     func isImplied(_ callout: Callout) -> Bool {
-      !passage.window.contains(callout.at) && story.facts.notes.isEmpty
+      !passage.window.contains(callout.at) && story.facts.notes.isEmpty && !callout.tellsLoss
+        && !story.isFault(at: callout.at)
         && story.facts.elections.contains { election in
           guard case .won(let winner, let at) = election.outcome else { return false }
           return (winner == callout.node || election.candidacies.count > 1)

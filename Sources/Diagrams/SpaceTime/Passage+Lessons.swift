@@ -82,7 +82,7 @@ extension Passage {
       story.facts.outages.map(\.node) == [transaction.manager], let start = transaction.prepared.first?.at,
       let prepared = transaction.prepared.last?.at, let decided = story.facts.decided.first?.at, prepared < decided
     else { return nil }
-    let arrows = gist.exchanges.filter { $0.from <= prepared || $0.from == decided }.flatMap(\.arrows)
+    let arrows = gist.exchanges.filter { $0.from <= prepared || $0.to >= decided }.flatMap(\.arrows)
     guard let end = arrows.map(\.end).max(), end > decided else { return nil }
     return Passage(window: ZoomWindow(from: start, to: end), arrows: arrows)
   }

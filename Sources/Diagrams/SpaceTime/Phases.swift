@@ -63,7 +63,7 @@ extension DrawnRun {
   /// Whether it is of one transaction, and all who decide abort that.
   var isAborted: Bool {
     facts.transaction != nil && !facts.decided.isEmpty
-      && facts.decided.allSatisfy { timeline.text($0.value) == dialect.words[.abort].many }
+      && facts.decided.allSatisfy { timeline.text($0.value) != dialect.capabilities.goodEnd }
   }
 
   /// Whether it is of one transaction in two ``Phases``.

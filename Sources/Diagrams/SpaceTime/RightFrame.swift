@@ -149,7 +149,10 @@ struct RightFrame {
     shades: [(from: Instant, to: Instant)] = [], ticks: RoundTicks? = nil, _ page: Page, on canvas: inout Canvas
   ) -> (Panel, Double) {
     let hasClients = style.hasClients && hasClientsAtTop || style.leavesRoomForClients
-    let hasWords = !style.isOverview && story.overwritingOfHeadline.map { $0.node == order.first } ?? false
+    // Above the first lane there may be words on an overwritten entry, or on a ``Panel/detour``.
+    let isDeposed = story.severance != nil && story.arrows.contains { $0.target == order.first && story.deposes($0) }
+    let hasWords =
+      !style.isOverview && (isDeposed || story.overwritingOfHeadline.map { $0.node == order.first } ?? false)
     let axes = axes(
       firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients || hasWords ? 16 : 0),
       hasClients: style.hasClients)

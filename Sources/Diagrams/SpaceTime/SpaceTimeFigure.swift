@@ -184,6 +184,11 @@ extension DrawnRun {
     [facts.cuts.first?.stretch.from, facts.outages.first?.stretch.from].compactMap { $0 }.min()
   }
 
+  /// Whether a node falls or comes back, or a cut begins or ends.
+  func isFault(at instant: Instant) -> Bool {
+    (facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)).contains { $0.from == instant || $0.to == instant }
+  }
+
   /// What nodes know of the time at their milestones, as far as it lies in the picture; such a bar is no more torn than an arrow is.
   var doubts: [(from: Instant, to: Instant)] {
     facts.milestones.filter { contains($0.at) }.compactMap(\.bounds).map {

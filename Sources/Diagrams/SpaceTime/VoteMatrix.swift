@@ -49,15 +49,13 @@ struct VoteMatrix {
       Self.count(votesOf: story.seen.elections) > Self.mostArrows
     else { return nil }
     // The gist shows how an election was won; only where many votes were split, and no enlargement shows it, is there more to see.
-    let split = story.seen.elections.filter { election in
-      election.outcome == .split && election.start >= story.firstFault ?? .zero
-        && !enlarged.contains { $0.from <= election.start && election.start <= $0.to }
+    let split = story.seen.elections.filter { $0.outcome == .split && $0.start >= story.firstFault ?? .zero }
+    let isShown = split.contains { election in
+      enlarged.contains { $0.from <= election.start && election.start <= $0.to }
     }
     // Nor is there where the headline is about one moment.
     if story.showsGist, overview.options.enlargements,
-      Self.count(votesOf: split) <= Self.mostArrows || story.caption.focus != nil
-        || split.count
-          < story.seen.elections.count(where: { $0.outcome == .split && $0.start >= story.firstFault ?? .zero })
+      isShown || Self.count(votesOf: split) <= Self.mostArrows || story.caption.focus != nil
     {
       return nil
     }

@@ -25,7 +25,7 @@ struct StandsBehindCut: Remark {
   }
 }
 
-/// "Two more takeovers, t3 and t5, each by a node that is cut from the leader. The leads of t4 and t6 begin after a heal."
+/// "Two more takeovers, t3 and t5, each by a node that is cut from the leader. t4 and t6 follow a heal."
 struct MoreTakeovers: Remark {
   let takeovers: [Takeover]
   /// All other leads since the first takeover, where each begins while no link is cut.
@@ -39,8 +39,7 @@ struct MoreTakeovers: Remark {
     let (own, others) = (words.terms(takeovers.map(\.new.term)), words.terms(afterHeals.map(\.term)))
     return say(
       "", count,
-      ", \(own), \(isOne ? "" : "each ")\(cause) The \(afterHeals.count == 1 ? "lead" : "leads") of \(others)"
-        + " \(afterHeals.count == 1 ? "begins" : "begin") after a heal.")
+      ", \(own), \(isOne ? "" : "each ")\(cause) \(others) \(afterHeals.count == 1 ? "follows" : "follow") a heal.")
   }
 }
 
