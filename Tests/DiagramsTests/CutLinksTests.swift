@@ -31,7 +31,7 @@ struct CutLinksTests: SpaceTimeCases {
       #expect(before.contains("A") == before.contains("B") && before.contains("A") != before.contains("C"))
     }
     let said = words(in: scene) { $0.kind == .wallText }
-    #expect(!said.isEmpty && said.allSatisfy { $0.hasPrefix("C cut from A, B") })
+    #expect(!said.isEmpty && said.allSatisfy { $0.hasPrefix("A, B do not reach C") })
     expectTruth(of: scene, "seed \(seed)")
   }
 

@@ -132,7 +132,7 @@ struct GistTests: SpaceTimeCases {
   ) throws {
     let scene = try scene(run("raft-flapping-link", seed: seed, ["nodes": "\(nodes)"]))
     #expect(scene.items.count { $0.tag.kind == .wall && $0.tag.style == "hatch" } == 3 + 1)
-    #expect(words(in: scene) { $0.kind == .wallText }.contains("C cut from A, B; the others reach both sides"))
+    #expect(words(in: scene) { $0.kind == .wallText }.contains("A, B do not reach C; the others reach both sides"))
     expectTruth(of: scene, "seed \(seed)")
   }
 

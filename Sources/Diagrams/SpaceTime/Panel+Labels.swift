@@ -142,10 +142,11 @@ extension Panel {
       let words = arrow.words(
         target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
         withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect)
+      // Among the requests of an enlargement a bare "x1" would not be known for an answer.
+      let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : words
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
-        words: (decides ? ["\(arrow.short): quorum"] : [])
-          + words.filter { !isLabelledGist || !arrow.isAnswer || $0 != cargo },
+        words: (decides ? ["\(arrow.short): quorum"] : []) + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,

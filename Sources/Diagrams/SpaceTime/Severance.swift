@@ -71,12 +71,13 @@ extension DrawnRun {
 }
 
 extension Cut {
-  /// "C cut from A, B; the others reach both sides", longest first.
+  /// "A, B do not reach C; the others reach both sides", longest first.
   func wordsOfSeverance(in timeline: Timeline) -> [String] {
     let names = sides.sorted { $0.count < $1.count }.map { $0.map(timeline.name).joined(separator: ", ") }
     let outside = timeline.nodeIDs.filter { !sides.joined().contains($0) }
     let others = outside.count == 1 ? "\(timeline.name(outside[0])) reaches" : "the others reach"
-    let (cut, parted) = ("\(names[0]) cut from \(names[1])", names.joined(separator: " | "))
+    let verb = sides.allSatisfy { $0.count == 1 } ? "does" : "do"
+    let (cut, parted) = ("\(names[1]) \(verb) not reach \(names[0])", names.joined(separator: " | "))
     return ["\(cut); \(others) both sides", cut, "cut: \(parted)", parted, "cut"]
   }
 }
