@@ -123,7 +123,7 @@ struct ScenarioLessonTests {
   @Test(arguments: [
     ("raft-joint-consensus", "“voters A D E” is committed", "B and C are removed: A, D and E vote"),
     ("raft-membership-bug", "The new leader has other voters in its log: B, C, D, A and E", "Broken"),
-    ("etcd", "A steps down", "A refuses to read"),
+    ("etcd", "Without a majority, A steps down", "A refuses to read"),
   ])
   func `of two remarks of one instant the cause comes first`(name: String, cause: String, effect: String) throws {
     let callouts = try Caption(of: Told(ScenarioCatalog.scenario(named: name).run()).facts).callouts

@@ -267,7 +267,7 @@ import Timelines
     teller.end = 600
     #expect(
       Told(teller.timeline()).story.contains(
-        "300 ms: **C, cut off,** asks for a pre-vote; its term stays t1."))
+        "300 ms: **C, cut off,** asks for a pre-vote in vain; its term stays t1."))
   }
 
   @Test func `nodes named by numbers are called nodes, and other names keep their spelling`() {

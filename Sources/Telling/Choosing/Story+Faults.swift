@@ -62,6 +62,11 @@ extension Story {
       let news = HealedWithNews(cut: cut, leader: leader, message: message, isReplaced: isReplaced)
       return [Draft(news, at: leader.stretch.to, node: leader.node, weight)]
     }
+    if facts.cuts.count == 1, !facts.isImported, let lesson = preVote() as? DeposesNobody, let leader = division.leader,
+      lesson.candidacy.term == leader.term, facts.elections.allSatisfy({ $0.term <= leader.term })
+    {
+      return [Draft(HealedQuietly(cut: cut, candidacy: lesson.candidacy, leader: leader), at: cut.stretch.to, weight)]
+    }
     let healed = Healed(cut: cut, place: place, isReplaced: isReplaced)
     return [Draft(healed, at: cut.stretch.to, weight - Weight.lessForPlainHeal)]
   }

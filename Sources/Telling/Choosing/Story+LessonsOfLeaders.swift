@@ -42,6 +42,7 @@ extension Story {
       return RivalElected(old: old, new: new, cut: division.cut)
     }
     guard let overlap = facts.overlaps.first, overlap.terms.first != overlap.terms.last else { return nil }
+    if let takeover = onlyTakeover { return TakesOverBehindCut(takeover: takeover) }
     // That news of an election needs a moment is no lesson where leaders come and go.
     return facts.leaderships.count > 2 && !isLasting(overlap) ? nil : StillLeads(overlap: overlap)
   }

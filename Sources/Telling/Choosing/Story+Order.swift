@@ -28,7 +28,7 @@ extension Moment {
     case is DiskChanges, is Complains: self.init(.note)
     case is ComesBack, is WakesOutlived: self.init(.restart, .resume)
     case is NetworkCut, is LeaderCut, is CutSparesLeader: self.init(.partition)
-    case is Healed: self.init(.heal)
+    case is Healed, is HealedQuietly: self.init(.heal)
     case is ClockGoesWrong: self.init(.clock)
     case is HandsOver: self.init(.transfer)
     case let step as TakesStep: self.init(.note, text: step.milestone.text)

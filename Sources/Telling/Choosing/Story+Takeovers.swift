@@ -4,9 +4,9 @@ import Timelines
 // Links that fail again and again: what they do is told once in full, and then counted.
 
 extension Story {
-  /// Whether all cuts of a simulated run, two at least, are of the same few links, and leave every leader its majority.
-  private var hasFlappingLinks: Bool {
-    guard (2...Episodes.detailed).contains(facts.cuts.count), !facts.isImported, words.votesAreSpent else {
+  /// Whether all cuts of a simulated run are of the same few links, and leave every leader its majority.
+  private var hasCutLinks: Bool {
+    guard (1...Episodes.detailed).contains(facts.cuts.count), !facts.isImported, words.votesAreSpent else {
       return false
     }
     let first = facts.cuts[0]
@@ -16,7 +16,13 @@ extension Story {
   }
 
   /// Whether its remarks are about nodes that take over again and again; a split vote among these is then not the lesson.
-  var tellsOfTakeovers: Bool { hasFlappingLinks && takeovers.count > 1 }
+  var tellsOfTakeovers: Bool { hasCutLinks && facts.cuts.count > 1 && takeovers.count > 1 }
+
+  /// The only change of the leader, where one cut of some links has brought it about.
+  var onlyTakeover: Takeover? {
+    hasCutLinks && facts.cuts.count == 1 && facts.leaderships.count == 2 && isShown(facts.leaderships[1].node)
+      ? takeovers.first : nil
+  }
 
   private var takeovers: [Takeover] {
     zip(facts.leaderships, facts.leaderships.dropFirst()).prefix(Episodes.detailed).compactMap { old, new in
@@ -31,11 +37,14 @@ extension Story {
     }
   }
 
-  /// The same remarks where links do not flap; else the first cut and the first takeover speak for the others.
+  /// The same remarks where more than some links are cut; else the first cut and the first takeover speak for the others.
   func withFlappingToldOnce(_ drafts: [Draft]) -> [Draft] {
-    guard hasFlappingLinks else { return drafts }
-    let again = CutRecurs(cuts: Array(facts.cuts.dropFirst()))
-    let drafts = drafts.compactMap(toldOfFirstCut) + [Draft(again, at: again.cuts[0].stretch.from, Weight.cutRecurs)]
+    guard hasCutLinks else { return drafts }
+    var drafts = drafts
+    if facts.cuts.count > 1 {
+      let again = CutRecurs(cuts: Array(facts.cuts.dropFirst()))
+      drafts = drafts.compactMap(toldOfFirstCut) + [Draft(again, at: again.cuts[0].stretch.from, Weight.cutRecurs)]
+    }
     let takeovers = takeovers
     guard let first = takeovers.first else { return drafts }
     let rest = Array(takeovers.dropFirst())
@@ -76,6 +85,12 @@ extension Story {
     func isOf(_ takeover: Takeover) -> Bool {
       (draft.sentence as? Wins)?.victory.term == takeover.new.term
         || (draft.sentence as? StepsDownOnMessage)?.leadership == takeover.old
+    }
+    // That the news of a victory needs a moment is no lesson beside it.
+    if let overlap = (draft.sentence as? SeveralLead)?.overlap, overlap.stretch.from == first.new.stretch.from,
+      !isLasting(overlap)
+    {
+      return nil
     }
     let isStart = draft.sentence is Stands || draft.sentence is MissesHeartbeats || draft.sentence is LosesPatience
     if rest.contains(where: isOf) || isStart && ([first] + rest).contains(where: { $0.start == draft.at }) {

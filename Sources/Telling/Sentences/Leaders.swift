@@ -43,7 +43,8 @@ struct StepsDownOnMessage: Remark {
   }
 }
 
-/// "A steps down 150 ms into the cut", "A steps down, now in t3."
+/// "Without a majority, A steps down by itself, 150 ms into the cut", "A steps down 2 s into the apparent cut",
+/// "A steps down, now in t3."
 struct GivesUp: Remark {
   let leadership: Leadership
   /// The cut that had left it without a majority.
@@ -58,6 +59,7 @@ struct GivesUp: Remark {
     let since = cut.map { cut in
       " \(Wording.length(cut.stretch.start, leadership.stretch.finish)) into \(cut.provenance == .logged ? "the cut" : "the apparent cut")."
     }
+    if let since, !words.isOfLogs { return say("Without a majority, ", "\(name) steps down", " by itself,\(since)") }
     return say("", "\(name) steps down", since ?? (term.isKnown ? ", still\(words.era("in", term))." : "."))
   }
 }
@@ -82,7 +84,7 @@ struct HandsOver: Remark, Headline {
   }
 }
 
-/// "C, cut off, asks for a pre-vote; its term stays t1", "C, cut off from A, …".
+/// "C, cut off, asks for a pre-vote in vain; its term stays t1", "C, cut off from A, …".
 struct AsksFirst: Remark {
   let candidacy: PreCandidacy
   let cut: Cut
@@ -96,7 +98,22 @@ struct AsksFirst: Remark {
       ?? (cut.sides.contains([candidacy.node]) ? "" : " from a majority")
     return say(
       "", "\(words.name(candidacy.node)), \(sure)cut off\(extent),",
-      " asks for a \(words.dialect.words[.preVote].one); its \(words.era.one) stays \(words.term(candidacy.term)).")
+      " asks for a \(words.dialect.words[.preVote].one)\(words.isOfLogs ? "" : " in vain"); its \(words.era.one) stays \(words.term(candidacy.term))."
+    )
+  }
+}
+
+/// "Healed. C is still in t1, so A has no reason to step down."
+struct HealedQuietly: Remark {
+  let cut: Cut
+  let candidacy: PreCandidacy
+  let leader: Leadership
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", words.healed(cut),
+      " \(words.name(candidacy.node)) is still\(words.era("in", candidacy.term)), "
+        + "so \(words.name(leader.node)) has no reason to step down.")
   }
 }
 

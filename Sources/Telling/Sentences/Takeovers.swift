@@ -13,6 +13,19 @@ struct Takeover: Sentence {
   var start: Instant { election.candidacies.first { $0.node == new.node }?.start ?? election.start }
 }
 
+/// "Cut from A, but not from a majority, C takes over."
+struct TakesOverBehindCut: Headline {
+  let takeover: Takeover
+
+  func wordings(in words: Wording) -> [String] {
+    let (old, new) = (words.name(takeover.old.node), words.name(takeover.new.node))
+    return [
+      "Cut from \(old), but not from a majority, \(new) takes over",
+      "Cut from the \(words.leader.one), a node takes over",
+    ]
+  }
+}
+
 /// "C, cut from A, gets no heartbeats. It times out and stands in t2."
 struct StandsBehindCut: Remark {
   let takeover: Takeover
