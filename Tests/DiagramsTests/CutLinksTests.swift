@@ -14,24 +14,20 @@ struct CutLinksTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<24 as Range<UInt64>)
-  func `overview and enlargement have the same lanes, and in both a wall names the sides that it parts`(seed: UInt64)
-    throws
+  func `the overview has the two sides of a wall that names them, and a map names who reaches both`(seed: UInt64) throws
   {
-    let (_, scene) = try strip(seed, nodes: 5 + Int(seed / 2 % 5))
+    let (run, scene) = try strip(seed, nodes: 5 + Int(seed / 2 % 5))
     let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first)
-    let names = texts(in: scene) { $0.kind == .laneName }.map(\.text)
-    let (above, below) = (
-      names.filter { $0.position.y < enlargement.minY }, names.filter { $0.position.y > enlargement.minY }
-    )
-    #expect(above.map(\.string) == below.map(\.string))
+    let names = texts(in: scene) { $0.kind == .laneName }.map(\.text).filter { $0.position.y < enlargement.minY }
     let walls = boxes(in: scene) { $0.kind == .wall && $0.style?.hasPrefix("cut ") == true }
-    #expect(walls.count == 2)
-    for (wall, names) in zip(walls, [above, below]) {
-      let before = Set(names.filter { $0.position.y < wall.minY }.map(\.string))
-      #expect(before.contains("A") == before.contains("B") && before.contains("A") != before.contains("C"))
-    }
+    let wall = try #require(walls.first)
+    #expect(walls.allSatisfy { $0.maxY < enlargement.minY })
+    let before = Set(names.filter { $0.position.y < wall.minY }.map(\.string))
+    #expect(before.contains("A") == before.contains("B") && before.contains("A") != before.contains("C"))
     let said = words(in: scene) { $0.kind == .wallText }
     #expect(!said.isEmpty && said.allSatisfy { $0.hasPrefix("A, B do not reach C") })
+    let others = run.nodeIDs.dropFirst(3).map { run.name($0) }.joined(separator: ", ")
+    #expect(words(in: scene) { $0.style == "links" }.contains(others))
     expectTruth(of: scene, "seed \(seed)")
   }
 
@@ -48,34 +44,17 @@ struct CutLinksTests: SpaceTimeCases {
     expectTruth(of: scene, "four nodes")
   }
 
-  @Test func `the answer that ends a lead is seen to arrive, also from beyond the wall`() throws {
-    var detours = 0
+  @Test func `the answer that ends a lead is seen to arrive`() throws {
+    var answers = 0
     for seed in stride(from: 1 as UInt64, to: 40, by: 2) {
       let (run, scene) = try strip(seed)
       let end = try #require(RunFacts(of: run, in: library).leaderships.first).stretch.to
       guard let answer = run.events.first(where: { $0.kind == .receive && $0.time == end }) else { continue }
-      if scene.items.contains(where: { $0.tag.kind == .arrowHead && $0.tag.message == Int(answer.message.index) }) {
-        continue
-      }
-      detours += 1
-      #expect(scene.items.contains { $0.tag.style == "detour" && $0.tag.node == "A" }, "seed \(seed)")
-      let from = "from \(run.name(run.message(answer.message).source))"
-      #expect(words(in: scene) { $0.style == "happening" }.contains { $0.hasPrefix(from) }, "seed \(seed)")
+      answers += 1
+      let heads = scene.items.filter { $0.tag.kind == .arrowHead }.compactMap(\.tag.message)
+      #expect(heads.contains(Int(answer.message.index)), "seed \(seed)")
     }
-    #expect(detours >= 5)
-  }
-
-  @Test func `a short overlap of two leaders is measured`() throws {
-    var measured = 0
-    for seed in stride(from: 1 as UInt64, to: 40, by: 2) {
-      let (run, scene) = try strip(seed)
-      for said in words(in: scene, where: { $0.style == "happening" }) where said.hasPrefix("two leaders for") {
-        let overlap = try #require(RunFacts(of: run, in: library).overlaps.first).stretch
-        #expect(said == "two leaders for \(overlap.to - overlap.from)")
-        measured += 1
-      }
-    }
-    #expect(measured >= 5)
+    #expect(answers >= 5)
   }
 
   @Test(arguments: [0, 2, 4, 6, 8] as [UInt64])

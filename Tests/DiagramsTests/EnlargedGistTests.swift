@@ -166,8 +166,9 @@ struct EnlargedGistTests: SpaceTimeCases {
 
   @Test func `the tries of a client are numbered, and the first and the last are enlarged side by side`() throws {
     let scene = try strip(run("raft-client-retry", seed: 2_819, ["nodes": "9"]))
-    let labels = words(in: scene) { $0.kind == .label }
-    #expect(words(in: scene) { $0.style == "try" }.map { $0.prefix(5) } == ["try 1", "try 2", "try 3"])
+    let labels = words(in: scene) { $0.kind == .label && $0.style != "try" }
+    let tries = words(in: scene) { $0.style == "try" }.filter { $0.hasPrefix("try ") }
+    #expect(tries.map { $0.prefix(5) } == ["try 1", "try 2", "try 3"])
     #expect(labels.filter { $0.hasPrefix("try ") }.map { $0.prefix(5) } == ["try 1", "try 3"])
     #expect(scene.items.count { $0.tag.style == "enlarged" } == 2 && !labels.contains("yes"))
     #expect(!scene.saysWhole("asks the others"))

@@ -53,11 +53,11 @@ struct FinishTests: SpaceTimeCases {
   func `every try of a client is drawn`(seed: UInt64) throws {
     let run = try run("raft-client-retry", seed: seed, ["nodes": "5"])
     let scene = try scene(run)
-    // Each has a line and a head, or a block.
+    // Each has a line and a head, or comes from the lane of the client in pieces between the other lanes.
     let arrows = boxes(in: scene) { $0.kind == .mark && $0.style == "request" }
     let below = boxes(in: scene) { $0.style == "enlarged" }.first?.minY ?? .infinity
-    let blocks = boxes(in: scene) { $0.kind == .strip && $0.style == "try" }
-    #expect(arrows.count { $0.maxY < below } + 2 * blocks.count == 2 * run.events.count { $0.kind == .request })
+    let upright = Set(boxes(in: scene) { $0.kind == .mark && $0.style == "try" }.map(\.center.x))
+    #expect(arrows.count { $0.maxY < below } + 2 * upright.count == 2 * run.events.count { $0.kind == .request })
   }
 
   @Test(arguments: 0..<3 as Range<UInt64>)

@@ -127,12 +127,12 @@ struct GistTests: SpaceTimeCases {
   }
 
   @Test(arguments: [(6, 1_049), (7, 9_567), (5, 5_946)] as [(Int, UInt64)])
-  func `links that fail have a wall each time, and in the enlargement, and nothing arrives through it`(
+  func `links that fail have a wall each time, and a map, and nothing arrives through it`(
     nodes: Int, seed: UInt64
   ) throws {
     let scene = try scene(run("raft-flapping-link", seed: seed, ["nodes": "\(nodes)"]))
-    #expect(scene.items.count { $0.tag.kind == .wall && $0.tag.style == "hatch" } == 3 + 1)
-    #expect(words(in: scene) { $0.kind == .wallText }.contains("A, B do not reach C; the others reach both sides"))
+    #expect(scene.items.count { $0.tag.kind == .wall && $0.tag.style == "hatch" } == 3)
+    #expect(words(in: scene) { $0.style == "links" }.contains("Links during each cut"))
     expectTruth(of: scene, "seed \(seed)")
   }
 
@@ -164,10 +164,10 @@ struct GistTests: SpaceTimeCases {
           let new = value(above: "in its place")
           #expect(facts.overwritings.contains { run.text($0.old) == old && run.text($0.new) == new })
         }
-        if let copy = value(above: "no effect") {
+        if let copy = value(above: "repeat, skipped") {
           copies += 1
           #expect(copy == value(above: "takes effect"))
-          #expect(facts.commitments.count { run.text($0.value) == copy } == 1 + cells.count { $0 == "no effect" })
+          #expect(facts.commitments.count { run.text($0.value) == copy } == 1 + cells.count { $0 == "repeat, skipped" })
         }
       }
     }

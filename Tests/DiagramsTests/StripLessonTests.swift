@@ -31,9 +31,25 @@ struct StripLessonTests: SpaceTimeCases {
     let strip = try strip("paxos-duelling", seed)
     try #require(strip.facts.elections.count > 2)
     let answers = strip.receipts.map { strip.run.message($0.message) }.filter { [.yes, .no].contains($0.messageClass) }
-    #expect(Set(answers.map(\.source)).count == 1 && Set(answers.map(\.target)).count == 2)
-    #expect(answers.contains { $0.messageClass == .no })
+    let refuser = try #require(answers.first { $0.messageClass == .no }).source
+    #expect(Set(answers.filter { $0.source == refuser }.map(\.target)).count == 2)
     #expect(!words(in: strip.scene) { $0.kind == .pillText }.contains { $0.contains("–") })
+  }
+
+  @Test(arguments: ["paxos-duelling", "raft-split-vote"])
+  func `the second of two plots has every vote of the majority that decides`(name: String) throws {
+    var pages = 0
+    for seed in 0..<16 as Range<UInt64> {
+      let strip = try strip(name, seed)
+      guard strip.scene.saysWhole("on in the second plot") else { continue }
+      pages += 1
+      let winner = try #require(strip.facts.leaderships.last).node
+      let votes = strip.receipts.map { strip.run.message($0.message) }.filter {
+        $0.messageClass == .yes && $0.target == winner
+      }
+      #expect(Set(votes.map(\.source) + [winner]).count > strip.run.nodes.count / 2, "seed \(seed)")
+    }
+    #expect(pages >= 2)
   }
 
   @Test(arguments: 0..<8 as Range<UInt64>)
@@ -51,21 +67,22 @@ struct StripLessonTests: SpaceTimeCases {
     }
   }
 
-  @Test func `each try of a client has a block that says what came of it`() throws {
+  @Test func `each try of a client is an arrow to the node that is asked, and a cross where that is down`() throws {
     var retried = 0
     for seed in 0..<10 as Range<UInt64> {
       let strip = try strip("raft-client-retry", seed)
       let attempts = try #require(strip.facts.requests.first).attempts
       guard (3...8).contains(attempts.count) else { continue }
       retried += 1
-      let blocks = strip.scene.items.filter { $0.tag.kind == .strip && $0.tag.style == "try" }
-      #expect(blocks.map(\.tag.node) == attempts.map { strip.run.name($0.node) })
-      for said in words(in: strip.scene, where: { $0.kind == .stripText && $0.style == "try" }) where said.contains(":")
-      {
-        let number = try #require(Int(said.split { !$0.isNumber }[0]))
-        let isDown = number > 1 && attempts[number - 1].node == strip.facts.outages[0].node
-        #expect(said.hasSuffix("down") == isDown && said.hasSuffix("done") == (number == attempts.count), "\(said)")
+      func nodes(_ style: String) -> [String] {
+        strip.scene.items.filter { $0.tag.kind == .mark && $0.tag.style == style }.compactMap(\.tag.node)
       }
+      let missed = attempts.filter { attempt in
+        strip.facts.outages.contains { $0.node == attempt.node && $0.stretch.holds(at: attempt.at) }
+      }
+      #expect(Set(nodes("try")) == Set(attempts.map { strip.run.name($0.node) }), "seed \(seed)")
+      #expect(Set(nodes("miss")) == Set(missed.map { strip.run.name($0.node) }), "seed \(seed)")
+      #expect(nodes("answer").last == attempts.last.map { strip.run.name($0.node) }, "seed \(seed)")
     }
     #expect(retried >= 5)
   }

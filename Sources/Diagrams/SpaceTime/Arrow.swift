@@ -146,3 +146,8 @@ extension Arrow {
     return max(from, start)...min(to, end)
   }
 }
+
+extension [Arrow] {
+  /// As a run has them: copies of one message by their arrivals.
+  var inOrderOfSending: [Arrow] { sorted { ($0.start, $0.message, $0.end) < ($1.start, $1.message, $1.end) } }
+}

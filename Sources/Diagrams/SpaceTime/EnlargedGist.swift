@@ -10,30 +10,36 @@ struct EnlargedGist {
   /// One, or two side by side.
   let zooms: [ZoomPanel]
 
-  /// Nil where no remark tells of an exchange, or where that cannot be enlarged.
+  /// Of a duel what one acceptor sees, of a blocked commit both phases, and else the exchanges of which the weightiest remarks tell. Nil where
+  /// no remark tells of any, or where they cannot be enlarged.
   init?(_ gist: Gist, in plain: Overview) {
-    if let few = (Passage.duel(in: plain.story) ?? Passage.wait(in: plain)).flatMap({ Self(only: $0, in: plain) }) {
-      self = few
+    if let duel = Passage.duel(in: plain.story).flatMap({ Self(only: $0, in: plain) }) {
+      self = duel
       return
     }
     guard let weightiest = Passage.blockade(of: gist, in: plain.story) ?? ZoomWindow.passage(of: gist, in: plain),
-      let enlarged = plain.severed.flatMap({ Self(weightiest, of: gist, in: $0) })
-        ?? Self(weightiest, of: gist, in: plain)
+      let enlarged = Self(aroundCut: weightiest, in: plain) ?? Self(weightiest, of: gist, in: plain)
     else { return nil }
     self = enlarged
   }
 
   /// On the lanes that a passage has chosen itself.
   private init?(only passage: Passage, in plain: Overview) {
-    let lanes = plain.untangled(for: passage.arrows).order.filter { !passage.absent.contains($0) }
-    guard plain.options.nodes.isEmpty,
-      let (overview, row) = plain.narrowed(to: lanes) ?? plain.narrowed(to: lanes.reversed()),
-      let zoom = overview.enlargement(ofAll: passage)
+    guard plain.options.nodes.isEmpty, let (overview, row) = plain.untangled(for: passage),
+      let zoom = overview.enlargement(of: passage)
     else { return nil }
     (self.overview, bystanders, zooms) = (overview, row, [zoom])
   }
 
-  /// Nil also where a line that is needed would go through the wall of a ``Severance``.
+  /// Below the two sides of a ``Severance``, on lanes of its own; nil where the run has none.
+  private init?(aroundCut weightiest: Passage, in plain: Overview) {
+    let told = plain.withoutRemarks(sparedBy: weightiest)
+    guard let sides = told.severed else { return nil }
+    let passage = weightiest.untilReturn(in: told.story).aroundCut(in: told)
+    guard let zoom = told.onLanes(of: passage, like: sides.order).enlargement(of: passage) else { return nil }
+    (overview, bystanders, zooms) = (sides, nil, [zoom])
+  }
+
   private init?(_ weightiest: Passage, of gist: Gist, in plain: Overview) {
     var told = plain.withoutRemarks(sparedBy: weightiest)
     let story = told.story
@@ -41,8 +47,7 @@ struct EnlargedGist {
       weightiest.fromCrash(in: told) ?? weightiest.fromFirstRound(of: gist, in: story)
       ?? weightiest.untilReturn(in: story)
     // Of the election and the tries between the two rounds of a command, the overview says enough.
-    if story.facts.requests.contains(where: { $0.attempts.count > 2 }) || passage.firstRound(of: gist, in: story) != nil
-    {
+    if story.isRetried || passage.firstRound(of: gist, in: story) != nil {
       passage = passage.lastRound(of: gist, in: story)
       told = told.withoutRemarks(sparedBy: passage)
     }
@@ -52,12 +57,15 @@ struct EnlargedGist {
     let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: story))
     let shown = arranged == nil ? passage : fewer
     let lanes = overview.order.filter { !shown.absent.contains($0) }
-    let through = shown.essentials(in: story).filter { story.piercesWall($0, among: lanes) }
-    guard through.allSatisfy({ story.isSpareDetour($0, among: shown.arrows) }) else { return nil }
     let pair = shown.firstRound(of: gist, in: story).flatMap {
       overview.enlargements(of: $0.thinned(on: lanes, in: overview), beside: shown)
     }
     guard let zooms = pair ?? overview.enlargement(of: shown).map({ [$0] }) else { return nil }
-    (self.overview, bystanders, self.zooms) = (overview, arranged?.1, zooms)
+    if let (few, row) = overview.withLanesOfClient {
+      (self.overview, bystanders, self.zooms) = (few, row, zooms)
+      return
+    }
+    // A row for one node would take the room of its lane.
+    (self.overview, bystanders, self.zooms) = (overview, fewer.absent.count > 1 ? arranged?.1 : nil, zooms)
   }
 }

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -18,16 +19,18 @@ struct GistStrip {
 
   init(_ plain: Overview) {
     let gist = Gist(of: plain.story)
+    let fewer = Passage(window: ZoomWindow(from: plain.story.from, to: plain.story.to), arrows: gist.arrows)
+      .withoutUnanswered(in: plain.story).arrows
     let isSteep = ZoomWindow.isSteep(plain)
     let enlarged = isSteep && plain.options.enlargements ? EnlargedGist(gist, in: plain) : nil
-    overview = enlarged?.overview ?? (isSteep ? plain : plain.untangled(for: gist.arrows))
+    overview = enlarged?.overview ?? (isSteep ? plain : plain.untangled(for: fewer))
     (bystanders, zooms) = (enlarged?.bystanders, enlarged?.zooms ?? [])
     let lanes = overview.frame(gap: 0, bystanders: bystanders).order
     let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
     let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zooms)
     var losses = zooms.isEmpty ? [] : Self.commonLosses(among: wanted, in: overview)
     let others = wanted.filter { !losses.contains($0) }
-    lines = zooms.isEmpty ? others : Self.withoutBlots(others, in: overview)
+    lines = zooms.isEmpty ? others.filter { isSteep || fewer.contains($0) } : Self.withoutBlots(others, in: overview)
     // Where no wall stands, a node that misses its leader has crosses in place of its ticks.
     losses += (zooms.isEmpty ? [] : between).filter { [overview] in
       $0.messageClass == .append && plain.story.contains($0.end)
@@ -39,7 +42,10 @@ struct GistStrip {
     }
     let drawn = Set(lines.map(\.message))
     // Under leaders that come and go, ticks would be a fringe on every lane.
-    let isTicked = !plain.story.hasFlappingLinks && !plain.story.isDuel || zooms.isEmpty
+    let isTicked =
+      zooms.isEmpty
+      ? isSteep || !plain.story.dialect.capabilities.has(.decree)
+      : !plain.story.hasFlappingLinks && !plain.story.isDuel && overview.tries == nil
     let rest = overview.arrows.filter { isTicked && !drawn.contains($0.message) && lanes.contains($0.target) }
     terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
     ticks = RoundTicks(among: rest, in: overview, terms: terms).adding(losses)
@@ -60,7 +66,7 @@ struct GistStrip {
     of gist: Gist, among arrows: [Arrow], on lanes: [NodeID], _ overview: Overview, above zooms: [ZoomPanel]
   ) -> [Arrow] {
     let kept = Set(gist.arrows.map(\.message))
-    let stopped = firstAtWalls(arrows, on: lanes, passing: zooms.isEmpty ? kept : [])
+    let stopped = firstAtWalls(arrows, on: lanes, overview.time, passing: zooms.isEmpty ? kept : [])
     guard !zooms.isEmpty else {
       return arrows.filter { ($0.fate == .lost(.partition) ? stopped : kept).contains($0.message) }
     }
@@ -120,13 +126,20 @@ struct GistStrip {
   /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others.
   ///
   /// - Parameter passing: the messages that may pass other lanes on their way to the cut.
-  private static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], passing: Set<Int>) -> Set<Int> {
+  private static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], _ time: TimeMap, passing: Set<Int>) -> Set<
+    Int
+  > {
     let way = lanes.way
     let stopped = arrows.filter { $0.fate == .lost(.partition) && $0.messageClass != .ok }
     let fans = Dictionary(grouping: stopped) {
       [Int64($0.source.index), $0.start.microseconds, Int64(way($0).signum())]
     }
     let nearest = fans.values.compactMap { $0.min { abs(way($0)) < abs(way($1)) } }
-    return Set(nearest.filter { abs(way($0)) == 1 || passing.contains($0.message) }.map(\.message))
+    let seen = nearest.filter { abs(way($0)) == 1 || passing.contains($0.message) }.inOrderOfSending
+    // Lines that leave almost together would be one.
+    let apart = zip([nil] + seen, seen).filter { before, arrow in
+      before.map { $0.source != arrow.source || time.position(arrow.start) - time.position($0.start) > 6 } ?? true
+    }
+    return Set(apart.map(\.1.message))
   }
 }

@@ -144,18 +144,18 @@ struct Lane {
   }
 
   /// The lane with some of its terms; the states of a node that has no terms stay.
-  func keeping(_ style: Panel.Style, in story: DrawnRun) -> Lane {
+  func keeping(_ style: Panel.Style, beside arrows: [Arrow], in story: DrawnRun) -> Lane {
     guard style.terms != .all else { return self }
     let elections = style.terms == .own ? story.facts.elections : []
-    let stands = elections.flatMap(\.candidacies).filter {
-      $0.node == node
-    }
+    let stands = elections.flatMap(\.candidacies).filter { $0.node == node }
     var lane = self
     lane.terms = terms.filter { change in
       switch style.terms {
       case _ where !change.word.isEmpty: true
       case .ofCandidates: stretches.contains { $0.condition.isRibbon && $0.from <= change.at && change.at <= $0.to }
-      case .own: stands.isEmpty ? !style.isOverview : stands.contains { $0.start == change.at }
+      case .own:
+        stands.contains { $0.start == change.at }
+          || !style.isOverview && arrows.contains { $0.target == node && $0.end == change.at }
       case .all, .none: false
       }
     }

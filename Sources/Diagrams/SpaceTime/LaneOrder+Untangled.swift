@@ -22,7 +22,7 @@ extension LaneOrder {
   ) -> [(order: [NodeID], excess: Double)] {
     guard order.count <= 9, arrows.count <= SpaceTimeFigure.mostStoryArrows else { return [(order, 0)] }
     var tangle = Tangle(arrows, given: order, in: story, votes: votes)
-    if isEven { (tangle.hubs, tangle.severance) = ([], story.severance) }
+    if isEven { tangle.hubs = [] }
     let first = improved(order, tangle)
     let half = order.count / 2
     let others = [Array(first.order.reversed()), Array(order[half...] + order[..<half])].map { improved($0, tangle) }
@@ -97,12 +97,6 @@ private struct Tangle {
   private let ends: [[Double]]
   private let places: [NodeID: Int]
   private let cuts: [Cut]
-  /// Where it has a wall, which no line may cross.
-  var severance: Severance?
-  /// The lines that get around a cut, each with whether a picture can do without it.
-  private let detours: [(source: NodeID, target: NodeID, isSpare: Bool)]
-  /// They stand at the wall, where their messages die.
-  private let leaders: Set<NodeID>
   /// By place in the given order: when a lane is a ribbon or down, and when a client comes to it.
   private let ribbons: [[ClosedRange<Double>]]
   private let clients: [[Double]]
@@ -110,8 +104,8 @@ private struct Tangle {
   private let votes: LaneOrder.VoteCosts
 
   /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides; a side of a
-  /// cut that is torn apart, or a line through the wall of one; a lane between a leader and that wall.
-  private static let costs = (passing: 0.9, grazing: 5.0, crossing: 0.7, swap: 0.1, cut: 1_000.0, aloof: 6.0)
+  /// cut that is torn apart.
+  private static let costs = (passing: 0.9, grazing: 5.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
   /// What passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client; two heads at one place.
   private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, merging: 2.5)
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
@@ -144,8 +138,6 @@ private struct Tangle {
     var known: Set<[[NodeID]]> = []
     // A cut of some links has no wall in any order.
     let walled = story.facts.cuts.filter { $0.isComplete(among: story.timeline.nodes.count) }
-    leaders = Set(story.facts.leaderships.map(\.node))
-    detours = arrows.filter(story.getsAroundCut).map { ($0.source, $0.target, story.isSpareDetour($0, among: arrows)) }
     (self.lines, self.places, cuts) = (lines, places, walled.filter { known.insert($0.sides).inserted })
     func time(_ instant: Instant) -> Double { Double(instant.microseconds) / unit }
     ribbons = order.map {
@@ -163,17 +155,6 @@ private struct Tangle {
     let swaps = given.indices.reduce(0) { sum, place in sum + given[..<place].count { $0 > given[place] } }
     let torn = LaneOrder.brokenSides(order, cuts.map(\.sides))
     return cost(ofLinesIn: order) + Self.costs.swap * Double(swaps) + Self.costs.cut * Double(torn)
-      + (severance.map { cost(of: $0, in: order) } ?? 0)
-  }
-
-  private func cost(of severance: Severance, in order: [NodeID]) -> Double {
-    guard let wall = severance.wall(among: order) else { return 100 * Self.costs.cut }
-    let near = order[...wall]
-    let through = detours.filter { near.contains($0.source) != near.contains($0.target) }
-    let parted = order.indices.filter { severance.sides.joined().contains(order[$0]) }
-    let aloof = parted.map { (leaders.contains(order[$0]) ? 5 : 0.3) * Double(max(wall - $0, $0 - wall - 1)) }
-    return through.reduce(0) { $0 + ($1.isSpare ? Self.costs.aloof : Self.costs.cut) }
-      + Self.costs.aloof * aloof.reduce(0, +)
   }
 
   private func cost(ofLinesIn order: [NodeID]) -> Double {

@@ -20,7 +20,7 @@ struct LogExcerpt {
   private let logs: [(title: String, cells: [Cell])]
 
   private static let mostCells = 6
-  private static let cell = (width: 86.0, height: 24.0)
+  private static let cell = (width: 96.0, height: 24.0)
 
   /// Nil where the headline is about something else, or the page is too narrow.
   init?(of story: DrawnRun, width: Double) {
@@ -55,7 +55,8 @@ struct LogExcerpt {
     let cells = cells(max(first - 1, last - mostCells + 1, 1)...last, of: node, at: instant, story).map { cell in
       guard copies.contains(cell.index) else { return cell }
       let isCopy = cell.index > first
-      return Cell(index: cell.index, entry: cell.entry, isVain: isCopy, words: isCopy ? "no effect" : "takes effect")
+      return Cell(
+        index: cell.index, entry: cell.entry, isVain: isCopy, words: isCopy ? "repeat, skipped" : "takes effect")
     }
     return [("\(story.timeline.name(node).tamed(to: 16))’s log when it answers", cells)]
   }

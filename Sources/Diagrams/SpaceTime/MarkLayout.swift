@@ -85,17 +85,22 @@ struct MarkLayout: Hashable {
     var decided: Set<LabelID> = []
     var marks: [MarkLayout] = []
     let signs = Signs(story, isOverview: style.isOverview, hasClients: style.hasClients)
+    func isToldByRefusal(_ step: Sign) -> Bool {
+      story.showsGist && axes.orientation == .right && !style.hasBars
+        && signs.marked.contains { $0.kind == .response(succeeded: false) && $0.at == step.at && $0.node == step.node }
+    }
     for sign in signs.marked where !axes.time.isFolded(sign.at) {
       switch sign.kind {
       case .request, .response:
         let event = story.timeline.events[sign.source]
         let words = words(ofClient: event, isDecided: decided.contains(event.label), story)
-        // In a fan of falling lines a falling response would be one more.
+        // In a fan of slanted lines a slanted response would be one more.
         let isLevel =
-          story.showsGist && axes.orientation == .down && sign.kind != .request
+          story.showsGist && sign.kind != .request && (axes.orientation == .down || style.labels == .all)
           && story.arrows.contains { $0.source == sign.node && $0.start == sign.at }
           && !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil }
         marks.append(outer(sign.kind, event, words, axes, edge(at: sign), isLevel: isLevel, after: marks))
+      case .milestone where isToldByRefusal(sign): continue
       case .miss: marks.append(miss(sign, axes, edge(at: sign)))
       default:
         if sign.kind == .decision { decided.insert(story.timeline.events[sign.source].label) }

@@ -14,7 +14,7 @@ struct Overview {
   private(set) var callouts: [Callout]
   /// Nil where requests are few enough for arrows on the lanes.
   private let clients: ClientRow?
-  let tries: TryRow?
+  let tries: ClientLane?
   private let signs: SignRows
   private var strip: LeaderStrip
   private let annotations: AnnotationRow
@@ -39,7 +39,7 @@ struct Overview {
       ? story.arrows
       : story.arrows.filter { arrow in !time.folds.contains { arrow.start < $0.to && $0.from < arrow.end } }
     clients = isBurst ? ClientRow(story, time) : nil
-    tries = TryRow(story, time)
+    tries = ClientLane(story, time)
     strip = LeaderStrip(story: story, time: time)
     annotations = AnnotationRow(options.annotations, story, time, canvas)
   }
@@ -65,13 +65,41 @@ struct Overview {
     return overview
   }
 
-  /// The same with a wall for its cuts of some links; nil where it has none such.
+  /// The same on the two sides of its cuts of some links, with a wall between them, and on the lanes of others only where these lead or
+  /// have a sign; nil where it has no such cuts.
   var severed: Overview? {
     guard options.nodes.isEmpty, let severance = Severance(of: story) else { return nil }
     var overview = self
     overview.story.severance = severance
-    overview.order = severance.arranged(order, leaders: story.facts.leaderships.map(\.node))
+    let leaders = story.facts.leaderships.map(\.node)
+    // Where links flap, a node that leads speaks for its side.
+    let spoken = severance.sides.filter { story.hasFlappingLinks && $0.contains(where: leaders.contains) }.joined()
+    let lanes = story.lanes(among: order, with: []).filter {
+      !spoken.contains($0) || leaders.contains($0) || story.facts.outages.map(\.node).contains($0)
+    }
+    overview.order = severance.arranged(lanes, leaders: leaders)
     return overview
+  }
+
+  /// The same on the lanes of a passage alone, in the best order for it; upside down where `others` have its first and last one so.
+  func onLanes(of passage: Passage, like others: [NodeID] = []) -> Overview {
+    var overview = self
+    overview.order = untangled(order.filter { !passage.absent.contains($0) }, for: passage.essentials(in: story))
+    let places = overview.order.compactMap(others.firstIndex)
+    if let first = places.first, let last = places.last, first > last { overview.order.reverse() }
+    return overview
+  }
+
+  /// The same on the lanes that a client which retries or waits long has to do with. The node that serves it comes last, so that its
+  /// arrows do not pass that ribbon.
+  var withLanesOfClient: (Overview, Bystanders)? {
+    guard tries != nil || story.refusalAfterWait != nil, options.nodes.isEmpty else { return nil }
+    let lanes = story.lanes(among: order, with: Set((tries?.nodes ?? []) + callouts.compactMap(\.node)))
+    guard let tries else { return narrowed(to: lanes) }
+    func rank(_ node: NodeID) -> (Int, NodeID) {
+      (node == tries.nodes.first ? 0 : node == tries.nodes.last ? 2 : 1, node)
+    }
+    return narrowed(to: lanes.sorted { rank($0) < rank($1) })
   }
 
   /// The same on these lanes, with all other nodes in a row below; nil where they cannot stand there.
@@ -108,18 +136,25 @@ struct Overview {
     return overview
   }
 
+  func with(_ callouts: [Callout]) -> Overview {
+    var overview = self
+    overview.callouts = callouts
+    return overview
+  }
+
   /// The same with remarks that name no message which is not among `drawn`.
   func telling(of drawn: [Arrow]) -> Overview {
-    var overview = self
-    for (index, callout) in callouts.enumerated() where !drawn.contains(where: { $0.end == callout.at }) {
-      overview.callouts[index].text = callout.brief ?? callout.text
-    }
-    return overview
+    with(
+      callouts.map { callout in
+        var callout = callout
+        if !drawn.contains(where: { $0.end == callout.at }) { callout.text = callout.brief ?? callout.text }
+        return callout
+      })
   }
 
   /// The same with its lanes in the best order for a passage, and the nodes that are absent from it in a row below the others. Nil where they cannot stand there.
   func untangled(for passage: Passage) -> (Overview, Bystanders)? {
-    let lanes = untangled(order.filter { !passage.absent.contains($0) }, for: passage.essentials(in: story))
+    let lanes = onLanes(of: passage).order
     return narrowed(to: lanes) ?? narrowed(to: lanes.reversed())
   }
 
@@ -127,7 +162,7 @@ struct Overview {
   var withFewFollowers: (Overview, Bystanders)? {
     guard story.showsGist, options.nodes.isEmpty else { return nil }
     let failed = story.facts.elections.filter { [.split, .failed].contains($0.outcome) }.compactMap(\.candidates.first)
-    let named = order.filter { node in callouts.contains { $0.tells(of: story.timeline.name(node)) } }
+    let named = order.filter { node in callouts.contains { $0.text.names(story.timeline.name(node)) } }
     let needed = story.lanes(among: order, with: Set(callouts.compactMap(\.node) + failed + named))
     let ways = [order, order.reversed()].compactMap { order -> (Overview, Bystanders)? in
       let alike = order.filter { node in
@@ -167,7 +202,7 @@ struct Overview {
   func frame(gap: Double, bystanders: Bystanders? = nil) -> RightFrame {
     let lanes = order.filter { bystanders?.nodes.contains($0) != true }
     var frame = RightFrame(story.narrowed(to: lanes), order: lanes, time: time, gap: gap)
-    frame.bystanders = bystanders
+    (frame.bystanders, frame.client) = (bystanders, tries)
     return frame
   }
 
@@ -177,14 +212,6 @@ struct Overview {
 
   func enlargement(of passage: Passage) -> ZoomPanel? {
     enlargement(of: passage, start: time.start, width: options.width)
-  }
-
-  /// With all its messages, and nothing torn out.
-  func enlargement(ofAll passage: Passage) -> ZoomPanel? {
-    let lanes = order.filter { !passage.absent.contains($0) }
-    return ZoomPanel(
-      passage.window, of: story.narrowed(to: lanes), only: passage.arrows, order: lanes, start: time.start,
-      width: options.width, mayTear: false)
   }
 
   /// Of the three remarks or more that stand at one spot; nil where none do, or where they are of one instant or one node.
@@ -250,6 +277,11 @@ struct Overview {
       reading + (time.folds.isEmpty ? "Time runs right." : "Time runs right, and is torn where nothing changes.")
     let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
     let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas)
+    return (top, drawRows(from: top, on: &canvas))
+  }
+
+  /// Draws the rows above the lanes, and returns the y below the last.
+  func drawRows(from top: Double, on canvas: inout Canvas) -> Double {
     strip.draw(from: top + annotations.height, on: &canvas)
     if annotations.height == 0, !story.hasFlappingLinks { strip.drawLengthsOfSlivers(above: top, on: &canvas) }
     var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
@@ -259,9 +291,8 @@ struct Overview {
       phases.draw(from: y, time, .right, on: &canvas)
       y += Phases.breadth + LeaderStrip.air
     }
-    y = tries?.draw(from: y, on: &canvas) ?? y
     y = clients?.draw(from: y, on: &canvas) ?? y
-    return (top, signs.draw(from: y, time, on: &canvas))
+    return signs.draw(from: y, time, on: &canvas)
   }
 
   /// How the lanes are drawn below rows that begin at `top`.
@@ -284,6 +315,7 @@ struct Overview {
   ) -> Double {
     var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
     y = LogExcerpt(of: story, width: options.width)?.draw(from: y + 4, page, on: &canvas) ?? y
+    y = story.severance.map { LinkMap($0, of: story).draw(from: y + 8, page, on: &canvas) } ?? y
     y = page.drawNotes(callouts.map(\.text), from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend(canvas.theme) ?? [])
     legend += signs.legend(time, canvas.theme)
@@ -292,9 +324,7 @@ struct Overview {
   }
 }
 
-extension Callout {
+extension Prose {
   /// Whether a name is one of its words, as in "F’s yes".
-  fileprivate func tells(of name: String) -> Bool {
-    text.plain.split { " ’,.:".contains($0) }.contains { $0 == name }
-  }
+  fileprivate func names(_ name: String) -> Bool { plain.split { " ’,.:".contains($0) }.contains { $0 == name } }
 }

@@ -47,9 +47,7 @@ extension Panel {
     guard senders > 1, 2 * (senders + 1) > voters, consents.count(where: { $0.end == arrow.end }) == 1 else {
       return false
     }
-    return story.nodeEvents[arrow.target]?.contains {
-      $0.time == arrow.end && ($0.kind == .commit || $0.kind == .decide || $0.kind == .state && $0.role == .leader)
-    } ?? false
+    return story.bringsAbout(arrow)
   }
 
   /// Among many lanes, a message of a broadcast that finds its target down or cut off is one like the others.

@@ -87,8 +87,8 @@ extension Panel {
         happening(stretch, on: lane, theme)
       }
     }
-    return overwriting(theme) + [overlap(theme), wordsOfDetour(theme)].compactMap(\.self) + absences(theme)
-      + reasons(theme)
+    return overwriting(theme) + absences(theme)
+      + reasons(theme) + strays(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
@@ -104,6 +104,18 @@ extension Panel {
         at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
         words: name.count <= 8 ? ["\(Wording.subject(name)) is down", "down"] : ["down"], color: theme.fail,
         standsAbove: true)
+    }
+  }
+
+  /// "to A: cut" at the cross of a message that dies in an enlargement without a wall: its line does not get far enough to say for whom it was.
+  private func strays(_ theme: Theme) -> [Happening] {
+    guard isLabelledGist, walls.isEmpty else { return [] }
+    return arrows.filter { $0.arrow.fate == .lost(.partition) }.prefix(1).compactMap { layout in
+      guard let cross = layout.cross else { return nil }
+      let target = "to \(story.timeline.name(layout.arrow.target).tamed(to: 12))"
+      return Happening(
+        at: layout.arrow.start, node: story.timeline.name(layout.arrow.source),
+        rect: Rect(center: cross.at, width: 10, height: 10), words: ["\(target): cut", target], color: theme.fail)
     }
   }
 
@@ -167,16 +179,16 @@ extension Panel {
       && marks.contains { $0.kind == .commit && $0.at == mark.at }:
       return []
     case .response(succeeded: false) where style.labels == .none: return ["refused"]
-    // The answer says it, and the legend names the sign.
-    case .milestone
-    where (style.labels == .none || isLabelledGist)
-      && marks.contains { $0.kind == .response(succeeded: false) && $0.at == mark.at }:
-      return []
+    case .response(succeeded: false) where isLabelledGist:
+      let decided = story.facts.decided.first.map { story.timeline.text($0.value) }
+      return decided.map { first == "no, \($0)" ? ["no: \($0) has won", first] : [first] } ?? [
+        "refused: \(first)", "refused",
+      ]
     case .response(succeeded: true) where isLong: return mark.words + ["ok"]
     // A remark in the margin says it, of this one or of one like it.
     case .commit where !style.quotesNotes && marks.contains(where: isTold): return []
     // The bare value would stand beside that of the answer to the client.
-    case .decision where isLong && marks.contains { $0.outside != nil && $0.at == mark.at }: return [first]
+    case .decision where first.contains(" ") && marks.contains { $0.outside != nil && $0.at == mark.at }: return [first]
     default: return mark.words
     }
   }
@@ -184,7 +196,7 @@ extension Panel {
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
     // What is only inferred has no instant for words to stand at.
     guard stretch.provenance == .logged, !stretch.isConcluded else { return nil }
-    let deed: (words: String, color: Color)
+    var deed: (words: String, color: Color)
     switch stretch.condition {
     // A remark in the margin stands right beside it.
     case .crashed
@@ -203,6 +215,10 @@ extension Panel {
       guard let lead, story.dialect.capabilities.hasVotes, !story.dialect.capabilities.has(.decree) else { return nil }
       let term = lead.term.isKnown ? " " + story.dialect.short(lead.term) : ""
       deed = (story.dialect.words[.lead].one + term, theme.append)
+    case .up(.follower)
+    where isLabelledGist && marks.contains { $0.kind == .response(succeeded: false) && $0.at == stretch.from }
+      && story.facts.leaderships.contains { $0.node == lane.node && $0.stretch.to == stretch.from }:
+      deed = ("steps down", theme.ink)
     case .up(.follower) where axes.orientation == .right && !style.isOverview:
       guard let call = arrows.map(\.arrow).first(where: { $0.target == lane.node && $0.end == stretch.from }),
         story.bringsBack(call)
@@ -221,6 +237,7 @@ extension Panel {
           || !isHidden(stretch, of: lane.node) && axes.time.position(stretch.to) - axes.time.position(stretch.from) < 66
       else { return nil }
       deed = ("\(story.dialect.words[.stand].one) \(story.dialect.short(election.term)), in vain", theme.ask)
+      if story.severance != nil { deed.words = "loses \(story.dialect.short(election.term))" }
     default: return nil
     }
     let name = story.timeline.name(lane.node)

@@ -36,7 +36,7 @@ extension Panel {
       if let text { canvas.add(.text(text), Tag(.label, node: story.timeline.name(pill.node)), in: .text) }
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
-    let signs = (style.labels == .none ? flags : self.marks).filter { style.wordedBelow?.contains($0.at) != true }
+    let signs = style.labels == .none ? flags : self.marks
     // The first request stands at the edge of the plot, and its words have few places. A few, and tries, are what a picture is about.
     let early = signs.filter { !isStory && story.showsGist && $0.kind == .request }
       .prefix(story.facts.requests.count <= 4 || story.facts.requests.contains { $0.attempts.count > 1 } ? .max : 1)
@@ -210,9 +210,9 @@ extension Panel {
       }
       if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }
-    obstacles.solids.insert(solids + [overlap(.light)?.rect].compactMap(\.self))
+    obstacles.solids.insert(solids)
     obstacles.crosses.insert(
-      marks + signs + self.marks.map(\.rect) + (waits + [detour?.line].compactMap(\.self)).map(\.bounds))
+      marks + signs + self.marks.map(\.rect) + waits.map(\.bounds))
     return obstacles
   }
 

@@ -8,12 +8,11 @@ import Timelines
 extension Panel {
   /// In a gist without lines that could be followed, from each request to its answer, where that is too far away to be taken for it.
   var waits: [Segment] {
-    guard story.showsGist, style.isOverview || isLabelledGist && arrows.allSatisfy(\.arrow.isDoomed),
+    guard story.showsGist, style.isOverview, style.labels == .none,
       story.facts.requests.count <= 6, story.facts.transaction == nil, !story.isDuel
     else { return [] }
     return story.facts.requests.compactMap { request in
       guard let answer = request.answered, let asked = request.attempts.last, asked.node == answer.node,
-        style.wordedBelow?.contains(asked.at) != true,
         let from = marks.first(where: { $0.kind == .request && $0.at == asked.at && $0.node == asked.node })?.point,
         let to = marks.first(where: { $0.kind != .request && $0.outside != nil && $0.at == answer.at })?.point,
         to.x - from.x > 45, to.y == from.y

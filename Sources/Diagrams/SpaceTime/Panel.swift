@@ -23,9 +23,6 @@ struct Panel {
     /// Whether what clients ask for is drawn on the lanes, and not in a row of its own.
     var hasClients = true
 
-    /// Between these instants an enlargement has the words of clients, and their waits.
-    var wordedBelow: ClosedRange<Instant>?
-
     /// Whether the words of an author's note stand at its flag; in a margin they are beside it anyway.
     var quotesNotes = true
 
@@ -43,7 +40,7 @@ struct Panel {
 
     enum Terms {
       case all, ofCandidates, none
-      /// Of candidates only the terms in which they stand; of other nodes all, but in an overview.
+      /// The terms in which a node stands, and those that a line of an enlargement brings it.
       case own
     }
     enum Labels { case all, rare, none }
@@ -74,7 +71,7 @@ struct Panel {
     self.style = style
     self.area = area
     let lanes = Dictionary(uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time)) })
-      .mapValues { $0.keeping(style, in: story) }
+      .mapValues { $0.keeping(style, beside: arrows, in: story) }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
     pills = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
@@ -107,8 +104,6 @@ struct Panel {
     // Their ticks lie on the ribbons.
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     drawWalls(on: &canvas)
-    drawOverlap(on: &canvas)
-    drawDetour(on: &canvas)
     drawWaits(on: &canvas)
     for cause in causesOfViolations { drawCause(cause, on: &canvas) }
     drawEvidence(on: &canvas)

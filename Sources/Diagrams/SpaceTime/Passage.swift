@@ -14,6 +14,8 @@ struct Passage {
   private(set) var losers: Set<NodeID> = []
   /// Other messages of its time that it spares, although remarks may tell of them.
   var spared: [Arrow] = []
+  /// That of its messages which dies at a cut for which no wall stands in it.
+  private(set) var stray: Arrow?
 
   init(window: ZoomWindow, arrows: [Arrow]) { (self.window, self.arrows) = (window, arrows) }
 
@@ -47,6 +49,17 @@ struct Passage {
     return passage
   }
 
+  /// Without the messages of candidates that get no vote: as for those who lose beside a winner, one to the next lane is enough.
+  func withoutLoners(in story: DrawnRun) -> Passage {
+    let voted = arrows.filter { $0.messageClass == .yes || $0.isLost || story.deposes($0) }
+    let loners = Set(arrows.filter { $0.messageClass == .ask }.map(\.source))
+      .subtracting(voted.map { $0.isAnswer ? $0.target : $0.source })
+    var passage = self
+    passage.arrows.removeAll { loners.contains($0.isAnswer ? $0.target : $0.source) }
+    passage.losers.formUnion(loners)
+    return passage
+  }
+
   /// Among more than six nodes, of a broadcast that is answered only the lines that are: different nodes answer each round first.
   func withoutUnanswered(in story: DrawnRun) -> Passage {
     guard story.nodes.count > 6 else { return self }
@@ -54,7 +67,7 @@ struct Passage {
       // One that refuses later has learnt its term from it.
       arrows.contains {
         $0.isAnswer && $0.source == arrow.target
-          && ($0.start == arrow.end || $0.messageClass == .no && $0.start > arrow.end)
+          && ($0.start == arrow.end || $0.messageClass == .no && $0.start > arrow.end && arrow.messageClass == .ask)
       }
     }
     var passage = self
@@ -99,10 +112,29 @@ struct Passage {
     // One round stands for all.
     let next = arrows.first { $0.messageClass == .ask && $0.start > ask.start }?.start ?? .never
     let round = arrows.filter { $0.start < next }
-    // And three refusals for all, since they have one reason.
-    let others = round.filter { $0.messageClass == .no }.sorted { $0.end < $1.end }.dropFirst(3).map(\.source)
+    // And the first two refusals for all that have their reason.
+    let refusals = round.filter { $0.messageClass == .no }.sorted { $0.end < $1.end }
+    let others = refusals.dropFirst(2).filter { $0.detail == refusals[0].detail }.map(\.source)
     passage.arrows = round.filter { !others.contains($0.source) && !others.contains($0.target) } + [call]
     passage.window.to = min(call.end + story.typicalLatency, story.to)
+    return passage
+  }
+
+  /// On the lanes of those who send, lead or have a remark in it, with the first message that a leader loses to a cut of some links as it
+  /// sends another that is drawn. What a candidate loses would lie among its other requests.
+  func aroundCut(in overview: Overview) -> Passage {
+    let story = overview.story
+    let leaders = story.facts.leaderships.filter { $0.stretch.from <= window.to && window.from <= $0.stretch.to }
+    let told = overview.callouts.filter { window.contains($0.at) }.compactMap(\.node)
+    let alone = arrows.filter { arrow in arrows.count { $0.start == arrow.start } == 1 && !arrow.isDoomed }
+    var passage = withSenders(and: leaders.map(\.node) + told + alone.map(\.target), in: story)
+    passage.arrows.removeAll { $0.fate == .lost(.partition) }
+    passage.stray = story.arrows.first { lost in
+      lost.fate == .lost(.partition) && !passage.absent.contains(lost.target) && !story.isGreeting(lost)
+        && (1...2).contains(passage.arrows.count { $0.source == lost.source && $0.start == lost.start })
+        && lost.source == (leaders.count > 1 ? leaders[0].node : lost.source)
+    }
+    passage.arrows = (passage.arrows + [passage.stray].compactMap(\.self)).inOrderOfSending
     return passage
   }
 
@@ -160,8 +192,7 @@ struct Passage {
   /// Whether a remark tells of a candidate or a message that it spares, so that a reader would look for them in vain.
   /// An author's note, a fault and a loss are told in any case.
   func spares(_ callout: Callout, in story: DrawnRun) -> Bool {
-    let faults = story.facts.outages.flatMap { [$0.stretch.from, $0.stretch.to] }
-    guard window.contains(callout.at), let node = callout.node, !callout.tellsLoss, !faults.contains(callout.at),
+    guard window.contains(callout.at), let node = callout.node, !callout.tellsLoss, !story.isFault(at: callout.at),
       !story.facts.notes.contains(where: { $0.at == callout.at })
     else { return false }
     func isTold(_ arrow: Arrow) -> Bool { arrow.target == node && arrow.end == callout.at }
@@ -196,6 +227,12 @@ struct Passage {
     return passage
   }
 
+  /// The same on the lanes of those who send, miss a message by chance, or are among `others`.
+  func withSenders(and others: [NodeID], in story: DrawnRun) -> Passage {
+    let missing = arrows.filter { $0.isLost && !$0.isDoomed }.map(\.target)
+    return without(Set(story.nodes).subtracting(arrows.map(\.source) + missing + others))
+  }
+
   /// The messages that have to be followed, and for which lanes are arranged.
   func essentials(in story: DrawnRun) -> [Arrow] { arrows.filter { !$0.isDoomed && !isGreeting($0, story) } }
 
@@ -206,14 +243,17 @@ struct Passage {
     let essentials = essentials(in: story)
     var passage = self
     passage.arrows.removeAll { arrow in
-      if story.piercesWall(arrow, among: lanes) { return true }
+      if arrow == stray {
+        // On the line of one that arrives, its cross would seem to be that one's.
+        return essentials.contains {
+          $0.source == arrow.source && $0.start == arrow.start && lanes.way(of: $0) * lanes.way(of: arrow) > 0
+        }
+      }
       guard !essentials.contains(arrow) else { return false }
       guard let from = lanes.firstIndex(of: arrow.source), let to = lanes.firstIndex(of: arrow.target),
         abs(from - to) == 1
       else { return true }
       if arrow.fate == .lost(.down), arrow.messageClass == .yes { return false }
-      // That a leader does not reach those behind a wall, the overview shows again and again.
-      if arrow.isDoomed, story.severance != nil, arrow.messageClass == .append { return true }
       if arrow.isDoomed {
         return !story.facts.cuts.contains { story.hasWall(of: $0, among: lanes, after: min(from, to)) }
       }
@@ -229,7 +269,7 @@ struct Passage {
       !essentials.contains(greeting)
         && told.contains { $0.start == greeting.start && lanes.way(of: $0) * lanes.way(of: greeting) > 0 }
     }
-    passage.arrows = (passage.arrows + told).sorted { ($0.start, $0.message, $0.end) < ($1.start, $1.message, $1.end) }
+    passage.arrows = (passage.arrows + told).inOrderOfSending
     passage.window.to = told.map(\.end).reduce(passage.window.to, max)
     return passage
   }
@@ -249,8 +289,7 @@ struct Passage {
     let ask = asks.first { !losers.contains($0.target) } ?? asks.first
     let answer = near.first { $0.isAnswer && $0.source == ask?.target && $0.start == ask?.end }
     let ending = near.first { $0.target == node && $0.end == candidacy.end && lanes.contains($0.source) }
-    let told = [ask, answer.flatMap { $0.end < candidacy.end ?? .never ? $0 : nil }, ending].compactMap(\.self)
-    return told.filter { !story.piercesWall($0, among: lanes) }
+    return [ask, answer.flatMap { $0.end < candidacy.end ?? .never ? $0 : nil }, ending].compactMap(\.self)
   }
 
   /// Its time, with half a latency before and after it; with more where its messages would lie too flat without, but not so much that
@@ -266,7 +305,7 @@ struct Passage {
       isHalf ? Self.leastLatencies / 2 : arrows.count > 9 || isOneRound ? Self.leastLatencies - 2 : Self.leastLatencies
     let lack = least * latency - (window.to - window.from).microseconds
     let half = Elapsed(microseconds: latency / 2)
-    let air = Elapsed(microseconds: min(max(lack / 2, latency / 2), latency * 9 / 5))
+    let air = story.isDuel ? half : Elapsed(microseconds: min(max(lack / 2, latency / 2), latency * 9 / 5))
     let others =
       overview.callouts.map(\.at)
       + story.localEvents.filter { [.request, .response].contains($1.kind) }.map(\.event.time)
@@ -284,6 +323,6 @@ struct Passage {
 
   /// Whether it is of the first round of a leader, has no answer here, and deposes nobody.
   private func isGreeting(_ arrow: Arrow, _ story: DrawnRun) -> Bool {
-    story.isGreeting(arrow) && !arrows.contains { $0.messageClass == .ok && $0.target == arrow.source }
+    story.isGreeting(arrow) && !story.isDuel && !arrows.contains { $0.messageClass == .ok && $0.target == arrow.source }
   }
 }

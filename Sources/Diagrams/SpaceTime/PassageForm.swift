@@ -11,7 +11,7 @@ struct PassageForm {
   @Boxed private var whole: DrawnRun
 
   /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement,
-  /// but for an aftermath; or a client in a tear. Of what clients see, it is enough that it has all remarks.
+  /// but for an aftermath; or a client in a tear.
   init?(_ zoom: ZoomPanel, under overview: Overview, _ bystanders: Bystanders?, in whole: DrawnRun) {
     let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
     let changes = (facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)).filter(overview.story.contains)
@@ -23,8 +23,7 @@ struct PassageForm {
     let instants =
       told.map(\.at) + changes + facts.outages.map(\.stretch.from) + facts.notes.map(\.at)
       + sequels.filter { !isOver || $0 <= shown.upperBound }
-    let isAll = facts.cuts.isEmpty && instants.allSatisfy(shown.contains)
-    guard isAll || zoom.isOfClients && (told.map(\.at) + facts.notes.map(\.at)).allSatisfy(shown.contains),
+    guard facts.cuts.isEmpty, instants.allSatisfy(shown.contains),
       !facts.requests.flatMap(\.attempts).contains(where: { shown.contains($0.at) && zoom.frame.time.isFolded($0.at) }),
       whole.arrows.allSatisfy({ !$0.isLost || $0.isDoomed || zoom.arrows.contains($0) }),
       let limited = overview.limited(to: zoom.part, on: zoom.frame.time)
@@ -44,7 +43,7 @@ struct PassageForm {
     let drawn = Set(panel.arrows.map(\.arrow.message))
     let leftOut = Legend.entry(
       counting: whole.arrows.filter { !drawn.contains($0.message) },
-      besides: (zoom.shown.from > whole.from ? ["the start"] : []) + (zoom.shown.to < whole.to ? ["the end"] : []),
+      besides: whole.part(from: zoom.shown.from, to: zoom.shown.to).endsLeftOut(of: whole),
       opening: "not drawn")
     let height = overview.drawFoot([panel], votes: nil, own: ([], leftOut), from: bottom, on: &canvas)
     return SpaceTimeFigure.finish(

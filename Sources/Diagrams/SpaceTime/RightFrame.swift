@@ -12,6 +12,7 @@ struct RightFrame {
   let gap: Double
   /// The nodes that share a row below the lanes.
   var bystanders: Bystanders?
+  var client: ClientLane?
 
   /// With `folding`, quiet time between the given messages and the given repeats are folded; without, all time is to
   /// scale from end to end. Time in which an undrawn message is on its way is not quiet. The plot begins at `start`, with the
@@ -30,7 +31,7 @@ struct RightFrame {
     var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
     if story.showsGist {
       // Before a tear there is room for the word in a leader's ribbon, for those on a commit, for the disc of a remark, and round a
-      // broken rule; after one for a ``Panel/detour``.
+      // broken rule.
       let commits = story.localEvents.filter { $0.event.kind == .commit }.map(\.event.time)
       let half = Elapsed(microseconds: story.typicalLatency.microseconds / 2)
       let remarked = story.caption.callouts.map(\.at).filter { at in
@@ -40,8 +41,6 @@ struct RightFrame {
         (story.facts.leaderships.map(\.stretch.from) + commits).map { $0 + story.typicalLatency }
         + story.facts.violations.flatMap { [$0.at - half, $0.at + half] }
         + remarked.map { $0 + Elapsed(microseconds: half.microseconds / 2) }
-        + (story.severance == nil
-          ? [] : story.facts.leaderships.filter { !$0.stretch.isOpen }.map { $0.stretch.to - half * 3 })
       drawn =
         Self.withoutSlivers(drawn, in: story, arrows) + rooms.filter { from + story.typicalLatency < $0 && $0 < to }
     }
@@ -149,12 +148,11 @@ struct RightFrame {
     shades: [(from: Instant, to: Instant)] = [], ticks: RoundTicks? = nil, _ page: Page, on canvas: inout Canvas
   ) -> (Panel, Double) {
     let hasClients = style.hasClients && hasClientsAtTop || style.leavesRoomForClients
-    // Above the first lane there may be words on an overwritten entry, or on a ``Panel/detour``.
-    let isDeposed = story.severance != nil && story.arrows.contains { $0.target == order.first && story.deposes($0) }
-    let hasWords =
-      !style.isOverview && (isDeposed || story.overwritingOfHeadline.map { $0.node == order.first } ?? false)
+    // Above the first lane there may be words on an overwritten entry.
+    let hasWords = !style.isOverview && story.overwritingOfHeadline.map { $0.node == order.first } ?? false
     let axes = axes(
-      firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients || hasWords ? 16 : 0),
+      firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients || hasWords ? 16 : 0)
+        + (client == nil ? 0 : ClientLane.height),
       hasClients: style.hasClients)
     let bottom = (axes.positions.last ?? y) + 30 + (bystanders == nil ? 0 : Bystanders.height)
     for shade in shades {
@@ -179,7 +177,7 @@ struct RightFrame {
     }
     drawNames(axes, on: &canvas)
     let marks = drawDiscs(panel.atCrosses(discs), y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
-    var boxes = marks + (ticks?.draw(on: panel, &canvas) ?? [])
+    var boxes = marks + (ticks?.draw(on: panel, &canvas) ?? []) + (client?.draw(above: panel, on: &canvas) ?? [])
     if let row = bystanders?.draw(at: bottom - 22, time, story, on: &canvas) { boxes.append(row) }
     panel.draw(on: &canvas, avoiding: boxes)
     panel.drawAxis(at: bottom, on: &canvas)

@@ -44,9 +44,13 @@ enum SpaceTimeFigure {
     guard story.showsGist else {
       return isStrip(overview) ? StripForm(overview).scene(canvas) : TextureForm(overview).scene(canvas)
     }
-    let later = options.enlargements && options.annotations.isEmpty ? overview.story.afterFirstElection : nil
+    if let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
+    let mayTrim = options.enlargements && options.annotations.isEmpty
+    let later = mayTrim ? overview.story.afterFirstElection : nil
     let strip = later.map { Overview($0, options, canvas) } ?? overview
-    return isStrip(strip) ? StripForm(gistOf: strip, in: story).scene(canvas) : TextureForm(overview).scene(canvas)
+    guard isStrip(strip) else { return TextureForm(overview).scene(canvas) }
+    let nearer = mayTrim ? overview.story.aroundRefusal.map { Overview($0, options, canvas) } : nil
+    return StripForm(gistOf: nearer ?? strip, in: story).scene(canvas)
   }
 
   /// Whether messages are few enough to be drawn one by one. The replies to a leader's rounds do not count where those stand well apart.

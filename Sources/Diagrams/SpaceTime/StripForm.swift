@@ -60,13 +60,14 @@ struct StripForm {
       plan.overview.story, whole, plan.overview.telling(of: plan.lines + plan.zooms.flatMap(\.arrows))
     )
     (bystanders, zooms, lines, ticks, terms) = (plan.bystanders, plan.zooms, plan.lines, plan.ticks, plan.terms)
-    votes = VoteMatrix(of: overview, enlarged: zooms.map(\.shown))
+    votes = overview.story.severance == nil ? VoteMatrix(of: overview, enlarged: zooms.map(\.shown)) : nil
     let shown = Set((lines + ticks.arrows).map(\.message))
-    let rest = (whole.arrows.filter { $0.end < plain.story.from } + overview.arrows).filter {
+    let rest = (whole.arrows.filter { $0.end < plain.story.from || $0.start > plain.story.to } + overview.arrows).filter
+    {
       !shown.contains($0.message)
     }
     leftOut = Legend.entry(
-      counting: rest, besides: plain.story.from > whole.from ? ["the start"] : [],
+      counting: rest, besides: plain.story.endsLeftOut(of: whole),
       opening: Self.opening(of: plain, isEnlarged: !zooms.isEmpty))
     if zooms.count == 1, votes == nil { alone = PassageForm(zooms[0], under: overview, bystanders, in: whole) }
   }
@@ -134,7 +135,6 @@ struct StripForm {
       ribbon: Metrics.rightRibbon, labels: !zooms.isEmpty ? .none : isNamedOnce ? .rare : .all, hasBars: false,
       below: top)
     style.terms = terms
-    style.wordedBelow = zooms.first { $0.isOfClients }.map { $0.shown.from...$0.shown.to }
     let (panel, bottom) = frame.drawPanel(
       style, lines, discs.above, from: rows, shades: parts.flatMap(\.self), ticks: ticks, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)

@@ -26,8 +26,7 @@ struct ZoomPanel {
   /// - Parameter width: of the page, or of its part up to the right edge of the panel.
   init?(
     _ window: ZoomWindow, of story: DrawnRun, only chosen: [Arrow]? = nil, order: [NodeID], start: Double,
-    width: Double,
-    mayTear: Bool = true
+    width: Double
   ) {
     let window = chosen == nil ? window.withoutSilentEnds(in: story) : window
     var part = story.part(from: window.from, to: window.to)
@@ -61,7 +60,7 @@ struct ZoomPanel {
       omitted.append(absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes")
     }
     let gap = max(
-      part.isDuel && order.count == 3 ? 104 : part.showsGist && order.count < 9 ? 50 : 42,
+      part.isDuel && order.count == 3 ? 78 : part.showsGist && order.count < 9 ? 50 : 42,
       Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
     let torn = RightFrame(
       part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn + waiting + surplus, repeats),
@@ -71,7 +70,7 @@ struct ZoomPanel {
     let isTooFine = torn.time.shownLength < (story.stampUnit ?? .zero) * Self.leastStampsToScale
     guard !isTooFine || repeats.isEmpty else { return nil }
     frame =
-      isTooFine || !mayTear
+      isTooFine
       ? RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: gap) : torn
     // It has no row for crowds of cuts.
     guard part.cuts(on: frame.time).crowds.isEmpty else { return nil }
@@ -95,9 +94,6 @@ struct ZoomPanel {
     panel.omitted.append("the table’s refusals")
     return panel
   }
-
-  /// Whether it shows what clients see of a gist, and no message that arrives.
-  var isOfClients: Bool { part.showsGist && !arrows.isEmpty && arrows.allSatisfy(\.isDoomed) }
 
   /// What the panel really shows: the window without the quiet at its ends.
   var shown: (from: Instant, to: Instant) {

@@ -98,7 +98,7 @@ extension ZoomWindow {
     }
     passage.arrows += deposing.flatMap(\.arrows)
     passage.window.from = deposing.first?.from ?? passage.window.from
-    passage.arrows.sort { ($0.start, $0.message, $0.end) < ($1.start, $1.message, $1.end) }
+    passage.arrows = passage.arrows.inOrderOfSending
     // A copy changes nothing.
     passage.arrows.removeAll(where: \.isDuplicate)
     passage.spared = muddled

@@ -1,0 +1,74 @@
+import Dialects
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// A run of many nodes in which one attempt fails and a later one succeeds, as two plots one below the other.
+///
+/// Those who ask in the first answer in the second: on one order of lanes the lines of either would run behind ribbons. Each plot has its own.
+struct ChaptersForm {
+  private struct Plot {
+    /// On its lanes, and for its time.
+    let overview: Overview
+    let zoom: ZoomPanel
+    let heading: Prose
+  }
+
+  private let overview: Overview
+  private let plots: [Plot]
+  @Boxed private var whole: DrawnRun
+
+  /// Nil where the run has no such ``Chapter``s, a fault or a note, or loses a message by chance outside them.
+  init?(_ plain: Overview, in whole: DrawnRun) {
+    let story = plain.story
+    guard plain.options.nodes.isEmpty, plain.options.enlargements, story.firstFault == nil, story.facts.notes.isEmpty,
+      let chapters = Chapter.ofDuel(in: plain) ?? Chapter.ofTwoElections(in: plain)
+    else { return nil }
+    let told = plain.withoutRemarks(sparedBy: chapters[1].passage)
+    plots = chapters.compactMap { chapter in
+      let arranged = told.onLanes(of: chapter.passage)
+      guard let zoom = arranged.enlargement(of: chapter.passage), zoom.frame.time.folds.isEmpty,
+        let limited = arranged.limited(to: zoom.part, on: zoom.frame.time)
+      else { return nil }
+      return Plot(overview: limited.telling(of: zoom.arrows), zoom: zoom, heading: chapter.heading(in: story))
+    }
+    let drawn = plots.flatMap(\.zoom.arrows)
+    guard plots.count == 2, plots[0].zoom.shown.to < plots[1].zoom.shown.from,
+      story.isDuel || plots.flatMap(\.overview.callouts).count == told.callouts.count,
+      whole.arrows.allSatisfy({ !$0.isLost || drawn.contains($0) })
+    else { return nil }
+    (overview, self.whole) = (told.with(plots.flatMap(\.overview.callouts)), whole)
+  }
+
+  func scene(_ canvas: Canvas) -> Scene {
+    var canvas = canvas
+    let (page, options) = (overview.page, overview.options)
+    let subtitle = SpaceTimeFigure.subtitle(
+      overview.story, options, direction: SpaceTimeFigure.gistReading + "Time runs right, and on in the second plot.")
+    var y = page.drawHeader(SpaceTimeFigure.headline(overview.story, options), subtitle, on: &canvas)
+    var (panels, discs) = ([Panel](), Discs.each(of: overview.callouts)[...])
+    for (index, plot) in plots.enumerated() {
+      let heading = page.lines(of: plot.heading, width: page.right - page.left, canvas: canvas)
+      page.draw(note: heading, at: Point(page.left, y + 10), on: &canvas)
+      let top = y + 5 + Double(heading.count) * Metrics.noteLeading
+      let rows = plot.overview.drawRows(from: top, on: &canvas)
+      var style = plot.overview.style(ribbon: Metrics.rightZoomRibbon, labels: .all, hasBars: false, below: top)
+      (style.isOverview, style.terms, style.axisName) = (false, plot.zoom.terms, index == 0 ? nil : "second plot")
+      let own = Array(discs.prefix(plot.overview.callouts.count))
+      discs = discs.dropFirst(own.count)
+      let (panel, bottom) = plot.zoom.frame.drawPanel(style, plot.zoom.arrows, own, from: rows, page, on: &canvas)
+      panels.append(panel)
+      y = bottom + (index == 0 ? 22 : 0)
+    }
+    let part = whole.part(from: plots[0].zoom.shown.from, to: plots[1].zoom.shown.to)
+    let drawn = Set(panels.flatMap(\.arrows).map(\.arrow.message))
+    let leftOut = Legend.entry(
+      counting: whole.arrows.filter { !drawn.contains($0.message) }, besides: part.endsLeftOut(of: whole),
+      opening: "not drawn")
+    let height = overview.drawFoot(panels, votes: nil, own: ([], leftOut), from: y, on: &canvas)
+    return SpaceTimeFigure.finish(
+      canvas, part, options, height: height, account: part.account(of: panels, with: plots.flatMap(\.zoom.arrows)),
+      panels: panels, of: whole)
+  }
+}
