@@ -60,12 +60,7 @@ struct Worldline: ParsableCommand {
           throw ExitCode(error.status.rawValue)
         }
       }
-      for number in 1..<max(1, Int(CommandLine.argc)) {
-        guard let word = CommandLine.unsafeArgv[number], String(validatingCString: word) != nil else {
-          let seen = CommandLine.arguments[number].prefix(80)
-          throw ValidationError("argument \(number), '\(seen)', is not UTF-8; rename the file that it names")
-        }
-      }
+      try checkArguments()
       try checkVerb()
       LoadingFonts.begin(for: CommandLine.arguments)
       var command = try parseAsRoot()
@@ -81,6 +76,19 @@ struct Worldline: ParsableCommand {
       }
       do { try Console.output(text + "\n") } catch { exit(withError: ExitCode(Failure.Status.cannotWrite.rawValue)) }
       exit(withError: code)
+    }
+  }
+
+  /// On Linux, Swift finds the arguments by way of /proc. Without it there are none, and any command would print the help and succeed.
+  private static func checkArguments() throws {
+    guard CommandLine.argc > 0 else {
+      throw ValidationError("the arguments cannot be read without /proc; 'mount -t proc proc /proc' provides it")
+    }
+    for number in 1..<Int(CommandLine.argc) {
+      guard let word = CommandLine.unsafeArgv[number], String(validatingCString: word) != nil else {
+        let seen = CommandLine.arguments[number].prefix(80)
+        throw ValidationError("argument \(number), '\(seen)', is not UTF-8; rename the file that it names")
+      }
     }
   }
 

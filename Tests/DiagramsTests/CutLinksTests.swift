@@ -31,10 +31,11 @@ struct CutLinksTests: SpaceTimeCases {
     expectTruth(of: scene, "seed \(seed)")
   }
 
-  @Test func `where one node votes for both sides, the cut is a row, with a cross for each heartbeat that it stops`()
+  @Test func `on lanes in an order that is asked for, the cut is a row, with a cross for each heartbeat that it stops`()
     throws
   {
-    let (run, scene) = try strip(1, nodes: 4)
+    let run = try run("raft-minority-partition", seed: 1, ["nodes": "4"])
+    let scene = try scene(run) { $0.nodes = Array(run.nodeIDs) }
     #expect(!scene.items.contains { $0.tag.kind == .wall })
     #expect(words(in: scene) { $0.kind == .stripText }.contains("A, B do not reach C, and vice versa"))
     let missed = run.events.filter { $0.kind == .drop && run.message($0.message).messageClass == .append }
@@ -65,25 +66,28 @@ struct CutLinksTests: SpaceTimeCases {
     #expect(words(in: scene) { $0.style == "happening" }.contains("no: hears leader A"))
   }
 
-  @Test(arguments: 0..<10 as Range<UInt64>)
-  func `what is lost by chance on its way around a cut does not die at the wall`(seed: UInt64) throws {
-    let run = try run("raft-minority-partition", seed: seed, ["nodes": "\(5 + seed % 5)", "loss": "2%"])
-    let scene = try scene(run)
-    let enlargement = boxes(in: scene) { $0.style == "enlarged" }.first?.minY ?? .infinity
-    let names = texts(in: scene) { $0.kind == .laneName }.map(\.text).filter { $0.position.y < enlargement }
-    let walls = boxes(in: scene) { $0.kind == .wall && $0.style?.hasPrefix("cut ") == true }
-    let cut = try #require(RunFacts(of: run, in: library).cuts.first).stretch
-    for drop in run.events where drop.kind == .drop && cut.holds(at: drop.time) {
-      guard let wall = walls.first,
-        scene.items.contains(where: { $0.tag.kind == .lostCross && $0.tag.message == Int(drop.message.index) })
+  @Test func `what is lost by chance on its way around a cut does not die at the wall`() throws {
+    var losses = 0
+    for seed in 0..<20 as Range<UInt64> {
+      let run = try run("raft-minority-partition", seed: seed, ["nodes": "\(5 + seed % 5)", "loss": "2%"])
+      let scene = try scene(run)
+      expectTruth(of: scene, "seed \(seed)")
+      guard let wall = boxes(in: scene, where: { $0.kind == .wall && $0.style?.hasPrefix("cut ") == true }).first
       else { continue }
-      let message = run.message(drop.message)
-      let sides = [message.source, message.target].map { node in
-        names.contains { $0.string == run.name(node) && $0.position.y < wall.minY }
+      // The enlargement has no wall.
+      let enlargement = boxes(in: scene) { $0.style == "enlarged" }.first?.minY ?? .infinity
+      let above = texts(in: scene) { $0.kind == .laneName }.map(\.text).filter { $0.position.y < wall.minY }
+      let cut = try #require(RunFacts(of: run, in: library).cuts.first).stretch
+      for drop in run.events where drop.kind == .drop && cut.holds(at: drop.time) {
+        let crosses = boxes(in: scene) { $0.kind == .lostCross && $0.message == Int(drop.message.index) }
+        guard crosses.contains(where: { $0.maxY < enlargement }) else { continue }
+        losses += 1
+        let message = run.message(drop.message)
+        let sides = [message.source, message.target].map { node in above.contains { $0.string == run.name(node) } }
+        #expect(sides[0] == sides[1], "seed \(seed), message \(drop.message.index)")
       }
-      #expect(sides[0] == sides[1], "message \(drop.message.index)")
     }
-    expectTruth(of: scene, "seed \(seed)")
+    #expect(losses > 0)
   }
 
   @Test func `the message by which a node that asked in vain follows again is enlarged`() throws {

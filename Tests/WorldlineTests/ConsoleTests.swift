@@ -26,6 +26,17 @@ struct ConsoleTests {
     #expect(try terminal("TERM=dumb \(program) check \(run)")?.contains("\u{1B}[3") == false)
   }
 
+  @Test func `without the folder proc, a command fails and says what it needs`() throws {
+    let hidden = "unshare -rm sh -c 'mount -t tmpfs none /proc && exec \"$0\" list'"
+    guard try Shell.run("\(hidden) true", in: Program.root).status == 0 else {
+      print("skipped: /proc cannot be hidden")
+      return
+    }
+    let outcome = try Shell.run("\(hidden) \(Program.products.appending(path: "worldline").path)", in: Program.root)
+    #expect(outcome.status == 64 && outcome.output.isEmpty)
+    #expect(outcome.errors.contains("mount -t proc proc /proc"))
+  }
+
   @Test func `only a terminal is told what takes so long`() throws {
     let scratch = try Scratch()
     let run = scratch.path("run.jsonl")
