@@ -1,5 +1,6 @@
 import Dialects
 import Facts
+import Scenarios
 import Scenes
 import Testing
 import Timelines
@@ -45,6 +46,14 @@ import Timelines
     #expect(scene.title == "One order explains all that clients saw")
     #expect(scene.items.filter { $0.tag.kind == .mark && $0.tag.style == "happened" }.count == 2)
     #expect(scene.description.contains("Order, not time"))
+  }
+
+  @Test(arguments: 0..<6 as Range<UInt64>)
+  func `every operation of busy clients is named`(seed: UInt64) throws {
+    let run = try ScenarioCatalog.scenario(named: "raft-clients").run(seed: seed)
+    let scene = try Self.scene(run)
+    let labels = scene.items.count { $0.tag.kind == .label }
+    #expect(labels == RunFacts(of: run, in: library).operations.count)
   }
 
   @Test func `a run without operations has no such picture`() {

@@ -1,4 +1,5 @@
 import Diagrams
+import Dialects
 import Facts
 import Scenarios
 import Scenes
@@ -125,10 +126,23 @@ struct StripLessonTests: SpaceTimeCases {
     #expect(losers >= 4)
   }
 
-  @Test(arguments: 0..<3 as Range<UInt64>)
-  func `a read that waits for a second and is refused fills the page`(seed: UInt64) throws {
-    let strip = try strip("etcd", seed)
-    let wait = try #require(boxes(in: strip.scene) { $0.style == "wait" }.first)
-    #expect(wait.width > strip.scene.width / 2)
+  @Test(arguments: ["etcd", "consul"], 0..<4 as Range<UInt64>)
+  func `a leader that is asked behind a cut is enlarged until it steps down`(name: String, seed: UInt64) throws {
+    let strip = try strip(name, seed)
+    let lead = try #require(strip.facts.leaderships.first)
+    let heard = strip.run.events.last { $0.kind == .receive && $0.node == lead.node && $0.time <= lead.stretch.to }
+    let silence = lead.stretch.to - (try #require(heard).time)
+    #expect(words(in: strip.scene) { $0.style == "silence" } == ["hears nothing for \(silence)"])
+    #expect(words(in: strip.scene) { $0.style == "happening" }.contains { $0.hasSuffix("steps down") })
+  }
+
+  @Test(arguments: 0..<8 as Range<UInt64>)
+  func `every ballot of a duel up to the decision has a pill`(seed: UInt64) throws {
+    let strip = try strip("paxos-duelling", seed)
+    let pills = Set(words(in: strip.scene) { $0.kind == .pillText })
+    let decided = try #require(strip.facts.decided.first).at
+    #expect(
+      pills.isSuperset(
+        of: strip.facts.elections.filter { $0.start < decided }.map { strip.facts.dialect.short($0.term) }))
   }
 }

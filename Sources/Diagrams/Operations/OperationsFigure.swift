@@ -46,8 +46,10 @@ private struct OperationsPicture {
   private var obstacle: Int?
 
   private static let rowHeight = 33.0
+  /// What a row needs more for labels below its bars.
+  private static let secondLine = 13.0
   private static let barHeight = 12.0
-  private static let labels = 76.0
+  private static let names = 76.0
 
   init(
     _ all: [ClientOperation], _ seen: [ClientOperation], _ rows: [Row], _ window: ClosedRange<Instant>,
@@ -99,7 +101,7 @@ private struct OperationsPicture {
     }
   }
 
-  private var plot: (start: Double, end: Double) { (Metrics.margin + Self.labels, options.width - Metrics.margin - 8) }
+  private var plot: (start: Double, end: Double) { (Metrics.margin + Self.names, options.width - Metrics.margin - 8) }
   private var scale: Double {
     (plot.end - plot.start) / Double(max(1, (window.upperBound - window.lowerBound).microseconds))
   }
@@ -113,21 +115,22 @@ private struct OperationsPicture {
     let page = Page(options)
     let headline = options.headline ?? telling.headline
     let top = page.drawHeader(headline, options.subtitle ?? telling.subtitle, on: &canvas) - 8
-    for (place, row) in rows.enumerated() {
-      let y = top + (Double(place) + 0.7) * Self.rowHeight
+    var bottom = top
+    for (row, labels) in zip(rows, labels(canvas)) {
+      let y = bottom + 0.7 * Self.rowHeight
+      bottom += Self.rowHeight + (labels.values.contains(where: \.isBelow) ? Self.secondLine : 0)
       if !row.isFurther {
         canvas.text(
-          canvas.clipped(row.client.isEmpty ? "client" : row.client, size: Metrics.labelSize, width: Self.labels - 16),
+          canvas.clipped(row.client.isEmpty ? "client" : row.client, size: Metrics.labelSize, width: Self.names - 16),
           size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink, at: Point(plot.start - 12, y + 4),
           anchor: .end, Tag(.laneName, node: row.client))
       }
       canvas.stroke(
         .line(Point(plot.start, y), Point(plot.end, y)), canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
-      draw(row, y: y, on: &canvas)
+      draw(row, labels, y: y, on: &canvas)
     }
-    let bottom = top + Double(rows.count) * Self.rowHeight + 6
-    drawAxis(at: bottom + 4, on: &canvas)
-    let end = page.drawLegend(legend(canvas), from: bottom + 40, on: &canvas)
+    drawAxis(at: bottom + 10, on: &canvas)
+    let end = page.drawLegend(legend(canvas), from: bottom + 46, on: &canvas)
     var scene = Scene(width: options.width, height: end.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline
@@ -137,14 +140,56 @@ private struct OperationsPicture {
     return scene
   }
 
+  // MARK: Labels
+
+  private struct Label {
+    var words: String
+    var x: Double
+    var isBelow: Bool
+  }
+
+  /// For each row by the numbers of its operations. All are whole or all are short, whichever names more.
+  private func labels(_ canvas: Canvas) -> [[Int: Label]] {
+    let ways = [telling.label, telling.shortLabel].map { words in rows.map { labels(of: $0, words, canvas) } }
+    return ways[1].joined().count > ways[0].joined().count ? ways[1] : ways[0]
+  }
+
+  /// A label begins with its bar, above it or else below; at the right edge it ends with the plot. It may reach over the next bar where
+  /// that has its own on the other side. The operation that no order explains is named first, and whole.
+  private func labels(of row: Row, _ words: (ClientOperation) -> String, _ canvas: Canvas) -> [Int: Label] {
+    var labels: [Int: Label] = [:]
+    var taken: [Bool: [ClosedRange<Double>]] = [:]
+    let singles = Set(places(in: row).singles)
+    for place in row.operations.indices.filter({ row.operations[$0].number == obstacle }) + singles.sorted() {
+      let operation = row.operations[place]
+      guard labels[operation.number] == nil else { continue }
+      let isObstacle = operation.number == obstacle
+      let text = isObstacle ? telling.label(of: operation) : words(operation)
+      let width = canvas.width(text, size: Metrics.smallSize, weight: isObstacle ? .semibold : .regular)
+      let start = min(x(operation.invoked), options.width - Metrics.margin - width)
+      // Over two more bars it would seem to be theirs.
+      let limit = row.operations.dropFirst(place + 2).first.map { x($0.invoked) } ?? .infinity
+      guard isObstacle || start >= plot.start && start + width <= limit,
+        let isBelow = [false, true].first(where: { taken[$0]?.contains { $0.overlaps(start...start + width) } != true })
+      else { continue }
+      taken[isBelow, default: []].append((start - 8)...(start + width + 8))
+      labels[operation.number] = Label(words: text, x: start, isBelow: isBelow)
+    }
+    return labels
+  }
+
   // MARK: Bars
 
-  /// The operation that no order explains has its bar, also in a crowd.
-  private func draw(_ row: Row, y: Double, on canvas: inout Canvas) {
+  private func places(in row: Row) -> Crowding<Int> {
     let all = row.operations
-    let places = Crowding(Array(all.indices), most: RowCapacity.each(of: rows.count / 2), in: window, place: x) {
+    return Crowding(Array(all.indices), most: RowCapacity.each(of: rows.count / 2), in: window, place: x) {
       Stretch(from: all[$0].invoked, to: all[$0].completed ?? facts.end)
     }
+  }
+
+  /// The operation that no order explains has its bar, also in a crowd.
+  private func draw(_ row: Row, _ labels: [Int: Label], y: Double, on canvas: inout Canvas) {
+    let (all, places) = (row.operations, places(in: row))
     for crowd in places.crowds {
       let (start, end) = (x(crowd.stretch.from), x(crowd.stretch.to))
       let undone = crowd.members.count { all[$0].outcome != .done }
@@ -155,7 +200,7 @@ private struct OperationsPicture {
           + words)
     }
     for place in places.singles + places.crowds.flatMap(\.members).filter({ all[$0].number == obstacle }) {
-      draw(all[place], y: y, before: place + 1 < all.count ? x(all[place + 1].invoked) : plot.end, on: &canvas)
+      draw(all[place], labels[all[place].number], y: y, on: &canvas)
     }
   }
 
@@ -167,7 +212,7 @@ private struct OperationsPicture {
     }
   }
 
-  private func draw(_ operation: ClientOperation, y: Double, before next: Double, on canvas: inout Canvas) {
+  private func draw(_ operation: ClientOperation, _ label: Label?, y: Double, on canvas: inout Canvas) {
     let theme = canvas.theme
     let start = x(operation.invoked)
     let end = max(x(operation.completed ?? facts.end), start + 3)
@@ -189,15 +234,11 @@ private struct OperationsPicture {
       outline, isObstacle ? theme.fail : edge, width: isObstacle ? 2.4 : 1,
       dash: operation.outcome == .failed ? [3, 2] : [], Tag(.bar, style: isObstacle ? "obstacle" : "edge"), in: .lane,
       hint: hint(operation))
-    // Above the bar there is room up to the next one.
-    let room = max(next, end) - start - 3
-    let labels = [telling.label(of: operation), telling.shortLabel(of: operation)]
-    let fitting = labels.first { canvas.width($0, size: Metrics.smallSize) <= room }
-    if let label = isObstacle ? labels[0] : fitting {
+    if let label {
       canvas.text(
-        label, size: Metrics.smallSize, weight: isObstacle ? .semibold : .regular,
+        label.words, size: Metrics.smallSize, weight: isObstacle ? .semibold : .regular,
         color: isObstacle ? theme.fail : operation.outcome == .failed ? theme.muted : theme.ink,
-        at: Point(start, area.minY - 4), halo: theme.paper, Tag(.label))
+        at: Point(label.x, label.isBelow ? area.maxY + 12 : area.minY - 4), halo: theme.paper, Tag(.label))
     }
     if let instant = instants[operation.number], window.contains(instant) {
       canvas.fill(

@@ -42,9 +42,8 @@ struct Chapter {
       var part = part
       part.arrows = part.arrows.filter { !$0.isDuplicate }.inOrderOfSending
       let fewer = part.withoutLosers(in: story).withoutLoners(in: story).withoutUnanswered(in: story)
-      let candidates = story.facts.elections.flatMap(\.candidacies).filter { part.window.contains($0.start) }
       return Chapter(
-        passage: fewer.withSenders(and: candidates.map(\.node), in: story), title: words.0, circumstance: words.1)
+        passage: fewer.withSenders(and: part.candidates(in: story), in: story), title: words.0, circumstance: words.1)
     }
   }
 

@@ -19,6 +19,9 @@ struct ChaptersForm {
   private let plots: [Plot]
   @Boxed private var whole: DrawnRun
 
+  /// Between plots, in pixels.
+  private static let air = 22.0
+
   /// Nil where the run has no such ``Chapter``s, a fault or a note, or loses a message by chance outside them.
   init?(_ plain: Overview, in whole: DrawnRun) {
     let story = plain.story
@@ -48,10 +51,12 @@ struct ChaptersForm {
       overview.story, options, direction: SpaceTimeFigure.gistReading + "Time runs right, and on in the second plot.")
     var y = page.drawHeader(SpaceTimeFigure.headline(overview.story, options), subtitle, on: &canvas)
     var (panels, discs) = ([Panel](), Discs.each(of: overview.callouts)[...])
+    if overview.story.isDuel {
+      let (panel, bottom) = drawBallots(from: y, on: &canvas)
+      (panels, y) = ([panel], bottom + Self.air)
+    }
     for (index, plot) in plots.enumerated() {
-      let heading = page.lines(of: plot.heading, width: page.right - page.left, canvas: canvas)
-      page.draw(note: heading, at: Point(page.left, y + 10), on: &canvas)
-      let top = y + 5 + Double(heading.count) * Metrics.noteLeading
+      let top = draw(heading: plot.heading, from: y, on: &canvas)
       let rows = plot.overview.drawRows(from: top, on: &canvas)
       var style = plot.overview.style(ribbon: Metrics.rightZoomRibbon, labels: .all, hasBars: false, below: top)
       (style.isOverview, style.terms, style.axisName) = (false, plot.zoom.terms, index == 0 ? nil : "second plot")
@@ -59,7 +64,7 @@ struct ChaptersForm {
       discs = discs.dropFirst(own.count)
       let (panel, bottom) = plot.zoom.frame.drawPanel(style, plot.zoom.arrows, own, from: rows, page, on: &canvas)
       panels.append(panel)
-      y = bottom + (index == 0 ? 22 : 0)
+      y = bottom + (index == 0 ? Self.air : 0)
     }
     let part = whole.part(from: plots[0].zoom.shown.from, to: plots[1].zoom.shown.to)
     let drawn = Set(panels.flatMap(\.arrows).map(\.arrow.message))
@@ -70,5 +75,28 @@ struct ChaptersForm {
     return SpaceTimeFigure.finish(
       canvas, part, options, height: height, account: part.account(of: panels, with: plots.flatMap(\.zoom.arrows)),
       panels: panels, of: whole)
+  }
+
+  /// Returns the y below it.
+  private func draw(heading: Prose, from y: Double, on canvas: inout Canvas) -> Double {
+    let page = overview.page
+    let lines = page.lines(of: heading, width: page.right - page.left, canvas: canvas)
+    page.draw(note: lines, at: Point(page.left, y + 10), on: &canvas)
+    return y + 5 + Double(lines.count) * Metrics.noteLeading
+  }
+
+  /// All of a duel on the lanes of its two proposers, without messages.
+  private func drawBallots(from y: Double, on canvas: inout Canvas) -> (Panel, Double) {
+    let story = overview.story
+    let rivals = plots[0].zoom.frame.order.filter(story.facts.elections.flatMap(\.candidates).contains)
+    let heading = Prose([.init("The whole duel", strong: true), .init(", without its messages")])
+    let top = draw(heading: heading, from: y, on: &canvas)
+    let window = ZoomWindow(from: plots[0].zoom.shown.from, to: plots[1].zoom.shown.to)
+    let frame = ZoomPanel(
+      changesIn: window, of: story, order: rivals, start: overview.time.start, width: overview.options.width
+    ).frame
+    var style = overview.style(ribbon: Metrics.rightRibbon, labels: .none, hasBars: false, below: top)
+    (style.terms, style.hasClients, style.axisName) = (.own, false, "whole duel")
+    return frame.drawPanel(style, [], [], from: top, overview.page, on: &canvas)
   }
 }

@@ -88,34 +88,6 @@ extension DrawnRun {
     return start < to ? part(from: start, to: to) : nil
   }
 
-  /// When a request was last made and when it is refused, where a remark tells of that and the wait is long.
-  var refusalAfterWait: (asked: Instant, at: Instant)? {
-    let refused = facts.requests.first { request in
-      !request.succeeded && caption.callouts.contains { $0.at == request.answered?.at }
-    }
-    guard let at = refused?.answered?.at, let asked = refused?.attempts.last?.at,
-      at - asked > typicalLatency * Self.longWait
-    else { return nil }
-    return (asked, at)
-  }
-
-  /// Where a ``refusalAfterWait`` is a small part of the run: from the fault before the request to shortly after the refusal, with what
-  /// else is told of then.
-  var aroundRefusal: DrawnRun? {
-    guard let (asked, refusal) = refusalAfterWait, facts.notes.isEmpty, (refusal - asked) * 3 < to - from else {
-      return nil
-    }
-    let air = Elapsed(microseconds: (refusal - asked).microseconds / 8)
-    // Whoever asks next is another tale.
-    let next = facts.requests.flatMap(\.attempts).filter { $0.at > refusal }.map(\.at).min() ?? .never
-    let told = caption.callouts.map(\.at).filter { $0 < min(refusal + air * 3, next) }
-    let start = min(firstFault ?? .never, asked) - air
-    return part(from: max(start, from), to: min(told.reduce(refusal, max) + air, next - .microseconds(1), to))
-  }
-
-  /// In latencies: beside so long a wait, messages stand upright.
-  private static let longWait: Int64 = 40
-
   /// For a legend: "the start", "the end", where it is a part without them.
   func endsLeftOut(of whole: DrawnRun) -> [String] {
     (from > whole.from ? ["the start"] : []) + (to < whole.to ? ["the end"] : [])

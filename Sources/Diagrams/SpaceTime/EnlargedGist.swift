@@ -10,17 +10,29 @@ struct EnlargedGist {
   /// One, or two side by side.
   let zooms: [ZoomPanel]
 
-  /// Of a duel what one acceptor sees, of a blocked commit both phases, and else the exchanges of which the weightiest remarks tell. Nil where
+  /// An ``Abdication``, of a duel what one acceptor sees, of a blocked commit both phases, and else the exchanges of which the weightiest remarks tell. Nil where
   /// no remark tells of any, or where they cannot be enlarged.
   init?(_ gist: Gist, in plain: Overview) {
-    if let duel = Passage.duel(in: plain.story).flatMap({ Self(only: $0, in: plain) }) {
-      self = duel
+    let abdication = Abdication(in: plain.story).map { Self($0, in: plain) }
+    if let lesson = abdication ?? Passage.duel(in: plain.story).flatMap({ Self(only: $0, in: plain) }) {
+      self = lesson
       return
     }
     guard let weightiest = Passage.blockade(of: gist, in: plain.story) ?? ZoomWindow.passage(of: gist, in: plain),
       let enlarged = Self(aroundCut: weightiest, in: plain) ?? Self(weightiest, of: gist, in: plain)
     else { return nil }
     self = enlarged
+  }
+
+  /// On the lanes of those who lead, and of one node on each side of the cut at least.
+  private init(_ abdication: Abdication, in plain: Overview) {
+    let busy = plain.busyLanes()
+    let few = plain.options.nodes.isEmpty ? plain.narrowed(to: busy) ?? plain.narrowed(to: busy.reversed()) : nil
+    let overview = few?.0 ?? plain
+    let lanes = overview.order.filter { few?.1.nodes.contains($0) != true }
+    let zoom = ZoomPanel(
+      of: abdication, in: plain.story, order: lanes, start: plain.time.start, width: plain.options.width)
+    (self.overview, bystanders, zooms) = (overview, few?.1, [zoom])
   }
 
   /// On the lanes that a passage has chosen itself.

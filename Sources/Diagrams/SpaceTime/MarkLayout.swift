@@ -60,7 +60,7 @@ struct MarkLayout: Hashable {
   /// first node that decides it.
   static func marks(
     in story: DrawnRun, _ axes: Axes, _ style: Panel.Style, on lanes: [NodeID: Lane], beside pills: [PillLayout],
-    _ restarts: [(node: NodeID, rect: Rect)]
+    _ restarts: [(node: NodeID, rect: Rect)], _ arrows: [Arrow]
   ) -> [MarkLayout] {
     /// How far from the middle of its lane the arrow of a client ends: at the line, the ribbon, a pill that is broader, or the bars.
     func edge(at sign: Sign) -> Double {
@@ -97,7 +97,7 @@ struct MarkLayout: Hashable {
         // In a fan of slanted lines a slanted response would be one more.
         let isLevel =
           story.showsGist && sign.kind != .request && (axes.orientation == .down || style.labels == .all)
-          && story.arrows.contains { $0.source == sign.node && $0.start == sign.at }
+          && arrows.contains { $0.source == sign.node && $0.start == sign.at }
           && !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil }
         marks.append(outer(sign.kind, event, words, axes, edge(at: sign), isLevel: isLevel, after: marks))
       case .milestone where isToldByRefusal(sign): continue

@@ -90,16 +90,19 @@ struct Overview {
     return overview
   }
 
-  /// The same on the lanes that a client which retries or waits long has to do with. The node that serves it comes last, so that its
+  /// The lanes of those who lead, have a sign or a remark, or are among `others`.
+  func busyLanes(and others: [NodeID] = []) -> [NodeID] {
+    story.lanes(among: order, with: Set(others + callouts.compactMap(\.node)))
+  }
+
+  /// The same on the lanes that a client which retries has to do with. The node that serves it comes last, so that its
   /// arrows do not pass that ribbon.
   var withLanesOfClient: (Overview, Bystanders)? {
-    guard tries != nil || story.refusalAfterWait != nil, options.nodes.isEmpty else { return nil }
-    let lanes = story.lanes(among: order, with: Set((tries?.nodes ?? []) + callouts.compactMap(\.node)))
-    guard let tries else { return narrowed(to: lanes) }
+    guard let tries, options.nodes.isEmpty else { return nil }
     func rank(_ node: NodeID) -> (Int, NodeID) {
       (node == tries.nodes.first ? 0 : node == tries.nodes.last ? 2 : 1, node)
     }
-    return narrowed(to: lanes.sorted { rank($0) < rank($1) })
+    return narrowed(to: busyLanes(and: tries.nodes).sorted { rank($0) < rank($1) })
   }
 
   /// The same on these lanes, with all other nodes in a row below; nil where they cannot stand there.

@@ -181,7 +181,7 @@ extension Panel {
     case .response(succeeded: false) where style.labels == .none: return ["refused"]
     case .response(succeeded: false) where isLabelledGist:
       let decided = story.facts.decided.first.map { story.timeline.text($0.value) }
-      return decided.map { first == "no, \($0)" ? ["no: \($0) has won", first] : [first] } ?? [
+      return decided.map { first == "no, \($0)" ? ["no: \($0) has won", "\($0) has won", first] : [first] } ?? [
         "refused: \(first)", "refused",
       ]
     case .response(succeeded: true) where isLong: return mark.words + ["ok"]
@@ -196,7 +196,7 @@ extension Panel {
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
     // What is only inferred has no instant for words to stand at.
     guard stretch.provenance == .logged, !stretch.isConcluded else { return nil }
-    var deed: (words: String, color: Color)
+    let deed: (words: String, color: Color)
     switch stretch.condition {
     // A remark in the margin stands right beside it.
     case .crashed
@@ -216,8 +216,7 @@ extension Panel {
       let term = lead.term.isKnown ? " " + story.dialect.short(lead.term) : ""
       deed = (story.dialect.words[.lead].one + term, theme.append)
     case .up(.follower)
-    where isLabelledGist && marks.contains { $0.kind == .response(succeeded: false) && $0.at == stretch.from }
-      && story.facts.leaderships.contains { $0.node == lane.node && $0.stretch.to == stretch.from }:
+    where style.abdication.map { $0.lead.node == lane.node && $0.lead.stretch.to == stretch.from } ?? false:
       deed = ("steps down", theme.ink)
     case .up(.follower) where axes.orientation == .right && !style.isOverview:
       guard let call = arrows.map(\.arrow).first(where: { $0.target == lane.node && $0.end == stretch.from }),
@@ -225,7 +224,7 @@ extension Panel {
       else { return nil }
       deed = ("follows again", theme.ink)
     case .up where style.terms == .none && lane.restarts.contains(stretch.from): deed = ("is back", theme.ink)
-    case .up(.candidate) where style.terms == .none && style.isOverview:
+    case .up(.candidate) where style.terms == .none && style.isOverview && story.severance == nil:
       // Who wins is named as the leader; of those who lose beside it, one whose ribbon is seen, and too short for its word.
       let election = story.facts.elections.first {
         $0.candidacies.contains { $0.node == lane.node && $0.start == stretch.from }
@@ -237,7 +236,6 @@ extension Panel {
           || !isHidden(stretch, of: lane.node) && axes.time.position(stretch.to) - axes.time.position(stretch.from) < 66
       else { return nil }
       deed = ("\(story.dialect.words[.stand].one) \(story.dialect.short(election.term)), in vain", theme.ask)
-      if story.severance != nil { deed.words = "loses \(story.dialect.short(election.term))" }
     default: return nil
     }
     let name = story.timeline.name(lane.node)

@@ -157,7 +157,7 @@ extension Panel {
   // MARK: Words
 
   /// Where no word can stand on a lane.
-  private func taken(on lane: Lane) -> [ClosedRange<Double>] {
+  func taken(on lane: Lane) -> [ClosedRange<Double>] {
     var blocked = axes.time.folds.map { ($0.start - 2)...($0.end + 2) }
     for pill in pills where pill.node == lane.node {
       if pill.isBracket { blocked += pill.changes.map { ($0 - 3)...($0 + 3) } }

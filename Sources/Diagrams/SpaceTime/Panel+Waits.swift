@@ -8,7 +8,7 @@ import Timelines
 extension Panel {
   /// In a gist without lines that could be followed, from each request to its answer, where that is too far away to be taken for it.
   var waits: [Segment] {
-    guard story.showsGist, style.isOverview, style.labels == .none,
+    guard story.showsGist, style.isOverview && style.labels == .none || style.abdication != nil,
       story.facts.requests.count <= 6, story.facts.transaction == nil, !story.isDuel
     else { return [] }
     return story.facts.requests.compactMap { request in

@@ -38,6 +38,9 @@ struct Panel {
     /// Which changes of term have a pill.
     var terms = Terms.all
 
+    /// What an enlargement on the scale of timers is about.
+    var abdication: Abdication?
+
     enum Terms {
       case all, ofCandidates, none
       /// The terms in which a node stands, and those that a line of an enlargement brings it.
@@ -80,7 +83,7 @@ struct Panel {
         (node: node, rect: Rect(center: axes.point($0, node), width: 12, height: 12))
       }
     }
-    marks = MarkLayout.marks(in: story, axes, style, on: lanes, beside: pills, restarts)
+    marks = MarkLayout.marks(in: story, axes, style, on: lanes, beside: pills, restarts, arrows)
     let layouter = ArrowLayouter(
       axes: axes, lanes: lanes, walls: walls, cuts: story.facts.cuts, pills: pills, marks: marks, ribbon: style.ribbon,
       end: axes.time.end, dropsFragments: axes.orientation == .right && !style.isOverview,
@@ -105,6 +108,7 @@ struct Panel {
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     drawWalls(on: &canvas)
     drawWaits(on: &canvas)
+    drawSilence(on: &canvas)
     for cause in causesOfViolations { drawCause(cause, on: &canvas) }
     drawEvidence(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }

@@ -120,14 +120,14 @@ struct Passage {
     return passage
   }
 
-  /// On the lanes of those who send, lead or have a remark in it, with the first message that a leader loses to a cut of some links as it
+  /// On the lanes of those who send, stand, lead or have a remark in it, with the first message that a leader loses to a cut of some links as it
   /// sends another that is drawn. What a candidate loses would lie among its other requests.
   func aroundCut(in overview: Overview) -> Passage {
     let story = overview.story
     let leaders = story.facts.leaderships.filter { $0.stretch.from <= window.to && window.from <= $0.stretch.to }
     let told = overview.callouts.filter { window.contains($0.at) }.compactMap(\.node)
     let alone = arrows.filter { arrow in arrows.count { $0.start == arrow.start } == 1 && !arrow.isDoomed }
-    var passage = withSenders(and: leaders.map(\.node) + told + alone.map(\.target), in: story)
+    var passage = withSenders(and: leaders.map(\.node) + candidates(in: story) + told + alone.map(\.target), in: story)
     passage.arrows.removeAll { $0.fate == .lost(.partition) }
     passage.stray = story.arrows.first { lost in
       lost.fate == .lost(.partition) && !passage.absent.contains(lost.target) && !story.isGreeting(lost)
@@ -210,14 +210,19 @@ struct Passage {
   func listeners(in overview: Overview, during part: DrawnRun, but needed: Set<NodeID> = []) -> Set<NodeID> {
     let fans = Dictionary(grouping: arrows) { [Int64($0.source.index), $0.start.microseconds] }.values
     let addressed = fans.flatMap { fan in fan.filter { fan.count <= 2 || $0.isLost && !$0.isDoomed } }
-    let rivals = part.facts.elections.flatMap(\.candidacies).filter { window.contains($0.start) }.map(\.node)
-    let active = arrows.map(\.source) + addressed.map(\.target) + rivals + overview.callouts.compactMap(\.node)
+    let active =
+      arrows.map(\.source) + addressed.map(\.target) + candidates(in: part) + overview.callouts.compactMap(\.node)
     let lanes = part.lanes(among: overview.order, with: needed.union(active), hasClients: overview.tries == nil)
     // A broadcast that nobody answers needs those who hear it.
     let isHeard = lanes.count > 3 && fans.allSatisfy { $0.contains { lanes.contains($0.target) } }
     guard overview.options.nodes.isEmpty, fans.allSatisfy({ $0.count <= 2 }) || overview.order.count > 5 && isHeard
     else { return [] }
     return Set(overview.order).subtracting(lanes)
+  }
+
+  /// The nodes that begin to stand in it.
+  func candidates(in story: DrawnRun) -> [NodeID] {
+    story.facts.elections.flatMap(\.candidacies).filter { window.contains($0.start) }.map(\.node)
   }
 
   /// The same on all lanes but those of `nodes`.

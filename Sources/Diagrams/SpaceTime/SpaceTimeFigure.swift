@@ -49,8 +49,7 @@ enum SpaceTimeFigure {
     let later = mayTrim ? overview.story.afterFirstElection : nil
     let strip = later.map { Overview($0, options, canvas) } ?? overview
     guard isStrip(strip) else { return TextureForm(overview).scene(canvas) }
-    let nearer = mayTrim ? overview.story.aroundRefusal.map { Overview($0, options, canvas) } : nil
-    return StripForm(gistOf: nearer ?? strip, in: story).scene(canvas)
+    return StripForm(gistOf: strip, in: story).scene(canvas)
   }
 
   /// Whether messages are few enough to be drawn one by one. The replies to a leader's rounds do not count where those stand well apart.

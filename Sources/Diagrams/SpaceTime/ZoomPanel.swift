@@ -11,6 +11,7 @@ struct ZoomPanel {
   private(set) var arrows: [Arrow]
   /// What is not drawn: "routine replies".
   private var omitted: [String]
+  private var abdication: Abdication?
 
   private static let mostSigns = 250
   private static let mostVotes = 20
@@ -84,6 +85,15 @@ struct ZoomPanel {
     frame = RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: 44)
   }
 
+  /// All to scale, with the rounds of the leader.
+  init(of abdication: Abdication, in story: DrawnRun, order: [NodeID], start: Double, width: Double) {
+    let window = abdication.window
+    let part = story.narrowed(to: order).part(from: window.from, to: window.to)
+    (self.part, self.abdication, arrows) = (part, abdication, abdication.rounds(on: order, in: story))
+    omitted = ["replies"] + (order.count < story.nodes.count ? ["the other nodes"] : [])
+    frame = RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: 70)
+  }
+
   /// Without the refusals that stand in the table, where votes are so many that they hide each other.
   func sparing(_ votes: VoteMatrix?) -> ZoomPanel {
     let tabled = votes?.messages ?? []
@@ -150,7 +160,7 @@ struct ZoomPanel {
         hasClients: !zoom.part.hasBurstOfRequests, tearsFrom: rows > top ? top : nil,
         leavesRoomForClients: zooms.contains { !$0.part.hasBurstOfRequests && $0.frame.hasClientsAtTop },
         axisName: index == 0 ? nil : "enlargement \(index + 1)",
-        terms: zoom.terms)
+        terms: zoom.terms, abdication: zoom.abdication)
       let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: rows, page, on: &canvas)
       panels.append(drawn.0)
       bottom = drawn.1
@@ -211,7 +221,8 @@ struct ZoomPanel {
   private func words(_ overview: RightFrame) -> String {
     let words =
       enlargement(of: overview)
-      + (part.showsGist && !arrows.isEmpty && frame.time.end - frame.time.start > 210 ? ", key messages only" : "")
+      + (part.showsGist && !arrows.isEmpty && abdication == nil && frame.time.end - frame.time.start > 210
+        ? ", key messages only" : "")
       + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
     guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }
     return "\(words); stamps: \(unit)"
