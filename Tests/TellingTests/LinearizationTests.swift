@@ -84,6 +84,25 @@ import Timelines
     #expect(counts.values.allSatisfy { $0 > 200 }, "\(counts)")
   }
 
+  @Test func `the effects of an order have all that was done, and can be replayed`() {
+    var random = Generator(state: 12)
+    var dropped = 0
+    for _ in 0..<3_000 {
+      let operations = Self.history(&random).operations
+      let linearization = Linearization(of: operations)
+      guard case .found(let order) = linearization else { continue }
+      let effects = linearization.effects(of: operations)
+      dropped += order.count - effects.count
+      #expect(effects.count { $0.operation.outcome == .done } == operations.count { $0.outcome == .done })
+      for (before, effect) in zip(effects, effects.dropFirst()) {
+        let digits = (effect.operation.value ?? "").filter(\.isNumber).map(String.init)
+        #expect(effect.value == digits.last)
+        #expect(effect.operation.function == "write" ? before.operation.outcome == .done : before.value == digits.first)
+      }
+    }
+    #expect(dropped > 20)
+  }
+
   @Test func `registers whose keys stand in their values are told apart`() {
     var timeline = Timeline(nodes: ["store"])
     for (place, step) in [("write", "[5 1]"), ("write", "[6 2]"), ("read", "[5 1]"), ("cas", "[6 [2 3]]")].enumerated()

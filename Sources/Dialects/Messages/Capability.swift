@@ -21,12 +21,12 @@ public enum Capability: String, CaseIterable, Sendable {
   case registers
   /// Nodes hold others to be faulty and name evidence.
   case accusation
-  // Nothing follows these yet; a dialect may name them already.
+  // Nothing follows `chain`, `clocks` and `membership` yet; a dialect may name them already.
   /// Blocks that name the one before them.
   case chain
   /// Clocks that know how wrong they may be.
   case clocks
-  /// A right that ends by itself.
+  /// A leader may read by itself for as long as the setting `lease` says, from the last round that a majority has answered.
   case leases
   /// Who belongs to the group changes.
   case membership

@@ -43,6 +43,42 @@ public enum Linearization: Hashable, Sendable {
   }
 }
 
+extension Linearization {
+  /// An operation in its place in the order.
+  package struct Effect: Hashable, Sendable {
+    package var operation: ClientOperation
+    /// What the register holds after it; nil for nothing.
+    package var value: String?
+    /// Whether it only looks at the register.
+    package var isRead: Bool
+  }
+
+  /// The order that was found, or the longest, without those operations of unknown fate that it can do without: whose value is written
+  /// over before anybody has seen it. `operations` are those that it was decided for. O(n).
+  package func effects(of operations: [ClientOperation]) -> [Effect] {
+    let order: [Int] =
+      switch self {
+      case .found(let order), .impossible(_, let order): order
+      case .undecided, .otherFunction: []
+      }
+    var effects: [Effect] = []
+    var value: String? = Register.untold
+    for operation in order.map({ operations[$0] }) {
+      let isKnown = operation.outcome == .done
+      guard let step = Register.Step(operation), let result = step.result(in: value, isKnown: isKnown),
+        isKnown || result != value
+      else { continue }
+      if case .write = step {
+        while effects.last?.operation.outcome == .unknown { effects.removeLast() }
+      }
+      value = result
+      effects.append(Effect(operation: operation, value: result, isRead: step.isRead))
+    }
+    while effects.last?.operation.outcome == .unknown { effects.removeLast() }
+    return effects
+  }
+}
+
 /// One value that is read, written, or written when it is another.
 private enum Register {
   /// What it holds before the first operation that tells it; no log has such a text.

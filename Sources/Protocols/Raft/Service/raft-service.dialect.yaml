@@ -6,6 +6,7 @@ capabilities:
   log:
     appends: [heartbeat, AppendEntries, InstallSnapshot]
   registers: true
+  leases: true
 messages:
   InstallSnapshot: {append: snapshot}
 reasons:
