@@ -143,7 +143,7 @@ struct GistTests: SpaceTimeCases {
       !facts.cuts.contains { $0.stretch.holds(at: lead.stretch.from) }
     }
     #expect(uncut.map(\.term.number) == [4, 6])
-    #expect(try scene(run).saysWhole("t4 and t6 follow a heal"))
+    #expect(try scene(run).saysWhole("t4 and t6 begin with all links up"))
   }
 
   @Test func `a split vote among takeovers is not the headline of a picture that tells of the takeovers`() throws {

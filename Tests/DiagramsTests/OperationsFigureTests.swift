@@ -2,6 +2,7 @@ import Dialects
 import Facts
 import Scenarios
 import Scenes
+import Telling
 import Testing
 import Timelines
 
@@ -52,11 +53,75 @@ import Timelines
   func `every operation of busy clients is named`(seed: UInt64) throws {
     let run = try ScenarioCatalog.scenario(named: "raft-clients").run(seed: seed)
     let scene = try Self.scene(run)
-    let labels = scene.items.count { $0.tag.kind == .label }
-    #expect(labels == RunFacts(of: run, in: library).operations.count)
+    func initials(_ words: String) -> Substring { words.prefix(1) + words.drop { $0 != " " } }
+    let named = Set(scene.texts(.label).map { initials($0.string) })
+    #expect(named == Set(RunFacts(of: run, in: library).operations.map { initials(Wording.name(of: $0)) }))
+    #expect(scene.lint().failures.map(\.check) == [])
+    #expect(scene.lint()[.timeScale].verdict == .pass)
+  }
+
+  @Test(arguments: 0..<12 as Range<UInt64>)
+  func `along the row of the register every read has the value of the write before it`(seed: UInt64) throws {
+    let run = try ScenarioCatalog.scenario(named: "raft-clients").run(seed: seed)
+    let scene = try Self.scene(run)
+    let steps = scene.boxes { $0.kind == .mark && ["read", "written"].contains($0.style) }
+      .sorted { ($0.box.center.y.rounded(), $0.box.minX) < ($1.box.center.y.rounded(), $1.box.minX) }
+    #expect(steps.count >= run.operations.count { $0.outcome == .done })
+    // Where steps crowd, some have no value below them.
+    var (held, compared): (String?, Int) = (nil, 0)
+    for (tag, box) in steps {
+      let value = scene.texts(.stripText).first { ($0.position - box.center - Point(0, 17)).length < 0.5 }?.string
+      if tag.style == "written" {
+        held = value
+      } else if let held, let value {
+        compared += 1
+        #expect(value == held)
+      }
+    }
+    #expect(compared > 5)
+  }
+
+  @Test(arguments: 0..<40 as Range<UInt64>)
+  func `the instants of the order lie in their operations, one after the other`(seed: UInt64) throws {
+    let run = try ScenarioCatalog.scenario(named: "raft-clients").run(seed: seed)
+    let facts = RunFacts(of: run, in: library)
+    let history = ClientHistory(facts, in: .zero...facts.end)
+    let times = history.instants(gap: Double(seed) * 1_000)
+    #expect(times == times.sorted() && times.count > 10)
+    for (effect, time) in zip(history.effects, times) {
+      let (from, to) = (effect.operation.invoked, effect.operation.completed ?? facts.end)
+      #expect((Double(from.microseconds)...Double(to.microseconds)).contains(time))
+    }
+  }
+
+  @Test func `a few operations stand in one line, and an order that explains only some is called so`() throws {
+    let scene = try Self.scene(ScenarioCatalog.scenario(named: "quorum-store-accepts").run(seed: 7))
+    #expect(scene.items.count { $0.tag.style == "register" } == 1)
+    #expect(scene.saysWhole("has the longest order"))
+  }
+
+  @Test func `too many operations for their words stand on one axis`() throws {
+    let steps = (0..<300).flatMap { [(OperationPhase.invoke, "0", "write", "\($0)"), (.ok, "0", "write", "\($0)")] }
+    let scene = try Self.scene(Self.timeline(steps))
+    #expect(!scene.items.contains { $0.tag.style == "plumb" })
   }
 
   @Test func `a run without operations has no such picture`() {
     #expect(throws: DiagramError.self) { try Self.scene(Timeline(nodes: ["A"])) }
+  }
+}
+
+extension Scene {
+  fileprivate func texts(_ kind: Scenes.Tag.Kind) -> [Text] {
+    items.compactMap { if case .text(let text) = $0.shape, $0.tag.kind == kind { text } else { nil } }
+  }
+
+  fileprivate func boxes(where fits: (Scenes.Tag) -> Bool) -> [(tag: Scenes.Tag, box: Rect)] {
+    items.filter { fits($0.tag) }.compactMap { item in
+      switch item.shape {
+      case .fill(let path, _), .stroke(let path, _): path.bounds.map { (item.tag, $0) }
+      default: nil
+      }
+    }
   }
 }

@@ -130,10 +130,38 @@ struct StripLessonTests: SpaceTimeCases {
   func `a leader that is asked behind a cut is enlarged until it steps down`(name: String, seed: UInt64) throws {
     let strip = try strip(name, seed)
     let lead = try #require(strip.facts.leaderships.first)
-    let heard = strip.run.events.last { $0.kind == .receive && $0.node == lead.node && $0.time <= lead.stretch.to }
-    let silence = lead.stretch.to - (try #require(heard).time)
-    #expect(words(in: strip.scene) { $0.style == "silence" } == ["hears nothing for \(silence)"])
+    let cut = try #require(strip.run.events.first { $0.kind == .partition })
+    let measure =
+      name == "etcd"
+      ? "\(lead.stretch.to - cut.time) behind the cut" : "2.5 s from the last round that a majority has answered"
+    #expect(words(in: strip.scene) { $0.style == "silence" || $0.style == "lease" } == [measure])
     #expect(words(in: strip.scene) { $0.style == "happening" }.contains { $0.hasSuffix("steps down") })
+  }
+
+  @Test func `a leader holds a lease exactly where it reads under one`() throws {
+    var leased = 0
+    for length in stride(from: 1_300, through: 1_500, by: 7) {
+      let run = try run("consul", seed: UInt64(length), ["nodes": "\(3 + length % 5)", "lease": "\(length)ms"])
+      let facts = RunFacts(of: run, in: library)
+      let asked = try #require(facts.requests.dropFirst().first?.attempts.first)
+      let reads = facts.milestones.contains { $0.at == asked.at }
+      leased += reads ? 1 : 0
+      #expect((facts.lease(of: asked.node, at: asked.at) != nil) == reads, "\(length) ms")
+    }
+    #expect((5..<25).contains(leased))
+  }
+
+  @Test func `promises of a duel say which value they report where there is room, and no others do`() throws {
+    var reports = 0
+    for seed in 0..<12 as Range<UInt64> {
+      let strip = try strip("paxos-duelling", seed)
+      for (tag, text) in texts(in: strip.scene, where: { $0.kind == .label }) where text.string.contains("reports") {
+        let receipt = try #require(strip.receipts.first { Int($0.message.index) == tag.message })
+        reports += 1
+        #expect(text.string.hasSuffix("reports \(strip.run.text(strip.run.message(receipt.message).detail))"))
+      }
+    }
+    #expect(reports > 1)
   }
 
   @Test(arguments: 0..<8 as Range<UInt64>)

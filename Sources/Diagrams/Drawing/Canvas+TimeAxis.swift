@@ -2,12 +2,14 @@ import Scenes
 import Timelines
 
 extension Canvas {
-  /// Draws an axis of time below rows: a line, ticks with their numbers, and the unit before them. `place` is the x of an instant.
+  /// Draws an axis of time below rows: a line, ticks with their numbers, and the unit before them. `place` is the x of an instant;
+  /// `name` tells the axis from others of the picture.
   mutating func drawTimeAxis(
     _ step: TickStep, _ window: ClosedRange<Instant>, from start: Double, to end: Double, y: Double,
+    name: String? = nil,
     at place: (Instant) -> Double
   ) {
-    stroke(.line(Point(start, y), Point(end, y)), theme.rule, width: 1, Tag(.axis), in: .lane)
+    stroke(.line(Point(start, y), Point(end, y)), theme.rule, width: 1, Tag(.axis, style: name), in: .lane)
     for tick in step.ticks(from: window.lowerBound, to: window.upperBound) {
       let x = place(tick)
       stroke(.line(Point(x, y), Point(x, y + 4)), theme.rule, width: 1, Tag(.axis, style: "tick"), in: .lane)

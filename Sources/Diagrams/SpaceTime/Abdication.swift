@@ -10,8 +10,12 @@ struct Abdication {
   let lead: Leadership
   /// From two rounds or so before the cut to shortly after the lead has ended.
   let window: ZoomWindow
-  /// When the last message has reached the leader.
-  let lastHeard: Instant?
+  /// When the cut began.
+  let cutOff: Instant
+  /// Under which it has answered a read behind the cut.
+  let lease: Lease?
+  /// Whether the window has a request that comes after the lead: the overview has no room for both.
+  let hasNextRequest: Bool
 
   /// In latencies: in a time that is shorter, messages are slanted enough to be followed.
   private static let shortest: Int64 = 40
@@ -31,37 +35,86 @@ struct Abdication {
     let third = Elapsed(microseconds: length.microseconds / 3)
     guard length > story.typicalLatency * Self.shortest, length * 3 < story.to - story.from else { return nil }
     let before = min(max((story.heartbeatPeriod ?? third) * 2, third), length)
-    // Whoever asks next is another tale.
-    let next = attempts.map(\.at).filter { $0 > lead.stretch.to }.min() ?? .never
-    self.lead = lead
-    window = ZoomWindow(
-      from: max(cut.stretch.from - before, story.from),
-      to: min(lead.stretch.to + third, next - .microseconds(1), story.to))
-    lastHeard = story.arrows.filter { $0.target == lead.node && $0.fate == .received && $0.end <= lead.stretch.to }
-      .map(\.end).max()
+    let air = Elapsed(microseconds: length.microseconds / 6)
+    // Who asks it soon afterwards would be taken for the one who has waited, if they did not stand side by side.
+    let next = attempts.filter { $0.node == lead.node && $0.at > lead.stretch.to }.map(\.at).min()
+      .flatMap { ($0 - lead.stretch.to) * 4 < length * 3 ? $0 : nil }
+    (self.lead, cutOff, hasNextRequest) = (lead, cut.stretch.from, next != nil)
+    let read = story.facts.requests.first { request in
+      guard let answer = request.answered, request.succeeded else { return false }
+      return answer.node == lead.node && (cut.stretch.from..<lead.stretch.to).contains(answer.at)
+        && request.function.map(story.timeline.text) == "read"
+    }
+    lease = read?.answered.flatMap { story.facts.lease(of: lead.node, at: $0.at) }
+    // The end of a lease is shown unless it is far off.
+    let expiry = lease.map(\.to).flatMap { $0 < lead.stretch.to + length ? $0 : nil }
+    let ends = [lead.stretch.to + third, expiry.map { $0 + air }, next.map { $0 + third }].compactMap(\.self)
+    window = ZoomWindow(from: max(cut.stretch.from - before, story.from), to: min(ends.max() ?? .never, story.to))
   }
 
-  /// What the leader sends to the lanes beside it.
-  func rounds(on lanes: [NodeID], in story: DrawnRun) -> [Arrow] {
-    story.arrows.filter { arrow in
+  /// Draws the lease as a row from `y` on, where there is one; returns the y below it.
+  func drawLease(on time: TimeMap, from y: Double, on canvas: inout Canvas) -> Double {
+    guard let lease else { return y }
+    let (theme, block) = (canvas.theme, time.block(lease.from, lease.to, below: y + 3))
+    canvas.text(
+      "lease", size: Metrics.smallSize, color: theme.muted, at: Point(time.start - 8, block.center.y + 4), anchor: .end,
+      Tag(.tick))
+    canvas.fill(.roundedRect(block, radius: 2), theme.appendFill, Tag(.panel, style: "lease"), in: .band)
+    let words = ["\(lease.length) from the last round that a majority has answered", "\(lease.length)"].first {
+      canvas.width($0, size: Metrics.labelSize, weight: .semibold) < block.width - 8
+    }
+    if let words {
+      canvas.text(
+        words, size: Metrics.labelSize, weight: .semibold, color: theme.ink, at: block.center + Point(0, 4),
+        anchor: .middle, Tag(.stripText, style: "lease"))
+    }
+    return block.maxY + 8
+  }
+
+  /// What the leader sends to the lanes beside it; of rounds whose crosses would touch, the first.
+  func rounds(on lanes: [NodeID], in story: DrawnRun, _ time: TimeMap) -> [Arrow] {
+    let sent = story.arrows.filter { arrow in
       arrow.source == lead.node && arrow.messageClass == .append && lanes.contains(arrow.target)
         && abs(lanes.way(of: arrow)) == 1 && window.contains(arrow.start) && window.contains(arrow.end)
     }
+    return sent.reduce(into: []) { kept, arrow in
+      let last = kept.last { $0.target == arrow.target }
+      if last.map({ time.position(arrow.start) - time.position($0.start) > 9 }) ?? true { kept.append(arrow) }
+    }
+  }
+
+  /// The remarks of an overview, and in any case why the leader steps down; nothing of what it does after the window,
+  /// nor that a rival leads where the next remark says that two do.
+  func remarks(of overview: Overview) -> [Callout] {
+    let (story, chosen) = (overview.story, overview.callouts)
+    guard story.facts.notes.isEmpty else { return chosen }
+    let all = SpaceTimeFigure.callouts(story, overview.options)
+    return all.enumerated().filter { index, callout in
+      if callout.node == lead.node && callout.at == lead.stretch.to { return true }
+      let isRepeated =
+        all.dropFirst(index + 1).first.map { $0.at == callout.at && chosen.contains($0) } == true
+        && story.facts.overlaps.contains { $0.stretch.from == callout.at }
+      let isLater = callout.node == lead.node && callout.at > window.to && !story.isFault(at: callout.at)
+      return chosen.contains(callout) && (callout.at == story.caption.focus || !isRepeated && !isLater)
+    }.map(\.element)
   }
 }
 
 extension Panel {
-  /// Measures in the ribbon of the leader of an ``Abdication`` how long it has heard nothing, where there is room for the words.
+  /// What the word of a role takes at the head of a ribbon, in pixels.
+  private static let roomOfRole = 76.0
+
+  /// Measures in the ribbon of the leader of an ``Abdication`` how long it goes on behind the cut, where there is room for the words.
+  /// A lease has a row, which says more.
   func drawSilence(on canvas: inout Canvas) {
-    guard let abdication = style.abdication, let heard = abdication.lastHeard, story.contains(heard),
+    guard let abdication = style.abdication, abdication.lease == nil, story.contains(abdication.cutOff),
       let lane = lanes[abdication.lead.node]
     else { return }
-    let (end, theme) = (abdication.lead.stretch.to, canvas.theme)
-    let (from, to, y) = (axes.time.position(heard), axes.time.position(end) - 3, axes.across(lane.node))
-    let words = "hears nothing for \(end - heard)"
+    let (start, end, theme) = (abdication.cutOff, abdication.lead.stretch.to, canvas.theme)
+    let (from, to, y) = (axes.time.position(start), axes.time.position(end) - 3, axes.across(lane.node))
+    let words = "\(end - start) behind the cut"
     let width = canvas.width(words, size: Metrics.roleSize, weight: .semibold)
-    // The word of its role stands at the head of the ribbon.
-    let blocked = taken(on: lane) + [axes.time.start...axes.time.start + 76]
+    let blocked = taken(on: lane) + [axes.time.start...axes.time.start + Self.roomOfRole]
     guard from < to, !blocked.contains(where: { $0.contains(from) }),
       let room = Intervals.longestGap(in: from...to, without: blocked), room.upperBound - room.lowerBound > width + 30
     else { return }

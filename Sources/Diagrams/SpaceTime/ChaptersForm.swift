@@ -60,6 +60,8 @@ struct ChaptersForm {
       let rows = plot.overview.drawRows(from: top, on: &canvas)
       var style = plot.overview.style(ribbon: Metrics.rightZoomRibbon, labels: .all, hasBars: false, below: top)
       (style.isOverview, style.terms, style.axisName) = (false, plot.zoom.terms, index == 0 ? nil : "second plot")
+      // An answer without its request would be a riddle.
+      style.hasClients = style.hasClients && plot.zoom.part.localEvents.contains { $0.event.kind == .request }
       let own = Array(discs.prefix(plot.overview.callouts.count))
       discs = discs.dropFirst(own.count)
       let (panel, bottom) = plot.zoom.frame.drawPanel(style, plot.zoom.arrows, own, from: rows, page, on: &canvas)
@@ -89,7 +91,9 @@ struct ChaptersForm {
   private func drawBallots(from y: Double, on canvas: inout Canvas) -> (Panel, Double) {
     let story = overview.story
     let rivals = plots[0].zoom.frame.order.filter(story.facts.elections.flatMap(\.candidates).contains)
-    let heading = Prose([.init("The whole duel", strong: true), .init(", without its messages")])
+    let heading = Prose([
+      .init("The whole duel", strong: true), .init(", without its messages; what is shaded is enlarged below"),
+    ])
     let top = draw(heading: heading, from: y, on: &canvas)
     let window = ZoomWindow(from: plots[0].zoom.shown.from, to: plots[1].zoom.shown.to)
     let frame = ZoomPanel(
@@ -97,6 +101,6 @@ struct ChaptersForm {
     ).frame
     var style = overview.style(ribbon: Metrics.rightRibbon, labels: .none, hasBars: false, below: top)
     (style.terms, style.hasClients, style.axisName) = (.own, false, "whole duel")
-    return frame.drawPanel(style, [], [], from: top, overview.page, on: &canvas)
+    return frame.drawPanel(style, [], [], from: top, shades: plots.map(\.zoom.shown), overview.page, on: &canvas)
   }
 }

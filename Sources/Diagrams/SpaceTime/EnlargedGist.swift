@@ -26,9 +26,9 @@ struct EnlargedGist {
 
   /// On the lanes of those who lead, and of one node on each side of the cut at least.
   private init(_ abdication: Abdication, in plain: Overview) {
-    let busy = plain.busyLanes()
-    let few = plain.options.nodes.isEmpty ? plain.narrowed(to: busy) ?? plain.narrowed(to: busy.reversed()) : nil
-    let overview = few?.0 ?? plain
+    let told = plain.with(abdication.remarks(of: plain))
+    let few = plain.options.nodes.isEmpty ? told.narrowedEitherWay(to: told.busyLanes()) : nil
+    let overview = few?.0 ?? told
     let lanes = overview.order.filter { few?.1.nodes.contains($0) != true }
     let zoom = ZoomPanel(
       of: abdication, in: plain.story, order: lanes, start: plain.time.start, width: plain.options.width)

@@ -91,11 +91,15 @@ struct GistStrip {
       }
     }
     let parts = zooms.flatMap { $0.parts(under: overview.time) }
+    let period = Double(overview.story.heartbeatPeriod?.microseconds ?? 0) * overview.time.scale
+    let isComb = zooms[0].abdication != nil && period < narrowestComb
     return arrows.filter { arrow in
       let isEnlarged = parts.contains { $0.from <= arrow.start && arrow.start <= $0.to }
       if arrow.fate == .lost(.partition) {
         if overview.story.isStoppedWithoutWall(arrow, among: lanes) { return false }
-        if overview.story.hasFlappingLinks, arrow.messageClass == .ask { return false }
+        if overview.story.hasFlappingLinks && arrow.messageClass == .ask || isComb && arrow.messageClass == .append {
+          return false
+        }
         return stopped.contains(arrow.message) && !isAmongClients(arrow) && !isAtEndOfWall(arrow)
           && !(isEnlarged && arrow.messageClass == .ask)
       }
@@ -119,6 +123,9 @@ struct GistStrip {
         || overview.callouts.contains { $0.at == line.end }
     }
   }
+
+  /// In pixels: the crosses of rounds that are closer together are a fringe on the wall.
+  private static let narrowestComb = 16.0
 
   /// How far the arrow of a client and its words reach along a lane, in pixels.
   private static let roomOfClient = 48.0

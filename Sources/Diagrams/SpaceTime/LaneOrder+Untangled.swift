@@ -5,10 +5,13 @@ import Timelines
 // by the nodes that it passes. From the middle they part.
 
 extension LaneOrder {
-  /// What the lines of an election cost more than others: where two of them cross, and where one passes a lane.
+  /// What the lines of an election cost more than others: where two of them cross, where one passes a lane, and where a ribbon.
   struct VoteCosts {
     var crossing = 0.0
     var passing = 0.0
+    var ribbon = 0.0
+    /// For any line that runs right through the end of another, and less as it keeps off.
+    var merging = 0.0
   }
 
   /// The best few orders of the lanes, in which `arrows` are easy to follow, keep off ribbons and the arrows of clients, and no cut is shown
@@ -170,11 +173,11 @@ private struct Tangle {
       }
       for passed in min(from, to) + 1..<max(from, to) {
         let at = time(at: positions[passed])
-        let grazes = ends[given[passed]].contains { abs($0 - at) < Self.near }
-        cost += line.weight * (Self.costs.passing + (grazes ? Self.costs.grazing : 0))
+        let miss = ends[given[passed]].reduce(Double.infinity) { min($0, abs($1 - at)) } / Self.near
+        cost += line.weight * (Self.costs.passing + (miss < 1 ? Self.costs.grazing + votes.merging * (1 - miss) : 0))
         if line.isVote { cost += votes.passing }
         if ribbons[given[passed]].contains(where: { $0.contains(at) }) {
-          cost += line.isVote ? Self.surcharges.voteUnderRibbon : Self.surcharges.ribbon
+          cost += line.isVote ? Self.surcharges.voteUnderRibbon + votes.ribbon : Self.surcharges.ribbon
         }
       }
       // Clients come from the left. What a request sets off leaves beside it in any order.

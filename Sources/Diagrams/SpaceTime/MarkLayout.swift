@@ -85,12 +85,15 @@ struct MarkLayout: Hashable {
     var decided: Set<LabelID> = []
     var marks: [MarkLayout] = []
     let signs = Signs(story, isOverview: style.isOverview, hasClients: style.hasClients)
+    func isEnlarged(_ sign: Sign) -> Bool { style.leftToEnlargement?.contains(sign.at) ?? false }
     func isToldByRefusal(_ step: Sign) -> Bool {
       story.showsGist && axes.orientation == .right && !style.hasBars
         && signs.marked.contains { $0.kind == .response(succeeded: false) && $0.at == step.at && $0.node == step.node }
     }
     for sign in signs.marked where !axes.time.isFolded(sign.at) {
       switch sign.kind {
+      case .request where isEnlarged(sign), .response where isEnlarged(sign), .milestone where isEnlarged(sign):
+        continue
       case .request, .response:
         let event = story.timeline.events[sign.source]
         let words = words(ofClient: event, isDecided: decided.contains(event.label), story)
@@ -158,7 +161,9 @@ struct MarkLayout: Hashable {
       let (entry, verb) = (timeline.entries[event.entry], story.dialect.words[.commit])
       let value = timeline.text(entry.value)
       return [value.isEmpty ? "\(verb.many) \(entry.index)" : "\(value) \(verb.done)", verb.many]
-    case .decision where sign.isFirst: return ["\(story.dialect.words[.decide].one) \(text)", text]
+    case .decision where sign.isFirst:
+      // Among the fans of two phases, the value alone would be taken for the name of a message.
+      return ["\(story.dialect.words[.decide].one) \(text)"] + (story.showsGist && story.hasTwoPhases ? [] : [text])
     case .detection:
       let suspect = timeline.name(event.suspect)
       let isProven = !timeline.evidence(ofEvent: sign.source).isEmpty

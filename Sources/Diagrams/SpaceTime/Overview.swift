@@ -157,8 +157,12 @@ struct Overview {
 
   /// The same with its lanes in the best order for a passage, and the nodes that are absent from it in a row below the others. Nil where they cannot stand there.
   func untangled(for passage: Passage) -> (Overview, Bystanders)? {
-    let lanes = onLanes(of: passage).order
-    return narrowed(to: lanes) ?? narrowed(to: lanes.reversed())
+    narrowedEitherWay(to: onLanes(of: passage).order)
+  }
+
+  /// Upside down where the others cannot stand below the lanes as they are.
+  func narrowedEitherWay(to lanes: [NodeID]) -> (Overview, Bystanders)? {
+    narrowed(to: lanes) ?? narrowed(to: lanes.reversed())
   }
 
   /// The same on about five lanes, with the others, who only follow like one of those, in a row below; nil where there are none such.
@@ -185,7 +189,8 @@ struct Overview {
 
   /// Upside down an order is as good: the first leader stands above the second, as they are told.
   private func untangled(_ lanes: [NodeID], for arrows: [Arrow]) -> [NodeID] {
-    let order = LaneOrder.choices(for: story, lanes, arrows: arrows, votes: .init(crossing: 3), isEven: true)[0].order
+    let order = LaneOrder.choices(
+      for: story, lanes, arrows: arrows, votes: .init(crossing: 3, ribbon: 8, merging: 10), isEven: true)[0].order
     let places = story.facts.leaderships.compactMap { order.firstIndex(of: $0.node) }
     guard let first = places.first, let second = places.first(where: { $0 != first }) else { return order }
     return first < second ? order : order.reversed()

@@ -24,7 +24,9 @@ extension Panel {
 
   /// What stands in a ribbon of that length.
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
-    let fitting = (role == .candidate ? words(ofCandidate: stretch, of: node) : []).first {
+    let telling =
+      role == .candidate ? words(ofCandidate: stretch, of: node) : words(ofProposer: stretch, of: node, role)
+    let fitting = telling.first {
       canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room
     }
     if let fitting { return fitting }
@@ -35,6 +37,16 @@ extension Panel {
     let (name, deed) = (story.timeline.name(node), "\(story.dialect.words[.lead].one) \(term)")
     let words = (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.subject(name)) \(deed)"] : []) + [deed]
     return words.first { canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room } ?? term
+  }
+
+  /// In a duel "proposing x", and the value alone for a ballot that is soon outbid.
+  private func words(ofProposer stretch: Lane.Stretch, of node: NodeID, _ role: Role) -> [String] {
+    guard role == .leader, story.showsGist, story.isDuel,
+      let proposal = story.arrows.first(where: {
+        $0.source == node && $0.messageClass == .append && $0.start == stretch.from
+      }), (1...12).contains(proposal.detail.count)
+    else { return [] }
+    return ["\(story.dialect.ribbon(role)) \(proposal.detail)", proposal.detail]
   }
 
   /// "candidate, loses to B with 3 of 9 votes", in a split vote "candidate, 4 of 9 votes", and their shorter forms; none for others.

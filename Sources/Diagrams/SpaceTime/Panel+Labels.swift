@@ -36,7 +36,8 @@ extension Panel {
       if let text { canvas.add(.text(text), Tag(.label, node: story.timeline.name(pill.node)), in: .text) }
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
-    let signs = style.labels == .none ? flags : self.marks
+    // A lease has its word at its row.
+    let signs = style.labels == .none ? flags : self.marks.filter { !$0.isMilestone || style.abdication?.lease == nil }
     // The first request stands at the edge of the plot, and its words have few places. A few, and tries, are what a picture is about.
     let early = signs.filter { !isStory && story.showsGist && $0.kind == .request }
       .prefix(story.facts.requests.count <= 4 || story.facts.requests.contains { $0.attempts.count > 1 } ? .max : 1)
@@ -122,6 +123,7 @@ extension Panel {
     let explained = explainedRefusals
     let wanted = arrows.filter { layout in
       switch style.labels {
+      case .all where style.abdication != nil: return layout.arrow == arrows.last { !$0.arrow.isLost }?.arrow
       case .all
       where isBusy && layout.arrow.isRoutine || isLabelledGist && layout.arrow.isDoomed && !layout.arrow.isAnswer:
         return layout.visible.length > 16 && named.insert(layout.arrow.type).inserted
@@ -146,7 +148,8 @@ extension Panel {
       let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : words
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
-        words: (decides ? ["\(arrow.short): quorum"] : []) + (whole.isEmpty ? words : whole),
+        words: (decides && !(story.isDuel && !cargo.isEmpty) ? ["\(arrow.short): quorum"] : [])
+          + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,
@@ -154,7 +157,8 @@ extension Panel {
           fan: cargo.isEmpty ? nil : fan(arrow)),
         name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
-        need: speaksForItself(arrow) ? .always : .onceInFan, twins: twins(of: arrow, carrying: cargo),
+        need: speaksForItself(arrow) || story.isDuel && arrow.isAnswer && !cargo.isEmpty ? .always : .onceInFan,
+        twins: twins(of: arrow, carrying: cargo),
         sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9))
     }
   }
@@ -165,6 +169,9 @@ extension Panel {
       story.dialect.capabilities.hasVotes, !arrow.isLost
     {
       return arrow.detail.count <= 8 ? arrow.detail : ""
+    }
+    if isLabelledGist, story.isDuel, arrow.messageClass == .yes, !arrow.isLost, (1...6).contains(arrow.detail.count) {
+      return "reports \(arrow.detail)"
     }
     guard arrow.messageClass == .append, !arrow.saysDetail, !style.isOverview else { return "" }
     if !arrow.detail.isEmpty { return arrow.detail.count <= 16 ? arrow.detail : "" }

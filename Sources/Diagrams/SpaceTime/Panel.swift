@@ -38,6 +38,9 @@ struct Panel {
     /// Which changes of term have a pill.
     var terms = Terms.all
 
+    /// A time whose requests, answers and steps are left to an enlargement.
+    var leftToEnlargement: ZoomWindow?
+
     /// What an enlargement on the scale of timers is about.
     var abdication: Abdication?
 

@@ -26,9 +26,12 @@ extension Passage {
       return own.filter { arrow in answers.contains { $0 == arrow || $0.start == arrow.end } }
     }
     // No proposer should go on before the promise that is drawn has come.
+    func isLate(_ promise: Arrow) -> Bool {
+      story.facts.leaderships.contains { $0.node == promise.target && $0.stretch.from < promise.end }
+    }
     func worth(_ tale: [Arrow]) -> Int {
-      tale.count + tale.count { $0.messageClass == .yes && story.bringsAbout($0) } - 2
-        * tale.count { $0.messageClass == .yes && story.reachesLeader($0) && !story.bringsAbout($0) }
+      let promises = tale.filter { $0.messageClass == .yes }
+      return tale.count + promises.count(where: story.bringsAbout) - 4 * promises.count(where: isLate)
     }
     guard let tale = tales.max(by: { worth($0) < worth($1) }), let end = tale.map(\.end).max() else { return nil }
     let outbidding = arrived.filter { $0.end <= end && rivals.contains($0.source) && story.deposes($0) }

@@ -249,10 +249,11 @@ struct Passage {
     var passage = self
     passage.arrows.removeAll { arrow in
       if arrow == stray {
-        // On the line of one that arrives, its cross would seem to be that one's.
-        return essentials.contains {
-          $0.source == arrow.source && $0.start == arrow.start && lanes.way(of: $0) * lanes.way(of: arrow) > 0
-        }
+        // On the line of one that arrives, its cross would seem to be that one's; before another lane, to be meant for that.
+        return abs(lanes.way(of: arrow)) > 1
+          || essentials.contains {
+            $0.source == arrow.source && $0.start == arrow.start && lanes.way(of: $0) * lanes.way(of: arrow) > 0
+          }
       }
       guard !essentials.contains(arrow) else { return false }
       guard let from = lanes.firstIndex(of: arrow.source), let to = lanes.firstIndex(of: arrow.target),

@@ -134,7 +134,9 @@ struct StripForm {
     var style = overview.style(
       ribbon: Metrics.rightRibbon, labels: !zooms.isEmpty ? .none : isNamedOnce ? .rare : .all, hasBars: false,
       below: top)
-    style.terms = terms
+    (style.terms, style.leftToEnlargement) = (
+      terms, zooms.first?.abdication.flatMap { $0.hasNextRequest ? $0.window : nil }
+    )
     let (panel, bottom) = frame.drawPanel(
       style, lines, discs.above, from: rows, shades: parts.flatMap(\.self), ticks: ticks, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)

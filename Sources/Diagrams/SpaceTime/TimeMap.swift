@@ -238,3 +238,13 @@ extension TimeMap {
     return pauses
   }
 }
+
+extension TimeMap {
+  /// All of `window` to scale; `scale` in pixels per microsecond.
+  init(_ window: ClosedRange<Instant>, start: Double, scale: Double) {
+    let end = start + scale * Double((window.upperBound - window.lowerBound).microseconds)
+    self.init(
+      windows: [Window(from: window.lowerBound, to: window.upperBound, start: start, end: end)], folds: [], scale: scale
+    )
+  }
+}

@@ -11,7 +11,7 @@ struct ZoomPanel {
   private(set) var arrows: [Arrow]
   /// What is not drawn: "routine replies".
   private var omitted: [String]
-  private var abdication: Abdication?
+  private(set) var abdication: Abdication?
 
   private static let mostSigns = 250
   private static let mostVotes = 20
@@ -89,9 +89,10 @@ struct ZoomPanel {
   init(of abdication: Abdication, in story: DrawnRun, order: [NodeID], start: Double, width: Double) {
     let window = abdication.window
     let part = story.narrowed(to: order).part(from: window.from, to: window.to)
-    (self.part, self.abdication, arrows) = (part, abdication, abdication.rounds(on: order, in: story))
+    (self.part, self.abdication) = (part, abdication)
     omitted = ["replies"] + (order.count < story.nodes.count ? ["the other nodes"] : [])
     frame = RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: 70)
+    arrows = abdication.rounds(on: order, in: story, frame.time)
   }
 
   /// Without the refusals that stand in the table, where votes are so many that they hide each other.
@@ -153,7 +154,7 @@ struct ZoomPanel {
     var (panels, bottom) = ([Panel](), y)
     for (index, zoom) in zooms.enumerated() {
       zoom.drawFunnel(under: overview, captions[index], from: y, to: top, on: &canvas)
-      let rows = zooms.count == 1 ? zoom.drawCuts(from: top, on: &canvas) : top
+      let rows = zooms.count == 1 ? zoom.drawRows(from: top, on: &canvas) : top
       let style = Panel.Style(
         paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all,
         labelsWithTerm: true,
@@ -168,11 +169,12 @@ struct ZoomPanel {
     return (panels, bottom)
   }
 
-  /// Draws the cuts of a gist that have no wall, and returns where they end.
-  private func drawCuts(from y: Double, on canvas: inout Canvas) -> Double {
+  /// Draws the cuts of a gist that have no wall, and a lease; returns where they end.
+  private func drawRows(from y: Double, on canvas: inout Canvas) -> Double {
     let row = CutRow(story: part, order: frame.order, time: frame.time)
-    guard part.showsGist, !row.isEmpty else { return y }
-    let end = row.draw(from: y + 3, isUnderStrip: false, on: &canvas)
+    var end = part.showsGist && !row.isEmpty ? row.draw(from: y + 3, isUnderStrip: false, on: &canvas) : y
+    end = abdication?.drawLease(on: frame.time, from: end, on: &canvas) ?? end
+    guard end > y else { return y }
     let ground = Rect(minX: frame.time.start, minY: y - 1, maxX: frame.time.end, maxY: end)
     canvas.fill(.rect(ground), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)
     return end

@@ -38,7 +38,7 @@ struct StandsBehindCut: Remark {
   }
 }
 
-/// "Two more takeovers, t3 and t5, each by a node that is cut from the leader. t4 and t6 follow a heal."
+/// "Two more takeovers, t3 and t5, each by a node that is cut from the leader. t4 and t6 begin with all links up."
 struct MoreTakeovers: Remark {
   let takeovers: [Takeover]
   /// All other leads since the first takeover, where each begins while no link is cut.
@@ -52,7 +52,8 @@ struct MoreTakeovers: Remark {
     let (own, others) = (words.terms(takeovers.map(\.new.term)), words.terms(afterHeals.map(\.term)))
     return say(
       "", count,
-      ", \(own), \(isOne ? "" : "each ")\(cause) \(others) \(afterHeals.count == 1 ? "follows" : "follow") a heal.")
+      ", \(own), \(isOne ? "" : "each ")\(cause) \(others) \(afterHeals.count == 1 ? "begins" : "begin") with all links up."
+    )
   }
 }
 
