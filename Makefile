@@ -2,9 +2,9 @@
 
 SWIFT ?= swift
 WORLDLINE = .build/release/worldline
-TOOLS = $(dir $(shell command -v $(SWIFT)))
+TOOLCHAIN = $(shell SWIFT="$(SWIFT)" .ci/toolchain 2>/dev/null)
 # Where the toolchain can, the program carries its Swift libraries: it starts faster and runs where there is no Swift.
-STATIC = $(if $(wildcard $(TOOLS)../lib/swift_static),--static-swift-stdlib $(if $(wildcard $(TOOLS)ld.lld),$(SMALL)))
+STATIC = $(if $(wildcard $(TOOLCHAIN)/lib/swift_static),--static-swift-stdlib $(if $(wildcard $(TOOLCHAIN)/bin/ld.lld),$(SMALL)))
 # A fifth less: docs/decisions/the-program-is-linked-small.md says what each of these gains.
 SMALL = $(addprefix -Xswiftc ,-Xfrontend -function-sections -Xfrontend -internalize-at-link -use-ld=lld -Xclang-linker -no-pie) \
 	$(addprefix -Xlinker ,--icf=all --no-export-dynamic -z nostart-stop-gc)
@@ -12,8 +12,8 @@ SMALL = $(addprefix -Xswiftc ,-Xfrontend -function-sections -Xfrontend -internal
 STRICT = -Xswiftc -warnings-as-errors
 # Debug information makes a build slower. Only `make dist` has it, for a file of its own.
 SYMBOLS = none
-# One job more than there are processors: a module that others wait for begins sooner.
-JOBS = -j $(shell expr $$(getconf _NPROCESSORS_ONLN) + 1)
+# More jobs than there are processors: a module that others wait for does not have to wait for a job.
+JOBS = -j $(shell expr $$(getconf _NPROCESSORS_ONLN) + 3)
 RELEASE = -c release $(STRICT) $(JOBS) -debug-info-format $(SYMBOLS)
 DEMO = demo
 BUILD = SWIFT="$(SWIFT)" .ci/swift build .build $(RELEASE) $(STATIC)
@@ -22,7 +22,7 @@ BUILD = SWIFT="$(SWIFT)" .ci/swift build .build $(RELEASE) $(STATIC)
 TEST = WORLDLINE_CACHE= SWIFT="$(SWIFT)" .ci/swift test .build-tests -Xswiftc -enable-testing --disable-xctest $(RELEASE)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup build demo install dist release test soak fuzz mutate gallery science reference docs api lint format bench clean
+.PHONY: help setup build demo install dist distcheck release test soak fuzz mutate gallery science reference docs api lint format bench clean
 
 help: ## Say what can be made
 	@awk -F ':.*## ' '/^[a-z]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -54,8 +54,11 @@ install: build ## Put program, manual page and completions below PREFIX=/usr/loc
 	@PREFIX="$(PREFIX)" packaging/install
 
 dist: SYMBOLS = dwarf
-dist: build ## Pack the program into dist/: an archive and, on Debian, a .deb
+dist: build ## Pack the program into dist/: an archive, a Homebrew formula and, on Debian, a .deb
 	@packaging/make-dist
+
+distcheck: dist ## Install and use what is packed, in fresh Debian trees; needs root and debootstrap
+	@packaging/check-dist
 
 release: ## Check what a release needs, and tag it
 	@packaging/release

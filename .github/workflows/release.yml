@@ -11,8 +11,8 @@ jobs:
       matrix:
         # The oldest system whose libraries the program is to run with.
         include:
-          - {runner: ubuntu-22.04, swift: swift:6.1-jammy}
-          - {runner: ubuntu-22.04-arm, swift: swift:6.1-jammy}
+          - {runner: ubuntu-22.04, swift: swift:6.3-jammy}
+          - {runner: ubuntu-22.04-arm, swift: swift:6.3-jammy}
           - {runner: macos-15, swift: ""}
     runs-on: ${{ matrix.runner }}
     container: ${{ matrix.swift }}
@@ -20,7 +20,10 @@ jobs:
       - uses: actions/checkout@v4
       - if: runner.os == 'macOS'
         run: brew install cairo pango libdeflate libyaml libsodium pkgconf font-inter
-      - run: make dist
+      # The images of Swift have no make, and their user does not own the checkout.
+      - if: runner.os == 'Linux'
+        run: apt-get update && apt-get install -y make && git config --global --add safe.directory "$PWD"
+      - run: make dist REPOSITORY="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - uses: actions/upload-artifact@v4
         with: {name: "${{ matrix.runner }}", path: dist}
   release:
@@ -29,5 +32,8 @@ jobs:
     steps:
       - uses: actions/download-artifact@v4
         with: {path: dist}
-      - run: gh release create "$GITHUB_REF_NAME" dist/*/*.tar.gz dist/*/*.deb --repo "$GITHUB_REPOSITORY" --generate-notes
+      - run: cat dist/*/SHA256SUMS >SHA256SUMS
+      - run: >
+          gh release create "$GITHUB_REF_NAME" dist/*/*.tar.gz dist/*/*.deb dist/*/*.debug dist/macos-*/worldline.rb SHA256SUMS
+          --repo "$GITHUB_REPOSITORY" --generate-notes
         env: {GH_TOKEN: "${{ github.token }}"}

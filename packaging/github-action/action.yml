@@ -6,18 +6,24 @@ name: Check notes with Worldline
 description: Draws the pictures of Markdown notes again and compares them and the numbers between them.
 inputs:
   notes:
-    description: The notes, as a shell would take them.
+    description: The notes, as names or patterns with spaces between them.
     required: true
   package:
-    description: The address of the .deb of a release.
-    required: true
+    description: The address of a .deb; by default that of the release to which this action belongs.
+    required: false
 runs:
   using: composite
   steps:
+    # Inputs reach the shell as variables: as text of the script they could be commands.
     - shell: bash
+      env:
+        NOTES: ${{ inputs.notes }}
+        PACKAGE: ${{ inputs.package }}
+        RELEASES: ${{ github.server_url }}/${{ github.action_repository }}/releases/download
       run: |
-        curl -fsSL "${{ inputs.package }}" -o "$RUNNER_TEMP/worldline.deb"
+        version=$(cat "$GITHUB_ACTION_PATH/../../VERSION")
+        released=$RELEASES/v$version/worldline_${version}_$(dpkg --print-architecture).deb
+        curl -fsSL "${PACKAGE:-$released}" -o "$RUNNER_TEMP/worldline.deb"
         sudo apt-get update -q
         sudo apt-get install -yq "$RUNNER_TEMP/worldline.deb" fonts-inter
-    - shell: bash
-      run: worldline notes --check ${{ inputs.notes }}
+        worldline notes --check $NOTES

@@ -1,12 +1,11 @@
-# include this file and set both variables; the job fails when a note says or shows something else than its runs.
+# The job fails when a note says or shows something else than its runs. Include this file, and set among your variables
+# WORLDLINE_PACKAGE, the address of the .deb of a release, and WORLDLINE_NOTES unless your notes are docs/*.md.
+# The job has no variables of its own: they would override yours.
 worldline-notes:
   image: debian:12-slim
-  variables:
-    WORLDLINE_PACKAGE: ""
-    WORLDLINE_NOTES: "docs/*.md"
   script:
     - apt-get update -q
     - apt-get install -yq --no-install-recommends ca-certificates curl
-    - curl -fsSL "$WORLDLINE_PACKAGE" -o /tmp/worldline.deb
+    - curl -fsSL "${WORLDLINE_PACKAGE:?set it to the address of the .deb of a release}" -o /tmp/worldline.deb
     - apt-get install -yq --no-install-recommends /tmp/worldline.deb fonts-inter
-    - worldline notes --check $WORLDLINE_NOTES
+    - worldline notes --check ${WORLDLINE_NOTES:-docs/*.md}

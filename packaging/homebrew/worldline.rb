@@ -1,8 +1,8 @@
-# A formula for a tap of your own: set the address of the repository, and its checksum for a release.
+# A formula for a tap. `make dist REPOSITORY=ADDRESS` fills it in and writes it to dist/.
 class Worldline < Formula
   desc "Space-time diagrams of distributed protocols, simulated or from real logs"
-  homepage ENV.fetch("WORLDLINE_REPOSITORY", "https://example.org/worldline")
-  url "#{homepage}.git", tag: "v0.2.0"
+  homepage "@REPOSITORY@"
+  url "@REPOSITORY@", using: :git, tag: "v@VERSION@"
   license "MIT"
   depends_on "pkgconf" => :build
   depends_on xcode: ["16.3", :build]
@@ -12,10 +12,16 @@ class Worldline < Formula
   depends_on "libyaml"
   depends_on "pango"
 
+  uses_from_macos "swift" => :build
+
   def install
     system "swift", "build", "--disable-sandbox", "-c", "release", "--product", "worldline"
     ENV["PREFIX"] = prefix
     system "packaging/install"
+  end
+
+  def caveats
+    "Pictures are set in the font Inter: brew install --cask font-inter"
   end
 
   test do
