@@ -11,6 +11,14 @@ struct PackageTests {
     #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
   }
 
+  @Test(.enabled(if: FileManager.default.fileExists(atPath: Program.products.path + "/../../toolchain"), "needs make"))
+  func `the program asks nothing of Foundation`() throws {
+    let symbols = try Shell.run("nm -u worldline", in: Program.products).output.split(separator: "\n")
+    #expect(symbols.count > 100 && symbols.filter { $0.contains("Foundation") } == [])
+    let dump = try Program.run(["--experimental-dump-help"])
+    #expect(dump.status == 64 && dump.errors.contains("'swift build'"))
+  }
+
   @Test func `the tutorial shows the whole example, and nothing else`() throws {
     let article = "Sources/WorldlineCommands/WorldlineCommands.docc/OwnProtocol.md"
     let text = try String(contentsOf: Program.root.appending(path: article), encoding: .utf8)

@@ -23,8 +23,8 @@ extension DrawnRun {
       changesReceiver(arrow)
         || sent[Step(node: arrow.target, at: arrow.end)]?.contains { $0.type != arrow.type } ?? false
     }
-    let broadcast = sent.values.flatMap { Dictionary(grouping: $0, by: \.type).values }
-      .filter { $0.count >= nodes.count - 2 }.flatMap(\.self)
+    let fans: [[Arrow]] = sent.values.flatMap { Dictionary(grouping: $0, by: \.type).values }
+    let broadcast: [Arrow] = fans.filter { $0.count >= nodes.count - 2 }.flatMap(\.self)
     let rounds = Dictionary(grouping: broadcast, by: \.type).values.flatMap(rounds)
       .filter { $0.count >= Self.leastAllToAll.messages && Set($0.map(\.source)).count >= Self.leastAllToAll.senders }
     let surplus = rounds.flatMap { round -> [Arrow] in

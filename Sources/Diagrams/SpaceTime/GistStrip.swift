@@ -75,7 +75,8 @@ struct GistStrip {
         && overview.callouts.contains { $0.at == exchange.to && $0.node == exchange.arrows.last?.target }
     }
     let told = Set(remarked.flatMap(\.arrows).filter { ![.yes, .ok, .ask].contains($0.messageClass) }.map(\.message))
-    let clients = overview.story.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
+    let events: [Event] = overview.story.localEvents.map(\.event)
+    let clients = events.filter { $0.kind == .request || $0.kind == .response }
     func isAmongClients(_ arrow: Arrow) -> Bool {
       lanes.way(of: arrow) < 0
         && clients.contains {

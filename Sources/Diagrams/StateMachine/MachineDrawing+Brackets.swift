@@ -25,7 +25,8 @@ extension MachineDrawing {
       y += 12
       draw(bracket, at: y, row, on: &canvas)
       // Later brackets pass this one's label on their way down.
-      let blocked = (brackets[(level + 1)...] + falls).flatMap { [$0.startX, $0.endX] }.map { ($0 - 6)...($0 + 6) }
+      let passing: [Double] = (brackets.dropFirst(level + 1) + falls).flatMap { [$0.startX, $0.endX] }
+      let blocked = passing.map { ($0 - 6)...($0 + 6) }
       let span = (bracket.low + 8)...max(bracket.low + 8, bracket.high - 8)
       let free = Intervals.longestGap(in: span, without: blocked) ?? span
       let lines = bracket.way.lines(width: free.upperBound - free.lowerBound, canvas)

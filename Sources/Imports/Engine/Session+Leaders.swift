@@ -94,8 +94,8 @@ extension Session {
   private mutating func orderHandovers() {
     let roles = indices(of: .role)
     guard roles.contains(where: { drafts[$0].source == .none }) else { return }
-    let printed = Dictionary(grouping: roles.map { drafts[$0] }.filter { $0.source != .none }, by: \.node)
-      .mapValues { $0.sorted { $0.time < $1.time } }
+    let logged = roles.map { drafts[$0] }.filter { $0.source != .none }
+    let printed = Dictionary(grouping: logged, by: \.node).mapValues { $0.sorted { $0.time < $1.time } }
     for index in roles where drafts[index].source == .none && drafts[index][.role] == Role.leader.word {
       let (node, time) = (drafts[index].node, drafts[index].time)
       let ends = printed.compactMap { other, own -> Int64? in

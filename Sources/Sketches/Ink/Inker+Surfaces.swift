@@ -235,7 +235,8 @@ extension Inker {
 
   private func length(_ curve: (Double) -> Vector3) -> Double {
     (0..<24).reduce(0) { sum, step in
-      sum + (curve(Double(step + 1) / 24) - curve(Double(step) / 24)).length
+      let (from, to) = (Double(step) / 24, Double(step + 1) / 24)
+      return sum + (curve(to) - curve(from)).length
     }
   }
 

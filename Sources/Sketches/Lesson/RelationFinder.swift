@@ -46,9 +46,10 @@ struct RelationFinder {
   private var extended: [[Landmark]] {
     let points = landmarks.filter { !$0.isEdge }
     return points.enumerated().flatMap { index, first in
-      points[(index + 1)...].filter { $0.object == first.object && ($0.kind != first.kind || $0.kind == .corner) }
-        .filter { $0.owner != first.owner || Set([$0.kind, first.kind]) != [.top, .rim] }
-        .flatMap { second in points.filter { $0.object != first.object }.map { [first, second, $0] } }
+      let own = points.dropFirst(index + 1).filter { $0.object == first.object }
+      let unlike = own.filter { $0.kind != first.kind || $0.kind == .corner }
+      let seconds = unlike.filter { $0.owner != first.owner || Set([$0.kind, first.kind]) != [.top, .rim] }
+      return seconds.flatMap { second in points.filter { $0.object != first.object }.map { [first, second, $0] } }
     }
   }
 
