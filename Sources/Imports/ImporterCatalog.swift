@@ -63,6 +63,11 @@ public enum ImporterCatalog {
     return mapping
   }
 
+  /// In the order of ``names``, read once for all logs whose format is asked for.
+  private static let mappings: [Mapping] = names.map { name in
+    do { return try mapping(named: name) } catch { preconditionFailure("an importer is malformed: \(error)") }
+  }
+
   /// How many of the first lines of every file decide.
   private static let sample = 200
 
@@ -73,8 +78,7 @@ public enum ImporterCatalog {
   {
     var best: (mapping: Mapping, confidence: Double, score: Int)?
     var tried: [String] = []
-    for name in names {
-      let mapping = try mapping(named: name)
+    for (name, mapping) in zip(names, mappings) {
       let (framed, ruled, total) = score(mapping, files, zone)
       if framed > 0 { tried.append("\(name) (framed \(framed) of \(total) lines, rules took \(ruled))") }
       guard framed > 0, ruled > 0 else { continue }

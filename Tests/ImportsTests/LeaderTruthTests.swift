@@ -7,6 +7,7 @@ import Timelines
 @Suite struct LeaderTruth {
   /// Facts with the wall-clock time at which they begin to count, in microseconds of the day.
   struct Told {
+    private static let dialects = ImporterCatalog.dialects()
     var facts: RunFacts
     var origin: Int64
 
@@ -17,7 +18,7 @@ import Timelines
     }
 
     init(_ timeline: Timeline) {
-      facts = RunFacts(of: timeline, in: ImporterCatalog.dialects())
+      facts = RunFacts(of: timeline, in: Self.dialects)
       origin = microsecondsOfDay(timeline.header.origin ?? "")
     }
 

@@ -70,5 +70,6 @@ import Testing
     #expect(
       try Pattern("^(?<id>[0-9a-f]+) became (?<role>a|b) at term (?<term>\\d+)$").literal == Array(" at term ".utf8))
     #expect(try Pattern("a|b").literal == [])
+    #expect(try Pattern("a(?<one>b.c)de(?<two>f)?g").literal == Array("cde".utf8))
   }
 }

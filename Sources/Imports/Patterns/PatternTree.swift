@@ -25,10 +25,10 @@ indirect enum PatternTree: Sendable {
     case .byte(let byte): return [byte]
     case .group(let inner, _): return inner.requiredLiteral
     case .loop(let inner, let minimum, _, _): return minimum > 0 ? inner.requiredLiteral : []
-    case .sequence(let parts):
+    case .sequence:
       var best: [UInt8] = []
       var run: [UInt8] = []
-      for part in parts {
+      for part in ungrouped {
         if case .byte(let byte) = part {
           run.append(byte)
         } else {
@@ -40,6 +40,15 @@ indirect enum PatternTree: Sendable {
       }
       return run.count > best.count ? run : best
     default: return []
+    }
+  }
+
+  /// What is matched one after the other: the brackets of a group stand for no byte.
+  private var ungrouped: [PatternTree] {
+    switch self {
+    case .sequence(let parts): parts.flatMap(\.ungrouped)
+    case .group(let inner, _): inner.ungrouped
+    default: [self]
     }
   }
 
