@@ -22,7 +22,12 @@ enum JSON: Hashable {
     }
   }
 
+  /// Half of the time of these tests went into Foundation's reader. It now reads only what is not plain, and says what is wrong.
   static func reading(_ bytes: some Sequence<UInt8>) throws -> JSON {
+    try PlainJSON.value(of: Array(bytes)) ?? readingSlowly(bytes)
+  }
+
+  static func readingSlowly(_ bytes: some Sequence<UInt8>) throws -> JSON {
     JSON(try JSONSerialization.jsonObject(with: Data(bytes)))
   }
 

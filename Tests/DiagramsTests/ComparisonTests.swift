@@ -238,7 +238,8 @@ struct ComparisonTests {
       if case .text(let text) = $0.shape { text } else { nil }
     }
     for (left, right) in zip(ticks, ticks.dropFirst()) where form == .rows && left.position.y != right.position.y {
-      #expect((right.corners.map(\.x).min() ?? 0) - (left.corners.map(\.x).max() ?? 0) >= 8)
+      let end: Double = left.corners.map(\.x).max() ?? 0
+      #expect(right.corners.allSatisfy { $0.x - end >= 8 })
     }
   }
 

@@ -1,5 +1,6 @@
 import Diagrams
 import Facts
+import Foundation
 import Protocols
 import Scenarios
 import Scenes
@@ -80,7 +81,9 @@ struct RenamingTests {
     /// The text with the old words again, small or with a large first letter.
     func undone(_ text: String, era: String) -> String {
       let text = text.replacing(/Q(?=\d)/, with: era)
-      return pairs.sorted { ($1.key.count, $0.key) < ($0.key.count, $1.key) }.reduce(text) { text, pair in
+      // Replacing is slow, and nearly every line lacks the word.
+      let present = pairs.filter { strstr(text, String($0.value.dropFirst())) != nil }
+      return present.sorted { ($1.key.count, $0.key) < ($0.key.count, $1.key) }.reduce(text) { text, pair in
         text.replacing(pair.value, with: pair.key)
           .replacing(Self.large(pair.value), with: Self.large(pair.key))
       }
@@ -91,7 +94,8 @@ struct RenamingTests {
     /// The old nouns, verbs and eras ("t2") that still stand in `text`, leaving out what the run itself calls so.
     func leaks(in text: String, of timeline: Timeline, _ dialect: Dialect) -> [String] {
       let title = dialect.title(of: timeline.header)
-      let own = (timeline.labels + [title, title.lowercased()]).filter { !$0.isEmpty }.sorted { $0.count > $1.count }
+      let own = (timeline.labels + [title, title.lowercased()]).filter { !$0.isEmpty && strstr(text, $0) != nil }.sorted
+      { $0.count > $1.count }
       let rest = own.reduce(text) { $0.replacing($1, with: "") }.lowercased()
       func split(_ text: String) -> [Substring] {
         text.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "-" }
