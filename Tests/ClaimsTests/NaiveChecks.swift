@@ -6,6 +6,7 @@ enum NaiveChecks {
     .merging(liars) { $1 }.merging(others) { $1 }.merging(elections) { $1 }.merging(ballots) { $1 }
     .merging(accusers) { $1 }.merging(stores) { $1 }.merging(sums) { $1 }.merging(logs) { $1 }
     .merging(quorums) { $1 }.merging(chains) { $1 }.merging(circumstances) { $1 }.merging(groups) { $1 }
+    .merging(orders) { $1 }
 
   /// What no line of the run can refute: how the program came to know, what it could not know, and sums that depend on what a
   /// sentence is about.

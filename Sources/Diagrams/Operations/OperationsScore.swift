@@ -192,15 +192,11 @@ struct OperationsScore {
   /// What is said of the first faults, and what surprises in the order.
   private var chosenRemarks: [Callout] {
     let faults = story.map { story in story.caption.callouts.filter { story.isFault(at: $0.at) } } ?? []
-    let surprises = history.telling.surprises(in: history.effects).compactMap { operation, text in
-      steps.first { $0.effect.operation == operation }.map { Callout(at: $0.at, text: text, weight: 0) }
+    let surprises = history.telling.surprises(in: history.window).map { surprise in
+      let effect = steps.first { $0.effect.operation == surprise.operation }
+      return Callout(at: effect?.at ?? history.end(of: surprise.operation), text: surprise.text, weight: 0)
     }
-    let unseen = history.telling.unseenWrite(beside: history.effects).map {
-      Callout(at: history.end(of: $0.operation), text: $0.text, weight: 0)
-    }
-    return (faults.prefix(2) + surprises + [unseen].compactMap(\.self)).filter { line(of: $0.at) != nil }.sorted {
-      $0.at < $1.at
-    }
+    return (faults.prefix(2) + surprises).filter { line(of: $0.at) != nil }.sorted { $0.at < $1.at }
   }
 
   /// How to read it.

@@ -2,6 +2,9 @@ import Dialects
 import Timelines
 
 extension RunFacts {
+  /// Whether a request only asks what there is.
+  package func isRead(_ request: ClientRequest) -> Bool { request.function.map(timeline.text) == "read" }
+
   /// What clients did: as the run tells it itself or, where clients read and write registers, as their requests and the answers do. O(events).
   public var operations: [ClientOperation] {
     let told = timeline.operations

@@ -1,5 +1,5 @@
 package import Facts
-import Timelines
+package import Timelines
 
 /// Words for a picture of what clients did.
 package struct OperationsTelling {
@@ -76,50 +76,24 @@ package struct OperationsTelling {
   /// What the register holds after an operation.
   package func value(after effect: Linearization.Effect) -> String { Wording.tame(effect.value ?? "–", limit: 12) }
 
-  /// What is worth a second look in an order that explains all, each for the first time, with the operation that it is said of:
-  /// an effect without an answer, a read of a write that is not over, and a write that comes after one that began later.
-  package func surprises(in effects: [Linearization.Effect]) -> [(operation: ClientOperation, text: Prose)] {
-    guard case .found = linearization else { return [] }
-    let pairs = zip(effects, effects.dropFirst())
-    var surprises: [(operation: ClientOperation, text: Prose)] = []
-    if let (write, read) = pairs.first(where: { $0.operation.outcome == .unknown && $1.isRead }) {
-      let text = say("", quoted(write), " gets no answer. In this order it takes effect, for \(quoted(read)) sees it.")
-      surprises.append((write.operation, text))
-    }
-    let overlapping = pairs.first { write, read in
-      !write.isRead && read.isRead && write.operation.completed.map { read.operation.invoked < $0 } == true
-    }
-    if let (write, read) = overlapping {
-      let text = say("", quoted(read), " begins before \(quoted(write)) is over, but sees it and so comes after it.")
-      surprises.append((read.operation, text))
-    }
-    let overtaken = zip(pairs, effects.dropFirst(2)).first { pair, read in
-      !pair.0.isRead && !pair.1.isRead && read.isRead && pair.1.operation.outcome == .done
-        && pair.1.operation.invoked < pair.0.operation.invoked && pair.0.value != pair.1.value
-    }
-    if let ((other, write), read) = overtaken {
-      let text = say(
-        "", quoted(write), " begins before \(quoted(other)) and comes after it, so that \(quoted(read)) is right.")
-      surprises.append((write.operation, text))
-    }
-    return surprises
+  /// What is worth a second look in `window` where one order explains all, each with the operation that it is said of.
+  package func surprises(in window: ClosedRange<Instant>) -> [Surprise] {
+    guard let found = OrderSurprises(of: operations, linearization, in: window) else { return [] }
+    let remarks: [(ClientOperation, any Remark)?] = [
+      found.unanswered.map { ($0.write, TakesEffectUnanswered(seen: $0)) },
+      found.early.map { ($0.read, SeesUnfinishedWrite(seen: $0)) },
+      found.overtaken.map { ($0.seen.write, ComesAfterLaterWrite(overtaken: $0)) },
+      found.unread.map { ($0.write, NeedsNoPlace(unread: $0)) },
+    ]
+    return remarks.compactMap(\.self).map { Surprise(operation: $0, sentence: $1, text: $1.told(in: words)) }
   }
 
-  /// The first write that was given up and has no place among `effects`, where no other operation has its value.
-  package func unseenWrite(beside effects: [Linearization.Effect]) -> (operation: ClientOperation, text: Prose)? {
-    guard case .found = linearization else { return nil }
-    let seen = Set(effects.map(\.value))
-    let write = operations.first {
-      $0.outcome == .unknown && $0.events.count > 1 && $0.function == "write" && !seen.contains($0.value)
-    }
-    guard let write, !operations.contains(where: { $0.function == "cas" }) else { return nil }
-    return (
-      write, say("", quoted(write), " gets no answer and is given up. No read sees it: it needs no place in the order.")
-    )
+  /// A remark on one operation.
+  package struct Surprise {
+    package let operation: ClientOperation
+    package let sentence: any Sentence
+    package let text: Prose
   }
-
-  private func quoted(_ effect: Linearization.Effect) -> String { quoted(effect.operation) }
-  private func quoted(_ operation: ClientOperation) -> String { "“\(Wording.tame(label(of: operation), limit: 20))”" }
 
   /// For readers who cannot see the picture.
   package var description: String { "\(headline). \(subtitle)" }
