@@ -6,8 +6,8 @@ nodes: [A, B, C, D, E]
 seed: 7
 duration: 1s
 events:
-  - {at: 120ms, crash: E}
-  - {at: 600ms, restart: E}
+  - {at: 120ms, crash: leader}
+  - {at: 600ms, restart: stopped}
   - {at: 720ms, stop: run}
 expect:
   - leader is D at 590ms

@@ -10,7 +10,7 @@ settings: {ship: delta}
 events:
   - {at: 20ms, propose: add cart milk, to: A}
   - {at: 30ms, propose: add cart eggs, to: B}
-  - {at: 450ms, partition: [[A, B], [C]]}
+  - {at: 450ms, partition: [[others], [C]]}
   - {at: 500ms, propose: remove cart milk, to: C}
   - {at: 520ms, propose: add cart milk, to: A}
   - {at: 650ms, propose: likes+=2, to: B}

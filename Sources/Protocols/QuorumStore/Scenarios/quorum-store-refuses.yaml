@@ -8,7 +8,7 @@ duration: 480ms
 settings: {sloppy: off}
 events:
   - {at: 10ms, propose: "x=1", to: D}
-  - {at: 60ms, partition: [[A, C], [B, D, E]]}
+  - {at: 60ms, partition: [[A, C], [others]]}
   - {at: 80ms, propose: "get x", to: A}
   - {at: 180ms, propose: "x=2", to: A}
   - {at: 200ms, propose: "x=3", to: D}

@@ -8,7 +8,7 @@ duration: 1400ms
 network: {latency: 3ms..8ms}
 settings: {ranges: 5}
 events:
-  - {at: 300ms, partition: [[A, C], [B, D, E]]}
+  - {at: 300ms, partition: [[A, C], [others]]}
   - {at: 1000ms, heal: all}
 expect:
   - no violations

@@ -10,7 +10,7 @@ settings: {exchangeEvery: 150ms, treeDepth: 3}
 events:
   - {at: 20ms, propose: "x=1", to: A}
   - {at: 40ms, propose: "add cart milk", to: B}
-  - {at: 600ms, partition: [[A, B], [C]]}
+  - {at: 600ms, partition: [[others], [C]]}
   - {at: 650ms, propose: "x=2", to: A}
   - {at: 700ms, propose: "x=3", to: C}
   - {at: 800ms, propose: "increment visits", to: B}

@@ -8,8 +8,8 @@ duration: 650ms
 network: {order: sent, rules: [drop the first PROPOSAL to B]}
 settings: {heartbeat: 120ms}
 events:
-  - {at: 125ms, propose: "x=1", to: C}
-  - {at: 126ms, crash: C}
+  - {at: 125ms, propose: "x=1", to: leader}
+  - {at: 126ms, crash: leader}
 expect:
   - commit "x=1" on a majority
   - no violations

@@ -8,7 +8,7 @@ duration: 170ms
 network: {order: sent}
 settings: {heartbeat: 120ms}
 events:
-  - {at: 125ms, propose: "x=1", to: C}
+  - {at: 125ms, propose: "x=1", to: leader}
 expect:
   - commit "x=1" on all nodes
   - no violations

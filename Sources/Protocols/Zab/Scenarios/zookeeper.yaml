@@ -9,9 +9,9 @@ duration: 30s
 network: {latency: 1ms..3ms, order: sent}
 settings: {heartbeat: 1s, syncLimit: 10s..10s, finalizeWait: 200ms}
 events:
-  - {at: 2500ms, propose: "x=1", to: C}
-  - {at: 5s, partition: [[C], [others]]}
-  - {at: 8s, propose: get x, to: C}
+  - {at: 2500ms, propose: "x=1", to: leader}
+  - {at: 5s, partition: [[leader], [others]]}
+  - {at: 8s, propose: get x, to: leader}
   - {when: a node becomes leader (2nd), after: 1s, propose: "x=2", to: leader}
   - {when: a node becomes leader (2nd), after: 2s, propose: get x, to: C}
   - {at: 25s, heal: all}
