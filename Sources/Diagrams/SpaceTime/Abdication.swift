@@ -43,7 +43,7 @@ struct Abdication {
     let read = story.facts.requests.first { request in
       guard let answer = request.answered, request.succeeded else { return false }
       return answer.node == lead.node && (cut.stretch.from..<lead.stretch.to).contains(answer.at)
-        && request.function.map(story.timeline.text) == "read"
+        && story.facts.isRead(request)
     }
     lease = read?.answered.flatMap { story.facts.lease(of: lead.node, at: $0.at) }
     // The end of a lease is shown unless it is far off.
@@ -106,7 +106,7 @@ extension Panel {
 
   /// Measures in the ribbon of the leader of an ``Abdication`` how long it goes on behind the cut, where there is room for the words.
   /// A lease has a row, which says more.
-  func drawSilence(on canvas: inout Canvas) {
+  func drawTimeBehindCut(on canvas: inout Canvas) {
     guard let abdication = style.abdication, abdication.lease == nil, story.contains(abdication.cutOff),
       let lane = lanes[abdication.lead.node]
     else { return }

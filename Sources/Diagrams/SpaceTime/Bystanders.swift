@@ -3,7 +3,7 @@ import Facts
 import Scenes
 import Timelines
 
-/// The nodes that never lead and have no part in the enlargement, as one row below the lanes of an overview.
+/// The nodes that never lead and have no part in the enlargement, or in the whole run, as one row below the lanes of an overview.
 struct Bystanders {
   let nodes: [NodeID]
 
@@ -24,6 +24,7 @@ struct Bystanders {
   private func role(in story: DrawnRun) -> String {
     let (dialect, cuts, isOne) = (story.dialect, story.facts.cuts, nodes.count == 1)
     func noun(_ role: Role) -> String { isOne ? dialect.noun(role).one : dialect.noun(role).many }
+    if !story.showsGist, nodes.allSatisfy(story.isIdle) { return "no messages" }
     if !cuts.isEmpty, cuts.allSatisfy({ Set($0.sides.joined()).isDisjoint(with: nodes) }) {
       return "\(isOne ? "reaches" : "reach") both sides throughout"
     }
@@ -84,6 +85,11 @@ extension DrawnRun {
       .union(partial.flatMap { $0.sides.joined() })
     for side in whole.flatMap(\.sides) where kept.isDisjoint(with: side) { kept.formUnion(side.prefix(1)) }
     return kept.isEmpty ? order : order.filter(kept.contains)
+  }
+
+  /// Whether it sends nothing, nothing is sent to it, and it stays what it is.
+  func isIdle(_ node: NodeID) -> Bool {
+    roles(of: node).count < 2 && !timeline.messages.contains { $0.source == node || $0.target == node }
   }
 
   fileprivate func onlyFollows(_ node: NodeID) -> Bool { roles(of: node).allSatisfy { $0 == .follower } }

@@ -65,6 +65,15 @@ struct Overview {
     return overview
   }
 
+  /// The same untangled, where `arrows` then pass a quarter fewer lanes: for less, the order of the names is worth more.
+  func shortening(_ arrows: [Arrow]) -> Overview {
+    guard story.sparesCrowds, order.count > 4 else { return self }
+    let between = arrows.filter { order.way(of: $0) != 0 }
+    let other = untangled(for: Array(between.prefix(SpaceTimeFigure.mostStoryArrows)))
+    func passings(_ lanes: [NodeID]) -> Int { between.reduce(0) { $0 + abs(lanes.way(of: $1)) - 1 } }
+    return passings(order) > order.count && 4 * passings(other.order) <= 3 * passings(order) ? other : self
+  }
+
   /// The same on the two sides of its cuts of some links, with a wall between them, and on the lanes of others only where these lead or
   /// have a sign; nil where it has no such cuts.
   var severed: Overview? {
@@ -103,6 +112,13 @@ struct Overview {
       (node == tries.nodes.first ? 0 : node == tries.nodes.last ? 2 : 1, node)
     }
     return narrowed(to: busyLanes(and: tries.nodes).sorted { rank($0) < rank($1) })
+  }
+
+  /// The same with the nodes that have no part in the run in a row below; nil where they are fewer than three, or nearly all.
+  var withoutIdleLanes: (Overview, Bystanders)? {
+    guard story.sparesCrowds, options.nodes.isEmpty, order.count > 4 else { return nil }
+    let lanes = busyLanes(and: order.filter { !story.isIdle($0) })
+    return (2...order.count - 3).contains(lanes.count) ? narrowed(to: lanes) : nil
   }
 
   /// The same on these lanes, with all other nodes in a row below; nil where they cannot stand there.

@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 // Words on messages: the rare first, every fan-out at least once, none on top of another.
@@ -50,7 +51,8 @@ extension Panel {
         canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: happening.node, style: "happening"), in: .text)
       }
     }
-    for mark in signs where !early.contains(mark) { drawWords(of: mark, with: &placer, on: &canvas) }
+    let done = early + echoes
+    for mark in signs where !done.contains(mark) { drawWords(of: mark, with: &placer, on: &canvas) }
     if style.labels == .none { return [] }
     let result = placer.place(requests(canvas.theme), on: canvas)
     for placement in result.placed {
@@ -70,10 +72,17 @@ extension Panel {
     return isSparse || !style.isOverview && arrows.count <= 12 ? .level : .dense
   }
 
+  /// Of more than three suspicions that all say the same, those after the first that no remark tells of.
+  private var echoes: [MarkLayout] {
+    let suspicions = marks.filter { $0.kind == .detection }.sorted { $0.at < $1.at }
+    guard suspicions.count > 3, suspicions.allSatisfy({ $0.words == suspicions[0].words }) else { return [] }
+    return suspicions.dropFirst().filter { mark in !story.caption.callouts.contains { $0.at == mark.at } }
+  }
+
   /// Whether it is the answer to a read, which says what was read, or that nothing was.
   private func answersRead(_ mark: MarkLayout) -> Bool {
     [.response(succeeded: true), .response(succeeded: false)].contains(mark.kind)
-      && story.facts.requests.contains { $0.answered?.at == mark.at && $0.function.map(story.timeline.text) == "read" }
+      && story.facts.requests.contains { $0.answered?.at == mark.at && story.facts.isRead($0) }
   }
 
   private func drawWords(of mark: MarkLayout, with placer: inout LabelPlacer, on canvas: inout Canvas) {

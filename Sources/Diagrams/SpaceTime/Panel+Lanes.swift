@@ -102,6 +102,9 @@ extension Panel {
     let name = story.timeline.name(node)
     drawLine(
       node, from, to, width: 1.2, dash: [1.5, 4], round: true, Tag(.lane, node: name, style: "down"), on: &canvas)
+    // The ring of a quick restart would hide the cross, and so lies under it.
+    let isQuick = to - from < Self.restartRadius && stretch.condition == .crashed && stretch.provenance == .logged
+    if isQuick { drawRestart(after: stretch, node, to, on: &canvas) }
     if stretch.from > story.from, stretch.condition == .stopped {
       let square = Path.rect(Rect(center: axes.point(along: from, across: axes.across(node)), width: 10, height: 10))
       canvas.fill(square, style.paper, Tag(.halo), in: .mark)
@@ -114,10 +117,17 @@ extension Panel {
         width: stretch.provenance == .logged ? 2.4 : 1.8, halo: style.paper,
         isInferred: stretch.provenance != .logged, Tag(.crash, node: name, style: stretch.provenance.word), on: &canvas)
     }
+    if !isQuick { drawRestart(after: stretch, node, to, on: &canvas) }
+  }
+
+  private static let restartRadius = 5.0
+
+  private func drawRestart(after stretch: Lane.Stretch, _ node: NodeID, _ along: Double, on canvas: inout Canvas) {
     guard stretch.to < story.to else { return }
-    let circle = Path.circle(axes.point(along: to, across: axes.across(node)), radius: 5)
-    canvas.fill(circle, style.paper, Tag(.restart, node: name), in: .mark)
-    canvas.stroke(circle, theme.ink, width: 1.6, Tag(.restart, node: name), in: .mark)
+    let circle = Path.circle(axes.point(along: along, across: axes.across(node)), radius: Self.restartRadius)
+    let tag = Tag(.restart, node: story.timeline.name(node))
+    canvas.fill(circle, style.paper, tag, in: .mark)
+    canvas.stroke(circle, canvas.theme.ink, width: 1.6, tag, in: .mark)
   }
 
   func drawCross(

@@ -111,7 +111,7 @@ struct Panel {
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     drawWalls(on: &canvas)
     drawWaits(on: &canvas)
-    drawSilence(on: &canvas)
+    drawTimeBehindCut(on: &canvas)
     for cause in causesOfViolations { drawCause(cause, on: &canvas) }
     drawEvidence(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }

@@ -31,6 +31,14 @@ struct PassageForm {
     (self.overview, self.zoom, self.bystanders, self.whole) = (limited, zoom, bystanders, whole)
   }
 
+  /// Those with neither a lane nor a place in the row below: the overview would have had them.
+  private func nodesLeftOut(of panel: Panel) -> [String] {
+    let absent = whole.nodes.filter { panel.lanes[$0] == nil && bystanders?.nodes.contains($0) != true }
+    guard absent.count == 1 else { return absent.isEmpty ? [] : ["\(absent.count) nodes"] }
+    let name = whole.timeline.name(absent[0])
+    return [name.count <= 12 ? "node \(name)" : "one node"]
+  }
+
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
     let (top, rows) = overview.drawHead(reading: SpaceTimeFigure.gistReading, on: &canvas)
@@ -43,7 +51,7 @@ struct PassageForm {
     let drawn = Set(panel.arrows.map(\.arrow.message))
     let leftOut = Legend.entry(
       counting: whole.arrows.filter { !drawn.contains($0.message) },
-      besides: whole.part(from: zoom.shown.from, to: zoom.shown.to).endsLeftOut(of: whole),
+      besides: whole.part(from: zoom.shown.from, to: zoom.shown.to).endsLeftOut(of: whole) + nodesLeftOut(of: panel),
       opening: "not drawn")
     let height = overview.drawFoot([panel], votes: nil, own: ([], leftOut), from: bottom, on: &canvas)
     return SpaceTimeFigure.finish(

@@ -25,13 +25,16 @@ struct StripForm {
   /// More messages than these hide each other.
   private static let many = 60
 
-  init(_ overview: Overview) {
-    let arrows = overview.arrows
-    (self.overview, story, whole) = (overview, overview.story, overview.story)
-    let busiest = overview.options.enlargements ? ZoomWindow.busiest(in: overview) : nil
+  init(_ plain: Overview) {
+    let (arrows, allToAll) = (plain.arrows, plain.story.surplusOfAllToAll)
+    let busiest = plain.options.enlargements ? ZoomWindow.busiest(in: plain) : nil
+    let ordered = plain.shortening(
+      arrows.filter { busiest?.contains($0.start) != false && !allToAll.contains($0.message) })
+    let few = busiest == nil ? ordered.withoutIdleLanes : nil
+    let overview = few?.0 ?? ordered
+    (self.overview, story, whole, bystanders) = (overview, overview.story, overview.story, few?.1)
     let zoomed = busiest.flatMap(overview.enlargement)
     let rounds = RoundTicks(overview)
-    bystanders = nil
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap { $0 })
     zooms = [zoomed?.sparing(votes)].compactMap { $0 }
     let tabled = zoomed == nil ? [] : votes?.messages ?? []
@@ -46,7 +49,7 @@ struct StripForm {
     let left = arrows.filter { !hidden.contains($0.message) }
     let blotted = zoomed == nil ? [] : Self.blotted(among: left, in: overview)
     ticks = rounds.adding(blotted)
-    let surplus = overview.story.surplusOfAllToAll.intersection(left.map(\.message)).subtracting(blotted.map(\.message))
+    let surplus = allToAll.intersection(left.map(\.message)).subtracting(blotted.map(\.message))
     let spared = surplus.union(blotted.map(\.message))
     lines = left.filter { !spared.contains($0.message) }
     leftOut = Self.legend(
@@ -126,8 +129,8 @@ struct StripForm {
       reading: story.showsGist && !leftOut.isEmpty ? SpaceTimeFigure.gistReading : "", on: &canvas)
     let parts = zooms.map { $0.parts(under: overview.time) }
     let discs = Discs(overview.callouts, enlarged: zooms, under: overview.time)
-    let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
+    let gap = RightFrame.overviewGap(story.showsGist ? overview.order.count : lanes, isEnlarged: !zooms.isEmpty)
     let closer = story.showsGist && !zooms.isEmpty ? (lanes > 6 ? 30.0 : lanes > 4 ? 33 : 40) : gap
     let frame = overview.frame(gap: min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsGist

@@ -31,6 +31,9 @@ extension TimeMap {
       if count == 1, rest(without: 1) < total / 2, pauses[0].to == story.to, story.isSilent(after: pauses[0].from) {
         return true
       }
+      // Nor before the first message, where that is two fifths of the run and sixty latencies.
+      let isBeforeAll = pauses[0].from == story.from && story.arrows.first.map { $0.start >= pauses[0].to } == true
+      if count == 1, isBeforeAll, shortest * 5 >= total * 2, shortest > 3 * least { return true }
       // Nor is much where the routine goes on to the end.
       if count == 1, rest(without: 1) <= total / 3, pauses[0].to == story.to { return true }
       // Nor between the bars of a gist, where one stretch takes two fifths of the run.

@@ -53,14 +53,16 @@ extension Story {
 
   /// The first three of each kind; all have their marks.
   func milestoneRemarks() -> [Draft] {
-    var counts = facts.dialect.milestones.map { _ in 0 }
+    var told: [[TakesStep]] = facts.dialect.milestones.map { _ in [] }
     return facts.milestones.compactMap { milestone in
-      let (tells, index) = (tells(milestone), counts[milestone.rank])
+      let (tells, index) = (tells(milestone), told[milestone.rank].count)
       guard tells != .never, index < 3 else { return nil }
-      counts[milestone.rank] += 1
+      var step = TakesStep(milestone: milestone)
+      step.isExplained = told[milestone.rank].first.map { isOfShown($0) && step.echoes($0, in: words) } ?? false
+      told[milestone.rank].append(step)
       let weight = Weight.milestone(rank: milestone.rank, index: index, canHead: tells == .headline)
       let less = tells == .calm && !isCalm ? Weight.lessForRoutineStep : 0
-      return Draft(TakesStep(milestone: milestone), at: milestone.at, node: milestone.node, weight - less)
+      return Draft(step, at: milestone.at, node: milestone.node, weight - less)
     }
   }
 }

@@ -45,7 +45,7 @@ struct Story {
     return withRest(inOrderOfEvents(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))
   }
 
-  /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command or broken rule that it is about.
+  /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, lie or broken rule that it is about.
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
     remarks.first { remark in
       type(of: remark.sentence) == type(of: headline) && remark.sentence.claims == headline.claims
@@ -53,7 +53,7 @@ struct Story {
         || headline is ClientAsksAgain && remark.sentence is TakesEffectOnce
         || headline is AnotherFinishes && (remark.sentence as? CommandCommitted)?.isInherited == true
         || [Weight.brokenRule, Weight.secondLeader].contains(remark.weight)
-    }?.at
+    }?.at ?? (headline as? LiarUnaccused)?.tales.equivocation.at
   }
 
   /// Whether a remark tells of the start, or of a first election that was won at once and before any fault or request, under a headline that is
