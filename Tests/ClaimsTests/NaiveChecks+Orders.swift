@@ -23,7 +23,7 @@ extension NaiveChecks {
 }
 
 extension NaiveRun {
-  /// Whether some order explains the operations on a register that is empty at first, and `rule` holds of each that does. Exponential.
+  /// Whether some order explains the operations on a register that may hold anything at first, and `rule` holds of each that does. Exponential.
   fileprivate func holdsInEveryOrder(_ rule: ([Operation]) -> Bool) -> Bool {
     func orders(of rest: [Operation], from value: String?) -> [[Operation]] {
       var found: [[Operation]] = rest.allSatisfy { $0.done == nil } ? [[]] : []
@@ -34,7 +34,9 @@ extension NaiveRun {
       }
       return found
     }
-    let all = orders(of: operations.filter { !$0.hasFailed && ($0.done != nil || $0.function != "read") }, from: nil)
+    let counted = operations.filter { !$0.hasFailed && ($0.done != nil || $0.function != "read") }
+    let firsts = Set(counted.map { $0.value?.split(separator: " ").first.map(String.init) })
+    let all = firsts.flatMap { orders(of: counted, from: $0) }
     return !all.isEmpty && all.allSatisfy(rule)
   }
 }

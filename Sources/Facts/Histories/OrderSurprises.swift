@@ -5,10 +5,12 @@ package struct ReadsFrom: Hashable, Claimable {
   package let read: ClientOperation
   package let write: ClientOperation
 
-  /// Nil where another write of the same value may be the source. O(operations).
+  /// Nil where the source may be another write of the same value, or what the register held at first. O(operations).
   init?(_ read: ClientOperation, among operations: [ClientOperation]) {
-    // Nothing is what a register holds without any write.
-    guard let end = read.completed, read.value != nil else { return nil }
+    let needsWrite = operations.contains {
+      $0.isDone(before: read.invoked) && (Register.Step($0)?.isRead == false || $0.value != read.value)
+    }
+    guard let end = read.completed, needsWrite else { return nil }
     let writes = operations.filter { $0.outcome != .failed && Register.Step($0)?.isRead == false }
     let lastBegun = writes.filter { $0.isDone(before: read.invoked) }.map(\.invoked).max() ?? .zero
     let sources = writes.filter {
