@@ -73,6 +73,8 @@ struct Arrow: Hashable {
   var isAnswer: Bool { messageClass == .yes || messageClass == .no || messageClass == .ok }
   /// Lost for a reason that the picture shows anyway: its target is down, or behind a cut.
   var isDoomed: Bool { fate == .lost(.down) || fate == .lost(.partition) }
+  /// Lost although its target is up and can be reached.
+  var isLostByChance: Bool { isLost && !isDoomed }
 }
 
 extension Arrow {

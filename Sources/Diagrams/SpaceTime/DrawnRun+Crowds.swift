@@ -12,18 +12,11 @@ extension DrawnRun {
   /// hears until that is enough for it, what visibly changes any other, and what is lost by chance or lied. O(messages × lanes²).
   var surplusOfAllToAll: Set<Int> {
     guard sparesCrowds, nodes.count > Self.leastAllToAll.senders else { return [] }
-    struct Step: Hashable {
-      var node: NodeID
-      var at: Instant
-    }
-    let changes = Set(localEvents.filter { $0.event.kind != .timer }.map { Step(node: $1.node, at: $1.time) })
-    let sent = Dictionary(grouping: arrows) { Step(node: $0.source, at: $0.start) }
-    func changesReceiver(_ arrow: Arrow) -> Bool { changes.contains(Step(node: arrow.target, at: arrow.end)) }
+    let causality = Causality(self)
     func isEnough(_ arrow: Arrow) -> Bool {
-      changesReceiver(arrow)
-        || sent[Step(node: arrow.target, at: arrow.end)]?.contains { $0.type != arrow.type } ?? false
+      causality.changesReceiver(arrow) || causality.sent[arrow.arrival]?.contains { $0.type != arrow.type } ?? false
     }
-    let fans: [[Arrow]] = sent.values.flatMap { Dictionary(grouping: $0, by: \.type).values }
+    let fans: [[Arrow]] = causality.sent.values.flatMap { Dictionary(grouping: $0, by: \.type).values }
     let broadcast: [Arrow] = fans.filter { $0.count >= nodes.count - 2 }.flatMap(\.self)
     let rounds = Dictionary(grouping: broadcast, by: \.type).values.flatMap(rounds)
       .filter { $0.count >= Self.leastAllToAll.messages && Set($0.map(\.source)).count >= Self.leastAllToAll.senders }
@@ -34,8 +27,9 @@ extension DrawnRun {
       let witness = (told ?? arrivals.first(where: isEnough) ?? arrivals.first)?.target
       let last = arrivals.last { $0.target == witness && isEnough($0) }?.end ?? .never
       return round.filter { arrow in
-        if arrow.lie != nil || arrow.isTelling || arrow.isLost && !arrow.isDoomed { return false }
-        return arrow.fate != .received || !changesReceiver(arrow) && (arrow.target != witness || arrow.end > last)
+        if arrow.lie != nil || arrow.isTelling || arrow.isLostByChance { return false }
+        return arrow.fate != .received
+          || !causality.changesReceiver(arrow) && (arrow.target != witness || arrow.end > last)
       }
     }
     return Set(surplus.map(\.message))

@@ -38,14 +38,9 @@ extension DrawnRun {
   /// Acknowledgements of empty heartbeats, none of which brings anything about; empty when they are all there is to see. For parts
   /// with few messages.
   var idleReplies: Set<Arrow> {
-    struct Arrival: Hashable {
-      var node: NodeID
-      var at: Instant
-    }
-    let laden = Set(arrows.filter { !$0.detail.isEmpty }.map { Arrival(node: $0.target, at: $0.end) })
+    let laden = Set(arrows.filter { !$0.detail.isEmpty }.map(\.arrival))
     let replies = arrows.filter {
-      $0.messageClass == .ok && ($0.isRoutine || $0.fate == .onItsWay)
-        && !laden.contains(Arrival(node: $0.source, at: $0.start))
+      $0.messageClass == .ok && ($0.isRoutine || $0.fate == .onItsWay) && !laden.contains($0.departure)
     }
     let instants = Set(drawnInstants).subtracting(bounds)
     let isAllRoutine = arrows.allSatisfy(\.isRoutine)

@@ -50,11 +50,12 @@ struct Gist {
     for (fan, answers) in links.answers { kept.formUnion(links.counted(answers, to: fan).map(\.message)) }
     // Once a transaction is decided, only what tells a node so is news.
     if story.facts.transaction != nil, let decision = story.facts.decided.first?.at {
-      kept.subtract(story.arrows.filter { $0.end > decision && !$0.isLost && !links.hasEffect($0) }.map(\.message))
+      kept.subtract(
+        story.arrows.filter { $0.end > decision && !$0.isLost && !links.causality.changesReceiver($0) }.map(\.message))
     }
     // Causes come before their effects.
     for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
-      if let cause = links.cause(of: arrow) { kept.insert(cause.message) }
+      if let cause = links.causality.cause(of: arrow) { kept.insert(cause.message) }
     }
     // Of a part of a run, what its edges cut off would be a fragment.
     let last = story.bounds.count > 1 ? story.to : .never
@@ -67,31 +68,23 @@ struct Gist {
 
 /// What the messages of a run have to do with each other, and with what its nodes do.
 private struct Links {
-  /// A node at an instant.
-  struct Step: Hashable {
-    var node: NodeID
-    var at: Instant
-  }
-
   @Boxed private var story: DrawnRun
   private let refusal: Gist.Refusal
-  private var arrivals: [Step: Arrow] = [:]
-  /// The steps in which a node does more than send and set its timers.
-  private let changes: Set<Step>
+  let causality: Causality
   /// The steps in which a node asks for votes while a rival does, in the same term or at about the same time.
-  private let contested: Set<Step>
+  private let contested: Set<NodeStep>
   /// The steps in which a node asks for the votes that elect it.
-  private var winning: Set<Step> = []
+  private var winning: Set<NodeStep> = []
   /// By message: the round whose entries it repeats.
-  private var firstRounds: [Int: Step] = [:]
+  private var firstRounds: [Int: NodeStep] = [:]
 
   init(_ story: DrawnRun, refusal: Gist.Refusal) {
     (self.story, self.refusal) = (story, refusal)
-    changes = Set(story.localEvents.filter { $0.event.kind != .timer }.map { Step(node: $1.node, at: $1.time) })
-    var fans: Set<Step> = []
+    causality = Causality(story)
+    var fans: Set<NodeStep> = []
     let asks = story.arrows.filter {
       $0.messageClass == .ask && $0.term.isKnown && $0.fate == .received
-        && fans.insert(Step(node: $0.source, at: $0.start)).inserted
+        && fans.insert($0.departure).inserted
     }
     let reach = story.typicalLatency * 2
     let rivals = asks.filter { ask in
@@ -99,40 +92,30 @@ private struct Links {
         $0.source != ask.source && ($0.term == ask.term || max($0.start - ask.start, ask.start - $0.start) < reach)
       }
     }
-    contested = Set(rivals.map { Step(node: $0.source, at: $0.start) })
-    for arrow in story.arrows where arrow.fate == .received {
-      arrivals[Step(node: arrow.target, at: arrow.end)] = arrow
-    }
+    contested = Set(rivals.map(\.departure))
     var latest: [NodeID: Arrow] = [:]
     for arrow in story.arrows where arrow.messageClass == .append && !arrow.detail.isEmpty {
       if let round = latest[arrow.source], round.detail == arrow.detail, round.term == arrow.term,
         arrow.start - round.start <= story.typicalLatency * 5
       {
-        firstRounds[arrow.message] = Step(node: arrow.source, at: round.start)
+        firstRounds[arrow.message] = round.departure
       } else if !arrow.isDoomed {
         latest[arrow.source] = arrow
       }
     }
-    winning = Set(story.arrows.filter { $0.messageClass == .yes && hasEffect($0) }.map(origin))
+    winning = Set(story.arrows.filter { $0.messageClass == .yes && causality.changesReceiver($0) }.map(origin))
   }
-
-  /// The message on whose arrival it was sent.
-  func cause(of arrow: Arrow) -> Arrow? { arrivals[Step(node: arrow.source, at: arrow.start)] }
 
   /// The step in which it was sent or, of an answer, that in which its question was. A round that repeats the entries of one that is
   /// still under way belongs to that: the answers to both make the majority.
-  func origin(of arrow: Arrow) -> Step {
-    let first = arrow.isAnswer ? cause(of: arrow) ?? arrow : arrow
-    return firstRounds[first.message] ?? Step(node: first.source, at: first.start)
+  func origin(of arrow: Arrow) -> NodeStep {
+    let first = arrow.isAnswer ? causality.cause(of: arrow) ?? arrow : arrow
+    return firstRounds[first.message] ?? first.departure
   }
 
   /// The answers that arrive or are still on their way, by the step of their questions.
-  var answers: [Step: [Arrow]] {
+  var answers: [NodeStep: [Arrow]] {
     Dictionary(grouping: story.arrows.filter { $0.isAnswer && !$0.isLost }, by: origin)
-  }
-
-  func hasEffect(_ arrow: Arrow) -> Bool {
-    arrow.fate == .received && changes.contains(Step(node: arrow.target, at: arrow.end))
   }
 
   func speaksForItself(_ arrow: Arrow) -> Bool {
@@ -144,25 +127,25 @@ private struct Links {
       return story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
         || story.facts.elections.lazy.flatMap(\.candidacies).contains { $0.node == arrow.target && $0.end == arrow.end }
     }
-    if arrow.isLost || hasEffect(arrow) { return true }
+    if arrow.isLost || causality.changesReceiver(arrow) { return true }
     // What leaves of its own accord and changes nothing is a sign of life.
-    let isPrompted = cause(of: arrow) != nil || changes.contains(Step(node: arrow.source, at: arrow.start))
+    let isPrompted = causality.cause(of: arrow) != nil || causality.changes.contains(arrow.departure)
     return isPrompted && !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass)
   }
 
   /// Those of the answers to one broadcast that its sender has counted.
-  func counted(_ answers: [Arrow], to fan: Step) -> [Arrow] {
+  func counted(_ answers: [Arrow], to fan: NodeStep) -> [Arrow] {
     let consents = answers.filter { $0.messageClass != .no }
-    guard let last = consents.filter(hasEffect).map(\.end).max() else {
+    guard let last = consents.filter(causality.changesReceiver).map(\.end).max() else {
       if contested.contains(fan) { return counted(inVain: answers, to: fan) }
-      return answers.filter { $0.messageClass == .yes || cause(of: $0)?.messageClass == .ask }
+      return answers.filter { $0.messageClass == .yes || causality.cause(of: $0)?.messageClass == .ask }
     }
     // A remark may name a vote that comes too late.
     let remarks = story.caption.callouts.filter { $0.at == last }.map(\.text.plain)
     // Who acknowledges two rounds counts once.
     var senders: Set<NodeID> = []
     let distinct = consents.sorted { ($0.end, $0.message) < ($1.end, $1.message) }.filter {
-      senders.insert($0.source).inserted || $0.messageClass != .ok || hasEffect($0)
+      senders.insert($0.source).inserted || $0.messageClass != .ok || causality.changesReceiver($0)
     }
     return distinct.filter { answer in
       answer.end <= last || remarks.contains { $0.contains(" \(story.timeline.name(answer.source))’") }
@@ -171,7 +154,7 @@ private struct Links {
 
   /// Of the answers to a candidate that loses beside a rival, each yes that comes while it stands; without any, one answer. Of the nearest
   /// lane only the request, where the answer comes too late to matter.
-  private func counted(inVain answers: [Arrow], to fan: Step) -> [Arrow] {
+  private func counted(inVain answers: [Arrow], to fan: NodeStep) -> [Arrow] {
     let end = story.nodeEvents[fan.node]?.first { $0.kind == .state && $0.time > fan.at }?.time ?? .never
     let votes = answers.filter { $0.messageClass == .yes && $0.end < end }
     guard votes.isEmpty else { return votes }
@@ -189,7 +172,7 @@ private struct Links {
       return (2 * abs(from - to) + (isRival ? 1 : 0), answer.end, answer.message)
     }
     guard let answer = answers.min(by: { rank($0) < rank($1) }) else { return [] }
-    return [lanes.isEmpty || answer.end < end ? answer : cause(of: answer) ?? answer]
+    return [lanes.isEmpty || answer.end < end ? answer : causality.cause(of: answer) ?? answer]
   }
 
   /// The requests of candidates without rivals, and the rounds in which a leader says something for the first time. What goes to a node

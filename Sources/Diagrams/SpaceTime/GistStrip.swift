@@ -38,7 +38,7 @@ struct GistStrip {
     }
     // What is lost by chance on its way around a wall is a tick: at the wall it would seem to die of the cut.
     losses += between.filter { [story = overview.story] in
-      $0.isLost && !$0.isDoomed && story.contains($0.end) && story.piercesWall($0, among: lanes)
+      $0.isLostByChance && story.contains($0.end) && story.piercesWall($0, among: lanes)
     }
     let drawn = Set(lines.map(\.message))
     // Under leaders that come and go, ticks would be a fringe on every lane.
@@ -106,13 +106,13 @@ struct GistStrip {
       }
       if overview.story.piercesWall(arrow, among: lanes) { return false }
       return told.contains(arrow.message) && !isEnlarged && !overview.story.hasFlappingLinks
-        || arrow.isLost && !arrow.isDoomed && !zooms.contains { $0.arrows.contains(arrow) }
+        || arrow.isLostByChance && !zooms.contains { $0.arrows.contains(arrow) }
     }
   }
 
   /// Where more than a dozen are lost by chance, those of which no remark tells.
   private static func commonLosses(among lines: [Arrow], in overview: Overview) -> [Arrow] {
-    let lost = lines.filter { $0.isLost && !$0.isDoomed && overview.story.contains($0.end) }
+    let lost = lines.filter { $0.isLostByChance && overview.story.contains($0.end) }
     return lost.count > 12 ? lost.filter { arrow in !overview.callouts.contains { $0.at == arrow.end } } : []
   }
 

@@ -209,7 +209,7 @@ struct Passage {
   /// - Parameter needed: nodes that are none of them in any case.
   func listeners(in overview: Overview, during part: DrawnRun, but needed: Set<NodeID> = []) -> Set<NodeID> {
     let fans = Dictionary(grouping: arrows) { [Int64($0.source.index), $0.start.microseconds] }.values
-    let addressed = fans.flatMap { fan in fan.filter { fan.count <= 2 || $0.isLost && !$0.isDoomed } }
+    let addressed = fans.flatMap { fan in fan.filter { fan.count <= 2 || $0.isLostByChance } }
     let active =
       arrows.map(\.source) + addressed.map(\.target) + candidates(in: part) + overview.callouts.compactMap(\.node)
     let lanes = part.lanes(among: overview.order, with: needed.union(active), hasClients: overview.tries == nil)
@@ -234,7 +234,7 @@ struct Passage {
 
   /// The same on the lanes of those who send, miss a message by chance, or are among `others`.
   func withSenders(and others: [NodeID], in story: DrawnRun) -> Passage {
-    let missing = arrows.filter { $0.isLost && !$0.isDoomed }.map(\.target)
+    let missing = arrows.filter { $0.isLostByChance }.map(\.target)
     return without(Set(story.nodes).subtracting(arrows.map(\.source) + missing + others))
   }
 

@@ -39,7 +39,7 @@ struct StripForm {
     zooms = [zoomed?.sparing(votes)].compactMap { $0 }
     let tabled = zoomed == nil ? [] : votes?.messages ?? []
     // Of a loss by chance, a copy or a lie the table says nothing.
-    let singular = arrows.filter { $0.isLost && !$0.isDoomed || $0.isDuplicate || $0.lie != nil }
+    let singular = arrows.filter { $0.isLostByChance || $0.isDuplicate || $0.lie != nil }
     let hiddenVotes = tabled.subtracting(singular.map(\.message))
     let isMany = arrows.count > Self.many
     let hiddenRoutine = isMany ? Self.routine(in: overview) : []

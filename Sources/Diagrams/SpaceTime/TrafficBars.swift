@@ -45,14 +45,14 @@ struct TrafficBars {
     let sparesReplies = story.showsGist && story.hasRoutineReplies
     let sparesChance =
       sparesReplies && story.arrows.contains { $0.fate == .lost(.partition) }
-      && story.arrows.count { $0.isLost && !$0.isDoomed } > Self.mostByChance
+      && story.arrows.count { $0.isLostByChance } > Self.mostByChance
     for arrow in story.arrows where arrow.messageClass != .ask || !drawn.contains(arrow.message) {
       let once = arrow.isDuplicate ? 0 : 1
       guard let bar = bins.bar(of: arrow.end) else {
         folded += once
         continue
       }
-      let isByChance = sparesChance && arrow.isLost && !arrow.isDoomed
+      let isByChance = sparesChance && arrow.isLostByChance
       let isSpared =
         isByChance
         || sparesReplies
