@@ -50,7 +50,7 @@ struct ChaptersForm {
     let subtitle = SpaceTimeFigure.subtitle(
       overview.story, options, direction: SpaceTimeFigure.gistReading + "Time runs right, and on in the second plot.")
     var y = page.drawHeader(SpaceTimeFigure.headline(overview.story, options), subtitle, on: &canvas)
-    var (panels, discs) = ([Panel](), Discs.each(of: overview.callouts)[...])
+    var (panels, discs) = ([Panel](), Discs.each(of: overview.remarks)[...])
     if overview.story.isDuel {
       let (panel, bottom) = drawBallots(from: y, on: &canvas)
       (panels, y) = ([panel], bottom + Self.air)
@@ -62,7 +62,7 @@ struct ChaptersForm {
       (style.isOverview, style.terms, style.axisName) = (false, plot.zoom.terms, index == 0 ? nil : "second plot")
       // An answer without its request would be a riddle.
       style.hasClients = style.hasClients && plot.zoom.part.localEvents.contains { $0.event.kind == .request }
-      let own = Array(discs.prefix(plot.overview.callouts.count))
+      let own = Array(discs.prefix(plot.overview.remarks.count))
       discs = discs.dropFirst(own.count)
       let (panel, bottom) = plot.zoom.frame.drawPanel(style, plot.zoom.arrows, own, from: rows, page, on: &canvas)
       panels.append(panel)

@@ -35,6 +35,18 @@ extension DrawnRun {
     return Set(surplus.map(\.message))
   }
 
+  /// The run up to shortly after the last thing that happens in it, where many lanes can use the room; nil where that gains less than
+  /// a twelfth, or where how long nobody leads may be the story.
+  var withoutSilentEnd: DrawnRun? {
+    guard CausalChains.apply(to: self), !arrows.isEmpty, arrows.allSatisfy({ $0.fate != .onItsWay }),
+      !(facts.hasRoles && facts.leaderless.contains(where: \.isOpen)), !facts.cuts.contains(where: \.stretch.isOpen)
+    else { return nil }
+    let events = localEvents.filter { $0.event.kind != .timer }.map(\.event.time)
+    let last = (events + drawnInstants + caption.callouts.map(\.at) + arrows.map(\.end)).max() ?? to
+    let end = last + Elapsed(microseconds: (last - from).microseconds / 10)
+    return from < end && (to - end) * 12 > to - from ? part(from: from, to: end) : nil
+  }
+
   /// Broadcasts of one type, parted where none leaves for two latencies or a node sends a second one.
   private func rounds(of arrows: [Arrow]) -> [[Arrow]] {
     arrows.sorted { ($0.start, $0.message) < ($1.start, $1.message) }.reduce(into: []) { rounds, arrow in

@@ -21,12 +21,14 @@ extension DrawnRun {
   }
 
   /// When the first leader is elected, where the run is about what comes later: no remark tells more of the start than how it went, or a
-  /// fault ends that lead.
+  /// fault ends that lead. Not where the headline is about its first round.
   var endOfPrelude: Instant? {
     let told = caption.callouts.filter { !$0.setsScene }.map(\.at)
     guard let victory = facts.leaderships.first?.stretch.from, victory < firstFault ?? .never,
       victory < told.last ?? .zero,
-      !dialect.capabilities.has(.decree), !facts.notes.contains(where: { $0.at <= victory })
+      !dialect.capabilities.has(.decree), !facts.notes.contains(where: { $0.at <= victory }),
+      caption.focus ?? .never
+        >= min(firstFault ?? .never, facts.requests.first?.at ?? .never, victory + typicalLatency * 4)
     else { return nil }
     let isOusted = firstFault != nil && facts.leaderships.count > 1 && facts.elections.count { $0.start < victory } <= 3
     return isOusted || told[0] > victory ? victory : nil

@@ -43,6 +43,9 @@ struct DrawnRun {
   var allowsGist = false
   /// Whether its picture draws the ``Gist`` and counts the rest.
   var showsGist = false
+  /// Whether its picture draws the ``CausalChains`` and counts the rest.
+  var showsChains = false
+  var showsKeyMessages: Bool { showsGist || showsChains }
   /// Where its picture has a wall for a cut of some links.
   var severance: Severance?
   /// Whether a strip of it may count the messages that would hide each other, in place of drawing them.

@@ -103,6 +103,16 @@ private struct Links {
         latest[arrow.source] = arrow
       }
     }
+    // Who joins a new leader a moment late is sent its first round then.
+    for lead in story.facts.leaderships {
+      let victory = NodeStep(node: lead.node, at: lead.stretch.from)
+      guard let round = causality.sent[victory] else { continue }
+      let later = story.arrows[story.arrows.partitioningIndex { $0.start > victory.at }...]
+      for arrow in later.prefix(while: { $0.start <= victory.at + story.typicalLatency * 2 })
+      where arrow.source == lead.node && arrow.type == round[0].type && !round.map(\.target).contains(arrow.target) {
+        firstRounds[arrow.message] = victory
+      }
+    }
     winning = Set(story.arrows.filter { $0.messageClass == .yes && causality.changesReceiver($0) }.map(origin))
   }
 
@@ -130,7 +140,29 @@ private struct Links {
     if arrow.isLost || causality.changesReceiver(arrow) { return true }
     // What leaves of its own accord and changes nothing is a sign of life.
     let isPrompted = causality.cause(of: arrow) != nil || causality.changes.contains(arrow.departure)
-    return isPrompted && !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass)
+    return isPrompted && !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass) && !isOldNews(arrow)
+      && !isChatter(arrow)
+  }
+
+  /// Whether it is of a broadcast that changes nobody, and leaves beside a request for votes or comes from a node that never leads.
+  private func isChatter(_ arrow: Arrow) -> Bool {
+    let together = causality.sent[arrow.departure] ?? []
+    let fan = together.filter { $0.type == arrow.type }
+    guard fan.count > 2, story.facts.transaction == nil, !fan.contains(where: causality.changesReceiver) else {
+      return false
+    }
+    return together.contains { $0.messageClass == .ask }
+      || !story.facts.leaderships.contains { $0.node == arrow.source }
+  }
+
+  /// Whether it only passes on what has just come, or says again what its sender has just told its target.
+  private func isOldNews(_ arrow: Arrow) -> Bool {
+    if causality.changes.contains(arrow.departure) { return false }
+    let since = story.arrows.partitioningIndex { $0.start >= arrow.start - story.typicalLatency * 5 }
+    return causality.cause(of: arrow)?.type == arrow.type
+      || story.arrows[since...].prefix { $0.start < arrow.start }.contains {
+        !$0.isLost && ($0.source, $0.target, $0.type, $0.term) == (arrow.source, arrow.target, arrow.type, arrow.term)
+      }
   }
 
   /// Those of the answers to one broadcast that its sender has counted.

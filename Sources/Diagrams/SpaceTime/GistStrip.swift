@@ -111,7 +111,7 @@ struct GistStrip {
   }
 
   /// Where more than a dozen are lost by chance, those of which no remark tells.
-  private static func commonLosses(among lines: [Arrow], in overview: Overview) -> [Arrow] {
+  static func commonLosses(among lines: [Arrow], in overview: Overview) -> [Arrow] {
     let lost = lines.filter { $0.isLostByChance && overview.story.contains($0.end) }
     return lost.count > 12 ? lost.filter { arrow in !overview.callouts.contains { $0.at == arrow.end } } : []
   }

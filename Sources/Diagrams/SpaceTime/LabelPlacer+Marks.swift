@@ -31,7 +31,7 @@ extension LabelPlacer {
       }
     }
     guard let best, best.cost < limit else { return nil }
-    obstacles.texts.insert(OrientedBox(best.text))
+    take(best.text)
     return best.text
   }
 
@@ -55,7 +55,7 @@ extension LabelPlacer {
         halo: Text.Halo(color: halo, width: 2.2), extent: extent)
     }
     guard let text = texts.first(where: { coverage(of: $0) == 0 }) else { return nil }
-    obstacles.texts.insert(OrientedBox(text))
+    take(text)
     return text
   }
 
@@ -84,7 +84,7 @@ extension LabelPlacer {
         extent: extent)
     }
     guard let text = texts.first(where: { coverage(of: $0) == 0 }) else { return nil }
-    obstacles.texts.insert(OrientedBox(text))
+    take(text)
     return text
   }
 
@@ -105,6 +105,6 @@ extension LabelPlacer {
         && (line.half > 1 ? box.grown(by: line.half + 0.2) : grown).isTouched(by: line.segment)
     }
     let heads = obstacles.heads.near(grown.bounds).count { grown.isTouched(by: $0.segment) }
-    return Double(boxes + 40 * (lines + heads))
+    return Double(boxes + 40 * (lines + heads + (text.string.count > 2 && stutters(text) ? 1 : 0)))
   }
 }

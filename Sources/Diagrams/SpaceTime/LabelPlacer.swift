@@ -95,6 +95,8 @@ struct LabelPlacer {
   /// The cost up to which a label that is needed is placed.
   let tolerance: Double
   let manner: Manner
+  /// Where words stand, by what they say.
+  var said: [String: [OrientedBox]] = [:]
 
   /// How much room words ask for.
   enum Manner {
@@ -175,13 +177,25 @@ struct LabelPlacer {
       {
         named[request.fan, default: []].insert(request.twins)
         worded.insert(request.group)
-        obstacles.texts.insert(OrientedBox(text))
+        take(text)
         placed.append(Placement(message: request.message, text: text))
       } else {
         dropped.append(request.message)
       }
     }
     return (placed, dropped)
+  }
+
+  /// Keeps later words off these.
+  mutating func take(_ text: Text) {
+    obstacles.texts.insert(OrientedBox(text))
+    said[text.string, default: []].append(OrientedBox(text))
+  }
+
+  /// Whether the same words stand right above or below, so that both would look like a misprint.
+  func stutters(_ text: Text) -> Bool {
+    guard let others = said[text.string] else { return false }
+    return others.contains(where: OrientedBox(text).grown(by: Metrics.labelSize, lengthwise: 0).overlaps)
   }
 
   private func best(for request: Request, isRequired: Bool, limit: Double, on canvas: Canvas) -> Text? {
@@ -319,7 +333,7 @@ struct LabelPlacer {
     for loss in obstacles.losses where loss.message != request.message {
       if box.distance(to: Segment(loss.at, loss.at)) < Self.clearOfLoss { cost += 40 }
     }
-    cost += wedging(of: box, request)
+    cost += wedging(of: box, request) + (stutters(text) ? Self.limit / 2 : 0)
     if manner != .dense, obstacles.texts.count(overlapping: box.grown(by: manner.elbowRoom)) > 0 { cost += 5 }
     if manner == .level, obstacles.solids.count(overlapping: box.grown(by: manner.gap.above, lengthwise: 0)) > 0 {
       cost += 8

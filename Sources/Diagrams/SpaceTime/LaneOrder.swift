@@ -71,4 +71,10 @@ enum LaneOrder {
 extension [NodeID] {
   /// How many lanes down a message goes, among lanes in this order.
   func way(of arrow: Arrow) -> Int { (firstIndex(of: arrow.target) ?? 0) - (firstIndex(of: arrow.source) ?? 0) }
+
+  /// Whether `arrows` pass a quarter fewer lanes than in the `given` order: for less, the order of the names is worth more.
+  func shortens(_ arrows: [Arrow], against given: [NodeID]) -> Bool {
+    func passings(_ lanes: [NodeID]) -> Int { arrows.reduce(0) { $0 + abs(lanes.way(of: $1)) - 1 } }
+    return passings(given) > count && 4 * passings(self) <= 3 * passings(given)
+  }
 }

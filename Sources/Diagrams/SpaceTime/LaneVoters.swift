@@ -36,7 +36,12 @@ struct LaneVoters {
       let counts = halves.map { "\($0.count)" }.joined(separator: " + ")
       let rest = index == most - 1 && configurations.count > most ? " …" : ""
       let forms = index == 0 ? ["voters \(names)", "voters: \(counts)"] : ["then \(names)", "then \(counts)"]
-      return forms.map { $0 + rest }.first { canvas.width($0, size: Metrics.smallSize) <= min(width, Self.widest) }
+      // One line can count them before and after a single change.
+      let next = configurations.dropFirst().joined().map(\.count)
+      let both = most == 1 && next.count == 1 ? ["\(counts) vote, then \(next[0])"] : []
+      return (both + forms.map { $0 + rest }).first {
+        canvas.width($0, size: Metrics.smallSize) <= min(width, Self.widest)
+      }
     }
     return lines.prefix { $0 != nil }.compactMap(\.self)
   }

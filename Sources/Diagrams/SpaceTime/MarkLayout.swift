@@ -72,7 +72,7 @@ struct MarkLayout: Hashable {
         let bars = style.skyline[sign.node]?.filter { $0.along.overlaps((along - 9)...(along + 9)) }
         // Between the close lanes of a gist it would float.
         let isBare =
-          story.showsGist && isOnRibbon != true
+          story.showsKeyMessages && isOnRibbon != true
           && !pills.contains { $0.rect?.inset(by: -14).contains(axes.point(sign.at, sign.node)) ?? false }
         return max(isBare ? 1 : style.ribbon, bars?.map(\.height).max() ?? 0)
       }

@@ -48,13 +48,12 @@ struct Overview {
   /// Where a remark counts the faults that others have not told, all stay.
   private static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
     guard story.facts.outages.count <= 4, story.facts.notes.isEmpty else { return callouts }
-    func weight(_ callout: Callout) -> Int { callout.at == story.caption.focus ? .max : callout.weight }
     let prelude = story.endOfPrelude
     let ranked = callouts.indices.filter { index in
       !callouts[index].tellsVacancy && (callouts[index].at > story.from || story.firstFault == story.from)
         && (prelude.map { callouts[index].at > $0 } ?? true)
     }
-    .sorted { (weight(callouts[$1]), $0) < (weight(callouts[$0]), $1) }
+    .sorted { (story.weight(of: callouts[$1]), $0) < (story.weight(of: callouts[$0]), $1) }
     return ranked.prefix(5).sorted().map { callouts[$0] }
   }
 
@@ -65,13 +64,21 @@ struct Overview {
     return overview
   }
 
-  /// The same untangled, where `arrows` then pass a quarter fewer lanes: for less, the order of the names is worth more.
+  /// The same untangled, where that shortens `arrows` enough.
   func shortening(_ arrows: [Arrow]) -> Overview {
     guard story.sparesCrowds, order.count > 4 else { return self }
     let between = arrows.filter { order.way(of: $0) != 0 }
     let other = untangled(for: Array(between.prefix(SpaceTimeFigure.mostStoryArrows)))
-    func passings(_ lanes: [NodeID]) -> Int { between.reduce(0) { $0 + abs(lanes.way(of: $1)) - 1 } }
-    return passings(order) > order.count && 4 * passings(other.order) <= 3 * passings(order) ? other : self
+    return other.order.shortens(between, against: order) ? other : self
+  }
+
+  /// The same untangled for key messages, where that saves a quarter of their knots and of the lanes that they pass.
+  func loosening(_ arrows: [Arrow]) -> Overview {
+    func trouble(_ lanes: [NodeID]) -> Int {
+      arrows.reduce(Knots(on: lanes, of: story).count(of: arrows)) { $0 + abs(lanes.way(of: $1)) - 1 }
+    }
+    let other = untangled(for: arrows)
+    return 4 * trouble(other.order) + 8 <= 3 * trouble(order) ? other : self
   }
 
   /// The same on the two sides of its cuts of some links, with a wall between them, and on the lanes of others only where these lead or
@@ -155,6 +162,16 @@ struct Overview {
     return overview
   }
 
+  /// The same for key messages alone.
+  var showingChains: Overview {
+    var overview = self
+    overview.story.showsChains = true
+    return overview
+  }
+
+  /// The callouts as they are numbered.
+  var remarks: [Callout] { story.numbered(callouts) }
+
   func with(_ callouts: [Callout]) -> Overview {
     var overview = self
     overview.callouts = callouts
@@ -230,8 +247,20 @@ struct Overview {
     return frame
   }
 
+  /// Where ``CausalChains`` apply, of those alone if all messages would be a tangle, and without two lanes or more on which nothing is drawn.
   func enlargement(of window: ZoomWindow) -> ZoomPanel? {
-    ZoomPanel(window, of: story, order: order, start: time.start, width: options.width)
+    guard CausalChains.apply(to: story), story.sends(during: window) <= 2 * SpaceTimeFigure.mostArrows else {
+      return ZoomPanel(window, of: story, order: order, start: time.start, width: options.width)
+    }
+    let (part, told) = (story.part(from: window.from, to: window.to), callouts.filter { window.contains($0.at) })
+    let whole = part.arrows.filter { window.contains($0.start) && window.contains($0.end) }
+    let chosen = CausalChains(in: part).untangling(whole, on: order, told: told)
+    let ends = (chosen ?? part.arrows).flatMap { [$0.source, $0.target] }
+    let needed = part.lanes(among: order, with: Set(ends + told.compactMap(\.node)))
+    let lanes = options.nodes.isEmpty && needed.count > 1 && needed.count + 1 < order.count ? needed : order
+    var narrowed = story.narrowed(to: lanes)
+    narrowed.showsChains = chosen != nil
+    return ZoomPanel(window, of: narrowed, only: chosen, order: lanes, start: time.start, width: options.width)
   }
 
   func enlargement(of passage: Passage) -> ZoomPanel? {
@@ -340,7 +369,7 @@ struct Overview {
     var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
     y = LogExcerpt(of: story, width: options.width)?.draw(from: y + 4, page, on: &canvas) ?? y
     y = story.severance.map { LinkMap($0, of: story).draw(from: y + 8, page, on: &canvas) } ?? y
-    y = page.drawNotes(callouts.map(\.text), from: y + 14, on: &canvas)
+    y = page.drawNotes(remarks.map(\.text), from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend(canvas.theme) ?? [])
     legend += signs.legend(time, canvas.theme)
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }

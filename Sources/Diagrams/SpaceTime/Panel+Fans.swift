@@ -14,9 +14,11 @@ extension Panel {
   }
 
   /// The fan with which a message shares its label. In a gist whose time runs right the answers of one kind to one node are one: they end close together.
+  /// In causal chains, all single lines of one kind to one node.
   func labelledFan(_ arrow: Arrow) -> Fan {
-    guard story.showsGist, axes.orientation == .right, arrow.isAnswer, !speaksForItself(arrow)
-    else { return fan(arrow) }
+    let isOneOfSeveral =
+      story.showsChains ? arrows.count { fan($0.arrow) == fan(arrow) } == 1 : story.showsGist && arrow.isAnswer
+    guard isOneOfSeveral, axes.orientation == .right, !speaksForItself(arrow) else { return fan(arrow) }
     let window = axes.time.windows.last { $0.from <= arrow.start }
     return Fan(
       source: arrow.target, start: window?.from ?? story.from, messageClass: arrow.messageClass, isLaden: false,

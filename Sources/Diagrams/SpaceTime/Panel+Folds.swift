@@ -43,9 +43,9 @@ extension Panel {
     return fold.tear == .quiet && undrawn(in: fold).contains { $0.messageClass == .append && $0.start > fold.from }
   }
 
-  /// The messages that are under way in what is quiet for a picture of the gist.
+  /// The messages that are under way in what is quiet for a picture of key messages.
   private func undrawn(in fold: TimeMap.Fold) -> [Arrow] {
-    story.showsGist ? story.arrows.filter { $0.start < fold.to && fold.from < $0.end } : []
+    story.showsKeyMessages ? story.arrows.filter { $0.start < fold.to && fold.from < $0.end } : []
   }
 
   /// "3 heartbeat rounds in 150 ms", "150 ms left out", "150 ms with no leader": what is true of a fold although messages are under way in it.
@@ -62,7 +62,9 @@ extension Panel {
     }
     let isLeaderless = story.facts.leaderless.contains { $0.from <= fold.from && fold.to <= $0.to }
     let asksForLeader = story.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
-    let what = isLeaderless && asksForLeader ? "with no \(story.dialect.word(.leader))" : "without a change"
+    let what =
+      isLeaderless && asksForLeader
+      ? "with no \(story.dialect.word(.leader))" : story.showsChains ? "left out" : "without a change"
     return ["\(length) \(what)", length]
   }
 

@@ -104,9 +104,9 @@ extension Panel {
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
-  /// "A is down" in an enlarged gist that begins after the crash.
+  /// "A is down" in an enlargement of key messages that begins after the crash.
   private func absences(_ theme: Theme) -> [Happening] {
-    guard isLabelledGist else { return [] }
+    guard isLabelledGist || story.showsChains && !style.isOverview else { return [] }
     return axes.lanes.filter {
       lanes[$0]?.stretches.first.map { $0.condition.isDown && $0.from <= story.from } ?? false
     }

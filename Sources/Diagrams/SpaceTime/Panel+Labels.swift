@@ -52,7 +52,12 @@ extension Panel {
       }
     }
     let done = early + echoes
-    for mark in signs where !done.contains(mark) { drawWords(of: mark, with: &placer, on: &canvas) }
+    // Two signs of one step that say the same say it once.
+    var said: [NodeStep: Set<[String]>] = [:]
+    func isNew(_ mark: MarkLayout) -> Bool {
+      mark.kind == .request || said[NodeStep(node: mark.node, at: mark.at), default: []].insert(mark.words).inserted
+    }
+    for mark in signs where !done.contains(mark) && isNew(mark) { drawWords(of: mark, with: &placer, on: &canvas) }
     if style.labels == .none { return [] }
     let result = placer.place(requests(canvas.theme), on: canvas)
     for placement in result.placed {
@@ -67,7 +72,7 @@ extension Panel {
   }
 
   private var manner: LabelPlacer.Manner {
-    let isSparse = penWeight == .gist || story.showsGist
+    let isSparse = penWeight == .gist || story.showsKeyMessages
     guard axes.orientation == .right else { return isSparse ? .sparse : .dense }
     return isSparse || !style.isOverview && arrows.count <= 12 ? .level : .dense
   }
@@ -127,7 +132,7 @@ extension Panel {
 
   private func requests(_ theme: Theme) -> [LabelPlacer.Request] {
     // In an enlargement much routine traffic of one kind is named once.
-    let isBusy = axes.orientation == .right && !story.showsGist && arrows.count(where: \.arrow.isRoutine) > 16
+    let isBusy = axes.orientation == .right && !story.showsKeyMessages && arrows.count(where: \.arrow.isRoutine) > 16
     var named: Set<String> = []
     let explained = explainedRefusals
     let wanted = arrows.filter { layout in

@@ -178,7 +178,7 @@ extension Panel {
     for mark in marks where mark.node == lane.node && mark.outside == nil {
       let (near, far) =
         axes.orientation == .down ? (mark.rect.minY, mark.rect.maxY) : (mark.rect.minX, mark.rect.maxX)
-      blocked.append((near - 3)...(far + 3))
+      blocked.append((near - 3)...(far + (mark.kind == .equivocation ? Self.largestBracket - 4 : 3)))
     }
     for cross in arrows.compactMap(\.cross) where abs(axes.across(cross.at) - axes.across(lane.node)) < 7 + cross.radius
     {

@@ -37,6 +37,9 @@ extension Panel {
     }
   }
 
+  /// Its radius, in pixels.
+  static let largestBracket = 42.0
+
   /// Ties the two messages of an equivocation together, near the liar's lane.
   func drawBrackets(on canvas: inout Canvas) {
     let drawn = Dictionary(arrows.map { (MessageID($0.arrow.message), $0) }) { first, _ in first }
@@ -44,7 +47,7 @@ extension Panel {
       let pair = equivocation.pair.compactMap { drawn[$0] }
       guard pair.count == 2, story.contains(equivocation.at) else { continue }
       let centre = axes.point(equivocation.at, equivocation.liar)
-      let radius = min(42, pair.map { $0.visible.length * 0.45 }.min() ?? 42)
+      let radius = pair.map { $0.visible.length * 0.45 }.reduce(Self.largestBracket, min)
       guard radius > 14 else { continue }
       var angles = pair.map { layout -> Double in
         let step = layout.flight.end - layout.flight.start

@@ -81,7 +81,7 @@ extension Panel {
   }
 
   var penWeight: Pen.Weight {
-    if style.isOverview, style.labels == .none || !story.showsGist { return .overview }
+    if style.isOverview, style.labels == .none || !story.showsKeyMessages { return .overview }
     return story.showsGist || axes.orientation == .down && story.hasTwoPhases
       ? .gist : axes.hasManyLanes ? .fine : .full
   }

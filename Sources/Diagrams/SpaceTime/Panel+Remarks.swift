@@ -1,3 +1,4 @@
+import Facts
 import Scenes
 import Telling
 import Timelines
@@ -38,7 +39,22 @@ extension Panel {
   }
 }
 
+extension DrawnRun {
+  /// The remarks that get a disc each. An author's words are not mixed with others.
+  func numbered(_ callouts: [Callout]) -> [Callout] { facts.notes.isEmpty ? callouts.joinedByInstant : callouts }
+}
+
 extension [Callout] {
+  /// Those of one instant as one, as far as that is no longer than one may be: their discs would have one place.
+  var joinedByInstant: [Callout] {
+    reduce(into: []) { joined, callout in
+      guard let last = joined.last, last.at == callout.at, !last.tellsLoss, !callout.tellsLoss,
+        last.text.plain.count + callout.text.plain.count < 112
+      else { return joined.append(callout) }
+      joined[joined.count - 1].text = last.text + " " + callout.text
+    }
+  }
+
   /// In the order of their discs in a gist: that on a lost message stands at its cross, about half of its way before it is missed.
   func inOrderOfCrosses(in story: DrawnRun) -> [Callout] {
     func place(_ callout: Callout) -> Instant {

@@ -277,6 +277,24 @@ struct Passage {
     }
     passage.arrows = (passage.arrows + told).inOrderOfSending
     passage.window.to = told.map(\.end).reduce(passage.window.to, max)
+    return passage.withoutOrphans(in: story)
+  }
+
+  /// An answer without its question would seem to answer another line. It gets its question back where it changes its receiver or is
+  /// counted or lost; any other refusal goes.
+  private func withoutOrphans(in story: DrawnRun) -> Passage {
+    let causality = Causality(story.part(from: window.from, to: window.to))
+    var passage = self
+    for answer in arrows where answer.isAnswer {
+      guard let question = causality.cause(of: answer), question.source == answer.target,
+        window.contains(question.start), !passage.arrows.contains(where: { $0.message == question.message })
+      else { continue }
+      if answer.messageClass == .no, !answer.isLost, !causality.changesReceiver(answer) {
+        passage.arrows.removeAll { $0 == answer }
+      } else {
+        passage.arrows = (passage.arrows + [question]).inOrderOfSending
+      }
+    }
     return passage
   }
 

@@ -46,7 +46,7 @@ struct PassageForm {
     (style.isOverview, style.terms) = (false, zoom.terms)
     var frame = zoom.frame
     frame.bystanders = bystanders
-    let discs = Discs.each(of: overview.callouts)
+    let discs = Discs.each(of: overview.remarks)
     let (panel, bottom) = frame.drawPanel(style, zoom.arrows, discs, from: rows, overview.page, on: &canvas)
     let drawn = Set(panel.arrows.map(\.arrow.message))
     let leftOut = Legend.entry(

@@ -49,7 +49,7 @@ struct RightFrame {
     let anchors = (drawn + undrawn.flatMap { [$0.start, $0.end] }.filter { first < $0 && $0 < last }).sorted()
     // In a gist, and at the edge of any plot, a tear for so short a pause would disturb more than the pause.
     let breaths = zip(anchors, anchors.dropFirst()).filter { begin, end in
-      story.showsGist
+      story.showsKeyMessages
         ? end - begin < story.typicalLatency * 2 : (begin == from || end == to) && end - begin <= story.typicalLatency
     }
     let plan = TimeMap.Plan(
@@ -91,7 +91,7 @@ struct RightFrame {
     let manager = story.showsGist && story.facts.transaction != nil ? story.dialect.words[.manager].one : nil
     let rows = [manager, story.dialect.stripQuestion, story.facts.membershipChanges.isEmpty ? nil : MemberRow.title]
     let question = (titles + rows.compactMap { $0 }).map { canvas.width($0, size: Metrics.smallSize) }.max() ?? 0
-    return max(Metrics.rightPlotStart, (10 + longest + Metrics.rightNameGap).rounded(.up), (question + 18).rounded(.up))
+    return max(Metrics.rightPlotStart, (10 + longest + Metrics.rightNameGap).rounded(.up), (question + 28).rounded(.up))
   }
 
   /// - Parameter isEnlarged: whether messages are read in an enlargement, so that many lanes may stand closer.

@@ -16,6 +16,9 @@ struct RoundTicks {
   private static let drawnRounds = 2
   private static let height = 6.0
 
+  /// None.
+  init() { arrows = [] }
+
   init(_ overview: Overview) {
     let story = overview.story
     guard overview.order.count > 3, story.hasRoutineReplies else {
@@ -56,11 +59,13 @@ struct RoundTicks {
   /// - Parameter effects: instants at which something happens on a lane; a round that arrives at one is drawn.
   private static func repeats(among sent: [Arrow], effects: Set<Instant>) -> [Arrow] {
     var (repeats, equals) = ([Arrow](), 0)
+    let areCopiesCommon = sent.count(where: \.isDuplicate) > 12
     var before: [NodeID: Arrow.Fate] = [:]
     for (_, round) in Dictionary(grouping: sent, by: \.start).sorted(by: { $0.key < $1.key }) {
       let fates = Dictionary(round.map { ($0.target, $0.fate) }) { first, _ in first }
       let isPlain = round.allSatisfy {
-        ($0.isRoutine || $0.isDoomed) && $0.detail.isEmpty && $0.provenance == .logged && !effects.contains($0.end)
+        ($0.isRoutine || $0.isDoomed || $0.isDuplicate && areCopiesCommon) && $0.detail.isEmpty
+          && $0.provenance == .logged && !effects.contains($0.end)
       }
       equals = fates == before ? equals + 1 : 0
       before = fates

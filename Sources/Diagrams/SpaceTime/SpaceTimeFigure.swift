@@ -41,11 +41,13 @@ enum SpaceTimeFigure {
       return scene
     }
     let overview = Overview(story, options, canvas)
+    let mayTrim = options.enlargements && options.annotations.isEmpty
     guard story.showsGist else {
-      return isStrip(overview) ? StripForm(overview).scene(canvas) : TextureForm(overview).scene(canvas)
+      guard isStrip(overview) else { return TextureForm(overview).scene(canvas) }
+      let shorter = mayTrim ? story.withoutSilentEnd.map { Overview($0, options, canvas) } : nil
+      return StripForm(shorter ?? overview, in: story).scene(canvas)
     }
     if let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
-    let mayTrim = options.enlargements && options.annotations.isEmpty
     let later = mayTrim ? overview.story.afterFirstElection : nil
     let strip = later.map { Overview($0, options, canvas) } ?? overview
     guard isStrip(strip) else { return TextureForm(overview).scene(canvas) }
@@ -202,8 +204,16 @@ extension DrawnRun {
   /// Instants of everything that is drawn on a lane or between lanes, messages left out.
   var drawnInstants: [Instant] {
     bounds + changes + facts.milestones.map(\.at) + facts.notes.map(\.at) + doubts.flatMap { [$0.from, $0.to] }
-      + localEvents.compactMap { _, event in
-        [.request, .response, .commit, .decide, .detect].contains(event.kind) ? event.time : nil
-      }
+      + localEvents.filter { isShown($1, number: $0) }.map(\.event.time)
+  }
+
+  /// Whether an event that changes no lane has a sign, or a remark in place of one.
+  private func isShown(_ event: Event, number: Int) -> Bool {
+    switch event.kind {
+    case .request, .response, .commit, .decide, .detect: true
+    case .note: timeline.diskNote(ofEvent: number).map { $0 != .synced } ?? false
+    case .clock: caption.callouts.contains { $0.at == event.time }
+    default: false
+    }
   }
 }

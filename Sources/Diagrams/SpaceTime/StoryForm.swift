@@ -40,7 +40,9 @@ struct StoryForm {
     for way in StoryPlan.ways(for: story, options, hasRemarks: !callouts.isEmpty, isForced: isForced) {
       if let best, best.cost <= way.handicap + StoryFlaws.negligible { break }
       guard let plan = way.plan() else { continue }
-      let form = StoryForm(story: story, whole: whole, options: options, plan: plan, callouts: callouts)
+      let form = StoryForm(
+        story: story, whole: whole, options: options, plan: plan,
+        callouts: plan.grid.hasMargin ? callouts : story.numbered(callouts))
       let (scene, panels) = form.scene(canvas)
       guard form.isLabelled(scene, panels) else {
         if !plan.grid.hasMargin || story.nodes.count <= 3 { first = first ?? scene }

@@ -1,5 +1,6 @@
 import Dialects
 import Facts
+import Telling
 import Timelines
 
 #if canImport(Darwin)
@@ -79,7 +80,15 @@ struct StoryPlan {
     }
     let given = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     let orders = story.showsGist ? gists(of: story, given, isFixed: !options.nodes.isEmpty) : []
-    let (order, all) = orders.first.map { ($0.order, $0.folding) } ?? (given, Folding(story, minimumRepeats: 1))
+    let all = orders.first?.folding ?? Folding(story, minimumRepeats: 1)
+    // Without a gist too, five lanes and more are untangled; where lines cross all the same, a strip can do with the key messages.
+    let mayUntangle =
+      CausalChains.apply(to: story) && given.count > 4 && all.arrows.count <= SpaceTimeFigure.mostStoryArrows
+    let other =
+      mayUntangle && options.nodes.isEmpty
+      ? LaneOrder.choices(for: story, given, arrows: all.arrows, isEven: true)[0].order : given
+    let order = orders.first?.order ?? (other.shortens(all.arrows, against: given) ? other : given)
+    if mayUntangle, !isForced, Knots(on: order, of: story).areMany(among: all.arrows, each: 1) { return [] }
     func way(_ folding: Folding, _ grid: Grid, tilt: Double = tilts.least) -> Way {
       Way {
         guard isForced || !folding.arrows.isEmpty else { return nil }
@@ -128,6 +137,7 @@ struct StoryPlan {
       // Among six nodes and more an empty first round would cut a late vote: it is shown to the lanes beside its leader.
       func isFar(_ arrow: Arrow) -> Bool {
         story.nodes.count > 5 && hasLateVote && arrow.detail.isEmpty && story.isGreeting(arrow)
+          && !arrows.contains { $0.departure == arrow.arrival }
           && abs((order.firstIndex(of: arrow.source) ?? 0) - (order.firstIndex(of: arrow.target) ?? 0)) > 1
       }
       return (order, excess, Folding(gist: gist(.nearest(among: order)).filter { !spared.contains($0) && !isFar($0) }))
@@ -251,7 +261,8 @@ struct StoryPlan {
 
   private static func column(_ run: DrawnRun, _ folding: Folding) -> Column {
     let arrows = folding.arrows.filter { $0.end >= run.from && $0.start <= run.to }
-    var anchors = run.drawnInstants
+    // No remark points into a fold.
+    var anchors = run.drawnInstants + run.caption.callouts.map(\.at)
     for arrow in arrows {
       anchors.append(arrow.start)
       if arrow.fate != .onItsWay { anchors.append(arrow.end) }

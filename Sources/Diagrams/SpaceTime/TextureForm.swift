@@ -53,7 +53,9 @@ struct TextureForm {
       lanes.contains($0.source) && lanes.contains($0.target)
     }
     bars = TrafficBars(story, on: frame.order, overview.time, besides: rare)
-    let windows = isEnlarged && election == nil ? ZoomWindow.busiestInLongRun(overview) : []
+    let windows =
+      isEnlarged && election == nil
+      ? ZoomWindow.ofChains(in: overview).map { [$0] } ?? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
       election
       ?? (mayEnlarge && story.showsGist && !isEnlarged ? overview.enlargementOfBunch : nil).map { [$0] }
@@ -96,7 +98,7 @@ struct TextureForm {
     let (top, y) = overview.drawHead(
       reading: rare.isEmpty ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. ",
       on: &canvas)
-    let callouts = overview.callouts
+    let callouts = overview.remarks
     let discs = Discs(callouts, enlarged: zooms, under: frame.time)
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     if style.hasClients { style.skyline = skyline }

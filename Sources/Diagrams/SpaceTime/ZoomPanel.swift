@@ -57,7 +57,7 @@ struct ZoomPanel {
     if !surplus.isEmpty { omitted.append("most of what all send to all") }
     let absent = story.timeline.nodeIDs.filter { !order.contains($0) }.map { story.timeline.name($0) }
     // Half a page has no room for it, and the row above says the same.
-    if story.showsGist, !absent.isEmpty, width - start > Self.widestCaption {
+    if story.showsGist || story.sparesCrowds, !absent.isEmpty, width - start > Self.widestCaption {
       omitted.append(absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes")
     }
     let gap = max(
@@ -223,7 +223,7 @@ struct ZoomPanel {
   private func words(_ overview: RightFrame) -> String {
     let words =
       enlargement(of: overview)
-      + (part.showsGist && !arrows.isEmpty && abdication == nil && frame.time.end - frame.time.start > 210
+      + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && frame.time.end - frame.time.start > 210
         ? ", key messages only" : "")
       + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
     guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }

@@ -42,9 +42,13 @@ extension ZoomWindow {
     let opening = earliest == story.from ? nil : steps.first { $0.from >= earliest && !$0.arrows.isEmpty }?.from
     // A victory is not shown without the votes for it, unless the round after it is what the headline is about.
     let victories = Set(story.facts.leaderships.map(\.stretch.from))
+    let elections = steps.compactMap { step in
+      step.arrows.first { $0.messageClass == .yes && victories.contains($0.end) }.map { (from: step.from, to: $0.end) }
+    }
     for first in steps.indices where !isSecondToAsk(first, in: steps) && steps[first].from >= earliest {
       let holdsFocus = steps[first].arrows.contains { $0.end == story.caption.focus }
-      if victories.contains(steps[first].from), !holdsFocus { continue }
+      let isAmidVotes = elections.contains { $0.from < steps[first].from && steps[first].from < $0.to }
+      if victories.contains(steps[first].from) || isAmidVotes, !holdsFocus { continue }
       var passage = Passage(window: ZoomWindow(from: steps[first].from, to: steps[first].from), arrows: [])
       var (toScale, tears, idle, hasMessagesSinceTear) = (0.0, 0, 0, false)
       for step in steps[first...] {

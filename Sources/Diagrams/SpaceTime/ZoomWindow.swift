@@ -21,6 +21,7 @@ struct ZoomWindow: Hashable {
     let (story, span) = (overview.story, overview.time.shownLength.microseconds)
     let isSteep = Double(story.typicalLatency.microseconds) * overview.time.scale < (story.nodes.count > 5 ? 40 : 22)
     guard isSteep || overview.arrows.count(where: { !$0.isRoutine }) > mostMessages else { return nil }
+    if let told = ofChains(in: overview) { return (told.to - told.from).microseconds > span * 2 / 5 ? nil : told }
     let moments = moments(in: story)
     guard moments.count >= 4 else { return nil }
     let surplus = story.surplusOfAllToAll
@@ -53,7 +54,9 @@ struct ZoomWindow: Hashable {
     guard let core = focused ?? choose(where: isLegible) else { return nil }
     let window = core.framed(in: story)
     // Framed, it may hold no message or a hairball. Where no log has messages, changes of state are what there is to see.
-    let count = story.part(from: window.from, to: window.to).arrows.count { !surplus.contains($0.message) }
+    let count = story.part(from: window.from, to: window.to).arrows.count {
+      !surplus.contains($0.message) && (window.contains($0.start) || !story.sparesCrowds)
+    }
     let isOfNoUse = !story.arrows.isEmpty && !(1...2 * mostMessages).contains(count)
     return isOfNoUse || (window.to - window.from).microseconds > span / 2 ? nil : window
   }
@@ -191,7 +194,7 @@ struct ZoomWindow: Hashable {
 
 extension DrawnRun {
   /// How many messages leave in a window. O(log messages).
-  fileprivate func sends(during window: ZoomWindow) -> Int {
+  func sends(during window: ZoomWindow) -> Int {
     arrows.partitioningIndex { $0.start > window.to } - arrows.partitioningIndex { $0.start >= window.from }
   }
 }

@@ -97,12 +97,14 @@ extension Story {
     }
   }
 
-  /// Of all who suspect one node, the first two; the others have their marks.
+  /// Of all who suspect one node, the first two, or the first and one that is far slower; the others have their marks.
   func detectionRemarks() -> [Draft] {
     var counts: [NodeID: Int] = [:]
+    let slowest = (suspicion() as? SuspectsTheFallen)?.slowest.flatMap { accusations.first.contains($0) ? $0 : nil }
     let told = accusations.first.filter { detection in
       counts[detection.suspect, default: 0] += 1
-      return counts[detection.suspect, default: 0] <= 2
+      return detection == slowest
+        || counts[detection.suspect, default: 0] <= (detection.suspect == slowest?.suspect ? 1 : 2)
     }
     return told.prefix(4).enumerated().map { index, detection in
       Draft(

@@ -51,12 +51,20 @@ extension Story {
     }
   }
 
-  /// The first three of each kind; all have their marks.
+  /// The first three of one kind; where more nodes take that step one after the other, the first and the last of these.
+  private static func samples(of milestones: [Milestone]) -> [Milestone] {
+    var nodes: Set<NodeID> = []
+    let round = milestones.prefix { nodes.insert($0.node).inserted }
+    return Array(round.count > 3 ? round.prefix(1) + round.suffix(1) : milestones.prefix(3))
+  }
+
+  /// A few of each kind; all have their marks.
   func milestoneRemarks() -> [Draft] {
     var told: [[TakesStep]] = facts.dialect.milestones.map { _ in [] }
+    let samples = Dictionary(grouping: facts.milestones, by: \.rank).mapValues(Self.samples)
     return facts.milestones.compactMap { milestone in
       let (tells, index) = (tells(milestone), told[milestone.rank].count)
-      guard tells != .never, index < 3 else { return nil }
+      guard tells != .never, samples[milestone.rank]?.dropFirst(index).first == milestone else { return nil }
       var step = TakesStep(milestone: milestone)
       step.isExplained = told[milestone.rank].first.map { isOfShown($0) && step.echoes($0, in: words) } ?? false
       told[milestone.rank].append(step)

@@ -45,11 +45,12 @@ struct Story {
     return withRest(inOrderOfEvents(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))
   }
 
-  /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, lie or broken rule that it is about.
+  /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, lie or broken rule that it is about.
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
     remarks.first { remark in
       type(of: remark.sentence) == type(of: headline) && remark.sentence.claims == headline.claims
         || headline is CommandsOverwritten && remark.sentence is EntryOverwritten
+        || (remark.sentence as? TakesOffice)?.isSuccession(of: headline) == true
         || headline is ClientAsksAgain && remark.sentence is TakesEffectOnce
         || headline is AnotherFinishes && (remark.sentence as? CommandCommitted)?.isInherited == true
         || [Weight.brokenRule, Weight.secondLeader].contains(remark.weight)

@@ -71,7 +71,7 @@ private struct NeverApart: Sentence {
   var told: String { "All replicas hold the same throughout" }
 }
 
-/// "60 writes in 2.37 s; 96 ms after the last all agree": how long they differ then tells of the clients, not of the
+/// "60 writes in 2.37 s; all agree 96 ms after the last one": how long they differ then tells of the clients, not of the
 /// store.
 private struct AgreeAfterWrites: Headline {
   let divergence: Replication.Divergence
@@ -93,7 +93,7 @@ private struct AgreeAfterWrites: Headline {
   func wordings(in words: Wording) -> [String] {
     let last = writes.last?.at ?? divergence.stretch.from
     let taken = "\(Wording.digits(writes.count)) writes in \(last - (writes.first?.at ?? last))"
-    return ["\(taken); \(divergence.stretch.to - last) after the last all agree"]
+    return ["\(taken); all agree \(divergence.stretch.to - last) after the last one"]
   }
 }
 

@@ -51,7 +51,8 @@ struct GroupsRecover: Remark {
         "", Wording.capitalised("\(noun.one) \(each[0].name) can \(words.commit.many) again"),
         " under \(each[0].leader), after \(after).")
     }
-    let who = stalls.count <= 3 ? ": " + Wording.join(each.map { "\($0.name) under \($0.leader)" }) : ""
+    let pairs = stalls.count <= 3 ? ": " + Wording.join(each.map { "\($0.name) under \($0.leader)" }) : ""
+    let who = Set(each.map(\.leader)).count == 1 ? ", under \(each[0].leader)" : pairs
     return say(
       "", Wording.capitalised("\(Wording.count(stalls.count, noun)) can \(words.commit.many) again"),
       " after \(after)\(who).")

@@ -59,7 +59,9 @@ struct GivesUp: Remark {
     let since = cut.map { cut in
       " \(Wording.length(cut.stretch.start, leadership.stretch.finish)) into \(cut.provenance == .logged ? "the cut" : "the apparent cut")."
     }
-    if let since, !words.isOfLogs { return say("Without a majority, ", "\(name) steps down", " by itself,\(since)") }
+    if let since, !words.isOfLogs, words.dialect.capabilities.hasVotes {
+      return say("Without a majority, ", "\(name) steps down", " by itself,\(since)")
+    }
     return say("", "\(name) steps down", since ?? (term.isKnown ? ", still\(words.era("in", term))." : "."))
   }
 }

@@ -79,6 +79,12 @@ struct TakesOffice: Remark {
   /// Where the node says itself how it begins.
   let step: Milestone?
 
+  /// Whether a headline says that this node takes over from another.
+  func isSuccession(of headline: any Sentence) -> Bool {
+    let fall = (headline as? LeaderFalls)?.fall ?? (headline as? OfficeReclaimed)?.fall
+    return fall?.next == leadership || step != nil && (headline as? OfficePassed)?.step == step
+  }
+
   func told(in words: Wording) -> Prose {
     if let step { return TakesStep(milestone: step).told(in: words) }
     let others = overlap?.leaders.filter { $0 != leadership.node } ?? []

@@ -188,7 +188,9 @@ struct HashesFind: Headline {
     let keys = Wording.count(exchange.keys.count, "key")
     let digests = exchange.digestsCompared
     let finds =
-      digests > 0 ? " and \(Wording.count(digests, "digest")) find" : exchange.hashesCompared == 1 ? " finds" : " find"
+      digests > 0
+      ? " and \(Wording.count(digests, "digest", digits: hashes.first?.isNumber == true)) find"
+      : exchange.hashesCompared == 1 ? " finds" : " find"
     return ["\(hashes)\(finds) \(keys) that \(exchange.keys.count == 1 ? "differs" : "differ")"]
   }
 }

@@ -1,0 +1,64 @@
+import Timelines
+
+/// Counts the places at which a reader may lose a line, on evenly spaced lanes: where two cross, and where one runs behind a ribbon.
+/// The number is the same at every scale of time.
+struct Knots {
+  private let places: [NodeID: Int]
+  /// By place, in microseconds.
+  private let ribbons: [[ClosedRange<Double>]]
+
+  /// So many any picture can bear.
+  private static let few = 12
+
+  init(on lanes: [NodeID], of story: DrawnRun) {
+    places = Dictionary(uniqueKeysWithValues: zip(lanes, 0...))
+    ribbons = lanes.map { node in
+      Lane(node, in: story).stretches.filter(\.condition.isRibbon).map {
+        Double($0.from.microseconds)...Double($0.to.microseconds)
+      }
+    }
+  }
+
+  /// Whether lines have more than a dozen, and more than `each` for every one of them. O(arrows²).
+  func areMany(among arrows: [Arrow], each: Double = 0.5) -> Bool {
+    Double(count(of: arrows)) > max(Double(Self.few), each * Double(arrows.count))
+  }
+
+  /// How many `arrows` add to those of `drawn`.
+  func count(of arrows: [Arrow], beside drawn: [Arrow] = []) -> Int {
+    arrows.enumerated().reduce(0) { sum, next in
+      let crossings = [drawn[...], arrows[..<next.offset]].joined().count { cross($0, next.element) }
+      return sum + crossings + ribbons(passedBy: next.element)
+    }
+  }
+
+  /// Whether a line would run along one of `drawn` that leaves with it, so that the two are seen as one.
+  func merges(_ arrow: Arrow, with drawn: [Arrow]) -> Bool {
+    drawn.contains { other in
+      let last = min(arrow.end, other.end)
+      return other.departure == arrow.departure && arrow.start < last
+        && abs(place(of: arrow, at: last) - place(of: other, at: last)) < 0.5
+    }
+  }
+
+  private func cross(_ one: Arrow, _ other: Arrow) -> Bool {
+    let (first, last) = (max(one.start, other.start), min(one.end, other.end))
+    func distance(at instant: Instant) -> Double { place(of: one, at: instant) - place(of: other, at: instant) }
+    return first < last && distance(at: first) * distance(at: last) < -1e-9
+  }
+
+  private func place(of arrow: Arrow, at instant: Instant) -> Double {
+    let (from, to) = (Double(places[arrow.source] ?? 0), Double(places[arrow.target] ?? 0))
+    let share = Double((instant - arrow.start).microseconds) / Double((arrow.end - arrow.start).microseconds)
+    return from + (to - from) * share
+  }
+
+  private func ribbons(passedBy arrow: Arrow) -> Int {
+    guard let from = places[arrow.source], let to = places[arrow.target], from != to else { return 0 }
+    let perLane = Double((arrow.end - arrow.start).microseconds) / Double(to - from)
+    return (min(from, to) + 1..<max(from, to)).count { lane in
+      let at = Double(arrow.start.microseconds) + perLane * Double(lane - from)
+      return ribbons[lane].contains { $0.contains(at) }
+    }
+  }
+}

@@ -1,0 +1,165 @@
+import Dialects
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// What the strip of a run without a ``Gist`` shows where. Every message is a line, unless lines would hide each other: then a plot with
+/// words has the ``CausalChains``, and an overview above it ticks.
+struct PlainStrip {
+  /// With its lanes in their order.
+  private(set) var overview: Overview
+  let bystanders: Bystanders?
+  /// None or one.
+  let zooms: [ZoomPanel]
+  let votes: VoteMatrix?
+  /// The messages that the overview draws as lines.
+  private(set) var lines: [Arrow]
+  private(set) var ticks: RoundTicks
+  /// What it does not draw, for the legend.
+  private(set) var leftOut: [Page.LegendEntry] = []
+
+  /// More messages than these hide each other.
+  private static let many = 60
+
+  /// - Parameter whole: with the silence at its end.
+  init(_ plain: Overview, in whole: DrawnRun) {
+    let allToAll = plain.story.surplusOfAllToAll
+    let busiest = plain.options.enlargements ? ZoomWindow.busiest(in: plain) : nil
+    let ordered = plain.shortening(
+      plain.arrows.filter { busiest?.contains($0.start) != false && !allToAll.contains($0.message) })
+    let few = busiest == nil ? ordered.withoutIdleLanes : nil
+    var overview = few?.0 ?? ordered
+    var zoomed = busiest.flatMap(overview.enlargement)
+    if let first = zoomed, first.part.showsChains {
+      overview = overview.loosening(first.arrows)
+      zoomed = busiest.flatMap(overview.enlargement)
+    }
+    votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap(\.self))
+    zooms = [zoomed?.sparing(votes)].compactMap(\.self)
+    (self.overview, bystanders, lines, ticks) = (overview, few?.1, plain.arrows, RoundTicks(overview))
+    let spared = zoomed == nil ? takeChains() : nil
+    if spared == nil { spareCrowds(allToAll) }
+    leftOut += Legend.entry(
+      counting: spared ?? [], besides: plain.story.to < whole.to ? ["the silent end"] : [], opening: "not drawn")
+  }
+
+  /// Keeps the key messages alone, where all would be a tangle that is slanted enough to be read; returns the others, if it does.
+  private mutating func takeChains() -> [Arrow]? {
+    let (story, all) = (overview.story, lines)
+    guard CausalChains.apply(to: story), overview.options.enlargements,
+      Double(story.typicalLatency.microseconds) * overview.time.scale >= ArrowLayouter.steep,
+      let chosen = CausalChains(in: story).untangling(all, on: overview.order, told: overview.callouts)
+    else { return nil }
+    overview = (bystanders == nil ? overview.loosening(chosen) : overview).showingChains
+    (lines, ticks) = (chosen, RoundTicks())
+    let drawn = Set(chosen.map(\.message))
+    return all.filter { !drawn.contains($0.message) }
+  }
+
+  /// Takes from the lines what is routine, stands in the table, is one of many from all to all, or is better a tick.
+  private mutating func spareCrowds(_ allToAll: Set<Int>) {
+    let isEnlarged = !zooms.isEmpty
+    let tabled = isEnlarged ? votes?.messages ?? [] : []
+    // Of a loss by chance, a copy or a lie the table says nothing.
+    let singular = lines.filter { $0.isLostByChance || $0.isDuplicate || $0.lie != nil }
+    let hiddenVotes = tabled.subtracting(singular.map(\.message))
+    let routine = lines.count > Self.many ? Self.routine(in: overview) : []
+    let victories = isEnlarged ? Self.votesOfVictories(in: overview).filter { !tabled.contains($0.message) } : []
+    let hidden = hiddenVotes.union((routine + victories + ticks.arrows).map(\.message))
+    lines.removeAll { hidden.contains($0.message) }
+    let ticked = betterTicked
+    ticks = ticks.adding(ticked)
+    let surplus = allToAll.intersection(lines.map(\.message)).subtracting(ticked.map(\.message))
+    let spared = surplus.union(ticked.map(\.message))
+    lines.removeAll { spared.contains($0.message) }
+    leftOut = Self.legend(counting: (routine, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
+  }
+
+  /// Above an enlargement, the lines that would be a blot. Among four lanes and more that is all or nothing, since some messages as lines
+  /// and their like as ticks would seem to be two kinds: there only what goes wrong stays a line, where it stands alone, and the
+  /// first few messages for which the node of a remark has waited in vain.
+  private var betterTicked: [Arrow] {
+    let (story, time) = (overview.story, overview.time)
+    guard let zoom = zooms.first, story.sparesCrowds else { return [] }
+    func crowded(_ arrows: [Arrow], least: Int) -> [Arrow] {
+      let blots = time.blots(of: arrows, least: least)
+      return arrows.filter { arrow in blots.contains { $0.contains(time.position(arrow.start)) } }
+    }
+    func isWrong(_ arrow: Arrow) -> Bool { arrow.isLost || arrow.lie != nil || arrow.isTelling }
+    let ended = lines.filter { story.contains($0.end) && ($0.fate == .received || $0.isLost) }
+    // Routine runs in parallel, and among three lanes little crosses: it takes twice as many.
+    let blotted = crowded(ended, least: 16)
+    guard overview.order.count > 3 else { return blotted.filter { !isWrong($0) || zoom.arrows.contains($0) } }
+    guard
+      !blotted.isEmpty || !crowded(ended.filter { !$0.isRoutine }, least: 6).isEmpty
+        || Knots(on: overview.order, of: story).areMany(among: ended, each: 0)
+    else { return [] }
+    let wrong = ended.filter { isWrong($0) && $0.fate != .lost(.down) && ($0.isDoomed || !zoom.arrows.contains($0)) }
+    let alone = Set(wrong).subtracting(crowded(wrong, least: 4))
+      .subtracting(GistStrip.commonLosses(among: wrong, in: overview))
+    let chains = CausalChains(in: story)
+    let awaited = overview.callouts.compactMap(chains.step).map(chains.chain).filter { chain in
+      chain.count <= 7 && !chain.contains(where: zoom.arrows.contains)
+        && chain.contains { $0.isDoomed || $0.end - $0.start > story.typicalLatency * 4 }
+    }
+    let kept = Set((alone + (awaited.first ?? [])).map(\.message))
+    return ended.filter { !kept.contains($0.message) }
+  }
+
+  private static func routine(in overview: Overview) -> [Arrow] {
+    let hidesReplies = overview.story.hasRoutineReplies
+    return overview.arrows.filter { arrow in
+      // Cut off, it would be a fragment without a meaning.
+      let isCutOff = arrow.fate == .onItsWay && (arrow.messageClass == .ok || arrow.messageClass == .append)
+      return isCutOff || hidesReplies && arrow.messageClass == .ok && arrow.isRoutine
+    }
+  }
+
+  /// Of elections that were won all but the winner's requests, where they would stand upright side by side: a blot, and the leader's
+  /// ribbon says how it went.
+  private static func votesOfVictories(in overview: Overview) -> [Arrow] {
+    let story = overview.story
+    guard story.dialect.capabilities.hasVotes,
+      Double(story.typicalLatency.microseconds) * overview.time.scale < ArrowLayouter.steep
+    else { return [] }
+    // A pre-vote comes before the candidacy, and a late vote after the victory.
+    let reach = story.typicalLatency * 4
+    return story.seen.elections.flatMap { election -> [Arrow] in
+      guard case .won(let winner, let at) = election.outcome else { return [] }
+      let (during, candidates) = ((min(election.start, at) - reach)...(at + reach), election.candidates)
+      return overview.arrows.filter { arrow in
+        guard during.contains(arrow.start), arrow.fate == .received, arrow.lie == nil, !arrow.isDuplicate else {
+          return false
+        }
+        return switch arrow.messageClass {
+        case .yes, .no: candidates.contains(arrow.target)
+        case .ask: arrow.source != winner && candidates.contains(arrow.source)
+        default: false
+        }
+      }
+    }
+  }
+
+  /// What the overview does not draw, for the legend: "not in the overview: 82 routine replies, 6 messages of won elections".
+  private static func legend(
+    counting hidden: (routine: [Arrow], victories: [Arrow], votes: Set<Int>, allToAll: Set<Int>), in overview: Overview,
+    isEnlarged: Bool
+  ) -> [Page.LegendEntry] {
+    func counted(_ messages: some Sequence<Int>, _ one: String, _ many: String) -> [String] {
+      let count = Set(messages).count
+      return count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? one : many)"]
+    }
+    let election = overview.story.dialect.words[.election]
+    let what = hidden.routine.allSatisfy { $0.messageClass == .ok } ? ("reply", "replies") : ("message", "messages")
+    let parts =
+      counted(hidden.routine.map(\.message), "routine \(what.0)", "routine \(what.1)")
+      + counted(hidden.victories.map(\.message), "message of a won \(election.one)", "messages of won \(election.many)")
+      + counted(hidden.votes, "message of the table", "messages of the table")
+      + counted(hidden.allToAll, "message from all to all", "messages from all to all")
+    let lines =
+      overview.options.width < 660 || parts.count > 2 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
+    let opening = StripForm.opening(of: overview, isEnlarged: isEnlarged)
+    return lines.map { Page.LegendEntry(words: "\(opening): \($0)", swatchWidth: -7) { _, _ in } }
+  }
+}

@@ -1,0 +1,57 @@
+import Telling
+import Timelines
+
+extension ZoomWindow {
+  /// The ``CausalChains`` of the few remarks in a row that weigh most together with the messages around them; nil where no remark
+  /// tells of what several messages bring about, or sets off several.
+  static func ofChains(in overview: Overview) -> ZoomWindow? {
+    let story = overview.story
+    guard CausalChains.apply(to: story) else { return nil }
+    let longest = story.typicalLatency * CausalChains.reach
+    let tales = overview.callouts.compactMap { tale(of: $0, in: story) }
+    var best: (score: Int, window: ZoomWindow)?
+    for first in tales.indices {
+      var (window, arrows, weight) = (tales[first].window, Set<Arrow>(), 0)
+      for tale in tales[first...] {
+        window = ZoomWindow(from: min(window.from, tale.window.from), to: max(window.to, tale.window.to))
+        guard
+          arrows.isEmpty || window.to - window.from <= longest && arrows.union(tale.arrows).count <= CausalChains.crowd
+        else { break }
+        arrows.formUnion(tale.arrows)
+        weight += tale.weight
+        let score = weight + 4 * min(story.sends(during: window), 30)
+        if arrows.count > 2, score > best?.score ?? 0 { best = (score, window) }
+      }
+    }
+    return best?.window.withAir(in: overview)
+  }
+
+  /// With the remarks right beside it, and half a latency on either side. In less than four latencies, lines would run along the
+  /// lanes that they pass.
+  private func withAir(in overview: Overview) -> ZoomWindow {
+    let (story, latency) = (overview.story, overview.story.typicalLatency)
+    let near = overview.callouts.map(\.at).filter { from - latency * 2 < $0 && $0 < to + latency }
+    let (first, last) = (near.reduce(from, min), near.reduce(to, max))
+    let air = Elapsed(microseconds: max(latency * 4 - (last - first), latency).microseconds / 2)
+    return ZoomWindow(from: max(first - air, story.from), to: min(last + air, story.to))
+  }
+
+  /// The messages before and after a remark that belong to it, and their time; nil where there are none.
+  private static func tale(of callout: Callout, in story: DrawnRun) -> (
+    window: ZoomWindow, arrows: [Arrow], weight: Int
+  )? {
+    let around = ZoomWindow(
+      from: max(callout.at - story.typicalLatency * CausalChains.reach, story.from),
+      to: min(callout.at + story.typicalLatency * 3, story.to))
+    guard story.sends(during: around) <= 2 * SpaceTimeFigure.mostArrows else { return nil }
+    let chains = CausalChains(in: story.part(from: around.from, to: around.to))
+    guard let step = chains.step(of: callout) else { return nil }
+    let arrows = (chains.chain(to: step) + chains.sequel(of: step)).filter {
+      around.contains($0.start) && around.contains($0.end)
+    }
+    guard let from = arrows.map(\.start).min(), let to = arrows.map(\.end).max() else { return nil }
+    // What comes before the first fault sets the scene.
+    let weight = story.weight(of: callout) / (callout.at < story.firstFault ?? .zero ? 3 : 1)
+    return (ZoomWindow(from: from, to: max(to, callout.at)), arrows, weight)
+  }
+}
