@@ -24,6 +24,9 @@ extension RunFacts {
   /// The run itself, for whoever judges or draws single events; those who tell facts do without.
   package var timeline: Timeline { source.timeline }
 
+  /// Whether its nodes take part in groups, each with a leader of its own.
+  package var hasGroups: Bool { source.grouped != nil }
+
   /// The facts of each group for itself, as if it were the only one; none in a run without groups. O(groups × events).
   package var ofEachGroup: [RunFacts] {
     source.grouped.map { run in run.groups.map { RunFacts(of: run.reduced(to: $0), in: dialect) } } ?? []

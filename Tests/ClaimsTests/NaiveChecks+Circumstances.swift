@@ -40,6 +40,24 @@ extension NaiveChecks {
     "tosses": { run, claim in
       run.tosses.contains { $0.node == claim["node"].text && $0.time == claim["at_us"].number }
     },
+    "gathers": { run, claim in
+      guard case .list(let numbers) = claim["messages"], let at = claim["at_us"].number else { return false }
+      let cited = numbers.compactMap { $0.number.flatMap { run.messages[$0] } }
+      let alike = run.messages.values.filter {
+        $0.target == claim["node"].text && $0.source != $0.target && $0.type == claim["type"].text
+          && $0.term == cited.first?.term
+      }
+      let (before, byThen) = (
+        alike.filter { $0.received.contains { $0 < at } }, alike.filter { $0.received.contains { $0 <= at } }
+      )
+      let senders = Set(cited.map(\.source))
+      let sent = run.messages.values.filter { $0.source == claim["node"].text && $0.sent == at }
+      let ends = (run.events("decide") + run.events("commit")).filter { $0.node == claim["node"].text && $0.time == at }
+      return senders.count == numbers.count && senders.isSuperset(of: before.map(\.source))
+        && Set(byThen.map(\.id)).isSuperset(of: cited.map(\.id))
+        && cited.map { $0.fields["detail"].text ?? "" } == claim["details"].texts
+        && (claim["next"].text.map(sent.map(\.type).contains) ?? !ends.isEmpty)
+    },
     "holds back": { run, claim in
       let arrivals = run.events("receive").filter { $0.time >= run.begin }
       func type(_ arrival: NaiveRun.Event) -> String? { arrival.number("message").flatMap { run.messages[$0]?.type } }

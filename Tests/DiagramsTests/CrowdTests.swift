@@ -5,10 +5,6 @@ import Timelines
 
 /// Strips of protocols that have no gist: rounds from all to all, blots, and the ends of enlargements.
 struct CrowdTests: SpaceTimeCases {
-  private func drawn(in scene: Scene) -> Set<Int> {
-    Set(scene.items.filter { $0.tag.kind == .arrow }.compactMap(\.tag.message))
-  }
-
   @Test(arguments: 0..<6 as Range<UInt64>)
   func `where all tell all, what makes each node decide is drawn, and most of the rest is counted`(seed: UInt64) throws
   {

@@ -14,10 +14,6 @@ struct GistTests: SpaceTimeCases {
     "paxos-basic", "multi-paxos-failover",
   ]
 
-  private func drawn(in scene: Scene) -> Set<Int> {
-    Set(scene.items.compactMap { $0.tag.kind == .arrow ? $0.tag.message : nil })
-  }
-
   private func lanes(of scene: Scene) -> [String] { words(in: scene) { $0.kind == .laneName } }
 
   @Test(arguments: 0..<16 as Range<UInt64>)

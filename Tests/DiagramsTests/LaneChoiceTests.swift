@@ -26,23 +26,27 @@ struct LaneChoiceTests: SpaceTimeCases {
   private func passings(in run: Timeline, _ change: (inout FigureOptions) -> Void = { _ in }) throws -> Int {
     let scene = try scene(run, change)
     expectTruth(of: scene, run.header.title)
-    let lanes = texts(in: scene) { $0.kind == .laneName }.map(\.text).sorted { $0.position.y < $1.position.y }
+    let lanes = texts(in: scene) { $0.kind == .laneName }.map(\.text).sorted {
+      ($0.position.y, $0.position.x) < ($1.position.y, $1.position.x)
+    }
     func place(_ node: NodeID) -> Int { lanes.firstIndex { $0.string == run.name(node) } ?? 0 }
     return run.messages.map { max(abs(place($0.source) - place($0.target)) - 1, 0) }.reduce(0, +)
   }
 
-  @Test(arguments: ["caspaxos-collision", "quorum-store-stale"], 0..<4 as Range<UInt64>)
+  @Test(arguments: ["caspaxos-collision", "caspaxos-own-state", "quorum-store-stale"], 0..<4 as Range<UInt64>)
   func `without a gist too, nodes that talk stand near each other`(name: String, seed: UInt64) throws {
     let run = try run(name, seed: seed, ["nodes": "9"])
     #expect(try 4 * passings(in: run) <= 3 * passings(in: run) { $0.nodes = Array(run.nodeIDs) })
   }
 
   @Test(arguments: 0..<4 as Range<UInt64>)
-  func `nodes without a message share a row that names them`(seed: UInt64) throws {
+  func `nodes without a message have no lanes, and the legend names them`(seed: UInt64) throws {
     let run = try run("quorum-store-stale", seed: seed, ["nodes": "\(8 + seed % 2)"])
     let busy = Set(run.messages.flatMap { [$0.source, $0.target] })
     let idle = run.nodeIDs.filter { !busy.contains($0) }.map { run.name($0) }.joined(separator: ", ")
-    #expect(try words(in: scene(run)) { $0.style == "bystanders" }.contains("\(idle): no messages"))
+    let scene = try scene(run)
+    #expect(words(in: scene) { $0.kind == .legendText }.contains("no messages, so no lanes: \(idle)"))
+    #expect(Set(words(in: scene) { $0.kind == .laneName }) == Set(busy.map { run.name($0) }))
   }
 
   @Test func `a ring keeps its order`() throws {

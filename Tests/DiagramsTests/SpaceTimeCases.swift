@@ -40,6 +40,11 @@ extension SpaceTimeCases {
     }
   }
 
+  /// The numbers of the messages that are lines.
+  func drawn(in scene: Scene) -> Set<Int> {
+    Set(scene.items.filter { $0.tag.kind == .arrow }.compactMap(\.tag.message))
+  }
+
   func runsDown(_ scene: Scene) -> Bool {
     words(in: scene) { $0.kind == .subtitle }.joined(separator: " ").contains("Time runs down")
   }

@@ -1,9 +1,10 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
-/// The nodes that never lead and have no part in the enlargement, or in the whole run, as one row below the lanes of an overview.
+/// The nodes that never lead and have no part in the enlargement, as one row below the lanes of an overview.
 struct Bystanders {
   let nodes: [NodeID]
 
@@ -24,7 +25,6 @@ struct Bystanders {
   private func role(in story: DrawnRun) -> String {
     let (dialect, cuts, isOne) = (story.dialect, story.facts.cuts, nodes.count == 1)
     func noun(_ role: Role) -> String { isOne ? dialect.noun(role).one : dialect.noun(role).many }
-    if !story.showsGist, nodes.allSatisfy(story.isIdle) { return "no messages" }
     if !cuts.isEmpty, cuts.allSatisfy({ Set($0.sides.joined()).isDisjoint(with: nodes) }) {
       return "\(isOne ? "reaches" : "reach") both sides throughout"
     }
@@ -72,8 +72,8 @@ extension DrawnRun {
   /// - Parameter hasClients: whether what clients ask for stands on the lanes.
   func lanes(among order: [NodeID], with needed: Set<NodeID>, hasClients: Bool = true) -> [NodeID] {
     let (whole, partial) = (
-      facts.cuts.filter { $0.sides.joined().count == order.count },
-      facts.cuts.filter { $0.sides.joined().count < order.count }
+      facts.cuts.filter { Set($0.sides.joined()).isSuperset(of: order) },
+      facts.cuts.filter { !Set($0.sides.joined()).isSuperset(of: order) }
     )
     let areWalls = whole.allSatisfy { cut in order.indices.dropLast().contains { cut.parts(order, after: $0) } }
     guard areWalls, facts.membershipChanges.isEmpty, !dialect.milestones.contains(where: \.isJoined),
@@ -83,13 +83,31 @@ extension DrawnRun {
     }
     var kept = needed.union(order.filter { roles(of: $0).contains(.leader) || hasSigns($0, hasClients: hasClients) })
       .union(partial.flatMap { $0.sides.joined() })
-    for side in whole.flatMap(\.sides) where kept.isDisjoint(with: side) { kept.formUnion(side.prefix(1)) }
+    for side in whole.flatMap(\.sides) where kept.isDisjoint(with: side) {
+      kept.formUnion(side.filter(order.contains).prefix(1))
+    }
     return kept.isEmpty ? order : order.filter(kept.contains)
   }
 
-  /// Whether it sends nothing, nothing is sent to it, and it stays what it is.
-  func isIdle(_ node: NodeID) -> Bool {
-    roles(of: node).count < 2 && !timeline.messages.contains { $0.source == node || $0.target == node }
+  /// The same without two nodes or more that neither send nor are sent anything, and on whose lanes nothing would stand. Each side of a
+  /// cut keeps a lane, and so does who has a remark.
+  var withoutIdleNodes: DrawnRun {
+    guard (5...12).contains(nodes.count), !arrows.isEmpty else { return self }
+    var idle = Set(nodes).subtracting(caption.callouts.compactMap(\.node))
+    for message in timeline.messages {
+      idle.subtract([message.source, message.target])
+      if idle.count < 2 { return self }
+    }
+    idle = idle.filter { node in
+      let lane = Lane(node, in: self)
+      return lane.stretches.count < 2 && !lane.stretches.contains(where: \.condition.isRibbon) && !isLiar(node)
+        && !hasSigns(node, hasClients: true) && !facts.violations.contains { $0.node == node }
+    }
+    for side in facts.cuts.flatMap(\.sides) where idle.isSuperset(of: side) { idle.subtract(side.prefix(1)) }
+    guard idle.count > 1 else { return self }
+    var story = narrowed(to: nodes.filter { !idle.contains($0) })
+    story.idleNodes = idle.sorted()
+    return story
   }
 
   fileprivate func onlyFollows(_ node: NodeID) -> Bool { roles(of: node).allSatisfy { $0 == .follower } }

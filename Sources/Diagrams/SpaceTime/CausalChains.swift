@@ -9,6 +9,8 @@ import Timelines
 struct CausalChains {
   @Boxed private var story: DrawnRun
   private let causality: Causality
+  /// The steps that name their own evidence.
+  private let accusations: Set<NodeStep>
   /// By target.
   private let arrivals: [NodeID: [Arrow]]
   /// By type: the steps in which a node sends that to nearly all, in no order.
@@ -27,6 +29,7 @@ struct CausalChains {
   /// O(messages + other events).
   init(in story: DrawnRun) {
     (self.story, causality) = (story, Causality(story))
+    accusations = Set(story.accounts.filter { !$0.evidence.isEmpty }.map(\.step))
     arrivals = Dictionary(grouping: story.arrows.filter { $0.fate == .received }, by: \.target)
     for (step, arrows) in causality.sent {
       for (type, fan) in Dictionary(grouping: arrows, by: \.type) where fan.count >= story.nodes.count - 2 {
@@ -81,7 +84,9 @@ struct CausalChains {
 
   /// A message, and the first like it from each other node that has come before it in the same round.
   private func counted(with last: Arrow) -> [Arrow] {
-    guard ![.append, .gossip, .client].contains(last.messageClass) else { return [last] }
+    guard ![.append, .gossip, .client].contains(last.messageClass), !accusations.contains(last.arrival) else {
+      return [last]
+    }
     func question(of arrow: Arrow) -> NodeStep? {
       causality.cause(of: arrow).flatMap { $0.source == arrow.target ? $0.departure : nil }
     }
@@ -120,12 +125,6 @@ struct CausalChains {
     (arrivals[step.node] ?? []).filter { $0.end <= step.at && !$0.isDuplicate }
   }
 
-  /// Where somebody lies, the first decision of a node that has been lied to: what it has heard shows what the lie is worth.
-  private var decisionDespiteLies: NodeStep? {
-    story.localEvents.lazy.filter { $0.event.kind == .decide }.map { NodeStep(node: $1.node, at: $1.time) }
-      .first { heard(before: $0).contains { $0.lie != nil } }
-  }
-
   // MARK: Choosing
 
   /// As many of `arrows` as can be followed on `lanes`, in their order; nil where all can, or hardly any would be left.
@@ -136,12 +135,15 @@ struct CausalChains {
     var choice = Choice(knots: Knots(on: lanes, of: story), left: Set(arrows))
     guard choice.knots.areMany(among: arrows) else { return nil }
     func nearestFirst(_ step: NodeStep) -> [Arrow] {
-      let lines = sequel(of: step).filter { !$0.isDoomed && !$0.isTelling }
+      let lines = sequel(of: step).filter { !$0.isDoomed }
       return lines.sorted { abs(lanes.way(of: $0)) < abs(lanes.way(of: $1)) }
     }
-    for arrow in wrongs(among: arrows) { choice.offer(withQuestion(arrow)) }
     let told = callouts.sorted { story.weight(of: $0) > story.weight(of: $1) }.compactMap(step)
-    if let step = decisionDespiteLies { choice.offer(chain(to: step), knotsEach: 3, upTo: 2 * Self.crowd) }
+    for arrow in wrongs(among: arrows, told: told) { choice.offer(withQuestion(arrow)) }
+    // A remark that counts messages has them all.
+    for step in story.facts.gatherings where told.contains(NodeStep(node: step.node, at: step.at)) {
+      choice.offer(arrows.filter { step.messages.contains(MessageID($0.message)) && !$0.isDuplicate })
+    }
     for step in told {
       if step == told.first { choice.offer(chain(to: step)) }
       choice.offer(chain(to: step), knotsEach: 1, upTo: 2 * Self.crowd)
@@ -154,24 +156,24 @@ struct CausalChains {
     for arrow in told.flatMap(nearestFirst) where !choice.knots.merges(arrow, with: choice.kept) {
       choice.offer([arrow], knotsEach: choice.hasLine(from: arrow.departure) ? 0 : 2, upTo: 2 * Self.crowd)
     }
-    let changes = causality.changes.sorted { ($0.at, $0.node) < ($1.at, $1.node) }
+    let changes = causality.changes.subtracting(accusations).sorted { ($0.at, $0.node) < ($1.at, $1.node) }
     for step in changes where causality.cause(of: step) != nil {
       choice.offer(chain(to: step), knotsEach: 1, upTo: Self.crowd)
     }
     for step in changes where !choice.hasLine(from: step) {
-      let isPrompted = causality.cause(of: step).map(choice.kept.contains) ?? !story.isFault(at: step.at)
-      if isPrompted { choice.offer(Array(nearestFirst(step).prefix(1)), knotsEach: 1, upTo: Self.crowd) }
+      let cause = causality.cause(of: step)
+      guard cause.map(choice.kept.contains) ?? !story.isFault(at: step.at) else { continue }
+      choice.offer(Array(nearestFirst(step).prefix(1)), knotsEach: 1, upTo: (cause == nil ? 2 : 1) * Self.crowd)
     }
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
   }
 
-  /// Losses by chance, evidence and lies, but no flood; of each equivocation after the first, two messages that differ.
-  private func wrongs(among arrows: [Arrow]) -> [Arrow] {
-    let later = story.facts.equivocations.filter { story.contains($0.at) }.dropFirst()
-    let spared = Set(later.flatMap(\.messages)).subtracting(later.flatMap(\.pair) + story.accounts.flatMap(\.evidence))
+  /// Losses by chance and lies, but no flood; of each equivocation two messages that differ; and the evidence that a remark cites.
+  private func wrongs(among arrows: [Arrow], told: [NodeStep]) -> [Arrow] {
+    let cited = story.accounts.filter { told.contains($0.step) }.flatMap(\.evidence)
+    let telling = Set(story.facts.equivocations.flatMap(\.pair) + cited)
     return arrows.filter {
-      $0.isLostByChance
-        || ($0.isTelling || $0.lie != nil && $0.lie != .flood) && !spared.contains(MessageID($0.message))
+      $0.isLostByChance || ($0.isTelling ? telling.contains(MessageID($0.message)) : $0.lie != nil && $0.lie != .flood)
     }
   }
 }

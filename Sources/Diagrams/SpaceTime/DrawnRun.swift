@@ -50,6 +50,10 @@ struct DrawnRun {
   var severance: Severance?
   /// Whether a strip of it may count the messages that would hide each other, in place of drawing them.
   var sparesCrowds = false
+  /// Whether its picture may choose the order of the lanes. That hides nothing, so that it may where a rule is broken too.
+  var mayRearrange = false
+  /// The nodes that have no lane because they have no part in the run.
+  var idleNodes: [NodeID] = []
 
   var dialect: Dialect { facts.dialect }
   /// What happened on lanes and to the network, messages left out, in order: of the whole run.

@@ -109,7 +109,9 @@ private struct Links {
       guard let round = causality.sent[victory] else { continue }
       let later = story.arrows[story.arrows.partitioningIndex { $0.start > victory.at }...]
       for arrow in later.prefix(while: { $0.start <= victory.at + story.typicalLatency * 2 })
-      where arrow.source == lead.node && arrow.type == round[0].type && !round.map(\.target).contains(arrow.target) {
+      where arrow.source == lead.node && arrow.type == round[0].type
+        && causality.cause(of: arrow)?.source == arrow.target && !round.map(\.target).contains(arrow.target)
+      {
         firstRounds[arrow.message] = victory
       }
     }
@@ -155,13 +157,14 @@ private struct Links {
       || !story.facts.leaderships.contains { $0.node == arrow.source }
   }
 
-  /// Whether it only passes on what has just come, or says again what its sender has just told its target.
+  /// Whether it only passes on what has just come, or says again what its target has just been told by the same node, or has acted on.
   private func isOldNews(_ arrow: Arrow) -> Bool {
     if causality.changes.contains(arrow.departure) { return false }
     let since = story.arrows.partitioningIndex { $0.start >= arrow.start - story.typicalLatency * 5 }
     return causality.cause(of: arrow)?.type == arrow.type
       || story.arrows[since...].prefix { $0.start < arrow.start }.contains {
-        !$0.isLost && ($0.source, $0.target, $0.type, $0.term) == (arrow.source, arrow.target, arrow.type, arrow.term)
+        ($0.target, $0.type, $0.term) == (arrow.target, arrow.type, arrow.term)
+          && ($0.source == arrow.source ? !$0.isLost : causality.changesReceiver($0) && $0.end < arrow.end)
       }
   }
 

@@ -71,7 +71,15 @@ extension Legend {
     return lines.map { Page.LegendEntry(words: "\(opening): \($0)", swatchWidth: -7) { _, _ in } }
   }
 
-  /// The same in one number, for a picture whose legend is long enough: "not drawn: the start and 412 messages".
+  /// "no messages, so no lanes: E, F, G".
+  static func entry(ofIdleNodesIn story: DrawnRun) -> [Page.LegendEntry] {
+    guard !story.idleNodes.isEmpty else { return [] }
+    let names = story.idleNodes.map { story.timeline.name($0) }.joined(separator: ", ")
+    let who = names.count <= 20 ? names : "\(story.idleNodes.count) nodes"
+    return [Page.LegendEntry(words: "no messages, so no lanes: \(who)", swatchWidth: -7) { _, _ in }]
+  }
+
+  /// Counts messages in one number, for a picture whose legend is long enough: "not drawn: the start and 412 messages".
   static func entry(counting arrows: [Arrow], besides others: [String], opening: String) -> [Page.LegendEntry] {
     let count = Set(arrows.map(\.message)).count
     let parts = others + (count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? "message" : "messages")"])

@@ -108,9 +108,7 @@ enum Legend {
     if marks.contains(where: { $0.kind == .sync }) { entries.append(diskEntry(isFault: false, theme)) }
     if marks.contains(where: { $0.kind == .diskFault }) { entries.append(diskEntry(isFault: true, theme)) }
     if marks.contains(where: { $0.kind == .commit }) { entries.append(diamondEntry(settled, 5, theme.yes)) }
-    if marks.contains(where: { $0.kind == .decision }) {
-      entries.append(diamondEntry(dialect.words[.decide].done, 6.5, panels[0].color(of: .decision, theme)))
-    }
+    entries += panels.prefix(1).flatMap { decisionEntries(marks, of: $0, theme) }
     if marks.contains(where: { $0.kind == .violation }) { entries.append(violationEntry(theme)) }
     if panels.contains(where: { !$0.causesOfViolations.isEmpty }) { entries.append(causeEntry(theme)) }
     entries += milestoneEntries(marks, dialect, theme) + lieEntries(panels, theme)
@@ -300,11 +298,9 @@ enum Legend {
     }
   }
 
-  private static func diamondEntry(_ words: String, _ radius: Double, _ color: Color) -> Page.LegendEntry {
+  static func diamondEntry(_ words: String, _ radius: Double, _ color: Color) -> Page.LegendEntry {
     Page.LegendEntry(words: words, swatchWidth: 2 * radius) { canvas, point in
-      let corners = [(0.0, 0.0), (radius, -radius), (2 * radius, 0), (radius, radius)]
-      canvas.fill(
-        .polyline(corners.map { point + Point($0.0, $0.1) }, closed: true), color, Tag(.legend), in: .mark)
+      canvas.fill(.diamond(at: point + Point(radius, 0), radius: radius), color, Tag(.legend), in: .mark)
     }
   }
 

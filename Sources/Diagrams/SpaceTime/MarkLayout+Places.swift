@@ -7,7 +7,8 @@ extension MarkLayout {
   /// Moves marks off pills, off the signs of restarts and off each other. What happened to the node chooses first, so that it
   /// keeps its instant; what is said of it comes later. Broken rules with no room for a sign each share one.
   static func settled(
-    _ marks: [MarkLayout], beside pills: [PillLayout], _ restarts: [(node: NodeID, rect: Rect)], _ axes: Axes
+    _ marks: [MarkLayout], beside pills: [PillLayout], _ restarts: [(node: NodeID, rect: Rect)], _ axes: Axes,
+    on lanes: [NodeID: Lane]
   ) -> [MarkLayout] {
     var marks = joiningViolations(marks, axes)
     let arrows = marks.filter { $0.outside != nil }
@@ -21,10 +22,15 @@ extension MarkLayout {
         continue
       }
       // The lane is kept free for the crash or the restart that comes with a fault of a disk.
+      let isAtChange =
+        mark.kind == .diskFault
+        && (lanes[mark.node]?.stretches ?? []).contains {
+          abs(axes.time.position($0.from) - axes.along(mark.point)) < 2 * mark.rect.width
+        }
       let boxes =
         pills.filter { $0.node == mark.node }.compactMap(\.rect)
         + restarts.filter { $0.node == mark.node }.map(\.rect)
-        + (mark.kind == .diskFault ? [mark.rect.inset(by: -2)] : [])
+        + (isAtChange ? [mark.rect.inset(by: -2)] : [])
         + taken.near(mark.rect.inset(by: -farthestMove)).filter { $0.node == mark.node && mark.gives(wayTo: $0) }.map(
           \.rect)
       marks[index] = mark.movedOff(boxes, arrows: arrows, pills, axes)

@@ -110,7 +110,7 @@ struct MarkLayout: Hashable {
         marks.append(inner(sign, story, style, axes))
       }
     }
-    return settled(marks, beside: pills, restarts, axes)
+    return settled(marks, beside: pills, restarts, axes, on: lanes)
   }
 
   /// - Parameter isDecided: whether its text is a value that has been decided; a no may name the value that has won instead.

@@ -66,19 +66,19 @@ struct Overview {
 
   /// The same untangled, where that shortens `arrows` enough.
   func shortening(_ arrows: [Arrow]) -> Overview {
-    guard story.sparesCrowds, order.count > 4 else { return self }
+    guard story.mayRearrange else { return self }
     let between = arrows.filter { order.way(of: $0) != 0 }
     let other = untangled(for: Array(between.prefix(SpaceTimeFigure.mostStoryArrows)))
     return other.order.shortens(between, against: order) ? other : self
   }
 
-  /// The same untangled for key messages, where that saves a quarter of their knots and of the lanes that they pass.
+  /// The same untangled for key messages, where that saves a fifth of their knots and of the lanes that they pass.
   func loosening(_ arrows: [Arrow]) -> Overview {
     func trouble(_ lanes: [NodeID]) -> Int {
       arrows.reduce(Knots(on: lanes, of: story).count(of: arrows)) { $0 + abs(lanes.way(of: $1)) - 1 }
     }
-    let other = untangled(for: arrows)
-    return 4 * trouble(other.order) + 8 <= 3 * trouble(order) ? other : self
+    let other = story.mayRearrange ? untangled(for: arrows) : self
+    return 5 * trouble(other.order) + 8 <= 4 * trouble(order) ? other : self
   }
 
   /// The same on the two sides of its cuts of some links, with a wall between them, and on the lanes of others only where these lead or
@@ -121,13 +121,6 @@ struct Overview {
     return narrowed(to: busyLanes(and: tries.nodes).sorted { rank($0) < rank($1) })
   }
 
-  /// The same with the nodes that have no part in the run in a row below; nil where they are fewer than three, or nearly all.
-  var withoutIdleLanes: (Overview, Bystanders)? {
-    guard story.sparesCrowds, options.nodes.isEmpty, order.count > 4 else { return nil }
-    let lanes = busyLanes(and: order.filter { !story.isIdle($0) })
-    return (2...order.count - 3).contains(lanes.count) ? narrowed(to: lanes) : nil
-  }
-
   /// The same on these lanes, with all other nodes in a row below; nil where they cannot stand there.
   func narrowed(to lanes: [NodeID]) -> (Overview, Bystanders)? {
     guard let row = Bystanders(Set(order).subtracting(lanes), below: lanes, of: story) else { return nil }
@@ -162,11 +155,16 @@ struct Overview {
     return overview
   }
 
-  /// The same for key messages alone.
-  var showingChains: Overview {
+  /// The same for these key messages alone, which get the room of the pauses between them.
+  func showing(chains: [Arrow]) -> Overview {
     var overview = self
     overview.story.showsChains = true
-    return overview
+    let torn = RightFrame(
+      overview.story, order: order, from: story.from, to: story.to, folding: (chains, [], []), start: time.start,
+      width: options.width, gap: 0
+    ).time
+    guard torn.scale > 1.2 * time.scale, !callouts.contains(where: { torn.isFolded($0.at) }) else { return overview }
+    return overview.limited(to: overview.story, on: torn) ?? overview
   }
 
   /// The callouts as they are numbered.
@@ -373,7 +371,7 @@ struct Overview {
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend(canvas.theme) ?? [])
     legend += signs.legend(time, canvas.theme)
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
-    return page.drawLegend(legend + own.after, from: y + 10, on: &canvas)
+    return page.drawLegend(legend + own.after + Legend.entry(ofIdleNodesIn: story), from: y + 10, on: &canvas)
   }
 }
 

@@ -100,7 +100,7 @@ extension Panel {
     let undrawn = undrawn(in: fold)
     if !undrawn.isEmpty { return words(for: fold, hiding: undrawn) }
     let length = (fold.to - fold.from).description
-    if story.nodes.count < story.timeline.nodes.count, !story.showsGist {
+    if story.nodes.count + story.idleNodes.count < story.timeline.nodes.count, !story.showsGist {
       // Others may lead, and send to these.
       return ["nothing between these nodes for \(length)", "nothing between these for \(length)", length]
     }

@@ -12,9 +12,10 @@ extension Panel {
     let happenings = happenings(canvas.theme)
     // Where messages have no words, notes have, and requests and milestones while they are few.
     let areRequestsFew = self.marks.count { $0.kind == .request } <= 6
-    let steps = story.showsGist && story.facts.milestones.count <= 3 ? self.marks.filter(\.isMilestone) : []
+    let steps = story.showsGist && story.facts.milestones.count <= 3 ? self.marks.filter(\.isMilestone) : remarked
     let flags =
       self.marks.filter { $0.kind == .note || $0.kind == .request && areRequestsFew } + steps
+      + (style.hasBars ? [] : self.marks.filter { $0.kind == .diskFault }.prefix(4))
       + (areRequestsFew && story.showsGist ? self.marks.filter(answersRead) : [])
     if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty { return [] }
     // In a story no line touches words; in a strip, words that are needed may cross one, never other words or a mark.
@@ -77,11 +78,30 @@ extension Panel {
     return isSparse || !style.isOverview && arrows.count <= 12 ? .level : .dense
   }
 
-  /// Of more than three suspicions that all say the same, those after the first that no remark tells of.
+  /// Without a gist: the first step or suspicion of each wording of which a remark tells, and where nodes disagree, the first
+  /// decision for each value.
+  private var remarked: [MarkLayout] {
+    guard !story.showsGist, !story.facts.isImported, axes.hasManyLanes, !style.hasBars else { return [] }
+    var said: Set<[String]> = []
+    return marks.filter { mark in
+      let isTold = story.caption.callouts.contains { $0.at == mark.at && $0.node == mark.node }
+      let isWanted =
+        mark.kind == .decision ? story.dissent != nil : isTold && (mark.isMilestone || mark.kind == .detection)
+      return isWanted && said.insert(mark.words).inserted
+    }
+  }
+
+  /// Of more than three suspicions that all say the same, or waits for a disk among many lanes, those after the first that no remark tells of.
   private var echoes: [MarkLayout] {
-    let suspicions = marks.filter { $0.kind == .detection }.sorted { $0.at < $1.at }
-    guard suspicions.count > 3, suspicions.allSatisfy({ $0.words == suspicions[0].words }) else { return [] }
-    return suspicions.dropFirst().filter { mark in !story.caption.callouts.contains { $0.at == mark.at } }
+    let kinds: [MarkLayout.Kind] = [.detection, .doubt] + (axes.hasManyLanes ? [.sync] : [])
+    return kinds.flatMap { kind -> [MarkLayout] in
+      let alike = marks.filter { $0.kind == kind }.sorted { $0.at < $1.at }
+      guard alike.count > 3, alike.allSatisfy({ $0.words == alike[0].words }) else { return [] }
+      // The first wait is the leader's, whose ribbon may leave no room.
+      return alike.dropFirst(kind == .sync ? 2 : 1).filter { mark in
+        !story.caption.callouts.contains { $0.at == mark.at }
+      }
+    }
   }
 
   /// Whether it is the answer to a read, which says what was read, or that nothing was.
@@ -91,7 +111,7 @@ extension Panel {
   }
 
   private func drawWords(of mark: MarkLayout, with placer: inout LabelPlacer, on canvas: inout Canvas) {
-    let (words, color) = (words(of: mark), self.color(of: mark.kind, canvas.theme))
+    let (words, color) = (words(of: mark), isDissent(mark) ? canvas.theme.ink : self.color(of: mark.kind, canvas.theme))
     guard !words.isEmpty else { return }
     let isLeading = story.showsGist && axes.orientation == .right && mark.kind == .request
     var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, isLeading: isLeading, on: canvas)
@@ -232,6 +252,7 @@ extension Panel {
       if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }
     obstacles.solids.insert(solids)
+    obstacles.crosses.insert(brackets.flatMap(\.points).map { Rect(center: $0, width: 2, height: 2) })
     obstacles.crosses.insert(
       marks + signs + self.marks.map(\.rect) + waits.map(\.bounds))
     return obstacles

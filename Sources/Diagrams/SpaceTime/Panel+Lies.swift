@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 #if canImport(Darwin)
@@ -13,7 +14,7 @@ import Timelines
 extension Panel {
   /// Those of `arrows` that a detection or a doubt rests on.
   static func evidence(among arrows: [ArrowLayout], _ story: DrawnRun) -> [ArrowLayout] {
-    let named = Set(story.accounts.flatMap(\.evidence))
+    let named = Set(story.tintedAccounts.flatMap(\.evidence))
     return named.isEmpty ? [] : arrows.filter { $0.reachesTarget && named.contains(MessageID($0.arrow.message)) }
   }
 
@@ -21,7 +22,7 @@ extension Panel {
   func drawEvidence(on canvas: inout Canvas) {
     for layout in evidence { drawCause(layout, on: &canvas) }
     let drawn = Set(evidence.map { MessageID($0.arrow.message) })
-    for account in story.accounts
+    for account in story.tintedAccounts
     where account.evidence.contains(where: drawn.contains) && axes.lanes.contains(account.node)
       && !axes.time.isFolded(account.at)
     {
@@ -40,15 +41,16 @@ extension Panel {
   /// Its radius, in pixels.
   static let largestBracket = 42.0
 
-  /// Ties the two messages of an equivocation together, near the liar's lane.
-  func drawBrackets(on canvas: inout Canvas) {
+  /// The arcs that tie the two messages of each equivocation together, near the liar's lane.
+  var brackets: [(liar: NodeID, points: [Point])] {
+    guard !story.facts.equivocations.isEmpty else { return [] }
     let drawn = Dictionary(arrows.map { (MessageID($0.arrow.message), $0) }) { first, _ in first }
-    for equivocation in story.facts.equivocations where equivocation.isHeard {
+    return story.facts.equivocations.filter(\.isHeard).compactMap { equivocation in
       let pair = equivocation.pair.compactMap { drawn[$0] }
-      guard pair.count == 2, story.contains(equivocation.at) else { continue }
+      guard pair.count == 2, story.contains(equivocation.at) else { return nil }
       let centre = axes.point(equivocation.at, equivocation.liar)
       let radius = pair.map { $0.visible.length * 0.45 }.reduce(Self.largestBracket, min)
-      guard radius > 14 else { continue }
+      guard radius > 14 else { return nil }
       var angles = pair.map { layout -> Double in
         let step = layout.flight.end - layout.flight.start
         return atan2(step.y, step.x)
@@ -62,9 +64,15 @@ extension Panel {
         let angle = low + (high - low) * Double(step) / 12
         return centre + Point(radius * cos(angle), radius * sin(angle))
       }
+      return (equivocation.liar, points)
+    }
+  }
+
+  func drawBrackets(on canvas: inout Canvas) {
+    for (liar, points) in brackets {
       canvas.stroke(
         .polyline(points), canvas.theme.fail, width: 2,
-        Tag(.decoration, node: story.timeline.name(equivocation.liar), style: "equivocation"), in: .head)
+        Tag(.decoration, node: story.timeline.name(liar), style: "equivocation"), in: .head)
     }
   }
 
@@ -108,6 +116,8 @@ struct EvidenceAccount {
   let node: NodeID
   let at: Instant
   let evidence: [MessageID]
+
+  var step: NodeStep { NodeStep(node: node, at: at) }
 }
 
 extension DrawnRun {
@@ -118,6 +128,11 @@ extension DrawnRun {
       EvidenceAccount(node: $0.node, at: $0.at, evidence: $0.evidence)
     }
     return (detections + doubts).filter { contains($0.at) }
+  }
+
+  /// Among causal chains, those of which a remark tells: the evidence of the others is not all drawn.
+  fileprivate var tintedAccounts: [EvidenceAccount] {
+    accounts.filter { account in !showsChains || caption.callouts.contains { $0.at == account.at } }
   }
 
   /// Messages that are told apart from others of their kind: those of an equivocation, and those that prove one.
@@ -144,7 +159,9 @@ extension Arrow {
       case .equivocate, nil: nil
       }
     let content = detail.isEmpty ? [type] : ["\(type) \(detail)", detail]
-    let words = content.flatMap { words in flaw.map { ["\(words), \($0)"] } ?? [words] } + [flaw ?? type]
+    // A name that is no shorter than what the message says is never the better label.
+    let last = flaw ?? (detail.isEmpty || type.count < detail.count ? type : detail)
+    let words = content.flatMap { words in flaw.map { ["\(words), \($0)"] } ?? [words] } + [last]
     guard isLost, fate != .lost(.refused) else { return words }
     return words.map { "\($0) \(lie == .withhold ? "from" : "to") \(name)" }
   }

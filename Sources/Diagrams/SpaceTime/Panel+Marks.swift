@@ -19,10 +19,10 @@ extension Panel {
         canvas.fill(ring, self.style.paper, Tag(.halo), in: .mark)
         canvas.stroke(ring, theme.ink, width: 1.7, Tag(.decoration, node: name, style: "ring"), in: .mark)
       }
-      let diamond = Path.polyline(
-        [(0.0, -radius), (radius, 0), (0, radius), (-radius, 0)].map { mark.point + Point($0.0, $0.1) }, closed: true)
+      let diamond = Path.diamond(at: mark.point, radius: radius)
       let style = mark.kind == .commit ? "commit" : "decision"
       if !mark.isInRing { canvas.stroke(diamond, self.style.paper, width: 3, Tag(.halo), in: .mark) }
+      if isDissent(mark) { return canvas.drawDissent(at: mark.point, Tag(.mark, node: name, style: style)) }
       canvas.fill(diamond, color(of: mark.kind, theme), Tag(.mark, node: name, style: style), in: .mark)
     case .equivocation, .detection, .doubt: drawFinding(mark, name, on: &canvas)
     case .hindrance:

@@ -45,11 +45,11 @@ extension DrawnRun {
 }
 
 extension [Callout] {
-  /// Those of one instant as one, as far as that is no longer than one may be: their discs would have one place.
+  /// Those of one instant as one, as far as that fills about four lines of a column: their discs would have one place.
   var joinedByInstant: [Callout] {
     reduce(into: []) { joined, callout in
       guard let last = joined.last, last.at == callout.at, !last.tellsLoss, !callout.tellsLoss,
-        last.text.plain.count + callout.text.plain.count < 112
+        last.text.plain.count + callout.text.plain.count < 100
       else { return joined.append(callout) }
       joined[joined.count - 1].text = last.text + " " + callout.text
     }

@@ -9,7 +9,6 @@ import Timelines
 struct PlainStrip {
   /// With its lanes in their order.
   private(set) var overview: Overview
-  let bystanders: Bystanders?
   /// None or one.
   let zooms: [ZoomPanel]
   let votes: VoteMatrix?
@@ -21,15 +20,15 @@ struct PlainStrip {
 
   /// More messages than these hide each other.
   private static let many = 60
+  /// The lines of a fan stand apart where they advance by so many pixels.
+  private static let slanted = 18.0
 
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
     let allToAll = plain.story.surplusOfAllToAll
     let busiest = plain.options.enlargements ? ZoomWindow.busiest(in: plain) : nil
-    let ordered = plain.shortening(
+    var overview = plain.shortening(
       plain.arrows.filter { busiest?.contains($0.start) != false && !allToAll.contains($0.message) })
-    let few = busiest == nil ? ordered.withoutIdleLanes : nil
-    var overview = few?.0 ?? ordered
     var zoomed = busiest.flatMap(overview.enlargement)
     if let first = zoomed, first.part.showsChains {
       overview = overview.loosening(first.arrows)
@@ -37,11 +36,13 @@ struct PlainStrip {
     }
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap(\.self))
     zooms = [zoomed?.sparing(votes)].compactMap(\.self)
-    (self.overview, bystanders, lines, ticks) = (overview, few?.1, plain.arrows, RoundTicks(overview))
+    (self.overview, lines, ticks) = (overview, plain.arrows, RoundTicks(overview))
     let spared = zoomed == nil ? takeChains() : nil
     if spared == nil { spareCrowds(allToAll) }
-    leftOut += Legend.entry(
-      counting: spared ?? [], besides: plain.story.to < whole.to ? ["the silent end"] : [], opening: "not drawn")
+    // Key messages may end before others do.
+    let last = self.overview.time.windows.last?.to ?? whole.to
+    let end = plain.story.to < whole.to ? ["the silent end"] : spared != nil && last < whole.to ? ["the end"] : []
+    leftOut += Legend.entry(counting: spared ?? [], besides: end, opening: "not drawn")
   }
 
   /// Keeps the key messages alone, where all would be a tangle that is slanted enough to be read; returns the others, if it does.
@@ -51,7 +52,7 @@ struct PlainStrip {
       Double(story.typicalLatency.microseconds) * overview.time.scale >= ArrowLayouter.steep,
       let chosen = CausalChains(in: story).untangling(all, on: overview.order, told: overview.callouts)
     else { return nil }
-    overview = (bystanders == nil ? overview.loosening(chosen) : overview).showingChains
+    overview = overview.loosening(chosen).showing(chains: chosen)
     (lines, ticks) = (chosen, RoundTicks())
     let drawn = Set(chosen.map(\.message))
     return all.filter { !drawn.contains($0.message) }
@@ -91,10 +92,11 @@ struct PlainStrip {
     // Routine runs in parallel, and among three lanes little crosses: it takes twice as many.
     let blotted = crowded(ended, least: 16)
     guard overview.order.count > 3 else { return blotted.filter { !isWrong($0) || zoom.arrows.contains($0) } }
-    guard
-      !blotted.isEmpty || !crowded(ended.filter { !$0.isRoutine }, least: 6).isEmpty
-        || Knots(on: overview.order, of: story).areMany(among: ended, each: 0)
-    else { return [] }
+    let isUpright = Double(story.typicalLatency.microseconds) * time.scale < Self.slanted
+    let isBlotted = isUpright && !(blotted + crowded(ended.filter { !$0.isRoutine }, least: 6)).isEmpty
+    guard isBlotted || Knots(on: overview.order, of: story).areMany(among: ended, each: isUpright ? 0 : 0.5) else {
+      return []
+    }
     let wrong = ended.filter { isWrong($0) && $0.fate != .lost(.down) && ($0.isDoomed || !zoom.arrows.contains($0)) }
     let alone = Set(wrong).subtracting(crowded(wrong, least: 4))
       .subtracting(GistStrip.commonLosses(among: wrong, in: overview))

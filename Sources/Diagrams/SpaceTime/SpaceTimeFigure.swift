@@ -29,7 +29,12 @@ enum SpaceTimeFigure {
     guard options.width >= 320 else { throw .tooNarrow(width: options.width, minimum: 320) }
     if let kind = options.stamps { story.stamps = ClockStamps(kind, of: story) }
     let maySpare = options.gist && options.stamps == nil && options.isOfWhole(facts)
-    story.sparesCrowds = maySpare && !facts.isImported && !facts.header.isOrder && facts.violations.isEmpty
+    if maySpare, !facts.isImported, !facts.header.isOrder {
+      if options.nodes.isEmpty { story = story.withoutIdleNodes }
+      story.sparesCrowds = facts.violations.isEmpty
+      // The members of a group stay together.
+      story.mayRearrange = options.nodes.isEmpty && story.nodes.count > 4 && !facts.hasGroups
+    }
     story.allowsGist = maySpare && story.hasGist
     story.showsGist = story.allowsGist && story.nodes.count > 3
     if story.showsGist { story = story.withFirstCommits() }
@@ -211,7 +216,8 @@ extension DrawnRun {
   private func isShown(_ event: Event, number: Int) -> Bool {
     switch event.kind {
     case .request, .response, .commit, .decide, .detect: true
-    case .note: timeline.diskNote(ofEvent: number).map { $0 != .synced } ?? false
+    case .note:
+      timeline.diskNote(ofEvent: number).map { $0 != .synced } ?? (timeline.evidence(ofEvent: number).count > 1)
     case .clock: caption.callouts.contains { $0.at == event.time }
     default: false
     }

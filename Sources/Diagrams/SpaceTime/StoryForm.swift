@@ -105,7 +105,7 @@ struct StoryForm {
     }
     let legend =
       Legend.entries(panels, on: canvas) + Legend.entries(counting: spared, opening: "not drawn", width: options.width)
-    bottom = page.drawLegend(legend, from: bottom + 20, on: &canvas)
+    bottom = page.drawLegend(legend + Legend.entry(ofIdleNodesIn: story), from: bottom + 20, on: &canvas)
     let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows))
     // The picture is of the whole run, with bands for its ends; its axis is that of the story.
     let scene = SpaceTimeFigure.finish(

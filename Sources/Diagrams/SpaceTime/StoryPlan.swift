@@ -81,14 +81,9 @@ struct StoryPlan {
     let given = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     let orders = story.showsGist ? gists(of: story, given, isFixed: !options.nodes.isEmpty) : []
     let all = orders.first?.folding ?? Folding(story, minimumRepeats: 1)
-    // Without a gist too, five lanes and more are untangled; where lines cross all the same, a strip can do with the key messages.
-    let mayUntangle =
-      CausalChains.apply(to: story) && given.count > 4 && all.arrows.count <= SpaceTimeFigure.mostStoryArrows
-    let other =
-      mayUntangle && options.nodes.isEmpty
-      ? LaneOrder.choices(for: story, given, arrows: all.arrows, isEven: true)[0].order : given
-    let order = orders.first?.order ?? (other.shortens(all.arrows, against: given) ? other : given)
-    if mayUntangle, !isForced, Knots(on: order, of: story).areMany(among: all.arrows, each: 1) { return [] }
+    guard let order = orders.first?.order ?? order(for: all.arrows, in: story, given) ?? (isForced ? given : nil) else {
+      return []
+    }
     func way(_ folding: Folding, _ grid: Grid, tilt: Double = tilts.least) -> Way {
       Way {
         guard isForced || !folding.arrows.isEmpty else { return nil }
@@ -108,6 +103,16 @@ struct StoryPlan {
       ways += single.map { way(all, $0) }
     }
     return ways + (two + tall).map { way(all, $0) } + (isForced ? [way(all, tall[tall.count - 1], tilt: 5)] : [])
+  }
+
+  /// The lanes of a story without a gist; nil where its lines are a tangle even so, and a strip can do with the key messages.
+  private static func order(for arrows: [Arrow], in story: DrawnRun, _ given: [NodeID]) -> [NodeID]? {
+    guard story.mayRearrange, arrows.count <= SpaceTimeFigure.mostStoryArrows,
+      Knots(on: given, of: story).areMany(among: arrows, each: 0)
+    else { return given }
+    let other = LaneOrder.choices(for: story, given, arrows: arrows, isEven: true)[0].order
+    let order = other.shortens(arrows, against: given) ? other : given
+    return CausalChains.apply(to: story) && Knots(on: order, of: story).areMany(among: arrows, each: 1) ? nil : order
   }
 
   /// An order of the lanes with what it is worse than the best one, and the gist that goes with it.

@@ -24,7 +24,7 @@ struct StripForm {
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
     let plan = PlainStrip(plain, in: whole)
-    (overview, story, self.whole, bystanders) = (plan.overview, plan.overview.story, whole, plan.bystanders)
+    (overview, story, self.whole, bystanders) = (plan.overview, plan.overview.story, whole, nil)
     (zooms, votes, lines, ticks, leftOut) = (plan.zooms, plan.votes, plan.lines, plan.ticks, plan.leftOut)
   }
 
@@ -55,7 +55,7 @@ struct StripForm {
     let parts = zooms.map { $0.parts(under: overview.time) }
     let discs = Discs(overview.remarks, enlarged: zooms, under: overview.time)
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
-    let gap = RightFrame.overviewGap(story.showsGist ? overview.order.count : lanes, isEnlarged: !zooms.isEmpty)
+    let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
     let closer = story.showsGist && !zooms.isEmpty ? (lanes > 6 ? 30.0 : lanes > 4 ? 33 : 40) : gap
     let frame = overview.frame(gap: min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages

@@ -55,7 +55,9 @@ struct ZoomPanel {
       ? [] : [undrawn.allSatisfy { $0.messageClass == .ok } ? "routine replies" : "some routine messages"]
     if !waiting.isEmpty { omitted.append("what waits for a paused node") }
     if !surplus.isEmpty { omitted.append("most of what all send to all") }
-    let absent = story.timeline.nodeIDs.filter { !order.contains($0) }.map { story.timeline.name($0) }
+    let absent = story.timeline.nodeIDs.filter { !(order + story.idleNodes).contains($0) }.map {
+      story.timeline.name($0)
+    }
     // Half a page has no room for it, and the row above says the same.
     if story.showsGist || story.sparesCrowds, !absent.isEmpty, width - start > Self.widestCaption {
       omitted.append(absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes")

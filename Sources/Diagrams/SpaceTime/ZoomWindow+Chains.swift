@@ -3,7 +3,7 @@ import Timelines
 
 extension ZoomWindow {
   /// The ``CausalChains`` of the few remarks in a row that weigh most together with the messages around them; nil where no remark
-  /// tells of what several messages bring about, or sets off several.
+  /// tells of what several messages bring about, or sets off several, or where that is not what the headline is about.
   static func ofChains(in overview: Overview) -> ZoomWindow? {
     let story = overview.story
     guard CausalChains.apply(to: story) else { return nil }
@@ -23,14 +23,17 @@ extension ZoomWindow {
         if arrows.count > 2, score > best?.score ?? 0 { best = (score, window) }
       }
     }
-    return best?.window.withAir(in: overview)
+    let window = best?.window.withAir(in: overview)
+    return story.caption.focus.map { window?.contains($0) } == false ? nil : window
   }
 
-  /// With the remarks right beside it, and half a latency on either side. In less than four latencies, lines would run along the
+  /// With the remarks right beside it, the changes right before it, and half a latency on either side. In less than four latencies, lines would run along the
   /// lanes that they pass.
   private func withAir(in overview: Overview) -> ZoomWindow {
     let (story, latency) = (overview.story, overview.story.typicalLatency)
-    let near = overview.callouts.map(\.at).filter { from - latency * 2 < $0 && $0 < to + latency }
+    let near = (overview.callouts.map(\.at) + story.changes.filter { story.from < $0 && $0 < from }).filter {
+      from - latency * 2 < $0 && $0 < to + latency
+    }
     let (first, last) = (near.reduce(from, min), near.reduce(to, max))
     let air = Elapsed(microseconds: max(latency * 4 - (last - first), latency).microseconds / 2)
     return ZoomWindow(from: max(first - air, story.from), to: min(last + air, story.to))

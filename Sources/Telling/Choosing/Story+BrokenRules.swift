@@ -33,15 +33,20 @@ extension Story {
   }
 
   func violationRemarks() -> [Draft] {
-    var drafts = facts.violations.prefix(3).map { violation in
+    // One rule that is broken again and again is told once.
+    let rules = Set(facts.violations.map(\.rule))
+    let told = facts.violations.count > 2 && rules.count == 1 && rules != [""] ? 1 : 3
+    var drafts = facts.violations.prefix(told).map { violation in
       Draft(
         forbiddenRead(violation) ?? RuleBroken(violation: violation), at: violation.at,
         node: violation.node == .network ? nil : violation.node,
         Weight.brokenRule)
     }
-    if facts.violations.count > 3 {
-      let more = MoreRulesBroken(violations: Count("more broken rules", facts.violations.count - 3))
-      drafts.append(Draft(more, at: facts.violations[3].at, Weight.moreBrokenRules))
+    if facts.violations.count > told {
+      let rest = facts.violations.count - told
+      let more = MoreRulesBroken(
+        violations: told == 1 ? Count("broken rules after the first", rest) : Count("more broken rules", rest))
+      drafts.append(Draft(more, at: facts.violations[told].at, Weight.moreBrokenRules))
     }
     guard let doubled = facts.doublyLedTerms.first else { return drafts }
     drafts += episodes.doubleVotes(in: doubled.term).prefix(2).map {

@@ -51,6 +51,13 @@ extension Story {
     return last.at - first.at > first.at - outage.stretch.from ? last : nil
   }
 
+  func honestAgreementRemarks() -> [Draft] {
+    guard case .agreed(let decision) = honestOutcome,
+      let last = facts.decided.last(where: { step in !facts.liars.contains { $0.node == step.node } })
+    else { return [] }
+    return [Draft(HonestAgree(decision: decision, liars: facts.liars), at: last.at, Weight.allDecide)]
+  }
+
   private var honestOutcome: HonestOutcome? {
     guard run.isWhole, facts.shown == nil else { return nil }
     if let agreed = facts.agreedByTheHonest { return .agreed(agreed) }

@@ -29,8 +29,8 @@ extension Story {
   }
 
   func spreadRemarks() -> [Draft] {
-    // Where somebody lies, that is the story.
-    guard facts.liars.isEmpty else { return [] }
+    // Where somebody lies, that is the story, and what comes of it.
+    guard facts.liars.isEmpty else { return honestAgreementRemarks() }
     return newsRemarks() + (remarksOnSmoothTransaction() ?? decisionRemarks()) + tossRemarks()
   }
 

@@ -13,7 +13,7 @@ extension Story {
   }
 
   private func place(of draft: Draft) -> Int {
-    draft.sentence is AllStart
+    draft.sentence is AllStart || draft.sentence is Gathers
       ? -1 : Moment.place(of: Moment(of: draft.sentence), at: draft.at, node: draft.node, in: facts)
   }
 }
@@ -48,7 +48,8 @@ extension Moment {
     case is CommandCommitted: self.init(.commit)
     case is EntryOverwritten, is Discards: self.init(.truncate)
     case is AskedAgain, is CommandArrives: self.init(.request)
-    case is DecidesValue, is DecidesFirst, is AllDecided, is ManagerDecides, is AllHaveEnded: self.init(.decide)
+    case is DecidesValue, is HonestAgree, is DecidesFirst, is AllDecided, is ManagerDecides, is AllHaveEnded:
+      self.init(.decide)
     case is HasNews, is HearsLast: self.init(.learn)
     case is Accuses: self.init(.detect)
     default: return nil

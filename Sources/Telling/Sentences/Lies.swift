@@ -257,3 +257,13 @@ struct SuspectsTheFallen: Headline {
     return [both, "\(fall), and \(later) later \(suspects)"].compactMap(\.self)
   }
 }
+
+/// "All honest nodes have decided “attack”."
+struct HonestAgree: Remark {
+  let decision: Spread
+  let liars: [LiarCount]
+
+  func told(in words: Wording) -> Prose {
+    say("", "All honest nodes have \(words.decide.done)", " “\(words.text(decision.what, limit: 24))”.")
+  }
+}

@@ -1,0 +1,24 @@
+import Facts
+import Timelines
+
+/// "C has “prepare” from four others, and sends “commit”", "B has “passed on” from six others: five say attack, one retreat."
+struct Gathers: Remark {
+  let gathering: Gathering
+
+  func told(in words: Wording) -> Prose {
+    func named(_ type: LabelID) -> String { "“\(words.type(words.text(type), limit: 20))”" }
+    let has =
+      "\(words.name(gathering.node)) has \(named(gathering.type)) from \(Wording.word(gathering.messages.count)) others"
+    guard let next = gathering.next else { return say("", has, (tally(words).map { ": \($0)" } ?? "") + ".") }
+    return say("\(has)\(tally(words).map { " (\($0))" } ?? ""), and ", "sends \(named(next))", ".")
+  }
+
+  /// "five say attack, one retreat"; nil unless they say two short things.
+  private func tally(_ words: Wording) -> String? {
+    let counts = Dictionary(gathering.details.map { (words.text($0), 1) }, uniquingKeysWith: +)
+      .sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+    guard counts.count == 2, counts.allSatisfy({ (1...12).contains($0.key.count) }) else { return nil }
+    let first = "\(Wording.word(counts[0].value)) \(counts[0].value == 1 ? "says" : "say") \(counts[0].key)"
+    return "\(first), \(Wording.word(counts[1].value)) \(counts[1].key)"
+  }
+}
