@@ -43,16 +43,19 @@ extension NaiveChecks {
     "gathers": { run, claim in
       guard case .list(let numbers) = claim["messages"], let at = claim["at_us"].number else { return false }
       let cited = numbers.compactMap { $0.number.flatMap { run.messages[$0] } }
+      let (type, term) = (claim["type"].text, cited.first?.term)
       let alike = run.messages.values.filter {
-        $0.target == claim["node"].text && $0.source != $0.target && $0.type == claim["type"].text
-          && $0.term == cited.first?.term
+        $0.target == claim["node"].text && $0.source != $0.target && (type == nil || $0.type == type && $0.term == term)
       }
       let (before, byThen) = (
         alike.filter { $0.received.contains { $0 < at } }, alike.filter { $0.received.contains { $0 <= at } }
       )
       let senders = Set(cited.map(\.source))
       let sent = run.messages.values.filter { $0.source == claim["node"].text && $0.sent == at }
-      let ends = (run.events("decide") + run.events("commit")).filter { $0.node == claim["node"].text && $0.time == at }
+      let leads = run.events("state").filter { $0.text("role") == "leader" }
+      let ends = (run.events("decide") + run.events("commit") + leads).filter {
+        $0.node == claim["node"].text && $0.time == at
+      }
       return senders.count == numbers.count && senders.isSuperset(of: before.map(\.source))
         && Set(byThen.map(\.id)).isSuperset(of: cited.map(\.id))
         && cited.map { $0.fields["detail"].text ?? "" } == claim["details"].texts

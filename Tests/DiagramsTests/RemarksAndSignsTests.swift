@@ -68,6 +68,16 @@ struct RemarksAndSignsTests: SpaceTimeCases {
     #expect(nodes != 6 || told != nil)
   }
 
+  @Test(arguments: 0..<4 as Range<UInt64>)
+  func `the phases of PBFT and the majority of a general are counted`(seed: UInt64) throws {
+    let phases = remarks(on: try run("pbft", seed: seed, ["nodes": "7"]))
+    // With f = 2 it takes four prepares and five commits; a node's own count, but the primary sends no prepare.
+    #expect(phases.contains { $0.contains("has “prepare” from \($0.first == "A" ? "four" : "three") others") })
+    #expect(phases.contains { $0.hasSuffix("has “commit” from four others.") })
+    let tally = remarks(on: try run("generals-four", seed: seed, ["nodes": "7"]))
+    #expect(tally.contains { $0.hasSuffix("has heard from six others: five say attack, one retreat.") })
+  }
+
   @Test func `who holds a lock needs no majority`() throws {
     let remarks = remarks(on: try run("kubernetes-lease", seed: 16))
     #expect(remarks.contains { $0.contains("steps down") } && !remarks.contains { $0.contains("majority") })

@@ -98,10 +98,11 @@ extension DrawnRun {
       idle.subtract([message.source, message.target])
       if idle.count < 2 { return self }
     }
+    idle.subtract(Signs(self, isOverview: false, hasClients: true).marked.map(\.node) + facts.outages.map(\.node))
     idle = idle.filter { node in
       let lane = Lane(node, in: self)
-      return lane.stretches.count < 2 && !lane.stretches.contains(where: \.condition.isRibbon) && !isLiar(node)
-        && !hasSigns(node, hasClients: true) && !facts.violations.contains { $0.node == node }
+      return lane.stretches.count < 2 && lane.terms.count < 2 && !lane.stretches.contains(where: \.condition.isRibbon)
+        && !isLiar(node)
     }
     for side in facts.cuts.flatMap(\.sides) where idle.isSuperset(of: side) { idle.subtract(side.prefix(1)) }
     guard idle.count > 1 else { return self }

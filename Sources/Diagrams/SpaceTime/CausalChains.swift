@@ -157,7 +157,8 @@ struct CausalChains {
       choice.offer([arrow], knotsEach: choice.hasLine(from: arrow.departure) ? 0 : 2, upTo: 2 * Self.crowd)
     }
     let changes = causality.changes.subtracting(accusations).sorted { ($0.at, $0.node) < ($1.at, $1.node) }
-    for step in changes where causality.cause(of: step) != nil {
+    for step in changes {
+      guard let cause = causality.cause(of: step), !choice.knots.merges(cause, with: choice.kept) else { continue }
       choice.offer(chain(to: step), knotsEach: 1, upTo: Self.crowd)
     }
     for step in changes where !choice.hasLine(from: step) {

@@ -72,13 +72,13 @@ struct Overview {
     return other.order.shortens(between, against: order) ? other : self
   }
 
-  /// The same untangled for key messages, where that saves a fifth of their knots and of the lanes that they pass.
+  /// The same untangled for key messages, where that saves three of their knots and of the lanes that they pass.
   func loosening(_ arrows: [Arrow]) -> Overview {
     func trouble(_ lanes: [NodeID]) -> Int {
       arrows.reduce(Knots(on: lanes, of: story).count(of: arrows)) { $0 + abs(lanes.way(of: $1)) - 1 }
     }
     let other = story.mayRearrange ? untangled(for: arrows) : self
-    return 5 * trouble(other.order) + 8 <= 4 * trouble(order) ? other : self
+    return trouble(other.order) + 3 <= trouble(order) ? other : self
   }
 
   /// The same on the two sides of its cuts of some links, with a wall between them, and on the lanes of others only where these lead or
@@ -159,13 +159,23 @@ struct Overview {
   func showing(chains: [Arrow]) -> Overview {
     var overview = self
     overview.story.showsChains = true
+    return overview.torn(between: chains) ?? overview
+  }
+
+  /// The same without the longest pauses between these messages; nil where that gains less than a fifth, or would hide a remark.
+  func torn(between lines: [Arrow]) -> Overview? {
     let torn = RightFrame(
-      overview.story, order: order, from: story.from, to: story.to, folding: (chains, [], []), start: time.start,
+      story, order: order, from: story.from, to: story.to, folding: (lines, [], []), start: time.start,
       width: options.width, gap: 0
     ).time
-    guard torn.scale > 1.2 * time.scale, !callouts.contains(where: { torn.isFolded($0.at) }) else { return overview }
-    return overview.limited(to: overview.story, on: torn) ?? overview
+    guard time.folds.isEmpty, torn.scale > 1.2 * time.scale, !callouts.contains(where: { torn.isFolded($0.at) }) else {
+      return nil
+    }
+    return limited(to: story, on: torn)
   }
+
+  /// The pixels by which a usual message advances.
+  var slant: Double { Double(story.typicalLatency.microseconds) * time.scale }
 
   /// The callouts as they are numbered.
   var remarks: [Callout] { story.numbered(callouts) }

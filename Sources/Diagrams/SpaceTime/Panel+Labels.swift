@@ -97,8 +97,8 @@ extension Panel {
     return kinds.flatMap { kind -> [MarkLayout] in
       let alike = marks.filter { $0.kind == kind }.sorted { $0.at < $1.at }
       guard alike.count > 3, alike.allSatisfy({ $0.words == alike[0].words }) else { return [] }
-      // The first wait is the leader's, whose ribbon may leave no room.
-      return alike.dropFirst(kind == .sync ? 2 : 1).filter { mark in
+      // The first wait is the leader's, whose ribbon may leave no room: the last has words too.
+      return alike.dropFirst().dropLast(kind == .sync ? 1 : 0).filter { mark in
         !story.caption.callouts.contains { $0.at == mark.at }
       }
     }

@@ -20,14 +20,19 @@ struct PlainStrip {
 
   /// More messages than these hide each other.
   private static let many = 60
-  /// The lines of a fan stand apart where they advance by so many pixels.
-  private static let slanted = 18.0
+  /// By how many pixels lines have to advance to stand apart in a fan, and to have room for words.
+  private static let slants = (ofFans: 18.0, ofWords: 30.0)
 
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
     let allToAll = plain.story.surplusOfAllToAll
-    let busiest = plain.options.enlargements ? ZoomWindow.busiest(in: plain) : nil
-    var overview = plain.shortening(
+    let mayTear = plain.options.enlargements && CausalChains.apply(to: plain.story) && plain.slant < Self.slants.ofWords
+    // A few exchanges far apart are better all seen than one of them enlarged.
+    let torn = (mayTear ? plain.torn(between: plain.arrows) : nil).flatMap {
+      $0.slant >= Self.slants.ofWords ? $0 : nil
+    }
+    let busiest = plain.options.enlargements && torn == nil ? ZoomWindow.busiest(in: plain) : nil
+    var overview = (torn ?? plain).shortening(
       plain.arrows.filter { busiest?.contains($0.start) != false && !allToAll.contains($0.message) })
     var zoomed = busiest.flatMap(overview.enlargement)
     if let first = zoomed, first.part.showsChains {
@@ -41,7 +46,9 @@ struct PlainStrip {
     if spared == nil { spareCrowds(allToAll) }
     // Key messages may end before others do.
     let last = self.overview.time.windows.last?.to ?? whole.to
-    let end = plain.story.to < whole.to ? ["the silent end"] : spared != nil && last < whole.to ? ["the end"] : []
+    let end =
+      plain.story.to < whole.to
+      ? ["the silent end"] : (spared != nil || torn != nil) && last < whole.to ? ["the end"] : []
     leftOut += Legend.entry(counting: spared ?? [], besides: end, opening: "not drawn")
   }
 
@@ -49,7 +56,7 @@ struct PlainStrip {
   private mutating func takeChains() -> [Arrow]? {
     let (story, all) = (overview.story, lines)
     guard CausalChains.apply(to: story), overview.options.enlargements,
-      Double(story.typicalLatency.microseconds) * overview.time.scale >= ArrowLayouter.steep,
+      overview.slant >= ArrowLayouter.steep,
       let chosen = CausalChains(in: story).untangling(all, on: overview.order, told: overview.callouts)
     else { return nil }
     overview = overview.loosening(chosen).showing(chains: chosen)
@@ -92,7 +99,7 @@ struct PlainStrip {
     // Routine runs in parallel, and among three lanes little crosses: it takes twice as many.
     let blotted = crowded(ended, least: 16)
     guard overview.order.count > 3 else { return blotted.filter { !isWrong($0) || zoom.arrows.contains($0) } }
-    let isUpright = Double(story.typicalLatency.microseconds) * time.scale < Self.slanted
+    let isUpright = overview.slant < Self.slants.ofFans
     let isBlotted = isUpright && !(blotted + crowded(ended.filter { !$0.isRoutine }, least: 6)).isEmpty
     guard isBlotted || Knots(on: overview.order, of: story).areMany(among: ended, each: isUpright ? 0 : 0.5) else {
       return []
@@ -123,7 +130,7 @@ struct PlainStrip {
   private static func votesOfVictories(in overview: Overview) -> [Arrow] {
     let story = overview.story
     guard story.dialect.capabilities.hasVotes,
-      Double(story.typicalLatency.microseconds) * overview.time.scale < ArrowLayouter.steep
+      overview.slant < ArrowLayouter.steep
     else { return [] }
     // A pre-vote comes before the candidacy, and a late vote after the victory.
     let reach = story.typicalLatency * 4

@@ -38,7 +38,7 @@ struct TextureForm {
       && (!story.showsGist || story.caption.focus != nil
         || !isFlapping && story.facts.elections.count > Self.mostElections)
     // Why links that fail unseat a leader is seen only in the messages of one election; and in a short run one would be a smear.
-    let isShort = Double(story.typicalLatency.microseconds) * plain.time.scale > 2
+    let isShort = plain.slant > 2
     let hasPassage = mayEnlarge && story.showsGist && (isFlapping && !isEnlarged || isShort)
     let arranged = hasPassage ? EnlargedGist(Gist(of: story), in: plain) : nil
     let fewer = arranged == nil && !isEnlarged ? plain.withFewFollowers : nil

@@ -25,7 +25,7 @@ extension ZoomWindow {
 
   /// Whether the messages of an overview stand too upright to be followed.
   static func isSteep(_ overview: Overview) -> Bool {
-    Double(overview.story.typicalLatency.microseconds) * overview.time.scale < slanted
+    overview.slant < slanted
   }
 
   /// The exchanges in a row of which the weightiest remarks tell, with the faults between them, where they are few enough to be followed;

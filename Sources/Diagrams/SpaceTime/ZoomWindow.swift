@@ -19,7 +19,7 @@ struct ZoomWindow: Hashable {
   /// nil when the messages of the overview are slanted and few enough to be read there, or little happens.
   static func busiest(in overview: Overview) -> ZoomWindow? {
     let (story, span) = (overview.story, overview.time.shownLength.microseconds)
-    let isSteep = Double(story.typicalLatency.microseconds) * overview.time.scale < (story.nodes.count > 5 ? 40 : 22)
+    let isSteep = overview.slant < (story.nodes.count > 5 ? 40 : 22)
     guard isSteep || overview.arrows.count(where: { !$0.isRoutine }) > mostMessages else { return nil }
     if let told = ofChains(in: overview) { return (told.to - told.from).microseconds > span * 2 / 5 ? nil : told }
     let moments = moments(in: story)

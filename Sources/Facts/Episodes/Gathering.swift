@@ -1,15 +1,16 @@
 package import Timelines
 
-/// A node of a simulated run has messages of one type and term from several others, and acts: it tells several something else, or decides.
+/// A node of a simulated run has messages of one type and term from several others, and acts: it tells several something else, decides or leads.
 package struct Gathering: Hashable, Fact {
   package let node: NodeID
   package let at: Instant
-  package let type: LabelID
+  /// Nil for all that it has heard, where it decides by a timer.
+  package let type: LabelID?
   /// Of each other node the first such message that has come, in order of arrival.
   package let messages: [MessageID]
   /// What each of them says.
   package let details: [LabelID]
-  /// The type of what the node sends as the last one arrives; nil where it decides or commits.
+  /// The type of what the node sends as the last one arrives; nil where it decides, commits or leads.
   package let next: LabelID?
 
   package var claim: Claim {
@@ -23,52 +24,70 @@ package struct Gathering: Hashable, Fact {
 }
 
 extension RunFacts {
-  /// The steps by which one node comes to its first decision or commit, in order: the first honest node to get there after a message,
-  /// and after a lie if any is told. None where it has fallen before, or where more than one command may be under way. O(events).
+  /// The steps by which one node comes to decide, commit or lead, in order: the first honest node to do so after the first outage, and
+  /// after a lie if any is told. None where it has fallen itself, or where the messages of two commands may be mixed.
   package var gatherings: [Gathering] {
-    guard !isImported, begin == .zero, let (last, arrivals) = firstInformedDecision() else { return [] }
-    let (node, end) = (timeline.events[last].node, timeline.events[last].time)
-    guard requests.count(where: { $0.at <= end }) < 2,
-      !outages.contains(where: { $0.node == node && $0.stretch.from <= end })
+    guard !isImported, begin == .zero, let (goal, arrivals) = firstInformedGoal(), let last = arrivals.last,
+      !outages.contains(where: { $0.node == goal.node && $0.stretch.from <= goal.time })
     else { return [] }
-    func gathering(upTo place: Int, at: Instant, next: LabelID?) -> Gathering? {
-      let model = message(timeline.events[arrivals[place]].message)
-      var senders: Set<NodeID> = []
-      let alike = arrivals[...place].map { timeline.events[$0].message }.filter {
-        message($0).type == model.type && message($0).term == model.term && senders.insert(message($0).source).inserted
-      }
-      guard alike.count > 1 else { return nil }
-      return Gathering(
-        node: node, at: at, type: model.type, messages: alike, details: alike.map { message($0).detail }, next: next)
+    let isByTimer = timeline.events[last].time < goal.time
+    let final = isByTimer ? allHeard(arrivals, by: goal) : gathering(endingWith: arrivals[...], next: nil)
+    if goal.kind == .state { return isByTimer ? [] : [final].compactMap(\.self) }
+    guard requests.count(where: { $0.at <= goal.time }) < 2 else { return [] }
+    let steps = arrivals.indices.filter { timeline.events[arrivals[$0]].time < goal.time }.map { place in
+      broadcast(setOffBy: arrivals[place]).flatMap { gathering(endingWith: arrivals[...place], next: $0) }
     }
-    let steps = arrivals.indices.compactMap { place -> Gathering? in
-      let arrival = timeline.events[arrivals[place]]
-      let step = timeline.events[(arrivals[place] + 1)...].prefix {
-        $0.time == arrival.time && $0.node == node && $0.kind != .receive
-      }
-      let sent = step.filter { $0.kind == .send }.map { message($0.message).type }
-      guard arrival.time < end, sent.count > 1, Set(sent).count == 1, sent[0] != message(arrival.message).type else {
-        return nil
-      }
-      return gathering(upTo: place, at: arrival.time, next: sent[0])
-    }
-    return steps + [gathering(upTo: arrivals.count - 1, at: end, next: nil)].compactMap(\.self)
+    return (steps + [final]).compactMap(\.self)
   }
 
-  /// The place of that event, and those of the arrivals from others at its node before it; nil after more of them than a remark is worth.
-  private func firstInformedDecision() -> (event: Int, arrivals: [Int])? {
+  /// That event, and the places of the arrivals from others at its node before it. Only the first 5,000 events are looked at: of a
+  /// longer run there is more to tell.
+  private func firstInformedGoal() -> (goal: Event, arrivals: [Int])? {
     var arrivals: [NodeID: [Int]] = [:]
     var misled: Set<NodeID> = []
+    let earliest = outages.first?.stretch.from ?? .zero
     for (index, event) in timeline.events.prefix(5_000).enumerated() where event.time <= end {
       if event.kind == .receive, message(event.message).source != event.node {
         arrivals[event.node, default: []].append(index)
         if message(event.message).lie != nil { misled.insert(event.node) }
       }
-      guard event.kind == .decide || event.kind == .commit, let own = arrivals[event.node],
-        !liars.contains(where: { $0.node == event.node })
+      guard event.kind == .decide || event.kind == .commit || event.kind == .state && event.role == .leader,
+        event.time >= earliest, let own = arrivals[event.node], !liars.contains(where: { $0.node == event.node })
       else { continue }
-      if misled.isEmpty || misled.contains(event.node) { return (index, own) }
+      if misled.isEmpty || misled.contains(event.node) { return (event, own) }
     }
     return nil
+  }
+
+  /// Of the messages like the last of `arrivals`; nil where they are from one node, or where the last is from none that is new.
+  private func gathering(endingWith arrivals: ArraySlice<Int>, next: LabelID?) -> Gathering? {
+    guard let last = arrivals.last.map({ timeline.events[$0] }) else { return nil }
+    let model = message(last.message)
+    var senders: Set<NodeID> = []
+    let alike = arrivals.map { timeline.events[$0].message }.filter {
+      message($0).type == model.type && message($0).term == model.term && senders.insert(message($0).source).inserted
+    }
+    guard alike.count > 1, alike.last == last.message else { return nil }
+    return Gathering(
+      node: last.node, at: last.time, type: model.type, messages: alike, details: alike.map { message($0).detail },
+      next: next)
+  }
+
+  /// Nil unless several nodes have sent one message each.
+  private func allHeard(_ arrivals: [Int], by goal: Event) -> Gathering? {
+    let all = arrivals.map { timeline.events[$0].message }
+    guard all.count > 1, Set(all.map { message($0).source }).count == all.count else { return nil }
+    return Gathering(
+      node: goal.node, at: goal.time, type: nil, messages: all, details: all.map { message($0).detail }, next: nil)
+  }
+
+  /// The type of what a node sends to several as a message of another type arrives; nil where it sends no such thing, or more.
+  private func broadcast(setOffBy place: Int) -> LabelID? {
+    let arrival = timeline.events[place]
+    let step = timeline.events[(place + 1)...].prefix {
+      $0.time == arrival.time && $0.node == arrival.node && $0.kind != .receive
+    }
+    let sent = step.filter { $0.kind == .send }.map { message($0.message).type }
+    return sent.count > 1 && Set(sent).count == 1 && sent[0] != message(arrival.message).type ? sent[0] : nil
   }
 }

@@ -53,7 +53,8 @@ extension Story {
 
   func honestAgreementRemarks() -> [Draft] {
     guard case .agreed(let decision) = honestOutcome,
-      let last = facts.decided.last(where: { step in !facts.liars.contains { $0.node == step.node } })
+      let node = decision.nodes.last(where: { !facts.liars.map(\.node).contains($0) }),
+      let last = facts.decided.first(where: { $0.node == node })
     else { return [] }
     return [Draft(HonestAgree(decision: decision, liars: facts.liars), at: last.at, Weight.allDecide)]
   }

@@ -1,14 +1,14 @@
 import Facts
 import Timelines
 
-/// "C has “prepare” from four others, and sends “commit”", "B has “passed on” from six others: five say attack, one retreat."
+/// "C has “prepare” from four others, and sends “commit”", "B has heard from six others: five say attack, one retreat."
 struct Gathers: Remark {
   let gathering: Gathering
 
   func told(in words: Wording) -> Prose {
     func named(_ type: LabelID) -> String { "“\(words.type(words.text(type), limit: 20))”" }
     let has =
-      "\(words.name(gathering.node)) has \(named(gathering.type)) from \(Wording.word(gathering.messages.count)) others"
+      "\(words.name(gathering.node)) has \(gathering.type.map(named) ?? "heard") from \(Wording.word(gathering.messages.count)) others"
     guard let next = gathering.next else { return say("", has, (tally(words).map { ": \($0)" } ?? "") + ".") }
     return say("\(has)\(tally(words).map { " (\($0))" } ?? ""), and ", "sends \(named(next))", ".")
   }
