@@ -45,7 +45,7 @@ public struct FigureOptions: Sendable {
   public var callouts = true
   /// Whether the parts of a long space-time diagram in which most happens are enlarged below it.
   public var enlargements = true
-  /// Whether a space-time diagram of a whole simulated run of five to twelve nodes draws only the messages that decide it, and counts the others.
+  /// Whether a space-time diagram of a whole simulated run of four to twelve nodes draws only the messages that decide it, and counts the others.
   public var gist = true
   /// Which logical clock a space-time diagram writes where messages leave and arrive; nil for none.
   public var stamps: Stamps?

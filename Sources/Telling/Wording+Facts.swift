@@ -38,7 +38,7 @@ extension Wording {
     let (source, term) = (name(message.source), term(message.term))
     switch message.messageClass {
     case .ok, .no, .yes: return "\(source) answers \(answered(message, by: node)) with \(term)"
-    case .ask: return "\(source) asks \(name(node)) for its \(vote.one) in \(term)"
+    case .ask where dialect.capabilities.hasVotes: return "\(source) asks \(name(node)) for its \(vote.one) in \(term)"
     default:
       let type = type(of: message, limit: 20)
       return "\(possessive(message.source)) \(type.isEmpty ? "message" : type) of \(term) reaches \(name(node))"

@@ -80,6 +80,12 @@ struct CausalChainTests: SpaceTimeCases {
     }
   }
 
+  @Test func `a picture without remarks has the same messages`() throws {
+    for (run, call) in try runs(of: "pbft-lying-primary") {
+      #expect(try drawn(in: scene(run) { $0.callouts = false }) == drawn(in: scene(run)), "\(call)")
+    }
+  }
+
   @Test func `the enlargement is of the takeover that the headline tells`() throws {
     for (run, call) in try runs(of: "kubernetes-lease") + runs(of: "bully-crash") {
       let fault = try #require(run.events.first { $0.kind == .crash || $0.kind == .partition })

@@ -29,7 +29,9 @@ struct UsualCaseTests: SpaceTimeCases {
       }
       // A disc stands for one remark, or for several: "6–7".
       let ranges = discs.map { $0.text.string.split(separator: "–").compactMap { Int($0) } }
-      #expect(ranges.contains { ($0[0]...$0[$0.count - 1]).contains(number + 1) }, "\(name) --seed \(seed)")
+      // Those of one instant may share a number.
+      let numbers = Set(said[...number].map(\.at)).count...(number + 1)
+      #expect(ranges.contains { ($0[0]...$0[$0.count - 1]).overlaps(numbers) }, "\(name) --seed \(seed)")
     }
     #expect(enlarged > 3)
   }

@@ -26,7 +26,7 @@ enum GroupsFigure {
     let (page, caption) = (Page(options), Caption(of: seen))
     let rows = GroupRows(history, seen, width: options.width, canvas)
     let (headline, callouts) = (
-      options.headline ?? caption.headline, options.callouts ? caption.callouts.joinedByInstant : []
+      options.headline ?? caption.headline, options.callouts ? caption.callouts.withoutEchoes.joinedByInstant : []
     )
     var y = page.drawHeader(headline, options.subtitle ?? caption.subtitle, on: &canvas) - 8
     y = rows.drawDiscs(callouts, page, from: y, on: &canvas)

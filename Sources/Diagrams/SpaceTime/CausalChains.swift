@@ -48,7 +48,7 @@ struct CausalChains {
 
   /// What leaves in a step, without copies, and unless all tell all the same and nobody lies in that.
   func sequel(of step: NodeStep) -> [Arrow] {
-    (causality.sent[step] ?? []).filter { !$0.isDuplicate && ($0.isTelling || round(of: $0).isEmpty) }
+    (causality.sent[step] ?? []).filter { !$0.isDuplicate && ($0.isTelling || $0.lie != nil || round(of: $0).isEmpty) }
   }
 
   /// The messages that bring a step about, in order of sending: the one that sets it off, those that its node has counted with that,
@@ -131,14 +131,14 @@ struct CausalChains {
   ///
   /// What goes wrong and the chain of the weightiest remark always stay. Then come, as far as they make few ``Knots``: the chains of
   /// the other remarks, what is sent in these steps, the chains of all other changes, and one line of what each of those sends.
-  func untangling(_ arrows: [Arrow], on lanes: [NodeID], told callouts: [Callout]) -> [Arrow]? {
+  func untangling(_ arrows: [Arrow], on lanes: [NodeID]) -> [Arrow]? {
     var choice = Choice(knots: Knots(on: lanes, of: story), left: Set(arrows))
     guard choice.knots.areMany(among: arrows) else { return nil }
     func nearestFirst(_ step: NodeStep) -> [Arrow] {
       let lines = sequel(of: step).filter { !$0.isDoomed }
       return lines.sorted { abs(lanes.way(of: $0)) < abs(lanes.way(of: $1)) }
     }
-    let told = callouts.sorted { story.weight(of: $0) > story.weight(of: $1) }.compactMap(step)
+    let told = story.told.sorted { story.weight(of: $0) > story.weight(of: $1) }.compactMap(step)
     for arrow in wrongs(among: arrows, told: told) { choice.offer(withQuestion(arrow)) }
     // A remark that counts messages has them all.
     for step in story.facts.gatherings where told.contains(NodeStep(node: step.node, at: step.at)) {
@@ -198,6 +198,11 @@ private struct Choice {
 }
 
 extension DrawnRun {
+  /// The remarks by which messages are chosen, whether a picture prints them or not.
+  var told: [Callout] {
+    caption.callouts.filter { contains($0.at) && !$0.setsScene && $0.node.map(nodes.contains) != false }
+  }
+
   /// Its own weight; that of the remark which the headline is about outweighs all others together.
   func weight(of callout: Callout) -> Int { callout.at == caption.focus ? 100_000 : callout.weight }
 }

@@ -62,7 +62,7 @@ struct ChaptersForm {
       (style.isOverview, style.terms, style.axisName) = (false, plot.zoom.terms, index == 0 ? nil : "second plot")
       // An answer without its request would be a riddle.
       style.hasClients = style.hasClients && plot.zoom.part.localEvents.contains { $0.event.kind == .request }
-      let own = Array(discs.prefix(plot.overview.remarks.count))
+      let own = Array(discs.prefix { plot.zoom.part.contains($0.at) })
       discs = discs.dropFirst(own.count)
       let (panel, bottom) = plot.zoom.frame.drawPanel(style, plot.zoom.arrows, own, from: rows, page, on: &canvas)
       panels.append(panel)

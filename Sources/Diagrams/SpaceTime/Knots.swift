@@ -21,15 +21,21 @@ struct Knots {
 
   /// Whether lines have more than a dozen, and more than `each` for every one of them. O(arrows²).
   func areMany(among arrows: [Arrow], each: Double = 0.5) -> Bool {
-    Double(count(of: arrows)) > max(Double(Self.few), each * Double(arrows.count))
+    var left = max(Self.few, Int(each * Double(arrows.count)))
+    return arrows.indices.contains { index in
+      left -= count(of: arrows[index], beside: arrows[..<index])
+      return left < 0
+    }
   }
 
   /// How many `arrows` add to those of `drawn`.
   func count(of arrows: [Arrow], beside drawn: [Arrow] = []) -> Int {
-    arrows.enumerated().reduce(0) { sum, next in
-      let crossings = [drawn[...], arrows[..<next.offset]].joined().count { cross($0, next.element) }
-      return sum + crossings + ribbons(passedBy: next.element)
-    }
+    let all = drawn + arrows
+    return all.indices.dropFirst(drawn.count).reduce(0) { $0 + count(of: all[$1], beside: all[..<$1]) }
+  }
+
+  private func count(of arrow: Arrow, beside others: ArraySlice<Arrow>) -> Int {
+    others.count { cross($0, arrow) } + ribbons(passedBy: arrow)
   }
 
   /// Whether a line would run along one of `drawn` that leaves with it, so that the two are seen as one.

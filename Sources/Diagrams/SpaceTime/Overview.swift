@@ -255,17 +255,22 @@ struct Overview {
     return frame
   }
 
-  /// Where ``CausalChains`` apply, of those alone if all messages would be a tangle, and without two lanes or more on which nothing is drawn.
+  /// Where ``CausalChains`` apply, and among three nodes without a gist: of those alone if all messages would be a tangle, and without two lanes or more on which nothing is drawn.
   func enlargement(of window: ZoomWindow) -> ZoomPanel? {
-    guard CausalChains.apply(to: story), story.sends(during: window) <= 2 * SpaceTimeFigure.mostArrows else {
+    let isOfThree = story.sparesCrowds && !story.allowsGist && order.count == 3
+    guard CausalChains.apply(to: story) || isOfThree, story.sends(during: window) <= 2 * SpaceTimeFigure.mostArrows
+    else {
       return ZoomPanel(window, of: story, order: order, start: time.start, width: options.width)
     }
-    let (part, told) = (story.part(from: window.from, to: window.to), callouts.filter { window.contains($0.at) })
+    let part = story.part(from: window.from, to: window.to)
     let whole = part.arrows.filter { window.contains($0.start) && window.contains($0.end) }
-    let chosen = CausalChains(in: part).untangling(whole, on: order, told: told)
+    let chosen = CausalChains(in: part).untangling(whole, on: order)
     let ends = (chosen ?? part.arrows).flatMap { [$0.source, $0.target] }
-    let needed = part.lanes(among: order, with: Set(ends + told.compactMap(\.node)))
-    let lanes = options.nodes.isEmpty && needed.count > 1 && needed.count + 1 < order.count ? needed : order
+    let needed = part.lanes(among: order, with: Set(ends + part.told.compactMap(\.node)))
+    // Only a wide one has room to say who is left out.
+    let lanes =
+      options.nodes.isEmpty && options.width - time.start > ZoomPanel.widestCaption && needed.count > 1
+        && needed.count + 1 < order.count ? needed : order
     var narrowed = story.narrowed(to: lanes)
     narrowed.showsChains = chosen != nil
     return ZoomPanel(window, of: narrowed, only: chosen, order: lanes, start: time.start, width: options.width)

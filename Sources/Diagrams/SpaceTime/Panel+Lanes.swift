@@ -169,6 +169,7 @@ extension Panel {
   /// Where no word can stand on a lane.
   func taken(on lane: Lane) -> [ClosedRange<Double>] {
     var blocked = axes.time.folds.map { ($0.start - 2)...($0.end + 2) }
+    blocked += lane.restarts.map(axes.time.position).map { ($0 - 4)...($0 + 4) }
     for pill in pills where pill.node == lane.node {
       if pill.isBracket { blocked += pill.changes.map { ($0 - 3)...($0 + 3) } }
       guard let rect = pill.rect else { continue }

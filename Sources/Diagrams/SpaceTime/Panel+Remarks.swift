@@ -41,10 +41,25 @@ extension Panel {
 
 extension DrawnRun {
   /// The remarks that get a disc each. An author's words are not mixed with others.
-  func numbered(_ callouts: [Callout]) -> [Callout] { facts.notes.isEmpty ? callouts.joinedByInstant : callouts }
+  func numbered(_ callouts: [Callout]) -> [Callout] {
+    facts.notes.isEmpty ? callouts.withoutEchoes.joinedByInstant : callouts
+  }
 }
 
 extension [Callout] {
+  /// Without the long reasons that an earlier one of them has given in the same words.
+  var withoutEchoes: [Callout] {
+    var reasons: Set<String> = []
+    return map { callout in
+      guard let reason = callout.text.spans.last?.text, reason.hasPrefix(": "), reason.count > 16,
+        !reasons.insert(reason).inserted
+      else { return callout }
+      var callout = callout
+      callout.text = Prose(callout.text.spans.dropLast() + [Prose.Span(".")])
+      return callout
+    }
+  }
+
   /// Those of one instant as one, as far as that fills about four lines of a column: their discs would have one place.
   var joinedByInstant: [Callout] {
     reduce(into: []) { joined, callout in

@@ -228,9 +228,13 @@ extension Panel {
     func line(_ from: Double, _ to: Double, _ near: Double, _ far: Double) -> Path {
       .line(axes.point(along: from, across: near), axes.point(along: to, across: far))
     }
+    let span = pill.changes[0]...pill.changes[pill.changes.count - 1]
+    // Where time runs down a pill is broader than its lane, and interrupts the line.
+    let covered = axes.orientation == .down ? pill.rect.map { $0.minY...$0.maxY } : nil
+    let edges = covered.map { Intervals.gaps(in: span, without: [$0]) } ?? [span]
     let lines =
       ticks.map { line($0, $0, across - half, across + half) }
-      + [line(pill.changes[0], pill.changes[pill.changes.count - 1], across + half, across + half)]
+      + edges.map { line($0.lowerBound, $0.upperBound, across + half, across + half) }
     // Above ribbons, and below the signs of crashes and restarts.
     for path in lines { canvas.stroke(path, style.paper, width: 3.4, Tag(.halo), in: .lane) }
     for path in lines {

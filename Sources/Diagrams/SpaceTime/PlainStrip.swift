@@ -57,7 +57,7 @@ struct PlainStrip {
     let (story, all) = (overview.story, lines)
     guard CausalChains.apply(to: story), overview.options.enlargements,
       overview.slant >= ArrowLayouter.steep,
-      let chosen = CausalChains(in: story).untangling(all, on: overview.order, told: overview.callouts)
+      let chosen = CausalChains(in: story).untangling(all, on: overview.order)
     else { return nil }
     overview = overview.loosening(chosen).showing(chains: chosen)
     (lines, ticks) = (chosen, RoundTicks())
@@ -79,8 +79,7 @@ struct PlainStrip {
     let ticked = betterTicked
     ticks = ticks.adding(ticked)
     let surplus = allToAll.intersection(lines.map(\.message)).subtracting(ticked.map(\.message))
-    let spared = surplus.union(ticked.map(\.message))
-    lines.removeAll { spared.contains($0.message) }
+    lines.removeAll { [ticked = Set(ticked)] in surplus.contains($0.message) || ticked.contains($0) }
     leftOut = Self.legend(counting: (routine, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
   }
 
@@ -98,7 +97,9 @@ struct PlainStrip {
     let ended = lines.filter { story.contains($0.end) && ($0.fate == .received || $0.isLost) }
     // Routine runs in parallel, and among three lanes little crosses: it takes twice as many.
     let blotted = crowded(ended, least: 16)
-    guard overview.order.count > 3 else { return blotted.filter { !isWrong($0) || zoom.arrows.contains($0) } }
+    guard overview.order.count > 3 || zoom.part.showsChains else {
+      return blotted.filter { !isWrong($0) || zoom.arrows.contains($0) }
+    }
     let isUpright = overview.slant < Self.slants.ofFans
     let isBlotted = isUpright && !(blotted + crowded(ended.filter { !$0.isRoutine }, least: 6)).isEmpty
     guard isBlotted || Knots(on: overview.order, of: story).areMany(among: ended, each: isUpright ? 0 : 0.5) else {
@@ -108,7 +109,7 @@ struct PlainStrip {
     let alone = Set(wrong).subtracting(crowded(wrong, least: 4))
       .subtracting(GistStrip.commonLosses(among: wrong, in: overview))
     let chains = CausalChains(in: story)
-    let awaited = overview.callouts.compactMap(chains.step).map(chains.chain).filter { chain in
+    let awaited = story.told.compactMap(chains.step).map(chains.chain).filter { chain in
       chain.count <= 7 && !chain.contains(where: zoom.arrows.contains)
         && chain.contains { $0.isDoomed || $0.end - $0.start > story.typicalLatency * 4 }
     }

@@ -29,6 +29,7 @@ struct RightFrame {
     let length = width - Metrics.rightEnd - start
     let arrows = folding?.arrows ?? []
     var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
+    if story.showsChains { drawn += story.told.map(\.at) }
     if story.showsGist {
       // Before a tear there is room for the word in a leader's ribbon, for those on a commit, for the disc of a remark, and round a
       // broken rule.

@@ -50,7 +50,7 @@ enum SpaceTimeFigure {
     guard story.showsGist else {
       guard isStrip(overview) else { return TextureForm(overview).scene(canvas) }
       let shorter = mayTrim ? story.withoutSilentEnd.map { Overview($0, options, canvas) } : nil
-      return StripForm(shorter ?? overview, in: story).scene(canvas)
+      return StripForm(shorter.flatMap { isStrip($0) ? $0 : nil } ?? overview, in: story).scene(canvas)
     }
     if let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
     let later = mayTrim ? overview.story.afterFirstElection : nil

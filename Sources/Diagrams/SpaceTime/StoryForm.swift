@@ -42,7 +42,7 @@ struct StoryForm {
       guard let plan = way.plan() else { continue }
       let form = StoryForm(
         story: story, whole: whole, options: options, plan: plan,
-        callouts: plan.grid.hasMargin ? callouts : story.numbered(callouts))
+        callouts: plan.grid.hasMargin ? callouts.withoutEchoes : story.numbered(callouts))
       let (scene, panels) = form.scene(canvas)
       guard form.isLabelled(scene, panels) else {
         if !plan.grid.hasMargin || story.nodes.count <= 3 { first = first ?? scene }
@@ -205,7 +205,8 @@ struct StoryForm {
 
   private func drawNames(of run: DrawnRun, _ axes: Axes, _ top: Double, on canvas: inout Canvas) {
     let names = axes.lanes.map { story.timeline.name($0) }
-    let room = axes.positions.count > 1 ? axes.positions[1] - axes.positions[0] - 12 : 200
+    let edge = min(axes.positions[0], options.width - axes.positions[axes.positions.count - 1])
+    let room = min(axes.positions.count > 1 ? axes.positions[1] - axes.positions[0] - 12 : 200, 2 * (edge - 8))
     let shown = canvas.clipped(apart: names, size: Metrics.laneNameSize, width: room)
     for (index, (node, x)) in zip(axes.lanes, axes.positions).enumerated() {
       let name = names[index]

@@ -81,7 +81,10 @@ struct StoryPlan {
     let given = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     let orders = story.showsGist ? gists(of: story, given, isFixed: !options.nodes.isEmpty) : []
     let all = orders.first?.folding ?? Folding(story, minimumRepeats: 1)
-    guard let order = orders.first?.order ?? order(for: all.arrows, in: story, given) ?? (isForced ? given : nil) else {
+    guard
+      let order = orders.first?.order ?? order(for: all.arrows, in: story, given)
+        ?? (isForced || !options.enlargements ? given : nil)
+    else {
       return []
     }
     func way(_ folding: Folding, _ grid: Grid, tilt: Double = tilts.least) -> Way {

@@ -185,7 +185,7 @@ struct ZoomPanel {
   private static let funnelHeight = 22.0
   private static let captionLeading = 13.0
   /// About 75 letters.
-  private static let widestCaption = 390.0
+  static let widestCaption = 390.0
 
   private func drawFunnel(
     under overview: RightFrame, _ caption: [String], from y: Double, to top: Double, on canvas: inout Canvas

@@ -8,7 +8,7 @@ extension ZoomWindow {
     let story = overview.story
     guard CausalChains.apply(to: story) else { return nil }
     let longest = story.typicalLatency * CausalChains.reach
-    let tales = overview.callouts.compactMap { tale(of: $0, in: story) }
+    let tales = story.told.compactMap { tale(of: $0, in: story) }
     var best: (score: Int, window: ZoomWindow)?
     for first in tales.indices {
       var (window, arrows, weight) = (tales[first].window, Set<Arrow>(), 0)
@@ -23,15 +23,17 @@ extension ZoomWindow {
         if arrows.count > 2, score > best?.score ?? 0 { best = (score, window) }
       }
     }
-    let window = best?.window.withAir(in: overview)
-    return story.caption.focus.map { window?.contains($0) } == false ? nil : window
+    guard let window = best?.window.withAir(in: story), story.caption.focus.map(window.contains) != false else {
+      return nil
+    }
+    return overview.enlargement(of: window) == nil ? nil : window
   }
 
   /// With the remarks right beside it, the changes right before it, and half a latency on either side. In less than four latencies, lines would run along the
   /// lanes that they pass.
-  private func withAir(in overview: Overview) -> ZoomWindow {
-    let (story, latency) = (overview.story, overview.story.typicalLatency)
-    let near = (overview.callouts.map(\.at) + story.changes.filter { story.from < $0 && $0 < from }).filter {
+  private func withAir(in story: DrawnRun) -> ZoomWindow {
+    let latency = story.typicalLatency
+    let near = (story.told.map(\.at) + story.changes.filter { story.from < $0 && $0 < from }).filter {
       from - latency * 2 < $0 && $0 < to + latency
     }
     let (first, last) = (near.reduce(from, min), near.reduce(to, max))

@@ -24,7 +24,7 @@ package struct Gathering: Hashable, Fact {
 }
 
 extension RunFacts {
-  /// The steps by which one node comes to decide, commit or lead, in order: the first honest node to do so after the first outage, and
+  /// The steps by which one node comes to decide, commit or lead, those of its last term in order: the first honest node to do so after the first outage, and
   /// after a lie if any is told. None where it has fallen itself, or where the messages of two commands may be mixed.
   package var gatherings: [Gathering] {
     guard !isImported, begin == .zero, let (goal, arrivals) = firstInformedGoal(), let last = arrivals.last,
@@ -37,7 +37,8 @@ extension RunFacts {
     let steps = arrivals.indices.filter { timeline.events[arrivals[$0]].time < goal.time }.map { place in
       broadcast(setOffBy: arrivals[place]).flatMap { gathering(endingWith: arrivals[...place], next: $0) }
     }
-    return (steps + [final]).compactMap(\.self)
+    let term = message(timeline.events[last].message).term
+    return steps.compactMap(\.self).filter { message($0.messages[0]).term == term } + [final].compactMap(\.self)
   }
 
   /// That event, and the places of the arrivals from others at its node before it. Only the first 5,000 events are looked at: of a
@@ -73,10 +74,12 @@ extension RunFacts {
       next: next)
   }
 
-  /// Nil unless several nodes have sent one message each.
+  /// Nil unless several nodes have sent one message each, and most of them say what is decided: else the node has gone by another rule.
   private func allHeard(_ arrivals: [Int], by goal: Event) -> Gathering? {
     let all = arrivals.map { timeline.events[$0].message }
-    guard all.count > 1, Set(all.map { message($0).source }).count == all.count else { return nil }
+    guard all.count > 1, Set(all.map { message($0).source }).count == all.count, goal.kind == .decide,
+      2 * all.count(where: { message($0).detail == goal.label }) > all.count
+    else { return nil }
     return Gathering(
       node: goal.node, at: goal.time, type: nil, messages: all, details: all.map { message($0).detail }, next: nil)
   }

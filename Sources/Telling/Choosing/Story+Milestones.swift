@@ -60,17 +60,15 @@ extension Story {
 
   /// A few of each kind; all have their marks.
   func milestoneRemarks() -> [Draft] {
-    var told: [[TakesStep]] = facts.dialect.milestones.map { _ in [] }
+    var told = facts.dialect.milestones.map { _ in 0 }
     let samples = Dictionary(grouping: facts.milestones, by: \.rank).mapValues(Self.samples)
     return facts.milestones.compactMap { milestone in
-      let (tells, index) = (tells(milestone), told[milestone.rank].count)
+      let (tells, index) = (tells(milestone), told[milestone.rank])
       guard tells != .never, samples[milestone.rank]?.dropFirst(index).first == milestone else { return nil }
-      var step = TakesStep(milestone: milestone)
-      step.isExplained = told[milestone.rank].first.map { isOfShown($0) && step.echoes($0, in: words) } ?? false
-      told[milestone.rank].append(step)
+      told[milestone.rank] += 1
       let weight = Weight.milestone(rank: milestone.rank, index: index, canHead: tells == .headline)
       let less = tells == .calm && !isCalm ? Weight.lessForRoutineStep : 0
-      return Draft(step, at: milestone.at, node: milestone.node, weight - less)
+      return Draft(TakesStep(milestone: milestone), at: milestone.at, node: milestone.node, weight - less)
     }
   }
 }

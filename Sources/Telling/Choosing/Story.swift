@@ -105,7 +105,7 @@ struct Story {
     if hasRoom, !facts.hasRoles || hasOffices && facts.leaderships.isEmpty, facts.liars.isEmpty {
       drafts += lossRemarks()
     }
-    drafts += gatheringRemarks(beside: drafts)
+    drafts += gatheringRemarks(beside: withoutRepeats(drafts))
     // What was over when the part that is told begins is no news.
     return withoutRepeats(drafts.filter { $0.at >= facts.begin && isShown($0.node) && isOfShown($0.sentence) })
   }

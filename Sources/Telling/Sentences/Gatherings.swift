@@ -9,7 +9,7 @@ struct Gathers: Remark {
     func named(_ type: LabelID) -> String { "“\(words.type(words.text(type), limit: 20))”" }
     let has =
       "\(words.name(gathering.node)) has \(gathering.type.map(named) ?? "heard") from \(Wording.word(gathering.messages.count)) others"
-    guard let next = gathering.next else { return say("", has, (tally(words).map { ": \($0)" } ?? "") + ".") }
+    guard let next = gathering.next else { return tally(words).map { say("", has, ": \($0).") } ?? say(has + ".") }
     return say("\(has)\(tally(words).map { " (\($0))" } ?? ""), and ", "sends \(named(next))", ".")
   }
 

@@ -4,14 +4,6 @@ import Timelines
 /// "C installs the snapshot up to entry 8: three chunks": the node, and its own words.
 struct TakesStep: Headline, Remark {
   let milestone: Milestone
-  /// Whether an earlier remark has what stands behind its colon.
-  var isExplained = false
-
-  /// Whether another node or deed has the same explanation.
-  func echoes(_ other: TakesStep, in words: Wording) -> Bool {
-    let (own, others) = (parts(words), other.parts(words))
-    return own.rest == others.rest && own.deed != others.deed
-  }
 
   private func parts(_ words: Wording) -> (deed: String, rest: String) {
     let text = words.text(milestone.text, limit: 160)
@@ -31,7 +23,7 @@ struct TakesStep: Headline, Remark {
 
   func told(in words: Wording) -> Prose {
     let (deed, rest) = parts(words)
-    return say("", deed, isExplained ? "." : rest + ".")
+    return say("", deed, rest + ".")
   }
 }
 

@@ -37,7 +37,7 @@ struct SpreadLesson: Headline {
   /// "after six rounds", "by 136 ms".
   private var lasting: String {
     if let lastRound = spread.lastRound { return "after \(Wording.count(lastRound, "round"))" }
-    return "by \(spread.spread.stretch.to)"
+    return spread.spread.reached(at: spread.spread.stretch.to)
   }
 
   /// "Two of eight nodes believe another version: A lies".
@@ -143,5 +143,13 @@ struct SpreadLesson: Headline {
       Wording.capitalised("\(cut) holds the news back \(until); \(all)"),
       Wording.capitalised("\(cut) holds the news back \(until)"),
     ]
+  }
+}
+
+extension Spread {
+  /// "by 136 ms"; of news that comes up late in a run, where that would hide how quickly it spreads, "within 25 ms".
+  func reached(at instant: Instant) -> String {
+    let isLate = !stretch.isEarlier && stretch.from - .zero > stretch.length * 4 && stretch.from < instant
+    return isLate ? "within \(instant - stretch.from)" : "by \(instant)"
   }
 }

@@ -32,7 +32,7 @@ struct SpreadRemarks: Sentence {
       }
       return nil
     }
-    let when = spread.halfRound.map { "by round \($0)" } ?? "by \(half)"
+    let when = spread.halfRound.map { "by round \($0)" } ?? spread.spread.reached(at: half)
     guard let before = spread.beforeHalf else { return say("", "Half know \(when).") }
     // Where nothing ever lands in vain, the price says it.
     if spread.traffic.ended == spread.traffic.useful { return say("", "Half know \(when).") }
