@@ -258,7 +258,7 @@ extension Panel {
     return obstacles
   }
 
-  /// Pills and their brackets, walls, folds and lanes.
+  /// Pills and their brackets, walls, folds, lanes and their tints.
   private var solids: [Rect] {
     let bars = walls.flatMap { wall in
       let (near, far) = (wall.across.lowerBound, wall.across.upperBound)
@@ -269,7 +269,8 @@ extension Panel {
         }
     }
     let folds = axes.time.folds.map {
-      axes.rect(along: $0.start, $0.end, across: breadth.near, breadth.far).inset(by: -2.6)
+      axes.rect(along: $0.start, $0.end, across: min(breadth.near, style.tearsFrom ?? .infinity), breadth.far).inset(
+        by: -2.6)
     }
     let lines = axes.lanes.flatMap { node in
       (lanes[node]?.stretches ?? []).map { stretch in
@@ -282,6 +283,6 @@ extension Panel {
       let (across, half) = (axes.across(pill.node), style.ribbon + 1.3)
       return axes.rect(along: pill.changes.first ?? 0, pill.changes.last ?? 0, across: across - half, across + half)
     }
-    return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines
+    return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + preparedBands
   }
 }

@@ -110,10 +110,12 @@ struct PlainStrip {
       .subtracting(GistStrip.commonLosses(among: wrong, in: overview))
     let chains = CausalChains(in: story)
     let awaited = story.told.compactMap(chains.step).map(chains.chain).filter { chain in
-      chain.count <= 7 && !chain.contains(where: zoom.arrows.contains)
+      chain.count <= 7 && !chain.contains { zoom.part.contains($0.start) }
         && chain.contains { $0.isDoomed || $0.end - $0.start > story.typicalLatency * 4 }
     }
-    let kept = Set((alone + (awaited.first ?? [])).map(\.message))
+    // What a liar holds back is too long for an enlargement.
+    let late = wrong.filter { $0.lie == .delay }
+    let kept = Set([Array(alone), awaited.first ?? [], late.count <= 8 ? late : []].joined().map(\.message))
     return ended.filter { !kept.contains($0.message) }
   }
 

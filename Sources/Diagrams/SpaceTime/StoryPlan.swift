@@ -110,12 +110,15 @@ struct StoryPlan {
 
   /// The lanes of a story without a gist; nil where its lines are a tangle even so, and a strip can do with the key messages.
   private static func order(for arrows: [Arrow], in story: DrawnRun, _ given: [NodeID]) -> [NodeID]? {
-    guard story.mayRearrange, arrows.count <= SpaceTimeFigure.mostStoryArrows,
+    guard story.mayRearrange || CausalChains.apply(to: story), arrows.count <= SpaceTimeFigure.mostStoryArrows,
       Knots(on: given, of: story).areMany(among: arrows, each: 0)
     else { return given }
-    let other = LaneOrder.choices(for: story, given, arrows: arrows, isEven: true)[0].order
+    let other = story.mayRearrange ? LaneOrder.choices(for: story, given, arrows: arrows, isEven: true)[0].order : given
     let order = other.shortens(arrows, against: given) ? other : given
-    return CausalChains.apply(to: story) && Knots(on: order, of: story).areMany(among: arrows, each: 1) ? nil : order
+    // Four nodes that all tell all twice are the picture of the textbooks.
+    if order.count == 4, arrows.count <= 30 { return order }
+    let isTangle = Knots(on: order, of: story).areMany(among: arrows, each: order.count > 4 ? 1 : 2.5)
+    return isTangle && CausalChains.apply(to: story) ? nil : order
   }
 
   /// An order of the lanes with what it is worse than the best one, and the gist that goes with it.
