@@ -18,7 +18,7 @@ struct CausalChains {
 
   /// In latencies: how far back a chain is followed.
   static let reach: Int64 = 8
-  /// Beyond so many lines, only those are added of which a remark tells.
+  /// So many lines fill a plot. For what a remark tells, or a client or a timer sets off, it takes twice as many.
   static let crowd = 24
 
   /// Whether a picture of the run may do with them.

@@ -118,6 +118,13 @@ struct DrawnRun {
     return story
   }
 
+  /// The same story with some of its messages, to choose among; no panel is drawn of it.
+  func with(only arrows: [Arrow]) -> DrawnRun {
+    var story = self
+    story.arrows = arrows
+    return story
+  }
+
   /// The same story without the commits by which the other nodes learn of the first one of an entry, and without those of
   /// entries that nobody has asked for, unless a remark tells of them.
   func withFirstCommits() -> DrawnRun {

@@ -174,6 +174,9 @@ struct Overview {
     return limited(to: story, on: torn)
   }
 
+  /// The run without the messages in its folds, which may be millions.
+  var unfolded: DrawnRun { story.with(only: arrows) }
+
   /// The pixels by which a usual message advances.
   var slant: Double { Double(story.typicalLatency.microseconds) * time.scale }
 

@@ -25,8 +25,10 @@ struct PlainStrip {
 
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
-    let allToAll = plain.story.surplusOfAllToAll
-    let mayTear = plain.options.enlargements && CausalChains.apply(to: plain.story) && plain.slant < Self.slants.ofWords
+    let allToAll = plain.unfolded.surplusOfAllToAll
+    let mayTear =
+      plain.options.enlargements && CausalChains.apply(to: plain.story) && plain.slant < Self.slants.ofWords
+      && plain.arrows.count <= SpaceTimeFigure.mostStoryArrows
     // A few exchanges far apart are better all seen than one of them enlarged.
     let torn = (mayTear ? plain.torn(between: plain.arrows) : nil).flatMap {
       $0.slant >= Self.slants.ofWords ? $0 : nil
@@ -57,7 +59,7 @@ struct PlainStrip {
     let (story, all) = (overview.story, lines)
     guard CausalChains.apply(to: story), overview.options.enlargements,
       overview.slant >= ArrowLayouter.steep,
-      let chosen = CausalChains(in: story).untangling(all, on: overview.order)
+      let chosen = CausalChains(in: overview.unfolded).untangling(all, on: overview.order)
     else { return nil }
     overview = overview.loosening(chosen).showing(chains: chosen)
     (lines, ticks) = (chosen, RoundTicks())
@@ -108,7 +110,7 @@ struct PlainStrip {
     let wrong = ended.filter { isWrong($0) && $0.fate != .lost(.down) && ($0.isDoomed || !zoom.arrows.contains($0)) }
     let alone = Set(wrong).subtracting(crowded(wrong, least: 4))
       .subtracting(GistStrip.commonLosses(among: wrong, in: overview))
-    let chains = CausalChains(in: story)
+    let chains = CausalChains(in: overview.unfolded)
     let awaited = story.told.compactMap(chains.step).map(chains.chain).filter { chain in
       chain.count <= 7 && !chain.contains { zoom.part.contains($0.start) }
         && chain.contains { $0.isDoomed || $0.end - $0.start > story.typicalLatency * 4 }

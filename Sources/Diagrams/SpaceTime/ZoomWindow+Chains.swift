@@ -26,7 +26,7 @@ extension ZoomWindow {
     guard let window = best?.window.withAir(in: story), story.caption.focus.map(window.contains) != false else {
       return nil
     }
-    return overview.enlargement(of: window) == nil ? nil : window
+    return (1...mostMessages).contains(overview.enlargement(of: window)?.arrows.count ?? 0) ? window : nil
   }
 
   /// With the remarks right beside it, the changes right before it, and half a latency on either side. In less than four latencies, lines would run along the

@@ -24,7 +24,7 @@ struct ZoomWindow: Hashable {
     if let told = ofChains(in: overview) { return (told.to - told.from).microseconds > span * 2 / 5 ? nil : told }
     let moments = moments(in: story)
     guard moments.count >= 4 else { return nil }
-    let surplus = story.surplusOfAllToAll
+    let surplus = overview.unfolded.surplusOfAllToAll
     let arrows = overview.arrows.filter { !surplus.contains($0.message) }
     let (starts, ends) = (arrows.map(\.start), arrows.map(\.end).sorted())
     /// A stretch is of no use where its messages hide each other.
@@ -110,7 +110,7 @@ struct ZoomWindow: Hashable {
   }
 
   /// More than this cannot be told apart in one enlargement.
-  private static let mostMessages = 64
+  static let mostMessages = 64
 
   /// With a twelfth more on either side, or what stamps and messages need, and with whole messages at its edges.
   private func framed(in story: DrawnRun) -> ZoomWindow {
