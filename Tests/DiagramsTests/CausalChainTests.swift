@@ -1,5 +1,7 @@
 import Diagrams
+import Facts
 import Scenes
+import Telling
 import Testing
 import Timelines
 
@@ -78,6 +80,20 @@ struct CausalChainTests: SpaceTimeCases {
         #expect(silences.contains { abs($0 - length) < 0.01 * length }, "\(call): \(tear)")
       }
     }
+  }
+
+  @Test(arguments: ["pbft", "reliable-broadcast"])
+  func `what a remark says is sent has a line`(name: String) throws {
+    var count = 0
+    for (run, call) in try runs(of: name) {
+      let lines = try drawn(in: scene(run))
+      for remark in Caption(of: RunFacts(of: run, in: library)).callouts where remark.text.plain.contains("and sends") {
+        let sent = run.events.filter { $0.kind == .send && $0.node == remark.node && $0.time == remark.at }
+        #expect(sent.contains { lines.contains(Int($0.message.index)) }, "\(call)")
+        count += 1
+      }
+    }
+    #expect(count > 1)
   }
 
   @Test func `a picture without remarks has the same messages`() throws {

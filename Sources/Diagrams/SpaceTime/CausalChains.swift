@@ -140,10 +140,7 @@ struct CausalChains {
     }
     let told = story.told.sorted { story.weight(of: $0) > story.weight(of: $1) }.compactMap(step)
     for arrow in wrongs(among: arrows, told: told) { choice.offer(withQuestion(arrow)) }
-    // A remark that counts messages has them all.
-    for step in story.facts.gatherings where told.contains(NodeStep(node: step.node, at: step.at)) {
-      choice.offer(arrows.filter { step.messages.contains(MessageID($0.message)) && !$0.isDuplicate })
-    }
+    for step in told { choice.offer(named(in: step, on: lanes)) }
     for step in told {
       if step == told.first { choice.offer(chain(to: step)) }
       choice.offer(chain(to: step), knotsEach: 1, upTo: 2 * Self.crowd)
@@ -167,6 +164,16 @@ struct CausalChains {
       choice.offer(Array(nearestFirst(step).prefix(1)), knotsEach: 1, upTo: (cause == nil ? 2 : 1) * Self.crowd)
     }
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
+  }
+
+  /// Where a remark counts what a node has gathered: all of that, and what the node sends then to the lanes beside it.
+  private func named(in step: NodeStep, on lanes: [NodeID]) -> [Arrow] {
+    guard let gathering = story.facts.gatherings.first(where: { $0.node == step.node && $0.at == step.at }) else {
+      return []
+    }
+    let sent = gathering.next == nil ? [] : causality.sent[step] ?? []
+    return heard(before: step).filter { gathering.messages.contains(MessageID($0.message)) }
+      + sent.filter { abs(lanes.way(of: $0)) == 1 && !$0.isDuplicate }
   }
 
   /// Losses by chance and lies, but no flood; of each equivocation two messages that differ; and the evidence that a remark cites.

@@ -1,4 +1,5 @@
 import Facts
+import Telling
 import Timelines
 
 /// The weightiest passage of a gist, enlarged, with the lanes of the strip or texture above it. Between those runs all that is lost by chance.
@@ -13,7 +14,11 @@ struct EnlargedGist {
   /// An ``Abdication``, of a duel what one acceptor sees, of a blocked commit both phases, and else the exchanges of which the weightiest remarks tell. Nil where
   /// no remark tells of any, or where they cannot be enlarged.
   init?(_ gist: Gist, in plain: Overview) {
-    let abdication = Abdication(in: plain.story).map { Self($0, in: plain) }
+    // Less than twice as large, without a lease and without the headline's moment, it would only repeat the overview.
+    let abdication = Abdication(in: plain.story).flatMap { lesson -> Self? in
+      let isWide = (lesson.window.to - lesson.window.from) * 2 > plain.time.shownLength
+      return isWide && lesson.lease == nil && plain.story.caption.focus == nil ? nil : Self(lesson, in: plain)
+    }
     if let lesson = abdication ?? Passage.duel(in: plain.story).flatMap({ Self(only: $0, in: plain) }) {
       self = lesson
       return

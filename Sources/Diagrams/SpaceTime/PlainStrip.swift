@@ -57,11 +57,15 @@ struct PlainStrip {
   /// Keeps the key messages alone, where all would be a tangle that is slanted enough to be read; returns the others, if it does.
   private mutating func takeChains() -> [Arrow]? {
     let (story, all) = (overview.story, lines)
-    guard CausalChains.apply(to: story), overview.options.enlargements,
-      overview.slant >= ArrowLayouter.steep,
-      let chosen = CausalChains(in: overview.unfolded).untangling(all, on: overview.order)
-    else { return nil }
-    overview = overview.loosening(chosen).showing(chains: chosen)
+    guard CausalChains.apply(to: story), overview.options.enlargements, overview.slant >= ArrowLayouter.steep else {
+      return nil
+    }
+    let chains = CausalChains(in: overview.unfolded)
+    guard let first = chains.untangling(all, on: overview.order) else { return nil }
+    // On other lanes, other lines are near.
+    overview = overview.loosening(first)
+    let chosen = chains.untangling(all, on: overview.order) ?? first
+    overview = overview.showing(chains: chosen)
     (lines, ticks) = (chosen, RoundTicks())
     let drawn = Set(chosen.map(\.message))
     return all.filter { !drawn.contains($0.message) }
