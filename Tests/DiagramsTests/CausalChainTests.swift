@@ -96,6 +96,11 @@ struct CausalChainTests: SpaceTimeCases {
     #expect(count > 1)
   }
 
+  @Test func `a run without messages is not torn to a sliver`() throws {
+    let scene = try scene(run(written: "protocol: total-order\nnodes: 5\nduration: 4s\n"))
+    #expect(boxes(in: scene) { $0.kind == .fold }.isEmpty && scene.truth.axis?.upperBound ?? 0 > 3_900_000)
+  }
+
   @Test func `a picture without remarks has the same messages`() throws {
     for (run, call) in try runs(of: "pbft-lying-primary") {
       #expect(try drawn(in: scene(run) { $0.callouts = false }) == drawn(in: scene(run)), "\(call)")

@@ -162,13 +162,16 @@ struct Overview {
     return overview.torn(between: chains) ?? overview
   }
 
-  /// The same without the longest pauses between these messages; nil where that gains less than a fifth, or would hide a remark.
+  /// The same without the longest pauses between these messages; nil where that gains less than a fifth, would hide a remark,
+  /// or leaves too little to fill the page.
   func torn(between lines: [Arrow]) -> Overview? {
     let torn = RightFrame(
       story, order: order, from: story.from, to: story.to, folding: (lines, [], []), start: time.start,
       width: options.width, gap: 0
     ).time
-    guard time.folds.isEmpty, torn.scale > 1.2 * time.scale, !callouts.contains(where: { torn.isFolded($0.at) }) else {
+    guard time.folds.isEmpty, lines.count > 2, torn.end > time.end - 1, torn.scale > 1.2 * time.scale,
+      !callouts.contains(where: { torn.isFolded($0.at) })
+    else {
       return nil
     }
     return limited(to: story, on: torn)
