@@ -35,7 +35,7 @@ extension Story {
   func violationRemarks() -> [Draft] {
     // One rule that is broken again and again is told once.
     let rules = Set(facts.violations.map(\.rule))
-    let told = facts.violations.count > 2 && rules.count == 1 && rules != [""] ? 1 : 3
+    let told = facts.violations.count > 2 && rules.count == 1 && !rules.contains(where: \.isEmpty) ? 1 : 3
     var drafts = facts.violations.prefix(told).map { violation in
       Draft(
         forbiddenRead(violation) ?? RuleBroken(violation: violation), at: violation.at,
