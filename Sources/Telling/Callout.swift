@@ -20,6 +20,8 @@ public struct Callout: Hashable, Sendable {
   public var tellsVacancy = false
   /// Whether it tells of a lost message. Its instant is that at which the message would have arrived; a picture has the cross earlier.
   public var tellsLoss = false
+  /// Whether it is a note that the author has written into the run, or counts such notes: it stays where remarks are switched off.
+  public var isAuthors = false
 
   /// `text` stands beside a picture: more than about 120 letters are a paragraph there.
   public init(at: Instant, node: NodeID? = nil, text: Prose, weight: Int) {

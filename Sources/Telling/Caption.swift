@@ -43,6 +43,7 @@ public struct Caption: Hashable, Sendable {
       var callout = Callout(remark, in: words)
       callout.setsScene = story.setsScene(remark, for: lesson.sentence)
       callout.isAftermath = story.isAftermath(remark, of: lesson.sentence)
+      callout.isAuthors = remark.sentence is AuthorNotes || remark.sentence is MoreNotes
       callout.tellsVacancy = remark.sentence is LongestVacancy
       callout.tellsLoss =
         remark.sentence is VotesLost || remark.sentence is RequestsLost || remark.sentence is MessageLost

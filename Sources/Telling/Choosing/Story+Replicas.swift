@@ -12,12 +12,10 @@ extension Story {
     if !losses.isEmpty { return WritesLost(losses: losses, reunion: reunion) }
     if last.stretch.isOpen {
       let keys = Count("keys that differ", store.differing.last?.count ?? last.mostKeys)
-      let down = facts.nodesDownAtEnd
-      let contents = facts.nodeIDs.filter { !down.contains($0) }.map { store.states[Int($0.index)].last?.state ?? 0 }
-      if !down.isEmpty, contents.count > 1, Set(contents).count == 1 {
+      if facts.agreementOfRunning(in: store) != nil {
         return OnlyDownDiffer(
           outages: facts.outages.filter { $0.isDown && $0.stretch.isOpen }, divergence: last,
-          agreeing: Count("running replicas that agree", contents.count))
+          agreeing: Count("running replicas that agree", facts.nodes.count - facts.nodesDownAtEnd.count))
       }
       return StillDiffer(
         divergence: last, keys: keys, isCut: facts.cuts.contains { $0.stretch.isOpen && $0.lost > 0 })

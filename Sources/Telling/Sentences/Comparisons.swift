@@ -88,6 +88,7 @@ extension ComparedBy {
     let named = groups.map { "\(Wording.join($0.labels)): \($0.outcome)" }.joined(separator: "; ")
     let counted = groups.map { "\($0.outcome) in \(Wording.word($0.labels.count))" }.joined(separator: ", ")
     if named.count <= 64 { return [named] }
+    if outcomes.count == 2 { return ["\(opening): \(outcomes[0]) in the first, \(outcomes[1]) in the second"] }
     if groups.count == 2, let odd = groups.firstIndex(where: { $0.labels.count == 1 }), labels.count > 2 {
       let one = "\(groups[odd].labels[0]): \(groups[odd].outcome); the others: \(groups[1 - odd].outcome)"
       if one.count <= 64 { return [one] }

@@ -156,16 +156,16 @@ struct QuorumRow: Sentence {
     return "\(counts.map(\.0).joined(separator: "+")) of \(counts.map(\.1).joined(separator: "+"))"
   }
 
-  /// "shares A, C with 3", for a row and the one above it.
+  /// "shares A, C with row 3", for a row and the one above it.
   static func sharing(_ shared: [NodeID], with row: Int, in words: Wording) -> String {
-    if shared.isEmpty { return "shares no node with \(row)" }
+    if shared.isEmpty { return "shares no node with row \(row)" }
     let names = shared.count > 3 ? "\(shared.count) nodes" : shared.map(words.name).joined(separator: ", ")
-    let told = "shares \(names) with \(row)"
-    return told.count <= 26 ? told : "shares \(shared.count) \(shared.count == 1 ? "node" : "nodes") with \(row)"
+    let counted = shared.count > 9 ? "\(shared.count)" : "\(shared.count) \(shared.count == 1 ? "node" : "nodes")"
+    return "shares \(names.count <= 9 ? names : counted) with row \(row)"
   }
 }
 
-/// "Any two share at least one node; rows 2 and 5 have B in common and nobody else."
+/// "Any two of these share at least one node; rows 2 and 5 have B in common and nobody else."
 struct LeastOverlap: Remark {
   let overlap: QuorumOverlap
 
@@ -179,7 +179,7 @@ struct LeastOverlap: Remark {
     let shared = overlap.shared
     let what = shared.count > 4 ? Wording.count(shared.count, "node") : words.names(shared)
     return Prose(
-      "Any two share at least \(Wording.count(least, "node")); rows \(which) have \(what) in common and "
+      "Any two of these share at least \(Wording.count(least, "node")); rows \(which) have \(what) in common and "
         + "\(shared.count == 1 ? "nobody else" : "no others").")
   }
 }

@@ -81,7 +81,7 @@ struct SettingOfEachRun: TableSentence {
 
   var wordings: [String] {
     let name = Wording.settingName(setting.key)
-    let values = setting.values.map { $0.isEmpty ? "–" : Wording.tame(Wording.settingValue($0), limit: 1_000) }
+    let values = setting.values.map { $0.isEmpty ? "none" : Wording.tame(Wording.settingValue($0), limit: 1_000) }
     // Long values are not read here, and a part of one would be false.
     if values.contains(where: { $0.count > 24 }) { return ["They differ in \(name)."] }
     return ["\(Wording.capitalised(name)): \(Wording.join(values))."]

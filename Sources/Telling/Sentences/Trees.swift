@@ -39,7 +39,7 @@ struct HashesCompared: Remark {
   }
 }
 
-/// "**3 of 16 leaves** differ. They hold five keys on one side; three crossed."
+/// "**3 of 16 leaves** differ. One side lists five keys there; three keys crossed."
 struct LeavesDiffer: Remark {
   let exchange: Exchange
 
@@ -47,7 +47,7 @@ struct LeavesDiffer: Remark {
     let (leaves, held) = (exchange.differingLeaves, exchange.digestsCompared)
     let found =
       held > 0
-      ? " \(leaves == 1 ? "It holds" : "They hold") \(Wording.count(held, "key")) on one side; \(Wording.word(ofThem: exchange.keys.count)) crossed."
+      ? " One side lists \(Wording.count(held, "key")) there; \(Wording.count(exchange.keys.count, "key")) crossed."
       : ""
     return say(
       "", "\(Wording.digits(leaves)) of \(Wording.digits(exchange.leafCount)) leaves",
