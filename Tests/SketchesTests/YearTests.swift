@@ -37,6 +37,14 @@ struct YearTests {
     #expect(TablePlan(composed.life, in: .panel(0, 0, width: 150)).faults == [])
   }
 
+  @Test func `a triangle and a line through points of the same names say which points they mean`() throws {
+    let relations = try Study(Prompt(StudySeed(parsing: "2027-05-03"))).lesson.relations.prefix(2).map(\.words)
+    #expect(
+      relations == [
+        "plant’s top, box’s right corner, cup’s left rim", "box’s left corner, cup’s right rim, plant’s top",
+      ])
+  }
+
   @Test func `focus and question name only what stands on the table`() throws {
     let parts: [String: [ObjectKind]] = ["rim of": [.cup], "corner": [.book, .box], "lid": [.box], "handle": [.jug]]
     for day in 0..<365 {
@@ -51,6 +59,8 @@ struct YearTests {
   }
 
   private func expectRelations(_ study: Study) {
+    let names = study.lesson.relations.map { $0.words.split(separator: ", ").sorted() }
+    #expect(Set(names).count == names.count, "\(names)")
     for relation in study.lesson.relations {
       let p = relation.points
       let sides = [p[1] - p[0], p[p.count - 1] - p[1], p[p.count - 1] - p[0]].map(\.length)

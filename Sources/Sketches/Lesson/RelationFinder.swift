@@ -17,7 +17,8 @@ struct RelationFinder {
     let apart = triangles.filter { $0.points.count(where: (line?.points ?? []).contains) < 2 }
     func area(_ points: [Point]) -> Double { (points[1] - points[0]).cross(points[2] - points[0]).magnitude }
     let triangle = best(apart, worth: area) ?? best(triangles, worth: area)
-    return [triangle, line, plumb, gap].compactMap { $0 }
+    return [triangle?.told(apartFrom: line, landmarks), line?.told(apartFrom: triangle, landmarks), plumb, gap]
+      .compactMap { $0 }
   }
 
   /// Of those that hold, the one whose points are worth the most.
@@ -102,5 +103,24 @@ struct RelationFinder {
       }
     }
     return best(pairs) { -(($0[0].x - $0[1].x).magnitude - ($0[3].x - $0[2].x)).magnitude }
+  }
+}
+
+extension Relation {
+  /// A triangle and a line through points of the same names would contradict each other: then those that differ say which they are, as in
+  /// "cup’s left rim".
+  fileprivate func told(apartFrom other: Relation?, _ landmarks: [Landmark]) -> Relation {
+    func marks(_ relation: Relation?) -> [Landmark] {
+      (relation?.points ?? []).compactMap { point in landmarks.first { $0.place == point && !$0.isEdge } }
+    }
+    let (own, others) = (marks(self), marks(other))
+    guard own.map(\.name).sorted() == others.map(\.name).sorted() else { return self }
+    var relation = self
+    relation.words = own.map { mark in
+      let way = mark.place - (others.first { $0.name == mark.name } ?? mark).place
+      let side = abs(way.x) > abs(way.y) ? (way.x < 0 ? "left" : "right") : way.y < 0 ? "upper" : "lower"
+      return way.length == 0 ? mark.name : "\(mark.owner)’s \(side) \(mark.kind.rawValue)"
+    }.joined(separator: ", ")
+    return relation
   }
 }

@@ -34,8 +34,9 @@ extension Page {
     let table = [Point(rect.minX, y), Point(rect.maxX, y)]
     stroke(.polyline(table), Palette.hair)
     room.lines.append(table)
-    label(
-      "table edge", near: Point(study.life.tall.foot.x < 0 ? rect.maxX : rect.minX, y - 8), color: Palette.muted, &room)
+    let group = Rect(around: study.life.groupBox.corners.map(whole.place))
+    let side = group.center.x < rect.center.x ? rect.maxX : rect.minX
+    label("table edge", near: Point(side, y - 8), color: Palette.muted, &room)
   }
 
   /// The simple forms of an object, where the whole frame lies at `rect`.
