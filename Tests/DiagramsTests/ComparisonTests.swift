@@ -45,6 +45,19 @@ struct ComparisonTests {
     try expectSnapshot(Trial.scene(Trial.data(runs), .sideBySide).dump(), named: "comparison-columns.scene.txt")
   }
 
+  @Test func `side by side, every lane with a short name is named`() throws {
+    let runs = try ["5", "7", "9"].map { try Trial.run("raft-election", ["nodes": $0]) }
+    #expect(try Trial.scene(Trial.data(runs), .sideBySide).items.count { $0.tag.kind == .laneName } == 5 + 7 + 9)
+  }
+
+  @Test func `a commit is green, however many runs abort`() throws {
+    let runs = try ["two-phase-commit-blocked", "two-phase-commit-blocked", "two-phase-commit"].map {
+      try Trial.run($0)
+    }
+    let entries = try Trial.words(Trial.scene(Trial.data(runs), .rows)).filter { $0.hasPrefix("decided ") }
+    #expect(entries == ["decided commit", "decided abort"])
+  }
+
   @Test func `themes differ in colours only`() throws {
     let runs = try ["off", "on"].map { try Trial.run("raft-pre-vote", ["preVote": $0]) }
     func uncoloured(_ theme: Theme) throws -> [String] {

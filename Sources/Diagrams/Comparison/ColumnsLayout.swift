@@ -21,14 +21,14 @@ struct ColumnsLayout {
     var y = page.drawHeader(sheet.data.title, sheet.data.subtitle, on: &canvas)
     let left = page.left + Self.axisRoom
     let width = (page.right - left) / Double(sheet.data.rows.count)
-    let heads = sheet.data.rows.indices.map { sheet.label(of: $0, width: width - 20, on: canvas) }
+    let heads = sheet.data.rows.map { head(of: $0, width: width - 20) }
     for (column, lines) in heads.enumerated() {
       sheet.draw(label: lines, at: Point(left + width * (Double(column) + 0.5), y), anchor: .middle, on: &canvas)
     }
     let gap = (width - 40) / Double(max(sheet.shownLanes.count - 1, 1))
     // The outer names have half of the room between two runs.
-    let names = sheet.names(
-      size: Metrics.labelSize, weight: .semibold, width: min(gap * Double(Self.nameStep(gap)) - 4, 38), canvas)
+    let step = nameStep(gap)
+    let names = sheet.names(size: Metrics.labelSize, weight: .semibold, width: min(gap * Double(step) - 4, 38), canvas)
     y += Double((heads.map(\.count).max() ?? 1) - 1) * Own.labelLeading + 40
     let span = sheet.span
     let axis = SharedAxis(low: span.low, high: span.high, start: y, end: y + Self.height)
@@ -47,12 +47,23 @@ struct ColumnsLayout {
     y = NumbersTable(sheet).draw(from: y + 22, on: &canvas)
     y = page.drawLegend(ComparisonLegend.entries(runs, canvas.theme), from: y, on: &canvas)
     y = page.drawSmallPrint(
-      [names.key, sheet.data.method, sheet.leftOut(runs)].joined(separator: " "), from: y + 2, on: &canvas)
+      [names.key, sheet.data.method, sheet.leftOut(runs, and: step > 1 ? ["some names of lanes"] : [])].joined(
+        separator: " "), from: y + 2, on: &canvas)
     return sheet.finish(canvas, height: y + 6, runs)
   }
 
-  /// One lane in so many is named.
-  private static func nameStep(_ gap: Double) -> Int { max(1, Int((26 / max(gap, 1)).rounded(.up))) }
+  /// In lines; a bare number has the setting before it.
+  private func head(of row: ComparisonData.Row, width: Double) -> [String] {
+    let isBare = !sheet.data.parameter.isEmpty && !row.label.contains(where: \.isLetter)
+    let words = isBare ? "\(sheet.data.parameter) \(row.label)" : row.label
+    return canvas.lines(of: words, size: Own.labelSize, weight: .semibold, width: width)
+  }
+
+  /// One lane in so many is named: each of them where names are as short as letters.
+  private func nameStep(_ gap: Double) -> Int {
+    let isRoomy = sheet.names(size: Metrics.labelSize, weight: .semibold, width: gap - 4, canvas).key.isEmpty
+    return isRoomy ? 1 : max(1, Int((26 / max(gap, 1)).rounded(.up)))
+  }
 
   private mutating func drawAxis(_ axis: SharedAxis, x: Double) {
     let theme = canvas.theme
@@ -78,7 +89,8 @@ struct ColumnsLayout {
       row, .down, axis, nodes: members.map(\.node), positions: positions, gap: min(gap, 40),
       firstMessage: sheet.firstMessages[column]
     ).sifted(with: sieve)
-    for ((lane, node), x) in zip(members, positions) where lane % Self.nameStep(gap) == 0 {
+    let step = nameStep(gap)
+    for ((lane, node), x) in zip(members, positions) where lane % step == 0 {
       let name = row.run.timeline.name(node)
       canvas.text(
         names[name], size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink,

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 
@@ -5,7 +6,7 @@ import Scenes
 enum DecisionSign: CaseIterable {
   case diamond, square, triangle
 
-  /// By what is decided, the most frequent first; empty where that is one thing, or more than there are shapes.
+  /// By what is decided: a commit first, since green would make an abort look like a success, and else the most frequent; empty where that is one thing, or more than there are shapes.
   static func signs(for data: ComparisonData) -> [(value: String, sign: DecisionSign)] {
     let decided = data.rows.flatMap { row in row.facts.decisions.map { row.facts.text($0.what) } }
     let counts = Dictionary(grouping: decided) { $0 }.mapValues(\.count)
@@ -14,7 +15,8 @@ enum DecisionSign: CaseIterable {
     let values = counts.keys.sorted {
       (counts[$1] ?? 0, decided.firstIndex(of: $0) ?? 0) < (counts[$0] ?? 0, decided.firstIndex(of: $1) ?? 0)
     }
-    return zip(values, allCases).map { ($0, $1) }
+    let isGood = { value in data.rows.contains { $0.facts.dialect.capabilities.goodEnd == value } }
+    return zip(values.filter(isGood) + values.filter { !isGood($0) }, allCases).map { ($0, $1) }
   }
 
   func draw(at centre: Point, radius: Double, _ tag: Tag, on canvas: inout Canvas) {

@@ -39,7 +39,8 @@ struct ValuePlot {
       return ["in \(Wording.percent(some, of: row.runs))", "\(share(some)) runs"]
     }
     guard let median, let tail else { return ["no values"] }
-    return [median.asMedian(axis.words), tail.asTail(axis.words)]
+    // Where half of the runs do not come to an end, "over 5 %" of them would say too little.
+    return [median.asMedian(axis.words)] + (median.relation == .atLeast ? [] : [tail.asTail(axis.words)])
   }
 
   /// "410 ms to 436 ms": where a quantile lies with a confidence of 95 %; nil where the runs do not say, or leave no doubt.

@@ -63,10 +63,10 @@ struct MerkleBill {
       draw(bar, line.kind, on: &canvas)
       y += Self.leading
     }
-    guard bill.isEstimate else { return y }
-    let note = "Records that were never written count as the smallest that was."
-    canvas.text(note, size: Metrics.smallSize, color: theme.muted, at: Point(page.left, y), Tag(.legendText))
-    return y + 14
+    guard lines.last?.kind == .everything else { return y }
+    let estimate = bill.isEstimate ? " Records that were never written count as the smallest that was." : ""
+    return page.drawSmallPrint(
+      "The exchange counts whole messages, “everything” bare records." + estimate, from: y, on: &canvas)
   }
 
   /// To two digits: an estimate has no more.
