@@ -14,7 +14,7 @@ struct NamesBeside {
   /// - Parameters:
   ///   - only: the nodes to name, the most important first; nil names all.
   ///   - sign: stands before every name.
-  ///   - widest: a longer name has a number.
+  ///   - widest: a longer name has a number, and so has one that finds no room.
   ///   - side: the way in which names should stand off a disc.
   init(
     _ discs: [NodeDisc], only: [NodeID]? = nil, _ data: SpreadData, sign: String = "", widest: Double, in area: Rect,
@@ -26,20 +26,29 @@ struct NamesBeside {
     let named = only?.compactMap { node in discs.first { $0.node == node } } ?? discs
     let whole = named.map { data.timeline.name($0.node) }
     let names = ShownNames(whole.map { sign + $0 }, size: Metrics.smallSize, weight: .regular, width: widest, canvas)
-    for (index, disc) in named.enumerated() {
-      let width = canvas.width(names.labels[index], size: Metrics.smallSize)
+    func place(_ words: String, beside disc: NodeDisc) -> Rect? {
+      let width = canvas.width(words, size: Metrics.smallSize)
       // A name belongs to the disc that is nearest to it.
       let places = Self.places(round: disc, width: width, toward: side(disc.centre)).filter { place in
         let box = Rect(center: place, width: width, height: Self.height)
         let own = box.distance(to: disc.centre) - disc.reach
         return discs.allSatisfy { $0.node == disc.node || box.distance(to: $0.centre) - $0.reach > own + 1.5 }
       }
-      guard let place = labels.place(width: width, height: Self.height, margin: 1.6, at: places) else {
-        missing += 1
-        continue
+      return labels.place(width: width, height: Self.height, margin: 1.6, at: places).map {
+        Rect(center: $0, width: width, height: Self.height)
       }
-      placed.append((whole[index], names.labels[index], Rect(center: place, width: width, height: Self.height)))
-      if let entry = names.entries[index] { key.append(entry) }
+    }
+    for (index, disc) in named.enumerated() {
+      let number = KeyEntry(label: "#\(index + 1)", words: whole[index])
+      if let box = place(names.labels[index], beside: disc) {
+        placed.append((whole[index], names.labels[index], box))
+        key += [names.entries[index]].compactMap(\.self)
+      } else if sign.isEmpty, whole[index].count > 3, let box = place(number.label, beside: disc) {
+        placed.append((whole[index], number.label, box))
+        key.append(number)
+      } else {
+        missing += 1
+      }
     }
   }
 

@@ -234,6 +234,14 @@ struct SpreadPage {
       parts.append("who told whom, since the tree is too deep for the page")
     }
     if data.asks > 0 { parts.append("\(Wording.count(data.asks, "request", digits: true)) for news") }
+    // The first tellings of a lie are drawn.
+    let others = data.facts.spreads.reduce(-data.misled.count) {
+      $0 + ($1.what == data.spread.what ? 0 : $1.traffic.sent)
+    }
+    if others > 0, !data.isPart {
+      let what = data.facts.misled(about: data.spread).isEmpty ? "other items" : "other versions or items"
+      parts.append("\(Wording.count(others, "telling", digits: true)) of \(what)")
+    }
     if data.after.ended > 0 {
       let new = data.after.useful + data.after.updates > 0 ? "" : ", which brought nobody the news"
       parts.append(
