@@ -38,6 +38,9 @@ public struct Figure: Sendable {
     }
   }
 
+  /// Whether its pictures have the notes that an author has written into a run.
+  package var showsNotes: Bool { ["space-time", "convergence", "groups", "post-mortem"].contains(name) }
+
   /// The figures, in the order in which they are listed.
   public static var catalog: [Figure] { builtIn + added.withLock { $0 } }
 

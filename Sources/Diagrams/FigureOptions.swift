@@ -1,4 +1,5 @@
 import Facts
+import Telling
 public import Timelines
 
 /// What the user may choose about a picture. The defaults choose by the run itself.
@@ -41,7 +42,7 @@ public struct FigureOptions: Sendable {
   public var headline: String?
   /// Replaces the generated subtitle; an empty one takes no room.
   public var subtitle: String?
-  /// Whether the generated remarks are printed.
+  /// Whether the generated remarks are printed; the notes of the run's author always are.
   public var callouts = true
   /// Whether the parts of a long space-time diagram in which most happens are enlarged below it.
   public var enlargements = true
@@ -68,6 +69,9 @@ public struct FigureOptions: Sendable {
 }
 
 extension FigureOptions {
+  /// Those of the remarks that are printed: the author's in any case.
+  func printed(_ remarks: [Callout]) -> [Callout] { remarks.filter { callouts || $0.isAuthors } }
+
   /// Whether no time and no node of the run is left out.
   func isOfWhole(_ facts: RunFacts) -> Bool {
     (from ?? .zero) <= .zero && (to ?? at ?? facts.end) >= facts.end

@@ -34,6 +34,19 @@ struct ConvergenceFigureTests {
     #expect(try marks(self.scene(heal("conflicts=lastWriterWins")), "lostWrite") == ["A"])
   }
 
+  @Test(arguments: [5, 12, 64], 0..<3 as Range<UInt64>)
+  func `a replica that stays down does not keep the others from agreeing`(nodes: Int, seed: UInt64) throws {
+    let (first, dead) = nodes > 26 ? ("0", "3") : ("A", "D")
+    let events = "[{at: 10ms, crash: '\(dead)'}, {at: 20ms, propose: x=1, to: '\(first)'}]"
+    let text = "protocol: store\nnodes: \(nodes)\nduration: 3s\nevents: \(events)"
+    let timeline = try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed)
+    let last = try #require(timeline.events.last { $0.kind == .learn }).time
+    let words = try texts(scene(timeline))
+    #expect(
+      words.contains("all that run agree") && words.contains("differ for \(last - Instant.milliseconds(20))"),
+      "\(words)")
+  }
+
   /// What every replica has learned last of a key by an instant, from the events alone.
   private func held(_ key: String, at time: Instant, in timeline: Timeline) -> [(version: Int, value: String)?] {
     timeline.nodeIDs.map { node in
@@ -43,19 +56,35 @@ struct ConvergenceFigureTests {
     }
   }
 
+  /// Whether from an instant on every replica either is down for good, or holds what those that run hold in the end.
+  private func onlyTheDeadDiffer(in key: String, from time: Instant, in timeline: Timeline) -> Bool {
+    let deaths = timeline.nodeIDs.map { node in
+      timeline.events.last { $0.node == node && [.crash, .restart].contains($0.kind) }.flatMap {
+        $0.kind == .crash ? $0.time : nil
+      }
+    }
+    let (now, last) = (held(key, at: time, in: timeline), held(key, at: .never, in: timeline))
+    let running = deaths.indices.filter { deaths[$0] == nil }.map { last[$0]?.version }
+    return running.count > 1
+      && deaths.indices.allSatisfy {
+        deaths[$0] ?? .never <= time || now[$0]?.version == running[0] && last[$0]?.version == running[0]
+      }
+  }
+
   @Test(arguments: ["store-swarm", "crdt-swarm"], 0..<10 as Range<UInt64>)
   func `rows hold what was learned, and labels are equal only where contents are`(name: String, seed: UInt64)
     throws
   {
     let timeline = try ScenarioCatalog.scenario(named: name).run(seed: seed)
     for history in KeyHistory.all(in: RunFacts(of: timeline, in: library)) {
-      let row = ContentRow(history, timeline)
+      let row = ContentRow(history, RunFacts(of: timeline, in: library))
       for time in Set(history.changes.values.joined().map(\.at)) {
         let truth = held(row.title, at: time, in: timeline)
         let shown = timeline.nodes.indices.map { row.value(row.changes[$0]?.last { $0.at <= time }?.contents ?? 0) }
         let versions = Set(truth.map { $0?.version })
         guard time < timeline.header.end else { continue }
-        #expect(row.apart.contains { $0.from <= time && time < $0.to } == (versions.count > 1))
+        let isApart = versions.count > 1 && !onlyTheDeadDiffer(in: row.title, from: time, in: timeline)
+        #expect(row.apart.contains { $0.from <= time && time < $0.to } == isApart)
         let numbers = timeline.nodes.indices.map { row.changes[$0]?.last { $0.at <= time }?.contents ?? 0 }
         #expect(Set(numbers.map { row.wordings(of: $0)[0] }).count == versions.count)
         for (value, truth) in zip(shown, truth) {

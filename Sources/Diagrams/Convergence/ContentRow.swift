@@ -20,13 +20,15 @@ struct ContentRow {
   private(set) var values: [Value] = []
   /// By node, in order.
   let changes: [Int: [KeyHistory.Change]]
-  /// When not all replicas hold the same in this row.
+  /// When not all replicas hold the same in this row; in the end, those that stay down do not count.
   let apart: [Stretch]
 
-  init(_ history: KeyHistory, _ timeline: Timeline) {
+  init(_ history: KeyHistory, _ seen: RunFacts) {
+    let timeline = seen.timeline
     title = timeline.text(history.key)
     changes = history.changes
-    apart = history.apart
+    apart = history.apart.ending(
+      at: seen.agreementOfRunning { history.changes[Int($0.index)]?.last.map { ($0.at, $0.contents) } ?? (.zero, 0) })
     values = history.contents.map { contents in
       let texts = contents.values.map(timeline.text)
       var value = Value(words: texts.joined(separator: " | ").tamed(to: 160), hasSiblings: texts.count > 1)
@@ -49,9 +51,9 @@ struct ContentRow {
   }
 
   /// The row of all keys together; `histories` tell which changes were writes.
-  init(_ facts: Replication, _ histories: [KeyHistory]) {
+  init(_ facts: Replication, _ histories: [KeyHistory], _ seen: RunFacts) {
     title = "all keys"
-    apart = facts.divergences.map(\.stretch)
+    apart = facts.divergences.map(\.stretch).ending(at: seen.agreementOfRunning(in: facts))
     changes = Dictionary(
       uniqueKeysWithValues: facts.states.enumerated().map { node, states in
         let writes = histories.flatMap { $0.changes[node] ?? [] }.filter { $0.cause != .heard }
@@ -77,12 +79,20 @@ struct ContentRow {
   static func rows(_ story: DrawnRun, _ facts: Replication, replicas: Int) -> (rows: [ContentRow], leftOut: Int) {
     let histories = KeyHistory.all(in: story.seen)
     let room = min(12, max(1, 54 / max(replicas, 1)))
-    if histories.count <= room, !histories.isEmpty { return (histories.map { ContentRow($0, story.timeline) }, 0) }
+    if histories.count <= room, !histories.isEmpty { return (histories.map { ContentRow($0, story.seen) }, 0) }
     let lengths = histories.map { history in
       history.apart.reduce(Elapsed.zero) { $0 + max(.zero, $1.to - max($1.from, story.from)) }
     }
     let kept = histories.indices.sorted { (lengths[$1], $0) < (lengths[$0], $1) }.prefix(room - 1).sorted()
-    let rows = kept.map { ContentRow(histories[$0], story.timeline) }
-    return (rows + [ContentRow(facts, histories)], histories.count - kept.count)
+    let rows = kept.map { ContentRow(histories[$0], story.seen) }
+    return (rows + [ContentRow(facts, histories, story.seen)], histories.count - kept.count)
+  }
+}
+
+extension [Stretch] {
+  /// The same with an end to the one that has none, or without it where it would begin only then.
+  func ending(at end: Instant?) -> [Stretch] {
+    guard let end, let last, last.isOpen else { return self }
+    return dropLast() + (last.from < end ? [Stretch(from: last.from, to: end)] : [])
   }
 }

@@ -64,8 +64,8 @@ struct ConvergenceLayout {
     let words = ConvergenceTelling(facts, of: story.seen, story.caption)
     let headline = options.headline ?? words.headline
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas)
-    let callouts = words.remarks(among: SpaceTimeFigure.callouts(story, options)).filter { callout in
-      options.callouts && story.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
+    let callouts = options.printed(words.remarks(among: SpaceTimeFigure.callouts(story, options))).filter { callout in
+      story.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
     }
     // A remark stands at the block of its key, where it has one.
     let discs = Dictionary(grouping: Discs.each(of: callouts)) { blocks?.row(of: callouts[$0.first - 1]) }

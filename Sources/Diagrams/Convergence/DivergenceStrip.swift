@@ -11,19 +11,25 @@ struct DivergenceStrip {
 
   /// Returns the y below. The longest difference always has its length: above the row where its block is too short for it.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
-    let seen = facts.divergences.filter { $0.stretch.from < story.to && $0.stretch.to > story.from }
+    let all = facts.divergences.map(\.stretch)
+    // Nobody can tell a replica that stays down.
+    let ofRunning = all.last?.isOpen == true ? story.seen.agreementOfRunning(in: facts) : nil
+    let seen = all.ending(at: ofRunning).filter { $0.from < story.to && $0.to > story.from }
     let divergences = Crowding(
-      seen, most: RowCapacity.alone / 2, in: story.window, place: time.position, stretch: \.stretch)
-    let longest = divergences.singles.map(\.stretch).max { $0.length < $1.length }
+      seen, most: RowCapacity.alone / 2, in: story.window, place: time.position, stretch: \.self)
+    let longest = divergences.singles.max { $0.length < $1.length }
     let y = top + (longest.map { drawAbove($0, at: top, on: &canvas) } ?? 0)
     canvas.text(
       "all", size: Metrics.smallSize, color: canvas.theme.muted,
       at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
     let agreements = Stretch.gaps(
-      between: (divergences.singles.map(\.stretch) + divergences.crowds.map(\.stretch)).sorted { $0.from < $1.from },
+      between: (divergences.singles + divergences.crowds.map(\.stretch)).sorted { $0.from < $1.from },
       from: story.from, until: story.to)
-    for same in agreements { drawBlock(same.from, same.to, ["agree"], differs: false, y, on: &canvas) }
-    for stretch in divergences.singles.map(\.stretch) {
+    for same in agreements {
+      let words = ofRunning != nil && same.to >= story.to ? ["all that run agree", "the rest agree"] : ["agree"]
+      drawBlock(same.from, same.to, words, differs: false, y, on: &canvas)
+    }
+    for stretch in divergences.singles {
       drawBlock(stretch.from, stretch.to, [words(for: stretch), "differ"], differs: true, y, on: &canvas)
     }
     for crowd in divergences.crowds {

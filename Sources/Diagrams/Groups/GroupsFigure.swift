@@ -25,9 +25,8 @@ enum GroupsFigure {
     var canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     let (page, caption) = (Page(options), Caption(of: seen))
     let rows = GroupRows(history, seen, width: options.width, canvas)
-    let (headline, callouts) = (
-      options.headline ?? caption.headline, options.callouts ? caption.callouts.withoutEchoes.joinedByInstant : []
-    )
+    let headline = options.headline ?? caption.headline
+    let callouts = options.printed(caption.callouts).withoutEchoes.joinedByInstant
     var y = page.drawHeader(headline, options.subtitle ?? caption.subtitle, on: &canvas) - 8
     y = rows.drawDiscs(callouts, page, from: y, on: &canvas)
     y = rows.drawCuts(from: y, on: &canvas)
