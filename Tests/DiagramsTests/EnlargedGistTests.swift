@@ -53,7 +53,9 @@ struct EnlargedGistTests: SpaceTimeCases {
     let start = Instant(microseconds: try #require(scene.truth.axis).lowerBound)
     #expect(facts.leaderships[0].stretch.from < start && start < facts.cuts[0].stretch.from)
     #expect(
-      words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not in the overview: the start and ") })
+      words(in: scene) { $0.kind == .legendText }.contains {
+        $0.hasPrefix("not in the overview: the first \(start) and ")
+      })
     // The election and the end of the old leader, far apart, each with a shade of its own.
     #expect(scene.items.count { $0.tag.style == "enlarged below" } == 2)
   }
@@ -86,7 +88,7 @@ struct EnlargedGistTests: SpaceTimeCases {
     let (scene, facts) = (try strip(run), RunFacts(of: run, in: library))
     guard facts.elections.count <= 2 else { return }
     #expect(!scene.items.contains { $0.tag.style == "enlarged" } && !arrows(of: .yes, in: scene).isEmpty)
-    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not drawn: the start, the end") })
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.contains(/^not drawn: the first .*, the last/) })
     expectTruth(of: scene, "seed \(seed)")
   }
 
@@ -120,7 +122,7 @@ struct EnlargedGistTests: SpaceTimeCases {
 
   @Test func `the start is not said to be missing where the picture begins with the run`() throws {
     let scene = try strip(run("raft-election", seed: 1, ["nodes": "9", "firstTimeouts": "A:1ms"]))
-    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not drawn: the end and ") })
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasPrefix("not drawn: the last ") })
   }
 
   @Test func `an author's note on a loser stays among the remarks`() throws {

@@ -17,10 +17,10 @@ struct GistStoryTests: SpaceTimeCases {
     #expect((ties.flatMap { [$0.minY, $0.maxY] } + discs).contains { abs($0 - cross) < 0.5 })
   }
 
-  @Test func `where time runs right, its disc stands above the cross`() throws {
+  @Test func `where time runs right, its disc stands at the cross`() throws {
     let scene = try scene(run("raft-lost-vote", seed: 3_161, ["nodes": "5"])) { $0.orientation = .right }
-    let cross = try #require(boxes(in: scene) { $0.kind == .lostCross }.max { $0.minY < $1.minY }).center.x
-    #expect(texts(in: scene) { $0.kind == .calloutDigit }.contains { abs($0.text.position.x - cross) < 1 })
+    let cross = try #require(boxes(in: scene) { $0.kind == .lostCross }.max { $0.minY < $1.minY }).center
+    #expect(boxes(in: scene) { $0.kind == .callout }.contains { ($0.center - cross).length < 35 })
   }
 
   @Test func `two candidates without a vote are refused by their neighbours`() throws {

@@ -49,7 +49,8 @@ struct ManyLanesTests: SpaceTimeCases {
     }
     let ticks = scene.items.count { $0.tag.kind == .mark && ["round", "round lost"].contains($0.tag.style) }
     #expect(ticks > 20 && ticks == count(in: legend.filter { $0.contains(/(received|lost) \(\d+\)$/) }))
-    let counted = count(in: legend.filter { $0.hasPrefix(isEnlarged ? "not in the overview" : "not drawn") })
+    let leftOut = legend.filter { $0.hasPrefix(isEnlarged ? "not in the overview" : "not drawn") }
+    let counted = count(in: leftOut.map { $0.replacing(/the (first|last) [0-9.]+/, with: "") })
     #expect(lines.count + ticks + counted == run.messages.count)
     expectTruth(of: scene, "seed \(seed)")
   }

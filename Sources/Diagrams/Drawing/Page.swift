@@ -60,7 +60,8 @@ struct Page {
   /// Numbered remarks in columns, filled column by column; returns the y below them.
   func drawNotes(_ notes: [Prose], from y: Double, on canvas: inout Canvas) -> Double {
     guard !notes.isEmpty else { return y }
-    let columns = min(notes.count, width >= 600 ? 3 : width >= 420 ? 2 : 1)
+    // Of four in three columns, one would hang below the others.
+    let columns = min(notes.count, width >= 600 && notes.count != 4 ? 3 : width >= 420 ? 2 : 1)
     let gap = 16.0
     let columnWidth = (right - left - gap * Double(columns - 1)) / Double(columns)
     var bottom = y

@@ -28,6 +28,7 @@ struct Bystanders {
     if !cuts.isEmpty, cuts.allSatisfy({ Set($0.sides.joined()).isDisjoint(with: nodes) }) {
       return "\(isOne ? "reaches" : "reach") both sides throughout"
     }
+    if !story.facts.hasRoles { return "what they receive is not drawn" }
     if story.isDuel, nodes.allSatisfy(story.onlyFollows), !isOne { return "none of them \(dialect.words[.stand].one)" }
     if nodes.allSatisfy(story.onlyFollows) { return "\(noun(.follower)) throughout" }
     if isOne { return "at no time \(noun(.leader))" }
@@ -99,16 +100,19 @@ extension DrawnRun {
       if idle.count < 2 { return self }
     }
     idle.subtract(Signs(self, isOverview: false, hasClients: true).marked.map(\.node) + facts.outages.map(\.node))
-    idle = idle.filter { node in
-      let lane = Lane(node, in: self)
-      return lane.stretches.count < 2 && lane.terms.count < 2 && !lane.stretches.contains(where: \.condition.isRibbon)
-        && !isLiar(node)
-    }
+    idle = idle.filter(hasBareLane)
     for side in facts.cuts.flatMap(\.sides) where idle.isSuperset(of: side) { idle.subtract(side.prefix(1)) }
     guard idle.count > 1 else { return self }
     var story = narrowed(to: nodes.filter { !idle.contains($0) })
     story.idleNodes = idle.sorted()
     return story
+  }
+
+  /// Whether its world line is the same thin line from end to end.
+  func hasBareLane(_ node: NodeID) -> Bool {
+    let lane = Lane(node, in: self)
+    return lane.stretches.count < 2 && lane.terms.count < 2 && !lane.stretches.contains(where: \.condition.isRibbon)
+      && !isLiar(node)
   }
 
   fileprivate func onlyFollows(_ node: NodeID) -> Bool { roles(of: node).allSatisfy { $0 == .follower } }
@@ -122,8 +126,8 @@ extension DrawnRun {
     facts.outages.contains { $0.node == node && $0.stretch.from <= to && from <= $0.stretch.to }
       || facts.milestones.contains { $0.node == node && contains($0.at) }
       || facts.overwritings.contains { $0.node == node && contains($0.at) }
-      || localEvents.contains { _, event in
-        event.node == node
+      || localEvents.contains { index, event in
+        event.node == node && (event.kind != .note || timeline.diskNote(ofEvent: index) != .synced)
           && ((hasClients ? [.request, .response] : []) + [.commit, .decide, .detect, .note]).contains(event.kind)
       }
   }

@@ -2,20 +2,21 @@ import Facts
 import Telling
 import Timelines
 
-/// The numbered discs of a picture whose time runs right: those of an enlargement stand in it, and as one range for each of its parts in the
-/// overview, so that both rows read in order.
+/// The numbered discs of a picture whose time runs right. Each stands once: in the enlargement that shows its instant, or else in the overview.
 struct Discs {
   struct Disc: Hashable {
     var first: Int
     var last: Int
     var at: Instant
+    /// Of whom its remark tells.
+    var node: NodeID?
     /// Whether it stands for one remark, which tells of a lost message.
     var tellsLoss = false
   }
 
-  let above: [Disc]
+  private(set) var above: [Disc] = []
   /// By enlargement.
-  let inside: [[Disc]]
+  private(set) var inside: [[Disc]]
 
   /// Discs in a row that would stand at one place, as one range.
   static func joined(_ discs: [Disc], where areClose: (Disc, Disc) -> Bool) -> [Disc] {
@@ -30,35 +31,18 @@ struct Discs {
 
   /// One for each remark, as in a picture without enlargements.
   static func each(of callouts: [Callout]) -> [Disc] {
-    callouts.enumerated().map { Disc(first: $0 + 1, last: $0 + 1, at: $1.at, tellsLoss: $1.tellsLoss) }
+    callouts.enumerated().map { Disc(first: $0 + 1, last: $0 + 1, at: $1.at, node: $1.node, tellsLoss: $1.tellsLoss) }
   }
 
-  /// A remark on what a gist tears out of its enlargement stands in the overview alone.
-  init(_ callouts: [Callout], enlarged zooms: [ZoomPanel], under time: TimeMap) {
-    let parts = zooms.enumerated().flatMap { index, zoom in
-      zoom.parts(under: time).map { (zoom: index, from: $0.from, to: $0.to) }
-    }
-    var above: [Disc] = []
-    var inside: [[Disc]] = zooms.map { _ in [] }
-    var before: Int?
-    for (disc, callout) in zip(Self.each(of: callouts), callouts) {
-      let place = parts.firstIndex {
-        $0.from <= callout.at && callout.at <= $0.to
-          && !(zooms[$0.zoom].part.showsGist && zooms[$0.zoom].frame.time.isFolded(callout.at))
+  /// A remark on what a gist tears out of its enlargement, or on a node without a lane there, stands in the overview.
+  init(_ callouts: [Callout], enlarged zooms: [ZoomPanel]) {
+    inside = zooms.map { _ in [] }
+    for disc in Self.each(of: callouts) {
+      let place = zooms.firstIndex { zoom in
+        zoom.shown.from <= disc.at && disc.at <= zoom.shown.to && disc.node.map(zoom.frame.order.contains) != false
+          && !(zoom.part.showsGist && zoom.frame.time.isFolded(disc.at))
       }
-      if let place, place == before {
-        above[above.count - 1].last = disc.last
-        // It stands at that of its remarks which is nearest to the middle.
-        let middle = parts[place].from + Elapsed(microseconds: (parts[place].to - parts[place].from).microseconds / 2)
-        let last = above[above.count - 1].at
-        if callout.at - middle < middle - last { above[above.count - 1].at = callout.at }
-      } else {
-        above.append(disc)
-      }
-      if let place { inside[parts[place].zoom].append(disc) }
-      before = place
+      if let place { inside[place].append(disc) } else { above.append(disc) }
     }
-    self.above = above
-    self.inside = inside
   }
 }

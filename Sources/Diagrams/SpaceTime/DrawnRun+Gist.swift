@@ -90,9 +90,9 @@ extension DrawnRun {
     return start < to ? part(from: start, to: to) : nil
   }
 
-  /// For a legend: "the start", "the end", where it is a part without them.
+  /// For a legend: "the first 205 ms", "the last 1.2 s", where it is a part without them.
   func endsLeftOut(of whole: DrawnRun) -> [String] {
-    (from > whole.from ? ["the start"] : []) + (to < whole.to ? ["the end"] : [])
+    (from > whole.from ? ["the first \(from - whole.from)"] : []) + (to < whole.to ? ["the last \(whole.to - to)"] : [])
   }
 
   /// Whether it arrives at a node that leads, and goes on leading.

@@ -54,7 +54,8 @@ struct EnlargedGist {
     guard let sides = told.severed else { return nil }
     let passage = weightiest.untilReturn(in: told.story).aroundCut(in: told)
     guard let zoom = told.onLanes(of: passage, like: sides.order).enlargement(of: passage) else { return nil }
-    (overview, bystanders, zooms) = (sides, nil, [zoom])
+    let others = sides.aboveAllOthers
+    (overview, bystanders, zooms) = (others?.0 ?? sides, others?.1, [zoom])
   }
 
   private init?(_ weightiest: Passage, of gist: Gist, in plain: Overview) {

@@ -10,7 +10,9 @@ extension Legend {
     var entries: [Page.LegendEntry] = []
     let hasLiar = panels.contains { panel in panel.axes.lanes.contains(where: panel.story.isLiar) }
     if hasLiar { entries.append(laneEntry(theme)) }
-    if marks.contains(where: { $0.kind == .equivocation }) { entries.append(pairEntry(theme)) }
+    if marks.contains(where: { $0.kind == .equivocation }) {
+      entries.append(pairEntry(hasArc: panels.contains { !$0.brackets.isEmpty }, theme))
+    }
     if marks.contains(where: { $0.kind == .detection }) {
       let isRight = panels.allSatisfy { panel in
         panel.story.facts.detections.allSatisfy { panel.story.isLiar($0.suspect) }
@@ -22,7 +24,8 @@ extension Legend {
     if marks.contains(where: { $0.kind == .doubt }) {
       entries.append(glassEntry("noticed; nobody can say who lies", isDashed: true, theme))
     }
-    if panels.contains(where: { !$0.evidence.isEmpty }) { entries.append(evidenceEntry(theme)) }
+    if panels.contains(where: { !$0.evidence.isEmpty }) { entries.append(tintEntry("evidence", theme.client, theme)) }
+    if panels.contains(where: { !$0.lies.isEmpty }) { entries.append(tintEntry("a lie", theme.ink, theme)) }
     if panels.contains(where: { $0.arrows.contains { $0.arrow.fate == .lost(.refused) && $0.cross != nil } }) {
       entries.append(refusedEntry(theme))
     }
@@ -37,9 +40,13 @@ extension Legend {
     }
   }
 
-  private static func pairEntry(_ theme: Theme) -> Page.LegendEntry {
-    Page.LegendEntry(words: "tells nodes different things", swatchWidth: 16) { canvas, point in
+  private static func pairEntry(hasArc: Bool, _ theme: Theme) -> Page.LegendEntry {
+    Page.LegendEntry(words: "tells nodes different things", swatchWidth: hasArc ? 23 : 16) { canvas, point in
       let centre = Point(point.x + 8, point.y)
+      if hasArc {
+        let arc = [-32.0, -16, 0, 16, 32].map { centre + Point(13.5, 0).rotated(degrees: $0) }
+        canvas.stroke(.polyline(arc), theme.fail, width: 2, Tag(.legend), in: .mark)
+      }
       canvas.fill(.circle(centre, radius: 8), theme.fail, Tag(.legend), in: .mark)
       for line in [(-4.0, -2.2, 4.0, -2.2), (-4, 2.2, 4, 2.2), (-2.6, 5, 2.6, -5)] {
         canvas.stroke(
@@ -56,13 +63,14 @@ extension Legend {
     }
   }
 
-  private static func evidenceEntry(_ theme: Theme) -> Page.LegendEntry {
-    Page.LegendEntry(words: "evidence", swatchWidth: 22) { canvas, point in
+  /// A line of that colour on the tint of what goes wrong.
+  static func tintEntry(_ words: String, _ color: Color, width: Double = 1.6, _ theme: Theme) -> Page.LegendEntry {
+    Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
       canvas.stroke(
         .line(Point(point.x + 4, point.y), Point(point.x + 18, point.y)), theme.failFill, width: 9, roundCaps: true,
         Tag(.legend), in: .mark)
       canvas.stroke(
-        .line(Point(point.x + 2, point.y), Point(point.x + 20, point.y)), theme.client, width: 1.6, Tag(.legend),
+        .line(Point(point.x + 2, point.y), Point(point.x + 20, point.y)), color, width: width, Tag(.legend),
         in: .mark)
     }
   }

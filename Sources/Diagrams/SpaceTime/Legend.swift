@@ -46,7 +46,13 @@ enum Legend {
     if pills.contains(where: \.isBracket) {
       entries.append(bracketEntry("changes of \(isOfStates ? "state" : eras)", theme))
     }
-    if hasRoles, occurs(.up(.follower)) { entries.append(lineEntry(word(.follower), theme)) }
+    // Only a story has room to say again what stands in the plot.
+    let said =
+      panels.allSatisfy { $0.axes.orientation == .right && $0.story.sparesCrowds && !$0.style.hasBars }
+      ? SaidInPlace(panels, on: canvas) : nil
+    if hasRoles, occurs(.up(.follower)), said?.namesRibbons != true {
+      entries.append(lineEntry(word(.follower), theme))
+    }
     // No pill stands on them, and no requests leave them.
     if panels.first?.story.hasFlappingLinks == true,
       canvas.items.contains(where: { $0.tag.kind == .lane && $0.tag.style == "candidate" })
@@ -78,7 +84,7 @@ enum Legend {
     let comesBack = lanes.contains { !$0.restarts.isEmpty }
     for isInferred in [false, true] {
       let outages = outages.filter { ($0.provenance != .logged) == isInferred }
-      if outages.isEmpty { continue }
+      if outages.isEmpty || !isInferred && said?.namesOutages(comesBack: comesBack) == true { continue }
       // What was so already has no beginning on the page.
       let begins = panels.contains { panel in outages.contains { $0.from > panel.story.from } }
       entries.append(downEntry(isInferred: isInferred, begins: begins, comesBack: comesBack, theme))
@@ -90,7 +96,11 @@ enum Legend {
     entries += quorumEntries(panels, on: canvas)
     let marks = panels.flatMap(\.marks)
     if marks.contains(where: { $0.kind == .request }) { entries.append(clientEntry(theme)) }
-    if marks.contains(where: { $0.kind == .response(succeeded: false) }) { entries.append(refusalEntry(theme)) }
+    if marks.contains(where: { $0.kind == .response(succeeded: false) }),
+      said?.says("refused", of: .response(succeeded: false)) != true
+    {
+      entries.append(refusalEntry(theme))
+    }
     if marks.contains(where: { $0.kind == .miss }) { entries.append(missEntry(theme)) }
     entries += waitEntries(panels, theme)
     if marks.contains(where: { $0.kind == .hindrance }) {
@@ -105,13 +115,22 @@ enum Legend {
           canvas.drawFlag(at: Point(point.x + 4, point.y), paper: theme.paper, Tag(.legend))
         })
     }
-    if marks.contains(where: { $0.kind == .sync }) { entries.append(diskEntry(isFault: false, theme)) }
+    let spared = panels.flatMap(\.sparedSigns)
+    if marks.contains(where: { $0.kind == .sync }) || spared.contains(where: { $0.kind == .sync }) {
+      entries.append(diskEntry(isFault: false, theme).counting(spared: spared.count { $0.kind == .sync }))
+    }
     if marks.contains(where: { $0.kind == .diskFault }) { entries.append(diskEntry(isFault: true, theme)) }
-    if marks.contains(where: { $0.kind == .commit }) { entries.append(diamondEntry(settled, 5, theme.yes)) }
+    if marks.contains(where: { $0.kind == .commit }), said?.says(settled, of: .commit) != true {
+      entries.append(diamondEntry(settled, 5, theme.yes))
+    }
     entries += panels.prefix(1).flatMap { decisionEntries(marks, of: $0, theme) }
     if marks.contains(where: { $0.kind == .violation }) { entries.append(violationEntry(theme)) }
-    if panels.contains(where: { !$0.causesOfViolations.isEmpty }) { entries.append(causeEntry(theme)) }
-    entries += milestoneEntries(marks, dialect, theme) + lieEntries(panels, theme)
+    if panels.contains(where: { !$0.causesOfViolations.isEmpty }) {
+      entries.append(tintEntry("part of the cause", theme.yes, width: 2, theme))
+    }
+    entries +=
+      milestoneEntries(marks, spared: spared, said, dialect, theme)
+      + lieEntries(panels, theme)
     let crossed = arrows.filter { ($0.cross?.radius ?? 0) > 5 }
     let withheld = crossed.count { $0.arrow.fate == .lost(.byzantine) }
     if !crossed.isEmpty {
@@ -119,7 +138,8 @@ enum Legend {
       let fates = [("lost", crossed.count - withheld - unread), ("withheld", withheld), ("unread at a crash", unread)]
       entries.append(crossEntry(fates.filter { $0.1 > 0 }.map(\.0).joined(separator: " or "), 5.5, theme))
     }
-    if arrows.contains(where: { ($0.cross?.radius ?? 9) < 4 }) {
+    let stopping = panels.filter { $0.arrows.contains { ($0.cross?.radius ?? 9) < 4 } }
+    if !stopping.isEmpty, said?.namesWall != true || stopping.contains(where: \.walls.isEmpty) {
       entries.append(crossEntry("stopped at the cut", 2.8, theme))
     }
     if arrows.contains(where: { $0.arrow.fate == .unseen }) { entries.append(unseenEntry(theme)) }
@@ -311,16 +331,6 @@ enum Legend {
     }
   }
 
-  private static func causeEntry(_ theme: Theme) -> Page.LegendEntry {
-    Page.LegendEntry(words: "part of the cause", swatchWidth: 22) { canvas, point in
-      canvas.stroke(
-        .line(Point(point.x + 4, point.y), Point(point.x + 18, point.y)), theme.failFill, width: 9, roundCaps: true,
-        Tag(.legend), in: .mark)
-      canvas.stroke(
-        .line(Point(point.x + 2, point.y), Point(point.x + 20, point.y)), theme.yes, width: 2, Tag(.legend), in: .mark)
-    }
-  }
-
   private static func violationEntry(_ theme: Theme) -> Page.LegendEntry {
     Page.LegendEntry(words: "a rule is broken", swatchWidth: 16) { canvas, point in
       canvas.fill(.circle(Point(point.x + 8, point.y), radius: 8), theme.fail, Tag(.legend), in: .mark)
@@ -344,5 +354,12 @@ enum Legend {
         .line(Point(point.x, point.y), Point(point.x + 26, point.y)), theme.ink, width: 1.6, dash: dash, Tag(.legend),
         in: .mark)
     }
+  }
+}
+
+extension Page.LegendEntry {
+  /// The same with the number of such signs that are left out with their messages.
+  func counting(spared: Int) -> Self {
+    Self(words: spared == 0 ? words : "\(words) (\(spared) more not drawn)", swatchWidth: swatchWidth, draw: draw)
   }
 }

@@ -72,7 +72,7 @@ struct MarkLayout: Hashable {
         let bars = style.skyline[sign.node]?.filter { $0.along.overlaps((along - 9)...(along + 9)) }
         // Between the close lanes of a gist it would float.
         let isBare =
-          story.showsKeyMessages && isOnRibbon != true
+          (story.showsKeyMessages || style.labels == .all) && isOnRibbon != true
           && !pills.contains { $0.rect?.inset(by: -14).contains(axes.point(sign.at, sign.node)) ?? false }
         return max(isBare ? 1 : style.ribbon, bars?.map(\.height).max() ?? 0)
       }
@@ -85,12 +85,21 @@ struct MarkLayout: Hashable {
     var decided: Set<LabelID> = []
     var marks: [MarkLayout] = []
     let signs = Signs(story, isOverview: style.isOverview, hasClients: style.hasClients)
+    let violations = signs.marked.filter { $0.kind == .violation }
+    /// The answer that breaks a rule leaves from the rim of the sign that says so.
+    func rim(at sign: Sign) -> Double {
+      let isAtViolation = violations.contains {
+        $0.node == sign.node && abs(axes.time.position($0.at) - axes.time.position(sign.at)) < 2 * $0.kind.radius
+      }
+      return max(edge(at: sign), isAtViolation ? Kind.violation.radius : 0)
+    }
     func isEnlarged(_ sign: Sign) -> Bool { style.leftToEnlargement?.contains(sign.at) ?? false }
     func isToldByRefusal(_ step: Sign) -> Bool {
       story.showsGist && axes.orientation == .right && !style.hasBars
         && signs.marked.contains { $0.kind == .response(succeeded: false) && $0.at == step.at && $0.node == step.node }
     }
-    for sign in signs.marked where !axes.time.isFolded(sign.at) {
+    for sign in signs.marked
+    where !axes.time.isFolded(sign.at) && !(style.labels != .none && story.spares(sign, beside: arrows)) {
       switch sign.kind {
       case .request where isEnlarged(sign), .response where isEnlarged(sign), .milestone where isEnlarged(sign):
         continue
@@ -102,7 +111,7 @@ struct MarkLayout: Hashable {
           story.showsGist && sign.kind != .request && (axes.orientation == .down || style.labels == .all)
           && arrows.contains { $0.source == sign.node && $0.start == sign.at }
           && !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil }
-        marks.append(outer(sign.kind, event, words, axes, edge(at: sign), isLevel: isLevel, after: marks))
+        marks.append(outer(sign.kind, event, words, axes, rim(at: sign), isLevel: isLevel, after: marks))
       case .milestone where isToldByRefusal(sign): continue
       case .miss: marks.append(miss(sign, axes, edge(at: sign)))
       default:
@@ -140,7 +149,11 @@ struct MarkLayout: Hashable {
       let word = Wording.short(hindrance.kind)
       return hindrance.count > 1 ? ["\(word) ×\(hindrance.count)", word] : [word]
     case .milestone(let rank):
-      return [story.dialect.milestones[rank].word ?? shortened(timeline.text(facts.milestones[sign.source].text))]
+      guard let word = story.dialect.milestones[rank].word else {
+        return [shortened(timeline.text(facts.milestones[sign.source].text))]
+      }
+      let objects = objects(of: word, at: sign, story)
+      return (objects.isEmpty ? [] : [shortened("\(word) \(objects.joined(separator: ", "))")]) + [word]
     case .note: return style.quotesNotes ? [Wording.tame(timeline.text(facts.notes[sign.source].text), limit: 32)] : []
     case .voters:
       // "A B C", or "A B C + C D E" in a joint configuration.
@@ -150,6 +163,17 @@ struct MarkLayout: Hashable {
         halves.map { "\($0.count)" }.joined(separator: " + ") + (halves.joined().count == 1 ? " voter" : " voters")
       return names.count > 24 ? [counts] : [names, counts]
     default: return nil
+    }
+  }
+
+  /// The values that follow the word of a milestone in the notes of its step: x=1 of "delivers x=1 as number 1".
+  private static func objects(of word: String, at sign: Sign, _ story: DrawnRun) -> [Substring] {
+    let milestones = story.facts.milestones
+    let ofInstant = milestones[milestones.partitioningIndex { $0.at >= sign.at }...].prefix { $0.at == sign.at }
+    return ofInstant.filter { $0.node == sign.node }.compactMap { milestone in
+      let text = story.timeline.text(milestone.text)
+      let object = text.dropFirst(word.count + 1).prefix { !" :,".contains($0) }
+      return text.hasPrefix(word + " ") && object.contains(where: \.isNumber) ? object : nil
     }
   }
 

@@ -129,6 +129,13 @@ struct Overview {
     return (overview, row)
   }
 
+  /// The same with a row for the nodes that have no lane and are on no side of a cut; nil where there are none.
+  var aboveAllOthers: (Overview, Bystanders)? {
+    var all = self
+    all.order = story.nodes.filter { node in !story.facts.cuts.contains { $0.sides.joined().contains(node) } }
+    return all.narrowed(to: order)
+  }
+
   /// The same without the remarks on what a passage spares, but for that which the headline is about.
   func withoutRemarks(sparedBy passage: Passage) -> Overview {
     var overview = self
@@ -159,7 +166,22 @@ struct Overview {
   func showing(chains: [Arrow]) -> Overview {
     var overview = self
     overview.story.showsChains = true
+    overview = overview.ending(after: chains) ?? overview
     return overview.torn(between: chains) ?? overview
+  }
+
+  /// The same up to the last of these messages, of its signs and of its remarks; nil where that gains less than a sixth.
+  private func ending(after lines: [Arrow]) -> Overview? {
+    let instants = lines.map(\.end) + story.told.map(\.at) + story.drawnInstants.filter { $0 < story.to }
+    let last = instants.max() ?? story.to
+    let end = last + Elapsed(microseconds: (last - story.from).microseconds / 10)
+    guard time.folds.isEmpty, story.from < end, (story.to - end) * 6 > story.to - story.from,
+      !story.facts.cuts.contains(where: \.stretch.isOpen)
+    else { return nil }
+    let part = story.part(from: story.from, to: end)
+    let frame = RightFrame(
+      part, order: order, from: part.from, to: end, start: time.start, width: options.width, gap: 0)
+    return limited(to: part, on: frame.time)
   }
 
   /// The same without the longest pauses between these messages; nil where that gains less than a fifth, would hide a remark,

@@ -17,7 +17,7 @@ extension Panel {
   /// In causal chains, all single lines of one kind to one node; among six lanes and more, all single answers.
   func labelledFan(_ arrow: Arrow) -> Fan {
     let isOneOfSeveral =
-      story.showsChains || CausalChains.apply(to: story) && axes.lanes.count > 5 && arrow.isAnswer
+      story.showsChains || story.mayRearrange && !story.showsGist && axes.lanes.count > 5 && arrow.isAnswer
       ? arrows.count { fan($0.arrow) == fan(arrow) } == 1 : story.showsGist && arrow.isAnswer
     guard isOneOfSeveral, axes.orientation == .right, !speaksForItself(arrow) else { return fan(arrow) }
     let window = axes.time.windows.last { $0.from <= arrow.start }

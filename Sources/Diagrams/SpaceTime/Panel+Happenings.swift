@@ -89,6 +89,11 @@ extension Panel {
     return "\(votes) of \(story.timeline.nodes.count) \(story.dialect.words[.vote].many)"
   }
 
+  /// Whether restarts are few enough to have words beside their rings.
+  private var saysReturns: Bool {
+    story.showsKeyMessages && axes.orientation == .right && story.facts.outages.count <= 2
+  }
+
   /// More words than these crowd a plot.
   private static let mostHappenings = 10
 
@@ -172,7 +177,8 @@ extension Panel {
 
   /// The words of a mark; in a gist "try 2: x+=1" before those of a request that a client makes more than once.
   func words(of mark: MarkLayout) -> [String] {
-    guard story.showsGist, let first = mark.words.first else { return mark.words }
+    guard let first = mark.words.first else { return [] }
+    guard story.showsGist else { return words(ofAnswer: mark, saying: first) + mark.words }
     // Between the close lanes of a story one word is better than none.
     let isLong = axes.orientation == .down && first.contains(" ")
     func isTold(_ other: MarkLayout) -> Bool {
@@ -205,6 +211,18 @@ extension Panel {
     }
   }
 
+  /// What an answer to a client says before its bare words, in a plot with room for it: that it is a refusal, or to which request, if
+  /// that is off the plot.
+  private func words(ofAnswer mark: MarkLayout, saying text: String) -> [String] {
+    guard axes.orientation == .right, style.labels != .none, !story.facts.isImported else { return [] }
+    if mark.kind == .response(succeeded: false) { return text.contains("refus") ? [] : ["refused: \(text)"] }
+    guard mark.kind == .response(succeeded: true) else { return [] }
+    let answered = story.facts.requests.filter { $0.answered?.at == mark.at && $0.answered?.node == mark.node }
+    guard answered.count == 1, answered[0].at < story.from else { return [] }
+    let request = story.timeline.text(answered[0].text)
+    return request == text ? [] : ["\(request.tamed(to: 16)): \(text)"]
+  }
+
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
     // What is only inferred has no instant for words to stand at.
     guard stretch.provenance == .logged, !stretch.isConcluded else { return nil }
@@ -235,7 +253,8 @@ extension Panel {
         story.bringsBack(call)
       else { return nil }
       deed = ("follows again", theme.ink)
-    case .up where style.terms == .none && lane.restarts.contains(stretch.from): deed = ("is back", theme.ink)
+    case .up where (style.terms == .none || saysReturns) && lane.restarts.contains(stretch.from):
+      deed = ("is back", theme.ink)
     case .up(.candidate) where style.terms == .none && style.isOverview && story.severance == nil:
       // Who wins is named as the leader; of those who lose beside it, one whose ribbon is seen, and too short for its word.
       let election = story.facts.elections.first {

@@ -58,13 +58,20 @@ extension Panel {
     func isNew(_ mark: MarkLayout) -> Bool {
       mark.kind == .request || said[NodeStep(node: mark.node, at: mark.at), default: []].insert(mark.words).inserted
     }
-    for mark in signs where !done.contains(mark) && isNew(mark) { drawWords(of: mark, with: &placer, on: &canvas) }
+    // What a clock reads is said nowhere else.
+    func isReading(_ mark: MarkLayout) -> Bool {
+      if case .milestone(let rank) = mark.kind { story.dialect.milestones[rank].word == nil } else { false }
+    }
+    for mark in signs.filter(isReading) + signs.filter({ !isReading($0) }) where !done.contains(mark) && isNew(mark) {
+      drawWords(of: mark, with: &placer, on: &canvas)
+    }
     if style.labels == .none { return [] }
     let result = placer.place(requests(canvas.theme), on: canvas)
     for placement in result.placed {
       // What it brings does not say what a message is called.
       let isCargo = arrows.contains {
-        $0.arrow.message == placement.message && cargo(of: $0.arrow) == placement.text.string
+        $0.arrow.message == placement.message
+          && [cargo(of: $0.arrow), story.showsChains ? $0.arrow.detail : ""].contains(placement.text.string)
       }
       let tag = Tag(.label, message: placement.message, style: isCargo ? "cargo" : nil)
       canvas.add(.text(legible(placement.text, canvas.theme)), tag, in: .text)
@@ -125,7 +132,8 @@ extension Panel {
   /// The text in ink where it stands on the tint of a message.
   private func legible(_ text: Text, _ theme: Theme) -> Text {
     let box = OrientedBox(text)
-    guard (causesOfViolations + evidence).flatMap(\.pieces).contains(where: { box.distance(to: $0) < 5.5 }) else {
+    guard (causesOfViolations + evidence + lies).flatMap(\.pieces).contains(where: { box.distance(to: $0) < 5.5 })
+    else {
       return text
     }
     var text = text
@@ -167,8 +175,10 @@ extension Panel {
       }
     }
     // Text on a tint is ink. The words of an answer may come to stand on the tint of another message.
-    var tinted = Set(causesOfViolations.map(\.arrow.message))
-    if !evidence.isEmpty { tinted.formUnion(arrows.filter { $0.arrow.messageClass == .ok }.map(\.arrow.message)) }
+    var tinted = Set((causesOfViolations + lies).map(\.arrow.message))
+    if !evidence.isEmpty || !lies.isEmpty {
+      tinted.formUnion(arrows.filter { $0.arrow.messageClass == .ok }.map(\.arrow.message))
+    }
     return inOrderOfLabels(wanted).map { layout in
       let arrow = layout.arrow
       let (pen, cargo) = (pen(for: layout, theme), cargo(of: arrow))
@@ -179,7 +189,7 @@ extension Panel {
         target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
         withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect)
       // Among the requests of an enlargement a bare "x1" would not be known for an answer.
-      let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : words
+      let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: (decides && !(story.isDuel && !cargo.isEmpty) ? ["\(arrow.short): quorum"] : [])
@@ -195,6 +205,17 @@ extension Panel {
         twins: twins(of: arrow, carrying: cargo),
         sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9))
     }
+  }
+
+  /// Among key messages a value is the story: a label has it or is left out.
+  private func withValue(_ words: [String], of arrow: Arrow) -> [String] {
+    let value = arrow.detail
+    guard story.showsChains, arrow.saysDetail, !arrow.isTelling, !arrow.isLost, !value.isEmpty else { return words }
+    // That it is false, its tint says too.
+    if lies.contains(where: { $0.arrow == arrow }) { return words.filter { $0.contains(value) } + [value] }
+    guard arrow.lie == nil else { return words }
+    let telling = words.filter { $0.hasSuffix(" " + value) }
+    return telling.isEmpty ? words : telling + (value.count > 2 ? [value] : [])
   }
 
   /// What a leader's message brings, or a promise reports, where its words do not say so anyway: "x=1", "commit 1"; empty for nothing.
@@ -231,7 +252,8 @@ extension Panel {
     return [Segment(back + side, back - side), Segment(back + side, tip), Segment(back - side, tip)]
   }
 
-  private func obstacles(_ marks: [Rect]) -> LabelPlacer.Obstacles {
+  /// All that words must not cover, and these `marks`.
+  func obstacles(_ marks: [Rect]) -> LabelPlacer.Obstacles {
     var obstacles = LabelPlacer.Obstacles()
     for layout in arrows {
       let arrow = layout.arrow

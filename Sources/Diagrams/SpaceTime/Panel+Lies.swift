@@ -18,6 +18,12 @@ extension Panel {
     return named.isEmpty ? [] : arrows.filter { $0.reachesTarget && named.contains(MessageID($0.arrow.message)) }
   }
 
+  /// Those whose contents are false; none of more than a dozen. An equivocation has its bracket, and of its two tales neither is the lie.
+  static func lies(among arrows: [ArrowLayout]) -> [ArrowLayout] {
+    let lies = arrows.filter { [.corrupt, .forge, .replay, .version].contains($0.arrow.lie) }
+    return lies.count <= 12 ? lies : []
+  }
+
   /// Tints what a detection rests on: the messages up to their heads, and the lane from the first arrival to the mark.
   func drawEvidence(on canvas: inout Canvas) {
     for layout in evidence { drawCause(layout, on: &canvas) }

@@ -81,7 +81,8 @@ extension Panel {
   }
 
   var penWeight: Pen.Weight {
-    if style.isOverview, style.labels == .none || !story.showsKeyMessages { return .overview }
+    let isReadHere = story.showsKeyMessages || story.sparesCrowds && axes.hasManyLanes && arrows.count <= 48
+    if style.isOverview, style.labels == .none || !isReadHere { return .overview }
     return story.showsGist || axes.orientation == .down && story.hasTwoPhases
       ? .gist : axes.hasManyLanes ? .fine : .full
   }
@@ -180,7 +181,7 @@ extension Panel {
   /// Whether it is an empty round that may be pale: on the tint of a wall or of evidence that would not be seen.
   private func isBackground(_ layout: ArrowLayout) -> Bool {
     let arrow = layout.arrow
-    guard hasBackground, evidence.isEmpty, arrow.messageClass == .append, arrow.detail.isEmpty,
+    guard hasBackground, evidence.isEmpty, lies.isEmpty, arrow.messageClass == .append, arrow.detail.isEmpty,
       arrow.isRoutine || arrow.isDoomed
     else { return false }
     return !walls.contains { wall in

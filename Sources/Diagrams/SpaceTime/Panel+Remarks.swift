@@ -8,14 +8,14 @@ import Timelines
 extension Panel {
   /// Where along the axis a remark belongs: at the cross of the loss that it tells of, or else at its instant.
   func place(of callout: Callout) -> Double {
-    (callout.tellsLoss ? cross(dueAt: callout.at) : nil) ?? axes.time.position(callout.at)
+    (callout.tellsLoss ? cross(dueAt: callout.at).map(axes.along) : nil) ?? axes.time.position(callout.at)
   }
 
   /// The discs with those of losses moved to their crosses, in the order in which they then stand.
   func atCrosses(_ discs: [Discs.Disc]) -> [Discs.Disc] {
     let moved = discs.map { disc in
       var disc = disc
-      if disc.tellsLoss, disc.first == disc.last, let cross = cross(dueAt: disc.at) {
+      if disc.tellsLoss, disc.first == disc.last, let cross = cross(dueAt: disc.at).map(axes.along) {
         // No fold tears a message, so that the way back from its end is to scale.
         let lead = Elapsed(microseconds: Int64((axes.time.position(disc.at) - cross) / axes.time.scale))
         disc.at = disc.at - lead
@@ -33,9 +33,9 @@ extension Panel {
     }
   }
 
-  /// Where along the axis the cross stands of a message that would have arrived at `instant`; nil when the panel has none.
-  private func cross(dueAt instant: Instant) -> Double? {
-    arrows.lazy.filter { $0.arrow.end == instant }.compactMap(\.cross).first.map { axes.along($0.at) }
+  /// The cross of a message that would have arrived at `instant`; nil when the panel has none.
+  func cross(dueAt instant: Instant) -> Point? {
+    arrows.lazy.filter { $0.arrow.end == instant }.compactMap(\.cross).first?.at
   }
 }
 

@@ -64,6 +64,8 @@ struct Panel {
   let evidence: [ArrowLayout]
   /// The messages that can have brought a node where it broke a rule.
   let causesOfViolations: [ArrowLayout]
+  /// The falsified messages, where they are few and nothing else is tinted.
+  let lies: [ArrowLayout]
   /// Whether a leader's empty rounds are paler than the rest: among many lanes, in an overview or beside rounds that carry something.
   let hasBackground: Bool
   /// Where labels may stand.
@@ -99,6 +101,7 @@ struct Panel {
       && (style.isOverview || arrows.contains { $0.messageClass == .append && !$0.detail.isEmpty })
     evidence = Self.evidence(among: self.arrows, story)
     causesOfViolations = marks.contains { $0.kind == .violation } ? Self.causes(among: self.arrows, story, lanes) : []
+    lies = style.labels == .all && evidence.isEmpty && causesOfViolations.isEmpty ? Self.lies(among: self.arrows) : []
   }
 
   /// Draws everything of the panel; returns the messages whose labels found no place.
@@ -112,7 +115,7 @@ struct Panel {
     drawWalls(on: &canvas)
     drawWaits(on: &canvas)
     drawTimeBehindCut(on: &canvas)
-    for cause in causesOfViolations { drawCause(cause, on: &canvas) }
+    for cause in causesOfViolations + lies { drawCause(cause, on: &canvas) }
     drawEvidence(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }
     drawBrackets(on: &canvas)
@@ -123,6 +126,13 @@ struct Panel {
     for mark in self.marks { draw(mark, on: &canvas) }
     for fold in axes.time.folds { draw(fold, on: &canvas) }
     return drawLabels(on: &canvas, avoiding: marks)
+  }
+
+  /// The signs that are left out with their messages.
+  var sparedSigns: [Sign] {
+    guard story.showsKeyMessages, style.labels != .none else { return [] }
+    let (signs, drawn) = (Signs(story, isOverview: style.isOverview, hasClients: false), arrows.map(\.arrow))
+    return signs.marked.filter { !axes.time.isFolded($0.at) && story.spares($0, beside: drawn) }
   }
 
   /// Whether it is the panel of a gist whose time runs right and in which every line is to be followed.

@@ -9,8 +9,10 @@ import Timelines
 struct PlainStrip {
   /// With its lanes in their order.
   private(set) var overview: Overview
+  /// Who shares a row below the lanes.
+  private(set) var bystanders: Bystanders?
   /// None or one.
-  let zooms: [ZoomPanel]
+  private(set) var zooms: [ZoomPanel]
   let votes: VoteMatrix?
   /// The messages that the overview draws as lines.
   private(set) var lines: [Arrow]
@@ -46,12 +48,13 @@ struct PlainStrip {
     (self.overview, lines, ticks) = (overview, plain.arrows, RoundTicks(overview))
     let spared = zoomed == nil ? takeChains() : nil
     if spared == nil { spareCrowds(allToAll) }
+    let idle = busiest.map { foldBystanders(beside: $0) } ?? []
     // Key messages may end before others do.
     let last = self.overview.time.windows.last?.to ?? whole.to
+    let isCut = plain.story.to < whole.to || (spared != nil || torn != nil) && last < whole.to
     let end =
-      plain.story.to < whole.to
-      ? ["the silent end"] : (spared != nil || torn != nil) && last < whole.to ? ["the end"] : []
-    leftOut += Legend.entry(counting: spared ?? [], besides: end, opening: "not drawn")
+      !isCut ? [] : whole.arrows.contains { $0.end > last } ? ["the last \(whole.to - last)"] : ["the silent end"]
+    leftOut += Legend.entry(counting: spared ?? idle, besides: end, opening: "not drawn")
   }
 
   /// Keeps the key messages alone, where all would be a tangle that is slanted enough to be read; returns the others, if it does.
@@ -71,6 +74,24 @@ struct PlainStrip {
     return all.filter { !drawn.contains($0.message) }
   }
 
+  /// Gives one row to two nodes or more that have no lane in the enlargement, and nothing but ticks above it; returns those ticks.
+  private mutating func foldBystanders(beside window: ZoomWindow) -> [Arrow] {
+    guard let zoom = zooms.first, overview.story.mayRearrange else { return [] }
+    let (story, ends) = (overview.story, lines.flatMap { [$0.source, $0.target] })
+    let eventful = overview.order.filter { !story.hasBareLane($0) } + story.facts.violations.map(\.node)
+    let lanes = overview.busyLanes(and: zoom.frame.order + ends + eventful)
+    guard lanes.count + 1 < overview.order.count, let (fewer, row) = overview.narrowedEitherWay(to: lanes) else {
+      return []
+    }
+    if fewer.order.first != lanes.first {
+      guard let upsideDown = fewer.enlargement(of: window) else { return [] }
+      zooms = [upsideDown.sparing(votes)]
+    }
+    let idle = ticks.arrows.filter { row.nodes.contains($0.target) }
+    (overview, bystanders, ticks) = (fewer, row, ticks.removing(idle))
+    return idle
+  }
+
   /// Takes from the lines what is routine, stands in the table, is one of many from all to all, or is better a tick.
   private mutating func spareCrowds(_ allToAll: Set<Int>) {
     let isEnlarged = !zooms.isEmpty
@@ -86,7 +107,11 @@ struct PlainStrip {
     ticks = ticks.adding(ticked)
     let surplus = allToAll.intersection(lines.map(\.message)).subtracting(ticked.map(\.message))
     lines.removeAll { [ticked = Set(ticked)] in surplus.contains($0.message) || ticked.contains($0) }
+    // Where others are ticks, one that has no arrival would be the only line, and seem to matter most.
+    let unfinished = ticked.count > lines.count ? lines.filter { $0.fate == .onItsWay && $0.lie == nil } : []
+    lines.removeAll(where: unfinished.contains)
     leftOut = Self.legend(counting: (routine, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
+    leftOut += Legend.entry(counting: unfinished, besides: [], opening: "on their way at the end")
   }
 
   /// Above an enlargement, the lines that would be a blot. Among four lanes and more that is all or nothing, since some messages as lines

@@ -177,10 +177,17 @@ struct RightFrame {
       }
     }
     drawNames(axes, on: &canvas)
-    let marks = drawDiscs(panel.atCrosses(discs), y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
-    var boxes = marks + (ticks?.draw(on: panel, &canvas) ?? []) + (client?.draw(above: panel, on: &canvas) ?? [])
+    var boxes = (ticks?.draw(on: panel, &canvas) ?? []) + (client?.draw(above: panel, on: &canvas) ?? [])
     if let row = bystanders?.draw(at: bottom - 22, time, story, on: &canvas) { boxes.append(row) }
-    panel.draw(on: &canvas, avoiding: boxes)
+    func drawRow(of discs: [Discs.Disc], on canvas: inout Canvas) -> [Rect] {
+      drawDiscs(panel.atCrosses(discs), y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
+    }
+    // Words choose their places first, and leave the row to every disc that may then find none.
+    var trial = canvas
+    panel.draw(on: &canvas, avoiding: boxes + drawRow(of: discs, on: &trial))
+    let pins = Pins(discs, on: panel, avoiding: boxes, on: canvas) { drawRow(of: $0, on: &trial) }
+    _ = drawRow(of: pins.rest, on: &canvas)
+    pins.draw(page, on: &canvas)
     panel.drawAxis(at: bottom, on: &canvas)
     return (panel, bottom + 26)
   }

@@ -55,6 +55,12 @@ struct RoundTicks {
     return ticks
   }
 
+  func removing(_ others: [Arrow]) -> RoundTicks {
+    var ticks = self
+    ticks.arrows.removeAll(where: Set(others).contains)
+    return ticks
+  }
+
   /// - Parameter sent: by one node, in order of time.
   /// - Parameter effects: instants at which something happens on a lane; a round that arrives at one is drawn.
   private static func repeats(among sent: [Arrow], effects: Set<Instant>) -> [Arrow] {

@@ -11,6 +11,8 @@ struct Sign {
   var source: Int
   /// Whether it is the first commit of its index, or the first decision for its value.
   var isFirst = false
+
+  var step: NodeStep { NodeStep(node: node, at: at) }
 }
 
 /// The signs of a panel, parted into those that stand on its lanes and those of which a lane has too many: they are counted in bars.
@@ -113,6 +115,16 @@ extension Timeline {
 }
 
 extension DrawnRun {
+  /// Whether it is a sign that each message leaves, of a disk or a clock, and its message is not among the key messages that are drawn.
+  func spares(_ sign: Sign, beside drawn: [Arrow]) -> Bool {
+    switch sign.kind {
+    case .sync: break
+    case .milestone(let rank) where dialect.milestones[rank].tells == .never: break
+    default: return false
+    }
+    return showsKeyMessages && !drawn.contains { $0.departure == sign.step || $0.arrival == sign.step }
+  }
+
   /// Whether it has more changes and signs than `most`; where each is drawn with its words, so many would hide each other.
   func hasMoreSigns(than most: Int, hasClients: Bool) -> Bool {
     let changes = changes.count

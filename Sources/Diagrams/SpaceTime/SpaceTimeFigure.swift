@@ -118,8 +118,9 @@ enum SpaceTimeFigure {
 
   /// The callouts inside the window that concern a drawn node, by instant.
   static func callouts(_ story: DrawnRun, _ options: FigureOptions) -> [Callout] {
-    guard options.callouts else { return [] }
-    return story.caption.callouts.filter { story.contains($0.at) && ($0.node.map(story.nodes.contains) ?? true) }
+    options.printed(story.caption.callouts).filter {
+      story.contains($0.at) && ($0.node.map(story.nodes.contains) ?? true)
+    }
   }
 
   /// For the subtitle of a picture that leaves messages out.

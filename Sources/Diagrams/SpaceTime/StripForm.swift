@@ -24,7 +24,7 @@ struct StripForm {
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
     let plan = PlainStrip(plain, in: whole)
-    (overview, story, self.whole, bystanders) = (plan.overview, plan.overview.story, whole, nil)
+    (overview, story, self.whole, bystanders) = (plan.overview, plan.overview.story, whole, plan.bystanders)
     (zooms, votes, lines, ticks, leftOut) = (plan.zooms, plan.votes, plan.lines, plan.ticks, plan.leftOut)
   }
 
@@ -53,7 +53,7 @@ struct StripForm {
     let (top, rows) = overview.drawHead(
       reading: story.showsKeyMessages && !leftOut.isEmpty ? SpaceTimeFigure.gistReading : "", on: &canvas)
     let parts = zooms.map { $0.parts(under: overview.time) }
-    let discs = Discs(overview.remarks, enlarged: zooms, under: overview.time)
+    let discs = Discs(overview.remarks, enlarged: zooms)
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
     let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
     let closer = story.showsGist && !zooms.isEmpty ? (lanes > 6 ? 30.0 : lanes > 4 ? 33 : 40) : gap

@@ -98,8 +98,7 @@ struct TextureForm {
     let (top, y) = overview.drawHead(
       reading: rare.isEmpty ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. ",
       on: &canvas)
-    let callouts = overview.remarks
-    let discs = Discs(callouts, enlarged: zooms, under: frame.time)
+    let discs = Discs(overview.remarks, enlarged: zooms)
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     if style.hasClients { style.skyline = skyline }
     let reaches = zip(frame.order, bars.reaches).map { node, reach in
@@ -108,7 +107,7 @@ struct TextureForm {
         behind: reach.behind + wordRoom(node)
       )
     }
-    let first = max(callouts.isEmpty ? 36 : 66, (reaches.first?.before ?? 0) + (callouts.isEmpty ? 4 : 34))
+    let first = max(discs.above.isEmpty ? 36 : 66, (reaches.first?.before ?? 0) + (discs.above.isEmpty ? 4 : 34))
     let axes = frame.axes(firstLane: y + first, bars: reaches)
     let bottom =
       (axes.positions.last ?? y) + max(30, (reaches.last?.behind ?? 0) + 6)

@@ -39,6 +39,9 @@ extension TimeMap {
       // Nor between the bars of a gist, where one stretch takes two fifths of the run.
       let hasBars = story.arrows.count > 4 * SpaceTimeFigure.mostArrows && total > 50 * least
       if count == 1, story.showsGist, hasBars, shortest * 5 >= total * 2 { return true }
+      // Nor by two long waits, where remarks that crowd each other get twice the room.
+      let isDoubled = room(count) * Double(total) >= 2 * length * Double(rest(without: count))
+      if count <= 2, shortest * 5 >= total, isDoubled, story.hasCrowdedRemarks(onAxisOf: length) { return true }
       return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
     }
     guard let count else { return nil }
@@ -98,6 +101,15 @@ extension DrawnRun {
     flights += doubts
     anchors += flights.flatMap { [$0.from, $0.to] }.filter(contains)
     return TimeMap.pauses(from: from, to: to, between: anchors.sorted(), flights: flights)
+  }
+
+  /// Whether remarks of a simulated strip would follow each other more than once within the width of a few words, on so many pixels.
+  /// Those of one exchange do not count: no tear parts them.
+  fileprivate func hasCrowdedRemarks(onAxisOf length: Double) -> Bool {
+    let scale = length / Double((to - from).microseconds)
+    let gaps = zip(told, told.dropFirst()).map { $1.at - $0.at }.filter { $0 > typicalLatency * 4 }
+    return !facts.isImported && arrows.count <= 4 * SpaceTimeFigure.mostArrows
+      && gaps.count { Double($0.microseconds) * scale < 45 } > 1
   }
 
   /// Whether hardly anything is sent after an instant: what has been set off by then, and no more.

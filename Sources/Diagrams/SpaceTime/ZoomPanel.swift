@@ -49,10 +49,15 @@ struct ZoomPanel {
     let shown = unfolded.filter { !undrawn.contains($0) && !waiting.contains($0) }
     let surplus =
       shown.allSatisfy { allToAll.contains($0.message) } ? [] : shown.filter { allToAll.contains($0.message) }
-    arrows = shown.filter { !surplus.contains($0) }
+    // Cut off by the edge, an answer would seem to end on whatever lane is there.
+    let late =
+      story.sparesCrowds && chosen == nil
+      ? shown.filter { $0.isAnswer && $0.fate == .received && $0.end > window.to && !surplus.contains($0) } : []
+    arrows = shown.filter { !surplus.contains($0) && !late.contains($0) }
     omitted =
       undrawn.isEmpty
       ? [] : [undrawn.allSatisfy { $0.messageClass == .ok } ? "routine replies" : "some routine messages"]
+    if !late.isEmpty { omitted.append("later answers") }
     if !waiting.isEmpty { omitted.append("what waits for a paused node") }
     if !surplus.isEmpty { omitted.append("most of what all send to all") }
     let absent = story.timeline.nodeIDs.filter { !(order + story.idleNodes).contains($0) }.map {
@@ -62,11 +67,10 @@ struct ZoomPanel {
     if story.showsGist || story.sparesCrowds, !absent.isEmpty, width - start > Self.widestCaption {
       omitted.append(absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes")
     }
-    let gap = max(
-      part.isDuel && order.count == 3 ? 78 : part.showsGist && order.count < 9 ? 50 : 42,
-      Metrics.rightZoomGap - 11 * Double(max(order.count - 3, 0)))
+    let gap = Self.gap(between: order, of: part)
     let torn = RightFrame(
-      part, order: order, from: window.from, to: window.to, folding: (arrows, undrawn + waiting + surplus, repeats),
+      part, order: order, from: window.from, to: window.to,
+      folding: (arrows, undrawn + waiting + surplus + late, repeats),
       start: start,
       width: width, gap: gap)
     // Tears may leave so little that it would show the rounding of stamps.
@@ -78,6 +82,13 @@ struct ZoomPanel {
     // It has no row for crowds of cuts.
     guard part.cuts(on: frame.time).crowds.isEmpty else { return nil }
     guard 2 * (frame.time.end - frame.time.start) >= width - Metrics.rightEnd - start else { return nil }
+  }
+
+  /// From lane to lane, in pixels. Where most lanes are ribbons, lines need more room to be seen between them.
+  private static func gap(between lanes: [NodeID], of part: DrawnRun) -> Double {
+    let ribbons = lanes.count { Lane($0, in: part).stretches.contains(where: \.condition.isRibbon) }
+    let usual = part.isDuel && lanes.count == 3 ? 78.0 : part.showsGist && lanes.count < 9 ? 50 : 42
+    return max(usual, 2 * ribbons > lanes.count ? 56 : 0, Metrics.rightZoomGap - 11 * Double(max(lanes.count - 3, 0)))
   }
 
   /// A moment at which much changes, all to scale, on the lanes on which it does and without messages: those are too quick for it.
