@@ -32,9 +32,17 @@ public enum ImporterCatalog {
   /// Dialects of systems whose timelines come from elsewhere.
   public static let dialectNames = ["zab"]
 
-  /// The file of one of ``dialectNames``; nil for any other name.
+  /// The file of one of ``dialectNames``, or the dialect in an importer's mapping as a file of its own; nil for any other name.
   public static func dialectText(named name: String) -> String? {
-    dialectNames.contains(name) ? EmbeddedFiles.text(of: "Dialects/\(name).dialect.yaml") : nil
+    if dialectNames.contains(name) { return EmbeddedFiles.text(of: "Dialects/\(name).dialect.yaml") }
+    let mapping = (try? mappingText(named: name)) ?? ""
+    let lines = mapping.split(separator: "\n", omittingEmptySubsequences: false).drop { !$0.hasPrefix("dialect:") }
+    guard let first = lines.first else { return nil }
+    let table =
+      [first.dropFirst("dialect: ".count)] + lines.dropFirst().prefix { $0.hasPrefix("  ") }.map { $0.dropFirst(2) }
+    // Some importers only name the dialect of another.
+    guard table.contains(where: { $0.contains("dialect: ") }) else { return nil }
+    return table.filter { !$0.isEmpty }.map { $0 + "\n" }.joined()
   }
 
   /// The dialects of all importers, and those of systems without one, beside the ones that are `known`.

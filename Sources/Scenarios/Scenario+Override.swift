@@ -3,13 +3,13 @@ import Simulator
 import Timelines
 
 extension Scenario {
-  /// The keys that every scenario has; those of its protocol come after them.
-  static let commonKeys = ["nodes", "seed", "duration", "latency", "loss", "duplication"] + machineKeys + ["until"]
-  /// Those of them that can be given to drawn runs, too.
+  /// Those of the keys of every scenario that can be given to drawn runs, too.
   static let machineKeys = ["disk", "service"] + MachineFlaw.allCases.map(\.rawValue)
 
   /// Every key that ``apply(_:)`` knows, in the order in which they are documented.
-  public func keys() throws(ScenarioError) -> [String] { Self.commonKeys + (try entry().settings.map(\.name)) }
+  public func keys() throws(ScenarioError) -> [String] {
+    CommonSetting.all.map(\.name) + (try entry().settings.map(\.name))
+  }
 
   /// The protocol that this scenario runs.
   public func entry() throws(ScenarioError) -> ProtocolEntry {
@@ -20,7 +20,10 @@ extension Scenario {
   /// Replaces one part of the scenario.
   public mutating func apply(_ override: Override) throws(ScenarioError) {
     let value = override.value
-    func bad(_ expected: String) -> ScenarioError {
+    guard let common = CommonSetting.all.first(where: { $0.name == override.key }) else {
+      return try applySetting(override)
+    }
+    func bad(_ expected: String = common.expected) -> ScenarioError {
       .badValue(key: override.key, found: value, expected: expected)
     }
     switch override.key {
@@ -31,27 +34,26 @@ extension Scenario {
       }
       nodes = Int(value) == nil ? found : keepingOwnNames(in: found)
     case "seed":
-      guard let found = UInt64(value) else { throw bad("a whole number such as 7") }
+      guard let found = UInt64(value) else { throw bad() }
       seed = found
     case "duration":
-      guard let found = elapsed(value), found > .zero else { throw bad("a time above zero such as 2s") }
+      guard let found = elapsed(value), found > .zero else { throw bad() }
       duration = found
     case "latency":
-      guard let found = Delay(reading: value) else { throw bad(Delay.example) }
+      guard let found = Delay(reading: value) else { throw bad() }
       network.latency = found
     case "loss":
-      guard let found = chance(value) else { throw bad("a chance such as 1% or 1/100") }
+      guard let found = chance(value) else { throw bad() }
       network.loss = found
     case "duplication":
-      guard let found = chance(value) else { throw bad("a chance such as 1% or 1/100") }
+      guard let found = chance(value) else { throw bad() }
       network.duplication = found
     case "disk", "service":
-      guard let found = Delay(reading: value) else { throw bad(Delay.example) }
+      guard let found = Delay(reading: value) else { throw bad() }
       if override.key == "disk" { network.machines.disk = found } else { network.machines.service = found }
     case "until": events.append(Directive(.when(try happening(value), after: .zero), .stop))
     default:
-      guard let flaw = MachineFlaw(rawValue: override.key) else { return try applySetting(override) }
-      guard let isOn = flaw.isOn(value) else { throw bad(flaw.expected) }
+      guard let flaw = MachineFlaw(rawValue: override.key), let isOn = flaw.isOn(value) else { throw bad() }
       network.machines[keyPath: flaw.flag] = isOn
     }
   }

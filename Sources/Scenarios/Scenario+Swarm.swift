@@ -6,9 +6,11 @@ import Timelines
 // not stories, so that no list shows them; a test that finds a broken one prints the command that draws it.
 
 extension Scenario {
+  static let drawnEndings = ["-swarm", "-storm", "-recovery"]
+
   /// The runs called `name`, such as `raft-swarm` or `raft-storm`; nil if there are none.
   init?(drawnNamed name: String) {
-    guard let dash = name.lastIndex(of: "-"), ["-swarm", "-storm", "-recovery"].contains(name[dash...]),
+    guard let dash = name.lastIndex(of: "-"), Self.drawnEndings.contains(String(name[dash...])),
       let entry = ProtocolCatalog.entry(named: String(name[..<dash]))
     else { return nil }
     self.init(

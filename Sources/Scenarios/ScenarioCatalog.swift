@@ -24,6 +24,17 @@ public enum ScenarioCatalog {
   /// The file of the scenario called `name`.
   public static func yaml(named name: String) throws(ScenarioError) -> String {
     if let file = files.first(where: { $0.name == name }) { return file.text }
-    throw .unknownScenario(found: name, suggestion: nearestWord(to: name, among: names))
+    throw .unknownScenario(found: name, suggestion: suggestion(for: name))
+  }
+
+  /// The runs that are drawn whole from their seeds, three of each protocol: `raft-swarm`, `raft-storm`, `raft-recovery`.
+  package static var drawnNames: [String] {
+    ProtocolCatalog.entries.flatMap { entry in Scenario.drawnEndings.map { entry.name + $0 } }
+  }
+
+  /// What is probably meant by a name that no scenario has: of a protocol its first scenario, or else the nearest name.
+  package static func suggestion(for name: String) -> String? {
+    ProtocolCatalog.entry(named: name)?.scenarios.first?.name
+      ?? nearestWord(to: name, among: (names + drawnNames).filter { $0 != name })
   }
 }

@@ -21,10 +21,7 @@ struct CheckCommand: ParsableCommand {
         worldline check --dialect mine.yaml
       """.reflowed)
 
-  @Argument(
-    help:
-      "A timeline file, or - for standard input; or one of each host; or the log files of a cluster, or a folder of them."
-  )
+  @Argument(help: TimelineInput.help, completion: .scenario)
   var timeline: [String] = []
 
   @OptionGroup var spoken: DialectArgument

@@ -114,7 +114,8 @@ extension CompareCommand: DrawingCommand {
     noteVerb(
       options: ["seeds", "set", "vary", "align", "form", "measure", "label"].map { .init($0) },
       pictureOptions: PictureArguments.noteOptions.filter {
-        !["orientation", "around", "enlargements", "gist", "stamps"].contains($0.key)
+        !["orientation", "around", "incident", "versus", "note", "clock", "enlargements", "gist", "stamps"].contains(
+          $0.key)
       })
   }
 

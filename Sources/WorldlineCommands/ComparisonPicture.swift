@@ -33,14 +33,15 @@ enum ComparisonPicture {
   }
 
   private static func options(_ picture: PictureArguments, _ data: ComparisonData) throws -> FigureOptions {
-    let foreign = [
-      ("--orientation", picture.orientation != nil), ("--around", picture.around != nil),
-      ("--no-enlargements", !picture.enlargements), ("--stamps", picture.stamps != nil), ("--no-gist", !picture.gist),
-    ]
-    if let option = foreign.first(where: \.1)?.0 {
+    if let option = picture.optionOfSingleRun(but: ["--from", "--to", "--at", "--nodes"]) {
       throw Failure(.usage, "\(option) is for one run; a comparison has --form, --from and --to")
     }
     var options = try picture.frame()
+    let titles = Set(data.rows.map { PictureArguments.authorsTitle(of: $0.run.timeline.header) })
+    if picture.title == nil, titles.count == 1 { options.title = titles.first ?? "" }
+    if !picture.output.isEmpty, data.rows.contains(where: { !$0.facts.notes.isEmpty }) {
+      Console.note("note: a comparison has no place for the notes of its runs; 'worldline draw' draws them")
+    }
     options.from = try picture.from.map { try distance($0, "--from") }
     options.to = try picture.to.map { try distance($0, "--to") }
     options.at = try picture.at.map { try distance($0, "--at") }

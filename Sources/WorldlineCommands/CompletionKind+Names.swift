@@ -9,15 +9,27 @@ extension CompletionKind {
     .custom { _, _, _ in KnownNames.rows(kind).map(\.name) }
   }
 
-  static var scenario: CompletionKind { .custom { _, _, _ in ScenarioCatalog.names } }
+  /// The files that begin as the word does, beside some names. The parser offers either files or words of ours, never both.
+  static func files(and names: @escaping @Sendable () -> [String]) -> CompletionKind {
+    .custom { _, _, begun in
+      let folder = Files.folder(of: begun)
+      let files = ((try? Files.names(in: folder.isEmpty ? "." : folder)) ?? []).filter { !$0.hasPrefix(".") }
+      return names() + files.map { folder + $0 }.filter { $0.hasPrefix(begun) }
+    }
+  }
+
+  static var scenario: CompletionKind { files { ScenarioCatalog.names + ScenarioCatalog.drawnNames } }
   static var measure: CompletionKind { names(.measures) }
 
-  /// The settings of the scenario that stands before it, or of all protocols.
+  /// The settings of the scenario that stands before it, or of all protocols; after `=` the words that the setting knows.
   static var setting: CompletionKind {
-    .custom { words, _, _ in
+    .custom { words, _, begun in
       let scenario = words.lazy.compactMap { try? ScenarioCatalog.scenario(named: $0) }.first
-      let entries = ProtocolCatalog.entries.filter { scenario == nil || $0.name == scenario?.system }
-      return Set(entries.flatMap { $0.settings.map(\.name) }).sorted().map { $0 + "=" }
+      let keys = ProtocolCatalog.entries.filter { scenario == nil || $0.name == scenario?.system }.flatMap(\.settings)
+      let values = keys.filter { begun.hasPrefix($0.name + "=") }.flatMap { key in key.words.map { "\(key.name)=\($0)" }
+      }
+      let names = (CommonSetting.all.map(\.name) + keys.map(\.name)).map { $0 + "=" }
+      return Set(values.isEmpty ? names : values).sorted()
     }
   }
 }

@@ -14,10 +14,7 @@ struct ConvertCommand: ParsableCommand {
       Both hold the same. A binary timeline is smaller and is read faster; docs/binary-timeline.md describes it.
       """.reflowed)
 
-  @Argument(
-    help:
-      "A timeline file, or - for standard input; or one of each host; or the log files of a cluster, or a folder of them."
-  )
+  @Argument(help: TimelineInput.help, completion: .scenario)
   var timeline: [String]
 
   @Option(

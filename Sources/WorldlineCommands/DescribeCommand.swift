@@ -17,10 +17,7 @@ struct DescribeCommand: ParsableCommand {
         worldline describe run.jsonl --nodes A,C
       """.reflowed)
 
-  @Argument(
-    help:
-      "A timeline file, or - for standard input; or one of each host; or the log files of a cluster, or a folder of them."
-  )
+  @Argument(help: TimelineInput.help, completion: .scenario)
   var timeline: [String]
 
   @OptionGroup var spoken: DialectArgument

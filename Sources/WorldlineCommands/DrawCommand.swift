@@ -13,10 +13,7 @@ struct DrawCommand: ParsableCommand {
         worldline draw logs/ --figure post-mortem --clock utc -o outage.png
       """.reflowed)
 
-  @Argument(
-    help:
-      "A timeline file, or - for standard input; or one of each host; or the log files of a cluster, or a folder of them."
-  )
+  @Argument(help: TimelineInput.help, completion: .scenario)
   var timeline: [String]
 
   @OptionGroup var picture: PictureArguments

@@ -19,6 +19,12 @@ struct Failure: Error, CustomStringConvertible {
     self.description = description
   }
 
+  /// Of a check: "3 files of output are stale", and the remedy.
+  init(stale count: Int, _ noun: String, of place: String? = nil, _ remedy: String) {
+    let things = "\(count) \(noun)\(count == 1 ? "" : "s")" + (place.map { " of \($0)" } ?? "")
+    self.init(.checkFailed, "\(things) \(count == 1 ? "is" : "are") stale; \(remedy)")
+  }
+
   /// What is wrong in a file. Of one that nobody typed no more than a word is told: it may hold secrets, and logs of builds are
   /// public.
   init(reading error: String) {

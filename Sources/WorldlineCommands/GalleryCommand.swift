@@ -31,7 +31,7 @@ struct GalleryCommand: ParsableCommand {
         worldline gallery more-pictures.txt --scenes scenes.txt --check
       """.reflowed)
 
-  @Argument(help: "The lists.")
+  @Argument(help: "The lists.", completion: .file())
   var lists: [String]
 
   @Option(name: [.short, .customLong("output")], help: "The folder for the pictures and their index.")
@@ -99,7 +99,7 @@ struct GalleryCommand: ParsableCommand {
     try bringUpToDate(
       "\(folder)/README.md", Array(index.page(drawnWith: "\(Renderer.libraries), text in \(family)").utf8), &stale)
     try bringUpToDate("\(folder)/legibility.md", Array(legibility.markdown.utf8), &stale)
-    if check, stale > 0 { throw Failure(.checkFailed, "\(stale) files of \(folder) are stale; draw them again") }
+    if check, stale > 0 { throw Failure(stale: stale, "file", of: folder, "without --check, that is mended") }
   }
 
   /// Refuses to replace what no gallery has written.
@@ -157,7 +157,7 @@ struct GalleryCommand: ParsableCommand {
     let stale = Set(old).symmetricDifference(lines).compactMap { $0.split(separator: " ").first }
     for name in Set(stale).sorted() { Console.note("\(name): it shows something else") }
     if !stale.isEmpty {
-      throw Failure(.checkFailed, "\(Set(stale).count) scenes of \(file) are stale; note them again")
+      throw Failure(stale: Set(stale).count, "scene", of: file, "without --check, that is mended")
     }
   }
 }

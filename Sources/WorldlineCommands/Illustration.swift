@@ -52,7 +52,9 @@ struct Illustration {
   static func format(of path: String) throws -> PictureFormat? {
     if path.lowercased().hasSuffix(".txt") { return nil }
     guard let format = PictureFormat(fileName: path) else {
-      throw Failure(.usage, "-o \(path): the ending must be .png, .svg, .pdf or .txt")
+      let ending = path.split(separator: ".").dropFirst().last.map(String.init) ?? ""
+      let hint = nearestWord(to: ending, among: ["png", "svg", "pdf", "txt"]).map { "; did you mean .\($0)?" } ?? ""
+      throw Failure(.usage, "-o \(path): the ending must be .png, .svg, .pdf or .txt\(hint)")
     }
     return format
   }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Imports
+import Timelines
 
 struct ImportCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -16,7 +17,9 @@ struct ImportCommand: ParsableCommand {
       A folder stands for the .log and .ndjson files in it. Without a format the logs are recognised by their first lines.
       """.reflowed)
 
-  @Argument(help: "A format (optional; 'worldline list' shows them), then log files, NODE=FILE pairs or folders.")
+  @Argument(
+    help: "A format (optional; 'worldline list' shows them), then log files, NODE=FILE pairs or folders.",
+    completion: .files { ImporterCatalog.names })
   var inputs: [String] = []
 
   @Option(
@@ -33,6 +36,14 @@ struct ImportCommand: ParsableCommand {
   var explain: String?
 
   @OptionGroup var loudness: LoudnessArguments
+
+  func validate() throws {
+    guard formatAndFiles.format == nil, let first = inputs.first, inputs.count > 1 || explain != nil,
+      !Files.exists(first),
+      let format = nearestWord(to: first, among: ImporterCatalog.names + ["auto"])
+    else { return }
+    throw ValidationError("there is no format and no file '\(first)'; did you mean '\(format)'?")
+  }
 
   func run() throws {
     try Failure.reporting {

@@ -1,4 +1,3 @@
-import ArgumentParser
 import Diagrams
 import Dialects
 import Facts
@@ -9,7 +8,7 @@ import Timelines
 
 /// Everything that a user can name, read from the catalogs: lists, the reference and completions are made of it.
 enum KnownNames {
-  enum Kind: String, CaseIterable, ExpressibleByArgument {
+  enum Kind: String, CaseIterable {
     case scenarios, protocols, settings, flaws, figures, measures, importers, themes, dialects, expectations
 
     /// Those that fit a screen or two.
@@ -44,13 +43,10 @@ enum KnownNames {
       ScenarioCatalog.scenarios.map { Row(name: $0.name, summary: $0.summary, details: [("protocol", $0.system)]) }
     case .protocols: ProtocolCatalog.entries.map { Row(name: $0.name, summary: $0.summary) }
     case .settings:
-      ProtocolCatalog.entries.flatMap { entry in
-        entry.settings.map { key in
-          Row(
-            name: "\(entry.name) \(key.name)", summary: "\(key.summary) (\(key.usual))",
-            details: [("protocol", entry.name), ("setting", key.name), ("usual", key.usual), ("value", key.expected)])
+      CommonSetting.all.map { setting($0.name, of: everyProtocol, $0.summary, $0.usual, $0.expected) }
+        + ProtocolCatalog.entries.flatMap { entry in
+          entry.settings.map { setting($0.name, of: entry.name, $0.summary, $0.usual, $0.expected) }
         }
-      }
     case .flaws:
       ProtocolCatalog.entries.flatMap { entry in
         let key = entry.settings.first { $0.name == "flaws" }
@@ -70,15 +66,38 @@ enum KnownNames {
     case .measures: MeasureCatalog.measures.map { Row(name: $0.name, summary: $0.summary) }
     case .importers: ImporterCatalog.entries.map { Row(name: $0.name, summary: $0.title) }
     case .themes: Theme.all.map { Row(name: $0.name, summary: $0.summary) }
-    case .dialects: DialectLibrary.known.dialects.map { Row(name: $0.name, summary: $0.title ?? "") }
+    case .dialects:
+      DialectLibrary.known.dialects.map { dialect in
+        let importer = ImporterCatalog.entries.first { $0.name == dialect.name }
+        return Row(name: dialect.name, summary: dialect.title ?? importer?.title ?? "")
+      }
     case .expectations: Expectation.forms.map { Row(name: $0, summary: "") }
     }
   }
 
-  static func json(_ kinds: [Kind]) -> String {
+  /// Those that belong to one of `protocols`, or to no particular one; all for an empty list.
+  static func rows(_ kind: Kind, of protocols: [String]) -> [Row] {
+    rows(kind).filter { row in
+      protocols.isEmpty
+        || row.details.allSatisfy { $0.key != "protocol" || (protocols + [everyProtocol]).contains($0.value) }
+    }
+  }
+
+  /// In place of the protocol of a setting that all have.
+  private static let everyProtocol = "any"
+
+  private static func setting(
+    _ name: String, of owner: String, _ summary: String, _ usual: String, _ expected: String
+  ) -> Row {
+    Row(
+      name: "\(owner) \(name)", summary: "\(summary) (\(usual))",
+      details: [("protocol", owner), ("setting", name), ("usual", usual), ("value", expected)])
+  }
+
+  static func json(_ kinds: [Kind], of protocols: [String]) -> String {
     func text(_ value: String) -> String { PictureRecipe.quoted(value) }
     let lists = kinds.map { kind -> String in
-      let objects = rows(kind).map { row in
+      let objects = rows(kind, of: protocols).map { row in
         let members = [("name", row.name), ("summary", row.summary)] + row.details
         return "    {" + members.map { "\(text($0.0)): \(text($0.1))" }.joined(separator: ", ") + "}"
       }

@@ -22,7 +22,8 @@ struct LintCommand: ParsableCommand {
 
   @Argument(
     help:
-      "A timeline file, a log, - for standard input, a built-in scenario, a picture, or the text of a scene (.scene).")
+      "A timeline file, a log, - for standard input, a built-in scenario, a picture, or the text of a scene (.scene).",
+    completion: .scenario)
   var source: String
 
   @OptionGroup var picture: PictureArguments
@@ -56,8 +57,10 @@ struct LintCommand: ParsableCommand {
   private func report() throws -> LegibilityReport {
     do {
       let renderer = Renderer(try PangoTextMeasurer(strictFonts: picture.strictFonts))
-      let scene = try scene(renderer.measurer)
-      return try renderer.lint(scene, embedWidth: shownWidth ?? scene.width, comparesBytes: compareBytes)
+      let scene = try Progress.during("laying out \(source)") { try self.scene(renderer.measurer) }
+      return try Progress.during("measuring the picture") {
+        try renderer.lint(scene, embedWidth: shownWidth ?? scene.width, comparesBytes: compareBytes)
+      }
     } catch let error as RenderError {
       throw Failure(.badInput, error.description)
     }

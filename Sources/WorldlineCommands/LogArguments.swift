@@ -7,7 +7,8 @@ import Timelines
 struct LogArguments: ParsableArguments {
   @Argument(
     help:
-      "Log files, NODE=FILE pairs or folders of logs; or a timeline file, one of each host, or - for standard input.")
+      "Log files, NODE=FILE pairs or folders of logs; or a timeline file, one of each host, or - for standard input.",
+    completion: .file())
   var inputs: [String] = []
 
   @Option(help: "Tell times as utc, local, a time zone such as Europe/Berlin, or run: since the start of the run.")

@@ -19,7 +19,7 @@ struct NotesCommand: ParsableCommand {
         worldline notes --folder images election.md
       """.reflowed)
 
-  @Argument(help: "Markdown files.")
+  @Argument(help: "Markdown files.", completion: .file())
   var notes: [String]
 
   @Option(help: "The folder of the pictures, as seen from the note.")
@@ -63,7 +63,7 @@ struct NotesCommand: ParsableCommand {
         Console.note(update.summary)
       }
       if check, stale > 0 {
-        throw Failure(.checkFailed, "\(stale) places are stale; 'worldline notes' brings them up to date")
+        throw Failure(stale: stale, "place", "'worldline notes' brings \(stale == 1 ? "it" : "them") up to date")
       }
     }
   }

@@ -80,7 +80,7 @@ struct PictureArguments: ParsableArguments {
   @Option(help: "Replaces the generated subtitle.")
   var subtitle: String?
 
-  @Flag(inversion: .prefixedNo, help: "Print the generated remarks.")
+  @Flag(inversion: .prefixedNo, help: "Print the generated remarks; notes of the run's author stay.")
   var callouts = true
 
   @Flag(inversion: .prefixedNo, help: "Enlarge the parts of a long run in which most happens.")
@@ -127,12 +127,26 @@ extension PictureArguments {
     return options
   }
 
-  /// Empty where nobody has given the run one: a scenario is called as its file then, and the title of a built-in one need not
-  /// hold of other seeds and settings.
-  private static func authorsTitle(of header: Header) -> String {
+  /// Empty where nobody has given the run one.
+  static func authorsTitle(of header: Header) -> String {
     guard case .simulated(let name, _, _) = header.source else { return header.title }
-    let isGiven = header.title != name && header.title != (try? ScenarioCatalog.scenario(named: name))?.title
-    return isGiven ? header.title : ""
+    return authorsTitle(header.title, ofScenario: name)
+  }
+
+  /// A scenario without a title is called as its file, and the title of a built-in one need not hold of other seeds and settings.
+  static func authorsTitle(_ title: String, ofScenario name: String) -> String {
+    title != name && title != (try? ScenarioCatalog.scenario(named: name))?.title ? title : ""
+  }
+
+  /// The first of the given options that only a picture of a single run can follow, but for those that are `allowed`.
+  func optionOfSingleRun(but allowed: Set<String> = []) -> String? {
+    let given = [
+      ("--orientation", orientation != nil), ("--from", from != nil), ("--to", to != nil), ("--at", at != nil),
+      ("--item", item != nil), ("--nodes", nodes != nil), ("--around", around != nil), ("--incident", incident != nil),
+      ("--versus", versus != nil), ("--note", !note.isEmpty), ("--notes", notes != nil), ("--clock", clock != "run"),
+      ("--no-enlargements", !enlargements), ("--stamps", stamps != nil), ("--no-gist", !gist),
+    ]
+    return given.first { $1 && !allowed.contains($0) }?.0
   }
 
   /// An incident with what led to it and what came after.
@@ -283,7 +297,7 @@ extension PictureArguments {
       let scene = try Figure.named(figure).scene(facts, options, measurer)
       try reportMissingGlyphs(measurer)
       reportUndrawnNotes(options.annotations, in: scene)
-      if !facts.notes.isEmpty, !["space-time", "post-mortem"].contains(figure) {
+      if !facts.notes.isEmpty, try !Figure.named(figure).showsNotes {
         Console.note("note: the figure \(figure) has no place for the notes of the run; --figure space-time draws them")
       }
       return (scene, figure)

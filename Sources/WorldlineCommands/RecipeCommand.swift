@@ -12,7 +12,7 @@ struct RecipeCommand: ParsableCommand {
         worldline recipe election.svg --json
       """.reflowed)
 
-  @Argument(help: "A picture (PNG, SVG or PDF) that worldline has drawn.")
+  @Argument(help: "A picture (PNG, SVG or PDF) that worldline has drawn.", completion: .file())
   var file: String
 
   @Flag(help: "Print the recipe as it stands in the picture, a line of JSON.")

@@ -42,8 +42,8 @@ struct RecordedPicture {
     case .foreign: "this is no PNG, SVG or PDF; expected a picture that worldline has drawn"
     case .truncated: "the picture is cut off; get it again whole"
     case .whole:
-      "the picture carries no recipe; it was not drawn by worldline, or a program that changed it has dropped its "
-        + "metadata"
+      "the picture carries no recipe; it was not drawn by worldline, is the sheet of a gallery, or a program that changed "
+        + "it has dropped its metadata"
     }
   }
 

@@ -14,10 +14,10 @@ struct RedrawCommand: ParsableCommand {
         worldline redraw election.png
         worldline redraw election.png -o election.svg
         worldline redraw cluster.pdf --run logs/cluster.jsonl
-        worldline redraw --check output/*.png
+        worldline redraw --check output/raft-*.png
       """.reflowed)
 
-  @Argument(help: "Pictures (PNG, SVG or PDF) that worldline has drawn.")
+  @Argument(help: "Pictures (PNG, SVG or PDF) that worldline has drawn.", completion: .file())
   var pictures: [String]
 
   @Option(name: [.short, .customLong("output")], help: "Where to write, in place of the picture itself. Repeatable.")
@@ -47,8 +47,16 @@ struct RedrawCommand: ParsableCommand {
         try Files.requireWritable(path)
       }
       trust.watch()
-      var last: Redrawing?
-      let untrue = try pictures.filter { try !redraw($0, after: &last).isTrue }
+      var (last, failure): (Redrawing?, Failure?)
+      let untrue = try pictures.filter { path in
+        do { return try !redraw(path, after: &last).isTrue } catch let error as Failure {
+          // One picture that cannot be drawn does not keep the others from it; the last such error ends the program.
+          if let failure { Console.error(failure.description) }
+          failure = error
+          return false
+        }
+      }
+      if let failure { throw failure }
       if check, !untrue.isEmpty {
         let which =
           pictures.count == 1

@@ -97,7 +97,8 @@ struct SweepCommand: ParsableCommand {
     try run(sweep, into: rowFiles, printed: printsRows ? format ?? .csv : nil, &tables)
     let reports = hasTables ? try reports(of: sweep, tables) : []
     if let report = reports.first, !pictures.isEmpty {
-      try signed(SweepPicture.illustration(of: DistributionData(report), picture)).write(to: pictures)
+      let drawn = try SweepPicture.illustration(of: DistributionData(report), from: sweep.scenario, picture)
+      try signed(drawn).write(to: pictures)
     }
     if !printsRows { try SweepTables.print(reports, asJSON: json) }
     guard let failure = tables.brokenRules(scenario: scenario, settings: sweep.settings) else { return }
@@ -120,6 +121,8 @@ struct SweepCommand: ParsableCommand {
   }
 
   private func run(_ sweep: Sweep, into files: [String], printed: RowFormat?, _ tables: inout SweepTables) throws {
+    let begin = ContinuousClock.now
+    defer { Progress.tell("making \(sweep.runCount) runs", since: begin) }
     try limit.allowing {
       try SweepFiles.run(
         sweep, into: files, printed: printed, threads: threads ?? Sweep.processors, tally: &tables.tally)
@@ -135,7 +138,7 @@ extension SweepCommand: DrawingCommand {
   static var noteVerb: BlockVocabulary.Verb {
     noteVerb(
       options: ["seeds", "set", "vary", "measure"].map { .init($0) },
-      pictureOptions: ["theme", "width", "scale", "title", "subtitle"].map { .init($0) })
+      pictureOptions: ["theme", "width", "scale", "title", "subtitle"].map { .init($0) } + [.init("palette", .flag)])
   }
 
   var inputs: [String] {
@@ -159,7 +162,8 @@ extension SweepCommand: DrawingCommand {
       try SweepPicture.check(sweep)
       var tables = SweepTables(of: sweep.plan, asked: try asked())
       try run(sweep, into: [], printed: nil, &tables)
-      return try SweepPicture.illustration(of: DistributionData(reports(of: sweep, tables)[0]), picture)
+      let data = try DistributionData(reports(of: sweep, tables)[0])
+      return try SweepPicture.illustration(of: data, from: sweep.scenario, picture)
     }
   }
 }

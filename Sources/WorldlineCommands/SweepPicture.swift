@@ -1,6 +1,7 @@
 import CairoRenderer
 import Diagrams
 import Facts
+import Scenarios
 import Scenes
 import Sweeps
 import Telling
@@ -18,12 +19,7 @@ enum SweepPicture {
     if let figure = picture.figure, figure != DistributionFigure.name {
       throw Failure(.usage, "a sweep is drawn as '\(DistributionFigure.name)', not as '\(figure)'")
     }
-    let foreign = [
-      ("--orientation", picture.orientation != nil), ("--from", picture.from != nil), ("--to", picture.to != nil),
-      ("--nodes", picture.nodes != nil), ("--around", picture.around != nil),
-      ("--no-enlargements", !picture.enlargements), ("--stamps", picture.stamps != nil), ("--no-gist", !picture.gist),
-    ]
-    if let option = foreign.first(where: \.1)?.0 {
+    if let option = picture.optionOfSingleRun() {
       throw Failure(.usage, "\(option) chooses a part of one run; a sweep shows many (see --measure and --vary)")
     }
     guard try options(picture, isTelling: false).width >= DistributionFigure.narrowest || paths.isEmpty else {
@@ -45,8 +41,17 @@ enum SweepPicture {
     }
   }
 
-  static func illustration(of data: DistributionData, _ picture: PictureArguments) throws -> Illustration {
-    try illustration(DistributionFigure.name, picture) { try DistributionFigure.scene(data, $0, $1) }
+  /// - Parameter scenario: whose title stands above the headline, if its author has given it one.
+  static func illustration(
+    of data: DistributionData, from scenario: Scenario? = nil, _ picture: PictureArguments
+  ) throws -> Illustration {
+    try illustration(DistributionFigure.name, picture) { options, measurer in
+      var options = options
+      if let scenario, picture.title == nil {
+        options.title = PictureArguments.authorsTitle(scenario.title, ofScenario: scenario.name)
+      }
+      return try DistributionFigure.scene(data, options, measurer)
+    }
   }
 
   static func illustration(of data: TradeOffData, _ picture: PictureArguments) throws -> Illustration {

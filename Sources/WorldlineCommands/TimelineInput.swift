@@ -1,3 +1,4 @@
+import ArgumentParser
 import Dialects
 import Imports
 import Notes
@@ -6,6 +7,12 @@ import Timelines
 
 /// Reads what a command was given: a timeline file, "-", logs or a folder of logs, or the name of a built-in scenario.
 enum TimelineInput {
+  /// For the argument of every command that takes all of these.
+  static let help: ArgumentHelp = """
+    A timeline file, or - for standard input; or one of each host; or the log files of a cluster, or a folder of them; \
+    or a scenario, built in or a file.
+    """
+
   /// Reads one run from one file or several: the logs of its nodes, NODE=FILE pairs among them, or a timeline of every host. Beside
   /// it what the logs say.
   /// - Parameters:
@@ -51,8 +58,10 @@ enum TimelineInput {
       return try scenario.run()
     }
     guard name == "-" || Files.exists(name) else {
+      let hint = ScenarioCatalog.suggestion(for: name).map { "did you mean '\($0)'?" }
       throw Failure(
-        .badInput, "\(name): no such file, and no scenario of that name; 'worldline list' shows the scenarios")
+        .badInput,
+        "\(name): no such file, and no scenario of that name; \(hint ?? "'worldline list' shows the scenarios")")
     }
     if name.hasSuffix(".yaml") || name.hasSuffix(".yml") {
       do { return try ScenarioInput.read(name).run() } catch let error as ScenarioError {
@@ -106,19 +115,5 @@ enum TimelineInput {
     } catch {
       throw Failure(reading: error.description)
     }
-  }
-}
-
-/// Tells a person at a terminal what takes so long, and whoever asks for it how long it took.
-enum Progress {
-  static func during<Result, E: Error>(_ what: String, _ body: () throws(E) -> Result) throws(E) -> Result {
-    let begin = ContinuousClock.now
-    if Console.isTerminal { Console.transient(what + " …") }
-    defer {
-      if Console.isTerminal { Console.transient("") }
-      let milliseconds = (ContinuousClock.now - begin) / .milliseconds(1)
-      Console.detail("\(what): \(Int(milliseconds.rounded())) ms")
-    }
-    return try body()
   }
 }

@@ -71,12 +71,18 @@ struct Worldline: ParsableCommand {
       LoadingFonts.end()
       let (text, code) = (fullMessage(for: error), exitCode(for: error))
       guard code == .success else {
-        if !text.isEmpty { Console.note(text) }
+        if !text.isEmpty { Console.error(asOurs(text)) }
         exit(withError: code)
       }
       do { try Console.output(text + "\n") } catch { exit(withError: ExitCode(Failure.Status.cannotWrite.rawValue)) }
       exit(withError: code)
     }
+  }
+
+  /// An error of the parser in the style of all others: "Error: Unknown option" is "unknown option".
+  private static func asOurs(_ message: String) -> String {
+    let words = message.trimmingPrefix("Error: ")
+    return words.prefix(1).lowercased() + words.dropFirst()
   }
 
   /// On Linux, Swift finds the arguments by way of /proc. Without it there are none, and any command would print the help and succeed.
@@ -94,11 +100,11 @@ struct Worldline: ParsableCommand {
 
   /// A mistyped command is told the nearest one; the parser would count its arguments.
   private static func checkVerb() throws {
-    let names = configuration.subcommands.map { $0._commandName } + ["help"]
-    guard let verb = CommandLine.arguments.dropFirst().first, !verb.hasPrefix("-"), !names.contains(verb) else {
-      return
-    }
-    let hint = nearestWord(to: verb, among: names).map { "did you mean '\($0)'?" } ?? "'\(program) --help' lists them"
+    let names = configuration.subcommands.map { $0._commandName }
+    let words = CommandLine.arguments.dropFirst().drop { $0 == "help" }
+    guard let verb = words.first, !verb.hasPrefix("-"), !names.contains(verb) else { return }
+    let nearest = nearestWord(to: verb, among: names + ["help"])
+    let hint = nearest.map { "did you mean '\($0)'?" } ?? "'\(program) --help' lists them"
     throw ValidationError("there is no command '\(verb)'; \(hint)")
   }
 

@@ -12,16 +12,20 @@ enum ReferencePages {
 
   private static var protocols: String {
     var page = "# Protocols and their settings\n\n\(origin)"
+    let head = "\n| setting | what it does | usual | what can be given |\n|---|---|---|---|\n"
+    func row(_ name: String, _ summary: String, _ usual: String, _ expected: String) -> String {
+      "| `\(name)` | \(escaped(summary)) | `\(usual)` | \(escaped(expected)) |\n"
+    }
+    page += "\n## Every protocol\n" + head
+    for key in CommonSetting.all { page += row(key.name, key.summary, key.usual, key.expected) }
     for entry in ProtocolCatalog.entries {
       page += "\n## \(entry.name)\n\n\(sentence(entry.summary))\n\n"
       for file in entry.scenarios {
         let summary = (try? ScenarioCatalog.scenario(named: file.name))?.summary ?? ""
         page += "- `\(file.name)`: \(escaped(summary))\n"
       }
-      page += "\n| setting | what it does | usual | what can be given |\n|---|---|---|---|\n"
-      for key in entry.settings {
-        page += "| `\(key.name)` | \(escaped(key.summary)) | `\(key.usual)` | \(escaped(key.expected)) |\n"
-      }
+      page += head
+      for key in entry.settings { page += row(key.name, key.summary, key.usual, key.expected) }
     }
     return page
   }

@@ -1,0 +1,45 @@
+import Foundation
+import Testing
+
+/// The title and the notes of a scenario file are in its pictures, or the program says that they are not.
+struct AuthorsWordsTests {
+  private static func scenario(_ system: String) -> String {
+    """
+    title: Incident 4711
+    protocol: \(system)
+    nodes: 5
+    duration: 1s
+    events: [{at: 400ms, propose: x=1, to: \(system == "raft" ? "leader" : "A")}, {at: 500ms, note: pager}, {at: 600ms, crash: B}]
+    """
+  }
+
+  private func draw(_ line: String, of system: String) throws -> (scene: String, outcome: Program.Outcome) {
+    let folder = try Scratch()
+    try folder.write(Self.scenario(system), to: "s.yaml")
+    let outcome = try Program.run((line + " -o a.txt").split(separator: " ").map(String.init), in: folder.url)
+    let texts = ((try? String(contentsOf: folder.file("a.txt"), encoding: .utf8)) ?? "").split(separator: "\n")
+    return (texts.filter { $0.contains("| text ") }.joined(separator: "\n"), outcome)
+  }
+
+  @Test(arguments: [
+    ("space-time", "raft"), ("log-grid", "raft"), ("state-machine", "raft"), ("quorums", "raft"), ("commands", "raft"),
+    ("post-mortem", "raft"), ("convergence", "store"), ("merkle", "store"), ("spread", "store"),
+    ("groups", "multi-raft"),
+  ])
+  func `a figure draws a note or says that it does not, never both`(figure: String, system: String) throws {
+    let (scene, outcome) = try draw("run s.yaml --figure \(figure)", of: system)
+    #expect(scene.contains("Incident 4711"), "\(outcome.errors)")
+    #expect(scene.contains("pager") != outcome.errors.contains("no place for the notes"), "\(outcome.errors)")
+  }
+
+  @Test func `comparisons and sweeps have the title, and refuse what only a single run can show`() throws {
+    let (compared, swept) = ("compare s.yaml --vary preVote=off,on", "sweep s.yaml --seeds 0..<5")
+    for line in [compared, swept] {
+      #expect(try draw(line, of: "raft").scene.contains("Incident 4711"), "\(line)")
+      for option in ["--note=1s", "--clock=utc", "--incident=1", "--item=x"] {
+        #expect(try draw("\(line) \(option)", of: "raft").outcome.status == 64, "\(line) \(option)")
+      }
+    }
+    #expect(try draw(compared, of: "raft").outcome.errors.contains("no place for the notes"))
+  }
+}
