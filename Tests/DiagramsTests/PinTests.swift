@@ -65,6 +65,19 @@ struct PinTests: SpaceTimeCases {
     }
   }
 
+  @Test func `a number that lies on a lane points along it`() throws {
+    var onLanes = 0
+    for (scene, call) in try ["total-order", "pbft", "raft-overwritten-entry"].flatMap(strips) {
+      let lanes = boxes(in: scene) { $0.kind == .lane }
+      let beaks = boxes(in: scene) { $0.style == "beak" }
+      for (_, centre) in discs(in: scene) where lanes.contains(where: { abs($0.center.y - centre.y) < 1 }) {
+        onLanes += 1
+        #expect(beaks.contains { ($0.center - centre).length < 12 }, "\(call)")
+      }
+    }
+    #expect(onLanes > 0)
+  }
+
   @Test func `among three nodes the numbers stand in a row`() throws {
     let scene = try scene(run("raft-minority-partition", seed: 7))
     #expect(Set(discs(in: scene).map(\.centre.y)).count == 2 && boxes(in: scene) { $0.style == "pin" }.isEmpty)

@@ -215,7 +215,9 @@ extension Panel {
   /// that is off the plot.
   private func words(ofAnswer mark: MarkLayout, saying text: String) -> [String] {
     guard axes.orientation == .right, style.labels != .none, !story.facts.isImported else { return [] }
-    if mark.kind == .response(succeeded: false) { return text.contains("refus") ? [] : ["refused: \(text)"] }
+    if mark.kind == .response(succeeded: false) {
+      return text.contains("refus") || text.hasPrefix("no, ") ? [] : ["refused: \(text)"]
+    }
     guard mark.kind == .response(succeeded: true) else { return [] }
     let answered = story.facts.requests.filter { $0.answered?.at == mark.at && $0.answered?.node == mark.node }
     guard answered.count == 1, answered[0].at < story.from else { return [] }

@@ -12,6 +12,8 @@ struct Pins {
     var centre: Point
     /// Nil for one that stands level with its target, right beside it.
     var stem: Segment?
+    /// Of one that stands level: the x of the way to its target, -1 or 1; 0 when it lies on it.
+    var facing = 0.0
   }
 
   /// What a stem points at: it ends `clearance` pixels across the axis from that point.
@@ -75,7 +77,12 @@ struct Pins {
       } else {
         canvas.fill(.circle(pin.centre, radius: Self.radius + Self.halo), paper, Tag(.halo), in: .front)
       }
+      // Without a beak it would pass for an event of its own, at another time.
+      let corners = [(0.6, -0.72), (1.55, 0), (0.6, 0.72)].map { pin.centre + Point($0 * pin.facing, $1) * Self.radius }
+      let beak = pin.facing == 0 ? nil : Path.polyline(corners, closed: true)
+      if let beak { canvas.stroke(beak, paper, width: Self.halo, Tag(.halo), in: .front) }
       page.drawDisc(pin.number, at: pin.centre, on: &canvas)
+      if let beak { canvas.fill(beak, canvas.theme.ink, Tag(.connector, style: "beak"), in: .front) }
     }
   }
 
@@ -99,8 +106,8 @@ struct Pins {
   /// Above and below its target, ever farther aside; and level with it.
   private static func places(of number: Int, at target: Target) -> [Pin] {
     let near = max(target.clearance + 1.5, 5) + radius + 2 * air
-    let offsets = [near, near + 7, near + 15].flatMap { across in
-      [0.0, 9, -9, 17, -17, 25, -25].flatMap { [Point($0, -across), Point($0, across)] }
+    let offsets = [near, near + 7, near + 15, near + 24].flatMap { across in
+      [0.0, 9, -9, 17, -17, 25, -25, 34, -34].flatMap { [Point($0, -across), Point($0, across)] }
     }
     let stemmed = offsets.map { offset in
       let (centre, foot) = (target.point + offset, target.point + Point(0, offset.y < 0 ? -1 : 1) * target.clearance)
@@ -109,7 +116,7 @@ struct Pins {
     }
     return stemmed
       + [0.0, -14, 14, -19, 19, -23, 23, -27, 27, -33, 33].map {
-        Pin(number: number, centre: target.point + Point($0, 0))
+        Pin(number: number, centre: target.point + Point($0, 0), facing: $0 == 0 ? 0 : $0 < 0 ? 1 : -1)
       }
   }
 
@@ -133,8 +140,8 @@ struct Pins {
     else { return .infinity }
     let crowding = distances.contains { $0 < 3 * air } ? 4.0 : 0
     guard let stem = pin.stem else {
-      let isOnBand = obstacles.solids.near(reach).contains { $0.bounds.height >= 2 && bears($0.bounds) }
-      return worthOfLevel + crowding + (isOnBand ? 4 : 0)
+      let isOnLane = obstacles.solids.near(reach).contains { bears($0.bounds) }
+      return worthOfLevel + crowding + (isOnLane ? worthOfLevel : 0)
     }
     let outer = Segment(stem.start, stem.end.toward(stem.start, by: min(14 / stem.length, 1)))
     guard !texts.contains(where: { $0.grown(by: 1.5).isTouched(by: stem) }),
@@ -144,7 +151,7 @@ struct Pins {
     return stem.length + 9 * Double(beside) + crowding
   }
 
-  /// A place level with the target is as good as one with a stem of so many pixels.
+  /// A place level with the target is as good as one with a stem of so many pixels; on a lane, of twice as many.
   private static let worthOfLevel = 20.0
 }
 
