@@ -25,6 +25,29 @@ struct EconomyTests: SpaceTimeCases {
     expectTruth(of: scene, "from \(start) ms")
   }
 
+  @Test func `a crowd of messages after a silence has most of the axis`() throws {
+    let broken = try run("omega-paxos-swarm", seed: 95, ["flaws": "forgetsPromises", "until": "violation"])
+    let lines = boxes(in: try scene(broken)) { $0.kind == .arrow }
+    #expect((lines.map(\.maxX).max() ?? 0) - (lines.map(\.minX).min() ?? 0) > 350)
+  }
+
+  @Test(arguments: [("paxos", "halfIsEnough", 42), ("pbft", "smallQuorum", 165)])
+  func `the shortest run that breaks a rule has room for its signs`(system: String, flaw: String, seed: UInt64) throws {
+    let scene = try scene(run("\(system)-swarm", seed: seed, ["flaws": flaw, "until": "violation"]))
+    let axis = boxes(in: scene) { $0.kind == .axis }
+    #expect((axis.map(\.maxY).max() ?? 0) - (axis.map(\.minY).min() ?? 0) > 125)
+  }
+
+  @Test func `every piece of a torn enlargement has a number on its axis`() throws {
+    for nodes in 8...9 {
+      let scene = try scene(run("phi-accrual", seed: 3_919, ["nodes": "\(nodes)"]))
+      let ticks = boxes(in: scene) { $0.style == "tick" }
+      let pieces = boxes(in: scene) { $0.kind == .axis && $0.style != "tick" }
+      let last = pieces.filter { $0.minY == pieces.map(\.minY).max() && $0.width > 50 }
+      #expect(!last.isEmpty && last.allSatisfy { piece in ticks.contains(where: piece.inset(by: -1).touches) })
+    }
+  }
+
   @Test func `a restart right after a crash does not hide its cross`() throws {
     let events = "events: [{at: 900ms, crash: follower 1}, {at: 901ms, restart: stopped}]"
     let scene = try scene(run(written: "protocol: raft\nnodes: 3\nduration: 1500ms\n" + events)) {

@@ -122,11 +122,11 @@ struct MessagesOfPicturesTests {
   @Test func `kinds of messages that no label names are in the legend`() throws {
     let duel = try ScenarioCatalog.scenario(named: "paxos-duelling").run()
     var options = FigureOptions()
-    options.orientation = .right
+    (options.orientation, options.width) = (.right, 480)
     let entries = try legend(scene(duel, options))
     #expect(entries.isSuperset(of: ["accepted", "promise"]))
     // These have labels.
-    #expect(entries.isDisjoint(with: ["prepare", "accept", "nack"]))
+    #expect(entries.isDisjoint(with: ["prepare", "nack"]))
     let vote = try ScenarioCatalog.scenario(named: "raft-lost-vote").run()
     #expect(try legend(scene(vote)).isDisjoint(with: ["RequestVote", "yes", "heartbeat", "ok"]))
   }

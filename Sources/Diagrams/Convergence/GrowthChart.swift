@@ -75,8 +75,11 @@ struct GrowthChart {
   /// "has all 60", from when on a replica does.
   private func drawComplete(_ lacks: Steps, _ time: TimeMap, at y: Double, on canvas: inout Canvas) {
     guard let last = lacks.last, last.count == 0, story.contains(last.at) else { return }
-    let (words, x) = ("has all \(writes.count)", time.position(last.at) + 6)
-    guard x + canvas.width(words, size: Metrics.labelSize, weight: .semibold) <= time.end else { return }
+    let x = time.position(last.at) + 6
+    let fitting = ["has all \(writes.count)", "all \(writes.count)", "all"].first {
+      x + canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= time.end + 6
+    }
+    guard let words = fitting else { return }
     canvas.text(
       words, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink, at: Point(x, y), Tag(.label))
   }

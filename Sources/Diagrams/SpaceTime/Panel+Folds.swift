@@ -189,19 +189,22 @@ extension Panel {
     }
   }
 
-  /// A finer step for a window of an enlarged gist that would have no number.
+  /// A finer step for a window of an enlargement that would have no number.
   private func step(in window: TimeMap.Window, usually usual: TickStep) -> TickStep {
-    guard story.showsGist, axes.orientation == .right, !style.isOverview else { return usual }
-    let finer = [30.0, 12].map { TickStep.fitting(scale: axes.time.scale, spacing: $0, upTo: story.to) }
+    guard axes.orientation == .right, !style.isOverview else { return usual }
+    let finer = [30.0, 12].map(step(apart:))
     return ([usual] + finer).first { $0.unit == usual.unit && !$0.ticks(from: window.from, to: window.to).isEmpty }
       ?? usual
   }
 
+  /// The finest whose ticks are so many pixels apart.
+  private func step(apart spacing: Double) -> TickStep {
+    TickStep.fitting(scale: axes.time.scale, spacing: spacing, upTo: story.to).counted(story.facts.header.isOrder)
+      .on(story.facts.clock)
+  }
+
   private var tickStep: TickStep {
-    let isOrder = story.facts.header.isOrder
-    let steps = (axes.orientation == .down ? [38] : [66, 46]).map {
-      TickStep.fitting(scale: axes.time.scale, spacing: $0, upTo: story.to).counted(isOrder).on(story.facts.clock)
-    }
+    let steps = (axes.orientation == .down ? [38] : [66, 46]).map(step(apart:))
     // Two numbers hardly make a scale.
     return steps.first { step in axes.time.windows.reduce(0) { $0 + step.ticks(from: $1.from, to: $1.to).count } > 2 }
       ?? steps[0]

@@ -252,6 +252,7 @@ struct StoryPlan {
     let ofFew = story.nodes.count > 3 ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
     let most = folding.arrows.count <= Self.few ? ofFew : Self.tilts.most
     var scale = story.showsGist ? scale(at: grid.tilt) : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
+    if grid.hasMargin, !story.showsGist { scale = Self.stretched(scale, besideRemarksOf: whole) }
     let bands = (story.from > .zero ? 1 : 0) + (story.to < story.facts.end ? 1 : 0)
     let mostFolds = story.showsGist && !takesAnyHeight ? Self.mostFolds.gist - bands : Self.mostFolds.all
     while true {
@@ -318,6 +319,13 @@ struct StoryPlan {
   }
 
   // MARK: Scale
+
+  /// The scale, or up to three times as much for a run so short that its remarks would be longer than its plot: there signs pile up.
+  private static func stretched(_ scale: Double, besideRemarksOf column: Column) -> Double {
+    let wanted = Double(min(column.run.caption.callouts.count, 5)) * 44
+    let scales = stride(from: 1.0, through: 3, by: 0.25).map { scale * $0 }
+    return scales.first { TimeMap(column.time, scale: $0, start: 0).end >= wanted } ?? 3 * scale
+  }
 
   /// Microseconds per pixel across, of the median message.
   private static func medianSlope(of arrows: [Arrow], in story: DrawnRun, _ order: [NodeID], laneGap: Double) -> Double

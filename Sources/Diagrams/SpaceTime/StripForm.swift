@@ -55,7 +55,9 @@ struct StripForm {
     let parts = zooms.map { $0.parts(under: overview.time) }
     let discs = Discs(overview.remarks, enlarged: zooms)
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
-    let gap = RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
+    // Many lines between few lanes have to be read here, if nothing is enlarged.
+    let isCrowded = zooms.isEmpty && overview.order.count <= 3 && lines.count > 30 && overview.slant >= 30
+    let gap = isCrowded ? 96 : RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
     let closer = story.showsGist && !zooms.isEmpty ? (lanes > 6 ? 30.0 : lanes > 4 ? 33 : 40) : gap
     let frame = overview.frame(gap: min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages

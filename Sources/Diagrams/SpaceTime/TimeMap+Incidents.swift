@@ -31,9 +31,10 @@ extension TimeMap {
       if count == 1, rest(without: 1) < total / 2, pauses[0].to == story.to, story.isSilent(after: pauses[0].from) {
         return true
       }
-      // Nor before the first message, where that is two fifths of the run and sixty latencies.
+      // Nor before the first message, where that is two fifths of the run and sixty latencies, or leaves a crowd of lines less than half.
       let isBeforeAll = pauses[0].from == story.from && story.arrows.first.map { $0.start >= pauses[0].to } == true
       if count == 1, isBeforeAll, shortest * 5 >= total * 2, shortest > 3 * least { return true }
+      if count == 1, isBeforeAll, shortest * 2 > total, story.arrows.count > 30, !story.showsGist { return true }
       // Nor is much where the routine goes on to the end.
       if count == 1, rest(without: 1) <= total / 3, pauses[0].to == story.to { return true }
       // Nor between the bars of a gist, where one stretch takes two fifths of the run.
@@ -48,7 +49,8 @@ extension TimeMap {
     let share = max(Self.leastContext / room(count), 1 / Double(6 + 2 * count))
     // On a narrow page it must not use up what is to be torn out.
     let most = (pauses[count - 1].to - pauses[count - 1].from).microseconds / 3
-    let context = Elapsed(microseconds: max(min(Int64(Double(rest(without: count)) * share), most), 1))
+    let shown = min(rest(without: count), total * 3 / 5)
+    let context = Elapsed(microseconds: max(min(Int64(Double(shown) * share), most), 1))
     let hidden = pauses.prefix(count).map { (from: $0.from + context, to: $0.to - context) }.sorted {
       $0.from < $1.from
     }
