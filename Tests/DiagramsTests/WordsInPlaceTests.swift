@@ -29,6 +29,13 @@ struct WordsInPlaceTests: SpaceTimeCases {
     }
   }
 
+  @Test func `a ribbon does not say its word twice in a row`() throws {
+    let said = texts(in: try scene(run("viewstamped-forgotten-view", seed: 498_155, ["nodes": "8"]))) {
+      $0.kind == .roleWord && $0.style == "candidate"
+    }.map(\.text.position)
+    #expect(said.count > 4 && zip(said, said.dropFirst()).allSatisfy { $0.y != $1.y || $1.x - $0.x > 150 })
+  }
+
   @Test func `forged messages are tinted, and no others`() throws {
     for (run, scene, call) in try strips(of: "generals-three", nodes: 5...7) {
       let tinted = Set(scene.items.filter { $0.tag.kind == .halo && $0.tag.style != nil }.compactMap(\.tag.message))

@@ -219,7 +219,9 @@ extension Panel {
               ? [min((gap.lowerBound + gap.upperBound) / 2, gap.lowerBound + width / 2 + 60)] : nil
           } ?? []
       } else {
-        places = gaps.prefix(isLeader ? 1 : 2).map {
+        // Twice within a few words, it would seem to be two ribbons.
+        let apart = gaps.prefix(1) + gaps.filter { $0.lowerBound > gaps[0].lowerBound + 3 * width }
+        places = apart.prefix(isLeader ? 1 : 2).map {
           $0.lowerBound + min(10, ($0.upperBound - $0.lowerBound - width) / 2) + width / 2
         }
       }

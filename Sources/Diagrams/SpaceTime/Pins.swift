@@ -12,8 +12,10 @@ struct Pins {
     var centre: Point
     /// Nil for one that stands level with its target, right beside it.
     var stem: Segment?
-    /// Of one that stands level: the x of the way to its target, -1 or 1; 0 when it lies on it.
-    var facing = 0.0
+    /// Of one that stands level: how far right of it its target is, in pixels.
+    var reach = 0.0
+
+    var facing: Double { reach == 0 ? 0 : reach < 0 ? -1 : 1 }
   }
 
   /// What a stem points at: it ends `clearance` pixels across the axis from that point.
@@ -115,8 +117,8 @@ struct Pins {
       return Pin(number: number, centre: centre, stem: Segment(centre + way * (radius / way.length), foot))
     }
     return stemmed
-      + [0.0, -14, 14, -19, 19, -23, 23, -27, 27, -33, 33].map {
-        Pin(number: number, centre: target.point + Point($0, 0), facing: $0 == 0 ? 0 : $0 < 0 ? 1 : -1)
+      + ([0.0] + [14, 19, 23, 27, 33, 41].flatMap { [$0, -$0] }).map {
+        Pin(number: number, centre: target.point - Point($0, 0), reach: $0)
       }
   }
 
@@ -141,7 +143,12 @@ struct Pins {
     let crowding = distances.contains { $0 < 3 * air } ? 4.0 : 0
     guard let stem = pin.stem else {
       let isOnLane = obstacles.solids.near(reach).contains { bears($0.bounds) }
-      return worthOfLevel + crowding + (isOnLane ? worthOfLevel : 0)
+      guard abs(pin.reach) > 33 else { return worthOfLevel + crowding + (isOnLane ? worthOfLevel : 0) }
+      // From afar its beak must have nothing else to point at.
+      let way = Segment(pin.centre, pin.centre + Point(pin.reach - 16 * pin.facing, 0))
+      let between = obstacles.solids.near(way.bounds.inset(by: -1)).filter { !bears($0.bounds) } + texts
+      let isClear = !between.contains { $0.isTouched(by: way) }
+      return isOnLane && isClear ? 2 * worthOfLevel + abs(pin.reach) : .infinity
     }
     let outer = Segment(stem.start, stem.end.toward(stem.start, by: min(14 / stem.length, 1)))
     guard !texts.contains(where: { $0.grown(by: 1.5).isTouched(by: stem) }),
