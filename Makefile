@@ -86,6 +86,7 @@ gallery: build ## Draw the pictures of output/ and of the notes again, and many 
 	@$(WORLDLINE) gallery examples/any-run.txt --sheet output/any-run.png
 	@$(WORLDLINE) report examples/etcd/3n-leader-kill -o output/reports/leader-kill.md
 	@$(WORLDLINE) report examples/etcd/3n-leader-partition -o output/reports/leader-partition.md
+	@$(WORLDLINE) redraw output/science-*.png output/science-*.svg
 	@$(WORLDLINE) notes --all examples/notes/*.md docs/why-consensus-is-harder.md
 
 mutate: setup ## Change COUNT=20 places of MODULE=Facts, and see which changes no test notices; AGAIN=1 with new tests
@@ -102,7 +103,7 @@ api: build ## Say what the public interface has gained, changed and lost since t
 	@packaging/public-interface
 
 science: build ## Compare with published numbers: output/science.md
-	@$(WORLDLINE) science -o output/science.md || [ $$? -eq 1 ]
+	@$(WORLDLINE) science --palette -o output/science.md || [ $$? -eq 1 ]
 
 lint: ## Check the formatting of all Swift files
 	@$(SWIFT) format lint --strict --recursive --parallel Package.swift Sources Tests Benchmarks Fuzz Mutation examples packaging

@@ -40,6 +40,23 @@ struct GalleryTests {
     #expect(names.count <= 60 && size < 7_000_000, "\(names.count) pictures of \(size) bytes")
   }
 
+  @Test func `every committed PNG has a palette`() throws {
+    let files = try Shell.run(
+      "find output docs examples -name '.build*' -prune -o -name '*.png' -print", in: Program.root)
+    #expect(files.output.count > 1_000)
+    for path in files.output.split(separator: "\n") {
+      // The type of colour in the header.
+      #expect(try Data(contentsOf: Program.root.appending(path: path))[25] == 3, "\(path)")
+    }
+  }
+
+  @Test(.enabled(if: Program.drawsLikeTheGallery, "they were committed with other libraries"))
+  func `nor is a picture of a report or of the science stale`() throws {
+    let outcome = try Shell.run(
+      "'\(Program.products.path)/worldline' redraw --check output/reports/*.png output/science-*.png", in: Program.root)
+    #expect(outcome.status == 0, "make gallery: \(outcome.errors)")
+  }
+
   @Test func `runs that nobody chose fit one sheet`() throws {
     let folder = try Scratch()
     let list = try folder.write("any 6 runs\n", to: "list.txt")

@@ -12,6 +12,7 @@ events:
   - {at: 10s, partition: [[Ana, Ben], [Chen, Dara, Eli]]}
   - {at: 20s, propose: pizza, to: Ana}
   - {at: 4min, heal: all}
+  - {at: 320s, note: "her five minutes are up", of: Ana}
   - {when: a node decides (5th), after: 20s, stop: run}
 expect:
   - one decided value
