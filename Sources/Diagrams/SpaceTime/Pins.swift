@@ -2,7 +2,7 @@ import Facts
 import Scenes
 import Timelines
 
-/// The discs of remarks at the very places of which they tell, each on a short stem.
+/// The discs of remarks at the very places of which they tell, each on a short stem, or level with it and with a beak.
 ///
 /// Among many lanes a disc above the plot says when, and not where: it seems to speak of the first lane. One that finds no free place
 /// near its event stays up there.
@@ -13,9 +13,9 @@ struct Pins {
     /// Nil for one that stands level with its target, right beside it.
     var stem: Segment?
     /// Of one that stands level: how far right of it its target is, in pixels.
-    var reach = 0.0
+    var offset = 0.0
 
-    var facing: Double { reach == 0 ? 0 : reach < 0 ? -1 : 1 }
+    var facing: Double { offset == 0 ? 0 : offset < 0 ? -1 : 1 }
   }
 
   /// What a stem points at: it ends `clearance` pixels across the axis from that point.
@@ -118,7 +118,7 @@ struct Pins {
     }
     return stemmed
       + ([0.0] + [14, 19, 23, 27, 33, 41].flatMap { [$0, -$0] }).map {
-        Pin(number: number, centre: target.point - Point($0, 0), reach: $0)
+        Pin(number: number, centre: target.point - Point($0, 0), offset: $0)
       }
   }
 
@@ -143,12 +143,12 @@ struct Pins {
     let crowding = distances.contains { $0 < 3 * air } ? 4.0 : 0
     guard let stem = pin.stem else {
       let isOnLane = obstacles.solids.near(reach).contains { bears($0.bounds) }
-      guard abs(pin.reach) > 33 else { return worthOfLevel + crowding + (isOnLane ? worthOfLevel : 0) }
+      guard abs(pin.offset) > 33 else { return worthOfLevel + crowding + (isOnLane ? worthOfLevel : 0) }
       // From afar its beak must have nothing else to point at.
-      let way = Segment(pin.centre, pin.centre + Point(pin.reach - 16 * pin.facing, 0))
+      let way = Segment(pin.centre, pin.centre + Point(pin.offset - 16 * pin.facing, 0))
       let between = obstacles.solids.near(way.bounds.inset(by: -1)).filter { !bears($0.bounds) } + texts
       let isClear = !between.contains { $0.isTouched(by: way) }
-      return isOnLane && isClear ? 2 * worthOfLevel + abs(pin.reach) : .infinity
+      return isOnLane && isClear ? 2 * worthOfLevel + abs(pin.offset) : .infinity
     }
     let outer = Segment(stem.start, stem.end.toward(stem.start, by: min(14 / stem.length, 1)))
     guard !texts.contains(where: { $0.grown(by: 1.5).isTouched(by: stem) }),
