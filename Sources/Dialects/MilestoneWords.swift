@@ -20,6 +20,8 @@ public struct MilestoneWords: Hashable, Sendable {
   public var word: String?
   /// Whether it is told, or only marked.
   public var tells = Telling.remark
+  /// Whether it has a sign on its lane; not one that only explains what the lane shows anyway.
+  public var isMarked = true
   /// Whether a line joins its marks across the lanes, as those of one cut through a run.
   public var isJoined = false
 }

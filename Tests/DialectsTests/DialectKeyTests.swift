@@ -52,6 +52,11 @@ struct DialectKeyTests {
     #expect(own.milestones.map(\.isJoined) == [false, true, false])
   }
 
+  @Test func `a milestone has a sign unless it only explains`() throws {
+    let own = try read("milestones: {a: cut, b: {marked: false}, c: {marked: true}}")
+    #expect(own.milestones.map(\.isMarked) == [true, false, true])
+  }
+
   @Test func `rows of one's own come first and replace those of the same name`() throws {
     let milestones = try read("milestones: {b: new}", over: "milestones: {a: kept, b: old}").milestones
     #expect(milestones.map(\.word) == ["new", "kept"])

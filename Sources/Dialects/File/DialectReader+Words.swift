@@ -137,11 +137,12 @@ extension DialectReader {
       if value.text != nil {
         milestone.word = try word(value, code, upTo: 24)
       } else {
-        let map = try DialectMap(value, file: file, expected: "a word, or a table with word, tells and joined")
-        try map.allow(["word", "tells", "joined"])
+        let map = try DialectMap(value, file: file, expected: "a word, or a table with word, tells, marked and joined")
+        try map.allow(["word", "tells", "marked", "joined"])
         milestone.word = try text(map, "word", upTo: 24)
         let tells = try choice(map, "tells", of: MilestoneWords.Telling.allCases.map(\.rawValue))
         milestone.tells = tells.flatMap(MilestoneWords.Telling.init) ?? .remark
+        milestone.isMarked = try choice(map, "marked", of: ["true", "false"]) != "false"
         milestone.isJoined = try choice(map, "joined", of: ["true", "false"]) == "true"
       }
       own.append(milestone)
