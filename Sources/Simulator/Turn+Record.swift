@@ -27,6 +27,12 @@ extension Turn {
       word: word, term: term, at: time, node: node, reason: reason, code: code, peer: peer, because: recorded(because))
   }
 
+  /// Records that this node begins to wait. Where a timer of that name then runs out and a remark tells what follows, a picture measures the
+  /// wait along the lane; so two timers that run at once need two names.
+  public mutating func recordTimerSet(_ name: String) {
+    timeline.recordTimer(.set, name, at: time, node: node)
+  }
+
   /// Records that a timer ran out, by the name that a picture shows.
   public mutating func recordTimerFired(_ name: String) {
     timeline.recordTimer(.fired, name, at: time, node: node)

@@ -71,8 +71,14 @@ public struct Bully: NodeProgram {
     case .heartbeat:
       turn.broadcast(.heartbeat)
       turn.setTimer(.heartbeat, after: settings.heartbeat)
-    case .patience: callElection(Cause("timeout"), &turn)
-    case .answer: takeOver(Cause("nobody higher answers"), &turn)
+    case .patience:
+      turn.recordTimerFired("coordinator timeout")
+      turn.recordMilestone("calls", "calls an election: it has heard no coordinator, and asks every higher node")
+      callElection(Cause("timeout"), &turn)
+    case .answer:
+      turn.recordTimerFired("answer timeout")
+      takeOver(Cause("nobody higher answers"), &turn)
+      turn.recordMilestone("takes-over", "becomes the coordinator: no answer has come in time")
     }
   }
 
@@ -93,7 +99,7 @@ public struct Bully: NodeProgram {
       turn.cancelTimer(.answer)
       turn.recordState(.follower, term: .unknown, Cause("answered by", source, turn))
       // If the higher node crashes before it has taken over, the election begins again.
-      turn.setTimer(.patience, after: settings.patience)
+      wait(&turn)
     case .coordinator, .heartbeat: follow(source, &turn)
     }
   }
@@ -110,6 +116,7 @@ public struct Bully: NodeProgram {
     turn.recordState(.candidate, term: .unknown, cause)
     for node in higher { turn.send(.election, to: node) }
     turn.setTimer(.answer, after: settings.answerTimeout)
+    turn.recordTimerSet("answer timeout")
   }
 
   private mutating func takeOver(_ cause: Cause, _ turn: inout Turn<Message, Timer>) {
@@ -132,7 +139,12 @@ public struct Bully: NodeProgram {
       turn.cancelTimer(.answer)
     }
     (coordinator, isCalling) = (source, false)
+    wait(&turn)
+  }
+
+  private func wait(_ turn: inout Turn<Message, Timer>) {
     turn.setTimer(.patience, after: settings.patience)
+    turn.recordTimerSet("coordinator timeout")
   }
 }
 

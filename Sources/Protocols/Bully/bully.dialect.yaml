@@ -29,6 +29,9 @@ machine:
     - {from: candidate, to: follower, cause: hears a higher node}
     - {from: candidate, to: leader, cause: hears nobody higher}
     - {from: leader, to: follower, cause: follows the coordinator}
+milestones:
+  takes-over: {marked: false}
+  calls: {marked: false}
 rules:
   - no receive before its send
   - every receive has a send

@@ -76,6 +76,9 @@ struct Generals: NodeProgram {
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
     if settings.isSigned {
       // One order only, or two that contradict each other.
+      if heard.count == 2 {
+        turn.recordMilestone("two-orders", "falls back on retreat: the commander has signed both orders")
+      }
       obey(heard.count == 1 && heard[0].attacks, &turn)
     } else {
       obey(order(by: [NodeID(0)]), &turn)

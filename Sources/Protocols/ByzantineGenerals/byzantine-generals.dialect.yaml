@@ -10,6 +10,8 @@ quorums: {commit: 2f + 1}
 faulty: (n - 1) / 3
 settings: {messages=signed: signed orders, messages=oral: oral orders}
 strip: none
+milestones:
+  two-orders: {marked: false}
 # A traitor may decide as it likes: whether the loyal agree is a rule of the program.
 rules:
   - no receive before its send

@@ -24,6 +24,8 @@ struct CASPaxos: NodeProgram {
     var registers = Registers()
     /// How many writes have led to it.
     var version = 0
+    /// The last of them; it is only there to be seen.
+    var lastWrite = ""
   }
 
   struct Persistent: Hashable, Sendable {
@@ -87,7 +89,10 @@ struct CASPaxos: NodeProgram {
       turn.send(.accepted(state.ballot, command: command), to: source)
     case .promise(let ballot, let state):
       guard let found = round?.state, round?.ballot == ballot, round?.answer == nil else { return }
-      if found.ballot < state.ballot, !settings.keepsOwnState {
+      if found.ballot < state.ballot, settings.keepsOwnState {
+        turn.recordMilestone(
+          "ignores", "keeps its own state, though \(turn.name(source)) has a later one", peer: source)
+      } else if found.ballot < state.ballot {
         round?.state = state
         turn.recordMilestone(
           "finds", "goes on from the later state of \(turn.name(source)): nobody has to lead", peer: source)
@@ -127,7 +132,7 @@ struct CASPaxos: NodeProgram {
   private mutating func giveWay(_ turn: inout Turn<Message, Timer>) {
     round = nil
     turn.recordMilestone(
-      "outbid", "gives way: without a leader, commands of two nodes collide")
+      "outbid", "is outbid by a higher ballot: without a leader, commands collide")
   }
 
   private mutating func hear(_ node: NodeID, _ turn: inout Turn<Message, Timer>) {
@@ -135,7 +140,10 @@ struct CASPaxos: NodeProgram {
     guard var round, round.heard.count > turn.nodeCount / 2, let (command, number) = waiting.first else { return }
     if let answer = round.answer { return finish(round, answer, &turn) }
     let isRead = ClientCommand.key(readBy: command) != nil
-    if !isRead, round.state.registers.answer(to: number) == nil { round.state.version += 1 }
+    if !isRead, round.state.registers.answer(to: number) == nil {
+      round.state.version += 1
+      round.state.lastWrite = command
+    }
     // A read is written back too: what it has found may be on no majority yet.
     round.answer = round.state.registers.apply(command, number: isRead ? nil : number)
     (round.state.ballot, round.heard) = (round.ballot, [])
@@ -182,7 +190,13 @@ extension CASPaxos.Message: MessagePayload {
   var kind: Int { parts.kind }
   var term: Term { parts.ballot.term }
 
-  func detail(naming nodes: [String]) -> String { if case .accept(_, let command) = self { command } else { "" } }
+  func detail(naming nodes: [String]) -> String {
+    switch self {
+    case .accept(_, let command): command
+    case .promise(_, let state): state.lastWrite
+    default: ""
+    }
+  }
 
   func content(naming nodes: [String], _ label: (String) -> LabelID) -> MessageContent? {
     parts.command.map { command in

@@ -11,8 +11,9 @@ capabilities:
 strip: {question: quorum, nobody: none, asks: quorum}
 lessons: [broken rule, milestone]
 milestones:
-  outbid: {word: gives way, tells: headline}
-  finds: {word: finds, tells: headline}
+  outbid: {word: outbid, tells: headline}
+  finds: {word: takes later state, tells: headline}
+  ignores: {marked: false}
 rules:
   - decisions were asked for
   - linearizable

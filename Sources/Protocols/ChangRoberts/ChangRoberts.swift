@@ -60,14 +60,20 @@ public struct ChangRoberts: NodeProgram {
   public mutating func receive(_ message: Message, from source: NodeID, _ turn: inout Turn<Message, Never>) {
     switch message {
     case .election(let number) where number > self.number || settings.passesAll && number != self.number:
+      if !isParticipant, winner == nil, number > self.number {
+        turn.recordMilestone("passes-on", "passes #\(number) on and does not stand: its own #\(self.number) is lower")
+      }
       isParticipant = true
       pass(.election(number), &turn)
     case .election(let number) where number == self.number:
       win(Cause("its number comes back"), &turn)
+      turn.recordMilestone("comes-back", "wins: its #\(number) has come back, past every other node")
       pass(.elected(number), &turn)
-    case .election:
+    case .election(let number):
       // Lower: it goes no further, and this node stands in its place unless its own number is on the way already.
-      if !isParticipant { stand(Cause("hears a lower number"), &turn) }
+      guard !isParticipant else { return }
+      stand(Cause("hears a lower number"), &turn)
+      turn.recordMilestone("replaces", "stops #\(number) and sends its own #\(self.number): that is higher")
     case .elected(let number):
       isParticipant = false
       guard number != self.number else { return }

@@ -26,6 +26,10 @@ machine:
     - {from: follower, to: candidate, cause: hears a lower number}
     - {from: candidate, to: follower, cause: hears of the winner}
     - {from: candidate, to: leader, cause: its number comes back}
+milestones:
+  comes-back: {marked: false}
+  replaces: {marked: false}
+  passes-on: {marked: false}
 rules:
   - no receive before its send
   - every receive has a send

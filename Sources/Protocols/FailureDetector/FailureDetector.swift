@@ -71,7 +71,7 @@ struct FailureDetector: NodeProgram {
   var persistent: Int { me == NodeID(0) ? latest.generation : 0 }
 
   mutating func start(_ turn: inout Turn<Heartbeat, Timer>) {
-    guard me == NodeID(0) else { return turn.setTimer(.silence, after: patience) }
+    guard me == NodeID(0) else { return wait(&turn) }
     latest.generation += 1
     expire(.beat, &turn)
   }
@@ -83,6 +83,7 @@ struct FailureDetector: NodeProgram {
       return turn.setTimer(.beat, after: settings.heartbeat)
     }
     isSuspecting = true
+    turn.recordTimerFired("heartbeat timeout")
     turn.recordDetect(NodeID(0), reason: "no heartbeat for \(patience)", code: "silence")
   }
 
@@ -96,12 +97,17 @@ struct FailureDetector: NodeProgram {
     }
     if let lastHeard { note(Int128(max(0, (turn.now - lastHeard).microseconds))) }
     (lastHeard, isSuspecting) = (turn.now, false)
-    turn.setTimer(.silence, after: patience)
+    wait(&turn)
     guard wasLearning, intervals.count == Self.leastIntervals, settings.rule != .timeout,
       let least = intervals.min(), let most = intervals.max()
     else { return }
     let (shortest, longest) = (Elapsed(microseconds: Int64(least)), Elapsed(microseconds: Int64(most)))
     turn.recordMilestone("adapts", "learns to wait \(patience): ten intervals took from \(shortest) to \(longest)")
+  }
+
+  private func wait(_ turn: inout Turn<Heartbeat, Timer>) {
+    turn.setTimer(.silence, after: patience)
+    turn.recordTimerSet("heartbeat timeout")
   }
 
   private mutating func note(_ interval: Int128) {

@@ -157,8 +157,11 @@ struct FastPaxos: Deciding {
     let told = promises.counts.compactMap { accepted, count in
       accepted.map { (ballot: $0.ballot, count: count, value: $0.value) }
     }
-    guard let value = told.max(by: { ($0.ballot, $0.count) < ($1.ballot, $1.count) })?.value ?? lastRequest else {
-      return
+    let likeliest = told.max { ($0.ballot, $0.count) < ($1.ballot, $1.count) }
+    guard let value = likeliest?.value ?? lastRequest else { return }
+    if let likeliest, likeliest.ballot == .none {
+      let reason = "\(likeliest.count) of the \(promises.total) that have promised had accepted it"
+      turn.recordMilestone("picks", "picks \(value) for the classic ballot: \(reason)")
     }
     attempt = nil
     tellAll(.accept(ballot, value), &turn)

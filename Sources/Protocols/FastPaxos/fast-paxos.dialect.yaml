@@ -10,7 +10,8 @@ capabilities:
 strip: {question: quorum, nobody: none, asks: quorum}
 milestones:
   collision: {word: collision, tells: headline}
-  fast: {word: fast, tells: headline}
+  fast: {tells: headline, marked: false}
+  picks: {marked: false}
 rules:
   - one decision
   - decisions were asked for

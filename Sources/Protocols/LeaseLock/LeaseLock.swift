@@ -64,7 +64,10 @@ struct LeaseLock: NodeProgram {
   }
 
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
-    guard timer == .retry else { return giveUp(Cause("could not renew"), &turn) }
+    guard timer == .retry else {
+      turn.recordTimerFired("renew deadline")
+      return giveUp(Cause("could not renew"), &turn)
+    }
     mustRead = mustRead || tenure == nil
     if !mustRead, let record = observed?.record { write(after: record, &turn) } else { turn.send(.get, to: store) }
     let longest =
@@ -85,9 +88,16 @@ struct LeaseLock: NodeProgram {
     case .record(let record):
       guard observe(record, at: turn.now), let since = observed?.since else { return }
       if record.holder != me { giveUp(Cause("another holds it"), &turn) }
-      let isFree = record.holder == nil || record.holder == me || turn.now - since >= settings.leaseDuration
+      let isOfAnother = record.holder != nil && record.holder != me
+      let hasExpired = isOfAnother && turn.now - since >= settings.leaseDuration
+      if isOfAnother, since == turn.now { turn.recordTimerSet("record unchanged") }
+      if hasExpired, mustRead {
+        turn.recordTimerFired("record unchanged")
+        let reason = "a lease lasts \(settings.leaseDuration), and the store is \(turn.name(store))"
+        turn.recordMilestone("unchanged", "finds the record unchanged for \(turn.now - since): \(reason)", peer: store)
+      }
       // One write for each period, however many answers come.
-      if isFree, mustRead { write(after: record, &turn) }
+      if hasExpired || !isOfAnother, mustRead { write(after: record, &turn) }
       mustRead = false
     case .updated(let record):
       let before = observed?.record
@@ -99,6 +109,7 @@ struct LeaseLock: NodeProgram {
       if tenure == nil { turn.setTimer(.retry, after: settings.retryPeriod) }
       tenure = record.transitions
       turn.setTimer(.deadline, after: settings.retryPeriod + settings.renewDeadline)
+      turn.recordTimerSet("renew deadline")
     }
   }
 

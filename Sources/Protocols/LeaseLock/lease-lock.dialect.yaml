@@ -10,7 +10,8 @@ roles:
 capabilities: {election: false, log: false, rumors: false}
 strip: {question: "{leader}", nobody: nobody}
 milestones:
-  expired: {word: run out, tells: headline}
+  expired: {tells: headline, marked: false}
+  unchanged: {marked: false}
 machine:
   when: states
   states:

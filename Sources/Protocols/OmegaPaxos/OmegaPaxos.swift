@@ -51,6 +51,11 @@ struct OmegaPaxos: NodeProgram {
   mutating func request(_ command: String, number: Int, _ turn: inout Turn<Message, Timer>) {
     if ClientCommand.key(readBy: command) == nil { want(command, &turn) }
     withPaxos(&turn) { $0.request(command, number: number, &$1) }
+    guard ClientCommand.key(readBy: command) == nil, paxos.stored.decided == nil, omega.trusted != turn.me else {
+      return
+    }
+    let text = "is asked for \(command) and begins no ballot: Ω names \(turn.name(omega.trusted))"
+    turn.recordMilestone("holds-back", text, peer: omega.trusted)
   }
 
   mutating func receive(_ message: Message, from source: NodeID, _ turn: inout Turn<Message, Timer>) {

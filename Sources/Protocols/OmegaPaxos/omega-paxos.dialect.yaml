@@ -2,3 +2,5 @@
 dialect: omega-paxos
 base: paxos
 title: Paxos with Ω
+milestones:
+  holds-back: {marked: false}

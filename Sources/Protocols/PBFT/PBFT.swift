@@ -164,6 +164,7 @@ struct PBFT: NodeProgram {
     } else if !isWaiting {
       isWaiting = true
       turn.setTimer(.patience, after: settings.patience * Int64(1 << min(failures, 4)))
+      turn.recordTimerSet("request timeout")
     }
   }
 

@@ -19,7 +19,7 @@ faulty: (n - 1) / 3
 strip: {question: "{leader}", nobody: nobody}
 milestones:
   asks-in-vain: {word: in vain, tells: headline}
-  asks-for-view: {word: gives up, tells: remark}
+  asks-for-view: {word: times out, tells: remark}
 reasons:
   new-view: a new view begins
 rules:

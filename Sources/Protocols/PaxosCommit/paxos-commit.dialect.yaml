@@ -6,8 +6,8 @@ words:
 capabilities: {election: false, log: false}
 strip: none
 milestones:
-  terminates: {word: ends it, tells: headline}
-  takes-over: takes over
+  terminates: {tells: headline, marked: false}
+  takes-over: {marked: false}
 rules:
   - one decision
   - no receive before its send

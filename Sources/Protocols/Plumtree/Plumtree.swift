@@ -70,7 +70,9 @@ struct Plumtree: NodeProgram {
     step = nil
     switch timer {
     case .period: endPeriod(&turn)
-    case .missing(let item): graft(item, &turn)
+    case .missing(let item):
+      turn.recordTimerFired("timeout for \(item)")
+      graft(item, &turn)
     }
   }
 
@@ -98,7 +100,12 @@ struct Plumtree: NodeProgram {
     turn.recordMilestone(
       "grafts", "grafts its link to \(turn.name(announcer)): \(item) was announced and has not come", peer: announcer)
     turn.send(.graft(item), to: announcer)
+    wait(for: item, &turn)
+  }
+
+  private func wait(for item: String, _ turn: inout Turn<Message, Timer>) {
     turn.setTimer(.missing(item), after: settings.patience)
+    turn.recordTimerSet("timeout for \(item)")
   }
 
   mutating func receive(_ message: Message, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
@@ -109,7 +116,7 @@ struct Plumtree: NodeProgram {
     case .gossip(let item): take(item, from: source, &turn)
     case .iHave(let item):
       guard !items.contains(item) else { return }
-      if announcers[item] == nil { turn.setTimer(.missing(item), after: settings.patience) }
+      if announcers[item] == nil { wait(for: item, &turn) }
       announcers[item, default: []].append(source)
       step = .isTold(item, by: source)
     case .graft(let item):
@@ -165,8 +172,7 @@ extension Plumtree.Message: MessagePayload {
   static let kinds = [
     MessageKind("gossip", class: .gossip), MessageKind("IHAVE", class: .ok), MessageKind("GRAFT", class: .ask),
     MessageKind("PRUNE", class: .no), MessageKind("JOIN", class: .other), MessageKind("FORWARDJOIN", class: .other),
-    MessageKind("NEIGHBOR", class: .other), MessageKind("CONNECT", class: .other),
-    MessageKind("DISCONNECT", class: .other),
+    MessageKind("NEIGHBOR", class: .ask), MessageKind("CONNECT", class: .yes), MessageKind("DISCONNECT", class: .no),
     MessageKind("SHUFFLE", class: .other),
   ]
 

@@ -9,8 +9,8 @@ strip: none
 milestones:
   grafts: {word: grafts, tells: headline}
   announces: {word: announces, tells: headline}
-  replaces: {word: replaces, tells: headline}
-  drops: drops
+  replaces: {word: takes in, tells: headline}
+  drops: {word: drops, tells: headline}
   prunes: {word: prunes, tells: never}
   mended: mended
 rules:

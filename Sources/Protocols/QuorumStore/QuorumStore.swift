@@ -251,6 +251,8 @@ struct QuorumStore: NodeProgram {
     }
     let others = ring.order(of: operation.key).filter { !operation.asked.contains($0) }
     guard !others.isEmpty, !silent.isEmpty else { return false }
+    turn.recordMilestone(
+      "sloppy", "turns to stand-ins: no answer from \(silent.count) of the \(operation.seats.count) that it has asked")
     for (seat, node) in zip(silent, others) {
       let owner = operation.seats[seat].owner
       operations[place].seats[seat].holder = node

@@ -10,6 +10,8 @@ capabilities:
 quorums: {read: reads, write: writes}
 settings: {copies: "N = {value}", reads: "R = {value}", writes: "W = {value}", sloppy=on: sloppy}
 strip: {question: quorum, nobody: none, asks: quorum}
+milestones:
+  sloppy: {marked: false}
 # Not `linearizable`: siblings are no fault here.
 rules:
   - no receive before its send

@@ -76,8 +76,7 @@ struct ReliableBroadcast: NodeProgram {
       guard source == NodeID(0), stored.echoed == nil else { return }
       echo(value, &turn)
     case .echo(let value):
-      stored.echoes.add(value, by: source)
-      review(value, &turn)
+      hear(echo: value, from: source, &turn)
     case .ready(let value):
       stored.readies.add(value, by: source)
       review(value, &turn)
@@ -86,9 +85,16 @@ struct ReliableBroadcast: NodeProgram {
 
   private mutating func echo(_ value: String, _ turn: inout Turn<Message, Never>) {
     stored.echoed = value
-    stored.echoes.add(value, by: me)
     turn.broadcast(.echo(value))
+    hear(echo: value, from: me, &turn)
+  }
+
+  private mutating func hear(echo value: String, from node: NodeID, _ turn: inout Turn<Message, Never>) {
+    let isLast = stored.echoes.add(value, by: node) && stored.echoes.total == nodeCount
     review(value, &turn)
+    guard isLast, !stored.isReady else { return }
+    let counts = stored.echoes.counts.map { "\($0.count) of \($0.word)" }.joined(separator: " and ")
+    turn.recordMilestone("split", "has all echoes and is not ready: \(counts), where it takes \(echoesNeeded) alike")
   }
 
   /// Something was heard of `value`: is it enough?

@@ -10,6 +10,8 @@ capabilities:
 quorums: {commit: 2f + 1}
 faulty: (n - 1) / 3
 strip: {question: quorum, nobody: none, asks: quorum}
+milestones:
+  split: {marked: false}
 rules:
   - one decision
   - decisions were asked for

@@ -70,11 +70,15 @@ extension Spanner {
       (end.phase, end.stamp) = (.committed, latest)
       turn.recordMilestone(
         "stamps", "chooses the stamp \(text(latest)): the true time cannot be later", time: trueTime(turn))
+      turn.recordTimerSet(Self.wait(of: number))
     }
     collections[number] = nil
     write(.change(number, to: end), &turn)
     return true
   }
+
+  /// From the stamp to the answer: for the clock, and for the group.
+  private static func wait(of number: Int) -> String { "wait of request \(number)" }
 
   /// Commit wait: "the coordinator leader waits until TT.after(s)", while its group decides the record. What a participant asks about and
   /// nobody here knows of was begun by a predecessor, and is aborted.
@@ -99,6 +103,7 @@ extension Spanner {
     }
     let now = trueTime(turn)
     if stamp < now.lowerBound {
+      turn.recordTimerFired(Self.wait(of: number))
       turn.recordMilestone("waited", "commits once its stamp of \(text(stamp)) is certainly past", time: now)
     } else {
       turn.recordMilestone("hurried", "commits although its stamp of \(text(stamp)) may still lie ahead", time: now)

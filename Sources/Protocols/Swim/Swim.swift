@@ -96,12 +96,15 @@ struct Swim: NodeProgram {
     case .period: beginPeriod(&turn)
     case .ping:
       guard let probe else { return }
+      turn.recordTimerFired("ping timeout")
+      turn.recordTimerSet("probe timeout")
       let others = turn.peers.filter { $0 != probe.target && view[Int($0.index)].status == .alive }
       for helper in turn.random.permutation(of: others).prefix(settings.helpers) {
         send(.pingRequest(probe), to: helper, &turn)
       }
     case .suspicion(let member):
       let name = turn.name(member)
+      turn.recordTimerFired("suspicion of \(name)")
       turn.recordMilestone(
         "declares-dead", "declares \(name) dead: the suspicion was not refuted in time", peer: member)
       hold(member, as: .dead, &turn)
@@ -123,6 +126,7 @@ struct Swim: NodeProgram {
 
   private mutating func beginPeriod(_ turn: inout Turn<Message, Timer>) {
     if let silent = probe?.target, view[Int(silent.index)].status == .alive {
+      turn.recordTimerFired("probe timeout")
       turn.recordDetect(silent, reason: "no answer came, directly or through others", code: "silence")
       hold(silent, as: .suspect, &turn)
     }
@@ -138,6 +142,7 @@ struct Swim: NodeProgram {
     guard let probe else { return }
     send(.ping(probe), to: probe.target, &turn)
     turn.setTimer(.ping, after: settings.pingTimeout)
+    turn.recordTimerSet("ping timeout")
   }
 
   // MARK: Spreading (§4.1) and suspicion (§4.2)
@@ -186,6 +191,7 @@ struct Swim: NodeProgram {
     transmissions[Int(news.member.index)] = 3 * (Int.bitWidth - view.count.leadingZeroBitCount)
     if news.standing.status == .suspect {
       turn.setTimer(.suspicion(news.member), after: settings.suspicion)
+      turn.recordTimerSet("suspicion of \(turn.name(news.member))")
     } else {
       turn.cancelTimer(.suspicion(news.member))
     }

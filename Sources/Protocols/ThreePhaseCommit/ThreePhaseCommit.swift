@@ -110,8 +110,11 @@ struct ThreePhaseCommit: Deciding {
 
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
     switch timer {
-    case .answers: if round == .votes { announce(.aborted, &turn) } else { conclude(&turn) }
+    case .answers:
+      turn.recordTimerFired("answer timeout")
+      if round == .votes { announce(.aborted, &turn) } else { conclude(&turn) }
     case .coordinator:
+      turn.recordTimerFired("coordinator timeout")
       turn.recordMilestone("takes-over", "hears no coordinator and takes over: it asks all for their states")
       begin(.states, .stateRequest, &turn)
     case .inquiry:
@@ -133,6 +136,7 @@ struct ThreePhaseCommit: Deciding {
     turn.send(question == .canCommit ? .vote(true) : question == .preCommit ? .ack : .state(persistent), to: source)
     // Each waits longer than the one before it, so that one takes over at a time.
     turn.setTimer(.coordinator, after: settings.timeout * Int64(2 * Int(me.index) + 1))
+    turn.recordTimerSet("coordinator timeout")
   }
 
   private mutating func end(_ phase: Phase, _ turn: inout Turn<Message, Timer>) {
@@ -154,6 +158,7 @@ struct ThreePhaseCommit: Deciding {
     (self.round, answered) = (round, [])
     turn.broadcast(question)
     turn.setTimer(.answers, after: settings.timeout)
+    turn.recordTimerSet("answer timeout")
     count(me, &turn)
   }
 

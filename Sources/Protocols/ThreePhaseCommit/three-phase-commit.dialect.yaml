@@ -4,8 +4,8 @@ title: Three-phase commit
 capabilities: {election: false, log: false}
 strip: none
 milestones:
-  terminates: {word: ends it, tells: headline}
-  third-phase: {word: all know, tells: calm}
+  terminates: {tells: headline, marked: false}
+  third-phase: {tells: calm, marked: false}
   takes-over: takes over
 machine:
   stored: true

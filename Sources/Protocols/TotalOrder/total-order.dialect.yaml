@@ -8,8 +8,8 @@ settings:
 strip: none
 milestones:
   clock: {tells: never}
-  jumps: {word: jumps, tells: headline}
-  concurrent: {word: concurrent, tells: headline}
+  jumps: {tells: headline, marked: false}
+  concurrent: {tells: headline, marked: false}
   reorders: {word: delivers, tells: headline}
   delivers: {word: delivers, tells: headline}
 rules:

@@ -55,7 +55,11 @@ extension Viewstamped.Message: MessagePayload {
   }
 
   func detail(naming nodes: [String]) -> String {
-    if case .prepare(_, _, let entry, _) = self { entry.command } else { "" }
+    switch self {
+    case .prepare(_, _, let entry, _): entry.command
+    case .recoveryResponse(_, _, _?): "with log"
+    default: ""
+    }
   }
 
   func content(naming nodes: [String], _ label: (String) -> LabelID) -> MessageContent? {

@@ -83,7 +83,10 @@ struct Viewstamped: KeepingCommandLog {
       turn.broadcast(.commit(view, count: log.count, committed: log.committed))
       turn.setTimer(.heartbeat, after: settings.heartbeat)
     case .silence where status == .recovering: askForRecovery(&turn)
-    case .silence: changeView(to: Term(Int(view.number) + 1), Cause("timeout"), &turn)
+    case .silence:
+      turn.recordTimerFired("view timeout")
+      turn.recordMilestone("calls", "hears no primary, and calls for the next view")
+      changeView(to: Term(Int(view.number) + 1), Cause("timeout"), &turn)
     }
   }
 
@@ -111,6 +114,7 @@ struct Viewstamped: KeepingCommandLog {
 
   func wait(_ turn: inout Turn<Message, Timer>) {
     turn.setTimer(.silence, after: turn.random.draw(in: settings.timeout))
+    turn.recordTimerSet("view timeout")
   }
 
   // MARK: Normal operation (§4.1)

@@ -20,7 +20,8 @@ capabilities:
 strip: {question: "{leader}", nobody: nobody}
 milestones:
   recovered: {word: recovered, tells: headline}
-  begins-view: {word: its turn, tells: headline}
+  begins-view: {tells: headline, marked: false}
+  calls: {marked: false}
 reasons:
   higher-view: "higher {era}"
   takes-the-log-of: takes the log
