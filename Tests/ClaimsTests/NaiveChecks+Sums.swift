@@ -70,7 +70,7 @@ extension NaiveChecks {
     },
     "entries committed": { run in run.events("commit").compactMap { $0.number("index") }.max() ?? 0 },
     "tosses until the last decision": { run in run.tosses.count { $0.time <= run.events("decide").last?.time ?? 0 } },
-    "more tosses": { $0.tosses.count - 2 },
+    "more tosses": { $0.tosses.count - 1 },
     "writes before the first leader": { run in
       run.events("note").count { $0.text("code") == "synced" && $0.time <= run.leads.map(\.from).min() ?? 0 }
     },

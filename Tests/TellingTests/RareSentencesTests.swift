@@ -102,9 +102,13 @@ struct RareSentencesTests {
     return RunFacts(of: timeline)
   }
 
-  @Test func `two tosses are told, and the others counted`() {
-    let more = [2, 3, 5].map { count in remarks(tossing(count)).filter { $0.contains("more coin") } }
-    #expect(more == [[], ["One more coin is tossed from here on."], ["Three more coins are tossed from here on."]])
+  @Test func `the first toss is told, and the others counted`() {
+    let told = [1, 2, 5].flatMap { count in remarks(tossing(count)).filter { $0.contains("coin") } }
+    #expect(
+      told
+        == ["", " One more is tossed from here on.", " Four more are tossed from here on."].map {
+          "A tosses a coin." + $0
+        })
   }
 
   @Test func `the headline counts tosses only in a whole run`() {

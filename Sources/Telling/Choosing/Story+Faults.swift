@@ -30,7 +30,8 @@ extension Story {
       // Proposers come and go; only where one leads is it news that nobody does.
       let expectsLeader = facts.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
       let isLeaderless = episodes.leader(at: at) == nil && facts.hasRoles && expectsLeader
-      return Draft(NetworkCut(cut: cut, place: place, isLeaderless: isLeaderless), at: at, weight)
+      let remark = NetworkCut(cut: cut, place: place, isLeaderless: isLeaderless, isOfAll: facts.shown == nil)
+      return Draft(remark, at: at, weight)
     }
     return Draft(
       LeaderCut(division: division, place: place, leader: leader, majority: episodes.majority(of: leader.node, at: at)),

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -11,8 +12,13 @@ extension Story {
       facts.shown == nil
     else { return [] }
     // Where the protocol tells its own steps, neither those nor the steps of another node are told beside them.
-    let own = told.filter { $0.sentence is TakesStep }
-    return facts.gatherings.suffix(min(3, 6 - told.count)).filter { step in
+    // An explanation of how it all began is no such step.
+    let gatherings = facts.gatherings
+    let own = told.filter { draft in
+      guard let step = (draft.sentence as? TakesStep)?.milestone else { return false }
+      return facts.dialect.milestones[step.rank].isMarked || step.at >= gatherings.first?.at ?? .never
+    }
+    return gatherings.suffix(min(3, 6 - told.count)).filter { step in
       let isOfOwn = own.isEmpty || own.contains { $0.node == step.node } && !own.contains { $0.at == step.at }
       let hasPoint =
         step.next != nil || Set(step.details).count == 2 || told.contains { $0.at == step.at && $0.node == step.node }

@@ -22,6 +22,7 @@ extension Story {
     let stale = facts.staleReads.filter { $0.read.completed ?? .never <= facts.end }.prefix(2)
     let ended =
       facts.hasRoles || facts.requests.count > Episodes.detailed ? [] : facts.requests.filter { $0.wait == nil }
+    let quorums = ended.isEmpty || facts.shown != nil ? [] : Quorums(of: facts.timeline, in: facts.dialect).all
     // One that breaks a rule is told with the rules.
     let forbidden = facts.violations.prefix(3).compactMap(forbiddenRead).map(\.missed)
     return stale.filter { !forbidden.contains($0) }.map {
@@ -34,7 +35,11 @@ extension Story {
           return nil
         }
         guard facts.nodes(namedIn: request.answer).allSatisfy(isShown) else { return nil }
-        return Draft(Answers(request: request, answer: answer), at: answer.at, node: answer.node, Weight.operation)
+        // Of two requests that come and are answered together, it is not known whose is which.
+        let own = quorums.filter { $0.at == answer.at && $0.decider == answer.node && $0.access?.since == request.at }
+        let quorum = own.count == 1 ? own[0] : nil
+        return Draft(
+          Answers(request: request, answer: answer, quorum: quorum), at: answer.at, node: answer.node, Weight.operation)
       }
   }
 }

@@ -94,7 +94,10 @@ extension Story {
 
   private func equivocationRemarks() -> [Draft] {
     let heard = facts.equivocations.filter(\.isHeard)
-    let told = (heard.isEmpty ? facts.equivocations : heard).prefix(2).map(facts.tales)
+    let all = heard.isEmpty ? facts.equivocations : heard
+    // What it says in one breath is one lie.
+    let second = all.dropFirst().first { $0.at != all[0].at || $0.liar != all[0].liar }
+    let told = [all.first, second].compactMap(\.self).map(facts.tales)
     return told.enumerated().map { index, tales in
       let isRepeated = tales.messages.elementsEqual(told[0].messages) {
         $0.target == $1.target && $0.detail == $1.detail
@@ -105,14 +108,15 @@ extension Story {
     }
   }
 
-  /// Of all who suspect one node, the first two, or the first and one that is far slower; the others have their marks.
+  /// Of all who suspect one node, the first two, among many only the first, or the first and one that is far slower; the others have their marks.
   func detectionRemarks() -> [Draft] {
     var counts: [NodeID: Int] = [:]
     let slowest = (suspicion() as? SuspectsTheFallen)?.slowest.flatMap { accusations.first.contains($0) ? $0 : nil }
     let told = accusations.first.filter { detection in
       counts[detection.suspect, default: 0] += 1
+      let isEcho = facts.nodes.count > 4 && !facts.isImported
       return detection == slowest
-        || counts[detection.suspect, default: 0] <= (detection.suspect == slowest?.suspect ? 1 : 2)
+        || counts[detection.suspect, default: 0] <= (detection.suspect == slowest?.suspect || isEcho ? 1 : 2)
     }
     return told.prefix(4).enumerated().map { index, detection in
       Draft(
@@ -122,7 +126,7 @@ extension Story {
   }
 
   private func doubtRemarks() -> [Draft] {
-    accusations.doubts.prefix(2).enumerated().map { index, doubt in
+    accusations.doubts.prefix(facts.nodes.count > 4 ? 1 : 2).enumerated().map { index, doubt in
       Draft(
         CannotTell(doubt: doubt, messages: doubt.evidence.map(facts.message)), at: doubt.at, node: doubt.node,
         Weight.doubt(index))

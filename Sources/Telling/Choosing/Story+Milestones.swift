@@ -26,7 +26,7 @@ extension Story {
 
   private var isCalm: Bool { facts.outages.isEmpty && facts.cuts.isEmpty && facts.leaderships.count < 2 }
 
-  private func tells(_ milestone: Milestone) -> MilestoneWords.Telling {
+  func tells(_ milestone: Milestone) -> MilestoneWords.Telling {
     facts.dialect.milestones[milestone.rank].tells
   }
 
@@ -34,41 +34,62 @@ extension Story {
   func step(beginning leadership: Leadership) -> Milestone? {
     guard hasOffices else { return nil }
     return facts.milestones.first {
-      $0.node == leadership.node && $0.at == leadership.stretch.from && tells($0) == .headline && isShown($0.peer)
+      $0.node == leadership.node && $0.at == leadership.stretch.from && tells($0) != .never && isShown($0.peer)
     }
   }
 
-  /// Without remarks that say what another one does: a step that is told as the beginning of a lead, a decision that a step tells.
+  /// Without remarks that say what another one does: a step or a return that is told as the beginning of a lead, a decision that a step or
+  /// the answer to a client tells.
   func withoutRepeats(_ drafts: [Draft]) -> [Draft] {
     let steps = drafts.compactMap { ($0.sentence as? TakesStep)?.milestone }
     let offices = drafts.compactMap { ($0.sentence as? TakesOffice)?.step }
+    let resumed = drafts.compactMap { ($0.sentence as? TakesOffice)?.outage }
     return drafts.filter { draft in
       if let step = draft.sentence as? TakesStep { return !offices.contains(step.milestone) }
+      if let back = draft.sentence as? ComesBack { return !resumed.contains(back.outage) }
       guard let first = draft.sentence as? DecidesValue, !first.isAll else { return true }
-      return !steps.contains {
-        $0.node == draft.node && $0.at == draft.at && facts.text($0.text).contains(facts.text(first.decision.what))
+      if drafts.contains(where: { $0.sentence is Answers && $0.at == draft.at && $0.node == draft.node }) {
+        return false
+      }
+      let deciders = zip(first.decision.nodes, first.decision.hearings)
+      return !steps.contains { step in
+        deciders.contains { $0 == step.node && $1 == step.at }
+          && facts.text(step.text).contains(facts.text(first.decision.what))
       }
     }
   }
 
-  /// The first three of one kind; where more nodes take that step one after the other, the first and the last of these.
-  private static func samples(of milestones: [Milestone]) -> [Milestone] {
+  /// Of one kind. Where nodes take it one after the other in the same words, with no fault between, the first stands for them, and
+  /// the next is told too. Else the first three are told, and of more nodes the first and the last; of explanations the first.
+  private func samples(of milestones: [Milestone]) -> [TakesStep] {
+    guard let first = milestones.first else { return [] }
     var nodes: Set<NodeID> = []
     let round = milestones.prefix { nodes.insert($0.node).inserted }
-    return Array(round.count > 3 ? round.prefix(1) + round.suffix(1) : milestones.prefix(3))
+    let faults = (facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)).flatMap { [$0.from, $0.to] }
+    let nextFault = faults.filter { $0 > first.at && $0 < facts.end }.min() ?? .never
+    let alike = round.prefix { $0.at < nextFault }
+    let beginsLead = alike.contains { step in
+      facts.leaderships.contains { $0.node == step.node && $0.stretch.from == step.at }
+    }
+    if alike.count > 1, alike.allSatisfy({ $0.text == first.text }), !beginsLead {
+      let later = milestones.first { $0.at >= nextFault }.map { TakesStep(milestone: $0) }
+      return [TakesStep(milestone: first, alike: Array(alike.dropFirst())), later].compactMap(\.self)
+    }
+    guard facts.dialect.milestones[first.rank].isMarked else { return [TakesStep(milestone: first)] }
+    return (round.count > 3 ? round.prefix(1) + round.suffix(1) : milestones.prefix(3)).map { TakesStep(milestone: $0) }
   }
 
-  /// A few of each kind; all have their marks.
+  /// A few of each kind.
   func milestoneRemarks() -> [Draft] {
-    var told = facts.dialect.milestones.map { _ in 0 }
-    let samples = Dictionary(grouping: facts.milestones, by: \.rank).mapValues(Self.samples)
-    return facts.milestones.compactMap { milestone in
-      let (tells, index) = (tells(milestone), told[milestone.rank])
-      guard tells != .never, samples[milestone.rank]?.dropFirst(index).first == milestone else { return nil }
-      told[milestone.rank] += 1
-      let weight = Weight.milestone(rank: milestone.rank, index: index, canHead: tells == .headline)
-      let less = tells == .calm && !isCalm ? Weight.lessForRoutineStep : 0
-      return Draft(TakesStep(milestone: milestone), at: milestone.at, node: milestone.node, weight - less)
+    let told = facts.milestones.filter { tells($0) != .never }
+    let kinds = Dictionary(grouping: told, by: \.rank).sorted { $0.key < $1.key }
+    return kinds.flatMap { rank, milestones in
+      samples(of: milestones).enumerated().map { index, step in
+        let tells = tells(step.milestone)
+        let weight = Weight.milestone(rank: rank, index: index, canHead: tells == .headline)
+        let less = tells == .calm && !isCalm ? Weight.lessForRoutineStep : 0
+        return Draft(step, at: step.milestone.at, node: step.milestone.node, weight - less)
+      }
     }
   }
 }

@@ -37,9 +37,8 @@ extension Story {
   private func tossRemarks() -> [Draft] {
     guard !facts.hasRoles, facts.tellsOfDecisions else { return [] }
     let tosses = facts.tosses
-    let first = tosses.prefix(2).map { Draft(Tosses(toss: $0), at: $0.at, node: $0.node, Weight.tosses) }
-    guard tosses.count > 2 else { return first }
-    return first + [Draft(MoreTosses(tosses: Count("more tosses", tosses.count - 2)), at: tosses[2].at, Weight.tosses)]
+    let more = tosses.count > 1 ? Count("more tosses", tosses.count - 1) : nil
+    return tosses.prefix(1).map { Draft(Tosses(toss: $0, more: more), at: $0.at, node: $0.node, Weight.tosses) }
   }
 
   private func newsRemarks() -> [Draft] {

@@ -42,7 +42,8 @@ extension Story {
   /// Where the only two leaders follow each other, and the dialect has words for how the second begins.
   private func officePassed(in gap: Stretch, after fall: Fall?) -> (any Headline)? {
     guard facts.leaderships.count == 2, let old = facts.leaderships.first, let new = facts.leaderships.last,
-      old.stretch.to == gap.from, new.stretch.from == gap.to, old.node != new.node, let step = step(beginning: new)
+      old.stretch.to == gap.from, new.stretch.from == gap.to, old.node != new.node, let step = step(beginning: new),
+      tells(step) == .headline
     else { return nil }
     if fall == nil { guard case .steppedDown = old.ending else { return nil } }
     let lesson = OfficePassed(old: old, outage: fall?.outage, vacancy: Vacancy(gap), step: step)

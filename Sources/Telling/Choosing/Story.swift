@@ -49,6 +49,7 @@ struct Story {
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
     remarks.first { remark in
       type(of: remark.sentence) == type(of: headline) && remark.sentence.claims == headline.claims
+        || (headline as? TakesStep).map({ $0.milestone == (remark.sentence as? TakesStep)?.milestone }) == true
         || headline is CommandsOverwritten && remark.sentence is EntryOverwritten
         || (remark.sentence as? TakesOffice)?.isSuccession(of: headline) == true
         || headline is ClientAsksAgain && remark.sentence is TakesEffectOnce

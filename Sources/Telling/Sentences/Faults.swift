@@ -2,13 +2,15 @@ import Dialects
 import Facts
 import Timelines
 
-/// "The cut. {A, B} | {C}", "A one-way cut. Nothing from A reaches B and C."
+/// "The cut. C is parted from A and B", "A one-way cut. Nothing from A reaches B and C."
 struct NetworkCut: Remark {
   let cut: Cut
   /// Which one it is; nil where there is no other.
   let place: Count?
   /// Whether nobody led, in a run that has leaders.
   let isLeaderless: Bool
+  /// Whether no node is left out of what is told, so that any may be spoken of.
+  var isOfAll = true
 
   func told(in words: Wording) -> Prose {
     let targets = cut.sides.dropFirst().flatMap { $0 }
@@ -16,8 +18,19 @@ struct NetworkCut: Remark {
     let text =
       cut.oneWay
       ? " Nothing from \(words.list(cut.sides.first ?? [], "or")) reaches \(whom)."
-      : " \(Wording.capitalised(words.sides(cut.sides)))\(isLeaderless ? ", with no \(words.leader.one)" : "")."
+      : " \(parting(words))\(isLeaderless ? ", with no \(words.leader.one)" : "")."
     return say("", words.opening(of: cut, place), text)
+  }
+
+  /// "A and C are parted from four others"; three sides and more in braces.
+  private func parting(_ words: Wording) -> String {
+    let sides = cut.sides.sorted { $0.count < $1.count }
+    guard isOfAll, sides.count == 2, words.isNamed(sides[0]), words.isNamed(sides[1]) || !words.leavesOutNodes(sides)
+    else {
+      return Wording.capitalised(words.sides(cut.sides))
+    }
+    let others = words.isNamed(sides[1]) ? words.list(sides[1]) : "the other \(Wording.word(sides[1].count))"
+    return "\(words.opening(sides[0])) \(sides[0].count == 1 ? "is" : "are") parted from \(others)"
   }
 }
 

@@ -40,10 +40,12 @@ struct ForbiddenRead: Headline, Remark {
   }
 }
 
-/// "D acknowledges x=1", "D answers “2 or 3” to “get x”", "A refuses “x=2”: no quorum", "“x=2” finds A down."
+/// "D acknowledges x=1, on the word of D and E", "D answers “2 or 3” to “get x”", "A refuses “x=2”: no quorum", "“x=2” finds A down."
 struct Answers: Remark {
   let request: ClientRequest
   let answer: ClientRequest.Attempt
+  /// On whose word, where the answer says so.
+  let quorum: Quorum?
 
   func told(in words: Wording) -> Prose {
     let (name, what, said) = (
@@ -51,8 +53,11 @@ struct Answers: Remark {
     )
     if request.foundNodeDown { return say("", "“\(what)” finds \(name) down", ".") }
     guard request.succeeded else { return say("", "\(name) refuses “\(what)”", said.isEmpty ? "." : ": \(said).") }
-    guard request.function.map(words.text) == "read" else { return say("", "\(name) acknowledges \(what)", ".") }
-    return say("", "\(name) answers “\(said)”", " to “\(what)”.")
+    let grounds = quorum.map { ", on the word of \(words.list($0.members))" } ?? ""
+    guard request.function.map(words.text) == "read" else {
+      return say("", "\(name) acknowledges \(what)", "\(grounds).")
+    }
+    return say("", "\(name) answers “\(said)”", " to “\(what)”\(grounds).")
   }
 }
 

@@ -4,6 +4,8 @@ import Timelines
 /// "C installs the snapshot up to entry 8: three chunks": the node, and its own words.
 struct TakesStep: Headline, Remark {
   let milestone: Milestone
+  /// The steps of other nodes that follow it in the very same words.
+  var alike: [Milestone] = []
 
   private func parts(_ words: Wording) -> (deed: String, rest: String) {
     let text = words.text(milestone.text, limit: 160)
@@ -23,7 +25,17 @@ struct TakesStep: Headline, Remark {
 
   func told(in words: Wording) -> Prose {
     let (deed, rest) = parts(words)
-    return say("", deed, rest + ".")
+    return say("", deed, likewise(words) + rest + ".")
+  }
+
+  /// ", as does B", ", as do five more by 696 ms".
+  private func likewise(_ words: Wording) -> String {
+    let others = alike.map(\.node).sorted()
+    if others.isEmpty { return "" }
+    let who = words.isNamed(others) ? words.list(others) : "\(Wording.word(others.count)) more"
+    let last = alike.map(\.at).max() ?? milestone.at
+    return ", as \(others.count == 1 ? "does" : "do") \(who)"
+      + (last > milestone.at ? " by \(words.instant(last))" : "")
   }
 }
 

@@ -47,20 +47,17 @@ struct DecidesValue: Remark {
   }
 }
 
-/// "B tosses a coin."
+/// "B tosses a coin. Four more are tossed from here on."
 struct Tosses: Remark {
   let toss: Toss
-
-  func told(in words: Wording) -> Prose { say("", "\(words.name(toss.node)) tosses a coin", ".") }
-}
-
-/// "Four more coins are tossed from here on."
-struct MoreTosses: Remark {
-  let tosses: Count
+  /// Nil where it is the only one.
+  let more: Count?
 
   func told(in words: Wording) -> Prose {
-    let more = Wording.capitalised(Wording.count(tosses.number, "more coin"))
-    return say("", more, " \(tosses.number == 1 ? "is" : "are") tossed from here on.")
+    let rest = more.map {
+      " \(Wording.capitalised(Wording.word($0.number))) more \($0.number == 1 ? "is" : "are") tossed from here on."
+    }
+    return say("", "\(words.name(toss.node)) tosses a coin", "." + (rest ?? ""))
   }
 }
 
