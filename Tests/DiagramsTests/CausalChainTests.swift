@@ -121,7 +121,7 @@ struct CausalChainTests: SpaceTimeCases {
       let scene = try scene(run)
       let spared = run.messages.count { $0.source != $0.target } - drawn(in: scene).count
       #expect(
-        words(in: scene) { $0.kind == .legendText }.contains("not drawn: the silent end and \(spared) messages"),
+        words(in: scene) { $0.kind == .legendText }.contains("not drawn: the silent ends and \(spared) messages"),
         "\(call)")
       let last = try #require(run.events.last { $0.kind != .timer }).time
       #expect(scene.truth.axis?.contains(last.microseconds) == true, "\(call)")

@@ -26,12 +26,16 @@ struct CrowdTests: SpaceTimeCases {
     #expect(self.drawn(in: try self.scene(run) { ($0.enlargements, $0.gist) = (false, false) }).count == between)
   }
 
-  @Test func `lines that would be a blot above an enlargement are ticks, one for each`() throws {
+  @Test func `lines that would be a blot above an enlargement are counted, and only those of a leader are ticks`()
+    throws
+  {
     let run = try run("bully-crash", seed: 58_804, ["nodes": "9"])
     let (scene, full) = (try scene(run), try scene(run) { $0.gist = false })
-    func ticks(_ scene: Scene) -> Int { scene.items.count { $0.tag.style == "round" } }
-    #expect(ticks(scene) > ticks(full) + 200 && drawn(in: scene).count < drawn(in: full).count - 200)
-    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.hasSuffix("received (\(ticks(scene)))") })
+    let (ticks, legend) = (scene.items.count { $0.tag.style == "round" }, words(in: scene) { $0.kind == .legendText })
+    #expect(drawn(in: scene).count < drawn(in: full).count - 200)
+    #expect(legend.contains("heartbeat received (\(ticks))"))
+    let counted = try #require(legend.compactMap { $0.wholeMatch(of: /not in the overview: (\d+) messages/) }.first)
+    #expect(try #require(Int(counted.1)) > 200)
     expectTruth(of: scene, "bully")
   }
 

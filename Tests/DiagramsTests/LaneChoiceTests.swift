@@ -22,7 +22,7 @@ struct LaneChoiceTests: SpaceTimeCases {
     }
   }
 
-  /// How many lanes all messages pass.
+  /// How many lanes the lines pass.
   private func passings(in run: Timeline, _ change: (inout FigureOptions) -> Void = { _ in }) throws -> Int {
     let scene = try scene(run, change)
     expectTruth(of: scene, run.header.title)
@@ -30,7 +30,9 @@ struct LaneChoiceTests: SpaceTimeCases {
       ($0.position.y, $0.position.x) < ($1.position.y, $1.position.x)
     }
     func place(_ node: NodeID) -> Int { lanes.firstIndex { $0.string == run.name(node) } ?? 0 }
-    return run.messages.map { max(abs(place($0.source) - place($0.target)) - 1, 0) }.reduce(0, +)
+    return drawn(in: scene).map { run.message(MessageID($0)) }.map {
+      max(abs(place($0.source) - place($0.target)) - 1, 0)
+    }.reduce(0, +)
   }
 
   @Test(arguments: ["caspaxos-collision", "caspaxos-own-state", "quorum-store-stale"], 0..<4 as Range<UInt64>)

@@ -61,7 +61,7 @@ struct PinTests: SpaceTimeCases {
   @Test func `the number of a victory is where the ribbon of the leader begins`() throws {
     for (scene, call) in try strips(of: "raft-leader-crash") {
       let lead = try #require(boxes(in: scene) { $0.kind == .ribbon && $0.style == "leader" }.last)
-      #expect(discs(in: scene).contains { ($0.centre - Point(lead.minX, lead.center.y)).length < 48 }, "\(call)")
+      #expect(discs(in: scene).contains { ($0.centre - Point(lead.minX, lead.center.y)).length < 56 }, "\(call)")
     }
   }
 

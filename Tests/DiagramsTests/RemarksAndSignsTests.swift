@@ -22,7 +22,7 @@ struct RemarksAndSignsTests: SpaceTimeCases {
 
   @Test(arguments: 5...9)
   func `remarks of one instant have one number`(nodes: Int) throws {
-    let run = try run("caspaxos-collision", seed: UInt64(nodes), ["nodes": "\(nodes)"])
+    let run = try run("generals-four", seed: UInt64(nodes), ["nodes": "\(nodes)"])
     let callouts = Caption(of: RunFacts(of: run, in: library)).callouts
     let numbers = try words(in: scene(run) { $0.orientation = .right }) { $0.kind == .calloutDigit }.compactMap {
       Int($0)

@@ -19,9 +19,9 @@ extension CompactRun {
     if arrow.lie != nil { return (theme.fail, 1.6, Diagrams.Metrics.liarDash) }
     if isShared { return (theme.shared, 0.7, pen.dash) }
     switch arrow.messageClass {
-    case .append, .ok, .no, .gossip: return (pen.color, 1, pen.dash)
+    case .append, .ok, .no: return (pen.color, 1, pen.dash)
     case .yes: return (pen.color, 2, pen.dash)
-    case .ask, .client, .other: return (pen.color, 1.4, pen.dash)
+    case .ask, .client, .gossip, .other: return (pen.color, 1.4, pen.dash)
     }
   }
 

@@ -52,25 +52,6 @@ struct Abdication {
     window = ZoomWindow(from: max(cut.stretch.from - before, story.from), to: min(ends.max() ?? .never, story.to))
   }
 
-  /// Draws the lease as a row from `y` on, where there is one; returns the y below it.
-  func drawLease(on time: TimeMap, from y: Double, on canvas: inout Canvas) -> Double {
-    guard let lease else { return y }
-    let (theme, block) = (canvas.theme, time.block(lease.from, lease.to, below: y + 3))
-    canvas.text(
-      "lease", size: Metrics.smallSize, color: theme.muted, at: Point(time.start - 8, block.center.y + 4), anchor: .end,
-      Tag(.tick))
-    canvas.fill(.roundedRect(block, radius: 2), theme.appendFill, Tag(.panel, style: "lease"), in: .band)
-    let words = ["\(lease.length) from the last round that a majority has answered", "\(lease.length)"].first {
-      canvas.width($0, size: Metrics.labelSize, weight: .semibold) < block.width - 8
-    }
-    if let words {
-      canvas.text(
-        words, size: Metrics.labelSize, weight: .semibold, color: theme.ink, at: block.center + Point(0, 4),
-        anchor: .middle, Tag(.stripText, style: "lease"))
-    }
-    return block.maxY + 8
-  }
-
   /// What the leader sends to the lanes beside it; of rounds whose crosses would touch, the first.
   func rounds(on lanes: [NodeID], in story: DrawnRun, _ time: TimeMap) -> [Arrow] {
     let sent = story.arrows.filter { arrow in

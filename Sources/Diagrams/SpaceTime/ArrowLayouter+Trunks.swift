@@ -20,10 +20,13 @@ extension ArrowLayouter {
   /// Steep fans as trunks at the instant of sending, with a twig to each arrival. For overviews whose time runs right.
   func bundled(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
     guard axes.hasManyLanes else { return layouts }
-    let fans = Dictionary(grouping: layouts, by: Bundle.init)
+    func isSteep(_ layout: ArrowLayout) -> Bool {
+      axes.along(layout.visible.end) - axes.along(layout.visible.start) < Self.steep
+    }
+    let fans = Dictionary(grouping: layouts.filter(isSteep), by: Bundle.init)
     return layouts.map { layout in
       let line = layout.visible
-      guard fans[Bundle(layout)]?.count != 1, axes.along(line.end) - axes.along(line.start) < Self.steep,
+      guard isSteep(layout), fans[Bundle(layout)]?.count != 1,
         abs(axes.across(line.end) - axes.across(line.start)) > Self.twig + 5
       else { return layout }
       return branching(layout) ?? layout

@@ -124,7 +124,7 @@ extension DrawnRun {
 
   private func hasSigns(_ node: NodeID, hasClients: Bool) -> Bool {
     facts.outages.contains { $0.node == node && $0.stretch.from <= to && from <= $0.stretch.to }
-      || facts.milestones.contains { $0.node == node && contains($0.at) }
+      || facts.milestones.contains { $0.node == node && contains($0.at) && isMarked($0) }
       || facts.overwritings.contains { $0.node == node && contains($0.at) }
       || localEvents.contains { index, event in
         event.node == node && (event.kind != .note || timeline.diskNote(ofEvent: index) != .synced)

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -46,14 +47,52 @@ struct CausalChains {
     return callout.node.map { NodeStep(node: $0, at: callout.at) }
   }
 
+  /// The steps of which remarks tell, the weightiest first.
+  var toldSteps: [NodeStep] { story.toldByWeight.compactMap(step) }
+
+  /// Where all tell all, the node that stands for the others: what a second one hears would cross all that this one does.
+  var witness: NodeID? {
+    toldSteps.first { step in
+      let isByTimer = causality.cause(of: step) == nil && outcomes.contains(step)
+      return (isByTimer ? heard(before: step).last : causality.cause(of: step)).map(round)?.isEmpty == false
+    }?.node
+  }
+
   /// What leaves in a step, without copies, and unless all tell all the same and nobody lies in that.
   func sequel(of step: NodeStep) -> [Arrow] {
     (causality.sent[step] ?? []).filter { !$0.isDuplicate && ($0.isTelling || $0.lie != nil || round(of: $0).isEmpty) }
   }
 
   /// The messages that bring a step about, in order of sending: the one that sets it off, those that its node has counted with that,
-  /// and in the same way what has brought about each of these. Of rounds in which all tell all, only what this one node hears.
+  /// and in the same way what has brought about each of these. Of rounds in which all tell all, only what this one node hears. Of a
+  /// timeout, what the node has waited for in vain, and the message with which it began to wait.
   func chain(to step: NodeStep) -> [Arrow] {
+    let (timeouts, cause) = (story.timeouts(before: step), causality.cause(of: step))
+    let waited = timeouts.suffix(1).flatMap { lastLinks(to: $0.setting) } + timeouts.flatMap(unanswered)
+    let heard = cause == nil && !timeouts.isEmpty ? [] : links(to: step) + (cause.map(hearsay) ?? [])
+    return Array(Set(waited + heard)).inOrderOfSending
+  }
+
+  /// What leaves as a timer is set and has not arrived when that runs out; or is passed on, and then has not.
+  private func unanswered(during timeout: Timeout) -> [Arrow] {
+    func isMissing(_ arrow: Arrow) -> Bool { arrow.isLost || arrow.end > timeout.expiry.at }
+    return (causality.sent[timeout.setting] ?? []).filter { !$0.isDuplicate }.flatMap { arrow in
+      if isMissing(arrow) { return [arrow] }
+      let missing = (causality.sent[arrow.arrival] ?? []).filter(isMissing)
+      return missing.isEmpty || causality.changesReceiver(arrow) ? [] : [arrow] + missing
+    }
+  }
+
+  /// Where news ride on routine messages: the first that has brought them to the sender of this one, and so on back to their source.
+  private func hearsay(behind last: Arrow) -> [Arrow] {
+    guard last.isRoutine, last.saysDetail, !last.detail.isEmpty, !story.facts.tellsOfDecisions else { return [] }
+    return Array(
+      sequence(first: last) { arrow in
+        arrivals[arrow.source]?.filter { $0.detail == arrow.detail && $0.end <= arrow.start }.min { $0.end < $1.end }
+      }.prefix(story.nodes.count))
+  }
+
+  private func links(to step: NodeStep) -> [Arrow] {
     let earliest = step.at - story.typicalLatency * Self.reach
     var open = causality.cause(of: step).map(counted) ?? awaited(by: step)
     var chain: Set<Arrow> = []
@@ -65,7 +104,7 @@ struct CausalChains {
         if cause.target == step.node || round(of: cause).isEmpty { open += counted(with: cause) }
       }
     }
-    return Array(chain).inOrderOfSending
+    return Array(chain)
   }
 
   /// Where it is one of those that all tell all, the steps in which they do; else none.
@@ -79,7 +118,8 @@ struct CausalChains {
   private func lastLinks(to step: NodeStep) -> [Arrow] { causality.cause(of: step).map(withQuestion) ?? [] }
 
   private func withQuestion(_ arrow: Arrow) -> [Arrow] {
-    [arrow.isAnswer ? causality.cause(of: arrow) : nil, arrow].compactMap(\.self)
+    let question = causality.cause(of: arrow).flatMap { arrow.isAnswer && $0.source == arrow.target ? $0 : nil }
+    return [question, arrow].compactMap(\.self)
   }
 
   /// A message, and the first like it from each other node that has come before it in the same round.
@@ -133,19 +173,42 @@ struct CausalChains {
   /// the other remarks, what is sent in these steps, the chains of all other changes, and one line of what each of those sends.
   func untangling(_ arrows: [Arrow], on lanes: [NodeID]) -> [Arrow]? {
     var choice = Choice(knots: Knots(on: lanes, of: story), left: Set(arrows))
-    guard choice.knots.areMany(among: arrows) else { return nil }
+    guard choice.knots.areMany(among: arrows) || lanes.count > 5 && 2 * arrows.count > 3 * Self.crowd else {
+      return nil
+    }
     func nearestFirst(_ step: NodeStep) -> [Arrow] {
       let lines = sequel(of: step).filter { !$0.isDoomed }
       return lines.sorted { abs(lanes.way(of: $0)) < abs(lanes.way(of: $1)) }
     }
-    let told = story.told.sorted { story.weight(of: $0) > story.weight(of: $1) }.compactMap(step)
-    for arrow in wrongs(among: arrows, told: told) { choice.offer(withQuestion(arrow)) }
-    for step in told { choice.offer(named(in: step, on: lanes)) }
+    let told = toldSteps
+    let witness = witness
+    func isWitness(_ step: NodeStep) -> Bool {
+      guard step.node != witness, let cause = causality.cause(of: step), !round(of: cause).isEmpty else { return true }
+      // Rounds that the first witness has no part in have their own.
+      let isOfOwnRound = !told.contains { $0.node == witness && $0.at > step.at - story.typicalLatency * 2 }
+      let isFirst = told.first { causality.cause(of: $0)?.type == cause.type } == step
+      return counted(with: cause).count == 1 || isOfOwnRound && isFirst
+    }
+    // Of a lie that is told to all alike, what the witness hears is enough where the rest would cross its lines.
+    let wrongs = wrongs(among: arrows, told: told)
+    let repeated = wrongs.filter { lie in
+      lie.lie != nil && !lie.isTelling && !lie.isLost && !told.contains { $0.node == lie.target }
+        && wrongs.contains {
+          $0.departure == lie.departure && $0.detail == lie.detail && told.map(\.node).contains($0.target)
+        }
+    }
+    for arrow in wrongs where !repeated.contains(arrow) { choice.offer(withQuestion(arrow)) }
+    for step in told where isWitness(step) { choice.offer(named(in: step, on: lanes)) }
     for step in told {
       if step == told.first { choice.offer(chain(to: step)) }
+      guard isWitness(step) else { continue }
       choice.offer(chain(to: step), knotsEach: 1, upTo: 2 * Self.crowd)
       choice.offer(lastLinks(to: step), knotsEach: 3)
     }
+    for step in outcomes where step.node == witness {
+      choice.offer(chain(to: step), knotsEach: 2, upTo: 2 * Self.crowd)
+    }
+    for arrow in repeated { choice.offer([arrow], knotsEach: 0) }
     // Of a broadcast that is drawn, the line to the node which the picture is about is not missing.
     for arrow in told.prefix(1).flatMap(heard) where choice.hasLine(from: arrow.departure) && round(of: arrow).isEmpty {
       choice.offer([arrow], knotsEach: 3, upTo: Self.crowd)
@@ -153,17 +216,43 @@ struct CausalChains {
     for arrow in told.flatMap(nearestFirst) where !choice.knots.merges(arrow, with: choice.kept) {
       choice.offer([arrow], knotsEach: choice.hasLine(from: arrow.departure) ? 0 : 2, upTo: 2 * Self.crowd)
     }
-    let changes = causality.changes.subtracting(accusations).sorted { ($0.at, $0.node) < ($1.at, $1.node) }
+    let changes = visibleChanges
     for step in changes {
-      guard let cause = causality.cause(of: step), !choice.knots.merges(cause, with: choice.kept) else { continue }
-      choice.offer(chain(to: step), knotsEach: 1, upTo: Self.crowd)
+      guard let cause = causality.cause(of: step), !choice.knots.merges(cause, with: choice.kept), isWitness(step)
+      else { continue }
+      // One more line of a fan may cross others; a tale of its own may not.
+      choice.offer(chain(to: step), knotsEach: choice.hasLine(from: cause.departure) ? 2 : 0, upTo: Self.crowd)
     }
     for step in changes where !choice.hasLine(from: step) {
       let cause = causality.cause(of: step)
       guard cause.map(choice.kept.contains) ?? !story.isFault(at: step.at) else { continue }
-      choice.offer(Array(nearestFirst(step).prefix(1)), knotsEach: 1, upTo: (cause == nil ? 2 : 1) * Self.crowd)
+      choice.offer(
+        Array(nearestFirst(step).prefix(1)), knotsEach: cause == nil ? 1 : 0, upTo: (cause == nil ? 2 : 1) * Self.crowd)
     }
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
+  }
+
+  /// The steps that change a lane or leave a sign on it, in order; without accusations, and without what every message leaves.
+  private var visibleChanges: [NodeStep] {
+    let kinds: [EventKind] = [.state, .decide, .detect, .request, .response, .learn, .violation, .restart, .membership]
+    let steps =
+      story.localEvents.filter { kinds.contains($0.event.kind) }.map(\.event.step)
+      + story.facts.milestones.filter { story.isMarked($0) && !story.dialect.milestones[$0.rank].isReading }
+      .map { NodeStep(node: $0.node, at: $0.at) }
+    return causality.changes.intersection(steps).subtracting(accusations).sorted { ($0.at, $0.node) < ($1.at, $1.node) }
+  }
+
+  /// The steps in which nodes decide, in order.
+  private var outcomes: [NodeStep] {
+    story.facts.decided.filter { story.contains($0.at) }.map { NodeStep(node: $0.node, at: $0.at) }
+  }
+
+  /// The chains of the remarks and what goes wrong, where most of `arrows` have nothing to do with either; else nil.
+  func withoutBystanding(_ arrows: [Arrow]) -> [Arrow]? {
+    let steps = story.told.compactMap(step)
+    let told = Set(steps.flatMap { chain(to: $0) + sequel(of: $0) })
+    let kept = arrows.filter { told.contains($0) || $0.isLost || $0.lie != nil || $0.isTelling }
+    return arrows.contains(where: told.contains) && 2 * kept.count < arrows.count ? kept : nil
   }
 
   /// Where a remark counts what a node has gathered: all of that, and what the node sends then to the lanes beside it.
@@ -176,10 +265,13 @@ struct CausalChains {
       + sent.filter { abs(lanes.way(of: $0)) == 1 && !$0.isDuplicate }
   }
 
-  /// Losses by chance and lies, but no flood; of each equivocation two messages that differ; and the evidence that a remark cites.
+  /// Losses by chance and lies, but no flood; of each step in which a node equivocates two messages that differ; and the evidence that a remark cites.
   private func wrongs(among arrows: [Arrow], told: [NodeStep]) -> [Arrow] {
     let cited = story.accounts.filter { told.contains($0.step) }.flatMap(\.evidence)
-    let telling = Set(story.facts.equivocations.flatMap(\.pair) + cited)
+    var steps: Set<NodeStep> = []
+    let pairs = story.facts.equivocations.filter { steps.insert(NodeStep(node: $0.liar, at: $0.at)).inserted }.flatMap(
+      \.pair)
+    let telling = Set(pairs + cited)
     return arrows.filter {
       $0.isLostByChance || ($0.isTelling ? telling.contains(MessageID($0.message)) : $0.lie != nil && $0.lie != .flood)
     }
@@ -209,6 +301,8 @@ extension DrawnRun {
   var told: [Callout] {
     caption.callouts.filter { contains($0.at) && !$0.setsScene && $0.node.map(nodes.contains) != false }
   }
+
+  var toldByWeight: [Callout] { told.sorted { weight(of: $0) > weight(of: $1) } }
 
   /// Its own weight; that of the remark which the headline is about outweighs all others together.
   func weight(of callout: Callout) -> Int { callout.at == caption.focus ? 100_000 : callout.weight }

@@ -6,6 +6,10 @@ struct NodeStep: Hashable {
   var at: Instant
 }
 
+extension Event {
+  var step: NodeStep { NodeStep(node: node, at: time) }
+}
+
 extension Arrow {
   var departure: NodeStep { NodeStep(node: source, at: start) }
   /// Of one that is lost, the step that it would have set off.
@@ -22,7 +26,7 @@ struct Causality {
 
   /// O(messages + other events).
   init(_ story: DrawnRun) {
-    changes = Set(story.localEvents.filter { $0.event.kind != .timer }.map { NodeStep(node: $1.node, at: $1.time) })
+    changes = Set(story.localEvents.filter { $0.event.kind != .timer }.map(\.event.step))
     sent = Dictionary(grouping: story.arrows, by: \.departure)
     received = Dictionary(story.arrows.filter { $0.fate == .received }.map { ($0.arrival, $0) }) { _, later in later }
   }

@@ -47,10 +47,11 @@ struct Chapter {
     }
   }
 
-  /// How the first ballot of a duel is refused, as one acceptor sees it; and the ballot that decides, with both of its majorities.
-  static func ofDuel(in overview: Overview) -> [Chapter]? {
+  /// How the first ballot of a duel, or against an adversary, is refused, as one acceptor sees it; and the ballot that decides, with both of its majorities.
+  static func ofBallots(in overview: Overview) -> [Chapter]? {
     let story = overview.story
-    guard story.nodes.count > 4, let opening = Passage.duel(in: story), let decision = story.facts.decided.first,
+    guard let opening = (story.nodes.count > 4 ? Passage.duel(in: story) : nil) ?? Passage.holdUp(in: story),
+      let decision = story.facts.decided.first,
       let place = story.facts.elections.firstIndex(where: { $0.term == decision.term }),
       let last = Passage.ballot(of: decision, in: story)
     else { return nil }

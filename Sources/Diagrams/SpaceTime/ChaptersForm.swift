@@ -26,7 +26,7 @@ struct ChaptersForm {
   init?(_ plain: Overview, in whole: DrawnRun) {
     let story = plain.story
     guard plain.options.nodes.isEmpty, plain.options.enlargements, story.firstFault == nil, story.facts.notes.isEmpty,
-      let chapters = Chapter.ofDuel(in: plain) ?? Chapter.ofTwoElections(in: plain)
+      let chapters = Chapter.ofBallots(in: plain) ?? Chapter.ofTwoElections(in: plain)
     else { return nil }
     let told = plain.withoutRemarks(sparedBy: chapters[1].passage)
     plots = chapters.compactMap { chapter in
@@ -38,7 +38,7 @@ struct ChaptersForm {
     }
     let drawn = plots.flatMap(\.zoom.arrows)
     guard plots.count == 2, plots[0].zoom.shown.to < plots[1].zoom.shown.from,
-      story.isDuel || plots.flatMap(\.overview.callouts).count == told.callouts.count,
+      story.dialect.capabilities.has(.decree) || plots.flatMap(\.overview.callouts).count == told.callouts.count,
       whole.arrows.allSatisfy({ !$0.isLost || drawn.contains($0) })
     else { return nil }
     (overview, self.whole) = (told.with(plots.flatMap(\.overview.callouts)), whole)
@@ -51,7 +51,7 @@ struct ChaptersForm {
       overview.story, options, direction: SpaceTimeFigure.gistReading + "Time runs right, and on in the second plot.")
     var y = page.drawHeader(SpaceTimeFigure.headline(overview.story, options), subtitle, on: &canvas)
     var (panels, discs) = ([Panel](), Discs.each(of: overview.remarks)[...])
-    if overview.story.isDuel {
+    if overview.story.dialect.capabilities.has(.decree) {
       let (panel, bottom) = drawBallots(from: y, on: &canvas)
       (panels, y) = ([panel], bottom + Self.air)
     }
@@ -87,12 +87,14 @@ struct ChaptersForm {
     return y + 5 + Double(lines.count) * Metrics.noteLeading
   }
 
-  /// All of a duel on the lanes of its two proposers, without messages.
+  /// All ballots on the lanes of their proposers, without messages.
   private func drawBallots(from y: Double, on canvas: inout Canvas) -> (Panel, Double) {
     let story = overview.story
-    let rivals = plots[0].zoom.frame.order.filter(story.facts.elections.flatMap(\.candidates).contains)
+    let (proposers, first) = (story.facts.elections.flatMap(\.candidates), plots[0].zoom.frame.order)
+    let rivals = (first + overview.order.filter { !first.contains($0) }).filter(proposers.contains)
     let heading = Prose([
-      .init("The whole duel", strong: true), .init(", without its messages; what is shaded is enlarged below"),
+      .init(story.isDuel ? "The whole duel" : "All \(story.dialect.words[.era].many)", strong: true),
+      .init(", without \(story.isDuel ? "its" : "their") messages; what is shaded is enlarged below"),
     ])
     let top = draw(heading: heading, from: y, on: &canvas)
     let window = ZoomWindow(from: plots[0].zoom.shown.from, to: plots[1].zoom.shown.to)

@@ -40,7 +40,7 @@ struct Discs {
     for disc in Self.each(of: callouts) {
       let place = zooms.firstIndex { zoom in
         zoom.shown.from <= disc.at && disc.at <= zoom.shown.to && disc.node.map(zoom.frame.order.contains) != false
-          && !(zoom.part.showsGist && zoom.frame.time.isFolded(disc.at))
+          && !(zoom.part.showsKeyMessages && zoom.frame.time.isFolded(disc.at))
       }
       if let place { inside[place].append(disc) } else { above.append(disc) }
     }

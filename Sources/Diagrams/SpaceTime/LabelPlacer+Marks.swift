@@ -59,6 +59,29 @@ extension LabelPlacer {
     return text
   }
 
+  /// Places words on one `side` of a line that runs along a lane, as near its middle as is free, and keeps other words off that line.
+  /// Nil where the line itself would run through words.
+  mutating func place(_ words: String, along line: Segment, side: Double, _ axes: Axes, color: Color, on canvas: Canvas)
+    -> Text?
+  {
+    let (isDown, run) = (axes.orientation == .down, TextRun(words, weight: .medium, color: color))
+    guard obstacles.texts.count(overlapping: OrientedBox(line.bounds.inset(by: -1))) == 0 else { return nil }
+    let extent = canvas.extent([run], size: Metrics.smallSize)
+    let middle = line.point(at: 0.5) + (isDown ? Point(6 * side, 4) : Point(0, side > 0 ? 13 : -5))
+    // Words may reach a little beyond the ends.
+    let slack = (line.length - (isDown ? Metrics.smallSize : extent.width)) / 2 + 8
+    for shift in stride(from: 0, through: slack, by: 4).flatMap({ [$0, -$0] }) {
+      let text = Text(
+        [run], size: Metrics.smallSize, at: middle + axes.point(along: shift, across: 0),
+        anchor: !isDown ? .middle : side > 0 ? .start : .end, halo: Text.Halo(color: halo, width: 2.2), extent: extent)
+      guard coverage(of: text) == 0 else { continue }
+      take(text)
+      obstacles.crosses.insert([line.bounds.inset(by: -1)])
+      return text
+    }
+    return nil
+  }
+
   /// Places a logical clock beside its point of a lane, on either side, and no farther from its instant than `reach`.
   mutating func place(
     stamp: String, beside rect: Rect, reach: ClosedRange<Double>, _ axes: Axes, color: Color, on canvas: Canvas

@@ -63,11 +63,14 @@ extension Legend {
     }
   }
 
-  /// A line of that colour on the tint of what goes wrong.
-  static func tintEntry(_ words: String, _ color: Color, width: Double = 1.6, _ theme: Theme) -> Page.LegendEntry {
+  /// A line of that colour on a tint, without one on that of what goes wrong.
+  static func tintEntry(_ words: String, _ color: Color, width: Double = 1.6, on tint: Color? = nil, _ theme: Theme)
+    -> Page.LegendEntry
+  {
     Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
       canvas.stroke(
-        .line(Point(point.x + 4, point.y), Point(point.x + 18, point.y)), theme.failFill, width: 9, roundCaps: true,
+        .line(Point(point.x + 4, point.y), Point(point.x + 18, point.y)), tint ?? theme.failFill, width: 9,
+        roundCaps: true,
         Tag(.legend), in: .mark)
       canvas.stroke(
         .line(Point(point.x + 2, point.y), Point(point.x + 20, point.y)), color, width: width, Tag(.legend),

@@ -15,19 +15,23 @@ extension Legend {
     let ranks = dialect.milestones.indices.filter { rank in
       count(rank) > 0 || spared.contains { $0.kind == .milestone(rank: rank) }
     }
-    var names: [String] = []
-    for rank in ranks {
-      let name = dialect.milestones[rank].word ?? dialect.milestones[rank].code
-      if !names.contains(name) { names.append(name) }
-    }
-    var entries: [Page.LegendEntry] = []
     func isSaid(_ rank: Int) -> Bool {
-      dialect.milestones[rank].word.map { said?.says($0, of: .milestone(rank: rank)) == true } ?? false
+      guard let verb = dialect.milestones[rank].word?.prefix(while: { $0 != " " }) else { return false }
+      return said?.says(String(verb), of: .milestone(rank: rank)) == true
     }
-    if !ranks.allSatisfy(isSaid) || spared.contains(where: { $0.kind != .sync }) {
-      entries.append(
-        step(names.prefix(3).joined(separator: ", ") + (names.count > 3 ? " and others" : ""), isHollow: false)
-          .counting(spared: spared.count { $0.kind != .sync }))
+    var entries = [false, true].compactMap { isReading -> Page.LegendEntry? in
+      let own = ranks.filter { dialect.milestones[$0].isReading == isReading }
+      let hidden = spared.count { sign in own.contains { sign.kind == .milestone(rank: $0) } }
+      guard !own.allSatisfy(isSaid) || hidden > 0 else { return nil }
+      var seen: Set<String> = []
+      let names = own.map { dialect.milestones[$0].word ?? dialect.milestones[$0].code }.filter {
+        seen.insert($0).inserted
+      }
+      let words = names.prefix(3).joined(separator: ", ") + (names.count > 3 ? " and others" : "")
+      let dot = Page.LegendEntry(words: words, swatchWidth: 6) { canvas, point in
+        canvas.drawReading(at: point + Point(3, 0), paper: theme.paper, Tag(.legend))
+      }
+      return (isReading ? dot : step(words, isHollow: false)).counting(spared: hidden)
     }
     if marks.contains(where: { $0.kind == .voters }) { entries.append(step("voters from here on", isHollow: true)) }
     if marks.contains(where: { $0.bounds != nil }) {
@@ -44,4 +48,9 @@ extension Legend {
     }
     return entries
   }
+}
+
+extension MilestoneWords {
+  /// Whether it only says what something reads, such as a clock: its text stands at a dot.
+  var isReading: Bool { word == nil && tells == .never }
 }

@@ -123,14 +123,20 @@ enum Legend {
     if marks.contains(where: { $0.kind == .commit }), said?.says(settled, of: .commit) != true {
       entries.append(diamondEntry(settled, 5, theme.yes))
     }
-    entries += panels.prefix(1).flatMap { decisionEntries(marks, of: $0, theme) }
-    if marks.contains(where: { $0.kind == .violation }) { entries.append(violationEntry(theme)) }
+    // The first panel has all that the others have.
+    let needless = panels.first.map { Signs($0.story, isOverview: true, hasClients: false).needless } ?? []
+    entries += panels.prefix(1).flatMap { decisionEntries(marks, of: $0, theme) }.enumerated().map { index, entry in
+      entry.counting(spared: index == 0 ? needless.count { $0.kind == .decision } : 0)
+    }
+    if marks.contains(where: { $0.kind == .violation }) {
+      entries.append(violationEntry(theme).counting(spared: needless.count { $0.kind == .violation }))
+    }
     if panels.contains(where: { !$0.causesOfViolations.isEmpty }) {
       entries.append(tintEntry("part of the cause", theme.yes, width: 2, theme))
     }
     entries +=
       milestoneEntries(marks, spared: spared, said, dialect, theme)
-      + lieEntries(panels, theme)
+      + lieEntries(panels, theme) + rivalEntries(panels, theme) + stubEntries(panels, theme)
     let crossed = arrows.filter { ($0.cross?.radius ?? 0) > 5 }
     let withheld = crossed.count { $0.arrow.fate == .lost(.byzantine) }
     if !crossed.isEmpty {

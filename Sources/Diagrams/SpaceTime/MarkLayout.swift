@@ -85,13 +85,13 @@ struct MarkLayout: Hashable {
     var decided: Set<LabelID> = []
     var marks: [MarkLayout] = []
     let signs = Signs(story, isOverview: style.isOverview, hasClients: style.hasClients)
-    let violations = signs.marked.filter { $0.kind == .violation }
-    /// The answer that breaks a rule leaves from the rim of the sign that says so.
+    let discs = signs.marked.filter { $0.kind == .violation || $0.kind == .equivocation }
+    /// The answer that breaks a rule leaves from the rim of the sign that says so; so it is with the request upon which a liar lies.
     func rim(at sign: Sign) -> Double {
-      let isAtViolation = violations.contains {
+      let disc = discs.first {
         $0.node == sign.node && abs(axes.time.position($0.at) - axes.time.position(sign.at)) < 2 * $0.kind.radius
       }
-      return max(edge(at: sign), isAtViolation ? Kind.violation.radius : 0)
+      return max(edge(at: sign), disc?.kind.radius ?? 0)
     }
     func isEnlarged(_ sign: Sign) -> Bool { style.leftToEnlargement?.contains(sign.at) ?? false }
     func isToldByRefusal(_ step: Sign) -> Bool {
@@ -108,9 +108,9 @@ struct MarkLayout: Hashable {
         let words = words(ofClient: event, isDecided: decided.contains(event.label), story)
         // In a fan of slanted lines a slanted response would be one more.
         let isLevel =
-          story.showsGist && sign.kind != .request && (axes.orientation == .down || style.labels == .all)
+          story.showsKeyMessages && sign.kind != .request && (axes.orientation == .down || style.labels == .all)
           && arrows.contains { $0.source == sign.node && $0.start == sign.at }
-          && !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil }
+          && (story.showsChains || !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil })
         marks.append(outer(sign.kind, event, words, axes, rim(at: sign), isLevel: isLevel, after: marks))
       case .milestone where isToldByRefusal(sign): continue
       case .miss: marks.append(miss(sign, axes, edge(at: sign)))
@@ -153,7 +153,11 @@ struct MarkLayout: Hashable {
         return [shortened(timeline.text(facts.milestones[sign.source].text))]
       }
       let objects = objects(of: word, at: sign, story)
-      return (objects.isEmpty ? [] : [shortened("\(word) \(objects.joined(separator: ", "))")]) + [word]
+      if !objects.isEmpty { return [shortened("\(word) \(objects.joined(separator: ", "))"), word] }
+      // "declares D dead" says more than "declares dead".
+      let milestone = facts.milestones[sign.source]
+      let deed = timeline.text(milestone.text).prefix { !":,".contains($0) }
+      return milestone.peer != nil && deed.count <= 28 ? [String(deed), word] : [word]
     case .note: return style.quotesNotes ? [Wording.tame(timeline.text(facts.notes[sign.source].text), limit: 32)] : []
     case .voters:
       // "A B C", or "A B C + C D E" in a joint configuration.

@@ -166,32 +166,39 @@ struct Overview {
   func showing(chains: [Arrow]) -> Overview {
     var overview = self
     overview.story.showsChains = true
-    overview = overview.ending(after: chains) ?? overview
+    overview = overview.trimmed(to: chains) ?? overview
     return overview.torn(between: chains) ?? overview
   }
 
-  /// The same up to the last of these messages, of its signs and of its remarks; nil where that gains less than a sixth.
-  private func ending(after lines: [Arrow]) -> Overview? {
+  /// The same from the first to the last of these messages, of its signs and of its remarks; nil where that gains less than an eighth.
+  private func trimmed(to lines: [Arrow]) -> Overview? {
     let instants = lines.map(\.end) + story.told.map(\.at) + story.drawnInstants.filter { $0 < story.to }
     let last = instants.max() ?? story.to
-    let end = last + Elapsed(microseconds: (last - story.from).microseconds / 10)
-    guard time.folds.isEmpty, story.from < end, (story.to - end) * 6 > story.to - story.from,
-      !story.facts.cuts.contains(where: \.stretch.isOpen)
-    else { return nil }
-    let part = story.part(from: story.from, to: end)
+    let first =
+      (instants.filter { $0 > story.from } + story.arrows.prefix(1).map(\.start) + callouts.map(\.at)).min()
+      ?? story.from
+    let air = Elapsed(microseconds: (last - first).microseconds / 10)
+    // What is so from the beginning on is drawn from there.
+    let beginsSilent = !story.localEvents.contains {
+      $0.event.time == story.from && ![.state, .timer].contains($0.event.kind)
+    }
+    let start = beginsSilent && (first - air - story.from) > air ? first - air : story.from
+    let end = story.facts.cuts.contains(where: \.stretch.isOpen) ? story.to : min(last + air, story.to)
+    guard time.folds.isEmpty, start < end, (end - start) * 8 < (story.to - story.from) * 7 else { return nil }
+    let part = story.part(from: start, to: end)
     let frame = RightFrame(
       part, order: order, from: part.from, to: end, start: time.start, width: options.width, gap: 0)
     return limited(to: part, on: frame.time)
   }
 
-  /// The same without the longest pauses between these messages; nil where that gains less than a fifth, would hide a remark,
+  /// The same without the longest pauses between these messages; nil where that gains less than an eighth, would hide a remark,
   /// or leaves too little to fill the page.
   func torn(between lines: [Arrow]) -> Overview? {
     let torn = RightFrame(
       story, order: order, from: story.from, to: story.to, folding: (lines, [], []), start: time.start,
       width: options.width, gap: 0
     ).time
-    guard time.folds.isEmpty, lines.count > 2, torn.end > time.end - 1, torn.scale > 1.2 * time.scale,
+    guard time.folds.isEmpty, lines.count > 2, torn.end > time.end - 1, torn.scale > 1.125 * time.scale,
       !callouts.contains(where: { torn.isFolded($0.at) })
     else {
       return nil
@@ -292,7 +299,8 @@ struct Overview {
     }
     let part = story.part(from: window.from, to: window.to)
     let whole = part.arrows.filter { window.contains($0.start) && window.contains($0.end) }
-    let chosen = CausalChains(in: part).untangling(whole, on: order)
+    let chains = CausalChains(in: part)
+    let chosen = chains.untangling(whole, on: order) ?? (order.count > 4 ? chains.withoutBystanding(whole) : nil)
     let ends = (chosen ?? part.arrows).flatMap { [$0.source, $0.target] }
     let needed = part.lanes(among: order, with: Set(ends + part.told.compactMap(\.node)))
     // Only a wide one has room to say who is left out.
@@ -301,7 +309,9 @@ struct Overview {
         && needed.count + 1 < order.count ? needed : order
     var narrowed = story.narrowed(to: lanes)
     narrowed.showsChains = chosen != nil
-    return ZoomPanel(window, of: narrowed, only: chosen, order: lanes, start: time.start, width: options.width)
+    return ZoomPanel(
+      chosen == nil ? window : window.withoutSilentEnds(in: narrowed.with(only: chosen ?? [])), of: narrowed,
+      only: chosen, order: lanes, start: time.start, width: options.width)
   }
 
   func enlargement(of passage: Passage) -> ZoomPanel? {
@@ -385,6 +395,7 @@ struct Overview {
       phases.draw(from: y, time, .right, on: &canvas)
       y += Phases.breadth + LeaderStrip.air
     }
+    y = story.leaseOfHeadline?.draw(on: time, from: y - 3, on: &canvas) ?? y
     y = clients?.draw(from: y, on: &canvas) ?? y
     return signs.draw(from: y, time, on: &canvas)
   }

@@ -18,12 +18,16 @@ extension Panel {
     }
   }
 
-  /// A broad tinted line under the message, and under the lanes that it joins.
   func drawCause(_ layout: ArrowLayout, on canvas: inout Canvas) {
+    drawTint(under: layout, canvas.theme.failFill, "led to the violation", on: &canvas)
+  }
+
+  /// A broad tinted line under the message, and under the lanes that it joins.
+  func drawTint(under layout: ArrowLayout, _ tint: Color, _ style: String, on canvas: inout Canvas) {
     for piece in layout.pieces {
       canvas.stroke(
-        .line(piece.start, piece.end), canvas.theme.failFill, width: 9, roundCaps: true,
-        Tag(.halo, message: layout.arrow.message, style: "led to the violation"), in: .band)
+        .line(piece.start, piece.end), tint, width: 9, roundCaps: true,
+        Tag(.halo, message: layout.arrow.message, style: style), in: .band)
     }
   }
 }

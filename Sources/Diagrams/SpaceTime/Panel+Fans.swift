@@ -28,7 +28,8 @@ extension Panel {
 
   /// Whether what a label says of it is true of no other message.
   func speaksForItself(_ arrow: Arrow) -> Bool {
-    arrow.isTelling || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow) || isReport(arrow)
+    arrow.isTelling && rivals.isEmpty || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow)
+      || isReport(arrow)
   }
 
   /// Whether it is a vote that brings something of which a remark tells.
@@ -53,9 +54,10 @@ extension Panel {
     return story.bringsAbout(arrow)
   }
 
-  /// Among many lanes, a message of a broadcast that finds its target down or cut off is one like the others.
+  /// Among many lanes, a message of a broadcast that finds its target down or cut off is one like the others; so is a key message that all refuse.
   func isLikeItsFan(_ arrow: Arrow) -> Bool {
-    axes.hasManyLanes && arrow.isDoomed && !arrow.isUnread && !arrow.isAnswer
+    axes.hasManyLanes && (arrow.isDoomed || story.showsChains && arrow.fate == .lost(.refused) && !arrow.isTelling)
+      && !arrow.isUnread && !arrow.isAnswer
   }
 
   /// Among many lanes, lines of a fan that say the same and run to one side share a label: one word on each crowds the fan, and says no more.

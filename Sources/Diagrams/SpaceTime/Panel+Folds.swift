@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 // Tears in time: a band with zigzag edges for quiet time, a flat band for repeats, always with what was left out.
@@ -96,6 +97,12 @@ extension Panel {
     switch fold.tear {
     case .repeats(let words), .routine(let words): return words
     case .quiet: break
+    }
+    let running = story.toldTimeouts.filter { $0.setting.at <= fold.from && fold.to <= $0.expiry.at }
+    if let timeout = running.first, running.count == 1, lanes[timeout.expiry.node] != nil {
+      let (length, name) = (fold.to - fold.from, Wording.tame(timeout.name, limit: 24))
+      let owner = Wording.tame(story.timeline.name(timeout.expiry.node), limit: 16)
+      return ["\(length) of \(owner)’s \(name)", "\(length) of a timeout", "\(length)"]
     }
     let undrawn = undrawn(in: fold)
     if !undrawn.isEmpty { return words(for: fold, hiding: undrawn) }

@@ -16,8 +16,9 @@ extension Panel {
     let flags =
       self.marks.filter { $0.kind == .note || $0.kind == .request && areRequestsFew } + steps
       + (style.hasBars ? [] : self.marks.filter { $0.kind == .diskFault }.prefix(4))
-      + (areRequestsFew && story.showsGist ? self.marks.filter(answersRead) : [])
-    if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty { return [] }
+      + (areRequestsFew && (story.showsGist || story.sparesCrowds && axes.hasManyLanes)
+        ? self.marks.filter(answersRead) : [])
+    if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty, measuredTimeouts.isEmpty { return [] }
     // In a story no line touches words; in a strip, words that are needed may cross one, never other words or a mark.
     let isStory = axes.orientation == .down
     var placer = LabelPlacer(
@@ -60,18 +61,23 @@ extension Panel {
     }
     // What a clock reads is said nowhere else.
     func isReading(_ mark: MarkLayout) -> Bool {
-      if case .milestone(let rank) = mark.kind { story.dialect.milestones[rank].word == nil } else { false }
+      if case .milestone(let rank) = mark.kind { story.dialect.milestones[rank].isReading } else { false }
     }
     for mark in signs.filter(isReading) + signs.filter({ !isReading($0) }) where !done.contains(mark) && isNew(mark) {
       drawWords(of: mark, with: &placer, on: &canvas)
     }
+    // In a story every message has the first claim to its words.
+    if !isStory { drawTimeouts(with: &placer, on: &canvas) }
     if style.labels == .none { return [] }
     let result = placer.place(requests(canvas.theme), on: canvas)
+    if isStory { drawTimeouts(with: &placer, on: &canvas) }
     for placement in result.placed {
       // What it brings does not say what a message is called.
-      let isCargo = arrows.contains {
-        $0.arrow.message == placement.message
-          && [cargo(of: $0.arrow), story.showsChains ? $0.arrow.detail : ""].contains(placement.text.string)
+      let isCargo = arrows.contains { layout in
+        let arrow = layout.arrow
+        let values = arrow.saysDetail || story.showsChains ? [arrow.detail] : []
+        return arrow.message == placement.message
+          && (values + [cargo(of: arrow), story.dialect.short(arrow.term)]).contains(placement.text.string)
       }
       let tag = Tag(.label, message: placement.message, style: isCargo ? "cargo" : nil)
       canvas.add(.text(legible(placement.text, canvas.theme)), tag, in: .text)
@@ -88,7 +94,7 @@ extension Panel {
   /// Without a gist: the first step or suspicion of each wording of which a remark tells, and where nodes disagree, the first
   /// decision for each value.
   private var remarked: [MarkLayout] {
-    guard !story.showsGist, !story.facts.isImported, axes.hasManyLanes, !style.hasBars else { return [] }
+    guard !story.showsGist, !story.facts.isImported, story.timeline.nodes.count > 3, !style.hasBars else { return [] }
     var said: Set<[String]> = []
     return marks.filter { mark in
       let isTold = story.caption.callouts.contains { $0.at == mark.at && $0.node == mark.node }
@@ -132,7 +138,8 @@ extension Panel {
   /// The text in ink where it stands on the tint of a message.
   private func legible(_ text: Text, _ theme: Theme) -> Text {
     let box = OrientedBox(text)
-    guard (causesOfViolations + evidence + lies).flatMap(\.pieces).contains(where: { box.distance(to: $0) < 5.5 })
+    guard
+      (causesOfViolations + evidence + lies + rivals).flatMap(\.pieces).contains(where: { box.distance(to: $0) < 5.5 })
     else {
       return text
     }
@@ -175,10 +182,12 @@ extension Panel {
       }
     }
     // Text on a tint is ink. The words of an answer may come to stand on the tint of another message.
-    var tinted = Set((causesOfViolations + lies).map(\.arrow.message))
+    var tinted = Set((causesOfViolations + lies + rivals).map(\.arrow.message))
     if !evidence.isEmpty || !lies.isEmpty {
       tinted.formUnion(arrows.filter { $0.arrow.messageClass == .ok }.map(\.arrow.message))
     }
+    let held =
+      isLabelledGist ? story.facts.adversary.map { story.dialect.word(ofType: story.timeline.text($0.held)) } : nil
     return inOrderOfLabels(wanted).map { layout in
       let arrow = layout.arrow
       let (pen, cargo) = (pen(for: layout, theme), cargo(of: arrow))
@@ -192,7 +201,9 @@ extension Panel {
       let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
-        words: (decides && !(story.isDuel && !cargo.isEmpty) ? ["\(arrow.short): quorum"] : [])
+        words: (arrow.type == held && arrow.end - arrow.start > story.typicalLatency * 4
+          ? ["\(words[0]), held back"] : [])
+          + (decides && !(story.isDuel && !cargo.isEmpty) ? ["\(arrow.short): quorum"] : [])
           + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
@@ -209,13 +220,31 @@ extension Panel {
 
   /// Among key messages a value is the story: a label has it or is left out.
   private func withValue(_ words: [String], of arrow: Arrow) -> [String] {
+    // Without pills, nothing else would say which of several ballots is the higher.
+    if story.showsChains, pills.isEmpty, arrow.messageClass == .ask, arrow.term.isKnown, !arrow.isLost,
+      arrow.detail.isEmpty,
+      arrows.contains(where: { $0.arrow.messageClass == .ask && $0.arrow.term != arrow.term })
+    {
+      return words.filter { $0 != arrow.type && $0 != arrow.short } + [story.dialect.short(arrow.term)]
+    }
+    // So it is with the numbers that go round a ring.
+    if style.labelsWithTerm, axes.orientation == .down, !arrow.isLost, !arrow.isDuplicate, arrow.term.isKnown {
+      return words.prefix(1) + [story.dialect.short(arrow.term)]
+    }
     let value = arrow.detail
-    guard story.showsChains, arrow.saysDetail, !arrow.isTelling, !arrow.isLost, !value.isEmpty else { return words }
+    guard arrow.saysDetail, !arrow.isTelling, !arrow.isLost, !value.isEmpty else { return words }
+    guard story.showsChains else {
+      // Where somebody lies, what an honest node passes on is the story too.
+      let isDisputed = !story.facts.equivocations.isEmpty && arrow.lie == nil && !arrow.isDuplicate && value.count > 2
+      return isDisputed && words[0].hasSuffix(" " + value) ? [words[0], value] + words.dropFirst() : words
+    }
     // That it is false, its tint says too.
     if lies.contains(where: { $0.arrow == arrow }) { return words.filter { $0.contains(value) } + [value] }
-    guard arrow.lie == nil else { return words }
+    // One that all of them carry says less than what they are called.
+    let isCommon = arrows.allSatisfy { $0.arrow.detail == value }
+    guard arrow.lie == nil, !isCommon else { return words }
     let telling = words.filter { $0.hasSuffix(" " + value) }
-    return telling.isEmpty ? words : telling + (value.count > 2 ? [value] : [])
+    return telling.isEmpty ? words : telling + (value.count > 2 && arrow.messageClass != .yes ? [value] : [])
   }
 
   /// What a leader's message brings, or a promise reports, where its words do not say so anyway: "x=1", "commit 1"; empty for nothing.
@@ -229,6 +258,8 @@ extension Panel {
       return "reports \(arrow.detail)"
     }
     guard arrow.messageClass == .append, !arrow.saysDetail, !style.isOverview else { return "" }
+    // "4 want it" does not say what a message is.
+    if story.showsChains, arrow.detail.contains(" ") { return "" }
     if !arrow.detail.isEmpty { return arrow.detail.count <= 16 ? arrow.detail : "" }
     return story.commitment(broughtBy: arrow).map { "\(story.dialect.words[.commit].many) \($0)" } ?? ""
   }
@@ -276,7 +307,7 @@ extension Panel {
     obstacles.solids.insert(solids)
     obstacles.crosses.insert(brackets.flatMap(\.points).map { Rect(center: $0, width: 2, height: 2) })
     obstacles.crosses.insert(
-      marks + signs + self.marks.map(\.rect) + waits.map(\.bounds))
+      marks + signs + self.marks.map(\.rect) + waits.map(\.bounds) + stubs.map(\.line.bounds))
     return obstacles
   }
 

@@ -186,6 +186,9 @@ extension Panel {
       let along = axes.along(cross.at)
       blocked.append((along - cross.radius - 3)...(along + cross.radius + 3))
     }
+    for pass in arrows.flatMap(passes) where abs(pass.point(at: 0.5).y - axes.across(lane.node)) < style.ribbon {
+      blocked.append(pass.start.x...pass.end.x)
+    }
     // The faint rest of a lost message ends at the edge of the ribbon.
     for end in arrows.flatMap(\.ghosts).flatMap({ [$0.start, $0.end] })
     where abs(axes.across(end) - axes.across(lane.node)) < style.ribbon + 2 {

@@ -47,9 +47,12 @@ extension Panel {
   /// Its radius, in pixels.
   static let largestBracket = 42.0
 
-  /// The arcs that tie the two messages of each equivocation together, near the liar's lane.
+  /// The arcs that tie the two messages of each equivocation together, near the liar's lane; none in a fan of key messages, of which it would
+  /// cross more than these two.
   var brackets: [(liar: NodeID, points: [Point])] {
-    guard !story.facts.equivocations.isEmpty else { return [] }
+    guard !story.facts.equivocations.isEmpty, rivals.isEmpty, !(story.showsChains && axes.lanes.count > 4) else {
+      return []
+    }
     let drawn = Dictionary(arrows.map { (MessageID($0.arrow.message), $0) }) { first, _ in first }
     return story.facts.equivocations.filter(\.isHeard).compactMap { equivocation in
       let pair = equivocation.pair.compactMap { drawn[$0] }

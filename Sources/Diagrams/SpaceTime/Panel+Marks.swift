@@ -30,6 +30,8 @@ extension Panel {
     case .sync, .diskFault:
       let tag = Tag(.mark, node: name, style: mark.kind == .sync ? "sync" : "disk fault")
       canvas.drawDisk(at: mark.point, isFault: mark.kind == .diskFault, paper: style.paper, tag)
+    case .milestone(let rank) where story.dialect.milestones[rank].isReading:
+      canvas.drawReading(at: mark.point, paper: style.paper, Tag(.mark, node: name, style: "milestone"))
     case .milestone, .voters:
       let tag = Tag(.mark, node: name, style: mark.kind == .voters ? "voters" : "milestone")
       canvas.drawStep(at: mark.point, isHollow: mark.kind == .voters, paper: style.paper, tag)
@@ -94,6 +96,12 @@ extension Canvas {
     stroke(outline, paper, width: 3.5, Tag(.halo), in: .mark)
     fill(outline, isHollow ? paper : theme.ink, isHollow ? Tag(.halo) : tag, in: .mark)
     if isHollow { stroke(outline, theme.ink, width: 1.3, tag, in: .mark) }
+  }
+
+  /// A dot.
+  mutating func drawReading(at centre: Point, paper: Color, _ tag: Tag) {
+    fill(.circle(centre, radius: 3.6), paper, Tag(.halo), in: .mark)
+    fill(.circle(centre, radius: 2.6), theme.ink, tag, in: .mark)
   }
 
   /// A pennant on a pole.

@@ -127,6 +127,13 @@ extension Panel {
         Tag(.arrow, message: message, node: story.timeline.name(layout.arrow.source), style: kind), in: .message,
         hint: hint)
     }
+    for pass in passes(of: layout) {
+      canvas.stroke(.line(pass.start, pass.end), style.paper, width: 3.4, Tag(.halo, message: message), in: .message)
+      canvas.stroke(
+        .line(pass.start, pass.end), pen.color, width: 0.9, dash: pen.dash,
+        Tag(.ghost, message: message, style: "pass"),
+        in: .message)
+    }
     if layout.reachesTarget { drawHead(layout, pen, on: &canvas) }
     let isExpected = isExpected(layout.arrow)
     for ghost in layout.ghosts where !isExpected {
@@ -153,6 +160,17 @@ extension Panel {
       canvas.text(
         "?", size: Metrics.labelSize, weight: .semibold, color: canvas.theme.muted, at: Point(end.x, end.y + 4),
         anchor: .middle, halo: style.paper, Tag(.unseen, message: message))
+    }
+  }
+
+  /// Where a slanted line of a plot with words passes the ribbon of a candidate. In a tunnel so long the eye loses it, and it goes on as a hairline.
+  func passes(of layout: ArrowLayout) -> [Segment] {
+    guard axes.orientation == .right, axes.hasManyLanes, style.labels == .all else { return [] }
+    return zip(layout.pieces, layout.pieces.dropFirst()).map { Segment($0.end, $1.start) }.filter { gap in
+      let middle = gap.point(at: 0.5)
+      return abs(gap.end.y - gap.start.y) > 2 * style.ribbon && gap.end.x - gap.start.x > 8
+        && !pills.contains { $0.rect.map { gap.length(inside: $0.inset(by: -2)) > 0 } ?? false }
+        && !marks.contains { $0.rect.inset(by: -6).contains(middle) }
     }
   }
 

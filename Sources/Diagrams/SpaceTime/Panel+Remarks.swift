@@ -64,7 +64,7 @@ extension [Callout] {
   var joinedByInstant: [Callout] {
     reduce(into: []) { joined, callout in
       guard let last = joined.last, last.at == callout.at, !last.tellsLoss, !callout.tellsLoss,
-        last.text.plain.count + callout.text.plain.count < (count > 3 ? 100 : 130)
+        last.text.plain.count + callout.text.plain.count < (count > 3 && last.node != callout.node ? 100 : 130)
       else { return joined.append(callout) }
       joined[joined.count - 1].text = last.text + " " + callout.text
     }

@@ -41,6 +41,9 @@ struct Panel {
     /// A time whose requests, answers and steps are left to an enlargement.
     var leftToEnlargement: ZoomWindow?
 
+    /// The timeouts that an enlargement has from end to end.
+    var measuredBelow: [Timeout] = []
+
     /// What an enlargement on the scale of timers is about.
     var abdication: Abdication?
 
@@ -66,6 +69,9 @@ struct Panel {
   let causesOfViolations: [ArrowLayout]
   /// The falsified messages, where they are few and nothing else is tinted.
   let lies: [ArrowLayout]
+  /// The key messages with the rarer of two values, where nothing else is tinted.
+  let rivals: [ArrowLayout]
+  let stubs: [Stub]
   /// Whether a leader's empty rounds are paler than the rest: among many lanes, in an overview or beside rounds that carry something.
   let hasBackground: Bool
   /// Where labels may stand.
@@ -94,14 +100,18 @@ struct Panel {
       end: axes.time.end, dropsFragments: axes.orientation == .right && !style.isOverview,
       air: axes.lanes.count > 5 ? 0.35 : axes.hasManyLanes ? 0.55 : 1)
     var layouts = layouter.layouts(of: arrows)
-    if axes.orientation == .right, style.isOverview { layouts = layouter.bundled(layouts) }
+    if axes.orientation == .right, style.isOverview, !story.showsChains { layouts = layouter.bundled(layouts) }
     self.arrows = style.isOverview ? layouts : ArrowLayout.bridged(layouts)
     hasBackground =
       axes.hasManyLanes && !story.showsGist && story.hasRoutineReplies && !marks.contains { $0.kind == .violation }
       && (style.isOverview || arrows.contains { $0.messageClass == .append && !$0.detail.isEmpty })
     evidence = Self.evidence(among: self.arrows, story)
     causesOfViolations = marks.contains { $0.kind == .violation } ? Self.causes(among: self.arrows, story, lanes) : []
-    lies = style.labels == .all && evidence.isEmpty && causesOfViolations.isEmpty ? Self.lies(among: self.arrows) : []
+    let hasStubs = story.showsChains && style.labels == .all && axes.orientation == .right
+    stubs = hasStubs ? Self.stubs(at: marks, beside: self.arrows, pills, story, axes) : []
+    let mayTint = style.labels == .all && evidence.isEmpty && causesOfViolations.isEmpty
+    lies = mayTint ? Self.lies(among: self.arrows) : []
+    rivals = mayTint && lies.isEmpty && story.showsChains ? Self.rivals(among: self.arrows) : []
   }
 
   /// Draws everything of the panel; returns the messages whose labels found no place.
@@ -116,8 +126,10 @@ struct Panel {
     drawWaits(on: &canvas)
     drawTimeBehindCut(on: &canvas)
     for cause in causesOfViolations + lies { drawCause(cause, on: &canvas) }
+    for rival in rivals { drawTint(under: rival, canvas.theme.rivalTint, "second value", on: &canvas) }
     drawEvidence(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }
+    drawStubs(on: &canvas)
     drawBrackets(on: &canvas)
     if !style.hasBars {
       for message in story.selfMessages where !axes.time.isTornOut(message.at) { drawSelf(message, on: &canvas) }
@@ -148,7 +160,9 @@ struct Panel {
   func isHidden(_ stretch: Lane.Stretch, of node: NodeID) -> Bool {
     guard stretch.condition.isRibbon else { return false }
     let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
-    let sliver = story.showsGist && stretch.condition != .up(.leader) ? Self.leastHatched : 0
+    let sliver =
+      story.showsGist && stretch.condition != .up(.leader)
+      ? Self.leastHatched : 0
     if to - from < sliver { return true }
     return pills.contains { pill in
       guard pill.node == node, let rect = pill.rect else { return false }

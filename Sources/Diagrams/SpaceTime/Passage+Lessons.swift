@@ -40,6 +40,28 @@ extension Passage {
     return passage.withSenders(and: rivals, in: story)
   }
 
+  /// From the first ballot to the first refusal of what an adversary has held back, between the proposer and the acceptor that refuses.
+  static func holdUp(in story: DrawnRun) -> Passage? {
+    let ballots = story.facts.elections
+    guard story.dialect.capabilities.has(.decree), ballots.count > 2, let adversary = story.facts.adversary else {
+      return nil
+    }
+    let held = story.dialect.word(ofType: story.timeline.text(adversary.held))
+    let early = story.arrows.filter { $0.fate == .received && $0.end < ballots[2].start }
+    let tales = early.filter { $0.messageClass == .no }.compactMap { refusal -> [Arrow]? in
+      // The promise that leaves with the refusal would hide it.
+      let own = early.filter {
+        Set([$0.source, $0.target]) == [refusal.source, refusal.target] && ($0.start < refusal.start || $0 == refusal)
+      }
+      return own.contains { $0.type == held && $0.end == refusal.start } ? own : nil
+    }
+    // Best is the acceptor whose promise lets the proposer go on.
+    guard let tale = tales.first(where: { $0.contains(where: story.bringsAbout) }) ?? tales.first,
+      let end = tale.map(\.end).max()
+    else { return nil }
+    return Passage(window: ZoomWindow(from: ballots[0].start, to: end), arrows: tale).withSenders(and: [], in: story)
+  }
+
   /// The answers that the ballot of a decision counts in both of its phases, with what they answer.
   static func ballot(of decision: Decision, in story: DrawnRun) -> Passage? {
     let own = story.arrows.filter { $0.term == decision.term && $0.fate == .received && !$0.isDuplicate }

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -347,6 +348,7 @@ struct Passage {
 
   /// Whether it is of the first round of a leader, has no answer here, and deposes nobody.
   private func isGreeting(_ arrow: Arrow, _ story: DrawnRun) -> Bool {
-    story.isGreeting(arrow) && !story.isDuel && !arrows.contains { $0.messageClass == .ok && $0.target == arrow.source }
+    story.isGreeting(arrow) && !story.dialect.capabilities.has(.decree)
+      && !arrows.contains { $0.messageClass == .ok && $0.target == arrow.source }
   }
 }

@@ -15,6 +15,9 @@ struct Pins {
     /// Of one that stands level: how far right of it its target is, in pixels.
     var offset = 0.0
 
+    /// Whether it stands closer to the lane than is usual, which is the last resort.
+    var isLow = false
+
     var facing: Double { offset == 0 ? 0 : offset < 0 ? -1 : 1 }
   }
 
@@ -46,6 +49,9 @@ struct Pins {
     guard panel.story.timeline.nodes.count > 3, !discs.isEmpty else { return }
     var obstacles = panel.obstacles(taken)
     for case .text(let text) in canvas.items.map(\.shape) { obstacles.texts.insert(OrientedBox(text)) }
+    for item in canvas.items where item.tag.style == "timeout" {
+      if case .stroke(let path, _) = item.shape, let box = path.bounds { obstacles.crosses.insert([box]) }
+    }
     place(discs, on: panel, among: obstacles)
     guard !rest.isEmpty, !pins.isEmpty else { return }
     // Any of them may now have to stay in the row.
@@ -56,12 +62,14 @@ struct Pins {
   private mutating func place(_ discs: [Discs.Disc], on panel: Panel, among obstacles: LabelPlacer.Obstacles) {
     var obstacles = obstacles
     (pins, rest) = ([], [])
+    // Like a pill, a disc may stand a little beyond the ends of the plot.
+    let area = Rect(minX: panel.area.minX - 8, minY: panel.area.minY, maxX: panel.area.maxX + 4, maxY: panel.area.maxY)
     for disc in discs {
       let places = Self.target(of: disc, on: panel).map { Self.places(of: disc.first, at: $0) } ?? []
       // Neighbours are read from left to right.
       let costs = places.map { pin in
         let isReversed = pins.last.map { pin.centre.x < $0.centre.x && ($0.centre - pin.centre).length < 60 } ?? false
-        return Self.cost(of: pin, among: obstacles, in: panel.area) + (isReversed ? Self.worthOfLevel : 0)
+        return Self.cost(of: pin, among: obstacles, in: area) + (isReversed ? Self.worthOfLevel : 0)
       }
       guard let least = costs.min(), least < .infinity, let best = costs.firstIndex(of: least) else {
         rest.append(disc)
@@ -92,12 +100,20 @@ struct Pins {
   private static func target(of disc: Discs.Disc, on panel: Panel) -> Target? {
     let axes = panel.axes
     guard !axes.time.isFolded(disc.at) else { return nil }
-    if disc.tellsLoss, let cross = panel.cross(dueAt: disc.at) { return Target(point: cross, clearance: 7) }
+    if disc.tellsLoss || disc.node == nil && !panel.story.isFault(at: disc.at), let cross = panel.cross(dueAt: disc.at)
+    {
+      return Target(point: cross, clearance: 7)
+    }
     if let wall = panel.walls.first(where: { $0.from == disc.at || $0.to == disc.at }) {
       let place = axes.point(along: axes.time.position(disc.at), across: axes.middle(after: wall.lane))
       return Target(point: place, clearance: Metrics.rightWall / 2 + Metrics.wallEnd)
     }
-    guard let node = disc.node, let lane = panel.lanes[node], !panel.story.isCutOrHeal(at: disc.at) else { return nil }
+    let signed =
+      panel.marks.first { $0.at == disc.at }?.node
+      ?? panel.story.facts.leaderships.first { $0.stretch.from == disc.at }?.node
+    guard let node = disc.node ?? signed, let lane = panel.lanes[node], !panel.story.isCutOrHeal(at: disc.at) else {
+      return nil
+    }
     let place = axes.point(disc.at, node)
     let isBroad =
       lane.stretches.contains { $0.condition.isRibbon && $0.from <= disc.at && disc.at <= $0.to }
@@ -108,13 +124,17 @@ struct Pins {
   /// Above and below its target, ever farther aside; and level with it.
   private static func places(of number: Int, at target: Target) -> [Pin] {
     let near = max(target.clearance + 1.5, 5) + radius + 2 * air
-    let offsets = [near, near + 7, near + 15, near + 24].flatMap { across in
-      [0.0, 9, -9, 17, -17, 25, -25, 34, -34].flatMap { [Point($0, -across), Point($0, across)] }
+    let offsets = [0, 7, 15, 24, 34, 46, -5].flatMap { farther in
+      [0.0, 9, -9, 17, -17, 25, -25, 34, -34, 46, -46].flatMap {
+        [Point($0, -near - farther), Point($0, near + farther)]
+      }
     }
-    let stemmed = offsets.map { offset in
+    let stemmed = offsets.filter { $0.length >= near }.map { offset in
       let (centre, foot) = (target.point + offset, target.point + Point(0, offset.y < 0 ? -1 : 1) * target.clearance)
       let way = foot - centre
-      return Pin(number: number, centre: centre, stem: Segment(centre + way * (radius / way.length), foot))
+      return Pin(
+        number: number, centre: centre, stem: Segment(centre + way * (radius / way.length), foot),
+        isLow: abs(offset.y) < near)
     }
     return stemmed
       + ([0.0] + [14, 19, 23, 27, 33, 41].flatMap { [$0, -$0] }).map {
@@ -124,10 +144,10 @@ struct Pins {
 
   private static func box(of pin: Pin) -> Rect { Rect(center: pin.centre, width: 2 * radius, height: 2 * radius) }
 
-  /// The length of its stem, and more for each line that this crosses or runs beside; infinite where the disc would cover something, or
-  /// the stem words or a lane. Level with its target it may lie on that lane, but not on the end of a ribbon.
+  /// The length of its stem, and more for each line or lane that this crosses or runs beside; infinite where the disc would cover something, or
+  /// the stem words or a ribbon. Level with its target it may lie on that lane, but not on the end of a ribbon.
   private static func cost(of pin: Pin, among obstacles: LabelPlacer.Obstacles, in area: Rect) -> Double {
-    let (room, reach) = (OrientedBox(box(of: pin).inset(by: 1 - air)), box(of: pin).inset(by: -4 * radius))
+    let (room, reach) = (OrientedBox(box(of: pin).inset(by: 1 - air)), box(of: pin).inset(by: -9 * radius))
     func bears(_ lane: Rect) -> Bool {
       abs(lane.center.y - pin.centre.y) < 1
         && (lane.height < 2 || lane.minX < room.bounds.minX && room.bounds.maxX < lane.maxX)
@@ -151,11 +171,11 @@ struct Pins {
       return isOnLane && isClear ? 2 * worthOfLevel + abs(pin.offset) : .infinity
     }
     let outer = Segment(stem.start, stem.end.toward(stem.start, by: min(14 / stem.length, 1)))
-    guard !texts.contains(where: { $0.grown(by: 1.5).isTouched(by: stem) }),
-      !solids.contains(where: { $0.isTouched(by: outer) })
+    let passed = solids.filter { $0.isTouched(by: outer) }
+    guard !texts.contains(where: { $0.grown(by: 1.5).isTouched(by: stem) }), passed.allSatisfy({ $0.bounds.height < 2 })
     else { return .infinity }
     let beside = lines.count { line in [0.2, 0.5].contains { line.distance(to: stem.point(at: $0)) < 3 } }
-    return stem.length + 9 * Double(beside) + crowding
+    return stem.length + 9 * Double(beside) + 60 * Double(passed.count) + crowding + (pin.isLow ? 2 * worthOfLevel : 0)
   }
 
   /// A place level with the target is as good as one with a stem of so many pixels; on a lane, of twice as many.

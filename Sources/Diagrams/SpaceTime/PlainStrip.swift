@@ -35,13 +35,17 @@ struct PlainStrip {
     let torn = (mayTear ? plain.torn(between: plain.arrows) : nil).flatMap {
       $0.slant >= Self.slants.ofWords ? $0 : nil
     }
-    let busiest = plain.options.enlargements && torn == nil ? ZoomWindow.busiest(in: plain) : nil
+    let long = plain.options.enlargements && torn == nil ? plain.enlargementOfLongChain : nil
+    let busiest = plain.options.enlargements && torn == nil && long == nil ? ZoomWindow.busiest(in: plain) : nil
     var overview = (torn ?? plain).shortening(
       plain.arrows.filter { busiest?.contains($0.start) != false && !allToAll.contains($0.message) })
-    var zoomed = busiest.flatMap(overview.enlargement)
+    func enlargement(under overview: Overview) -> ZoomPanel? {
+      long == nil ? busiest.flatMap(overview.enlargement) : overview.enlargementOfLongChain
+    }
+    var zoomed = enlargement(under: overview)
     if let first = zoomed, first.part.showsChains {
       overview = overview.loosening(first.arrows)
-      zoomed = busiest.flatMap(overview.enlargement)
+      zoomed = enlargement(under: overview)
     }
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap(\.self))
     zooms = [zoomed?.sparing(votes)].compactMap(\.self)
@@ -54,7 +58,9 @@ struct PlainStrip {
     let isCut = plain.story.to < whole.to || (spared != nil || torn != nil) && last < whole.to
     let end =
       !isCut ? [] : whole.arrows.contains { $0.end > last } ? ["the last \(whole.to - last)"] : ["the silent end"]
-    leftOut += Legend.entry(counting: spared ?? idle, besides: end, opening: "not drawn")
+    let start = self.overview.story.from > whole.from ? ["the silent start"] : []
+    let ends = start + end == ["the silent start", "the silent end"] ? ["the silent ends"] : start + end
+    leftOut += Legend.entry(counting: spared ?? idle, besides: ends, opening: "not drawn")
   }
 
   /// Keeps the key messages alone, where all would be a tangle that is slanted enough to be read; returns the others, if it does.
@@ -104,14 +110,23 @@ struct PlainStrip {
     let hidden = hiddenVotes.union((routine + victories + ticks.arrows).map(\.message))
     lines.removeAll { hidden.contains($0.message) }
     let ticked = betterTicked
-    ticks = ticks.adding(ticked)
+    let heaped = heaped(among: ticked)
+    ticks = ticks.adding(ticked).removing(heaped)
     let surplus = allToAll.intersection(lines.map(\.message)).subtracting(ticked.map(\.message))
     lines.removeAll { [ticked = Set(ticked)] in surplus.contains($0.message) || ticked.contains($0) }
     // Where others are ticks, one that has no arrival would be the only line, and seem to matter most.
     let unfinished = ticked.count > lines.count ? lines.filter { $0.fate == .onItsWay && $0.lie == nil } : []
     lines.removeAll(where: unfinished.contains)
-    leftOut = Self.legend(counting: (routine, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
+    leftOut = Self.legend(
+      counting: (routine + heaped, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
     leftOut += Legend.entry(counting: unfinished, besides: [], opening: "on their way at the end")
+  }
+
+  /// Where somebody leads, ticks show who hears from it. Those of elections would be heaps on pills and ribbons.
+  private func heaped(among ticked: [Arrow]) -> [Arrow] {
+    guard overview.story.facts.hasRoles, overview.order.count > 3 else { return [] }
+    let heard = Set(RoundTicks(among: ticked, in: overview, terms: .all).arrows)
+    return ticked.filter { $0.isLost ? $0.messageClass != .append : !heard.contains($0) }
   }
 
   /// Above an enlargement, the lines that would be a blot. Among four lanes and more that is all or nothing, since some messages as lines
@@ -133,7 +148,10 @@ struct PlainStrip {
     }
     let isUpright = overview.slant < Self.slants.ofFans
     let isBlotted = isUpright && !(blotted + crowded(ended.filter { !$0.isRoutine }, least: 6)).isEmpty
-    guard isBlotted || Knots(on: overview.order, of: story).areMany(among: ended, each: isUpright ? 0 : 0.5) else {
+    let isBackground = zoom.part.showsChains && ended.count(where: \.isRoutine) + ticks.arrows.count > 16
+    guard
+      isBlotted || isBackground || Knots(on: overview.order, of: story).areMany(among: ended, each: isUpright ? 0 : 0.5)
+    else {
       return []
     }
     let wrong = ended.filter { isWrong($0) && $0.fate != .lost(.down) && ($0.isDoomed || !zoom.arrows.contains($0)) }
@@ -146,7 +164,13 @@ struct PlainStrip {
     }
     // What a liar holds back is too long for an enlargement.
     let late = wrong.filter { $0.lie == .delay }
-    let kept = Set([Array(alone), awaited.first ?? [], late.count <= 8 ? late : []].joined().map(\.message))
+    // One message that ends a lead, where a remark tells of that.
+    let single = story.told.compactMap(chains.step).map(chains.chain).filter { chain in
+      chain.count == 1 && !zoom.part.contains(chain[0].end) && story.deposes(chain[0])
+    }
+    let kept = Set(
+      [Array(alone), Array(single.prefix(2).joined()), awaited.first ?? [], late.count <= 8 ? late : []].joined().map(
+        \.message))
     return ended.filter { !kept.contains($0.message) }
   }
 
@@ -194,9 +218,13 @@ struct PlainStrip {
       return count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? one : many)"]
     }
     let election = overview.story.dialect.words[.election]
-    let what = hidden.routine.allSatisfy { $0.messageClass == .ok } ? ("reply", "replies") : ("message", "messages")
+    let what =
+      hidden.routine.allSatisfy { $0.messageClass == .ok }
+      ? ("routine reply", "routine replies")
+      : hidden.routine.allSatisfy { [.append, .ok].contains($0.messageClass) }
+        ? ("routine message", "routine messages") : ("message", "messages")
     let parts =
-      counted(hidden.routine.map(\.message), "routine \(what.0)", "routine \(what.1)")
+      counted(hidden.routine.map(\.message), what.0, what.1)
       + counted(hidden.victories.map(\.message), "message of a won \(election.one)", "messages of won \(election.many)")
       + counted(hidden.votes, "message of the table", "messages of the table")
       + counted(hidden.allToAll, "message from all to all", "messages from all to all")

@@ -91,9 +91,11 @@ struct RoundTicks {
       let endsRibbon = hasCrosses && ribbon?.to == arrow.end && arrow.end < panel.story.to
       let place = panel.axes.point(arrow.end, arrow.target) + Point(endsRibbon ? 1 : 0, 0)
       let isOnPill = panel.pills.contains { $0.rect?.inset(by: -2).contains(place) ?? false }
+      // The sign of a broken rule is broader than a ribbon.
+      let sign = panel.marks.first { $0.kind == .violation && $0.rect.inset(by: -2).contains(place) }
+      let clearance = ribbon != nil && !endsRibbon || isOnPill ? panel.style.ribbon + 1.5 : 2
       let rect = Self.tick(
-        at: place, clearance: ribbon != nil && !endsRibbon || isOnPill ? panel.style.ribbon + 1.5 : 2,
-        isLost: arrow.isLost)
+        at: place, clearance: sign.map { $0.rect.height / 2 + 2.5 } ?? clearance, isLost: arrow.isLost)
       let tag = Tag(.mark, node: panel.story.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
       return Self.draw(rect, as: look(of: arrow), tag, on: &canvas)
     }

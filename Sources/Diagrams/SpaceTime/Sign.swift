@@ -1,5 +1,6 @@
 import Dialects
 import Facts
+import Telling
 import Timelines
 
 /// Something on a lane that is no message and no change of the node, before it has a place or words.
@@ -19,6 +20,8 @@ struct Sign {
 struct Signs {
   private(set) var marked: [Sign] = []
   private(set) var counted: [Sign] = []
+  /// Those that would only be in the way of another sign of their step; the legend counts them.
+  private(set) var needless: [Sign] = []
 
   private static let mostInAll = 480
 
@@ -34,9 +37,16 @@ struct Signs {
   ///   - hasClients: whether requests and responses are on the lanes.
   init(_ story: DrawnRun, isOverview: Bool, hasClients: Bool) {
     let lanes = Set(story.nodes)
-    let all =
+    var all =
       Self.ofFacts(story).filter { story.contains($0.at) && lanes.contains($0.node) } + Self.ofVoters(story)
       + Self.ofEvents(story, isOverview: isOverview, hasClients: hasClients)
+    let repeats = story.repeatsOfDissent
+    func isNeedless(_ sign: Sign) -> Bool {
+      sign.kind == .violation && repeats.contains(sign.step)
+        || sign.kind == .decision && story.equivocates(in: sign.step)
+    }
+    needless = all.filter(isNeedless)
+    all.removeAll(where: isNeedless)
     // Of a lane's length each has eight pixels at least.
     var most = min(max(300 / lanes.count, 8), 75)
     guard isOverview, all.count > most else {
@@ -62,7 +72,7 @@ struct Signs {
       Sign(kind: .equivocation, at: $1.at, node: $1.liar, source: $0)
     }
       + facts.hindrances.enumerated().map { Sign(kind: .hindrance, at: $1.stretch.from, node: $1.node, source: $0) }
-      + facts.milestones.enumerated().map {
+      + facts.milestones.enumerated().filter { story.isMarked($1) }.map {
         Sign(kind: .milestone(rank: $1.rank), at: $1.at, node: $1.node, source: $0)
       }
       + facts.notes.enumerated().map { Sign(kind: .note, at: $1.at, node: $1.node ?? .network, source: $0) }
@@ -84,7 +94,9 @@ struct Signs {
     let marksCommits = !isOverview || !story.hasBurstOfRequests
     var committed: Set<Int> = []
     var decided: Set<LabelID> = []
-    return story.localEvents.compactMap { index, event in
+    let named = story.toldDecisions
+    let answers = Set(story.localEvents.filter { story.showsChains && $1.kind == .response }.map(\.event.step))
+    return story.localEvents.compactMap { index, event -> Sign? in
       func sign(_ kind: MarkLayout.Kind, isFirst: Bool = false) -> Sign {
         Sign(kind: kind, at: event.time, node: event.node, source: index, isFirst: isFirst)
       }
@@ -95,8 +107,12 @@ struct Signs {
         return sign(timeline.foundNodeDown(atResponse: index) ? .miss : .response(succeeded: event.succeeded))
       case .commit where marksCommits:
         let isFirst = committed.insert(timeline.entries[event.entry].index).inserted
-        return isFirst || !isOverview ? sign(.commit, isFirst: isFirst) : nil
-      case .decide: return sign(.decision, isFirst: decided.insert(event.label).inserted)
+        // Among key messages an answer to a client would else come from nothing.
+        let isAnswered = answers.contains(event.step)
+        return isFirst || !isOverview || isAnswered ? sign(.commit, isFirst: isFirst) : nil
+      case .decide:
+        let isNamed = named[event.label].map { $0 == event.step } ?? !story.equivocates(in: event.step)
+        return sign(.decision, isFirst: isNamed && decided.insert(event.label).inserted)
       case .violation: return sign(.violation)
       case .detect: return sign(.detection)
       case .note where timeline.evidence(ofEvent: index).count > 1: return sign(.doubt)
@@ -115,6 +131,29 @@ extension Timeline {
 }
 
 extension DrawnRun {
+  /// By value: among key messages, the decision that has words is the one which they lead to.
+  fileprivate var toldDecisions: [LabelID: NodeStep] {
+    let decisions = (showsChains ? toldByWeight : []).flatMap { callout in
+      facts.decided.filter { $0.node == callout.node && $0.at == callout.at }
+    }
+    return Dictionary(decisions.map { ($0.value, NodeStep(node: $0.node, at: $0.at)) }) { first, _ in first }
+  }
+
+  /// Whether it is the first step in which a node tells two tales: what it decides then means nothing.
+  fileprivate func equivocates(in step: NodeStep) -> Bool {
+    facts.equivocations.first.map { $0.isHeard && $0.liar == step.node && $0.at == step.at } ?? false
+  }
+
+  /// Where several nodes follow the first dissenter and break the same rule: their hollow diamonds say so.
+  fileprivate var repeatsOfDissent: Set<NodeStep> {
+    guard facts.violations.count > 2, let other = dissent?.other,
+      facts.violations.allSatisfy({ $0.rule == facts.violations[0].rule })
+    else { return [] }
+    return Set(zip(other.nodes, other.hearings).dropFirst().map(NodeStep.init))
+  }
+
+  func isMarked(_ milestone: Milestone) -> Bool { dialect.milestones[milestone.rank].isMarked }
+
   /// Whether it is a sign that each message leaves, of a disk or a clock, and its message is not among the key messages that are drawn.
   func spares(_ sign: Sign, beside drawn: [Arrow]) -> Bool {
     switch sign.kind {

@@ -31,12 +31,14 @@ enum SpaceTimeFigure {
     let maySpare = options.gist && options.stamps == nil && options.isOfWhole(facts)
     if maySpare, !facts.isImported, !facts.header.isOrder {
       if options.nodes.isEmpty { story = story.withoutIdleNodes }
-      story.sparesCrowds = facts.violations.isEmpty
+      // Among few nodes, any message may be the evidence of a broken rule; among many, all of them hide it.
+      story.sparesCrowds = facts.violations.isEmpty || story.nodes.count > 5
       // The members of a group stay together.
       story.mayRearrange = options.nodes.isEmpty && story.nodes.count > 4 && !facts.hasGroups
     }
     story.allowsGist = maySpare && story.hasGist
-    story.showsGist = story.allowsGist && story.nodes.count > 3
+    // Against an adversary, even three nodes repeat one tangle.
+    story.showsGist = story.allowsGist && (story.nodes.count > 3 || Passage.holdUp(in: story) != nil)
     if story.showsGist { story = story.withFirstCommits() }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     // The author's remarks stand above a plot whose time runs right.
@@ -209,7 +211,10 @@ extension DrawnRun {
 
   /// Instants of everything that is drawn on a lane or between lanes, messages left out.
   var drawnInstants: [Instant] {
-    bounds + changes + facts.milestones.map(\.at) + facts.notes.map(\.at) + doubts.flatMap { [$0.from, $0.to] }
+    let steps = facts.milestones.filter { step in
+      nodes.contains(step.node) && (isMarked(step) || caption.callouts.contains { $0.at == step.at })
+    }
+    return bounds + changes + steps.map(\.at) + facts.notes.map(\.at) + doubts.flatMap { [$0.from, $0.to] }
       + localEvents.filter { isShown($1, number: $0) }.map(\.event.time)
   }
 

@@ -50,15 +50,16 @@ struct StripForm {
   func scene(_ canvas: Canvas) -> Scene {
     if let alone { return alone.scene(canvas) }
     var canvas = canvas
-    let (top, rows) = overview.drawHead(
-      reading: story.showsKeyMessages && !leftOut.isEmpty ? SpaceTimeFigure.gistReading : "", on: &canvas)
+    let (top, rows) = overview.drawHead(reading: reading, on: &canvas)
     let parts = zooms.map { $0.parts(under: overview.time) }
     let discs = Discs(overview.remarks, enlarged: zooms)
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
     // Many lines between few lanes have to be read here, if nothing is enlarged.
     let isCrowded = zooms.isEmpty && overview.order.count <= 3 && lines.count > 30 && overview.slant >= 30
     let gap = isCrowded ? 96 : RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
-    let closer = story.showsGist && !zooms.isEmpty ? (lanes > 6 ? 30.0 : lanes > 4 ? 33 : 40) : gap
+    // Such a sign may stand beside its lane, and must not seem to be of the next one.
+    let hasSignsAside = !story.facts.diskFaults.isEmpty
+    let closer = story.showsGist && !zooms.isEmpty ? (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) : gap
     let frame = overview.frame(gap: min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages
     var style = overview.style(
@@ -67,6 +68,7 @@ struct StripForm {
     (style.terms, style.leftToEnlargement) = (
       terms, zooms.first?.abdication.flatMap { $0.hasNextRequest ? $0.window : nil }
     )
+    style.measuredBelow = story.toldTimeouts.filter { timeout in zooms.contains { $0.has(timeout) } }
     let (panel, bottom) = frame.drawPanel(
       style, lines, discs.above, from: rows, shades: parts.flatMap(\.self), ticks: ticks, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)
@@ -78,6 +80,14 @@ struct StripForm {
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, given: lines), panels: panels,
       of: whole)
+  }
+
+  /// For the subtitle: that there are key messages only, and from whose place they are seen.
+  private var reading: String {
+    guard story.showsKeyMessages, !leftOut.isEmpty else { return "" }
+    let name = (story.showsChains ? CausalChains(in: overview.unfolded).witness : nil).map(story.timeline.name)
+    guard let name, name.count <= 12 else { return SpaceTimeFigure.gistReading }
+    return "Key messages only, mainly what \(Wording.subject(name)) hears. "
   }
 
   /// What the overview leaves out is drawn all the same when the enlargement shows it.

@@ -60,12 +60,9 @@ struct ZoomPanel {
     if !late.isEmpty { omitted.append("later answers") }
     if !waiting.isEmpty { omitted.append("what waits for a paused node") }
     if !surplus.isEmpty { omitted.append("most of what all send to all") }
-    let absent = story.timeline.nodeIDs.filter { !(order + story.idleNodes).contains($0) }.map {
-      story.timeline.name($0)
-    }
     // Half a page has no room for it, and the row above says the same.
-    if story.showsGist || story.sparesCrowds, !absent.isEmpty, width - start > Self.widestCaption {
-      omitted.append(absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes")
+    if story.showsGist || story.sparesCrowds, width - start > Self.widestCaption {
+      omitted += Self.nodes(of: story, without: order)
     }
     let gap = Self.gap(between: order, of: part)
     let torn = RightFrame(
@@ -84,6 +81,13 @@ struct ZoomPanel {
     guard 2 * (frame.time.end - frame.time.start) >= width - Metrics.rightEnd - start else { return nil }
   }
 
+  /// "B, G" or "two nodes": those that have no lane among `lanes`, if there are any.
+  private static func nodes(of story: DrawnRun, without lanes: [NodeID]) -> [String] {
+    let absent = story.timeline.nodeIDs.filter { !(lanes + story.idleNodes).contains($0) }.map(story.timeline.name)
+    if absent.isEmpty { return [] }
+    return [absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes"]
+  }
+
   /// From lane to lane, in pixels. Where most lanes are ribbons, lines need more room to be seen between them.
   private static func gap(between lanes: [NodeID], of part: DrawnRun) -> Double {
     let ribbons = lanes.count { Lane($0, in: part).stretches.contains(where: \.condition.isRibbon) }
@@ -96,6 +100,30 @@ struct ZoomPanel {
     let part = story.narrowed(to: order).part(from: window.from, to: window.to)
     (self.part, arrows, omitted) = (part, [], ["messages", "the other nodes"])
     frame = RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: 44)
+  }
+
+  /// A chain of messages and timeouts; all but its own `instants` and the faults may be torn out.
+  init(
+    chain: [Arrow], at instants: [Instant], in window: ZoomWindow, of story: DrawnRun, order: [NodeID], start: Double,
+    width: Double
+  ) {
+    var part = story.narrowed(to: order).part(from: window.from, to: window.to)
+    part.showsChains = true
+    (self.part, arrows, omitted) = (part, chain, Self.nodes(of: story, without: order))
+    let anchors = (instants + part.changes).sorted()
+    let breaths = zip(anchors, anchors.dropFirst()).filter { $1 - $0 < story.typicalLatency * 2 }
+    let plan = TimeMap.Plan(
+      from: window.from, to: window.to, anchors: anchors,
+      flights: chain.map { ($0.start, $0.end) } + breaths.map { (from: $0, to: $1) }, repeats: [], margin: 46,
+      foldLength: Metrics.rightFold, threshold: 0, maximumFolds: 3, shortestTail: window.to - window.from)
+    let length = width - Metrics.rightEnd - start
+    var whole = plan
+    whole.maximumFolds = 0
+    // A wait is better seen whole, as long as messages are still slanted.
+    let untorn = TimeMap(whole, start: start, length: length, largestShare: 1)
+    let isSlanted = Double(story.typicalLatency.microseconds) * untorn.scale >= 22
+    let time = isSlanted ? untorn : TimeMap(plan, start: start, length: length, largestShare: 0.15)
+    frame = RightFrame(part, order: order, time: time, gap: max(Self.gap(between: order, of: part), 54))
   }
 
   /// All to scale, with the rounds of the leader.
@@ -122,6 +150,12 @@ struct ZoomPanel {
   /// What the panel really shows: the window without the quiet at its ends.
   var shown: (from: Instant, to: Instant) {
     (frame.time.windows.first?.from ?? part.from, frame.time.windows.last?.to ?? part.to)
+  }
+
+  /// Whether all of it is there, and to scale.
+  func has(_ timeout: Timeout) -> Bool {
+    frame.order.contains(timeout.expiry.node)
+      && frame.time.windows.contains { $0.from <= timeout.setting.at && timeout.expiry.at <= $0.to }
   }
 
   /// What it shows, in the parts that an overview tells apart: a gist may tear out more than it keeps.
@@ -186,7 +220,7 @@ struct ZoomPanel {
   private func drawRows(from y: Double, on canvas: inout Canvas) -> Double {
     let row = CutRow(story: part, order: frame.order, time: frame.time)
     var end = part.showsGist && !row.isEmpty ? row.draw(from: y + 3, isUnderStrip: false, on: &canvas) : y
-    end = abdication?.drawLease(on: frame.time, from: end, on: &canvas) ?? end
+    end = abdication?.lease?.draw(on: frame.time, from: end, on: &canvas) ?? end
     guard end > y else { return y }
     let ground = Rect(minX: frame.time.start, minY: y - 1, maxX: frame.time.end, maxY: end)
     canvas.fill(.rect(ground), canvas.theme.panel, Tag(.panel, style: "funnel"), in: .ground)

@@ -21,6 +21,9 @@ struct ZoomWindow: Hashable {
     let (story, span) = (overview.story, overview.time.shownLength.microseconds)
     let isSteep = overview.slant < (story.nodes.count > 5 ? 40 : 22)
     guard isSteep || overview.arrows.count(where: { !$0.isRoutine }) > mostMessages else { return nil }
+    // Lines that follow each other, as round a ring, hide nothing.
+    let isOneThread = zip(overview.arrows, overview.arrows.dropFirst()).allSatisfy { $0.end <= $1.start }
+    if isOneThread, overview.slant >= 18, story.sparesCrowds, story.nodes.count > 3 { return nil }
     if let told = ofChains(in: overview) { return (told.to - told.from).microseconds > span * 2 / 5 ? nil : told }
     let moments = moments(in: story)
     guard moments.count >= 4 else { return nil }

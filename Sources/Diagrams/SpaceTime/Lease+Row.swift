@@ -1,0 +1,42 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+extension DrawnRun {
+  /// That under which the read is answered that the headline of a gist is about, in a run without cuts: those have an ``Abdication``.
+  var leaseOfHeadline: Lease? {
+    guard showsGist, facts.cuts.isEmpty, let focus = caption.focus,
+      let read = facts.requests.first(where: { $0.at == focus && $0.answered?.at == focus && $0.succeeded }),
+      facts.isRead(read), let node = read.answered?.node
+    else { return nil }
+    return facts.lease(of: node, at: focus)
+  }
+}
+
+extension Lease {
+  /// Draws it as a row from `y` on; returns the y below it.
+  func draw(on time: TimeMap, from y: Double, on canvas: inout Canvas) -> Double {
+    let (theme, block) = (canvas.theme, time.block(from, to, below: y + 3))
+    canvas.text(
+      "lease", size: Metrics.smallSize, color: theme.muted, at: Point(time.start - 8, block.center.y + 4), anchor: .end,
+      Tag(.tick))
+    canvas.fill(.roundedRect(block, radius: 2), theme.appendFill, Tag(.panel, style: "lease"), in: .band)
+    let room = time.unfolded(block)
+    let whole = [
+      "\(length) from the last round that a majority has answered", "\(length) from the last answered round",
+      "\(length)",
+    ]
+    // Cut off by the edge, it would seem to end there.
+    let until = "until \(to - Instant.zero)"
+    let words = (time.isFolded(to) ? whole.map { "\($0), \(until)" } + [until] : whole).first {
+      canvas.width($0, size: Metrics.labelSize, weight: .semibold) < room.width - 8
+    }
+    if let words {
+      canvas.text(
+        words, size: Metrics.labelSize, weight: .semibold, color: theme.ink, at: room.center + Point(0, 4),
+        anchor: .middle, Tag(.stripText, style: "lease"))
+    }
+    return block.maxY + 8
+  }
+}

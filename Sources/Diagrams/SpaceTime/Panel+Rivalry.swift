@@ -1,0 +1,35 @@
+import Scenes
+import Telling
+import Timelines
+
+// Where two values are under way at once, the kind of a message does not say which of them it carries, and not every line has room for words.
+
+extension Panel {
+  /// The lines that carry the rarer of two such values, among the key messages of a plot that tints nothing else.
+  static func rivals(among layouts: [ArrowLayout]) -> [ArrowLayout] {
+    let laden = layouts.filter { ($0.arrow.saysDetail || $0.arrow.isTelling) && !$0.arrow.detail.isEmpty }
+    let arrows = laden.map(\.arrow).inOrderOfSending
+    let counts = Dictionary(arrows.map { ($0.detail, 1) }, uniquingKeysWith: +)
+    guard counts.count == 2, let first = arrows.first(where: { counts[$0.detail] == counts.values.max() })?.detail
+    else { return [] }
+    let seconds = laden.filter { $0.arrow.detail != first }
+    let areAtOnce = seconds.map(\.arrow).contains { second in
+      arrows.contains { $0.detail == first && $0.type == second.type && $0.start < second.end && second.start < $0.end }
+    }
+    return areAtOnce ? seconds : []
+  }
+}
+
+extension Theme {
+  /// Faint enough for lanes to keep their contrast on it.
+  var rivalTint: Color { paper.mixed(with: clientFill, by: 0.8) }
+}
+
+extension Legend {
+  /// "carries y".
+  static func rivalEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
+    panels.flatMap(\.rivals).prefix(1).map {
+      tintEntry("carries \(Wording.tame($0.arrow.detail, limit: 16))", theme.ink, on: theme.rivalTint, theme)
+    }
+  }
+}
