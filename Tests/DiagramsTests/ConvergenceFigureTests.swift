@@ -123,6 +123,21 @@ struct ConvergenceFigureTests {
     #expect(scene.items.count { $0.tag.kind == .calloutDigit } == 2 * 3 && scene.lintFailures == [])
   }
 
+  @Test(arguments: 6...9)
+  func `values that are held at once have different tints, and each has one`(nodes: Int) throws {
+    let cells = try scene(heal("nodes=\(nodes)")).items.compactMap { item -> (value: String, box: Rect, tint: Color)? in
+      guard item.tag.style == "apart", let value = item.hint, value.hasPrefix("x "),
+        case .fill(let path, let tint) = item.shape, let box = path.bounds
+      else { return nil }
+      return (value, box, tint)
+    }
+    #expect(Set(cells.map(\.value)).count > 3)
+    for one in cells {
+      let others = cells.filter { $0.value == one.value || $0.box.minX < one.box.maxX && one.box.minX < $0.box.maxX }
+      #expect(others.allSatisfy { ($0.value == one.value) == ($0.tint == one.tint) })
+    }
+  }
+
   private func texts(of item: Item) -> String? { if case .text(let text) = item.shape { text.string } else { nil } }
 
   @Test(arguments: 0..<5 as Range<UInt64>)

@@ -115,6 +115,19 @@ struct SpreadMapTests {
   @Test func `rings give way to columns where they would be tight`() throws {
     #expect(try words(drawn("gossip-push", []).scene).contains("round 6"))
     #expect(try words(drawn("gossip-push", ["fanout=1"]).scene).contains("round of first hearing"))
+    #expect(try words(drawn("gossip-push-pull", seed: 514_256, ["nodes=71"]).scene).contains("round of first hearing"))
+  }
+
+  @Test(arguments: [41, 49, 57, 64], ["gossip-push", "gossip-rumor"])
+  func `a crowded ring keeps its numbers and its arrows, and has the plot inside`(nodes: Int, name: String) throws {
+    let (scene, facts) = try drawn(name, seed: UInt64(nodes), ["topology=ring", "nodes=\(nodes)"])
+    #expect(texts(scene) { $0.kind == .pillText }.count == facts.widestSpread?.nodes.count)
+    let boxes = scene.items.filter { $0.tag.kind == .pill }.compactMap { $0.shape.path?.bounds }
+    for (one, other) in zip(boxes, boxes.dropFirst()) where one.center != other.center {
+      #expect((one.center - other.center).length - one.width > 9)
+    }
+    let dots = scene.items.filter { $0.tag.kind == .mark && $0.tag.style == "told" }.compactMap(\.shape.path?.bounds)
+    #expect(!dots.isEmpty && dots.allSatisfy { abs($0.center.x - 350) < 150 })
   }
 
   @Test(arguments: 0..<6 as Range<UInt64>)

@@ -20,6 +20,8 @@ struct ContentRows {
   struct Drawn {
     var looks: Set<ContentLook> = []
     var causes: Set<KeyHistory.Cause> = []
+    /// How many of ``Theme/valueTints`` are in use.
+    var tints = 1
     var hasOutages = false
     var hasPauses = false
     var hasWalls = false

@@ -9,9 +9,16 @@ enum ConvergenceLegend {
 
   static func entries(_ drawn: ContentRows.Drawn, keysLeftOut keys: Int, _ theme: Theme) -> [Page.LegendEntry] {
     var entries = [ContentLook.apart, .siblings, .absent].filter(drawn.looks.contains).map { look in
-      Page.LegendEntry(words: look.words, swatchWidth: 22) { canvas, point in
+      let tints = look == .apart ? Array(theme.valueTints.prefix(drawn.tints)) : []
+      let words = look.words + (tints.count > 1 ? "; the tint changes with the value" : "")
+      return Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
         let area = Rect(center: Point(point.x + 11, point.y), width: 22, height: 13)
         look.draw(area, Tag(.legend), on: &canvas)
+        for (place, tint) in tints.enumerated().dropFirst() {
+          let left = area.minX + area.width * Double(place) / Double(tints.count)
+          canvas.fill(
+            .rect(Rect(minX: left, minY: area.minY, maxX: area.maxX, maxY: area.maxY)), tint, Tag(.legend), in: .band)
+        }
         canvas.stroke(.rect(area), theme.rule, width: 0.9, Tag(.legend), in: .lane)
       }
     }

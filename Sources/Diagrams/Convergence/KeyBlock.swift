@@ -2,8 +2,8 @@ import Facts
 import Scenes
 import Timelines
 
-/// What all replicas hold under one key, in rows without gaps. Neighbours that hold the same are one area with one label, so
-/// that agreement is a plain block and news run down it as steps.
+/// What all replicas hold under one key, in rows without gaps. Neighbours that hold the same are one area with one label and one
+/// tint, so that agreement is a pale block and news run down it as steps.
 struct KeyBlock {
   /// What a row shows for a while.
   enum Holding: Hashable {
@@ -75,7 +75,9 @@ struct KeyBlock {
 
   func draw(_ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, cells) = (canvas.theme, cells)
-    for cell in cells.joined() { fill(cell, &drawn, on: &canvas) }
+    let tints = tints(of: Array(cells.joined()), among: theme.valueTints.count)
+    drawn.tints = max(drawn.tints, Set(tints.values).count)
+    for cell in cells.joined() { fill(cell, theme.valueTints[tints[cell.holding] ?? 0], &drawn, on: &canvas) }
     for along in row.apart.map(places) where along.lowerBound < along.upperBound {
       let bar = Rect(minX: along.lowerBound, minY: bottom, maxX: along.upperBound, maxY: bottom + 2.4)
       canvas.fill(.rect(bar), theme.ask, Tag(.strip, style: "edge"), in: .message)
@@ -99,7 +101,25 @@ struct KeyBlock {
     drawLabels(cells, without: marks, &drawn, on: &canvas)
   }
 
-  private func fill(_ cell: Cell, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
+  /// For each value, in the order of their appearance, the tint that its words had before, or else the one that has been out of use
+  /// for longest: values that are held at once differ for as long as there are tints.
+  private func tints(of cells: [Cell], among count: Int) -> [Holding: Int] {
+    let held = Dictionary(grouping: cells) { $0.holding }.compactMap { holding, cells -> (Double, Int, Double)? in
+      guard case .value(let number) = holding else { return nil }
+      return (cells.map(\.along.lowerBound).min() ?? 0, number, cells.map(\.along.upperBound).max() ?? 0)
+    }
+    var inUseUntil = [Double](repeating: -.infinity, count: count)
+    var (tints, byWords) = ([Holding: Int](), [String: Int]())
+    for (from, number, to) in held.sorted(by: <) {
+      let words = row.value(number).words
+      let former = byWords[words].flatMap { inUseUntil[$0] < from ? $0 : nil }
+      let tint = former ?? inUseUntil.indices.min { inUseUntil[$0] < inUseUntil[$1] } ?? 0
+      (tints[.value(number)], byWords[words], inUseUntil[tint]) = (tint, tint, max(inUseUntil[tint], to))
+    }
+    return tints
+  }
+
+  private func fill(_ cell: Cell, _ tint: Color, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, name) = (canvas.theme, name(cell.lane))
     let rect = Rect(
       minX: cell.along.lowerBound, minY: y(cell.lane), maxX: cell.along.upperBound, maxY: y(cell.lane + 1))
@@ -115,7 +135,8 @@ struct KeyBlock {
     let look = cell.isApart ? ContentLook.apart : .same
     drawn.looks.insert(look)
     canvas.fill(
-      .rect(rect), cell.isApart ? theme.askFill : theme.panel, Tag(.strip, node: name, style: look.rawValue), in: .band,
+      .rect(rect), cell.isApart ? tint : theme.paper.mixed(with: tint, by: 0.3),
+      Tag(.strip, node: name, style: look.rawValue), in: .band,
       hint: "\(title) #\(number) \(row.value(number).words)")
     guard row.value(number).hasSiblings else { return }
     drawn.looks.insert(.siblings)
@@ -138,6 +159,11 @@ struct KeyBlock {
     }
     return Path(lines.flatMap(\.elements))
   }
+}
+
+extension Theme {
+  /// What tells values apart in a ``KeyBlock``.
+  var valueTints: [Color] { [askFill, appendFill, yesFill, clientFill] }
 }
 
 extension ClosedRange<Double> {

@@ -64,18 +64,15 @@ struct MapLayout {
     // A crowded ring has its names inside.
     let spare = count <= 24 ? names : isZigzag ? min(names, 16) : 0
     let radius = min(width / 2 - Self.rim - spare + 4, 60 + 9 * Double(count))
-    let step = 2 * sin(.pi / Double(count))
+    // Of an odd number the last and the first both stand outside, with an empty place between them.
+    let places = Double(isZigzag ? count + count % 2 : count)
+    let step = 2 * sin(.pi / places)
     let inner = isZigzag ? radius - min(max(1.5 * step * radius, 14), 40) : radius
     let centre = Point(width / 2, radius + Self.rim + (spare > 0 ? 10 : 0))
     points = (0..<count).map { node in
-      centre + Self.direction(turns: Double(node) / Double(count)) * (node.isMultiple(of: 2) ? radius : inner)
+      centre + Self.direction(turns: Double(node) / places) * (node.isMultiple(of: 2) ? radius : inner)
     }
     pitch = isZigzag ? min((points[1] - points[0]).length, (points[3] - points[1]).length) : step * radius
-    // Of an odd number the last and the first both stand outside: the last steps halfway in.
-    if isZigzag, !count.isMultiple(of: 2) {
-      points[count - 1] = points[count - 1].toward(centre, by: (1 - inner / radius) / 2)
-    }
-    pitch = min(pitch, (points[count - 1] - points[0]).length, (points[count - 1] - points[count - 2]).length)
     (middle, height) = (centre, 2 * centre.y)
     inside = isZigzag ? radius - 1 : count > 24 ? .infinity : 0
   }

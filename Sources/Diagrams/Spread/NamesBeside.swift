@@ -60,10 +60,13 @@ struct NamesBeside {
       (side.length > 0 ? [side * (1 / side.length)] : []) + (0..<16).map { MapLayout.direction(turns: Double($0) / 16) }
     func agreement(_ way: Point) -> Double { ((way.x * side.x + way.y * side.y) * 1_000).rounded() }
     let reach = disc.reach * (disc.isCrashed ? 1.2 : 1) + 2.4
-    return ways.sorted { agreement($0) > agreement($1) }.map { way in
-      func share(_ part: Double) -> Double { min(max(part * 3, -1), 1) }
-      return disc.centre + way * reach + Point(share(way.x) * width / 2, share(way.y) * height / 2)
-    }
+    // Right above or below a disc, a name cannot be taken for that of its neighbour.
+    let upright = abs(side.y) > 2 * abs(side.x) ? [Point(0, (side.y < 0 ? -1 : 1) * (reach + height / 2))] : []
+    return upright.map { disc.centre + $0 }
+      + ways.sorted { agreement($0) > agreement($1) }.map { way in
+        func share(_ part: Double) -> Double { min(max(part * 3, -1), 1) }
+        return disc.centre + way * reach + Point(share(way.x) * width / 2, share(way.y) * height / 2)
+      }
   }
 
   func boxes(movedBy offset: Point) -> [Rect] {

@@ -36,7 +36,7 @@ struct RoundTree {
   /// Of a round in which nobody hears, where room is short.
   private static let emptyColumn = 7.0
   private static let numberedColumn = 19.0
-  private static let tallest = 560.0
+  private static let tallest = 760.0
   private static let usualHeight = 400.0
 
   /// Nil where it does not fit, or a node tells on in the round in which it hears. Parents stand before their children.

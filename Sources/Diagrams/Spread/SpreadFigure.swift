@@ -64,7 +64,7 @@ struct SpreadPage {
 
   private var isNarrow: Bool { options.width < SpreadMetrics.narrow }
 
-  /// A map on the left, which takes more of the page where its discs then have room for numbers.
+  /// A map on the left, which takes more of the page where its discs then have room for numbers; a crowded ring takes all of it.
   private func map(_ canvas: Canvas) -> SpreadMap? {
     guard !data.isOfSome, let ground = Ground(of: data.seenSpread, seen) else { return nil }
     func map(_ share: Double) -> SpreadMap? {
@@ -72,6 +72,11 @@ struct SpreadPage {
       return SpreadMap(data, ground, left: page.left, right: right, canvas: canvas)
     }
     let usual = map(isNarrow ? 1 : 0.64)
+    if ground.shape == .ring, usual?.isRoomy == false, options.width >= SpreadMetrics.roundAboutPlot,
+      data.nodes.count > SpreadMetrics.mostWithLargeDiscs, let whole = map(1), whole.hasNumbers
+    {
+      return whole
+    }
     guard !isNarrow, usual?.hasNumbers == false, let wide = map(0.69), wide.hasNumbers else { return usual }
     return wide
   }
@@ -79,6 +84,9 @@ struct SpreadPage {
   /// The map with its legend, beside it hearings against distance and the remarks, and below them, where the network
   /// was cut, coverage and messages: a map does not show when.
   private func draw(_ map: SpreadMap, from top: Double, on canvas: inout Canvas) -> Double {
+    if !isNarrow, map.right >= page.right - 1, let middle = map.middle(from: top) {
+      return draw(map, about: middle, from: top, on: &canvas)
+    }
     var bottom = map.draw(from: top, on: &canvas)
     let left = isNarrow ? page.left : map.right + SpreadMetrics.gutter / 2
     let plot = DistancePlot(data: data, ground: map.ground, left: left, right: page.right)
@@ -91,12 +99,33 @@ struct SpreadPage {
     // Remarks stand beside a map that leaves them room, and otherwise below all.
     let hasRoom = !isNarrow && bottom - beside > 110
     if hasRoom { beside = drawRemarks(from: beside + 26, at: left, to: page.right, columns: 1, on: &canvas) - 14 }
-    bottom = page.drawLegend(map.legend(canvas.theme), from: max(bottom, beside + 4) + 8, on: &canvas)
-    bottom = page.drawKey(map.key, from: bottom, on: &canvas)
-    bottom =
-      mapHasPlots ? drawPlots([.coverage], [.messages], height: 96, from: bottom + 16, on: &canvas) + 8 : bottom - 10
+    bottom = drawFoot(of: map, from: max(bottom, beside + 4), on: &canvas)
     if hasRoom { return bottom }
     return drawRemarks(from: bottom + 18, to: page.right, columns: isNarrow ? 1 : 2, on: &canvas)
+  }
+
+  /// A ring as wide as the page, with hearings against distance inside it, and the remarks too if they are short enough.
+  private func draw(_ ring: SpreadMap, about middle: Point, from top: Double, on canvas: inout Canvas) -> Double {
+    let bottom = ring.draw(from: top, on: &canvas)
+    let (left, right) = (middle.x - 150, middle.x + 150)
+    let plot = DistancePlot(data: data, ground: ring.ground, left: left, right: right)
+    var trial = canvas
+    let (plotHeight, words) = (
+      plot.draw(from: 0, on: &trial), drawRemarks(from: 26, at: left, to: right, columns: 1, on: &trial)
+    )
+    let hasRoom = plotHeight + words <= 350
+    let below = plot.draw(from: middle.y + 12 - (plotHeight + (hasRoom ? words : 0)) / 2, on: &canvas)
+    let foot = drawFoot(of: ring, from: bottom, on: &canvas)
+    guard hasRoom else { return drawRemarks(from: foot + 18, to: page.right, columns: 2, on: &canvas) }
+    _ = drawRemarks(from: below + 26, at: left, to: right, columns: 1, on: &canvas)
+    return foot
+  }
+
+  private func drawFoot(of map: SpreadMap, from top: Double, on canvas: inout Canvas) -> Double {
+    var bottom = page.drawLegend(map.legend(canvas.theme), from: top + 8, on: &canvas)
+    bottom = page.drawKey(map.key, from: bottom, on: &canvas)
+    guard mapHasPlots else { return bottom - 10 }
+    return drawPlots([.coverage], [.messages], height: 96, from: bottom + 16, on: &canvas) + 8
   }
 
   /// Without remarks, only the plots count the messages that tell nothing new.
@@ -123,7 +152,10 @@ struct SpreadPage {
       let spare = isNarrow ? 0 : min(max(bottom - plots.draw(from: top, on: &trial), 0), 160)
       plots.heights = [.coverage: 108 + 0.6 * spare, .messages: SpreadMetrics.barsHeight + 0.4 * spare]
       let beside = plots.draw(from: isNarrow ? bottom + 20 : top, on: &canvas)
-      // Remarks stand in the room below a tree that is less high than the plots.
+      // Remarks stand in the room below a tree that is less high than the plots, or below the plots.
+      if !isNarrow, bottom - beside > 110 {
+        return max(bottom, drawRemarks(from: beside + 24, at: left, to: page.right, columns: 1, on: &canvas) - 10)
+      }
       if !isNarrow, beside - bottom > 50 {
         return max(beside + 6, drawRemarks(from: bottom + 18, to: middle, columns: 1, on: &canvas) - 10)
       }
@@ -153,7 +185,7 @@ struct SpreadPage {
     // The widest has room for most names, where there are any.
     let radial =
       panels.first { $0.isNamed } ?? (data.nodes.count <= SpreadMetrics.mostNumbers ? panels.last : panels.first)
-    if let radial, radial.isRoomy { return radial }
+    if let radial, radial.isRoomy, data.told.count <= SpreadMetrics.mostOnRings { return radial }
     // Plots stay beside the tree for as long as they can.
     let (near, far) = (edges.prefix(2), edges.dropFirst(2))
     let trials = [near, far].flatMap { edges in [false, true].flatMap { squeezes in edges.map { ($0, squeezes) } } }

@@ -41,6 +41,14 @@ struct SpreadMap {
     placeNames(canvas)
   }
 
+  /// Whether discs have their numbers, and the arrows between them a shaft.
+  var isRoomy: Bool { hasNumbers && layout.pitch >= 2 * size + 13 }
+
+  /// The middle of a ring that is drawn from `top` on.
+  func middle(from top: Double) -> Point? { layout.middle.map { $0 + offset(from: top) } }
+
+  private func offset(from top: Double) -> Point { Point(left, top + 14) }
+
   var messages: Int { tellings.count }
   var key: [KeyEntry] { names?.key ?? [] }
 
@@ -111,7 +119,7 @@ struct SpreadMap {
     let place = ground.shape == .given ? "by distance from the source" : "where it stands"
     canvas.drawHeading(
       ["when each node heard, \(place)", "when each node heard"], at: Point(left, top), width: right - left)
-    let offset = Point(left, top + 14)
+    let offset = offset(from: top)
     for link in idleLinks {
       canvas.stroke(
         .polyline(link.map { $0 + offset }), Self.grey(canvas.theme), width: 1, Tag(.grid, style: "link"), in: .ground)

@@ -8,6 +8,8 @@ enum SpreadMetrics {
   /// More nodes than these are drawn without numbers, and more than those without a tree.
   static let mostNumbers = 80
   static let mostInTree = 250
+  /// The branches of more numbered nodes run together on rings, and are better in columns.
+  static let mostOnRings = 55
   /// Up to so many nodes have large discs in a tree, and all their names on a map.
   static let mostWithLargeDiscs = 30
   /// A map has no more nodes, unless it is a grid.
@@ -24,4 +26,6 @@ enum SpreadMetrics {
   static let mostRows = 125
   /// Narrower pages stack the tree and the plots.
   static let narrow = 560.0
+  /// On a page of this width a ring has room for a plot inside it.
+  static let roundAboutPlot = 640.0
 }
