@@ -75,14 +75,19 @@ public struct ImportReport: Sendable {
 
 extension ImportReport: CustomStringConvertible {
   /// The report as a few lines of text.
-  public var description: String {
+  public var description: String { text(namesUnusedRules: true) }
+
+  /// The same; the rules that took no line, which may be dozens, can be counted in place of being named.
+  public func text(namesUnusedRules: Bool) -> String {
     var text = """
       format \(format)\(confidence < 1 ? " (\(Int(confidence * 100)) % of the first lines)" : "")
       lines \(lines): framed \(framed), continuation \(continuations), unmatched \(unmatched); \
       taken by a rule \(ruled)
       messages: both ends \(paired), only sent \(unreceived), only received \(unsent)
       """
-    if !unusedRules.isEmpty { text += "\nrules never hit: " + unusedRules.joined(separator: ", ") }
+    if !unusedRules.isEmpty {
+      text += "\nrules never hit: " + (namesUnusedRules ? unusedRules.joined(separator: ", ") : "\(unusedRules.count)")
+    }
     if !unknownIDs.isEmpty { text += "\nunknown ids: " + unknownIDs.joined(separator: ", ") }
     for finding in findings { text += "\n\(finding.severity.rawValue): \(finding.text)" }
     return text

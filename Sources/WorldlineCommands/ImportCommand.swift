@@ -53,7 +53,9 @@ struct ImportCommand: ParsableCommand {
         let (format, names) = formatAndFiles
         let result = try importing.read(logs: names, format: format ?? "auto", title: title ?? "").result
         try TimelineFile.write(result.timeline, to: output)
-        if !loudness.quiet { Console.note(result.report.description) }
+        // Which rules found no use matters to whoever has written them.
+        let isOfAuthor = importing.mapping != nil || loudness.verbose
+        if !loudness.quiet { Console.note(result.report.text(namesUnusedRules: isOfAuthor)) }
       } catch {
         throw Failure(importing: error)
       }

@@ -31,6 +31,11 @@ struct LintCommand: ParsableCommand {
   @Option(help: "The width in pixels at which the picture will be shown; its own width when absent.")
   var shownWidth: Double?
 
+  @Option(
+    name: .customLong("run"),
+    help: "For a picture: the file to read in place of the one that its recipe names; once for each.")
+  var files: [String] = []
+
   @Flag(help: "Print the results as JSON.")
   var json = false
 
@@ -46,6 +51,9 @@ struct LintCommand: ParsableCommand {
   func run() throws {
     try Failure.reporting {
       guard picture.output.isEmpty else { throw Failure(.usage, "lint writes no picture; use 'worldline draw' for -o") }
+      guard files.isEmpty || Illustration.isPicture(source) else {
+        throw Failure(.usage, "--run is for a picture; leave it out")
+      }
       if Illustration.isPicture(source) { trust.watch() }
       let report = try report()
       if json { try Console.output(report.json) } else { try Console.verdicts(report.table()) }
@@ -69,7 +77,7 @@ struct LintCommand: ParsableCommand {
   private func scene(_ measurer: PangoTextMeasurer) throws -> Scene {
     if Illustration.isPicture(source) || source.hasSuffix(".scene") { try importing.requireNone(for: source) }
     if Illustration.isPicture(source) {
-      return try Redrawing(of: RecordedPicture(at: source), isTrusted: trust.trust).illustration.scene
+      return try Redrawing(of: RecordedPicture(at: source), runs: files, isTrusted: trust.trust).illustration.scene
     }
     guard source.hasSuffix(".scene") else {
       return try picture.scene(of: TimelineInput.read([source], importing).timeline, measurer).scene

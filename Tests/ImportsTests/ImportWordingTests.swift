@@ -29,6 +29,7 @@ import Timelines
     for _ in 0..<2 { report.find(.warning, "odd") }
     let rest = "\nrules never hit: a\nunknown ids: x, y\nwarning: odd"
     #expect(report.description == "format mine (50 % of the first lines)\n" + counts + rest)
+    #expect(report.text(namesUnusedRules: false).contains("\nrules never hit: 1\n"))
     for number in 0..<300 { report.find(.note, "\(number)") }
     #expect(report.findings.count == 200)
   }

@@ -113,6 +113,9 @@ struct RedrawTests {
     #expect(lost.status == 65)
     #expect(lost.errors.contains("needs \"logs/run.jsonl\" with the timeline"), "\(lost.errors)")
     #expect(try Program.run(["redraw", "--check", "a.png", "--run", "kept.jsonl"], in: folder.url).status == 0)
+    #expect(try Program.run(["lint", "a.png"], in: folder.url).errors.contains("--run FILE"))
+    #expect(try Program.run(["lint", "a.png", "--run", "kept.jsonl"], in: folder.url).status == 0)
+    #expect(try Program.run(["lint", "kept.jsonl", "--run", "kept.jsonl"], in: folder.url).status == 64)
   }
 
   @Test func `a changed scenario file is told with both digests`() throws {
