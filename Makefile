@@ -50,7 +50,7 @@ demo: build ## Simulate a split vote, import a real etcd log, draw both
 	@echo "  $(DEMO)/etcd-election-dark.png  its election, enlarged"
 	@echo "Next: $(WORLDLINE) list"
 
-install: build ## Put program, manual page and completions below PREFIX=/usr/local
+install: build ## Put program, manual page, completions and examples below PREFIX=/usr/local
 	@PREFIX="$(PREFIX)" packaging/install
 
 dist: SYMBOLS = dwarf
@@ -86,7 +86,7 @@ gallery: build ## Draw the pictures of output/ and of the notes again, and many 
 	@$(WORLDLINE) gallery examples/any-run.txt --sheet output/any-run.png
 	@$(WORLDLINE) report examples/etcd/3n-leader-kill -o output/reports/leader-kill.md
 	@$(WORLDLINE) report examples/etcd/3n-leader-partition -o output/reports/leader-partition.md
-	@$(WORLDLINE) redraw output/science-*.png output/science-*.svg
+	@$(WORLDLINE) redraw output/science-*.png
 	@$(WORLDLINE) notes --all examples/notes/*.md docs/why-consensus-is-harder.md
 
 mutate: setup ## Change COUNT=20 places of MODULE=Facts, and see which changes no test notices; AGAIN=1 with new tests
