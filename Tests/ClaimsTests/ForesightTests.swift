@@ -42,7 +42,11 @@ struct ForesightTests {
         let outages = then.facts.outages.map {
           GoesDown(outage: $0, hasLeft: false, fullDisk: then.facts.fullDisk(behind: $0))
         }
-        let sayable = (then.allRemarks().map(\.sentence) + outages).map { $0.told(in: then.words).plain }
+        // Who does the same is told only while all steps of a kind have the same words.
+        let sayable = (then.allRemarks().map(\.sentence) + outages).flatMap { sentence -> [any Remark] in
+          guard let step = sentence as? TakesStep else { return [sentence] }
+          return [step] + ([step.milestone] + step.alike).map { TakesStep(milestone: $0) }
+        }.map { $0.told(in: then.words).plain }
         // Of a cut that goes on, more can be said.
         let isSayable = sayable.contains { $0 == text || $0.hasPrefix(text.dropLast() + ",") }
         let place = "\(type(of: remark.sentence))| \(told.command), \(remark.at): \(text)"

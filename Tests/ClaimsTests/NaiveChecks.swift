@@ -371,6 +371,14 @@ enum NaiveChecks {
           && (claim["earlier"] == .null || claim["earlier"].flag == (divergence.from < run.seen(divergence.from)))
       }
     },
+    "replicas hold": { run, claim in
+      let learned = run.nodes.map { node in
+        (node, run.events("learn", on: node).last { $0.text("item") == claim["key"].text && $0.time <= run.end })
+      }
+      let holders = learned.filter { $0.1?.text("value") == claim["value"].text }
+      return !holders.isEmpty && holders.map(\.0) == claim["nodes"].texts
+        && holders.compactMap(\.1?.time).max() == claim["since_us"].number
+    },
     "is in conflict": { run, claim in
       run.events("note").contains {
         $0.time == claim["at_us"].number && $0.node == claim["node"].text && $0.text("key") == claim["key"].text

@@ -15,6 +15,13 @@ struct ExplanationTests {
     }
   }
 
+  @Test func `where replicas differ at the end, a remark says who holds what`() throws {
+    let run = try ScenarioCatalog.scenario(named: "crdt-lost-delta").run(
+      seed: 491_578, overrides: [Override("nodes", "7")])
+    let remarks = Caption(of: RunFacts(of: run, in: library)).callouts.map(\.text.plain)
+    #expect(remarks.last == "The key cart differs at the end: A and C hold {milk}; five nodes nothing.")
+  }
+
   private func notes(_ code: String, in run: Timeline) -> [(event: Event, text: String)] {
     run.events.enumerated().filter { $1.kind == .note && run.code(ofEvent: $0).map(run.text) == code }
       .map { ($1, run.text($1.label)) }

@@ -45,6 +45,15 @@ extension Story {
       Draft(GivesUpWrite(loss: loss), at: loss.givenUp, node: loss.loser, Weight.lostWrite)
     }
     return told + losses + conflictRemarks(store) + decisionRemarks(store) + agreementRemarks(store, reunions)
+      + differenceRemarks()
+  }
+
+  /// What the headline rests on where replicas still differ, from the last change on.
+  private func differenceRemarks() -> [Draft] {
+    guard reconciliation() is StillDiffer, facts.shown == nil else { return [] }
+    let holdings = facts.holdingsApart()
+    guard holdings.count <= 3, let since = holdings.map(\.since).max() else { return [] }
+    return [Draft(HeldApart(holdings: holdings), at: since, Weight.agreeAgain)]
   }
 
   private func contestRemarks(_ reunion: Reunion) -> [Draft] {

@@ -102,7 +102,7 @@ struct Story {
       drafts = withFlappingToldOnce(drafts)
     }
     // The only loss of a run may be what its protocol's steps answer.
-    let hasRoom = drafts.count < 3 || facts.firstLosses.count == 1 && milestone() != nil
+    let hasRoom = drafts.count { !($0.sentence is HeldApart) } < 3 || facts.firstLosses.count == 1 && milestone() != nil
     if hasRoom, !facts.hasRoles || hasOffices && facts.leaderships.isEmpty, facts.liars.isEmpty {
       drafts += lossRemarks()
     }

@@ -36,9 +36,10 @@ package struct ConvergenceTelling {
       (lesson, headline) = (nil, caption.headline)
     }
     subtitle = caption.subtitle
-    // When all agree stands in the row on top, and one key that both sides write makes the point.
+    // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point.
     let drafts = story.replicationRemarks().filter {
-      !($0.sentence is AgreeAgain || $0.sentence is AgreeAfterHeal || $0.sentence is CompareTrees)
+      !($0.sentence is AgreeAgain || $0.sentence is AgreeAfterHeal || $0.sentence is CompareTrees
+        || $0.sentence is HeldApart)
         && !($0.sentence is WrittenOnBothSides && $0.weight < Weight.contest(0))
     }
     contents = Set(drafts.map { Callout($0, in: story.words).text })

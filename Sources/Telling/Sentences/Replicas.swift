@@ -85,6 +85,20 @@ struct AgreeAgain: Remark {
   }
 }
 
+/// "The key cart differs at the end: A and C hold {milk}; B nothing."
+struct HeldApart: Remark {
+  let holdings: [Holding]
+
+  func told(in words: Wording) -> Prose {
+    let parts = holdings.enumerated().map { place, holding in
+      let verb = place > 0 ? "" : holding.nodes.count == 1 ? "holds " : "hold "
+      return "\(words.list(holding.nodes)) \(verb)\(holding.value.map { words.text($0, limit: 24) } ?? "nothing")"
+    }
+    let key = words.text(holdings[0].key, limit: 16)
+    return say("The key ", "\(key) differs \(words.atTheEnd)", ": \(parts.joined(separator: "; ")).")
+  }
+}
+
 /// "A and B compare trees of 16 leaves: 13 hashes compared, three keys sent."
 struct CompareTrees: Remark {
   let exchange: Exchange

@@ -1,0 +1,44 @@
+package import Timelines
+
+/// What some replicas hold under a key when the observation ends.
+package struct Holding: Hashable, Sendable, Fact {
+  package let key: LabelID
+  package let nodes: [NodeID]
+  /// Nil for those that have never heard of the key.
+  package let value: LabelID?
+  /// When the last of them came to hold it.
+  package let since: Instant
+
+  /// The claim `replicas hold`.
+  package var claim: Claim {
+    Claim(
+      "replicas hold",
+      [
+        .init("key", .text(key)), .init("nodes", .nodes(nodes)), .init("value", .text(value)),
+        .init("since", .time(value == nil ? nil : since)),
+      ])
+  }
+}
+
+extension RunFacts {
+  /// Of the first key in which replicas differ at the end by their values, and not only by the writes behind those: who holds what,
+  /// in the order of the nodes. Empty where there is no such key. O(events).
+  package func holdingsApart() -> [Holding] {
+    var (keys, last) = ([LabelID](), [LabelID: [NodeID: Int]]())
+    for (index, event) in timeline.events.enumerated() where event.kind == .learn && event.time <= end {
+      if last[event.label] == nil { keys.append(event.label) }
+      last[event.label, default: [:]][event.node] = index
+    }
+    for key in keys {
+      let learned = last[key] ?? [:]
+      guard learned.values.allSatisfy({ timeline.value(ofEvent: $0) != nil }) else { continue }
+      let holders = Dictionary(grouping: timeline.nodeIDs) { learned[$0].flatMap(timeline.value(ofEvent:)) }
+      guard holders.count > 1 else { continue }
+      return holders.map { value, nodes in
+        let since = nodes.compactMap { learned[$0] }.max().map { timeline.events[$0].time }
+        return Holding(key: key, nodes: nodes, value: value, since: since ?? .zero)
+      }.sorted { $0.nodes.lexicographicallyPrecedes($1.nodes) }
+    }
+    return []
+  }
+}
