@@ -118,7 +118,7 @@ struct SpreadMapTests {
     #expect(try words(drawn("gossip-push-pull", seed: 514_256, ["nodes=71"]).scene).contains("round of first hearing"))
   }
 
-  @Test(arguments: [41, 49, 57, 64], ["gossip-push", "gossip-rumor"])
+  @Test(arguments: [46, 49, 57, 64], ["gossip-push", "gossip-rumor"])
   func `a crowded ring keeps its numbers and its arrows, and has the plot inside`(nodes: Int, name: String) throws {
     let (scene, facts) = try drawn(name, seed: UInt64(nodes), ["topology=ring", "nodes=\(nodes)"])
     #expect(texts(scene) { $0.kind == .pillText }.count == facts.widestSpread?.nodes.count)
@@ -149,6 +149,18 @@ struct SpreadMapTests {
       let steps = abs(Int(message.source.index) - Int(message.target.index))
       #expect((item.tag.style == "shortcut") == (min(steps, 30 - steps) > 2))
     }
+  }
+
+  @Test(arguments: 0..<6 as Range<UInt64>)
+  func `all names of a small world stand outside its circle`(seed: UInt64) throws {
+    let count = 16 + 2 * Int(seed)
+    let items = try drawn("gossip-push", seed: seed, ["topology=small-world", "nodes=\(count)"]).scene.items
+    let discs = items.filter { $0.tag.kind == .pill }.compactMap { $0.shape.path?.bounds?.center }
+    let middle = discs.reduce(Point(0, 0), +) * (1 / Double(discs.count))
+    let names = items.compactMap { item -> Point? in
+      if case .text(let text) = item.shape, item.tag.style == "name" { text.position } else { nil }
+    }
+    #expect(names.count == count && names.allSatisfy { ($0 - middle).length > (discs[0] - middle).length + 10 })
   }
 
   @Test func `nodes that are only numbered have no second number beside their disc`() throws {

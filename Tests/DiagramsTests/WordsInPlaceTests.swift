@@ -63,7 +63,9 @@ struct WordsInPlaceTests: SpaceTimeCases {
       #expect(labels.count > 1, "\(call)")
       for (tag, text) in labels {
         let notes = run.events.filter { $0.kind == .note && run.name($0.node) == tag.node }.map { run.text($0.label) }
-        #expect(notes.contains { "\($0) ".hasPrefix("\(text.string) ") }, "\(call): \(text.string)")
+        #expect(
+          notes.contains { $0 == "\(text.string) and sends markers" || $0.hasPrefix("\(text.string): ") },
+          "\(call): \(text.string)")
       }
     }
   }

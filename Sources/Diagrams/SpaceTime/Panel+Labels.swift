@@ -259,7 +259,7 @@ extension Panel {
     }
     guard arrow.messageClass == .append, !arrow.saysDetail, !style.isOverview else { return "" }
     // "4 want it" does not say what a message is.
-    if story.showsChains, arrow.detail.contains(" ") { return "" }
+    if story.showsChains || arrow.detail.first?.isNumber == true, arrow.detail.contains(" ") { return "" }
     if !arrow.detail.isEmpty { return arrow.detail.count <= 16 ? arrow.detail : "" }
     return story.commitment(broughtBy: arrow).map { "\(story.dialect.words[.commit].many) \($0)" } ?? ""
   }

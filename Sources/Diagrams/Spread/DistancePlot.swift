@@ -107,7 +107,9 @@ struct DistancePlot {
     for words in ["at best: a link a round", "a link a round", "at best"] {
       let width = canvas.width(words, size: Metrics.smallSize)
       let x = area.maxX - width / 2 - 3
-      let places = [Point(x, area.maxY - 9), Point(x, line[1].y - 10), Point(x, line[1].y - 20)]
+      let begins = (x - width / 2 - line[0].x) / (line[1].x - line[0].x)
+      let under = min(line[0].toward(line[1], by: min(max(begins, 0), 1)).y + 11, area.maxY - 9)
+      let places = [Point(x, under), Point(x, area.maxY - 9), Point(x, line[1].y - 10), Point(x, line[1].y - 20)]
       guard let centre = labels.place(width: width, height: 11, at: places) else { continue }
       canvas.text(
         words, size: Metrics.smallSize, color: canvas.theme.muted, at: centre + Point(0, 4), anchor: .middle,

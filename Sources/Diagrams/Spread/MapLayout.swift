@@ -38,7 +38,7 @@ struct MapLayout {
     case _ where count > SpreadMetrics.mostOnMap: return nil
     case .ring: layCircle(count, width, names, isZigzag: false)
     case .smallWorld:
-      layCircle(count, width - 2 * Self.bow + 12, names, isZigzag: false)
+      layCircle(count, width - 2 * Self.bow + 12, names, isZigzag: false, roomy: SpreadMetrics.mostWithLargeDiscs)
       isBraided = pitch >= 30
       points = points.map { $0 + Point(Self.bow - 6, Self.bow - 6) }
       (middle, height) = (middle.map { $0 + Point(Self.bow - 6, Self.bow - 6) }, height + 2 * Self.bow - 12)
@@ -60,9 +60,9 @@ struct MapLayout {
   }
 
   /// In a zigzag every second node stands further in, so that the links to the next but one run beside the others.
-  private mutating func layCircle(_ count: Int, _ width: Double, _ names: Double, isZigzag: Bool) {
-    // A crowded ring has its names inside.
-    let spare = count <= 24 ? names : isZigzag ? min(names, 16) : 0
+  private mutating func layCircle(_ count: Int, _ width: Double, _ names: Double, isZigzag: Bool, roomy: Int = 24) {
+    // A ring of more than `roomy` nodes has its names inside.
+    let spare = count <= roomy ? names : isZigzag ? min(names, 16) : 0
     let radius = min(width / 2 - Self.rim - spare + 4, 60 + 9 * Double(count))
     // Of an odd number the last and the first both stand outside, with an empty place between them.
     let places = Double(isZigzag ? count + count % 2 : count)
@@ -74,8 +74,11 @@ struct MapLayout {
     }
     pitch = isZigzag ? min((points[1] - points[0]).length, (points[3] - points[1]).length) : step * radius
     (middle, height) = (centre, 2 * centre.y)
-    inside = isZigzag ? radius - 1 : count > 24 ? .infinity : 0
+    inside = isZigzag ? radius - 1 : count > roomy ? .infinity : 0
   }
+
+  /// How far from its node a name begins at least, so that it stands beyond the link that goes round that node.
+  var standoff: Double { isBraided ? Self.bow + 4 : 0 }
 
   /// The way in which a name stands off the node at a place.
   func side(of place: Point) -> Point {
@@ -142,7 +145,11 @@ struct MapLayout {
     }
     var ways = [[start, end]]
     if let middle {
-      ways += [0.3, 0.5, 0.7].map { bent(start.toward(middle, by: $0), end.toward(middle, by: $0)) }
+      // A straight one would graze the arrows between the neighbours of its ends.
+      let isChord = steps(from: one, to: other) > 2
+      let pulls = isChord ? [0.45, 0.6, 0.3, 0.75] : [0.3, 0.5, 0.7]
+      let curves = pulls.map { bent(start.toward(middle, by: $0), end.toward(middle, by: $0)) }
+      ways = isChord ? curves + ways : ways + curves
     } else {
       let aside = Point(start.y - end.y, end.x - start.x) * (1 / length)
       ways += [2.6, -2.6, 4, -4].map { size * $0 }.map {

@@ -16,9 +16,10 @@ struct NamesBeside {
   ///   - sign: stands before every name.
   ///   - widest: a longer name has a number, and so has one that finds no room.
   ///   - side: the way in which names should stand off a disc.
+  ///   - standoff: how far from its middle they begin at least.
   init(
     _ discs: [NodeDisc], only: [NodeID]? = nil, _ data: SpreadData, sign: String = "", widest: Double, in area: Rect,
-    avoiding lines: [[Point]], side: (Point) -> Point = { $0 }, _ canvas: Canvas
+    avoiding lines: [[Point]], side: (Point) -> Point = { $0 }, standoff: Double = 0, _ canvas: Canvas
   ) {
     var labels = PlotLabels(area: area)
     for line in lines { labels.avoid(line) }
@@ -29,7 +30,7 @@ struct NamesBeside {
     func place(_ words: String, beside disc: NodeDisc) -> Rect? {
       let width = canvas.width(words, size: Metrics.smallSize)
       // A name belongs to the disc that is nearest to it.
-      let places = Self.places(round: disc, width: width, toward: side(disc.centre)).filter { place in
+      let places = Self.places(round: disc, width: width, toward: side(disc.centre), standoff).filter { place in
         let box = Rect(center: place, width: width, height: Self.height)
         let own = box.distance(to: disc.centre) - disc.reach
         return discs.allSatisfy { $0.node == disc.node || box.distance(to: $0.centre) - $0.reach > own + 1.5 }
@@ -55,11 +56,11 @@ struct NamesBeside {
   private static let height = 10.0
 
   /// Centres of a box that just keeps off the disc, towards `side` and then in sixteen directions, the nearest to it first.
-  private static func places(round disc: NodeDisc, width: Double, toward side: Point) -> [Point] {
+  private static func places(round disc: NodeDisc, width: Double, toward side: Point, _ standoff: Double) -> [Point] {
     let ways =
       (side.length > 0 ? [side * (1 / side.length)] : []) + (0..<16).map { MapLayout.direction(turns: Double($0) / 16) }
     func agreement(_ way: Point) -> Double { ((way.x * side.x + way.y * side.y) * 1_000).rounded() }
-    let reach = disc.reach * (disc.isCrashed ? 1.2 : 1) + 2.4
+    let reach = max(disc.reach * (disc.isCrashed ? 1.2 : 1) + 2.4, standoff)
     // Right above or below a disc, a name cannot be taken for that of its neighbour.
     let upright = abs(side.y) > 2 * abs(side.x) ? [Point(0, (side.y < 0 ? -1 : 1) * (reach + height / 2))] : []
     return upright.map { disc.centre + $0 }

@@ -77,12 +77,9 @@ struct SpreadPlots {
       return ["first hearings\(per), share of all nodes", "first hearings, share of all", "first hearings"]
     case .strip:
       let count = data.nodesPerRow.formattedWithSeparators
-      return data.nodesPerRow == 1
-        ? ["one row per node: first hearing, then repeats", "a row per node: first hearing, repeats", "a row per node"]
-        : [
-          "one row per \(count) nodes: first hearing, then repeats", "a row per \(count) nodes: first hearing, repeats",
-          "a row per \(count) nodes",
-        ]
+      let row = data.nodesPerRow == 1 ? "row per node" : "row per \(count) nodes"
+      guard data.seenSpread.traffic.repeated > 0 else { return ["one \(row): first hearing", "a \(row)"] }
+      return ["one \(row): first hearing, then repeats", "a \(row): first hearing, repeats", "a \(row)"]
     }
   }
 

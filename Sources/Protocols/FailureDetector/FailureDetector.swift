@@ -102,7 +102,8 @@ struct FailureDetector: NodeProgram {
       let least = intervals.min(), let most = intervals.max()
     else { return }
     let (shortest, longest) = (Elapsed(microseconds: Int64(least)), Elapsed(microseconds: Int64(most)))
-    turn.recordMilestone("adapts", "learns to wait \(patience): ten intervals took from \(shortest) to \(longest)")
+    turn.recordMilestone(
+      "adapts", "learns to wait \(patience) for now: ten intervals took from \(shortest) to \(longest)")
   }
 
   private func wait(_ turn: inout Turn<Heartbeat, Timer>) {
