@@ -145,7 +145,9 @@ import Timelines
     #expect(
       found.story.contains(
         "120 ms: **x=2 reaches no majority:** only A appends it, and it is not committed by the end."))
-    #expect(found.story.last == "436 ms: **x=2 is overwritten** by x=3 on A, 36 ms after the heal.")
+    #expect(found.story.last == "436 ms: **x=2 is overwritten** by x=3 on A.")
+    let later = Told(CommandStories.overwrittenEntry(after: 20))
+    #expect(later.story.last == "456 ms: **x=2 is overwritten** by x=3 on A, 56 ms after the heal.")
     #expect(
       found.alt.contains("One command committed: x=3 at 262 ms; one other is overwritten and not committed by the end.")
     )

@@ -132,7 +132,7 @@ struct CASPaxos: NodeProgram {
   private mutating func giveWay(_ turn: inout Turn<Message, Timer>) {
     round = nil
     turn.recordMilestone(
-      "outbid", "is outbid by a higher ballot: without a leader, commands collide")
+      "outbid", "loses to a higher ballot: without a leader, commands collide")
   }
 
   private mutating func hear(_ node: NodeID, _ turn: inout Turn<Message, Timer>) {

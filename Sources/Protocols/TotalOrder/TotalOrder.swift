@@ -85,7 +85,9 @@ struct TotalOrder: Deciding {
     )
     if settings.shown == .lamport, message.lamport > lamport {
       turn.recordMilestone(
-        "jumps", "moves its clock from \(lamport) to \(message.lamport + 1): a message is stamped \(message.lamport)")
+        "jumps",
+        "moves its clock from \(lamport) to \(message.lamport + 1): it gets a message with the stamp \(message.lamport)"
+      )
     } else if settings.shown == .vector, zip(vector, message.vector).contains(where: >),
       zip(vector, message.vector).contains(where: <)
     {

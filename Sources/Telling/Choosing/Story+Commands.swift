@@ -127,7 +127,10 @@ extension Story {
       let cut = facts.cuts.last { cut in
         !cut.stretch.isOpen && cut.stretch.to <= lost.at && leader.map { cut.separates($0, from: lost.node) } ?? false
       }
-      return Draft(EntryOverwritten(entries: group, cut: cut), at: lost.at, node: lost.node, Weight.overwritten)
+      // The remark on a leader that steps down with it says how long after the heal that is.
+      let stepsDown = facts.leaderships.contains { $0.node == lost.node && $0.stretch.to == lost.at }
+      return Draft(
+        EntryOverwritten(entries: group, cut: stepsDown ? nil : cut), at: lost.at, node: lost.node, Weight.overwritten)
     }
   }
 

@@ -53,7 +53,8 @@ struct Answers: Remark {
     )
     if request.foundNodeDown { return say("", "“\(what)” finds \(name) down", ".") }
     guard request.succeeded else { return say("", "\(name) refuses “\(what)”", said.isEmpty ? "." : ": \(said).") }
-    let grounds = quorum.map { ", on the word of \(words.list($0.members))" } ?? ""
+    let grounds =
+      quorum.map { $0.members == [answer.node] ? ", by itself" : ", on the word of \(words.list($0.members))" } ?? ""
     guard request.function.map(words.text) == "read" else {
       return say("", "\(name) acknowledges \(what)", "\(grounds).")
     }

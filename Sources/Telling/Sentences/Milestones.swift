@@ -34,7 +34,8 @@ struct TakesStep: Headline, Remark {
     if others.isEmpty { return "" }
     let who = words.isNamed(others) ? words.list(others) : "\(Wording.word(others.count)) more"
     let last = alike.map(\.at).max() ?? milestone.at
-    return ", as \(others.count == 1 ? "does" : "do") \(who)"
+    let verb = words.text(milestone.text).hasPrefix("is ") ? (one: "is", many: "are") : (one: "does", many: "do")
+    return ", as \(others.count == 1 ? verb.one : verb.many) \(who)"
       + (last > milestone.at ? " by \(words.instant(last))" : "")
   }
 }

@@ -107,7 +107,7 @@ enum CommandStories {
   }
 
   /// A, cut off, takes x=2; B commits x=3 in its place, and A gives x=2 up.
-  static func overwrittenEntry() -> Timeline {
+  static func overwrittenEntry(after delay: Int64 = 0) -> Timeline {
     var teller = Teller(["A", "B", "C"])
     teller.state(0, "A", .leader, 1)
     teller.cut([["A"], ["B", "C"]], from: 100, to: 400)
@@ -122,8 +122,8 @@ enum CommandStories {
     teller.entry(262, "B", .commit, 1, term: 2, "x=3")
     teller.heartbeat(2, "B", "A", 430, 436)
     teller.state(436, "A", .follower, 2)
-    teller.entry(436, "A", .truncate, 1, term: 1)
-    teller.entry(436, "A", .append, 1, term: 2, "x=3")
+    teller.entry(436 + delay, "A", .truncate, 1, term: 1)
+    teller.entry(436 + delay, "A", .append, 1, term: 2, "x=3")
     teller.end = 500
     return teller.timeline()
   }
