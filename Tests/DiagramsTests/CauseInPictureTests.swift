@@ -105,6 +105,14 @@ struct CauseInPictureTests: SpaceTimeCases {
     }
   }
 
+  @Test(arguments: [("chang-roberts", true), ("pbft", false), ("ben-or", false), ("viewstamped-view-change", false)])
+  func `only in a ring does a number stand for the name of a message`(name: String, isRing: Bool) throws {
+    let labels = try words(in: scene(run(name, seed: 7)) { $0.orientation = .down }) {
+      $0.kind == .label && $0.message != nil
+    }
+    #expect(labels.contains { $0.wholeMatch(of: /[#rv]\d+/) != nil } == isRing)
+  }
+
   // MARK: Key messages
 
   @Test(arguments: ["fast-paxos-collision", "reliable-broadcast-liar", "generals-signed"])

@@ -8,8 +8,13 @@ import Timelines
 // touches a lane at its later end arrives there.
 
 extension Theme {
-  /// Of messages that happen in the first run too: paler than lanes where requests are grey as well.
-  var shared: Color { rule.difference(from: ask) < 11 ? rule.mixed(with: paper, by: 0.22) : rule }
+  /// Of messages that happen in the first run too: paler than lanes where requests or gossip look grey as well, to some eyes.
+  var shared: Color {
+    let isClose = ColorVision.allCases.contains { eyes in
+      [ask, client].contains { rule.difference(from: $0, seenWith: eyes) < 11 }
+    }
+    return isClose ? rule.mixed(with: paper, by: 0.22) : rule
+  }
 }
 
 extension CompactRun {
@@ -19,9 +24,9 @@ extension CompactRun {
     if arrow.lie != nil { return (theme.fail, 1.6, Diagrams.Metrics.liarDash) }
     if isShared { return (theme.shared, 0.7, pen.dash) }
     switch arrow.messageClass {
-    case .append, .ok, .no: return (pen.color, 1, pen.dash)
+    case .append, .ok, .no, .gossip: return (pen.color, 1, pen.dash)
     case .yes: return (pen.color, 2, pen.dash)
-    case .ask, .client, .gossip, .other: return (pen.color, 1.4, pen.dash)
+    case .ask, .client, .other: return (pen.color, 1.4, pen.dash)
     }
   }
 

@@ -148,6 +148,9 @@ struct DrawnRun {
     return Dictionary(grouping: asks, by: \.term).values.contains { Set($0.map(\.source)).count > 1 }
   }
 
+  /// Whether every node sends to one other only.
+  var isRing: Bool { Dictionary(grouping: arrows, by: \.source).values.allSatisfy { Set($0.map(\.target)).count == 1 } }
+
   /// The unit of the stamps of an imported run, where that is a millisecond or more.
   var stampUnit: Elapsed? {
     guard case .imported = timeline.header.source, !timeline.header.isOrder else { return nil }
