@@ -55,7 +55,7 @@ extension PBFT {
     // Only a view that a quorum wants can have failed (§4.5.2): who went on alone would run away from the others.
     let wanting = wanting(atLeast: stored.view)
     guard !stored.isActive, wanting < quorum else {
-      let text = "asks for a new view: it has waited too long; \(quorum) nodes must ask"
+      let text = "asks for a new view: it has waited too long, and needs a quorum of \(quorum)"
       turn.recordMilestone("asks-for-view", text)
       return leave(for: stored.view + 1, &turn)
     }
