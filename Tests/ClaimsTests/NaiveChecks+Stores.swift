@@ -81,7 +81,17 @@ extension NaiveChecks {
         near.formUnion(links.filter { near.contains($0.0) || near.contains($0.1) }.flatMap { [$0.0, $0.1] })
         steps += 1
       }
-      return claim["shape"].text == shape && claim["columns"].number == (shape == "grid" ? columns : nil)
+      let hearings = run.nodes.compactMap { node in run.events.firstIndex { $0.kind == "learn" && $0.node == node } }
+      let tellings = hearings.compactMap { place in
+        run.events[..<place].last { $0.kind == "receive" && $0.node == run.events[place].node }?.number("message")
+      }
+      let jumps = tellings.compactMap { run.messages[$0] }.count { message in
+        let ends = [message.source, message.target].compactMap(run.nodes.firstIndex)
+        let ways = [abs(ends[0] - ends[1]), places.count - abs(ends[0] - ends[1])]
+        return ways.allSatisfy { $0 > max((Int(settings["degree"].text ?? "") ?? 0) / 2, 1) }
+      }
+      return claim["jumps"].number == (shape == "small-world" ? jumps : nil) && claim["shape"].text == shape
+        && claim["columns"].number == (shape == "grid" ? columns : nil)
         && claim["sources"].texts == [source] && claim["links"].number == (links.isEmpty ? nil : links.count)
         && claim["farthest"].number == (near.count == places.count ? steps : nil)
     },

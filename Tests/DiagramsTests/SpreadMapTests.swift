@@ -1,5 +1,6 @@
 import Facts
 import Scenarios
+import Telling
 import Testing
 import Timelines
 
@@ -138,22 +139,28 @@ struct SpreadMapTests {
     #expect(texts(scene).count { $0.words.hasPrefix("convicts") } == 2 && words(scene).contains("believes"))
   }
 
-  @Test(arguments: 0..<6 as Range<UInt64>)
-  func `a small world stands on one circle, and what crosses it is a shortcut`(seed: UInt64) throws {
-    let (scene, facts) = try drawn("gossip-push", seed: seed, ["topology=small-world", "nodes=30"])
+  @Test(arguments: 0..<8 as Range<UInt64>)
+  func `a small world stands on two circles, and its headline counts the shortcuts that are drawn`(seed: UInt64) throws
+  {
+    let (count, degree) = (30 + 4 * Int(seed), seed < 6 ? 4 : 6)
+    let (scene, facts) = try drawn(
+      "gossip-push", seed: seed, ["topology=small-world", "nodes=\(count)", "degree=\(degree)"])
     let centres = scene.items.filter { $0.tag.kind == .pill }.compactMap(\.shape.path?.bounds?.center)
     let middle = centres.reduce(Point(0, 0), +) * (1 / Double(centres.count))
-    #expect(Set(centres.map { ($0 - middle).length.rounded() }).count <= 2)
-    for item in scene.items where item.tag.kind == .arrow {
+    #expect(Set(centres.map { (($0 - middle).length / 20).rounded() }).count == 2)
+    let arrows = scene.items.filter { $0.tag.kind == .arrow }
+    for item in arrows {
       let message = facts.message(MessageID(item.tag.message ?? 0))
       let steps = abs(Int(message.source.index) - Int(message.target.index))
-      #expect((item.tag.style == "shortcut") == (min(steps, 30 - steps) > 2))
+      #expect((item.tag.style == "shortcut") == (min(steps, count - steps) > degree / 2))
     }
+    let shortcuts = arrows.count { $0.tag.style == "shortcut" }
+    #expect(shortcuts > 0 && scene.title.lowercased().hasPrefix(Wording.count(shortcuts, "shortcut")))
   }
 
   @Test(arguments: 0..<6 as Range<UInt64>)
-  func `all names of a small world stand outside its circle`(seed: UInt64) throws {
-    let count = 16 + 2 * Int(seed)
+  func `all names of a small world of few nodes stand outside its circle`(seed: UInt64) throws {
+    let count = 14 + Int(seed)
     let items = try drawn("gossip-push", seed: seed, ["topology=small-world", "nodes=\(count)"]).scene.items
     let discs = items.filter { $0.tag.kind == .pill }.compactMap { $0.shape.path?.bounds?.center }
     let middle = discs.reduce(Point(0, 0), +) * (1 / Double(discs.count))

@@ -8,8 +8,10 @@ struct DistancePlot {
   let ground: Ground
   let left: Double
   let right: Double
+  var height = 150.0
 
-  private static let height = 150.0
+  /// The room for a piece of the line before its words.
+  private static let sample = 22.0
 
   private var farthest: Int { max(ground.distances.compactMap { $0 }.max() ?? 1, 1) }
   /// How far away those are that heard nothing.
@@ -23,7 +25,7 @@ struct DistancePlot {
     let words = levels.map(\.words) + (unreached.isEmpty ? [] : ["none"])
     let start = left + (words.map { canvas.width($0, size: Metrics.smallSize) }.max() ?? 0) + 10
     let roof = top + (unreached.isEmpty ? 22 : 40)
-    let area = Rect(minX: start, minY: roof, maxX: right - 8, maxY: roof + Self.height)
+    let area = Rect(minX: start, minY: roof, maxX: right - 8, maxY: roof + height)
     var labels = PlotLabels(area: area.inset(by: 2))
     drawGrid(levels, area, on: &canvas)
     drawDots(area, &labels, on: &canvas)
@@ -50,7 +52,7 @@ struct DistancePlot {
   private func levels() -> [(place: Double, words: String)] {
     if data.axis.isInRounds { return Self.steps(upTo: Int(data.lastPlace)).map { (Double($0), "\($0)") } }
     let (from, to) = (Instant(microseconds: Int64(data.firstPlace)), Instant(microseconds: Int64(data.lastPlace)))
-    let step = TickStep.fitting(scale: Self.height / (data.lastPlace - data.firstPlace), spacing: 26, upTo: to)
+    let step = TickStep.fitting(scale: height / (data.lastPlace - data.firstPlace), spacing: 26, upTo: to)
     return step.ticks(from: from, to: to).map { (Double($0.microseconds), "\(step.label($0)) \(step.unit)") }
   }
 
@@ -105,14 +107,19 @@ struct DistancePlot {
     canvas.stroke(.polyline(line), canvas.theme.rule, width: 1.3, dash: [4, 3], Tag(.lane, style: "limit"), in: .lane)
     labels.avoid(line)
     for words in ["at best: a link a round", "a link a round", "at best"] {
-      let width = canvas.width(words, size: Metrics.smallSize)
+      let width = Self.sample + canvas.width(words, size: Metrics.smallSize)
       let x = area.maxX - width / 2 - 3
       let begins = (x - width / 2 - line[0].x) / (line[1].x - line[0].x)
       let under = min(line[0].toward(line[1], by: min(max(begins, 0), 1)).y + 11, area.maxY - 9)
       let places = [Point(x, under), Point(x, area.maxY - 9), Point(x, line[1].y - 10), Point(x, line[1].y - 20)]
       guard let centre = labels.place(width: width, height: 11, at: places) else { continue }
+      // Its words may have to stand far from it, and begin with a piece of it.
+      let start = centre - Point(width / 2, 0)
+      canvas.stroke(
+        .line(start, start + Point(Self.sample - 4, 0)), canvas.theme.rule, width: 1.3, dash: [4, 3],
+        Tag(.decoration, style: "limit"), in: .lane)
       canvas.text(
-        words, size: Metrics.smallSize, color: canvas.theme.muted, at: centre + Point(0, 4), anchor: .middle,
+        words, size: Metrics.smallSize, color: canvas.theme.muted, at: start + Point(Self.sample, 4),
         halo: canvas.theme.paper, Tag(.label, style: "limit"))
       return
     }

@@ -18,6 +18,9 @@ struct MapLayout {
   /// Of the circle, where nodes stand on one.
   private(set) var middle: Point?
 
+  /// The two circles of a zigzag.
+  private(set) var radii: ClosedRange<Double>?
+
   /// Nodes nearer to the middle than this have their names inside the circle.
   private var inside = 0.0
   /// Whether links to the next node but one go round the one between, by turns outside the circle and inside it.
@@ -27,6 +30,8 @@ struct MapLayout {
   private static let bow = 20.0
   /// Between the outermost nodes and the edge of the box.
   private static let rim = 16.0
+  /// So many nodes on one circle would leave the arrows between them no shaft.
+  private static let leastInZigzag = 20
   /// Nodes closer than this are no map.
   private static let closest = 7.0
 
@@ -37,12 +42,14 @@ struct MapLayout {
     case .grid(let columns): layGrid(count, columns, width, names)
     case _ where count > SpreadMetrics.mostOnMap: return nil
     case .ring: layCircle(count, width, names, isZigzag: false)
+    case .smallWorld where count >= Self.leastInZigzag && ground.links.count > count * 5 / 4:
+      layCircle(count, width, names, isZigzag: true, roomy: SpreadMetrics.mostWithLargeDiscs)
     case .smallWorld:
       layCircle(count, width - 2 * Self.bow + 12, names, isZigzag: false, roomy: SpreadMetrics.mostWithLargeDiscs)
       isBraided = pitch >= 30
       points = points.map { $0 + Point(Self.bow - 6, Self.bow - 6) }
       (middle, height) = (middle.map { $0 + Point(Self.bow - 6, Self.bow - 6) }, height + 2 * Self.bow - 12)
-      if !isBraided { layCircle(count, width, names, isZigzag: count >= 20 && ground.links.count > count * 5 / 4) }
+      if !isBraided { layCircle(count, width, names, isZigzag: false) }
     case .given: layLayers(ground, count, width, names)
     case .regular: return nil
     }
@@ -67,13 +74,14 @@ struct MapLayout {
     // Of an odd number the last and the first both stand outside, with an empty place between them.
     let places = Double(isZigzag ? count + count % 2 : count)
     let step = 2 * sin(.pi / places)
-    let inner = isZigzag ? radius - min(max(1.5 * step * radius, 14), 40) : radius
+    let inner = isZigzag ? radius - min(max(1.7 * step * radius, 14), 46) : radius
     let centre = Point(width / 2, radius + Self.rim + (spare > 0 ? 10 : 0))
     points = (0..<count).map { node in
       centre + Self.direction(turns: Double(node) / places) * (node.isMultiple(of: 2) ? radius : inner)
     }
     pitch = isZigzag ? min((points[1] - points[0]).length, (points[3] - points[1]).length) : step * radius
     (middle, height) = (centre, 2 * centre.y)
+    radii = isZigzag ? inner...radius : nil
     inside = isZigzag ? radius - 1 : count > roomy ? .infinity : 0
   }
 
@@ -124,46 +132,74 @@ struct MapLayout {
   }
 
   /// How many places two nodes are apart on the circle, the shorter way round.
-  func steps(from one: Int, to other: Int) -> Int { min(abs(one - other), points.count - abs(one - other)) }
+  private func steps(from one: Int, to other: Int) -> Int { min(abs(one - other), points.count - abs(one - other)) }
 
   /// The way from one node to another: straight, or bent round the discs of that `size` that would stand in it. Chords of a
-  /// circle leave towards its middle.
-  func way(from one: Int, to other: Int, size: Double) -> [Point] {
+  /// circle keep off those that are `taken`.
+  func way(from one: Int, to other: Int, size: Double, beside taken: [[Point]] = []) -> [Point] {
     let (start, end) = (points[one], points[other])
     let length = (end - start).length
     if length < pitch * 1.05 { return [start, end] }
     func bent(_ first: Point, _ second: Point) -> [Point] {
       Path([.move(start), .curve(first, second, to: end)]).waypoints
     }
-    if isBraided, let middle, steps(from: one, to: other) == 2, points.count > 4 {
-      let between = (one + 2) % points.count == other ? (one + 1) % points.count : (other + 1) % points.count
-      let outwards = (points[between] - middle) * (1 / (points[between] - middle).length)
-      let apex = points[between] + outwards * (between.isMultiple(of: 2) ? -Self.bow : Self.bow)
-      // A cubic curve rises three quarters of the way to its control points.
-      let rise = (apex - start.toward(end, by: 0.5)) * (4 / 3)
-      return bent(start.toward(end, by: 0.22) + rise, start.toward(end, by: 0.78) + rise)
-    }
-    var ways = [[start, end]]
-    if let middle {
-      // A straight one would graze the arrows between the neighbours of its ends.
-      let isChord = steps(from: one, to: other) > 2
-      let pulls = isChord ? [0.45, 0.6, 0.3, 0.75] : [0.3, 0.5, 0.7]
-      let curves = pulls.map { bent(start.toward(middle, by: $0), end.toward(middle, by: $0)) }
-      ways = isChord ? curves + ways : ways + curves
-    } else {
-      let aside = Point(start.y - end.y, end.x - start.x) * (1 / length)
-      ways += [2.6, -2.6, 4, -4].map { size * $0 }.map {
-        bent(start.toward(end, by: 0.15) + aside * $0, start.toward(end, by: 0.85) + aside * $0)
-      }
-    }
-    var best = (way: ways[0], touched: Int.max)
-    for way in ways where best.touched > 0 {
+    func touched(by way: [Point]) -> Int {
       let box = Path.polyline(way).bounds?.inset(by: -size - 3)
-      let touched = points.indices.count { node in
+      return points.indices.count { node in
         node != one && node != other && box?.distance(to: points[node]) == 0
           && way.passes(points[node], within: size + 3)
       }
-      if touched < best.touched { best = (way, touched) }
+    }
+    guard let middle else {
+      let aside = Point(start.y - end.y, end.x - start.x) * (1 / length)
+      let curves = [2.6, -2.6, 4, -4].map { size * $0 }.map {
+        bent(start.toward(end, by: 0.15) + aside * $0, start.toward(end, by: 0.85) + aside * $0)
+      }
+      return ([[start, end]] + curves).cheapest { Double(touched(by: $0)) }
+    }
+    func pulled(_ first: Double, _ second: Double) -> [Point] {
+      bent(start.toward(middle, by: first), end.toward(middle, by: second))
+    }
+    if steps(from: one, to: other) > 2 {
+      // Each end leaves towards the middle: a straight one would graze the arrows between the neighbours of its ends.
+      func handles(of point: Point) -> [Point] {
+        [(0.3, 0.0), (0.55, 0), (0.15, 0), (0.35, 25), (0.35, -25), (0.75, 0)].map { pull, turn in
+          point + ((middle - point) * pull).rotated(degrees: turn)
+        }
+      }
+      let curves =
+        taken.isEmpty
+        ? [0.3, 0.45, 0.15, 0.6, 0.75].map { pulled($0, $0) }
+        : handles(of: start).flatMap { first in handles(of: end).map { bent(first, $0) } }
+      return curves.cheapest { 100 * Double(touched(by: $0)) + Self.crowding(of: $0, beside: taken) }
+    }
+    guard isBraided, points.count > 4 else {
+      return ([[start, end]] + [0.3, 0.5, 0.7].map { pulled($0, $0) }).cheapest { Double(touched(by: $0)) }
+    }
+    let between = (one + 2) % points.count == other ? (one + 1) % points.count : (other + 1) % points.count
+    let outwards = (points[between] - middle) * (1 / (points[between] - middle).length)
+    let apex = points[between] + outwards * (between.isMultiple(of: 2) ? -Self.bow : Self.bow)
+    // A cubic curve rises three quarters of the way to its control points.
+    let rise = (apex - start.toward(end, by: 0.5)) * (4 / 3)
+    return bent(start.toward(end, by: 0.22) + rise, start.toward(end, by: 0.78) + rise)
+  }
+
+  /// Grows with the length for which a way runs near others, and most where it is near several at once: least for a square crossing.
+  private static func crowding(of way: [Point], beside others: [[Point]]) -> Double {
+    zip(way, way.dropFirst()).reduce(0) { sum, piece in
+      let near = [5.0, 14].map { distance in others.count { $0.passes(piece.1, within: distance) } }
+      return sum + (piece.1 - piece.0).length / 10 * Double(2 * near[0] + near[1] * near[1])
+    }
+  }
+}
+
+extension [[Point]] {
+  /// The first of those that cost least; it is not empty.
+  fileprivate func cheapest(_ cost: ([Point]) -> Double) -> [Point] {
+    var best = (way: self[0], cost: Double.infinity)
+    for way in self where best.cost > 0 {
+      let cost = cost(way)
+      if cost < best.cost { best = (way, cost) }
     }
     return best.way
   }

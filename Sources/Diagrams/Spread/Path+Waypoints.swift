@@ -9,8 +9,10 @@ extension Path {
       case .move(let point), .line(let point): points.append(point)
       case .curve(let first, let second, let end):
         let start = points.last ?? first
-        for step in 1...16 {
-          let t = Double(step) / 16
+        // A long one would show its corners.
+        let steps = (end - start).length > 90 ? 32 : 16
+        for step in 1...steps {
+          let t = Double(step) / Double(steps)
           let (near, far) = (start.toward(first, by: t), second.toward(end, by: t))
           let middle = first.toward(second, by: t)
           points.append(near.toward(middle, by: t).toward(middle.toward(far, by: t), by: t))

@@ -71,7 +71,9 @@ struct SpreadPage {
       let right = page.left + ((page.right - page.left) * share).rounded()
       return SpreadMap(data, ground, left: page.left, right: right, canvas: canvas)
     }
-    let usual = map(isNarrow ? 1 : 0.64)
+    let usual = map(isNarrow ? 1 : ground.shape == .smallWorld ? 0.69 : 0.64)
+    // Many shortcuts part only in a large ring.
+    if ground.jumps ?? 0 > SpreadMetrics.fewShortcuts, let whole = map(1), whole.hasNumbers { return whole }
     if ground.shape == .ring, usual?.isRoomy == false, options.width >= SpreadMetrics.roundAboutPlot,
       data.nodes.count > SpreadMetrics.mostWithLargeDiscs, let whole = map(1), whole.hasNumbers
     {
@@ -85,14 +87,17 @@ struct SpreadPage {
   /// was cut, coverage and messages: a map does not show when.
   private func draw(_ map: SpreadMap, from top: Double, on canvas: inout Canvas) -> Double {
     if !isNarrow, map.right >= page.right - 1, let middle = map.middle(from: top) {
+      guard map.ground.shape == .ring else { return draw(whole: map, from: top, on: &canvas) }
       return draw(map, about: middle, from: top, on: &canvas)
     }
     var bottom = map.draw(from: top, on: &canvas)
     let left = isNarrow ? page.left : map.right + SpreadMetrics.gutter / 2
-    let plot = DistancePlot(data: data, ground: map.ground, left: left, right: page.right)
+    var plot = DistancePlot(data: data, ground: map.ground, left: left, right: page.right)
+    // Beside a large ring it has the height that the remarks leave.
+    if !isNarrow, map.ground.jumps ?? 0 > 0 { plot.height = min(max(bottom - top - 250, plot.height), 210) }
     var beside = plot.draw(from: isNarrow ? bottom + 24 : top, on: &canvas)
-    // Where the headline cannot tell of the speed limit it tells of the price, which then has to be seen.
-    if !isNarrow, !mapHasPlots, !map.ground.hasAllLinks {
+    // Where the headline tells neither of the speed limit nor of shortcuts it tells of the price, which then has to be seen.
+    if !isNarrow, !mapHasPlots, !map.ground.hasAllLinks, map.ground.jumps ?? 0 == 0 {
       let plots = SpreadPlots(data, expectation, [.messages], left: left, right: page.right, canvas: canvas)
       beside = plots.draw(from: beside + 30, on: &canvas)
     }
@@ -119,6 +124,16 @@ struct SpreadPage {
     guard hasRoom else { return drawRemarks(from: foot + 18, to: page.right, columns: 2, on: &canvas) }
     _ = drawRemarks(from: below + 26, at: left, to: right, columns: 1, on: &canvas)
     return foot
+  }
+
+  /// A map as wide as the page; below it hearings against distance, and the remarks beside those.
+  private func draw(whole map: SpreadMap, from top: Double, on canvas: inout Canvas) -> Double {
+    let foot = drawFoot(of: map, from: map.draw(from: top, on: &canvas), on: &canvas) + 26
+    let middle = (page.left + page.right) / 2
+    let plot = DistancePlot(data: data, ground: map.ground, left: page.left, right: middle)
+    let bottom = plot.draw(from: foot, on: &canvas) + 8
+    return max(
+      bottom, drawRemarks(from: foot + 26, at: middle + SpreadMetrics.gutter, to: page.right, columns: 1, on: &canvas))
   }
 
   private func drawFoot(of map: SpreadMap, from top: Double, on canvas: inout Canvas) -> Double {

@@ -23,6 +23,8 @@ struct SpreadMap {
 
   /// More grey links for each node hide the arrows.
   private static let mostLinks = 5
+  /// More shortcuts are a web however they are laid.
+  private static let mostChords = 16
   private static let widestName = 110.0
 
   /// Nil where no node is the source, and where no map fits.
@@ -67,11 +69,12 @@ struct SpreadMap {
   private mutating func route() {
     let discs = discs(movedBy: Point(0, 0))
     var idle = Set(ground.links)
+    let chords = chords()
     for hearer in data.told {
       guard let teller = hearer.message.map({ Int(data.timeline.message($0).source.index) }), teller < discs.count
       else { continue }
       let node = Int(hearer.node.index)
-      let way = layout.way(from: teller, to: node, size: size)
+      let way = chords[node] ?? layout.way(from: teller, to: node, size: size)
       // Between rings of liars there may be no room: the line then goes under them.
       let cuts = [(discs[teller].reach, discs[node].reach), (size / 2, size / 2)].map { from, to in
         Array(Array(way.leaving(from).reversed()).leaving(to).reversed())
@@ -83,7 +86,25 @@ struct SpreadMap {
     if idle.count > Self.mostLinks * data.nodes.count {
       return leftOut.append("\(Wording.count(idle.count, "link", digits: true)) that told nobody first")
     }
-    idleLinks = idle.sorted().map { layout.way(from: $0.first, to: $0.second, size: size) }
+    let unused = idle.intersection(ground.shortcuts)
+    if unused.count + (ground.jumps ?? 0) > 2 * SpreadMetrics.fewShortcuts, !unused.isEmpty {
+      idle.subtract(unused)
+      leftOut.append("\(Wording.count(unused.count, "shortcut", digits: true)) in use that told nobody first")
+    }
+    let taken = chords.sorted { $0.key < $1.key }.map(\.value)
+    idleLinks = idle.sorted().map { layout.way(from: $0.first, to: $0.second, size: size, beside: taken) }
+  }
+
+  /// By hearer, the ways of the first tellings that take a shortcut, each laid twice beside all others; none where they are too many.
+  private func chords() -> [Int: [Point]] {
+    let ends = data.told.filter(isShortcut).compactMap { hearer in
+      hearer.message.map { (from: Int(data.timeline.message($0).source.index), to: Int(hearer.node.index)) }
+    }
+    var ways: [Int: [Point]] = [:]
+    for (from, to) in ends.count <= Self.mostChords ? ends + ends : [] {
+      ways[to] = layout.way(from: from, to: to, size: size, beside: ends.compactMap { $0.to == to ? nil : ways[$0.to] })
+    }
+    return ways
   }
 
   /// All names where they are few and nearly all have room, and otherwise those that the words beside the picture may speak of.
@@ -122,19 +143,37 @@ struct SpreadMap {
     canvas.drawHeading(
       ["when each node heard, \(place)", "when each node heard"], at: Point(left, top), width: right - left)
     let offset = offset(from: top)
+    if let middle = layout.middle, let radii = layout.radii {
+      // Two circles of discs are seen as one ring.
+      let breadth = radii.upperBound - radii.lowerBound
+      canvas.stroke(
+        .circle(middle + offset, radius: radii.lowerBound + breadth / 2), canvas.theme.panel,
+        width: breadth + 2 * size + 8, Tag(.panel, style: "ring"), in: .ground)
+    }
     for link in idleLinks {
       canvas.stroke(
         .polyline(link.map { $0 + offset }), Self.grey(canvas.theme), width: 1, Tag(.grid, style: "link"), in: .ground)
     }
     let discs = discs(movedBy: offset)
-    for disc in discs where !idleLinks.isEmpty { disc.drawHalo(in: .ghost, on: &canvas) }
-    for telling in tellings { drawArrow(telling.way.map { $0 + offset }, to: telling.hearer, on: &canvas) }
+    for disc in discs where !idleLinks.isEmpty && layout.radii == nil { disc.drawHalo(in: .ghost, on: &canvas) }
+    for (hearer, way) in tellings {
+      if isShortcut(hearer) { drawBridge(under: way, movedBy: offset, on: &canvas) }
+      drawArrow(way.map { $0 + offset }, to: hearer, on: &canvas)
+    }
     for disc in discs { disc.draw(on: &canvas) }
     names?.draw(movedBy: offset, on: &canvas)
     return offset.y + layout.height + 4
   }
 
-  private static func grey(_ theme: Theme) -> Color { theme.rule.opacity(0.55) }
+  /// Inside the ring, a shortcut passes over those before it.
+  private func drawBridge(under way: [Point], movedBy offset: Point, on canvas: inout Canvas) {
+    guard let middle = layout.middle, let inner = layout.radii?.lowerBound else { return }
+    let inside = way.filter { ($0 - middle).length < inner - size - 8 }.map { $0 + offset }
+    guard inside.count > 1 else { return }
+    canvas.stroke(.polyline(inside), canvas.theme.paper, width: lineWidth + 5, Tag(.halo), in: .message)
+  }
+
+  private static func grey(_ theme: Theme) -> Color { theme.rule.opacity(0.42) }
 
   private var lineWidth: Double { size >= 11 ? 1.8 : size >= 5 ? 1.4 : 1 }
 
@@ -152,10 +191,8 @@ struct SpreadMap {
 
   /// Whether a node of a small world heard across the ring, and not from one of the nearest on it.
   private func isShortcut(_ hearer: SpreadData.Hearer) -> Bool {
-    guard ground.shape == .smallWorld, !hearer.isMisled, let message = hearer.message else { return false }
-    let steps = layout.steps(from: Int(data.timeline.message(message).source.index), to: Int(hearer.node.index))
-    // Each node has as many links to either side as there are links for each node.
-    return steps > max(2, (ground.links.count + data.nodes.count - 1) / data.nodes.count)
+    guard !hearer.isMisled, let teller = hearer.message.map({ data.timeline.message($0).source }) else { return false }
+    return ground.shortcuts.contains(Ground.Link(Int(teller.index), Int(hearer.node.index)))
   }
 
   static func head(at tip: Point, from base: Point) -> Path {

@@ -35,6 +35,11 @@ package struct Ground: Hashable, Sendable {
   /// Whether the run goes in rounds, begins with its sources, and nobody hears in fewer rounds than it is links away.
   package private(set) var takesARoundALink = false
 
+  /// Of a small world with ``links``: those that lead past the nearest neighbours on its ring.
+  package private(set) var shortcuts: Set<Link> = []
+  /// How many nodes first heard over one of them; nil in other networks.
+  package private(set) var jumps: Int?
+
   /// Of more nodes only the shape is told.
   private static let mostNodes = 2_000
 
@@ -58,6 +63,10 @@ package struct Ground: Hashable, Sendable {
       guard let round = spread.round(of: time), let distance = distances[Int(node.index)] else { return false }
       return distance == 0 ? round == 0 : round >= distance
     }
+    guard shape == .smallWorld, let degree = facts.setting("degree").flatMap({ Int($0) }) else { return }
+    shortcuts = all.filter { min($0.second - $0.first, count - $0.second + $0.first) > max(degree / 2, 1) }
+    let tellings = spread.tellings.compactMap { $0.map(facts.timeline.message) }
+    jumps = tellings.count { shortcuts.contains(Link(Int($0.source.index), Int($0.target.index))) }
   }
 
   /// Whether ``links`` are all that there are. Of those drawn by chance a run shows only the ones that carried a message.
@@ -133,7 +142,7 @@ extension Ground: Fact {
       [
         .init("shape", .word(word)), .init("columns", .number(columns)), .init("sources", .nodes(sources)),
         .init("links", .number(hasAllLinks ? links.count : nil)),
-        .init("farthest", .number(hasAllLinks ? farthest : nil)),
+        .init("farthest", .number(hasAllLinks ? farthest : nil)), .init("jumps", .number(jumps)),
       ])
   }
 }

@@ -25,7 +25,8 @@ struct SpreadLesson: Headline {
               : "Only \(source) \(spread.sources.count == 1 ? "knows" : "know") when the run ends")
       ]
     }
-    return misledHeadlines(words) ?? barrierHeadlines(words) ?? residueHeadlines ?? groundHeadlines ?? completeHeadlines
+    let trouble = misledHeadlines(words) ?? barrierHeadlines(words) ?? residueHeadlines
+    return trouble ?? groundHeadlines ?? shortcutHeadlines ?? completeHeadlines
   }
 
   /// A page of usual width has room for a little more than pictures beside each other.
@@ -62,6 +63,13 @@ struct SpreadLesson: Headline {
       }
     let plain = "The news \(way) in \(Wording.count(rounds, "round", digits: true))"
     return [plain + (rounds == best ? ", as fast as it can" : "; at best it takes \(Wording.digits(best))"), plain]
+  }
+
+  /// "Four shortcuts carry the news ahead; all know after 14 rounds".
+  private var shortcutHeadlines: [String]? {
+    guard let jumps = ground?.jumps, jumps > 0, spread.lastRound != nil else { return nil }
+    let deed = Wording.capitalised("\(Wording.count(jumps, "shortcut")) \(jumps == 1 ? "carries" : "carry") the news")
+    return ["\(deed) ahead; all know \(lasting)", "\(deed); all know \(lasting)", "All know \(lasting)"]
   }
 
   private var completeHeadlines: [String] {
