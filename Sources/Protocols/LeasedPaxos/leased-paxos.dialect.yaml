@@ -6,6 +6,7 @@ capabilities:
   slots:
     heartbeats: [heartbeat, lease]
   registers: true
+  leases: true
 reasons:
   lease-ended: lease ends
 milestones:
