@@ -4,6 +4,8 @@ title: Spanner
 capabilities: {election: false, log: false}
 settings: {epsilon: "ε = {value}"}
 strip: none
+messages:
+  prepare to commit: {ask: "prepared?"}
 milestones:
   hurried: {word: commits, tells: headline}
   finishes: {word: finishes, tells: headline}

@@ -122,7 +122,11 @@ struct TotalOrder: Deciding {
       waiting.removeFirst()
       delivered.append(first.command)
       if let overtaken = waiting.first(where: { $0.arrival < first.arrival }) {
-        turn.recordMilestone("reorders", "delivers \(first.command) before \(overtaken.command), which it had first")
+        let (own, other) = (first.stamp.time, overtaken.stamp.time)
+        let why =
+          own == other ? "both have the stamp \(own), and the lower sender wins" : "stamp \(own) is below \(other)"
+        turn.recordMilestone(
+          "reorders", "delivers \(first.command) before \(overtaken.command), which it had first: \(why)")
       } else {
         turn.recordMilestone(
           "delivers", "delivers \(first.command) as number \(delivered.count): its stamp is \(first.stamp.time)")
