@@ -40,7 +40,7 @@ struct EconomyTests: SpaceTimeCases {
 
   @Test func `every piece of a torn enlargement has a number on its axis`() throws {
     for nodes in 8...9 {
-      let scene = try scene(run("phi-accrual", seed: 3_919, ["nodes": "\(nodes)"]))
+      let scene = try scene(run("phi-accrual", seed: 3_919, ["nodes": "\(nodes)"])) { $0.orientation = .right }
       let ticks = boxes(in: scene) { $0.style == "tick" }
       let pieces = boxes(in: scene) { $0.kind == .axis && $0.style != "tick" }
       let last = pieces.filter { $0.minY == pieces.map(\.minY).max() && $0.width > 50 }

@@ -67,7 +67,7 @@ struct PinTests: SpaceTimeCases {
 
   @Test func `a number that lies on a lane points along it`() throws {
     var onLanes = 0
-    for (scene, call) in try ["total-order", "pbft", "raft-overwritten-entry"].flatMap(strips) {
+    for (scene, call) in try (Self.scenarios + ["raft-stale-read"]).flatMap(strips) {
       let lanes = boxes(in: scene) { $0.kind == .lane }
       let beaks = boxes(in: scene) { $0.style == "beak" }
       for (_, centre) in discs(in: scene) where lanes.contains(where: { abs($0.center.y - centre.y) < 1 }) {

@@ -52,6 +52,11 @@ struct Abdication {
     window = ZoomWindow(from: max(cut.stretch.from - before, story.from), to: min(ends.max() ?? .never, story.to))
   }
 
+  /// Whether it would be less than twice as large as in an overview, and is not the headline's moment: it would only repeat that.
+  func isSeenWell(in story: DrawnRun, on time: TimeMap) -> Bool {
+    (window.to - window.from) * 2 > time.shownLength && story.caption.focus == nil
+  }
+
   /// What the leader sends to the lanes beside it; of rounds whose crosses would touch, the first.
   func rounds(on lanes: [NodeID], in story: DrawnRun, _ time: TimeMap) -> [Arrow] {
     let sent = story.arrows.filter { arrow in

@@ -70,7 +70,8 @@ struct CausalChains {
     let (timeouts, cause) = (story.timeouts(before: step), causality.cause(of: step))
     let waited = timeouts.suffix(1).flatMap { lastLinks(to: $0.setting) } + timeouts.flatMap(unanswered)
     let heard = cause == nil && !timeouts.isEmpty ? [] : links(to: step) + (cause.map(hearsay) ?? [])
-    return Array(Set(waited + heard)).inOrderOfSending
+    let reported = heard.filter { round(of: $0).isEmpty }.compactMap(story.source(ofReport:))
+    return Array(Set(waited + heard + reported)).inOrderOfSending
   }
 
   /// What leaves as a timer is set and has not arrived when that runs out; or is passed on, and then has not.
@@ -205,6 +206,8 @@ struct CausalChains {
       choice.offer(chain(to: step), knotsEach: 1, upTo: 2 * Self.crowd)
       choice.offer(lastLinks(to: step), knotsEach: 3)
     }
+    // With too few of its lines a plot would have to draw them all.
+    for step in told where choice.kept.count < 3 && isWitness(step) { choice.offer(chain(to: step)) }
     for step in outcomes where step.node == witness {
       choice.offer(chain(to: step), knotsEach: 2, upTo: 2 * Self.crowd)
     }
@@ -227,7 +230,13 @@ struct CausalChains {
       let cause = causality.cause(of: step)
       guard cause.map(choice.kept.contains) ?? !story.isFault(at: step.at) else { continue }
       choice.offer(
-        Array(nearestFirst(step).prefix(1)), knotsEach: cause == nil ? 1 : 0, upTo: (cause == nil ? 2 : 1) * Self.crowd)
+        Array(nearestFirst(step).prefix(1)), knotsEach: cause == nil ? 3 : 0, upTo: (cause == nil ? 2 : 1) * Self.crowd)
+    }
+    // A broadcast that lacks only a few of its lines would seem to pass those nodes over.
+    for first in choice.kept where !first.isAnswer && round(of: first).isEmpty {
+      let fan = sequel(of: first.departure).filter { $0.type == first.type && !$0.isDoomed }
+      let missing = fan.filter(choice.left.contains)
+      if missing.count * 4 <= fan.count { choice.offer(missing, knotsEach: 4) }
     }
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
   }
@@ -260,9 +269,16 @@ struct CausalChains {
     guard let gathering = story.facts.gatherings.first(where: { $0.node == step.node && $0.at == step.at }) else {
       return []
     }
-    let sent = gathering.next == nil ? [] : causality.sent[step] ?? []
+    let sent = (gathering.next == nil ? [] : causality.sent[step] ?? []).filter { !$0.isDuplicate }
+    let beside = sent.filter { abs(lanes.way(of: $0)) == 1 }
+    let timely = beside.filter { !isTooLate($0) }
     return heard(before: step).filter { gathering.messages.contains(MessageID($0.message)) }
-      + sent.filter { abs(lanes.way(of: $0)) == 1 && !$0.isDuplicate }
+      + (timely.isEmpty ? beside.sorted { $0.end < $1.end }.prefix(1) : timely[...])
+  }
+
+  /// Whether its receiver has decided before it arrives.
+  private func isTooLate(_ arrow: Arrow) -> Bool {
+    story.facts.decided.contains { $0.node == arrow.target && $0.at < arrow.end }
   }
 
   /// Losses by chance and lies, but no flood; of each step in which a node equivocates two messages that differ; and the evidence that a remark cites.
@@ -303,6 +319,16 @@ extension DrawnRun {
   }
 
   var toldByWeight: [Callout] { told.sorted { weight(of: $0) > weight(of: $1) } }
+
+  /// Of a consent that reports a value from an earlier round: the message that has brought that value to its sender.
+  func source(ofReport answer: Arrow) -> Arrow? {
+    guard answer.messageClass == .yes, !answer.detail.isEmpty else { return nil }
+    return arrows.last { arrow in
+      arrow.target == answer.source && arrow.messageClass == .append && arrow.fate == .received
+        && arrow.end < answer.start && arrow.detail == answer.detail
+        && !arrows.contains { $0.messageClass == .no && $0.departure == arrow.arrival }
+    }
+  }
 
   /// Its own weight; that of the remark which the headline is about outweighs all others together.
   func weight(of callout: Callout) -> Int { callout.at == caption.focus ? 100_000 : callout.weight }

@@ -37,13 +37,16 @@ extension DrawnRun {
 
   /// The run up to shortly after the last thing that happens in it, where many lanes can use the room; nil where that gains less than
   /// a twelfth, or where how long nobody leads may be the story.
-  var withoutSilentEnd: DrawnRun? {
-    guard CausalChains.apply(to: self), !arrows.isEmpty, arrows.allSatisfy({ $0.fate != .onItsWay }),
+  ///
+  /// - Parameter air: what is left of the silence; without it, a tenth of all before it.
+  func withoutSilentEnd(air: Elapsed? = nil) -> DrawnRun? {
+    guard sparesCrowds, !showsGist, (4...12).contains(timeline.nodes.count), !arrows.isEmpty,
+      arrows.allSatisfy({ $0.fate != .onItsWay }),
       !(facts.hasRoles && facts.leaderless.contains(where: \.isOpen)), !facts.cuts.contains(where: \.stretch.isOpen)
     else { return nil }
     let events = localEvents.filter { $0.event.kind != .timer }.map(\.event.time)
     let last = (events + drawnInstants + caption.callouts.map(\.at) + arrows.map(\.end)).max() ?? to
-    let end = last + Elapsed(microseconds: (last - from).microseconds / 10)
+    let end = last + (air ?? Elapsed(microseconds: (last - from).microseconds / 10))
     return from < end && (to - end) * 12 > to - from ? part(from: from, to: end) : nil
   }
 

@@ -49,13 +49,21 @@ extension DrawnRun {
   /// The run from shortly before what it is about: its first request or fault, or the round of its first leader that is under way then.
   var withoutPrelude: DrawnRun {
     guard let victory = endOfPrelude, endOfSamples == nil else { return self }
-    let told = caption.callouts.first { $0.at > victory }?.at
+    let told = caption.callouts.first { $0.at > victory && !isRepeatedAfterFault($0) }?.at
     let trigger = [firstFault, facts.requests.first?.at, told].compactMap { $0 }.min() ?? to
     let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
     let isAsked = trigger == facts.requests.first?.at
     let first = round.flatMap { isAsked || $0.start <= victory ? nil : $0.start } ?? trigger
     let start = first - Elapsed(microseconds: typicalLatency.microseconds * 2 / 3)
     return victory < start && start < to ? part(from: start, to: to) : self
+  }
+
+  /// Whether it tells of a step before the first fault that another node takes again after that.
+  private func isRepeatedAfterFault(_ callout: Callout) -> Bool {
+    guard let fault = firstFault, callout.at < fault, callout.at != caption.focus,
+      let step = facts.milestones.first(where: { $0.at == callout.at && $0.node == callout.node })
+    else { return false }
+    return facts.milestones.contains { $0.rank == step.rank && $0.at > fault && $0.node != step.node }
   }
 
   /// The run up to the exchange of its last remark, fault or request, where further exchanges follow of which nothing is told; or

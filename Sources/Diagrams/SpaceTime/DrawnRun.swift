@@ -45,6 +45,8 @@ struct DrawnRun {
   var showsGist = false
   /// Whether its picture draws the ``CausalChains`` and counts the rest.
   var showsChains = false
+  /// Those of a story, where they are chosen before its plan is made.
+  var chosen: [Arrow]?
   var showsKeyMessages: Bool { showsGist || showsChains }
   /// Where its picture has a wall for a cut of some links.
   var severance: Severance?
@@ -66,6 +68,10 @@ struct DrawnRun {
   let concluded: [NodeID: Set<Instant>]
   /// The first event of each node, when that is well inside the run: before it nothing is known of the node.
   let firstSeen: [NodeID: Instant]
+  /// The rows of the dialect's milestones that occur in the whole run.
+  let milestoneRanks: Set<Int>
+  /// By node, when it tosses a coin.
+  let tosses: [NodeID: [Instant]]
 
   init(
     _ timeline: Timeline, _ facts: RunFacts, caption: Caption? = nil, options: FigureOptions
@@ -77,6 +83,8 @@ struct DrawnRun {
     self.caption = caption ?? Caption(of: seen)
     flights = timeline.flights()
     firstSeen = Self.lateNodes(timeline)
+    tosses = Dictionary(grouping: facts.tosses, by: \.node).mapValues { $0.map(\.at) }
+    milestoneRanks = Set(facts.milestones.lazy.map(\.rank))
     quietEvents = timeline.events.enumerated().compactMap { $1.isMessage ? nil : ($0, $1) }
     nodeEvents = Dictionary(grouping: quietEvents, by: \.event.node).mapValues { $0.map(\.event) }
     let own = quietEvents.filter { step in
@@ -127,13 +135,16 @@ struct DrawnRun {
 
   /// The same story without the commits by which the other nodes learn of the first one of an entry, and without those of
   /// entries that nobody has asked for, unless a remark tells of them.
-  func withFirstCommits() -> DrawnRun {
+  ///
+  /// - Parameter steps: those whose commits stay in any case.
+  func withFirstCommits(and steps: Set<NodeStep> = []) -> DrawnRun {
     var (story, committed) = (self, Set<Int>())
     story.quietEvents.removeAll { _, event in
       guard event.kind == .commit else { return false }
       let entry = timeline.entries[event.entry]
-      guard committed.insert(entry.index).inserted else { return true }
-      return isFiller(entry.value) && !caption.callouts.contains { $0.at == event.time }
+      let isFirst = committed.insert(entry.index).inserted
+      if steps.contains(event.step) { return false }
+      return !isFirst || isFiller(entry.value) && !caption.callouts.contains { $0.at == event.time }
     }
     return story
   }

@@ -14,10 +14,8 @@ struct EnlargedGist {
   /// An ``Abdication``, of a duel what one acceptor sees, of a blocked commit both phases, and else the exchanges of which the weightiest remarks tell. Nil where
   /// no remark tells of any, or where they cannot be enlarged.
   init?(_ gist: Gist, in plain: Overview) {
-    // Less than twice as large, without a lease and without the headline's moment, it would only repeat the overview.
-    let abdication = Abdication(in: plain.story).flatMap { lesson -> Self? in
-      let isWide = (lesson.window.to - lesson.window.from) * 2 > plain.time.shownLength
-      return isWide && lesson.lease == nil && plain.story.caption.focus == nil ? nil : Self(lesson, in: plain)
+    let abdication = Abdication(in: plain.story).flatMap {
+      $0.isSeenWell(in: plain.story, on: plain.time) ? nil : Self($0, in: plain)
     }
     if let lesson = abdication ?? Passage.duel(in: plain.story).flatMap({ Self(only: $0, in: plain) }) {
       self = lesson

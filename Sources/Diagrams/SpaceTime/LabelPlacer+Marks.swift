@@ -5,9 +5,10 @@ extension LabelPlacer {
   /// how much.
   ///
   /// - Parameter isLeading: whether they belong before the mark rather than after it.
+  /// - Parameter side: the only direction from the mark in which they may stand.
   mutating func place(
     beside rect: Rect, _ words: [String], weight: TextRun.Weight, color: Color, limit: Double = 34,
-    isLeading: Bool = false, on canvas: Canvas
+    isLeading: Bool = false, towards side: Point? = nil, on canvas: Canvas
   ) -> Text? {
     var best: (cost: Double, text: Text)?
     for (rank, string) in words.enumerated() {
@@ -26,7 +27,14 @@ extension LabelPlacer {
         let text = Text(
           [run], size: Metrics.labelSize, at: place.0, anchor: place.1, halo: Text.Halo(color: halo, width: 2.2),
           extent: extent)
-        let cost = coverage(of: text) + Double(isLeading && order < 2 ? 1 - order : order) + 10 * Double(rank)
+        let offset = OrientedBox(text).bounds.center - rect.center
+        if let side, offset.x * side.x + offset.y * side.y < 6 { continue }
+        // Words in its colour beside the cross of a lost message are taken to be about that.
+        let isAtLoss =
+          color == canvas.theme.fail && obstacles.losses.contains { OrientedBox(text).bounds.distance(to: $0.0) < 22 }
+        let cost =
+          coverage(of: text) + (isAtLoss ? 40 : 0) + Double(isLeading && order < 2 ? 1 - order : order) + 10
+          * Double(rank)
         if cost < (best?.cost ?? .infinity) { best = (cost, text) }
       }
     }
@@ -60,12 +68,14 @@ extension LabelPlacer {
   }
 
   /// Places words on one `side` of a line that runs along a lane, as near its middle as is free, and keeps other words off that line.
-  /// Nil where the line itself would run through words.
+  /// Nil where the line itself would run through words, or along a message.
   mutating func place(_ words: String, along line: Segment, side: Double, _ axes: Axes, color: Color, on canvas: Canvas)
     -> Text?
   {
     let (isDown, run) = (axes.orientation == .down, TextRun(words, weight: .medium, color: color))
     guard obstacles.texts.count(overlapping: OrientedBox(line.bounds.inset(by: -1))) == 0 else { return nil }
+    let lane = line.bounds.inset(by: -3)
+    guard !obstacles.messages.near(lane).contains(where: { $0.segment.length(inside: lane) > 24 }) else { return nil }
     let extent = canvas.extent([run], size: Metrics.smallSize)
     let middle = line.point(at: 0.5) + (isDown ? Point(6 * side, 4) : Point(0, side > 0 ? 13 : -5))
     // Words may reach a little beyond the ends.

@@ -95,8 +95,8 @@ struct LabelPlacer {
   /// The cost up to which a label that is needed is placed.
   let tolerance: Double
   let manner: Manner
-  /// Where words stand, by what they say.
-  var said: [String: [OrientedBox]] = [:]
+  /// Where words stand, by what they say and in which colour.
+  var said: [[TextRun]: [OrientedBox]] = [:]
 
   /// How much room words ask for.
   enum Manner {
@@ -189,12 +189,12 @@ struct LabelPlacer {
   /// Keeps later words off these.
   mutating func take(_ text: Text) {
     obstacles.texts.insert(OrientedBox(text))
-    said[text.string, default: []].append(OrientedBox(text))
+    said[text.runs, default: []].append(OrientedBox(text))
   }
 
   /// Whether the same words stand right above or below, so that both would look like a misprint.
   func stutters(_ text: Text) -> Bool {
-    guard let others = said[text.string] else { return false }
+    guard let others = said[text.runs] else { return false }
     return others.contains(where: OrientedBox(text).grown(by: Metrics.labelSize, lengthwise: 0).overlaps)
   }
 

@@ -38,7 +38,7 @@ struct LaneVoters {
       let forms = index == 0 ? ["voters \(names)", "voters: \(counts)"] : ["then \(names)", "then \(counts)"]
       // One line can count them before and after a single change.
       let next = configurations.dropFirst().joined().map(\.count)
-      let both = most == 1 && next.count == 1 ? ["\(counts) vote, then \(next[0])"] : []
+      let both = most == 1 && next.count == 1 ? ["\(counts) → \(next[0]) voters"] : []
       return (both + forms.map { $0 + rest }).first {
         canvas.width($0, size: Metrics.smallSize) <= min(width, Self.widest)
       }

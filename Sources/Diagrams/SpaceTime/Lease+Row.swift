@@ -4,8 +4,10 @@ import Telling
 import Timelines
 
 extension DrawnRun {
-  /// That under which the read is answered that the headline of a gist is about, in a run without cuts: those have an ``Abdication``.
-  var leaseOfHeadline: Lease? {
+  /// That of an ``Abdication`` that needs no enlargement; or, in a run without cuts, that under which the read is answered that the headline of
+  /// a gist is about.
+  func lease(inOverviewOn time: TimeMap) -> Lease? {
+    if let abdication = Abdication(in: self), abdication.isSeenWell(in: self, on: time) { return abdication.lease }
     guard showsGist, facts.cuts.isEmpty, let focus = caption.focus,
       let read = facts.requests.first(where: { $0.at == focus && $0.answered?.at == focus && $0.succeeded }),
       facts.isRead(read), let node = read.answered?.node

@@ -4,12 +4,13 @@ import Scenes
 extension Legend {
   /// What the steps that a dialect names, and changes of the voters, add to a picture.
   static func milestoneEntries(
-    _ marks: [MarkLayout], spared: [Sign], _ said: SaidInPlace?, _ dialect: Dialect, _ theme: Theme
+    _ marks: [MarkLayout], spared: [Sign], _ said: SaidInPlace?, _ story: DrawnRun, _ theme: Theme
   ) -> [Page.LegendEntry] {
+    let dialect = story.dialect
     func count(_ rank: Int) -> Int { marks.count { $0.kind == .milestone(rank: rank) } }
-    func step(_ words: String, isHollow: Bool) -> Page.LegendEntry {
+    func step(_ words: String, _ shape: StepShape) -> Page.LegendEntry {
       Page.LegendEntry(words: words, swatchWidth: 10) { canvas, point in
-        canvas.drawStep(at: point + Point(5, 0), isHollow: isHollow, paper: theme.paper, Tag(.legend))
+        canvas.drawStep(shape, at: point + Point(5, 0), paper: theme.paper, Tag(.legend))
       }
     }
     let ranks = dialect.milestones.indices.filter { rank in
@@ -19,21 +20,22 @@ extension Legend {
       guard let verb = dialect.milestones[rank].word?.prefix(while: { $0 != " " }) else { return false }
       return said?.says(String(verb), of: .milestone(rank: rank)) == true
     }
-    var entries = [false, true].compactMap { isReading -> Page.LegendEntry? in
-      let own = ranks.filter { dialect.milestones[$0].isReading == isReading }
+    // Readings have a dot, and no shape.
+    var entries = (StepShape.solid + [nil]).compactMap { shape -> Page.LegendEntry? in
+      let own = ranks.filter { (dialect.milestones[$0].isReading ? nil : story.shape(ofMilestone: $0)) == shape }
       let hidden = spared.count { sign in own.contains { sign.kind == .milestone(rank: $0) } }
       guard !own.allSatisfy(isSaid) || hidden > 0 else { return nil }
       var seen: Set<String> = []
-      let names = own.map { dialect.milestones[$0].word ?? dialect.milestones[$0].code }.filter {
+      let names = own.map { dialect.milestones[$0].name }.filter {
         seen.insert($0).inserted
       }
       let words = names.prefix(3).joined(separator: ", ") + (names.count > 3 ? " and others" : "")
       let dot = Page.LegendEntry(words: words, swatchWidth: 6) { canvas, point in
         canvas.drawReading(at: point + Point(3, 0), paper: theme.paper, Tag(.legend))
       }
-      return (isReading ? dot : step(words, isHollow: false)).counting(spared: hidden)
+      return (shape.map { step(words, $0) } ?? dot).counting(spared: hidden)
     }
-    if marks.contains(where: { $0.kind == .voters }) { entries.append(step("voters from here on", isHollow: true)) }
+    if marks.contains(where: { $0.kind == .voters }) { entries.append(step("voters from here on", .hollow)) }
     if marks.contains(where: { $0.bounds != nil }) {
       entries.append(
         Page.LegendEntry(words: "what time it may be, for all the node knows", swatchWidth: 22) { canvas, point in
@@ -51,6 +53,9 @@ extension Legend {
 }
 
 extension MilestoneWords {
+  /// What a legend calls it.
+  var name: String { word ?? code }
+
   /// Whether it only says what something reads, such as a clock: its text stands at a dot.
   var isReading: Bool { word == nil && tells == .never }
 }

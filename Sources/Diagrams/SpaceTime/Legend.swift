@@ -43,6 +43,9 @@ enum Legend {
         : "\(isOfStates ? "state" : era) from here on" + (isOfAll ? "" : ", where a role changes")
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
+    if let coin = panels.flatMap({ $0.pills.filter($0.isTossed) }).first, let rect = coin.rect {
+      entries.append(termEntry(coin.words, rect.width, "begun with a coin toss", theme, isCoin: true))
+    }
     if pills.contains(where: \.isBracket) {
       entries.append(bracketEntry("changes of \(isOfStates ? "state" : eras)", theme))
     }
@@ -95,7 +98,17 @@ enum Legend {
       panels, labelled: labelled.union(panels.flatMap(\.explainedRefusals).map(\.message)), theme)
     entries += quorumEntries(panels, on: canvas)
     let marks = panels.flatMap(\.marks)
-    if marks.contains(where: { $0.kind == .request }) { entries.append(clientEntry(theme)) }
+    let echoes = Set(
+      panels.filter(\.style.hasClients).flatMap { panel in
+        panel.story.echoedAnswers.map { panel.story.timeline.events[$0].step }
+      }
+    )
+    .subtracting(marks.filter { $0.kind == .response(succeeded: true) }.map { NodeStep(node: $0.node, at: $0.at) })
+    .count
+    if echoes > 0 || marks.contains(where: { $0.kind == .request }) {
+      entries.append(
+        clientEntry(echoes == 0 ? "client" : "client (\(echoes) like answers not drawn)", theme.client, []))
+    }
     if marks.contains(where: { $0.kind == .response(succeeded: false) }),
       said?.says("refused", of: .response(succeeded: false)) != true
     {
@@ -135,7 +148,7 @@ enum Legend {
       entries.append(tintEntry("part of the cause", theme.yes, width: 2, theme))
     }
     entries +=
-      milestoneEntries(marks, spared: spared, said, dialect, theme)
+      panels.prefix(1).flatMap { milestoneEntries(marks, spared: spared, said, $0.story, theme) }
       + lieEntries(panels, theme) + rivalEntries(panels, theme) + stubEntries(panels, theme)
     let crossed = arrows.filter { ($0.cross?.radius ?? 0) > 5 }
     let withheld = crossed.count { $0.arrow.fate == .lost(.byzantine) }
@@ -171,13 +184,14 @@ enum Legend {
   }
 
   private static func termEntry(
-    _ words: String, _ width: Double, _ meaning: String, _ theme: Theme
+    _ words: String, _ width: Double, _ meaning: String, _ theme: Theme, isCoin: Bool = false
   ) -> Page.LegendEntry {
     let width = max(23, width)
     return Page.LegendEntry(words: meaning, swatchWidth: width) { canvas, point in
       let rect = Rect(minX: point.x, minY: point.y - 7.5, maxX: point.x + width, maxY: point.y + 7.5)
-      canvas.fill(.roundedRect(rect, radius: 4), theme.paper, Tag(.legend), in: .mark)
-      canvas.stroke(.roundedRect(rect, radius: 4), theme.ink, width: 1.3, Tag(.legend), in: .mark)
+      let outline = Path.roundedRect(rect, radius: isCoin ? 7.5 : 4)
+      canvas.fill(outline, isCoin ? theme.askFill : theme.paper, Tag(.legend), in: .mark)
+      canvas.stroke(outline, theme.ink, width: 1.3, Tag(.legend), in: .mark)
       canvas.text(
         words, size: Metrics.smallSize, weight: .semibold, color: theme.ink, at: Point(rect.center.x, point.y + 4),
         anchor: .middle, Tag(.pillText))

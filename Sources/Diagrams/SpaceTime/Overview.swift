@@ -165,12 +165,20 @@ struct Overview {
   /// The same for these key messages alone, which get the room of the pauses between them.
   func showing(chains: [Arrow]) -> Overview {
     var overview = self
+    // Commits that have no sign need no room.
+    overview.story = story.withFirstCommits(and: story.answeringSteps)
     overview.story.showsChains = true
-    overview = overview.trimmed(to: chains) ?? overview
-    return overview.torn(between: chains) ?? overview
+    let trimmed = overview.trimmed(to: chains)
+    guard !time.folds.isEmpty else {
+      overview = trimmed ?? overview
+      return overview.torn(between: chains) ?? overview
+    }
+    // Its tears were made for all messages; those for the key messages alone may be fewer.
+    let again = arrows.count == story.arrows.count ? trimmed?.torn(between: chains) : nil
+    return again.flatMap { $0.time.scale > time.scale ? $0 : nil } ?? overview
   }
 
-  /// The same from the first to the last of these messages, of its signs and of its remarks; nil where that gains less than an eighth.
+  /// The same from the first to the last of these messages, of its signs and of its remarks; untorn. Nil where that gains less than an eighth.
   private func trimmed(to lines: [Arrow]) -> Overview? {
     let instants = lines.map(\.end) + story.told.map(\.at) + story.drawnInstants.filter { $0 < story.to }
     let last = instants.max() ?? story.to
@@ -184,7 +192,7 @@ struct Overview {
     }
     let start = beginsSilent && (first - air - story.from) > air ? first - air : story.from
     let end = story.facts.cuts.contains(where: \.stretch.isOpen) ? story.to : min(last + air, story.to)
-    guard time.folds.isEmpty, start < end, (end - start) * 8 < (story.to - story.from) * 7 else { return nil }
+    guard start < end, (end - start) * 8 < (story.to - story.from) * 7 else { return nil }
     let part = story.part(from: start, to: end)
     let frame = RightFrame(
       part, order: order, from: part.from, to: end, start: time.start, width: options.width, gap: 0)
@@ -309,9 +317,11 @@ struct Overview {
         && needed.count + 1 < order.count ? needed : order
     var narrowed = story.narrowed(to: lanes)
     narrowed.showsChains = chosen != nil
-    return ZoomPanel(
+    var panel = ZoomPanel(
       chosen == nil ? window : window.withoutSilentEnds(in: narrowed.with(only: chosen ?? [])), of: narrowed,
       only: chosen, order: lanes, start: time.start, width: options.width)
+    if let witness = chosen == nil ? nil : chains.witness, lanes.contains(witness) { panel?.witness = witness }
+    return panel
   }
 
   func enlargement(of passage: Passage) -> ZoomPanel? {
@@ -395,7 +405,7 @@ struct Overview {
       phases.draw(from: y, time, .right, on: &canvas)
       y += Phases.breadth + LeaderStrip.air
     }
-    y = story.leaseOfHeadline?.draw(on: time, from: y - 3, on: &canvas) ?? y
+    y = story.lease(inOverviewOn: time)?.draw(on: time, from: y - 3, on: &canvas) ?? y
     y = clients?.draw(from: y, on: &canvas) ?? y
     return signs.draw(from: y, time, on: &canvas)
   }

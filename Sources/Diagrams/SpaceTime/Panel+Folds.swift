@@ -52,6 +52,9 @@ extension Panel {
   /// "3 heartbeat rounds in 150 ms", "150 ms left out", "150 ms with no leader": what is true of a fold although messages are under way in it.
   private func words(for fold: TimeMap.Fold, hiding arrows: [Arrow]) -> [String] {
     let length = (fold.to - fold.from).description
+    // The windows reach a little into the pause, and a reader will hold this number against the axis.
+    let hidden = axes.time.hidden(fold)
+    let leftOut = ["\(hidden.to - hidden.from) left out", "\(hidden.to - hidden.from)"]
     let rounds = arrows.filter { $0.messageClass == .append && $0.start > fold.from }
     if !rounds.isEmpty {
       let count = Set(rounds.map { [$0.start.microseconds, Int64($0.source.index)] }).count
@@ -59,14 +62,12 @@ extension Panel {
       let noun = count == 1 ? "round" : "rounds"
       let counted = "\(count.formattedWithSeparators) \(kind)\(noun) in \(length)"
       // "2 rounds" alone would be a riddle.
-      return (kind.isEmpty ? [] : [counted]) + ["\(length) left out", length]
+      return (kind.isEmpty ? [] : [counted]) + leftOut
     }
     let isLeaderless = story.facts.leaderless.contains { $0.from <= fold.from && fold.to <= $0.to }
     let asksForLeader = story.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
-    let what =
-      isLeaderless && asksForLeader
-      ? "with no \(story.dialect.word(.leader))" : story.showsChains ? "left out" : "without a change"
-    return ["\(length) \(what)", length]
+    if isLeaderless, asksForLeader { return ["\(length) with no \(story.dialect.word(.leader))", length] }
+    return story.showsChains ? leftOut : ["\(length) without a change", length]
   }
 
   /// Folds reach over all lanes; down they begin at the axis.

@@ -17,6 +17,8 @@ extension Panel {
     var color: Color
     /// Whether its words belong above it, and not beside it.
     var standsAbove = false
+    /// Where they would else name something else: the direction in which they have to stand.
+    var side: Point?
   }
 
   /// Whether a leader's ribbon says "leads t2" itself: between bars, and where links fail again and again, words find no steady place.
@@ -105,7 +107,7 @@ extension Panel {
       }
     }
     return overwriting(theme) + absences(theme)
-      + reasons(theme) + strays(theme)
+      + reasons(theme) + strays(theme) + limits(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
@@ -121,6 +123,21 @@ extension Panel {
         at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
         words: name.count <= 8 ? ["\(Wording.subject(name)) is down", "down"] : ["down"], color: theme.fail,
         standsAbove: true)
+    }
+  }
+
+  /// Of two doubts on a lane, "latest 21 ms" at the end of the first and "earliest 21 ms" at the beginning of the second: whether the one
+  /// comes before the other is what a node waits for.
+  private func limits(_ theme: Theme) -> [Happening] {
+    let doubts = style.labels == .all ? doubts.filter { $0.side != 0 } : []
+    return (doubts.count == 2 ? doubts : []).compactMap { doubt in
+      let (word, at) = doubt.side < 0 ? ("latest", doubt.bounds.upperBound) : ("earliest", doubt.bounds.lowerBound)
+      guard story.contains(at) else { return nil }
+      let (along, across) = (axes.time.position(at), axes.across(doubt.bar.center))
+      return Happening(
+        at: at, node: story.timeline.name(doubt.node),
+        rect: axes.rect(along: along - 1, along + 1, across: across - 4, across + 4),
+        words: ["\(word) \(at)", word], color: theme.client, side: axes.point(along: 0, across: doubt.side))
     }
   }
 

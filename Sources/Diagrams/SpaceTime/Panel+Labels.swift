@@ -27,14 +27,16 @@ extension Panel {
       tolerance: isLabelledGist ? 30 : isStory || axes.hasManyLanes ? 40 : 58,
       manner: manner)
     // Changes without room for a pill are named beside their bracket.
+    var mayCrossLine = !isStory
     for pill in unnamed {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
       let across = axes.across(pill.node)
       let bracket = axes.rect(along: first, last, across: across - style.ribbon, across + style.ribbon).inset(by: -2)
       var text = placer.place(near: bracket, [pill.words], color: canvas.theme.ink, on: canvas)
-      if text == nil, !isStory {
+      if text == nil, mayCrossLine {
         text = placer.place(
           beside: bracket, [pill.words], weight: .semibold, color: canvas.theme.ink, limit: 60, on: canvas)
+        mayCrossLine = text == nil
       }
       if let text { canvas.add(.text(text), Tag(.label, node: story.timeline.name(pill.node)), in: .text) }
     }
@@ -48,7 +50,10 @@ extension Panel {
     for happening in happenings {
       let (rect, words, color) = (happening.rect, happening.words, happening.color)
       let above = happening.standsAbove ? placer.place(above: rect, words, color: color, on: canvas) : nil
-      let text = above ?? placer.place(near: rect, words, color: color, on: canvas)
+      let text =
+        happening.side == nil
+        ? above ?? placer.place(near: rect, words, color: color, on: canvas)
+        : placer.place(beside: rect, words, weight: .semibold, color: color, towards: happening.side, on: canvas)
       if let text {
         canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: happening.node, style: "happening"), in: .text)
       }
@@ -57,7 +62,7 @@ extension Panel {
     // Two signs of one step that say the same say it once.
     var said: [NodeStep: Set<[String]>] = [:]
     func isNew(_ mark: MarkLayout) -> Bool {
-      mark.kind == .request || said[NodeStep(node: mark.node, at: mark.at), default: []].insert(mark.words).inserted
+      said[NodeStep(node: mark.node, at: mark.at), default: []].insert(mark.words).inserted || mark.kind == .request
     }
     // What a clock reads is said nowhere else.
     func isReading(_ mark: MarkLayout) -> Bool {
@@ -87,7 +92,9 @@ extension Panel {
 
   private var manner: LabelPlacer.Manner {
     let isSparse = penWeight == .gist || story.showsKeyMessages
-    guard axes.orientation == .right else { return isSparse ? .sparse : .dense }
+    guard axes.orientation == .right else {
+      return isSparse || axes.hasManyLanes && penWeight == .full ? .sparse : .dense
+    }
     return isSparse || !style.isOverview && arrows.count <= 12 ? .level : .dense
   }
 
@@ -104,9 +111,12 @@ extension Panel {
     }
   }
 
-  /// Of more than three suspicions that all say the same, or waits for a disk among many lanes, those after the first that no remark tells of.
+  /// Of more than three suspicions that all say the same, or steps or waits for a disk among many lanes, those after the first that no remark tells of.
   private var echoes: [MarkLayout] {
-    let kinds: [MarkLayout.Kind] = [.detection, .doubt] + (axes.hasManyLanes ? [.sync] : [])
+    let steps = story.milestoneRanks.sorted().filter { !story.dialect.milestones[$0].isReading }.map(
+      MarkLayout.Kind.milestone)
+    let kinds: [MarkLayout.Kind] =
+      [.detection, .doubt] + (axes.hasManyLanes ? [.sync] : []) + (axes.lanes.count > 5 ? steps : [])
     return kinds.flatMap { kind -> [MarkLayout] in
       let alike = marks.filter { $0.kind == kind }.sorted { $0.at < $1.at }
       guard alike.count > 3, alike.allSatisfy({ $0.words == alike[0].words }) else { return [] }
@@ -307,6 +317,9 @@ extension Panel {
       if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }
     obstacles.solids.insert(solids)
+    // The handle of a magnifying glass reaches beyond its lens.
+    let glasses = self.marks.filter { $0.kind == .detection || $0.kind == .doubt }
+    obstacles.crosses.insert(glasses.map { Rect(center: $0.point + Point(7, 7), width: 6, height: 6) })
     obstacles.crosses.insert(brackets.flatMap(\.points).map { Rect(center: $0, width: 2, height: 2) })
     obstacles.crosses.insert(
       marks + signs + self.marks.map(\.rect) + waits.map(\.bounds) + stubs.map(\.line.bounds))

@@ -32,9 +32,10 @@ extension Panel {
       canvas.drawDisk(at: mark.point, isFault: mark.kind == .diskFault, paper: style.paper, tag)
     case .milestone(let rank) where story.dialect.milestones[rank].isReading:
       canvas.drawReading(at: mark.point, paper: style.paper, Tag(.mark, node: name, style: "milestone"))
-    case .milestone, .voters:
-      let tag = Tag(.mark, node: name, style: mark.kind == .voters ? "voters" : "milestone")
-      canvas.drawStep(at: mark.point, isHollow: mark.kind == .voters, paper: style.paper, tag)
+    case .milestone(let rank):
+      let tag = Tag(.mark, node: name, style: "milestone")
+      canvas.drawStep(story.shape(ofMilestone: rank), at: mark.point, paper: style.paper, tag)
+    case .voters: canvas.drawStep(.hollow, at: mark.point, paper: style.paper, Tag(.mark, node: name, style: "voters"))
     case .note: canvas.drawFlag(at: mark.point, paper: style.paper, Tag(.mark, node: name, style: "note"))
     case .violation:
       canvas.fill(.circle(mark.point, radius: 11), style.paper, Tag(.halo), in: .mark)
@@ -51,14 +52,25 @@ extension Panel {
     kind == .decision && story.isAborted ? theme.ink : kind.color(theme)
   }
 
+  /// The bars of what nodes know of the time. Those that follow each other on a lane take its two sides by turns, or they would be one.
+  var doubts: [(node: NodeID, bounds: ClosedRange<Instant>, bar: Rect, side: Double)] {
+    let all = marks.compactMap { mark in mark.bounds.map { (node: mark.node, bounds: $0) } }.sorted {
+      $0.bounds.lowerBound < $1.bounds.lowerBound
+    }
+    return all.enumerated().map { index, doubt in
+      let ends = [doubt.bounds.lowerBound, doubt.bounds.upperBound].map {
+        axes.time.position(min(max($0, story.from), story.to))
+      }
+      let isAlone = all.count { $0.node == doubt.node } == 1
+      let side = isAlone ? 0 : all[..<index].count { $0.node == doubt.node }.isMultiple(of: 2) ? -1.0 : 1
+      let (middle, half) = (axes.across(doubt.node) + 5 * side, isAlone ? 7.0 : 4)
+      return (doubt.node, doubt.bounds, axes.rect(along: ends[0], ends[1], across: middle - half, middle + half), side)
+    }
+  }
+
   /// What lies beneath the marks of milestones: the bar of a node's doubt about the time, and the line that joins those of one cut.
   func drawBeneathMilestones(on canvas: inout Canvas) {
-    for mark in marks {
-      guard let bounds = mark.bounds else { continue }
-      let ends = [bounds.lowerBound, bounds.upperBound].map { axes.time.position(min(max($0, story.from), story.to)) }
-      let lane = axes.across(mark.node)
-      canvas.drawDoubt(axes.rect(along: ends[0], ends[1], across: lane - 7, lane + 7), Tag(.decoration, style: "doubt"))
-    }
+    for doubt in doubts { canvas.drawDoubt(doubt.bar, Tag(.decoration, style: "doubt")) }
     for rank in story.dialect.milestones.indices where story.dialect.milestones[rank].isJoined {
       let points = marks.filter { $0.kind == .milestone(rank: rank) }.map { axes.point($0.at, $0.node) }
       guard points.count > 1 else { continue }
@@ -89,15 +101,6 @@ extension Panel {
 }
 
 extension Canvas {
-  /// A small hexagon: solid for a milestone, hollow where a node goes over to other voters.
-  mutating func drawStep(at centre: Point, isHollow: Bool, paper: Color, _ tag: Tag) {
-    let corners = [(-4.6, 0.0), (-2.3, -4), (2.3, -4), (4.6, 0), (2.3, 4), (-2.3, 4)].map { centre + Point($0.0, $0.1) }
-    let outline = Path.polyline(corners, closed: true)
-    stroke(outline, paper, width: 3.5, Tag(.halo), in: .mark)
-    fill(outline, isHollow ? paper : theme.ink, isHollow ? Tag(.halo) : tag, in: .mark)
-    if isHollow { stroke(outline, theme.ink, width: 1.3, tag, in: .mark) }
-  }
-
   /// A dot.
   mutating func drawReading(at centre: Point, paper: Color, _ tag: Tag) {
     fill(.circle(centre, radius: 3.6), paper, Tag(.halo), in: .mark)

@@ -83,8 +83,8 @@ extension Panel {
   var penWeight: Pen.Weight {
     let isReadHere = story.showsKeyMessages || story.sparesCrowds && axes.hasManyLanes && arrows.count <= 48
     if style.isOverview, style.labels == .none || !isReadHere { return .overview }
-    return story.showsGist || axes.orientation == .down && story.hasTwoPhases
-      ? .gist : axes.hasManyLanes ? .fine : .full
+    if story.showsGist || axes.orientation == .down && story.hasTwoPhases { return .gist }
+    return axes.hasManyLanes && (axes.orientation == .right || arrows.count > 16) ? .fine : .full
   }
 
   /// The pen of its kind, as broad as the message matters among the others.

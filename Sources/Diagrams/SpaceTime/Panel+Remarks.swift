@@ -60,11 +60,11 @@ extension [Callout] {
     }
   }
 
-  /// Those of one instant as one, as far as that fills about four lines of a column: their discs would have one place.
+  /// Those of one instant as one, as far as that fills about five lines of a column: their discs would have one place.
   var joinedByInstant: [Callout] {
     reduce(into: []) { joined, callout in
       guard let last = joined.last, last.at == callout.at, !last.tellsLoss, !callout.tellsLoss,
-        last.text.plain.count + callout.text.plain.count < (count > 3 && last.node != callout.node ? 100 : 130)
+        last.text.plain.count + callout.text.plain.count < (count > 3 && last.node != callout.node ? 100 : 160)
       else { return joined.append(callout) }
       joined[joined.count - 1].text = last.text + " " + callout.text
     }

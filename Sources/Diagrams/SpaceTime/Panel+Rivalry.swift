@@ -1,3 +1,4 @@
+import Facts
 import Scenes
 import Telling
 import Timelines
@@ -17,6 +18,13 @@ extension Panel {
       arrows.contains { $0.detail == first && $0.type == second.type && $0.start < second.end && second.start < $0.end }
     }
     return areAtOnce ? seconds : []
+  }
+}
+
+extension DrawnRun {
+  /// Whether two values can be rivals in it: something is to be agreed on, or two clients want their way.
+  var hasContest: Bool {
+    facts.tellsOfDecisions || !facts.liars.isEmpty || !facts.commitments.isEmpty || facts.requests.count > 1
   }
 }
 

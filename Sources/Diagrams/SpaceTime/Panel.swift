@@ -32,6 +32,12 @@ struct Panel {
     /// Whether its first lane stands as low as it would under arrows of clients, like that of a panel beside it.
     var leavesRoomForClients = false
 
+    /// The node from whose place key messages are seen; its lane is shaded.
+    var witness: NodeID?
+
+    /// Whether its lanes have to stand level with those of a panel beside it.
+    var sharesLanes = false
+
     /// Tells its axis from that of a panel beside it.
     var axisName: String?
 
@@ -111,7 +117,7 @@ struct Panel {
     stubs = hasStubs ? Self.stubs(at: marks, beside: self.arrows, pills, story, axes) : []
     let mayTint = style.labels == .all && evidence.isEmpty && causesOfViolations.isEmpty
     lies = mayTint ? Self.lies(among: self.arrows) : []
-    rivals = mayTint && lies.isEmpty && story.showsChains ? Self.rivals(among: self.arrows) : []
+    rivals = mayTint && lies.isEmpty && story.showsChains && story.hasContest ? Self.rivals(among: self.arrows) : []
   }
 
   /// Draws everything of the panel; returns the messages whose labels found no place.

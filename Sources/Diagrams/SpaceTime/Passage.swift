@@ -276,7 +276,11 @@ struct Passage {
       !essentials.contains(greeting)
         && told.contains { $0.start == greeting.start && lanes.way(of: $0) * lanes.way(of: greeting) > 0 }
     }
-    passage.arrows = (passage.arrows + told).inOrderOfSending
+    // Who is said to report a value is seen to get it.
+    let reported = passage.arrows.filter { remarks.contains($0.start) }.compactMap(story.source(ofReport:)).filter {
+      window.contains($0.start) && lanes.contains($0.source)
+    }
+    passage.arrows = Array(Set(passage.arrows + told + reported)).inOrderOfSending
     passage.window.to = told.map(\.end).reduce(passage.window.to, max)
     return passage.withoutOrphans(in: story)
   }

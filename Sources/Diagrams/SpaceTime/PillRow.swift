@@ -204,12 +204,19 @@ extension Panel {
   func draw(_ pill: PillLayout, on canvas: inout Canvas) {
     let name = story.timeline.name(pill.node)
     guard let rect = pill.rect else { return }
-    let outline = Path.roundedRect(rect, radius: 4)
-    canvas.fill(outline, canvas.theme.paper, Tag(.pill, node: name), in: .mark)
+    let isCoin = isTossed(pill)
+    let outline = Path.roundedRect(rect, radius: isCoin ? rect.height / 2 : 4)
+    canvas.fill(outline, isCoin ? canvas.theme.askFill : canvas.theme.paper, Tag(.pill, node: name), in: .mark)
     canvas.stroke(outline, canvas.theme.ink, width: 1.3, Tag(.pill, node: name, style: pill.words), in: .mark)
     canvas.text(
       pill.words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.ink,
       at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.pillText, node: name))
+  }
+
+  /// Whether it names one change, which its node has left to a coin.
+  func isTossed(_ pill: PillLayout) -> Bool {
+    guard pill.rect != nil, pill.changes.count == 1, let tosses = story.tosses[pill.node] else { return false }
+    return tosses.contains { !axes.time.isFolded($0) && axes.time.position($0) == pill.changes[0] }
   }
 
   /// A tick across the lane for each change, and a line along its edge from the first to the last.

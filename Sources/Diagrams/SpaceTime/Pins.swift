@@ -4,15 +4,15 @@ import Timelines
 
 /// The discs of remarks at the very places of which they tell, each on a short stem, or level with it and with a beak.
 ///
-/// Among many lanes a disc above the plot says when, and not where: it seems to speak of the first lane. One that finds no free place
-/// near its event stays up there.
-struct Pins {
+/// Among many lanes a disc at the edge of the plot says when, and not where: it seems to speak of the nearest lane. One that finds no
+/// free place near its event stays there.
+private struct Pins {
   private struct Pin {
     var number: Int
     var centre: Point
     /// Nil for one that stands level with its target, right beside it.
     var stem: Segment?
-    /// Of one that stands level: how far right of it its target is, in pixels.
+    /// Of one that stands level: how far ahead of it along the axis its target is, in pixels.
     var offset = 0.0
 
     /// Whether it stands closer to the lane than is usual, which is the last resort.
@@ -28,6 +28,9 @@ struct Pins {
   }
 
   private let paper: Color
+  private let axes: Axes
+  /// Whether a stem may have to pass bars.
+  private let hasBars: Bool
   private var pins: [Pin] = []
   /// The discs that have no pin.
   private(set) var rest: [Discs.Disc] = []
@@ -45,7 +48,7 @@ struct Pins {
   init(
     _ discs: [Discs.Disc], on panel: Panel, avoiding taken: [Rect], on canvas: Canvas, row: ([Discs.Disc]) -> [Rect]
   ) {
-    (paper, rest) = (panel.style.paper, discs)
+    (paper, axes, hasBars, rest) = (panel.style.paper, panel.axes, panel.style.hasBars, discs)
     guard panel.story.timeline.nodes.count > 3, !discs.isEmpty else { return }
     var obstacles = panel.obstacles(taken)
     for case .text(let text) in canvas.items.map(\.shape) { obstacles.texts.insert(OrientedBox(text)) }
@@ -65,11 +68,13 @@ struct Pins {
     // Like a pill, a disc may stand a little beyond the ends of the plot.
     let area = Rect(minX: panel.area.minX - 8, minY: panel.area.minY, maxX: panel.area.maxX + 4, maxY: panel.area.maxY)
     for disc in discs {
-      let places = Self.target(of: disc, on: panel).map { Self.places(of: disc.first, at: $0) } ?? []
-      // Neighbours are read from left to right.
+      let places = Self.target(of: disc, on: panel).map { self.places(of: disc.first, at: $0) } ?? []
+      // Neighbours are read in the direction of time.
       let costs = places.map { pin in
-        let isReversed = pins.last.map { pin.centre.x < $0.centre.x && ($0.centre - pin.centre).length < 60 } ?? false
-        return Self.cost(of: pin, among: obstacles, in: area) + (isReversed ? Self.worthOfLevel : 0)
+        let isReversed =
+          pins.last.map { axes.along(pin.centre) < axes.along($0.centre) && ($0.centre - pin.centre).length < 60 }
+          ?? false
+        return cost(of: pin, among: obstacles, in: area) + (isReversed ? Self.worthOfLevel : 0)
       }
       guard let least = costs.min(), least < .infinity, let best = costs.firstIndex(of: least) else {
         rest.append(disc)
@@ -80,15 +85,23 @@ struct Pins {
     }
   }
 
+  /// What discs and stems cover, with their air.
+  var boxes: [Rect] {
+    pins.flatMap { [Self.box(of: $0).inset(by: -Self.air)] + [$0.stem?.bounds.inset(by: -2)].compactMap(\.self) }
+  }
+
   func draw(_ page: Page, on canvas: inout Canvas) {
     for pin in pins {
       if let stem = pin.stem {
+        if hasBars { canvas.stroke(.line(stem.start, stem.end), paper, width: 4, Tag(.halo), in: .band) }
         canvas.stroke(.line(stem.start, stem.end), canvas.theme.ink, width: 1, Tag(.connector, style: "pin"), in: .band)
       } else {
         canvas.fill(.circle(pin.centre, radius: Self.radius + Self.halo), paper, Tag(.halo), in: .front)
       }
       // Without a beak it would pass for an event of its own, at another time.
-      let corners = [(0.6, -0.72), (1.55, 0), (0.6, 0.72)].map { pin.centre + Point($0 * pin.facing, $1) * Self.radius }
+      let corners = [(0.6, -0.72), (1.55, 0), (0.6, 0.72)].map {
+        pin.centre + axes.point(along: $0 * pin.facing, across: $1) * Self.radius
+      }
       let beak = pin.facing == 0 ? nil : Path.polyline(corners, closed: true)
       if let beak { canvas.stroke(beak, paper, width: Self.halo, Tag(.halo), in: .front) }
       page.drawDisc(pin.number, at: pin.centre, on: &canvas)
@@ -104,13 +117,18 @@ struct Pins {
     {
       return Target(point: cross, clearance: 7)
     }
+    // Where lines are ticks, one that is refused is below the lane of its target.
+    if disc.node == nil, !panel.style.hasBars, !panel.story.isFault(at: disc.at),
+      let lost = panel.story.arrows.first(where: { $0.fate == .lost(.refused) && $0.end == disc.at }),
+      panel.lanes[lost.target] != nil
+    {
+      return Target(point: axes.point(disc.at, lost.target) + axes.point(along: 0, across: 4), clearance: 5)
+    }
     if let wall = panel.walls.first(where: { $0.from == disc.at || $0.to == disc.at }) {
       let place = axes.point(along: axes.time.position(disc.at), across: axes.middle(after: wall.lane))
       return Target(point: place, clearance: Metrics.rightWall / 2 + Metrics.wallEnd)
     }
-    let signed =
-      panel.marks.first { $0.at == disc.at }?.node
-      ?? panel.story.facts.leaderships.first { $0.stretch.from == disc.at }?.node
+    let signed = panel.marks.first { $0.at == disc.at }?.node ?? panel.story.victor(at: disc.at)
     guard let node = disc.node ?? signed, let lane = panel.lanes[node], !panel.story.isCutOrHeal(at: disc.at) else {
       return nil
     }
@@ -118,27 +136,30 @@ struct Pins {
     let isBroad =
       lane.stretches.contains { $0.condition.isRibbon && $0.from <= disc.at && disc.at <= $0.to }
       || panel.pills.contains { $0.rect?.contains(place) ?? false }
-    return Target(point: place, clearance: isBroad ? panel.style.ribbon - 1.5 : 0)
+    // Across a lane that runs down, a pill is broader than any ribbon.
+    let pill = panel.pills.lazy.compactMap(\.rect).first { axes.orientation == .down && $0.contains(place) }
+    return Target(point: place, clearance: pill.map { $0.width / 2 } ?? (isBroad ? Metrics.pillHeight / 2 : 0))
   }
 
-  /// Above and below its target, ever farther aside; and level with it.
-  private static func places(of number: Int, at target: Target) -> [Pin] {
-    let near = max(target.clearance + 1.5, 5) + radius + 2 * air
+  /// On either side of its target's lane, ever farther aside; and level with it.
+  private func places(of number: Int, at target: Target) -> [Pin] {
+    let near = max(target.clearance + 1.5, 5) + Self.radius + 2 * Self.air
     let offsets = [0, 7, 15, 24, 34, 46, -5].flatMap { farther in
-      [0.0, 9, -9, 17, -17, 25, -25, 34, -34, 46, -46].flatMap {
-        [Point($0, -near - farther), Point($0, near + farther)]
+      [0.0, 9, -9, 17, -17, 25, -25, 34, -34, 46, -46].flatMap { along in
+        [-near - farther, near + farther].map { axes.point(along: along, across: $0) }
       }
     }
     let stemmed = offsets.filter { $0.length >= near }.map { offset in
-      let (centre, foot) = (target.point + offset, target.point + Point(0, offset.y < 0 ? -1 : 1) * target.clearance)
+      let centre = target.point + offset
+      let foot = target.point + axes.point(along: 0, across: axes.across(offset) < 0 ? -1 : 1) * target.clearance
       let way = foot - centre
       return Pin(
-        number: number, centre: centre, stem: Segment(centre + way * (radius / way.length), foot),
-        isLow: abs(offset.y) < near)
+        number: number, centre: centre, stem: Segment(centre + way * (Self.radius / way.length), foot),
+        isLow: abs(axes.across(offset)) < near)
     }
     return stemmed
       + ([0.0] + [14, 19, 23, 27, 33, 41].flatMap { [$0, -$0] }).map {
-        Pin(number: number, centre: target.point - Point($0, 0), offset: $0)
+        Pin(number: number, centre: target.point - axes.point(along: $0, across: 0), offset: $0)
       }
   }
 
@@ -146,43 +167,80 @@ struct Pins {
 
   /// The length of its stem, and more for each line or lane that this crosses or runs beside; infinite where the disc would cover something, or
   /// the stem words or a ribbon. Level with its target it may lie on that lane, but not on the end of a ribbon.
-  private static func cost(of pin: Pin, among obstacles: LabelPlacer.Obstacles, in area: Rect) -> Double {
-    let (room, reach) = (OrientedBox(box(of: pin).inset(by: 1 - air)), box(of: pin).inset(by: -9 * radius))
+  private func cost(of pin: Pin, among obstacles: LabelPlacer.Obstacles, in area: Rect) -> Double {
+    let (radius, air, worthOfLevel) = (Self.radius, Self.air, Self.worthOfLevel)
+    let (room, reach) = (OrientedBox(Self.box(of: pin).inset(by: 1 - air)), Self.box(of: pin).inset(by: -9 * radius))
+    func isLine(_ lane: Rect) -> Bool { axes.across(Point(lane.width, lane.height)) < 2 }
     func bears(_ lane: Rect) -> Bool {
-      abs(lane.center.y - pin.centre.y) < 1
-        && (lane.height < 2 || lane.minX < room.bounds.minX && room.bounds.maxX < lane.maxX)
+      let (offset, length) = (lane.center - pin.centre, axes.along(Point(lane.width, lane.height)))
+      return abs(axes.across(offset)) < 1
+        && (isLine(lane) || abs(axes.along(offset)) < (length - room.bounds.width) / 2)
     }
     let solids = obstacles.solids.near(reach).filter { pin.stem != nil || !bears($0.bounds) }
     let texts = obstacles.texts.near(reach)
     let lines = obstacles.messages.near(reach).map(\.segment) + obstacles.heads.near(reach).map(\.segment)
     let distances = lines.map { $0.distance(to: pin.centre) - radius }
     guard area.inset(by: radius - 4).contains(pin.centre),
-      distances.allSatisfy({ $0 >= (pin.stem == nil ? halo : air + 1) }),
+      distances.allSatisfy({ $0 >= (pin.stem == nil ? Self.halo : air + 1) }),
       !(solids + texts + obstacles.crosses.near(reach)).contains(where: room.overlaps)
     else { return .infinity }
     let crowding = distances.contains { $0 < 3 * air } ? 4.0 : 0
     guard let stem = pin.stem else {
+      let beak = Segment(pin.centre, pin.centre + axes.point(along: 1.9 * radius * pin.facing, across: 0))
+      if texts.contains(where: { $0.isTouched(by: beak) }) { return .infinity }
       let isOnLane = obstacles.solids.near(reach).contains { bears($0.bounds) }
       guard abs(pin.offset) > 33 else { return worthOfLevel + crowding + (isOnLane ? worthOfLevel : 0) }
       // From afar its beak must have nothing else to point at.
-      let way = Segment(pin.centre, pin.centre + Point(pin.offset - 16 * pin.facing, 0))
+      let way = Segment(pin.centre, pin.centre + axes.point(along: pin.offset - 16 * pin.facing, across: 0))
       let between = obstacles.solids.near(way.bounds.inset(by: -1)).filter { !bears($0.bounds) } + texts
       let isClear = !between.contains { $0.isTouched(by: way) }
       return isOnLane && isClear ? 2 * worthOfLevel + abs(pin.offset) : .infinity
     }
     let outer = Segment(stem.start, stem.end.toward(stem.start, by: min(14 / stem.length, 1)))
     let passed = solids.filter { $0.isTouched(by: outer) }
-    guard !texts.contains(where: { $0.grown(by: 1.5).isTouched(by: stem) }), passed.allSatisfy({ $0.bounds.height < 2 })
+    guard !texts.contains(where: { $0.grown(by: 1.5).isTouched(by: stem) }), passed.allSatisfy({ isLine($0.bounds) })
     else { return .infinity }
     let beside = lines.count { line in [0.2, 0.5].contains { line.distance(to: stem.point(at: $0)) < 3 } }
-    return stem.length + 9 * Double(beside) + 60 * Double(passed.count) + crowding + (pin.isLow ? 2 * worthOfLevel : 0)
+    let bars = hasBars && obstacles.crosses.near(stem.bounds).contains { $0.isTouched(by: outer) } ? 1 : 0
+    return stem.length + 9 * Double(beside + bars) + 60 * Double(passed.count) + crowding
+      + (pin.isLow ? 2 * worthOfLevel : 0)
   }
 
   /// A place level with the target is as good as one with a stem of so many pixels; on a lane, of twice as many.
   private static let worthOfLevel = 20.0
 }
 
+extension Panel {
+  /// Draws the panel and the discs of its remarks: as ``Pins``, or else at its edge.
+  ///
+  /// - Parameter drawRow: draws some of the discs at the edge, and returns what they cover.
+  func draw(
+    on canvas: inout Canvas, avoiding boxes: [Rect], with discs: [Discs.Disc], _ page: Page,
+    drawRow: ([Discs.Disc], inout Canvas) -> [Rect]
+  ) {
+    // Words choose their places first, and leave the row to every disc that may then find none.
+    let bare = canvas
+    var trial = canvas
+    let row = drawRow(discs, &trial)
+    draw(on: &canvas, avoiding: boxes + row)
+    var pins = Pins(discs, on: self, avoiding: boxes, on: canvas) { drawRow($0, &trial) }
+    // Where words have taken all room from a disc, it chooses before them.
+    let wishes = Pins(pins.rest, on: self, avoiding: boxes, on: bare) { _ in [] }.boxes
+    if !wishes.isEmpty {
+      var again = bare
+      draw(on: &again, avoiding: boxes + row + wishes)
+      let others = Pins(discs, on: self, avoiding: boxes, on: again) { drawRow($0, &trial) }
+      if others.rest.count < pins.rest.count { (canvas, pins) = (again, others) }
+    }
+    _ = drawRow(pins.rest, &canvas)
+    pins.draw(page, on: &canvas)
+  }
+}
+
 extension DrawnRun {
+  /// Who begins to lead at an instant.
+  func victor(at instant: Instant) -> NodeID? { facts.leaderships.first { $0.stretch.from == instant }?.node }
+
   fileprivate func isCutOrHeal(at instant: Instant) -> Bool {
     facts.cuts.contains { $0.stretch.from == instant || $0.stretch.to == instant }
   }

@@ -29,14 +29,15 @@ struct PlainStrip {
   init(_ plain: Overview, in whole: DrawnRun) {
     let allToAll = plain.unfolded.surplusOfAllToAll
     let mayTear =
-      plain.options.enlargements && CausalChains.apply(to: plain.story) && plain.slant < Self.slants.ofWords
+      plain.options.enlargements && (CausalChains.apply(to: plain.story) || plain.story.mayRearrange)
+      && plain.slant < Self.slants.ofWords
       && plain.arrows.count <= SpaceTimeFigure.mostStoryArrows
     // A few exchanges far apart are better all seen than one of them enlarged.
-    let torn = (mayTear ? plain.torn(between: plain.arrows) : nil).flatMap {
-      $0.slant >= Self.slants.ofWords ? $0 : nil
-    }
+    let shorter = mayTear ? plain.torn(between: plain.arrows) : nil
+    var torn = shorter.flatMap { $0.slant >= Self.slants.ofWords ? $0 : nil }
     let long = plain.options.enlargements && torn == nil ? plain.enlargementOfLongChain : nil
     let busiest = plain.options.enlargements && torn == nil && long == nil ? ZoomWindow.busiest(in: plain) : nil
+    if long == nil, busiest == nil { torn = shorter }
     var overview = (torn ?? plain).shortening(
       plain.arrows.filter { busiest?.contains($0.start) != false && !allToAll.contains($0.message) })
     func enlargement(under overview: Overview) -> ZoomPanel? {

@@ -152,11 +152,19 @@ struct RightFrame {
     let hasClients = style.hasClients && hasClientsAtTop || style.leavesRoomForClients
     // Above the first lane there may be words on an overwritten entry.
     let hasWords = !style.isOverview && story.overwritingOfHeadline.map { $0.node == order.first } ?? false
-    let axes = axes(
+    var axes = axes(
       firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients || hasWords ? 16 : 0)
         + (client == nil ? 0 : ClientLane.height),
       hasClients: style.hasClients)
-    let bottom = (axes.positions.last ?? y) + 30 + (bystanders == nil ? 0 : Bystanders.height)
+    if style.labels == .all, !style.sharesLanes, axes.hasManyLanes, story.showsKeyMessages {
+      let even = Panel(
+        story, axes: axes, style: style, arrows: arrows, area: Rect(center: Point(0, 0), width: 0, height: 0),
+        canvas: canvas)
+      axes = LaneSpacing(of: even).eased ?? axes
+    }
+    // A disc may have to stand below the last lane.
+    let isPinned = axes.hasManyLanes && discs.contains { $0.node ?? story.victor(at: $0.at) == order.last }
+    let bottom = (axes.positions.last ?? y) + (isPinned ? 38 : 30) + (bystanders == nil ? 0 : Bystanders.height)
     for shade in shades {
       let rect = Rect(minX: time.position(shade.from), minY: y + 2, maxX: time.position(shade.to), maxY: bottom)
       canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "enlarged below"), in: .ground)
@@ -178,17 +186,17 @@ struct RightFrame {
       }
     }
     drawNames(axes, on: &canvas)
+    if let witness = style.witness {
+      let lane = axes.across(witness)
+      let band = axes.rect(along: 10, time.end, across: lane - 11, lane + 11)
+      let shade = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
+      canvas.fill(.roundedRect(band, radius: 3), shade, Tag(.panel, style: "witness"), in: .ground)
+    }
     var boxes = (ticks?.draw(on: panel, &canvas) ?? []) + (client?.draw(above: panel, on: &canvas) ?? [])
     if let row = bystanders?.draw(at: bottom - 22, time, story, on: &canvas) { boxes.append(row) }
-    func drawRow(of discs: [Discs.Disc], on canvas: inout Canvas) -> [Rect] {
+    panel.draw(on: &canvas, avoiding: boxes, with: discs, page) { [panel] discs, canvas in
       drawDiscs(panel.atCrosses(discs), y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
     }
-    // Words choose their places first, and leave the row to every disc that may then find none.
-    var trial = canvas
-    panel.draw(on: &canvas, avoiding: boxes + drawRow(of: discs, on: &trial))
-    let pins = Pins(discs, on: panel, avoiding: boxes, on: canvas) { drawRow(of: $0, on: &trial) }
-    _ = drawRow(of: pins.rest, on: &canvas)
-    pins.draw(page, on: &canvas)
     panel.drawAxis(at: bottom, on: &canvas)
     return (panel, bottom + 26)
   }

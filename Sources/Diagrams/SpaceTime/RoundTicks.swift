@@ -108,7 +108,10 @@ struct RoundTicks {
       // Several names would be a line of their own, and "no received" would not be read as one.
       let what =
         ticked.contains(where: \.isAnswer) || Set(ticked.map(\.type)).count > 1 ? "message" : Legend.words(of: ticked)
-      return Page.LegendEntry(words: "\(what) \(look.rawValue) (\(ticked.count))", swatchWidth: 14) { canvas, point in
+      let refused = ticked.count { $0.fate == .lost(.refused) }
+      let fate = refused == 0 ? look.rawValue : refused == ticked.count ? "refused" : "lost or refused"
+      return Page.LegendEntry(words: "\(refused == 0 ? what : "message") \(fate) (\(ticked.count))", swatchWidth: 14) {
+        canvas, point in
         // The side of the lane tells them apart.
         let lane = point + Point(0, look == .received ? 4 : -4)
         canvas.stroke(.line(lane - Point(1, 0), lane + Point(15, 0)), theme.rule, width: 1.6, Tag(.legend), in: .mark)

@@ -20,7 +20,7 @@ struct Sign {
 struct Signs {
   private(set) var marked: [Sign] = []
   private(set) var counted: [Sign] = []
-  /// Those that would only be in the way of another sign of their step; the legend counts them.
+  /// Those that would only be in the way of another sign of their step, or repeat one beside them; the legend counts them.
   private(set) var needless: [Sign] = []
 
   private static let mostInAll = 480
@@ -40,10 +40,11 @@ struct Signs {
     var all =
       Self.ofFacts(story).filter { story.contains($0.at) && lanes.contains($0.node) } + Self.ofVoters(story)
       + Self.ofEvents(story, isOverview: isOverview, hasClients: hasClients)
-    let repeats = story.repeatsOfDissent
+    let (repeats, echoes) = (story.repeatsOfDissent, hasClients ? story.echoedAnswers : [])
     func isNeedless(_ sign: Sign) -> Bool {
       sign.kind == .violation && repeats.contains(sign.step)
         || sign.kind == .decision && story.equivocates(in: sign.step)
+        || sign.kind == .response(succeeded: true) && echoes.contains(sign.source)
     }
     needless = all.filter(isNeedless)
     all.removeAll(where: isNeedless)
@@ -95,7 +96,7 @@ struct Signs {
     var committed: Set<Int> = []
     var decided: Set<LabelID> = []
     let named = story.toldDecisions
-    let answers = Set(story.localEvents.filter { story.showsChains && $1.kind == .response }.map(\.event.step))
+    let answers = story.showsChains ? story.answeringSteps : []
     return story.localEvents.compactMap { index, event -> Sign? in
       func sign(_ kind: MarkLayout.Kind, isFirst: Bool = false) -> Sign {
         Sign(kind: kind, at: event.time, node: event.node, source: index, isFirst: isFirst)
@@ -150,6 +151,35 @@ extension DrawnRun {
       facts.violations.allSatisfy({ $0.rule == facts.violations[0].rule })
     else { return [] }
     return Set(zip(other.nodes, other.hearings).dropFirst().map(NodeStep.init))
+  }
+
+  /// Where three nodes or more give a client the same answer at once: the events of all but those that a remark tells of, or else the first.
+  var echoedAnswers: Set<Int> {
+    guard sparesCrowds, timeline.nodes.count > 4, !hasBurstOfRequests else { return [] }
+    let events = localEvents
+    let answers = events.filter { $1.kind == .response && $1.succeeded }
+    guard answers.count > events.count(where: { $1.kind == .request }) + 1 else { return [] }
+    let choruses = answers.reduce(into: [[(index: Int, event: Event)]]()) { choruses, answer in
+      let last = choruses.last ?? []
+      if let first = last.first?.event, first.label == answer.event.label,
+        answer.event.time - first.time < typicalLatency * 4, !last.contains(where: { $1.node == answer.event.node })
+      {
+        choruses[choruses.count - 1].append(answer)
+      } else {
+        choruses.append([answer])
+      }
+    }
+    return Set(
+      choruses.filter { $0.count > 2 }.flatMap { chorus in
+        let untold = chorus.filter { _, event in !caption.callouts.contains { $0.at == event.time } }
+        return untold.dropFirst(untold.count == chorus.count ? 1 : 0).map(\.index)
+      })
+  }
+
+  /// The steps in which a node gives a client an answer that has a sign.
+  var answeringSteps: Set<NodeStep> {
+    let echoes = echoedAnswers
+    return Set(localEvents.filter { $1.kind == .response && !echoes.contains($0) }.map(\.event.step))
   }
 
   func isMarked(_ milestone: Milestone) -> Bool { dialect.milestones[milestone.rank].isMarked }

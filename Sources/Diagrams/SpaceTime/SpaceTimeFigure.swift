@@ -50,14 +50,15 @@ enum SpaceTimeFigure {
     let overview = Overview(story, options, canvas)
     let mayTrim = options.enlargements && options.annotations.isEmpty
     guard story.showsGist else {
-      guard isStrip(overview) else { return TextureForm(overview).scene(canvas) }
-      let shorter = mayTrim ? story.withoutSilentEnd.map { Overview($0, options, canvas) } : nil
+      let shorter =
+        mayTrim && story.nodes.count > 3 ? story.withoutSilentEnd().map { Overview($0, options, canvas) } : nil
+      guard isStrip(overview) else { return TextureForm(shorter ?? overview, in: story).scene(canvas) }
       return StripForm(shorter.flatMap { isStrip($0) ? $0 : nil } ?? overview, in: story).scene(canvas)
     }
     if let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
     let later = mayTrim ? overview.story.afterFirstElection : nil
     let strip = later.map { Overview($0, options, canvas) } ?? overview
-    guard isStrip(strip) else { return TextureForm(overview).scene(canvas) }
+    guard isStrip(strip) else { return TextureForm(overview, in: story).scene(canvas) }
     return StripForm(gistOf: strip, in: story).scene(canvas)
   }
 

@@ -18,14 +18,16 @@ struct StoryEnds {
         let name = Wording.subject(whole.timeline.name(lead.node))
         return "\(name) \(whole.dialect.words[.lead].one)\(term) from \(lead.stretch.from) on"
       }
-      before = ["\(length): \(leads.joined(separator: ", "))", length]
+      let sent = Wording.count(whole.arrows.count { $0.start < story.from }, "message", digits: true)
+      before = ["\(length): \(leads.isEmpty ? sent : leads.joined(separator: ", "))", length]
     }
     if story.to < whole.to {
       let (length, count) = ("in the next \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
       let messages = "\(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
       let deeds = Self.deeds(after: story.to, in: whole)
-      after =
-        (deeds.isEmpty ? [] : ["\(length): \(deeds.joined(separator: ", "))"]) + ["\(length): \(messages)", length]
+      let isSilent = !whole.arrows.contains { $0.end > story.to }
+      let counted = isSilent ? "no messages in the last \(whole.to - story.to)" : "\(length): \(messages)"
+      after = (deeds.isEmpty ? [] : ["\(length): \(deeds.joined(separator: ", "))"]) + [counted, length]
     }
   }
 

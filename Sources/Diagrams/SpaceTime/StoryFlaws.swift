@@ -51,7 +51,9 @@ enum StoryFlaws {
   /// The pixels by which remarks stand off their instants, and a line more for each tie that is bent.
   private static func displacement(in scene: Scene) -> Double {
     scene.items.reduce(0) { sum, item in
-      guard item.tag.kind == .connector, case .stroke(let path, _) = item.shape, let tie = path.bounds else {
+      guard item.tag.kind == .connector, item.tag.style == nil, case .stroke(let path, _) = item.shape,
+        let tie = path.bounds
+      else {
         return sum
       }
       return sum + (tie.height > 0 ? tie.height + Metrics.noteLeading : 0)

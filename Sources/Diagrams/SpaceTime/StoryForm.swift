@@ -25,11 +25,21 @@ struct StoryForm {
 
   /// Nil when the run is no story: it has too many messages, lanes or folds, or a cut (walls read better when time runs right); it
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
+  /// A ``LongChain`` may be a story where its run is none.
   static func scene(_ whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool) -> Scene? {
     guard whole.arrows.count <= mostBeforeFolding,
       !whole.hasMoreSigns(than: isForced ? mostSigns.forced : mostSigns.usual, hasClients: true)
     else { return nil }
-    let story = whole.showsGist ? whole.withoutPrelude.withoutEpilogue : whole
+    let air = Elapsed(microseconds: whole.typicalLatency.microseconds / 2)
+    let story = whole.showsGist ? whole.withoutPrelude.withoutEpilogue : whole.withoutSilentEnd(air: air) ?? whole
+    if let scene = scene(of: story, in: whole, options, canvas, isForced: isForced) { return scene }
+    guard options.enlargements, options.nodes.isEmpty, let chain = whole.alongLongChain else { return nil }
+    return scene(of: chain, in: whole, options, canvas, isForced: false)
+  }
+
+  private static func scene(
+    of story: DrawnRun, in whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool
+  ) -> Scene? {
     if !isForced {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
       guard story.nodes.count <= SpaceTimeFigure.mostStoryLanes, !isCut, !story.hasBurstOfRequests else { return nil }
@@ -40,9 +50,12 @@ struct StoryForm {
     for way in StoryPlan.ways(for: story, options, hasRemarks: !callouts.isEmpty, isForced: isForced) {
       if let best, best.cost <= way.handicap + StoryFlaws.negligible { break }
       guard let plan = way.plan() else { continue }
+      let told = callouts.filter { !plan.hides($0) }
+      // Among many lanes, how the run begins has no place for a disc to point at.
+      let worthADisc = told.filter { !$0.setsScene || story.nodes.count <= 3 }
       let form = StoryForm(
         story: story, whole: whole, options: options, plan: plan,
-        callouts: plan.grid.hasMargin ? callouts.withoutEchoes : story.numbered(callouts))
+        callouts: plan.grid.hasMargin ? told.withoutEchoes : story.numbered(worthADisc))
       let (scene, panels) = form.scene(canvas)
       guard form.isLabelled(scene, panels) else {
         if !plan.grid.hasMargin || story.nodes.count <= 3 { first = first ?? scene }
@@ -86,7 +99,7 @@ struct StoryForm {
     var canvas = canvas
     let page = Page(options)
     let drawn = Set(plan.columns.flatMap(\.arrows).map(\.message))
-    let spared = story.showsGist ? whole.arrows.filter { !drawn.contains($0.message) } : []
+    let spared = story.showsKeyMessages ? whole.arrows.filter { !drawn.contains($0.message) } : []
     let way =
       (spared.isEmpty ? "" : SpaceTimeFigure.gistReading)
       + (plan.columns.count > 1 ? "Time runs down, and on in the second column." : "Time runs down.")
@@ -105,12 +118,25 @@ struct StoryForm {
     }
     let legend =
       Legend.entries(panels, on: canvas) + Legend.entries(counting: spared, opening: "not drawn", width: options.width)
-    bottom = page.drawLegend(legend + Legend.entry(ofIdleNodesIn: story), from: bottom + 20, on: &canvas)
+    bottom = page.drawLegend(
+      legend + entries(besideChainIn: panels) + Legend.entry(ofIdleNodesIn: story), from: bottom + 20, on: &canvas)
     let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows))
     // The picture is of the whole run, with bands for its ends; its axis is that of the story.
     let scene = SpaceTimeFigure.finish(
       canvas, story, options, height: bottom, account: account, panels: panels, of: whole)
     return (scene, panels)
+  }
+
+  /// The nodes and the signs that the story of a ``LongChain`` leaves out.
+  private func entries(besideChainIn panels: [Panel]) -> [Page.LegendEntry] {
+    guard story.chosen != nil else { return [] }
+    let absent = whole.nodes.filter { !story.nodes.contains($0) }.map { story.timeline.name($0).tamed(to: 12) }
+    let signs = Signs(whole, isOverview: false, hasClients: true).marked.count - panels.flatMap(\.marks).count
+    let parts = [
+      absent.isEmpty ? nil : "without a lane: \(absent.joined(separator: ", "))",
+      signs > 0 ? "\(Wording.count(signs, "more sign", digits: true)) not drawn" : nil,
+    ]
+    return parts.compactMap { $0.map { Page.LegendEntry(words: $0, swatchWidth: -7) { _, _ in } } }
   }
 
   /// Draws names, lanes, axis, and the remarks or their discs; returns the y below them.
@@ -132,10 +158,10 @@ struct StoryForm {
     let left = shift + Double(index) * (width - 10)
     // Where two lanes leave room, what clients ask for gets it.
     let hasClients = story.localEvents.contains { $0.event.kind == .request && $0.event.node == order.first }
-    let room = story.showsGist || story.hasTwoPhases ? roomForClients(canvas) : 0
+    let room = story.showsGist || story.hasTwoPhases || order.count > 3 ? roomForClients(canvas) : 0
     let firstLane = grid.firstLane + left + room + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
     let gap = grid.laneGap - (room + (grid.hasMargin ? 0 : shift)) / Double(max(order.count - 1, 1))
-    let axes = Axes(
+    var axes = Axes(
       orientation: .down, time: time, lanes: order, positions: places(from: firstLane, gap: gap, canvas))
     var style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
@@ -144,33 +170,38 @@ struct StoryForm {
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)
     var panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
+    // Words under the names need their room; and where four all tell all, some line is near an end in any case.
+    let mayEase = voters.allSatisfy { $0 == 0 } && order.count > (column.arrows.count > 16 ? 4 : 3)
+    if mayEase, plan.columns.count == 1, panel.walls.isEmpty, let eased = LaneSpacing(of: panel).eased {
+      let other = Panel(run, axes: eased, style: style, arrows: column.arrows, area: area, canvas: canvas)
+      // Some lanes have moved closer, which must not cost many words.
+      if other.letters(on: canvas) * 6 >= panel.letters(on: canvas) * 5 { (axes, panel) = (eased, other) }
+    }
     if story.showsGist, plan.columns.count == 1, panel.hasMisleadingPill {
       style.terms = .ofCandidates
       panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
     }
     drawNames(of: run, axes, top, on: &canvas)
-    let own = callouts.enumerated().filter {
-      $0.element.at >= run.from && ($0.element.at < run.to || run.to == story.to)
+    let own = Discs.each(of: grid.hasMargin ? [] : callouts).filter {
+      $0.at >= run.from && ($0.at < run.to || run.to == story.to)
     }
     let x = grid.columns == 1 ? options.width - 28 : lastLane + 28
     let notes = grid.hasMargin ? sideNotes(callouts, panel, page, x: lastLane + Metrics.downNotesGap, canvas) : []
-    let discs = grid.hasMargin ? [] : discPlaces(own.map(\.element), panel)
     let phases = Phases(of: run)?.draw(from: Metrics.downAxis + left + 4, time, .down, on: &canvas) ?? []
-    panel.draw(
-      on: &canvas,
-      avoiding: phases + notes.flatMap(\.ties)
-        + zip(own, discs).flatMap { boxes(ofDiscAt: Point(x, $1), of: panel.place(of: $0.element)) })
+    var lowest = 0.0
+    panel.draw(on: &canvas, avoiding: phases + notes.flatMap(\.ties), with: own, page) { [panel] discs, canvas in
+      let boxes = drawDiscs(discs, at: x, beside: panel, page, on: &canvas)
+      lowest = boxes.map(\.center.y).max() ?? 0
+      return boxes
+    }
     panel.drawAxis(at: Metrics.downAxis + left, on: &canvas)
     draw(notes, page, on: &canvas)
-    for ((number, callout), y) in zip(own, discs) {
-      drawDisc(number + 1, at: Point(x, y), of: panel.place(of: callout), page, on: &canvas)
-    }
     let end = ends.draw(at: panel, isFirst: index == 0, isLast: index == plan.columns.count - 1, on: &canvas)
     // Several discs at the end of the run reach below its last instant.
-    return (panel, max(end, notes.last?.bottom ?? 0, (discs.last ?? 0) - 2))
+    return (panel, max(end, notes.last?.bottom ?? 0, lowest - 2))
   }
 
-  /// What the first lane of a gist or a transaction moves to the right, so that the words of its clients have room beside the axis.
+  /// What the first of many lanes, or that of a transaction, moves to the right, so that the words of its clients have room beside the axis.
   private func roomForClients(_ canvas: Canvas) -> Double {
     let asked = story.localEvents.map(\.event).filter { $0.kind == .request && $0.node == plan.order.first }
     let widths = asked.map { canvas.width(story.timeline.text($0.label), size: Metrics.labelSize, weight: .semibold) }
@@ -206,7 +237,8 @@ struct StoryForm {
   private func drawNames(of run: DrawnRun, _ axes: Axes, _ top: Double, on canvas: inout Canvas) {
     let names = axes.lanes.map { story.timeline.name($0) }
     let edge = min(axes.positions[0], options.width - axes.positions[axes.positions.count - 1])
-    let room = min(axes.positions.count > 1 ? axes.positions[1] - axes.positions[0] - 12 : 200, 2 * (edge - 8))
+    let closest = zip(axes.positions, axes.positions.dropFirst()).map { $1 - $0 }.min()
+    let room = min(closest.map { $0 - 12 } ?? 200, 2 * (edge - 8))
     let shown = canvas.clipped(apart: names, size: Metrics.laneNameSize, width: room)
     for (index, (node, x)) in zip(axes.lanes, axes.positions).enumerated() {
       let name = names[index]
@@ -293,30 +325,33 @@ struct StoryForm {
     }
   }
 
-  /// The y of each disc: at its instant, or below the one before.
-  private func discPlaces(_ callouts: [Callout], _ panel: Panel) -> [Double] {
-    callouts.reduce(into: []) { places, callout in
-      places.append(max(panel.place(of: callout), (places.last ?? -.infinity) + 21))
+  /// Discs in a column, each at its instant, or below the one before and tied to its instant. Returns what labels keep off.
+  private func drawDiscs(
+    _ discs: [Discs.Disc], at x: Double, beside panel: Panel, _ page: Page, on canvas: inout Canvas
+  ) -> [Rect] {
+    var (boxes, y) = ([Rect](), -Double.infinity)
+    for disc in discs {
+      let anchor = panel.place(of: callouts[disc.first - 1])
+      y = max(anchor, y + 21)
+      if y > anchor + 0.5 {
+        let tie = Segment(Point(x - 20, anchor), Point(x - Metrics.calloutRadius, y))
+        canvas.stroke(.line(tie.start, tie.end), canvas.theme.rule, width: 1, Tag(.connector), in: .lane)
+        boxes.append(tie.bounds.inset(by: -1))
+      }
+      page.drawDisc(disc.first, at: Point(x, y), on: &canvas)
+      boxes.append(Rect(center: Point(x, y), width: 2 * Metrics.calloutRadius, height: 2 * Metrics.calloutRadius))
     }
+    return boxes
   }
+}
 
-  /// What labels keep off: the disc, and its tie to `anchor`, the y of its instant.
-  private func boxes(ofDiscAt centre: Point, of anchor: Double) -> [Rect] {
-    let size = 2 * Metrics.calloutRadius
-    return [Rect(center: centre, width: size, height: size)]
-      + (tie(centre, anchor).map { [$0.bounds.inset(by: -1)] } ?? [])
-  }
-
-  /// Nil for a disc that stands at its instant.
-  private func tie(_ centre: Point, _ anchor: Double) -> Segment? {
-    centre.y > anchor + 0.5
-      ? Segment(Point(centre.x - 20, anchor), Point(centre.x - Metrics.calloutRadius, centre.y)) : nil
-  }
-
-  private func drawDisc(_ number: Int, at centre: Point, of anchor: Double, _ page: Page, on canvas: inout Canvas) {
-    if let tie = tie(centre, anchor) {
-      canvas.stroke(.line(tie.start, tie.end), canvas.theme.rule, width: 1, Tag(.connector), in: .lane)
+extension Panel {
+  /// How many letters of labels find room.
+  fileprivate func letters(on canvas: Canvas) -> Int {
+    var trial = canvas
+    _ = drawLabels(on: &trial, avoiding: [])
+    return trial.items.reduce(0) { sum, item in
+      if case .text(let text) = item.shape, item.tag.kind == .label { sum + text.string.count } else { sum }
     }
-    page.drawDisc(number, at: centre, on: &canvas)
   }
 }

@@ -80,7 +80,7 @@ struct StoryPlan {
     }
     let given = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     let orders = story.showsGist ? gists(of: story, given, isFixed: !options.nodes.isEmpty) : []
-    let all = orders.first?.folding ?? Folding(story, minimumRepeats: 1)
+    let all = orders.first?.folding ?? story.chosen.map(Folding.init(gist:)) ?? Folding(story, minimumRepeats: 1)
     guard
       let order = orders.first?.order ?? order(for: all.arrows, in: story, given)
         ?? (isForced || !options.enlargements ? given : nil)
@@ -93,11 +93,11 @@ struct StoryPlan {
         return StoryPlan(story, folding, grid, order, leastTilt: tilt, takesAnyHeight: tilt < tilts.least)
       }
     }
-    let spare = story.showsGist ? nil : Folding(story, minimumRepeats: 3)
+    let spare = story.showsKeyMessages ? nil : Folding(story, minimumRepeats: 3)
     var ways = spare.flatMap { $0.arrows.count <= few ? [way($0, single[0])] : nil } ?? []
-    guard all.arrows.count <= (isForced ? SpaceTimeFigure.mostArrows : SpaceTimeFigure.mostStoryArrows) else {
-      return ways
-    }
+    // A long duel among many is a thicket, and has a strip of its own.
+    let most = story.isDuel && story.showsGist && order.count > 5 ? 2 * few : SpaceTimeFigure.mostStoryArrows
+    guard all.arrows.count <= (isForced ? SpaceTimeFigure.mostArrows : most) else { return ways }
     if story.showsGist, !all.arrows.isEmpty {
       ways = single.flatMap { self.ways(for: story, orders, $0, hasRemarks: hasRemarks) }.sorted {
         $0.handicap < $1.handicap
@@ -110,14 +110,21 @@ struct StoryPlan {
 
   /// The lanes of a story without a gist; nil where its lines are a tangle even so, and a strip can do with the key messages.
   private static func order(for arrows: [Arrow], in story: DrawnRun, _ given: [NodeID]) -> [NodeID]? {
+    if story.chosen != nil, !story.facts.hasGroups {
+      return LaneOrder.choices(for: story, given, arrows: arrows, votes: .init(merging: 10), isEven: true)[0].order
+    }
     guard story.mayRearrange || CausalChains.apply(to: story), arrows.count <= SpaceTimeFigure.mostStoryArrows,
-      Knots(on: given, of: story).areMany(among: arrows, each: 0)
+      given.count > 4 || Knots(on: given, of: story).areMany(among: arrows, each: 0)
     else { return given }
-    let other = story.mayRearrange ? LaneOrder.choices(for: story, given, arrows: arrows, isEven: true)[0].order : given
+    let costs = LaneOrder.VoteCosts(crossing: 2, ribbon: 2)
+    let other =
+      story.mayRearrange
+      ? LaneOrder.choices(for: story, given, arrows: arrows, votes: costs, isEven: true)[0].order : given
     let order = other.shortens(arrows, against: given) ? other : given
     // Four nodes that all tell all twice are the picture of the textbooks.
     if order.count == 4, arrows.count <= 30 { return order }
-    let isTangle = Knots(on: order, of: story).areMany(among: arrows, each: order.count > 4 ? 1 : 2.5)
+    let isTangle = Knots(on: order, of: story).areMany(
+      among: arrows, each: order.count > 5 ? 0.5 : order.count > 4 ? 1 : 2.5)
     return isTangle && CausalChains.apply(to: story) ? nil : order
   }
 
@@ -132,7 +139,7 @@ struct StoryPlan {
       return isFixed ? [(given, 0)] : LaneOrder.choices(for: story, given, arrows: arrows, votes: voteCosts)
     }
     var (spared, choices) = (Set<Arrow>(), orders(without: []))
-    let idle = story.nodes.count > 5 ? idleRequests(among: arrows, in: story) : []
+    let idle = story.nodes.count > 5 || arrows.count > 2 * few ? idleRequests(among: arrows, in: story) : []
     let knots = idle.isEmpty ? 0 : LaneOrder.knots(of: arrows, in: story, choices[0].order)
     if knots > 0 {
       // A node whose request is spared seems not to be asked: that has to be worth more than one crossing.
@@ -163,8 +170,11 @@ struct StoryPlan {
     }
     let answered = asks.filter { ask in arrows.contains { $0.source == ask.target && $0.start == ask.end } }
     let candidacies = story.facts.elections.flatMap(\.candidacies)
+    // In a long duel, the first to arrive speaks for a broadcast that comes to nothing.
+    let isLong = arrows.count > 2 * few
     return Set(asks).subtracting(answered).filter { ask in
-      answered.contains { $0.source == ask.source && $0.start == ask.start }
+      (answered.contains { $0.departure == ask.departure }
+        || isLong && asks.contains { $0.departure == ask.departure && $0.end < ask.end })
         && !story.deposes(ask)
         && !candidacies.contains { $0.node == ask.target && $0.end == ask.end }
     }
@@ -237,6 +247,15 @@ struct StoryPlan {
     return plan
   }
 
+  /// Whether a remark tells of a refusal that is not drawn and changes no lane: it would point at nothing.
+  func hides(_ callout: Callout) -> Bool {
+    guard let run = columns.first(where: { $0.run.contains(callout.at) })?.run, run.showsGist,
+      callout.at != run.caption.focus,
+      let refusal = run.arrows.first(where: { $0.messageClass == .no && $0.end == callout.at })
+    else { return false }
+    return !columns.contains { $0.arrows.contains(refusal) } && !run.drawnInstants.contains(callout.at)
+  }
+
   /// The pixels that a usual latency takes.
   var fall: Double { Double(columns[0].run.typicalLatency.microseconds) * scale }
 
@@ -253,6 +272,10 @@ struct StoryPlan {
     let most = folding.arrows.count <= Self.few ? ofFew : Self.tilts.most
     var scale = story.showsGist ? scale(at: grid.tilt) : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
     if grid.hasMargin, !story.showsGist { scale = Self.stretched(scale, besideRemarksOf: whole) }
+    if !story.showsGist, story.timeline.nodes.count > 3, folding.arrows.count <= Self.few {
+      scale = max(
+        scale, Self.roomy(whole, upTo: usual * (grid.laneGap < 90 ? Self.mostStretch.close : Self.mostStretch.wide)))
+    }
     let bands = (story.from > .zero ? 1 : 0) + (story.to < story.facts.end ? 1 : 0)
     let mostFolds = story.showsGist && !takesAnyHeight ? Self.mostFolds.gist - bands : Self.mostFolds.all
     while true {
@@ -274,7 +297,7 @@ struct StoryPlan {
   private static func column(_ run: DrawnRun, _ folding: Folding) -> Column {
     let arrows = folding.arrows.filter { $0.end >= run.from && $0.start <= run.to }
     // No remark points into a fold.
-    var anchors = run.drawnInstants + run.caption.callouts.map(\.at)
+    var anchors = (run.showsChains ? run.instantsOfChain : run.drawnInstants) + run.caption.callouts.map(\.at)
     for arrow in arrows {
       anchors.append(arrow.start)
       if arrow.fate != .onItsWay { anchors.append(arrow.end) }
@@ -289,13 +312,15 @@ struct StoryPlan {
     // After the gist only rounds are worth a fold.
     let isOver = run.showsGist && !run.arrows.contains { $0.messageClass == .append && $0.start > lastAnchor }
     // However steep a gist or a transaction is, a pause of a round trip is not worth a tear.
-    let isSparse = run.showsGist || run.hasTwoPhases
+    let isSparse = run.showsKeyMessages || run.hasTwoPhases
     let breaths = zip(anchors, anchors.dropFirst()).filter { isSparse && $1 - $0 < run.typicalLatency * 2 }
     let time = TimeMap.Plan(
       from: run.from, to: run.to, anchors: anchors,
       flights: arrows.map { ($0.start, min($0.end, run.to)) } + run.doubts + breaths.map { ($0, $1) },
       repeats: folding.repeats.map { ($0.from, $0.to, $0.words(atEnd: $0.from >= lastAnchor)) },
-      margin: margin, foldLength: Metrics.downFold, threshold: run.showsGist ? 130 : 60,
+      margin: margin, foldLength: Metrics.downFold,
+      // Many messages need the room of short pauses too.
+      threshold: run.showsGist ? 130 : folding.arrows.count > 36 ? 60 : 100,
       // Steps without events are as long as others.
       maximumFolds: run.facts.header.isOrder ? 0 : 40,
       shortestTail: Elapsed(microseconds: (run.to - run.from).microseconds / (isOver ? 1 : 5)))
@@ -325,6 +350,16 @@ struct StoryPlan {
     let wanted = Double(min(column.run.caption.callouts.count, 5)) * 44
     let scales = stride(from: 1.0, through: 3, by: 0.25).map { scale * $0 }
     return scales.first { TimeMap(column.time, scale: $0, start: 0).end >= wanted } ?? 3 * scale
+  }
+
+  /// How much steeper than usual a few messages may be: about 45° between close lanes, and 28° where words have room along them.
+  private static let mostStretch = (close: 2.2, wide: 1.2)
+
+  /// The largest scale, up to `most`, at which a usual latency takes no more than its words need and the plot is of usual height.
+  private static func roomy(_ column: Column, upTo most: Double) -> Double {
+    let wanted = min(70 / Double(max(column.run.typicalLatency.microseconds, 1)), most)
+    let scales = stride(from: 1.0, to: 0.4, by: -0.06).map { wanted * $0 }
+    return scales.first { TimeMap(column.time, scale: $0, start: 0).end <= usualHeight } ?? 0
   }
 
   /// Microseconds per pixel across, of the median message.

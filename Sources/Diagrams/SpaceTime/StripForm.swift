@@ -50,7 +50,8 @@ struct StripForm {
   func scene(_ canvas: Canvas) -> Scene {
     if let alone { return alone.scene(canvas) }
     var canvas = canvas
-    let (top, rows) = overview.drawHead(reading: reading, on: &canvas)
+    let witness = story.showsChains && !leftOut.isEmpty ? CausalChains(in: overview.unfolded).witness : nil
+    let (top, rows) = overview.drawHead(reading: reading(from: witness), on: &canvas)
     let parts = zooms.map { $0.parts(under: overview.time) }
     let discs = Discs(overview.remarks, enlarged: zooms)
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
@@ -68,6 +69,7 @@ struct StripForm {
     (style.terms, style.leftToEnlargement) = (
       terms, zooms.first?.abdication.flatMap { $0.hasNextRequest ? $0.window : nil }
     )
+    style.witness = witness
     style.measuredBelow = story.toldTimeouts.filter { timeout in zooms.contains { $0.has(timeout) } }
     let (panel, bottom) = frame.drawPanel(
       style, lines, discs.above, from: rows, shades: parts.flatMap(\.self), ticks: ticks, overview.page, on: &canvas)
@@ -83,10 +85,9 @@ struct StripForm {
   }
 
   /// For the subtitle: that there are key messages only, and from whose place they are seen.
-  private var reading: String {
+  private func reading(from witness: NodeID?) -> String {
     guard story.showsKeyMessages, !leftOut.isEmpty else { return "" }
-    let name = (story.showsChains ? CausalChains(in: overview.unfolded).witness : nil).map(story.timeline.name)
-    guard let name, name.count <= 12 else { return SpaceTimeFigure.gistReading }
+    guard let name = witness.map(story.timeline.name), name.count <= 12 else { return SpaceTimeFigure.gistReading }
     return "Key messages only, mainly what \(Wording.subject(name)) hears. "
   }
 

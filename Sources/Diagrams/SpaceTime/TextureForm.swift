@@ -9,6 +9,8 @@ import Timelines
 struct TextureForm {
   private let overview: Overview
   @Boxed private var story: DrawnRun
+  /// With the silence at its end.
+  @Boxed private var whole: DrawnRun
   private let frame: RightFrame
   private let bars: TrafficBars
   /// Messages that are drawn one by one.
@@ -27,7 +29,7 @@ struct TextureForm {
   private static let roomForClients = 16.0
   private static let mostEnlargedLanes = 9
 
-  init(_ plain: Overview) {
+  init(_ plain: Overview, in whole: DrawnRun) {
     let story = plain.story
     let isFlapping = story.hasFlappingLinks
     let mayEnlarge = plain.options.enlargements && plain.order.count <= Self.mostEnlargedLanes
@@ -42,9 +44,11 @@ struct TextureForm {
     let hasPassage = mayEnlarge && story.showsGist && (isFlapping && !isEnlarged || isShort)
     let arranged = hasPassage ? EnlargedGist(Gist(of: story), in: plain) : nil
     let fewer = arranged == nil && !isEnlarged ? plain.withFewFollowers : nil
-    let (overview, election) = (arranged?.overview ?? fewer?.0 ?? plain, arranged?.zooms)
+    let chained = isEnlarged && arranged == nil ? ZoomWindow.ofChains(in: plain) : nil
+    let loosened = chained.flatMap(plain.enlargement).map { plain.loosening($0.arrows) }
+    let (overview, election) = (arranged?.overview ?? fewer?.0 ?? loosened ?? plain, arranged?.zooms)
     let bystanders = arranged?.bystanders ?? fewer?.1
-    self.story = story
+    (self.story, self.whole) = (story, whole)
     let crowd = Double(max(0, overview.order.count - (bystanders?.nodes.count ?? 0) - 5))
     let gap = story.showsGist ? max(44, (election == nil ? 60 : 50) - 4 * crowd) : max(36, 52 - 4 * crowd)
     frame = overview.frame(gap: gap, bystanders: bystanders)
@@ -53,9 +57,7 @@ struct TextureForm {
       lanes.contains($0.source) && lanes.contains($0.target)
     }
     bars = TrafficBars(story, on: frame.order, overview.time, besides: rare)
-    let windows =
-      isEnlarged && election == nil
-      ? ZoomWindow.ofChains(in: overview).map { [$0] } ?? ZoomWindow.busiestInLongRun(overview) : []
+    let windows = isEnlarged && election == nil ? chained.map { [$0] } ?? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
       election
       ?? (mayEnlarge && story.showsGist && !isEnlarged ? overview.enlargementOfBunch : nil).map { [$0] }
@@ -73,7 +75,7 @@ struct TextureForm {
   private static func rare(in overview: Overview) -> [Arrow] {
     guard overview.story.countsByClass[Int(MessageClass.ask.rawValue)] > 0 else { return [] }
     let asks = overview.arrows.filter { $0.messageClass == .ask }
-    if overview.story.showsGist { return requestsOfElections(among: asks, overview.story) }
+    if overview.story.showsGist { return requestsOfElections(among: asks, overview.story, overview.time) }
     var counts: [String: Int] = [:]
     for arrow in asks { counts[arrow.type, default: 0] += 1 }
     let rare = asks.filter { counts[$0.type, default: 0] <= overview.arrows.count / 20 }
@@ -81,7 +83,7 @@ struct TextureForm {
   }
 
   /// The requests that arrive of one candidate in each election after the prelude: the winner, or else the first. None of many elections.
-  private static func requestsOfElections(among asks: [Arrow], _ story: DrawnRun) -> [Arrow] {
+  private static func requestsOfElections(among asks: [Arrow], _ story: DrawnRun, _ time: TimeMap) -> [Arrow] {
     let prelude = story.endOfPrelude ?? .zero
     let stands = story.facts.elections.filter { $0.start >= prelude }.compactMap { election in
       election.candidacies.first { if case .won(let winner, _) = election.outcome { $0.node == winner } else { true } }
@@ -90,7 +92,11 @@ struct TextureForm {
     let isWhole = story.facts.cuts.allSatisfy { Set($0.sides.joined()).count == story.nodes.count }
     let most = story.hasFlappingLinks ? mostTakeoversWithArrows : isWhole ? mostElectionsWithArrows : 0
     guard stands.count <= most else { return [] }
-    return asks.filter { ask in !ask.isLost && stands.contains { $0.node == ask.source && $0.start == ask.start } }
+    // Two that follow closely would be one column of heads.
+    let apart = stands.filter { one in
+      !stands.contains { $0.start > one.start && time.position($0.start) - time.position(one.start) < 10 }
+    }
+    return asks.filter { ask in !ask.isLost && apart.contains { $0.node == ask.source && $0.start == ask.start } }
   }
 
   func scene(_ canvas: Canvas) -> Scene {
@@ -100,10 +106,14 @@ struct TextureForm {
       on: &canvas)
     let discs = Discs(overview.remarks, enlarged: zooms)
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
+    style.leftToEnlargement = crowdedWindow
     if style.hasClients { style.skyline = skyline }
+    // Where all lanes have bars of about one height, they stand evenly.
+    let tallest = bars.reaches.map(\.before).max() ?? 0
     let reaches = zip(frame.order, bars.reaches).map { node, reach in
       (
-        before: reach.before + (style.skyline[node] == nil ? 0 : Self.roomForClients),
+        before: (!story.showsGist && 2 * reach.before > tallest ? tallest : reach.before)
+          + (style.skyline[node] == nil ? 0 : Self.roomForClients),
         behind: reach.behind + wordRoom(node)
       )
     }
@@ -116,21 +126,33 @@ struct TextureForm {
     if story.showsGist { style.terms = story.facts.elections.count <= Self.mostElections ? .none : .ofCandidates }
     let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom - 2)
     let panel = Panel(frame.story, axes: axes, style: style, arrows: rare, area: area, canvas: canvas)
-    var boxes = bars.draw(on: panel, &canvas) + frame.drawDiscs(discs.above, y: y + 12, overview.page, on: &canvas)
+    var boxes = bars.draw(on: panel, &canvas)
     if let row = frame.bystanders?.draw(at: bottom - 18, frame.time, story, on: &canvas) { boxes.append(row) }
     frame.drawNames(axes, on: &canvas)
-    panel.draw(on: &canvas, avoiding: boxes)
+    panel.draw(on: &canvas, avoiding: boxes, with: discs.above, overview.page) { discs, canvas in
+      frame.drawDiscs(discs, y: y + 12, overview.page, on: &canvas)
+    }
     if style.terms == .none { drawOrigins(axes, on: &canvas) }
     panel.drawAxis(at: bottom, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom, on: &canvas)
     let (enlarged, end) = ZoomPanel.draw(
       zooms, under: frame, discs.inside, from: bottom + 26, overview.page, on: &canvas)
     let panels = [panel] + enlarged
+    let silence = Legend.entry(
+      counting: [], besides: story.to < whole.to ? ["the silent end"] : [], opening: "not drawn")
     let height = overview.drawFoot(
       panels, votes: votes,
-      own: (bars.legend(canvas.theme), bars.leftOut), from: end, on: &canvas)
+      own: (bars.legend(canvas.theme), bars.leftOut + silence), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
-      canvas, story, overview.options, height: height, account: account(panels), panels: panels)
+      canvas, story, overview.options, height: height, account: account(panels), panels: panels, of: whole)
+  }
+
+  /// What an enlargement has on all lanes and untorn, where that is too narrow here for signs beside pills and bars.
+  private var crowdedWindow: ZoomWindow? {
+    guard let zoom = zooms.first, zoom.part.showsChains, zoom.frame.order == frame.order, zoom.frame.time.folds.isEmpty,
+      frame.time.position(zoom.shown.to) - frame.time.position(zoom.shown.from) < 120
+    else { return nil }
+    return ZoomWindow(from: zoom.shown.from, to: zoom.shown.to)
   }
 
   /// The bars of the lanes to which clients come.

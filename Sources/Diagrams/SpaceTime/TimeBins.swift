@@ -10,9 +10,10 @@ struct TimeBins {
   private let numbers: [Range<Int>]
 
   /// - Parameter rhythm: of what is counted. A bar is made as long, up to a dozen pixels, so that not every other one is empty.
-  init(_ story: DrawnRun, _ time: TimeMap, rhythm: Elapsed? = nil) {
+  /// - Parameter width: the least of a bar, in pixels.
+  init(_ story: DrawnRun, _ time: TimeMap, rhythm: Elapsed? = nil, width: Double = 5) {
     let beat = Double(rhythm?.microseconds ?? 0) * time.scale * 0.98
-    var bin = TickStep.fitting(scale: time.scale, spacing: (5...12).contains(beat) ? beat : 5).microseconds
+    var bin = TickStep.fitting(scale: time.scale, spacing: (5...12).contains(beat) ? beat : width).microseconds
     // Two and a half rounds in a bar would be a saw.
     if story.showsGist, let period = rhythm?.microseconds, bin < 4 * period, !bin.isMultiple(of: period) {
       let longer = TickStep.fitting(scale: time.scale, spacing: Double(bin) * time.scale * 1.5).microseconds

@@ -89,7 +89,7 @@ struct TimeMap {
   }
 
   /// The time that a fold really hides: windows reach a little beyond the last event before it.
-  private func hidden(_ fold: Fold) -> (from: Instant, to: Instant) {
+  func hidden(_ fold: Fold) -> (from: Instant, to: Instant) {
     let before = windows.last { $0.end <= fold.start + 0.01 }?.to ?? fold.from
     let after = windows.first { $0.start >= fold.end - 0.01 }?.from ?? fold.to
     return (before, after)

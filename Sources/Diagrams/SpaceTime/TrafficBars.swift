@@ -37,7 +37,11 @@ struct TrafficBars {
   /// A gist has bars for what leaders send, as followers hear it or cuts stop it. Replies would say the same again, and dwarf it; that a node is down,
   /// its lane says; and beside a cut, a steady loss by chance would be specks all over.
   init(_ story: DrawnRun, on order: [NodeID], _ time: TimeMap, besides drawn: [Arrow]) {
-    bins = TimeBins(story, time, rhythm: story.heartbeatPeriod)
+    // Where all tell all, one message or two in a bar would be noise.
+    let isSparse =
+      story.sparesCrowds && !story.facts.hasRoles
+      && Double(story.arrows.count / order.count) < 0.3 * (time.end - time.start)
+    bins = TimeBins(story, time, rhythm: story.heartbeatPeriod, width: isSparse ? 9 : 5)
     let zeros = Array(repeating: 0, count: bins.count)
     lanes = order.map { _ in Counts(received: zeros, lost: zeros) }
     let rows = story.timeline.nodeIDs.map { order.firstIndex(of: $0) }
@@ -82,7 +86,8 @@ struct TrafficBars {
     }
     most = (lanes.flatMap(\.received).max() ?? 0, lanes.flatMap(\.lost).max() ?? 0)
     let limits = sparesReplies ? Self.limits.gist : Self.limits.usual
-    let tallest = order.count <= Self.fewLanes || sparesReplies ? limits.rise : limits.rise / 2
+    let isLow = !sparesReplies && (order.count > Self.fewLanes || isSparse && order.count > 5)
+    let tallest = isLow ? limits.rise / 2 : limits.rise
     let (above, below) = (tallest / Double(max(most.received, 1)), limits.fall / Double(max(most.lost, 1)))
     unit = (sparesReplies ? above : min(above, below), min(above, below))
   }

@@ -12,6 +12,8 @@ struct ZoomPanel {
   /// What is not drawn: "routine replies".
   private var omitted: [String]
   private(set) var abdication: Abdication?
+  /// The node from whose place its key messages are seen.
+  var witness: NodeID?
 
   private static let mostSigns = 250
   private static let mostVotes = 20
@@ -207,7 +209,8 @@ struct ZoomPanel {
         labelsWithTerm: true,
         hasClients: !zoom.part.hasBurstOfRequests, tearsFrom: rows > top ? top : nil,
         leavesRoomForClients: zooms.contains { !$0.part.hasBurstOfRequests && $0.frame.hasClientsAtTop },
-        axisName: index == 0 ? nil : "enlargement \(index + 1)",
+        witness: zoom.witness,
+        sharesLanes: zooms.count > 1, axisName: index == 0 ? nil : "enlargement \(index + 1)",
         terms: zoom.terms, abdication: zoom.abdication)
       let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: rows, page, on: &canvas)
       panels.append(drawn.0)
@@ -272,6 +275,7 @@ struct ZoomPanel {
       enlargement(of: overview)
       + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && frame.time.end - frame.time.start > 210
         ? ", key messages only" : "")
+      + (witness.map { ", mainly what \(Wording.subject(part.timeline.name($0).tamed(to: 12))) hears" } ?? "")
       + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
     guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }
     return "\(words); stamps: \(unit)"

@@ -7,8 +7,9 @@ extension ZoomWindow {
   static func ofChains(in overview: Overview) -> ZoomWindow? {
     let story = overview.story
     guard CausalChains.apply(to: story) else { return nil }
-    let longest = story.typicalLatency * CausalChains.reach
-    let tales = story.told.compactMap { tale(of: $0, in: story) }
+    // Where coins are tossed one round is like the other, and the last one and a half stand for all.
+    let longest = story.typicalLatency * (story.tosses.isEmpty ? CausalChains.reach : 3)
+    let tales = story.told.compactMap { tale(of: $0, in: story, reach: longest) }
     var best: (score: Int, window: ZoomWindow)?
     for first in tales.indices {
       var (window, arrows, weight) = (tales[first].window, Set<Arrow>(), 0)
@@ -23,7 +24,9 @@ extension ZoomWindow {
         if arrows.count > 2, score > best?.score ?? 0 { best = (score, window) }
       }
     }
-    guard let window = best?.window.withAir(in: story), story.caption.focus.map(window.contains) != false else {
+    guard let window = best?.window.withAir(in: story, isTight: !story.tosses.isEmpty),
+      story.caption.focus.map(window.contains) != false
+    else {
       return nil
     }
     return (1...mostMessages).contains(overview.enlargement(of: window)?.arrows.count ?? 0) ? window : nil
@@ -31,10 +34,12 @@ extension ZoomWindow {
 
   /// With the remarks right beside it, the changes right before it, and half a latency on either side. In less than four latencies, lines would run along the
   /// lanes that they pass.
-  private func withAir(in story: DrawnRun) -> ZoomWindow {
+  ///
+  /// - Parameter isTight: whether what lies before it would make it too long.
+  private func withAir(in story: DrawnRun, isTight: Bool) -> ZoomWindow {
     let latency = story.typicalLatency
     let near = (story.told.map(\.at) + story.changes.filter { story.from < $0 && $0 < from }).filter {
-      from - latency * 2 < $0 && $0 < to + latency
+      from - latency * (isTight ? 0 : 2) < $0 && $0 < to + latency
     }
     let (first, last) = (near.reduce(from, min), near.reduce(to, max))
     let air = Elapsed(microseconds: max(latency * 4 - (last - first), latency).microseconds / 2)
@@ -42,11 +47,11 @@ extension ZoomWindow {
   }
 
   /// The messages before and after a remark that belong to it, and their time; nil where there are none.
-  private static func tale(of callout: Callout, in story: DrawnRun) -> (
+  private static func tale(of callout: Callout, in story: DrawnRun, reach: Elapsed) -> (
     window: ZoomWindow, arrows: [Arrow], weight: Int
   )? {
     let around = ZoomWindow(
-      from: max(callout.at - story.typicalLatency * CausalChains.reach, story.from),
+      from: max(callout.at - reach, story.from),
       to: min(callout.at + story.typicalLatency * 3, story.to))
     guard story.sends(during: around) <= 2 * SpaceTimeFigure.mostArrows else { return nil }
     let chains = CausalChains(in: story.part(from: around.from, to: around.to))

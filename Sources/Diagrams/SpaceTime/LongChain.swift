@@ -1,0 +1,88 @@
+import Facts
+import Telling
+import Timelines
+
+/// The chain of what the headline is about, where timers or hearsay draw that out: a few messages far apart, in a run without leaders.
+struct LongChain {
+  /// In order of sending.
+  let lines: [Arrow]
+  /// Of its messages, timeouts and remarks.
+  let instants: [Instant]
+  /// Those who have a part in it.
+  let nodes: Set<NodeID>
+  let window: ZoomWindow
+
+  /// Nil where there is none such.
+  ///
+  /// - Parameter hasAllRemarks: whether those that lie off the chain belong to it too, with their own messages if these are few.
+  init?(in story: DrawnRun, hasAllRemarks: Bool) {
+    guard CausalChains.apply(to: story), !story.facts.hasRoles, story.arrows.count <= 2 * SpaceTimeFigure.mostArrows
+    else { return nil }
+    let chains = CausalChains(in: story)
+    let told = chains.toldSteps
+    guard let goal = told.first else { return nil }
+    var (steps, lines) = ([goal], chains.chain(to: goal))
+    // Remarks on the steps of the chain bring their own chains, and so do those on timeouts that the same step sets off.
+    for step in told.dropFirst() {
+      let own = chains.chain(to: step)
+      let isOnChain = lines.contains { $0.departure == step }
+      let isSibling =
+        !story.timeouts(before: step).isEmpty
+        && own.contains { one in lines.contains { $0.departure == one.departure } }
+      if isOnChain || isSibling || hasAllRemarks && own.count <= 3 {
+        (steps, lines) = (steps + [step], lines + own.filter { !lines.contains($0) })
+      }
+    }
+    let timeouts = steps.flatMap(story.timeouts(before:))
+    let sequel = chains.sequel(of: goal).filter { arrow in told.contains(arrow.arrival) }
+    lines = (lines + sequel.filter { !lines.contains($0) }).inOrderOfSending
+    let own =
+      lines.flatMap { [$0.start, $0.end] } + timeouts.flatMap { [$0.setting.at, $0.expiry.at] } + steps.map(\.at)
+    guard (2...CausalChains.crowd).contains(lines.count), let first = own.min(), let last = own.max(),
+      last - first > story.typicalLatency * CausalChains.reach, last <= story.to
+    else { return nil }
+    let remarks = hasAllRemarks ? story.told : []
+    (self.lines, instants) = (lines, own + remarks.map(\.at))
+    nodes = Set(lines.flatMap { [$0.source, $0.target] } + steps.map(\.node) + remarks.compactMap(\.node))
+    let half = Elapsed(microseconds: story.typicalLatency.microseconds / 2)
+    window = ZoomWindow(
+      from: max(instants.reduce(first, min) - (hasAllRemarks ? half : story.typicalLatency), story.from),
+      to: min(instants.reduce(last, max) + (hasAllRemarks ? half : story.typicalLatency * 4), story.to))
+  }
+}
+
+extension Overview {
+  /// A ``LongChain``, torn between its messages and on their own lanes; nil where it would hardly be larger than above.
+  var enlargementOfLongChain: ZoomPanel? {
+    guard options.nodes.isEmpty, let chain = LongChain(in: unfolded, hasAllRemarks: false) else { return nil }
+    let lanes =
+      story.facts.cuts.isEmpty ? order.filter(chain.nodes.contains) : story.lanes(among: order, with: chain.nodes)
+    let panel = ZoomPanel(
+      chain: chain.lines, at: chain.instants, in: chain.window, of: story, order: lanes, start: time.start,
+      width: options.width)
+    return panel.frame.time.scale > 1.8 * time.scale ? panel : nil
+  }
+}
+
+extension DrawnRun {
+  /// The time and the lanes of its ``LongChain`` with all remarks, for a story; nil where that is too thin, or would miss a cut, an outage,
+  /// a client, a liar or a broken rule.
+  var alongLongChain: DrawnRun? {
+    guard facts.cuts.isEmpty, facts.violations.isEmpty, facts.notes.isEmpty, facts.liars.isEmpty,
+      let chain = LongChain(in: self, hasAllRemarks: true), chain.lines.count > 3
+    else { return nil }
+    let clients = localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
+    let outages = facts.outages.flatMap { [$0.stretch.from] + ($0.stretch.isOpen ? [] : [$0.stretch.to]) }
+    guard (clients.map(\.time) + outages).allSatisfy(chain.window.contains) else { return nil }
+    let lanes = chain.nodes.union(facts.outages.map(\.node) + clients.map(\.node))
+    var story = narrowed(to: Array(lanes)).part(from: chain.window.from, to: chain.window.to)
+    (story.showsChains, story.chosen) = (true, chain.lines)
+    return story
+  }
+
+  /// What the story of a ``LongChain`` has to draw beside its messages and remarks. Other signs may lie in its bands, and are counted.
+  var instantsOfChain: [Instant] {
+    let clients = localEvents.filter { $1.kind == .request || $1.kind == .response }.map(\.event.time)
+    return bounds + changes + clients + toldTimeouts.map(\.setting.at)
+  }
+}
