@@ -177,4 +177,23 @@ struct ClearLinesTests: SpaceTimeCases {
       #expect(scene.saysWhole("no messages in the last"), "\(call)")
     }
   }
+
+  @Test(arguments: ["chandy-lamport", "reliable-broadcast", "ben-or", "fast-paxos-collision"])
+  func `the node whose hearing a picture is said to show gets most of its lines`(name: String) throws {
+    for (run, scene, call) in try cases(name, seeds: 3) {
+      let witness = run.nodes.first { scene.saysWhole("mainly what \($0) hears") }
+      let heads = scene.items.filter { $0.tag.kind == .arrowHead }.compactMap(\.tag.node)
+      #expect(
+        (witness != nil || scene.saysWhole("node I hears")) == !boxes(in: scene) { $0.style == "witness" }.isEmpty,
+        "\(call)")
+      guard let witness, !scene.saysWhole("enlarged") else { continue }
+      #expect(run.nodes.allSatisfy { node in heads.count { $0 == node } <= heads.count { $0 == witness } }, "\(call)")
+    }
+  }
+
+  @Test func `messages that are refused are not called lost`() throws {
+    for (_, scene, call) in try cases("gossip-byzantine", nodes: 7...9) {
+      #expect(!words(in: scene) { $0.kind == .legendText }.contains { $0.contains("lost") }, "\(call)")
+    }
+  }
 }

@@ -58,6 +58,12 @@ struct CausalChains {
     }?.node
   }
 
+  /// The ``witness``, where it gets three of these lines or more, and no other node gets more.
+  func witness(of lines: [Arrow]) -> NodeID? {
+    let counts = Dictionary(grouping: lines, by: \.target).mapValues(\.count)
+    return witness.flatMap { counts[$0] ?? 0 >= counts.values.reduce(3, max) ? $0 : nil }
+  }
+
   /// What leaves in a step, without copies, and unless all tell all the same and nobody lies in that.
   func sequel(of step: NodeStep) -> [Arrow] {
     (causality.sent[step] ?? []).filter { !$0.isDuplicate && ($0.isTelling || $0.lie != nil || round(of: $0).isEmpty) }

@@ -37,10 +37,12 @@ enum Legend {
       }
     if let pill = pills.filter({ !$0.isBracket }).max(by: { $0.words < $1.words }), let rect = pill.rect {
       let isOfAll = isOfStates || panels.contains { $0.style.terms == .all }
+      let isOfSomeAbove = panels[0].style.terms == .ofCandidates && !panels[0].pills.isEmpty && !isOfStates
       let meaning =
         panels.contains { $0.style.terms == .own }
         ? "\(era) that it \(dialect.words[.stand].one), or is told of"
-        : "\(isOfStates ? "state" : era) from here on" + (isOfAll ? "" : ", where a role changes")
+        : "\(isOfStates ? "state" : era) from here on"
+          + (!isOfAll ? ", where a role changes" : isOfSomeAbove ? "; above, where a role changes" : "")
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
     if let coin = panels.flatMap({ $0.pills.filter($0.isTossed) }).first, let rect = coin.rect {

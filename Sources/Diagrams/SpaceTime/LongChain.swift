@@ -80,9 +80,17 @@ extension DrawnRun {
     return story
   }
 
-  /// What the story of a ``LongChain`` has to draw beside its messages and remarks. Other signs may lie in its bands, and are counted.
+  /// What the story of a ``LongChain`` has to draw. Other signs may lie in its bands, and are counted.
   var instantsOfChain: [Instant] {
     let clients = localEvents.filter { $1.kind == .request || $1.kind == .response }.map(\.event.time)
-    return bounds + changes + clients + toldTimeouts.map(\.setting.at)
+    var instants = bounds + changes + clients + toldTimeouts.map(\.setting.at)
+    instants += told.map(\.at) + (chosen ?? []).flatMap { [$0.start, $0.end] }
+    // A band must not cut a sign in two.
+    let others = drawnInstants.sorted()
+    for other in others + others.reversed()
+    where instants.contains(where: { $0 - typicalLatency < other && other < $0 + typicalLatency }) {
+      instants.append(other)
+    }
+    return instants
   }
 }

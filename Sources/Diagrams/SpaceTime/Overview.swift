@@ -320,7 +320,7 @@ struct Overview {
     var panel = ZoomPanel(
       chosen == nil ? window : window.withoutSilentEnds(in: narrowed.with(only: chosen ?? [])), of: narrowed,
       only: chosen, order: lanes, start: time.start, width: options.width)
-    if let witness = chosen == nil ? nil : chains.witness, lanes.contains(witness) { panel?.witness = witness }
+    panel?.witness = chosen.flatMap(chains.witness(of:))
     return panel
   }
 

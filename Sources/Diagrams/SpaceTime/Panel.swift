@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// One plot of lanes and messages over a stretch of time. A picture holds one, or an overview and an enlargement.
@@ -141,7 +142,12 @@ struct Panel {
       for message in story.selfMessages where !axes.time.isTornOut(message.at) { drawSelf(message, on: &canvas) }
     }
     drawBeneathMilestones(on: &canvas)
-    for mark in self.marks { draw(mark, on: &canvas) }
+    // Where steps cover each other, the one that a remark tells of is seen.
+    func isTold(_ mark: MarkLayout) -> Bool {
+      style.isOverview && mark.isMilestone
+        && story.caption.callouts.contains { $0.at == mark.at && $0.node == mark.node }
+    }
+    for mark in self.marks.filter({ !isTold($0) }) + self.marks.filter(isTold) { draw(mark, on: &canvas) }
     for fold in axes.time.folds { draw(fold, on: &canvas) }
     return drawLabels(on: &canvas, avoiding: marks)
   }

@@ -50,7 +50,7 @@ private struct Pins {
   ) {
     (paper, axes, hasBars, rest) = (panel.style.paper, panel.axes, panel.style.hasBars, discs)
     guard panel.story.timeline.nodes.count > 3, !discs.isEmpty else { return }
-    var obstacles = panel.obstacles(taken)
+    var obstacles = panel.obstacles(taken + panel.doubts.map(\.bar))
     for case .text(let text) in canvas.items.map(\.shape) { obstacles.texts.insert(OrientedBox(text)) }
     for item in canvas.items where item.tag.style == "timeout" {
       if case .stroke(let path, _) = item.shape, let box = path.bounds { obstacles.crosses.insert([box]) }
@@ -213,7 +213,7 @@ private struct Pins {
 extension Panel {
   /// Draws the panel and the discs of its remarks: as ``Pins``, or else at its edge.
   ///
-  /// - Parameter drawRow: draws some of the discs at the edge, and returns what they cover.
+  /// - Parameter drawRow: draws some of the discs at the edge, and returns what they cover. It is tried out first; its last call is for those that stay there.
   func draw(
     on canvas: inout Canvas, avoiding boxes: [Rect], with discs: [Discs.Disc], _ page: Page,
     drawRow: ([Discs.Disc], inout Canvas) -> [Rect]

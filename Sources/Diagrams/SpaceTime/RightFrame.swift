@@ -144,6 +144,11 @@ struct RightFrame {
     }
   }
 
+  /// From the last lane to the axis: more where a disc may have to stand between them.
+  func roomBelow(for discs: [Discs.Disc]) -> Double {
+    order.count > 3 && discs.contains { $0.node ?? story.victor(at: $0.at) == order.last } ? 38 : 30
+  }
+
   /// Draws discs, lanes, messages and axis from `y` on; returns the panel and the y below its axis.
   func drawPanel(
     _ style: Panel.Style, _ arrows: [Arrow], _ discs: [Discs.Disc], from y: Double,
@@ -162,9 +167,7 @@ struct RightFrame {
         canvas: canvas)
       axes = LaneSpacing(of: even).eased ?? axes
     }
-    // A disc may have to stand below the last lane.
-    let isPinned = axes.hasManyLanes && discs.contains { $0.node ?? story.victor(at: $0.at) == order.last }
-    let bottom = (axes.positions.last ?? y) + (isPinned ? 38 : 30) + (bystanders == nil ? 0 : Bystanders.height)
+    let bottom = (axes.positions.last ?? y) + roomBelow(for: discs) + (bystanders == nil ? 0 : Bystanders.height)
     for shade in shades {
       let rect = Rect(minX: time.position(shade.from), minY: y + 2, maxX: time.position(shade.to), maxY: bottom)
       canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "enlarged below"), in: .ground)

@@ -23,7 +23,7 @@ struct StoryEnds {
     }
     if story.to < whole.to {
       let (length, count) = ("in the next \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
-      let messages = "\(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
+      let messages = "\(count == 0 ? "no" : count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
       let deeds = Self.deeds(after: story.to, in: whole)
       let isSilent = !whole.arrows.contains { $0.end > story.to }
       let counted = isSilent ? "no messages in the last \(whole.to - story.to)" : "\(length): \(messages)"

@@ -50,7 +50,7 @@ struct StripForm {
   func scene(_ canvas: Canvas) -> Scene {
     if let alone { return alone.scene(canvas) }
     var canvas = canvas
-    let witness = story.showsChains && !leftOut.isEmpty ? CausalChains(in: overview.unfolded).witness : nil
+    let witness = story.showsChains && !leftOut.isEmpty ? CausalChains(in: overview.unfolded).witness(of: lines) : nil
     let (top, rows) = overview.drawHead(reading: reading(from: witness), on: &canvas)
     let parts = zooms.map { $0.parts(under: overview.time) }
     let discs = Discs(overview.remarks, enlarged: zooms)

@@ -100,6 +100,12 @@ struct TextureForm {
   }
 
   func scene(_ canvas: Canvas) -> Scene {
+    let (scene, needsRow) = scene(canvas, hasRow: story.timeline.nodes.count <= 3)
+    return needsRow ? self.scene(canvas, hasRow: true).scene : scene
+  }
+
+  /// - Parameter hasRow: whether there is room above the lanes for discs that find no place at their events.
+  private func scene(_ canvas: Canvas, hasRow: Bool) -> (scene: Scene, needsRow: Bool) {
     var canvas = canvas
     let (top, y) = overview.drawHead(
       reading: rare.isEmpty ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. ",
@@ -117,10 +123,11 @@ struct TextureForm {
         behind: reach.behind + wordRoom(node)
       )
     }
-    let first = max(discs.above.isEmpty ? 36 : 66, (reaches.first?.before ?? 0) + (discs.above.isEmpty ? 4 : 34))
+    let isBare = discs.above.isEmpty || !hasRow
+    let first = max(isBare ? 36 : 66, (reaches.first?.before ?? 0) + (isBare ? 4 : 34))
     let axes = frame.axes(firstLane: y + first, bars: reaches)
     let bottom =
-      (axes.positions.last ?? y) + max(30, (reaches.last?.behind ?? 0) + 6)
+      (axes.positions.last ?? y) + max(frame.roomBelow(for: discs.above), (reaches.last?.behind ?? 0) + 6)
       + (frame.bystanders == nil ? 0 : Bystanders.height)
     drawShades(from: y + 2, to: bottom, on: &canvas)
     if story.showsGist { style.terms = story.facts.elections.count <= Self.mostElections ? .none : .ofCandidates }
@@ -129,8 +136,10 @@ struct TextureForm {
     var boxes = bars.draw(on: panel, &canvas)
     if let row = frame.bystanders?.draw(at: bottom - 18, frame.time, story, on: &canvas) { boxes.append(row) }
     frame.drawNames(axes, on: &canvas)
+    var loose = 0
     panel.draw(on: &canvas, avoiding: boxes, with: discs.above, overview.page) { discs, canvas in
-      frame.drawDiscs(discs, y: y + 12, overview.page, on: &canvas)
+      loose = discs.count
+      return hasRow ? frame.drawDiscs(discs, y: y + 12, overview.page, on: &canvas) : []
     }
     if style.terms == .none { drawOrigins(axes, on: &canvas) }
     panel.drawAxis(at: bottom, on: &canvas)
@@ -143,8 +152,9 @@ struct TextureForm {
     let height = overview.drawFoot(
       panels, votes: votes,
       own: (bars.legend(canvas.theme), bars.leftOut + silence), from: end, on: &canvas)
-    return SpaceTimeFigure.finish(
+    let scene = SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels), panels: panels, of: whole)
+    return (scene, !hasRow && loose > 0)
   }
 
   /// What an enlargement has on all lanes and untorn, where that is too narrow here for signs beside pills and bars.
