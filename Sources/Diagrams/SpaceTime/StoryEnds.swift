@@ -45,6 +45,13 @@ struct StoryEnds {
   /// What the band above takes, with room for the first pills.
   var roomAbove: Double { before.isEmpty ? 0 : Metrics.downRepeatFold + 6 }
 
+  /// Where the band below stands; nil where there is none.
+  func band(below panel: Panel) -> Rect? { after.isEmpty ? nil : band(from: panel.axes.time.end + 2, panel) }
+
+  private func band(from y: Double, _ panel: Panel) -> Rect {
+    Rect(minX: panel.area.minX - 2, minY: y, maxX: panel.breadth.far - 14, maxY: y + Metrics.downRepeatFold)
+  }
+
   /// Draws the bands that belong to a column of the story, and returns the y below all of it.
   func draw(at panel: Panel, isFirst: Bool, isLast: Bool, on canvas: inout Canvas) -> Double {
     let (time, height) = (panel.axes.time, Metrics.downRepeatFold)
@@ -55,7 +62,7 @@ struct StoryEnds {
   }
 
   private func draw(_ words: [String], from y: Double, _ panel: Panel, on canvas: inout Canvas) {
-    let band = Rect(minX: panel.area.minX - 2, minY: y, maxX: panel.breadth.far - 14, maxY: y + Metrics.downRepeatFold)
+    let band = band(from: y, panel)
     guard let text = words.first(where: { canvas.width($0, size: Metrics.smallSize) <= band.width - 12 }) ?? words.last
     else { return }
     canvas.fill(.rect(band), canvas.theme.panel, Tag(.panel, style: "left out"), in: .band)

@@ -188,8 +188,10 @@ struct StoryForm {
     let x = grid.columns == 1 ? options.width - 28 : lastLane + 28
     let notes = grid.hasMargin ? sideNotes(callouts, panel, page, x: lastLane + Metrics.downNotesGap, canvas) : []
     let phases = Phases(of: run)?.draw(from: Metrics.downAxis + left + 4, time, .down, on: &canvas) ?? []
+    // A disc may stand a little beyond the end of the plot, but not on a band.
+    let band = own.isEmpty ? [] : [ends.band(below: panel)].compactMap(\.self)
     var lowest = 0.0
-    panel.draw(on: &canvas, avoiding: phases + notes.flatMap(\.ties), with: own, page) { [panel] discs, canvas in
+    panel.draw(on: &canvas, avoiding: phases + band + notes.flatMap(\.ties), with: own, page) { [panel] discs, canvas in
       let boxes = drawDiscs(discs, at: x, beside: panel, page, on: &canvas)
       lowest = boxes.map(\.center.y).max() ?? 0
       return boxes
