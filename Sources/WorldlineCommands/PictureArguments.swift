@@ -71,7 +71,7 @@ struct PictureArguments: ParsableArguments {
   @Option(help: "Pixels of a PNG for each of these pixels.")
   var scale: Double = 2
 
-  @Flag(inversion: .prefixedNo, help: "Make PNG files of 256 colours, which are two to three times smaller.")
+  @Flag(inversion: .prefixedNo, help: "Make PNG files of 256 colours, which are three to four times smaller.")
   var palette = false
 
   @Option(help: "Replaces the generated headline.")

@@ -28,7 +28,7 @@ struct ScienceCommand: ParsableCommand {
   @Option(help: "Draw only this, into -o FILE.png, .svg or .pdf: raft-elections-over-a-wide-area or late-or-wrong.")
   var picture: String?
 
-  @Flag(help: "Make PNG files of 256 colours, which are two to three times smaller.")
+  @Flag(help: "Make PNG files of 256 colours, which are three to four times smaller.")
   var palette = false
 
   @OptionGroup var loudness: LoudnessArguments

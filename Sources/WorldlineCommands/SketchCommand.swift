@@ -69,7 +69,7 @@ struct SketchCommand: ParsableCommand {
   @Option(help: "Pixels of a PNG for each of these pixels.")
   var scale: Double = 2
 
-  @Flag(inversion: .prefixedNo, help: "Make PNG files of 256 colours, which are two to three times smaller.")
+  @Flag(inversion: .prefixedNo, help: "Make PNG files of 256 colours, which are three to four times smaller.")
   var palette = false
 
   @Flag(help: "Fail when the font Inter is not installed instead of using another.")

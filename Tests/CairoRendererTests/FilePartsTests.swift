@@ -17,18 +17,26 @@ struct FilePartsTests {
       [7, 8, 30, 42].map { Recipe.condition(of: Array(file.prefix($0))) } == [.foreign, .truncated, .truncated, .whole])
   }
 
-  @Test func `a palette has the 24 most frequent colours, and others that are more than 12 away`() throws {
-    #expect(PNGPalette(of: [5, 5, 9, 7, 7, 1, 7, 3, 3])?.colors == [7, 3, 5, 1, 9])
-    let frequent: [UInt32] = Array(0..<24) + Array(0..<24)
-    let palette = try #require(PNGPalette(of: frequent + [35, 0x0C00, 0x0C_0000]))
-    #expect(palette.colors == Array(0..<24) && palette.place(of: 35) == 23 && palette.place(of: 0x0C00) == 0)
-    for far: UInt32 in [36, 0x0D00, 0x0D_0000] { #expect(PNGPalette(of: frequent + [far])?.colors.last == far) }
-    #expect(PNGPalette(of: [0x123456])?.chunk == PNGChunks.chunk("PLTE", [0x12, 0x34, 0x56]))
+  @Test func `a palette has the colours of areas, however like, and of edges those that are more than 24 away`() throws
+  {
+    func area(_ color: UInt32, rows: Int) -> [UInt32] { Array(repeating: color, count: 4 * rows) }
+    let areas = area(1, rows: 12) + area(0, rows: 20)
+    let palette = try #require(PNGPalette(of: areas + area(2, rows: 5) + [25, 0x1800, 0x18_0000, 0], width: 4))
+    #expect(palette.colors == [0, 1] && [0, 1, 2, 25, 0x1800].map(palette.place) == [0, 1, 1, 1, 0])
+    for far: UInt32 in [26, 0x1900, 0x19_0000] {
+      #expect(PNGPalette(of: areas + area(far, rows: 1), width: 4)?.colors == [0, 1, far])
+    }
+    // A long edge is frequent, and no area.
+    let edged = (0..<100).flatMap { _ -> [UInt32] in [0, 0, 0, 9] }
+    #expect(PNGPalette(of: edged, width: 4)?.colors == [0])
+    #expect(PNGPalette(of: [0x123456], width: 1)?.chunk == PNGChunks.chunk("PLTE", [0x12, 0x34, 0x56]))
   }
 
   @Test func `a palette ends at 256 colours`() {
-    let colors = (0..<257).map { (index: UInt32) -> UInt32 in index / 16 * 0x0E00 + index % 16 * 0x0E }
-    #expect(PNGPalette(of: colors.dropLast())?.colors.count == 256 && PNGPalette(of: colors) == nil)
+    let colors = (0..<257).map { (index: UInt32) -> UInt32 in
+      index / 64 * 0x20_0000 + index / 8 % 8 * 0x2000 + index % 8 * 0x20
+    }
+    #expect(PNGPalette(of: colors.dropLast(), width: 1)?.colors.count == 256 && PNGPalette(of: colors, width: 1) == nil)
   }
 
   @Test func `a document is known by its beginning and whole by its end`() {

@@ -1,49 +1,56 @@
-/// A few colours that stand for all of an image, which makes the file two to three times smaller.
+/// A few colours that stand for all of an image, which makes the file three to four times smaller.
 ///
-/// The most frequent colours, those of areas, stay what they are. Of the blends on edges those are kept that lie farthest
-/// from all that are kept already, until every pixel is as near as nobody sees (Gonzalez 1985, clustering to minimise the
-/// maximum distance).
+/// The colours of areas stay what they are. Of the blends on edges those are kept that lie farthest from all that are kept already,
+/// until every pixel is near enough (Gonzalez 1985, clustering to minimise the maximum distance).
 struct PNGPalette {
   /// 0xRRGGBB.
   private(set) var colors: [UInt32] = []
   private var places: [UInt32: UInt8] = [:]
 
-  /// Steps of 255 that a colour may change in each channel.
-  static let farthest = 12
-  private static let exact = 24
+  /// Steps of 255 that a pixel of an edge may change in each channel: as if the edge lay a tenth of a pixel farther.
+  static let farthest = 24
+  /// A colour is that of an area where it fills so many squares of two pixels by two. An edge is one pixel wide.
+  static let leastSquares = 32
   /// An image of more colours is no drawing.
   private static let mostColors = 20_000
 
-  /// Nil when 256 colours are too few for the pixels, 0xRRGGBB.
-  init?(of pixels: [UInt32]) {
-    var counts: [UInt32: Int] = [:]
-    var last = (color: pixels.first ?? 0, since: 0)
-    for (index, pixel) in pixels.enumerated() where pixel != last.color {
-      counts[last.color, default: 0] += index - last.since
-      last = (pixel, index)
-    }
-    counts[last.color, default: 0] += pixels.count - last.since
-    guard counts.count <= Self.mostColors else { return nil }
-    let known = counts.sorted { $0.value != $1.value ? $0.value > $1.value : $0.key < $1.key }.map(\.key)
+  /// Nil when 256 colours are too few.
+  ///
+  /// - Parameter pixels: 0xRRGGBB, in rows of `width`.
+  init?(of pixels: [UInt32], width: Int) {
+    guard let squares = Self.squares(in: pixels, width: width) else { return nil }
+    let known = squares.sorted { $0.value != $1.value ? $0.value > $1.value : $0.key < $1.key }.map(\.key)
+    let areas = squares.values.count { $0 >= Self.leastSquares }
     var nearest = [(distance: Int, place: UInt8)](repeating: (.max, 0), count: known.count)
-    func keep(_ color: UInt32, as place: UInt8) {
+    while let far = nearest.indices.max(by: { nearest[$0].distance < nearest[$1].distance }),
+      colors.count < areas || nearest[far].distance > Self.farthest
+    {
+      guard let place = UInt8(exactly: colors.count) else { return nil }
+      let color = known[colors.count < areas ? colors.count : far]
+      colors.append(color)
       for (index, other) in known.enumerated() {
         let distance = Self.distance(color, other)
         if distance < nearest[index].distance { nearest[index] = (distance, place) }
       }
     }
-    while colors.count < 256 {
-      var next = colors.count
-      if next >= min(Self.exact, known.count) {
-        guard let far = nearest.indices.max(by: { nearest[$0].distance < nearest[$1].distance }) else { break }
-        if nearest[far].distance <= Self.farthest { break }
-        next = far
-      }
-      keep(known[next], as: UInt8(colors.count))
-      colors.append(known[next])
-    }
-    guard nearest.allSatisfy({ $0.distance <= Self.farthest }) else { return nil }
     for (color, near) in zip(known, nearest) { places[color] = near.place }
+  }
+
+  /// Every colour, with the number of squares that it fills, which may overlap; nil where there are too many colours.
+  private static func squares(in pixels: [UInt32], width: Int) -> [UInt32: Int]? {
+    var squares: [UInt32: Int] = [:]
+    var run = (color: pixels.first ?? 0, squares: 0)
+    for (index, pixel) in pixels.enumerated() {
+      if pixel != run.color {
+        squares[run.color, default: 0] += run.squares
+        guard squares.count <= mostColors else { return nil }
+        run = (pixel, 0)
+      } else if index > width, pixels[index - width] == pixel, pixels[index - width - 1] == pixel {
+        run.squares += 1
+      }
+    }
+    squares[run.color, default: 0] += run.squares
+    return squares
   }
 
   private static func distance(_ one: UInt32, _ other: UInt32) -> Int {

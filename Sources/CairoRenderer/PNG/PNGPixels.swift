@@ -106,7 +106,7 @@ struct PNGPixels: ~Copyable {
       }
       return pixels
     }
-    guard let palette = PNGPalette(of: pixels) else { return self }
+    guard let palette = PNGPalette(of: pixels, width: width) else { return self }
     var places: [UInt8] = []
     places.reserveCapacity(height * (width + 1))
     var last = (pixel: pixels.first ?? 0, place: palette.place(of: pixels.first ?? 0))
@@ -138,8 +138,9 @@ struct PNGPixels: ~Copyable {
 
   /// The chunk with the compressed rows.
   func data() throws(RenderError) -> [UInt8] {
-    // From level 8 on it takes twice the time and more, for files that are a few percent smaller.
-    guard let compressor = libdeflate_alloc_compressor(6) else {
+    // From level 8 on it takes twice the time and more, for files that are a few percent smaller. A palette is asked for
+    // where files are kept: there a tenth less is worth half a second.
+    guard let compressor = libdeflate_alloc_compressor(palette == nil ? 6 : 11) else {
       throw RenderError.malformed(format: "PNG", reason: "there is no memory to compress it in")
     }
     defer { libdeflate_free_compressor(compressor) }
