@@ -65,6 +65,8 @@ quorums:
 strip: "{leader}"
 
 settings:
+  # Or what goes wrong would be blamed on the protocol.
+  flaws: "broken on purpose ({value})"
   disk: "disk {value}"
 
 reasons:

@@ -2,7 +2,7 @@
 public struct SettingWords: Hashable, Sendable {
   /// The name of the setting in the header of a timeline.
   public var key: String
-  /// The only value that is told; nil for every one.
+  /// The only value that is told; nil for every one that is not empty.
   public var value: String?
   /// `{value}` stands for the value.
   public var words: String
@@ -13,6 +13,8 @@ public struct SettingWords: Hashable, Sendable {
     (key, value, self.words) = (parts[0], parts.dropFirst().first, words)
   }
 
-  /// Whether these words are for the setting `key` with this value.
-  public func tells(_ key: String, _ value: String) -> Bool { key == self.key && value == self.value ?? value }
+  /// Whether these words are for the setting `key` with this value. An empty one is told only by words of its own.
+  public func tells(_ key: String, _ value: String) -> Bool {
+    key == self.key && (self.value.map { $0 == value } ?? !value.isEmpty)
+  }
 }
