@@ -12,6 +12,8 @@ public struct Callout: Hashable, Sendable {
   package var brief: Prose?
   /// Larger matters more; a picture with little room keeps the largest.
   public var weight: Int
+  /// In a run of which more could be told than is: whether it tells what the headline says.
+  package var backsHeadline = false
   /// Whether it tells how a run began whose story is what a later fault did: a picture with little room can do without it.
   public var setsScene = false
   /// Whether it tells what follows when all that the headline says has happened: a picture may end before it.
@@ -37,6 +39,7 @@ public struct Callout: Hashable, Sendable {
   init(_ draft: Draft, in words: Wording) {
     let text = words.opened(draft.sentence.told(in: words)).clipped(to: Self.limit)
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
+    backsHeadline = draft.backsHeadline
     brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }
   }
 }

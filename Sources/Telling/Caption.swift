@@ -25,7 +25,8 @@ public struct Caption: Hashable, Sendable {
 
   init(_ story: Story) {
     let words = story.words
-    let (lesson, remarks) = (story.headline(), story.remarks())
+    let lesson = story.headline()
+    let remarks = story.remarks(under: lesson.sentence)
     headline = words.opened(lesson.text)
     focus = Story.focus(of: lesson.sentence, among: remarks)
     let names = story.facts.sharedName.map(words.told)
@@ -59,11 +60,14 @@ public struct Caption: Hashable, Sendable {
 
   private static func sayings(of story: Story) -> [Saying] {
     let (words, caption) = (story.words, Caption(story))
+    let headline = story.headline().sentence
     return [
-      Saying(caption.headline, story.headline().sentence, in: words),
+      Saying(caption.headline, headline, in: words),
       Saying(caption.subtitle, story.summary(), in: words),
     ]
-      + zip(caption.callouts, story.remarks()).map { Saying($0.text.plain, $1.sentence, at: $0.at, in: words) }
+      + zip(caption.callouts, story.remarks(under: headline)).map {
+        Saying($0.text.plain, $1.sentence, at: $0.at, in: words)
+      }
       + story.account().map { Saying($0.told(in: words), $0, in: words) }
   }
 }

@@ -117,6 +117,8 @@ enum Weight {
   static let askedAgain = 75
   static let stranded = 75
   static let repeatedCommitment = 72
+  /// Where many clients have to ask again, why they have to is the story.
+  static let lessForCommonRetry = 30
   /// Where no leader fell and nothing was cut, commitments are the story.
   static func commitment(isNews: Bool, isLast: Bool) -> Int { isNews ? 72 : isLast ? 64 : 41 }
   static func moreCommitments(isNews: Bool) -> Int { isNews ? 70 : 40 }
@@ -135,6 +137,7 @@ enum Weight {
   static func members(_ index: Int) -> Int { 78 - index }
   static func handover(_ index: Int) -> Int { 79 - index }
   static func loss(_ index: Int) -> Int { 30 - index }
+  static let answeredLoss = 56
 
   // Steps that a dialect names: `index` counts those of one kind.
   static func milestone(rank: Int, index: Int, canHead: Bool) -> Int { (canHead ? 80 : 66) - rank - 14 * index }

@@ -25,7 +25,7 @@ public struct Saying: Hashable, Sendable {
 
 extension Claim {
   /// Every instant that it names; the end of a run of which a part is told is none of them.
-  fileprivate var instants: [Instant] {
+  var instants: [Instant] {
     arguments.flatMap { argument -> [Instant] in
       switch argument.value {
       case .time(let instant?): kind == "is observed" && argument.name == "of" ? [] : [instant]

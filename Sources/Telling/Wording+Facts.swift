@@ -36,8 +36,10 @@ extension Wording {
   /// "C answers A’s heartbeat with t3".
   func carrying(_ message: Message, to node: NodeID) -> String {
     let (source, term) = (name(message.source), term(message.term))
+    // Without votes, a consent may go to all, and unasked.
+    let answers: [MessageClass] = dialect.capabilities.hasVotes ? [.ok, .no, .yes] : [.no]
     switch message.messageClass {
-    case .ok, .no, .yes: return "\(source) answers \(answered(message, by: node)) with \(term)"
+    case let kind where answers.contains(kind): return "\(source) answers \(answered(message, by: node)) with \(term)"
     case .ask where dialect.capabilities.hasVotes: return "\(source) asks \(name(node)) for its \(vote.one) in \(term)"
     default:
       let type = type(of: message, limit: 20)

@@ -32,18 +32,20 @@ struct ForesightTests {
     for seed in 0..<24 as Range<UInt64> {
       let told = try Told("\(name)-\(kind)", seed: seed)
       let story = Story(told.facts)
-      for remark in story.remarks() where !Self.chosenLater.contains(where: { $0 == type(of: remark.sentence) }) {
+      for remark in story.remarks(under: story.headline().sentence)
+      where !Self.chosenLater.contains(where: { $0 == type(of: remark.sentence) }) {
         let text = remark.sentence.told(in: story.words).plain
         if text.contains(Self.datesItself) { continue }
         // What begins at an instant is seen right after it, and a tally once nobody of that term stands any more.
         let until = end(of: remark.sentence) ?? remark.at + .microseconds(1)
         let then = Story(told.facts.seen(from: .zero, to: until))
-        // Of many outages a few are told, and which ones depends on what they lead to.
+        // Of many outages and losses a few are told, and which ones depends on what they lead to.
         let outages = then.facts.outages.map {
           GoesDown(outage: $0, hasLeft: false, fullDisk: then.facts.fullDisk(behind: $0))
         }
         // Who does the same is told only while all steps of a kind have the same words.
-        let sayable = (then.allRemarks().map(\.sentence) + outages).flatMap { sentence -> [any Remark] in
+        let sayable = ((then.allRemarks() + then.lossRemarks()).map(\.sentence) + outages).flatMap {
+          sentence -> [any Remark] in
           guard let step = sentence as? TakesStep else { return [sentence] }
           return [step] + ([step.milestone] + step.alike).map { TakesStep(milestone: $0) }
         }.map { $0.told(in: then.words).plain }
@@ -62,7 +64,7 @@ struct ForesightTests {
     for seed in Array(0..<24 as Range<UInt64>) + [8_492] {
       let timeline = try ScenarioCatalog.scenario(named: "\(name)-\(kind)").run(seed: seed)
       let story = Story(RunFacts(of: timeline, in: ProtocolCatalog.dialects))
-      for remark in story.remarks() {
+      for remark in story.remarks(under: story.headline().sentence) {
         let saying = Saying(remark.sentence.told(in: story.words).plain, remark.sentence, in: story.words)
         guard remark.at > saying.instants.max() ?? .zero, !saying.text.contains("from here on") else { continue }
         let place = "\(type(of: remark.sentence))| \(name)-\(kind) \(seed), \(remark.at): \(saying.text)"

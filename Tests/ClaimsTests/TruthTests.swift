@@ -70,7 +70,8 @@ struct TruthTests {
     // Another node may well have done the same.
     for (argument, count) in missed.sorted(by: { $0.key < $1.key }) {
       // All copies of a quorum store acknowledge a write with equal messages, so that another sender is seldom false.
-      let share = argument == "message.source" ? 7 : 10
+      // Among five nodes two votes come late.
+      let share = ["message.source": 7, "wins.late_voter": 4][argument] ?? 10
       #expect(count * share <= tried[argument] ?? 0, "\(argument): \(count) of \(tried[argument] ?? 0)")
     }
   }

@@ -70,7 +70,8 @@ struct RareSentencesTests {
       teller.fault(Int64(100 * turn + 50), teller.nodes[turn % 3], .restart)
     }
     let run = facts(teller)
-    let sentences = Story(run).remarks().map(\.sentence)
+    let story = Story(run)
+    let sentences = story.remarks(under: story.headline().sentence).map(\.sentence)
     let told = sentences.compactMap { ($0 as? GoesDown)?.outage }
     let more = try #require(sentences.compactMap { $0 as? MoreOutages }.first)
     #expect(!told.isEmpty)

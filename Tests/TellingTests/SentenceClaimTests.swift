@@ -12,7 +12,8 @@ struct SentenceClaimTests {
     let story = Story(facts)
     let quorums = Quorums(of: facts.timeline, in: facts.dialect)
     let logs = ReplicatedLogs(of: facts.timeline, at: facts.end)
-    return [story.headline().sentence, story.summary()] + story.remarks().map(\.sentence) + story.account()
+    return [story.headline().sentence, story.summary()]
+      + story.remarks(under: story.headline().sentence).map(\.sentence) + story.account()
       + (quorums.all.isEmpty ? [] : QuorumTelling(quorums.all, untold: quorums.untold, facts).sentences)
       + (logs.isEmpty ? [] : LogGridTelling(logs, of: facts.nodeIDs, facts).sentences)
       + CommandsTelling(Episodes(of: facts).commandFates(), facts).sentences

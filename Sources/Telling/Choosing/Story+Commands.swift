@@ -86,19 +86,22 @@ extension Story {
   // MARK: Commands asked for again
 
   private func retryRemarks() -> [Draft] {
-    let again = facts.requests.filter { $0.attempts.count > 1 }.prefix(2).map { request in
+    let retried = facts.requests.filter { $0.attempts.count > 1 }
+    let less = retried.count > 2 ? Weight.lessForCommonRetry : 0
+    let again = retried.prefix(2).map { request in
       let last = request.attempts[request.attempts.count - 1]
       return Draft(
         AskedAgain(request: request, retries: request.attempts.dropFirst().map(Retry.init)), at: last.at,
-        node: last.node, Weight.askedAgain)
+        node: last.node, Weight.askedAgain - less)
     }
     return again
       + episodes.commands.filter { $0.request.attempts.count > 1 }.prefix(2).map { command in
         guard command.tookEffectOnce, command.request.succeeded, let answer = command.request.answered else {
-          return remark(on: command, isInherited: false, Weight.repeatedCommitment)
+          return remark(on: command, isInherited: false, Weight.repeatedCommitment - less)
         }
         return Draft(
-          TakesEffectOnce(command: command, answer: answer), at: answer.at, node: answer.node, Weight.takesEffectOnce)
+          TakesEffectOnce(command: command, answer: answer), at: answer.at, node: answer.node,
+          Weight.takesEffectOnce - less)
       }
   }
 

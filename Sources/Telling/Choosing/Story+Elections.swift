@@ -151,6 +151,14 @@ extension Story {
       VotesSplit(election: election, majority: majority, loss: loss), at: at, Weight.splitVote)
   }
 
+  /// Nil where the run does not show the election by which a lead begins.
+  func remark(onVictoryOf lead: Leadership) -> Draft? {
+    let victory = facts.elections.first { $0.term == lead.term && $0.isWon }.flatMap(episodes.victory)
+    return victory.map(remark(on:)).flatMap {
+      $0.at >= facts.begin && isShown($0.node) && isOfShown($0.sentence) ? $0 : nil
+    }
+  }
+
   private func remark(on victory: Victory) -> Draft {
     var victory = victory
     // Of nodes that are left out only their part in it is not told.

@@ -108,13 +108,13 @@ extension Story {
     }
   }
 
-  /// Of all who suspect one node, the first two, among many only the first, or the first and one that is far slower; the others have their marks.
+  /// Of all who suspect one node, the first two, among many only one, or the first and one that is far slower; the others have their marks.
   func detectionRemarks() -> [Draft] {
     var counts: [NodeID: Int] = [:]
     let slowest = (suspicion() as? SuspectsTheFallen)?.slowest.flatMap { accusations.first.contains($0) ? $0 : nil }
-    let told = accusations.first.filter { detection in
+    let isEcho = facts.nodes.count > 4 && !facts.isImported
+    let told = ((isEcho ? suspicionActedOn : nil).map { [$0] } ?? accusations.first).filter { detection in
       counts[detection.suspect, default: 0] += 1
-      let isEcho = facts.nodes.count > 4 && !facts.isImported
       return detection == slowest
         || counts[detection.suspect, default: 0] <= (detection.suspect == slowest?.suspect || isEcho ? 1 : 2)
     }
@@ -123,6 +123,13 @@ extension Story {
         Accuses(detection: detection, messages: detection.evidence.map(facts.message)), at: detection.at,
         node: detection.node, Weight.detection(index))
     }
+  }
+
+  /// Where all suspect the same node, the first suspicion upon which one of them stands for election.
+  private var suspicionActedOn: Detection? {
+    guard Set(accusations.first.map(\.suspect)).count == 1 else { return nil }
+    let stands = facts.elections.flatMap(\.candidacies)
+    return accusations.first.first { one in stands.contains { $0.node == one.node && $0.start == one.at } }
   }
 
   private func doubtRemarks() -> [Draft] {

@@ -30,11 +30,15 @@ struct Story {
   /// More remarks than these are not read.
   private static let remarkCount = 7
 
-  /// The story in remarks: the weightiest of all that can be said stay, and they are told in the order of their events.
-  func remarks() -> [Draft] {
-    let ranked = allRemarks().enumerated().sorted { left, right in
-      left.element.weight == right.element.weight
-        ? left.offset < right.offset : left.element.weight > right.element.weight
+  /// The story in remarks: those on what the headline says and the weightiest of all others stay, and they are told in the order of
+  /// their events.
+  func remarks(under headline: any Sentence) -> [Draft] {
+    let all = allRemarks()
+    let ranked = (all.count > Self.remarkCount ? backing(headline, among: all) : all).enumerated().sorted {
+      let (left, right) = ($0.element, $1.element)
+      return (right.backsHeadline ? 1 : 0, right.weight, $0.offset) < (
+        left.backsHeadline ? 1 : 0, left.weight, $1.offset
+      )
     }
     // Two cuts that heal at once end in one story.
     var told: Set<Prose> = []
@@ -43,6 +47,29 @@ struct Story {
       if told.insert(draft.element.sentence.told(in: words)).inserted { kept.append(draft) }
     }
     return withRest(inOrderOfEvents(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))
+  }
+
+  /// The same remarks, with those marked that tell what the headline says: that which it is about, the fall and the victory that it
+  /// names, and the first cut that begins at one of its instants. The victory is added where it is one of too many to be told.
+  private func backing(_ headline: any Sentence, among remarks: [Draft]) -> [Draft] {
+    let (fall, focus) = ((headline as? LeaderFalls)?.fall, Self.focus(of: headline, among: remarks))
+    let victory = fall?.next.flatMap(remark(onVictoryOf:))
+    let instants = fall == nil ? Set(headline.claims.flatMap(\.instants)) : []
+    let cut = remarks.first { ($0.sentence is NetworkCut || $0.sentence is LeaderCut) && instants.contains($0.at) }
+    func backs(_ draft: Draft) -> Bool {
+      switch draft.sentence {
+      case let down as GoesDown where down.outage == fall?.outage: true
+      case is Wins where draft.at == victory?.at: true
+      case is NetworkCut, is LeaderCut: draft.at == cut?.at
+      default: draft.at == focus && Self.focus(of: headline, among: [draft]) == focus
+      }
+    }
+    let isTold = remarks.contains { $0.sentence is Wins && backs($0) }
+    return (remarks + (isTold ? [] : [victory].compactMap(\.self))).map { draft in
+      var draft = draft
+      draft.backsHeadline = backs(draft)
+      return draft
+    }
   }
 
   /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, lie or broken rule that it is about.
@@ -102,9 +129,12 @@ struct Story {
       drafts = withFlappingToldOnce(drafts)
     }
     // The only loss of a run may be what its protocol's steps answer.
-    let hasRoom = drafts.count { !($0.sentence is HeldApart) } < 3 || facts.firstLosses.count == 1 && milestone() != nil
+    let isAnswered = facts.firstLosses.count == 1 && milestone() != nil
+    let hasRoom = drafts.count { !($0.sentence is HeldApart) } < 3 || isAnswered
     if hasRoom, !facts.hasRoles || hasOffices && facts.leaderships.isEmpty, facts.liars.isEmpty {
-      drafts += lossRemarks()
+      drafts += lossRemarks().map {
+        isAnswered ? Draft($0.sentence, at: $0.at, node: $0.node, Weight.answeredLoss) : $0
+      }
     }
     drafts += gatheringRemarks(beside: withoutRepeats(drafts))
     // What was over when the part that is told begins is no news.
@@ -129,6 +159,8 @@ struct Draft {
   var sentence: any Remark
   /// See ``Weight``.
   var weight: Int
+  /// Of more remarks than are told: whether it is one of those that tell what the headline says.
+  var backsHeadline = false
 
   init(_ sentence: any Remark, at: Instant, node: NodeID? = nil, _ weight: Int) {
     self.at = at

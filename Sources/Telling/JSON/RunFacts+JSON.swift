@@ -51,7 +51,7 @@ private struct JSONFacts {
       ("replication", facts.replication?.value(in: facts) ?? .null),
       ("headline", .string(words.opened(title))),
       ("subtitle", .string(words.opened(summary.told(in: words)))),
-      ("callouts", .array(story.remarks().map(remark))),
+      ("callouts", .array(story.remarks(under: headline).map(remark))),
       ("alt", .string(words.text(of: account))),
       ("claims", claims(headline, summary, account)),
     ]
