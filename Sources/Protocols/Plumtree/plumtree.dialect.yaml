@@ -11,7 +11,7 @@ milestones:
   announces: {word: announces, tells: headline}
   replaces: {word: takes in, tells: headline}
   drops: {word: drops, tells: headline}
-  prunes: {word: prunes, tells: never}
+  prunes: prunes
   mended: mended
 rules:
   - no receive before its send

@@ -5,6 +5,8 @@ protocol: pbft
 nodes: [A, B, C, D]
 seed: 7
 duration: 200ms
+# Nearly even, so that the three phases follow each other as in the paper.
+network: {latency: 9ms..11ms}
 events:
   - {at: 10ms, propose: "x=1", to: A}
 expect:
