@@ -1,4 +1,5 @@
 import Diagrams
+import Dialects
 import Facts
 import Testing
 import Timelines
@@ -119,22 +120,89 @@ struct ClearLinesTests: SpaceTimeCases {
     }
   }
 
-  @Test func `the rounds that begin with a coin toss are tinted, and no others`() throws {
-    var coins = 0
-    for (run, scene, call) in try cases("ben-or", nodes: 5...6, seeds: 4) where !scene.saysWhole("enlarged") {
-      let tinted = scene.items.filter { item in
-        if case .fill(_, let color) = item.shape {
-          item.tag.kind == .pill && color == Theme.light.askFill
-        } else {
-          false
-        }
+  @Test func `where coins are tossed, the pill of a round has the value that its node reports in it`() throws {
+    var values = 0
+    for (run, scene, call) in try cases("ben-or", nodes: 3...9, seeds: 2) {
+      let facts = RunFacts(of: run, in: library)
+      // Dozens of rounds are ticks under a bracket.
+      guard facts.tosses.count < 100 else { continue }
+      #expect(scene.saysWhole("begun with a coin toss") == !facts.tosses.isEmpty, "\(call)")
+      let reports = run.messages.filter { run.text($0.type) == "report" }
+      let said = Set(reports.map { "\(run.name($0.source)) \(facts.dialect.short($0.term)): \(run.text($0.detail))" })
+      for (tag, text) in texts(in: scene, where: { $0.kind == .pillText }) where text.string.contains(":") {
+        guard let node = tag.node else { continue }
+        #expect(said.contains("\(node) \(text.string)"), "\(call): \(node) \(text.string)")
+        values += 1
       }
-      let tossers = RunFacts(of: run, in: library).tosses.map { run.name($0.node) }
-      #expect(tinted.compactMap(\.tag.node).sorted() == tossers.sorted(), "\(call)")
-      #expect(scene.saysWhole("begun with a coin toss") == !tossers.isEmpty, "\(call)")
-      coins += tinted.count
+      // Those of the value that is decided are plain.
+      let tinted = scene.items.indices.filter { index in
+        guard case .fill(_, let color) = scene.items[index].shape else { return false }
+        return scene.items[index].tag.kind == .pill && color == Theme.light.clientFill
+      }
+      for case .text(let text) in tinted.map({ scene.items[$0 + 2].shape }) {
+        #expect(!text.string.hasSuffix(run.text(try #require(facts.decided.first).value)), "\(call)")
+      }
     }
-    #expect(coins > 5)
+    #expect(values > 200)
+  }
+
+  @Test func `the node that stands for the others is the one that the remarks follow`() throws {
+    var seen = 0
+    // In this one the last node to decide hears of it from another.
+    let found = try run("ben-or", seed: 700_651, ["nodes": "8"])
+    let all =
+      try cases("ben-or", nodes: 6...9, seeds: 4) + [(found, scene(found), "ben-or --set nodes=8 --seed 700651")]
+    for (run, scene, call) in all where scene.saysWhole("mainly what") {
+      guard let followed = RunFacts(of: run, in: library).gatherings.last?.node else { continue }
+      #expect(scene.saysWhole("\(run.name(followed)) hears"), "\(call)")
+      seen += 1
+    }
+    #expect(seen > 8)
+  }
+
+  @Test func `an election that all call is enlarged on a few lanes, and that at the start is left out`() throws {
+    for (_, scene, call) in try cases("bully-crash", nodes: 8...9, seeds: 3) {
+      let names = words(in: scene) { $0.kind == .laneName }
+      #expect(names.count - Set(names).count <= 6 && scene.saysWhole("not drawn: the first"), "\(call)")
+    }
+  }
+
+  @Test func `a new view is one fan, and its run is no texture of specks`() throws {
+    for (run, scene, call) in try cases("pbft-primary-crash", nodes: 8...9, seeds: 3) {
+      let types = drawn(in: scene).map { run.text(run.messages[$0].type) }
+      #expect(types.contains("new-view") && !scene.saysWhole("in bars"), "\(call)")
+      #expect(types.count { $0 == "pre-prepare" } < 3, "\(call)")
+    }
+  }
+
+  @Test func `the faint rest of a lost message does not end before a lane for which it was not meant`() throws {
+    for (_, scene, call) in try cases("plumtree-repair", nodes: 3...3, seeds: 12) {
+      let lane = try #require(boxes(in: scene) { $0.kind == .lane && $0.node == "B" }.first).center.x
+      let end = try #require(boxes(in: scene) { $0.kind == .ghost }.map(\.maxX).max())
+      #expect(!(lane - 16...lane).contains(end), "\(call)")
+      #expect(scene.saysWhole("is lost") && scene.saysWhole("prunes its link"), "\(call)")
+    }
+  }
+
+  @Test func `the read that the headline is about arrives in the enlargement that has its answer`() throws {
+    var seen = 0
+    for (_, scene, call) in try cases("raft-read-index", seeds: 8) where scene.saysWhole("refused: not confirmed") {
+      guard
+        let top = texts(in: scene, where: { $0.kind == .note }).first(where: { $0.text.string.hasPrefix("enlarged") }),
+        scene.saysWhole("x=2 committed")
+      else { continue }
+      let reads = texts(in: scene) { $0.kind == .label }.filter { $0.text.string == "get x" }
+      #expect(reads.contains { $0.text.position.y > top.text.position.y }, "\(call)")
+      seen += 1
+    }
+    #expect(seen > 2)
+  }
+
+  @Test func `of many suspicions, that is told upon which a node acts`() throws {
+    for (run, scene, call) in try cases("omega-paxos-crash", nodes: 8...9, seeds: 3) {
+      let proposer = run.name(try #require(RunFacts(of: run, in: library).decided.first).node)
+      #expect(scene.saysWhole("\(proposer) suspects A: it has been silent"), "\(call)")
+    }
   }
 
   @Test(arguments: ["swim-crash", "consul-memberlist"])

@@ -34,8 +34,8 @@ struct CrowdTests: SpaceTimeCases {
     let (ticks, legend) = (scene.items.count { $0.tag.style == "round" }, words(in: scene) { $0.kind == .legendText })
     #expect(drawn(in: scene).count < drawn(in: full).count - 200)
     #expect(legend.contains("heartbeat received (\(ticks))"))
-    let counted = try #require(legend.compactMap { $0.wholeMatch(of: /not in the overview: (\d+) messages/) }.first)
-    #expect(try #require(Int(counted.1)) > 200)
+    let counted = legend.compactMap { $0.wholeMatch(of: /not .* (\d+) messages/).flatMap { Int($0.1) } }
+    #expect(counted.reduce(0, +) > 200)
     expectTruth(of: scene, "bully")
   }
 

@@ -206,11 +206,27 @@ extension ArrowLayouter {
       min(axes.along(ghost.start), axes.along(ghost.end)) >= axes.time.start
     else { return }
     layout.ghosts = tunnelled(ghost, layout.arrow)
+    if let longer = self.ghost(from: ghostStart, pastLaneAheadOf: layout) {
+      layout.ghosts = tunnelled(longer, layout.arrow)
+      return
+    }
     // Where a lane hides nearly all of it, it goes on a little behind the lane.
     guard layout.ghosts.reduce(0, { $0 + $1.length }) < 9, best.fraction < 0.6 else { return }
     let behind = min(rest + (2 * (ribbon + Metrics.tunnel) + 22) / max(layout.flight.length, 60), 0.85)
     let longer = Segment(ghostStart, layout.flight.point(at: behind))
     if axes.along(longer.end) <= self.end { layout.ghosts = tunnelled(longer, layout.arrow) }
+  }
+
+  /// A ghost that ends just before a lane would seem to be meant for it: where that is not its target, one that goes on behind that lane.
+  private func ghost(from start: Point, pastLaneAheadOf layout: ArrowLayout) -> Segment? {
+    let (from, to) = (axes.across(layout.flight.start), axes.across(layout.flight.end))
+    let way = to > from ? 1.0 : -1.0
+    guard !crossesMidway, let tip = layout.ghosts.last.map({ axes.across($0.end) }),
+      let lane = axes.positions.first(where: { (0...ribbon + Metrics.tunnel + 8).contains(($0 - tip) * way) })
+    else { return nil }
+    let fraction = (lane + way * (ribbon + Metrics.tunnel + 16) - from) / (to - from)
+    let ghost = Segment(start, layout.flight.point(at: fraction))
+    return fraction < 0.9 && axes.along(ghost.end) <= end && wallAhead(of: ghost) == nil ? ghost : nil
   }
 
   /// Where a message ends that is lost by chance on the very line of another one, which its cross would call lost; nil for all others.

@@ -14,13 +14,15 @@ struct CausalChains {
   private let accusations: Set<NodeStep>
   /// By target.
   private let arrivals: [NodeID: [Arrow]]
-  /// By type: the steps in which a node sends that to nearly all, in no order.
+  /// By ``Arrow/phase``: the steps in which a node sends that to nearly all, in no order.
   private var broadcasts: [String: [NodeStep]] = [:]
 
   /// In latencies: how far back a chain is followed.
   static let reach: Int64 = 8
   /// So many lines fill a plot. For what a remark tells, or a client or a timer sets off, it takes twice as many.
   static let crowd = 24
+  /// So many lanes show a broadcast as one.
+  private static let leastCast = 5
 
   /// Whether a picture of the run may do with them.
   static func apply(to story: DrawnRun) -> Bool {
@@ -33,8 +35,8 @@ struct CausalChains {
     accusations = Set(story.accounts.filter { !$0.evidence.isEmpty }.map(\.step))
     arrivals = Dictionary(grouping: story.arrows.filter { $0.fate == .received }, by: \.target)
     for (step, arrows) in causality.sent {
-      for (type, fan) in Dictionary(grouping: arrows, by: \.type) where fan.count >= story.nodes.count - 2 {
-        broadcasts[type, default: []].append(step)
+      for (phase, fan) in Dictionary(grouping: arrows, by: \.phase) where fan.count >= story.nodes.count - 2 {
+        broadcasts[phase, default: []].append(step)
       }
     }
   }
@@ -44,15 +46,19 @@ struct CausalChains {
   /// The step of which a remark tells; nil for one on a fault, which no message brings about.
   func step(of callout: Callout) -> NodeStep? {
     guard !story.isFault(at: callout.at), !callout.tellsLoss else { return nil }
-    return callout.node.map { NodeStep(node: $0, at: callout.at) }
+    // One on all nodes stands where the last of them decides.
+    let node = callout.node ?? story.facts.decided.first { $0.at == callout.at }?.node
+    return node.map { NodeStep(node: $0, at: callout.at) }
   }
 
   /// The steps of which remarks tell, the weightiest first.
   var toldSteps: [NodeStep] { story.toldByWeight.compactMap(step) }
 
-  /// Where all tell all, the node that stands for the others: what a second one hears would cross all that this one does.
+  /// Where all tell all, the node that stands for the others: what a second one hears would cross all that this one does. It is
+  /// honest, and that which the remarks follow through its phases, if they follow one.
   var witness: NodeID? {
-    toldSteps.first { step in
+    let (steps, followed) = (toldSteps.filter { !story.isLiar($0.node) }, story.facts.gatherings.last?.node)
+    return (steps.filter { $0.node == followed } + steps).first { step in
       let isByTimer = causality.cause(of: step) == nil && outcomes.contains(step)
       return (isByTimer ? heard(before: step).last : causality.cause(of: step)).map(round)?.isEmpty == false
     }?.node
@@ -102,9 +108,11 @@ struct CausalChains {
   private func links(to step: NodeStep) -> [Arrow] {
     let earliest = step.at - story.typicalLatency * Self.reach
     var open = causality.cause(of: step).map(counted) ?? awaited(by: step)
+    // Where coins are tossed one round is like the other, and one stands for all.
+    let term = story.coins == nil ? nil : open.first?.term
     var chain: Set<Arrow> = []
     while let arrow = open.popLast() {
-      guard arrow.end >= earliest, chain.insert(arrow).inserted else { continue }
+      guard arrow.end >= earliest, arrow.term == term ?? arrow.term, chain.insert(arrow).inserted else { continue }
       // The node counts its own part in such a round too.
       let own = round(of: arrow).filter { $0.node == step.node && $0.at < step.at }
       for cause in ([arrow.departure] + own).compactMap(causality.cause) {
@@ -117,7 +125,7 @@ struct CausalChains {
   /// Where it is one of those that all tell all, the steps in which they do; else none.
   private func round(of arrow: Arrow) -> [NodeStep] {
     let reach = story.typicalLatency * 3
-    let steps = (broadcasts[arrow.type] ?? []).filter { arrow.start - reach < $0.at && $0.at < arrow.start + reach }
+    let steps = (broadcasts[arrow.phase] ?? []).filter { arrow.start - reach < $0.at && $0.at < arrow.start + reach }
     return steps.contains(arrow.departure) && Set(steps.map(\.node)).count * 2 > story.nodes.count ? steps : []
   }
 
@@ -184,7 +192,12 @@ struct CausalChains {
       return nil
     }
     func nearestFirst(_ step: NodeStep) -> [Arrow] {
-      let lines = sequel(of: step).filter { !$0.isDoomed }
+      let all = sequel(of: step).filter { !$0.isDoomed }
+      // Two broadcasts of one step that look alike would be one fan of twice the lines: the first stands for both.
+      let lines = all.filter { line in
+        line.isTelling
+          || all.first { $0.target == line.target && $0.messageClass == line.messageClass }?.type == line.type
+      }
       return lines.sorted { abs(lanes.way(of: $0)) < abs(lanes.way(of: $1)) }
     }
     let told = toldSteps
@@ -207,7 +220,7 @@ struct CausalChains {
     for arrow in wrongs where !repeated.contains(arrow) { choice.offer(withQuestion(arrow)) }
     for step in told where isWitness(step) { choice.offer(named(in: step, on: lanes)) }
     for step in told {
-      if step == told.first { choice.offer(chain(to: step)) }
+      if step == told.first, !story.isLiar(step.node) || isWitness(step) { choice.offer(chain(to: step)) }
       guard isWitness(step) else { continue }
       choice.offer(chain(to: step), knotsEach: 1, upTo: 2 * Self.crowd)
       choice.offer(lastLinks(to: step), knotsEach: 3)
@@ -247,9 +260,10 @@ struct CausalChains {
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
   }
 
-  /// The steps that change a lane or leave a sign on it, in order; without accusations, and without what every message leaves.
+  /// The steps that change a lane or leave a sign on it, in order; without accusations, rounds with coins, and what every message leaves.
   private var visibleChanges: [NodeStep] {
-    let kinds: [EventKind] = [.state, .decide, .detect, .request, .response, .learn, .violation, .restart, .membership]
+    var kinds: [EventKind] = [.decide, .detect, .request, .response, .learn, .violation, .restart, .membership]
+    if story.coins == nil { kinds.append(.state) }
     let steps =
       story.localEvents.filter { kinds.contains($0.event.kind) }.map(\.event.step)
       + story.facts.milestones.filter { story.isMarked($0) && !story.dialect.milestones[$0.rank].isReading }
@@ -268,6 +282,26 @@ struct CausalChains {
     let told = Set(steps.flatMap { chain(to: $0) + sequel(of: $0) })
     let kept = arrows.filter { told.contains($0) || $0.isLost || $0.lie != nil || $0.isTelling }
     return arrows.contains(where: told.contains) && 2 * kept.count < arrows.count ? kept : nil
+  }
+
+  /// Of many lanes, the few on which the remarks come about and things go wrong, filled up with their neighbours; nil where that spares
+  /// fewer than three, or where a cut or a liar parts the nodes.
+  ///
+  /// On the others the same happens again, with no room for the lines that would say why.
+  func cast(among lanes: [NodeID]) -> [NodeID]? {
+    guard story.facts.cuts.isEmpty, story.facts.liars.isEmpty else { return nil }
+    let told = toldSteps
+    let lines = told.flatMap(chain) + wrongs(among: story.arrows, told: told)
+    let singular: [EventKind] = [.request, .response, .crash, .restart, .pause, .resume, .violation]
+    let events = story.localEvents.map(\.event).filter { singular.contains($0.kind) }
+    let needed = Set(
+      lines.flatMap { [$0.source, $0.target] } + story.told.compactMap(\.node) + told.map(\.node) + events.map(\.node)
+        + story.facts.notes.compactMap(\.node) + story.facts.leaderships.map(\.node))
+    let places = lanes.indices.filter { needed.contains(lanes[$0]) }
+    func distance(_ place: Int) -> Int { places.map { abs($0 - place) }.min() ?? 0 }
+    let nearest = lanes.indices.sorted { (distance($0), $0) < (distance($1), $1) }
+    let kept = nearest.prefix(max(places.count, Self.leastCast))
+    return !lines.isEmpty && kept.count + 3 <= lanes.count ? kept.sorted().map { lanes[$0] } : nil
   }
 
   /// Where a remark counts what a node has gathered: all of that, and what the node sends then to the lanes beside it.
@@ -300,6 +334,11 @@ struct CausalChains {
   }
 }
 
+extension Arrow {
+  /// What the broadcasts of one round have in common: their type, but that a yes and a no are two answers to one question.
+  fileprivate var phase: String { messageClass == .yes || messageClass == .no ? "" : type }
+}
+
 /// The lines that a plot has taken so far.
 private struct Choice {
   let knots: Knots
@@ -324,6 +363,12 @@ extension DrawnRun {
     caption.callouts.filter { contains($0.at) && !$0.setsScene && $0.node.map(nodes.contains) != false }
   }
 
+  /// "mainly what B hears".
+  func viewpoint(of witness: NodeID) -> String {
+    let name = timeline.name(witness)
+    return "mainly what \(name.count <= 12 ? Wording.subject(name) : "the shaded node") hears"
+  }
+
   var toldByWeight: [Callout] { told.sorted { weight(of: $0) > weight(of: $1) } }
 
   /// Of a consent that reports a value from an earlier round: the message that has brought that value to its sender.
@@ -336,6 +381,8 @@ extension DrawnRun {
     }
   }
 
-  /// Its own weight; that of the remark which the headline is about outweighs all others together.
-  func weight(of callout: Callout) -> Int { callout.at == caption.focus ? 100_000 : callout.weight }
+  /// Its own weight; that of a remark which backs the headline outweighs any other, and that of the one which it is about all together.
+  func weight(of callout: Callout) -> Int {
+    callout.at == caption.focus ? 100_000 : callout.weight + (callout.backsHeadline ? 100 : 0)
+  }
 }

@@ -50,6 +50,18 @@ extension DrawnRun {
     return from < end && (to - end) * 12 > to - from ? part(from: from, to: end) : nil
   }
 
+  /// The run from when its first election has died down, where nodes without votes have sent a crowd of messages in that, and it is only
+  /// the prelude to a fault; else nil.
+  var afterStormyStart: DrawnRun? {
+    guard CausalChains.apply(to: self), endOfPrelude != nil, let fault = firstFault,
+      facts.requests.allSatisfy({ $0.at >= fault })
+    else { return nil }
+    let storm = arrows.filter { $0.start < fault && $0.messageClass != .append && $0.messageClass != .ok }
+    guard storm.count > CausalChains.crowd, let last = storm.map(\.end).max() else { return nil }
+    let start = min(last + .microseconds(1), fault - typicalLatency * 4)
+    return from < start && told.allSatisfy { $0.at > start } ? part(from: start, to: to) : nil
+  }
+
   /// Broadcasts of one type, parted where none leaves for two latencies or a node sends a second one.
   private func rounds(of arrows: [Arrow]) -> [[Arrow]] {
     arrows.sorted { ($0.start, $0.message) < ($1.start, $1.message) }.reduce(into: []) { rounds, arrow in

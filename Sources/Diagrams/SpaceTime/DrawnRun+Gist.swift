@@ -14,6 +14,16 @@ extension DrawnRun {
       && facts.liars.isEmpty && facts.violations.allSatisfy(isAnswerOutOfHand) && changes.count <= 250
   }
 
+  /// Whether more goes wrong among many messages than can be followed through all of them.
+  var isStormy: Bool {
+    arrows.count > 2 * StoryPlan.few
+      && (hasManyOutages || facts.outages.count + facts.cuts.count > 3 && !facts.outages.isEmpty
+        || arrows.count(where: \.isLostByChance) > 5)
+  }
+
+  /// Whether the signs and words of its crashes and pauses need the room beside the lanes.
+  var hasManyOutages: Bool { facts.outages.count > 2 }
+
   /// Whether a node breaks the rule as it answers a client at once, and asks nobody.
   private func isAnswerOutOfHand(_ violation: Violation) -> Bool {
     let kinds = (nodeEvents[violation.node] ?? []).filter { $0.time == violation.at }.map(\.kind)

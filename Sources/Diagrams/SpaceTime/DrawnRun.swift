@@ -45,13 +45,15 @@ struct DrawnRun {
   var showsGist = false
   /// Whether its picture draws the ``CausalChains`` and counts the rest.
   var showsChains = false
-  /// Those of a story, where they are chosen before its plan is made.
+  /// In the story of a ``LongChain``, the messages of that chain: its plan draws these and chooses no others.
   var chosen: [Arrow]?
   var showsKeyMessages: Bool { showsGist || showsChains }
   /// Where its picture has a wall for a cut of some links.
   var severance: Severance?
   /// Whether a strip of it may count the messages that would hide each other, in place of drawing them.
   var sparesCrowds = false
+  /// Whether a candidacy that is too short for its hatching only colours the lane.
+  var sparesSlivers: Bool { showsGist || CausalChains.apply(to: self) }
   /// Whether its picture may choose the order of the lanes. That hides nothing, so that it may where a rule is broken too.
   var mayRearrange = false
   /// The nodes that have no lane because they have no part in the run.
@@ -70,8 +72,8 @@ struct DrawnRun {
   let firstSeen: [NodeID: Instant]
   /// The rows of the dialect's milestones that occur in the whole run.
   let milestoneRanks: Set<Int>
-  /// By node, when it tosses a coin.
-  let tosses: [NodeID: [Instant]]
+  /// Nil where none is tossed.
+  let coins: Coins?
 
   init(
     _ timeline: Timeline, _ facts: RunFacts, caption: Caption? = nil, options: FigureOptions
@@ -83,7 +85,7 @@ struct DrawnRun {
     self.caption = caption ?? Caption(of: seen)
     flights = timeline.flights()
     firstSeen = Self.lateNodes(timeline)
-    tosses = Dictionary(grouping: facts.tosses, by: \.node).mapValues { $0.map(\.at) }
+    coins = Coins(of: facts)
     milestoneRanks = Set(facts.milestones.lazy.map(\.rank))
     quietEvents = timeline.events.enumerated().compactMap { $1.isMessage ? nil : ($0, $1) }
     nodeEvents = Dictionary(grouping: quietEvents, by: \.event.node).mapValues { $0.map(\.event) }
@@ -222,8 +224,10 @@ struct DrawnRun {
     return step.last { $0.kind == .commit }.map { timeline.entries[$0.entry].index }
   }
 
-  /// Whether clients ask too often for each request to have an arrow.
-  var hasBurstOfRequests: Bool { quietEventsOfWindow.count { $0.event.kind == .request } > 24 }
+  /// Whether clients ask too often for each request to have an arrow; half as often will do beside many outages.
+  var hasBurstOfRequests: Bool {
+    quietEventsOfWindow.count { $0.event.kind == .request } > (showsGist && hasManyOutages ? 12 : 24)
+  }
 
   private mutating func collectArrows() {
     // Tables instead of sets: they are asked for every message.

@@ -110,10 +110,11 @@ struct GistStrip {
     }
   }
 
-  /// Where more than a dozen are lost by chance, those of which no remark tells.
+  /// Where more than a dozen are lost by chance, or more than five in a gist, those of which no remark tells.
   static func commonLosses(among lines: [Arrow], in overview: Overview) -> [Arrow] {
     let lost = lines.filter { $0.isLostByChance && overview.story.contains($0.end) }
-    return lost.count > 12 ? lost.filter { arrow in !overview.callouts.contains { $0.at == arrow.end } } : []
+    let most = overview.story.showsGist ? 5 : 12
+    return lost.count > most ? lost.filter { arrow in !overview.callouts.contains { $0.at == arrow.end } } : []
   }
 
   /// A line of which a remark tells stays.

@@ -13,13 +13,15 @@ extension Legend {
     if marks.contains(where: { $0.kind == .equivocation }) {
       entries.append(pairEntry(hasArc: panels.contains { !$0.brackets.isEmpty }, theme))
     }
-    if marks.contains(where: { $0.kind == .detection }) {
+    let spared = panels.prefix(1).flatMap(\.sparedSigns).count { $0.kind == .detection }
+    if spared > 0 || marks.contains(where: { $0.kind == .detection }) {
       let isRight = panels.allSatisfy { panel in
         panel.story.facts.detections.allSatisfy { panel.story.isLiar($0.suspect) }
       }
       let isProven = panels.contains { $0.story.facts.detections.contains { !$0.evidence.isEmpty } }
       let verb = isProven ? "accuses" : panels[0].story.dialect.words[.suspect].one
-      entries.append(glassEntry(isRight ? "liar exposed" : "\(verb) a node", isDashed: false, theme))
+      entries.append(
+        glassEntry(isRight ? "liar exposed" : "\(verb) a node", isDashed: false, theme).counting(spared: spared))
     }
     if marks.contains(where: { $0.kind == .doubt }) {
       entries.append(glassEntry("noticed; nobody can say who lies", isDashed: true, theme))

@@ -35,7 +35,9 @@ enum Legend {
       && !panels.contains { panel in
         panel.axes.lanes.contains { panel.lanes[$0]?.terms.contains { $0.word.isEmpty } ?? false }
       }
-    if let pill = pills.filter({ !$0.isBracket }).max(by: { $0.words < $1.words }), let rect = pill.rect {
+    if let pill = pills.first(where: { $0.value != nil && !$0.isTossed }), let rect = pill.rect {
+      entries.append(termEntry(pill.text, rect.width, "\(era): the value held in it", theme))
+    } else if let pill = pills.filter({ !$0.isBracket }).max(by: { $0.words < $1.words }), let rect = pill.rect {
       let isOfAll = isOfStates || panels.contains { $0.style.terms == .all }
       let isOfSomeAbove = panels[0].style.terms == .ofCandidates && !panels[0].pills.isEmpty && !isOfStates
       let meaning =
@@ -45,8 +47,9 @@ enum Legend {
           + (!isOfAll ? ", where a role changes" : isOfSomeAbove ? "; above, where a role changes" : "")
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
-    if let coin = panels.flatMap({ $0.pills.filter($0.isTossed) }).first, let rect = coin.rect {
-      entries.append(termEntry(coin.words, rect.width, "begun with a coin toss", theme, isCoin: true))
+    if let coin = pills.first(where: \.isTossed), let rect = coin.rect {
+      let fill = panels[0].fill(of: coin, theme)
+      entries.append(termEntry(coin.text, rect.width, "begun with a coin toss", theme, coin: fill))
     }
     if pills.contains(where: \.isBracket) {
       entries.append(bracketEntry("changes of \(isOfStates ? "state" : eras)", theme))
@@ -159,6 +162,10 @@ enum Legend {
       let fates = [("lost", crossed.count - withheld - unread), ("withheld", withheld), ("unread at a crash", unread)]
       entries.append(crossEntry(fates.filter { $0.1 > 0 }.map(\.0).joined(separator: " or "), 5.5, theme))
     }
+    // Without its words a wall is a stroke, or two.
+    if panels.contains(where: { $0.walls.contains { $0.along.upperBound - $0.along.lowerBound < Metrics.shortWall } }) {
+      entries.append(shortWallEntry(theme))
+    }
     let stopping = panels.filter { $0.arrows.contains { ($0.cross?.radius ?? 9) < 4 } }
     if !stopping.isEmpty, said?.namesWall != true || stopping.contains(where: \.walls.isEmpty) {
       entries.append(crossEntry("stopped at the cut", 2.8, theme))
@@ -186,17 +193,27 @@ enum Legend {
   }
 
   private static func termEntry(
-    _ words: String, _ width: Double, _ meaning: String, _ theme: Theme, isCoin: Bool = false
+    _ words: String, _ width: Double, _ meaning: String, _ theme: Theme, coin: Color? = nil
   ) -> Page.LegendEntry {
     let width = max(23, width)
     return Page.LegendEntry(words: meaning, swatchWidth: width) { canvas, point in
       let rect = Rect(minX: point.x, minY: point.y - 7.5, maxX: point.x + width, maxY: point.y + 7.5)
-      let outline = Path.roundedRect(rect, radius: isCoin ? 7.5 : 4)
-      canvas.fill(outline, isCoin ? theme.askFill : theme.paper, Tag(.legend), in: .mark)
+      let outline = Path.roundedRect(rect, radius: coin == nil ? 4 : 7.5)
+      canvas.fill(outline, coin ?? theme.paper, Tag(.legend), in: .mark)
       canvas.stroke(outline, theme.ink, width: 1.3, Tag(.legend), in: .mark)
       canvas.text(
         words, size: Metrics.smallSize, weight: .semibold, color: theme.ink, at: Point(rect.center.x, point.y + 4),
         anchor: .middle, Tag(.pillText))
+    }
+  }
+
+  private static func shortWallEntry(_ theme: Theme) -> Page.LegendEntry {
+    Page.LegendEntry(words: "a short network cut", swatchWidth: 7) { canvas, point in
+      canvas.fill(
+        .rect(Rect(center: point + Point(3.5, 0), width: 5, height: 12)), theme.failFill, Tag(.legend), in: .band)
+      for x in [1.0, 6] {
+        canvas.stroke(.line(point + Point(x, -8), point + Point(x, 8)), theme.fail, width: 2, Tag(.legend), in: .mark)
+      }
     }
   }
 

@@ -2,7 +2,8 @@ import Facts
 import Telling
 import Timelines
 
-/// The chain of what the headline is about, where timers or hearsay draw that out: a few messages far apart, in a run without leaders.
+/// The chain of what the headline is about, where timers or hearsay draw that out: a few messages far apart, in a run without leaders
+/// or coins.
 struct LongChain {
   /// In order of sending.
   let lines: [Arrow]
@@ -16,7 +17,8 @@ struct LongChain {
   ///
   /// - Parameter hasAllRemarks: whether those that lie off the chain belong to it too, with their own messages if these are few.
   init?(in story: DrawnRun, hasAllRemarks: Bool) {
-    guard CausalChains.apply(to: story), !story.facts.hasRoles, story.arrows.count <= 2 * SpaceTimeFigure.mostArrows
+    guard CausalChains.apply(to: story), !story.facts.hasRoles, story.coins == nil,
+      story.arrows.count <= 2 * SpaceTimeFigure.mostArrows
     else { return nil }
     let chains = CausalChains(in: story)
     let told = chains.toldSteps

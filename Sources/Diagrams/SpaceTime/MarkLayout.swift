@@ -191,7 +191,7 @@ struct MarkLayout: Hashable {
       return [value.isEmpty ? "\(verb.many) \(entry.index)" : "\(value) \(verb.done)", verb.many]
     case .decision where sign.isFirst:
       // Among the fans of two phases, the value alone would be taken for the name of a message.
-      return ["\(story.dialect.words[.decide].one) \(text)"] + (story.showsGist && story.hasTwoPhases ? [] : [text])
+      return ["\(story.dialect.words[.decide].one) \(text)"] + (story.hasTwoPhases ? [] : [text])
     case .detection:
       let suspect = timeline.name(event.suspect)
       let isProven = !timeline.evidence(ofEvent: sign.source).isEmpty

@@ -42,6 +42,8 @@ enum Metrics {
   static let rightWall = 22.0
   /// How far the ends of a wall stand out on either side.
   static let wallEnd = 5.0
+  /// A wall that is shorter has no room for the word "cut".
+  static let shortWall = 34.0
   static let rightRibbon = 8.0
   static let rightZoomRibbon = 9.0
   static let rightFold = 34.0

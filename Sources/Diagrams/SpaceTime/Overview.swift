@@ -169,7 +169,7 @@ struct Overview {
     overview.story = story.withFirstCommits(and: story.answeringSteps)
     overview.story.showsChains = true
     let trimmed = overview.trimmed(to: chains)
-    guard !time.folds.isEmpty else {
+    if time.folds.isEmpty {
       overview = trimmed ?? overview
       return overview.torn(between: chains) ?? overview
     }
@@ -308,13 +308,16 @@ struct Overview {
     let part = story.part(from: window.from, to: window.to)
     let whole = part.arrows.filter { window.contains($0.start) && window.contains($0.end) }
     let chains = CausalChains(in: part)
-    let chosen = chains.untangling(whole, on: order) ?? (order.count > 4 ? chains.withoutBystanding(whole) : nil)
+    // Only a wide one has room to say who is left out.
+    let maySpareLanes = options.nodes.isEmpty && options.width - time.start > ZoomPanel.widestCaption
+    var chosen = chains.untangling(whole, on: order) ?? (order.count > 4 ? chains.withoutBystanding(whole) : nil)
     let ends = (chosen ?? part.arrows).flatMap { [$0.source, $0.target] }
     let needed = part.lanes(among: order, with: Set(ends + part.told.compactMap(\.node)))
-    // Only a wide one has room to say who is left out.
-    let lanes =
-      options.nodes.isEmpty && options.width - time.start > ZoomPanel.widestCaption && needed.count > 1
-        && needed.count + 1 < order.count ? needed : order
+    var lanes = maySpareLanes && needed.count > 1 && needed.count + 1 < order.count ? needed : order
+    if maySpareLanes, chosen != nil, let cast = chains.cast(among: lanes) {
+      let among = whole.filter { cast.contains($0.source) && cast.contains($0.target) }
+      (lanes, chosen) = (cast, chains.untangling(among, on: cast) ?? among)
+    }
     var narrowed = story.narrowed(to: lanes)
     narrowed.showsChains = chosen != nil
     var panel = ZoomPanel(

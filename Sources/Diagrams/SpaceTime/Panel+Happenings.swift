@@ -111,14 +111,18 @@ extension Panel {
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
-  /// "A is down" in an enlargement of key messages that begins after the crash.
+  /// "A is down" in an enlargement of key messages that begins after the crash, where the node is down for as long as those words.
   private func absences(_ theme: Theme) -> [Happening] {
     guard isLabelledGist || story.showsChains && !style.isOverview else { return [] }
-    return axes.lanes.filter {
-      lanes[$0]?.stretches.first.map { $0.condition.isDown && $0.from <= story.from } ?? false
+    let reach = 44.0
+    return axes.lanes.filter { node in
+      guard let first = lanes[node]?.stretches.first, first.condition.isDown, first.from <= story.from else {
+        return false
+      }
+      return axes.time.position(first.to) - axes.time.start >= 2 * reach
     }
     .map { node in
-      let (name, place) = (story.timeline.name(node), Point(axes.time.start + 44, axes.across(node)))
+      let (name, place) = (story.timeline.name(node), Point(axes.time.start + reach, axes.across(node)))
       return Happening(
         at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
         words: name.count <= 8 ? ["\(Wording.subject(name)) is down", "down"] : ["down"], color: theme.fail,

@@ -41,8 +41,12 @@ extension Panel {
       if let text { canvas.add(.text(text), Tag(.label, node: story.timeline.name(pill.node)), in: .text) }
     }
     if style.labels != .none { drawStamps(with: &placer, on: &canvas) }
+    // An enlargement has few suspicions, and those amid the messages that they set off: the first has its words above.
+    let suspicion = story.showsGist ? self.marks.filter { $0.kind == .detection }.prefix(1) : []
     // A lease has its word at its row.
-    let signs = style.labels == .none ? flags : self.marks.filter { !$0.isMilestone || style.abdication?.lease == nil }
+    let signs =
+      style.labels == .none
+      ? flags + suspicion : self.marks.filter { !$0.isMilestone || style.abdication?.lease == nil }
     // The first request stands at the edge of the plot, and its words have few places. A few, and tries, are what a picture is about.
     let early = signs.filter { !isStory && story.showsGist && $0.kind == .request }
       .prefix(story.facts.requests.count <= 4 || story.facts.requests.contains { $0.attempts.count > 1 } ? .max : 1)

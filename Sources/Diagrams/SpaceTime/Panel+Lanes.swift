@@ -65,8 +65,8 @@ extension Panel {
       return
     }
     let role = if case .up(let role) = stretch.condition { role.word } else { "candidate" }
-    // In the overview of a gist, so short a ribbon would be a speck: the lane takes its colour.
-    if story.showsGist, style.isOverview, isHidden(stretch, of: lane.node) {
+    // In an overview, so short a ribbon would be a speck: the lane takes its colour.
+    if story.sparesSlivers, style.isOverview, isHidden(stretch, of: lane.node) {
       let line = Path.line(axes.point(along: from, across: across), axes.point(along: to, across: across))
       return canvas.stroke(line, theme.ask, width: 3, Tag(.lane, node: name, style: role), in: .lane)
     }

@@ -118,7 +118,9 @@ struct Panel {
     stubs = hasStubs ? Self.stubs(at: marks, beside: self.arrows, pills, story, axes) : []
     let mayTint = style.labels == .all && evidence.isEmpty && causesOfViolations.isEmpty
     lies = mayTint ? Self.lies(among: self.arrows) : []
-    rivals = mayTint && lies.isEmpty && story.showsChains && story.hasContest ? Self.rivals(among: self.arrows) : []
+    // Where coins are tossed, the pills tell the values apart.
+    let hasRivals = story.showsChains && story.hasContest && story.coins == nil
+    rivals = mayTint && lies.isEmpty && hasRivals ? Self.rivals(among: self.arrows) : []
   }
 
   /// Draws everything of the panel; returns the messages whose labels found no place.
@@ -168,12 +170,12 @@ struct Panel {
   /// Whether acknowledgements are few enough to be drawn strong: in the story of a gist as well.
   var stressesAcknowledgements: Bool { story.showsGist && style.labels == .all }
 
-  /// Whether a ribbon lies under a pill, or in a gist is a sliver that nobody would look up.
+  /// Whether a ribbon lies under a pill, or in a simulated run is a sliver that nobody would look up.
   func isHidden(_ stretch: Lane.Stretch, of node: NodeID) -> Bool {
     guard stretch.condition.isRibbon else { return false }
     let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
     let sliver =
-      story.showsGist && stretch.condition != .up(.leader)
+      story.sparesSlivers && stretch.condition != .up(.leader)
       ? Self.leastHatched : 0
     if to - from < sliver { return true }
     return pills.contains { pill in
@@ -212,7 +214,7 @@ extension Panel {
     var last: [Place: Int] = [:]
     for wall in allWalls(story, axes) {
       let place = Place(lane: wall.lane, isInferred: wall.isInferred)
-      if let index = last[place], wall.from <= joined[index].to {
+      if let index = last[place], wall.from < joined[index].to {
         // Two cuts at once are one wall: nothing passes as long as one of them lasts.
         joined[index].join(wall)
       } else {

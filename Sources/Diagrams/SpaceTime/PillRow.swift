@@ -12,6 +12,12 @@ struct PillLayout {
   let changes: [Double]
   /// Whether the changes are ticks under a bracket: its pill does not reach over all of them.
   let isBracket: Bool
+  /// What stands on it: its words, or with ``Coins`` "r3: 0", and "0" where rounds are short.
+  let text: String
+  /// What its node holds as it begins that round.
+  let value: String?
+  /// Whether it names one change, which its node has left to a coin.
+  let isTossed: Bool
 }
 
 /// The terms of one lane. A pill reaches over the changes that it names; where no pill can, they are ticks under a bracket.
@@ -21,6 +27,8 @@ struct PillRow {
     var words: String
     var along: Double
     var isBefore: Bool
+    var value: String?
+    var isTossed: Bool
   }
 
   /// Changes that share a pill or a bracket.
@@ -31,6 +39,7 @@ struct PillRow {
 
     var first: Double { changes[0].along }
     var last: Double { changes[changes.count - 1].along }
+    var only: Change? { changes.count == 1 ? changes[0] : nil }
   }
 
   /// What no pill reaches across: it may begin or end in the middle of a sign, with its words beside it.
@@ -72,7 +81,8 @@ struct PillRow {
     groups.filter { $0.pill != nil || !$0.changes[0].isBefore }.map { group in
       PillLayout(
         node: lane.node, words: words(group), rect: group.pill.map { rect(of: group, $0) },
-        changes: group.changes.map(\.along), isBracket: !isCovered(group))
+        changes: group.changes.map(\.along), isBracket: !isCovered(group), text: text(group), value: group.only?.value,
+        isTossed: group.pill != nil && group.only?.isTossed == true)
     }
   }
 
@@ -94,9 +104,11 @@ struct PillRow {
   private var grouped: [Group] {
     var groups: [Group] = []
     for term in lane.terms {
-      var group = placed(
-        [Change(words: term.words(in: story.dialect), along: axes.time.position(term.at), isBefore: term.isBefore)],
-        after: groups.last)
+      let change = Change(
+        words: term.words(in: story.dialect), along: axes.time.position(term.at), isBefore: term.isBefore,
+        value: story.coins?.value(of: lane.node, in: term.term),
+        isTossed: story.coins?.isTossed(by: lane.node, at: term.at) ?? false)
+      var group = placed([change], after: groups.last)
       while joins(groups.last, group) { group = placed(joining(&groups, with: group), after: groups.last) }
       groups.append(group)
     }
@@ -188,12 +200,19 @@ struct PillRow {
     return first == last ? last : "\(first)–\(last)"
   }
 
+  private func text(_ group: Group) -> String {
+    guard let value = group.only?.value else { return words(group) }
+    // A round takes about two latencies, on all lanes alike.
+    let round = 2 * Double(story.typicalLatency.microseconds) * axes.time.scale
+    return axes.orientation == .right && round < 2.4 * Metrics.pillMinimumWidth ? value : "\(words(group)): \(value)"
+  }
+
   private func length(_ group: Group) -> Double {
     axes.orientation == .down ? Metrics.pillHeight : width(group)
   }
 
   private func width(_ group: Group) -> Double {
-    let text = canvas.width(words(group), size: Metrics.smallSize, weight: .semibold)
+    let text = canvas.width(text(group), size: Metrics.smallSize, weight: .semibold)
     return max(Metrics.pillMinimumWidth, text + 2 * Metrics.pillPadding)
   }
 }
@@ -204,19 +223,17 @@ extension Panel {
   func draw(_ pill: PillLayout, on canvas: inout Canvas) {
     let name = story.timeline.name(pill.node)
     guard let rect = pill.rect else { return }
-    let isCoin = isTossed(pill)
-    let outline = Path.roundedRect(rect, radius: isCoin ? rect.height / 2 : 4)
-    canvas.fill(outline, isCoin ? canvas.theme.askFill : canvas.theme.paper, Tag(.pill, node: name), in: .mark)
+    let outline = Path.roundedRect(rect, radius: pill.isTossed ? rect.height / 2 : 4)
+    canvas.fill(outline, fill(of: pill, canvas.theme), Tag(.pill, node: name), in: .mark)
     canvas.stroke(outline, canvas.theme.ink, width: 1.3, Tag(.pill, node: name, style: pill.words), in: .mark)
     canvas.text(
-      pill.words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.ink,
+      pill.text, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.ink,
       at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.pillText, node: name))
   }
 
-  /// Whether it names one change, which its node has left to a coin.
-  func isTossed(_ pill: PillLayout) -> Bool {
-    guard pill.rect != nil, pill.changes.count == 1, let tosses = story.tosses[pill.node] else { return false }
-    return tosses.contains { !axes.time.isFolded($0) && axes.time.position($0) == pill.changes[0] }
+  /// A value that has to die out is tinted.
+  func fill(of pill: PillLayout, _ theme: Theme) -> Color {
+    pill.value.flatMap { story.coins?.isRival($0) } == true ? theme.clientFill : theme.paper
   }
 
   /// A tick across the lane for each change, and a line along its edge from the first to the last.

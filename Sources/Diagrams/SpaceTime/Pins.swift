@@ -49,7 +49,7 @@ private struct Pins {
     _ discs: [Discs.Disc], on panel: Panel, avoiding taken: [Rect], on canvas: Canvas, row: ([Discs.Disc]) -> [Rect]
   ) {
     (paper, axes, hasBars, rest) = (panel.style.paper, panel.axes, panel.style.hasBars, discs)
-    guard panel.story.timeline.nodes.count > 3, !discs.isEmpty else { return }
+    guard panel.story.timeline.nodes.count > 3 || panel.story.showsGist, !discs.isEmpty else { return }
     var obstacles = panel.obstacles(taken + panel.doubts.map(\.bar))
     for case .text(let text) in canvas.items.map(\.shape) { obstacles.texts.insert(OrientedBox(text)) }
     for item in canvas.items where item.tag.style == "timeout" {
@@ -189,7 +189,9 @@ private struct Pins {
       let beak = Segment(pin.centre, pin.centre + axes.point(along: 1.9 * radius * pin.facing, across: 0))
       if texts.contains(where: { $0.isTouched(by: beak) }) { return .infinity }
       let isOnLane = obstacles.solids.near(reach).contains { bears($0.bounds) }
-      guard abs(pin.offset) > 33 else { return worthOfLevel + crowding + (isOnLane ? worthOfLevel : 0) }
+      // On a ribbon it is dark on dark, and hides where that ends.
+      let isOnRibbon = obstacles.solids.near(reach).contains { bears($0.bounds) && !isLine($0.bounds) }
+      guard abs(pin.offset) > 33 else { return worthOfLevel * (isOnRibbon ? 4 : isOnLane ? 2 : 1) + crowding }
       // From afar its beak must have nothing else to point at.
       let way = Segment(pin.centre, pin.centre + axes.point(along: pin.offset - 16 * pin.facing, across: 0))
       let between = obstacles.solids.near(way.bounds.inset(by: -1)).filter { !bears($0.bounds) } + texts
@@ -206,7 +208,7 @@ private struct Pins {
       + (pin.isLow ? 2 * worthOfLevel : 0)
   }
 
-  /// A place level with the target is as good as one with a stem of so many pixels; on a lane, of twice as many.
+  /// A place level with the target is as good as one with a stem of so many pixels; on a lane of twice as many, on a ribbon of four times.
   private static let worthOfLevel = 20.0
 }
 

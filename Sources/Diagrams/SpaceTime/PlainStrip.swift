@@ -59,9 +59,11 @@ struct PlainStrip {
     let isCut = plain.story.to < whole.to || (spared != nil || torn != nil) && last < whole.to
     let end =
       !isCut ? [] : whole.arrows.contains { $0.end > last } ? ["the last \(whole.to - last)"] : ["the silent end"]
-    let start = self.overview.story.from > whole.from ? ["the silent start"] : []
+    let first = self.overview.story.from
+    let prelude = whole.arrows.filter { $0.end < first }
+    let start = first == whole.from ? [] : [prelude.isEmpty ? "the silent start" : "the first \(first - whole.from)"]
     let ends = start + end == ["the silent start", "the silent end"] ? ["the silent ends"] : start + end
-    leftOut += Legend.entry(counting: spared ?? idle, besides: ends, opening: "not drawn")
+    leftOut += Legend.entry(counting: prelude + (spared ?? idle), besides: ends, opening: "not drawn")
   }
 
   /// Keeps the key messages alone, where all would be a tangle that is slanted enough to be read; returns the others, if it does.
@@ -123,8 +125,9 @@ struct PlainStrip {
     leftOut += Legend.entry(counting: unfinished, besides: [], opening: "on their way at the end")
   }
 
-  /// Where somebody leads, ticks show who hears from it. Those of elections would be heaps on pills and ribbons.
+  /// Where somebody leads, ticks show who hears from it. Those of elections would be heaps on pills and ribbons, as would those of rounds with coins.
   private func heaped(among ticked: [Arrow]) -> [Arrow] {
+    if overview.story.isToldByCoins { return ticked.filter { !$0.isLost } }
     guard overview.story.facts.hasRoles, overview.order.count > 3 else { return [] }
     let heard = Set(RoundTicks(among: ticked, in: overview, terms: .all).arrows)
     return ticked.filter { $0.isLost ? $0.messageClass != .append : !heard.contains($0) }

@@ -135,7 +135,7 @@ extension DrawnRun {
   /// By value: among key messages, the decision that has words is the one which they lead to.
   fileprivate var toldDecisions: [LabelID: NodeStep] {
     let decisions = (showsChains ? toldByWeight : []).flatMap { callout in
-      facts.decided.filter { $0.node == callout.node && $0.at == callout.at }
+      facts.decided.filter { $0.node == callout.node ?? $0.node && $0.at == callout.at && !isLiar($0.node) }
     }
     return Dictionary(decisions.map { ($0.value, NodeStep(node: $0.node, at: $0.at)) }) { first, _ in first }
   }
@@ -185,8 +185,12 @@ extension DrawnRun {
   func isMarked(_ milestone: Milestone) -> Bool { dialect.milestones[milestone.rank].isMarked }
 
   /// Whether it is a sign that each message leaves, of a disk or a clock, and its message is not among the key messages that are drawn.
+  /// Or, in a gist of many lanes, a suspicion beside those of which remarks tell.
   func spares(_ sign: Sign, beside drawn: [Arrow]) -> Bool {
     switch sign.kind {
+    case .detection where showsGist && timeline.nodes.count > 5:
+      let told = facts.detections.filter { one in caption.callouts.contains { $0.at == one.at } }
+      return !told.isEmpty && !told.contains { $0.at == sign.at && $0.node == sign.node }
     case .sync: break
     case .milestone(let rank) where dialect.milestones[rank].tells == .never: break
     default: return false

@@ -37,8 +37,8 @@ enum SpaceTimeFigure {
       story.mayRearrange = options.nodes.isEmpty && story.nodes.count > 4 && !facts.hasGroups
     }
     story.allowsGist = maySpare && story.hasGist
-    // Against an adversary, even three nodes repeat one tangle.
-    story.showsGist = story.allowsGist && (story.nodes.count > 3 || Passage.holdUp(in: story) != nil)
+    // Even three nodes make a tangle in a storm, or against an adversary.
+    story.showsGist = story.allowsGist && (story.nodes.count > 3 || story.isStormy || Passage.holdUp(in: story) != nil)
     if story.showsGist { story = story.withFirstCommits() }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     // The author's remarks stand above a plot whose time runs right.
@@ -50,8 +50,10 @@ enum SpaceTimeFigure {
     let overview = Overview(story, options, canvas)
     let mayTrim = options.enlargements && options.annotations.isEmpty
     guard story.showsGist else {
-      let shorter =
-        mayTrim && story.nodes.count > 3 ? story.withoutSilentEnd().map { Overview($0, options, canvas) } : nil
+      let later = mayTrim ? story.afterStormyStart : nil
+      let part = mayTrim && story.nodes.count > 3 ? (later ?? story).withoutSilentEnd() ?? later : nil
+      let shorter = part.map { Overview($0, options, canvas) }
+      if later != nil, let shorter, isStrip(shorter) { return StripForm(shorter, in: story).scene(canvas) }
       guard isStrip(overview) else { return TextureForm(shorter ?? overview, in: story).scene(canvas) }
       return StripForm(shorter.flatMap { isStrip($0) ? $0 : nil } ?? overview, in: story).scene(canvas)
     }
@@ -66,6 +68,10 @@ enum SpaceTimeFigure {
   private static func isStrip(_ overview: Overview) -> Bool {
     let (story, arrows) = (overview.story, overview.arrows)
     guard arrows.count > mostArrows else { return true }
+    // Bars of rounds that are all alike would hide the values on their pills, and those of a few bursts would be specks.
+    let isInBursts = CausalChains.apply(to: story) && story.facts.hasRoles && !story.hasRoutineReplies
+    let most = story.isToldByCoins ? 10 * mostArrows : isInBursts ? 2 * mostArrows : 0
+    if arrows.count <= most, overview.options.enlargements, ZoomWindow.ofChains(in: overview) != nil { return true }
     // A gist has ticks for them, which need less room than lines.
     if story.showsGist, arrows.count <= 4 * mostArrows, story.facts.elections.count <= 10, overview.options.enlargements
     {

@@ -4,7 +4,7 @@ import Scenes
 import Telling
 import Timelines
 
-/// Time runs down; every message is drawn, and fan-outs are labelled; quiet time and repeats are folded; remarks stand beside.
+/// Time runs down; every message is drawn, or every key message, and fan-outs are labelled; quiet time and repeats are folded; remarks stand beside.
 struct StoryForm {
   @Boxed private var story: DrawnRun
   /// The same with its prelude and epilogue.
@@ -22,6 +22,10 @@ struct StoryForm {
   private static let leastLabelled = (usual: 75, narrow: 85, gist: 66)
   /// Pixels between two remarks in the margin: a blank line where the plot is long enough, so that they are not read as one paragraph.
   private static let betweenNotes = (usual: 17.0, least: 8.0)
+  /// Two rounds from all to all among four nodes have more messages, and some line is near the end of another in any case.
+  private static let mostEasedAmongFour = 16
+  /// Pixels between two lanes that the name of a message cannot have: ribbons, heads and air.
+  private static let besideName = 36.0
 
   /// Nil when the run is no story: it has too many messages, lanes or folds, or a cut (walls read better when time runs right); it
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
@@ -170,8 +174,8 @@ struct StoryForm {
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)
     var panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
-    // Words under the names need their room; and where four all tell all, some line is near an end in any case.
-    let mayEase = voters.allSatisfy { $0 == 0 } && order.count > (column.arrows.count > 16 ? 4 : 3)
+    // Words under the names need their room.
+    let mayEase = voters.allSatisfy { $0 == 0 } && order.count > (column.arrows.count > Self.mostEasedAmongFour ? 4 : 3)
     if mayEase, plan.columns.count == 1, panel.walls.isEmpty, let eased = LaneSpacing(of: panel).eased {
       let other = Panel(run, axes: eased, style: style, arrows: column.arrows, area: area, canvas: canvas)
       // Some lanes have moved closer, which must not cost many words.
@@ -228,7 +232,8 @@ struct StoryForm {
       let ends = [arrow.source, arrow.target].compactMap(plan.order.firstIndex).sorted()
       guard arrow.messageClass == .other, ends[1] == ends[0] + 1 else { continue }
       let more = min(
-        canvas.width(arrow.type, size: Metrics.labelSize, weight: .semibold) + 36 - gaps[ends[0]], gap * 0.6)
+        canvas.width(arrow.type, size: Metrics.labelSize, weight: .semibold) + Self.besideName - gaps[ends[0]],
+        gap * 0.6)
       guard more > 0 else { continue }
       gaps = gaps.indices.map { gaps[$0] + ($0 == ends[0] ? more : -more / Double(gaps.count - 1)) }
       break

@@ -60,7 +60,8 @@ struct StripForm {
     let gap = isCrowded ? 96 : RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
     // Such a sign may stand beside its lane, and must not seem to be of the next one.
     let hasSignsAside = !story.facts.diskFaults.isEmpty
-    let closer = story.showsGist && !zooms.isEmpty ? (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) : gap
+    let least = (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) + (story.isStormy ? 12 : 0)
+    let closer = story.showsGist && !zooms.isEmpty ? least : gap
     let frame = overview.frame(gap: min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages
     var style = overview.style(
@@ -69,6 +70,10 @@ struct StripForm {
     (style.terms, style.leftToEnlargement) = (
       terms, zooms.first?.abdication.flatMap { $0.hasNextRequest ? $0.window : nil }
     )
+    // A few signs have room even there.
+    if !story.showsGist, story.sparesCrowds, let zoom = zooms.first, zoom.part.hasMoreSigns(than: 6, hasClients: true) {
+      style.leftToEnlargement = zoom.window(under: frame, narrowerThan: 40)
+    }
     style.witness = witness
     style.measuredBelow = story.toldTimeouts.filter { timeout in zooms.contains { $0.has(timeout) } }
     let (panel, bottom) = frame.drawPanel(
@@ -87,8 +92,7 @@ struct StripForm {
   /// For the subtitle: that there are key messages only, and from whose place they are seen.
   private func reading(from witness: NodeID?) -> String {
     guard story.showsKeyMessages, !leftOut.isEmpty else { return "" }
-    guard let name = witness.map(story.timeline.name), name.count <= 12 else { return SpaceTimeFigure.gistReading }
-    return "Key messages only, mainly what \(Wording.subject(name)) hears. "
+    return witness.map { "Key messages only, \(story.viewpoint(of: $0)). " } ?? SpaceTimeFigure.gistReading
   }
 
   /// What the overview leaves out is drawn all the same when the enlargement shows it.

@@ -112,7 +112,9 @@ struct TextureForm {
       on: &canvas)
     let discs = Discs(overview.remarks, enlarged: zooms)
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
-    style.leftToEnlargement = crowdedWindow
+    style.leftToEnlargement = zooms.first.flatMap {
+      $0.part.showsChains ? $0.window(under: frame, narrowerThan: 120) : nil
+    }
     if style.hasClients { style.skyline = skyline }
     // Where all lanes have bars of about one height, they stand evenly.
     let tallest = bars.reaches.map(\.before).max() ?? 0
@@ -147,22 +149,18 @@ struct TextureForm {
     let (enlarged, end) = ZoomPanel.draw(
       zooms, under: frame, discs.inside, from: bottom + 26, overview.page, on: &canvas)
     let panels = [panel] + enlarged
+    let ends =
+      (story.from > whole.from ? ["the first \(story.from - whole.from)"] : [])
+      + (story.to < whole.to ? ["the silent end"] : [])
     let silence = Legend.entry(
-      counting: [], besides: story.to < whole.to ? ["the silent end"] : [], opening: "not drawn")
+      counting: whole.arrows.prefix { $0.start < story.from }.filter { $0.end < story.from }, besides: ends,
+      opening: "not drawn")
     let height = overview.drawFoot(
       panels, votes: votes,
       own: (bars.legend(canvas.theme), bars.leftOut + silence), from: end, on: &canvas)
     let scene = SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels), panels: panels, of: whole)
     return (scene, !hasRow && loose > 0)
-  }
-
-  /// What an enlargement has on all lanes and untorn, where that is too narrow here for signs beside pills and bars.
-  private var crowdedWindow: ZoomWindow? {
-    guard let zoom = zooms.first, zoom.part.showsChains, zoom.frame.order == frame.order, zoom.frame.time.folds.isEmpty,
-      frame.time.position(zoom.shown.to) - frame.time.position(zoom.shown.from) < 120
-    else { return nil }
-    return ZoomWindow(from: zoom.shown.from, to: zoom.shown.to)
   }
 
   /// The bars of the lanes to which clients come.

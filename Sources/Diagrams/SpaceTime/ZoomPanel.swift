@@ -14,6 +14,8 @@ struct ZoomPanel {
   private(set) var abdication: Abdication?
   /// The node from whose place its key messages are seen.
   var witness: NodeID?
+  /// Whether what clients ask for is left to their row above the overview, since no remark here tells of it.
+  private var sparesClients = false
 
   private static let mostSigns = 250
   private static let mostVotes = 20
@@ -62,6 +64,12 @@ struct ZoomPanel {
     if !late.isEmpty { omitted.append("later answers") }
     if !waiting.isEmpty { omitted.append("what waits for a paused node") }
     if !surplus.isEmpty { omitted.append("most of what all send to all") }
+    let clients = part.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
+    let told = Set(story.told.map(\.at))
+    sparesClients =
+      story.sparesCrowds && story.hasBurstOfRequests && !part.hasBurstOfRequests && !clients.isEmpty
+      && !clients.contains { told.contains($0.time) }
+    if sparesClients { omitted.append("clients") }
     // Half a page has no room for it, and the row above says the same.
     if story.showsGist || story.sparesCrowds, width - start > Self.widestCaption {
       omitted += Self.nodes(of: story, without: order)
@@ -149,9 +157,19 @@ struct ZoomPanel {
     return panel
   }
 
+  private var hasClients: Bool { !part.hasBurstOfRequests && !sparesClients }
+
   /// What the panel really shows: the window without the quiet at its ends.
   var shown: (from: Instant, to: Instant) {
     (frame.time.windows.first?.from ?? part.from, frame.time.windows.last?.to ?? part.to)
+  }
+
+  /// What it has on all lanes of an overview and untorn, where that takes less than `pixels` there: too few for signs.
+  func window(under overview: RightFrame, narrowerThan pixels: Double) -> ZoomWindow? {
+    guard frame.order == overview.order, frame.time.folds.isEmpty,
+      overview.time.position(shown.to) - overview.time.position(shown.from) < pixels
+    else { return nil }
+    return ZoomWindow(from: shown.from, to: shown.to)
   }
 
   /// Whether all of it is there, and to scale.
@@ -207,8 +225,8 @@ struct ZoomPanel {
       let style = Panel.Style(
         paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all,
         labelsWithTerm: true,
-        hasClients: !zoom.part.hasBurstOfRequests, tearsFrom: rows > top ? top : nil,
-        leavesRoomForClients: zooms.contains { !$0.part.hasBurstOfRequests && $0.frame.hasClientsAtTop },
+        hasClients: zoom.hasClients, tearsFrom: rows > top ? top : nil,
+        leavesRoomForClients: zooms.contains { $0.hasClients && $0.frame.hasClientsAtTop },
         witness: zoom.witness,
         sharesLanes: zooms.count > 1, axisName: index == 0 ? nil : "enlargement \(index + 1)",
         terms: zoom.terms, abdication: zoom.abdication)
@@ -219,10 +237,12 @@ struct ZoomPanel {
     return (panels, bottom)
   }
 
-  /// Draws the cuts of a gist that have no wall, and a lease; returns where they end.
+  /// Draws the cuts of a simulated run that have no wall, and a lease; returns where they end.
   private func drawRows(from y: Double, on canvas: inout Canvas) -> Double {
     let row = CutRow(story: part, order: frame.order, time: frame.time)
-    var end = part.showsGist && !row.isEmpty ? row.draw(from: y + 3, isUnderStrip: false, on: &canvas) : y
+    var end =
+      (part.showsGist || part.sparesCrowds) && !row.isEmpty
+      ? row.draw(from: y + 3, isUnderStrip: false, on: &canvas) : y
     end = abdication?.lease?.draw(on: frame.time, from: end, on: &canvas) ?? end
     guard end > y else { return y }
     let ground = Rect(minX: frame.time.start, minY: y - 1, maxX: frame.time.end, maxY: end)
@@ -275,7 +295,7 @@ struct ZoomPanel {
       enlargement(of: overview)
       + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && frame.time.end - frame.time.start > 210
         ? ", key messages only" : "")
-      + (witness.map { ", mainly what \(Wording.subject(part.timeline.name($0).tamed(to: 12))) hears" } ?? "")
+      + (witness.map { ", " + part.viewpoint(of: $0) } ?? "")
       + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
     guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }
     return "\(words); stamps: \(unit)"

@@ -8,7 +8,7 @@ extension ZoomWindow {
     let story = overview.story
     guard CausalChains.apply(to: story) else { return nil }
     // Where coins are tossed one round is like the other, and the last one and a half stand for all.
-    let longest = story.typicalLatency * (story.tosses.isEmpty ? CausalChains.reach : 3)
+    let longest = story.typicalLatency * (story.coins == nil ? CausalChains.reach : 3)
     let tales = story.told.compactMap { tale(of: $0, in: story, reach: longest) }
     var best: (score: Int, window: ZoomWindow)?
     for first in tales.indices {
@@ -24,7 +24,7 @@ extension ZoomWindow {
         if arrows.count > 2, score > best?.score ?? 0 { best = (score, window) }
       }
     }
-    guard let window = best?.window.withAir(in: story, isTight: !story.tosses.isEmpty),
+    guard let window = best?.window.withAir(in: story, isTight: story.coins != nil),
       story.caption.focus.map(window.contains) != false
     else {
       return nil

@@ -146,7 +146,9 @@ extension ZoomWindow {
 
   /// Of the remarks in it: minor ones are not worth a tear, and what the headline is about outweighs any three others.
   private static func weight(of window: ZoomWindow, in overview: Overview) -> Int {
-    overview.callouts.filter { window.contains($0.at) }.reduce(0) { $0 + max(2 * $1.weight - 90, 10) }
-      + (overview.story.caption.focus.map(window.contains) ?? false ? 300 : 0)
+    let (story, told) = (overview.story, overview.callouts.filter { window.contains($0.at) })
+    let isHeaded =
+      story.caption.focus.map(window.contains) ?? told.contains { $0.backsHeadline && !story.isFault(at: $0.at) }
+    return told.reduce(0) { $0 + max(2 * $1.weight - 90, 10) } + (isHeaded ? 300 : 0)
   }
 }

@@ -60,7 +60,7 @@ struct ZoomWindow: Hashable {
     let count = story.part(from: window.from, to: window.to).arrows.count {
       !surplus.contains($0.message) && (window.contains($0.start) || !story.sparesCrowds)
     }
-    let isOfNoUse = !story.arrows.isEmpty && !(1...2 * mostMessages).contains(count)
+    let isOfNoUse = !(story.arrows.isEmpty && story.facts.isImported) && !(1...2 * mostMessages).contains(count)
     return isOfNoUse || (window.to - window.from).microseconds > span / 2 ? nil : window
   }
 

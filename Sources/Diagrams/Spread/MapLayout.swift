@@ -157,8 +157,8 @@ struct MapLayout {
       }
       return ([[start, end]] + curves).cheapest { Double(touched(by: $0)) }
     }
-    func pulled(_ first: Double, _ second: Double) -> [Point] {
-      bent(start.toward(middle, by: first), end.toward(middle, by: second))
+    func pulled(by share: Double) -> [Point] {
+      bent(start.toward(middle, by: share), end.toward(middle, by: share))
     }
     if steps(from: one, to: other) > 2 {
       // Each end leaves towards the middle: a straight one would graze the arrows between the neighbours of its ends.
@@ -169,12 +169,12 @@ struct MapLayout {
       }
       let curves =
         taken.isEmpty
-        ? [0.3, 0.45, 0.15, 0.6, 0.75].map { pulled($0, $0) }
+        ? [0.3, 0.45, 0.15, 0.6, 0.75].map(pulled)
         : handles(of: start).flatMap { first in handles(of: end).map { bent(first, $0) } }
       return curves.cheapest { 100 * Double(touched(by: $0)) + Self.crowding(of: $0, beside: taken) }
     }
     guard isBraided, points.count > 4 else {
-      return ([[start, end]] + [0.3, 0.5, 0.7].map { pulled($0, $0) }).cheapest { Double(touched(by: $0)) }
+      return ([[start, end]] + [0.3, 0.5, 0.7].map(pulled)).cheapest { Double(touched(by: $0)) }
     }
     let between = (one + 2) % points.count == other ? (one + 1) % points.count : (other + 1) % points.count
     let outwards = (points[between] - middle) * (1 / (points[between] - middle).length)

@@ -1,0 +1,45 @@
+import Facts
+import Timelines
+
+/// Where nodes toss coins, a run goes on until enough of them hold one value. The pill of a round then says what its node holds.
+struct Coins {
+  private let tosses: Set<NodeStep>
+  /// What a node tells the others as it begins a round.
+  private var values: [Round: String] = [:]
+  /// The value that is decided, or else the first that is told.
+  private let prevailing: String?
+
+  private struct Round: Hashable {
+    var node: NodeID
+    var term: Term
+  }
+
+  /// A pill has room for so many letters of a value.
+  private static let longestValue = 3
+
+  /// Nil for a run without a toss. O(messages).
+  init?(of facts: RunFacts) {
+    tosses = Set(facts.tosses.map { NodeStep(node: $0.node, at: $0.at) })
+    guard !tosses.isEmpty else { return nil }
+    let timeline = facts.timeline
+    let told = timeline.messages.filter { $0.messageClass == .ask && $0.lie == nil && $0.detail != .empty }
+    prevailing = (facts.decided.first?.value ?? told.first?.detail).map(timeline.text)
+    guard told.allSatisfy({ timeline.text($0.detail).count <= Self.longestValue }) else { return }
+    for message in told.reversed() {
+      values[Round(node: message.source, term: message.term)] = timeline.text(message.detail)
+    }
+  }
+
+  /// Nil where the node says nothing in that round.
+  func value(of node: NodeID, in term: Term) -> String? { values[Round(node: node, term: term)] }
+
+  func isTossed(by node: NodeID, at instant: Instant) -> Bool { tosses.contains(NodeStep(node: node, at: instant)) }
+
+  /// Whether a value has to die out before nodes can decide.
+  func isRival(_ value: String) -> Bool { value != prevailing }
+}
+
+extension DrawnRun {
+  /// Whether the pills of its overview say all that its messages would, but for those that go wrong.
+  var isToldByCoins: Bool { coins != nil && CausalChains.apply(to: self) }
+}
