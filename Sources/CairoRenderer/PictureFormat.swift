@@ -1,7 +1,7 @@
 /// What kind of file a scene becomes.
 public enum PictureFormat: Hashable, Sendable {
   /// A raster image with `scale` pixels for each logical pixel; 2 suits most screens and print at the embed width. With a
-  /// palette the file is three to four times smaller: areas keep their colours, and no channel of an edge changes by more than 24 of 255.
+  /// palette the file is three to four times smaller: areas and level or upright lines keep their colours, and no channel of an edge changes by more than 24 of 255.
   case png(scale: Double, hasPalette: Bool = false)
   /// Vector graphics for web pages, text as outlines, with title, description and hints.
   case svg

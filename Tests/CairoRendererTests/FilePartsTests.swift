@@ -17,7 +17,9 @@ struct FilePartsTests {
       [7, 8, 30, 42].map { Recipe.condition(of: Array(file.prefix($0))) } == [.foreign, .truncated, .truncated, .whole])
   }
 
-  @Test func `a palette has the colours of areas, however like, and of edges those that are more than 24 away`() throws
+  @Test
+  func `a palette has the colours of areas and lines, however like, and of edges those that are more than 24 away`()
+    throws
   {
     func area(_ color: UInt32, rows: Int) -> [UInt32] { Array(repeating: color, count: 4 * rows) }
     let areas = area(1, rows: 12) + area(0, rows: 20)
@@ -26,9 +28,11 @@ struct FilePartsTests {
     for far: UInt32 in [26, 0x1900, 0x19_0000] {
       #expect(PNGPalette(of: areas + area(far, rows: 1), width: 4)?.colors == [0, 1, far])
     }
-    // A long edge is frequent, and no area.
-    let edged = (0..<100).flatMap { _ -> [UInt32] in [0, 0, 0, 9] }
-    #expect(PNGPalette(of: edged, width: 4)?.colors == [0])
+    // Of three lines of one pixel, the slanted one alone gives way.
+    let lines = (0..<10_000).map { (place: Int) -> UInt32 in
+      place / 100 == 50 ? 7 : place % 100 == 50 ? 8 : place / 100 == place % 100 ? 9 : 0
+    }
+    #expect(PNGPalette(of: lines, width: 100)?.colors.sorted() == [0, 7, 8])
     #expect(PNGPalette(of: [0x123456], width: 1)?.chunk == PNGChunks.chunk("PLTE", [0x12, 0x34, 0x56]))
   }
 

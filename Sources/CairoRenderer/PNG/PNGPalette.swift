@@ -1,6 +1,6 @@
 /// A few colours that stand for all of an image, which makes the file three to four times smaller.
 ///
-/// The colours of areas stay what they are. Of the blends on edges those are kept that lie farthest from all that are kept already,
+/// The colours of areas and of level or upright lines stay what they are. Of the blends on other edges those are kept that lie farthest from all that are kept already,
 /// until every pixel is near enough (Gonzalez 1985, clustering to minimise the maximum distance).
 struct PNGPalette {
   /// 0xRRGGBB.
@@ -9,8 +9,8 @@ struct PNGPalette {
 
   /// Steps of 255 that a pixel of an edge may change in each channel: as if the edge lay a tenth of a pixel farther.
   static let farthest = 24
-  /// A colour is that of an area where it fills so many squares of two pixels by two. An edge is one pixel wide.
-  static let leastSquares = 32
+  /// A colour stays where so many of its pixels lie in an area or a line.
+  private static let leastPlain = 32
   /// An image of more colours is no drawing.
   private static let mostColors = 20_000
 
@@ -18,15 +18,15 @@ struct PNGPalette {
   ///
   /// - Parameter pixels: 0xRRGGBB, in rows of `width`.
   init?(of pixels: [UInt32], width: Int) {
-    guard let squares = Self.squares(in: pixels, width: width) else { return nil }
-    let known = squares.sorted { $0.value != $1.value ? $0.value > $1.value : $0.key < $1.key }.map(\.key)
-    let areas = squares.values.count { $0 >= Self.leastSquares }
+    guard let plain = Self.plainPixels(in: pixels, width: width) else { return nil }
+    let known = plain.sorted { $0.value != $1.value ? $0.value > $1.value : $0.key < $1.key }.map(\.key)
+    let exact = plain.values.count { $0 >= Self.leastPlain }
     var nearest = [(distance: Int, place: UInt8)](repeating: (.max, 0), count: known.count)
     while let far = nearest.indices.max(by: { nearest[$0].distance < nearest[$1].distance }),
-      colors.count < areas || nearest[far].distance > Self.farthest
+      colors.count < exact || nearest[far].distance > Self.farthest
     {
       guard let place = UInt8(exactly: colors.count) else { return nil }
-      let color = known[colors.count < areas ? colors.count : far]
+      let color = known[colors.count < exact ? colors.count : far]
       colors.append(color)
       for (index, other) in known.enumerated() {
         let distance = Self.distance(color, other)
@@ -36,21 +36,23 @@ struct PNGPalette {
     for (color, near) in zip(known, nearest) { places[color] = near.place }
   }
 
-  /// Every colour, with the number of squares that it fills, which may overlap; nil where there are too many colours.
-  private static func squares(in pixels: [UInt32], width: Int) -> [UInt32: Int]? {
-    var squares: [UInt32: Int] = [:]
-    var run = (color: pixels.first ?? 0, squares: 0)
+  /// Every colour, with the number of its pixels that lie in an area or a line; nil where there are too many colours.
+  private static func plainPixels(in pixels: [UInt32], width: Int) -> [UInt32: Int]? {
+    var counts: [UInt32: Int] = [:]
+    var run = (color: pixels.first ?? 0, plain: 0)
     for (index, pixel) in pixels.enumerated() {
       if pixel != run.color {
-        squares[run.color, default: 0] += run.squares
-        guard squares.count <= mostColors else { return nil }
+        counts[run.color, default: 0] += run.plain
+        guard counts.count <= mostColors else { return nil }
         run = (pixel, 0)
-      } else if index > width, pixels[index - width] == pixel, pixels[index - width - 1] == pixel {
-        run.squares += 1
       }
+      func repeats(_ back: Int) -> Bool { index >= back && pixels[index - back] == pixel }
+      // Along a hairline, the least change of hue is seen.
+      func isInLine(_ step: Int) -> Bool { repeats(step) && repeats(7 * step) && repeats(16 * step) }
+      if repeats(1) && repeats(width) && repeats(width + 1) || isInLine(1) || isInLine(width) { run.plain += 1 }
     }
-    squares[run.color, default: 0] += run.squares
-    return squares
+    counts[run.color, default: 0] += run.plain
+    return counts
   }
 
   private static func distance(_ one: UInt32, _ other: UInt32) -> Int {
