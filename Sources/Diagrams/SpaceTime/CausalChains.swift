@@ -149,7 +149,9 @@ struct CausalChains {
     var senders: Set = [last.source]
     return [last]
       + (arrivals[last.target] ?? []).filter { arrow in
-        guard arrow.type == last.type, arrow.term == last.term, arrow.end <= last.end else { return false }
+        // Before it tosses a coin or decides, a node counts yes and no together.
+        let isAlike = story.coins == nil ? arrow.type == last.type : arrow.phase == last.phase
+        guard isAlike, arrow.term == last.term, arrow.end <= last.end else { return false }
         // What it has answered at once, it has not collected.
         if causality.sent[arrow.arrival]?.allSatisfy({ $0.target == arrow.source }) == true { return false }
         let isOfRound = asked != nil && question(of: arrow) == asked || last.end - arrow.end < story.typicalLatency * 3
