@@ -40,6 +40,16 @@ struct GalleryTests {
     #expect(names.count <= 60 && size < 7_000_000, "\(names.count) pictures of \(size) bytes")
   }
 
+  @Test func `a change of one colour adds less than 3 MB to the history of the gallery`() throws {
+    // Dark pictures and ink studies have colours of their own. Git packs the change of an SVG into a few kilobytes.
+    let found = try Shell.run("find output -name '*.png' ! -name '*-dark.png' ! -name 'sketch-*'", in: Program.root)
+    let sizes = try found.output.split(separator: "\n").map {
+      try Data(contentsOf: Program.root.appending(path: $0)).count
+    }
+    #expect(
+      sizes.count > 30 && sizes.reduce(0, +) < 2_850_000, "\(sizes.count) pictures of \(sizes.reduce(0, +)) bytes")
+  }
+
   @Test func `every committed PNG has a palette`() throws {
     let files = try Shell.run(
       "find output docs examples -name '.build*' -prune -o -name '*.png' -print", in: Program.root)
