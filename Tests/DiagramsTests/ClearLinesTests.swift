@@ -164,6 +164,8 @@ struct ClearLinesTests: SpaceTimeCases {
     for (_, scene, call) in try cases("bully-crash", nodes: 8...9, seeds: 3) {
       let names = words(in: scene) { $0.kind == .laneName }
       #expect(names.count - Set(names).count <= 6 && scene.saysWhole("not drawn: the first"), "\(call)")
+      #expect(
+        Array(names.prefix(Set(names).count)) == Set(names).sorted(), "\(call): lanes are not in the order of rank")
     }
   }
 

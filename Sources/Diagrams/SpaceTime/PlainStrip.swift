@@ -44,7 +44,10 @@ struct PlainStrip {
       long == nil ? busiest.flatMap(overview.enlargement) : overview.enlargementOfLongChain
     }
     var zoomed = enlargement(under: overview)
-    if let first = zoomed, first.part.showsChains {
+    // The order of all nodes may be their rank, and is not given up for the lines between a few.
+    if let first = zoomed, first.part.showsChains,
+      !plain.story.facts.hasRoles || first.frame.order.count + 3 > overview.order.count
+    {
       overview = overview.loosening(first.arrows)
       zoomed = enlargement(under: overview)
     }
