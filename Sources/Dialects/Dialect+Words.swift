@@ -54,6 +54,11 @@ extension Dialect {
       ?? word(ofType: type)
   }
 
+  /// What a node does by sending a message of this type; nil where the dialect does not say.
+  public func deed(ofType type: String) -> String? {
+    messages.lazy.compactMap { $0.name.matches(type) ? $0.deed : nil }.first
+  }
+
   /// The word of the type that `type` answers by its name: "heartbeat" for "heartbeat reply"; nil when it does not say.
   public func word(answeredBy type: String) -> String? {
     guard !answerEnding.isEmpty, type.hasSuffix(answerEnding) else { return nil }

@@ -22,6 +22,8 @@ public struct Callout: Hashable, Sendable {
   public var tellsVacancy = false
   /// Whether it tells of a lost message. Its instant is that at which the message would have arrived; a picture has the cross earlier.
   public var tellsLoss = false
+  /// Whether it only says what the messages are for that leave its node at its instant: without any of them it would point at nothing.
+  package var tellsSending = false
   /// Whether it is a note that the author has written into the run, or counts such notes: it stays where remarks are switched off.
   public var isAuthors = false
 
@@ -39,7 +41,7 @@ public struct Callout: Hashable, Sendable {
   init(_ draft: Draft, in words: Wording) {
     let text = words.opened(draft.sentence.told(in: words)).clipped(to: Self.limit)
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
-    backsHeadline = draft.backsHeadline
+    (backsHeadline, tellsSending) = (draft.backsHeadline, draft.sentence is Sends)
     brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }
   }
 }

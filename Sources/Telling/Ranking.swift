@@ -189,6 +189,7 @@ enum Weight {
   static let decides = 60
   static let allDecide = 55
   static let gathers = 54
+  static let sends = 30
   static let tosses = 52
   static let staleRead = 85
   static let operation = 57

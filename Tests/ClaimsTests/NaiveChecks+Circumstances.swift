@@ -61,6 +61,12 @@ extension NaiveChecks {
         && cited.map { $0.fields["detail"].text ?? "" } == claim["details"].texts
         && (claim["next"].text.map(sent.map(\.type).contains) ?? !ends.isEmpty)
     },
+    "sends": { run, claim in
+      let own = run.messages.values.filter { $0.source == claim["node"].text }
+      return own.contains {
+        $0.sent == claim["at_us"].number && $0.type == claim["type"].text && $0.source != $0.target
+      }
+    },
     "holds back": { run, claim in
       let arrivals = run.events("receive").filter { $0.time >= run.begin }
       func type(_ arrival: NaiveRun.Event) -> String? { arrival.number("message").flatMap { run.messages[$0]?.type } }

@@ -2,7 +2,7 @@ import StrictYAML
 import Timelines
 
 extension DialectReader {
-  static let messageKeys = ["word"] + MessageClass.allCases.map(\.word)
+  static let messageKeys = ["word"] + MessageClass.allCases.map(\.word) + ["sender", "receiver", "deed"]
 
   /// What a capability may say beside the names of its messages.
   static func extraKeys(of capability: Capability) -> [String] {
@@ -32,6 +32,9 @@ extension DialectReader {
         let map = try DialectMap(value, file: file, expected: "a word for \(name), or a table with words by class")
         try map.allow(Self.messageKeys)
         words.word = try text(map, "word", upTo: 40)
+        words.sender = try text(map, "sender", upTo: 12)
+        words.receiver = try text(map, "receiver", upTo: 12)
+        words.deed = try text(map, "deed", upTo: 90)
         for kind in MessageClass.allCases {
           if let short = try text(map, kind.word, upTo: 22) { words.short[kind] = short }
         }

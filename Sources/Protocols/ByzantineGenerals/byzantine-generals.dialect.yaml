@@ -3,6 +3,9 @@ dialect: byzantine-generals
 title: Byzantine generals
 words:
   vote: word
+messages:
+  order: {sender: commander, deed: gives its order}
+  passed on: {deed: "passes on what it was told: nobody takes the word of one node"}
 capabilities:
   election: false
   log: false

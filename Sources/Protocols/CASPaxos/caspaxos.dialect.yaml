@@ -3,6 +3,9 @@ dialect: caspaxos
 title: CASPaxos
 words:
   era: {one: ballot, many: ballots, short: b, prose: word}
+messages:
+  prepare: {deed: "begins a ballot of its own: any node may"}
+  accept: {deed: proposes the state that its command makes}
 capabilities:
   election: false
   log: false

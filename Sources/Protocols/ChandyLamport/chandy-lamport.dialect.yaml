@@ -1,6 +1,8 @@
 # Distributed snapshots (Chandy and Lamport 1985). The instants at which the nodes record are one cut through the run.
 dialect: chandy-lamport
 title: Chandy–Lamport snapshot
+messages:
+  report: {deed: "reports its share: a marker has come on each of its links"}
 capabilities: {election: false, log: false}
 strip: none
 milestones:

@@ -3,6 +3,9 @@ dialect: fast-paxos
 title: Fast Paxos
 words:
   era: {one: ballot, many: ballots, short: b, prose: word}
+messages:
+  propose: {deed: "sends its value straight to the acceptors: it needs no leader and no first phase"}
+  accepted: {deed: tells all which value it has accepted}
 capabilities:
   election: false
   log: false

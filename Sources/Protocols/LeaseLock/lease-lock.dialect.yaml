@@ -7,6 +7,8 @@ words:
 roles:
   leader: {one: holder, many: holders, ribbon: holder}
   follower: {ribbon: waiting}
+messages:
+  record: {sender: store}
 capabilities: {election: false, log: false, rumors: false}
 strip: {question: "{leader}", nobody: nobody}
 milestones:

@@ -7,6 +7,10 @@ words:
 roles:
   leader: {one: primary, many: primaries, ribbon: primary}
   follower: {one: backup, many: backups, ribbon: backup}
+messages:
+  pre-prepare: {deed: gives a command its number and proposes it}
+  prepare: {deed: "tells all which proposal it has: a primary may lie"}
+  commit: {deed: tells all that it is prepared to commit}
 capabilities:
   election: false
   log: false

@@ -1,6 +1,11 @@
 # Quorums of reads and writes, as in Dynamo (DeCandia et al. 2007). Nobody leads.
 dialect: quorum-store
 title: Quorum store
+messages:
+  write: {deed: sends the write to nodes that are to keep it}
+  read: {deed: asks for the copies of the key}
+  repair: {deed: repairs a copy that a read has found to be old}
+  handoff: {deed: hands over what it has taken for another node}
 capabilities:
   election: false
   log: false

@@ -3,6 +3,10 @@ dialect: reliable-broadcast
 title: Reliable broadcast
 words:
   decide: {one: delivers, many: deliver, done: delivered}
+messages:
+  initial: {sender: sender, deed: tells all its value}
+  echo: {deed: echoes to all what the sender has told it}
+  ready: {deed: tells all that it is ready}
 capabilities:
   election: false
   log: false

@@ -5,7 +5,9 @@ capabilities: {election: false, log: false}
 settings: {epsilon: "ε = {value}"}
 strip: none
 messages:
-  prepare to commit: {ask: "prepared?"}
+  prepare to commit: {ask: "prepared?", sender: coordinator, deed: "asks another group to prepare: the write has a key there"}
+  prepared: {sender: participant, deed: "votes yes: its group has logged that it is prepared"}
+  accepted: {sender: replica}
 milestones:
   hurried: {word: commits, tells: headline}
   finishes: {word: finishes, tells: headline}

@@ -1,6 +1,8 @@
 # SWIM (Das, Gupta and Motivala 2002). A suspicion is no accusation: members that run are suspected, and refute it.
 dialect: swim
 title: SWIM
+messages:
+  ping-req: {deed: "asks others to ping for it: its own ping has no answer"}
 capabilities: {election: false, log: false, rumors: false}
 strip: none
 milestones:

@@ -1,6 +1,9 @@
 # Three-phase commit (Skeen 1981). There is no one manager whom all wait for, so that it is not told as a `transaction`.
 dialect: three-phase-commit
 title: Three-phase commit
+messages:
+  canCommit: {sender: coordinator, deed: asks all whether they can commit}
+  preCommit: {deed: announces that all have voted yes}
 capabilities: {election: false, log: false}
 strip: none
 milestones:

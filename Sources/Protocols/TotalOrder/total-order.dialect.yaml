@@ -1,6 +1,8 @@
 # Total-order broadcast by logical clocks (Lamport 1978).
 dialect: total-order
 title: Total-order broadcast
+messages:
+  command: {deed: stamps a command with its clock and sends it to all}
 capabilities: {election: false, log: false}
 settings:
   clocks=lamport: with Lamport clocks

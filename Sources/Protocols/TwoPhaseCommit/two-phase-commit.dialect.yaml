@@ -1,6 +1,8 @@
 # Two-phase commit (Gray and Lamport 2006, §3).
 dialect: two-phase-commit
 title: Two-phase commit
+messages:
+  inquiry: {deed: "asks the others how it has ended: who is prepared too cannot tell"}
 capabilities:
   transaction: {asks: prepare, ready: prepared, refuses: refused, commits: commit, aborts: abort, good-end: commit}
 # A resource manager (figure 1); the transaction manager goes straight to an end.

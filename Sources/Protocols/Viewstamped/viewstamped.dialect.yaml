@@ -10,6 +10,7 @@ roles:
   candidate: {ribbon: view change}
   pre-candidate: {ribbon: recovering}
 messages:
+  Recovery: {deed: "asks the others for the state: it has no disk"}
   RecoveryResponse: {"yes": response}
 capabilities:
   election: false

@@ -12,6 +12,8 @@ words:
 roles:
   pre-candidate: {ribbon: looking}
   candidate: {ribbon: discovering}
+messages:
+  FOLLOWERINFO: {deed: reports the last epoch that it has promised}
 capabilities:
   election: {asks: NEWEPOCH, answers: ACKEPOCH, pre-votes: false}
   log:

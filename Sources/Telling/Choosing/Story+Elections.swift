@@ -72,7 +72,7 @@ extension Story {
     if let victory = episodes.victory(in: election) {
       drafts.append(remark(on: victory))
     } else if election.outcome != .open, !episodes.hasLeader(in: election.term) {
-      drafts.append(remark(onTallyOf: election))
+      if let tally = remark(onTallyOf: election) { drafts.append(tally) }
     }
     return drafts.map { draft in
       var draft = draft
@@ -128,7 +128,8 @@ extension Story {
     }
   }
 
-  private func remark(onTallyOf election: Election) -> Draft {
+  /// Nil where the only candidate is down by the time that it is known: it counts nothing any more.
+  private func remark(onTallyOf election: Election) -> Draft? {
     let rivals = election.rivals
     let lastAnswer = rivals.flatMap(\.votes).compactMap { $0.received ?? $0.lostAt }.max()
     let lastEnd = rivals.compactMap(\.end).max() ?? facts.end
@@ -142,6 +143,10 @@ extension Story {
     // Nobody has counted a vote before it stood.
     at = max(at, rivals.map(\.start).max() ?? at)
     if rivals.count == 1 {
+      let hasFallen = facts.outages.contains {
+        $0.node == rivals[0].node && $0.isDown && rivals[0].start <= $0.stretch.from && $0.stretch.from < at
+      }
+      if hasFallen { return nil }
       return Draft(
         NoMajority(election: election, majority: majority), at: at, node: rivals[0].node,
         Weight.noMajority)

@@ -5,12 +5,27 @@ import Timelines
 // Protocols without elections have no words of their own for their phases. What one node collects in each of them explains them all.
 
 extension Story {
-  /// The last three steps to a decision or a lead among five nodes and more, or four with a liar, where little else is told.
+  /// Whether all nodes are told of, and are so many that their lines do not speak for themselves: five, or four with a liar.
+  private var needsExplaining: Bool { facts.shown == nil && facts.nodes.count >= (facts.liars.isEmpty ? 5 : 4) }
+
+  /// What messages are for, where the dialect says so and no other remark tells of their step: so many that remarks stand at six instants at most.
+  func sendingRemarks(beside told: [Draft]) -> [Draft] {
+    let room = min(6 - Set(told.map(\.at)).count, Self.remarkCount - told.count)
+    guard room > 0, needsExplaining else { return [] }
+    let explained = told.compactMap { ($0.sentence as? Gathers)?.gathering.next }
+    var steps = told.filter { !($0.sentence is ComesBack) }.map { (node: $0.node, at: $0.at) }
+    return facts.sendings.filter { sending in
+      guard !explained.contains(sending.type), !steps.contains(where: { $0 == (sending.node, sending.at) }) else {
+        return false
+      }
+      steps.append((sending.node, sending.at))
+      return true
+    }.prefix(room).map { Draft(Sends(sending: $0), at: $0.at, node: $0.node, Weight.sends) }
+  }
+
+  /// The last three steps to a decision or a lead, where little else is told.
   func gatheringRemarks(beside told: [Draft]) -> [Draft] {
-    let least = facts.liars.isEmpty ? 5 : 4
-    guard told.count < 5, facts.nodes.count >= least, facts.elections.isEmpty, facts.transaction == nil,
-      facts.shown == nil
-    else { return [] }
+    guard told.count < 5, needsExplaining, facts.elections.isEmpty, facts.transaction == nil else { return [] }
     // Where the protocol tells its own steps, neither those nor the steps of another node are told beside them.
     // An explanation of how it all began is no such step.
     let gatherings = facts.gatherings

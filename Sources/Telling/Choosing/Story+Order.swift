@@ -52,6 +52,7 @@ extension Moment {
       self.init(.decide)
     case is HasNews, is HearsLast: self.init(.learn)
     case is Accuses: self.init(.detect)
+    case is Sends: self.init(.send)
     default: return nil
     }
   }

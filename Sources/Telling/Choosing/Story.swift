@@ -28,7 +28,7 @@ struct Story {
   func isShown(_ node: NodeID?) -> Bool { node.flatMap { facts.shown?.contains($0) } ?? true }
 
   /// More remarks than these are not read.
-  private static let remarkCount = 7
+  static let remarkCount = 7
 
   /// The story in remarks: those on what the headline says and the weightiest of all others stay, and they are told in the order of
   /// their events.
@@ -137,6 +137,7 @@ struct Story {
       }
     }
     drafts += gatheringRemarks(beside: withoutRepeats(drafts))
+    drafts += sendingRemarks(beside: withoutRepeats(drafts))
     // What was over when the part that is told begins is no news.
     return withoutRepeats(drafts.filter { $0.at >= facts.begin && isShown($0.node) && isOfShown($0.sentence) })
   }

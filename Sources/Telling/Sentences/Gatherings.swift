@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -10,7 +11,8 @@ struct Gathers: Remark {
     let has =
       "\(words.name(gathering.node)) has \(gathering.type.map(named) ?? "heard") from \(Wording.word(gathering.messages.count)) others"
     guard let next = gathering.next else { return tally(words).map { say("", has, ": \($0).") } ?? say(has + ".") }
-    return say("\(has)\(tally(words).map { " (\($0))" } ?? ""), and ", "sends \(named(next))", ".")
+    let (deed, reason) = words.deed(ofType: next) ?? ("sends \(named(next))", "")
+    return say("\(has)\(tally(words).map { " (\($0))" } ?? ""), and ", deed, reason + ".")
   }
 
   /// "five say attack, one retreat"; nil unless they say two short things.
@@ -20,5 +22,22 @@ struct Gathers: Remark {
     guard counts.count == 2, counts.allSatisfy({ (1...12).contains($0.key.count) }) else { return nil }
     let first = "\(Wording.word(counts[0].value)) \(counts[0].value == 1 ? "says" : "say") \(counts[0].key)"
     return "\(first), \(Wording.word(counts[1].value)) \(counts[1].key)"
+  }
+}
+
+/// "B asks others to ping for it: its own ping has no answer", in the words of the dialect.
+struct Sends: Remark {
+  let sending: Sending
+
+  func told(in words: Wording) -> Prose {
+    let (deed, reason) = words.deed(ofType: sending.type) ?? ("sends", "")
+    return say("", "\(words.name(sending.node)) \(deed)", reason + ".")
+  }
+}
+
+extension Wording {
+  /// What a node does by sending such a message, and why, from the colon on.
+  fileprivate func deed(ofType type: LabelID) -> (deed: String, reason: String)? {
+    dialect.deed(ofType: text(type)).map { Self.parted(Self.tame($0, limit: 90)) }
   }
 }

@@ -8,9 +8,8 @@ struct TakesStep: Headline, Remark {
   var alike: [Milestone] = []
 
   private func parts(_ words: Wording) -> (deed: String, rest: String) {
-    let text = words.text(milestone.text, limit: 160)
-    let colon = text.firstRange(of: ": ")?.lowerBound ?? text.endIndex
-    return ("\(words.name(milestone.node)) \(text[..<colon])", String(text[colon...]))
+    let (deed, rest) = Wording.parted(words.text(milestone.text, limit: 160))
+    return ("\(words.name(milestone.node)) \(deed)", rest)
   }
 
   func wordings(in words: Wording) -> [String] {
@@ -55,4 +54,12 @@ struct TakesStepCutOff: Headline {
   }
 
   func title(in words: Wording) -> String? { TakesStep.longest(of: wordings(in: words)) }
+}
+
+extension Wording {
+  /// What a node does, and why: the rest of the text, from its first colon on.
+  static func parted(_ text: String) -> (deed: String, reason: String) {
+    let colon = text.firstRange(of: ": ")?.lowerBound ?? text.endIndex
+    return (String(text[..<colon]), String(text[colon...]))
+  }
 }

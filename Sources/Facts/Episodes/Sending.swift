@@ -1,0 +1,33 @@
+import Dialects
+package import Timelines
+
+/// An honest node of a simulated run sends messages of a type of which its dialect says what they are for.
+package struct Sending: Hashable, Fact {
+  package let node: NodeID
+  package let at: Instant
+  package let type: LabelID
+
+  package var claim: Claim {
+    Claim("sends", [.init("node", .node(node)), .init("at", .time(at)), .init("type", .text(type))])
+  }
+}
+
+extension RunFacts {
+  /// One for each such type, in order: the first from the first outage on or, of a type that one of the ``gatherings`` counts, the first
+  /// that it counts. Like those, only among the first 5,000 events.
+  package var sendings: [Sending] {
+    guard !isImported, begin == .zero, dialect.messages.contains(where: { $0.deed != nil }) else { return [] }
+    let (earliest, gatherings) = (outages.first?.stretch.from ?? .zero, gatherings)
+    var types: Set<LabelID> = []
+    return timeline.events.prefix(5_000).compactMap { event in
+      guard event.kind == .send, earliest <= event.time, event.time <= end else { return nil }
+      let sent = message(event.message)
+      guard !types.contains(sent.type), sent.source != sent.target, !liars.contains(where: { $0.node == event.node }),
+        gatherings.first(where: { $0.type == sent.type })?.messages.contains(event.message) != false
+      else { return nil }
+      types.insert(sent.type)
+      return dialect.deed(ofType: text(sent.type)).map { _ in Sending(node: event.node, at: event.time, type: sent.type)
+      }
+    }
+  }
+}
