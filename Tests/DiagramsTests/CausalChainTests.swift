@@ -87,7 +87,8 @@ struct CausalChainTests: SpaceTimeCases {
     var count = 0
     for (run, call) in try runs(of: name) {
       let lines = try drawn(in: scene(run))
-      for remark in Caption(of: RunFacts(of: run, in: library)).callouts where remark.text.plain.contains("and sends") {
+      for remark in Caption(of: RunFacts(of: run, in: library)).callouts
+      where remark.text.plain.contains(" others, and ") {
         let sent = run.events.filter { $0.kind == .send && $0.node == remark.node && $0.time == remark.at }
         #expect(sent.contains { lines.contains(Int($0.message.index)) }, "\(call)")
         count += 1
@@ -119,7 +120,7 @@ struct CausalChainTests: SpaceTimeCases {
   @Test func `the legend counts what is spared, and names the silence at the end`() throws {
     for (run, call) in try runs(of: "pbft") {
       let scene = try scene(run)
-      let spared = run.messages.count { $0.source != $0.target } - drawn(in: scene).count
+      let spared = run.messages.count { $0.source != $0.target } - drawn(in: scene).count - pale(in: scene).count
       #expect(
         words(in: scene) { $0.kind == .legendText }.contains("not drawn: the silent ends and \(spared) messages"),
         "\(call)")

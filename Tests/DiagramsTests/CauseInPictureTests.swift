@@ -126,20 +126,19 @@ struct CauseInPictureTests: SpaceTimeCases {
     }
   }
 
-  @Test func `a decision without its line has the end of it, and the subtitle says whose lines are drawn`() throws {
+  @Test func `a decision without a key message has a pale line, and the subtitle says whose lines are drawn`() throws {
     for (run, scene, call) in try strips(of: "fast-paxos", from: 6) {
       let lines = drawn(in: scene)
-      let unexplained = run.events.filter { $0.kind == .decide }.count { decision in
-        !run.events.contains {
-          $0.kind == .receive && $0.time == decision.time && $0.node == decision.node
-            && lines.contains(Int($0.message.index))
-        }
+      let pale = pale(in: scene)
+      let decisive = run.events.filter { arrival in
+        arrival.kind == .receive
+          && run.events.contains { $0.kind == .decide && $0.time == arrival.time && $0.node == arrival.node }
       }
-      // A line and a head each.
-      let stubs = scene.items.count { $0.tag.style == "stub" } / 2
-      #expect(stubs > 0 && stubs <= unexplained, "\(call)")
+      #expect(pale.isDisjoint(with: lines), "\(call)")
+      #expect(decisive.contains { pale.contains(Int($0.message.index)) }, "\(call)")
+      #expect(scene.saysWhole(" \(run.messages.count - lines.count - pale.count) messages"), "\(call)")
       #expect(scene.saysWhole("mainly what A hears"), "\(call)")
-      #expect(try self.scene(run) { $0.gist = false }.items.allSatisfy { $0.tag.style != "stub" }, "\(call)")
+      #expect(try self.scene(run) { $0.gist = false }.items.allSatisfy { $0.tag.style != "backdrop" }, "\(call)")
     }
   }
 
@@ -152,7 +151,9 @@ struct CauseInPictureTests: SpaceTimeCases {
 
   @Test func `among many nodes a broken rule has its key messages, among few all`() throws {
     for (run, scene, call) in try strips(of: "caspaxos-own-state") {
-      #expect((drawn(in: scene).count < run.messages.count) == (run.nodes.count > 6) || run.nodes.count == 6, "\(call)")
+      // Two plots may have room for all.
+      let mayBeEither = run.nodes.count == 6 || scene.saysWhole("on in the second plot")
+      #expect((drawn(in: scene).count < run.messages.count) == (run.nodes.count > 6) || mayBeEither, "\(call)")
       #expect(scene.saysWhole("keeps its own state"), "\(call)")
       expectTruth(of: scene, call)
     }

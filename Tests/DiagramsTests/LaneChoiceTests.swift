@@ -22,17 +22,17 @@ struct LaneChoiceTests: SpaceTimeCases {
     }
   }
 
-  /// How many lanes the lines pass.
-  private func passings(in run: Timeline, _ change: (inout FigureOptions) -> Void = { _ in }) throws -> Int {
+  /// How many lanes a line passes on average: on other lanes, other key messages are drawn.
+  private func passings(in run: Timeline, _ change: (inout FigureOptions) -> Void = { _ in }) throws -> Double {
     let scene = try scene(run, change)
     expectTruth(of: scene, run.header.title)
     let lanes = texts(in: scene) { $0.kind == .laneName }.map(\.text).sorted {
       ($0.position.y, $0.position.x) < ($1.position.y, $1.position.x)
     }
     func place(_ node: NodeID) -> Int { lanes.firstIndex { $0.string == run.name(node) } ?? 0 }
-    return drawn(in: scene).map { run.message(MessageID($0)) }.map {
-      max(abs(place($0.source) - place($0.target)) - 1, 0)
-    }.reduce(0, +)
+    let lines = drawn(in: scene).map { run.message(MessageID($0)) }
+    let passed: [Int] = lines.map { max(abs(place($0.source) - place($0.target)) - 1, 0) }
+    return Double(passed.reduce(0, +)) / Double(lines.count)
   }
 
   @Test(arguments: ["caspaxos-collision", "caspaxos-own-state", "quorum-store-stale"], 0..<4 as Range<UInt64>)

@@ -47,7 +47,13 @@ struct LegendTests {
         inks.insert(mark.ink)
       }
     }
-    return swatches.filter { !inks.isSuperset(of: $0.value) }.map { words[$0.key].text }.sorted()
+    // A pale line is mixed with its ground, which in an enlargement is not that of the legend.
+    let pale = scene.items.filter { $0.tag.style == "backdrop" }.compactMap(Mark.init).map(\.ink)
+    func isUsed(_ ink: Ink) -> Bool {
+      inks.contains(ink)
+        || pale.contains { $0.isDashed == ink.isDashed && $0.color.difference(from: ink.color, seenWith: .normal) < 4 }
+    }
+    return swatches.filter { !$0.value.allSatisfy(isUsed) }.map { words[$0.key].text }.sorted()
   }
 
   private func isBeside(_ mark: Mark, _ word: Word) -> Bool {

@@ -21,14 +21,15 @@ struct RemarksAndSignsTests: SpaceTimeCases {
   }
 
   @Test(arguments: 5...9)
-  func `remarks of one instant have one number`(nodes: Int) throws {
+  func `short remarks of one instant have one number`(nodes: Int) throws {
     let run = try run("generals-four", seed: UInt64(nodes), ["nodes": "\(nodes)"])
     let callouts = Caption(of: RunFacts(of: run, in: library)).callouts
     let numbers = try words(in: scene(run) { $0.orientation = .right }) { $0.kind == .calloutDigit }.compactMap {
       Int($0)
     }
     let instants = Set(callouts.map(\.at)).count
-    #expect(instants < callouts.count && numbers.max() == instants)
+    let letters = callouts.filter { $0.at == callouts.last?.at }.reduce(0) { $0 + $1.text.plain.count }
+    #expect(instants < callouts.count && numbers.max() == (letters < 100 ? instants : callouts.count))
   }
 
   @Test(arguments: 5...9)

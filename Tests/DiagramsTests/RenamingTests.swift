@@ -100,11 +100,12 @@ struct RenamingTests {
       func split(_ text: String) -> [Substring] {
         text.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "-" }
       }
-      // Whole sentences of the run are broken over lines; a mark has the word that the dialect gives it.
+      // Whole sentences of the run are broken over lines; marks, lanes and deeds have the words that the dialect gives them.
       let sentences = timeline.events.filter { $0.kind == .note || $0.kind == .violation }.map {
         timeline.text($0.label)
       }
-      let quoted = Set((sentences + dialect.milestones.compactMap(\.word)).flatMap(split))
+      let given: [String] = dialect.messages.flatMap { [$0.sender, $0.receiver, $0.deed].compactMap(\.self) }
+      let quoted = Set((sentences + given + dialect.milestones.compactMap(\.word)).flatMap(split))
       let words = split(rest).filter { !quoted.contains($0) }
       let era = dialect.words.era.short
       let eras = words.filter {

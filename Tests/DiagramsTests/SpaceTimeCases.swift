@@ -45,6 +45,11 @@ extension SpaceTimeCases {
     Set(scene.items.filter { $0.tag.kind == .arrow }.compactMap(\.tag.message))
   }
 
+  /// The numbers of those that are pale lines behind them.
+  func pale(in scene: Scene) -> Set<Int> {
+    Set(scene.items.filter { $0.tag.style == "backdrop" }.compactMap(\.tag.message))
+  }
+
   func runsDown(_ scene: Scene) -> Bool {
     words(in: scene) { $0.kind == .subtitle }.joined(separator: " ").contains("Time runs down")
   }

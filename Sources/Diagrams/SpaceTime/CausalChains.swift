@@ -8,8 +8,8 @@ import Timelines
 /// A ``Gist`` knows what votes and entries are for. This knows only which message sets off which, and is for the lines that would be a
 /// tangle without one.
 struct CausalChains {
-  @Boxed private var story: DrawnRun
-  private let causality: Causality
+  @Boxed private(set) var story: DrawnRun
+  let causality: Causality
   /// The steps that name their own evidence.
   private let accusations: Set<NodeStep>
   /// By target.
@@ -123,7 +123,7 @@ struct CausalChains {
   }
 
   /// Where it is one of those that all tell all, the steps in which they do; else none.
-  private func round(of arrow: Arrow) -> [NodeStep] {
+  func round(of arrow: Arrow) -> [NodeStep] {
     let reach = story.typicalLatency * 3
     let steps = (broadcasts[arrow.phase] ?? []).filter { arrow.start - reach < $0.at && $0.at < arrow.start + reach }
     return steps.contains(arrow.departure) && Set(steps.map(\.node)).count * 2 > story.nodes.count ? steps : []
@@ -253,17 +253,30 @@ struct CausalChains {
       choice.offer(
         Array(nearestFirst(step).prefix(1)), knotsEach: cause == nil ? 3 : 0, upTo: (cause == nil ? 2 : 1) * Self.crowd)
     }
+    complete(&choice)
+    return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
+  }
+
+  /// Adds what broadcasts lack, but for those of all to all.
+  private func complete(_ choice: inout Choice) {
+    // A question that all leave open would seem to be what goes wrong.
+    for asked in choice.kept.filter({ round(of: $0).isEmpty }).map(\.departure) {
+      let heard = choice.kept.filter { $0.departure == asked && $0.fate == .received }
+      let answers = heard.flatMap { causality.sent[$0.arrival] ?? [] }.filter {
+        $0.isAnswer && $0.target == asked.node && $0.fate == .received && !$0.isRoutine && !$0.isDuplicate
+      }
+      if !answers.contains(where: choice.kept.contains) { choice.offer(answers, knotsEach: 3, upTo: 2 * Self.crowd) }
+    }
     // A broadcast that lacks only a few of its lines would seem to pass those nodes over.
     for first in choice.kept where !first.isAnswer && round(of: first).isEmpty {
       let fan = sequel(of: first.departure).filter { $0.type == first.type && !$0.isDoomed }
       let missing = fan.filter(choice.left.contains)
       if missing.count * 4 <= fan.count { choice.offer(missing, knotsEach: 4) }
     }
-    return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
   }
 
   /// The steps that change a lane or leave a sign on it, in order; without accusations, rounds with coins, and what every message leaves.
-  private var visibleChanges: [NodeStep] {
+  var visibleChanges: [NodeStep] {
     var kinds: [EventKind] = [.decide, .detect, .request, .response, .learn, .violation, .restart, .membership]
     if story.coins == nil { kinds.append(.state) }
     let steps =

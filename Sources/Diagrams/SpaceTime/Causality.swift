@@ -1,3 +1,4 @@
+import Telling
 import Timelines
 
 /// A node at an instant: in a simulation, what it receives, what it changes and what it sends then belong together.
@@ -38,4 +39,11 @@ struct Causality {
   func cause(of arrow: Arrow) -> Arrow? { received[arrow.departure] }
 
   func changesReceiver(_ arrow: Arrow) -> Bool { arrow.fate == .received && changes.contains(arrow.arrival) }
+}
+
+extension Callout {
+  /// Whether it only says what some messages are for, and none of them is among `drawn`.
+  func explainsNone(of drawn: [Arrow]) -> Bool {
+    tellsSending && !drawn.contains { $0.source == node && $0.start == at }
+  }
 }

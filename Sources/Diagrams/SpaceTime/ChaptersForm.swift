@@ -4,9 +4,10 @@ import Scenes
 import Telling
 import Timelines
 
-/// A run of many nodes in which one attempt fails and a later one succeeds, as two plots one below the other.
+/// A run of many nodes as two plots one below the other: an attempt that fails and a later one that succeeds, or the two ``Rows`` of a run
+/// without a gist.
 ///
-/// Those who ask in the first answer in the second: on one order of lanes the lines of either would run behind ribbons. Each plot has its own.
+/// Those who ask in the first attempt answer in the second: on one order of lanes the lines of either would run behind ribbons. Each has its own.
 struct ChaptersForm {
   private struct Plot {
     /// On its lanes, and for its time.
@@ -44,14 +45,33 @@ struct ChaptersForm {
     (overview, self.whole) = (told.with(plots.flatMap(\.overview.callouts)), whole)
   }
 
+  /// Of a run without a gist; nil where it has no ``Rows``, or a remark lies on neither.
+  init?(rowsOf plain: Overview, in whole: DrawnRun) {
+    guard let rows = Rows(of: plain), let zooms = rows.panels, zooms[0].shown.to < zooms[1].shown.from else {
+      return nil
+    }
+    let told = rows.overview.explaining(only: zooms.flatMap(\.arrows))
+    let pause = zooms[1].shown.from - zooms[0].shown.to
+    let titles = ["At first", pause < whole.typicalLatency ? "Then" : "\(pause) later"]
+    plots = zip(zooms, titles).compactMap { zoom, title in
+      let heading = Prose([
+        .init(title, strong: true), .init(zoom.witness.map { ", " + whole.viewpoint(of: $0) } ?? ""),
+      ])
+      return told.limited(to: zoom.part, on: zoom.frame.time).map { Plot(overview: $0, zoom: zoom, heading: heading) }
+    }
+    guard plots.count == 2, plots.flatMap(\.overview.callouts).count == told.callouts.count else { return nil }
+    (self.overview, self.whole) = (told, whole)
+  }
+
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
     let (page, options) = (overview.page, overview.options)
-    let subtitle = SpaceTimeFigure.subtitle(
-      overview.story, options, direction: SpaceTimeFigure.gistReading + "Time runs right, and on in the second plot.")
+    let isComplete = plots.map(\.zoom.arrows.count).reduce(0, +) == whole.arrows.count
+    let way = (isComplete ? "" : SpaceTimeFigure.gistReading) + "Time runs right, and on in the second plot."
+    let subtitle = SpaceTimeFigure.subtitle(overview.story, options, direction: way)
     var y = page.drawHeader(SpaceTimeFigure.headline(overview.story, options), subtitle, on: &canvas)
     var (panels, discs) = ([Panel](), Discs.each(of: overview.remarks)[...])
-    if overview.story.dialect.capabilities.has(.decree) {
+    if overview.story.showsGist, overview.story.dialect.capabilities.has(.decree) {
       let (panel, bottom) = drawBallots(from: y, on: &canvas)
       (panels, y) = ([panel], bottom + Self.air)
     }
@@ -60,8 +80,11 @@ struct ChaptersForm {
       let rows = plot.overview.drawRows(from: top, on: &canvas)
       var style = plot.overview.style(ribbon: Metrics.rightZoomRibbon, labels: .all, hasBars: false, below: top)
       (style.isOverview, style.terms, style.axisName) = (false, plot.zoom.terms, index == 0 ? nil : "second plot")
-      // An answer without its request would be a riddle.
-      style.hasClients = style.hasClients && plot.zoom.part.localEvents.contains { $0.event.kind == .request }
+      (style.witness, style.backdrop) = (plot.zoom.witness, plot.zoom.backdrop)
+      // In a gist, an answer without its request would be a riddle.
+      if overview.story.showsGist, !plot.zoom.part.localEvents.contains(where: { $0.event.kind == .request }) {
+        style.hasClients = false
+      }
       let own = Array(discs.prefix { plot.zoom.part.contains($0.at) })
       discs = discs.dropFirst(own.count)
       let (panel, bottom) = plot.zoom.frame.drawPanel(style, plot.zoom.arrows, own, from: rows, page, on: &canvas)
@@ -69,7 +92,7 @@ struct ChaptersForm {
       y = bottom + (index == 0 ? Self.air : 0)
     }
     let part = whole.part(from: plots[0].zoom.shown.from, to: plots[1].zoom.shown.to)
-    let drawn = Set(panels.flatMap(\.arrows).map(\.arrow.message))
+    let drawn = Set(panels.flatMap { $0.arrows + $0.backdrop }.map(\.arrow.message))
     let leftOut = Legend.entry(
       counting: whole.arrows.filter { !drawn.contains($0.message) }, besides: part.endsLeftOut(of: whole),
       opening: "not drawn")

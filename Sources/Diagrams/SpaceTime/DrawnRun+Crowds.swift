@@ -52,7 +52,7 @@ extension DrawnRun {
 
   /// The run from when its first election has died down, where nodes without votes have sent a crowd of messages in that, and it is only
   /// the prelude to a fault; else nil.
-  var afterStormyStart: DrawnRun? {
+  var afterCrowdedStart: DrawnRun? {
     guard CausalChains.apply(to: self), endOfPrelude != nil, let fault = firstFault,
       facts.requests.allSatisfy({ $0.at >= fault })
     else { return nil }

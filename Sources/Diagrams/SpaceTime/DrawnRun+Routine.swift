@@ -30,8 +30,11 @@ extension DrawnRun {
   }
 
   /// Whether a message is taken only after the part, when its target ends a pause: its line would run nearly level, and end nowhere.
-  func waitsForPause(_ arrow: Arrow) -> Bool {
-    arrow.end > to && arrow.end - arrow.start > typicalLatency * 2
+  func waitsForPause(_ arrow: Arrow) -> Bool { arrow.end > to && isKeptWaiting(arrow) }
+
+  /// Whether it seems slow only because its target takes it when a pause ends.
+  func isKeptWaiting(_ arrow: Arrow) -> Bool {
+    arrow.end - arrow.start > typicalLatency * 2
       && facts.outages.contains { $0.kind == .pause && $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 

@@ -74,6 +74,8 @@ struct DrawnRun {
   let milestoneRanks: Set<Int>
   /// Nil where none is tossed.
   let coins: Coins?
+  /// What the dialect calls the nodes that have a part of their own.
+  let parts: [NodeID: String]
 
   init(
     _ timeline: Timeline, _ facts: RunFacts, caption: Caption? = nil, options: FigureOptions
@@ -86,6 +88,7 @@ struct DrawnRun {
     flights = timeline.flights()
     firstSeen = Self.lateNodes(timeline)
     coins = Coins(of: facts)
+    parts = LaneTitle.parts(in: timeline, facts.dialect)
     milestoneRanks = Set(facts.milestones.lazy.map(\.rank))
     quietEvents = timeline.events.enumerated().compactMap { $1.isMessage ? nil : ($0, $1) }
     nodeEvents = Dictionary(grouping: quietEvents, by: \.event.node).mapValues { $0.map(\.event) }

@@ -53,6 +53,27 @@ extension LabelPlacer {
     return nil
   }
 
+  /// Places strong words on two lines, on the right of a mark or on its left; none where they are one word, or cover something on both sides.
+  mutating func place(stacked words: String, beside rect: Rect, color: Color, on canvas: Canvas) -> [Text] {
+    let ways = words.indices.filter { words[$0] == " " }.map { [words[..<$0], words[$0...].dropFirst()] }
+    guard let lines = ways.min(by: { max($0[0].count, $0[1].count) < max($1[0].count, $1[1].count) }) else { return [] }
+    let sides: [(x: Double, anchor: Text.Anchor)] = [(rect.maxX + 4, .start), (rect.minX - 4, .end)]
+    let stacks = [-2.0, -9, 5].flatMap { rise in
+      sides.map { side in
+        lines.enumerated().map { index, line in
+          let run = TextRun(String(line), weight: .semibold, color: color)
+          return Text(
+            [run], size: Metrics.labelSize, at: Point(side.x, rect.center.y + rise + Double(index) * 13),
+            anchor: side.anchor,
+            halo: Text.Halo(color: halo, width: 2.2), extent: canvas.extent([run], size: Metrics.labelSize))
+        }
+      }
+    }
+    let free = stacks.first { $0.allSatisfy { coverage(of: $0) == 0 } } ?? []
+    for text in free { take(text) }
+    return free
+  }
+
   /// Places the first of `words` above the middle of a bar, or near it; nil where they would cover something there.
   mutating func place(above rect: Rect, _ words: [String], color: Color, on canvas: Canvas) -> Text? {
     let run = TextRun(words.first ?? "", weight: .semibold, color: color)

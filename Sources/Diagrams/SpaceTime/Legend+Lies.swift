@@ -27,7 +27,9 @@ extension Legend {
       entries.append(glassEntry("noticed; nobody can say who lies", isDashed: true, theme))
     }
     if panels.contains(where: { !$0.evidence.isEmpty }) { entries.append(tintEntry("evidence", theme.client, theme)) }
-    if panels.contains(where: { !$0.lies.isEmpty }) { entries.append(tintEntry("a lie", theme.ink, theme)) }
+    if let panel = panels.first(where: { !$0.lies.isEmpty }) {
+      entries.append(tintEntry("a lie", panel.oddOnes.isEmpty ? theme.ink : panel.oddColor(theme), theme))
+    }
     if panels.contains(where: { $0.arrows.contains { $0.arrow.fate == .lost(.refused) && $0.cross != nil } }) {
       entries.append(refusedEntry(theme))
     }

@@ -98,7 +98,12 @@ enum Legend {
       entries.append(downEntry(isInferred: isInferred, begins: begins, comesBack: comesBack, theme))
     }
     if occurs(.stopped) { entries.append(stoppedEntry(theme)) }
-    if occurs(.paused) { entries.append(pausedEntry(theme)) }
+    if occurs(.paused) {
+      let keepsWaiting = panels.contains { panel in
+        panel.arrows.contains { $0.reachesTarget && panel.story.isKeptWaiting($0.arrow) }
+      }
+      entries.append(pausedEntry(keepsWaiting ? "paused: messages wait until it wakes" : "paused", theme))
+    }
     entries += messageEntries(
       panels, labelled: labelled.union(panels.flatMap(\.explainedRefusals).map(\.message)), theme)
     entries += quorumEntries(panels, on: canvas)
@@ -154,7 +159,7 @@ enum Legend {
     }
     entries +=
       panels.prefix(1).flatMap { milestoneEntries(marks, spared: spared, said, $0.story, theme) }
-      + lieEntries(panels, theme) + rivalEntries(panels, theme) + stubEntries(panels, theme)
+      + lieEntries(panels, theme) + rivalEntries(panels, theme) + backdropEntries(panels, theme)
     let crossed = arrows.filter { ($0.cross?.radius ?? 0) > 5 }
     let withheld = crossed.count { $0.arrow.fate == .lost(.byzantine) }
     if !crossed.isEmpty {
@@ -301,8 +306,8 @@ enum Legend {
     }
   }
 
-  private static func pausedEntry(_ theme: Theme) -> Page.LegendEntry {
-    Page.LegendEntry(words: "paused", swatchWidth: 30) { canvas, point in
+  private static func pausedEntry(_ words: String, _ theme: Theme) -> Page.LegendEntry {
+    Page.LegendEntry(words: words, swatchWidth: 30) { canvas, point in
       canvas.stroke(
         .line(Point(point.x + 10, point.y), Point(point.x + 30, point.y)), theme.rule, width: 1.6, dash: [7, 4],
         Tag(.legend), in: .mark)

@@ -82,10 +82,10 @@ extension DrawnRun {
     return story
   }
 
-  /// What the story of a ``LongChain`` has to draw. Other signs may lie in its bands, and are counted.
+  /// What the story of a ``LongChain`` has to draw. Other signs may lie in its bands, and are counted; so may the mere setting of a timer.
   var instantsOfChain: [Instant] {
     let clients = localEvents.filter { $1.kind == .request || $1.kind == .response }.map(\.event.time)
-    var instants = bounds + changes + clients + toldTimeouts.map(\.setting.at)
+    var instants = bounds + changes + clients
     instants += told.map(\.at) + (chosen ?? []).flatMap { [$0.start, $0.end] }
     // A band must not cut a sign in two.
     let others = drawnInstants.sorted()

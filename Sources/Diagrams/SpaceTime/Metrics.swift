@@ -39,6 +39,8 @@ enum Metrics {
   static let rightLongestName = 170.0
   static let rightOverviewGap = 58.0
   static let rightZoomGap = 86.0
+  /// From the first lane to the last in a plot that stands alone.
+  static let rightLanes = 470.0
   static let rightWall = 22.0
   /// How far the ends of a wall stand out on either side.
   static let wallEnd = 5.0

@@ -229,10 +229,13 @@ struct Overview {
     return overview
   }
 
+  /// The same without the remarks on messages of which none is among `drawn`.
+  func explaining(only drawn: [Arrow]) -> Overview { with(callouts.filter { !$0.explainsNone(of: drawn) }) }
+
   /// The same with remarks that name no message which is not among `drawn`.
   func telling(of drawn: [Arrow]) -> Overview {
     with(
-      callouts.map { callout in
+      explaining(only: drawn).callouts.map { callout in
         var callout = callout
         if !drawn.contains(where: { $0.end == callout.at }) { callout.text = callout.brief ?? callout.text }
         return callout
@@ -297,94 +300,6 @@ struct Overview {
     (frame.bystanders, frame.client) = (bystanders, tries)
     return frame
   }
-
-  /// Where ``CausalChains`` apply, and among three nodes without a gist: of those alone if all messages would be a tangle, and without two lanes or more on which nothing is drawn.
-  func enlargement(of window: ZoomWindow) -> ZoomPanel? {
-    let isOfThree = story.sparesCrowds && !story.allowsGist && order.count == 3
-    guard CausalChains.apply(to: story) || isOfThree, story.sends(during: window) <= 2 * SpaceTimeFigure.mostArrows
-    else {
-      return ZoomPanel(window, of: story, order: order, start: time.start, width: options.width)
-    }
-    let part = story.part(from: window.from, to: window.to)
-    let whole = part.arrows.filter { window.contains($0.start) && window.contains($0.end) }
-    let chains = CausalChains(in: part)
-    // Only a wide one has room to say who is left out.
-    let maySpareLanes = options.nodes.isEmpty && options.width - time.start > ZoomPanel.widestCaption
-    var chosen = chains.untangling(whole, on: order) ?? (order.count > 4 ? chains.withoutBystanding(whole) : nil)
-    let ends = (chosen ?? part.arrows).flatMap { [$0.source, $0.target] }
-    let needed = part.lanes(among: order, with: Set(ends + part.told.compactMap(\.node)))
-    var lanes = maySpareLanes && needed.count > 1 && needed.count + 1 < order.count ? needed : order
-    if maySpareLanes, chosen != nil, let cast = chains.cast(among: lanes) {
-      let among = whole.filter { cast.contains($0.source) && cast.contains($0.target) }
-      (lanes, chosen) = (cast, chains.untangling(among, on: cast) ?? among)
-    }
-    var narrowed = story.narrowed(to: lanes)
-    narrowed.showsChains = chosen != nil
-    var panel = ZoomPanel(
-      chosen == nil ? window : window.withoutSilentEnds(in: narrowed.with(only: chosen ?? [])), of: narrowed,
-      only: chosen, order: lanes, start: time.start, width: options.width)
-    panel?.witness = chosen.flatMap(chains.witness(of:))
-    return panel
-  }
-
-  func enlargement(of passage: Passage) -> ZoomPanel? {
-    enlargement(of: passage, start: time.start, width: options.width)
-  }
-
-  /// Of the three remarks or more that stand at one spot; nil where none do, or where they are of one instant or one node.
-  var enlargementOfBunch: ZoomPanel? {
-    let bunches = callouts.map { first in
-      callouts.filter { (0..<14).contains(time.position($0.at) - time.position(first.at)) }
-    }
-    guard let bunch = bunches.max(by: { $0.count < $1.count }), bunch.count > 2 else { return nil }
-    let (first, last) = (bunch[0].at, bunch[bunch.count - 1].at)
-    let air = Elapsed(microseconds: (last - first).microseconds / 2)
-    let window = ZoomWindow(from: max(first - air, story.from), to: min(last + air, story.to))
-    let lanes = order.filter { node in
-      bunch.contains { $0.node == node }
-        || story.facts.leaderships.contains { $0.node == node && $0.stretch.holds(at: window.from) }
-    }
-    guard last - first > story.typicalLatency, (2...3).contains(lanes.count), lanes.count < order.count,
-      !story.part(from: window.from, to: window.to).hasMoreSigns(than: 40, hasClients: true)
-    else { return nil }
-    return ZoomPanel(changesIn: window, of: story, order: lanes, start: time.start, width: options.width)
-  }
-
-  /// A passage of one round, and a wider one beside it; nil where the page is too narrow.
-  func enlargements(of first: Passage, beside second: Passage) -> [ZoomPanel]? {
-    guard halfWidth - time.start >= Self.narrowestEnlargement else { return nil }
-    let isOneRound = Set(second.arrows.filter { !$0.isAnswer }.map(\.start)).count == 1
-    let left = (options.width * (isOneRound ? 0.42 : 0.33)).rounded()
-    let panels = [
-      enlargement(of: first, start: time.start, width: left + 20),
-      enlargement(of: second, start: left + time.start, width: options.width),
-    ].compactMap(\.self)
-    return panels.count == 2 ? panels : nil
-  }
-
-  private func enlargement(of passage: Passage, start: Double, width: Double) -> ZoomPanel? {
-    let lanes = order.filter { !passage.absent.contains($0) }
-    let passage = passage.laid(on: lanes, in: self)
-    return ZoomPanel(
-      passage.windowWithAir(in: self, isHalf: width - start < options.width * 0.6), of: story.narrowed(to: lanes),
-      only: passage.arrows, order: lanes, start: start, width: width)
-  }
-
-  private var halfWidth: Double { options.width / 2 - 10 }
-
-  /// Two enlargements side by side, in order of time; nil where half a page is too narrow for one of them.
-  func enlargements(of first: ZoomWindow, beside second: ZoomWindow) -> [ZoomPanel]? {
-    let half = halfWidth
-    guard order.count <= 5, half - time.start >= Self.narrowestEnlargement else { return nil }
-    let panels = [first, second].sorted { $0.from < $1.from }.enumerated().compactMap { index, window in
-      let left = Double(index) * half
-      return ZoomPanel(window, of: story, order: order, start: left + time.start, width: left + half + 20)
-    }
-    return panels.count == 2 && panels.allSatisfy { $0.arrows.count <= Self.mostArrowsInHalf } ? panels : nil
-  }
-
-  private static let narrowestEnlargement = 250.0
-  private static let mostArrowsInHalf = 20
 
   /// Draws the header and the rows above the lanes; returns the y of the first row, and that below the last.
   ///

@@ -145,8 +145,16 @@ extension Panel {
     if text == nil, story.showsGist, axes.orientation == .right || mark.kind == .commit {
       text = placer.place(near: mark.rect, words, color: color, on: canvas)
     }
-    guard let text else { return }
-    canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
+    var lines = [text].compactMap(\.self)
+    // Between close lanes, what a remark or a client is about may still have room on two lines.
+    let isTold = story.caption.callouts.contains { $0.at == mark.at && $0.node == mark.node }
+    if lines.isEmpty, axes.orientation == .down, story.sparesCrowds, mark.isMilestone && isTold || mark.kind == .request
+    {
+      lines = placer.place(stacked: words[0], beside: mark.rect, color: color, on: canvas)
+    }
+    for line in lines {
+      canvas.add(.text(legible(line, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
+    }
   }
 
   /// The text in ink where it stands on the tint of a message.
@@ -248,6 +256,8 @@ extension Panel {
       return words.prefix(1) + [story.dialect.short(arrow.term)]
     }
     let value = arrow.detail
+    // Behind several words, which of two values it is would be buried.
+    if !oddOnes.isEmpty, arrow.type.contains(" "), value.count > 2, !arrow.isLost { return [value] }
     guard arrow.saysDetail, !arrow.isTelling, !arrow.isLost, !value.isEmpty else { return words }
     guard story.showsChains else {
       // Where somebody lies, what an honest node passes on is the story too.
@@ -273,7 +283,9 @@ extension Panel {
     if isLabelledGist, story.isDuel, arrow.messageClass == .yes, !arrow.isLost, (1...6).contains(arrow.detail.count) {
       return "reports \(arrow.detail)"
     }
-    guard arrow.messageClass == .append, !arrow.saysDetail, !style.isOverview else { return "" }
+    let isOfDecree = isLabelledGist && story.dialect.capabilities.has(.decree)
+    if isOfDecree, arrow.messageClass == .other, arrow.detail.count <= 8 { return arrow.detail }
+    guard arrow.messageClass == .append, !arrow.saysDetail, !style.isOverview || isOfDecree else { return "" }
     // "4 want it" does not say what a message is.
     if story.showsChains || arrow.detail.first?.isNumber == true, arrow.detail.contains(" ") { return "" }
     if !arrow.detail.isEmpty { return arrow.detail.count <= 16 ? arrow.detail : "" }
@@ -320,13 +332,20 @@ extension Panel {
       }
       if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }
+    for layout in story.facts.liars.isEmpty ? [] : backdrop {
+      for segment in layout.pieces {
+        let line = LabelPlacer.Line(
+          segment: segment, half: 0.5, message: layout.arrow.message, kind: "", fan: fan(layout.arrow))
+        obstacles.messages.insert(line, within: segment.bounds)
+      }
+    }
     obstacles.solids.insert(solids)
     // The handle of a magnifying glass reaches beyond its lens.
     let glasses = self.marks.filter { $0.kind == .detection || $0.kind == .doubt }
     obstacles.crosses.insert(glasses.map { Rect(center: $0.point + Point(7, 7), width: 6, height: 6) })
     obstacles.crosses.insert(brackets.flatMap(\.points).map { Rect(center: $0, width: 2, height: 2) })
     obstacles.crosses.insert(
-      marks + signs + self.marks.map(\.rect) + waits.map(\.bounds) + stubs.map(\.line.bounds))
+      marks + signs + self.marks.map(\.rect) + waits.map(\.bounds) + backdropHeads)
     return obstacles
   }
 
@@ -355,6 +374,6 @@ extension Panel {
       let (across, half) = (axes.across(pill.node), style.ribbon + 1.3)
       return axes.rect(along: pill.changes.first ?? 0, pill.changes.last ?? 0, across: across - half, across + half)
     }
-    return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + preparedBands
+    return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + preparedBands + timeoutBands
   }
 }

@@ -1,4 +1,5 @@
 import Scenes
+import Telling
 import Timelines
 
 #if canImport(Darwin)
@@ -83,7 +84,8 @@ extension Panel {
   var penWeight: Pen.Weight {
     let isReadHere = story.showsKeyMessages || story.sparesCrowds && axes.hasManyLanes && arrows.count <= 48
     if style.isOverview, style.labels == .none || !isReadHere { return .overview }
-    if story.showsGist || axes.orientation == .down && story.hasTwoPhases { return .gist }
+    let isSparse = axes.orientation == .down ? story.hasTwoPhases : story.showsChains && arrows.count <= 30
+    if story.showsGist || isSparse { return .gist }
     return axes.hasManyLanes && (axes.orientation == .right || arrows.count > 16) ? .fine : .full
   }
 
@@ -98,6 +100,16 @@ extension Panel {
     }
     // Without a head only its width tells it from a request that is lost above.
     if isLabelledGist, layout.arrow.isDoomed, layout.arrow.messageClass == .append { pen.width = 1 }
+    if oddOnes.contains(layout.arrow.message) { pen.color = oddColor(theme) }
+    if story.showsChains, penWeight == .gist, layout.arrow.messageClass == .ok, !layout.arrow.isLost {
+      (pen.width, pen.length) = setsOffRemark(layout.arrow) ? (2.3, 9) : (1.5, pen.length)
+    }
+    // The news of a decision to many would outweigh all that has led to it.
+    if penWeight == .gist, layout.arrow.messageClass == .other,
+      arrows.count(where: { $0.arrow.departure == layout.arrow.departure }) > 4
+    {
+      pen.width = 1.1
+    }
     if runsIntoAnother(layout) { pen.width = min(pen.width, 1.5) }
     return pen
   }
@@ -183,6 +195,10 @@ extension Panel {
     // Without a bold one among them, only their colour would tell them from what a leader sends.
     let areTold = votes.contains(where: completesQuorum) || !arrows.contains { $0.arrow.messageClass == .append }
     return votes.count > 1 && areTold ? 1.5 : nil
+  }
+
+  private func setsOffRemark(_ arrow: Arrow) -> Bool {
+    story.caption.callouts.contains { $0.at == arrow.end && $0.node == arrow.target }
   }
 
   /// Whether it is a yes of an enlargement that ends on one which came just before it: two bold lines would be a blot.

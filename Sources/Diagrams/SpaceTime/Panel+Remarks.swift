@@ -64,7 +64,8 @@ extension [Callout] {
   var joinedByInstant: [Callout] {
     reduce(into: []) { joined, callout in
       guard let last = joined.last, last.at == callout.at, !last.tellsLoss, !callout.tellsLoss,
-        last.text.plain.count + callout.text.plain.count < (count > 3 && last.node != callout.node ? 100 : 160)
+        last.text.plain.count + callout.text.plain.count
+          < (count > 3 && last.node != callout.node ? 100 : last.node == callout.node ? 200 : 160)
       else { return joined.append(callout) }
       joined[joined.count - 1].text = last.text + " " + callout.text
     }

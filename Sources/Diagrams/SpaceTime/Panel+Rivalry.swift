@@ -21,6 +21,11 @@ extension Panel {
   }
 }
 
+extension Panel {
+  /// Of lies, and of the rarer of two values: that of what goes wrong where somebody lies, else that of what a client wants.
+  func oddColor(_ theme: Theme) -> Color { story.facts.liars.isEmpty ? theme.client : theme.fail }
+}
+
 extension DrawnRun {
   /// Whether two values can be rivals in it: something is to be agreed on, or two clients want their way.
   var hasContest: Bool {
@@ -36,8 +41,12 @@ extension Theme {
 extension Legend {
   /// "carries y".
   static func rivalEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
-    panels.flatMap(\.rivals).prefix(1).map {
-      tintEntry("carries \(Wording.tame($0.arrow.detail, limit: 16))", theme.ink, on: theme.rivalTint, theme)
-    }
+    guard let panel = panels.first(where: { $0.lies.isEmpty && !$0.oddOnes.isEmpty }),
+      let second = panel.arrows.first(where: { panel.oddOnes.contains($0.arrow.message) })
+    else { return [] }
+    let tint = panel.rivals.isEmpty ? theme.paper : theme.rivalTint
+    return [
+      tintEntry("carries \(Wording.tame(second.arrow.detail, limit: 16))", panel.oddColor(theme), on: tint, theme)
+    ]
   }
 }

@@ -3,7 +3,7 @@ import Facts
 import Scenes
 import Timelines
 
-// Waiting takes time and has no event: a client for its answer, a prepared node for the decision.
+// Waiting takes time and has no event: a client for its answer, a prepared node for the decision, any node for its timer.
 
 extension Panel {
   /// In a gist without lines that could be followed, from each request to its answer, where that is too far away to be taken for it.
@@ -37,19 +37,34 @@ extension Panel {
     }
   }
 
+  /// Along the lanes of a story, the timeouts that lead to a remark and that a fold tears: no dimension line can measure those.
+  var timeoutBands: [Rect] {
+    guard axes.orientation == .down, preparedBands.isEmpty else { return [] }
+    return story.toldTimeouts.compactMap { timeout in
+      let (node, from, to) = (timeout.expiry.node, max(timeout.setting.at, story.from), timeout.expiry.at)
+      guard let lane = lanes[node], !lane.stretches.contains(where: \.condition.isRibbon),
+        axes.time.folds.contains(where: { from < $0.to && $0.from < to })
+      else { return nil }
+      let across = axes.across(node)
+      return axes.rect(along: axes.time.position(from), axes.time.position(to), across: across - 4, across + 4)
+    }
+  }
+
   func drawWaits(on canvas: inout Canvas) {
     for wait in waits {
       canvas.stroke(
         .line(wait.start, wait.end), canvas.theme.client, width: 1.2, dash: Self.dashOfWait,
         Tag(.decoration, style: "wait"), in: .band)
     }
-    for band in preparedBands {
-      canvas.fill(.rect(band), Self.tintOfPrepared(canvas.theme), Tag(.panel, style: "prepared"), in: .ground)
+    for (bands, style) in [(preparedBands, "prepared"), (timeoutBands, "timer runs")] {
+      for band in bands {
+        canvas.fill(.rect(band), Self.tintOfWait(canvas.theme), Tag(.panel, style: style), in: .ground)
+      }
     }
   }
 
   /// Pale enough for the lane to be seen on it.
-  fileprivate static func tintOfPrepared(_ theme: Theme) -> Color { theme.askFill.opacity(0.85).over(theme.paper) }
+  fileprivate static func tintOfWait(_ theme: Theme) -> Color { theme.askFill.opacity(0.85).over(theme.paper) }
   fileprivate static let dashOfWait = [1.5, 2.5]
 }
 
@@ -64,14 +79,16 @@ extension Legend {
             in: .mark)
         })
     }
-    if let panel = panels.first(where: { !$0.preparedBands.isEmpty }) {
-      let words = "\(panel.story.dialect.words[.prepare].done), waits for the decision"
+    if let panel = panels.first(where: { !$0.preparedBands.isEmpty || !$0.timeoutBands.isEmpty }) {
+      let words =
+        panel.preparedBands.isEmpty
+        ? "its timer runs" : "\(panel.story.dialect.words[.prepare].done), waits for the decision"
       let (axes, width) = (panel.axes, panel.axes.orientation == .down ? 8.0 : 16)
       entries.append(
         Page.LegendEntry(words: words, swatchWidth: width) { canvas, point in
           let (half, centre) = (axes.point(along: 8, across: 0), point + Point(width / 2, 0))
           let band = Rect(center: centre, width: width, height: 24 - width)
-          canvas.fill(.rect(band), Panel.tintOfPrepared(theme), Tag(.legend), in: .band)
+          canvas.fill(.rect(band), Panel.tintOfWait(theme), Tag(.legend), in: .band)
           canvas.stroke(.line(centre - half, centre + half), theme.rule, width: 1.6, Tag(.legend), in: .mark)
         })
     }

@@ -36,6 +36,9 @@ struct Panel {
     /// The node from whose place key messages are seen; its lane is shaded.
     var witness: NodeID?
 
+    /// The messages that are drawn pale behind the key messages.
+    var backdrop: [Arrow] = []
+
     /// Whether its lanes have to stand level with those of a panel beside it.
     var sharesLanes = false
 
@@ -78,7 +81,10 @@ struct Panel {
   let lies: [ArrowLayout]
   /// The key messages with the rarer of two values, where nothing else is tinted.
   let rivals: [ArrowLayout]
-  let stubs: [Stub]
+  /// The messages that have a colour of their own: lies, and those with the rarer of two values.
+  let oddOnes: Set<Int>
+  /// The pale lines behind key messages.
+  let backdrop: [ArrowLayout]
   /// Whether a leader's empty rounds are paler than the rest: among many lanes, in an overview or beside rounds that carry something.
   let hasBackground: Bool
   /// Where labels may stand.
@@ -114,13 +120,14 @@ struct Panel {
       && (style.isOverview || arrows.contains { $0.messageClass == .append && !$0.detail.isEmpty })
     evidence = Self.evidence(among: self.arrows, story)
     causesOfViolations = marks.contains { $0.kind == .violation } ? Self.causes(among: self.arrows, story, lanes) : []
-    let hasStubs = story.showsChains && style.labels == .all && axes.orientation == .right
-    stubs = hasStubs ? Self.stubs(at: marks, beside: self.arrows, pills, story, axes) : []
+    backdrop = layouter.layouts(of: style.backdrop)
     let mayTint = style.labels == .all && evidence.isEmpty && causesOfViolations.isEmpty
     lies = mayTint ? Self.lies(among: self.arrows) : []
     // Where coins are tossed, the pills tell the values apart.
     let hasRivals = story.showsChains && story.hasContest && story.coins == nil
-    rivals = mayTint && lies.isEmpty && hasRivals ? Self.rivals(among: self.arrows) : []
+    let seconds = style.labels == .all && lies.isEmpty && hasRivals ? Self.rivals(among: self.arrows) : []
+    rivals = mayTint ? seconds : []
+    oddOnes = Set((story.showsChains ? lies + seconds : []).map(\.arrow.message))
   }
 
   /// Draws everything of the panel; returns the messages whose labels found no place.
@@ -137,8 +144,8 @@ struct Panel {
     for cause in causesOfViolations + lies { drawCause(cause, on: &canvas) }
     for rival in rivals { drawTint(under: rival, canvas.theme.rivalTint, "second value", on: &canvas) }
     drawEvidence(on: &canvas)
+    drawBackdrop(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }
-    drawStubs(on: &canvas)
     drawBrackets(on: &canvas)
     if !style.hasBars {
       for message in story.selfMessages where !axes.time.isTornOut(message.at) { drawSelf(message, on: &canvas) }

@@ -16,6 +16,8 @@ struct PlainStrip {
   let votes: VoteMatrix?
   /// The messages that the overview draws as lines.
   private(set) var lines: [Arrow]
+  /// Those that it draws pale behind key messages.
+  private(set) var backdrop: [Arrow] = []
   private(set) var ticks: RoundTicks
   /// What it does not draw, for the legend.
   private(set) var leftOut: [Page.LegendEntry] = []
@@ -82,7 +84,8 @@ struct PlainStrip {
     let chosen = chains.untangling(all, on: overview.order) ?? first
     overview = overview.showing(chains: chosen)
     (lines, ticks) = (chosen, RoundTicks())
-    let drawn = Set(chosen.map(\.message))
+    backdrop = chains.backdrop(behind: chosen, on: overview.order, overview.time)
+    let drawn = Set((chosen + backdrop).map(\.message))
     return all.filter { !drawn.contains($0.message) }
   }
 

@@ -92,8 +92,9 @@ struct RightFrame {
       canvas.width($0.replacing("then", with: "voters"), size: Metrics.smallSize)
     }
     let longest = min((widths + voters).max() ?? 0, Metrics.rightLongestName)
-    let manager = story.showsGist && story.facts.transaction != nil ? story.dialect.words[.manager].one : nil
-    let rows = [manager, story.dialect.stripQuestion, story.facts.membershipChanges.isEmpty ? nil : MemberRow.title]
+    let rows =
+      story.nodes.map { LaneTitle(of: $0, in: story)?.word }
+      + [story.dialect.stripQuestion, story.facts.membershipChanges.isEmpty ? nil : MemberRow.title]
     let question = (titles + rows.compactMap { $0 }).map { canvas.width($0, size: Metrics.smallSize) }.max() ?? 0
     return max(Metrics.rightPlotStart, (10 + longest + Metrics.rightNameGap).rounded(.up), (question + 28).rounded(.up))
   }
@@ -102,6 +103,13 @@ struct RightFrame {
   static func overviewGap(_ lanes: Int, isEnlarged: Bool = false) -> Double {
     let gap = max(24, min(Metrics.rightOverviewGap, 62 - 4 * Double(max(0, lanes - 5))))
     return isEnlarged && lanes > 3 ? min(gap, max(40, 58 - 3 * Double(lanes - 2))) : gap
+  }
+
+  /// From lane to lane in a plot with words that has the page to itself: as much as its lines can take without standing upright.
+  ///
+  /// - Parameter slant: the pixels by which a usual message advances.
+  static func roomyGap(_ lanes: Int, slant: Double) -> Double {
+    max(overviewGap(lanes), min(Metrics.rightZoomGap, Metrics.rightLanes / Double(max(lanes - 1, 1)), 0.8 * slant))
   }
 
   /// Lanes from `firstLane` down, with room for a wall where a cut separates neighbours, beside the bars if there are any.
@@ -173,6 +181,10 @@ struct RightFrame {
     for shade in shades {
       let rect = Rect(minX: time.position(shade.from), minY: y + 2, maxX: time.position(shade.to), maxY: bottom)
       canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "enlarged below"), in: .ground)
+      // So narrow a tint is not seen.
+      guard rect.width < 3 else { continue }
+      let line = Path.line(Point(rect.center.x, rect.minY), Point(rect.center.x, bottom))
+      canvas.stroke(line, canvas.theme.hair, width: 2, Tag(.grid, style: "enlarged below"), in: .ground)
     }
     if style.paper == canvas.theme.panel {
       let rect = Rect(minX: time.start, minY: y - 4, maxX: time.end, maxY: bottom)
@@ -215,17 +227,14 @@ struct RightFrame {
       canvas.text(
         shown[index], size: size, weight: .semibold, color: canvas.theme.ink,
         at: Point(time.start - Metrics.rightNameGap, y + size * 0.36), anchor: .end, Tag(.laneName, node: name))
-      if story.isLiar(node), gap >= 24 {
-        canvas.text(
-          "liar", size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail,
-          at: Point(time.start - Metrics.rightNameGap, y + size * 0.36 + 12), anchor: .end,
-          Tag(.roleWord, node: name, style: "liar"))
-      } else if story.showsGist, node == story.facts.transaction?.manager, gap >= 30 {
-        canvas.text(
-          story.dialect.words[.manager].one, size: Metrics.smallSize, color: canvas.theme.muted,
-          at: Point(time.start - 6, y + size * 0.36 + 13), anchor: .end, Tag(.roleWord, node: name, style: "manager"))
+      let title = LaneTitle(of: node, in: story).flatMap { gap >= ($0.isWarning ? 24 : 30) ? $0 : nil }
+      if let title {
+        // A long word reaches nearer to the plot than the name does.
+        let isShort = canvas.width(title.word, size: Metrics.smallSize) < Metrics.rightPlotStart / 2
+        let end = time.start - (isShort ? Metrics.rightNameGap : 6)
+        title.draw(of: name, at: Point(end, y + size * 0.36 + 13), anchor: .end, on: &canvas)
       }
-      let (voters, taken) = (LaneVoters(of: node, in: story), story.isLiar(node) ? 1 : 0)
+      let (voters, taken) = (LaneVoters(of: node, in: story), title == nil ? 0 : 1)
       // Below the last lane the unit of the axis stands.
       let room = min(gap - 16, index == axes.lanes.count - 1 ? 30 : gap)
       let lines = voters.lines(

@@ -50,7 +50,8 @@ enum SpaceTimeFigure {
     let overview = Overview(story, options, canvas)
     let mayTrim = options.enlargements && options.annotations.isEmpty
     guard story.showsGist else {
-      let later = mayTrim ? story.afterStormyStart : nil
+      if mayTrim, let form = ChaptersForm(rowsOf: overview, in: story) { return form.scene(canvas) }
+      let later = mayTrim ? story.afterCrowdedStart : nil
       let part = mayTrim && story.nodes.count > 3 ? (later ?? story).withoutSilentEnd() ?? later : nil
       let shorter = part.map { Overview($0, options, canvas) }
       if later != nil, let shorter, isStrip(shorter) { return StripForm(shorter, in: story).scene(canvas) }

@@ -153,7 +153,8 @@ struct StoryForm {
     }
     let ends = StoryEnds(of: story, in: whole)
     let start =
-      top + ends.roomAbove + (story.nodes.contains { title(of: $0) != nil } ? 51 : 38) + Double(voters.max() ?? 0)
+      top + ends.roomAbove + (story.nodes.contains { LaneTitle(of: $0, in: story) != nil } ? 51 : 38) + Double(
+        voters.max() ?? 0)
       * LaneVoters.leading
     let order = plan.order
     let time = TimeMap(column.time, scale: plan.scale, start: start)
@@ -216,14 +217,6 @@ struct StoryForm {
     return widths.max().map { min(max($0 - 12, 20), most) } ?? 0
   }
 
-  /// What stands under the name of a node, and whether it warns of it.
-  private func title(of node: NodeID) -> (word: String, isWarning: Bool)? {
-    if story.isLiar(node) { return ("liar", true) }
-    let manager = story.dialect.words[.manager].one
-    let isNamed = story.showsGist || story.hasTwoPhases
-    return isNamed && node == story.facts.transaction?.manager ? (manager, false) : nil
-  }
-
   /// Where the lanes stand. In a gist two neighbours move apart for the name of the only message of its type, and the others closer.
   private func places(from first: Double, gap: Double, _ canvas: Canvas) -> [Double] {
     var gaps = StoryPlan.gaps(between: plan.order, in: story, mean: gap)
@@ -252,13 +245,10 @@ struct StoryForm {
       canvas.text(
         shown[index], size: Metrics.laneNameSize, weight: .semibold, color: canvas.theme.ink, at: Point(x, top + 16),
         anchor: .middle, Tag(.laneName, node: name))
-      if let (word, isWarning) = title(of: node) {
-        canvas.text(
-          word, size: Metrics.smallSize, weight: .semibold, color: isWarning ? canvas.theme.fail : canvas.theme.muted,
-          at: Point(x, top + 30), anchor: .middle, Tag(.roleWord, node: name, style: isWarning ? "liar" : "manager"))
-      }
+      let title = LaneTitle(of: node, in: story)
+      title?.draw(of: name, at: Point(x, top + 30), anchor: .middle, on: &canvas)
       let voters = LaneVoters(of: node, in: run)
-      let first = Point(x, top + (title(of: node) == nil ? 30 : 43))
+      let first = Point(x, top + (title == nil ? 30 : 43))
       voters.draw(voters.lines(width: room, canvas), at: first, anchor: .middle, on: &canvas)
     }
   }

@@ -247,8 +247,9 @@ struct StoryPlan {
     return plan
   }
 
-  /// Whether a remark tells of a refusal that is not drawn and changes no lane: it would point at nothing.
+  /// Whether a remark tells of messages that are not drawn, or of such a refusal that changes no lane: it would point at nothing.
   func hides(_ callout: Callout) -> Bool {
+    if callout.explainsNone(of: columns.flatMap(\.arrows)) { return true }
     guard let run = columns.first(where: { $0.run.contains(callout.at) })?.run, run.showsGist,
       callout.at != run.caption.focus,
       let refusal = run.arrows.first(where: { $0.messageClass == .no && $0.end == callout.at })

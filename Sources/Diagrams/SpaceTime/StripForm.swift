@@ -13,6 +13,8 @@ struct StripForm {
   private let votes: VoteMatrix?
   /// The messages that the overview draws as lines.
   private let lines: [Arrow]
+  /// Those that it draws pale behind key messages.
+  private var backdrop: [Arrow] = []
   /// What it does not draw, for the legend.
   private let leftOut: [Page.LegendEntry]
   private let ticks: RoundTicks
@@ -21,10 +23,14 @@ struct StripForm {
   /// The enlargement as a picture of its own, where that tells all.
   private var alone: PassageForm?
 
+  /// An enlarged part that is narrower in the overview has room there for so many signs.
+  private static let sliver = (pixels: 40.0, signs: 6)
+
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
     let plan = PlainStrip(plain, in: whole)
-    (overview, story, self.whole, bystanders) = (plan.overview, plan.overview.story, whole, plan.bystanders)
+    overview = plan.overview.explaining(only: plan.lines + plan.zooms.flatMap(\.arrows))
+    (story, self.whole, bystanders, backdrop) = (plan.overview.story, whole, plan.bystanders, plan.backdrop)
     (zooms, votes, lines, ticks, leftOut) = (plan.zooms, plan.votes, plan.lines, plan.ticks, plan.leftOut)
   }
 
@@ -57,7 +63,9 @@ struct StripForm {
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
     // Many lines between few lanes have to be read here, if nothing is enlarged.
     let isCrowded = zooms.isEmpty && overview.order.count <= 3 && lines.count > 30 && overview.slant >= 30
-    let gap = isCrowded ? 96 : RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
+    let isRoomy = zooms.isEmpty && votes == nil && story.sparesCrowds && lanes > 3
+    let usual = RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
+    let gap = isCrowded ? 96 : isRoomy ? RightFrame.roomyGap(lanes, slant: overview.slant) : usual
     // Such a sign may stand beside its lane, and must not seem to be of the next one.
     let hasSignsAside = !story.facts.diskFaults.isEmpty
     let least = (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) + (story.isStormy ? 12 : 0)
@@ -70,11 +78,12 @@ struct StripForm {
     (style.terms, style.leftToEnlargement) = (
       terms, zooms.first?.abdication.flatMap { $0.hasNextRequest ? $0.window : nil }
     )
-    // A few signs have room even there.
-    if !story.showsGist, story.sparesCrowds, let zoom = zooms.first, zoom.part.hasMoreSigns(than: 6, hasClients: true) {
-      style.leftToEnlargement = zoom.window(under: frame, narrowerThan: 40)
+    if !story.showsGist, story.sparesCrowds, let zoom = zooms.first,
+      zoom.part.hasMoreSigns(than: Self.sliver.signs, hasClients: true)
+    {
+      style.leftToEnlargement = zoom.window(under: frame, narrowerThan: Self.sliver.pixels)
     }
-    style.witness = witness
+    (style.witness, style.backdrop) = (witness, backdrop)
     style.measuredBelow = story.toldTimeouts.filter { timeout in zooms.contains { $0.has(timeout) } }
     let (panel, bottom) = frame.drawPanel(
       style, lines, discs.above, from: rows, shades: parts.flatMap(\.self), ticks: ticks, overview.page, on: &canvas)

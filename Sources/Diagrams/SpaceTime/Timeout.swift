@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -38,6 +39,25 @@ extension DrawnRun {
     return Timeout(name: timeline.text(name), setting: NodeStep(node: step.node, at: last.time), expiry: step)
   }
 
+  /// In a gist whose timers are not recorded: from the last message of its leader to when a node times out and takes over, once or twice.
+  fileprivate var silencesBeforeTakeovers: [Timeout] {
+    let takeovers = facts.elections.filter { $0.isWon && contains($0.start) }
+    guard showsGist, takeovers.count <= 2, !dialect.capabilities.has(.decree) else { return [] }
+    return takeovers.compactMap { election in
+      guard case .won(let winner, _) = election.outcome,
+        let call = arrows.filter({
+          $0.target == winner && $0.messageClass == .append && $0.fate == .received && $0.end < election.start
+        }).map(\.end).max(),
+        let expiry = nodeEvents[winner]?.first(where: { $0.time > call && [.state, .crash, .pause].contains($0.kind) }),
+        expiry.kind == .state, [.candidate, .preCandidate].contains(expiry.role),
+        nodeEvents[winner]?.contains(where: { $0.time == expiry.time && $0.kind == .timer && $0.phase == .fired })
+          == true
+      else { return nil }
+      return Timeout(
+        name: "no \(dialect.words[.heartbeat].one)", setting: NodeStep(node: winner, at: call), expiry: expiry.step)
+    }
+  }
+
   /// Those that lead to what a remark tells, each once.
   var toldTimeouts: [Timeout] {
     var seen: Set<Timeout> = []
@@ -59,7 +79,8 @@ extension Panel {
   /// Those that lie whole and to scale on the panel, but for those that an enlargement of it has. Of the others, tears tell.
   var measuredTimeouts: [Timeout] {
     guard !style.hasBars else { return [] }
-    return story.toldTimeouts.filter { timeout in
+    let silences = style.isOverview && story.toldTimeouts.isEmpty ? story.silencesBeforeTakeovers : []
+    return (story.toldTimeouts + silences).filter { timeout in
       let (from, to) = (timeout.setting.at, timeout.expiry.at)
       let isTorn = axes.time.folds.contains { from < $0.to && $0.from < to }
       return lanes[timeout.expiry.node] != nil && !axes.time.isFolded(from) && !axes.time.isFolded(to)

@@ -14,6 +14,8 @@ struct ZoomPanel {
   private(set) var abdication: Abdication?
   /// The node from whose place its key messages are seen.
   var witness: NodeID?
+  /// The messages that are drawn pale behind those.
+  var backdrop: [Arrow] = []
   /// Whether what clients ask for is left to their row above the overview, since no remark here tells of it.
   private var sparesClients = false
 
@@ -146,6 +148,14 @@ struct ZoomPanel {
     arrows = abdication.rounds(on: order, in: story, frame.time)
   }
 
+  /// The same with the witness of its key messages, and what brings about all else that is seen.
+  func seen(by chains: CausalChains) -> ZoomPanel {
+    var panel = self
+    panel.witness = chains.witness(of: arrows)
+    panel.backdrop = chains.backdrop(behind: arrows, on: frame.order, frame.time)
+    return panel
+  }
+
   /// Without the refusals that stand in the table, where votes are so many that they hide each other.
   func sparing(_ votes: VoteMatrix?) -> ZoomPanel {
     let tabled = votes?.messages ?? []
@@ -227,7 +237,7 @@ struct ZoomPanel {
         labelsWithTerm: true,
         hasClients: zoom.hasClients, tearsFrom: rows > top ? top : nil,
         leavesRoomForClients: zooms.contains { $0.hasClients && $0.frame.hasClientsAtTop },
-        witness: zoom.witness,
+        witness: zoom.witness, backdrop: zoom.backdrop,
         sharesLanes: zooms.count > 1, axisName: index == 0 ? nil : "enlargement \(index + 1)",
         terms: zoom.terms, abdication: zoom.abdication)
       let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: rows, page, on: &canvas)

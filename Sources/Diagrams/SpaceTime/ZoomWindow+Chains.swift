@@ -1,3 +1,4 @@
+import Facts
 import Telling
 import Timelines
 
@@ -10,14 +11,16 @@ extension ZoomWindow {
     // Where coins are tossed one round is like the other, and the last one and a half stand for all.
     let longest = story.typicalLatency * (story.coins == nil ? CausalChains.reach : 3)
     let tales = story.told.compactMap { tale(of: $0, in: story, reach: longest) }
+    // What all tell all under a new leader would bury how that has come to lead.
+    let takeovers = tales.contains(where: \.isOfRounds) ? story.facts.leaderships.dropFirst().map(\.stretch.from) : []
     var best: (score: Int, window: ZoomWindow)?
     for first in tales.indices {
       var (window, arrows, weight) = (tales[first].window, Set<Arrow>(), 0)
       for tale in tales[first...] {
         window = ZoomWindow(from: min(window.from, tale.window.from), to: max(window.to, tale.window.to))
-        guard
-          arrows.isEmpty || window.to - window.from <= longest && arrows.union(tale.arrows).count <= CausalChains.crowd
-        else { break }
+        let buriesTakeover = takeovers.contains { window.contains($0) && $0 < tale.at }
+        let fits = window.to - window.from <= longest && arrows.union(tale.arrows).count <= CausalChains.crowd
+        guard arrows.isEmpty || fits && !buriesTakeover else { break }
         arrows.formUnion(tale.arrows)
         weight += tale.weight
         let score = weight + 4 * min(story.sends(during: window), 30)
@@ -46,10 +49,18 @@ extension ZoomWindow {
     return ZoomWindow(from: max(first - air, story.from), to: min(last + air, story.to))
   }
 
-  /// The messages before and after a remark that belong to it, and their time; nil where there are none.
-  private static func tale(of callout: Callout, in story: DrawnRun, reach: Elapsed) -> (
-    window: ZoomWindow, arrows: [Arrow], weight: Int
-  )? {
+  /// The messages before and after a remark that belong to it, and their time.
+  private struct Tale {
+    let at: Instant
+    let window: ZoomWindow
+    let arrows: [Arrow]
+    let weight: Int
+    /// Whether all tell all in it.
+    let isOfRounds: Bool
+  }
+
+  /// Nil where it has no messages.
+  private static func tale(of callout: Callout, in story: DrawnRun, reach: Elapsed) -> Tale? {
     let around = ZoomWindow(
       from: max(callout.at - reach, story.from),
       to: min(callout.at + story.typicalLatency * 3, story.to))
@@ -62,6 +73,8 @@ extension ZoomWindow {
     guard let from = arrows.map(\.start).min(), let to = arrows.map(\.end).max() else { return nil }
     // What comes before the first fault sets the scene.
     let weight = story.weight(of: callout) / (callout.at < story.firstFault ?? .zero ? 3 : 1)
-    return (ZoomWindow(from: from, to: max(to, callout.at)), arrows, weight)
+    return Tale(
+      at: callout.at, window: ZoomWindow(from: from, to: max(to, callout.at)), arrows: arrows, weight: weight,
+      isOfRounds: arrows.contains { !chains.round(of: $0).isEmpty })
   }
 }

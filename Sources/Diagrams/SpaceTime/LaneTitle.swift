@@ -1,0 +1,44 @@
+import Dialects
+import Facts
+import Scenes
+import Timelines
+
+/// What stands under the name of a lane: that its node lies, or what part it has in the protocol.
+struct LaneTitle {
+  let word: String
+  /// "liar", "manager" or "part", for its tag.
+  private let kind: String
+  var isWarning: Bool { kind == "liar" }
+
+  /// Who has which part shows in so many first messages of a run.
+  private static let mostMessages = 5_000
+
+  /// By node, the first word that the dialect has for the senders or receivers of a type; none where all are called the same.
+  static func parts(in timeline: Timeline, _ dialect: Dialect) -> [NodeID: String] {
+    var parts: [NodeID: String] = [:]
+    for row in dialect.messages where row.sender != nil || row.receiver != nil {
+      let honest = timeline.messages.prefix(mostMessages).filter { $0.lie == nil }
+      let types = Set(honest.map(\.type)).filter { row.name.matches(timeline.text($0)) }
+      for message in honest where types.contains(message.type) {
+        parts[message.source] = parts[message.source] ?? row.sender
+        parts[message.target] = parts[message.target] ?? row.receiver
+      }
+    }
+    return parts.count == timeline.nodes.count && Set(parts.values).count == 1 ? [:] : parts
+  }
+
+  /// Nil for a node like the others.
+  init?(of node: NodeID, in story: DrawnRun) {
+    let isManager = node == story.facts.transaction?.manager && (story.showsGist || story.hasTwoPhases)
+    let part = isManager ? story.dialect.words[.manager].one : story.parts[node]
+    guard let word = story.isLiar(node) ? "liar" : part else { return nil }
+    (self.word, kind) = (word, story.isLiar(node) ? "liar" : isManager ? "manager" : "part")
+  }
+
+  func draw(of name: String, at point: Point, anchor: Text.Anchor, on canvas: inout Canvas) {
+    canvas.text(
+      word, size: Metrics.smallSize, weight: isWarning ? .semibold : .regular,
+      color: isWarning ? canvas.theme.fail : canvas.theme.muted, at: point, anchor: anchor,
+      Tag(.roleWord, node: name, style: kind))
+  }
+}

@@ -1,0 +1,101 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+// Among key messages, most nodes decide, convict or send on a message that is none of them. Without its line they would seem to do so out
+// of the blue; with a full one it would hide those that are followed. It is drawn pale, behind all else.
+
+extension CausalChains {
+  /// A pale line with more ``Knots`` than these among the key messages would muddle those. Where somebody lies, it must not seem to
+  /// say what the words on another line do.
+  private var mostKnotsInBackdrop: Int { story.facts.liars.isEmpty ? 2 : 0 }
+  /// With more, those among themselves included, pale lines would be a web.
+  private static let mostKnotsWithPaleLines = 2
+
+  /// The messages that bring about what is seen beside `lines`, in order of sending: those that set off a sign, a change of a lane or one of
+  /// these lines, in turn what has set off those, and the rest of a broadcast that a remark explains; as far as they keep out of the way, and no more than there are `lines`.
+  ///
+  /// - Parameter time: each lies within one of its windows.
+  func backdrop(behind lines: [Arrow], on lanes: [NodeID], _ time: TimeMap) -> [Arrow] {
+    // Where coins are tossed, pills stand in their way on every lane.
+    guard story.coins == nil else { return [] }
+    let signs = Signs(story, isOverview: true, hasClients: true).marked.filter { !story.spares($0, beside: lines) }
+    var steps = (signs.map(\.step) + visibleChanges.filter(story.changesLane) + lines.map(\.departure))[...]
+    var (known, backdrop) = (Set(lines.map(\.message)), [Arrow]())
+    let knots = Knots(on: lanes, of: story)
+    func takes(_ arrow: Arrow) -> Bool {
+      guard backdrop.count < max(lines.count, lanes.count), lanes.contains(arrow.source), lanes.contains(arrow.target),
+        time.windows.contains(where: { $0.from <= arrow.start && arrow.end <= $0.to }),
+        known.insert(arrow.message).inserted, !knots.merges(arrow, with: lines),
+        knots.count(of: [arrow], beside: lines) <= mostKnotsInBackdrop,
+        knots.count(of: [arrow], beside: lines + backdrop) <= Self.mostKnotsWithPaleLines
+      else { return false }
+      backdrop.append(arrow)
+      return true
+    }
+    while let step = steps.popFirst() {
+      if let cause = causality.cause(of: step), takes(cause) { steps.append(cause.departure) }
+    }
+    for step in story.told.filter(\.tellsSending).compactMap(step(of:))
+    where lines.contains(where: { $0.departure == step }) {
+      for arrow in causality.sent[step] ?? [] where arrow.fate == .received { _ = takes(arrow) }
+    }
+    return backdrop.inOrderOfSending
+  }
+}
+
+extension DrawnRun {
+  fileprivate func changesLane(_ step: NodeStep) -> Bool {
+    nodeEvents[step.node]?.contains { $0.time == step.at && $0.kind == .state } ?? false
+  }
+}
+
+extension Panel {
+  /// The heads of the pale lines: words may lie on the rest, unless somebody lies.
+  var backdropHeads: [Rect] {
+    backdrop.map(\.visible).map { Segment($0.end.toward($0.start, by: min(12 / max($0.length, 1), 1)), $0.end).bounds }
+  }
+
+  func drawBackdrop(on canvas: inout Canvas) {
+    for layout in backdrop {
+      let tag = Tag(.decoration, message: layout.arrow.message, style: "backdrop")
+      Pen(behind: layout.arrow, on: style.paper, theme: canvas.theme)
+        .drawPale(layout.pieces, paper: style.paper, tag, on: &canvas)
+    }
+  }
+}
+
+extension Panel.Pen {
+  /// Thin and pale, with the dash and the head of its kind.
+  fileprivate init(behind arrow: Arrow, on paper: Color, theme: Theme) {
+    self.init(arrow, .overview, theme: theme)
+    (color, width, length) = (color.opacity(dash.isEmpty ? 0.38 : 0.55).over(paper), 0.9, 6.5)
+  }
+
+  fileprivate func drawPale(_ pieces: [Segment], paper: Color, _ tag: Tag, on canvas: inout Canvas) {
+    guard let last = pieces.last, last.length > 0 else { return }
+    let unit = (last.end - last.start) * (1 / last.length)
+    for piece in pieces.dropLast() + [Segment(last.start, last.end - unit * min(lineEnd, last.length))] {
+      canvas.stroke(
+        .line(piece.start, piece.end), color, width: width, dash: dash, tag, in: tag.kind == .legend ? .mark : .band)
+    }
+    drawHead(at: last.end, along: unit, paper: paper, tag, on: &canvas)
+  }
+}
+
+extension Legend {
+  /// "other “ready”".
+  static func backdropEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
+    let arrows = panels.flatMap(\.backdrop).map(\.arrow)
+    guard let first = arrows.first else { return [] }
+    let what = arrows.allSatisfy { $0.type == first.type } ? "“\(first.kindWord)”" : "message"
+    return [
+      Page.LegendEntry(words: "other \(what)", swatchWidth: 26) { canvas, point in
+        Panel.Pen(behind: first, on: theme.paper, theme: theme)
+          .drawPale(
+            [Segment(point + Point(0, 4), point + Point(26, -4))], paper: theme.paper, Tag(.legend), on: &canvas)
+      }
+    ]
+  }
+}
