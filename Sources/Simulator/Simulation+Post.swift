@@ -136,7 +136,7 @@ extension Simulation {
   @usableFromInline var cause = DropCause.loss
   /// There are two parcels with this message.
   @usableFromInline var isCopied = false
-  /// It has reached its target, which was paused: no cut can stop it any more.
+  /// It has reached its target, and waits there: no cut can stop it any more.
   @usableFromInline var isBuffered = false
 
   @inlinable init(payload: Payload, message: MessageID, source: NodeID, target: NodeID) {

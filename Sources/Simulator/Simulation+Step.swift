@@ -32,12 +32,16 @@ extension Simulation {
     let (node, isCopied) = (Int(target.index), parcels[slot].isCopied)
     let isUsual = !isCopied && conditions[node] == .running && cuts.isEmpty && desks.isEmpty
     guard isUsual || reachesProgram(pending) else { return }
-    let payload = parcels[slot].payload
+    let (payload, isBuffered) = (parcels[slot].payload, parcels[slot].isBuffered)
     parcels.release(slot)
     (turn.node, turn.arrived) = (target, message)
     guard states[node].admits(payload, from: source, &turn) else { return turnAway(pending) }
     if isCopied { noteArrival(of: message) }
-    turn.timeline.recordReceive(message, at: now)
+    if isBuffered {
+      recordReceive(ofBuffered: message, in: slot)
+    } else {
+      turn.timeline.recordReceive(message, at: now)
+    }
     states[node].receive(payload, from: source, &turn)
     flush()
     if mayHold { releaseHeld(for: target, after: payload) }
@@ -57,15 +61,27 @@ extension Simulation {
       parcels.release(pending.slot)
       fail(parcel, cause: .partition)
     } else if conditions[target] == .paused {
-      parcels[pending.slot].isBuffered = true
+      buffer(pending.slot)
       waiting[target].append(pending)
     } else if !desks.isEmpty, !isAtDesk {
-      parcels[pending.slot].isBuffered = true
+      buffer(pending.slot)
       queue(pending, at: target)
     } else {
       return true
     }
     return false
+  }
+
+  /// A parcel has reached its target, and has to wait there.
+  private mutating func buffer(_ slot: UInt32) {
+    guard !parcels[slot].isBuffered else { return }
+    parcels[slot].isBuffered = true
+    arrivals[slot] = now
+  }
+
+  @usableFromInline
+  mutating func recordReceive(ofBuffered message: MessageID, in slot: UInt32) {
+    turn.timeline.recordReceive(message, at: now, after: now - (arrivals[slot] ?? now))
   }
 
   /// The program has not admitted the parcel, whose slot has just been given back and still holds it.

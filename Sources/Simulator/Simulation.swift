@@ -65,6 +65,8 @@ public struct Simulation<Program: NodeProgram> {
   @usableFromInline var cuts: [ActiveCut] = []
   /// What has arrived at each paused node, in order.
   @usableFromInline var waiting: [[Pending]]
+  /// By slot: when a parcel that is buffered has reached its target. Only looked up.
+  var arrivals: [UInt32: Instant] = [:]
   @usableFromInline var copies: [MessageID: Copies] = [:]
   @usableFromInline var watches = Watches()
   var leaders = Leaders()

@@ -47,8 +47,10 @@ extension TimelineDigest {
       }
     }
     fold(details.clocks, details.memberships)
-    guard !details.answers.isEmpty else { return }
-    foldRows(of: details.answers) { digest, answers in digest.fold([answers.counted, answers.voters]) }
+    if !details.answers.isEmpty {
+      foldRows(of: details.answers) { digest, answers in digest.fold([answers.counted, answers.voters]) }
+    }
+    if !details.waits.isEmpty { foldRows(of: details.waits) { digest, wait in digest.fold(wait.microseconds) } }
   }
 
   private mutating func fold(_ lists: [[NodeID]]) {

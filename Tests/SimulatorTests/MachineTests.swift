@@ -55,6 +55,22 @@ struct MachineTests {
     #expect(times(.receive, 0, in: simulation) == [12_000, 22_000, 22_000])
   }
 
+  /// When each message that B takes has reached it, by what its receipt says.
+  private func arrivals(in simulation: Simulation<Keeper>) -> [Int64] {
+    let run = simulation.timeline
+    return run.events.enumerated().filter { $1.kind == .receive && $1.node == NodeID(1) }.map { index, event in
+      (event.time - (run.wait(ofEvent: index) ?? .zero)).microseconds
+    }
+  }
+
+  @Test func `a receipt says how long its message has waited, for a disk, a pause or both`() {
+    let pause = at([0: .pause(keeper), 30: .resume(keeper)])
+    for simulation in [run(Machines(disk: disk(10))), run(Machines(), pause), run(Machines(disk: disk(10)), pause)] {
+      #expect(arrivals(in: simulation) == [1_000, 1_000, 1_000] && times(.receive, 1, in: simulation)[0] > 1_000)
+    }
+    #expect(!run(Machines()).timeline.hasWaits)
+  }
+
   @Test func `what is not written yet was never received when its node crashes`() {
     let simulation = run(
       Machines(disk: disk(10)),

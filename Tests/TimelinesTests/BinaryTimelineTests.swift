@@ -47,6 +47,22 @@ import Timelines
     #expect(try Timeline(reading: timeline.written(as: .binary)).countedAnswers(ofEvent: 0) == quorum)
   }
 
+  @Test func `waits are kept in both forms, and read in the unit of their file`() throws {
+    let lines = [
+      #"{"worldline":2,"unit":"ms","nodes":["A","B"]}"#, #"{"t":1,"node":"A","event":"send","message":0,"to":"B"}"#,
+      #"{"t":9,"node":"B","event":"receive","message":0,"waited":2.5}"#,
+      #"{"t":9,"node":"B","event":"receive","message":0}"#,
+    ]
+    let timeline = try Timeline(reading: Array(lines.joined(separator: "\n").utf8))
+    #expect([0, 1, 2].map(timeline.wait) == [nil, .microseconds(2_500), nil])
+    #expect(try Timeline(reading: timeline.written(as: .binary)) == timeline)
+    #expect(try Timeline(reading: timeline.written()) == timeline)
+    for wrong in [lines[2].replacing("2.5", with: "-1"), lines[1].replacing("}", with: #","waited":1}"#)] {
+      let file = Array((lines.prefix(wrong.contains("send") ? 1 : 2) + [wrong]).joined(separator: "\n").utf8)
+      #expect(throws: TimelineFileError.self) { try Timeline(reading: file) }
+    }
+  }
+
   @Test func `a file of version 1 stays readable, and is written as it was`() throws {
     let timeline = RandomTimeline.make(3, tellsLies: true, saysMore: true)
     let recorded = (try? Data(contentsOf: Self.fixture)).map { Array($0) } ?? []

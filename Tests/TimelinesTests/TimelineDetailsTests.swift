@@ -105,6 +105,9 @@ import Timelines
       recordState(in: &$0)
       $0.setBoundsOfLastEvent(.zero...Instant(microseconds: 2))
     },
+    Saying("receive") { $0.recordReceive(MessageID(0), at: .zero, after: .zero) },
+    Saying("receive after a wait") { $0.recordReceive(MessageID(0), at: .zero, after: .microseconds(1)) },
+    Saying("and after a longer one") { $0.recordReceive(MessageID(0), at: .zero, after: .microseconds(2)) },
     Saying("drop") { $0.recordDrop(MessageID(0), at: .zero, cause: .refused) },
     Saying("drop with code") { $0.recordDrop(MessageID(0), at: .zero, cause: .refused, code: $0.intern("checksum")) },
     Saying("detect") { $0.recordDetect(node, reason: "", at: .zero, node: node) },

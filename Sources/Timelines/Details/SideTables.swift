@@ -20,6 +20,8 @@ struct SideTables: Hashable, Sendable {
   var concurrences = EventTable<ConcurrentWrites>()
   /// Of `response` events.
   var answers = EventTable<CountedAnswers>()
+  /// How long a message had waited at its target, of `receive` events.
+  var waits = EventTable<Elapsed>()
   /// What `clock` events point at.
   var clocks: [ClockSetting] = []
   /// What `membership` events point at.

@@ -52,7 +52,8 @@ extension EventKind {
     let always = FieldKeys(.provenance, .at, .bounds, .group)
     switch self {
     // The code of a drop is the drop's own, see `TimelineReader.readContent`.
-    case .send, .receive, .drop: return always.union(.content).union(FieldKeys(.like))
+    case .send, .drop: return always.union(.content).union(FieldKeys(.like))
+    case .receive: return always.union(.content).union(FieldKeys(.like, .waited))
     case .state: return always.union(FieldKeys(.code, .peer, .because))
     case .learn: return always.union(FieldKeys(.value, .bytes))
     case .decide: return always.union(FieldKeys(.index, .because))

@@ -18,7 +18,7 @@ package enum HeaderKey: String, CaseIterable {
   case lie, evidence
   // Of format 2, of any event and of some.
   case bounds, group, code, peer, because, key, here, arrived, kept, rule, bytes, offset, rate, voters, learners
-  case outgoing, function, process, counted
+  case outgoing, function, process, counted, waited
   // Of format 2, what messages carry.
   case like, last, previous, commit, match, entries, vote, asked, promised, request
   case exchange, root, leaves, level, under, hashes, digests, all, items, wants

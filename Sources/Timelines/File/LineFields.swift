@@ -31,9 +31,10 @@ struct LineDetails {
   var learners: [NodeID] = []
   var outgoing: [NodeID] = []
   var counted: [NodeID] = []
+  var wait = Elapsed.zero
 
-  /// Whether it says nothing that an event of any kind may say.
-  var isEmpty: Bool { bounds == nil && group == nil && code == nil }
+  /// Whether it says nothing that the line of a message may say of itself.
+  var isEmpty: Bool { bounds == nil && group == nil && code == nil && wait == .zero }
 }
 
 /// What drafts point into: values that do not fit into a few plain numbers.

@@ -7,6 +7,7 @@ extension TimelineAssembler {
     if let code = details.code { timeline.details.codes.set(code, ofEvent: event) }
     if let role = details.role { timeline.details.roles.set(role, ofEvent: event) }
     if let bytes = details.bytes { timeline.details.sizes.set(bytes, ofEvent: event) }
+    if details.wait > .zero { timeline.details.waits.set(details.wait, ofEvent: event) }
     if let process = details.process { timeline.details.processes.set(process, ofEvent: event) }
     if let index = details.index, draft.kind == .decide { timeline.details.indices.set(index, ofEvent: event) }
     if draft.kind == .transfer, draft.term.isKnown { timeline.details.terms.set(draft.term, ofEvent: event) }

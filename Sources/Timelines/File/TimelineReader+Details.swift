@@ -66,6 +66,7 @@ extension TimelineReader {
       var own = LineDetails()
       own.bounds = details.bounds
       own.group = details.group
+      own.wait = details.wait
       if draft.kind == .drop { own.code = details.code }
       return own.isEmpty ? nil : own
     }

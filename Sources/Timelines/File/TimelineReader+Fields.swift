@@ -22,6 +22,7 @@ extension TimelineReader {
     case .voters: fields.details.voters = try nodeList("voters such as [\"A\",\"B\"]")
     case .learners: fields.details.learners = try nodeList("learners such as [\"C\"]")
     case .counted: fields.details.counted = try nodeList("nodes such as [\"A\",\"B\"]")
+    case .waited: fields.details.wait = Elapsed(microseconds: try time("a length as a number"))
     case .outgoing: fields.details.outgoing = try nodeList("outgoing voters such as [\"A\"]")
     default: try readContentField(key)
     }

@@ -20,6 +20,7 @@ extension TimelineWriter {
       put(",\"value\":", text: subject.value.value)
     }
     put(",\"bytes\":", number: timeline.details.sizes[index])
+    put(",\"waited\":", number: timeline.details.waits[index].map { Int($0.microseconds) })
     if let answers = timeline.details.answers[index] {
       put(",\"counted\":", nodes: answers.counted)
       if !answers.voters.isEmpty { put(",\"voters\":", nodes: answers.voters) }

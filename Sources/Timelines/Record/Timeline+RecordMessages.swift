@@ -49,6 +49,15 @@ extension Timeline {
     append(Event(.receive, at: time, node: message(id).target, first: id.index, provenance: provenance))
   }
 
+  /// Records that the target of a message takes it after it has lain there for `wait`, which is not negative.
+  public mutating func recordReceive(
+    _ id: MessageID, at time: Instant, after wait: Elapsed, provenance: Provenance = .logged
+  ) {
+    precondition(wait >= .zero, "a message has waited for \(wait)")
+    recordReceive(id, at: time, provenance: provenance)
+    if wait > .zero { details.waits.set(wait, ofEvent: recordedEvents.count - 1) }
+  }
+
   /// Records the arrival of a message whose send was never seen, and what it carries.
   @discardableResult
   public mutating func recordUnsentReceive(

@@ -44,6 +44,12 @@ extension BinaryReader {
       event.kind == .note && reader.timeline.key(ofEvent: index) != nil
     }
     timeline.details.answers = try table("counted answers", of: [.response])
+    // The last table is left out where it has no rows.
+    if tables.isAtEnd { return }
+    timeline.details.waits = try table("a wait") { _, wait, event, _ in event.kind == .receive && wait > .zero }
+    guard !timeline.details.waits.isEmpty else {
+      throw tables.error(found: "more bytes", expected: "the end of the tables")
+    }
   }
 
   private func hasAppeared(_ message: MessageID, before event: Int) -> Bool {

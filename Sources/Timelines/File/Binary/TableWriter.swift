@@ -33,6 +33,7 @@ struct TableWriter {
     put(table: details.processes)
     put(table: details.concurrences)
     put(table: details.answers)
+    if !details.waits.isEmpty { put(table: details.waits) }
   }
 
   private mutating func put(table: EventTable<some TableValue>) { put(events: table.events, rows: table.rows) }
