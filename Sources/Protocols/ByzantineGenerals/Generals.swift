@@ -51,6 +51,7 @@ struct Generals: NodeProgram {
   mutating func start(_ turn: inout Turn<Message, Timer>) {
     guard isCommander else {
       // A message that was sent just before a round ends arrives just before the next one does.
+      turn.recordTimerSet("wait for all rounds")
       return turn.setTimer(.end, after: settings.round * Int64(settings.traitors + 1))
     }
     obey(settings.attacks, &turn)
@@ -74,6 +75,7 @@ struct Generals: NodeProgram {
   }
 
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
+    turn.recordTimerFired("wait for all rounds")
     if settings.isSigned {
       // One order only, or two that contradict each other.
       if heard.count == 2 {

@@ -77,7 +77,12 @@ struct CASPaxos: NodeProgram {
     if waiting.count == 1 { prepare(&turn) }
   }
 
-  mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) { prepare(&turn) }
+  mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
+    if !waiting.isEmpty {
+      turn.recordMilestone("retries", "tries again with a higher ballot: it has waited for a random time")
+    }
+    prepare(&turn)
+  }
 
   mutating func receive(_ message: Message, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
     switch message {

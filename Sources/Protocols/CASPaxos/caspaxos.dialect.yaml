@@ -17,6 +17,7 @@ milestones:
   outbid: {word: outbid, tells: headline}
   finds: {word: takes later state, tells: headline}
   ignores: {marked: false}
+  retries: {marked: false}
 rules:
   - decisions were asked for
   - linearizable

@@ -4,11 +4,11 @@ title: Paxos Commit
 words:
   era: {one: ballot, many: ballots, short: b, prose: word}
 messages:
-  prepare: {sender: leader, deed: "asks the other resource managers to vote: it has the first vote"}
-  prepared: {receiver: acceptor, deed: sends its vote to a majority of the acceptors}
+  prepare: {sender: leader, deed: "asks the other participants to vote: it has the first vote"}
+  prepared: {sender: participant, receiver: acceptor, deed: sends its vote to a majority of the acceptors}
   inquiry: {receiver: acceptor, deed: "asks an acceptor how it has ended: it has waited too long"}
   phase 1a: {receiver: acceptor}
-  phase 2b: {deed: reports that it has accepted a vote of each resource manager}
+  phase 2b: {deed: reports that it has accepted a vote of each participant}
 capabilities: {election: false, log: false}
 strip: none
 milestones:

@@ -4,7 +4,7 @@ title: Reliable broadcast
 words:
   decide: {one: delivers, many: deliver, done: delivered}
 messages:
-  initial: {sender: sender, deed: tells all its value}
+  initial: {sender: sender, deed: sends its value to all}
   echo: {deed: echoes to all what the sender has told it}
   ready: {deed: tells all that it is ready}
 capabilities:

@@ -3,7 +3,7 @@ dialect: three-phase-commit
 title: Three-phase commit
 messages:
   canCommit: {sender: coordinator, deed: asks all whether they can commit}
-  preCommit: {deed: announces that all have voted yes}
+  preCommit: {deed: "announces that all have voted yes: now the others could finish alone"}
 capabilities: {election: false, log: false}
 strip: none
 milestones:
