@@ -38,3 +38,33 @@ extension RunFacts {
     }
   }
 }
+
+/// A node of a simulated run takes a request for its vote only when a write to its disk is done.
+package struct WaitForDisk: Hashable, Fact {
+  package let node: NodeID
+  package let at: Instant
+  /// Since the request has arrived.
+  package let length: Elapsed
+
+  package var claim: Claim {
+    Claim(
+      "waits for its disk", [.init("node", .node(node)), .init("at", .time(at)), .init("since", .time(at - length))])
+  }
+}
+
+extension RunFacts {
+  /// That of the request which `vote` answers, and which was not sent before `start`; nil where that has waited for no write.
+  package func waitForDisk(before vote: Election.Vote, askedFrom start: Instant) -> WaitForDisk? {
+    guard timeline.hasWaits, let at = vote.sent else { return nil }
+    let step = events(from: at, to: at)
+    let own = step.indices.filter { step[$0].node == vote.voter }
+    guard
+      own.contains(where: { step[$0].kind == .note && timeline.code(ofEvent: $0).map(text) == DiskNote.synced.rawValue }
+      ),
+      let receipt = own.first(where: { step[$0].kind == .receive && message(step[$0].message).messageClass == .ask })
+    else { return nil }
+    return timeline.wait(ofEvent: receipt).flatMap {
+      $0 <= at - start ? WaitForDisk(node: vote.voter, at: at, length: $0) : nil
+    }
+  }
+}

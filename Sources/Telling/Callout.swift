@@ -24,6 +24,8 @@ public struct Callout: Hashable, Sendable {
   public var tellsLoss = false
   /// Whether it only says what the messages are for that leave its node at its instant: without any of them it would point at nothing.
   package var tellsSending = false
+  /// Whether it counts the votes of an election that nobody wins. Its instant is that of the last answer, and it holds without that being drawn.
+  package var tellsTally = false
   /// Whether it is a note that the author has written into the run, or counts such notes: it stays where remarks are switched off.
   public var isAuthors = false
 
@@ -42,6 +44,7 @@ public struct Callout: Hashable, Sendable {
     let text = words.opened(draft.sentence.told(in: words)).clipped(to: Self.limit)
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
     (backsHeadline, tellsSending) = (draft.backsHeadline, draft.sentence is Sends)
+    tellsTally = draft.sentence is VotesSplit
     brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }
   }
 }

@@ -153,8 +153,11 @@ package struct Wording {
     var before = ". "
     return Prose(
       prose.spans.map { span in
-        let text = opened(span.text, continuing: !before.hasSuffix(". "))
-        before = span.text
+        // The space after a full stop may belong to either span.
+        let space = before.hasSuffix(".") && span.text.hasPrefix(" ") ? " " : ""
+        let text =
+          space + opened(String(span.text.dropFirst(space.count)), continuing: !(before + space).hasSuffix(". "))
+        if !span.text.isEmpty { before = span.text }
         return Prose.Span(text, strong: span.isStrong)
       })
   }

@@ -18,7 +18,7 @@ struct ForesightTests {
     CompareTrees.self, EntryOverwritten.self, GivesUpWrite.self, PreparesBallot.self, Proposes.self, Stands.self,
     StandsCutOff.self, CommandCommitted.self, TakesEffectOnce.self, Equivocates.self, Wins.self, Outbids.self,
     RequestsLost.self, StandsBehindCut.self, StandsAsTold.self, CommandArrives.self, ReportsCommand.self,
-    AllPrepared.self, ManagerDecides.self, Gathers.self, Sends.self, HonestAgree.self,
+    AllPrepared.self, ManagerDecides.self, Gathers.self, Sends.self, HonestAgree.self, VotesAfterWrite.self,
   ]
 
   /// Sentences that become true with a loss, a last answer or a last copy, whose instant they do not name.

@@ -56,10 +56,23 @@ extension NaiveChecks {
       let ends = (run.events("decide") + run.events("commit") + leads).filter {
         $0.node == claim["node"].text && $0.time == at
       }
-      return senders.count == numbers.count && senders.isSuperset(of: before.map(\.source))
+      let hasOwn = run.messages.values.contains {
+        $0.source == claim["node"].text && $0.type == type && $0.term == term && $0.sent < at
+          && $0.fields["detail"].text == cited.last?.fields["detail"].text
+      }
+      return claim["own"].flag == hasOwn && senders.count == numbers.count
+        && senders.isSuperset(of: before.map(\.source))
         && Set(byThen.map(\.id)).isSuperset(of: cited.map(\.id))
         && cited.map { $0.fields["detail"].text ?? "" } == claim["details"].texts
         && (claim["next"].text.map(sent.map(\.type).contains) ?? !ends.isEmpty)
+    },
+    "waits for its disk": { run, claim in
+      let step = run.events.filter { $0.node == claim["node"].text && $0.time == claim["at_us"].number }
+      return step.contains { $0.text("code") == "synced" }
+        && step.contains { event in
+          event.number("message").flatMap { run.messages[$0]?.kind } == "ask"
+            && event.number("waited").map { event.time - $0 } == claim["since_us"].number
+        }
     },
     "sends": { run, claim in
       let own = run.messages.values.filter { $0.source == claim["node"].text }

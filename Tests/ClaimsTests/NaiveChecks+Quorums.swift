@@ -20,6 +20,18 @@ extension NaiveChecks {
         && (isElection ? "" : run.events[first].text("value") ?? "") == claim["value"].text ?? ""
         && (isLog ? run.events[first].number("index") : 0) == claim["index"].number
     },
+    "commits on an answer": { run, claim in
+      let node = claim["node"].text
+      guard
+        let place = run.events.firstIndex(where: {
+          $0.kind == "commit" && $0.node == node && $0.time == claim["at_us"].number
+            && $0.number("index") == claim["index"].number
+        }), let receipt = run.events[..<place].last(where: { $0.kind == "receive" && $0.node == node }),
+        let answer = receipt.number("message").flatMap({ run.messages[$0] })
+      else { return false }
+      return receipt.time == claim["at_us"].number && answer.kind == "ok" && answer.source == claim["voter"].text
+        && quorum(of: claim, at: place, in: run).members == Set(claim["members"].texts)
+    },
     "answers with a quorum": { run, claim in
       accesses(in: run).contains { request, response in
         let isRead = request.text("function") == "read"

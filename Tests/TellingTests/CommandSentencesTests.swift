@@ -167,7 +167,7 @@ import Timelines
     #expect(
       found.story.suffix(2) == [
         "250 ms: **The client retries** x+=1, this time at B.",
-        "262 ms: B answers x=1: **x+=1 takes effect once**, though it is in the log twice.",
+        "262 ms: B answers x=1: **x+=1 takes effect once**, though it is in the log twice, under one request number.",
       ])
   }
 

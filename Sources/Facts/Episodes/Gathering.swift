@@ -12,6 +12,11 @@ package struct Gathering: Hashable, Fact {
   package let details: [LabelID]
   /// The type of what the node sends as the last one arrives; nil where it decides, commits or leads.
   package let next: LabelID?
+  /// Whether it has sent one before that has the type and the term of the last, and says the same.
+  package var hasOwn = false
+
+  /// How many nodes have said it, its own word included; nil where they do not all say the same, or it has said nothing.
+  package var voices: Int? { hasOwn && Set(details).count == 1 ? messages.count + 1 : nil }
 
   package var claim: Claim {
     Claim(
@@ -19,6 +24,7 @@ package struct Gathering: Hashable, Fact {
       [
         .init("node", .node(node)), .init("at", .time(at)), .init("type", .text(type)),
         .init("messages", .messages(messages)), .init("details", .texts(details)), .init("next", .text(next)),
+        .init("own", .flag(hasOwn)),
       ])
   }
 }
@@ -69,9 +75,13 @@ extension RunFacts {
       message($0).type == model.type && message($0).term == model.term && senders.insert(message($0).source).inserted
     }
     guard alike.count > 1, alike.last == last.message else { return nil }
+    let hasOwn = timeline.events.prefix { $0.time < last.time }.contains {
+      $0.kind == .send && $0.node == last.node && message($0.message).type == model.type
+        && message($0.message).term == model.term && message($0.message).detail == model.detail
+    }
     return Gathering(
       node: last.node, at: last.time, type: model.type, messages: alike, details: alike.map { message($0).detail },
-      next: next)
+      next: next, hasOwn: hasOwn)
   }
 
   /// Nil unless several nodes have sent one message each, and most of them say what is decided: else the node has gone by another rule.

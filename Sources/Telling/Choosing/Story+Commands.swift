@@ -32,7 +32,9 @@ extension Story {
     }
     let isNews = episodes.falls.isEmpty && episodes.divisions.isEmpty
     drafts += episodes.inheritedCommands().prefix(1).compactMap { remark(onReportOf: $0.command) }
-    if isNews, plain.count <= 2, let first = plain.first { drafts += remarks(onArrivalOf: first) }
+    if isNews, plain.count <= 2 || words.dialect.capabilities.has(.slots), let first = plain.first {
+      drafts += remarks(onArrivalOf: first)
+    }
     let told = plain.count > 3 ? 1 : 3
     for (index, command) in plain.prefix(told).enumerated() {
       let weight = Weight.commitment(isNews: isNews, isLast: index == plain.count - 1)
@@ -50,19 +52,37 @@ extension Story {
   }
 
   private func remark(on command: Command, isInherited: Bool, _ weight: Int) -> Draft {
-    Draft(
-      CommandCommitted(command: command, isInherited: isInherited, nodes: Count("nodes", facts.nodes.count)),
-      at: command.commitment.at, node: command.commitment.node, weight)
+    var remark = CommandCommitted(command: command, isInherited: isInherited, nodes: Count("nodes", facts.nodes.count))
+    // That one who holds it has gone down meanwhile is worth more, unless that is whom it is inherited from.
+    if countsAnswers, facts.shown == nil, isInherited || command.commitment.downHolders.isEmpty,
+      let answer = facts.decidingAnswer(of: command.commitment),
+      answer.quorum.members.count == majority.size
+    {
+      remark.answer = answer
+    }
+    return Draft(remark, at: command.commitment.at, node: command.commitment.node, weight)
   }
 
-  /// Among four nodes and more a picture begins here, and shows the answers up to the majority only: it says how many that is.
+  /// Whether a picture shows the answers up to the majority only, as it does among four nodes and more that keep the rules.
+  private var countsAnswers: Bool {
+    facts.nodes.count > 3 && !facts.isImported && majority.isKnown && facts.hasFixedVoters && facts.violations.isEmpty
+      && facts.liars.isEmpty
+  }
+
+  /// A picture that counts answers begins here: it says how many are needed, or why no promises are.
   private func remarks(onArrivalOf command: Command) -> [Draft] {
     let (asked, commitment) = (command.request.attempts[0], command.commitment)
-    guard facts.nodes.count > 3, !facts.isImported, !words.requestsWait, majority.isKnown, facts.hasFixedVoters,
-      facts.violations.isEmpty, facts.liars.isEmpty, facts.handovers.isEmpty, words.dialect.capabilities.has(.log),
-      asked.node == commitment.node, commitment.holders.count >= majority.size
+    guard countsAnswers, !words.requestsWait, facts.handovers.isEmpty, asked.node == commitment.node,
+      commitment.holders.count >= majority.size
     else { return [] }
-    return [Draft(CommandArrives(command: command, majority: majority), at: asked.at, node: asked.node, Weight.arrival)]
+    var remark = CommandArrives(command: command, majority: majority)
+    if !words.dialect.capabilities.has(.log) {
+      remark.ballot = facts.leaderships.first {
+        $0.node == asked.node && $0.stretch.holds(at: asked.at) && $0.stretch.covers(commitment.at)
+      }
+      guard words.dialect.capabilities.has(.slots), remark.ballot != nil else { return [] }
+    }
+    return [Draft(remark, at: asked.at, node: asked.node, Weight.arrival)]
   }
 
   /// The first promise from which the node that finishes a command hears of it, before it leads.

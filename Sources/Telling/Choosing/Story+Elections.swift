@@ -70,7 +70,7 @@ extension Story {
       drafts.append(Draft(RequestsLost(requests: requests), at: requests.at, node: requests.voters.last, weight))
     }
     if let victory = episodes.victory(in: election) {
-      drafts.append(remark(on: victory))
+      drafts += remarks(onWriteBefore: victory, in: election) + [remark(on: victory)]
     } else if election.outcome != .open, !episodes.hasLeader(in: election.term) {
       if let tally = remark(onTallyOf: election) { drafts.append(tally) }
     }
@@ -154,6 +154,16 @@ extension Story {
     let loss = episodes.decisiveLosses.first { $0.election.term == election.term }
     return Draft(
       VotesSplit(election: election, majority: majority, loss: loss), at: at, Weight.splitVote)
+  }
+
+  /// That the deciding vote of a run's only election has waited for a disk, where nothing else is to be told.
+  private func remarks(onWriteBefore victory: Victory, in election: Election) -> [Draft] {
+    let votes = election.candidacies.filter { $0.node == victory.winner }.flatMap(\.votes)
+    guard facts.elections.count == 1, facts.requests.isEmpty, facts.outages.isEmpty, facts.cuts.isEmpty,
+      let vote = votes.first(where: { $0.isGrant && $0.voter == victory.decidingVoter }),
+      let wait = facts.waitForDisk(before: vote, askedFrom: election.start)
+    else { return [] }
+    return [Draft(VotesAfterWrite(wait: wait), at: wait.at, node: wait.node, Weight.voteAfterWrite)]
   }
 
   /// Nil where the run does not show the election by which a lead begins.

@@ -83,7 +83,11 @@ extension Story {
         outage.node)
       let falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
       drafts.append(Draft(falls, at: outage.stretch.from, node: outage.node, weight))
-      if !outage.stretch.isOpen, let back = remark(onReturnFrom: outage) {
+      // A pause that a crash ends is not woken from.
+      let isCutShort =
+        outage.kind == .pause
+        && facts.outages.contains { $0.node == outage.node && $0.isDown && $0.stretch.from == outage.stretch.to }
+      if !outage.stretch.isOpen, !isCutShort, let back = remark(onReturnFrom: outage) {
         drafts.append(Draft(back, at: outage.stretch.to, node: outage.node, weight - Weight.lessForReturn))
       }
     }

@@ -38,6 +38,8 @@ extension Story {
       let hasPoint =
         step.next != nil || Set(step.details).count == 2 || told.contains { $0.at == step.at && $0.node == step.node }
       return isOfOwn && hasPoint
-    }.map { Draft(Gathers(gathering: $0), at: $0.at, node: $0.node, Weight.gathers) }
+    }.map {
+      Draft(Gathers(gathering: $0, nodes: Count("nodes", facts.nodes.count)), at: $0.at, node: $0.node, Weight.gathers)
+    }
   }
 }

@@ -23,6 +23,7 @@ extension Story {
     let ended =
       facts.hasRoles || facts.requests.count > Episodes.detailed ? [] : facts.requests.filter { $0.wait == nil }
     let quorums = ended.isEmpty || facts.shown != nil ? [] : Quorums(of: facts.timeline, in: facts.dialect).all
+    let meetings = ReadsAndWrites(quorums)?.meetings ?? []
     // One that breaks a rule is told with the rules.
     let forbidden = facts.violations.prefix(3).compactMap(forbiddenRead).map(\.missed)
     return stale.filter { !forbidden.contains($0) }.map {
@@ -38,8 +39,11 @@ extension Story {
         // Of two requests that come and are answered together, it is not known whose is which.
         let own = quorums.filter { $0.at == answer.at && $0.decider == answer.node && $0.access?.since == request.at }
         let quorum = own.count == 1 ? own[0] : nil
+        let write = meetings.first { quorums[$0.read] == quorum }.map { quorums[$0.write] }
+          .flatMap { $0.value == quorum?.value ? $0 : nil }
         return Draft(
-          Answers(request: request, answer: answer, quorum: quorum), at: answer.at, node: answer.node, Weight.operation)
+          Answers(request: request, answer: answer, quorum: quorum, write: write), at: answer.at, node: answer.node,
+          Weight.operation)
       }
   }
 }

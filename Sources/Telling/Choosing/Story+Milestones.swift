@@ -43,14 +43,15 @@ extension Story {
   func withoutRepeats(_ drafts: [Draft]) -> [Draft] {
     let steps = drafts.compactMap { ($0.sentence as? TakesStep)?.milestone }
     let offices = drafts.compactMap { ($0.sentence as? TakesOffice)?.step }
-    let resumed = drafts.compactMap { ($0.sentence as? TakesOffice)?.outage }
+    let resumed = drafts.compactMap {
+      ($0.sentence as? TakesOffice)?.outage ?? ($0.sentence as? DecidesAtRestart)?.outage
+    }
     return drafts.filter { draft in
       if let step = draft.sentence as? TakesStep { return !offices.contains(step.milestone) }
       if let back = draft.sentence as? ComesBack { return !resumed.contains(back.outage) }
       guard let first = draft.sentence as? DecidesValue, !first.isAll else { return true }
-      if drafts.contains(where: { $0.sentence is Answers && $0.at == draft.at && $0.node == draft.node }) {
-        return false
-      }
+      let others = drafts.filter { $0.at == draft.at && $0.node == draft.node }.map(\.sentence)
+      if others.contains(where: { $0 is Answers || $0 is DecidesAtRestart }) { return false }
       let deciders = zip(first.decision.nodes, first.decision.hearings)
       return !steps.contains { step in
         deciders.contains { $0 == step.node && $1 == step.at }

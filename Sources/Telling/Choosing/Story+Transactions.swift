@@ -57,6 +57,16 @@ extension Story {
     if let wait = episodes.wait(in: transaction) {
       drafts.append(Draft(WaitsForManager(wait: wait), at: wait.since, node: wait.nodes.last, Weight.waits))
     }
+    if let decision = facts.decided.first, decision.node == transaction.manager, facts.begin == .zero,
+      words.text(decision.value) != words.dialect.capabilities.goodEnd,
+      let outage = facts.outages.first(where: {
+        $0.node == decision.node && $0.kind == .crash && !$0.stretch.isOpen && $0.stretch.to == decision.at
+      })
+    {
+      drafts.append(
+        Draft(
+          DecidesAtRestart(outage: outage, decision: decision), at: decision.at, node: decision.node, Weight.decides))
+    }
     if let unheard = episodes.unheard(in: transaction) {
       let (at, node) = (unheard.decision.at, unheard.decision.node)
       drafts.append(Draft(StaysPrepared(unheard: unheard), at: at, node: node, Weight.waits))

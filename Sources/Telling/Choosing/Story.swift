@@ -74,9 +74,10 @@ struct Story {
 
   /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, lie or broken rule that it is about.
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
-    remarks.first { remark in
+    let step = (headline as? TakesStep)?.milestone ?? (headline as? TakesStepCutOff)?.milestone
+    return remarks.first { remark in
       type(of: remark.sentence) == type(of: headline) && remark.sentence.claims == headline.claims
-        || (headline as? TakesStep).map({ $0.milestone == (remark.sentence as? TakesStep)?.milestone }) == true
+        || step != nil && step == (remark.sentence as? TakesStep)?.milestone
         || headline is CommandsOverwritten && remark.sentence is EntryOverwritten
         || (remark.sentence as? TakesOffice)?.isSuccession(of: headline) == true
         || headline is ClientAsksAgain && remark.sentence is TakesEffectOnce

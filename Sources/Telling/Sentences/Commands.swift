@@ -2,11 +2,18 @@ import Dialects
 import Facts
 import Timelines
 
-/// "x=1 is committed 48 ms after the client asked: A and B hold it", "B finishes x=2, 300 ms after A was asked: …"
-struct CommandCommitted: Remark {
+/// "x=1 is committed 48 ms after the client asked: A and B hold it", "B finishes x=2, 300 ms after A was asked: …", "E’s answer gives A three of
+/// five. x=1 is committed 19 ms after the client asked."
+struct CommandCommitted: RemarkOnMessage {
   let command: Command
   let isInherited: Bool
   let nodes: Count
+  /// Where more hold the entry than its leader has heard of, the count that matters is the leader's.
+  var answer: DecidingAnswer?
+
+  func toldBriefly(in words: Wording) -> Prose {
+    CommandCommitted(command: command, isInherited: isInherited, nodes: nodes).told(in: words)
+  }
 
   func told(in words: Wording) -> Prose {
     let (request, commitment) = (command.request, command.commitment)
@@ -23,6 +30,11 @@ struct CommandCommitted: Remark {
     let late = down.isEmpty ? "" : ", though \(words.list(down)) \(down.count == 1 ? "is" : "are") down"
     // Who was asked is gone, and nobody else knows the client.
     let silence = isInherited && request.answered == nil ? " Its client has no answer \(words.byTheEnd)." : ""
+    if let answer {
+      let share = Wording.share(answer.quorum.members.count, of: nodes.number)
+      let gift = "\(words.possessive(answer.voter)) answer gives \(words.name(commitment.node)) \(share). "
+      return say(gift, opening, "\(when).\(silence)")
+    }
     return say("", opening, "\(when)\(holding(commitment.holders, words))\(late).\(silence)")
   }
 
@@ -36,26 +48,30 @@ struct CommandCommitted: Remark {
   }
 }
 
-/// "A is asked for x=1. To commit it, three of five need to hold it."
+/// "A is asked for x=1. To commit it, three of five need to hold it", "A is asked for x1. It leads, and need not prepare again."
 struct CommandArrives: Remark {
   let command: Command
   let majority: Majority
+  /// The lead whose one ballot serves all slots; nil for a log.
+  var ballot: Leadership?
 
   func told(in words: Wording) -> Prose {
-    say(
-      "", "\(words.name(command.commitment.node)) is asked for \(words.value(command.request.text))",
-      ". To \(words.commit.many) it, \(words.share(majority)) need to hold it.")
+    let asked = "\(words.name(command.commitment.node)) is asked for \(words.value(command.request.text))"
+    if let ballot {
+      return say("", asked, ". It need not \(words.stand.many) again: \(words.term(ballot.term)) holds for all slots.")
+    }
+    return say("", asked, ". To \(words.commit.many) it, \(words.share(majority)) need to hold it.")
   }
 }
 
-/// "C’s promise reports x1, which it has accepted before."
+/// "C’s promise reports x1, which it has accepted before: it may be chosen already."
 struct ReportsCommand: Remark {
   let promise: Message
 
   func told(in words: Wording) -> Prose {
     say(
       "\(words.possessive(promise.source)) \(words.answer.one) ", "reports \(words.value(promise.detail))",
-      ", which it has accepted before.")
+      ", which it has accepted before: it may be chosen already.")
   }
 }
 
@@ -129,7 +145,10 @@ struct TakesEffectOnce: Remark {
   let answer: ClientRequest.Attempt
 
   func told(in words: Wording) -> Prose {
-    let log = command.copies == 1 ? "" : ", though it is in the log \(Wording.times(command.copies))"
+    // Entries are known to be copies by the attempts that made them.
+    let areOfOneRequest = command.request.attempts.count { $0.entry != nil } >= command.copies
+    let number = areOfOneRequest ? ", under one request number" : ""
+    let log = command.copies == 1 ? "" : ", though it is in the log \(Wording.times(command.copies))\(number)"
     return say(
       "\(words.name(answer.node)) answers \(words.value(command.request.answer)): ",
       "\(words.value(command.request.text)) takes effect once", "\(log).")

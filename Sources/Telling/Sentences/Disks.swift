@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 package import Timelines
 
@@ -18,6 +19,17 @@ struct DiskChanges: Remark {
     case .corrupt: say("", "\(name) does not start", ": a synced write fails its checksum.")
     case .dropped: say("", "\(name) drops a synced write", " that fails its checksum.")
     }
+  }
+}
+
+/// "C answers when its disk has the vote, 9.5 ms after the request has come."
+struct VotesAfterWrite: Remark {
+  let wait: WaitForDisk
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.name(wait.node)) answers only when its disk has the \(words.vote.one)",
+      ", \(wait.length) after the request has come.")
   }
 }
 

@@ -2,14 +2,16 @@ import Dialects
 import Facts
 import Timelines
 
-/// "C has “prepare” from four others, and sends “commit”", "B has heard from six others: five say attack, one retreat."
+/// "C has “prepare” from four others (five of seven, with its own), and sends “commit”", "B has heard from six others: five say attack, one retreat."
 struct Gathers: Remark {
   let gathering: Gathering
+  let nodes: Count
 
   func told(in words: Wording) -> Prose {
     func named(_ type: LabelID) -> String { "“\(words.type(words.text(type), limit: 20))”" }
     let has =
       "\(words.name(gathering.node)) has \(gathering.type.map(named) ?? "heard") from \(Wording.word(gathering.messages.count)) others"
+      + (gathering.voices.map { " (\(Wording.share($0, of: nodes.number)), with its own)" } ?? "")
     guard let next = gathering.next else { return tally(words).map { say("", has, ": \($0).") } ?? say(has + ".") }
     let (deed, reason) = words.deed(ofType: next) ?? ("sends \(named(next))", "")
     return say("\(has)\(tally(words).map { " (\($0))" } ?? ""), and ", deed, reason + ".")
@@ -31,7 +33,9 @@ struct Sends: Remark {
 
   func told(in words: Wording) -> Prose {
     let (deed, reason) = words.deed(ofType: sending.type) ?? ("sends", "")
-    return say("", "\(words.name(sending.node)) \(deed)", reason + ".")
+    let said = "\(words.name(sending.node)) \(deed)"
+    // A whole sentence in bold would outweigh the remarks on what happens.
+    return reason.isEmpty ? say(said + ".") : say("", said, reason + ".")
   }
 }
 

@@ -46,6 +46,8 @@ struct Answers: Remark {
   let answer: ClientRequest.Attempt
   /// On whose word, where the answer says so.
   let quorum: Quorum?
+  /// Of a read: that of the last write which was acknowledged before it began, where it reads what that has written.
+  var write: Quorum?
 
   func told(in words: Wording) -> Prose {
     let (name, what, said) = (
@@ -58,7 +60,17 @@ struct Answers: Remark {
     guard request.function.map(words.text) == "read" else {
       return say("", "\(name) acknowledges \(what)", "\(grounds).")
     }
-    return say("", "\(name) answers “\(said)”", " to “\(what)”\(grounds).")
+    return say("", "\(name) answers “\(said)”", " to “\(what)”\(grounds).\(overlap(words))")
+  }
+
+  /// " E is in the quorum of x=1 too."
+  private func overlap(_ words: Wording) -> String {
+    guard let quorum, let write, let key = write.access?.key else { return "" }
+    let whose = "quorum of \(words.text(key, limit: 8))=\(words.text(write.value, limit: 8))"
+    let shared = quorum.shared(with: write)
+    if quorum.members == write.members { return " That was the \(whose) too." }
+    if shared.isEmpty { return " The \(whose) has other nodes." }
+    return " \(words.opening(shared)) \(shared.count == 1 ? "is" : "are") in the \(whose) too."
   }
 }
 

@@ -41,6 +41,18 @@ struct ManagerDecides: Remark {
   }
 }
 
+/// "M is back. It had not decided, so it decides “abort”."
+struct DecidesAtRestart: Remark {
+  let outage: Outage
+  let decision: Decision
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "\(words.name(outage.node)) is back. It had not \(words.decide.done), so ", "it \(words.decide.one)",
+      " “\(words.text(decision.value, limit: 24))”.")
+  }
+}
+
 /// "Every node has decided “commit”, 43 ms after A was prepared."
 struct AllHaveEnded: Remark {
   let transaction: Transaction
