@@ -23,9 +23,12 @@ public struct SceneTruth: Hashable, Sendable {
     public var isArrival: Bool
     /// Its coordinate along time is what check L21 compares.
     public var place: Point
+    /// Whether the message lies at its target for a while before that takes it: only then may it arrive at a paused node (check L26).
+    public var waits: Bool
 
     /// One for each end that lies on the page: an arrow may have two, one or none.
-    public init(message: Int, isArrival: Bool, place: Point) {
+    public init(message: Int, isArrival: Bool, place: Point, waits: Bool = false) {
+      self.waits = waits
       self.message = message
       self.isArrival = isArrival
       self.place = place

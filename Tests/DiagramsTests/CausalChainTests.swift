@@ -88,7 +88,7 @@ struct CausalChainTests: SpaceTimeCases {
     for (run, call) in try runs(of: name) {
       let lines = try drawn(in: scene(run))
       for remark in Caption(of: RunFacts(of: run, in: library)).callouts
-      where remark.text.plain.contains(" others, and ") {
+      where remark.text.plain.contains(/others( \(.*\))?, and\s/) {
         let sent = run.events.filter { $0.kind == .send && $0.node == remark.node && $0.time == remark.at }
         #expect(sent.contains { lines.contains(Int($0.message.index)) }, "\(call)")
         count += 1

@@ -126,7 +126,9 @@ struct CauseInPictureTests: SpaceTimeCases {
     }
   }
 
-  @Test func `a decision without a key message has a pale line, and the subtitle says whose lines are drawn`() throws {
+  @Test func `where one node stands for the others their decisions have no pale lines, and the subtitle names it`()
+    throws
+  {
     for (run, scene, call) in try strips(of: "fast-paxos", from: 6) {
       let lines = drawn(in: scene)
       let pale = pale(in: scene)
@@ -135,7 +137,7 @@ struct CauseInPictureTests: SpaceTimeCases {
           && run.events.contains { $0.kind == .decide && $0.time == arrival.time && $0.node == arrival.node }
       }
       #expect(pale.isDisjoint(with: lines), "\(call)")
-      #expect(decisive.contains { pale.contains(Int($0.message.index)) }, "\(call)")
+      #expect(!decisive.isEmpty && !decisive.contains { pale.contains(Int($0.message.index)) }, "\(call)")
       #expect(scene.saysWhole(" \(run.messages.count - lines.count - pale.count) messages"), "\(call)")
       #expect(scene.saysWhole("mainly what A hears"), "\(call)")
       #expect(try self.scene(run) { $0.gist = false }.items.allSatisfy { $0.tag.style != "backdrop" }, "\(call)")

@@ -88,7 +88,7 @@ struct ClearLinesTests: SpaceTimeCases {
     }
   }
 
-  @Test(arguments: ["gossip-equivocation-signed", "generals-three", "raft-read-index"])
+  @Test(arguments: ["gossip-equivocation-signed", "gossip-equivocation-unsigned", "raft-read-index"])
   func `a tear leaves out as much time as the axis skips`(name: String) throws {
     var checked = 0
     for (_, scene, call) in try cases(name, seeds: 2) {
@@ -208,13 +208,13 @@ struct ClearLinesTests: SpaceTimeCases {
   }
 
   @Test(arguments: ["swim-crash", "consul-memberlist"])
-  func `a chain of timeouts is a story that has every remark and names the nodes without a lane`(name: String) throws {
+  func `a chain of timeouts is a story that has its remarks and names the nodes without a lane`(name: String) throws {
     let stories = try cases(name, nodes: 6...9, seeds: 2).filter { runsDown($0.scene) }
     #expect(stories.count > 4)
     for (run, scene, call) in stories {
       let lanes = words(in: scene) { $0.kind == .laneName }
       let absent = run.nodes.filter { !lanes.contains($0) }.joined(separator: ", ")
-      #expect(absent.isEmpty || scene.saysWhole("without a lane: \(absent)"), "\(call)")
+      #expect(absent.isEmpty || scene.saysWhole("lane (\(absent))") || scene.saysWhole("lanes (\(absent))"), "\(call)")
       #expect(scene.saysWhole("crashes") && scene.saysWhole("suspects") && scene.saysWhole("timeout"), "\(call)")
       expectTruth(of: scene, call)
     }

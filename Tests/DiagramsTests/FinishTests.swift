@@ -79,7 +79,8 @@ struct FinishTests: SpaceTimeCases {
   @Test func `a read that waits is tied to its refusal, and one that is answered at once is not`() throws {
     let scene = try scene(try run("etcd", seed: 61_659, ["nodes": "7", "heartbeat": "20ms"]))
     let waits = boxes(in: scene) { $0.style == "wait" }
-    #expect(waits.count == 1 && waits.allSatisfy { $0.width > 80 })
+    // Once in the overview, and once in its enlargement.
+    #expect(waits.count == 2 && waits[0].center.y != waits[1].center.y && waits.allSatisfy { $0.width > 80 })
   }
 
   @Test func `crosses at a wall stand apart, or are one`() throws {

@@ -19,7 +19,8 @@ struct LaneWordsTests {
 
   @Test(arguments: FigureOptions.Orientation.allCases)
   func `the voters of a node stand under the name of its lane`(orientation: FigureOptions.Orientation) throws {
-    func header(_ name: String, from: Instant? = nil) throws -> [String] {
+    // In a whole run, lanes that all go through one change only say who joins and leaves.
+    func header(_ name: String, from: Instant? = .milliseconds(1)) throws -> [String] {
       let scene = try scene(ScenarioCatalog.scenario(named: name).run()) {
         ($0.orientation, $0.enlargements, $0.from) = (orientation, false, from)
       }

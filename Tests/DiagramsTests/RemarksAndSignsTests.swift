@@ -21,15 +21,14 @@ struct RemarksAndSignsTests: SpaceTimeCases {
   }
 
   @Test(arguments: 5...9)
-  func `short remarks of one instant have one number`(nodes: Int) throws {
+  func `remarks of one instant have one number`(nodes: Int) throws {
     let run = try run("generals-four", seed: UInt64(nodes), ["nodes": "\(nodes)"])
     let callouts = Caption(of: RunFacts(of: run, in: library)).callouts
     let numbers = try words(in: scene(run) { $0.orientation = .right }) { $0.kind == .calloutDigit }.compactMap {
       Int($0)
     }
     let instants = Set(callouts.map(\.at)).count
-    let letters = callouts.filter { $0.at == callouts.last?.at }.reduce(0) { $0 + $1.text.plain.count }
-    #expect(instants < callouts.count && numbers.max() == (letters < 100 ? instants : callouts.count))
+    #expect(instants < callouts.count && numbers.max() == instants)
   }
 
   @Test(arguments: 5...9)
@@ -74,7 +73,7 @@ struct RemarksAndSignsTests: SpaceTimeCases {
     let phases = remarks(on: try run("pbft", seed: seed, ["nodes": "7"]))
     // With f = 2 it takes four prepares and five commits; a node's own count, but the primary sends no prepare.
     #expect(phases.contains { $0.contains("has “prepare” from \($0.first == "A" ? "four" : "three") others") })
-    #expect(phases.contains { $0.hasSuffix("has “commit” from four others.") })
+    #expect(phases.contains { $0.hasSuffix("has “commit” from four others (five of seven, with its own).") })
     let tally = remarks(on: try run("generals-four", seed: seed, ["nodes": "7"]))
     #expect(tally.contains { $0.hasSuffix("has heard from six others: five say attack, one retreat.") })
   }

@@ -31,13 +31,13 @@ struct TrafficBarsTests: SpaceTimeCases {
   }
 
   @Test(arguments: [("etcd", "20ms", 13_077), ("cockroachdb", "50ms", 16_893)] as [(String, String, UInt64)])
-  func `remarks that stand at one spot are enlarged on the lanes of their nodes`(
+  func `what a leader does behind a cut is enlarged on the lanes of those who lead`(
     name: String, heartbeat: String, seed: UInt64
   ) throws {
     let scene = try scene(try run(name, seed: seed, ["nodes": name == "etcd" ? "5" : "7", "heartbeat": heartbeat]))
     let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first)
     #expect(texts(in: scene) { $0.kind == .laneName }.count { $0.text.position.y > enlargement.minY } == 2)
-    #expect(words(in: scene) { $0.kind == .note }.contains { $0.hasSuffix("without messages and the other nodes") })
+    #expect(words(in: scene) { $0.kind == .note }.contains { $0.hasSuffix("without replies and the other nodes") })
     #expect(words(in: scene) { $0.kind == .roleWord }.contains { $0.hasSuffix("leads t1") })
     expectTruth(of: scene, name)
   }

@@ -179,6 +179,19 @@ struct LegibilityLimitsTests {
     #expect(leads.map { $0.silentNodes().hasFailed } == [false, true, true, false])
   }
 
+  @Test func `a message may reach a paused node only to wait there, and one that is down not at all`() {
+    func fails(_ style: String, waits: Bool) -> Bool {
+      let head = square(200, 65, Tag(.arrowHead, message: 0, node: "B"))
+      let items = [line(200, 50, 200, 80, Tag(.lane, node: "B", style: style)), arrow(0, 65), head]
+      return picture(items) {
+        $0.truth.ends = [.init(message: 0, isArrival: true, place: Point(200, 65), waits: waits)]
+      }
+      .silentNodes().hasFailed
+    }
+    #expect(
+      [fails("paused", waits: true), fails("paused", waits: false), fails("down", waits: true)] == [false, true, true])
+  }
+
   @Test func `a tick stands within a twentieth of a pixel of its number`() {
     let results = [200, 200.04, 200.0625].map { (middle: Double) in
       var items = [line(60, 100, 60, 300, Tag(.axis))]

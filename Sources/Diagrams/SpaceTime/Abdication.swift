@@ -24,7 +24,7 @@ struct Abdication {
   init?(in story: DrawnRun) {
     let alone = story.facts.leaderships.first { if case .steppedDown(_, on: nil) = $0.ending { true } else { false } }
     let attempts = story.facts.requests.flatMap(\.attempts)
-    guard story.showsGist, let lead = alone, story.contains(lead.stretch.to),
+    guard story.allowsGist, let lead = alone, story.contains(lead.stretch.to),
       let cut = story.facts.cuts.first(where: {
         lead.stretch.from < $0.stretch.from && $0.stretch.holds(at: lead.stretch.to)
       }),
@@ -33,7 +33,9 @@ struct Abdication {
     else { return nil }
     let length = lead.stretch.to - cut.stretch.from
     let third = Elapsed(microseconds: length.microseconds / 3)
-    guard length > story.typicalLatency * Self.shortest, length * 3 < story.to - story.from else { return nil }
+    // What the headline is about is worth an enlargement that gains less.
+    let parts: Int64 = story.caption.focus == nil ? 3 : 2
+    guard length > story.typicalLatency * Self.shortest, length * parts < story.to - story.from else { return nil }
     let before = min(max((story.heartbeatPeriod ?? third) * 2, third), length)
     let air = Elapsed(microseconds: length.microseconds / 6)
     // Who asks it soon afterwards would be taken for the one who has waited, if they did not stand side by side.

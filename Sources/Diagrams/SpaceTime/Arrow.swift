@@ -32,8 +32,12 @@ struct Arrow: Hashable {
   var target: NodeID
   /// When it left; for `unsent` an estimate.
   var start: Instant
-  /// When it arrived, or would have; for `unseen` and `onItsWay` an estimate.
+  /// When its target took it, or it would have arrived; for `unseen` and `onItsWay` an estimate.
   var end: Instant
+  /// How long it had lain at its target by then.
+  var wait = Elapsed.zero
+  /// When it reached its target: its line ends there.
+  var landing: Instant { end - wait }
   var fate: Fate
   var messageClass: MessageClass
   var term: Term

@@ -82,11 +82,12 @@ struct ArrowLayouter {
       let offset = min(reach(of: node, along, way), room, max(next - Self.clearOfNextLane, next / 2))
       return axes.point(along: along, across: across + way * offset)
     }
-    return Segment(end(arrow.start, arrow.source, from, way), end(arrow.end, arrow.target, to, -way))
+    return Segment(end(arrow.start, arrow.source, from, way), end(arrow.landing, arrow.target, to, -way))
   }
 
-  /// Nil when nothing of the message is on the page: it was lost before the window begins.
+  /// Nil when nothing of the message is on the page: it was lost before the window begins, or has lain at its target since.
   private func layout(_ arrow: Arrow, flight: Segment, others: [Segment], own: Int) -> ArrowLayout? {
+    if arrow.wait > .zero, axes.along(flight.end) < axes.time.start { return nil }
     let window = windowed(flight)
     var begin = min(window.from, max(window.to - Self.least(of: flight), 0))
     if window.from > 0, window.to == 1, arrow.fate == .received || arrow.fate == .unsent {

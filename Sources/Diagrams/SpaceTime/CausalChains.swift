@@ -81,7 +81,9 @@ struct CausalChains {
   func chain(to step: NodeStep) -> [Arrow] {
     let (timeouts, cause) = (story.timeouts(before: step), causality.cause(of: step))
     let waited = timeouts.suffix(1).flatMap { lastLinks(to: $0.setting) } + timeouts.flatMap(unanswered)
-    let heard = cause == nil && !timeouts.isEmpty ? [] : links(to: step) + (cause.map(hearsay) ?? [])
+    // A timer that runs from the start only says when the node goes by all that it has heard.
+    let heard =
+      cause == nil && timeouts.contains { $0.setting.at > .zero } ? [] : links(to: step) + (cause.map(hearsay) ?? [])
     let reported = heard.filter { round(of: $0).isEmpty }.compactMap(story.source(ofReport:))
     return Array(Set(waited + heard + reported)).inOrderOfSending
   }
@@ -194,7 +196,9 @@ struct CausalChains {
       return nil
     }
     func nearestFirst(_ step: NodeStep) -> [Arrow] {
-      let all = sequel(of: step).filter { !$0.isDoomed }
+      let sent = sequel(of: step).filter { !$0.isDoomed }
+      // What leaves beside a request and has no class is upkeep that the same timer sets off.
+      let all = sent.contains { $0.messageClass == .ask } ? sent.filter { $0.messageClass != .other } : sent
       // Two broadcasts of one step that look alike would be one fan of twice the lines: the first stands for both.
       let lines = all.filter { line in
         line.isTelling

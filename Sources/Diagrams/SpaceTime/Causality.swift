@@ -23,22 +23,61 @@ struct Causality {
   let changes: Set<NodeStep>
   /// In order of sending.
   let sent: [NodeStep: [Arrow]]
-  private let received: [NodeStep: Arrow]
+  /// The message that changes the node, or else the last one that it takes.
+  private var received: [NodeStep: Arrow] = [:]
+  /// Where a node takes several messages in one step, or wakes in it: what sets off each message that it sends, if any of them does.
+  private var causes: [Int: Arrow?] = [:]
+  /// Those of such a step that change nothing themselves.
+  private var idle: Set<Arrow> = []
 
   /// O(messages + other events).
   init(_ story: DrawnRun) {
     changes = Set(story.localEvents.filter { $0.event.kind != .timer }.map(\.event.step))
     sent = Dictionary(grouping: story.arrows, by: \.departure)
-    received = Dictionary(story.arrows.filter { $0.fate == .received }.map { ($0.arrival, $0) }) { _, later in later }
+    for arrow in story.arrows where arrow.fate == .received {
+      if received.updateValue(arrow, forKey: arrow.arrival) != nil || arrow.wait > .zero { idle.insert(arrow) }
+    }
+    guard !idle.isEmpty else { return }
+    let crowded = Set(idle.map(\.arrival))
+    let batches = Dictionary(
+      grouping: story.arrows.filter { $0.fate == .received && crowded.contains($0.arrival) }, by: \.arrival)
+    for (step, batch) in batches { tellApart(batch, in: step, story.timeline) }
+  }
+
+  /// A node handles one thing after the other: what follows a receipt on its lane, up to the next receipt, timer or request, comes of it.
+  private mutating func tellApart(_ batch: [Arrow], in step: NodeStep, _ timeline: Timeline) {
+    idle.formUnion(batch)
+    let arrows = Dictionary(batch.map { ($0.message, $0) }) { first, _ in first }
+    var taken: Arrow?
+    let events = timeline.events[timeline.events.partitioningIndex { $0.time >= step.at }...].prefix {
+      $0.time == step.at
+    }
+    for (index, event) in zip(events.indices, events) where event.node == step.node {
+      switch event.kind {
+      case .receive: taken = arrows[Int(event.message.index)]
+      case .send: causes[Int(event.message.index)] = .some(taken)
+      case .request: taken = nil
+      case .drop where event.cause == .refused: taken = nil
+      case .timer where event.phase == .fired: taken = nil
+      case .timer, .drop: break
+      case .note where timeline.diskNote(ofEvent: index) == .synced: break
+      default:
+        guard let taken else { break }
+        idle.remove(taken)
+        received[step] = taken
+      }
+    }
   }
 
   /// The message whose arrival sets it off; nil where a timer or a client does.
   func cause(of step: NodeStep) -> Arrow? { received[step] }
 
   /// The message on whose arrival it was sent.
-  func cause(of arrow: Arrow) -> Arrow? { received[arrow.departure] }
+  func cause(of arrow: Arrow) -> Arrow? { causes[arrow.message] ?? received[arrow.departure] }
 
-  func changesReceiver(_ arrow: Arrow) -> Bool { arrow.fate == .received && changes.contains(arrow.arrival) }
+  func changesReceiver(_ arrow: Arrow) -> Bool {
+    arrow.fate == .received && changes.contains(arrow.arrival) && !idle.contains(arrow)
+  }
 }
 
 extension Callout {

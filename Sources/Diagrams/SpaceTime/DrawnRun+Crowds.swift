@@ -50,6 +50,21 @@ extension DrawnRun {
     return from < end && (to - end) * 12 > to - from ? part(from: from, to: end) : nil
   }
 
+  /// A whole run without leaders up to shortly after the last thing that happens on a lane, where messages that bring nothing about go on
+  /// for five times as long; else nil.
+  var withoutRoutineEnd: DrawnRun? {
+    guard sparesCrowds, !facts.hasRoles, nodes.count <= 12, !facts.cuts.contains(where: \.stretch.isOpen) else {
+      return nil
+    }
+    let events = localEvents.filter { $0.event.kind != .timer }.map(\.event.time)
+    guard let last = (events + caption.callouts.map(\.at)).max(), last > from else { return nil }
+    // What leaves with the last of it still arrives.
+    let sent = arrows.prefix { $0.start <= last }.map(\.end).filter { $0 - last < typicalLatency * 4 }
+    let end = sent.reduce(last, max) + Elapsed(microseconds: typicalLatency.microseconds / 2)
+    let isLong = to - end > max((end - from) * 5, typicalLatency * 60)
+    return isLong && !sent.isEmpty && arrows.contains { $0.start > end } ? part(from: from, to: end) : nil
+  }
+
   /// The run from when its first election has died down, where nodes without votes have sent a crowd of messages in that, and it is only
   /// the prelude to a fault; else nil.
   var afterCrowdedStart: DrawnRun? {

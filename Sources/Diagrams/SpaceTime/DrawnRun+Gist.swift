@@ -110,8 +110,10 @@ extension DrawnRun {
 
   /// For a legend: "the first 205 ms", "the last 1.2 s", where it is a part without them.
   func endsLeftOut(of whole: DrawnRun) -> [String] {
-    (from > whole.from ? ["the first \(from - whole.from)"] : []) + (to < whole.to ? ["the last \(whole.to - to)"] : [])
+    startLeftOut(of: whole) + (to < whole.to ? ["the last \(whole.to - to)"] : [])
   }
+
+  func startLeftOut(of whole: DrawnRun) -> [String] { from > whole.from ? ["the first \(from - whole.from)"] : [] }
 
   /// Whether it arrives at a node that leads, and goes on leading.
   func reachesLeader(_ arrow: Arrow) -> Bool {

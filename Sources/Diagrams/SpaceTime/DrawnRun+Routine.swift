@@ -29,10 +29,11 @@ extension DrawnRun {
     return Set(rounds.filter { ($0.start < from || !seen.contains($0.start)) && !instants.contains($0.end) })
   }
 
-  /// Whether a message is taken only after the part, when its target ends a pause: its line would run nearly level, and end nowhere.
-  func waitsForPause(_ arrow: Arrow) -> Bool { arrow.end > to && isKeptWaiting(arrow) }
+  /// Whether a message is taken only after the part, when its target ends a pause, and the run does not say when it has arrived: its line
+  /// would run nearly level, and end nowhere.
+  func waitsForPause(_ arrow: Arrow) -> Bool { arrow.landing > to && isKeptWaiting(arrow) }
 
-  /// Whether it seems slow only because its target takes it when a pause ends.
+  /// Whether its target takes it long after it was sent, when a pause ends.
   func isKeptWaiting(_ arrow: Arrow) -> Bool {
     arrow.end - arrow.start > typicalLatency * 2
       && facts.outages.contains { $0.kind == .pause && $0.node == arrow.target && $0.stretch.to == arrow.end }

@@ -11,7 +11,7 @@ struct DrawnRun {
   /// The facts of the part that is drawn.
   @Boxed private(set) var seen: RunFacts
   /// What is said of it; empty where a picture has no room for words.
-  let caption: Caption
+  var caption: Caption
   /// What the picture covers.
   private(set) var from: Instant
   private(set) var to: Instant
@@ -239,7 +239,7 @@ struct DrawnRun {
     func shows(_ node: NodeID) -> Bool { node != .network && isShown[Int(node.index)] }
     let kinds = MessageClass.allCases.count
     messageWords = Array(repeating: nil, count: timeline.labels.count * kinds)
-    let telling = tellingMessages
+    let (telling, hasWaits) = (tellingMessages, timeline.hasWaits)
     let simulated = if case .simulated = timeline.header.source { true } else { false }
     usualLatency = Self.medianLatency(of: flights, in: timeline, simulated: simulated)
     typicalLatency =
@@ -259,6 +259,13 @@ struct DrawnRun {
       if flight.send == nil, departures == nil { departures = Departures(nodeEvents) }
       var arrow = arrow(for: flight, message, words, simulated: simulated)
       arrow.lie = message.lie
+      if hasWaits, let receipt = flight.receive {
+        // The estimate of a send that nobody printed goes back from the arrival.
+        if flight.send == nil, let wait = timeline.wait(ofEvent: receipt) {
+          arrow.start = max(arrow.start - wait, .zero)
+        }
+        arrow.wait = wait(of: arrow, until: receipt)
+      }
       if case .onItsWay = arrow.fate, message.lie == .withhold { arrow.fate = .lost(.byzantine) }
       if simulated, case .lost(.down) = arrow.fate {
         arrow.isUnread = crashes[arrow.end]?.contains { $0.node == arrow.target } ?? false
@@ -277,6 +284,7 @@ struct DrawnRun {
       for duplicate in flight.duplicates {
         var again = arrow
         again.end = timeline.events[duplicate].time
+        again.wait = wait(of: again, until: duplicate)
         again.fate = .received
         again.isDuplicate = true
         if again.start <= to { arrows.append(again) }
@@ -288,6 +296,11 @@ struct DrawnRun {
     if arrows.indices.dropFirst().contains(where: { place(arrows[$0]) < place(arrows[$0 - 1]) }) {
       arrows.sort { place($0) < place($1) }
     }
+  }
+
+  /// None where a file says that it has waited since before it was sent.
+  private func wait(of arrow: Arrow, until receipt: Int) -> Elapsed {
+    timeline.wait(ofEvent: receipt).flatMap { $0 <= arrow.end - arrow.start ? $0 : nil } ?? .zero
   }
 
   /// Messages that left together on one link and are still on their way have no end that is known. With one estimate for all, each
@@ -352,13 +365,17 @@ struct DrawnRun {
     func median(until end: (Flight) -> Instant?) -> Elapsed? {
       let latencies = stride(from: 0, to: flights.count, by: step).compactMap { index -> Elapsed? in
         guard let send = flights[index].send, let end = end(flights[index]) else { return nil }
-        return end - timeline.events[send].time
+        return max(end - timeline.events[send].time, .zero)
       }.sorted()
       return latencies.isEmpty ? nil : latencies[latencies.count / 2]
     }
     func time(_ event: Int?) -> Instant? { event.map { timeline.events[$0].time } }
+    func landing(_ receipt: Int) -> Instant {
+      timeline.events[receipt].time - (timeline.wait(ofEvent: receipt) ?? .zero)
+    }
     let latency =
-      median { time($0.receive) } ?? median { time($0.drop) } ?? median { _ in simulated ? timeline.header.end : nil }
+      median { $0.receive.map(landing) } ?? median { time($0.drop) }
+      ?? median { _ in simulated ? timeline.header.end : nil }
     return latency.flatMap { $0 > .zero ? $0 : nil }
   }
 }

@@ -35,7 +35,8 @@ struct EnlargedGist {
     let lanes = overview.order.filter { few?.1.nodes.contains($0) != true }
     let zoom = ZoomPanel(
       of: abdication, in: plain.story, order: lanes, start: plain.time.start, width: plain.options.width)
-    (self.overview, bystanders, zooms) = (overview, few?.1, [zoom])
+    // A row for one node would take the room of its lane.
+    (self.overview, bystanders, zooms) = (overview, few.flatMap { $1.nodes.count > 1 ? $1 : nil }, [zoom])
   }
 
   /// On the lanes that a passage has chosen itself.

@@ -10,6 +10,7 @@ import Timelines
 /// - the answers to a broadcast up to the one that brings something about, and all answers to a candidate that fails alone;
 /// - of a candidate that loses beside a rival only the votes that it counts, or else one answer;
 /// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry;
+/// - the answers that grant the lease which the headline is about;
 /// - whatever set one of these off.
 struct Gist {
   /// A broadcast with its answers, as far as they stay.
@@ -48,6 +49,11 @@ struct Gist {
     }
     kept.formUnion(broadcasts.filter { !sparesGreetings || !isGreeting($0) }.map(\.message))
     for (fan, answers) in links.answers { kept.formUnion(links.counted(answers, to: fan).map(\.message)) }
+    if let (node, lease) = story.leaseOfHeadline {
+      let round = NodeStep(node: node, at: lease.from)
+      let grants = (links.answers[round] ?? []).sorted { $0.end < $1.end }.prefix(story.timeline.nodes.count / 2)
+      kept.formUnion(grants.map(\.message))
+    }
     // Once a transaction is decided, only what tells a node so is news.
     if story.facts.transaction != nil, let decision = story.facts.decided.first?.at {
       kept.subtract(
@@ -142,7 +148,8 @@ private struct Links {
     if arrow.isLost || causality.changesReceiver(arrow) { return true }
     // What leaves of its own accord and changes nothing is a sign of life.
     let isPrompted = causality.cause(of: arrow) != nil || causality.changes.contains(arrow.departure)
-    return isPrompted && !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass) && !isOldNews(arrow)
+    return isPrompted && arrow.fate != .onItsWay && !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass)
+      && !isOldNews(arrow)
       && !isChatter(arrow)
   }
 

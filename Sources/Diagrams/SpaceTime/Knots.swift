@@ -41,27 +41,27 @@ struct Knots {
   /// Whether a line would run along one of `drawn` that leaves with it, so that the two are seen as one.
   func merges(_ arrow: Arrow, with drawn: [Arrow]) -> Bool {
     drawn.contains { other in
-      let last = min(arrow.end, other.end)
+      let last = min(arrow.landing, other.landing)
       return other.departure == arrow.departure && arrow.start < last
         && abs(place(of: arrow, at: last) - place(of: other, at: last)) < 0.5
     }
   }
 
   private func cross(_ one: Arrow, _ other: Arrow) -> Bool {
-    let (first, last) = (max(one.start, other.start), min(one.end, other.end))
+    let (first, last) = (max(one.start, other.start), min(one.landing, other.landing))
     func distance(at instant: Instant) -> Double { place(of: one, at: instant) - place(of: other, at: instant) }
     return first < last && distance(at: first) * distance(at: last) < -1e-9
   }
 
   private func place(of arrow: Arrow, at instant: Instant) -> Double {
     let (from, to) = (Double(places[arrow.source] ?? 0), Double(places[arrow.target] ?? 0))
-    let share = Double((instant - arrow.start).microseconds) / Double((arrow.end - arrow.start).microseconds)
+    let share = Double((instant - arrow.start).microseconds) / Double((arrow.landing - arrow.start).microseconds)
     return from + (to - from) * share
   }
 
   private func ribbons(passedBy arrow: Arrow) -> Int {
     guard let from = places[arrow.source], let to = places[arrow.target], from != to else { return 0 }
-    let perLane = Double((arrow.end - arrow.start).microseconds) / Double(to - from)
+    let perLane = Double((arrow.landing - arrow.start).microseconds) / Double(to - from)
     return (min(from, to) + 1..<max(from, to)).count { lane in
       let at = Double(arrow.start.microseconds) + perLane * Double(lane - from)
       return ribbons[lane].contains { $0.contains(at) }

@@ -125,7 +125,7 @@ private struct Tangle {
     let lines = arrows.map {
       Line(
         source: places[$0.source] ?? 0, target: places[$0.target] ?? 0, start: Double($0.start.microseconds) / unit,
-        end: Double($0.end.microseconds) / unit,
+        end: Double($0.landing.microseconds) / unit,
         weight: $0.isLostByChance || types[$0.type]?.count == 1 && $0.messageClass != .append
           ? 4 : elects($0) ? 2.5 : 1,
         isVote: $0.messageClass == .ask || $0.messageClass == .yes)

@@ -4,15 +4,21 @@ import Telling
 import Timelines
 
 extension DrawnRun {
-  /// That of an ``Abdication`` that needs no enlargement; or, in a run without cuts, that under which the read is answered that the headline of
-  /// a gist is about.
+  /// That of an ``Abdication`` that needs no enlargement, or else that of the headline.
   func lease(inOverviewOn time: TimeMap) -> Lease? {
-    if let abdication = Abdication(in: self), abdication.isSeenWell(in: self, on: time) { return abdication.lease }
+    if showsGist, let abdication = Abdication(in: self), abdication.isSeenWell(in: self, on: time) {
+      return abdication.lease
+    }
+    return leaseOfHeadline?.lease
+  }
+
+  /// In a gist without cuts: that under which the read is answered that the headline is about, and who holds it.
+  var leaseOfHeadline: (node: NodeID, lease: Lease)? {
     guard showsGist, facts.cuts.isEmpty, let focus = caption.focus,
       let read = facts.requests.first(where: { $0.at == focus && $0.answered?.at == focus && $0.succeeded }),
       facts.isRead(read), let node = read.answered?.node
     else { return nil }
-    return facts.lease(of: node, at: focus)
+    return facts.lease(of: node, at: focus).map { (node, $0) }
   }
 }
 

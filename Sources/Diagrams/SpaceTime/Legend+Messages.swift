@@ -21,8 +21,11 @@ extension Legend {
 
   /// The bold acknowledgement, where none has found room to say what it is.
   static func quorumEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
-    let isSaid = canvas.items.contains {
-      if case .text(let text) = $0.shape { $0.tag.kind == .label && text.string.hasSuffix(": quorum") } else { false }
+    let isSaid = canvas.items.contains { item in
+      guard case .text(let text) = item.shape, item.tag.kind == .label, text.string.contains(": ") else { return false }
+      return panels.contains { panel in
+        panel.arrows.contains { $0.arrow.message == item.tag.message && panel.completesQuorum($0.arrow) }
+      }
     }
     return panels.filter { $0.stressesAcknowledgements && !isSaid }.flatMap { panel in
       panel.arrows.filter { $0.arrow.messageClass == .ok && panel.completesQuorum($0.arrow) }.map {

@@ -100,7 +100,8 @@ enum Legend {
     if occurs(.stopped) { entries.append(stoppedEntry(theme)) }
     if occurs(.paused) {
       let keepsWaiting = panels.contains { panel in
-        panel.arrows.contains { $0.reachesTarget && panel.story.isKeptWaiting($0.arrow) }
+        (panel.earlyArrivals + panel.arrows.filter(\.reachesTarget).map(\.arrow)).contains(
+          where: panel.story.isKeptWaiting)
       }
       entries.append(pausedEntry(keepsWaiting ? "paused: messages wait until it wakes" : "paused", theme))
     }

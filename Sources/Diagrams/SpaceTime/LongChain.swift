@@ -12,6 +12,8 @@ struct LongChain {
   /// Those who have a part in it.
   let nodes: Set<NodeID>
   let window: ZoomWindow
+  /// Those that a story of it tells.
+  let remarks: [Callout]
 
   /// Nil where there is none such.
   ///
@@ -43,7 +45,11 @@ struct LongChain {
     guard (2...CausalChains.crowd).contains(lines.count), let first = own.min(), let last = own.max(),
       last - first > story.typicalLatency * CausalChains.reach, last <= story.to
     else { return nil }
-    let remarks = hasAllRemarks ? story.told : []
+    // One whose messages are not drawn would be a sign alone between two more bands.
+    remarks = (hasAllRemarks ? story.told : []).filter { remark in
+      story.isFault(at: remark.at) || remark.node.map { steps.contains(NodeStep(node: $0, at: remark.at)) } ?? true
+        || story.localEvents.contains { $1.time == remark.at && [.request, .response].contains($1.kind) }
+    }
     (self.lines, instants) = (lines, own + remarks.map(\.at))
     nodes = Set(lines.flatMap { [$0.source, $0.target] } + steps.map(\.node) + remarks.compactMap(\.node))
     let half = Elapsed(microseconds: story.typicalLatency.microseconds / 2)
@@ -78,6 +84,7 @@ extension DrawnRun {
     guard (clients.map(\.time) + outages).allSatisfy(chain.window.contains) else { return nil }
     let lanes = chain.nodes.union(facts.outages.map(\.node) + clients.map(\.node))
     var story = narrowed(to: Array(lanes)).part(from: chain.window.from, to: chain.window.to)
+    story.caption.callouts.removeAll { told.contains($0) && !chain.remarks.contains($0) }
     (story.showsChains, story.chosen) = (true, chain.lines)
     return story
   }

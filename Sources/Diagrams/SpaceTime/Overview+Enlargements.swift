@@ -39,25 +39,6 @@ extension Overview {
     enlargement(of: passage, start: time.start, width: options.width)
   }
 
-  /// Of the three remarks or more that stand at one spot; nil where none do, or where they are of one instant or one node.
-  var enlargementOfBunch: ZoomPanel? {
-    let bunches = callouts.map { first in
-      callouts.filter { (0..<14).contains(time.position($0.at) - time.position(first.at)) }
-    }
-    guard let bunch = bunches.max(by: { $0.count < $1.count }), bunch.count > 2 else { return nil }
-    let (first, last) = (bunch[0].at, bunch[bunch.count - 1].at)
-    let air = Elapsed(microseconds: (last - first).microseconds / 2)
-    let window = ZoomWindow(from: max(first - air, story.from), to: min(last + air, story.to))
-    let lanes = order.filter { node in
-      bunch.contains { $0.node == node }
-        || story.facts.leaderships.contains { $0.node == node && $0.stretch.holds(at: window.from) }
-    }
-    guard last - first > story.typicalLatency, (2...3).contains(lanes.count), lanes.count < order.count,
-      !story.part(from: window.from, to: window.to).hasMoreSigns(than: 40, hasClients: true)
-    else { return nil }
-    return ZoomPanel(changesIn: window, of: story, order: lanes, start: time.start, width: options.width)
-  }
-
   /// A passage of one round, and a wider one beside it; nil where the page is too narrow.
   func enlargements(of first: Passage, beside second: Passage) -> [ZoomPanel]? {
     guard halfWidth - time.start >= Self.narrowestEnlargement else { return nil }

@@ -37,7 +37,7 @@ struct Overview {
     arrows =
       time.folds.isEmpty
       ? story.arrows
-      : story.arrows.filter { arrow in !time.folds.contains { arrow.start < $0.to && $0.from < arrow.end } }
+      : story.arrows.filter { arrow in !time.folds.contains { arrow.start < $0.to && $0.from < arrow.landing } }
     clients = isBurst ? ClientRow(story, time) : nil
     tries = ClientLane(story, time)
     strip = LeaderStrip(story: story, time: time)

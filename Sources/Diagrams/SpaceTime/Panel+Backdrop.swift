@@ -7,11 +7,8 @@ import Timelines
 // of the blue; with a full one it would hide those that are followed. It is drawn pale, behind all else.
 
 extension CausalChains {
-  /// A pale line with more ``Knots`` than these among the key messages would muddle those. Where somebody lies, it must not seem to
-  /// say what the words on another line do.
-  private var mostKnotsInBackdrop: Int { story.facts.liars.isEmpty ? 2 : 0 }
-  /// With more, those among themselves included, pale lines would be a web.
-  private static let mostKnotsWithPaleLines = 2
+  /// With more ``Knots`` each, those among themselves included, pale lines would be a web.
+  private static let mostKnotsOfPaleLine = 2
 
   /// The messages that bring about what is seen beside `lines`, in order of sending: those that set off a sign, a change of a lane or one of
   /// these lines, in turn what has set off those, and the rest of a broadcast that a remark explains; as far as they keep out of the way, and no more than there are `lines`.
@@ -20,7 +17,10 @@ extension CausalChains {
   func backdrop(behind lines: [Arrow], on lanes: [NodeID], _ time: TimeMap) -> [Arrow] {
     // Where coins are tossed, pills stand in their way on every lane.
     guard story.coins == nil else { return [] }
-    let signs = Signs(story, isOverview: true, hasClients: true).marked.filter { !story.spares($0, beside: lines) }
+    // Where one node stands for the others, that they decide too needs no line.
+    let signs = Signs(story, isOverview: true, hasClients: true).marked.filter {
+      !story.spares($0, beside: lines) && (witness(of: lines) == nil || $0.kind == .detection)
+    }
     var steps = (signs.map(\.step) + visibleChanges.filter(story.changesLane) + lines.map(\.departure))[...]
     var (known, backdrop) = (Set(lines.map(\.message)), [Arrow]())
     let knots = Knots(on: lanes, of: story)
@@ -28,8 +28,9 @@ extension CausalChains {
       guard backdrop.count < max(lines.count, lanes.count), lanes.contains(arrow.source), lanes.contains(arrow.target),
         time.windows.contains(where: { $0.from <= arrow.start && arrow.end <= $0.to }),
         known.insert(arrow.message).inserted, !knots.merges(arrow, with: lines),
-        knots.count(of: [arrow], beside: lines) <= mostKnotsInBackdrop,
-        knots.count(of: [arrow], beside: lines + backdrop) <= Self.mostKnotsWithPaleLines
+        // Where somebody lies, it must not seem to say what the words on another line do.
+        story.facts.liars.isEmpty || knots.count(of: [arrow], beside: lines) == 0,
+        knots.count(of: [arrow], beside: lines + backdrop) <= Self.mostKnotsOfPaleLine
       else { return false }
       backdrop.append(arrow)
       return true
@@ -37,9 +38,9 @@ extension CausalChains {
     while let step = steps.popFirst() {
       if let cause = causality.cause(of: step), takes(cause) { steps.append(cause.departure) }
     }
-    for step in story.told.filter(\.tellsSending).compactMap(step(of:))
-    where lines.contains(where: { $0.departure == step }) {
-      for arrow in causality.sent[step] ?? [] where arrow.fate == .received { _ = takes(arrow) }
+    for step in story.told.filter(\.tellsSending).compactMap(step(of:)) {
+      let type = lines.first { $0.departure == step }?.type
+      for arrow in causality.sent[step] ?? [] where arrow.fate == .received && arrow.type == type { _ = takes(arrow) }
     }
     return backdrop.inOrderOfSending
   }
@@ -88,11 +89,12 @@ extension Legend {
   /// "other “ready”".
   static func backdropEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
     let arrows = panels.flatMap(\.backdrop).map(\.arrow)
-    guard let first = arrows.first else { return [] }
+    guard let first = arrows.first, let ground = panels.first(where: { !$0.backdrop.isEmpty })?.style.paper
+    else { return [] }
     let what = arrows.allSatisfy { $0.type == first.type } ? "“\(first.kindWord)”" : "message"
     return [
       Page.LegendEntry(words: "other \(what)", swatchWidth: 26) { canvas, point in
-        Panel.Pen(behind: first, on: theme.paper, theme: theme)
+        Panel.Pen(behind: first, on: ground, theme: theme)
           .drawPale(
             [Segment(point + Point(0, 4), point + Point(26, -4))], paper: theme.paper, Tag(.legend), on: &canvas)
       }

@@ -29,7 +29,7 @@ extension Panel {
   /// Whether what a label says of it is true of no other message.
   func speaksForItself(_ arrow: Arrow) -> Bool {
     arrow.isTelling && rivals.isEmpty || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow)
-      || isReport(arrow)
+      || isReport(arrow) || tallies[arrow.message] != nil
   }
 
   /// Whether it is a vote that brings something of which a remark tells.
@@ -52,6 +52,14 @@ extension Panel {
       return false
     }
     return story.bringsAbout(arrow)
+  }
+
+  /// "3 of 5": whom its receiver counts then, itself included; "quorum" where no one number says that.
+  func quorum(completedBy arrow: Arrow) -> String {
+    guard let quorum = story.facts.quorums(of: arrow.target, at: arrow.end).last, quorum.voters.count < 2,
+      quorum.voters.allSatisfy({ $0.contains(quorum.decider) })
+    else { return "quorum" }
+    return "\(quorum.members.count) of \(quorum.voters.first?.count ?? story.timeline.nodes.count)"
   }
 
   /// Among many lanes, a message of a broadcast that finds its target down or cut off is one like the others; so is a key message that all refuse.
@@ -122,5 +130,16 @@ extension Panel {
     let named = Set(items.compactMap { $0.tag.kind == .label ? $0.tag.message : nil })
     let seen = arrows.filter { $0.visible.length > 16 }.map(\.arrow)
     return (Set(seen.filter { named.contains($0.message) }.map(kind)).count, Set(seen.map(kind)).count)
+  }
+}
+
+extension DrawnRun {
+  /// By the message that completes it: how many of all nodes a gathering has of which a remark tells.
+  var talliesOfGatherings: [Int: String] {
+    let gatherings = facts.gatherings.filter { step in told.contains { $0.at == step.at && $0.node == step.node } }
+    return gatherings.reduce(into: [:]) { tallies, gathering in
+      guard let voices = gathering.voices, let last = gathering.messages.last else { return }
+      tallies[Int(last.index)] = "\(voices) of \(timeline.nodes.count)"
+    }
   }
 }

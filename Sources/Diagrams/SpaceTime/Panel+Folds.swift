@@ -105,6 +105,17 @@ extension Panel {
       let owner = Wording.tame(story.timeline.name(timeout.expiry.node), limit: 16)
       return ["\(length) of \(owner)’s \(name)", "\(length) of a timeout", "\(length)"]
     }
+    if let manager = story.facts.transaction?.manager, !preparedBands.isEmpty,
+      story.facts.outages.contains(where: {
+        $0.node == manager && $0.stretch.from <= fold.from && fold.to <= $0.stretch.to
+      }),
+      preparedBands.contains(where: {
+        axes.along(Point($0.minX, $0.minY)) < fold.start && fold.end < axes.along(Point($0.maxX, $0.maxY))
+      })
+    {
+      let (length, name) = (fold.to - fold.from, Wording.subject(story.timeline.name(manager).tamed(to: 16)))
+      return ["\(length) of waiting for \(name)", "\(length)"]
+    }
     let undrawn = undrawn(in: fold)
     if !undrawn.isEmpty { return words(for: fold, hiding: undrawn) }
     let length = (fold.to - fold.from).description

@@ -81,12 +81,13 @@ extension Panel {
     return winner
   }
 
-  /// "3 of 9 votes", its own among them, in an enlargement.
+  /// "3 of 9 votes", its own among them, in a gist with words.
   private func tally(of stretch: Lane.Stretch, of node: NodeID) -> String? {
     let candidacy = story.facts.elections.lazy.flatMap(\.candidacies).first {
       $0.node == node && $0.start == stretch.from
     }
-    guard isLabelledGist, story.facts.memberships.isEmpty, let candidacy, let end = candidacy.end else { return nil }
+    guard story.showsGist, style.labels == .all, story.facts.memberships.isEmpty, let candidacy, let end = candidacy.end
+    else { return nil }
     let votes = Set(candidacy.votes.filter { $0.isGrant && $0.received ?? .never < end }.map(\.voter)).count + 1
     return "\(votes) of \(story.timeline.nodes.count) \(story.dialect.words[.vote].many)"
   }
@@ -107,8 +108,21 @@ extension Panel {
       }
     }
     return overwriting(theme) + absences(theme)
-      + reasons(theme) + strays(theme) + limits(theme)
+      + leaseStart(theme) + reasons(theme) + strays(theme) + limits(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
+  }
+
+  /// "lease: 100 ms" where the band of a story's lease begins.
+  private func leaseStart(_ theme: Theme) -> [Happening] {
+    guard let (band, length) = leaseBand, let (node, lease) = story.leaseOfHeadline, story.contains(lease.from) else {
+      return []
+    }
+    let head = Rect(minX: band.minX, minY: band.minY - 14, maxX: band.maxX, maxY: band.minY - 2)
+    return [
+      Happening(
+        at: lease.from, node: story.timeline.name(node), rect: head,
+        words: ["lease from here: \(length)", "lease: \(length)", "lease"], color: theme.ink)
+    ]
   }
 
   /// "A is down" in an enlargement of key messages that begins after the crash, where the node is down for as long as those words.
@@ -219,10 +233,11 @@ extension Panel {
       return []
     case .response(succeeded: false) where style.labels == .none: return ["refused"]
     case .response(succeeded: false) where isLabelledGist:
-      let decided = story.facts.decided.first.map { story.timeline.text($0.value) }
-      return decided.map { first == "no, \($0)" ? ["no: \($0) has won", "\($0) has won", first] : [first] } ?? [
-        "refused: \(first)", "refused",
-      ]
+      // The ends of a transaction are no rivals.
+      let decided =
+        story.facts.transaction == nil ? story.facts.decided.first.map { story.timeline.text($0.value) } : nil
+      return decided.map { first == "no, \($0)" ? ["no: \($0) has won", "\($0) has won", first] : [first] }
+        ?? (first.hasPrefix("no, ") ? [first] : ["refused: \(first)", "refused"])
     case .response(succeeded: true) where isLong: return mark.words + ["ok"]
     // A remark in the margin says it, of this one or of one like it.
     case .commit where !style.quotesNotes && marks.contains(where: isTold): return []
@@ -278,6 +293,10 @@ extension Panel {
       deed = ("follows again", theme.ink)
     case .up where (style.terms == .none || saysReturns) && lane.restarts.contains(stretch.from):
       deed = ("is back", theme.ink)
+    case .up
+    where story.showsKeyMessages && story.facts.outages.count <= 2
+      && lane.stretches.contains { $0.condition == .paused && $0.to == stretch.from }:
+      deed = ("wakes", theme.ink)
     case .up(.candidate) where style.terms == .none && style.isOverview && story.severance == nil:
       // Who wins is named as the leader; of those who lose beside it, one whose ribbon is seen, and too short for its word.
       let election = story.facts.elections.first {

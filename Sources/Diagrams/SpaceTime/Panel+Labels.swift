@@ -215,7 +215,8 @@ extension Panel {
       let (pen, cargo) = (pen(for: layout, theme), cargo(of: arrow))
       let tellsLoss = arrow.isLost && !isLikeItsFan(arrow)
       let isEvident = tellsLoss && axes.isEvident(arrow)
-      let decides = completesQuorum(arrow)
+      let decides = completesQuorum(arrow) || tallies[arrow.message] != nil
+      let tally = tallies[arrow.message].map { "\(arrow.type): \($0)" }
       let words = arrow.words(
         target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
         withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect)
@@ -223,9 +224,10 @@ extension Panel {
       let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
-        words: (arrow.type == held && arrow.end - arrow.start > story.typicalLatency * 4
+        words: (arrow.type == held && arrow.landing - arrow.start > story.typicalLatency * 4
           ? ["\(words[0]), held back"] : [])
-          + (decides && !(story.isDuel && !cargo.isEmpty) ? ["\(arrow.short): quorum"] : [])
+          + (decides && !(story.isDuel && !cargo.isEmpty)
+            ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
           + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
@@ -256,6 +258,14 @@ extension Panel {
       return words.prefix(1) + [story.dialect.short(arrow.term)]
     }
     let value = arrow.detail
+    // Of several items of news, which it is matters more than that it is one.
+    if arrow.messageClass == .gossip, arrow.saysDetail, (2...16).contains(value.count), !arrow.isTelling,
+      arrow.lie == nil, !arrow.isDuplicate, !arrow.isUnread,
+      arrows.contains(where: { $0.arrow.type == arrow.type && $0.arrow.detail != value })
+    {
+      let target = story.timeline.name(arrow.target).tamed(to: 10)
+      return arrow.isLost ? ["\(value) to \(target)", value] : words.filter { $0.hasSuffix(" " + value) } + [value]
+    }
     // Behind several words, which of two values it is would be buried.
     if !oddOnes.isEmpty, arrow.type.contains(" "), value.count > 2, !arrow.isLost { return [value] }
     guard arrow.saysDetail, !arrow.isTelling, !arrow.isLost, !value.isEmpty else { return words }
@@ -374,6 +384,7 @@ extension Panel {
       let (across, half) = (axes.across(pill.node), style.ribbon + 1.3)
       return axes.rect(along: pill.changes.first ?? 0, pill.changes.last ?? 0, across: across - half, across + half)
     }
-    return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + preparedBands + timeoutBands
+    let bands = preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
+    return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + bands
   }
 }

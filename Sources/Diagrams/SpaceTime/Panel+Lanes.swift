@@ -205,7 +205,7 @@ extension Panel {
   /// Sets each role's word into the longest free part of its ribbons; a ribbon too short for its word goes without.
   private func drawRoleWords(_ lane: Lane, _ name: String, on canvas: inout Canvas) {
     let blocked = taken(on: lane)
-    for stretch in isLabelledGist ? lane.stretchesByTerm : lane.stretches {
+    for stretch in story.showsGist && style.labels == .all ? lane.stretchesByTerm : lane.stretches {
       guard case .up(let role) = stretch.condition, stretch.condition.isRibbon else { continue }
       let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
       let isLeader = role == .leader

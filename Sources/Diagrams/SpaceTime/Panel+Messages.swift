@@ -1,3 +1,4 @@
+import Facts
 import Scenes
 import Telling
 import Timelines
@@ -84,8 +85,12 @@ extension Panel {
   var penWeight: Pen.Weight {
     let isReadHere = story.showsKeyMessages || story.sparesCrowds && axes.hasManyLanes && arrows.count <= 48
     if style.isOverview, style.labels == .none || !isReadHere { return .overview }
+    // Where nodes come to a decision without a gist, the news of it must not be the faintest line.
+    let isDecided =
+      CausalChains.apply(to: story) && story.nodes.count > 4 && story.facts.tellsOfDecisions && !story.showsChains
+      && arrows.count <= 42 && style.labels == .all
     let isSparse = axes.orientation == .down ? story.hasTwoPhases : story.showsChains && arrows.count <= 30
-    if story.showsGist || isSparse { return .gist }
+    if story.showsGist || isSparse || isDecided { return .gist }
     return axes.hasManyLanes && (axes.orientation == .right || arrows.count > 16) ? .fine : .full
   }
 
@@ -100,8 +105,11 @@ extension Panel {
     }
     // Without a head only its width tells it from a request that is lost above.
     if isLabelledGist, layout.arrow.isDoomed, layout.arrow.messageClass == .append { pen.width = 1 }
-    if oddOnes.contains(layout.arrow.message) { pen.color = oddColor(theme) }
-    if story.showsChains, penWeight == .gist, layout.arrow.messageClass == .ok, !layout.arrow.isLost {
+    if oddOnes.contains(layout.arrow.message) {
+      pen.color = oddColor(theme)
+      if lies.isEmpty, rivals.isEmpty { (pen.width, pen.length) = (Self.widthOfUntinted, 10) }
+    }
+    if !story.showsGist, penWeight == .gist, layout.arrow.messageClass == .ok, !layout.arrow.isLost {
       (pen.width, pen.length) = setsOffRemark(layout.arrow) ? (2.3, 9) : (1.5, pen.length)
     }
     // The news of a decision to many would outweigh all that has led to it.

@@ -46,6 +46,11 @@ extension DrawnRun {
   }
 }
 
+extension Callout {
+  /// Whether their discs would point at one sign, were they of one instant: what concerns all is pinned to whoever acts then.
+  fileprivate func isAtSign(of other: Callout) -> Bool { node == other.node || node == nil || other.node == nil }
+}
+
 extension [Callout] {
   /// Without the long reasons that an earlier one of them has given in the same words.
   var withoutEchoes: [Callout] {
@@ -65,7 +70,7 @@ extension [Callout] {
     reduce(into: []) { joined, callout in
       guard let last = joined.last, last.at == callout.at, !last.tellsLoss, !callout.tellsLoss,
         last.text.plain.count + callout.text.plain.count
-          < (count > 3 && last.node != callout.node ? 100 : last.node == callout.node ? 200 : 160)
+          < (last.isAtSign(of: callout) ? 200 : count > 3 ? 100 : 160)
       else { return joined.append(callout) }
       joined[joined.count - 1].text = last.text + " " + callout.text
     }

@@ -8,20 +8,37 @@ import Timelines
 extension Panel {
   /// The lines that carry the rarer of two such values, among the key messages of a plot that tints nothing else.
   static func rivals(among layouts: [ArrowLayout]) -> [ArrowLayout] {
+    let tales = secondTales(among: layouts)
     let laden = layouts.filter { ($0.arrow.saysDetail || $0.arrow.isTelling) && !$0.arrow.detail.isEmpty }
     let arrows = laden.map(\.arrow).inOrderOfSending
     let counts = Dictionary(arrows.map { ($0.detail, 1) }, uniquingKeysWith: +)
     guard counts.count == 2, let first = arrows.first(where: { counts[$0.detail] == counts.values.max() })?.detail
-    else { return [] }
+    else { return tales }
     let seconds = laden.filter { $0.arrow.detail != first }
     let areAtOnce = seconds.map(\.arrow).contains { second in
       arrows.contains { $0.detail == first && $0.type == second.type && $0.start < second.end && second.start < $0.end }
     }
     return areAtOnce ? seconds : []
   }
+
+  /// Beside other values: the lines with the second of the two tales of each equivocation, and those that quote it.
+  private static func secondTales(among layouts: [ArrowLayout]) -> [ArrowLayout] {
+    let broadcasts = Dictionary(grouping: layouts.map(\.arrow).filter(\.isTelling).inOrderOfSending, by: \.departure)
+    let pairs = broadcasts.values.filter { Set($0.map(\.detail)).count == 2 }
+    let firsts = Set(pairs.map { $0[0].detail })
+    let seconds = Set(pairs.joined().map(\.detail)).subtracting(firsts)
+    guard seconds.count <= 2 else { return [] }
+    return layouts.filter { layout in
+      layout.arrow.isTelling
+        && seconds.contains { layout.arrow.detail == $0 || layout.arrow.detail.hasSuffix(" " + $0) }
+    }
+  }
 }
 
 extension Panel {
+  /// Where evidence has the tint, its width tells the second value from the first, beside its colour.
+  static let widthOfUntinted = 2.3
+
   /// Of lies, and of the rarer of two values: that of what goes wrong where somebody lies, else that of what a client wants.
   func oddColor(_ theme: Theme) -> Color { story.facts.liars.isEmpty ? theme.client : theme.fail }
 }
@@ -41,12 +58,11 @@ extension Theme {
 extension Legend {
   /// "carries y".
   static func rivalEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
-    guard let panel = panels.first(where: { $0.lies.isEmpty && !$0.oddOnes.isEmpty }),
-      let second = panel.arrows.first(where: { panel.oddOnes.contains($0.arrow.message) })
-    else { return [] }
-    let tint = panel.rivals.isEmpty ? theme.paper : theme.rivalTint
-    return [
-      tintEntry("carries \(Wording.tame(second.arrow.detail, limit: 16))", panel.oddColor(theme), on: tint, theme)
-    ]
+    guard let panel = panels.first(where: { $0.lies.isEmpty && !$0.oddOnes.isEmpty }) else { return [] }
+    let carried = Set(panel.arrows.map(\.arrow).filter { panel.oddOnes.contains($0.message) }.map(\.detail))
+    let values = carried.filter { value in !carried.contains { value.hasSuffix(" " + $0) } }.sorted()
+    let words = values.map { Wording.tame($0, limit: 16) }.joined(separator: " or ")
+    let (tint, width) = panel.rivals.isEmpty ? (theme.paper, Panel.widthOfUntinted) : (theme.rivalTint, 1.6)
+    return [tintEntry("carries \(words)", panel.oddColor(theme), width: width, on: tint, theme)]
   }
 }

@@ -15,8 +15,9 @@ extension Panel {
       if arrow.fate != .unsent, isSeen(arrow.start) {
         truth.ends.append(.init(message: arrow.message, isArrival: false, place: axes.point(arrow.start, arrow.source)))
       }
-      if arrow.fate == .received || arrow.fate == .unsent, isSeen(arrow.end) {
-        truth.ends.append(.init(message: arrow.message, isArrival: true, place: axes.point(arrow.end, arrow.target)))
+      if arrow.fate == .received || arrow.fate == .unsent, isSeen(arrow.landing) {
+        let place = axes.point(arrow.landing, arrow.target)
+        truth.ends.append(.init(message: arrow.message, isArrival: true, place: place, waits: arrow.wait > .zero))
       }
     }
     truth.losses = arrows.compactMap(loss)

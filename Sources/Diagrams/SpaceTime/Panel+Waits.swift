@@ -1,9 +1,11 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
-// Waiting takes time and has no event: a client for its answer, a prepared node for the decision, any node for its timer.
+// Waiting takes time and has no event: a client for its answer, a prepared node for the decision, any node for its timer, a
+// message for its turn.
 
 extension Panel {
   /// In a gist without lines that could be followed, from each request to its answer, where that is too far away to be taken for it.
@@ -50,6 +52,32 @@ extension Panel {
     }
   }
 
+  /// In pixels: less would be a speck under the head of its message.
+  private static let shortestQueue = 6.0
+
+  /// Along the lanes, from where a drawn message arrives to where it is taken; not at a paused node, whose lane says it.
+  var queueBands: [Rect] {
+    (earlyArrivals + arrows.filter(\.reachesTarget).map(\.arrow)).compactMap { arrow in
+      guard arrow.wait > .zero, let lane = lanes[arrow.target],
+        !lane.stretches.contains(where: { $0.condition == .paused && $0.from < arrow.end && arrow.landing < $0.to })
+      else { return nil }
+      let (from, to) = (axes.time.position(arrow.landing), axes.time.position(arrow.end))
+      let isOnRibbon = lane.stretches.contains { $0.condition.isRibbon && $0.from < arrow.end && arrow.landing < $0.to }
+      let (across, half) = (axes.across(arrow.target), isOnRibbon ? style.ribbon + 3.5 : 4)
+      return to - from < Self.shortestQueue ? nil : axes.rect(along: from, to, across: across - half, across + half)
+    }
+  }
+
+  /// Beside the ribbon of a story's leader, the lease under which it answers the read that the headline is about.
+  var leaseBand: (rect: Rect, length: Elapsed)? {
+    guard axes.orientation == .down, let (node, lease) = story.leaseOfHeadline, axes.lanes.contains(node) else {
+      return nil
+    }
+    let (across, half) = (axes.across(node), style.ribbon + 6)
+    let (from, to) = (axes.time.position(lease.from), axes.time.position(lease.to))
+    return from < to ? (axes.rect(along: from, to, across: across - half, across + half), lease.length) : nil
+  }
+
   func drawWaits(on canvas: inout Canvas) {
     for wait in waits {
       canvas.stroke(
@@ -61,10 +89,17 @@ extension Panel {
         canvas.fill(.rect(band), Self.tintOfWait(canvas.theme), Tag(.panel, style: style), in: .ground)
       }
     }
+    for band in queueBands {
+      canvas.fill(.rect(band), Self.tintOfQueue(canvas.theme), Tag(.panel, style: "message waits"), in: .band)
+    }
+    if let band = leaseBand?.rect {
+      canvas.fill(.rect(band), canvas.theme.appendFill, Tag(.panel, style: "lease"), in: .ground)
+    }
   }
 
   /// Pale enough for the lane to be seen on it.
   fileprivate static func tintOfWait(_ theme: Theme) -> Color { theme.askFill.opacity(0.85).over(theme.paper) }
+  fileprivate static func tintOfQueue(_ theme: Theme) -> Color { theme.clientFill.opacity(0.85).over(theme.paper) }
   fileprivate static let dashOfWait = [1.5, 2.5]
 }
 
@@ -83,15 +118,36 @@ extension Legend {
       let words =
         panel.preparedBands.isEmpty
         ? "its timer runs" : "\(panel.story.dialect.words[.prepare].done), waits for the decision"
-      let (axes, width) = (panel.axes, panel.axes.orientation == .down ? 8.0 : 16)
+      entries.append(bandEntry(words, Panel.tintOfWait(theme), along: panel.axes, theme))
+    }
+    if let panel = panels.first(where: { !$0.queueBands.isEmpty }) {
+      let settings = panel.story.facts.header.settings.map(\.key)
+      let hasOnlyDisks = settings.contains("disk") && !settings.contains("service")
+      let words = hasOnlyDisks ? "a message waits for the disk" : "a message is there, and not yet dealt with"
+      entries.append(bandEntry(words, Panel.tintOfQueue(theme), along: panel.axes, theme))
+    }
+    if let early = panels.first?.earlyArrivals.count, early > 0 {
+      entries.append(.note("without a line: \(Wording.count(early, "message", digits: true)) that came earlier"))
+    }
+    if let length = panels.lazy.compactMap(\.leaseBand).first?.length {
       entries.append(
-        Page.LegendEntry(words: words, swatchWidth: width) { canvas, point in
-          let (half, centre) = (axes.point(along: 8, across: 0), point + Point(width / 2, 0))
-          let band = Rect(center: centre, width: width, height: 24 - width)
-          canvas.fill(.rect(band), Panel.tintOfWait(theme), Tag(.legend), in: .band)
-          canvas.stroke(.line(centre - half, centre + half), theme.rule, width: 1.6, Tag(.legend), in: .mark)
+        Page.LegendEntry(words: "lease: \(length) from the last round that a majority has answered", swatchWidth: 14) {
+          canvas, point in
+          let centre = point + Point(7, 0)
+          canvas.fill(.rect(Rect(center: centre, width: 14, height: 15)), theme.appendFill, Tag(.legend), in: .band)
+          canvas.fill(.rect(Rect(center: centre, width: 6, height: 15)), theme.append, Tag(.legend), in: .mark)
         })
     }
     return entries
+  }
+
+  /// A piece of a lane on its tint.
+  private static func bandEntry(_ words: String, _ tint: Color, along axes: Axes, _ theme: Theme) -> Page.LegendEntry {
+    let width = axes.orientation == .down ? 8.0 : 16
+    return Page.LegendEntry(words: words, swatchWidth: width) { canvas, point in
+      let (half, centre) = (axes.point(along: 8, across: 0), point + Point(width / 2, 0))
+      canvas.fill(.rect(Rect(center: centre, width: width, height: 24 - width)), tint, Tag(.legend), in: .band)
+      canvas.stroke(.line(centre - half, centre + half), theme.rule, width: 1.6, Tag(.legend), in: .mark)
+    }
   }
 }

@@ -72,6 +72,8 @@ struct Panel {
   let walls: [Wall]
   let pills: [PillLayout]
   let arrows: [ArrowLayout]
+  /// The messages that have arrived before the axis begins, and wait on it: they have no line.
+  let earlyArrivals: [Arrow]
   let marks: [MarkLayout]
   /// The messages that a detection or a doubt on a lane of the panel rests on.
   let evidence: [ArrowLayout]
@@ -87,6 +89,8 @@ struct Panel {
   let backdrop: [ArrowLayout]
   /// Whether a leader's empty rounds are paler than the rest: among many lanes, in an overview or beside rounds that carry something.
   let hasBackground: Bool
+  /// By message: "6 of 8" for the last of those that a remark counts, among key messages.
+  let tallies: [Int: String]
   /// Where labels may stand.
   let area: Rect
 
@@ -115,6 +119,8 @@ struct Panel {
     var layouts = layouter.layouts(of: arrows)
     if axes.orientation == .right, style.isOverview, !story.showsChains { layouts = layouter.bundled(layouts) }
     self.arrows = style.isOverview ? layouts : ArrowLayout.bridged(layouts)
+    let begin = axes.time.windows.first?.from ?? story.from
+    earlyArrivals = arrows.filter { $0.wait > .zero && $0.landing < begin && begin <= $0.end }
     hasBackground =
       axes.hasManyLanes && !story.showsGist && story.hasRoutineReplies && !marks.contains { $0.kind == .violation }
       && (style.isOverview || arrows.contains { $0.messageClass == .append && !$0.detail.isEmpty })
@@ -127,6 +133,7 @@ struct Panel {
     let hasRivals = story.showsChains && story.hasContest && story.coins == nil
     let seconds = style.labels == .all && lies.isEmpty && hasRivals ? Self.rivals(among: self.arrows) : []
     rivals = mayTint ? seconds : []
+    tallies = story.showsChains && style.labels == .all ? story.talliesOfGatherings : [:]
     oddOnes = Set((story.showsChains ? lies + seconds : []).map(\.arrow.message))
   }
 

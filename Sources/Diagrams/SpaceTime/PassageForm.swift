@@ -11,7 +11,7 @@ struct PassageForm {
   @Boxed private var whole: DrawnRun
 
   /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement,
-  /// but for an aftermath; or a client in a tear.
+  /// but for an aftermath; or a client in a tear; or where nobody can write to the end, long after it.
   init?(_ zoom: ZoomPanel, under overview: Overview, _ bystanders: Bystanders?, in whole: DrawnRun) {
     let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
     let changes = (facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)).filter(overview.story.contains)
@@ -22,6 +22,7 @@ struct PassageForm {
     let isOver = overview.story.caption.callouts.last?.isAftermath == true
     let instants =
       told.map(\.at) + changes + facts.outages.map(\.stretch.from) + facts.notes.map(\.at)
+      + facts.unwritable.filter(\.isOpen).map { $0.to - whole.typicalLatency * 4 }
       + sequels.filter { !isOver || $0 <= shown.upperBound }
     guard facts.cuts.isEmpty, instants.allSatisfy(shown.contains),
       !facts.requests.flatMap(\.attempts).contains(where: { shown.contains($0.at) && zoom.frame.time.isFolded($0.at) }),

@@ -66,9 +66,10 @@ struct PlainStrip {
       !isCut ? [] : whole.arrows.contains { $0.end > last } ? ["the last \(whole.to - last)"] : ["the silent end"]
     let first = self.overview.story.from
     let prelude = whole.arrows.filter { $0.end < first }
-    let start = first == whole.from ? [] : [prelude.isEmpty ? "the silent start" : "the first \(first - whole.from)"]
+    let epilogue = whole.arrows.filter { $0.start > plain.story.to }
+    let start = self.overview.story.startLeftOut(of: whole).map { prelude.isEmpty ? "the silent start" : $0 }
     let ends = start + end == ["the silent start", "the silent end"] ? ["the silent ends"] : start + end
-    leftOut += Legend.entry(counting: prelude + (spared ?? idle), besides: ends, opening: "not drawn")
+    leftOut += Legend.entry(counting: prelude + epilogue + (spared ?? idle), besides: ends, opening: "not drawn")
   }
 
   /// Keeps the key messages alone, where all would be a tangle that is slanted enough to be read; returns the others, if it does.

@@ -41,8 +41,9 @@ struct RoundTicks {
       [time.start] + events.filter { $0.kind == .state && story.contains($0.time) }.map { time.position($0.time) }
     }
     self.arrows = arrows.filter { arrow in
-      let place = time.position(arrow.end)
-      return arrow.messageClass == .append && arrow.fate == .received && !arrow.isDuplicate && story.contains(arrow.end)
+      let place = time.position(arrow.landing)
+      return arrow.messageClass == .append && arrow.fate == .received && !arrow.isDuplicate
+        && story.contains(arrow.landing)
         && pills[arrow.target]?.contains { abs($0 - place) < Metrics.pillMinimumWidth / 2 + 3 } != true
         && !story.reachesLeader(arrow)
     }
@@ -85,11 +86,11 @@ struct RoundTicks {
   func draw(on panel: Panel, _ canvas: inout Canvas) -> [Rect] {
     arrows.map { arrow in
       let ribbon = panel.lanes[arrow.target]?.stretches.last {
-        $0.condition.isRibbon && $0.from <= arrow.end && arrow.end <= $0.to
+        $0.condition.isRibbon && $0.from <= arrow.landing && arrow.landing <= $0.to
       }
       // What ends a ribbon stands right after it, in line with the ticks that follow.
-      let endsRibbon = hasCrosses && ribbon?.to == arrow.end && arrow.end < panel.story.to
-      let place = panel.axes.point(arrow.end, arrow.target) + Point(endsRibbon ? 1 : 0, 0)
+      let endsRibbon = hasCrosses && ribbon?.to == arrow.landing && arrow.end < panel.story.to
+      let place = panel.axes.point(arrow.landing, arrow.target) + Point(endsRibbon ? 1 : 0, 0)
       let isOnPill = panel.pills.contains { $0.rect?.inset(by: -2).contains(place) ?? false }
       // The sign of a broken rule is broader than a ribbon.
       let sign = panel.marks.first { $0.kind == .violation && $0.rect.inset(by: -2).contains(place) }
@@ -109,7 +110,9 @@ struct RoundTicks {
       let what =
         ticked.contains(where: \.isAnswer) || Set(ticked.map(\.type)).count > 1 ? "message" : Legend.words(of: ticked)
       let refused = ticked.count { $0.fate == .lost(.refused) }
-      let fate = refused == 0 ? look.rawValue : refused == ticked.count ? "refused" : "lost or refused"
+      // One that waits is received later than its tick stands.
+      let plain = ticked.contains { $0.wait > .zero } ? "arrived" : look.rawValue
+      let fate = refused == 0 ? plain : refused == ticked.count ? "refused" : "lost or refused"
       return Page.LegendEntry(words: "\(refused == 0 ? what : "message") \(fate) (\(ticked.count))", swatchWidth: 14) {
         canvas, point in
         // The side of the lane tells them apart.

@@ -123,7 +123,8 @@ struct Rounds {
   private static func rounds(in story: DrawnRun) -> [Round] {
     var rounds: [Round] = []
     var open: [NodeID: Int] = [:]
-    for (index, arrow) in story.arrows.enumerated() {
+    // What has arrived before the window, and only waits in it, is no round of the window.
+    for (index, arrow) in story.arrows.enumerated() where arrow.landing >= story.from {
       let leg = Round.Leg(from: arrow.source, to: arrow.target, fate: arrow.fate)
       switch arrow.messageClass {
       case .append:
@@ -133,7 +134,7 @@ struct Rounds {
           open[arrow.source] = rounds.count
           rounds.append(
             Round(
-              source: arrow.source, type: arrow.type, start: arrow.start, end: arrow.end, arrows: [index],
+              source: arrow.source, type: arrow.type, start: arrow.start, end: arrow.landing, arrows: [index],
               shape: [leg], isPlain: isPlain(arrow)))
         }
       case .ok:
@@ -150,7 +151,7 @@ struct Rounds {
   private static func add(_ arrow: Arrow, _ index: Int, _ leg: Round.Leg, to round: inout Round) {
     round.arrows.append(index)
     round.shape.append(leg)
-    round.end = max(round.end, arrow.end)
+    round.end = max(round.end, arrow.landing)
     round.isPlain = round.isPlain && isPlain(arrow)
   }
 

@@ -48,7 +48,7 @@ struct Rows {
       (panels.map(\.frame.time.scale).min() ?? 0) * Double(latency.microseconds)
     }
     // Tears alone may make room enough.
-    let single = overview.torn(between: lines)?.slant ?? overview.slant
+    let single = overview.showing(chains: lines).slant
     guard single < Self.slants.enough else { return nil }
     let pauses = TimeMap.pauses(
       from: first, to: last, between: instants, flights: lines.map { ($0.start, $0.end) } + story.doubts)
@@ -71,7 +71,9 @@ struct Rows {
     let keys = lines.filter { window.contains($0.start) }
     // The pauses between key messages stay free for tears.
     let others = part.arrows.filter { arrow in
-      window.contains(arrow.start) && window.contains(arrow.end)
+      // What has no class and no part in any chain is the upkeep of an overlay.
+      (arrow.messageClass != .other || lines.contains { $0.type == arrow.type })
+        && window.contains(arrow.start) && window.contains(arrow.end)
         && keys.contains { $0.start - near <= arrow.start && arrow.end <= $0.end + near }
     }
     let (all, chains) = (Array(Set(keys + others)).inOrderOfSending, CausalChains(in: part))

@@ -37,8 +37,11 @@ enum SpaceTimeFigure {
       story.mayRearrange = options.nodes.isEmpty && story.nodes.count > 4 && !facts.hasGroups
     }
     story.allowsGist = maySpare && story.hasGist
-    // Even three nodes make a tangle in a storm, or against an adversary.
-    story.showsGist = story.allowsGist && (story.nodes.count > 3 || story.isStormy || Passage.holdUp(in: story) != nil)
+    // Even three nodes make a tangle in a storm, or against an adversary; and what timers bring about lies in none of their messages.
+    story.showsGist =
+      story.allowsGist
+      && (story.nodes.count > 3 || story.isStormy || Passage.holdUp(in: story) != nil
+        || story.caption.focus != nil && Abdication(in: story) != nil)
     if story.showsGist { story = story.withFirstCommits() }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     // The author's remarks stand above a plot whose time runs right.
@@ -50,6 +53,9 @@ enum SpaceTimeFigure {
     let overview = Overview(story, options, canvas)
     let mayTrim = options.enlargements && options.annotations.isEmpty
     guard story.showsGist else {
+      if mayTrim, let brief = story.withoutRoutineEnd.map({ Overview($0, options, canvas) }), isStrip(brief) {
+        return ChaptersForm(rowsOf: brief, in: story)?.scene(canvas) ?? StripForm(brief, in: story).scene(canvas)
+      }
       if mayTrim, let form = ChaptersForm(rowsOf: overview, in: story) { return form.scene(canvas) }
       let later = mayTrim ? story.afterCrowdedStart : nil
       let part = mayTrim && story.nodes.count > 3 ? (later ?? story).withoutSilentEnd() ?? later : nil
@@ -180,7 +186,7 @@ extension Scene.MessageAccount {
         if arrow.isLost {
           // A cut may stop a message on the page that would have arrived beyond it.
           if arrow.end <= last || layout.cross != nil { account.losses = (account.losses ?? 0) + 1 }
-        } else if arrow.fate == .received || arrow.fate == .unsent, arrow.end <= last {
+        } else if arrow.fate == .received || arrow.fate == .unsent, arrow.landing <= last {
           account.deliveries = (account.deliveries ?? 0) + 1
         }
       }

@@ -31,11 +31,13 @@ struct StoryForm {
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
   /// A ``LongChain`` may be a story where its run is none.
   static func scene(_ whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool) -> Scene? {
-    guard whole.arrows.count <= mostBeforeFolding,
+    let brief = options.enlargements ? whole.withoutRoutineEnd : nil
+    guard (brief ?? whole).arrows.count <= mostBeforeFolding,
       !whole.hasMoreSigns(than: isForced ? mostSigns.forced : mostSigns.usual, hasClients: true)
     else { return nil }
     let air = Elapsed(microseconds: whole.typicalLatency.microseconds / 2)
-    let story = whole.showsGist ? whole.withoutPrelude.withoutEpilogue : whole.withoutSilentEnd(air: air) ?? whole
+    let story =
+      whole.showsGist ? whole.withoutPrelude.withoutEpilogue : brief ?? whole.withoutSilentEnd(air: air) ?? whole
     if let scene = scene(of: story, in: whole, options, canvas, isForced: isForced) { return scene }
     guard options.enlargements, options.nodes.isEmpty, let chain = whole.alongLongChain else { return nil }
     return scene(of: chain, in: whole, options, canvas, isForced: false)
@@ -120,10 +122,12 @@ struct StoryForm {
     if !plan.grid.hasMargin, !callouts.isEmpty {
       bottom = page.drawNotes(callouts.map(\.text), from: bottom + 26, on: &canvas)
     }
-    let legend =
-      Legend.entries(panels, on: canvas) + Legend.entries(counting: spared, opening: "not drawn", width: options.width)
+    let leftOut =
+      story.chosen == nil
+      ? Legend.entries(counting: spared, opening: "not drawn", width: options.width)
+      : Legend.entry(counting: spared, besides: leftOut(besideChainIn: panels), opening: "not drawn")
     bottom = page.drawLegend(
-      legend + entries(besideChainIn: panels) + Legend.entry(ofIdleNodesIn: story), from: bottom + 20, on: &canvas)
+      Legend.entries(panels, on: canvas) + leftOut + Legend.entry(ofIdleNodesIn: story), from: bottom + 20, on: &canvas)
     let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows))
     // The picture is of the whole run, with bands for its ends; its axis is that of the story.
     let scene = SpaceTimeFigure.finish(
@@ -132,15 +136,12 @@ struct StoryForm {
   }
 
   /// The nodes and the signs that the story of a ``LongChain`` leaves out.
-  private func entries(besideChainIn panels: [Panel]) -> [Page.LegendEntry] {
-    guard story.chosen != nil else { return [] }
+  private func leftOut(besideChainIn panels: [Panel]) -> [String] {
     let absent = whole.nodes.filter { !story.nodes.contains($0) }.map { story.timeline.name($0).tamed(to: 12) }
     let signs = Signs(whole, isOverview: false, hasClients: true).marked.count - panels.flatMap(\.marks).count
-    let parts = [
-      absent.isEmpty ? nil : "without a lane: \(absent.joined(separator: ", "))",
-      signs > 0 ? "\(Wording.count(signs, "more sign", digits: true)) not drawn" : nil,
-    ]
-    return parts.compactMap { $0.map { Page.LegendEntry(words: $0, swatchWidth: -7) { _, _ in } } }
+    let names = absent.joined(separator: ", ")
+    let lanes = Wording.count(absent.count, "lane", digits: true) + (names.count > 24 ? "" : " (\(names))")
+    return (absent.isEmpty ? [] : [lanes]) + (signs > 0 ? [Wording.count(signs, "sign", digits: true)] : [])
   }
 
   /// Draws names, lanes, axis, and the remarks or their discs; returns the y below them.

@@ -251,7 +251,7 @@ struct StoryPlan {
   func hides(_ callout: Callout) -> Bool {
     if callout.explainsNone(of: columns.flatMap(\.arrows)) { return true }
     guard let run = columns.first(where: { $0.run.contains(callout.at) })?.run, run.showsGist,
-      callout.at != run.caption.focus,
+      callout.at != run.caption.focus, !callout.tellsTally,
       let refusal = run.arrows.first(where: { $0.messageClass == .no && $0.end == callout.at })
     else { return false }
     return !columns.contains { $0.arrows.contains(refusal) } && !run.drawnInstants.contains(callout.at)
@@ -301,7 +301,7 @@ struct StoryPlan {
     var anchors = (run.showsChains ? run.instantsOfChain : run.drawnInstants) + run.caption.callouts.map(\.at)
     for arrow in arrows {
       anchors.append(arrow.start)
-      if arrow.fate != .onItsWay { anchors.append(arrow.end) }
+      if arrow.fate != .onItsWay { anchors += [arrow.landing, arrow.end] }
     }
     if run.showsGist {
       // Before a band there is room for the words on a commit.
@@ -317,7 +317,7 @@ struct StoryPlan {
     let breaths = zip(anchors, anchors.dropFirst()).filter { isSparse && $1 - $0 < run.typicalLatency * 2 }
     let time = TimeMap.Plan(
       from: run.from, to: run.to, anchors: anchors,
-      flights: arrows.map { ($0.start, min($0.end, run.to)) } + run.doubts + breaths.map { ($0, $1) },
+      flights: arrows.map { ($0.start, min($0.landing, run.to)) } + run.doubts + breaths.map { ($0, $1) },
       repeats: folding.repeats.map { ($0.from, $0.to, $0.words(atEnd: $0.from >= lastAnchor)) },
       margin: margin, foldLength: Metrics.downFold,
       // Many messages need the room of short pauses too.
@@ -371,8 +371,8 @@ struct StoryPlan {
       uniqueKeysWithValues: zip(order, gaps.reduce(into: [0.0]) { $0.append($0[$0.count - 1] + $1) }))
     // Lines run from the edge of one ribbon or pill to that of another.
     func breadth(_ distance: Double) -> Double { max(distance - (story.showsGist ? 16 : 12), 1) }
-    let slopes = arrows.filter { $0.end > $0.start }.map { arrow in
-      Double((arrow.end - arrow.start).microseconds)
+    let slopes = arrows.filter { $0.landing > $0.start }.map { arrow in
+      Double((arrow.landing - arrow.start).microseconds)
         / breadth(abs((places[arrow.source] ?? 0) - (places[arrow.target] ?? 0)))
     }.sorted()
     return slopes.isEmpty
@@ -390,7 +390,7 @@ struct StoryPlan {
     var instants: [NodeID: [Int64]] = [:]
     for arrow in arrows {
       instants[arrow.source, default: []].append(arrow.start.microseconds)
-      if arrow.fate == .received { instants[arrow.target, default: []].append(arrow.end.microseconds) }
+      if arrow.fate == .received { instants[arrow.target, default: []].append(arrow.landing.microseconds) }
     }
     let distances = instants.values.flatMap { times -> [Int64] in
       let sorted = times.sorted()

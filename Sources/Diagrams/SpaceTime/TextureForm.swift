@@ -35,13 +35,15 @@ struct TextureForm {
     let mayEnlarge = plain.options.enlargements && plain.order.count <= Self.mostEnlargedLanes
     // The gist of a long run is when nodes fell and who was elected, unless its headline is about one moment, or its elections are
     // too many to be told in words.
+    let isOfTimers = story.showsGist && story.caption.focus != nil && Abdication(in: story) != nil
     let isEnlarged =
       mayEnlarge
       && (!story.showsGist || story.caption.focus != nil
         || !isFlapping && story.facts.elections.count > Self.mostElections)
-    // Why links that fail unseat a leader is seen only in the messages of one election; and in a short run one would be a smear.
+    // Why links that fail unseat a leader is seen only in the messages of one election; and in a short run one would be a smear. What a leader does
+    // behind a cut is seen on the scale of its timers.
     let isShort = plain.slant > 2
-    let hasPassage = mayEnlarge && story.showsGist && (isFlapping && !isEnlarged || isShort)
+    let hasPassage = mayEnlarge && story.showsGist && (isFlapping && !isEnlarged || isShort || isOfTimers)
     let arranged = hasPassage ? EnlargedGist(Gist(of: story), in: plain) : nil
     let fewer = arranged == nil && !isEnlarged ? plain.withFewFollowers : nil
     let chained = isEnlarged && arranged == nil ? ZoomWindow.ofChains(in: plain) : nil
@@ -60,7 +62,6 @@ struct TextureForm {
     let windows = isEnlarged && election == nil ? chained.map { [$0] } ?? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
       election
-      ?? (mayEnlarge && story.showsGist && !isEnlarged ? overview.enlargementOfBunch : nil).map { [$0] }
       ?? (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
       ?? Array(windows.compactMap(overview.enlargement).prefix(1))
     // Of elections that were won at once, an enlargement says enough.
@@ -150,8 +151,7 @@ struct TextureForm {
       zooms, under: frame, discs.inside, from: bottom + 26, overview.page, on: &canvas)
     let panels = [panel] + enlarged
     let ends =
-      (story.from > whole.from ? ["the first \(story.from - whole.from)"] : [])
-      + (story.to < whole.to ? ["the silent end"] : [])
+      story.startLeftOut(of: whole) + (story.to < whole.to ? ["the silent end"] : [])
     let silence = Legend.entry(
       counting: whole.arrows.prefix { $0.start < story.from }.filter { $0.end < story.from }, besides: ends,
       opening: "not drawn")

@@ -77,6 +77,8 @@ extension TimeMap {
 extension DrawnRun {
   /// What there is more of than this is the routine of a run.
   private static let mostIncidental = (events: 24, messages: 2_000)
+  /// For so long after the last event, messages may still be what it has set off.
+  private static let latenciesOfAftermath: Int64 = 6
 
   /// What may be torn. An incident is all that happens but the leader's rounds and what else goes on steadily; nil without any.
   fileprivate func pausesBetweenIncidents(and marked: [Instant]) -> [TimeMap.Pause]? {
@@ -91,8 +93,10 @@ extension DrawnRun {
       $0 != .append && $0 != .ok && (1...Self.mostIncidental.messages).contains(countsByClass[Int($0.rawValue)])
     }
     let mask = rare.reduce(0) { $0 | 1 << Int($1.rawValue) }
+    // A simulation records all that messages bring about: those that go on long after the last of it are routine, however few.
+    let aftermath = facts.isImported ? .never : anchors.reduce(from, max) + typicalLatency * Self.latenciesOfAftermath
     // In a gist, what cannot arrive is no incident.
-    var flights = arrows.indices.filter {
+    var flights = arrows.indices.prefix { arrows[$0].start <= aftermath }.filter {
       mask >> Int(arrows[$0].messageClass.rawValue) & 1 == 1 && !(showsGist && arrows[$0].isDoomed)
     }.map {
       (from: arrows[$0].start, to: arrows[$0].end)

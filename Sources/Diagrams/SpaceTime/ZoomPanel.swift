@@ -58,7 +58,7 @@ struct ZoomPanel {
     // Cut off by the edge, an answer would seem to end on whatever lane is there.
     let late =
       story.sparesCrowds && chosen == nil
-      ? shown.filter { $0.isAnswer && $0.fate == .received && $0.end > window.to && !surplus.contains($0) } : []
+      ? shown.filter { $0.isAnswer && $0.fate == .received && $0.landing > window.to && !surplus.contains($0) } : []
     arrows = shown.filter { !surplus.contains($0) && !late.contains($0) }
     omitted =
       undrawn.isEmpty
@@ -143,7 +143,8 @@ struct ZoomPanel {
     let window = abdication.window
     let part = story.narrowed(to: order).part(from: window.from, to: window.to)
     (self.part, self.abdication) = (part, abdication)
-    omitted = ["replies"] + (order.count < story.nodes.count ? ["the other nodes"] : [])
+    let absent = story.nodes.count - order.count
+    omitted = ["replies"] + (absent == 0 ? [] : [absent == 1 ? "the other node" : "the other nodes"])
     frame = RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: 70)
     arrows = abdication.rounds(on: order, in: story, frame.time)
   }

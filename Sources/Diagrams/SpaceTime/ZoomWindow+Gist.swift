@@ -6,9 +6,16 @@ extension DrawnRun {
   /// The overwritten entry that the headline of a gist is about.
   var overwritingOfHeadline: Overwriting? { showsGist ? facts.overwritings.first { $0.at == caption.focus } : nil }
 
-  /// When the write was asked for that the stale read of the headline misses.
+  /// When the write was asked for that the stale read of the headline misses, or that its refused read would have missed.
   fileprivate var missedWriteOfHeadline: Instant? {
-    caption.focus.flatMap { focus in facts.staleReads.first { $0.read.completed == focus }?.write.invoked }
+    guard let focus = caption.focus else { return nil }
+    if let stale = facts.staleReads.first(where: { $0.read.completed == focus }) { return stale.write.invoked }
+    guard let read = facts.requests.first(where: { $0.answered?.at == focus && !$0.succeeded && facts.isRead($0) })
+    else { return nil }
+    return facts.requests.last {
+      $0.succeeded && !facts.isRead($0) && $0.answered?.at ?? .never < read.at
+        && $0.answered?.node != read.answered?.node
+    }?.at
   }
 }
 

@@ -56,7 +56,7 @@ public enum LegibilityCheck: Int, CaseIterable, Sendable {
   case laneNames
   /// L25. Fails when a sentence rests on what happens after the picture ends, or was over before it begins.
   case sayings
-  /// L26. Fails when a node sends, receives or is said to lead while it is down or paused.
+  /// L26. Fails when a node sends, receives or is said to lead while it is down or paused; a message may wait at a paused one.
   case silentNodes
   /// L27. Fails when a sentence has a word such as "never" or "will" and nothing proves it for good.
   case futures

@@ -147,17 +147,18 @@ extension InspectedScene {
   }
 
   /// L26. Whether no message is sent or received where its node is drawn as down or paused, and none of these is said to
-  /// lead then.
+  /// lead then. A message may arrive at a paused node and wait there, unless the run says that it is taken at once.
   func silentNodes() -> LegibilityResult {
-    var silent: [String: [Rect]] = [:]
+    var (silent, down): ([String: [Rect]], [String: [Rect]]) = ([:], [:])
     for (item, box) in zip(scene.items, bounds) {
       guard item.tag.kind == .lane, let node = item.tag.node, let box, ["down", "paused"].contains(item.tag.style)
       else { continue }
       silent[node, default: []].append(box)
+      if item.tag.style == "down" { down[node, default: []].append(box) }
     }
     guard !silent.isEmpty else { return LegibilityResult(.silentNodes, notApplicable: "nobody is down or paused") }
-    func isSilent(_ node: String?, _ place: Point?) -> Bool {
-      guard let place, let boxes = node.flatMap({ silent[$0] }) else { return false }
+    func isSilent(_ node: String?, _ place: Point?, on lanes: [String: [Rect]]) -> Bool {
+      guard let place, let boxes = node.flatMap({ lanes[$0] }) else { return false }
       return boxes.contains { box in
         let (from, to) = runsDown == false ? (box.minX, box.maxX) : (box.minY, box.maxY)
         let middle = runsDown == false ? box.center.y : box.center.x
@@ -183,11 +184,15 @@ extension InspectedScene {
     }
     // Where the run is known, a message that was sent before the page begins only enters there.
     let sent = Set(scene.truth.ends.filter { !$0.isArrival }.map(\.message))
+    let takenAtOnce = Set(scene.truth.ends.filter(\.isArrival).map(\.message))
+      .subtracting(scene.truth.ends.filter(\.waits).map(\.message))
     for arrow in arrows {
-      if scene.truth.ends.isEmpty || sent.contains(arrow.message), isSilent(arrow.source, departure(of: arrow)) {
+      if scene.truth.ends.isEmpty || sent.contains(arrow.message),
+        isSilent(arrow.source, departure(of: arrow), on: silent)
+      {
         offenders.append(offender(item: arrow.index, "sent by a node that is down or paused"))
       }
-      if isSilent(arrow.target, arrival(of: arrow)) {
+      if isSilent(arrow.target, arrival(of: arrow), on: takenAtOnce.contains(arrow.message) ? silent : down) {
         offenders.append(offender(item: arrow.index, "received by a node that is down or paused"))
       }
     }
