@@ -40,7 +40,7 @@ extension Story {
         let own = quorums.filter { $0.at == answer.at && $0.decider == answer.node && $0.access?.since == request.at }
         let quorum = own.count == 1 ? own[0] : nil
         let write = meetings.first { quorums[$0.read] == quorum }.map { quorums[$0.write] }
-          .flatMap { $0.value == quorum?.value ? $0 : nil }
+          .flatMap { $0.value == quorum?.value && $0.at >= facts.begin ? $0 : nil }
         return Draft(
           Answers(request: request, answer: answer, quorum: quorum, write: write), at: answer.at, node: answer.node,
           Weight.operation)
