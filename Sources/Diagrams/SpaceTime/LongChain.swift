@@ -17,7 +17,7 @@ struct LongChain {
 
   /// Nil where there is none such.
   ///
-  /// - Parameter hasAllRemarks: whether those that lie off the chain belong to it too, with their own messages if these are few.
+  /// - Parameter hasAllRemarks: whether those off the chain belong to it too: those whose own messages are few, and those on faults and clients.
   init?(in story: DrawnRun, hasAllRemarks: Bool) {
     guard CausalChains.apply(to: story), !story.facts.hasRoles, story.coins == nil,
       story.arrows.count <= 2 * SpaceTimeFigure.mostArrows
@@ -73,7 +73,7 @@ extension Overview {
 }
 
 extension DrawnRun {
-  /// The time and the lanes of its ``LongChain`` with all remarks, for a story; nil where that is too thin, or would miss a cut, an outage,
+  /// The time and the lanes of its ``LongChain`` with its remarks, for a story; nil where that is too thin, or would miss a cut, an outage,
   /// a client, a liar or a broken rule.
   var alongLongChain: DrawnRun? {
     guard facts.cuts.isEmpty, facts.violations.isEmpty, facts.notes.isEmpty, facts.liars.isEmpty,
