@@ -42,7 +42,7 @@ struct Trackers {
     faults = FaultTracker(nodes: timeline.nodes.count)
     silences = SilenceTracker(nodes: timeline.nodes.count)
     tally = MessageTally(timeline)
-    if asked.contains(.spreads), has(.learn) { learned = SpreadTracker(timeline) }
+    if asked.contains(.spreads), has(.learn), dialect.learnsNews { learned = SpreadTracker(timeline) }
     if asked.contains(.spreads), has(.decide) { decisions = SpreadTracker(timeline) }
     if asked.contains(.commands), has(.commit, .request) { commits = CommitTracker(timeline, dialect) }
     if asked.contains(.lies), hasLies || has(.detect, .note) { lies = LieTracker(timeline) }

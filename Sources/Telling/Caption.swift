@@ -10,12 +10,16 @@ public struct Caption: Hashable, Sendable {
   public var subtitle = ""
   /// The subtitle for a picture that ends before the aftermath: it promises no restart.
   package var subtitleBeforeAftermath = ""
+  /// The subtitle under a headline that counts the faults: without them. Nil under any other.
+  package var subtitleWithoutFaults: String?
   /// The story in numbered remarks, by instant.
   public var callouts: [Callout] = []
   /// Two to four true sentences for readers who cannot see a picture.
   public var alt = ""
   /// The instant of the remark that tells what the headline is about; nil where no single one does.
   public var focus: Instant?
+  /// Whether the run is told fault by fault, and no message of it.
+  package var isChronicle = false
 
   /// Says nothing.
   public init() {}
@@ -29,6 +33,7 @@ public struct Caption: Hashable, Sendable {
     let remarks = story.remarks(under: lesson.sentence)
     headline = words.opened(lesson.text)
     focus = Story.focus(of: lesson.sentence, among: remarks)
+    isChronicle = story.episodes.chronicle != nil
     let names = story.facts.sharedName.map(words.told)
     func told(_ summary: Summary) -> String {
       var text = words.opened(summary.told(in: words))
@@ -40,6 +45,10 @@ public struct Caption: Hashable, Sendable {
     subtitle = told(summary)
     summary.troubles.tellsReturn = false
     subtitleBeforeAftermath = told(summary)
+    if lesson.sentence is FaultsCost || lesson.sentence is FaultsCostNothing || lesson.sentence is FaultsWeakenLeaders {
+      (summary.troubles.outages, summary.troubles.cuts, summary.troubles.isColdStart) = ([], [], false)
+      subtitleWithoutFaults = told(summary)
+    }
     callouts = remarks.map { remark in
       var callout = Callout(remark, in: words)
       callout.setsScene = story.setsScene(remark, for: lesson.sentence)

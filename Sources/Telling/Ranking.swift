@@ -7,6 +7,8 @@ public enum Lesson: String, CaseIterable, Sendable {
   case brokenRule = "broken rule"
   /// Somebody falsified messages, or is accused of it by evidence.
   case lies
+  /// A long run has a few faults and is routine between them: for how long they stop writes.
+  case costOfFaults = "cost of faults"
   /// Who led where nobody votes, and when nobody did.
   case office
   /// How the replicas of a store came to hold the same, what was lost on the way, or that they never did.
@@ -125,6 +127,8 @@ enum Weight {
 
   // Faults.
   static func outage(_ index: Int, ofLeader: Bool) -> Int { (ofLeader ? 82 : 60) - 5 * index }
+  /// Of a long run every fault is told.
+  static let chronicled = 82
   static let lessForReturn = 34
   static func cut(_ index: Int) -> Int { 76 - 6 * index }
   static func heal(_ index: Int) -> Int { cut(index) - 4 }

@@ -49,7 +49,7 @@ struct LessonTests {
   }
 
   @Test(arguments: [
-    ("quorum-store", "no stale read"), ("quorum-store-stale", "was acknowledged"),
+    ("quorum-store", "its quorum meets the write’s"), ("quorum-store-stale", "was acknowledged"),
     ("quorum-store-refuses", "two refused"),
     ("generals-four", "all honest nodes decide attack"), ("generals-signed", "all honest nodes decide retreat"),
     ("paxos-adversary", "Against an adversary"),

@@ -32,7 +32,7 @@ struct Bystanders {
     if story.isDuel, nodes.allSatisfy(story.onlyFollows), !isOne { return "none of them \(dialect.words[.stand].one)" }
     if nodes.allSatisfy(story.onlyFollows) { return "\(noun(.follower)) throughout" }
     if isOne { return "at no time \(noun(.leader))" }
-    let stands = nodes.allSatisfy { story.roles(of: $0).contains(.candidate) }
+    let stands = !story.isChronicle && nodes.allSatisfy { story.roles(of: $0).contains(.candidate) }
     return "\(stands ? "\(noun(.candidate)) at times; " : "")none of them \(dialect.words[.lead].one)"
   }
 
@@ -76,14 +76,17 @@ extension DrawnRun {
       facts.cuts.filter { Set($0.sides.joined()).isSuperset(of: order) },
       facts.cuts.filter { !Set($0.sides.joined()).isSuperset(of: order) }
     )
-    let areWalls = whole.allSatisfy { cut in order.indices.dropLast().contains { cut.parts(order, after: $0) } }
+    let enclosures = enclosures(among: order)
+    let areWalls = whole.allSatisfy { cut in
+      order.indices.dropLast().contains { cut.parts(order, after: $0) } || enclosures.contains { $0.cut == cut }
+    }
     guard areWalls, facts.membershipChanges.isEmpty, !dialect.milestones.contains(where: \.isJoined),
       facts.transaction == nil
     else {
       return order
     }
     var kept = needed.union(order.filter { roles(of: $0).contains(.leader) || hasSigns($0, hasClients: hasClients) })
-      .union(partial.flatMap { $0.sides.joined() })
+      .union(partial.flatMap { $0.sides.joined() } + enclosures.flatMap(\.nodes))
     for side in whole.flatMap(\.sides) where kept.isDisjoint(with: side) {
       kept.formUnion(side.filter(order.contains).prefix(1))
     }
@@ -127,7 +130,7 @@ extension DrawnRun {
       || facts.milestones.contains { $0.node == node && contains($0.at) && isMarked($0) }
       || facts.overwritings.contains { $0.node == node && contains($0.at) }
       || localEvents.contains { index, event in
-        event.node == node && (event.kind != .note || timeline.diskNote(ofEvent: index) != .synced)
+        event.node == node && (event.kind != .note || !isChronicle && timeline.diskNote(ofEvent: index) != .synced)
           && ((hasClients ? [.request, .response] : []) + [.commit, .decide, .detect, .note]).contains(event.kind)
       }
   }

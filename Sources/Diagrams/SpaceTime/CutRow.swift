@@ -59,7 +59,8 @@ struct CutRow {
     var ends: [Double] = []
     let all = story.cuts(on: time)
     crowds = all.crowds
-    cuts = all.singles.filter { !story.isWalled($0, among: order) }.map { cut in
+    let enclosed = story.enclosures(among: order).map(\.cut)
+    cuts = all.singles.filter { !story.isWalled($0, among: order) && !enclosed.contains($0) }.map { cut in
       let start = time.position(max(cut.stretch.from, story.from))
       let row = ends.firstIndex { $0 < start } ?? min(ends.count, Self.mostRows - 1)
       let end = time.position(min(cut.stretch.to, story.to)) + 2

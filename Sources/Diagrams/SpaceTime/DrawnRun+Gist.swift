@@ -80,7 +80,7 @@ extension DrawnRun {
   /// without the aftermath of what its headline says.
   var withoutEpilogue: DrawnRun {
     if let end = endOfSamples { return part(from: from, to: end) }
-    let faults = (facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)).map { $0.isOpen ? $0.from : $0.to }
+    let faults = facts.faults.map { $0.isOpen ? $0.from : $0.to }
     let requests = facts.requests.flatMap { $0.attempts + [$0.answered].compactMap { $0 } }.map(\.at)
     guard let told = caption.callouts.last(where: { !$0.isAftermath })?.at else { return self }
     let isOver =

@@ -43,6 +43,8 @@ struct DrawnRun {
   var allowsGist = false
   /// Whether its picture draws the ``Gist`` and counts the rest.
   var showsGist = false
+  /// Whether its picture is the texture of a ``Chronicle``: faults and leaders with words at their marks, and nothing enlarged.
+  var isChronicle = false
   /// Whether its picture draws the ``CausalChains`` and counts the rest.
   var showsChains = false
   /// In the story of a ``LongChain``, the messages of that chain: its plan draws these and chooses no others.
@@ -65,7 +67,9 @@ struct DrawnRun {
   /// The same by lane.
   let nodeEvents: [NodeID: [Event]]
   /// The states of nodes that only the run's own system knows, in its words.
-  let states: [NodeID: [(at: Instant, word: String)]]
+  var states: [NodeID: [(at: Instant, word: String)]]
+  /// Whether those are the values that replicas hold.
+  var showsHoldings = false
   /// When nodes entered a state of which no line tells, only what others say of them.
   let concluded: [NodeID: Set<Instant>]
   /// The first event of each node, when that is well inside the run: before it nothing is known of the node.
@@ -194,6 +198,11 @@ struct DrawnRun {
     let shown = Set(nodes)
     if shown.count == timeline.nodes.count { return Array(quietEventsOfWindow) }
     return quietEventsOfWindow.filter { $0.event.node == .network || shown.contains($0.event.node) }
+  }
+
+  /// Those of all nodes from the beginning of the run.
+  func localEvents(until end: Instant) -> ArraySlice<(index: Int, event: Event)> {
+    quietEvents[..<quietEvents.partitioningIndex { $0.event.time > end }]
   }
 
   private var quietEventsOfWindow: ArraySlice<(index: Int, event: Event)> {

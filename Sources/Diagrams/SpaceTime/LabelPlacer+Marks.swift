@@ -44,11 +44,19 @@ extension LabelPlacer {
   }
 
   /// Places strong words beside a mark, or up to a line above or below it where something is in the way, such as bars.
-  mutating func place(near rect: Rect, _ words: [String], color: Color, on canvas: Canvas) -> Text? {
+  ///
+  /// - Parameter leaning: −1 where they must not stand after it, 1 where not before it; 0 for anywhere.
+  mutating func place(near rect: Rect, _ words: [String], color: Color, leaning: Double = 0, on canvas: Canvas) -> Text?
+  {
+    let sides: [Point?] = leaning == 0 ? [nil] : [Point(leaning / 2, 1), Point(leaning / 2, -1)]
     for depth in [0.0, 5, -5, 9, -9, 13] {
       let reach = Rect(
         minX: rect.minX, minY: rect.minY + min(depth, 0), maxX: rect.maxX, maxY: rect.maxY + max(depth, 0))
-      if let text = place(beside: reach, words, weight: .semibold, color: color, on: canvas) { return text }
+      for side in sides {
+        if let text = place(beside: reach, words, weight: .semibold, color: color, towards: side, on: canvas) {
+          return text
+        }
+      }
     }
     return nil
   }

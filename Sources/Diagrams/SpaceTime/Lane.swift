@@ -26,6 +26,10 @@ struct Lane {
     var isConcluded = false
     /// Of a crowded one: what happened in it, from the longest form to the shortest.
     var words: [String] = []
+    /// Of a candidate: whether it gives way to others in between, none of which it hears as a leader.
+    var isOnAndOff = false
+    /// Of a leader: whether no write can commit at it, or where that is not known, whether it has no majority.
+    var isPowerless = false
   }
 
   let node: NodeID
@@ -52,6 +56,7 @@ struct Lane {
   init(_ node: NodeID, in story: DrawnRun, on time: TimeMap) {
     self.init(node, in: story)
     outages = stretches.filter(\.condition.isDown)
+    if story.isChronicle { stretches = joiningAttempts(in: story).flatMap { parted($0, in: story, on: time) } }
     joinCrowds(in: story, on: time)
   }
 

@@ -50,7 +50,10 @@ struct LeaderStrip {
   private static func answers(to strip: Strip, _ story: DrawnRun) -> [Block] {
     let facts = story.facts
     func nobody(_ gaps: [Stretch]) -> [Block] {
-      gaps.map { Block(from: $0.from, to: $0.to, words: [strip.nobody], isNone: true) }
+      gaps.map { gap in
+        let timed = story.isChronicle ? ["\(strip.nobody) for \(gap.length)"] : []
+        return Block(from: gap.from, to: gap.to, words: timed + [strip.nobody], isNone: true)
+      }
     }
     func unknown(_ gaps: [Stretch]) -> [Block] {
       gaps.map { Block(from: $0.from, to: $0.to, words: ["not known", "?"], isUnknown: true) }
@@ -185,16 +188,21 @@ struct LeaderStrip {
     guard slivers.count <= 4 else { return }
     var taken = time.start
     for block in slivers {
-      let words = "\(nameOfSliver ?? block.words[0]) for \(block.to - block.from)"
+      let words = "\(nameOfSliver ?? block.words.last(where: { !$0.isEmpty }) ?? "") for \(block.to - block.from)"
       let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
-      let left = min(time.block(block.from, block.to, below: y).center.x - width / 2, time.end - width)
-      let isTorn = time.folds.contains { $0.start - 4 < left + width && left < $0.end + 4 }
-      // Above another such block they would be read as its length.
-      let isAmbiguous = placed.contains { other, _ in
-        other.isNone && other.from != block.from && time.position(other.from) < left + width
-          && left < time.position(other.to)
+      func isFree(_ left: Double) -> Bool {
+        let isTorn = time.folds.contains { $0.start - 4 < left + width && left < $0.end + 4 }
+        // Above another such block they would be read as its length.
+        let isAmbiguous = placed.contains { other, _ in
+          other.isNone && other.from != block.from && time.position(other.from) < left + width
+            && left < time.position(other.to)
+        }
+        return left >= taken && !isTorn && !isAmbiguous
       }
-      guard left >= taken, !isTorn, !isAmbiguous else { continue }
+      // In a chronicle they may move aside, as long as they stand above their block.
+      let shares = story.isChronicle ? [0.5, 0.35, 0.65, 0.2, 0.8, 0.05, 0.95] : [0.5]
+      let middle = time.block(block.from, block.to, below: y).center.x
+      guard let left = shares.map({ min(middle - $0 * width, time.end - width) }).first(where: isFree) else { continue }
       canvas.text(
         words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: Point(left, y - 4),
         Tag(.stripText))
@@ -221,7 +229,7 @@ struct LeaderStrip {
       crowd.stretch.from < $0 && $0 < crowd.stretch.to
     }
     let (count, nobody) = (Wording.count(changes, "change", digits: true), story.dialect.strip?.nobody ?? "")
-    let share = crowd.share { $0.isNone && $0.words.first == nobody }
+    let share = crowd.share { $0.isNone && $0.words.last == nobody }
     return (share.map { ["\(count); \(nobody) \($0) of the time"] } ?? []) + [count]
   }
 

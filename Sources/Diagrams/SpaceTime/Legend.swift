@@ -43,7 +43,7 @@ enum Legend {
       let meaning =
         panels.contains { $0.style.terms == .own }
         ? "\(era) that it \(dialect.words[.stand].one), or is told of"
-        : "\(isOfStates ? "state" : era) from here on"
+        : "\(panels[0].story.showsHoldings ? "its copy" : isOfStates ? "state" : era) from here on"
           + (!isOfAll ? ", where a role changes" : isOfSomeAbove ? "; above, where a role changes" : "")
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
@@ -56,7 +56,9 @@ enum Legend {
     }
     // Only a story has room to say again what stands in the plot.
     let said =
-      panels.allSatisfy { $0.axes.orientation == .right && $0.story.sparesCrowds && !$0.style.hasBars }
+      panels.allSatisfy {
+        $0.axes.orientation == .right && $0.story.sparesCrowds && (!$0.style.hasBars || $0.story.isChronicle)
+      }
       ? SaidInPlace(panels, on: canvas) : nil
     if hasRoles, occurs(.up(.follower)), said?.namesRibbons != true {
       entries.append(lineEntry(word(.follower), theme))
@@ -79,12 +81,23 @@ enum Legend {
     if occurs(.up(.preCandidate)), !written.contains(word(.preCandidate)) {
       entries.append(ribbonEntry(word(.preCandidate), solid: false, theme, gap: 9, angle: -45))
     }
-    if occurs(.up(.candidate)), !written.contains(word(.candidate)) {
-      entries.append(ribbonEntry(word(.candidate), solid: false, theme))
+    let isOnAndOff = lanes.contains { $0.stretches.contains(where: \.isOnAndOff) }
+    let standing = word(.candidate) + (isOnAndOff ? ", on and off" : "")
+    if occurs(.up(.candidate)), !written.contains(standing) {
+      entries.append(ribbonEntry(standing, solid: false, theme))
     }
     let leads = lanes.flatMap(\.stretches).filter { $0.condition == .up(.leader) }
-    if leads.contains(where: { !$0.isConcluded }), !written.contains(word(.leader)) {
+    if leads.contains(where: { !$0.isConcluded }), !written.contains(word(.leader)),
+      !(panels[0].story.isChronicle && written.contains { $0.contains(dialect.words[.lead].one) })
+    {
       entries.append(ribbonEntry(word(.leader), solid: true, theme))
+    }
+    let powerless = panels.first?.story.wordsOfPowerless ?? ""
+    if leads.contains(where: \.isPowerless), !written.contains(powerless) {
+      entries.append(
+        Page.LegendEntry(words: "\(word(.leader)): \(powerless)", swatchWidth: 14) { canvas, point in
+          canvas.fillPowerless(Rect(center: point + Point(7, 0), width: 14, height: 15), Tag(.legend, style: powerless))
+        })
     }
     if leads.contains(where: \.isConcluded) { entries.append(concludedEntry("\(word(.leader)), others say", theme)) }
     if occurs(.unknown) { entries.append(lineEntry("not known", theme, width: 1, dash: [1, 5])) }

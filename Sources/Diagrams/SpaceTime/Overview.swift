@@ -21,7 +21,8 @@ struct Overview {
 
   init(_ story: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
     (self.story, self.options) = (story, options)
-    order = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+    let arranged = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+    order = story.isChronicle && options.nodes.isEmpty ? LaneOrder.enclosing(story.facts.cuts, arranged) : arranged
     // How the run began, the lanes say themselves.
     let told = SpaceTimeFigure.callouts(story, options).filter { !$0.setsScene }
     callouts = story.showsGist ? Self.weightiest(of: told, in: story).inOrderOfCrosses(in: story) : told
@@ -47,7 +48,7 @@ struct Overview {
   /// The five that matter most, and all that the author wrote. What the strip shows is not said again, nor are the start and the prelude told.
   /// Where a remark counts the faults that others have not told, all stay.
   private static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
-    guard story.facts.outages.count <= 4, story.facts.notes.isEmpty else { return callouts }
+    guard story.facts.outages.count <= 4, story.facts.notes.isEmpty, !story.isChronicle else { return callouts }
     let prelude = story.endOfPrelude
     let ranked = callouts.indices.filter { index in
       !callouts[index].tellsVacancy && (callouts[index].at > story.from || story.firstFault == story.from)
@@ -308,7 +309,9 @@ struct Overview {
     let way =
       reading + (time.folds.isEmpty ? "Time runs right." : "Time runs right, and is torn where nothing changes.")
     let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
-    let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas)
+    // The lengths of short standstills stand above the strip, and would seem to belong to the subtitle.
+    let air = story.isChronicle && !(subtitle.isEmpty && options.headline == "") ? 8.0 : 0
+    let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas) + air
     return (top, drawRows(from: top, on: &canvas))
   }
 

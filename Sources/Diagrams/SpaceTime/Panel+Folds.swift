@@ -223,7 +223,8 @@ extension Panel {
   }
 
   private var tickStep: TickStep {
-    let steps = (axes.orientation == .down ? [38] : [66, 46]).map(step(apart:))
+    let steps = (axes.orientation == .down ? [38] : story.isChronicle && !axes.time.folds.isEmpty ? [40] : [66, 46])
+      .map(step(apart:))
     // Two numbers hardly make a scale.
     return steps.first { step in axes.time.windows.reduce(0) { $0 + step.ticks(from: $1.from, to: $1.to).count } > 2 }
       ?? steps[0]

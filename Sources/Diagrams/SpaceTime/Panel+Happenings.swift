@@ -19,6 +19,8 @@ extension Panel {
     var standsAbove = false
     /// Where they would else name something else: the direction in which they have to stand.
     var side: Point?
+    /// −1 where its words would be untrue after it, 1 before it.
+    var leaning = 0.0
   }
 
   /// Whether a leader's ribbon says "leads t2" itself: between bars, and where links fail again and again, words find no steady place.
@@ -26,6 +28,8 @@ extension Panel {
 
   /// What stands in a ribbon of that length.
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
+    if stretch.isPowerless { return story.wordsOfPowerless }
+    if stretch.isOnAndOff { return "\(story.dialect.ribbon(role)), on and off" }
     let telling =
       role == .candidate ? words(ofCandidate: stretch, of: node) : words(ofProposer: stretch, of: node, role)
     let fitting = telling.first {
@@ -36,9 +40,19 @@ extension Panel {
       let lead = story.facts.leaderships.first(where: { $0.node == node && $0.stretch.holds(at: stretch.from) })
     else { return story.dialect.ribbon(role) }
     let term = story.dialect.short(lead.term)
-    let (name, deed) = (story.timeline.name(node), "\(story.dialect.words[.lead].one) \(term)")
-    let words = (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.subject(name)) \(deed)"] : []) + [deed]
+    let (name, deed) = (story.timeline.name(node), deed(of: lead))
+    let words =
+      (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.subject(name)) \(deed)"] : [])
+      + (deed.hasPrefix("is ") ? [] : [deed])
+      + (story.isChronicle ? ["\(story.dialect.ribbon(role)) \(term)"] : [])
     return words.first { canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room } ?? term
+  }
+
+  /// "leads t2", "is primary of v2".
+  private func deed(of lead: Leadership) -> String {
+    let verb = story.dialect.words[.lead].one
+    guard lead.term.isKnown else { return verb }
+    return "\(verb)\(verb.hasPrefix("is ") ? " of" : "") \(story.dialect.short(lead.term))"
   }
 
   /// In a duel "proposing x", and the value alone for a ballot that is soon outbid.
@@ -103,13 +117,39 @@ extension Panel {
   /// Where nodes go down, stand still and begin to lead, in order of time; only the first ones of many.
   func happenings(_ theme: Theme) -> [Happening] {
     let all = axes.lanes.compactMap { lanes[$0] }.flatMap { lane in
-      lane.stretches.filter { $0.from > story.from && !axes.time.isFolded($0.from) }.compactMap { stretch in
-        happening(stretch, on: lane, theme)
-      }
+      let brief = briefOutages(on: lane)
+      return brief.map { happening(ofBrief: $0, on: lane, theme) }
+        + lane.stretches.filter { stretch in
+          stretch.from > story.from && !axes.time.isFolded(stretch.from)
+            && !brief.contains { $0 == stretch || $0.to == stretch.from && stretch.condition != .crashed }
+        }.compactMap { happening($0, on: lane, theme) }
     }
-    return overwriting(theme) + absences(theme)
+    return overwriting(theme) + absences(theme) + wordsOfEnclosures(theme)
       + leaseStart(theme) + reasons(theme) + strays(theme) + limits(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
+  }
+
+  /// "A crashes", then "crashes"; "node 3 crashes", since "3 crashes" would be a count.
+  private static func words(_ deed: String, of name: String) -> [String] {
+    let subject = name.allSatisfy(\.isNumber) ? "node \(name)" : Wording.subject(name)
+    return (name.count <= 8 ? ["\(subject) \(deed)"] : []) + [deed]
+  }
+
+  /// In a chronicle: those whose two ends are too close for words each.
+  private func briefOutages(on lane: Lane) -> [Lane.Stretch] {
+    lane.stretches.filter { stretch in
+      story.isChronicle && (stretch.condition == .crashed || stretch.condition == .paused) && stretch.to < story.to
+        && axes.time.position(stretch.to) - axes.time.position(stretch.from) < 72
+    }
+  }
+
+  /// "A crashes", at its cross and not at the ring beside that.
+  private func happening(ofBrief outage: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening {
+    let (name, across) = (story.timeline.name(lane.node), axes.across(lane.node))
+    let (deed, color) = outage.condition == .paused ? ("pauses", theme.ink) : ("crashes", theme.fail)
+    let rect = Rect(center: axes.point(along: axes.time.position(outage.from), across: across), width: 18, height: 18)
+    let words = Self.words(deed, of: name)
+    return Happening(at: outage.from, node: name, rect: rect, words: words, color: color, leaning: -1)
   }
 
   /// "lease: 100 ms" where the band of a story's lease begins.
@@ -261,6 +301,17 @@ extension Panel {
     return request == text ? [] : ["\(request.tamed(to: 16)): \(text)"]
   }
 
+  /// Whether the ribbon of a leader is too short to name it, where ribbons do that. Of leads that come and go in a few pixels of a
+  /// chronicle, the words would be all that is seen.
+  private func needsWordsBeside(_ lead: Lane.Stretch, on lane: Lane) -> Bool {
+    let extent = axes.time.position(lead.from)...axes.time.position(lead.to)
+    let length = extent.upperBound - extent.lowerBound
+    guard story.isChronicle else { return length <= 70 && !story.hasFlappingLinks }
+    let room = Intervals.longestGap(in: extent, without: taken(on: lane)).map { $0.upperBound - $0.lowerBound } ?? 0
+    let isDisrupted = story.facts.cuts.contains { $0.oneWay && $0.stretch.holds(at: lead.to) }
+    return length >= 12 && room < 26 && !isDisrupted
+  }
+
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
     // What is only inferred has no instant for words to stand at.
     guard stretch.provenance == .logged, !stretch.isConcluded else { return nil }
@@ -274,15 +325,14 @@ extension Panel {
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
     case .up(.leader) where style.isOverview:
-      let isLong = axes.time.position(stretch.to) - axes.time.position(stretch.from) > 70
-      if namesTermsInRibbons, isLong || story.hasFlappingLinks { return nil }
+      if namesTermsInRibbons, !needsWordsBeside(stretch, on: lane) { return nil }
       // One that goes on after a pause has led before.
       let leads = story.facts.leaderships
       let lead = leads[leads.partitioningIndex { $0.stretch.from >= stretch.from }...]
         .prefix { $0.stretch.from == stretch.from }.first { $0.node == lane.node }
-      guard let lead, story.dialect.capabilities.hasVotes, !story.dialect.capabilities.has(.decree) else { return nil }
-      let term = lead.term.isKnown ? " " + story.dialect.short(lead.term) : ""
-      deed = (story.dialect.words[.lead].one + term, theme.append)
+      guard let lead, story.dialect.capabilities.hasVotes || story.isChronicle, !story.dialect.capabilities.has(.decree)
+      else { return nil }
+      deed = (self.deed(of: lead), theme.append)
     case .up(.follower)
     where style.abdication.map { $0.lead.node == lane.node && $0.lead.stretch.to == stretch.from } ?? false:
       deed = ("steps down", theme.ink)
@@ -294,10 +344,10 @@ extension Panel {
     case .up where (style.terms == .none || saysReturns) && lane.restarts.contains(stretch.from):
       deed = ("is back", theme.ink)
     case .up
-    where story.showsKeyMessages && story.facts.outages.count <= 2
+    where (story.isChronicle || story.showsKeyMessages && story.facts.outages.count <= 2)
       && lane.stretches.contains { $0.condition == .paused && $0.to == stretch.from }:
       deed = ("wakes", theme.ink)
-    case .up(.candidate) where style.terms == .none && style.isOverview && story.severance == nil:
+    case .up(.candidate) where style.terms == .none && style.isOverview && story.severance == nil && !story.isChronicle:
       // Who wins is named as the leader; of those who lose beside it, one whose ribbon is seen, and too short for its word.
       let election = story.facts.elections.first {
         $0.candidacies.contains { $0.node == lane.node && $0.start == stretch.from }
@@ -314,7 +364,12 @@ extension Panel {
     let name = story.timeline.name(lane.node)
     let (along, across) = (axes.time.position(stretch.from), axes.across(lane.node))
     let rect = axes.rect(along: along - 9, along + 9, across: across - style.ribbon - 2, across + style.ribbon + 2)
-    let words = (name.count <= 8 ? ["\(Wording.subject(name)) \(deed.words)"] : []) + [deed.words]
-    return Happening(at: stretch.from, node: name, rect: rect, words: words, color: deed.color)
+    let words = Self.words(deed.words, of: name)
+    let endsOutage = lane.stretches.contains {
+      $0.to == stretch.from && ($0.condition.isDown || $0.condition == .paused)
+    }
+    return Happening(
+      at: stretch.from, node: name, rect: rect, words: words, color: deed.color,
+      leaning: story.isChronicle && (endsOutage || stretch.condition == .up(.leader)) ? 1 : 0)
   }
 }

@@ -56,7 +56,7 @@ extension Panel {
       let above = happening.standsAbove ? placer.place(above: rect, words, color: color, on: canvas) : nil
       let text =
         happening.side == nil
-        ? above ?? placer.place(near: rect, words, color: color, on: canvas)
+        ? above ?? placer.place(near: rect, words, color: color, leaning: happening.leaning, on: canvas)
         : placer.place(beside: rect, words, weight: .semibold, color: color, towards: happening.side, on: canvas)
       if let text {
         canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: happening.node, style: "happening"), in: .text)
@@ -144,6 +144,15 @@ extension Panel {
     var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, isLeading: isLeading, on: canvas)
     if text == nil, story.showsGist, axes.orientation == .right || mark.kind == .commit {
       text = placer.place(near: mark.rect, words, color: color, on: canvas)
+    }
+    // A broad pill pushes the arrow of a client towards the axis: its words stand beyond the pill, or the first of them alone.
+    if text == nil, mark.kind == .request, story.showsHoldings, axes.orientation == .down,
+      let pill = pills.lazy.compactMap(\.rect).first(where: { $0.inset(by: -9).contains(mark.point) })
+    {
+      let verb = [String(words[0].prefix { $0 != " " })]
+      text =
+        placer.place(near: pill, words, color: color, on: canvas)
+        ?? placer.place(near: mark.rect, words + verb, color: color, on: canvas)
     }
     var lines = [text].compactMap(\.self)
     // Between close lanes, what a remark or a client is about may still have room on two lines.

@@ -59,6 +59,8 @@ extension Panel {
       let style = Tag(.ribbon, node: name, style: "leader")
       if stretch.isConcluded {
         canvas.fillConcluded(rect, style)
+      } else if stretch.isPowerless {
+        canvas.fillPowerless(rect, style)
       } else {
         canvas.fill(area, theme.append, style, in: .lane)
       }
@@ -68,6 +70,8 @@ extension Panel {
     // In an overview, so short a ribbon would be a speck: the lane takes its colour.
     if story.sparesSlivers, style.isOverview, isHidden(stretch, of: lane.node) {
       let line = Path.line(axes.point(along: from, across: across), axes.point(along: to, across: across))
+      // In a chronicle even that would be dust.
+      if story.isChronicle { return canvas.stroke(line, theme.rule, width: 1.6, Tag(.lane, node: name), in: .lane) }
       return canvas.stroke(line, theme.ask, width: 3, Tag(.lane, node: name, style: role), in: .lane)
     }
     canvas.fill(area, theme.askFill, Tag(.ribbon, node: name, style: role), in: .lane)
@@ -181,6 +185,12 @@ extension Panel {
         axes.orientation == .down ? (mark.rect.minY, mark.rect.maxY) : (mark.rect.minX, mark.rect.maxX)
       blocked.append((near - 3)...(far + (mark.kind == .equivocation ? Self.largestBracket - 4 : 3)))
     }
+    // The dot at which a request of a chronicle sets out.
+    for arrow in story.isChronicle ? arrows.map(\.arrow) : []
+    where arrow.source == lane.node && arrow.messageClass == .ask {
+      let along = axes.time.position(arrow.start)
+      blocked.append((along - 5)...(along + 1))
+    }
     for cross in arrows.compactMap(\.cross) where abs(axes.across(cross.at) - axes.across(lane.node)) < 7 + cross.radius
     {
       let along = axes.along(cross.at)
@@ -250,13 +260,19 @@ extension Panel {
     let position = axes.orientation == .down ? Point(centre.x + 4, centre.y) : Point(centre.x, centre.y + 4)
     canvas.text(
       word, size: Metrics.roleSize, weight: .semibold,
-      color: isLeader && !stretch.isConcluded ? theme.onSolid : theme.ink,
+      color: isLeader && !stretch.isConcluded && !stretch.isPowerless ? theme.onSolid : theme.ink,
       at: position, anchor: .middle, angle: axes.orientation == .down ? -90 : 0,
       Tag(.roleWord, node: name, style: role.word))
   }
 }
 
 extension Canvas {
+  /// The ribbon of a leader at which no write can commit: hollow.
+  mutating func fillPowerless(_ rect: Rect, _ tag: Tag) {
+    fill(.rect(rect), theme.paper, Tag(.knockout, node: tag.node), in: .lane)
+    stroke(.rect(rect), theme.append, width: 1.2, tag, in: .lane)
+  }
+
   /// The ribbon of a leader that only others call one.
   mutating func fillConcluded(_ rect: Rect, _ tag: Tag) {
     fill(.rect(rect), theme.appendFill, tag, in: .lane)

@@ -131,10 +131,11 @@ extension Panel {
     let message = layout.arrow.message
     let kind = layout.arrow.messageClass.word
     let hint = hint(for: layout.arrow)
+    // The lines of a chronicle run through boxes, which a broad halo would cut to pieces.
+    let halo = pen.width + (story.isChronicle ? 1.8 : 4.4)
     for bridge in style.hasBars ? layout.pieces : layout.bridges {
       canvas.stroke(
-        .line(bridge.start, bridge.end), style.paper, width: pen.width + 4.4, Tag(.halo, message: message), in: .message
-      )
+        .line(bridge.start, bridge.end), style.paper, width: halo, Tag(.halo, message: message), in: .message)
     }
     for (index, piece) in layout.pieces.enumerated() {
       // The line stops inside the head, so that its blunt end does not stick out of the tip.

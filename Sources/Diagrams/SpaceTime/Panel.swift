@@ -146,6 +146,7 @@ struct Panel {
     // Their ticks lie on the ribbons.
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     drawWalls(on: &canvas)
+    drawEnclosures(on: &canvas)
     drawWaits(on: &canvas)
     drawTimeBehindCut(on: &canvas)
     for cause in causesOfViolations + lies { drawCause(cause, on: &canvas) }

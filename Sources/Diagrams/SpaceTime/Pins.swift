@@ -128,6 +128,7 @@ private struct Pins {
       let place = axes.point(along: axes.time.position(disc.at), across: axes.middle(after: wall.lane))
       return Target(point: place, clearance: Metrics.rightWall / 2 + Metrics.wallEnd)
     }
+    if let box = panel.enclosure(from: disc.at) { return Target(point: Point(box.minX, box.minY + 8), clearance: 8) }
     let signed = panel.marks.first { $0.at == disc.at }?.node ?? panel.story.victor(at: disc.at)
     guard let node = disc.node ?? signed, let lane = panel.lanes[node], !panel.story.isCutOrHeal(at: disc.at) else {
       return nil

@@ -88,8 +88,15 @@ struct Rounds {
           isCutShort: last.shape.contains { $0.fate == .onItsWay }))
     }
 
+    // No fold can tear a line that is on its way for long: the rounds beside it would be missing from time that is to scale.
+    let slow = story.arrows.filter { $0.landing - $0.start > story.typicalLatency * 4 }
+    var (passed, lastLanding) = (0, story.from)
     for round in rounds {
-      if let last = chain.last, continues(chain, with: round),
+      while passed < slow.count, slow[passed].start < round.start {
+        lastLanding = max(lastLanding, slow[passed].landing)
+        passed += 1
+      }
+      if let last = chain.last, lastLanding <= round.start, continues(chain, with: round),
         busy[busy.partitioningIndex { $0 > last.end }...].first ?? .never > round.end
       {
         chain.append(round)

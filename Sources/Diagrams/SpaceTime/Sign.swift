@@ -43,7 +43,7 @@ struct Signs {
     let (repeats, echoes) = (story.repeatsOfDissent, hasClients ? story.echoedAnswers : [])
     func isNeedless(_ sign: Sign) -> Bool {
       sign.kind == .violation && repeats.contains(sign.step)
-        || sign.kind == .decision && story.equivocates(in: sign.step)
+        || sign.kind == .decision && (story.equivocates(in: sign.step) || story.sparesCrowds && story.isLiar(sign.node))
         || sign.kind == .response(succeeded: true) && echoes.contains(sign.source)
     }
     needless = all.filter(isNeedless)
@@ -182,7 +182,8 @@ extension DrawnRun {
     return Set(localEvents.filter { $1.kind == .response && !echoes.contains($0) }.map(\.event.step))
   }
 
-  func isMarked(_ milestone: Milestone) -> Bool { dialect.milestones[milestone.rank].isMarked }
+  /// A chronicle tells of no step.
+  func isMarked(_ milestone: Milestone) -> Bool { dialect.milestones[milestone.rank].isMarked && !isChronicle }
 
   /// Whether it is a sign that each message leaves, of a disk or a clock, and its message is not among the key messages that are drawn.
   /// Or, in a gist of many lanes, a suspicion beside those of which remarks tell.

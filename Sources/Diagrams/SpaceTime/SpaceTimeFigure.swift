@@ -28,6 +28,7 @@ enum SpaceTimeFigure {
     guard story.nodes.count <= mostLanes else { throw .tooManyLanes(story.nodes.count, limit: mostLanes) }
     guard options.width >= 320 else { throw .tooNarrow(width: options.width, minimum: 320) }
     if let kind = options.stamps { story.stamps = ClockStamps(kind, of: story) }
+    story = story.withHoldings
     let maySpare = options.gist && options.stamps == nil && options.isOfWhole(facts)
     if maySpare, !facts.isImported, !facts.header.isOrder {
       if options.nodes.isEmpty { story = story.withoutIdleNodes }
@@ -42,8 +43,11 @@ enum SpaceTimeFigure {
       story.allowsGist
       && (story.nodes.count > 3 || story.isStormy || Passage.holdUp(in: story) != nil
         || story.caption.focus != nil && Abdication(in: story) != nil)
+    story.isChronicle = maySpare && story.caption.isChronicle && options.orientation != .down
+    if story.isChronicle { story.showsGist = true }
     if story.showsGist { story = story.withFirstCommits() }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
+    if story.isChronicle { return TextureForm(.chronicle(of: story, options, canvas), in: story).scene(canvas) }
     // The author's remarks stand above a plot whose time runs right.
     if options.orientation != .right, options.orientation == .down || options.annotations.isEmpty,
       let scene = StoryForm.scene(story, options, canvas, isForced: options.orientation == .down)
@@ -104,9 +108,9 @@ enum SpaceTimeFigure {
     let isOrder = story.timeline.header.isOrder
     let way = isOrder ? direction.replacing("Time runs", with: "Order, not time, runs") : direction
     let endsEarly = story.showsGist && story.facts.outages.contains { !$0.stretch.isOpen && story.to < $0.stretch.to }
-    var sentences = [endsEarly ? story.caption.subtitleBeforeAftermath : story.caption.subtitle, way].filter {
-      !$0.isEmpty
-    }
+    let brief = story.isChronicle && options.headline == nil ? story.caption.subtitleWithoutFaults : nil
+    let summary = brief ?? (endsEarly ? story.caption.subtitleBeforeAftermath : story.caption.subtitle)
+    var sentences = [summary, way].filter { !$0.isEmpty }
     if let clock = story.facts.clock {
       sentences.append("\(clock.date(story.from)), times in \(clock.zone).")
     } else if let origin = story.timeline.header.origin {
@@ -213,7 +217,7 @@ extension DrawnRun {
 
   /// Whether a node falls or comes back, or a cut begins or ends.
   func isFault(at instant: Instant) -> Bool {
-    (facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)).contains { $0.from == instant || $0.to == instant }
+    facts.faults.contains { $0.from == instant || $0.to == instant }
   }
 
   /// What nodes know of the time at their milestones, as far as it lies in the picture; such a bar is no more torn than an arrow is.
@@ -238,6 +242,7 @@ extension DrawnRun {
     case .request, .response, .commit, .decide, .detect: true
     case .note:
       timeline.diskNote(ofEvent: number).map { $0 != .synced } ?? (timeline.evidence(ofEvent: number).count > 1)
+    case .learn: showsHoldings
     case .clock: caption.callouts.contains { $0.at == event.time }
     default: false
     }

@@ -32,7 +32,7 @@ struct TextureForm {
   init(_ plain: Overview, in whole: DrawnRun) {
     let story = plain.story
     let isFlapping = story.hasFlappingLinks
-    let mayEnlarge = plain.options.enlargements && plain.order.count <= Self.mostEnlargedLanes
+    let mayEnlarge = plain.options.enlargements && plain.order.count <= Self.mostEnlargedLanes && !story.isChronicle
     // The gist of a long run is when nodes fell and who was elected, unless its headline is about one moment, or its elections are
     // too many to be told in words.
     let isOfTimers = story.showsGist && story.caption.focus != nil && Abdication(in: story) != nil
@@ -66,7 +66,7 @@ struct TextureForm {
       ?? Array(windows.compactMap(overview.enlargement).prefix(1))
     // Of elections that were won at once, an enlargement says enough.
     let votes = VoteMatrix(of: overview, enlarged: zooms.map(\.shown)).flatMap {
-      zooms.isEmpty || $0.isContested ? $0 : nil
+      (zooms.isEmpty || $0.isContested) && !(story.isChronicle && plain.options.enlargements) ? $0 : nil
     }
     self.overview = story.showsGist && votes == nil ? overview.telling(of: zooms.flatMap(\.arrows)) : overview
     (self.zooms, self.votes) = (zooms.map { $0.sparing(votes) }, votes)
@@ -74,6 +74,7 @@ struct TextureForm {
 
   /// Requests of kinds that make up less than 5 % of the traffic; none when they are too many to be told apart.
   private static func rare(in overview: Overview) -> [Arrow] {
+    if overview.story.isChronicle { return overview.changesOfLeader }
     guard overview.story.countsByClass[Int(MessageClass.ask.rawValue)] > 0 else { return [] }
     let asks = overview.arrows.filter { $0.messageClass == .ask }
     if overview.story.showsGist { return requestsOfElections(among: asks, overview.story, overview.time) }
@@ -108,9 +109,10 @@ struct TextureForm {
   /// - Parameter hasRow: whether there is room above the lanes for discs that find no place at their events.
   private func scene(_ canvas: Canvas, hasRow: Bool) -> (scene: Scene, needsRow: Bool) {
     var canvas = canvas
-    let (top, y) = overview.drawHead(
-      reading: rare.isEmpty ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. ",
-      on: &canvas)
+    let reading =
+      rare.isEmpty || story.isChronicle
+      ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. "
+    let (top, y) = overview.drawHead(reading: reading, on: &canvas)
     let discs = Discs(overview.remarks, enlarged: zooms)
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     style.leftToEnlargement = zooms.first.flatMap {
@@ -119,11 +121,15 @@ struct TextureForm {
     if style.hasClients { style.skyline = skyline }
     // Where all lanes have bars of about one height, they stand evenly.
     let tallest = bars.reaches.map(\.before).max() ?? 0
+    let named = story.enclosures(among: frame.order).compactMap { $0.placeOfWords(among: frame.order) }
+    func roomOfEnclosure(at node: NodeID, isBelow: Bool) -> Double {
+      named.contains { $0 == (node, isBelow) } ? Enclosure.roomForWords + (isBelow ? 8 : 0) : 0
+    }
     let reaches = zip(frame.order, bars.reaches).map { node, reach in
       (
         before: (!story.showsGist && 2 * reach.before > tallest ? tallest : reach.before)
-          + (style.skyline[node] == nil ? 0 : Self.roomForClients),
-        behind: reach.behind + wordRoom(node)
+          + (style.skyline[node] == nil ? 0 : Self.roomForClients) + roomOfEnclosure(at: node, isBelow: false),
+        behind: reach.behind + wordRoom(node) + roomOfEnclosure(at: node, isBelow: true)
       )
     }
     let isBare = discs.above.isEmpty || !hasRow
@@ -133,7 +139,9 @@ struct TextureForm {
       (axes.positions.last ?? y) + max(frame.roomBelow(for: discs.above), (reaches.last?.behind ?? 0) + 6)
       + (frame.bystanders == nil ? 0 : Bystanders.height)
     drawShades(from: y + 2, to: bottom, on: &canvas)
-    if story.showsGist { style.terms = story.facts.elections.count <= Self.mostElections ? .none : .ofCandidates }
+    if story.showsGist {
+      style.terms = story.isChronicle || story.facts.elections.count <= Self.mostElections ? .none : .ofCandidates
+    }
     let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom - 2)
     let panel = Panel(frame.story, axes: axes, style: style, arrows: rare, area: area, canvas: canvas)
     var boxes = bars.draw(on: panel, &canvas)
@@ -173,7 +181,8 @@ struct TextureForm {
   /// A dot where requests set out, since their candidate's ribbon is too short to be seen.
   private func drawOrigins(_ axes: Axes, on canvas: inout Canvas) {
     var origins: Set<Point> = []
-    for place in rare.map({ axes.point($0.start, $0.source) }) where origins.insert(place).inserted {
+    for place in rare.filter({ $0.messageClass == .ask }).map({ axes.point($0.start, $0.source) })
+    where origins.insert(place).inserted {
       canvas.fill(.circle(place, radius: 5.2), canvas.theme.paper, Tag(.halo), in: .mark)
       canvas.fill(.circle(place, radius: 4.2), canvas.theme.ask, Tag(.mark, style: "origin"), in: .mark)
     }

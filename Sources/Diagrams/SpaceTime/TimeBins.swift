@@ -19,6 +19,10 @@ struct TimeBins {
       let longer = TickStep.fitting(scale: time.scale, spacing: Double(bin) * time.scale * 1.5).microseconds
       if Double(longer) * time.scale <= 12, longer.isMultiple(of: period) { bin = longer }
     }
+    // Of a single round in each, one that comes a little late would leave a hole, as if it were lost.
+    if story.isChronicle, let period = rhythm?.microseconds, bin < 2 * period, Double(2 * period) * time.scale <= 14 {
+      bin = 2 * period
+    }
     (length, self.time, window) = (Elapsed(microseconds: bin), time, story.window)
     numbers = time.windows.map { window in
       let first = ((window.from - story.from).microseconds + bin - 1) / bin

@@ -8,6 +8,8 @@ extension TimeMap {
   private static let mostTears = 5
   /// What is drawn of the routine on either side of a tear, at least, in pixels.
   private static let leastContext = 26.0
+  /// Enough for "cut" in a wall, and to part "A crashes" from "A is back"; in pixels.
+  private static let roomOfFault = 52.0
 
   /// A map of `length` pixels in which the incidents of a run are to scale and long stretches of routine are torn out; nil where the
   /// incidents have a good part of the axis anyway.
@@ -24,7 +26,7 @@ extension TimeMap {
     }
     func room(_ count: Int) -> Double { length - Double(count) * (Metrics.rightFold + 2 * Self.leastContext) }
     // Many tears are worth it only where they gain much.
-    let count = (0...min(pauses.count, Self.mostTears)).last { count in
+    let worthwhile = (0...min(pauses.count, Self.mostTears)).last { count in
       guard count > 0, room(count) >= length / 4 else { return false }
       let shortest = (pauses[count - 1].to - pauses[count - 1].from).microseconds
       // After the last event nothing is lost by a tear.
@@ -45,16 +47,35 @@ extension TimeMap {
       if count <= 2, shortest * 5 >= total, isDoubled, story.hasCrowdedRemarks(onAxisOf: length) { return true }
       return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
     }
-    guard let count else { return nil }
+    func scale(_ count: Int) -> Double { room(count) / Double(rest(without: count)) }
+    let count = story.isChronicle ? Self.tears(in: story, of: pauses.count, scale: scale) : worthwhile
+    guard let count, count > 0 else { return nil }
     let share = max(Self.leastContext / room(count), 1 / Double(6 + 2 * count))
     // On a narrow page it must not use up what is to be torn out.
     let most = (pauses[count - 1].to - pauses[count - 1].from).microseconds / 3
     let shown = min(rest(without: count), total * 3 / 5)
     let context = Elapsed(microseconds: max(min(Int64(Double(shown) * share), most), 1))
-    let hidden = pauses.prefix(count).map { (from: $0.from + context, to: $0.to - context) }.sorted {
-      $0.from < $1.from
-    }
+    // A chronicle ends in its last tear: beyond it there would be a sliver of routine.
+    let hidden = pauses.prefix(count).map { pause in
+      (from: pause.from + context, to: story.isChronicle && pause.to == story.to ? pause.to : pause.to - context)
+    }.sorted { $0.from < $1.from }
     self.init(story, without: hidden, start: start, length: length)
+  }
+
+  /// For a chronicle: none where its usual fault and its shortest cut have room for their words, and no one tear gains half; else
+  /// all that gain a sixth each.
+  ///
+  /// - Parameter scale: pixels for a microsecond, by the number of tears.
+  private static func tears(in story: DrawnRun, of pauses: Int, scale: (Int) -> Double) -> Int? {
+    let lengths = story.facts.faults.map(\.length).sorted()
+    let shortest = story.facts.cuts.map(\.stretch.length).reduce(lengths[(lengths.count - 1) / 2], min)
+    guard Double(shortest.microseconds) * scale(0) < roomOfFault || scale(min(pauses, 1)) > 1.5 * scale(0) else {
+      return nil
+    }
+    // More than twice the room for words is of no use.
+    let enough = 2 * roomOfFault / Double(max(shortest.microseconds, 1))
+    func worth(_ count: Int) -> Double { (0..<count).reduce(min(scale(count), enough)) { worth, _ in worth * 6 / 7 } }
+    return (0...min(pauses, mostTears - 1)).max { worth($0) < worth($1) }
   }
 
   private init(_ story: DrawnRun, without hidden: [(from: Instant, to: Instant)], start: Double, length: Double) {
@@ -102,8 +123,12 @@ extension DrawnRun {
       (from: arrows[$0].start, to: arrows[$0].end)
     }
     // How long a fault lasts, and how long nobody can write, is what a reader has come to see.
-    let troubles = facts.unwritable + facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)
-    flights += troubles.filter { $0.length.microseconds < (to - from).microseconds / 4 }.map { ($0.from, $0.to) }
+    let troubles = facts.unwritable + facts.faults
+    // A chronicle may begin late.
+    let span = to - (isChronicle ? facts.begin : from)
+    flights += troubles.filter { $0.length.microseconds < span.microseconds / (isChronicle ? 2 : 4) }.map {
+      ($0.from, $0.to)
+    }
     flights += doubts
     anchors += flights.flatMap { [$0.from, $0.to] }.filter(contains)
     return TimeMap.pauses(from: from, to: to, between: anchors.sorted(), flights: flights)

@@ -29,6 +29,8 @@ struct TrafficBars {
   private static let clearance = (ribbon: 8.6, plain: 2.5)
   /// The most that bars may rise, among few lanes, and hang down.
   private static let limits = (usual: (rise: 34.0, fall: 12.0), gist: (rise: 14.0, fall: 7.0))
+  /// How far the bars of a gist reach at most, beside a ribbon or below a plain lane.
+  static let reachInGist = (before: clearance.plain + limits.gist.rise, behind: clearance.ribbon + limits.gist.fall)
   private static let fewLanes = 9
   private static let mostByChance = 60
 
@@ -41,26 +43,25 @@ struct TrafficBars {
     let isSparse =
       story.sparesCrowds && !story.facts.hasRoles
       && Double(story.arrows.count / order.count) < 0.3 * (time.end - time.start)
-    bins = TimeBins(story, time, rhythm: story.heartbeatPeriod, width: isSparse ? 9 : 5)
+    bins = TimeBins(story, time, rhythm: story.heartbeatPeriod, width: isSparse ? 9 : story.isChronicle ? 4 : 5)
     let zeros = Array(repeating: 0, count: bins.count)
     lanes = order.map { _ in Counts(received: zeros, lost: zeros) }
     let rows = story.timeline.nodeIDs.map { order.firstIndex(of: $0) }
-    let drawn = Set(drawn.map(\.message))
+    // Messages of other classes may be millions, and need not be looked up.
+    let (rare, drawn) = (drawn.reduce(0) { $0 | 1 << Int($1.messageClass.rawValue) }, Set(drawn.map(\.message)))
     let sparesReplies = story.showsGist && story.hasRoutineReplies
     let sparesChance =
       sparesReplies && story.arrows.contains { $0.fate == .lost(.partition) }
       && story.arrows.count { $0.isLostByChance } > Self.mostByChance
-    for arrow in story.arrows where arrow.messageClass != .ask || !drawn.contains(arrow.message) {
+    for arrow in story.arrows where rare >> Int(arrow.messageClass.rawValue) & 1 == 0 || !drawn.contains(arrow.message)
+    {
       let once = arrow.isDuplicate ? 0 : 1
       guard let bar = bins.bar(of: arrow.end) else {
         folded += once
         continue
       }
       let isByChance = sparesChance && arrow.isLostByChance
-      let isSpared =
-        isByChance
-        || sparesReplies
-          && (arrow.isAnswer || arrow.messageClass == .ask || arrow.fate == .lost(.down) || story.reachesLeader(arrow))
+      let isSpared = isByChance || sparesReplies && !story.hasBar(for: arrow)
       guard !isSpared, let row = rows[Int(arrow.target.index)] else {
         spared.all += once
         if isByChance { spared.byChance += once }
@@ -123,16 +124,20 @@ struct TrafficBars {
     }
     for ((node, y), counts) in zip(zip(axes.lanes, axes.positions), lanes) {
       let name = panel.story.timeline.name(node)
-      let broad = (panel.lanes[node]?.stretches ?? []).filter { $0.condition != .up(.follower) }
-        .map { axes.time.position($0.from)...axes.time.position($0.to) }
-        .filter { $0.upperBound - $0.lowerBound >= Panel.leastHatched }
+      func extents(where fits: (Lane.Condition) -> Bool) -> [ClosedRange<Double>] {
+        (panel.lanes[node]?.stretches ?? []).filter { fits($0.condition) }.compactMap { stretch in
+          let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
+          return to - from >= Panel.leastHatched || stretch.condition == .up(.leader) ? from...to : nil
+        }
+      }
+      let (broad, ribbons) = (extents { $0 != .up(.follower) }, extents(where: \.isRibbon))
       /// Without pills, bars stand right on a plain lane; at the end of a ribbon, on the plain part of their place.
       func stand(_ place: ClosedRange<Double>) -> (place: ClosedRange<Double>, clearance: Double) {
         guard panel.style.terms == .none else { return (place, Self.clearance.ribbon) }
         let plain = Intervals.longestGap(
           in: place, without: broad.map { ($0.lowerBound - 2)...($0.upperBound + 2) })
         guard let plain, plain.upperBound - plain.lowerBound >= min(1.5, place.upperBound - place.lowerBound) else {
-          return (place, Self.clearance.ribbon)
+          return (place, ribbons.contains(where: place.overlaps) ? Self.clearance.ribbon : Self.clearance.plain)
         }
         return (plain, Self.clearance.plain)
       }
@@ -141,9 +146,14 @@ struct TrafficBars {
         let tag = Tag(.bar, node: name, style: "received")
         drawBar(place, y - clearance - rise(count), y - clearance, Self.color(theme), tag)
       }
-      for case (let place?, let count) in zip(places, counts.lost) where count > 0 {
-        let (place, clearance) = stand(place)
-        drawBar(place, y + clearance, y + clearance + fall(count), theme.fail, Tag(.bar, node: name, style: "lost"))
+      // In a chronicle the losses of one cut hang from one line.
+      for row in zip(places, counts.lost).split(whereSeparator: { $1 == 0 }) {
+        let stands = row.compactMap { place, count in place.map { (stand($0), count) } }
+        let common = panel.story.isChronicle ? stands.map(\.0.clearance).max() : nil
+        for ((place, own), count) in stands {
+          let top = y + (common ?? own)
+          drawBar(place, top, top + fall(count), theme.fail, Tag(.bar, node: name, style: "lost"))
+        }
       }
     }
     return boxes
@@ -170,5 +180,26 @@ struct TrafficBars {
         _, _ in
       }
     ]
+  }
+}
+
+extension DrawnRun {
+  /// In a gist.
+  fileprivate func hasBar(for arrow: Arrow) -> Bool {
+    if isChronicle, arrow.fate == .lost(.partition) {
+      if facts.outages.contains(where: { $0.node == arrow.target && $0.isDown && $0.stretch.holds(at: arrow.end) }) {
+        return false
+      }
+      // A cut of one direction may stop nothing but replies.
+      if arrow.messageClass == .ok {
+        return facts.cuts.contains {
+          $0.oneWay && $0.stretch.covers(arrow.end) && $0.separates(arrow.source, from: arrow.target)
+        }
+      }
+    }
+    // What has waited for a paused node comes all at once, and would dwarf every other bar.
+    // So would the bursts in which nodes look for a leader.
+    if isKeptWaiting(arrow) || isChronicle && arrow.messageClass != .append { return false }
+    return !(arrow.isAnswer || arrow.messageClass == .ask || arrow.fate == .lost(.down) || reachesLeader(arrow))
   }
 }

@@ -142,7 +142,7 @@ extension ZoomWindow {
 
   /// The exchanges, and between them the instants at which nodes go down, come back or are asked, and at which cuts begin and end; by start.
   private static func steps(of gist: Gist, in story: DrawnRun) -> [Gist.Exchange] {
-    let stretches = story.facts.outages.map(\.stretch) + story.facts.cuts.map(\.stretch)
+    let stretches = story.facts.faults
     let instants = stretches.flatMap { [$0.from, $0.to] } + story.facts.requests.flatMap(\.attempts).map(\.at)
     let others = Set(instants).filter { story.from < $0 && $0 < story.to }.map {
       Gist.Exchange(arrows: [], from: $0, to: $0)

@@ -14,6 +14,8 @@ package struct Episodes: Sendable {
   package private(set) var returns: [Return] = []
   package private(set) var divisions: [Division] = []
   package private(set) var decisiveLosses: [DecisiveLoss] = []
+  /// Nil unless the run is told fault by fault.
+  package private(set) var chronicle: Chronicle?
 
   /// Episodes looked at in detail; what lies beyond is counted only. Keeps the work linear in long runs.
   package static let detailed = 64
@@ -26,6 +28,7 @@ package struct Episodes: Sendable {
     returns = facts.leaderships.prefix(Self.detailed).compactMap(comeback)
     divisions = facts.cuts.prefix(Self.detailed).map(division)
     decisiveLosses = facts.elections.filter { !$0.isWon }.compactMap(decisiveLoss)
+    chronicle = Chronicle(of: self)
   }
 }
 

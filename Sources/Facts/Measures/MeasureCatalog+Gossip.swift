@@ -1,3 +1,4 @@
+import Dialects
 import Timelines
 
 // Measures of runs in which nodes learn an item. Others have none of them.
@@ -49,7 +50,8 @@ private struct Spreading {
     let timeline = facts.timeline
     nodeCount = timeline.nodes.count
     var first = [Instant?](repeating: nil, count: timeline.nodes.count)
-    for event in timeline.events where event.kind == .learn && first[Int(event.node.index)] == nil {
+    let events = facts.dialect.learnsNews ? timeline.events : []
+    for event in events where event.kind == .learn && first[Int(event.node.index)] == nil {
       first[Int(event.node.index)] = event.time
     }
     self.first = first

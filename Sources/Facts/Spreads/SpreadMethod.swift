@@ -228,3 +228,8 @@ private struct ContactCensus {
     return found >= 0.85 * expected
   }
 }
+
+extension Dialect {
+  /// Whether what a node learns is meant for all. A register of a store with quorums is kept by a few, and does not spread.
+  var learnsNews: Bool { !capabilities.has(.registers) || capabilities.has(.rumors) || capabilities.has(.records) }
+}

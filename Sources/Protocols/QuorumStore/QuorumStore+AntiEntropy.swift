@@ -34,7 +34,7 @@ extension QuorumStore {
   }
 
   mutating func take(_ arrived: [Held], wanting leaves: [Int], from peer: NodeID, _ turn: inout Turn<Message, Timer>) {
-    for held in arrived { Self.merge(held.record, under: held.key, into: &stored.records) }
+    for held in arrived { store(held, &turn) }
     let news = records(in: leaves, of: tree(sharedWith: peer)).filter { !arrived.contains($0) }
     if !news.isEmpty { turn.send(.records(news, leaves: []), to: peer) }
   }

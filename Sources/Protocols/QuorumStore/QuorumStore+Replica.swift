@@ -16,7 +16,7 @@ extension QuorumStore {
       if let owner {
         keep(held, for: owner, &turn)
       } else {
-        Self.merge(held.record, under: held.key, into: &stored.records)
+        store(held, &turn)
       }
       turn.send(.written(number: number), to: source)
     case .written(let number): hear(number, Answer(node: source, record: Record()), &turn)
@@ -24,9 +24,9 @@ extension QuorumStore {
     case .value(let number, let held): hear(number, Answer(node: source, record: held.record), &turn)
     case .tree(let level, let nodes, let hashes): compare(hashes, of: nodes, on: level, with: source, &turn)
     case .records(let records, let leaves): take(records, wanting: leaves, from: source, &turn)
-    case .repair(let held): Self.merge(held.record, under: held.key, into: &stored.records)
+    case .repair(let held): store(held, &turn)
     case .handoff(let held):
-      Self.merge(held.record, under: held.key, into: &stored.records)
+      store(held, &turn)
       turn.send(.taken(held), to: source)
     case .taken(let held): stored.hints.removeAll { $0.owner == source && $0.held == held }
     }
@@ -52,6 +52,14 @@ extension QuorumStore {
   }
 
   // MARK: Records
+
+  /// Merges a record into this node's own copy, and says what a reader is told of that if it is news.
+  mutating func store(_ held: Held, _ turn: inout Turn<Message, Timer>) {
+    let before = Self.find(held.key, in: stored.records)
+    Self.merge(held.record, under: held.key, into: &stored.records)
+    let now = Self.find(held.key, in: stored.records)
+    if now != before { turn.recordLearn(held.key, value: now.text) }
+  }
 
   static func find(_ key: String, in records: [Held]) -> Record { records.first { $0.key == key }?.record ?? Record() }
 

@@ -172,7 +172,7 @@ struct QuorumStore: NodeProgram {
 
   /// The coordinator is one of the N itself.
   private mutating func take(_ operation: Operation, _ turn: inout Turn<Message, Timer>) {
-    if !operation.isRead { Self.merge(operation.record, under: operation.key, into: &stored.records) }
+    if !operation.isRead { store(Held(key: operation.key, record: operation.record), &turn) }
     hear(operation.number, Answer(node: me, record: Self.find(operation.key, in: stored.records)), &turn)
   }
 
@@ -216,7 +216,7 @@ struct QuorumStore: NodeProgram {
     for answer in operation.answers where !operation.record.clock.isCovered(by: answer.record.clock) {
       let held = Held(key: operation.key, record: operation.record)
       if answer.node == me {
-        Self.merge(held.record, under: held.key, into: &stored.records)
+        store(held, &turn)
       } else {
         turn.send(.repair(held), to: answer.node)
       }

@@ -80,9 +80,7 @@ struct TotalOrder: Deciding {
   /// Once for each node, what the clock that is shown is for.
   private mutating func pointOut(_ message: Message, _ turn: inout Turn<Message, Never>) {
     guard !hasPointedOut else { return }
-    let (own, theirs) = (
-      vector.map { "\($0)" }.joined(separator: ","), message.vector.map { "\($0)" }.joined(separator: ",")
-    )
+    let (own, theirs) = (Self.words(of: vector, turn), Self.words(of: message.vector, turn))
     if settings.shown == .lamport, message.lamport > lamport {
       turn.recordMilestone(
         "jumps",
@@ -106,8 +104,15 @@ struct TotalOrder: Deciding {
     switch settings.shown {
     case .none: break
     case .lamport: turn.recordMilestone("clock", "\(lamport)")
-    case .vector: turn.recordMilestone("clock", vector.map { "\($0)" }.joined(separator: ","))
+    case .vector: turn.recordMilestone("clock", Self.words(of: vector, turn))
     }
+  }
+
+  /// "1,0,2". Of more than four nodes nobody finds the place: "A:1 C:2", as long as most are zero.
+  private static func words(of vector: [Int], _ turn: borrowing Turn<Message, Never>) -> String {
+    let ticked = vector.indices.filter { vector[$0] > 0 }
+    guard vector.count > 4, ticked.count <= 3 else { return vector.map { "\($0)" }.joined(separator: ",") }
+    return ticked.map { "\(turn.name(NodeID($0))):\(vector[$0])" }.joined(separator: " ")
   }
 
   private mutating func queue(_ command: String, stamp: (time: Int, node: NodeID), client: Int?) {

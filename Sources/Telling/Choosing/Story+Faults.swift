@@ -19,7 +19,7 @@ extension Story {
     return drafts
   }
 
-  private func remark(on division: Division, _ place: Count?, _ weight: Int) -> Draft {
+  func remark(on division: Division, _ place: Count?, _ weight: Int) -> Draft {
     let (cut, at) = (division.cut, division.cut.stretch.from)
     // Where no strip asks who leads, whom a leader reaches is not known: in a ring only the next node.
     // Of nodes on no side of a cut that is inferred nothing is known.

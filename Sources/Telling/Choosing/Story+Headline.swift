@@ -41,6 +41,7 @@ extension Story {
     switch lesson {
     case .brokenRule: brokenRule()
     case .lies: lies()
+    case .costOfFaults: costOfFaults()
     case .office: office()
     case .reconciliation: reconciliation()
     case .groups: stalledGroups()

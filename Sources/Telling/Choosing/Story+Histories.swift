@@ -13,7 +13,18 @@ extension Story {
     if facts.promisesOneOrder, let operation = facts.unexplainedOperation {
       return FitsNoOrder(operation: operation)
     }
-    return RequestsServed.of(facts)
+    return readMeetsWrite() ?? RequestsServed.of(facts)
+  }
+
+  /// Of a few requests that are all done, among them one write: the first read after it, if every such read shares a node with it.
+  private func readMeetsWrite() -> (any Headline)? {
+    guard facts.requests.count <= 4, facts.requests.allSatisfy(\.succeeded),
+      facts.requests.count(where: { $0.function.map(facts.text) != "read" }) == 1
+    else { return nil }
+    let reads = operationRemarks().compactMap { $0.sentence as? Answers }.compactMap { answer in
+      answer.quorum.flatMap { read in answer.write.map { ReadMeetsWrite(read: read, write: $0) } }
+    }
+    return reads.allSatisfy { !$0.read.shared(with: $0.write).isEmpty } ? reads.first : nil
   }
 
   /// Stale reads and, where there are few, all that clients were told.

@@ -8,7 +8,7 @@ extension Story {
   /// The first of the weightiest kind.
   func milestone() -> (any Headline)? {
     let heading = facts.milestones.filter {
-      (tells($0) == .headline || tells($0) == .calm && isCalm) && isShown($0.peer)
+      (tells($0) == .headline || tells($0) == .calm && isCalm) && namesOnlyShown($0)
     }
     guard let first = heading.min(by: { $0.rank < $1.rank }) else { return nil }
     let cut = facts.cuts.first { cut in
@@ -22,6 +22,16 @@ extension Story {
         && lead.stretch.to < cut.stretch.to && !cut.stretch.isEarlier
     }
     return TakesStepCutOff(milestone: first, cut: cut, leadership: lead)
+  }
+
+  /// A vector clock names nodes as "A:1".
+  private func namesOnlyShown(_ milestone: Milestone) -> Bool {
+    guard facts.shown != nil else { return true }
+    let text = facts.text(milestone.text)
+    return isShown(milestone.peer)
+      && !facts.nodeIDs.contains { node in
+        !isShown(node) && ["(", " "].contains { text.contains("\($0)\(facts.timeline.name(node)):") }
+      }
   }
 
   private var isCalm: Bool { facts.outages.isEmpty && facts.cuts.isEmpty && facts.leaderships.count < 2 }
@@ -66,7 +76,7 @@ extension Story {
     guard let first = milestones.first else { return [] }
     var nodes: Set<NodeID> = []
     let round = milestones.prefix { nodes.insert($0.node).inserted }
-    let faults = (facts.outages.map(\.stretch) + facts.cuts.map(\.stretch)).flatMap { [$0.from, $0.to] }
+    let faults = facts.faults.flatMap { [$0.from, $0.to] }
     let nextFault = faults.filter { $0 > first.at && $0 < facts.end }.min() ?? .never
     let alike = round.prefix { $0.at < nextFault }
     let beginsLead = alike.contains { step in
@@ -82,7 +92,7 @@ extension Story {
 
   /// A few of each kind.
   func milestoneRemarks() -> [Draft] {
-    let told = facts.milestones.filter { tells($0) != .never }
+    let told = facts.milestones.filter { tells($0) != .never && namesOnlyShown($0) }
     let kinds = Dictionary(grouping: told, by: \.rank).sorted { $0.key < $1.key }
     return kinds.flatMap { rank, milestones in
       samples(of: milestones).enumerated().map { index, step in

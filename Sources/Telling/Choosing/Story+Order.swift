@@ -22,12 +22,13 @@ extension Moment {
   /// Nil for a remark on no one event.
   fileprivate init?(of remark: any Remark) {
     switch remark {
-    case is GoesDown: self.init(.crash, .stop, .pause)
+    case let harmless as DoesNoHarm: self.init(of: harmless.fault)
+    case is GoesDown, is IsSucceeded, is OutagePasses, is OutageStopsWrites: self.init(.crash, .stop, .pause)
     // What a crash takes from a disk is recorded while the node is still there.
     case let disk as DiskChanges where disk.fault.kind == .unsynced: self.init(.crash, isAfter: true)
     case is DiskChanges, is Complains: self.init(.note)
     case is ComesBack, is WakesOutlived: self.init(.restart, .resume)
-    case is NetworkCut, is LeaderCut, is CutSparesLeader: self.init(.partition)
+    case is NetworkCut, is LeaderCut, is CutSparesLeader, is CutStopsWrites, is LeaderIsLeft: self.init(.partition)
     case is Healed, is HealedQuietly: self.init(.heal)
     case is ClockGoesWrong: self.init(.clock)
     case is HandsOver: self.init(.transfer)
@@ -38,7 +39,7 @@ extension Moment {
       is Outbids,
       is StandsInVain, is StandsBehindCut, is StandsAsTold:
       self.init(.state, roles: [.candidate])
-    case is StepsDownOnMessage, is GivesUp, is HealedWithNews, is AsksFirst:
+    case is StepsDownOnMessage, is GivesUp, is HealedWithNews, is HealEndsLead, is DeafDepose, is AsksFirst:
       self.init(.state, roles: Role.allCases.filter { $0 != .leader })
     case is Wins, is TakesOffice, is Proposes: self.init(.state, roles: [.leader])
     case is SeveralLead, is SecondLeader, is FindsOtherLogs: self.init(.state, roles: [.leader], isAfter: true)

@@ -33,6 +33,7 @@ struct Story {
   /// The story in remarks: those on what the headline says and the weightiest of all others stay, and they are told in the order of
   /// their events.
   func remarks(under headline: any Sentence) -> [Draft] {
+    if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
     let all = allRemarks()
     let ranked = (all.count > Self.remarkCount ? backing(headline, among: all) : all).enumerated().sorted {
       let (left, right) = ($0.element, $1.element)

@@ -14,10 +14,19 @@ struct NetworkCut: Remark {
 
   func told(in words: Wording) -> Prose {
     let targets = cut.sides.dropFirst().flatMap { $0 }
-    let whom = words.isNamed(targets) ? words.list(targets, "or") : Wording.count(targets.count, "other")
+    let sources = cut.sides.first ?? []
+    /// "the other five", where the nodes `beside` them are named and there are no more.
+    func others(_ nodes: [NodeID], beside: [NodeID]) -> String? {
+      let areAll = isOfAll && !words.isNamed(nodes) && words.isNamed(beside) && !words.leavesOutNodes(cut.sides)
+      return areAll ? "the other \(Wording.word(nodes.count))" : nil
+    }
+    let who = others(sources, beside: targets) ?? words.list(sources, "or")
+    let whom =
+      others(targets, beside: sources)
+      ?? (words.isNamed(targets) ? words.list(targets, "or") : Wording.count(targets.count, "other"))
     let text =
       cut.oneWay
-      ? " Nothing from \(words.list(cut.sides.first ?? [], "or")) reaches \(whom)."
+      ? " Nothing from \(who) reaches \(whom)."
       : " \(parting(words))\(isLeaderless ? ", with no \(words.leader.one)" : "")."
     return say("", words.opening(of: cut, place), text)
   }

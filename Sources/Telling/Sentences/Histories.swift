@@ -74,6 +74,19 @@ struct Answers: Remark {
   }
 }
 
+/// "The read finds x=1: its quorum meets the write’s in E."
+struct ReadMeetsWrite: Headline {
+  let read: Quorum
+  /// Whose value it reads, and with which it shares a node.
+  let write: Quorum
+
+  func wordings(in words: Wording) -> [String] {
+    let key = write.access.map { words.text($0.key, limit: 8) + "=" } ?? ""
+    let finds = "The read finds \(key)\(words.text(write.value, limit: 8)): its quorum meets the write’s"
+    return ["\(finds) in \(words.list(read.shared(with: write)))", finds]
+  }
+}
+
 /// "No order explains “read 2 or 3”."
 struct FitsNoOrder: Headline {
   let operation: ClientOperation

@@ -11,14 +11,12 @@ struct LongestVacancy: Remark {
   let trigger: Trigger
 
   func told(in words: Wording) -> Prose {
-    let what = longest.isOfWrites ? "No write can \(words.commit.many)" : "No \(words.leader.one)"
-    let length = "\(what) for \(Wording.length(of: longest.stretch))"
     let rank = all.number == 2 ? "longer of two" : "longest of \(Wording.word(all.number))"
     let others =
       all.number == 1
       ? "."
       : isLongest ? ": the \(rank) such times." : ", one of \(Wording.word(all.number)) such times."
-    return say("", length, beginning(in: words) + others)
+    return say("", words.told([longest]), beginning(in: words) + others)
   }
 
   private func beginning(in words: Wording) -> String {

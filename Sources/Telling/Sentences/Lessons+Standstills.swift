@@ -82,16 +82,7 @@ struct TimeWithoutWrites: Headline {
       let often = standstills.count == 1 ? "" : " \(Wording.times(standstills.count)),"
       return ["Writes stop\(often) for \(total)\(times)"]
     }
-    let outages = triggers.flatMap(\.outages)
-    let cuts = triggers.reduce(0) { $0 + $1.cuts.count }
-    var parts: [String] = []
-    for (kind, one, many) in [
-      (Outage.Kind.crash, "crash", "crashes"), (.stop, "stop", "stops"), (.pause, "pause", "pauses"),
-    ] {
-      let number = outages.count { $0.kind == kind }
-      if number > 0 { parts.append(Wording.count(number, one, plural: many)) }
-    }
-    if cuts > 0 { parts.append(Wording.count(cuts, "cut")) }
+    let parts = Wording.counts(of: triggers.flatMap(\.outages), cuts: triggers.reduce(0) { $0 + $1.cuts.count })
     return ["\(Wording.capitalised(parts.joined(separator: ", "))): writes stop for \(total)\(times)"]
   }
 }

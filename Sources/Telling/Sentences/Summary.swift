@@ -7,11 +7,11 @@ struct Troubles: Sentence {
   let liars: [LiarCount]
   /// Who would have lied, and had no occasion.
   let idle: [IdleLiar]
-  let outages: [Outage]
-  let cuts: [Cut]
+  var outages: [Outage]
+  var cuts: [Cut]
   let clocks: [ClockFault]
   let messages: MessageCounts
-  let isColdStart: Bool
+  var isColdStart: Bool
   /// Where somebody lies and nothing is signed.
   let unsigned: Unsigned?
   let adversary: Adversary?

@@ -1,0 +1,114 @@
+import Facts
+import Scenes
+import Timelines
+
+/// A cut of a chronicle that no wall can show, since messages pass it one way or its sides do not stand together: a box round the lanes of
+/// its smaller side, for as long as it lasts.
+struct Enclosure {
+  let cut: Cut
+  /// Its smaller side.
+  let nodes: [NodeID]
+
+  /// Beside its box, for its words; in pixels.
+  static let roomForWords = 18.0
+  /// From the bars to the box.
+  private static let air = 3.0
+
+  /// Nil for a cut of more than two sides, unless it is of one direction: then all others hear each other.
+  init?(_ cut: Cut) {
+    guard cut.oneWay || cut.sides.count == 2 else { return nil }
+    let (first, others) = (cut.sides[0], Array(cut.sides.dropFirst().joined()))
+    (self.cut, nodes) = (cut, first.count < others.count ? first : others)
+  }
+
+  /// From the longest to the shortest.
+  var words: [String] {
+    guard cut.oneWay else { return ["cut off from the others", "cut off"] }
+    let (way, word) = nodes == cut.sides[0] ? ("unheard by the others", "unheard") : ("deaf to the others", "deaf")
+    return ["one-way cut: \(way)", way, word]
+  }
+
+  /// The places of its lanes that stand together, from the top.
+  func runs(among lanes: [NodeID]) -> [Range<Int>] { lanes.indices.split { !nodes.contains(lanes[$0]) } }
+
+  /// The lane at which its words stand. At the bottom of a plot they stand below, where no line leaves the box.
+  func placeOfWords(among lanes: [NodeID]) -> (node: NodeID, isBelow: Bool)? {
+    if let last = lanes.last, nodes.contains(last) { return (last, true) }
+    return lanes.first(where: nodes.contains).map { ($0, false) }
+  }
+
+  /// One for each run of its lanes.
+  func boxes(on axes: Axes, in story: DrawnRun) -> [Rect] {
+    let from = axes.time.position(max(cut.stretch.from, story.from))
+    let to = max(axes.time.position(min(cut.stretch.to, story.to)), from + 2)
+    return runs(among: axes.lanes).map { run in
+      let (first, last) = (run.lowerBound, run.upperBound - 1)
+      return axes.rect(
+        along: from, to, across: axes.positions[first] - TrafficBars.reachInGist.before - Self.air,
+        axes.positions[last] + TrafficBars.reachInGist.behind + Self.air)
+    }
+  }
+}
+
+extension LaneOrder {
+  /// More groups are not tried in every order.
+  private static let mostGroups = 6
+
+  /// For a chronicle: `given`, or an order in which its cuts need fewer boxes. Nodes that all cuts treat alike stay together.
+  static func enclosing(_ cuts: [Cut], _ given: [NodeID]) -> [NodeID] {
+    let enclosures = cuts.compactMap(Enclosure.init)
+    func boxes(_ order: [NodeID]) -> Int {
+      enclosures.filter { !$0.cut.isWalled(among: order) }.reduce(0) { $0 + $1.runs(among: order).count }
+    }
+    let byCuts = Dictionary(grouping: given) { node in cuts.map { $0.sides.firstIndex { $0.contains(node) } } }
+    let groups = given.compactMap { node in byCuts.values.first { $0.first == node } }
+    func orders(of groups: [[NodeID]]) -> [[NodeID]] {
+      guard groups.count > 1 else { return groups }
+      return groups.flatMap { first in orders(of: groups.filter { $0 != first }).map { first + $0 } }
+    }
+    return ([given] + (groups.count > mostGroups ? [] : orders(of: groups))).min { boxes($0) < boxes($1) } ?? given
+  }
+}
+
+extension DrawnRun {
+  /// Those of its cuts that have no wall among lanes in this order; none unless it is a chronicle.
+  func enclosures(among lanes: [NodeID]) -> [Enclosure] {
+    isChronicle ? facts.cuts.filter { !isWalled($0, among: lanes) }.compactMap(Enclosure.init) : []
+  }
+}
+
+extension Panel {
+  private var enclosures: [Enclosure] { story.enclosures(among: axes.lanes) }
+
+  /// The first box of the cut that begins at an instant.
+  func enclosure(from instant: Instant) -> Rect? {
+    enclosures.first { $0.cut.stretch.from == instant }?.boxes(on: axes, in: story).first
+  }
+
+  func drawEnclosures(on canvas: inout Canvas) {
+    let outlines = enclosures.flatMap { $0.boxes(on: axes, in: story) }.map { Path.roundedRect($0, radius: 3) }
+    // Where two overlap, both outlines are seen.
+    for outline in outlines {
+      canvas.fill(
+        outline, canvas.theme.failFill.opacity(0.55).over(style.paper), Tag(.panel, style: "enclosure"), in: .ground)
+    }
+    for outline in outlines {
+      canvas.stroke(
+        outline, canvas.theme.fail, width: 1.2, dash: [4, 2.5], Tag(.panel, style: "enclosure"), in: .ground)
+    }
+  }
+
+  func wordsOfEnclosures(_ theme: Theme) -> [Happening] {
+    enclosures.compactMap { enclosure in
+      let boxes = enclosure.boxes(on: axes, in: story)
+      guard let (node, isBelow) = enclosure.placeOfWords(among: axes.lanes),
+        let box = isBelow ? boxes.last : boxes.first
+      else { return nil }
+      let edge = isBelow ? box.maxY + 1 : box.minY
+      return Happening(
+        at: enclosure.cut.stretch.from, node: story.timeline.name(node),
+        rect: Rect(minX: box.minX, minY: edge, maxX: box.maxX, maxY: edge + 1), words: enclosure.words,
+        color: theme.fail, standsAbove: !isBelow, side: isBelow ? Point(0, 1) : nil)
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import Dialects
+import Facts
+import Timelines
+
+// On the scale of a chronicle a single candidacy is a speck, and what matters of a lead is whether it is of any use.
+
+extension Lane {
+  /// The shortest part of a lead that is set off, in pixels.
+  private static let leastPart = 8.0
+
+  /// Its stretches with one for each row of candidacies between which it has no leader.
+  func joiningAttempts(in story: DrawnRun) -> [Stretch] {
+    func hasLeader(during pause: Stretch) -> Bool {
+      story.facts.leaderships.contains { lead in
+        let (from, to) = (max(lead.stretch.from, pause.from), min(lead.stretch.to, pause.to))
+        return from < to
+          && !story.facts.cuts.contains {
+            $0.separates(lead.node, from: node) && $0.stretch.from <= from && to <= $0.stretch.to
+          }
+      }
+    }
+    return stretches.reduce(into: []) { joined, stretch in
+      guard stretch.condition == .up(.candidate),
+        joined.suffix(2).map(\.condition) == [.up(.candidate), .up(.follower)],
+        !hasLeader(during: joined[joined.count - 1])
+      else { return joined.append(stretch) }
+      joined.removeLast()
+      (joined[joined.count - 1].to, joined[joined.count - 1].isOnAndOff) = (stretch.to, true)
+    }
+  }
+
+  /// A lead in its parts in which writes can commit at it, and those in which they cannot; any other stretch as it is.
+  func parted(_ stretch: Stretch, in story: DrawnRun, on time: TimeMap) -> [Stretch] {
+    guard stretch.condition == .up(.leader) else { return [stretch] }
+    let able = story.timesInPower(of: node).filter { $0.from < stretch.to && stretch.from < $0.to }
+    let gaps = Facts.Stretch.gaps(between: able, from: stretch.from, until: stretch.to).filter {
+      time.position($0.to) - time.position($0.from) >= Self.leastPart
+    }
+    let edges = [stretch.from] + gaps.flatMap { [$0.from, $0.to] } + [stretch.to]
+    return zip(edges, edges.dropFirst()).enumerated().filter { $1.0 < $1.1 }.map { place, ends in
+      var part = stretch
+      (part.from, part.to, part.isPowerless) = (ends.0, ends.1, !place.isMultiple(of: 2))
+      return part
+    }
+  }
+}
+
+extension DrawnRun {
+  /// Where nobody votes, the facts do not say where a write can commit.
+  var wordsOfPowerless: String {
+    dialect.capabilities.hasVotes ? "cannot \(dialect.words[.commit].many)" : "no majority"
+  }
+
+  /// When writes can commit at a node; where nobody votes, when it can exchange messages with more than half of all. In order.
+  fileprivate func timesInPower(of node: NodeID) -> [Stretch] {
+    guard dialect.capabilities.hasVotes else { return facts.timesWithMajority(of: node) }
+    return facts.writable.filter { $0.node == node }.map(\.stretch)
+  }
+}

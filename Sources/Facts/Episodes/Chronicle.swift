@@ -1,0 +1,130 @@
+import Dialects
+package import Timelines
+
+/// A long simulated run of a replicated log in which a few faults come and go, and all is routine between them.
+///
+/// No single election is what such a run is about: it is told fault by fault, each with what it costs.
+package struct Chronicle: Hashable, Sendable {
+  /// What a standstill is put down to; each has one.
+  package enum Cause: Hashable, Sendable {
+    case outage(Outage)
+    case cut(Cut)
+    /// The end of a fault, after which news gets through.
+    case end
+  }
+
+  /// The times after the first leader in which no write can commit; where nobody votes, those in which nobody leads.
+  package let standstills: [Vacancy]
+  /// One for each of them.
+  private var causes: [Cause] = []
+  /// For so long after the edge of a fault, what happens may still come of it: about ten heartbeats.
+  let aftermath: Elapsed
+  /// Where nobody votes, and leaders are there and of no use for longer than there is none.
+  package private(set) var weakness: Weakness?
+
+  /// More cannot each be told.
+  private static let mostFaults = 7
+  /// Of each node: some seconds of heartbeats.
+  private static let leastMessages = 150
+
+  /// Nil for any other run, and where something else than its faults has to be told.
+  init?(of episodes: Episodes) {
+    let facts = episodes.facts
+    let faults = facts.faults
+    // One crash alone is told by the messages that follow it.
+    guard faults.count <= Self.mostFaults, faults.count > 1 || !facts.cuts.isEmpty,
+      facts.messages.sent >= Self.leastMessages * facts.nodes.count,
+      facts.isOfOneLog, facts.hasOnlyOutagesAndCuts, episodes.overwrittenCommands().isEmpty,
+      let first = facts.leaderships.first, faults.allSatisfy({ first.stretch.from < $0.from })
+    else { return nil }
+    let isOfWrites = facts.dialect.capabilities.hasVotes
+    let gaps = (isOfWrites ? facts.unwritable : facts.leaderless).filter { !$0.isStartUp }
+    standstills = gaps.map { Vacancy($0, isOfWrites: isOfWrites) }
+    aftermath = Elapsed(microseconds: facts.end.microseconds / Int64(facts.messages.sent / facts.nodes.count) * 10)
+    causes = gaps.compactMap { $0.isOpen ? nil : cause(ofGapAt: $0.from, in: facts) }
+    guard causes.count == gaps.count else { return nil }
+    guard !isOfWrites || episodes.majority.isKnown else { return nil }
+    guard !isOfWrites else { return }
+    let (weakness, leaderless) = (
+      Weakness(of: facts, from: first.stretch.from), gaps.map(\.length).reduce(Elapsed.zero, +)
+    )
+    let useless = weakness.stretches.map(\.length).reduce(Elapsed.zero, +) - leaderless
+    if useless > max(leaderless, aftermath * 2) { self.weakness = weakness }
+  }
+
+  package func standstills(of cause: Cause) -> [Vacancy] { zip(standstills, causes).filter { $1 == cause }.map(\.0) }
+
+  /// Nil where no fault explains it.
+  private func cause(ofGapAt instant: Instant, in facts: RunFacts) -> Cause? {
+    let outages = facts.outages.filter { $0.stretch.from == instant }
+    if let fall = outages.first(where: { $0.ledTerm != nil }) { return .outage(fall) }
+    let leader = facts.leaderships.last { $0.stretch.from < instant }?.node
+    func harm(of cut: Cut) -> Int {
+      facts.nodeIDs.count { other in
+        leader.map { cut.separates($0, from: other) || cut.separates(other, from: $0) } ?? false
+      }
+    }
+    if let cut = facts.cuts.filter({ $0.stretch.from == instant }).max(by: { harm(of: $0) < harm(of: $1) }) {
+      return .cut(cut)
+    }
+    if let outage = outages.last { return .outage(outage) }
+    let cut = facts.cuts.last { $0.stretch.holds(at: instant) }
+    let end = facts.faults.map(\.to).filter { $0 <= instant && instant - $0 <= aftermath }.max()
+    if let end, end >= cut?.stretch.from ?? .zero { return .end }
+    // In the middle of a cut, lost messages may as well be why.
+    return facts.messages.lost(to: .loss) == 0 ? cut.map(Cause.cut) : nil
+  }
+}
+
+/// The times in which no leader can exchange messages with a majority, or none leads.
+package struct Weakness: Hashable, Claimable {
+  /// In order.
+  package let stretches: [Stretch]
+  /// Of all leaders and faults, from which those follow.
+  package let claims: [Claim]
+
+  fileprivate init(of facts: RunFacts, from start: Instant) {
+    let majorities = facts.nodeIDs.map(facts.timesWithMajority)
+    let able = facts.leaderships.flatMap { lead in
+      majorities[Int(lead.node.index)].filter { $0.from < lead.stretch.to && lead.stretch.from < $0.to }.map {
+        Stretch(from: max($0.from, lead.stretch.from), to: min($0.to, lead.stretch.to))
+      }
+    }
+    stretches = Stretch.gaps(between: able.sorted { $0.from < $1.from }, from: start, until: facts.end)
+    claims = facts.leaderships.claims + facts.outages.claims + facts.cuts.claims
+  }
+}
+
+extension RunFacts {
+  /// When nodes are down or paused, and then when the network is cut.
+  package var faults: [Stretch] { outages.map(\.stretch) + cuts.map(\.stretch) }
+
+  /// When a node runs and can exchange messages with more than half of all, in order. O(faults² × nodes).
+  package func timesWithMajority(of node: NodeID) -> [Stretch] {
+    let edges = Set(faults.flatMap { [$0.from, $0.to] } + [begin, end]).sorted()
+    return zip(edges, edges.dropFirst()).reduce(into: []) { times, part in
+      guard 2 * reach(of: node, at: part.0).count > nodes.count else { return }
+      if times.last?.to == part.0 {
+        times[times.count - 1].to = part.1
+      } else {
+        times.append(Stretch(from: part.0, to: part.1))
+      }
+    }
+  }
+
+  /// Whether it is all of a simulated run in which the same nodes keep one log under a leader.
+  fileprivate var isOfOneLog: Bool {
+    !isImported && Span(of: self).isWhole && shown == nil && !header.isOrder && nodes.count <= 12
+      && (dialect.capabilities.has(.log) || dialect.capabilities.has(.slots)) && !dialect.capabilities.has(.decree)
+      && timeline.groups.isEmpty
+      && membershipChanges.isEmpty && transaction == nil
+  }
+
+  /// Whether nothing else goes wrong, and clients ask for nothing, or for so much that it is routine. A cut that only comes again and again is a story of its own.
+  fileprivate var hasOnlyOutagesAndCuts: Bool {
+    violations.isEmpty && liars.isEmpty && clocks.isEmpty && diskFaults.isEmpty && hindrances.isEmpty
+      && handovers.isEmpty && (requests.isEmpty || requests.count > 24) && timeline.operations.isEmpty
+      && cuts.allSatisfy { $0.isComplete(among: nodes.count) }
+      && !(outages.isEmpty && cuts.count > 1 && cuts.allSatisfy { $0.sides == cuts[0].sides })
+  }
+}

@@ -1,0 +1,200 @@
+import Dialects
+import Facts
+import Timelines
+
+// A long run, fault by fault.
+
+/// "Three crashes, one cut: writes stop once, for 1.51 s", "Two crashes: no primary for 438 ms in all."
+struct FaultsCost: Headline {
+  /// All of the run, whether they cost anything or not.
+  let outages: [Outage]
+  let cuts: [Cut]
+  /// At least one.
+  let standstills: [Vacancy]
+
+  func wordings(in words: Wording) -> [String] {
+    let (faults, length) = (Wording.opening(counting: outages, cuts), Wording.duration(of: standstills.map(\.stretch)))
+    guard standstills[0].isOfWrites else { return ["\(faults): no \(words.leader.one) \(length)"] }
+    let often = "\(faults): writes stop \(Wording.times(standstills.count)), \(length)"
+    return (standstills.count == outages.count + cuts.count ? [] : [often]) + ["\(faults): writes stop \(length)"]
+  }
+}
+
+/// "A leads on through three crashes and one cut."
+struct FaultsCostNothing: Headline {
+  let outages: [Outage]
+  let cuts: [Cut]
+  /// The only one of the run.
+  let leadership: Leadership
+
+  func wordings(in words: Wording) -> [String] {
+    let faults = Wording.join(Wording.counts(of: outages, cuts: cuts.count))
+    return [
+      "\(words.name(leadership.node)) stays \(words.leader.one) through \(faults)",
+      "One \(words.leader.one) lasts through \(Wording.count(outages.count + cuts.count, "fault"))",
+    ]
+  }
+}
+
+/// "One crash, one cut: no primary has a majority for 3.8 s."
+struct FaultsWeakenLeaders: Headline {
+  let outages: [Outage]
+  let cuts: [Cut]
+  let weakness: Weakness
+
+  func wordings(in words: Wording) -> [String] {
+    let faults = Wording.opening(counting: outages, cuts)
+    return ["\(faults): no \(words.leader.one) has a majority \(Wording.duration(of: weakness.stretches))"]
+  }
+}
+
+/// "A one-way cut. C, the leader, is left with B and D: three of seven."
+struct LeaderIsLeft: Remark {
+  /// With a leader, and those with which it can exchange messages as the cut begins.
+  let division: Division
+  let nodes: Count
+
+  func told(in words: Wording) -> Prose {
+    guard let leader = division.leader else { return say("") }
+    let others = division.reach.filter { $0 != leader.node }
+    let share = Wording.share(division.reach.count, of: nodes.number)
+    let left = others.isEmpty ? "alone" : "with \(words.list(others)): \(share)"
+    return say(
+      "", words.opening(of: division.cut, nil), " \(words.name(leader.node)), the \(words.leader.one), is left \(left)."
+    )
+  }
+}
+
+/// "C crashes as leader of t1; 179 ms later E leads t2."
+struct IsSucceeded: Remark {
+  let outage: Outage
+  let next: Leadership
+
+  func told(in words: Wording) -> Prose {
+    let office = " as \(words.leader.one)\(words.era("of", outage.ledTerm ?? .unknown))"
+    return say(
+      "", "\(words.name(outage.node)) \(words.falls(outage))",
+      "\(office); \(Wording.length(outage.stretch.start, next.stretch.start)) later ",
+      "\(words.name(next.node)) \(words.lead.one)\(words.era("", next.term))", ".")
+  }
+}
+
+/// "H crashes, and is back after 2.1 s."
+struct OutagePasses: Remark {
+  let outage: Outage
+
+  func told(in words: Wording) -> Prose {
+    let back = "\(outage.kind == .pause ? "wakes" : "is back") after \(Wording.length(of: outage.stretch))"
+    let end = outage.stretch.isOpen ? "is still \(outage.kind == .pause ? "paused" : "down") at the end" : back
+    return say("", "\(words.name(outage.node)) \(words.falls(outage))", ", and \(end).")
+  }
+}
+
+/// What is said of a fault, and then "A keeps its majority"; where nobody counts one, "A stays primary."
+struct DoesNoHarm: Remark {
+  let fault: any Remark
+  /// From before the fault to its end.
+  let leadership: Leadership
+  /// Of that leader, for as long.
+  let writer: Writable?
+
+  func told(in words: Wording) -> Prose {
+    let deed = writer == nil ? "stays \(words.leader.one)" : "keeps its majority"
+    return fault.told(in: words) + say(" \(words.name(leadership.node)) \(deed).")
+  }
+}
+
+/// "C crashes: with that, no node reaches a majority for 1.47 s", "C crashes, and no write can commit for 200 ms."
+struct OutageStopsWrites: Remark {
+  let outage: Outage
+  let vacancy: Vacancy
+  /// Where it begins with the outage.
+  let lostMajority: Standstill?
+
+  func told(in words: Wording) -> Prose {
+    let falls = "\(words.name(outage.node)) \(words.falls(outage))"
+    guard let lostMajority else { return say("", falls, ". ", words.told([vacancy]), ".") }
+    return say(
+      "", falls, ": with that, ", "no node reaches a majority", " for \(Wording.length(of: lostMajority.stretch)).")
+  }
+}
+
+/// "A one-way cut. Nothing from A reaches B or C. No write can commit for 1.51 s."
+struct CutStopsWrites: Remark {
+  /// What is said of the cut itself.
+  let cut: any Remark
+  /// Those that begin while it lasts; at least one.
+  let vacancies: [Vacancy]
+
+  func told(in words: Wording) -> Prose { cut.told(in: words) + say(" ", words.told(vacancies), ".") }
+}
+
+/// "Healed. E learns of a newer term, and steps down", "Healed. A higher term from behind the cut deposes G; then E leads t14."
+struct HealEndsLead: Remark {
+  let awakening: Awakening
+
+  func told(in words: Wording) -> Prose {
+    let name = words.name(awakening.old.node)
+    let why = awakening.learnsTerm ? "learns of a newer \(words.era.one), and " : ""
+    let news =
+      awakening.isByMinority
+      ? " A higher \(words.era.one) from behind the cut deposes \(name)" : " \(name) \(why)steps down"
+    guard let next = awakening.next else { return say("", words.healed(awakening.cut), news + ".") }
+    let leads = next.node == awakening.old.node ? "it" : words.name(next.node)
+    return say(
+      "", words.healed(awakening.cut), news + "; then ", "\(leads) \(words.lead.one)\(words.era("", next.term))", ".")
+  }
+}
+
+/// "Deaf to the leader but still heard, C and F depose three leaders with higher and higher terms."
+struct DeafDepose: Remark {
+  let disruption: Disruption
+
+  func told(in words: Wording) -> Prose {
+    let (nodes, deposed) = (Set(disruption.messages.map(\.source)).sorted(), disruption.deposed)
+    let whom = deposed.count == 1 ? words.name(deposed[0].node) : Wording.count(deposed.count, words.leader)
+    let means = deposed.count == 1 ? "a higher \(words.era.one)" : "higher and higher \(words.era.many)"
+    return say(
+      "Deaf to the \(words.leader.one) but still heard, \(words.list(nodes)) ",
+      "\(nodes.count == 1 ? "deposes" : "depose") \(whom)", " with \(means).")
+  }
+}
+
+/// "Cut off from a majority, E and F make twelve attempts to lead, in vain: t2 to t13."
+struct StandInVain: Remark {
+  let isolation: Isolation
+
+  func told(in words: Wording) -> Prose {
+    let (nodes, count) = (isolation.nodes, isolation.candidacies.count)
+    let attempts = Wording.count(count, "attempt")
+    return say(
+      "Cut off from a majority, \(words.list(nodes)) \(nodes.count == 1 ? "makes" : "make") ",
+      "\(attempts) to \(words.lead.many), in vain",
+      ": \(words.terms(isolation.elections.map(\.term).sorted())).")
+  }
+}
+
+extension Wording {
+  /// "two crashes", "one pause", "one cut", of those that there are.
+  static func counts(of outages: [Outage], cuts: Int) -> [String] {
+    let kinds = [(Outage.Kind.crash, "crashes"), (.stop, "stops"), (.pause, "pauses")]
+    let numbers = kinds.map { kind, plural in (outages.count { $0.kind == kind }, kind.rawValue, plural) }
+    return (numbers + [(cuts, "cut", "cuts")]).filter { $0.0 > 0 }.map { count($0, $1, plural: $2) }
+  }
+
+  /// "Two crashes, one cut"; of three kinds "Four faults".
+  fileprivate static func opening(counting outages: [Outage], _ cuts: [Cut]) -> String {
+    let kinds = counts(of: outages, cuts: cuts.count)
+    return capitalised(kinds.count > 2 ? count(outages.count + cuts.count, "fault") : kinds.joined(separator: ", "))
+  }
+
+  /// "No write can commit for 512 ms", "No leader for 512 ms in all", of one or more of a kind.
+  func told(_ vacancies: [Vacancy]) -> String {
+    "\(vacancies[0].isOfWrites ? "No write can \(commit.many)" : "No \(leader.one)") \(Self.duration(of: vacancies.map(\.stretch)))"
+  }
+
+  /// "for 512 ms", "for 512 ms in all".
+  fileprivate static func duration(of stretches: [Stretch]) -> String {
+    "for \(length(inAll: stretches))\(stretches.count > 1 ? " in all" : "")"
+  }
+}

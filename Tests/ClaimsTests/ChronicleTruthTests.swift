@@ -1,0 +1,96 @@
+import Facts
+import Protocols
+import Scenarios
+import Telling
+import Testing
+import Timelines
+
+/// What is said of long runs with a few faults, held against their files.
+struct ChronicleTruthTests {
+  private func run(_ system: String, seed: UInt64) throws -> Timeline {
+    let faults = "{crashes: 1..3, partitions: 1..2, pauses: 0..1, between: 1s..6s, mend: 500ms..3s}"
+    let text = "protocol: \(system)\nnodes: \(3 + seed % 5)\nduration: 12s\nfaults: \(faults)\n"
+    return try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed)
+  }
+
+  @Test(arguments: ["raft", "multi-paxos", "viewstamped"])
+  func `every claim is true`(system: String) throws {
+    var chronicles = 0
+    for seed in 0..<12 as Range<UInt64> {
+      let told = try Told(run(system, seed: seed))
+      if Caption(of: told.facts).callouts.contains(where: { $0.text.plain.contains(/; .* later |, and is back after/) })
+      {
+        chronicles += 1
+      }
+      for claim in told.claims {
+        #expect(NaiveChecks.byKind[claim.kind]?(told.run, claim) == true, "\(system), seed \(seed): \(claim)")
+      }
+    }
+    #expect(chronicles >= 8)
+  }
+
+  @Test(arguments: ["raft", "multi-paxos"])
+  func `the term that deposes a leader was raised by a node that was cut from a majority`(system: String) throws {
+    var seen = 0
+    for seed in 0..<30 as Range<UInt64> {
+      let timeline = try run(system, seed: seed)
+      let facts = RunFacts(of: timeline, in: ProtocolCatalog.dialects)
+      for callout in Caption(of: facts).callouts where callout.text.plain.contains("from behind the cut deposes") {
+        let states = timeline.events.filter { $0.kind == .state }
+        let term = try #require(states.last { $0.node == callout.node && $0.time == callout.at }).term
+        let raiser = try #require(states.first { $0.term == term }).node
+        let cut = try #require(facts.cuts.filter { $0.stretch.to <= callout.at }.max { $0.stretch.to < $1.stretch.to })
+        let side = try #require(cut.sides.first { $0.contains(raiser) })
+        #expect(2 * side.count <= timeline.nodes.count, "\(system), seed \(seed)")
+        #expect(try !side.contains(#require(callout.node)), "\(system), seed \(seed)")
+        seen += 1
+      }
+    }
+    // A proposer of Multi-Paxos mostly steps down on a refusal, in its own ballot.
+    #expect(seen > (system == "raft" ? 3 : 0))
+  }
+
+  // MARK: What is not put down to a fault
+
+  private func caption(_ system: String = "raft", _ events: String, more: String = "") throws -> Caption {
+    let text = "protocol: \(system)\nnodes: 5\nduration: 10s\nevents: [\(events)]\n\(more)\n"
+    let timeline = try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: 7)
+    return Caption(of: RunFacts(of: timeline, in: ProtocolCatalog.dialects))
+  }
+
+  private func count(_ words: String, in caption: Caption) -> Int {
+    caption.callouts.count { $0.text.plain.contains(words) }
+  }
+
+  @Test func `a standstill is told with one fault`() throws {
+    let cutOff = "{at: 2s, partition: [[follower 1], [others]]}, {at: 5s, heal: all}"
+    #expect(try count("No write can", in: caption("raft", cutOff + ", {at: 2s, partition: [[leader], [others]]}")) == 1)
+    #expect(try count("No write can", in: caption("raft", cutOff + ", {at: 2s, crash: leader}")) == 0)
+    let three = (1...3).map { _ in "{at: 2s, crash: follower 1}, " }.joined() + "{at: 5s, restart: stopped}"
+    #expect(try count("no node reaches a majority", in: caption("raft", three)) == 1)
+  }
+
+  @Test func `what lost messages bring about is no cost of a fault`() throws {
+    let cut = "{at: 1s, partition: [[follower 1], [others]]}, {at: 9s, heal: all}"
+    #expect(try caption("raft", cut).headline.hasPrefix("One cut: "))
+    #expect(try !caption("raft", cut, more: "network: {loss: 25%}").headline.hasPrefix("One cut: "))
+  }
+
+  @Test func `a restart long after a heal is not told as the heal`() throws {
+    let events = "{at: 2s, partition: [[A], [others]]}, {at: 3s, crash: A}, {at: 4s, heal: all}, {at: 6.5s, restart: A}"
+    let told = try caption("raft", events)
+    #expect(count("Healed", in: told) == 0 && count("steps down", in: told) == 1)
+  }
+
+  @Test func `a primary without a majority is not said to be well, nor is a harmless cut blamed for it`() throws {
+    let crashes = try caption("viewstamped", "{at: 2s, crash: B}, {at: 3s, crash: C}, {at: 4s, crash: D}")
+    #expect(
+      crashes.headline == "Three crashes: no primary has a majority for 6 s" && count("stays primary", in: crashes) == 0
+    )
+    let pauses = "{at: 1.9s, pause: B}, {at: 1.9s, pause: C}, {at: 2.1s, resume: stopped}"
+    let cut = "{at: 2s, partition: [[E], [others]]}, {at: 8s, heal: all}"
+    #expect(try !caption("viewstamped", "\(pauses), \(cut)").headline.contains("has a majority"))
+    let deaf = "{at: 2s, partition: [[C, D, E], [A, B]], oneWay: true}, {at: 8s, heal: all}"
+    #expect(try caption("viewstamped", deaf).headline == "One cut: no primary has a majority for 6 s")
+  }
+}
