@@ -18,8 +18,9 @@ struct ChronicleTruthTests {
     var chronicles = 0
     for seed in 0..<12 as Range<UInt64> {
       let told = try Told(run(system, seed: seed))
-      if Caption(of: told.facts).callouts.contains(where: { $0.text.plain.contains(/; .* later |, and is back after/) })
-      {
+      if Caption(of: told.facts).callouts.contains(where: {
+        $0.text.plain.contains(/; .* later,? |, and is back after/)
+      }) {
         chronicles += 1
       }
       for claim in told.claims {

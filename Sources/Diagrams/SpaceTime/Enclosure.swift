@@ -98,17 +98,19 @@ extension Panel {
     }
   }
 
-  func wordsOfEnclosures(_ theme: Theme) -> [Happening] {
-    enclosures.compactMap { enclosure in
+  /// The longest words that find room at the middle of a box: beside it they would be taken for those of something else.
+  func drawWordsOfEnclosures(with placer: inout LabelPlacer, on canvas: inout Canvas) {
+    for enclosure in enclosures {
       let boxes = enclosure.boxes(on: axes, in: story)
       guard let (node, isBelow) = enclosure.placeOfWords(among: axes.lanes),
         let box = isBelow ? boxes.last : boxes.first
-      else { return nil }
-      let edge = isBelow ? box.maxY + 1 : box.minY
-      return Happening(
-        at: enclosure.cut.stretch.from, node: story.timeline.name(node),
-        rect: Rect(minX: box.minX, minY: edge, maxX: box.maxX, maxY: edge + 1), words: enclosure.words,
-        color: theme.fail, standsAbove: !isBelow, side: isBelow ? Point(0, 1) : nil)
+      else { continue }
+      for words in enclosure.words {
+        guard let text = placer.place(above: box, [words], color: canvas.theme.fail, isBelow: isBelow, on: canvas)
+        else { continue }
+        canvas.add(.text(text), Tag(.label, node: story.timeline.name(node), style: "happening"), in: .text)
+        break
+      }
     }
   }
 }

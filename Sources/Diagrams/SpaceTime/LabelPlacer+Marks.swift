@@ -83,12 +83,17 @@ extension LabelPlacer {
   }
 
   /// Places the first of `words` above the middle of a bar, or near it; nil where they would cover something there.
-  mutating func place(above rect: Rect, _ words: [String], color: Color, on canvas: Canvas) -> Text? {
+  ///
+  /// - Parameter isBelow: whether they stand below it instead.
+  mutating func place(above rect: Rect, _ words: [String], color: Color, isBelow: Bool = false, on canvas: Canvas)
+    -> Text?
+  {
     let run = TextRun(words.first ?? "", weight: .semibold, color: color)
     let extent = canvas.extent([run], size: Metrics.labelSize)
+    let baseline = isBelow ? rect.maxY + extent.ascent : rect.minY - 4.5
     let texts = [0.0, 8, -8, 16, -16, 24, -24].map { shift in
       Text(
-        [run], size: Metrics.labelSize, at: Point(rect.center.x + shift, rect.minY - 4.5), anchor: .middle,
+        [run], size: Metrics.labelSize, at: Point(rect.center.x + shift, baseline), anchor: .middle,
         halo: Text.Halo(color: halo, width: 2.2), extent: extent)
     }
     guard let text = texts.first(where: { coverage(of: $0) == 0 }) else { return nil }

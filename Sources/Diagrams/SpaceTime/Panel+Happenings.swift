@@ -124,7 +124,7 @@ extension Panel {
             && !brief.contains { $0 == stretch || $0.to == stretch.from && stretch.condition != .crashed }
         }.compactMap { happening($0, on: lane, theme) }
     }
-    return overwriting(theme) + absences(theme) + wordsOfEnclosures(theme)
+    return overwriting(theme) + absences(theme)
       + leaseStart(theme) + reasons(theme) + strays(theme) + limits(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }

@@ -18,7 +18,11 @@ extension Panel {
       + (style.hasBars ? [] : self.marks.filter { $0.kind == .diskFault }.prefix(4))
       + (areRequestsFew && (story.showsGist || story.sparesCrowds && axes.hasManyLanes)
         ? self.marks.filter(answersRead) : [])
-    if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty, measuredTimeouts.isEmpty { return [] }
+    if style.labels == .none, unnamed.isEmpty, happenings.isEmpty, flags.isEmpty, measuredTimeouts.isEmpty,
+      !story.isChronicle
+    {
+      return []
+    }
     // In a story no line touches words; in a strip, words that are needed may cross one, never other words or a mark.
     let isStory = axes.orientation == .down
     var placer = LabelPlacer(
@@ -51,6 +55,7 @@ extension Panel {
     let early = signs.filter { !isStory && story.showsGist && $0.kind == .request }
       .prefix(story.facts.requests.count <= 4 || story.facts.requests.contains { $0.attempts.count > 1 } ? .max : 1)
     for mark in early { drawWords(of: mark, with: &placer, on: &canvas) }
+    drawWordsOfEnclosures(with: &placer, on: &canvas)
     for happening in happenings {
       let (rect, words, color) = (happening.rect, happening.words, happening.color)
       let above = happening.standsAbove ? placer.place(above: rect, words, color: color, on: canvas) : nil

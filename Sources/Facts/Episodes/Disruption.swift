@@ -16,7 +16,8 @@ extension Episodes {
     let falls = facts.leaderships.prefix(Self.detailed).compactMap { lead -> (Leadership, Message)? in
       guard cut.oneWay, cut.stretch.holds(at: lead.stretch.to), case .steppedDown(let term, let id?) = lead.ending,
         term > lead.term, case let message = facts.message(id), cut.separates(lead.node, from: message.source),
-        // Whoever leads among the deaf has its term by right.
+        // Where the deaf have a majority, or a leader already, it is the old leader that is cut off.
+        !keepsMajority(message.source, during: cut),
         !facts.leaderships.contains(where: { $0.term > lead.term && $0.stretch.from <= lead.stretch.to })
       else { return nil }
       return (lead, message)

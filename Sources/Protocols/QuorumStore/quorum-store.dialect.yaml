@@ -17,6 +17,8 @@ settings: {copies: "N = {value}", reads: "R = {value}", writes: "W = {value}", s
 strip: {question: quorum, nobody: none, asks: quorum}
 milestones:
   sloppy: {marked: false}
+# Its nodes record no states. Without this they would get the machine of a rumor, since they record what they learn.
+machine: {when: states, states: [{state: replica}]}
 # Not `linearizable`: siblings are no fault here.
 rules:
   - no receive before its send

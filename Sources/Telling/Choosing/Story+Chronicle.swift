@@ -79,8 +79,8 @@ extension Story {
 
   private func remark(on outage: Outage, in chronicle: Chronicle) -> any Remark {
     let stretch = outage.stretch
-    if let fall = episodes.falls.first(where: { $0.outage == outage }), !fall.wasOutlived, let next = fall.next {
-      return IsSucceeded(outage: outage, next: next)
+    if let fall = episodes.falls.first(where: { $0.outage == outage }), !fall.wasOutlived, fall.next != nil {
+      return IsSucceeded(fall: fall)
     }
     if let vacancy = chronicle.standstills(of: .outage(outage)).first {
       let longest = majority.isKnown ? facts.lostMajority?.longest : nil

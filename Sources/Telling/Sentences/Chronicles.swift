@@ -65,16 +65,16 @@ struct LeaderIsLeft: Remark {
   }
 }
 
-/// "C crashes as leader of t1; 179 ms later E leads t2."
+/// "C crashes as leader of t1; 179 ms later E leads t2", "…; 356 ms and a split vote later, E leads t3."
 struct IsSucceeded: Remark {
-  let outage: Outage
-  let next: Leadership
+  /// With a next leader.
+  let fall: Fall
 
   func told(in words: Wording) -> Prose {
-    let office = " as \(words.leader.one)\(words.era("of", outage.ledTerm ?? .unknown))"
+    guard let next = fall.next else { return say("") }
     return say(
-      "", "\(words.name(outage.node)) \(words.falls(outage))",
-      "\(office); \(Wording.length(outage.stretch.start, next.stretch.start)) later ",
+      "", "\(words.name(fall.outage.node)) \(words.falls(fall.outage))",
+      " as \(words.leader.one)\(words.era("of", fall.term)); \(words.price(of: fall, until: next)) ",
       "\(words.name(next.node)) \(words.lead.one)\(words.era("", next.term))", ".")
   }
 }

@@ -21,12 +21,7 @@ struct LeaderFalls: Headline {
       ]
     }
     let gap = Wording.length(fall.outage.stretch.start, next.stretch.start)
-    var price = "\(gap) later"
-    if fall.split > 0 {
-      price = "\(gap) and \(Wording.some(fall.split, words.tie)) later,"
-    } else if fall.failed > 0 {
-      price = "\(gap) and \(Wording.some(fall.failed, words.election, kind: "failed")) later,"
-    }
+    let price = words.price(of: fall, until: next)
     let leader =
       next.node == fall.outage.node ? "it \(words.lead.one) again" : "\(words.name(next.node)) \(words.lead.one)"
     return [
@@ -34,6 +29,15 @@ struct LeaderFalls: Headline {
       "The \(words.leader.one) \(verb); \(price) another \(words.lead.one)",
       "The \(words.leader.one) \(verb); \(gap) later another \(words.lead.one)",
     ]
+  }
+}
+
+extension Wording {
+  /// "179 ms later", "341 ms and a split vote later,".
+  func price(of fall: Fall, until next: Leadership) -> String {
+    let gap = Self.length(fall.outage.stretch.start, next.stretch.start)
+    if fall.split > 0 { return "\(gap) and \(Self.some(fall.split, tie)) later," }
+    return fall.failed > 0 ? "\(gap) and \(Self.some(fall.failed, election, kind: "failed")) later," : "\(gap) later"
   }
 }
 
