@@ -314,4 +314,12 @@ extension RunFacts {
   func nodes(namedIn label: LabelID) -> [NodeID] {
     text(label).split(separator: " ").compactMap { timeline.node(named: String($0)) }
   }
+
+  /// Those that the vector clocks in a text name: A and C of "(A:1 C:2)".
+  func nodes(inClocksOf label: LabelID) -> [NodeID] {
+    let words = text(label)
+    return nodeIDs.filter { node in ["(", " "].contains { words.contains("\($0)\(timeline.name(node)):") } }
+  }
+
+  func isRead(_ request: ClientRequest) -> Bool { request.function.map(text) == "read" }
 }

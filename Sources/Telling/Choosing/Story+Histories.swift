@@ -19,7 +19,7 @@ extension Story {
   /// Of a few requests that are all done, among them one write: the first read after it, if every such read shares a node with it.
   private func readMeetsWrite() -> (any Headline)? {
     guard facts.requests.count <= 4, facts.requests.allSatisfy(\.succeeded),
-      facts.requests.count(where: { $0.function.map(facts.text) != "read" }) == 1
+      facts.requests.count(where: { !facts.isRead($0) }) == 1
     else { return nil }
     let reads = operationRemarks().compactMap { $0.sentence as? Answers }.compactMap { answer in
       answer.quorum.flatMap { read in answer.write.map { ReadMeetsWrite(read: read, write: $0) } }

@@ -24,14 +24,8 @@ extension Story {
     return TakesStepCutOff(milestone: first, cut: cut, leadership: lead)
   }
 
-  /// A vector clock names nodes as "A:1".
   private func namesOnlyShown(_ milestone: Milestone) -> Bool {
-    guard facts.shown != nil else { return true }
-    let text = facts.text(milestone.text)
-    return isShown(milestone.peer)
-      && !facts.nodeIDs.contains { node in
-        !isShown(node) && ["(", " "].contains { text.contains("\($0)\(facts.timeline.name(node)):") }
-      }
+    facts.shown == nil || isShown(milestone.peer) && facts.nodes(inClocksOf: milestone.text).allSatisfy(isShown)
   }
 
   private var isCalm: Bool { facts.outages.isEmpty && facts.cuts.isEmpty && facts.leaderships.count < 2 }
