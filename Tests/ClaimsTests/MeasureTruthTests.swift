@@ -7,6 +7,9 @@ import Timelines
 /// The measures by which runs are swept and compared, held against the lines of the run.
 struct MeasureTruthTests {
   private static let seeds: Range<UInt64> = 0..<24
+  private static let ofNews: Set<String> = [
+    "coverage", "last-arrival", "last-node", "mean-arrival", "nodes-left-out", "time-to-all", "updates-sent", "waste",
+  ]
 
   @Test(arguments: TruthTests.protocols, ["swarm", "storm"])
   func `every measure is that of the run`(name: String, kind: String) throws {
@@ -17,7 +20,10 @@ struct MeasureTruthTests {
       let told = try Told("\(name)-\(kind)", seed: seed)
       for measure in measures {
         let count = try #require(NaiveMeasures.byName[measure.name], "nobody counts \(measure.name)")
-        #expect(measure.value(told.facts).map(Int.init) == count(told.run), "\(told.command): \(measure.name)")
+        // What a node of the quorum store learns is its own copy of a key, and no news for all.
+        let isVoid = name == "quorum-store" && Self.ofNews.contains(measure.name)
+        let expected: Int? = isVoid ? nil : count(told.run)
+        #expect(measure.value(told.facts).map(Int.init) == expected, "\(told.command): \(measure.name)")
       }
     }
   }
