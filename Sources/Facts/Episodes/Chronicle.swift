@@ -17,7 +17,7 @@ package struct Chronicle: Hashable, Sendable {
   package let standstills: [Vacancy]
   /// One for each of them.
   private var causes: [Cause] = []
-  /// For so long after the edge of a fault, what happens may still come of it: about ten heartbeats.
+  /// For so long after the edge of a fault, what happens may still come of it: the time of ten messages a node.
   let aftermath: Elapsed
   /// Where nobody votes, and leaders are there and of no use for longer than there is none.
   package private(set) var weakness: Weakness?

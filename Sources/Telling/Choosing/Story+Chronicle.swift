@@ -94,7 +94,7 @@ extension Story {
     return withUnharmedLeader(OutagePasses(outage: outage), during: stretch)
   }
 
-  /// The same remark where no one node leads all that time, and has its majority.
+  /// The remark with the node that leads all that time and keeps its majority; unchanged where there is none.
   private func withUnharmedLeader(_ remark: any Remark, during fault: Stretch) -> any Remark {
     func outlasts(_ stretch: Stretch) -> Bool { stretch.from < fault.from && fault.to <= stretch.to }
     let writer = facts.writable.first { outlasts($0.stretch) }
