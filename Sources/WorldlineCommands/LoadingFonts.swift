@@ -9,6 +9,8 @@ final class LoadingFonts: Sendable {
 
   init(strict: Bool) {
     let loaded = loaded
+    // Fontconfig reads the environment.
+    Clock.prepareForThreads()
     DispatchQueue.global().async(group: group) {
       do throws(RenderError) { loaded.measurer = .success(try PangoTextMeasurer(strictFonts: strict)) } catch {
         loaded.measurer = .failure(error)

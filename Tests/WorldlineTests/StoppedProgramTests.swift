@@ -67,7 +67,8 @@ struct StoppedProgramTests {
       try process.run()
       usleep(UInt32(random.draw(below: max(Int(length), 1))))
       let signal = [SIGKILL, SIGTERM, SIGINT][round % 3]
-      kill(process.processIdentifier, signal)
+      // The number of a process that has ended may be another's by now.
+      if process.isRunning { kill(process.processIdentifier, signal) }
       process.waitUntilExit()
       let found = try Files(below: folder.url)
       if signal != SIGKILL { #expect(found.unfinished.isEmpty, "\(signal) in round \(round)") }
@@ -78,7 +79,8 @@ struct StoppedProgramTests {
         #expect(isWhole, "\(path) in round \(round)")
       }
     }
-    #expect(try Program.run(arguments, in: folder.url).status == 0)
+    let again = try Program.run(arguments, in: folder.url)
+    #expect(again.status == 0, "\(again.status): \(again.errors)")
     #expect(try Files(below: folder.url).contents.keys.sorted() == after.contents.keys.sorted())
   }
 

@@ -1,21 +1,46 @@
 import CPango
+import Synchronization
 
 /// Owner of Pango's font map and context: loads the font configuration once, for measuring and for drawing.
 ///
 /// Text must come out the same at every scale, so nothing is fitted to a pixel grid: no hinting of outlines or metrics,
 /// no rounding of positions. With Pango's defaults a line of 215.03 px measures 216.
-struct FontStack: ~Copyable {
-  let map: UnsafeMutablePointer<PangoFontMap>
+///
+/// A stack is lent to one measurer at a time, and lives as long as the program. All font maps share Fontconfig's configuration
+/// and Cairo's font faces, and neither loading the first nor freeing the second is safe while another thread does the same.
+final class FontStack: @unchecked Sendable {
+  /// Those that are not lent, by the families that were asked for. Its lock is also held while fonts are loaded.
+  private static let unused = Mutex<[[String]: [FontStack]]>([:])
+
+  private let families: [String]
   let context: OpaquePointer
   /// The family that the text is set in: the first of the list that is installed.
   let resolvedFamily: String
   /// The families in Pango's notation, the resolved one first; the others stand in for letters that it lacks.
   let familyList: String
 
-  init(families: [String], strict: Bool) throws(RenderError) {
+  /// A stack that nobody else uses until it is given back. With `strict` it is an error if the first family is missing.
+  static func borrow(families: [String], strict: Bool) throws(RenderError) -> FontStack {
+    let stack = try unused.withLock { (unused) throws(RenderError) in
+      if let stack = unused[families]?.popLast() { return stack }
+      return try FontStack(families: families)
+    }
+    if strict, let wanted = families.first, stack.resolvedFamily != wanted {
+      stack.giveBack()
+      throw RenderError.fontMissing(wanted: wanted, found: stack.resolvedFamily)
+    }
+    return stack
+  }
+
+  /// Nothing that was shaped with it may be used afterwards.
+  func giveBack() { Self.unused.withLock { $0[families, default: []].append(self) } }
+
+  private init(families: [String]) throws(RenderError) {
     guard let map = pango_cairo_font_map_new(), let context = pango_font_map_create_context(map) else {
       throw RenderError.cairo(action: "load the fonts", status: "no font map was returned")
     }
+    // The context keeps the map.
+    g_object_unref(map)
     let options = cairo_font_options_create()
     cairo_font_options_set_hint_style(options, CAIRO_HINT_STYLE_NONE)
     cairo_font_options_set_hint_metrics(options, CAIRO_HINT_METRICS_OFF)
@@ -38,21 +63,15 @@ struct FontStack: ~Copyable {
     }
     let resolved = found ?? stand
     // Without any font at all every letter would be an empty box.
-    if let wanted = families.first, resolved == nil || strict && resolved != wanted {
+    if let wanted = families.first, resolved == nil {
       g_object_unref(UnsafeMutableRawPointer(context))
-      g_object_unref(map)
-      throw RenderError.fontMissing(wanted: wanted, found: resolved)
+      throw RenderError.fontMissing(wanted: wanted, found: nil)
     }
     let family = resolved ?? "none"
-    self.map = map
+    self.families = families
     self.context = context
     resolvedFamily = family
     familyList = ([family] + families.filter { $0 != family }).joined(separator: ",")
-  }
-
-  deinit {
-    g_object_unref(UnsafeMutableRawPointer(context))
-    g_object_unref(map)
   }
 }
 

@@ -23,12 +23,17 @@ public final class PangoTextMeasurer: TextMeasurer {
   public init(
     families: [String] = PangoTextMeasurer.standardFamilies, strictFonts: Bool = false
   ) throws(RenderError) {
-    fonts = try FontStack(families: families, strict: strictFonts)
+    fonts = try FontStack.borrow(families: families, strict: strictFonts)
     description = pango_font_description_new()
     pango_font_description_set_family(description, fonts.familyList)
   }
 
-  deinit { pango_font_description_free(description) }
+  deinit {
+    pango_font_description_free(description)
+    // Before another thread gets the fonts: freeing a line touches them.
+    lines.removeAll()
+    fonts.giveBack()
+  }
 
   /// The advance width of the line and the height of its fonts above and below the baseline; O(1) when measured before.
   public func extent(of runs: [TextRun], size: Double, tabular: Bool) -> TextExtent {
