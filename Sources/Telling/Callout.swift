@@ -26,6 +26,8 @@ public struct Callout: Hashable, Sendable {
   package var tellsSending = false
   /// Whether it counts the votes of an election that nobody wins. Its instant is that of the last answer, and it holds without that being drawn.
   package var tellsTally = false
+  /// Whether it says no more than for how long a node is down or paused, and that this does no harm.
+  package var tellsOnlyOutage = false
   /// Whether it is a note that the author has written into the run, or counts such notes: it stays where remarks are switched off.
   public var isAuthors = false
 
@@ -45,6 +47,7 @@ public struct Callout: Hashable, Sendable {
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
     (backsHeadline, tellsSending) = (draft.backsHeadline, draft.sentence is Sends)
     tellsTally = draft.sentence is VotesSplit
+    tellsOnlyOutage = ((draft.sentence as? DoesNoHarm)?.fault ?? draft.sentence) is OutagePasses
     brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }
   }
 }

@@ -22,10 +22,16 @@ struct Enclosure {
   }
 
   /// From the longest to the shortest.
-  var words: [String] {
-    guard cut.oneWay else { return ["cut off from the others", "cut off"] }
-    let (way, word) = nodes == cut.sides[0] ? ("unheard by the others", "unheard") : ("deaf to the others", "deaf")
-    return ["one-way cut: \(way)", way, word]
+  ///
+  /// - Parameter names: of its nodes, where it has to be told from another box.
+  func words(naming names: String?) -> [String] {
+    guard cut.oneWay else { return (names.map { ["\($0) cut off"] } ?? ["cut off from the others"]) + ["cut off"] }
+    let (way, word) = nodes == cut.sides[0] ? ("nothing gets out", "unheard") : ("nothing gets in", "deaf")
+    return ["\(names ?? "one-way cut"): \(way)", way, word]
+  }
+
+  func overlaps(_ other: Enclosure) -> Bool {
+    cut != other.cut && cut.stretch.from < other.cut.stretch.to && other.cut.stretch.from < cut.stretch.to
   }
 
   /// The places of its lanes that stand together, from the top.
@@ -85,6 +91,14 @@ extension Panel {
     enclosures.first { $0.cut.stretch.from == instant }?.boxes(on: axes, in: story).first
   }
 
+  /// The edges of the boxes, which words and discs keep off.
+  var edgesOfEnclosures: [Rect] {
+    enclosures.flatMap { $0.boxes(on: axes, in: story) }.flatMap { box in
+      [box.minY, box.maxY].map { Rect(minX: box.minX, minY: $0, maxX: box.maxX, maxY: $0) }
+        + [box.minX, box.maxX].map { Rect(minX: $0, minY: box.minY, maxX: $0, maxY: box.maxY) }
+    }
+  }
+
   func drawEnclosures(on canvas: inout Canvas) {
     let outlines = enclosures.flatMap { $0.boxes(on: axes, in: story) }.map { Path.roundedRect($0, radius: 3) }
     // Where two overlap, both outlines are seen.
@@ -105,7 +119,8 @@ extension Panel {
       guard let (node, isBelow) = enclosure.placeOfWords(among: axes.lanes),
         let box = isBelow ? boxes.last : boxes.first
       else { continue }
-      for words in enclosure.words {
+      let names = enclosure.nodes.map(story.timeline.name).joined(separator: ", ")
+      for words in enclosure.words(naming: enclosures.contains(where: enclosure.overlaps) && names.count <= 16 ? names : nil) {
         guard let text = placer.place(above: box, [words], color: canvas.theme.fail, isBelow: isBelow, on: canvas)
         else { continue }
         canvas.add(.text(text), Tag(.label, node: story.timeline.name(node), style: "happening"), in: .text)

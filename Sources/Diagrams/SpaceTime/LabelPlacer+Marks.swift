@@ -44,21 +44,27 @@ extension LabelPlacer {
   }
 
   /// Places strong words beside a mark, or up to a line above or below it where something is in the way, such as bars.
-  ///
-  /// - Parameter leaning: −1 where they must not stand after it, 1 where not before it; 0 for anywhere.
-  mutating func place(near rect: Rect, _ words: [String], color: Color, leaning: Double = 0, on canvas: Canvas) -> Text?
-  {
-    let sides: [Point?] = leaning == 0 ? [nil] : [Point(leaning / 2, 1), Point(leaning / 2, -1)]
+  mutating func place(near rect: Rect, _ words: [String], color: Color, on canvas: Canvas) -> Text? {
     for depth in [0.0, 5, -5, 9, -9, 13] {
       let reach = Rect(
         minX: rect.minX, minY: rect.minY + min(depth, 0), maxX: rect.maxX, maxY: rect.maxY + max(depth, 0))
-      for side in sides {
-        if let text = place(beside: reach, words, weight: .semibold, color: color, towards: side, on: canvas) {
-          return text
-        }
-      }
+      if let text = place(beside: reach, words, weight: .semibold, color: color, on: canvas) { return text }
     }
     return nil
+  }
+
+  /// Places strong words above a mark, beginning there or a little later; nil where they would cover something.
+  mutating func place(fromAbove rect: Rect, _ words: String, color: Color, on canvas: Canvas) -> Text? {
+    let run = TextRun(words, weight: .semibold, color: color)
+    let extent = canvas.extent([run], size: Metrics.labelSize)
+    let texts = [-3.0, 1].flatMap { rise in [4.0, 9, 14, 20, 27].map { Point($0, rise) } }.map { shift in
+      Text(
+        [run], size: Metrics.labelSize, at: Point(rect.center.x, rect.minY) + shift, anchor: .start,
+        halo: Text.Halo(color: halo, width: 2.2), extent: extent)
+    }
+    guard let text = texts.first(where: { coverage(of: $0) == 0 }) else { return nil }
+    take(text)
+    return text
   }
 
   /// Places strong words on two lines, on the right of a mark or on its left; none where they are one word, or cover something on both sides.

@@ -51,7 +51,7 @@ struct LeaderStrip {
     let facts = story.facts
     func nobody(_ gaps: [Stretch]) -> [Block] {
       gaps.map { gap in
-        let timed = story.isChronicle ? ["\(strip.nobody) for \(gap.length)"] : []
+        let timed = story.isChronicle ? ["\(strip.nobody) for \(gap.length)", "\(gap.length)"] : []
         return Block(from: gap.from, to: gap.to, words: timed + [strip.nobody], isNone: true)
       }
     }
@@ -185,10 +185,37 @@ struct LeaderStrip {
       block.isNone && story.from < block.from && block.to < story.to && block.from < block.to
         && words(for: block, in: time.unfolded(time.block(block.from, block.to, below: y)), canvas) == nil
     }
-    guard slivers.count <= 4 else { return }
+    guard slivers.count <= 4 || story.isChronicle else { return }
+    // A chronicle has the length of each, if need be without its name.
+    var named = Set(story.isChronicle ? [] : slivers.map(\.from))
+    func labels(naming named: Set<Instant>) -> [(words: String, left: Double)] {
+      places(of: slivers, canvas) { block in
+        let name = nameOfSliver ?? block.words.last { !$0.isEmpty } ?? ""
+        return (named.contains(block.from) ? "\(name) for " : "") + "\(block.to - block.from)"
+      }
+    }
+    for block in slivers where labels(naming: named.union([block.from])).count >= labels(naming: named).count {
+      named.insert(block.from)
+    }
+    let lengths = labels(naming: named)
+    for (words, left) in lengths {
+      canvas.text(
+        words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: Point(left, y - 4),
+        Tag(.stripText))
+    }
+    // The headline of a chronicle does not count the time before the first leader.
+    let startUp = "start-up"
+    guard story.isChronicle, placed.contains(where: { $0.block.isNone && $0.block.from == story.facts.begin }),
+      time.start + canvas.width(startUp, size: Metrics.smallSize) + 6 < lengths.first?.left ?? time.end
+    else { return }
+    canvas.text(startUp, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(time.start, y - 4), Tag(.stripText))
+  }
+
+  /// Where the words of blocks begin, above their middles; none for those that have no room there.
+  private func places(of blocks: [Block], _ canvas: Canvas, words: (Block) -> String) -> [(words: String, left: Double)] {
     var taken = time.start
-    for block in slivers {
-      let words = "\(nameOfSliver ?? block.words.last(where: { !$0.isEmpty }) ?? "") for \(block.to - block.from)"
+    return blocks.compactMap { block in
+      let words = words(block)
       let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
       func isFree(_ left: Double) -> Bool {
         let isTorn = time.folds.contains { $0.start - 4 < left + width && left < $0.end + 4 }
@@ -199,14 +226,13 @@ struct LeaderStrip {
         }
         return left >= taken && !isTorn && !isAmbiguous
       }
-      // In a chronicle they may move aside, as long as they stand above their block.
-      let shares = story.isChronicle ? [0.5, 0.35, 0.65, 0.2, 0.8, 0.05, 0.95] : [0.5]
-      let middle = time.block(block.from, block.to, below: y).center.x
-      guard let left = shares.map({ min(middle - $0 * width, time.end - width) }).first(where: isFree) else { continue }
-      canvas.text(
-        words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: Point(left, y - 4),
-        Tag(.stripText))
+      // In a chronicle they make way for the next, or move aside a little.
+      let middle = time.block(block.from, block.to, below: 0).center.x
+      let isPressed = blocks.contains { block.from < $0.from && time.position($0.from) < middle + width }
+      let shifts = !story.isChronicle ? [0] : isPressed ? [-16.0, -8, 0] : [0.0, 8, 16, -8, -16]
+      guard let left = shifts.map({ min(middle + $0 - width / 2, time.end - width) }).first(where: isFree) else { return nil }
       taken = left + width + 10
+      return (words, left)
     }
   }
 

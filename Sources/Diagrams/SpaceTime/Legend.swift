@@ -111,7 +111,7 @@ enum Legend {
       entries.append(downEntry(isInferred: isInferred, begins: begins, comesBack: comesBack, theme))
     }
     if occurs(.stopped) { entries.append(stoppedEntry(theme)) }
-    if occurs(.paused) {
+    if occurs(.paused), said?.namesPause != true {
       let keepsWaiting = panels.contains { panel in
         (panel.earlyArrivals + panel.arrows.filter(\.reachesTarget).map(\.arrow)).contains(
           where: panel.story.isKeptWaiting)

@@ -8,23 +8,44 @@ import Timelines
 extension Overview {
   /// In pixels: lines that are closer would be one column of heads.
   private static let leastBetweenLines = 10.0
-  private static let mostTakeovers = 4
+  private static let mostTakeovers = 5
+  /// Enough for "B leads t12" in a ribbon; in pixels.
+  static let roomOfLeader = 84.0
 
-  /// The chronicle of a run. Where all is well for long, or time has to be torn anyway, it begins shortly before the first fault.
+  /// The chronicle of a run: where that gives its faults the room that they lack, only from shortly before the first to shortly after the last.
   static func chronicle(of whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) -> Overview {
-    let plain = Overview(whole, options, canvas)
-    let time = plain.time
-    let faults = whole.facts.faults
-    let marked = whole.caption.callouts.map(\.at) + options.annotations.map(\.at) + faults.map(\.from)
-    guard let first = marked.min(), let victory = whole.facts.leaderships.first?.stretch.from else { return plain }
-    let troubled = time.folds.isEmpty ? (faults.map(\.to).max() ?? first) - first : time.shownLength
-    let start = first - max(Elapsed(microseconds: troubled.microseconds / 7), (whole.heartbeatPeriod ?? .zero) * 8)
-    let isWorthIt = time.folds.contains { $0.from < first } || (start - whole.from) * 7 > (whole.to - whole.from) * 2
-    return isWorthIt && victory < start ? Overview(whole.part(from: start, to: whole.to), options, canvas) : plain
+    let (plain, facts) = (Overview(whole, options, canvas), whole.facts)
+    let marked = whole.caption.callouts.map(\.at) + options.annotations.map(\.at) + facts.faults.map(\.from)
+    let changes = whole.localEvents.filter { $0.event.kind == .state }.map(\.event.time)
+    guard let first = marked.min(), let victory = facts.leaderships.first?.stretch.from,
+      let last = (marked + changes + (facts.faults + facts.unwritable).map(\.to)).max(), first < last
+    else { return plain }
+    let time = Overview(whole.part(from: first, to: last), options, canvas).time
+    let share = roomOfLeader / max(time.end - time.start - 2 * roomOfLeader, 2 * roomOfLeader)
+    let margin = Elapsed(microseconds: Int64(Double(time.shownLength.microseconds) * share))
+    let early = whole.betweenRounds(before: first - margin)
+    let start = victory < early ? early : whole.from
+    let end = last + margin * 2 < whole.to ? last + margin : whole.to
+    let part = Overview(whole.part(from: start, to: end), options, canvas)
+    return plain.isAtEase && part.time.scale < 2 * plain.time.scale ? plain : part
+  }
+
+  /// Whether it is untorn, and every fault and every lead has room for its words.
+  private var isAtEase: Bool {
+    time.folds.isEmpty
+      && (story.facts.faults + story.facts.leaderships.map(\.stretch)).allSatisfy {
+        time.position($0.to) - time.position($0.from) >= Self.roomOfLeader
+      }
+  }
+
+  /// Without those that say what a lane says as well, where two others remain.
+  static func remarksOfChronicle(among callouts: [Callout]) -> [Callout] {
+    let others = callouts.filter { !$0.tellsOnlyOutage }
+    return others.count < 2 ? callouts : others
   }
 
   /// The messages by which the deaf depose a leader; and outside such times the requests by which each leader but the first is elected, or where
-  /// nobody votes its first round. None that would run along the edge of a cut, or beside the next.
+  /// nobody votes its first round. None that would run beside the next.
   var changesOfLeader: [Arrow] {
     let (facts, episodes) = (story.facts, Episodes(of: story.facts))
     let (hasVotes, disruptions) = (facts.dialect.capabilities.hasVotes, facts.cuts.compactMap(episodes.disruption))
@@ -32,8 +53,7 @@ extension Overview {
       let stand = facts.elections.first { $0.term == lead.term }?.candidacies.last { $0.node == lead.node }
       return (hasVotes ? stand?.start : lead.stretch.from).map { NodeStep(node: lead.node, at: $0) }
     }.filter { step in !disruptions.contains { $0.cut.stretch.holds(at: step.at) } }
-    let heals = facts.cuts.filter { !$0.stretch.isOpen }.map(\.stretch.to)
-    let elected = apart(takeovers, from: heals)
+    let elected = apart(takeovers)
     // The first has the remark; of the others those that stand well apart.
     let deposed = disruptions.flatMap(\.deposed).reduce(into: [NodeStep]()) { steps, lead in
       let distance = steps.last.map { abs(time.position(lead.stretch.to) - time.position($0.at)) } ?? .infinity
@@ -47,11 +67,26 @@ extension Overview {
     }
   }
 
-  private func apart(_ steps: [NodeStep], from others: [Instant]) -> [NodeStep] {
+  private func apart(_ steps: [NodeStep]) -> [NodeStep] {
     steps.filter { step in
-      (others + steps.map(\.at).filter { $0 > step.at }).allSatisfy {
+      steps.map(\.at).filter { $0 > step.at }.allSatisfy {
         abs(time.position($0) - time.position(step.at)) > Self.leastBetweenLines
       }
     }
+  }
+}
+
+extension DrawnRun {
+  /// An instant shortly before `instant` from which bars can be counted without their edges parting the arrivals of a round: steady traffic
+  /// would look ragged. O(messages).
+  fileprivate func betweenRounds(before instant: Instant) -> Instant {
+    let slots: Int64 = 10
+    guard let period = heartbeatPeriod?.microseconds, period >= slots else { return instant }
+    var arrivals = [Int](repeating: 0, count: Int(slots))
+    for arrow in arrows where arrow.messageClass == .append && arrow.end > instant {
+      arrivals[Int((period - 1 - (arrow.end - instant).microseconds % period) * slots / period)] += 1
+    }
+    let calmest = (0..<slots).min { arrivals[Int($0)] < arrivals[Int($1)] } ?? 0
+    return instant - Elapsed(microseconds: (2 * calmest + 1) * period / (2 * slots))
   }
 }

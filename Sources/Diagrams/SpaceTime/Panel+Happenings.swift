@@ -19,8 +19,8 @@ extension Panel {
     var standsAbove = false
     /// Where they would else name something else: the direction in which they have to stand.
     var side: Point?
-    /// −1 where its words would be untrue after it, 1 before it.
-    var leaning = 0.0
+    /// Whether its words are best read from above it onwards, over a line that has no bars.
+    var startsAbove = false
   }
 
   /// Whether a leader's ribbon says "leads t2" itself: between bars, and where links fail again and again, words find no steady place.
@@ -117,12 +117,9 @@ extension Panel {
   /// Where nodes go down, stand still and begin to lead, in order of time; only the first ones of many.
   func happenings(_ theme: Theme) -> [Happening] {
     let all = axes.lanes.compactMap { lanes[$0] }.flatMap { lane in
-      let brief = briefOutages(on: lane)
-      return brief.map { happening(ofBrief: $0, on: lane, theme) }
-        + lane.stretches.filter { stretch in
-          stretch.from > story.from && !axes.time.isFolded(stretch.from)
-            && !brief.contains { $0 == stretch || $0.to == stretch.from && stretch.condition != .crashed }
-        }.compactMap { happening($0, on: lane, theme) }
+      lane.stretches.filter { $0.from > story.from && !axes.time.isFolded($0.from) }.compactMap {
+        story.isChronicle ? chronicled($0, on: lane, theme) : happening($0, on: lane, theme)
+      }
     }
     return overwriting(theme) + absences(theme)
       + leaseStart(theme) + reasons(theme) + strays(theme) + limits(theme)
@@ -135,21 +132,25 @@ extension Panel {
     return (name.count <= 8 ? ["\(subject) \(deed)"] : []) + [deed]
   }
 
-  /// In a chronicle: those whose two ends are too close for words each.
-  private func briefOutages(on lane: Lane) -> [Lane.Stretch] {
-    lane.stretches.filter { stretch in
-      story.isChronicle && (stretch.condition == .crashed || stretch.condition == .paused) && stretch.to < story.to
-        && axes.time.position(stretch.to) - axes.time.position(stretch.from) < 72
-    }
-  }
-
-  /// "A crashes", at its cross and not at the ring beside that.
-  private func happening(ofBrief outage: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening {
+  /// In a chronicle "A crashes" stands above its cross, and the end of an outage has no words: its line says how long it is.
+  /// A lead that is too short to hold its term has that above it.
+  private func chronicled(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
     let (name, across) = (story.timeline.name(lane.node), axes.across(lane.node))
-    let (deed, color) = outage.condition == .paused ? ("pauses", theme.ink) : ("crashes", theme.fail)
-    let rect = Rect(center: axes.point(along: axes.time.position(outage.from), across: across), width: 18, height: 18)
-    let words = Self.words(deed, of: name)
-    return Happening(at: outage.from, node: name, rect: rect, words: words, color: color, leaning: -1)
+    let extent = axes.time.position(stretch.from)...axes.time.position(stretch.to)
+    guard stretch.condition == .up(.leader) else {
+      guard stretch.condition.isDown || stretch.condition == .paused else { return nil }
+      var happening = happening(stretch, on: lane, theme)
+      happening?.startsAbove = true
+      return happening
+    }
+    let room = Intervals.longestGap(in: extent, without: taken(on: lane)).map { $0.upperBound - $0.lowerBound } ?? 0
+    guard room < 30,
+      let lead = story.facts.leaderships.first(where: { $0.node == lane.node && $0.stretch.from == stretch.from })
+    else { return nil }
+    let rect = axes.rect(along: extent.lowerBound, extent.upperBound, across: across - style.ribbon, across + style.ribbon)
+    return Happening(
+      at: stretch.from, node: name, rect: rect, words: [story.dialect.short(lead.term)], color: theme.append,
+      standsAbove: true)
   }
 
   /// "lease: 100 ms" where the band of a story's lease begins.
@@ -301,15 +302,9 @@ extension Panel {
     return request == text ? [] : ["\(request.tamed(to: 16)): \(text)"]
   }
 
-  /// Whether the ribbon of a leader is too short to name it, where ribbons do that. Of leads that come and go in a few pixels of a
-  /// chronicle, the words would be all that is seen.
-  private func needsWordsBeside(_ lead: Lane.Stretch, on lane: Lane) -> Bool {
-    let extent = axes.time.position(lead.from)...axes.time.position(lead.to)
-    let length = extent.upperBound - extent.lowerBound
-    guard story.isChronicle else { return length <= 70 && !story.hasFlappingLinks }
-    let room = Intervals.longestGap(in: extent, without: taken(on: lane)).map { $0.upperBound - $0.lowerBound } ?? 0
-    let isDisrupted = story.facts.cuts.contains { $0.oneWay && $0.stretch.holds(at: lead.to) }
-    return length >= 12 && room < 26 && !isDisrupted
+  /// Whether the ribbon of a leader is too short to name it, where ribbons do that.
+  private func needsWordsBeside(_ lead: Lane.Stretch) -> Bool {
+    axes.time.position(lead.to) - axes.time.position(lead.from) <= 70 && !story.hasFlappingLinks
   }
 
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
@@ -325,12 +320,12 @@ extension Panel {
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
     case .up(.leader) where style.isOverview:
-      if namesTermsInRibbons, !needsWordsBeside(stretch, on: lane) { return nil }
+      if namesTermsInRibbons, !needsWordsBeside(stretch) { return nil }
       // One that goes on after a pause has led before.
       let leads = story.facts.leaderships
       let lead = leads[leads.partitioningIndex { $0.stretch.from >= stretch.from }...]
         .prefix { $0.stretch.from == stretch.from }.first { $0.node == lane.node }
-      guard let lead, story.dialect.capabilities.hasVotes || story.isChronicle, !story.dialect.capabilities.has(.decree)
+      guard let lead, story.dialect.capabilities.hasVotes, !story.dialect.capabilities.has(.decree)
       else { return nil }
       deed = (self.deed(of: lead), theme.append)
     case .up(.follower)
@@ -344,10 +339,10 @@ extension Panel {
     case .up where (style.terms == .none || saysReturns) && lane.restarts.contains(stretch.from):
       deed = ("is back", theme.ink)
     case .up
-    where (story.isChronicle || story.showsKeyMessages && story.facts.outages.count <= 2)
+    where story.showsKeyMessages && story.facts.outages.count <= 2
       && lane.stretches.contains { $0.condition == .paused && $0.to == stretch.from }:
       deed = ("wakes", theme.ink)
-    case .up(.candidate) where style.terms == .none && style.isOverview && story.severance == nil && !story.isChronicle:
+    case .up(.candidate) where style.terms == .none && style.isOverview && story.severance == nil:
       // Who wins is named as the leader; of those who lose beside it, one whose ribbon is seen, and too short for its word.
       let election = story.facts.elections.first {
         $0.candidacies.contains { $0.node == lane.node && $0.start == stretch.from }
@@ -364,12 +359,6 @@ extension Panel {
     let name = story.timeline.name(lane.node)
     let (along, across) = (axes.time.position(stretch.from), axes.across(lane.node))
     let rect = axes.rect(along: along - 9, along + 9, across: across - style.ribbon - 2, across + style.ribbon + 2)
-    let words = Self.words(deed.words, of: name)
-    let endsOutage = lane.stretches.contains {
-      $0.to == stretch.from && ($0.condition.isDown || $0.condition == .paused)
-    }
-    return Happening(
-      at: stretch.from, node: name, rect: rect, words: words, color: deed.color,
-      leaning: story.isChronicle && (endsOutage || stretch.condition == .up(.leader)) ? 1 : 0)
+    return Happening(at: stretch.from, node: name, rect: rect, words: Self.words(deed.words, of: name), color: deed.color)
   }
 }

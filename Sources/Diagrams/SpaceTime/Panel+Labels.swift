@@ -58,10 +58,13 @@ extension Panel {
     drawWordsOfEnclosures(with: &placer, on: &canvas)
     for happening in happenings {
       let (rect, words, color) = (happening.rect, happening.words, happening.color)
-      let above = happening.standsAbove ? placer.place(above: rect, words, color: color, on: canvas) : nil
+      let above =
+        happening.startsAbove
+        ? placer.place(fromAbove: rect, words[0], color: color, on: canvas)
+        : happening.standsAbove ? placer.place(above: rect, words, color: color, on: canvas) : nil
       let text =
         happening.side == nil
-        ? above ?? placer.place(near: rect, words, color: color, leaning: happening.leaning, on: canvas)
+        ? above ?? placer.place(near: rect, words, color: color, on: canvas)
         : placer.place(beside: rect, words, weight: .semibold, color: color, towards: happening.side, on: canvas)
       if let text {
         canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: happening.node, style: "happening"), in: .text)
@@ -363,13 +366,13 @@ extension Panel {
         obstacles.messages.insert(line, within: segment.bounds)
       }
     }
-    obstacles.solids.insert(solids)
+    obstacles.solids.insert(solids + outageLengths.map(\.rect))
     // The handle of a magnifying glass reaches beyond its lens.
     let glasses = self.marks.filter { $0.kind == .detection || $0.kind == .doubt }
     obstacles.crosses.insert(glasses.map { Rect(center: $0.point + Point(7, 7), width: 6, height: 6) })
     obstacles.crosses.insert(brackets.flatMap(\.points).map { Rect(center: $0, width: 2, height: 2) })
     obstacles.crosses.insert(
-      marks + signs + self.marks.map(\.rect) + waits.map(\.bounds) + backdropHeads)
+      marks + signs + self.marks.map(\.rect) + waits.map(\.bounds) + backdropHeads + edgesOfEnclosures)
     return obstacles
   }
 

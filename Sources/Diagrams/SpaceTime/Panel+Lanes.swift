@@ -37,9 +37,12 @@ extension Panel {
     let across = axes.across(node)
     // A stretch of no length is a speck on its neighbour.
     guard to - from > 1.2 else { return }
-    canvas.stroke(
-      .line(axes.point(along: from, across: across), axes.point(along: to, across: across)), canvas.theme.rule,
-      width: width, dash: dash, roundCaps: round, tag, in: .lane)
+    let words = outageLengths.filter { $0.node == node }.map { $0.rect.minX...$0.rect.maxX }
+    for part in Intervals.gaps(in: from...to, without: words) {
+      canvas.stroke(
+        .line(axes.point(along: part.lowerBound, across: across), axes.point(along: part.upperBound, across: across)),
+        canvas.theme.rule, width: width, dash: dash, roundCaps: round, tag, in: .lane)
+    }
   }
 
   // MARK: Ribbons

@@ -118,6 +118,7 @@ extension Panel {
     {
       pen.width = 1.1
     }
+    if story.isChronicle { (pen.width, pen.length) = (1.5, 7.5) }
     if runsIntoAnother(layout) { pen.width = min(pen.width, 1.5) }
     return pen
   }

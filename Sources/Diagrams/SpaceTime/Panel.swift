@@ -93,6 +93,7 @@ struct Panel {
   let tallies: [Int: String]
   /// Where labels may stand.
   let area: Rect
+  private(set) var outageLengths: [OutageLength] = []
 
   init(
     _ story: DrawnRun, axes: Axes, style: Style, arrows: [Arrow], area: Rect, canvas: Canvas
@@ -135,6 +136,7 @@ struct Panel {
     rivals = mayTint ? seconds : []
     tallies = story.showsChains && style.labels == .all ? story.talliesOfGatherings : [:]
     oddOnes = Set((story.showsChains ? lies + seconds : []).map(\.arrow.message))
+    outageLengths = lengthsOfOutages(canvas)
   }
 
   /// Draws everything of the panel; returns the messages whose labels found no place.
@@ -145,6 +147,7 @@ struct Panel {
     for node in axes.lanes { if let lane = lanes[node] { draw(lane, on: &canvas) } }
     // Their ticks lie on the ribbons.
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
+    for length in outageLengths { draw(length, on: &canvas) }
     drawWalls(on: &canvas)
     drawEnclosures(on: &canvas)
     drawWaits(on: &canvas)
@@ -291,8 +294,9 @@ extension Panel {
         axes.point(along: along, across: wall.across.lowerBound - Metrics.wallEnd),
         axes.point(along: along, across: wall.across.upperBound + Metrics.wallEnd))
       guard !isOpen else { continue }
+      // In a chronicle the lines of an election run right along it.
       canvas.stroke(
-        cap, theme.fail, width: 2, dash: wall.isInferred ? [3, 2.5] : [], Tag(.wall, style: "end"), in: .band)
+        cap, theme.fail, width: 2, dash: wall.isInferred ? [3, 2.5] : [], Tag(.wall, style: "end"), in: story.isChronicle ? .head : .band)
     }
     let taken = named.filter { $0.wall.lane == wall.lane }.map(\.along)
     guard let place = freePlace(for: wall, without: taken, canvas) else { return nil }

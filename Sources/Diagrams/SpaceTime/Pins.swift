@@ -124,13 +124,14 @@ private struct Pins {
     {
       return Target(point: axes.point(disc.at, lost.target) + axes.point(along: 0, across: 4), clearance: 5)
     }
+    let isOutage = panel.story.facts.outages.contains { $0.node == disc.node && $0.stretch.from == disc.at }
     if let wall = panel.walls.first(where: { $0.from == disc.at || $0.to == disc.at }) {
       let place = axes.point(along: axes.time.position(disc.at), across: axes.middle(after: wall.lane))
       return Target(point: place, clearance: Metrics.rightWall / 2 + Metrics.wallEnd)
     }
-    if let box = panel.enclosure(from: disc.at) { return Target(point: Point(box.minX, box.minY + 8), clearance: 8) }
+    if !isOutage, let box = panel.enclosure(from: disc.at) { return Target(point: Point(box.minX, box.minY + 8), clearance: 8) }
     let signed = panel.marks.first { $0.at == disc.at }?.node ?? panel.story.victor(at: disc.at)
-    guard let node = disc.node ?? signed, let lane = panel.lanes[node], !panel.story.isCutOrHeal(at: disc.at) else {
+    guard let node = disc.node ?? signed, let lane = panel.lanes[node], isOutage && panel.story.isChronicle || !panel.story.isCutOrHeal(at: disc.at) else {
       return nil
     }
     let place = axes.point(disc.at, node)

@@ -10,6 +10,8 @@ struct SaidInPlace {
   let namesRibbons: Bool
   /// Whether a wall says what it is, and so what the crosses at it are.
   let namesWall: Bool
+  /// Those in the lines of outages: "down for 2 s".
+  private let lengths: [String]
 
   /// The panels are drawn on `canvas` already.
   init(_ panels: [Panel], on canvas: Canvas) {
@@ -25,6 +27,7 @@ struct SaidInPlace {
     happenings = words(style: "happening")
     namesRibbons = items.contains { $0.tag.kind == .roleWord && $0.tag.style == "leader" }
     namesWall = items.contains { $0.tag.kind == .wallText }
+    lengths = panels.flatMap(\.outageLengths).map(\.words)
     let drawn = Set(words(style: nil))
     for panel in panels {
       for mark in panel.marks { labels[mark.kind, default: []].formUnion(drawn.intersection(panel.words(of: mark))) }
@@ -36,6 +39,10 @@ struct SaidInPlace {
 
   /// Whether the cross of a crash has words, and the ring of a restart if there is one.
   func namesOutages(comesBack: Bool) -> Bool {
-    (comesBack ? ["crashes", "is back"] : ["crashes"]).allSatisfy { deed in happenings.contains { $0.hasSuffix(deed) } }
+    let deeds = comesBack && !lengths.contains { $0.hasPrefix("down") } ? ["crashes", "is back"] : ["crashes"]
+    return deeds.allSatisfy { deed in happenings.contains { $0.hasSuffix(deed) } }
   }
+
+  /// Whether the line of a pause says what it is.
+  var namesPause: Bool { lengths.contains { $0.hasPrefix("paused") } }
 }

@@ -52,7 +52,7 @@ struct TextureForm {
     let bystanders = arranged?.bystanders ?? fewer?.1
     (self.story, self.whole) = (story, whole)
     let crowd = Double(max(0, overview.order.count - (bystanders?.nodes.count ?? 0) - 5))
-    let gap = story.showsGist ? max(44, (election == nil ? 60 : 50) - 4 * crowd) : max(36, 52 - 4 * crowd)
+    let gap = story.showsGist ? max(story.isChronicle ? 50 : 44, (election == nil ? 60 : 50) - 4 * crowd) : max(36, 52 - 4 * crowd)
     frame = overview.frame(gap: gap, bystanders: bystanders)
     // Where one election is enlarged, the requests of the others would only cut the bars to pieces.
     rare = (election == nil ? Self.rare(in: overview) : []).filter { [lanes = frame.order] in
@@ -109,9 +109,9 @@ struct TextureForm {
   /// - Parameter hasRow: whether there is room above the lanes for discs that find no place at their events.
   private func scene(_ canvas: Canvas, hasRow: Bool) -> (scene: Scene, needsRow: Bool) {
     var canvas = canvas
-    let reading =
-      rare.isEmpty || story.isChronicle
-      ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. "
+    let usual = rare.isEmpty ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. "
+    // One line is enough for the subtitle of a chronicle.
+    let reading = !story.isChronicle ? usual : overview.time.folds.isEmpty ? "Bars count messages. " : ""
     let (top, y) = overview.drawHead(reading: reading, on: &canvas)
     let discs = Discs(overview.remarks, enlarged: zooms)
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
@@ -158,17 +158,25 @@ struct TextureForm {
     let (enlarged, end) = ZoomPanel.draw(
       zooms, under: frame, discs.inside, from: bottom + 26, overview.page, on: &canvas)
     let panels = [panel] + enlarged
-    let ends =
-      story.startLeftOut(of: whole) + (story.to < whole.to ? ["the silent end"] : [])
-    let silence = Legend.entry(
-      counting: whole.arrows.prefix { $0.start < story.from }.filter { $0.end < story.from }, besides: ends,
-      opening: "not drawn")
     let height = overview.drawFoot(
       panels, votes: votes,
-      own: (bars.legend(canvas.theme), bars.leftOut + silence), from: end, on: &canvas)
+      own: (bars.legend(canvas.theme), leftOut), from: end, on: &canvas)
     let scene = SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels), panels: panels, of: whole)
     return (scene, !hasRow && loose > 0)
+  }
+
+  /// What the legend says of messages that are in no bar, and of the ends of the run that are not on the axis. A chronicle says it at once.
+  private var leftOut: [Page.LegendEntry] {
+    let end = story.isChronicle ? "the last \(whole.to - story.to)" : "the silent end"
+    let ends = story.startLeftOut(of: whole) + (story.to < whole.to ? [end] : [])
+    guard story.isChronicle, !ends.isEmpty, let spared = bars.sparedByRule else {
+      let before = whole.arrows.prefix { $0.start < story.from }.filter { $0.end < story.from }
+      let after = whole.arrows[whole.arrows.partitioningIndex { $0.start > story.to }...]
+      return bars.leftOut + Legend.entry(counting: before + after, besides: ends, opening: "not drawn")
+    }
+    let others = "\((story.outside + spared).formattedWithSeparators) replies and other messages"
+    return Legend.entry(counting: [], besides: ends + [others], opening: "not drawn")
   }
 
   /// The bars of the lanes to which clients come.

@@ -5,6 +5,8 @@ struct TimeBins {
   /// Of one bar.
   let length: Elapsed
   private let time: TimeMap
+  /// The share of its place that a bar leaves free on either side. Behind the ribbons and arrows of a chronicle, bars are a light ground.
+  private let slit: Double
   private let window: ClosedRange<Instant>
   /// By window of the axis: the numbers of its bars. None reaches into a fold.
   private let numbers: [Range<Int>]
@@ -24,6 +26,7 @@ struct TimeBins {
       bin = 2 * period
     }
     (length, self.time, window) = (Elapsed(microseconds: bin), time, story.window)
+    slit = story.isChronicle ? 0.22 : 0
     numbers = time.windows.map { window in
       let first = ((window.from - story.from).microseconds + bin - 1) / bin
       let end = (window.to - story.from).microseconds / bin + (window.to == story.to ? 1 : 0)
@@ -49,7 +52,8 @@ struct TimeBins {
     numbers.joined().map { number in
       let start = time.position(window.lowerBound + length * Int64(number))
       let end = time.position(min(window.lowerBound + length * Int64(number + 1), window.upperBound))
-      return end > start ? (start + 0.4)...max(end - 0.4, start + 0.8) : nil
+      let air = max(0.4, slit * (end - start))
+      return end > start ? (start + air)...max(end - air, start + air + 0.4) : nil
     }
   }
 }

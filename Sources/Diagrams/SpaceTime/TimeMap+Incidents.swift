@@ -24,7 +24,9 @@ extension TimeMap {
     func rest(without count: Int) -> Int64 {
       max(pauses.prefix(count).reduce(total) { $0 - ($1.to - $1.from).microseconds }, least)
     }
-    func room(_ count: Int) -> Double { length - Double(count) * (Metrics.rightFold + 2 * Self.leastContext) }
+    // In a chronicle the leader that comes of a fault is named before the tear.
+    let leastAfter = story.isChronicle ? Overview.roomOfLeader - 10 : Self.leastContext
+    func room(_ count: Int) -> Double { length - Double(count) * (Metrics.rightFold + leastAfter + Self.leastContext) }
     // Many tears are worth it only where they gain much.
     let worthwhile = (0...min(pauses.count, Self.mostTears)).last { count in
       guard count > 0, room(count) >= length / 4 else { return false }
@@ -50,20 +52,21 @@ extension TimeMap {
     func scale(_ count: Int) -> Double { room(count) / Double(rest(without: count)) }
     let count = story.isChronicle ? Self.tears(in: story, of: pauses.count, scale: scale) : worthwhile
     guard let count, count > 0 else { return nil }
-    let share = max(Self.leastContext / room(count), 1 / Double(6 + 2 * count))
+    let share = max(Self.leastContext / room(count), story.isChronicle ? 0 : 1 / Double(6 + 2 * count))
     // On a narrow page it must not use up what is to be torn out.
     let most = (pauses[count - 1].to - pauses[count - 1].from).microseconds / 3
     let shown = min(rest(without: count), total * 3 / 5)
     let context = Elapsed(microseconds: max(min(Int64(Double(shown) * share), most), 1))
+    let after = Elapsed(microseconds: min(Int64(Double(context.microseconds) * leastAfter / Self.leastContext), max(most * 3 / 2, 1)))
     // A chronicle ends in its last tear: beyond it there would be a sliver of routine.
     let hidden = pauses.prefix(count).map { pause in
-      (from: pause.from + context, to: story.isChronicle && pause.to == story.to ? pause.to : pause.to - context)
+      (from: pause.from + after, to: story.isChronicle && pause.to == story.to ? pause.to : pause.to - context)
     }.sorted { $0.from < $1.from }
     self.init(story, without: hidden, start: start, length: length)
   }
 
   /// For a chronicle: none where its usual fault and its shortest cut have room for their words, and no one tear gains half; else
-  /// all that gain a sixth each.
+  /// all that gain a seventh each.
   ///
   /// - Parameter scale: pixels for a microsecond, by the number of tears.
   private static func tears(in story: DrawnRun, of pauses: Int, scale: (Int) -> Double) -> Int? {
@@ -74,8 +77,8 @@ extension TimeMap {
     }
     // More than twice the room for words is of no use.
     let enough = 2 * roomOfFault / Double(max(shortest.microseconds, 1))
-    func worth(_ count: Int) -> Double { (0..<count).reduce(min(scale(count), enough)) { worth, _ in worth * 6 / 7 } }
-    return (0...min(pauses, mostTears - 1)).max { worth($0) < worth($1) }
+    func worth(_ count: Int) -> Double { (0..<count).reduce(min(scale(count), enough)) { worth, _ in worth * 7 / 8 } }
+    return (0...min(pauses, mostTears - 2)).max { worth($0) < worth($1) }
   }
 
   private init(_ story: DrawnRun, without hidden: [(from: Instant, to: Instant)], start: Double, length: Double) {

@@ -96,6 +96,9 @@ struct TrafficBars {
   /// How many messages are neither drawn nor in a bar.
   var uncounted: Int { folded + spared.all }
 
+  /// How many a gist spares; nil where some of them are lost by chance, which has to be said.
+  var sparedByRule: Int? { spared.byChance == 0 && spared.all > 1 ? spared.all : nil }
+
   /// Heights of bars; few messages are seen as well.
   private func rise(_ received: Int) -> Double { received == 0 ? 0 : max(Double(received) * unit.received, 1) }
   private func fall(_ lost: Int) -> Double { lost == 0 ? 0 : max(Double(lost) * unit.lost, 2) }
@@ -187,7 +190,7 @@ extension DrawnRun {
   /// In a gist.
   fileprivate func hasBar(for arrow: Arrow) -> Bool {
     if isChronicle, arrow.fate == .lost(.partition) {
-      if facts.outages.contains(where: { $0.node == arrow.target && $0.isDown && $0.stretch.holds(at: arrow.end) }) {
+      if facts.outages.contains(where: { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }) {
         return false
       }
       // A cut of one direction may stop nothing but replies.

@@ -36,6 +36,21 @@ extension Episodes {
     }
   }
 
+  /// The cuts at whose end nobody leads, each with the leader that comes before any other fault begins or ends.
+  package func electionsAtHeals(in chronicle: Chronicle) -> [(cut: Cut, next: Leadership)] {
+    let edges = facts.faults.flatMap { [$0.from, $0.to] }
+    return facts.cuts.compactMap { cut in
+      let heal = cut.stretch.to
+      guard !facts.leaderships.contains(where: { $0.stretch.from <= heal && heal <= $0.stretch.to }),
+        facts.cuts.last(where: { $0.stretch.to == heal }) == cut,
+        let next = facts.leaderships.first(where: { $0.stretch.from > heal }),
+        next.stretch.from - heal <= chronicle.aftermath * 2,
+        !edges.contains(where: { heal < $0 && $0 <= next.stretch.from })
+      else { return nil }
+      return (cut, next)
+    }
+  }
+
   /// Whether a node could exchange messages with a majority, were there no other fault than this cut.
   func keepsMajority(_ node: NodeID, during cut: Cut) -> Bool {
     let reached = facts.nodeIDs.filter { !cut.separates(node, from: $0) && !cut.separates($0, from: node) }

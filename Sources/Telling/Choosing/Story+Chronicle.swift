@@ -32,7 +32,8 @@ extension Story {
       Draft(DeafDepose(disruption: $0), at: $0.deposed[0].stretch.to, node: $0.deposed[0].node, Weight.heal(0))
     }
     let others = depositions(in: chronicle).filter { other in !heals.contains { $0.at == other.at } }
-    let told = Array((faults + disruptions + heals + others + rivalries()).prefix(Self.mostInChronicle.all))
+    let turns = disruptions + heals + others + recoveries(in: chronicle) + rivalries()
+    let told = Array((faults + turns).prefix(Self.mostInChronicle.all))
     let attempts = facts.cuts.compactMap(remark(onIsolationBy:)).prefix(
       max(Self.mostInChronicle.atEase - told.count, 0))
     return inOrderOfEvents(told + attempts + noteRemarks())
@@ -55,11 +56,25 @@ extension Story {
     return draft
   }
 
-  /// The messages that end a lead, and with it the writes, after the end of a fault.
+  /// What ends a standstill: the node that makes a majority again, or a heal that deposes nobody.
+  private func recoveries(in chronicle: Chronicle) -> [Draft] {
+    let heals = episodes.electionsAtHeals(in: chronicle).map { cut, next in
+      Draft(LeadsAfterHeal(cut: cut, next: next), at: next.stretch.from, node: next.node, Weight.heal(0))
+    }
+    guard majority.isKnown, let lost = facts.lostMajority?.longest, !lost.stretch.isOpen,
+      facts.faults.count(where: { $0.to == lost.stretch.to }) == 1,
+      let outage = facts.outages.first(where: { $0.stretch.to == lost.stretch.to })
+    else { return heals }
+    let remark = MajorityIsBack(outage: outage, lostMajority: lost)
+    return heals + [Draft(remark, at: lost.stretch.to, node: outage.node, Weight.heal(0))]
+  }
+
+  /// The messages that end a lead, and with it the writes, after the end of a fault; those of the deaf are told together.
   private func depositions(in chronicle: Chronicle) -> [Draft] {
-    chronicle.standstills(of: .end).compactMap { vacancy in
+    let disrupted = facts.cuts.compactMap(episodes.disruption).flatMap(\.deposed)
+    return chronicle.standstills(of: .end).compactMap { vacancy in
       guard let lead = facts.leaderships.first(where: { vacancy.stretch.holds(at: $0.stretch.to) }),
-        case .steppedDown(_, let message?) = lead.ending
+        case .steppedDown(_, let message?) = lead.ending, !disrupted.contains(lead)
       else { return nil }
       let remark = StepsDownOnMessage(leadership: lead, message: facts.message(message))
       return Draft(remark, at: lead.stretch.to, node: lead.node, Weight.heal(0))

@@ -119,6 +119,30 @@ struct OutageStopsWrites: Remark {
   }
 }
 
+/// "With E back, there is a majority again, after 1.47 s without one."
+struct MajorityIsBack: Remark {
+  let outage: Outage
+  /// It ends with the outage.
+  let lostMajority: Standstill
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "With \(words.name(outage.node)) \(outage.kind == .pause ? "awake" : "back"), there is ", "a majority again",
+      ", after \(Wording.length(of: lostMajority.stretch)) without one.")
+  }
+}
+
+/// "Healed. Then G leads ballot 106."
+struct LeadsAfterHeal: Remark {
+  let cut: Cut
+  /// The first that begins after it.
+  let next: Leadership
+
+  func told(in words: Wording) -> Prose {
+    say("", words.healed(cut), " Then ", "\(words.name(next.node)) \(words.lead.one)\(words.era("", next.term))", ".")
+  }
+}
+
 /// "A one-way cut. Nothing from A reaches B or C. No write can commit for 1.51 s."
 struct CutStopsWrites: Remark {
   /// What is said of the cut itself.

@@ -1,0 +1,44 @@
+import Facts
+import Scenes
+import Timelines
+
+// In a chronicle the line of an outage is its own dimension line: "down for 2.75 s".
+
+extension Panel {
+  /// Words in the line of a node that is down or paused.
+  struct OutageLength {
+    let node: NodeID
+    let from: Instant
+    let words: String
+    /// With the air by which the line keeps off them.
+    let rect: Rect
+  }
+
+  /// Of the outages of a chronicle that end, where their lines have room.
+  func lengthsOfOutages(_ canvas: Canvas) -> [OutageLength] {
+    let outages = story.isChronicle ? story.facts.outages.filter { !$0.stretch.isOpen } : []
+    let lines = arrows.flatMap(\.pieces).map(\.bounds)
+    let boxes = story.enclosures(among: axes.lanes).flatMap { $0.boxes(on: axes, in: story) }
+    return outages.compactMap { outage in
+      guard let lane = lanes[outage.node] else { return nil }
+      let (from, to) = (axes.time.position(outage.stretch.from), axes.time.position(outage.stretch.to))
+      let y = axes.across(outage.node)
+      let crossing = lines.filter { $0.minY - 9 < y && y < $0.maxY + 9 }.map { $0.minX...$0.maxX }
+      let sides = boxes.filter { $0.minY < y && y < $0.maxY }.flatMap { [$0.minX...$0.minX, $0.maxX...$0.maxX] }
+      guard from < to, let room = Intervals.longestGap(in: from...to, without: taken(on: lane) + crossing + sides)
+      else { return nil }
+      let (state, length) = (outage.kind == .pause ? "paused" : "down", outage.stretch.length)
+      return ["\(state) for \(length)", "\(state) \(length)", "\(length)"].lazy.map { words in
+        let width = canvas.width(words, size: Metrics.smallSize) + 8
+        let rect = Rect(center: Point((room.lowerBound + room.upperBound) / 2, y), width: width, height: 11)
+        return OutageLength(node: outage.node, from: outage.stretch.from, words: words, rect: rect)
+      }.first { $0.rect.width + 8 <= room.upperBound - room.lowerBound }
+    }
+  }
+
+  func draw(_ length: OutageLength, on canvas: inout Canvas) {
+    canvas.text(
+      length.words, size: Metrics.smallSize, color: canvas.theme.ink, at: length.rect.center + Point(0, 4),
+      anchor: .middle, Tag(.roleWord, node: story.timeline.name(length.node), style: "outage"))
+  }
+}
