@@ -27,7 +27,9 @@ struct Enclosure {
   func words(naming names: String?) -> [String] {
     guard cut.oneWay else { return (names.map { ["\($0) cut off"] } ?? ["cut off from the others"]) + ["cut off"] }
     let (way, word) = nodes == cut.sides[0] ? ("nothing gets out", "unheard") : ("nothing gets in", "deaf")
-    return ["\(names ?? "one-way cut"): \(way)", way, word]
+    // Inside the box messages go on arriving.
+    let whole = nodes == cut.sides[0] || nodes.count == 1 ? [] : ["\(names ?? "one-way cut"): \(way) from outside"]
+    return whole + ["\(names ?? "one-way cut"): \(way)", way, word]
   }
 
   func overlaps(_ other: Enclosure) -> Bool {

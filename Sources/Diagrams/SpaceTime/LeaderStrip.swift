@@ -60,7 +60,9 @@ struct LeaderStrip {
     }
     func name(_ node: NodeID, _ term: Term) -> [String] {
       let name = story.timeline.name(node)
-      return [term.isKnown ? "\(name) \(story.dialect.short(term))" : name, name]
+      guard term.isKnown else { return [name] }
+      let eras = story.isChronicle ? [story.dialect.prose(term), story.dialect.short(term)] : []
+      return eras.map { "\(Wording.subject(name)) in \($0)" } + ["\(name) \(story.dialect.short(term))", name]
     }
     switch strip.asks {
     case .writer:

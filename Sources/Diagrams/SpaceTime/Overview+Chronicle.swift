@@ -9,6 +9,9 @@ extension Overview {
   /// In pixels: lines that are closer would be one column of heads.
   private static let leastBetweenLines = 10.0
   private static let mostTakeovers = 5
+  /// So many turns in a row, each within so many pixels of the last, are enlarged.
+  private static let leastTurns = 5
+  private static let leastBetweenTurns = 32.0
   /// Enough for "B leads t12" in a ribbon; in pixels.
   static let roomOfLeader = 84.0
 
@@ -38,6 +41,29 @@ extension Overview {
       }
   }
 
+  /// The enlargement of a stretch in which leads begin and remarks stand too closely to be told apart; nil where there is none.
+  func turmoil(under frame: RightFrame) -> ZoomPanel? {
+    let leads = story.facts.leaderships.dropFirst().map(\.stretch.from)
+    let turns = Set(callouts.map(\.at) + leads).filter(story.contains).sorted()
+    let rows = turns.reduce(into: [[Instant]]()) { rows, turn in
+      let isClose = rows.last?.last.map { time.position(turn) - time.position($0) < Self.leastBetweenTurns } ?? false
+      if isClose { rows[rows.count - 1].append(turn) } else { rows.append([turn]) }
+    }
+    guard options.enlargements, let row = rows.max(by: { $0.count < $1.count }), row.count >= Self.leastTurns else {
+      return nil
+    }
+    let margin = Elapsed(microseconds: (row[row.count - 1] - row[0]).microseconds / 5)
+    let window = ZoomWindow(from: max(row[0] - margin, story.from), to: min(row[row.count - 1] + margin, story.to))
+    let length = time.position(window.to) - time.position(window.from)
+    guard length > 0, 5 * length < 2 * (time.end - time.start), !time.folds.contains(where: { $0.from < window.to && window.from < $0.to })
+    else { return nil }
+    let part = frame.story.part(from: window.from, to: window.to)
+    let enlarged = RightFrame(
+      part, order: frame.order, from: window.from, to: window.to, start: time.start, width: options.width, gap: 48)
+    let lines = changesOfLeader(in: part, on: enlarged.time).filter { frame.order.way(of: $0) != 0 }
+    return ZoomPanel(turmoilIn: enlarged, lines)
+  }
+
   /// Without those that say what a lane says as well, where two others remain.
   static func remarksOfChronicle(among callouts: [Callout]) -> [Callout] {
     let others = callouts.filter { !$0.tellsOnlyOutage }
@@ -46,14 +72,14 @@ extension Overview {
 
   /// The messages by which the deaf depose a leader; and outside such times the requests by which each leader but the first is elected, or where
   /// nobody votes its first round. None that would run beside the next.
-  var changesOfLeader: [Arrow] {
+  func changesOfLeader(in story: DrawnRun, on time: TimeMap) -> [Arrow] {
     let (facts, episodes) = (story.facts, Episodes(of: story.facts))
     let (hasVotes, disruptions) = (facts.dialect.capabilities.hasVotes, facts.cuts.compactMap(episodes.disruption))
     let takeovers = facts.leaderships.dropFirst().compactMap { lead -> NodeStep? in
       let stand = facts.elections.first { $0.term == lead.term }?.candidacies.last { $0.node == lead.node }
       return (hasVotes ? stand?.start : lead.stretch.from).map { NodeStep(node: lead.node, at: $0) }
-    }.filter { step in !disruptions.contains { $0.cut.stretch.holds(at: step.at) } }
-    let elected = apart(takeovers)
+    }.filter { step in story.contains(step.at) && !disruptions.contains { $0.cut.stretch.holds(at: step.at) } }
+    let elected = Self.apart(takeovers, on: time)
     // The first has the remark; of the others those that stand well apart.
     let deposed = disruptions.flatMap(\.deposed).reduce(into: [NodeStep]()) { steps, lead in
       let distance = steps.last.map { abs(time.position(lead.stretch.to) - time.position($0.at)) } ?? .infinity
@@ -67,7 +93,7 @@ extension Overview {
     }
   }
 
-  private func apart(_ steps: [NodeStep]) -> [NodeStep] {
+  private static func apart(_ steps: [NodeStep], on time: TimeMap) -> [NodeStep] {
     steps.filter { step in
       steps.map(\.at).filter { $0 > step.at }.allSatisfy {
         abs(time.position($0) - time.position(step.at)) > Self.leastBetweenLines

@@ -115,10 +115,11 @@ extension Panel {
   private static let mostHappenings = 10
 
   /// Where nodes go down, stand still and begin to lead, in order of time; only the first ones of many.
-  func happenings(_ theme: Theme) -> [Happening] {
+  func happenings(_ canvas: Canvas) -> [Happening] {
+    let theme = canvas.theme
     let all = axes.lanes.compactMap { lanes[$0] }.flatMap { lane in
       lane.stretches.filter { $0.from > story.from && !axes.time.isFolded($0.from) }.compactMap {
-        story.isChronicle ? chronicled($0, on: lane, theme) : happening($0, on: lane, theme)
+        story.isChronicle ? chronicled($0, on: lane, canvas) : happening($0, on: lane, theme)
       }
     }
     return overwriting(theme) + absences(theme)
@@ -134,8 +135,8 @@ extension Panel {
 
   /// In a chronicle "A crashes" stands above its cross, and the end of an outage has no words: its line says how long it is.
   /// A lead that is too short to hold its term has that above it.
-  private func chronicled(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
-    let (name, across) = (story.timeline.name(lane.node), axes.across(lane.node))
+  private func chronicled(_ stretch: Lane.Stretch, on lane: Lane, _ canvas: Canvas) -> Happening? {
+    let (name, across, theme) = (story.timeline.name(lane.node), axes.across(lane.node), canvas.theme)
     let extent = axes.time.position(stretch.from)...axes.time.position(stretch.to)
     guard stretch.condition == .up(.leader) else {
       guard stretch.condition.isDown || stretch.condition == .paused else { return nil }
@@ -144,8 +145,9 @@ extension Panel {
       return happening
     }
     let room = Intervals.longestGap(in: extent, without: taken(on: lane)).map { $0.upperBound - $0.lowerBound } ?? 0
-    guard room < 30,
-      let lead = story.facts.leaderships.first(where: { $0.node == lane.node && $0.stretch.from == stretch.from })
+    guard style.leftToEnlargement?.contains(stretch.from) != true,
+      let lead = story.facts.leaderships.first(where: { $0.node == lane.node && $0.stretch.from == stretch.from }),
+      room < canvas.width(story.dialect.short(lead.term), size: Metrics.roleSize, weight: .semibold) + 10
     else { return nil }
     let rect = axes.rect(along: extent.lowerBound, extent.upperBound, across: across - style.ribbon, across + style.ribbon)
     return Happening(

@@ -9,7 +9,7 @@ import Timelines
 extension Panel {
   func drawLabels(on canvas: inout Canvas, avoiding marks: [Rect]) -> [Int] {
     let unnamed = pills.filter { $0.rect == nil }
-    let happenings = happenings(canvas.theme)
+    let happenings = happenings(canvas)
     // Where messages have no words, notes have, and requests and milestones while they are few.
     let areRequestsFew = self.marks.count { $0.kind == .request } <= 6
     let steps = story.showsGist && story.facts.milestones.count <= 3 ? self.marks.filter(\.isMilestone) : remarked

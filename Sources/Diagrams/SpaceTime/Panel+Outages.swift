@@ -14,13 +14,13 @@ extension Panel {
     let rect: Rect
   }
 
-  /// Of the outages of a chronicle that end, where their lines have room.
+  /// Of the outages of a chronicle that begin and end on the axis, where their lines have room.
   func lengthsOfOutages(_ canvas: Canvas) -> [OutageLength] {
     let outages = story.isChronicle ? story.facts.outages.filter { !$0.stretch.isOpen } : []
     let lines = arrows.flatMap(\.pieces).map(\.bounds)
     let boxes = story.enclosures(among: axes.lanes).flatMap { $0.boxes(on: axes, in: story) }
     return outages.compactMap { outage in
-      guard let lane = lanes[outage.node] else { return nil }
+      guard let lane = lanes[outage.node], story.from <= outage.stretch.from, outage.stretch.to <= story.to else { return nil }
       let (from, to) = (axes.time.position(outage.stretch.from), axes.time.position(outage.stretch.to))
       let y = axes.across(outage.node)
       let crossing = lines.filter { $0.minY - 9 < y && y < $0.maxY + 9 }.map { $0.minX...$0.maxX }

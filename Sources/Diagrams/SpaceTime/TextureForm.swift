@@ -24,7 +24,7 @@ struct TextureForm {
   private static let mostElectionsWithArrows = 4
   private static let mostTakeoversWithArrows = 7
   /// Room for the words on a ribbon.
-  private static let ribbon = 6.6
+  static let ribbon = 6.6
   /// Above the bars, for the arrows of clients.
   private static let roomForClients = 16.0
   private static let mostEnlargedLanes = 9
@@ -55,13 +55,14 @@ struct TextureForm {
     let gap = story.showsGist ? max(story.isChronicle ? 50 : 44, (election == nil ? 60 : 50) - 4 * crowd) : max(36, 52 - 4 * crowd)
     frame = overview.frame(gap: gap, bystanders: bystanders)
     // Where one election is enlarged, the requests of the others would only cut the bars to pieces.
+    let turmoil = story.isChronicle && plain.order.count <= Self.mostEnlargedLanes ? overview.turmoil(under: frame) : nil
     rare = (election == nil ? Self.rare(in: overview) : []).filter { [lanes = frame.order] in
-      lanes.contains($0.source) && lanes.contains($0.target)
+      lanes.contains($0.source) && lanes.contains($0.target) && turmoil?.part.contains($0.start) != true
     }
     bars = TrafficBars(story, on: frame.order, overview.time, besides: rare)
     let windows = isEnlarged && election == nil ? chained.map { [$0] } ?? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
-      election
+      election ?? turmoil.map { [$0] }
       ?? (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
       ?? Array(windows.compactMap(overview.enlargement).prefix(1))
     // Of elections that were won at once, an enlargement says enough.
@@ -74,7 +75,7 @@ struct TextureForm {
 
   /// Requests of kinds that make up less than 5 % of the traffic; none when they are too many to be told apart.
   private static func rare(in overview: Overview) -> [Arrow] {
-    if overview.story.isChronicle { return overview.changesOfLeader }
+    if overview.story.isChronicle { return overview.changesOfLeader(in: overview.story, on: overview.time) }
     guard overview.story.countsByClass[Int(MessageClass.ask.rawValue)] > 0 else { return [] }
     let asks = overview.arrows.filter { $0.messageClass == .ask }
     if overview.story.showsGist { return requestsOfElections(among: asks, overview.story, overview.time) }
@@ -116,7 +117,7 @@ struct TextureForm {
     let discs = Discs(overview.remarks, enlarged: zooms)
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     style.leftToEnlargement = zooms.first.flatMap {
-      $0.part.showsChains ? $0.window(under: frame, narrowerThan: 120) : nil
+      $0.part.showsChains || story.isChronicle ? $0.window(under: frame, narrowerThan: story.isChronicle ? .infinity : 120) : nil
     }
     if style.hasClients { style.skyline = skyline }
     // Where all lanes have bars of about one height, they stand evenly.
@@ -152,11 +153,12 @@ struct TextureForm {
       loose = discs.count
       return hasRow ? frame.drawDiscs(discs, y: y + 12, overview.page, on: &canvas) : []
     }
-    if style.terms == .none { drawOrigins(axes, on: &canvas) }
+    if style.terms == .none { drawOrigins(of: rare, axes, on: &canvas) }
     panel.drawAxis(at: bottom, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom, on: &canvas)
     let (enlarged, end) = ZoomPanel.draw(
       zooms, under: frame, discs.inside, from: bottom + 26, overview.page, on: &canvas)
+    for (zoom, panel) in zip(zooms, enlarged) where story.isChronicle { drawOrigins(of: zoom.arrows, panel.axes, on: &canvas) }
     let panels = [panel] + enlarged
     let height = overview.drawFoot(
       panels, votes: votes,
@@ -187,9 +189,9 @@ struct TextureForm {
   }
 
   /// A dot where requests set out, since their candidate's ribbon is too short to be seen.
-  private func drawOrigins(_ axes: Axes, on canvas: inout Canvas) {
+  private func drawOrigins(of arrows: [Arrow], _ axes: Axes, on canvas: inout Canvas) {
     var origins: Set<Point> = []
-    for place in rare.filter({ $0.messageClass == .ask }).map({ axes.point($0.start, $0.source) })
+    for place in arrows.filter({ $0.messageClass == .ask }).map({ axes.point($0.start, $0.source) })
     where origins.insert(place).inserted {
       canvas.fill(.circle(place, radius: 5.2), canvas.theme.paper, Tag(.halo), in: .mark)
       canvas.fill(.circle(place, radius: 4.2), canvas.theme.ask, Tag(.mark, style: "origin"), in: .mark)

@@ -5,7 +5,7 @@ struct TimeBins {
   /// Of one bar.
   let length: Elapsed
   private let time: TimeMap
-  /// The share of its place that a bar leaves free on either side. Behind the ribbons and arrows of a chronicle, bars are a light ground.
+  /// The share of its place, beyond two pixels, that a bar leaves free on either side. Behind the ribbons and arrows of a chronicle, bars are a light ground.
   private let slit: Double
   private let window: ClosedRange<Instant>
   /// By window of the axis: the numbers of its bars. None reaches into a fold.
@@ -22,11 +22,13 @@ struct TimeBins {
       if Double(longer) * time.scale <= 12, longer.isMultiple(of: period) { bin = longer }
     }
     // Of a single round in each, one that comes a little late would leave a hole, as if it were lost.
-    if story.isChronicle, let period = rhythm?.microseconds, bin < 2 * period, Double(2 * period) * time.scale <= 14 {
-      bin = 2 * period
+    // Where two are too wide for a bar, each round is a tick near its instant.
+    if story.isChronicle, let period = rhythm?.microseconds, bin < 2 * period {
+      let fits = Double(2 * period) * time.scale <= 16
+      bin = fits ? 2 * period : TickStep.fitting(scale: time.scale, spacing: 2.5).microseconds
     }
     (length, self.time, window) = (Elapsed(microseconds: bin), time, story.window)
-    slit = story.isChronicle ? 0.22 : 0
+    slit = story.isChronicle ? 0.3 : 0
     numbers = time.windows.map { window in
       let first = ((window.from - story.from).microseconds + bin - 1) / bin
       let end = (window.to - story.from).microseconds / bin + (window.to == story.to ? 1 : 0)
@@ -52,7 +54,7 @@ struct TimeBins {
     numbers.joined().map { number in
       let start = time.position(window.lowerBound + length * Int64(number))
       let end = time.position(min(window.lowerBound + length * Int64(number + 1), window.upperBound))
-      let air = max(0.4, slit * (end - start))
+      let air = max(0.4, slit * (end - start - 2))
       return end > start ? (start + air)...max(end - air, start + air + 0.4) : nil
     }
   }

@@ -114,6 +114,11 @@ struct ZoomPanel {
     frame = RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: 44)
   }
 
+  /// A part of a chronicle, drawn like the whole but without bars.
+  init(turmoilIn frame: RightFrame, _ arrows: [Arrow]) {
+    (part, self.frame, self.arrows, omitted) = (frame.story, frame, arrows, ["the routine"])
+  }
+
   /// A chain of messages and timeouts; all but its own `instants` and the faults may be torn out.
   init(
     chain: [Arrow], at instants: [Instant], in window: ZoomWindow, of story: DrawnRun, order: [NodeID], start: Double,
@@ -233,7 +238,7 @@ struct ZoomPanel {
     for (index, zoom) in zooms.enumerated() {
       zoom.drawFunnel(under: overview, captions[index], from: y, to: top, on: &canvas)
       let rows = zooms.count == 1 ? zoom.drawRows(from: top, on: &canvas) : top
-      let style = Panel.Style(
+      var style = Panel.Style(
         paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all,
         labelsWithTerm: true,
         hasClients: zoom.hasClients, tearsFrom: rows > top ? top : nil,
@@ -241,6 +246,9 @@ struct ZoomPanel {
         witness: zoom.witness, backdrop: zoom.backdrop,
         sharesLanes: zooms.count > 1, axisName: index == 0 ? nil : "enlargement \(index + 1)",
         terms: zoom.terms, abdication: zoom.abdication)
+      if zoom.part.isChronicle {
+        (style.ribbon, style.isOverview, style.labels, style.terms) = (TextureForm.ribbon, true, .none, .none)
+      }
       let drawn = zoom.frame.drawPanel(style, zoom.arrows, discs[index], from: rows, page, on: &canvas)
       panels.append(drawn.0)
       bottom = drawn.1
@@ -248,12 +256,18 @@ struct ZoomPanel {
     return (panels, bottom)
   }
 
-  /// Draws the cuts of a simulated run that have no wall, and a lease; returns where they end.
+  /// Draws the cuts of a simulated run that have no wall, the strip of a chronicle, and a lease; returns where they end.
   private func drawRows(from y: Double, on canvas: inout Canvas) -> Double {
     let row = CutRow(story: part, order: frame.order, time: frame.time)
     var end =
       (part.showsGist || part.sparesCrowds) && !row.isEmpty
       ? row.draw(from: y + 3, isUnderStrip: false, on: &canvas) : y
+    if part.isChronicle {
+      let strip = LeaderStrip(story: part, time: frame.time)
+      strip.drawLengthsOfSlivers(above: end + 20, on: &canvas)
+      strip.draw(from: end + 20, on: &canvas)
+      end += 20 + strip.height - LeaderStrip.air + 4
+    }
     end = abdication?.lease?.draw(on: frame.time, from: end, on: &canvas) ?? end
     guard end > y else { return y }
     let ground = Rect(minX: frame.time.start, minY: y - 1, maxX: frame.time.end, maxY: end)
@@ -304,7 +318,7 @@ struct ZoomPanel {
   private func words(_ overview: RightFrame) -> String {
     let words =
       enlargement(of: overview)
-      + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && frame.time.end - frame.time.start > 210
+      + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && !part.isChronicle && frame.time.end - frame.time.start > 210
         ? ", key messages only" : "")
       + (witness.map { ", " + part.viewpoint(of: $0) } ?? "")
       + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))

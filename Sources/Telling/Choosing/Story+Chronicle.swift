@@ -56,9 +56,10 @@ extension Story {
     return draft
   }
 
-  /// What ends a standstill: the node that makes a majority again, or a heal that deposes nobody.
+  /// What ends a standstill: the node that makes a majority again, or a heal that deposes nobody and brings a leader of which no other remark tells.
   private func recoveries(in chronicle: Chronicle) -> [Draft] {
-    let heals = episodes.electionsAtHeals(in: chronicle).map { cut, next in
+    let successors = episodes.falls.filter { !$0.wasOutlived }.map(\.next)
+    let heals = episodes.electionsAtHeals(in: chronicle).filter { !successors.contains($0.next) }.map { cut, next in
       Draft(LeadsAfterHeal(cut: cut, next: next), at: next.stretch.from, node: next.node, Weight.heal(0))
     }
     guard majority.isKnown, let lost = facts.lostMajority?.longest, !lost.stretch.isOpen,
