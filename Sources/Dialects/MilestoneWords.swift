@@ -24,4 +24,6 @@ public struct MilestoneWords: Hashable, Sendable {
   public var isMarked = true
   /// Whether a line joins its marks across the lanes, as those of one cut through a run.
   public var isJoined = false
+  /// Whether a new leader takes no writes until it has recorded such a note.
+  public var establishes = false
 }

@@ -24,6 +24,9 @@ struct LeadershipTracker {
   private var isDown: [Bool]
   /// Nodes that take no writes, whoever would commit them.
   private var isRefusing: Set<NodeID> = []
+  /// Whether a new leader takes no writes until it says that it is established, and those that have not said so yet.
+  private let needsEstablishing: Bool
+  private var isProspective: Set<NodeID> = []
   /// The term that each node is in, as far as it is known.
   private var terms: [Term]
   /// By node: those of whom it needs a quorum, each, as it has them itself.
@@ -38,9 +41,10 @@ struct LeadershipTracker {
   /// Of all leaders so far, those that have fallen since included: they were elected all the same.
   private var newestTerm = Term.unknown
 
-  init(quorums: [Int], needsMajority: Bool, tolerance: Elapsed) {
+  init(quorums: [Int], needsMajority: Bool, needsEstablishing: Bool, tolerance: Elapsed) {
     let nodes = quorums.count - 1
     self.needsMajority = needsMajority
+    self.needsEstablishing = needsEstablishing
     self.tolerance = tolerance
     self.quorums = quorums
     halves = Array(repeating: [(0..<nodes).map { NodeID($0) }], count: nodes)
@@ -60,6 +64,12 @@ struct LeadershipTracker {
   /// From `time` on a node takes no writes, or takes them again.
   mutating func setRefusal(_ refuses: Bool, of node: NodeID, at time: Instant) {
     if refuses { isRefusing.insert(node) } else { isRefusing.remove(node) }
+    refreshWriter(at: time)
+  }
+
+  /// From `time` on a new leader takes writes.
+  mutating func establish(_ node: NodeID, at time: Instant) {
+    isProspective.remove(node)
     refreshWriter(at: time)
   }
 
@@ -105,6 +115,7 @@ struct LeadershipTracker {
     }
     guard event.role == .leader else { return }
     lastReceive[node] = nil
+    if needsEstablishing { isProspective.insert(event.node) }
     done.append(Leadership(term: event.term, node: event.node, stretch: Stretch(from: event.time, to: event.time)))
     current[node] = done.count - 1
     running.append(done.count - 1)
@@ -185,7 +196,7 @@ struct LeadershipTracker {
   }
 
   private func canCommit(_ leader: Leadership) -> Bool {
-    !isRefusing.contains(leader.node)
+    !isRefusing.contains(leader.node) && !isProspective.contains(leader.node)
       && halves[Int(leader.node.index)].allSatisfy { voters in
         reach(of: leader, among: voters) { terms[$0].isKnown && leader.term.isKnown && terms[$0] > leader.term }
           >= quorum(of: voters)

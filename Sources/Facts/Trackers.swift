@@ -37,7 +37,8 @@ struct Trackers {
     hindrances = HindranceTracker(from: begin)
     leaders = LeadershipTracker(
       quorums: dialect.commitQuorums(of: timeline),
-      needsMajority: dialect.capabilities.hasVotes, tolerance: timeline.tolerance)
+      needsMajority: dialect.capabilities.hasVotes,
+      needsEstablishing: dialect.milestones.contains(where: \.establishes), tolerance: timeline.tolerance)
     elections = ElectionTracker(timeline, dialect, types)
     faults = FaultTracker(nodes: timeline.nodes.count)
     silences = SilenceTracker(nodes: timeline.nodes.count)
@@ -116,11 +117,14 @@ struct Trackers {
     if let refuses = hindrances.absorb(code: code, at: event.time, node: event.node) {
       leaders.setRefusal(refuses, of: event.node, at: event.time)
     }
-    guard event.node != .network, event.time >= begin else { return }
+    guard event.node != .network else { return }
+    let rank = facts.dialect.milestones.firstIndex { $0.code == code }
+    if let rank, facts.dialect.milestones[rank].establishes { leaders.establish(event.node, at: event.time) }
+    guard event.time >= begin else { return }
     if let kind = DiskNote(rawValue: code), kind != .synced {
       facts.diskFaults.append(DiskFault(node: event.node, at: event.time, kind: kind))
     }
-    if let rank = facts.dialect.milestones.firstIndex(where: { $0.code == code }) {
+    if let rank {
       let bounds = timeline.bounds(ofEvent: index)
       let peer = timeline.key(ofEvent: index).flatMap { timeline.node(named: timeline.text($0)) }
       facts.milestones.append(

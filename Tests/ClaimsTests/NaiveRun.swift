@@ -155,7 +155,8 @@ final class NaiveRun {
   /// When anything changes that decides who reaches whom and who leads.
   func turns(from: Int, to: Int) -> [Int] {
     let kinds = Self.faultKinds + ["partition", "heal", "state", "membership"]
-    return [from] + events.filter { kinds.contains($0.kind) && from < $0.time && $0.time < to }.map(\.time)
+    let turns = events.filter { kinds.contains($0.kind) || $0.text("code") == "established" }
+    return [from] + turns.map(\.time).filter { from < $0 && $0 < to }
   }
 
   // MARK: Who leads
@@ -228,10 +229,17 @@ final class NaiveRun {
       ?? 0
   }
 
-  /// Who leads at `time`, runs, and exchanges messages with a majority that knows of no newer term.
+  /// Who leads at `time`, runs, and exchanges messages with a majority that knows of no newer term; in Zab, once it is established.
   func writer(at time: Int) -> String? {
     leads.sorted { $0.term ?? 0 > $1.term ?? 0 }.first { lead in
       guard lead.from <= time, time < lead.to || lead.isOpen, let own = lead.term else { return false }
+      if header["system"].text == "zab-ensemble",
+        !events("note", on: lead.node).contains(where: {
+          $0.text("code") == "established" && lead.from <= $0.time && $0.time <= time
+        })
+      {
+        return false
+      }
       return isMajority(
         reach(of: lead.node, at: time).filter { term(of: $0, at: time) <= own }, for: lead.node, at: time)
     }?.node

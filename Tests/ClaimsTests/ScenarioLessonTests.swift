@@ -40,6 +40,14 @@ struct ScenarioLessonTests {
     expectTruth(told)
   }
 
+  @Test(arguments: [1, 3, 5])
+  func `no write can commit at a leader of Zab before it is established`(nodes: Int) throws {
+    let facts = try told("protocol: zab-ensemble\nnodes: \(nodes)\nduration: 1s").facts
+    let (lead, writable) = (try #require(facts.leaderships.first), try #require(facts.writable.first))
+    #expect(facts.milestones.contains { $0.node == lead.node && $0.at == writable.stretch.from })
+    #expect((lead.stretch.from < writable.stretch.from) == (nodes > 1))
+  }
+
   @Test func `a step of calm runs does not hide a crash`() throws {
     let told = try told("protocol: zab-ensemble\nnodes: [A, B, C]\nduration: 1s\nevents: [{at: 300ms, crash: C}]")
     #expect(Caption(of: told.facts).headline.hasPrefix("C crashes"))

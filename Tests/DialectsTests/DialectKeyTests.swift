@@ -57,6 +57,11 @@ struct DialectKeyTests {
     #expect(own.milestones.map(\.isMarked) == [true, false, true])
   }
 
+  @Test func `a milestone establishes a leader only where it says so`() throws {
+    let own = try read("milestones: {a: cut, b: {establishes: true}, c: {establishes: false}}")
+    #expect(own.milestones.map(\.establishes) == [false, true, false])
+  }
+
   @Test func `rows of one's own come first and replace those of the same name`() throws {
     let milestones = try read("milestones: {b: new}", over: "milestones: {a: kept, b: old}").milestones
     #expect(milestones.map(\.word) == ["new", "kept"])

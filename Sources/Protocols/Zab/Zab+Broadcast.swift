@@ -50,8 +50,9 @@ extension Zab {
     acknowledged[Int(me.index)] = log.count
     let index = acknowledged.map { $0 ?? -1 }.sorted(by: >)[settings.commitsAlone ? 0 : quorum - 1]
     guard index >= 0 else { return }
-    if phase == .leading(isEstablished: false), quorum > 1, !settings.commitsAlone {
-      turn.recordMilestone("established", "may broadcast only once \(quorum) of \(nodeCount) have taken its history")
+    if phase == .leading(isEstablished: false) {
+      let waited = "may broadcast only once \(quorum) of \(nodeCount) have taken its history"
+      turn.recordMilestone("established", quorum > 1 && !settings.commitsAlone ? waited : "may broadcast at once")
     }
     phase = .leading(isEstablished: true)
     guard index > log.committed else { return }

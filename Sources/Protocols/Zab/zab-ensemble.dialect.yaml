@@ -26,7 +26,7 @@ strip: {question: writes, nobody: nobody, asks: writer}
 milestones:
   reads-unheard: {word: reads, tells: headline}
   recent-history: {word: more recent, tells: headline}
-  established: {word: established, tells: calm}
+  established: {word: established, tells: calm, establishes: true}
 reasons:
   has-found-a-leader: "has found {a leader}"
   promises-the-epoch-of: "a new {era}"
