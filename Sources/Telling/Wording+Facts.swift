@@ -192,7 +192,7 @@ extension Wording {
   /// "The cut.", "The second cut."
   func opening(of cut: Cut, _ place: Count?) -> String {
     guard cut.provenance == .logged else { return "An apparent cut." }
-    if cut.oneWay { return "A one-way cut." }
+    if cut.oneWay { return "One-way cut." }
     return "The \(ordinal(place))cut."
   }
 

@@ -51,6 +51,42 @@ struct ChronicleTruthTests {
     #expect(seen > (system == "raft" ? 3 : 0))
   }
 
+  @Test(arguments: ["raft", "multi-paxos", "viewstamped"])
+  func `no victory is told twice, and a heal leaves no new cut in its place`(system: String) throws {
+    let replaced =
+      "{at: 2s, partition: [[A, B], [C, D], [E]]}, {at: 4s, heal: all}, {at: 4s, partition: [[E], [others]]}, {at: 6s, heal: all}"
+    var captions = [try caption(system, replaced)]
+    #expect(
+      !captions[0].callouts.contains { $0.at == .zero + .milliseconds(4000) && $0.text.plain.hasPrefix("Healed") })
+    for seed in 0..<60 as Range<UInt64> {
+      captions.append(Caption(of: RunFacts(of: try run(system, seed: seed), in: ProtocolCatalog.dialects)))
+    }
+    var seen = 0
+    for caption in captions {
+      let remarks = caption.callouts.map(\.text.plain)
+      for victory in remarks.compactMap({ $0.firstMatch(of: /Healed\. Then (.*\.)/)?.1 }) {
+        #expect(remarks.count { $0.contains(victory) } == 1, "\(remarks)")
+        seen += 1
+      }
+    }
+    #expect(seen > 0)
+  }
+
+  @Test func `the node that makes a majority again is named, and so is what a harmless crash leaves`() throws {
+    let crashes = (1...3).map { "{at: \($0 + 1)s, crash: follower 1}, " }.joined()
+    let timeline = try Scenario(
+      reading: "protocol: raft\nnodes: 5\nduration: 10s\nevents: [\(crashes){at: 9s, restart: stopped}]",
+      file: "s.yaml", name: "s"
+    ).run(seed: 7)
+    let first = try timeline.name(#require(timeline.events.first { $0.kind == .crash }).node)
+    let told = try caption("raft", crashes + "{at: 6s, restart: \(first)}")
+    #expect(count("With \(first) back, there is a majority again, after 2 s without one.", in: told) == 1)
+    let harmless = try caption(
+      "raft", "{at: 2s, crash: follower 1}, {at: 3s, crash: follower 1}, {at: 5s, restart: stopped}")
+    #expect(
+      count("four of five, a majority", in: harmless) == 1 && count("three of five, a majority", in: harmless) == 1)
+  }
+
   // MARK: What is not put down to a fault
 
   private func caption(_ system: String = "raft", _ events: String, more: String = "") throws -> Caption {

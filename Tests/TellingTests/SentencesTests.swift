@@ -222,7 +222,7 @@ import Timelines
     teller.end = 300
     let found = Told(teller.timeline())
     #expect(found.subtitle == "Raft, three nodes; the network is cut one way {A} | {B, C} from 100 ms on.")
-    #expect(found.story.first == "100 ms: **A one-way cut.** Nothing from A reaches B or C.")
+    #expect(found.story.first == "100 ms: **One-way cut.** Nothing from A reaches B or C.")
     #expect(found.leaderships[0].staleFrom == .milliseconds(100))
   }
 

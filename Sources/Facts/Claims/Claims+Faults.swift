@@ -77,6 +77,21 @@ extension Division: Claimable {
   }
 }
 
+/// The running nodes with which a node can exchange messages at an instant, itself included, where all nodes vote.
+package struct Company: Hashable, Claimable {
+  package let node: NodeID
+  package let at: Instant
+  package let nodes: [NodeID]
+
+  package init(of node: NodeID, at instant: Instant, in facts: RunFacts) {
+    (self.node, at, nodes) = (node, instant, facts.reach(of: node, at: instant))
+  }
+
+  package var claims: [Claim] {
+    [Claim("reaches", [.init("node", .node(node)), .init("at", .time(at)), .init("nodes", .nodes(nodes))])]
+  }
+}
+
 extension Return: Claimable {
   package var claims: [Claim] {
     [Claim("deposes", [.init("node", .node(node)), .init("leader", .node(deposed.node))])] + message.claims

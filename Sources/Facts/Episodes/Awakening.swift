@@ -26,7 +26,9 @@ extension Episodes {
       guard !healed.isEmpty, case .steppedDown(let term, let message) = old.ending else { return nil }
       let rival = facts.leaderships.last { $0.term > old.term && $0.stretch.from <= end }
       let raiser = term > old.term ? facts.timeline.events.first { $0.kind == .state && $0.term == term }?.node : nil
-      guard let source = rival?.node ?? raiser ?? message.map({ facts.message($0).source }),
+      // A refusal has the term of what it refuses: which one ends a lead, its term does not tell.
+      let refusal = facts.timeline.events.last { $0.kind == .receive && $0.node == old.node && $0.time == end }?.message
+      guard let source = rival?.node ?? raiser ?? (message ?? refusal).map({ facts.message($0).source }),
         let cut = healed.last(where: { $0.separates(old.node, from: source) || $0.separates(source, from: old.node) })
       else { return nil }
       guard rival == nil else { return Awakening(cut: cut, old: old, isByMinority: false, next: nil) }
@@ -36,13 +38,13 @@ extension Episodes {
     }
   }
 
-  /// The cuts at whose end nobody leads, each with the leader that comes before any other fault begins or ends.
+  /// The cuts at whose end nobody leads, each with the leader that comes before any fault begins or another cut ends.
   package func electionsAtHeals(in chronicle: Chronicle) -> [(cut: Cut, next: Leadership)] {
-    let edges = facts.faults.flatMap { [$0.from, $0.to] }
+    let edges = facts.faults.map(\.from) + facts.cuts.map(\.stretch.to)
     return facts.cuts.compactMap { cut in
       let heal = cut.stretch.to
       guard !facts.leaderships.contains(where: { $0.stretch.from <= heal && heal <= $0.stretch.to }),
-        facts.cuts.last(where: { $0.stretch.to == heal }) == cut,
+        facts.cuts.last(where: { $0.stretch.to == heal }) == cut, !facts.faults.contains(where: { $0.from == heal }),
         let next = facts.leaderships.first(where: { $0.stretch.from > heal }),
         next.stretch.from - heal <= chronicle.aftermath * 2,
         !edges.contains(where: { heal < $0 && $0 <= next.stretch.from })

@@ -44,9 +44,11 @@ extension Story {
     let (division, cut) = (episodes.divisions[index], episodes.divisions[index].cut)
     let place = facts.cuts.count > 1 ? Count("cuts until this one", index + 1) : nil
     var draft = remark(on: division, place, Weight.chronicled)
-    if cut.oneWay, division.leader != nil, !division.reachesMajority {
+    if cut.oneWay || !majority.isKnown, division.leader != nil, !division.reachesMajority {
       draft.sentence = LeaderIsLeft(division: division, nodes: Count("nodes", facts.nodes.count))
     }
+    // That nobody leads at its first instant says nothing of the seconds that it lasts.
+    if draft.sentence is NetworkCut { draft.sentence = NetworkCut(cut: cut, place: place, isLeaderless: false) }
     let vacancies = chronicle.standstills(of: .cut(cut))
     if !vacancies.isEmpty {
       draft.sentence = CutStopsWrites(cut: draft.sentence, vacancies: vacancies)
@@ -58,9 +60,10 @@ extension Story {
 
   /// What ends a standstill: the node that makes a majority again, or a heal that deposes nobody and brings a leader of which no other remark tells.
   private func recoveries(in chronicle: Chronicle) -> [Draft] {
-    let successors = episodes.falls.filter { !$0.wasOutlived }.map(\.next)
+    let successors =
+      episodes.falls.filter { !$0.wasOutlived }.map(\.next) + episodes.awakenings(in: chronicle).map(\.next)
     let heals = episodes.electionsAtHeals(in: chronicle).filter { !successors.contains($0.next) }.map { cut, next in
-      Draft(LeadsAfterHeal(cut: cut, next: next), at: next.stretch.from, node: next.node, Weight.heal(0))
+      Draft(LeadsAfterHeal(cut: cut, next: next), at: cut.stretch.to, Weight.heal(0))
     }
     guard majority.isKnown, let lost = facts.lostMajority?.longest, !lost.stretch.isOpen,
       facts.faults.count(where: { $0.to == lost.stretch.to }) == 1,
@@ -120,7 +123,10 @@ extension Story {
       if majority.isKnown { return lead.node == writer?.node }
       return leads.count == 1 && facts.timesWithMajority(of: lead.node).contains(where: outlasts)
     }
-    return lead.map { DoesNoHarm(fault: remark, leadership: $0, writer: majority.isKnown ? writer : nil) } ?? remark
+    guard let lead, facts.hasFixedVoters else { return remark }
+    return DoesNoHarm(
+      fault: remark, leadership: lead, writer: majority.isKnown ? writer : nil,
+      company: Company(of: lead.node, at: fault.from, in: facts), nodes: Count("nodes", facts.nodes.count))
   }
 
   /// At the attempt in the middle, clear of the remarks on the cut and on its end.

@@ -48,7 +48,7 @@ struct FaultsWeakenLeaders: Headline {
   }
 }
 
-/// "A one-way cut. C, the leader, is left with B and D: three of seven."
+/// "One-way cut. C, the leader, is left with B and D: three of seven."
 struct LeaderIsLeft: Remark {
   /// With a leader, and those with which it can exchange messages as the cut begins.
   let division: Division
@@ -90,17 +90,21 @@ struct OutagePasses: Remark {
   }
 }
 
-/// What is said of a fault, and then "A keeps its majority"; where nobody counts one, "A stays primary."
+/// What is said of a fault, and then "A still reaches six of eight, a majority"; where nobody counts one, "…, and stays primary."
 struct DoesNoHarm: Remark {
   let fault: any Remark
   /// From before the fault to its end.
   let leadership: Leadership
   /// Of that leader, for as long.
   let writer: Writable?
+  /// Of that leader, as the fault begins.
+  let company: Company
+  let nodes: Count
 
   func told(in words: Wording) -> Prose {
-    let deed = writer == nil ? "stays \(words.leader.one)" : "keeps its majority"
-    return fault.told(in: words) + say(" \(words.name(leadership.node)) \(deed).")
+    let share = Wording.share(company.nodes.count, of: nodes.number)
+    let end = writer == nil ? "and stays \(words.leader.one)" : "a majority"
+    return fault.told(in: words) + say(" \(words.name(leadership.node)) still reaches \(share), \(end).")
   }
 }
 
@@ -143,7 +147,7 @@ struct LeadsAfterHeal: Remark {
   }
 }
 
-/// "A one-way cut. Nothing from A reaches B or C. No write can commit for 1.51 s."
+/// "One-way cut. Nothing from A reaches B or C. No write can commit for 1.51 s."
 struct CutStopsWrites: Remark {
   /// What is said of the cut itself.
   let cut: any Remark

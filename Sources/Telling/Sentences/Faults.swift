@@ -2,7 +2,7 @@ import Dialects
 import Facts
 import Timelines
 
-/// "The cut. C is parted from A and B", "A one-way cut. Nothing from A reaches B and C."
+/// "The cut. C is parted from A and B", "One-way cut. Nothing from A reaches B and C."
 struct NetworkCut: Remark {
   let cut: Cut
   /// Which one it is; nil where there is no other.
