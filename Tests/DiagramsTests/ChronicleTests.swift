@@ -32,26 +32,103 @@ struct ChronicleTests: SpaceTimeCases {
     return chronicles
   }
 
+  /// What is drawn above its enlargement.
+  private func overview(of scene: Scene) -> Scene {
+    guard let top = boxes(in: scene, where: { $0.style == "funnel" }).map(\.minY).min() else { return scene }
+    var overview = scene
+    overview.items.removeAll { item in
+      switch item.shape {
+      case .stroke(let path, _), .fill(let path, _): path.bounds?.minY ?? 0 >= top
+      default: false
+      }
+    }
+    return overview
+  }
+
   private func lanes(of scene: Scene) -> [(name: String, y: Double)] {
     texts(in: scene) { $0.kind == .laneName }.map { ($0.text.string, OrientedBox($0.text).bounds.center.y) }
   }
 
-  @Test func `every fault has a remark at its instant, and all remarks are printed`() throws {
+  @Test func `every fault has a remark at its instant, which is printed unless the lane says the same`() throws {
     for (run, facts, scene, call) in try chronicles() {
       let callouts = Caption(of: facts).callouts
       for event in run.events where [.crash, .pause, .partition].contains(event.kind) {
         #expect(callouts.contains { $0.at == event.time }, "\(call): nothing of the \(event.kind) at \(event.time)")
       }
-      for callout in callouts { #expect(scene.saysWhole(callout.text.plain), "\(call): \(callout.text.plain)") }
+      for callout in callouts where !scene.saysWhole(callout.text.plain) {
+        let length = try #require(
+          callout.text.plain.firstMatch(of: /, and (?:is back|wakes) after ([\d.]+ m?s)\./),
+          "\(call): \(callout.text.plain)")
+        let own = words(in: scene) { $0.style == "outage" && $0.node == callout.node.map(run.name) }
+        #expect(own.contains { $0.hasSuffix(length.1) }, "\(call): \(callout.text.plain)")
+      }
     }
   }
 
-  @Test func `it passes the lint without a pill or an enlargement`() throws {
+  @Test func `the words in the line of an outage say how long that is`() throws {
+    var seen = 0
+    for (run, _, scene, call) in try chronicles() {
+      for (tag, text) in texts(in: scene, where: { $0.style == "outage" }) {
+        let turns = run.events.filter {
+          [.crash, .restart, .pause, .resume].contains($0.kind) && run.name($0.node) == tag.node
+        }
+        let allowed = zip(turns, turns.dropFirst()).filter { $0.0.kind == .crash || $0.0.kind == .pause }.flatMap {
+          begin, end in
+          let (state, length) = (begin.kind == .crash ? "down" : "paused", end.time - begin.time)
+          return ["\(state) for \(length)", "\(state) \(length)", "\(length)"]
+        }
+        #expect(allowed.contains(text.string), "\(call): \(text.string)")
+        seen += 1
+      }
+    }
+    #expect(seen > 40)
+  }
+
+  @Test func `faults in a tenth of a run get most of the axis, and the legend says what is left out`() throws {
+    let events =
+      "[{at: 20s, crash: leader}, {at: 22s, restart: stopped}, {at: 23s, crash: leader}, {at: 25s, restart: stopped}]"
+    let scene = try scene(run(written: "protocol: raft\nnodes: 5\nduration: 50s\nevents: \(events)\n"))
+    let signs = boxes(in: scene) { $0.kind == .crash || $0.kind == .restart }.map(\.center.x)
+    #expect(try #require(signs.max()) - #require(signs.min()) > 450)
+    #expect(
+      words(in: scene) { $0.kind == .legendText }.contains { $0.contains(/the first 19[.\d]* s, the last 24[.\d]* s/) })
+  }
+
+  @Test func `lines, bars and what the legend leaves out are all messages`() throws {
+    var seen = 0
+    for (run, _, scene, call) in try chronicles() where !scene.items.contains(where: { $0.tag.kind == .fold }) {
+      let counts = words(in: scene) { $0.kind == .legendText }.compactMap { entry in
+        entry.firstMatch(of: /([\d,]+) (?:messages|replies)/).flatMap { Int($0.1.filter(\.isNumber)) }
+      }
+      #expect(counts.reduce(drawn(in: scene).count, +) == run.messages.count, "\(call): \(counts)")
+      seen += 1
+    }
+    #expect(seen > 15)
+  }
+
+  @Test func `where leaders come and go that stretch is enlarged, with the cuts of its own time alone`() throws {
+    let events = """
+      [{at: 1s, partition: [[E], [others]], oneWay: true}, {at: 2s, heal: all}, {at: 5s, crash: leader}, {at: 5.4s, restart: stopped},
+        {at: 5.5s, crash: leader}, {at: 5.9s, crash: leader}, {at: 9s, restart: stopped}]
+      """.replacing("\n", with: "")
+    for nodes in 5...9 {
+      let run = try run(written: "protocol: raft\nnodes: \(nodes)\nduration: 12s\nevents: \(events)\n")
+      let scene = try scene(run)
+      let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first, "\(nodes) nodes")
+      let cuts = boxes(in: scene) { $0.style == "enclosure" }
+      #expect(!cuts.isEmpty && cuts.allSatisfy { $0.maxY < enlargement.minY }, "\(nodes) nodes")
+      #expect(scene.lintFailures == [], "\(nodes) nodes")
+      #expect(try !self.scene(run) { $0.enlargements = false }.items.contains { $0.tag.style == "enlarged" })
+    }
+  }
+
+  @Test func `it passes the lint without a pill, and mostly without an enlargement`() throws {
     for (_, _, scene, call) in try Self.pictures.get() { expectTruth(of: scene, call) }
     for (_, _, scene, call) in try chronicles() {
       #expect(scene.lintFailures == [], "\(call)")
-      #expect(!scene.items.contains { $0.tag.kind == .pill || $0.tag.style == "enlarged" }, "\(call)")
+      #expect(!scene.items.contains { $0.tag.kind == .pill }, "\(call)")
     }
+    #expect(try chronicles().count { $0.scene.items.contains { $0.tag.style == "enlarged" } } < 20)
   }
 
   @Test func `a headline about writes has all the time in which none can commit`() throws {
@@ -68,7 +145,7 @@ struct ChronicleTests: SpaceTimeCases {
   @Test func `a cut of one direction is a box round the lanes of one of its sides`() throws {
     var seen = 0
     for (run, facts, scene, call) in try chronicles() {
-      let boxes = Set(boxes(in: scene) { $0.style == "enclosure" })
+      let boxes = Set(boxes(in: overview(of: scene)) { $0.style == "enclosure" })
       let enclosed = Dictionary(grouping: boxes, by: \.minX).values.map { boxes in
         Set(lanes(of: scene).filter { lane in boxes.contains { $0.minY < lane.y && lane.y < $0.maxY } }.map(\.name))
       }
@@ -120,7 +197,7 @@ struct ChronicleTests: SpaceTimeCases {
   @Test func `no candidacy is a speck`() throws {
     for (_, _, scene, call) in try chronicles() {
       #expect(!scene.items.contains { $0.tag.kind == .lane && $0.tag.style == "candidate" }, "\(call)")
-      let ribbons = scene.items.filter { $0.tag.kind == .ribbon && $0.tag.style == "candidate" }
+      let ribbons = overview(of: scene).items.filter { $0.tag.kind == .ribbon && $0.tag.style == "candidate" }
       for (node, own) in Dictionary(grouping: ribbons, by: \.tag.node) {
         // Behind each of two cuts, and perhaps parted by an outage.
         #expect(own.count <= 5, "\(call): \(node ?? "")")

@@ -9,7 +9,7 @@ import Synchronization
 /// A stack is lent to one measurer at a time, and lives as long as the program. All font maps share Fontconfig's configuration
 /// and Cairo's font faces, and neither loading the first nor freeing the second is safe while another thread does the same.
 final class FontStack: @unchecked Sendable {
-  /// Those that are not lent, by the families that were asked for. Its lock is also held while fonts are loaded.
+  /// Those that are not lent, by the families that were asked for. Its lock is also held while a new one reads the configuration.
   private static let unused = Mutex<[[String]: [FontStack]]>([:])
 
   private let families: [String]

@@ -79,18 +79,21 @@ extension LaneOrder {
 }
 
 extension DrawnRun {
-  /// Those of its cuts that have no wall among lanes in this order; none unless it is a chronicle.
+  /// Those of the cuts in its time that have no wall among lanes in this order; none unless it is a chronicle.
   func enclosures(among lanes: [NodeID]) -> [Enclosure] {
-    isChronicle ? facts.cuts.filter { !isWalled($0, among: lanes) }.compactMap(Enclosure.init) : []
+    let cuts = isChronicle ? facts.cuts.filter { $0.stretch.from < to && from < $0.stretch.to } : []
+    return cuts.filter { !isWalled($0, among: lanes) }.compactMap(Enclosure.init)
   }
 }
 
 extension Panel {
   private var enclosures: [Enclosure] { story.enclosures(among: axes.lanes) }
 
-  /// The first box of the cut that begins at an instant.
-  func enclosure(from instant: Instant) -> Rect? {
-    enclosures.first { $0.cut.stretch.from == instant }?.boxes(on: axes, in: story).first
+  /// The upper corner of the first box of the cut that begins or ends at an instant.
+  func cornerOfEnclosure(at instant: Instant) -> Point? {
+    let enclosure =
+      enclosures.first { $0.cut.stretch.from == instant } ?? enclosures.first { $0.cut.stretch.to == instant }
+    return enclosure?.boxes(on: axes, in: story).first.map { Point(axes.time.position(instant), $0.minY) }
   }
 
   /// The edges of the boxes, which words and discs keep off.
@@ -122,7 +125,9 @@ extension Panel {
         let box = isBelow ? boxes.last : boxes.first
       else { continue }
       let names = enclosure.nodes.map(story.timeline.name).joined(separator: ", ")
-      for words in enclosure.words(naming: enclosures.contains(where: enclosure.overlaps) && names.count <= 16 ? names : nil) {
+      for words in enclosure.words(
+        naming: enclosures.contains(where: enclosure.overlaps) && names.count <= 16 ? names : nil)
+      {
         guard let text = placer.place(above: box, [words], color: canvas.theme.fail, isBelow: isBelow, on: canvas)
         else { continue }
         canvas.add(.text(text), Tag(.label, node: story.timeline.name(node), style: "happening"), in: .text)

@@ -52,7 +52,7 @@ extension DrawnRun {
   }
 
   /// When writes can commit at a node; where nobody votes, when it can exchange messages with more than half of all. In order.
-  fileprivate func timesInPower(of node: NodeID) -> [Stretch] {
+  func timesInPower(of node: NodeID) -> [Stretch] {
     guard dialect.capabilities.hasVotes else { return facts.timesWithMajority(of: node) }
     return facts.writable.filter { $0.node == node }.map(\.stretch)
   }

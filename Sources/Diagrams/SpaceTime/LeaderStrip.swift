@@ -49,10 +49,12 @@ struct LeaderStrip {
 
   private static func answers(to strip: Strip, _ story: DrawnRun) -> [Block] {
     let facts = story.facts
-    func nobody(_ gaps: [Stretch]) -> [Block] {
+    func nobody(_ gaps: [Stretch], called word: String = strip.nobody) -> [Block] {
       gaps.map { gap in
-        let timed = story.isChronicle ? ["\(strip.nobody) for \(gap.length)", "\(gap.length)"] : []
-        return Block(from: gap.from, to: gap.to, words: timed + [strip.nobody], isNone: true)
+        // A length would not be that of a block which the axis cuts off.
+        let isTimed = story.isChronicle && story.from <= gap.from && gap.to <= story.to
+        let timed = isTimed ? ["\(word) for \(gap.length)", "\(gap.length)"] : []
+        return Block(from: gap.from, to: gap.to, words: timed + [word], isNone: true)
       }
     }
     func unknown(_ gaps: [Stretch]) -> [Block] {
@@ -61,8 +63,8 @@ struct LeaderStrip {
     func name(_ node: NodeID, _ term: Term) -> [String] {
       let name = story.timeline.name(node)
       guard term.isKnown else { return [name] }
-      let eras = story.isChronicle ? [story.dialect.prose(term), story.dialect.short(term)] : []
-      return eras.map { "\(Wording.subject(name)) in \($0)" } + ["\(name) \(story.dialect.short(term))", name]
+      let era = story.dialect.short(term)
+      return (story.isChronicle ? ["\(Wording.subject(name)) in \(era)"] : []) + ["\(name) \(era)", name]
     }
     switch strip.asks {
     case .writer:
@@ -102,6 +104,17 @@ struct LeaderStrip {
         after.isStale = true
         after.words = ["\(story.timeline.name(lead.node)) stale", "stale", ""]
         return stale > lead.stretch.from ? [before, after] : [after]
+      }
+      // Where the headline counts the time in which no leader has a majority, the row shows that time.
+      if story.isChronicle, let weak = Episodes(of: facts).chronicle?.weakness?.stretches {
+        let able = facts.leadershipsAwake.flatMap { lead in
+          story.timesInPower(of: lead.node).compactMap { time -> Block? in
+            let (from, to) = (max(time.from, lead.stretch.from), min(time.to, lead.stretch.to))
+            return from < to ? Block(from: from, to: to, words: name(lead.node, lead.term), node: lead.node) : nil
+          }
+        }
+        return able.sorted { $0.from < $1.from } + nobody(facts.leaderless.filter(\.isStartUp))
+          + nobody(weak, called: story.wordsOfPowerless)
       }
       let told =
         leads.filter { !$0.isStale }.map { Stretch(from: $0.from, to: $0.to) } + facts.leaderless + facts.leaderUnknown
@@ -210,11 +223,13 @@ struct LeaderStrip {
     guard story.isChronicle, placed.contains(where: { $0.block.isNone && $0.block.from == story.facts.begin }),
       time.start + canvas.width(startUp, size: Metrics.smallSize) + 6 < lengths.first?.left ?? time.end
     else { return }
-    canvas.text(startUp, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(time.start, y - 4), Tag(.stripText))
+    canvas.text(
+      startUp, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(time.start, y - 4), Tag(.stripText))
   }
 
   /// Where the words of blocks begin, above their middles; none for those that have no room there.
-  private func places(of blocks: [Block], _ canvas: Canvas, words: (Block) -> String) -> [(words: String, left: Double)] {
+  private func places(of blocks: [Block], _ canvas: Canvas, words: (Block) -> String) -> [(words: String, left: Double)]
+  {
     var taken = time.start
     return blocks.compactMap { block in
       let words = words(block)
@@ -232,8 +247,10 @@ struct LeaderStrip {
       let middle = time.block(block.from, block.to, below: 0).center.x
       let isPressed = blocks.contains { block.from < $0.from && time.position($0.from) < middle + width }
       let shifts = !story.isChronicle ? [0] : isPressed ? [-16.0, -8, 0] : [0.0, 8, 16, -8, -16]
-      guard let left = shifts.map({ min(middle + $0 - width / 2, time.end - width) }).first(where: isFree) else { return nil }
-      taken = left + width + 10
+      guard let left = shifts.map({ min(middle + $0 - width / 2, time.end - width) }).first(where: isFree) else {
+        return nil
+      }
+      taken = left + width + (story.isChronicle ? 16 : 10)
       return (words, left)
     }
   }

@@ -14,7 +14,8 @@ extension Legend {
       guard var sample = ofKind.first, !ofKind.contains(where: { labelled.contains($0.message) }) else { return nil }
       sample.provenance = .logged
       let weight = panels.first?.penWeight ?? .fine
-      let pen = Panel.Pen(sample, weight == .overview ? .fine : weight, theme: theme)
+      var pen = Panel.Pen(sample, weight == .overview ? .fine : weight, theme: theme)
+      if panels[0].story.isChronicle { pen.color = panels[0].pen(for: drawn[0], theme).color }
       return messageEntry(words(of: ofKind), pen, hasHead: drawn.contains(where: \.reachesTarget), theme)
     }
   }

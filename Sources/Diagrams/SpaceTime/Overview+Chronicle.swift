@@ -10,10 +10,12 @@ extension Overview {
   private static let leastBetweenLines = 10.0
   private static let mostTakeovers = 5
   /// So many turns in a row, each within so many pixels of the last, are enlarged.
-  private static let leastTurns = 5
-  private static let leastBetweenTurns = 32.0
+  private static let leastTurns = 4
+  private static let leastBetweenTurns = 40.0
   /// Enough for "B leads t12" in a ribbon; in pixels.
   static let roomOfLeader = 84.0
+  /// Of routine before the first fault and after the last, at least; in pixels.
+  private static let margin = 40.0
 
   /// The chronicle of a run: where that gives its faults the room that they lack, only from shortly before the first to shortly after the last.
   static func chronicle(of whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) -> Overview {
@@ -24,11 +26,16 @@ extension Overview {
       let last = (marked + changes + (facts.faults + facts.unwritable).map(\.to)).max(), first < last
     else { return plain }
     let time = Overview(whole.part(from: first, to: last), options, canvas).time
-    let share = roomOfLeader / max(time.end - time.start - 2 * roomOfLeader, 2 * roomOfLeader)
-    let margin = Elapsed(microseconds: Int64(Double(time.shownLength.microseconds) * share))
-    let early = whole.betweenRounds(before: first - margin)
-    let start = victory < early ? early : whole.from
-    let end = last + margin * 2 < whole.to ? last + margin : whole.to
+    func span(_ pixels: Double) -> Elapsed {
+      let room = max(time.end - time.start - roomOfLeader - margin, 2 * roomOfLeader)
+      return Elapsed(microseconds: Int64(Double(time.shownLength.microseconds) * pixels / room))
+    }
+    // The first leader and the last have room for their names.
+    let ends = facts.unwritable.filter { !$0.isStartUp }.map(\.from) + facts.cuts.map(\.stretch.from)
+    let fall = ends.reduce(facts.leaderships[0].stretch.to, min)
+    let early = whole.betweenRounds(before: min(first - span(margin), fall - span(roomOfLeader + 6)))
+    let late = max(last + span(margin), (facts.leaderships.last?.stretch.from ?? last) + span(roomOfLeader))
+    let (start, end) = (victory < early ? early : whole.from, late + span(margin) < whole.to ? late : whole.to)
     let part = Overview(whole.part(from: start, to: end), options, canvas)
     return plain.isAtEase && part.time.scale < 2 * plain.time.scale ? plain : part
   }
@@ -44,7 +51,7 @@ extension Overview {
   /// The enlargement of a stretch in which leads begin and remarks stand too closely to be told apart; nil where there is none.
   func turmoil(under frame: RightFrame) -> ZoomPanel? {
     let leads = story.facts.leaderships.dropFirst().map(\.stretch.from)
-    let turns = Set(callouts.map(\.at) + leads).filter(story.contains).sorted()
+    let turns = Set(callouts.filter { !$0.tellsOnlyOutage }.map(\.at) + leads).filter(story.contains).sorted()
     let rows = turns.reduce(into: [[Instant]]()) { rows, turn in
       let isClose = rows.last?.last.map { time.position(turn) - time.position($0) < Self.leastBetweenTurns } ?? false
       if isClose { rows[rows.count - 1].append(turn) } else { rows.append([turn]) }
@@ -52,22 +59,29 @@ extension Overview {
     guard options.enlargements, let row = rows.max(by: { $0.count < $1.count }), row.count >= Self.leastTurns else {
       return nil
     }
+    // Two falls, each with its successor, need no second look.
+    guard row.count > Self.leastTurns || row.count(where: leads.contains) != 2 else { return nil }
     let margin = Elapsed(microseconds: (row[row.count - 1] - row[0]).microseconds / 5)
     let window = ZoomWindow(from: max(row[0] - margin, story.from), to: min(row[row.count - 1] + margin, story.to))
     let length = time.position(window.to) - time.position(window.from)
-    guard length > 0, 5 * length < 2 * (time.end - time.start), !time.folds.contains(where: { $0.from < window.to && window.from < $0.to })
+    guard length > 0, 5 * length < 2 * (time.end - time.start),
+      !time.folds.contains(where: { $0.from < window.to && window.from < $0.to })
     else { return nil }
     let part = frame.story.part(from: window.from, to: window.to)
     let enlarged = RightFrame(
       part, order: frame.order, from: window.from, to: window.to, start: time.start, width: options.width, gap: 48)
-    let lines = changesOfLeader(in: part, on: enlarged.time).filter { frame.order.way(of: $0) != 0 }
+    let lines = changesOfLeader(in: part, on: enlarged.time).filter {
+      frame.order.contains($0.source) && frame.order.contains($0.target)
+    }
     return ZoomPanel(turmoilIn: enlarged, lines)
   }
 
-  /// Without those that say what a lane says as well, where two others remain.
-  static func remarksOfChronicle(among callouts: [Callout]) -> [Callout] {
-    let others = callouts.filter { !$0.tellsOnlyOutage }
-    return others.count < 2 ? callouts : others
+  /// The same without the remarks on harmless outages whose lanes say how long they are, where two others remain.
+  func withoutRemarks(saidBy lengths: [Panel.OutageLength]) -> Overview {
+    let others = callouts.filter { callout in
+      !callout.tellsOnlyOutage || !lengths.contains { $0.node == callout.node && $0.from == callout.at }
+    }
+    return others.count < 2 ? self : with(others)
   }
 
   /// The messages by which the deaf depose a leader; and outside such times the requests by which each leader but the first is elected, or where

@@ -48,8 +48,7 @@ struct Overview {
   /// The five that matter most, and all that the author wrote. What the strip shows is not said again, nor are the start and the prelude told.
   /// Where a remark counts the faults that others have not told, all stay.
   private static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
-    if story.isChronicle { return remarksOfChronicle(among: callouts) }
-    guard story.facts.outages.count <= 4, story.facts.notes.isEmpty else { return callouts }
+    guard story.facts.outages.count <= 4, story.facts.notes.isEmpty, !story.isChronicle else { return callouts }
     let prelude = story.endOfPrelude
     let ranked = callouts.indices.filter { index in
       !callouts[index].tellsVacancy && (callouts[index].at > story.from || story.firstFault == story.from)

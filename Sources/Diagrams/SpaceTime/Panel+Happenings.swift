@@ -149,7 +149,8 @@ extension Panel {
       let lead = story.facts.leaderships.first(where: { $0.node == lane.node && $0.stretch.from == stretch.from }),
       room < canvas.width(story.dialect.short(lead.term), size: Metrics.roleSize, weight: .semibold) + 10
     else { return nil }
-    let rect = axes.rect(along: extent.lowerBound, extent.upperBound, across: across - style.ribbon, across + style.ribbon)
+    let rect = axes.rect(
+      along: extent.lowerBound, extent.upperBound, across: across - style.ribbon, across + style.ribbon)
     return Happening(
       at: stretch.from, node: name, rect: rect, words: [story.dialect.short(lead.term)], color: theme.append,
       standsAbove: true)
@@ -361,6 +362,7 @@ extension Panel {
     let name = story.timeline.name(lane.node)
     let (along, across) = (axes.time.position(stretch.from), axes.across(lane.node))
     let rect = axes.rect(along: along - 9, along + 9, across: across - style.ribbon - 2, across + style.ribbon + 2)
-    return Happening(at: stretch.from, node: name, rect: rect, words: Self.words(deed.words, of: name), color: deed.color)
+    return Happening(
+      at: stretch.from, node: name, rect: rect, words: Self.words(deed.words, of: name), color: deed.color)
   }
 }

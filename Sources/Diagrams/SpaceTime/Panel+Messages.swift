@@ -118,7 +118,11 @@ extension Panel {
     {
       pen.width = 1.1
     }
-    if story.isChronicle { (pen.width, pen.length) = (1.5, 7.5) }
+    if story.isChronicle {
+      (pen.width, pen.length) = (1.5, 7.5)
+      // A new leader's first round would drown among the bars of its colour.
+      if layout.arrow.messageClass == .append { pen.color = theme.ink }
+    }
     if runsIntoAnother(layout) { pen.width = min(pen.width, 1.5) }
     return pen
   }

@@ -20,7 +20,9 @@ extension Panel {
     let lines = arrows.flatMap(\.pieces).map(\.bounds)
     let boxes = story.enclosures(among: axes.lanes).flatMap { $0.boxes(on: axes, in: story) }
     return outages.compactMap { outage in
-      guard let lane = lanes[outage.node], story.from <= outage.stretch.from, outage.stretch.to <= story.to else { return nil }
+      guard let lane = lanes[outage.node], story.from <= outage.stretch.from, outage.stretch.to <= story.to else {
+        return nil
+      }
       let (from, to) = (axes.time.position(outage.stretch.from), axes.time.position(outage.stretch.to))
       let y = axes.across(outage.node)
       let crossing = lines.filter { $0.minY - 9 < y && y < $0.maxY + 9 }.map { $0.minX...$0.maxX }

@@ -296,7 +296,8 @@ extension Panel {
       guard !isOpen else { continue }
       // In a chronicle the lines of an election run right along it.
       canvas.stroke(
-        cap, theme.fail, width: 2, dash: wall.isInferred ? [3, 2.5] : [], Tag(.wall, style: "end"), in: story.isChronicle ? .head : .band)
+        cap, theme.fail, width: 2, dash: wall.isInferred ? [3, 2.5] : [], Tag(.wall, style: "end"),
+        in: story.isChronicle ? .head : .band)
     }
     let taken = named.filter { $0.wall.lane == wall.lane }.map(\.along)
     guard let place = freePlace(for: wall, without: taken, canvas) else { return nil }

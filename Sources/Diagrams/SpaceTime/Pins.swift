@@ -129,9 +129,13 @@ private struct Pins {
       let place = axes.point(along: axes.time.position(disc.at), across: axes.middle(after: wall.lane))
       return Target(point: place, clearance: Metrics.rightWall / 2 + Metrics.wallEnd)
     }
-    if !isOutage, let box = panel.enclosure(from: disc.at) { return Target(point: Point(box.minX, box.minY + 8), clearance: 8) }
+    if !isOutage, let corner = panel.cornerOfEnclosure(at: disc.at) {
+      return Target(point: corner + Point(0, 8), clearance: 8)
+    }
     let signed = panel.marks.first { $0.at == disc.at }?.node ?? panel.story.victor(at: disc.at)
-    guard let node = disc.node ?? signed, let lane = panel.lanes[node], isOutage && panel.story.isChronicle || !panel.story.isCutOrHeal(at: disc.at) else {
+    guard let node = disc.node ?? signed, let lane = panel.lanes[node],
+      isOutage && panel.story.isChronicle || !panel.story.isCutOrHeal(at: disc.at)
+    else {
       return nil
     }
     let place = axes.point(disc.at, node)

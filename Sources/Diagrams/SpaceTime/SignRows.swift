@@ -105,4 +105,14 @@ extension Page.LegendEntry {
       }
     }
   }
+
+  /// For bars of one message each.
+  static func ticks(_ words: String, _ color: Color, isRising: Bool) -> Self {
+    Self(words: words, swatchWidth: 17) { canvas, point in
+      for x in stride(from: point.x, through: point.x + 15, by: 5) {
+        let tick = Rect(minX: x, minY: point.y - 5, maxX: x + 1.8, maxY: point.y + (isRising ? 5 : 2))
+        canvas.fill(.rect(tick), color, Tag(.legend), in: .mark)
+      }
+    }
+  }
 }

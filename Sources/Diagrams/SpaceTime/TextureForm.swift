@@ -52,14 +52,17 @@ struct TextureForm {
     let bystanders = arranged?.bystanders ?? fewer?.1
     (self.story, self.whole) = (story, whole)
     let crowd = Double(max(0, overview.order.count - (bystanders?.nodes.count ?? 0) - 5))
-    let gap = story.showsGist ? max(story.isChronicle ? 50 : 44, (election == nil ? 60 : 50) - 4 * crowd) : max(36, 52 - 4 * crowd)
+    let gap =
+      story.showsGist
+      ? max(story.isChronicle ? 50 : 44, (election == nil ? 60 : 50) - 4 * crowd) : max(36, 52 - 4 * crowd)
     frame = overview.frame(gap: gap, bystanders: bystanders)
     // Where one election is enlarged, the requests of the others would only cut the bars to pieces.
-    let turmoil = story.isChronicle && plain.order.count <= Self.mostEnlargedLanes ? overview.turmoil(under: frame) : nil
+    let turmoil =
+      story.isChronicle && plain.order.count <= Self.mostEnlargedLanes ? overview.turmoil(under: frame) : nil
     rare = (election == nil ? Self.rare(in: overview) : []).filter { [lanes = frame.order] in
       lanes.contains($0.source) && lanes.contains($0.target) && turmoil?.part.contains($0.start) != true
     }
-    bars = TrafficBars(story, on: frame.order, overview.time, besides: rare)
+    bars = TrafficBars(story, on: frame.order, overview.time, besides: rare + (turmoil?.arrows ?? []))
     let windows = isEnlarged && election == nil ? chained.map { [$0] } ?? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
       election ?? turmoil.map { [$0] }
@@ -112,12 +115,14 @@ struct TextureForm {
     var canvas = canvas
     let usual = rare.isEmpty ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. "
     // One line is enough for the subtitle of a chronicle.
-    let reading = !story.isChronicle ? usual : overview.time.folds.isEmpty ? "Bars count messages. " : ""
+    let reading =
+      !story.isChronicle ? usual : overview.time.folds.isEmpty && !bars.areTicks ? "Bars count messages. " : ""
     let (top, y) = overview.drawHead(reading: reading, on: &canvas)
-    let discs = Discs(overview.remarks, enlarged: zooms)
+    let allAbove = Discs(overview.remarks, enlarged: zooms).above
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     style.leftToEnlargement = zooms.first.flatMap {
-      $0.part.showsChains || story.isChronicle ? $0.window(under: frame, narrowerThan: story.isChronicle ? .infinity : 120) : nil
+      $0.part.showsChains || story.isChronicle
+        ? $0.window(under: frame, narrowerThan: story.isChronicle ? .infinity : 120) : nil
     }
     if style.hasClients { style.skyline = skyline }
     // Where all lanes have bars of about one height, they stand evenly.
@@ -133,11 +138,11 @@ struct TextureForm {
         behind: reach.behind + wordRoom(node) + roomOfEnclosure(at: node, isBelow: true)
       )
     }
-    let isBare = discs.above.isEmpty || !hasRow
+    let isBare = allAbove.isEmpty || !hasRow
     let first = max(isBare ? 36 : 66, (reaches.first?.before ?? 0) + (isBare ? 4 : 34))
     let axes = frame.axes(firstLane: y + first, bars: reaches)
     let bottom =
-      (axes.positions.last ?? y) + max(frame.roomBelow(for: discs.above), (reaches.last?.behind ?? 0) + 6)
+      (axes.positions.last ?? y) + max(frame.roomBelow(for: allAbove), (reaches.last?.behind ?? 0) + 6)
       + (frame.bystanders == nil ? 0 : Bystanders.height)
     drawShades(from: y + 2, to: bottom, on: &canvas)
     if story.showsGist {
@@ -145,6 +150,8 @@ struct TextureForm {
     }
     let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom - 2)
     let panel = Panel(frame.story, axes: axes, style: style, arrows: rare, area: area, canvas: canvas)
+    let told = story.isChronicle ? overview.withoutRemarks(saidBy: panel.outageLengths) : overview
+    let discs = Discs(told.remarks, enlarged: zooms)
     var boxes = bars.draw(on: panel, &canvas)
     if let row = frame.bystanders?.draw(at: bottom - 18, frame.time, story, on: &canvas) { boxes.append(row) }
     frame.drawNames(axes, on: &canvas)
@@ -153,14 +160,14 @@ struct TextureForm {
       loose = discs.count
       return hasRow ? frame.drawDiscs(discs, y: y + 12, overview.page, on: &canvas) : []
     }
-    if style.terms == .none { drawOrigins(of: rare, axes, on: &canvas) }
+    if style.terms == .none { drawOrigins(on: panel, &canvas) }
     panel.drawAxis(at: bottom, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom, on: &canvas)
     let (enlarged, end) = ZoomPanel.draw(
       zooms, under: frame, discs.inside, from: bottom + 26, overview.page, on: &canvas)
-    for (zoom, panel) in zip(zooms, enlarged) where story.isChronicle { drawOrigins(of: zoom.arrows, panel.axes, on: &canvas) }
+    for panel in enlarged where story.isChronicle { drawOrigins(on: panel, &canvas) }
     let panels = [panel] + enlarged
-    let height = overview.drawFoot(
+    let height = told.drawFoot(
       panels, votes: votes,
       own: (bars.legend(canvas.theme), leftOut), from: end, on: &canvas)
     let scene = SpaceTimeFigure.finish(
@@ -168,11 +175,11 @@ struct TextureForm {
     return (scene, !hasRow && loose > 0)
   }
 
-  /// What the legend says of messages that are in no bar, and of the ends of the run that are not on the axis. A chronicle says it at once.
+  /// What the legend says of messages that are in no bar, and of the ends of the run that are not on the axis. A chronicle says it at once, where the page is wide enough.
   private var leftOut: [Page.LegendEntry] {
     let end = story.isChronicle ? "the last \(whole.to - story.to)" : "the silent end"
     let ends = story.startLeftOut(of: whole) + (story.to < whole.to ? [end] : [])
-    guard story.isChronicle, !ends.isEmpty, let spared = bars.sparedByRule else {
+    guard story.isChronicle, overview.options.width >= 600, !ends.isEmpty, let spared = bars.sparedByRule else {
       let before = whole.arrows.prefix { $0.start < story.from }.filter { $0.end < story.from }
       let after = whole.arrows[whole.arrows.partitioningIndex { $0.start > story.to }...]
       return bars.leftOut + Legend.entry(counting: before + after, besides: ends, opening: "not drawn")
@@ -188,13 +195,15 @@ struct TextureForm {
       uniqueKeysWithValues: frame.order.enumerated().filter { asked.contains($1) }.map { ($1, bars.skyline(of: $0)) })
   }
 
-  /// A dot where requests set out, since their candidate's ribbon is too short to be seen.
-  private func drawOrigins(of arrows: [Arrow], _ axes: Axes, on canvas: inout Canvas) {
+  /// A dot where requests set out, since their candidate's ribbon is too short to be seen; in a chronicle, where any line does.
+  private func drawOrigins(on panel: Panel, _ canvas: inout Canvas) {
     var origins: Set<Point> = []
-    for place in arrows.filter({ $0.messageClass == .ask }).map({ axes.point($0.start, $0.source) })
-    where origins.insert(place).inserted {
+    for layout in panel.arrows where story.isChronicle || layout.arrow.messageClass == .ask {
+      let place = panel.axes.point(layout.arrow.start, layout.arrow.source)
+      guard origins.insert(place).inserted else { continue }
+      let color = panel.pen(for: layout, canvas.theme).color
       canvas.fill(.circle(place, radius: 5.2), canvas.theme.paper, Tag(.halo), in: .mark)
-      canvas.fill(.circle(place, radius: 4.2), canvas.theme.ask, Tag(.mark, style: "origin"), in: .mark)
+      canvas.fill(.circle(place, radius: 4.2), color, Tag(.mark, style: "origin"), in: .mark)
     }
   }
 

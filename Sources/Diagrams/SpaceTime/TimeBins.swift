@@ -24,8 +24,8 @@ struct TimeBins {
     // Of a single round in each, one that comes a little late would leave a hole, as if it were lost.
     // Where two are too wide for a bar, each round is a tick near its instant.
     if story.isChronicle, let period = rhythm?.microseconds, bin < 2 * period {
-      let fits = Double(2 * period) * time.scale <= 16
-      bin = fits ? 2 * period : TickStep.fitting(scale: time.scale, spacing: 2.5).microseconds
+      let fits = Double(2 * period) * time.scale <= 12
+      bin = fits ? 2 * period : TickStep.fitting(scale: time.scale, spacing: 1.2).microseconds
     }
     (length, self.time, window) = (Elapsed(microseconds: bin), time, story.window)
     slit = story.isChronicle ? 0.3 : 0
@@ -35,6 +35,9 @@ struct TimeBins {
       return Int(first)..<Int(max(first, end))
     }
   }
+
+  /// Whether they are too narrow to be seen as bars, as those for single rounds of a chronicle are.
+  var areTicks: Bool { slit > 0 && Double(length.microseconds) * time.scale < 2.6 }
 
   var count: Int { numbers.reduce(0) { $0 + $1.count } }
 
@@ -55,7 +58,8 @@ struct TimeBins {
       let start = time.position(window.lowerBound + length * Int64(number))
       let end = time.position(min(window.lowerBound + length * Int64(number + 1), window.upperBound))
       let air = max(0.4, slit * (end - start - 2))
-      return end > start ? (start + air)...max(end - air, start + air + 0.4) : nil
+      guard end > start else { return nil }
+      return areTicks ? start...(start + 1.8) : (start + air)...max(end - air, start + air + 0.4)
     }
   }
 }

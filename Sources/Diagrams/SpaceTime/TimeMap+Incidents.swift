@@ -25,8 +25,16 @@ extension TimeMap {
       max(pauses.prefix(count).reduce(total) { $0 - ($1.to - $1.from).microseconds }, least)
     }
     // In a chronicle the leader that comes of a fault is named before the tear.
-    let leastAfter = story.isChronicle ? Overview.roomOfLeader - 10 : Self.leastContext
-    func room(_ count: Int) -> Double { length - Double(count) * (Metrics.rightFold + leastAfter + Self.leastContext) }
+    func roomForName(before pause: Pause) -> Double {
+      let isNew = story.facts.leaderships.contains {
+        $0.stretch.holds(at: pause.from) && pause.from - $0.stretch.from < story.typicalLatency * 40
+      }
+      return story.isChronicle && isNew ? Overview.roomOfLeader - 10 - Self.leastContext : 0
+    }
+    func room(_ count: Int) -> Double {
+      pauses.prefix(count).map(roomForName).reduce(length, -) - Double(count)
+        * (Metrics.rightFold + 2 * Self.leastContext)
+    }
     // Many tears are worth it only where they gain much.
     let worthwhile = (0...min(pauses.count, Self.mostTears)).last { count in
       guard count > 0, room(count) >= length / 4 else { return false }
@@ -57,10 +65,13 @@ extension TimeMap {
     let most = (pauses[count - 1].to - pauses[count - 1].from).microseconds / 3
     let shown = min(rest(without: count), total * 3 / 5)
     let context = Elapsed(microseconds: max(min(Int64(Double(shown) * share), most), 1))
-    let after = Elapsed(microseconds: min(Int64(Double(context.microseconds) * leastAfter / Self.leastContext), max(most * 3 / 2, 1)))
+    func after(_ pause: Pause) -> Elapsed {
+      let name = Double(context.microseconds) * roomForName(before: pause) / Self.leastContext
+      return context + Elapsed(microseconds: min(Int64(name), (pause.to - pause.from).microseconds / 4))
+    }
     // A chronicle ends in its last tear: beyond it there would be a sliver of routine.
     let hidden = pauses.prefix(count).map { pause in
-      (from: pause.from + after, to: story.isChronicle && pause.to == story.to ? pause.to : pause.to - context)
+      (from: pause.from + after(pause), to: story.isChronicle && pause.to == story.to ? pause.to : pause.to - context)
     }.sorted { $0.from < $1.from }
     self.init(story, without: hidden, start: start, length: length)
   }

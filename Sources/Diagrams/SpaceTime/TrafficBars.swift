@@ -88,7 +88,7 @@ struct TrafficBars {
     most = (lanes.flatMap(\.received).max() ?? 0, lanes.flatMap(\.lost).max() ?? 0)
     let limits = sparesReplies ? Self.limits.gist : Self.limits.usual
     let isLow = !sparesReplies && (order.count > Self.fewLanes || isSparse && order.count > 5)
-    let tallest = isLow ? limits.rise / 2 : limits.rise
+    let tallest = limits.rise * (isLow ? 0.5 : story.isChronicle ? 0.75 : 1)
     let (above, below) = (tallest / Double(max(most.received, 1)), limits.fall / Double(max(most.lost, 1)))
     unit = (sparesReplies ? above : min(above, below), min(above, below))
   }
@@ -98,6 +98,9 @@ struct TrafficBars {
 
   /// How many a gist spares; nil where some of them are lost by chance, which has to be said.
   var sparedByRule: Int? { spared.byChance == 0 && spared.all > 1 ? spared.all : nil }
+
+  /// Whether each stands for one message, and is no wider than a line.
+  var areTicks: Bool { bins.areTicks && most.received <= 1 && most.lost <= 1 }
 
   /// Heights of bars; few messages are seen as well.
   private func rise(_ received: Int) -> Double { received == 0 ? 0 : max(Double(received) * unit.received, 1) }
@@ -137,10 +140,13 @@ struct TrafficBars {
       /// Without pills, bars stand right on a plain lane; at the end of a ribbon, on the plain part of their place.
       func stand(_ place: ClosedRange<Double>) -> (place: ClosedRange<Double>, clearance: Double) {
         guard panel.style.terms == .none else { return (place, Self.clearance.ribbon) }
+        // Candidacies that are too short to be seen push the next ribbon on by a pixel each.
+        let behind = panel.story.isChronicle ? 3.5 : 2
         let plain = Intervals.longestGap(
-          in: place, without: broad.map { ($0.lowerBound - 2)...($0.upperBound + 2) })
+          in: place, without: broad.map { ($0.lowerBound - 2)...($0.upperBound + behind) })
+        let reach = panel.story.isChronicle ? (place.lowerBound - behind)...(place.upperBound + 2) : place
         guard let plain, plain.upperBound - plain.lowerBound >= min(1.5, place.upperBound - place.lowerBound) else {
-          return (place, ribbons.contains(where: place.overlaps) ? Self.clearance.ribbon : Self.clearance.plain)
+          return (place, ribbons.contains(where: reach.overlaps) ? Self.clearance.ribbon : Self.clearance.plain)
         }
         return (plain, Self.clearance.plain)
       }
@@ -149,9 +155,9 @@ struct TrafficBars {
         let tag = Tag(.bar, node: name, style: "received")
         drawBar(place, y - clearance - rise(count), y - clearance, Self.color(theme), tag)
       }
-      // In a chronicle the losses of one cut hang from one line.
-      for row in zip(places, counts.lost).split(whereSeparator: { $1 == 0 }) {
-        let stands = row.compactMap { place, count in place.map { (stand($0), count) } }
+      // In a chronicle the losses of one cut hang from one line; so do all ticks of a lane, between which most places are empty.
+      for row in zip(places, counts.lost).split(whereSeparator: { $1 == 0 && !bins.areTicks }) {
+        let stands = row.filter { $1 > 0 }.compactMap { place, count in place.map { (stand($0), count) } }
         let common = panel.story.isChronicle ? stands.map(\.0.clearance).max() : nil
         for ((place, own), count) in stands {
           let top = y + (common ?? own)
@@ -168,6 +174,10 @@ struct TrafficBars {
     let (all, tallest) = (binned.formattedWithSeparators, most.received.formattedWithSeparators)
     let received = "\(all) messages in bars: received per \(bins.length) (tallest = \(tallest))"
     let fate = !hasLosses ? "no receipt seen" : spared.byChance > 0 ? "stopped by a cut" : "lost"
+    if areTicks {
+      return [.ticks("\(all) messages, a tick each: received", Self.color(theme), isRising: true)]
+        + (most.lost > 0 ? [.ticks(fate, theme.fail, isRising: false)] : [])
+    }
     let lost = "\(fate) (deepest = \(most.lost.formattedWithSeparators))"
     return [.bars(received, Self.color(theme), isRising: true)]
       + (most.lost > 0 ? [.bars(lost, theme.fail, isRising: false)] : [])

@@ -318,7 +318,8 @@ struct ZoomPanel {
   private func words(_ overview: RightFrame) -> String {
     let words =
       enlargement(of: overview)
-      + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && !part.isChronicle && frame.time.end - frame.time.start > 210
+      + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && !part.isChronicle
+        && frame.time.end - frame.time.start > 210
         ? ", key messages only" : "")
       + (witness.map { ", " + part.viewpoint(of: $0) } ?? "")
       + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
