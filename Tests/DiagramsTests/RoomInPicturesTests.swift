@@ -20,9 +20,9 @@ struct RoomInPicturesTests: SpaceTimeCases {
   }
 
   @Test(arguments: [("20s", false), ("60s", true), ("90s", true)])
-  func `routine that takes the last two thirds of a run is torn out`(duration: String, isTorn: Bool) throws {
+  func `routine that takes the last two thirds of a run is left out`(duration: String, isLeftOut: Bool) throws {
     let scene = try scene(try run("raft-twenty-seconds", seed: 3, ["duration": duration]))
-    #expect(scene.items.contains { $0.tag.kind == .fold } == isTorn)
+    #expect(words(in: scene) { $0.kind == .legendText }.contains { $0.contains("the last ") } == isLeftOut)
   }
 
   @Test(arguments: 0..<3 as Range<UInt64>)

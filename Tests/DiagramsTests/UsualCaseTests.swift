@@ -118,9 +118,10 @@ struct UsualCaseTests: SpaceTimeCases {
       written: "protocol: raft\nnodes: \(3 + seed % 4)\nduration: 170s\nevents: [\(events.joined(separator: ", "))]",
       seed: seed)
     let scene = try scene(run) { $0.enlargements = false }
-    let outages = scene.items.filter { $0.tag.kind == .lane && $0.tag.style == "down" }.compactMap {
-      if case .stroke(let path, _) = $0.shape { path.bounds?.width } else { nil }
+    func places(of kind: Scenes.Tag.Kind) -> [Double] {
+      Set(boxes(in: scene) { $0.kind == kind }.map(\.center.x)).sorted()
     }
+    let outages = zip(places(of: .crash), places(of: .restart)).map { $1 - $0 }
     // Untorn, a second has four pixels.
     #expect(outages.count == starts.count && outages.allSatisfy { $0 > 30 }, "\(outages)")
     let hidden = words(in: scene) { $0.kind == .foldText }.compactMap { words in
@@ -129,7 +130,7 @@ struct UsualCaseTests: SpaceTimeCases {
     // The bars at the edges of a fold are left out with it.
     #expect(
       abs(hidden.reduce(0, +) - scene.messages.folded) < run.messages.count / 40
-        && scene.messages.folded > run.messages.count * 3 / 4)
+        && scene.messages.folded + scene.messages.outside > run.messages.count * 3 / 4)
     expectTruth(of: scene, "seed \(seed)")
   }
 

@@ -88,7 +88,7 @@ struct TrafficBars {
     most = (lanes.flatMap(\.received).max() ?? 0, lanes.flatMap(\.lost).max() ?? 0)
     let limits = sparesReplies ? Self.limits.gist : Self.limits.usual
     let isLow = !sparesReplies && (order.count > Self.fewLanes || isSparse && order.count > 5)
-    let tallest = limits.rise * (isLow ? 0.5 : story.isChronicle ? 0.75 : 1)
+    let tallest = limits.rise * (isLow ? 0.5 : story.isChronicle ? 0.82 : 1)
     let (above, below) = (tallest / Double(max(most.received, 1)), limits.fall / Double(max(most.lost, 1)))
     unit = (sparesReplies ? above : min(above, below), min(above, below))
   }
@@ -133,18 +133,18 @@ struct TrafficBars {
       func extents(where fits: (Lane.Condition) -> Bool) -> [ClosedRange<Double>] {
         (panel.lanes[node]?.stretches ?? []).filter { fits($0.condition) }.compactMap { stretch in
           let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
-          return to - from >= Panel.leastHatched || stretch.condition == .up(.leader) ? from...to : nil
+          guard to - from < Panel.leastHatched else { return from...to }
+          // In a chronicle, candidacies that are too short to be seen push a short lead on by a pixel each.
+          return stretch.condition == .up(.leader) ? from...(panel.story.isChronicle ? to + 2 : to) : nil
         }
       }
       let (broad, ribbons) = (extents { $0 != .up(.follower) }, extents(where: \.isRibbon))
       /// Without pills, bars stand right on a plain lane; at the end of a ribbon, on the plain part of their place.
       func stand(_ place: ClosedRange<Double>) -> (place: ClosedRange<Double>, clearance: Double) {
         guard panel.style.terms == .none else { return (place, Self.clearance.ribbon) }
-        // Candidacies that are too short to be seen push the next ribbon on by a pixel each.
-        let behind = panel.story.isChronicle ? 3.5 : 2
         let plain = Intervals.longestGap(
-          in: place, without: broad.map { ($0.lowerBound - 2)...($0.upperBound + behind) })
-        let reach = panel.story.isChronicle ? (place.lowerBound - behind)...(place.upperBound + 2) : place
+          in: place, without: broad.map { ($0.lowerBound - 2)...($0.upperBound + 2) })
+        let reach = panel.story.isChronicle ? (place.lowerBound - 1)...(place.upperBound + 1) : place
         guard let plain, plain.upperBound - plain.lowerBound >= min(1.5, place.upperBound - place.lowerBound) else {
           return (place, ribbons.contains(where: reach.overlaps) ? Self.clearance.ribbon : Self.clearance.plain)
         }
@@ -199,12 +199,13 @@ struct TrafficBars {
 extension DrawnRun {
   /// In a gist.
   fileprivate func hasBar(for arrow: Arrow) -> Bool {
-    if isChronicle, arrow.fate == .lost(.partition) {
+    if isChronicle, arrow.isLost {
+      // The line of an outage has words in it.
       if facts.outages.contains(where: { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }) {
         return false
       }
       // A cut of one direction may stop nothing but replies.
-      if arrow.messageClass == .ok {
+      if arrow.fate == .lost(.partition), arrow.messageClass == .ok {
         return facts.cuts.contains {
           $0.oneWay && $0.stretch.covers(arrow.end) && $0.separates(arrow.source, from: arrow.target)
         }
