@@ -38,6 +38,8 @@ public struct Dialect: Hashable, Sendable {
   public var settings: [SettingWords] = []
   /// The notes that are marked and told, the weightiest first.
   public var milestones: [MilestoneWords] = []
+  /// The rules of the protocol in a sentence each, for pictures to print under the remarks that are instances of them.
+  public var principles: [Occasion: String] = [:]
   /// Which rules of Checks say something of such a run.
   public var rules = NameChoice.all
   /// Which figures can be drawn of such a run; the first one is the usual one.

@@ -33,12 +33,22 @@ extension ProtocolCatalog {
     while let base = family.last?.base, let next = self.entry(named: base), family.count <= entries.count {
       family.append(source(next))
     }
-    return try DialectLibrary(reading: family).dialect(named: own.name) ?? .plain
+    return withFlaws(of: entry, try DialectLibrary(reading: family).dialect(named: own.name) ?? .plain)
+  }
+
+  /// What a flaw does is written once, at the setting that builds it in.
+  private static func withFlaws(of entry: ProtocolEntry, _ dialect: Dialect) -> Dialect {
+    guard let key = entry.settings.first(where: { $0.name == "flaws" }) else { return dialect }
+    var dialect = dialect
+    for (word, meaning) in zip(key.words, key.meanings) where dialect.principles[.flaw(word)] == nil {
+      dialect.principles[.flaw(word)] = "The flaw: \(meaning)."
+    }
+    return dialect
   }
 
   private static func library(_ entries: [ProtocolEntry]) -> DialectLibrary {
     do throws(DialectError) {
-      return try DialectLibrary(reading: entries.map(source))
+      return DialectLibrary(zip(entries, try DialectLibrary(reading: entries.map(source)).dialects).map(withFlaws))
     } catch {
       preconditionFailure("a protocol's dialect is malformed: \(error)")
     }

@@ -10,6 +10,8 @@ public struct Callout: Hashable, Sendable {
   public var text: Prose
   /// The same without the message by which it came about, for a picture that does not draw that; nil where it names none.
   package var brief: Prose?
+  /// The rule of the protocol of which it is an instance, in a sentence; a picture with room prints it below the remark.
+  public var principle: String?
   /// Larger matters more; a picture with little room keeps the largest.
   public var weight: Int
   /// In a run of which more could be told than is: whether it tells what the headline says.

@@ -49,8 +49,9 @@ public struct Caption: Hashable, Sendable {
       (summary.troubles.outages, summary.troubles.cuts, summary.troubles.isColdStart) = ([], [], false)
       subtitleWithoutFaults = told(summary)
     }
-    callouts = remarks.map { remark in
+    callouts = zip(remarks, story.principles(of: remarks, focus: focus)).map { remark, principle in
       var callout = Callout(remark, in: words)
+      callout.principle = principle
       callout.setsScene = story.setsScene(remark, for: lesson.sentence)
       callout.isAftermath = story.isAftermath(remark, of: lesson.sentence)
       callout.isAuthors = remark.sentence is AuthorNotes || remark.sentence is MoreNotes

@@ -55,7 +55,7 @@ struct DialectDocumentTests {
       NounKey.allCases.map(\.rawValue) + VerbKey.allCases.map(\.rawValue) + Capability.allCases.map(\.rawValue)
       + QuorumPhase.allCases.map(\.rawValue) + StateLook.allCases.map(\.rawValue)
       + StateTale.allCases.map(\.rawValue) + MachineForm.Condition.allCases.map(\.rawValue)
-    for key in keys + words {
+    for key in keys + words + DialectReader.principleKeys {
       #expect(page.contains("`\(key)`") || page.contains("`\(key):") || page.contains("\(key):"), "\(key)")
     }
   }
@@ -77,6 +77,7 @@ struct DialectDocumentTests {
     #expect(try keys("$defs", "state", "properties") == DialectReader.stateKeys.sorted())
     #expect(try keys("$defs", "entry", "properties") == DialectReader.entryKeys.sorted())
     #expect(try keys("$defs", "way", "properties") == DialectReader.wayKeys.sorted())
+    #expect(try keys("$defs", "principles", "properties") == DialectReader.principleKeys.sorted())
     #expect(try keys("$defs", "verb", "properties") == DialectReader.verbKeys.sorted())
   }
 

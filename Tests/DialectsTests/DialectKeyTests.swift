@@ -62,6 +62,30 @@ struct DialectKeyTests {
     #expect(own.milestones.map(\.establishes) == [false, true, false])
   }
 
+  @Test func `principles are added to those of the base, and none takes them back`() throws {
+    let base = "milestones: {cut: cut}\nprinciples: {fall: Old., tie: Kept., victory: Gone., steps: {cut: Step.}}"
+    let own = try read(
+      "principles: {fall: New., victory: none, sendings: {a: Sent.}, counts: {a: Counted.}, flaws: {b: Flawed.}}",
+      over: base)
+    #expect(
+      own.principles == [
+        .moment(.fall): "New.", .moment(.tie): "Kept.", .step("cut"): "Step.", .sending("a"): "Sent.",
+        .count("a"): "Counted.", .flaw("b"): "Flawed.",
+      ])
+    #expect(try read("principles: none", over: base).principles.isEmpty)
+  }
+
+  @Test(arguments: [
+    ("principles: {victroy: Yes.}", "did you mean victory?"), ("principles: all", "none, or a table"),
+    ("milestones: {snapshot: s}\nprinciples: {steps: {snapshto: Yes.}}", "did you mean snapshot?"),
+    ("principles: {fall: \(String(repeating: "a", count: 101))}", "1 to 100 letters"),
+    ("principles: {counts: [a]}", "a table of counts"),
+  ])
+  func `a mistake among the principles is named`(lines: String, words: String) {
+    let error = #expect(throws: DialectError.self) { try read(lines) }
+    #expect(error?.description.contains(words) == true, "\(error?.description ?? "")")
+  }
+
   @Test func `rows of one's own come first and replace those of the same name`() throws {
     let milestones = try read("milestones: {b: new}", over: "milestones: {a: kept, b: old}").milestones
     #expect(milestones.map(\.word) == ["new", "kept"])

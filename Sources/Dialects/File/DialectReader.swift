@@ -5,8 +5,8 @@ import Timelines
 struct DialectReader {
   static let keys = [
     "dialect", "title", "spelling", "base", "layers", "words", "roles", "messages", "answer-ending", "capabilities",
-    "quorums", "faulty", "strip", "machine", "reasons", "settings", "milestones", "rules", "figures", "measures",
-    "lessons",
+    "quorums", "faulty", "strip", "machine", "reasons", "settings", "milestones", "principles", "rules", "figures",
+    "measures", "lessons",
   ]
 
   let file: String
@@ -43,6 +43,7 @@ struct DialectReader {
     if let reasons = top["reasons"] { try readReasons(reasons, into: &dialect) }
     if let settings = top["settings"] { try readSettings(settings, into: &dialect) }
     if let milestones = top["milestones"] { try readMilestones(milestones, into: &dialect) }
+    if let principles = top["principles"] { try readPrinciples(principles, into: &dialect) }
     if let machine = top["machine"] { dialect.machines = try readMachines(machine, dialect) }
     dialect.rules = try names(top, "rules", among: catalogs.rules) ?? base.rules
     dialect.figures = try names(top, "figures", among: catalogs.figures) ?? base.figures

@@ -35,3 +35,7 @@ rules:
   - no violation recorded
   - no honest node accused
   - evidence was seen
+principles:
+  equivocation: Two tales come to light only if nodes compare what they were told.
+  accusation: A conviction rests on evidence, not on a vote.
+  doubt: Without signatures, the echo may be the lie.

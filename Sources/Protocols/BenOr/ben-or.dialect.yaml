@@ -40,3 +40,8 @@ machine:
         - {event: decide, cause: enough propose it}
   ways:
     - {from: undecided, to: decided, cause: enough propose it}
+principles:
+  toss: It has seen no value proposed. Once enough tosses fall alike, a value has its majority.
+  counts:
+    report: A value is proposed only if more than half of all nodes have reported it.
+    proposal: It decides when more proposals name a value than nodes may crash.

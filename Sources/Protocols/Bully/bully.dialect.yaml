@@ -38,3 +38,8 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  fall: "The others are not told: they only miss its heartbeats."
+  steps:
+    calls: Whoever is higher answers, and takes the election over.
+    takes-over: Silence is taken for a crash; no majority is asked.

@@ -32,3 +32,8 @@ machine:
   ways:
     - {from: waiting, to: attacks, cause: obeys}
     - {from: waiting, to: retreats, cause: obeys}
+principles:
+  equivocation: "No node can see that by itself: the nodes have to compare what they were told."
+  agreement: All honest nodes apply the same rule to what they have collected.
+  steps:
+    two-orders: Nobody can forge a signature, so two signed orders expose the commander.

@@ -26,3 +26,12 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  write: It answers once a majority has accepted the new state.
+  read: "A read is a ballot too: it proposes the state unchanged."
+  steps:
+    outbid: An acceptor refuses every ballot below the highest that it has promised.
+    finds: Any two majorities share a node, so some promise has the last state.
+  sendings:
+    prepare: Each promise brings the state that its acceptor has accepted last.
+    accept: The command is applied to the latest state among the promises of a majority.

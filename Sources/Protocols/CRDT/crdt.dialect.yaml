@@ -10,3 +10,7 @@ settings:
 milestones:
   saves: {word: delta, tells: headline}
   repeats: {word: again, tells: headline}
+principles:
+  steps:
+    repeats: A delta can be merged any number of times, so it is safe to send it again.
+    saves: A delta has only what the other side has not acknowledged.

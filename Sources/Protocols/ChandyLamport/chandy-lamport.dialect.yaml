@@ -15,3 +15,8 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  steps:
+    records: A node records at its first marker at the latest, and sends one on each link.
+    on-its-way: On a link that keeps order, what precedes the marker was sent before its sender recorded.
+    total: If links keep order and lose nothing, the run could have passed through this state.

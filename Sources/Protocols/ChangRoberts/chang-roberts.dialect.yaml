@@ -36,3 +36,8 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  steps:
+    passes-on: "The nodes are a ring: each sends to the next, the last to the first."
+    replaces: Only the highest number gets all the way round.
+    comes-back: A second lap tells all who has won.

@@ -16,3 +16,7 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  accusation: "Silence proves nothing: a slow node looks like a dead one."
+  steps:
+    adapts: The intervals so far tell it when a silence is unusually long.

@@ -8,3 +8,5 @@ quorums:
   commit: "min(n, acceptances)"
 settings: {acceptances: "{value} have to accept"}
 strip: none
+principles:
+  decision: A later proposer hears of the value if its quorum of promises meets these acceptors.

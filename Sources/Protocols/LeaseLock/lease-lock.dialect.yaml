@@ -29,3 +29,8 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  resignation: A holder that cannot renew gives up at a deadline, measured on its own clock.
+  steps:
+    unchanged: "Nobody compares clocks: each measures the lease on its own."
+    expired: The store takes a write only from a node that has seen the latest record.

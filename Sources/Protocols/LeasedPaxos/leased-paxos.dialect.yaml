@@ -11,3 +11,8 @@ reasons:
   lease-ended: lease ends
 milestones:
   read-leased: leased
+principles:
+  resignation: A leader gives up when its lease ends, unless a majority has renewed it.
+  victory: Its own promise counts. Acceptors first wait out any lease granted to another node.
+  steps:
+    read-leased: A node that answers a heartbeat helps to elect nobody else until the lease is over.

@@ -69,3 +69,18 @@ machine:
     - {from: candidate, to: leader, cause: votes of a majority}
     - {from: candidate, to: follower, cause: "hears of a leader or a newer {era}"}
     - {from: leader, to: follower, cause: "hears of a newer {era}"}
+principles:
+  fall: "Followers are not told: they only miss its heartbeats."
+  restart: What it has promised and accepted is on its disk.
+  isolation: "A leader cannot see a cut: it only misses the answers."
+  candidacy: One prepare asks for all slots at once.
+  report: A new leader has to propose again what the promises report.
+  victory: Its own promise counts. A majority now refuses every lower ballot.
+  overlap: A majority has promised the higher ballot, and accepts nothing of the old one.
+  deposition: "Ballots tell old leaders from new ones: the higher one wins."
+  succession: Each node has ballot numbers of its own, so that they may jump.
+  tolerance: "A majority is enough: nobody waits for the others."
+  standstill: A write takes a leader that a majority both hears and answers.
+  futility: Each attempt takes a higher ballot, even if nobody has answered the last.
+  disruption: A higher ballot ends a lead, even if it comes from a node that cannot win.
+  commit: Every later leader hears of it from one of this majority.

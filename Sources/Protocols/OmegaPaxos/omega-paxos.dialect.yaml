@@ -4,3 +4,8 @@ base: paxos
 title: Paxos with Ω
 milestones:
   holds-back: {marked: false}
+principles:
+  retry: none
+  accusation: Each node trusts the first one that it does not suspect, and proposes only if that is itself.
+  steps:
+    holds-back: One proposer at a time is what lets Paxos come to an end.

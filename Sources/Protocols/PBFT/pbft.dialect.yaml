@@ -37,3 +37,13 @@ rules:
   - no message crosses a cut
   - linearizable
   - no violation recorded
+principles:
+  fall: "Backups notice only by a request that is not executed in time."
+  victory: The number of a view names its primary; a quorum has to ask for that view.
+  equivocation: With at most f liars, only one of the two can get a quorum of prepares.
+  steps:
+    asks-for-view: "A backup need not tell a silent primary from a lying one: it just times out."
+    asks-in-vain: One node alone cannot depose a primary, or a liar could.
+  counts:
+    prepare: With the primary that is a quorum. With at most f liars, no other command gets this number.
+    commit: This second round makes the command outlast a change of view.

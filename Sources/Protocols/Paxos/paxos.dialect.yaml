@@ -40,3 +40,12 @@ machine:
     - {from: preparing, to: idle, cause: higher ballot}
     - {from: proposing, to: idle, cause: higher ballot}
     - {from: idle, to: decided, cause: hears the decision}
+principles:
+  # Nobody leads.
+  fall: none
+  isolation: none
+  candidacy: An acceptor that promises a ballot refuses all lower ones.
+  retry: A proposer without a decision tries again, with the next of the numbers that are its own.
+  duel: No two proposers share a number, and each new ballot can spoil the one before.
+  proposal: Its own promise counts. It may choose freely only if no promise reports a value.
+  decision: Every later proposer hears of the value from one of these acceptors.

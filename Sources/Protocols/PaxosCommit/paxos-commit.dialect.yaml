@@ -21,3 +21,9 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  steps:
+    takes-over: Any acceptor can finish with a higher ballot, as long as a majority of them answers.
+    terminates: Whoever leads is an acceptor itself, and needs only a majority of them.
+  sendings:
+    prepared: Each vote is decided by its own instance of Paxos among the acceptors.

@@ -19,3 +19,10 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  steps:
+    prunes: A second copy is taken for a cycle. Pruning such links is meant to leave a tree.
+    announces: "Links outside the tree are a reserve: they only say that there is an item."
+    grafts: An item that is announced and does not come shows a gap in the tree.
+    drops: Neighbours write to each other in every period, so silence is taken for a crash.
+    replaces: A node talks to a few neighbours, and keeps others in reserve in its passive view.

@@ -26,3 +26,8 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  write: A key has N copies, and a write waits for W answers.
+  read: A read waits for R answers. Unless R + W > N, it may miss an acknowledged write.
+  steps:
+    sloppy: Stand-ins count towards a quorum, so two quorums need no longer meet.

@@ -13,3 +13,21 @@ capabilities:
     heartbeats: [heartbeat, heartbeat reply]
     filler: no-op
 strip: {question: writes, nobody: nobody, asks: writer}
+principles:
+  fall: "Followers are not told: they only miss its heartbeats."
+  restart: Its term, its vote and its log are on its disk.
+  isolation: "A leader cannot see a cut: it only misses the answers."
+  pre-vote: It raises its term only once a majority would vote for it.
+  candidacy: A new term gives every voter a new vote.
+  tie: "No vote is taken back: only the next timeout breaks the tie."
+  victory: A candidate counts its own vote. Nobody votes twice, so only one wins a term.
+  overlap: A majority has left the old term, and takes no more entries from its leader.
+  deposition: "Terms tell old leaders from new ones: the higher one wins."
+  resignation: A leader checks now and then that a majority still answers.
+  succession: A follower stands when its election timer runs out without a heartbeat.
+  tolerance: "A majority is enough: nobody waits for the others."
+  standstill: A write takes a leader that a majority both hears and answers.
+  futility: Each attempt takes a new term, even if nobody has answered the last.
+  disruption: A higher term ends a lead, even if it comes from a node that cannot win.
+  commit: It takes a majority, so that every leader of a later term has it.
+  overwrite: The leader’s log prevails. Only what is not committed can give way.

@@ -44,3 +44,10 @@ machine:
     - {from: echoed, to: ready, cause: enough echoes}
     - {from: waiting, to: ready, cause: others are ready}
     - {from: ready, to: delivered, cause: enough are ready}
+principles:
+  equivocation: An honest node echoes only the first value that it is told.
+  steps:
+    split: "If the sender lies, nothing need be delivered: honest nodes only have to agree."
+  counts:
+    echo: It takes so many echoes that, with at most f liars, no two values both get them.
+    ready: It takes 2f + 1 to deliver; f + 1 make a node send “ready” itself.

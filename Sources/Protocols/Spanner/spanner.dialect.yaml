@@ -22,3 +22,7 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  steps:
+    stamps: A clock gives an interval that should hold the true time; the stamp is at least its end.
+    waited: "This is the commit wait: while clocks keep within ε, what begins later is stamped later."

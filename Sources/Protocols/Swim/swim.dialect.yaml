@@ -16,3 +16,11 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  crash: "Nobody is told: in each period, every node pings one other."
+  accusation: "A suspicion is no verdict yet: it spreads, and can be refuted."
+  steps:
+    hears-dead: "News needs no messages of its own: it rides on those that are sent anyway."
+    refutes: Only a node itself raises its incarnation, and the higher one wins.
+  sendings:
+    ping-req: This way, one bad link does not make a node look dead.

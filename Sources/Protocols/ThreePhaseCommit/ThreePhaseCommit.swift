@@ -180,6 +180,9 @@ struct ThreePhaseCommit: Deciding {
         turn.recordMilestone("terminates", "commits without the coordinator: a node was precommitted")
       } else if answered.count == nodeCount, nodeCount > 1 {
         turn.recordMilestone("third-phase", "commits only once all know that all have voted yes")
+      } else if nodeCount > 1 {
+        turn.recordMilestone(
+          "hurries", "commits without \(nodeCount - answered.count) of the acks: it takes silence for a crash")
       }
       announce(.committed, &turn)
     case nil: break

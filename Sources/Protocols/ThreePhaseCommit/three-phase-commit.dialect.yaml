@@ -10,6 +10,7 @@ milestones:
   terminates: {tells: headline, marked: false}
   third-phase: {tells: calm, marked: false}
   takes-over: takes over
+  hurries: {marked: false}
 machine:
   stored: true
   states:
@@ -36,3 +37,11 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  breach: Silence is taken for a crash, so nodes that cannot hear each other decide separately.
+  steps:
+    takes-over: Each node waits longer than the one before it, to give that one the first try.
+    terminates: If all who answer are uncertain, it aborts; if one is precommitted, nobody has voted no.
+    third-phase: So nobody commits while a node that runs is still uncertain.
+  counts:
+    "yes": The round that now begins is the one that two-phase commit lacks.

@@ -20,3 +20,9 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  steps:
+    jumps: A clock moves past every stamp that it sees, so a cause has the lower number.
+    concurrent: One event is before another only if no entry of its vector is higher.
+    delivers: A command waits until every node has been heard with a stamp at least as high.
+    reorders: Stamps decide the order, not arrivals. That takes links that keep their order.

@@ -2,7 +2,7 @@
 dialect: two-phase-commit
 title: Two-phase commit
 messages:
-  inquiry: {deed: "asks the others how it has ended: who is prepared too cannot tell"}
+  inquiry: {deed: "asks the others how it has ended: those that are only prepared cannot tell"}
 capabilities:
   transaction: {asks: prepare, ready: prepared, refuses: refused, commits: commit, aborts: abort, good-end: commit}
 # A resource manager (figure 1); the transaction manager goes straight to an end.
@@ -57,3 +57,7 @@ machine:
     - {from: prepared, to: aborted, cause: is told to abort}
     - {from: working, to: committed, cause: all are prepared}
     - {from: working, to: aborted, cause: cannot commit}
+principles:
+  preparation: A prepared node has given up its right to abort by itself.
+  decision: A commit takes a yes from everyone; a refusal or a missing vote means abort.
+  blocking: "For all they know, it may have decided either way: two-phase commit blocks."

@@ -57,3 +57,17 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  fall: "Followers are not told: they only miss its pings."
+  isolation: "A leader cannot see a cut: it only misses the answers."
+  victory: Writes still wait until a majority has taken the new leader’s history.
+  overlap: A majority has left the old epoch, and takes nothing more from its leader.
+  resignation: A leader gives up when no majority has answered within its timeout.
+  succession: The others look for the most recent history, and its node begins a new epoch.
+  tolerance: "A majority is enough: nobody waits for the others."
+  standstill: A write takes an established leader that a majority both hears and answers.
+  commit: It takes a majority, so that the history of every later leader includes it.
+  steps:
+    reads-unheard: "Reads ask nobody: they are fast, and may be stale."
+    established: First all agree on the past; only then come new writes.
+    recent-history: The node with the most recent history is to lead.

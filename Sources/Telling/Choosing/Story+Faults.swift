@@ -81,7 +81,9 @@ extension Story {
       let weight = Weight.outage(index, ofLeader: outage.ledTerm != nil)
       let hasLeft = facts.membershipChanges.last { ($0.left + $0.joined).contains(outage.node) }?.left.contains(
         outage.node)
-      let falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
+      var falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
+      // The subtitle says it, and room beside many lanes is better spent on a principle.
+      falls.tellsFate = !needsExplaining || facts.isImported || facts.faults.count > 1
       drafts.append(Draft(falls, at: outage.stretch.from, node: outage.node, weight))
       // A pause that a crash ends is not woken from.
       let isCutShort =

@@ -6,7 +6,7 @@ import Timelines
 
 extension Story {
   /// Whether all nodes are told of, and are so many that their lines do not speak for themselves: five, or four with a liar.
-  private var needsExplaining: Bool { facts.shown == nil && facts.nodes.count >= (facts.liars.isEmpty ? 5 : 4) }
+  var needsExplaining: Bool { facts.shown == nil && facts.nodes.count >= (facts.liars.isEmpty ? 5 : 4) }
 
   /// What messages are for, where the dialect says so and no other remark tells of their step: so many that remarks stand at six instants at most.
   func sendingRemarks(beside told: [Draft]) -> [Draft] {

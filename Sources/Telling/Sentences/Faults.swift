@@ -138,6 +138,8 @@ struct GoesDown: Remark {
   let hasLeft: Bool
   /// Where the crash names that as its reason.
   var fullDisk: DiskFault?
+  /// Whether it says that the node stays down, where it does.
+  var tellsFate = true
 
   func told(in words: Wording) -> Prose {
     let name = words.name(outage.node)
@@ -151,7 +153,9 @@ struct GoesDown: Remark {
     case _ where outage.isFromStart:
       return say("", "\(name) is down", fate.isEmpty ? " from the start." : " throughout.")
     case (.crash, .logged), (.stop, _):
-      return say("", "\(name) \(words.falls(outage))", "\(led)\(fullDisk == nil ? "" : ": its disk is full").\(fate)")
+      return say(
+        "", "\(name) \(words.falls(outage))",
+        "\(led)\(fullDisk == nil ? "" : ": its disk is full").\(tellsFate ? fate : "")")
     case (.crash, _):
       if outage.stretch.isLater { return say("", "\(name) falls silent", "\(led).") }
       let after = outage.stretch.isOpen ? ": its log says no more" : ""

@@ -48,6 +48,10 @@ struct GivesUp: Remark {
   /// The cut that had left it without a majority.
   let cut: Cut?
 
+  var isByItselfBehindCut: Bool {
+    if case .steppedDown(let term, _) = leadership.ending { term == leadership.term && cut != nil } else { false }
+  }
+
   func told(in words: Wording) -> Prose {
     let name = words.name(leadership.node)
     guard case .steppedDown(let term, _) = leadership.ending else { return say("") }

@@ -36,3 +36,13 @@ rules:
   - no message received by a crashed node
   - no message crosses a cut
   - no violation recorded
+principles:
+  handover: The successor first gets the whole log, so that it can win.
+  members: A node goes by the last configuration in its log, committed or not.
+  steps:
+    read-leased: "A lease rests on clocks: it has to end before another leader can be elected."
+    read-confirmed: Otherwise a newer leader might have written meanwhile.
+    read-refused: "A read waits for a majority to confirm the lead: a newer leader may have written."
+    snapshot-taken: Each node compacts its own log, as far as it has applied it.
+    snapshot-installed: A leader sends its snapshot where it has dropped the entries that a follower lacks.
+    witness-refuses: A witness holds no commands, but knows how far the log goes.
