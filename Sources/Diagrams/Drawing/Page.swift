@@ -40,46 +40,74 @@ struct Page {
   // MARK: Remarks
 
   /// A remark laid out, in lines of at most 75 letters: from the end of longer ones the eye does not find back.
-  func lines(of note: Prose, width: Double, canvas: Canvas) -> [[TextRun]] {
+  func lines(of note: Prose, width: Double, color: Color? = nil, canvas: Canvas) -> [[TextRun]] {
     var room = width
     while true {
-      let lines = canvas.wrap(note, size: Metrics.noteSize, width: room, color: canvas.theme.ink)
+      let lines = canvas.wrap(note, size: Metrics.noteSize, width: room, color: color ?? canvas.theme.ink)
       if room < 240 || lines.allSatisfy({ $0.reduce(0) { $0 + $1.string.count } <= 75 }) { return lines }
       room *= 0.92
     }
   }
 
-  func draw(note lines: [[TextRun]], at position: Point, on canvas: inout Canvas) {
-    for (index, runs) in lines.enumerated() {
+  /// A principle holds of every run, and is paler than what is said of this one.
+  func lines(ofPrinciple principle: String?, width: Double, canvas: Canvas) -> [[TextRun]] {
+    principle.map { lines(of: Prose($0), width: width, color: canvas.theme.muted, canvas: canvas) } ?? []
+  }
+
+  func draw(note lines: [[TextRun]], principle: [[TextRun]] = [], at position: Point, on canvas: inout Canvas) {
+    for (index, runs) in (lines + principle).enumerated() {
       let line = canvas.line(
         runs, size: Metrics.noteSize, at: Point(position.x, position.y + Double(index) * Metrics.noteLeading))
-      canvas.add(.text(line), Tag(.note), in: .text)
+      canvas.add(.text(line), Tag(.note, style: index < lines.count ? nil : "principle"), in: .text)
     }
   }
 
   /// Numbered remarks in columns, filled column by column; returns the y below them.
-  func drawNotes(_ notes: [Prose], from y: Double, on canvas: inout Canvas) -> Double {
+  ///
+  /// - Parameter principles: by the place of the remark under which each stands.
+  func drawNotes(_ notes: [Prose], principles: [Int: String] = [:], from y: Double, on canvas: inout Canvas) -> Double {
     guard !notes.isEmpty else { return y }
-    // Of four in three columns, one would hang below the others.
-    let columns = min(notes.count, width >= 600 && notes.count != 4 ? 3 : width >= 420 ? 2 : 1)
+    // Of four in three columns, one would hang below the others; with principles, narrow columns would be long.
+    let hasThree = width >= 600 && notes.count != 4 && (principles.isEmpty || notes.count == 3)
+    let columns = min(notes.count, hasThree ? 3 : width >= 420 ? 2 : 1)
     let gap = 16.0
     let columnWidth = (right - left - gap * Double(columns - 1)) / Double(columns)
+    let texts = notes.map { lines(of: $0, width: columnWidth - 24, canvas: canvas) }
+    let below = notes.indices.map { lines(ofPrinciple: principles[$0], width: columnWidth - 24, canvas: canvas) }
+    let heights = zip(texts, below).map { Double($0.count + $1.count) * Metrics.noteLeading + 9 }
     var bottom = y
-    var next = 0
-    for column in 0..<columns {
+    for (column, places) in Self.columns(of: heights, count: columns).enumerated() {
       var top = y
       let x = left + Double(column) * (columnWidth + gap)
-      let share = notes.count / columns + (column < notes.count % columns ? 1 : 0)
-      defer { next += share }
-      for index in next..<next + share {
+      for index in places {
         drawDisc(index + 1, at: Point(x + Metrics.calloutRadius, top + 4), on: &canvas)
-        let lines = lines(of: notes[index], width: columnWidth - 24, canvas: canvas)
-        draw(note: lines, at: Point(x + 24, top + 8), on: &canvas)
-        top += Double(lines.count) * Metrics.noteLeading + 9
+        draw(note: texts[index], principle: below[index], at: Point(x + 24, top + 8), on: &canvas)
+        top += heights[index]
       }
       bottom = max(bottom, top)
     }
     return bottom
+  }
+
+  /// Which remarks stand in each column: equally many, but for where handing one to a neighbour saves more than a line.
+  static func columns(of heights: [Double], count: Int) -> [Range<Int>] {
+    func ranges(_ bounds: [Int]) -> [Range<Int>] { zip(bounds, bounds.dropFirst()).map { $0..<$1 } }
+    func height(_ bounds: [Int]) -> Double { ranges(bounds).map { heights[$0].reduce(0, +) }.max() ?? 0 }
+    var bounds = (0...count).map { $0 * (heights.count / count) + min($0, heights.count % count) }
+    while true {
+      var moves: [[Int]] = []
+      for place in 1..<count {
+        for step in [-1, 1] {
+          var moved = bounds
+          moved[place] += step
+          if moved[place - 1] < moved[place], moved[place] < moved[place + 1] { moves.append(moved) }
+        }
+      }
+      guard let best = moves.min(by: { height($0) < height($1) }),
+        height(best) < height(bounds) - 1.5 * Metrics.noteLeading
+      else { return ranges(bounds) }
+      bounds = best
+    }
   }
 
   func drawDisc(_ number: Int, at centre: Point, on canvas: inout Canvas) {
@@ -122,17 +150,20 @@ struct Page {
     var row = y + 24
     var x = left
     for entry in entries {
-      let words = canvas.clipped(entry.words, size: Metrics.labelSize, width: right - left - entry.swatchWidth - 7)
-      let text = canvas.width(words, size: Metrics.labelSize)
-      let needed = entry.swatchWidth + 7 + text
+      let room = right - left - entry.swatchWidth - 7
+      let text = canvas.width(entry.words, size: Metrics.labelSize)
+      // An entry that is longer than a row goes on below itself.
+      let lines = text <= room ? [entry.words] : canvas.lines(of: entry.words, size: Metrics.labelSize, width: room)
+      let needed = entry.swatchWidth + 7 + min(text, room)
       if x > left, x + needed > right {
         x = left
         row += 22
       }
       entry.draw(&canvas, Point(x, row))
       canvas.text(
-        words, size: Metrics.labelSize, color: canvas.theme.muted, at: Point(x + entry.swatchWidth + 7, row + 4),
-        Tag(.legendText))
+        lines: lines, size: Metrics.labelSize, leading: 16, color: canvas.theme.muted,
+        at: Point(x + entry.swatchWidth + 7, row + 4), Tag(.legendText))
+      row += 16 * Double(max(lines.count - 1, 0))
       x += needed + 22
     }
     return row + 22

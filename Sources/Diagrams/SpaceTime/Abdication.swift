@@ -35,7 +35,9 @@ struct Abdication {
     let third = Elapsed(microseconds: length.microseconds / 3)
     // What the headline is about is worth an enlargement that gains less.
     let parts: Int64 = story.caption.focus == nil ? 3 : 2
-    guard length > story.typicalLatency * Self.shortest, length * parts < story.to - story.from else { return nil }
+    guard length > story.typicalLatency * Self.shortest,
+      length * parts < story.to - story.from || story.framesAbdication
+    else { return nil }
     let before = min(max((story.heartbeatPeriod ?? third) * 2, third), length)
     let air = Elapsed(microseconds: length.microseconds / 6)
     // Who asks it soon afterwards would be taken for the one who has waited, if they did not stand side by side.
@@ -56,7 +58,7 @@ struct Abdication {
 
   /// Whether it would be less than twice as large as in an overview, and is not the headline's moment: it would only repeat that.
   func isSeenWell(in story: DrawnRun, on time: TimeMap) -> Bool {
-    (window.to - window.from) * 2 > time.shownLength && story.caption.focus == nil
+    story.framesAbdication || (window.to - window.from) * 2 > time.shownLength && story.caption.focus == nil
   }
 
   /// What the leader sends to the lanes beside it; of rounds whose crosses would touch, the first.
@@ -85,6 +87,27 @@ struct Abdication {
       let isLater = callout.node == lead.node && callout.at > window.to && !story.isFault(at: callout.at)
       return chosen.contains(callout) && (callout.at == story.caption.focus || !isRepeated && !isLater)
     }.map(\.element)
+  }
+}
+
+extension DrawnRun {
+  /// Among more than three nodes, the time of its ``Abdication`` and of the election of the successor, where that is all that goes wrong and
+  /// the headline is about no moment of it; else nil.
+  ///
+  /// An overview of the whole run would say little more than an enlargement of that time, and the election would be in neither.
+  var aroundAbdication: DrawnRun? {
+    guard nodes.count > 3, caption.focus == nil, facts.faults.count == 1, facts.leaderships.count == 2,
+      facts.notes.isEmpty, let abdication = Abdication(in: self), abdication.lead == facts.leaderships[0]
+    else { return nil }
+    let (window, victory) = (abdication.window, facts.leaderships[1].stretch.from)
+    let air = Elapsed(microseconds: (max(victory, window.to) - window.from).microseconds / 7)
+    let end = max(window.to, victory + air)
+    guard let earliest = afterFirstElection?.from, abdication.cutOff < victory, end < to else { return nil }
+    // A request at the very beginning would stand on the first pill.
+    let early = facts.requests.map { $0.at - air }.filter { window.from - air * 2 < $0 }
+    var story = part(from: max(early.reduce(window.from, min), earliest), to: end)
+    story.framesAbdication = true
+    return story
   }
 }
 

@@ -93,19 +93,21 @@ extension DrawnRun {
     return kept.isEmpty ? order : order.filter(kept.contains)
   }
 
-  /// The same without two nodes or more that neither send nor are sent anything, and on whose lanes nothing would stand. Each side of a
+  /// The same without two nodes or more, or one among seven and more, that neither send nor are sent anything, and on whose lanes nothing would stand. Each side of a
   /// cut keeps a lane, and so does who has a remark.
   var withoutIdleNodes: DrawnRun {
     guard (5...12).contains(nodes.count), !arrows.isEmpty else { return self }
     var idle = Set(nodes).subtracting(caption.callouts.compactMap(\.node))
+    // Seven lanes leave no margin for remarks.
+    let least = nodes.count < 7 ? 2 : 1
     for message in timeline.messages {
       idle.subtract([message.source, message.target])
-      if idle.count < 2 { return self }
+      if idle.count < least { return self }
     }
     idle.subtract(Signs(self, isOverview: false, hasClients: true).marked.map(\.node) + facts.outages.map(\.node))
     idle = idle.filter(hasBareLane)
     for side in facts.cuts.flatMap(\.sides) where idle.isSuperset(of: side) { idle.subtract(side.prefix(1)) }
-    guard idle.count > 1 else { return self }
+    guard idle.count >= least else { return self }
     var story = narrowed(to: nodes.filter { !idle.contains($0) })
     story.idleNodes = idle.sorted()
     return story

@@ -65,6 +65,26 @@ extension DrawnRun {
     return isLong && !sent.isEmpty && arrows.contains { $0.start > end } ? part(from: from, to: end) : nil
   }
 
+  /// The same for a story without the upkeep of a run without leaders: messages of a type of which all leave by a timer and bring nothing
+  /// about, not even an answer. Nil where they are few, or all that there is.
+  var withoutUpkeep: DrawnRun? {
+    guard mayRearrange, CausalChains.apply(to: self), !facts.hasRoles, facts.faults.isEmpty,
+      arrows.count <= SpaceTimeFigure.mostStoryArrows
+    else { return nil }
+    let causality = Causality(self)
+    let busy = arrows.filter {
+      $0.messageClass != .other || $0.isLost || $0.lie != nil || causality.cause(of: $0) != nil
+        || causality.changes.contains($0.departure) || causality.changesReceiver($0)
+        || causality.sent[$0.arrival] != nil
+    }
+    let types = Set(busy.map(\.type))
+    let kept = arrows.filter { types.contains($0.type) }
+    guard kept.count > 3, arrows.count - kept.count > 3 else { return nil }
+    var story = self
+    (story.showsChains, story.chosen) = (true, kept)
+    return story
+  }
+
   /// The run from when its first election has died down, where nodes without votes have sent a crowd of messages in that, and it is only
   /// the prelude to a fault; else nil.
   var afterCrowdedStart: DrawnRun? {

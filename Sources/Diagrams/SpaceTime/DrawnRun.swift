@@ -49,6 +49,8 @@ struct DrawnRun {
   var showsChains = false
   /// In the story of a ``LongChain``, the messages of that chain: its plan draws these and chooses no others.
   var chosen: [Arrow]?
+  /// Whether it is the part of a run that an ``Abdication`` fills, so that this needs no enlargement.
+  var framesAbdication = false
   var showsKeyMessages: Bool { showsGist || showsChains }
   /// Where its picture has a wall for a cut of some links.
   var severance: Severance?

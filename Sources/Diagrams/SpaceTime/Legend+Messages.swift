@@ -16,6 +16,8 @@ extension Legend {
       let weight = panels.first?.penWeight ?? .fine
       var pen = Panel.Pen(sample, weight == .overview ? .fine : weight, theme: theme)
       if panels[0].story.isChronicle { pen.color = panels[0].pen(for: drawn[0], theme).color }
+      // There colours tell values, and heads tell kinds.
+      if panels.allSatisfy({ $0.usualValue != nil }) { pen.color = theme.append }
       return messageEntry(words(of: ofKind), pen, hasHead: drawn.contains(where: \.reachesTarget), theme)
     }
   }
@@ -80,7 +82,8 @@ extension Legend {
     guard !story.idleNodes.isEmpty else { return [] }
     let names = story.idleNodes.map { story.timeline.name($0) }.joined(separator: ", ")
     let who = names.count <= 20 ? names : "\(story.idleNodes.count) nodes"
-    return [Page.LegendEntry(words: "no messages, so no lanes: \(who)", swatchWidth: -7) { _, _ in }]
+    let lanes = story.idleNodes.count == 1 ? "lane" : "lanes"
+    return [Page.LegendEntry(words: "no messages, so no \(lanes): \(who)", swatchWidth: -7) { _, _ in }]
   }
 
   /// Counts messages in one number, for a picture whose legend is long enough: "not drawn: the start and 412 messages".

@@ -8,7 +8,7 @@ extension MarkLayout {
   /// keeps its instant; what is said of it comes later. Broken rules with no room for a sign each share one.
   static func settled(
     _ marks: [MarkLayout], beside pills: [PillLayout], _ restarts: [(node: NodeID, rect: Rect)], _ axes: Axes,
-    on lanes: [NodeID: Lane]
+    on lanes: [NodeID: Lane], among lines: [Arrow]
   ) -> [MarkLayout] {
     var marks = joiningViolations(marks, axes)
     let arrows = marks.filter { $0.outside != nil }
@@ -33,7 +33,7 @@ extension MarkLayout {
         + (isAtChange ? [mark.rect.inset(by: -2)] : [])
         + taken.near(mark.rect.inset(by: -farthestMove)).filter { $0.node == mark.node && mark.gives(wayTo: $0) }.map(
           \.rect)
-      marks[index] = mark.movedOff(boxes, arrows: arrows, pills, axes)
+      marks[index] = mark.movedOff(boxes, arrows: arrows, lines: lines, pills, axes)
       taken.insert(marks[index], within: marks[index].rect)
     }
     return marks
@@ -72,18 +72,38 @@ extension MarkLayout {
   private func gives(wayTo other: MarkLayout) -> Bool { rank > other.rank }
 
   /// The mark beside what lies at its place: on either side of it, where it keeps its instant, or else right after it or
-  /// before it. What was committed, decided and written never leaves its instant.
+  /// before it; if possible where no line ends at it. What was committed, decided and written never leaves its instant.
   private func movedOff(
-    _ boxes: [Rect], arrows: [MarkLayout], _ pills: [PillLayout], _ axes: Axes
+    _ boxes: [Rect], arrows: [MarkLayout], lines: [Arrow], _ pills: [PillLayout], _ axes: Axes
   ) -> MarkLayout {
     guard let first = boxes.first(where: { $0.inset(by: -1).touches(rect) }) else { return self }
     let near = boxes.filter { $0 != first && $0.inset(by: -rect.width).touches(rect) }
     let moves = ([first] + near).flatMap { ways(round: $0, axes) }
-    let free = moves.first { move in
+    let free = moves.filter { move in
       move.isOnPage(axes) && !pills.contains { $0.rect?.touches(move.rect) ?? false }
         && !boxes.contains { $0.touches(move.rect) } && !arrows.contains(where: move.isNear)
     }
-    return free ?? moves[0]
+    // Only a broken rule gives up its instant for that: it comes of all else in its step, and may stand after it.
+    let quiet = free.first { move in
+      let delay = axes.along(move.point) - axes.along(point)
+      return (delay == 0 || delay > 0 && kind == .violation) && !move.meets(lines, axes)
+    }
+    // A step leaves the quiet side to the words of the commit beside it.
+    return (isMilestone ? nil : quiet) ?? free.first ?? moves[0]
+  }
+
+  /// Whether, beside its lane, it stands in the way of a line of its node: that would seem to begin or end off the lane.
+  private func meets(_ lines: [Arrow], _ axes: Axes) -> Bool {
+    let side = axes.across(point) - axes.across(node)
+    func isHere(_ instant: Instant, towards other: NodeID) -> Bool {
+      abs(axes.time.extrapolated(instant) - axes.along(point)) <= rect.width / 2
+        && side * (axes.across(other) - axes.across(node)) > 0
+    }
+    return abs(side) > 1
+      && lines.contains {
+        $0.source == node && isHere($0.start, towards: $0.target)
+          || $0.target == node && !$0.isLost && isHere($0.landing, towards: $0.source)
+      }
   }
 
   private func ways(round other: Rect, _ axes: Axes) -> [MarkLayout] {
@@ -123,5 +143,29 @@ extension MarkLayout {
     moved.point = point + shift
     moved.rect = Rect(center: rect.center + shift, width: rect.width, height: rect.height)
     return moved
+  }
+}
+
+extension MarkLayout {
+  /// In pixels along a lane: the head of a message that arrives so near to an answer lies on its arrow.
+  private static let reachOfHead = 9.0
+
+  /// Whether it is an answer to a client in a story, and messages arrive on its side of the lane but none on the other.
+  func isBetterOpposite(among lines: [Arrow], _ axes: Axes) -> Bool {
+    guard axes.orientation == .down, kind != .request, node != axes.lanes.last else { return false }
+    let senders = lines.filter {
+      $0.target == node && !$0.isLost
+        && abs(axes.time.extrapolated($0.landing) - axes.time.position(at)) < Self.reachOfHead
+    }.map { axes.across($0.source) }
+    return !senders.isEmpty && senders.allSatisfy { $0 < axes.across(node) }
+  }
+
+  /// The same on the other side of its lane, in a story.
+  func mirrored(_ axes: Axes) -> MarkLayout {
+    func opposite(_ point: Point) -> Point { Point(2 * axes.across(node) - point.x, point.y) }
+    var mark = self
+    (mark.point, mark.outside) = (opposite(point), outside.map(opposite))
+    mark.rect = Rect(center: opposite(rect.center), width: rect.width, height: rect.height)
+    return mark
   }
 }

@@ -111,7 +111,8 @@ struct MarkLayout: Hashable {
           story.showsKeyMessages && sign.kind != .request && (axes.orientation == .down || style.labels == .all)
           && arrows.contains { $0.source == sign.node && $0.start == sign.at }
           && (story.showsChains || !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil })
-        marks.append(outer(sign.kind, event, words, axes, rim(at: sign), isLevel: isLevel, after: marks))
+        let mark = outer(sign.kind, event, words, axes, rim(at: sign), isLevel: isLevel, after: marks)
+        marks.append(story.mayRearrange && mark.isBetterOpposite(among: arrows, axes) ? mark.mirrored(axes) : mark)
       case .milestone where isToldByRefusal(sign): continue
       case .miss: marks.append(miss(sign, axes, edge(at: sign)))
       default:
@@ -119,7 +120,7 @@ struct MarkLayout: Hashable {
         marks.append(inner(sign, story, style, axes))
       }
     }
-    return settled(marks, beside: pills, restarts, axes, on: lanes)
+    return settled(marks, beside: pills, restarts, axes, on: lanes, among: arrows)
   }
 
   /// - Parameter isDecided: whether its text is a value that has been decided; a no may name the value that has won instead.
@@ -165,7 +166,7 @@ struct MarkLayout: Hashable {
       let names = halves.map { $0.map(timeline.name).joined(separator: " ") }.joined(separator: " + ")
       let counts =
         halves.map { "\($0.count)" }.joined(separator: " + ") + (halves.joined().count == 1 ? " voter" : " voters")
-      return names.count > 24 ? [counts] : [names, counts]
+      return names.count > 24 ? [counts] : [names, halves.count > 1 ? "joint" : counts]
     default: return nil
     }
   }

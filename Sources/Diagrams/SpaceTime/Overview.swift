@@ -30,8 +30,11 @@ struct Overview {
     signs = SignRows(story, hasClients: !isBurst)
     let start = RightFrame.plotStart(story, canvas, titles: signs.titles + (isBurst ? [ClientRow.title] : []))
     let length = options.width - Metrics.rightEnd - start
+    let marked = options.annotations.map(\.at)
+    // The waits of an abdication are what its picture is about.
+    let torn = story.framesAbdication ? nil : TimeMap(incidentsOf: story, marked: marked, start: start, length: length)
     let time =
-      TimeMap(incidentsOf: story, marked: options.annotations.map(\.at), start: start, length: length)
+      torn
       ?? RightFrame(story, order: order, from: story.from, to: story.to, start: start, width: options.width, gap: 0)
       .time
     self.time = time
@@ -352,7 +355,7 @@ struct Overview {
     var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
     y = LogExcerpt(of: story, width: options.width)?.draw(from: y + 4, page, on: &canvas) ?? y
     y = story.severance.map { LinkMap($0, of: story).draw(from: y + 8, page, on: &canvas) } ?? y
-    y = page.drawNotes(remarks.map(\.text), from: y + 14, on: &canvas)
+    y = page.drawNotes(remarks.map(\.text), principles: remarks.principles(), from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend(canvas.theme) ?? [])
     legend += signs.legend(time, canvas.theme)
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }

@@ -61,19 +61,20 @@ extension Panel {
   func drawBackdrop(on canvas: inout Canvas) {
     for layout in backdrop {
       let tag = Tag(.decoration, message: layout.arrow.message, style: "backdrop")
-      Pen(behind: layout.arrow, on: style.paper, theme: canvas.theme)
-        .drawPale(layout.pieces, paper: style.paper, tag, on: &canvas)
+      pen(behind: layout.arrow, canvas.theme).drawPale(layout.pieces, paper: style.paper, tag, on: &canvas)
     }
+  }
+
+  /// Thin and pale, with the dash and the head of its kind; grey where colours tell values.
+  fileprivate func pen(behind arrow: Arrow, _ theme: Theme) -> Pen {
+    var pen = Pen(arrow, .overview, theme: theme)
+    let color = (usualValue == nil ? pen.color : theme.neutral).opacity(pen.dash.isEmpty ? 0.38 : 0.55)
+    (pen.color, pen.width, pen.length) = (color.over(style.paper), 0.9, 6.5)
+    return pen
   }
 }
 
 extension Panel.Pen {
-  /// Thin and pale, with the dash and the head of its kind.
-  fileprivate init(behind arrow: Arrow, on paper: Color, theme: Theme) {
-    self.init(arrow, .overview, theme: theme)
-    (color, width, length) = (color.opacity(dash.isEmpty ? 0.38 : 0.55).over(paper), 0.9, 6.5)
-  }
-
   fileprivate func drawPale(_ pieces: [Segment], paper: Color, _ tag: Tag, on canvas: inout Canvas) {
     guard let last = pieces.last, last.length > 0 else { return }
     let unit = (last.end - last.start) * (1 / last.length)
@@ -89,12 +90,11 @@ extension Legend {
   /// "other “ready”".
   static func backdropEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
     let arrows = panels.flatMap(\.backdrop).map(\.arrow)
-    guard let first = arrows.first, let ground = panels.first(where: { !$0.backdrop.isEmpty })?.style.paper
-    else { return [] }
+    guard let first = arrows.first, let panel = panels.first(where: { !$0.backdrop.isEmpty }) else { return [] }
     let what = arrows.allSatisfy { $0.type == first.type } ? "“\(first.kindWord)”" : "message"
     return [
       Page.LegendEntry(words: "other \(what)", swatchWidth: 26) { canvas, point in
-        Panel.Pen(behind: first, on: ground, theme: theme)
+        panel.pen(behind: first, theme)
           .drawPale(
             [Segment(point + Point(0, 4), point + Point(26, -4))], paper: theme.paper, Tag(.legend), on: &canvas)
       }

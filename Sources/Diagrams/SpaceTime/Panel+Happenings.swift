@@ -106,9 +106,10 @@ extension Panel {
     return "\(votes) of \(story.timeline.nodes.count) \(story.dialect.words[.vote].many)"
   }
 
-  /// Whether restarts are few enough to have words beside their rings.
-  private var saysReturns: Bool {
-    story.showsKeyMessages && axes.orientation == .right && story.facts.outages.count <= 2
+  /// Whether restarts are few enough to have words beside their rings; in a story, one of which no remark tells.
+  private func saysReturn(at instant: Instant) -> Bool {
+    story.showsKeyMessages && story.facts.outages.count <= 2
+      && (axes.orientation == .right || !story.caption.callouts.contains { $0.at == instant })
   }
 
   /// More words than these crowd a plot.
@@ -257,6 +258,7 @@ extension Panel {
   /// The words of a mark; in a gist "try 2: x+=1" before those of a request that a client makes more than once.
   func words(of mark: MarkLayout) -> [String] {
     guard let first = mark.words.first else { return [] }
+    if let defeat = words(ofDefeat: mark, saying: first) { return defeat }
     guard story.showsGist else { return words(ofAnswer: mark, saying: first) + mark.words }
     // Between the close lanes of a story one word is better than none.
     let isLong = axes.orientation == .down && first.contains(" ")
@@ -277,11 +279,8 @@ extension Panel {
       return []
     case .response(succeeded: false) where style.labels == .none: return ["refused"]
     case .response(succeeded: false) where isLabelledGist:
-      // The ends of a transaction are no rivals.
-      let decided =
-        story.facts.transaction == nil ? story.facts.decided.first.map { story.timeline.text($0.value) } : nil
-      return decided.map { first == "no, \($0)" ? ["no: \($0) has won", "\($0) has won", first] : [first] }
-        ?? (first.hasPrefix("no, ") ? [first] : ["refused: \(first)", "refused"])
+      let isEvident = first.hasPrefix("no, ") || story.facts.transaction == nil && !story.facts.decided.isEmpty
+      return isEvident ? [first] : ["refused: \(first)", "refused"]
     case .response(succeeded: true) where isLong: return mark.words + ["ok"]
     // A remark in the margin says it, of this one or of one like it.
     case .commit where !style.quotesNotes && marks.contains(where: isTold): return []
@@ -289,6 +288,17 @@ extension Panel {
     case .decision where first.contains(" ") && marks.contains { $0.outside != nil && $0.at == mark.at }: return [first]
     default: return mark.words
     }
+  }
+
+  /// "no: x has won", of the answer to a client whose value has lost, among many lanes or in a gist with words; nil for any other mark.
+  private func words(ofDefeat mark: MarkLayout, saying text: String) -> [String]? {
+    // The ends of a transaction are no rivals.
+    guard mark.kind == .response(succeeded: false), isLabelledGist || story.mayRearrange && style.labels == .all,
+      !story.hasTwoPhases, story.facts.transaction == nil,
+      let decided = story.facts.decided.first.map({ story.timeline.text($0.value) }), text == "no, \(decided)",
+      decided != story.dialect.words[.abort].many
+    else { return nil }
+    return ["no: \(decided) has won", "\(decided) has won", text]
   }
 
   /// What an answer to a client says before its bare words, in a plot with room for it: that it is a refusal, or to which request, if
@@ -339,7 +349,7 @@ extension Panel {
         story.bringsBack(call)
       else { return nil }
       deed = ("follows again", theme.ink)
-    case .up where (style.terms == .none || saysReturns) && lane.restarts.contains(stretch.from):
+    case .up where lane.restarts.contains(stretch.from) && (style.terms == .none || saysReturn(at: stretch.from)):
       deed = ("is back", theme.ink)
     case .up
     where story.showsKeyMessages && story.facts.outages.count <= 2

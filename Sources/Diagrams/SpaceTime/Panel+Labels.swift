@@ -12,7 +12,8 @@ extension Panel {
     let happenings = happenings(canvas)
     // Where messages have no words, notes have, and requests and milestones while they are few.
     let areRequestsFew = self.marks.count { $0.kind == .request } <= 6
-    let steps = story.showsGist && story.facts.milestones.count <= 3 ? self.marks.filter(\.isMilestone) : remarked
+    let areStepsNamed = story.showsGist && story.facts.milestones.count <= 3 && !story.framesAbdication
+    let steps = areStepsNamed ? self.marks.filter(\.isMilestone) : remarked
     let flags =
       self.marks.filter { $0.kind == .note || $0.kind == .request && areRequestsFew } + steps
       + (style.hasBars ? [] : self.marks.filter { $0.kind == .diskFault }.prefix(4))
@@ -288,8 +289,11 @@ extension Panel {
     guard arrow.saysDetail, !arrow.isTelling, !arrow.isLost, !value.isEmpty else { return words }
     guard story.showsChains else {
       // Where somebody lies, what an honest node passes on is the story too.
-      let isDisputed = !story.facts.equivocations.isEmpty && arrow.lie == nil && !arrow.isDuplicate && value.count > 2
-      return isDisputed && words[0].hasSuffix(" " + value) ? [words[0], value] + words.dropFirst() : words
+      let isDisputed = !story.facts.equivocations.isEmpty && arrow.lie == nil
+      // So it is, among many lanes, with what a node answers when it is asked what it holds.
+      let isRead = story.sparesCrowds && axes.hasManyLanes && arrow.messageClass == .yes && !story.facts.hasRoles
+      return (isDisputed || isRead) && !arrow.isDuplicate && value.count > 2 && words[0].hasSuffix(" " + value)
+        ? [words[0], value] + words.dropFirst() : words
     }
     // That it is false, its tint says too.
     if lies.contains(where: { $0.arrow == arrow }) { return words.filter { $0.contains(value) } + [value] }

@@ -108,6 +108,8 @@ extension Panel {
     if oddOnes.contains(layout.arrow.message) {
       pen.color = oddColor(theme)
       if lies.isEmpty, rivals.isEmpty { (pen.width, pen.length) = (Self.widthOfUntinted, 10) }
+    } else if usualValue != nil {
+      pen.color = theme.append
     }
     if !story.showsGist, penWeight == .gist, layout.arrow.messageClass == .ok, !layout.arrow.isLost {
       (pen.width, pen.length) = setsOffRemark(layout.arrow) ? (2.3, 9) : (1.5, pen.length)

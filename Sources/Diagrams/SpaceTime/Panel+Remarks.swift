@@ -72,7 +72,7 @@ extension [Callout] {
         last.text.plain.count + callout.text.plain.count
           < (last.isAtSign(of: callout) ? 200 : count > 3 ? 100 : 160)
       else { return joined.append(callout) }
-      joined[joined.count - 1].text = last.text + " " + callout.text
+      joined[joined.count - 1].append(callout)
     }
   }
 

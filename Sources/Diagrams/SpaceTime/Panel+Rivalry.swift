@@ -63,6 +63,10 @@ extension Legend {
     let values = carried.filter { value in !carried.contains { value.hasSuffix(" " + $0) } }.sorted()
     let words = values.map { Wording.tame($0, limit: 16) }.joined(separator: " or ")
     let (tint, width) = panel.rivals.isEmpty ? (theme.paper, Panel.widthOfUntinted) : (theme.rivalTint, 1.6)
-    return [tintEntry("carries \(words)", panel.oddColor(theme), width: width, on: tint, theme)]
+    let usual = panel.usualValue.map {
+      tintEntry("carries \(Wording.tame($0, limit: 16))", theme.append, on: theme.paper, theme)
+    }
+    return [usual, tintEntry("carries \(words)", panel.oddColor(theme), width: width, on: tint, theme)].compactMap(
+      \.self)
   }
 }

@@ -85,6 +85,8 @@ struct Panel {
   let rivals: [ArrowLayout]
   /// The messages that have a colour of their own: lies, and those with the rarer of two values.
   let oddOnes: Set<Int>
+  /// Where a liar has sent out two values and every line carries one: that of all lines but the odd ones. They then share a colour too.
+  let usualValue: String?
   /// The pale lines behind key messages.
   let backdrop: [ArrowLayout]
   /// Whether a leader's empty rounds are paler than the rest: among many lanes, in an overview or beside rounds that carry something.
@@ -136,6 +138,9 @@ struct Panel {
     rivals = mayTint ? seconds : []
     tallies = story.showsChains && style.labels == .all ? story.talliesOfGatherings : [:]
     oddOnes = Set((story.showsChains ? lies + seconds : []).map(\.arrow.message))
+    let others = Set(self.arrows.map(\.arrow).filter { [oddOnes] in !oddOnes.contains($0.message) }.map(\.detail))
+    let isOfTwoValues = story.showsChains && !seconds.isEmpty && !story.facts.liars.isEmpty && others.count == 1
+    usualValue = isOfTwoValues ? others.first { !$0.isEmpty } : nil
     outageLengths = lengthsOfOutages(canvas)
   }
 

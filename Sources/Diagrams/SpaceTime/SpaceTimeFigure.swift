@@ -69,7 +69,7 @@ enum SpaceTimeFigure {
       return StripForm(shorter.flatMap { isStrip($0) ? $0 : nil } ?? overview, in: story).scene(canvas)
     }
     if let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
-    let later = mayTrim ? overview.story.afterFirstElection : nil
+    let later = mayTrim ? overview.story.aroundAbdication ?? overview.story.afterFirstElection : nil
     let strip = later.map { Overview($0, options, canvas) } ?? overview
     guard isStrip(strip) else { return TextureForm(overview, in: story).scene(canvas) }
     return StripForm(gistOf: strip, in: story).scene(canvas)

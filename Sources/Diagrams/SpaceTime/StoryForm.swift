@@ -38,9 +38,12 @@ struct StoryForm {
     let air = Elapsed(microseconds: whole.typicalLatency.microseconds / 2)
     let story =
       whole.showsGist ? whole.withoutPrelude.withoutEpilogue : brief ?? whole.withoutSilentEnd(air: air) ?? whole
-    if let scene = scene(of: story, in: whole, options, canvas, isForced: isForced) { return scene }
-    guard options.enlargements, options.nodes.isEmpty, let chain = whole.alongLongChain else { return nil }
-    return scene(of: chain, in: whole, options, canvas, isForced: false)
+    func thinned(_ run: DrawnRun?) -> Scene? {
+      run.flatMap { scene(of: $0, in: whole, options, canvas, isForced: false) }
+    }
+    func chain() -> Scene? { options.enlargements && options.nodes.isEmpty ? thinned(whole.alongLongChain) : nil }
+    if options.enlargements, let busy = story.withoutUpkeep, let scene = thinned(busy) ?? chain() { return scene }
+    return scene(of: story, in: whole, options, canvas, isForced: isForced) ?? chain()
   }
 
   private static func scene(
@@ -120,7 +123,7 @@ struct StoryForm {
     }
     bottom = LogExcerpt(of: story, width: options.width)?.draw(from: bottom + 18, page, on: &canvas) ?? bottom
     if !plan.grid.hasMargin, !callouts.isEmpty {
-      bottom = page.drawNotes(callouts.map(\.text), from: bottom + 26, on: &canvas)
+      bottom = page.drawNotes(callouts.map(\.text), principles: callouts.principles(), from: bottom + 26, on: &canvas)
     }
     let leftOut =
       story.chosen == nil
@@ -259,6 +262,7 @@ struct StoryForm {
   /// A remark beside the plot: its lines, and what ties it to its instant.
   private struct SideNote {
     let lines: [[TextRun]]
+    let principle: [[TextRun]]
     let position: Point
     let tie: [Point]
     /// Whether the tie points to a cross, and has its colour.
@@ -268,21 +272,40 @@ struct StoryForm {
     var ties: [Rect] {
       zip(tie, tie.dropFirst()).map { Segment($0, $1).bounds.inset(by: -1) }
     }
-    var bottom: Double { position.y + Double(lines.count - 1) * Metrics.noteLeading + 4 }
+    var bottom: Double { position.y + Double(lines.count + principle.count - 1) * Metrics.noteLeading + 4 }
+    var isBent: Bool { tie.count > 2 }
   }
 
-  /// Remarks in a column at the height of their instants; those of one instant are one paragraph. Where they crowd each other they move up,
-  /// as far as a straight tie still meets one of their lines; beyond that they make way downwards, and are tied by an elbow.
+  /// The remarks of the margin; those of one instant are one paragraph. A principle stands where it bends no tie, and makes the picture hardly longer.
   private func sideNotes(
     _ callouts: [Callout], _ panel: Panel, _ page: Page, x: Double, _ canvas: Canvas
   ) -> [SideNote] {
     let callouts = paragraphs(of: callouts, panel)
     let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
+    func notes(with principles: [Int: String]) -> [SideNote] {
+      let below = callouts.indices.map {
+        page.lines(ofPrinciple: principles[$0], width: page.right - x, canvas: canvas)
+      }
+      return Self.stacked(callouts, texts, below, beside: panel, x: x)
+    }
+    let plain = notes(with: [:])
+    let lowest = max(plain.last?.bottom ?? 0, panel.axes.time.end) + 5 * Metrics.noteLeading
+    let principles = callouts.principles { principles in
+      zip(notes(with: principles), plain).allSatisfy { (!$0.isBent || $0.tie == $1.tie) && $0.bottom <= lowest }
+    }
+    return notes(with: principles)
+  }
+
+  /// Remarks in a column at the height of their instants. Where they crowd each other they move up, as far as a straight tie still meets
+  /// one of their lines; beyond that they make way downwards, and are tied by an elbow.
+  private static func stacked(
+    _ callouts: [Callout], _ texts: [[[TextRun]]], _ principles: [[[TextRun]]], beside panel: Panel, x: Double
+  ) -> [SideNote] {
     let anchors = callouts.map(panel.place)
-    let heights = texts.map { Double($0.count) * Metrics.noteLeading }
+    let heights = zip(texts, principles).map { Double($0.count + $1.count) * Metrics.noteLeading }
     let spare = (panel.axes.time.end - panel.axes.time.start - heights.reduce(0, +)) / Double(max(heights.count, 1))
     let between = min(max(spare, Self.betweenNotes.least), Self.betweenNotes.usual)
-    let reaches = heights.map { $0 - Metrics.noteLeading }
+    let reaches = texts.map { Double($0.count - 1) * Metrics.noteLeading }
     var wishes = anchors
     for index in wishes.indices.dropLast().reversed() {
       // By whole lines, so that no tie points between two.
@@ -299,7 +322,8 @@ struct StoryForm {
         ? [Point(x - 22, anchor), Point(x - 7, anchor)]
         : [Point(x - 28, anchor), Point(x - 22, anchor), Point(x - 13, nearest), Point(x - 7, nearest)]
       return SideNote(
-        lines: texts[index], position: Point(x, level + 4), tie: tie, tellsLoss: callouts[index].tellsLoss)
+        lines: texts[index], principle: principles[index], position: Point(x, level + 4), tie: tie,
+        tellsLoss: callouts[index].tellsLoss)
     }
   }
 
@@ -311,7 +335,7 @@ struct StoryForm {
       guard story.showsGist, let last = joined.last, last.tellsLoss == callout.tellsLoss,
         places[index] - panel.place(of: last) < Metrics.noteLeading * 0.75
       else { return joined.append(callout) }
-      joined[joined.count - 1].text = last.text + " " + callout.text
+      joined[joined.count - 1].append(callout)
     }
   }
 
@@ -319,7 +343,7 @@ struct StoryForm {
     for note in notes {
       let color = note.tellsLoss ? canvas.theme.fail : canvas.theme.rule
       canvas.stroke(.polyline(note.tie), color, width: note.tellsLoss ? 1.5 : 1, Tag(.connector), in: .lane)
-      page.draw(note: note.lines, at: note.position, on: &canvas)
+      page.draw(note: note.lines, principle: note.principle, at: note.position, on: &canvas)
     }
   }
 
