@@ -74,6 +74,7 @@ public enum Occasion: Hashable, Sendable {
     case breach
   }
 
+  /// What does not take the name of a step or a message.
   case moment(Moment)
   /// A milestone, by its code.
   case step(String)

@@ -124,10 +124,12 @@ struct RenamingTests {
   func `words renamed in the dialect change in every picture, and nothing else does`(name: String) throws {
     let timeline = try ScenarioCatalog.scenario(named: name).run()
     var renaming = Renaming()
-    var renamed = library
-    let dialect = library.dialect(of: timeline.header)
-    renamed.forced = renaming(dialect)
-    let (before, after) = try (Self.texts(of: timeline, in: library), Self.texts(of: timeline, in: renamed))
+    var (usual, renamed) = (library, library)
+    var dialect = library.dialect(of: timeline.header)
+    // A file that renames words inherits none.
+    dialect.principles = [:]
+    (usual.forced, renamed.forced) = (dialect, renaming(dialect))
+    let (before, after) = try (Self.texts(of: timeline, in: usual), Self.texts(of: timeline, in: renamed))
     #expect(before.map(\.figure) == after.map(\.figure))
     for (old, new) in zip(before, after) {
       let lines = zip(old.text.split(separator: "\n"), new.text.split(separator: "\n"))

@@ -75,7 +75,10 @@ struct TurningPointTests: SpaceTimeCases {
 
   @Test(arguments: ["reliable-broadcast-liar", "generals-signed"])
   func `where a liar sends out two values each has one colour`(name: String) throws {
-    let keyed = try pictures(of: name).filter { $0.scene.saysWhole("carries") }
+    // A yes has the head of an order, and needs its colour.
+    let keyed = try pictures(of: name).filter { run, scene, _ in
+      scene.saysWhole("carries") && !drawn(in: scene).contains { run.messages[$0].messageClass == .yes }
+    }
     #expect(keyed.count >= 5)
     for (run, scene, call) in keyed {
       let lines = strokes(in: scene) { $0.kind == .arrow }
@@ -83,6 +86,37 @@ struct TurningPointTests: SpaceTimeCases {
       #expect(colours.count == 2 && colours.values.allSatisfy { Set($0.map(\.color)).count == 1 }, "\(call)")
       #expect(Set(lines.map(\.color)).count == 2, "\(call)")
       #expect(words(in: scene) { $0.kind == .legendText }.count { $0.hasPrefix("carries") } == 2, "\(call)")
+    }
+  }
+
+  @Test func `no words of a message lie on a pale line`() throws {
+    // Here the count of the quorum once did.
+    let found = try run("fast-paxos", seed: 98_367, ["nodes": "9"])
+    let cases = try [(run: found, scene: scene(found), call: "seed 98367")] + pictures(of: "pbft", seeds: 4)
+    var pales = 0
+    for (_, scene, call) in try cases + pictures(of: "fast-paxos") {
+      let lines = strokes(in: scene) { $0.style == "backdrop" }.compactMap { line -> Segment? in
+        guard line.path.elements.count == 2, case .move(let start) = line.path.elements[0],
+          case .line(let end) = line.path.elements[1]
+        else { return nil }
+        return Segment(start, end)
+      }
+      pales += lines.count
+      for label in texts(in: scene, where: { $0.kind == .label && $0.message != nil }) {
+        #expect(lines.allSatisfy { OrientedBox(label.text).distance(to: $0) > 0 }, "\(call): \(label.text.string)")
+      }
+    }
+    #expect(pales > 20)
+  }
+
+  @Test func `where no pill says which ballot is the higher, the requests of a story do`() throws {
+    let stories = try pictures(of: "caspaxos-collision", seeds: 4).filter { runsDown($0.scene) }
+    #expect(!stories.isEmpty)
+    for (run, scene, call) in stories {
+      let labels = texts(in: scene) { $0.kind == .label }.filter { label in
+        label.tag.message.map { run.messages[$0].messageClass == .ask } ?? false
+      }
+      #expect(!labels.isEmpty && labels.allSatisfy { $0.text.string.contains(/b[0-9]+$/) }, "\(call)")
     }
   }
 

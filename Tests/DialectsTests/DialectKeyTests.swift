@@ -72,7 +72,9 @@ struct DialectKeyTests {
         .moment(.fall): "New.", .moment(.tie): "Kept.", .step("cut"): "Step.", .sending("a"): "Sent.",
         .count("a"): "Counted.", .flaw("b"): "Flawed.",
       ])
-    #expect(try read("principles: none", over: base).principles.isEmpty)
+    for lines in ["principles: none", "words: {era: epoch}", "roles: {leader: chief}"] {
+      #expect(try read(lines, over: base).principles.isEmpty)
+    }
   }
 
   @Test(arguments: [

@@ -199,10 +199,10 @@ private struct Links {
   private func counted(inVain answers: [Arrow], to fan: NodeStep) -> [Arrow] {
     let end = story.nodeEvents[fan.node]?.first { $0.kind == .state && $0.time > fan.at }?.time ?? .never
     let votes = answers.filter { $0.messageClass == .yes && $0.end < end }
-    // The request of a candidacy that is too short for a ribbon would seem to be another's, passed on.
-    guard votes.isEmpty, end - fan.at > Elapsed(microseconds: story.typicalLatency.microseconds / 4) else {
-      return votes
-    }
+    guard votes.isEmpty else { return votes }
+    // The request of a candidacy that has neither a ribbon nor a remark would seem to be another's, passed on.
+    let isTold = story.caption.callouts.contains { $0.at == fan.at && $0.node == fan.node }
+    if !isTold, end - fan.at < Elapsed(microseconds: story.typicalLatency.microseconds / 4) { return [] }
     var lanes: [NodeID] = []
     switch refusal {
     case .omitted: return []

@@ -53,7 +53,7 @@ extension DrawnRun {
 }
 
 extension Panel {
-  /// The heads of the pale lines: words may lie on the rest, unless somebody lies.
+  /// The heads of the pale lines.
   var backdropHeads: [Rect] {
     backdrop.map(\.visible).map { Segment($0.end.toward($0.start, by: min(12 / max($0.length, 1), 1)), $0.end).bounds }
   }

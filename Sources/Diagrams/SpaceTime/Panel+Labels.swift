@@ -263,7 +263,8 @@ extension Panel {
   /// Among key messages a value is the story: a label has it or is left out.
   private func withValue(_ words: [String], of arrow: Arrow) -> [String] {
     // Without pills, nothing else would say which of several ballots is the higher.
-    if story.showsChains, pills.isEmpty, arrow.messageClass == .ask, arrow.term.isKnown, !arrow.isLost,
+    if story.showsChains || story.mayRearrange && !story.facts.hasRoles, pills.isEmpty, arrow.messageClass == .ask,
+      arrow.term.isKnown, !arrow.isLost,
       arrow.detail.isEmpty,
       arrows.contains(where: { $0.arrow.messageClass == .ask && $0.arrow.term != arrow.term })
     {
@@ -291,7 +292,7 @@ extension Panel {
       // Where somebody lies, what an honest node passes on is the story too.
       let isDisputed = !story.facts.equivocations.isEmpty && arrow.lie == nil
       // So it is, among many lanes, with what a node answers when it is asked what it holds.
-      let isRead = story.sparesCrowds && axes.hasManyLanes && arrow.messageClass == .yes && !story.facts.hasRoles
+      let isRead = story.sparesCrowds && axes.hasManyLanes && arrow.messageClass == .yes && !arrow.term.isKnown
       return (isDisputed || isRead) && !arrow.isDuplicate && value.count > 2 && words[0].hasSuffix(" " + value)
         ? [words[0], value] + words.dropFirst() : words
     }
@@ -363,7 +364,8 @@ extension Panel {
       }
       if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }
-    for layout in story.facts.liars.isEmpty ? [] : backdrop {
+    // Words on a pale line would be taken for its own.
+    for layout in backdrop {
       for segment in layout.pieces {
         let line = LabelPlacer.Line(
           segment: segment, half: 0.5, message: layout.arrow.message, kind: "", fan: fan(layout.arrow))

@@ -21,6 +21,13 @@ extension Panel {
     return areAtOnce ? seconds : []
   }
 
+  /// The one value of all lines but the odd ones; nil where they have several, or are of kinds that only their colours tell apart.
+  static func usualValue(among arrows: [Arrow], beside oddOnes: Set<Int>) -> String? {
+    let values = Set(arrows.filter { !oddOnes.contains($0.message) }.map(\.detail))
+    let haveOwnHeads = arrows.allSatisfy { [.append, .ask, .ok].contains($0.messageClass) }
+    return values.count == 1 && haveOwnHeads ? values.first { !$0.isEmpty } : nil
+  }
+
   /// Beside other values: the lines with the second of the two tales of each equivocation, and those that quote it.
   private static func secondTales(among layouts: [ArrowLayout]) -> [ArrowLayout] {
     let broadcasts = Dictionary(grouping: layouts.map(\.arrow).filter(\.isTelling).inOrderOfSending, by: \.departure)

@@ -138,9 +138,8 @@ struct Panel {
     rivals = mayTint ? seconds : []
     tallies = story.showsChains && style.labels == .all ? story.talliesOfGatherings : [:]
     oddOnes = Set((story.showsChains ? lies + seconds : []).map(\.arrow.message))
-    let others = Set(self.arrows.map(\.arrow).filter { [oddOnes] in !oddOnes.contains($0.message) }.map(\.detail))
-    let isOfTwoValues = story.showsChains && !seconds.isEmpty && !story.facts.liars.isEmpty && others.count == 1
-    usualValue = isOfTwoValues ? others.first { !$0.isEmpty } : nil
+    let hasTwoTales = story.showsChains && !seconds.isEmpty && !story.facts.liars.isEmpty
+    usualValue = hasTwoTales ? Self.usualValue(among: self.arrows.map(\.arrow), beside: oddOnes) : nil
     outageLengths = lengthsOfOutages(canvas)
   }
 

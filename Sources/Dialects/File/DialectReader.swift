@@ -43,6 +43,8 @@ struct DialectReader {
     if let reasons = top["reasons"] { try readReasons(reasons, into: &dialect) }
     if let settings = top["settings"] { try readSettings(settings, into: &dialect) }
     if let milestones = top["milestones"] { try readMilestones(milestones, into: &dialect) }
+    // Those of the base are written in its words.
+    if top["words"] != nil || top["roles"] != nil { dialect.principles = [:] }
     if let principles = top["principles"] { try readPrinciples(principles, into: &dialect) }
     if let machine = top["machine"] { dialect.machines = try readMachines(machine, dialect) }
     dialect.rules = try names(top, "rules", among: catalogs.rules) ?? base.rules

@@ -75,7 +75,7 @@ principles:
   isolation: "A leader cannot see a cut: it only misses the answers."
   candidacy: One prepare asks for all slots at once.
   report: A new leader has to propose again what the promises report.
-  victory: Its own promise counts. A majority now refuses every lower ballot.
+  victory: Its own promise counts. A majority now accepts nothing of a lower ballot.
   overlap: A majority has promised the higher ballot, and accepts nothing of the old one.
   deposition: "Ballots tell old leaders from new ones: the higher one wins."
   succession: Each node has ballot numbers of its own, so that they may jump.

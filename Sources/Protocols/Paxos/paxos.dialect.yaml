@@ -41,9 +41,7 @@ machine:
     - {from: proposing, to: idle, cause: higher ballot}
     - {from: idle, to: decided, cause: hears the decision}
 principles:
-  # Nobody leads.
-  fall: none
-  isolation: none
+  restart: What it has promised and accepted is on its disk.
   candidacy: An acceptor that promises a ballot refuses all lower ones.
   retry: A proposer without a decision tries again, with the next of the numbers that are its own.
   duel: No two proposers share a number, and each new ballot can spoil the one before.

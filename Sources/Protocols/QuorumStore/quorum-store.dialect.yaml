@@ -28,6 +28,6 @@ rules:
   - no violation recorded
 principles:
   write: A key has N copies, and a write waits for W answers.
-  read: A read waits for R answers. Unless R + W > N, it may miss an acknowledged write.
+  read: A read waits for R answers. With R + W ≤ N, or with stand-ins, it may miss an acknowledged write.
   steps:
     sloppy: Stand-ins count towards a quorum, so two quorums need no longer meet.

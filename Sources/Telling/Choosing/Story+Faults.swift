@@ -83,7 +83,7 @@ extension Story {
         outage.node)
       var falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
       // The subtitle says it, and room beside many lanes is better spent on a principle.
-      falls.tellsFate = !needsExplaining || facts.isImported || facts.faults.count > 1
+      falls.tellsFate = outage.kind != .crash || !needsExplaining || facts.isImported || facts.faults.count > 1
       drafts.append(Draft(falls, at: outage.stretch.from, node: outage.node, weight))
       // A pause that a crash ends is not woken from.
       let isCutShort =
