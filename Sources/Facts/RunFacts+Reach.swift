@@ -123,16 +123,22 @@ public struct Standstill: Hashable, Fact {
 }
 
 extension RunFacts {
-  /// The longest stretch in which no node reached a majority, after a write could commit or by a cut, and how many there were; nil without
-  /// one, and where faults are too many to be looked at one by one.
+  /// The stretches in which no node reached a majority, in order; none where faults are too many to be looked at one by one.
+  package var lapsesOfMajority: [Standstill] {
+    guard outages.count + cuts.count <= Episodes.detailed else { return [] }
+    return Stretch.gaps(between: quorate, from: begin, until: end).map { standstill($0, .noMajority) }
+  }
+
+  /// The longest of the ``lapsesOfMajority`` that begin after a write could commit or by a cut, and how many there were.
   package var lostMajority: (longest: Standstill, count: Int)? {
-    guard outages.count + cuts.count <= Episodes.detailed else { return nil }
     let first = writable.first?.stretch.from ?? .never
-    let gaps = Stretch.gaps(between: quorate, from: begin, until: end).filter { gap in
-      gap.from > first
-        || cuts.contains { $0.provenance == .logged && !$0.stretch.isEarlier && $0.stretch.from == gap.from }
+    let lapses = lapsesOfMajority.filter { lapse in
+      lapse.stretch.from > first
+        || cuts.contains {
+          $0.provenance == .logged && !$0.stretch.isEarlier && $0.stretch.from == lapse.stretch.from
+        }
     }
-    return gaps.max { $0.length < $1.length }.map { (standstill($0, .noMajority), gaps.count) }
+    return lapses.max { $0.stretch.length < $1.stretch.length }.map { ($0, lapses.count) }
   }
 
   /// From when on no write could commit to the end; nil when one could at the end, or never could.

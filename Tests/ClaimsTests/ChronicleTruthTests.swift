@@ -80,11 +80,68 @@ struct ChronicleTruthTests {
     ).run(seed: 7)
     let first = try timeline.name(#require(timeline.events.first { $0.kind == .crash }).node)
     let told = try caption("raft", crashes + "{at: 6s, restart: \(first)}")
-    #expect(count("With \(first) back, there is a majority again, after 2 s without one.", in: told) == 1)
+    #expect(count("With \(first) back, there is a majority again.", in: told) == 1)
+    #expect(count("No node reaches a majority for 2 s", in: told) == 1)
     let harmless = try caption(
       "raft", "{at: 2s, crash: follower 1}, {at: 3s, crash: follower 1}, {at: 5s, restart: stopped}")
     #expect(
       count("four of five, a majority", in: harmless) == 1 && count("three of five, a majority", in: harmless) == 1)
+  }
+
+  @Test(arguments: ["raft", "multi-paxos", "viewstamped"])
+  func `a second without any majority is told where it begins, and no vote in it is called split`(system: String) throws
+  {
+    var seen = 0
+    for seed in 0..<60 as Range<UInt64> {
+      let facts = RunFacts(of: try run(system, seed: seed), in: ProtocolCatalog.dialects)
+      let caption = Caption(of: facts)
+      func hasMajority(at instant: Instant) -> Bool {
+        facts.nodeIDs.contains { 2 * facts.reach(of: $0, at: instant).count > facts.nodes.count }
+      }
+      for start in facts.faults.map(\.from) where caption.isChronicle && hasMajority(at: start - .microseconds(1)) {
+        guard !(0...100).contains(where: { hasMajority(at: start + .milliseconds(10 * $0)) }) else { continue }
+        let told = caption.callouts.filter { $0.at == start }.map(\.text.plain).joined()
+        #expect(
+          told.contains(/[Nn]o node reaches a majority|No (write can commit|primary) for/),
+          "\(system), \(seed): \(told)")
+        #expect(!told.contains("split vote"), "\(system), \(seed): \(told)")
+        seen += 1
+      }
+    }
+    #expect(seen > 8)
+  }
+
+  @Test func `candidates that could not have won alone have no split vote`() throws {
+    let events =
+      "{at: 300ms, crash: follower 1}, {at: 310ms, crash: follower 1}, {at: 400ms, crash: leader}, {at: 1400ms, restart: stopped}"
+    var failed = 0
+    for seed in 0..<20 as Range<UInt64> {
+      let text = "protocol: raft\nnodes: 5\nduration: 2s\nevents: [\(events)]\n"
+      let facts = RunFacts(
+        of: try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed), in: ProtocolCatalog.dialects)
+      let splits = facts.elections.filter { $0.outcome == .split }
+      let possible = splits.count { $0.candidacies.contains { $0.start >= .zero + .milliseconds(1400) } }
+      for fall in Episodes(of: facts).falls { #expect(fall.split <= possible, "seed \(seed)") }
+      failed += splits.count - possible
+    }
+    #expect(failed > 0)
+  }
+
+  @Test func `the leader that a cut brings is named, and so is who refuses one at a heal`() throws {
+    let unheard = "{at: 2s, partition: [[leader], [others]], oneWay: true}, {at: 5s, heal: all}"
+    #expect(try caption("raft", unheard).callouts.contains { $0.text.plain.contains(/\. Then \w leads t\d+\./) })
+    let isolated = "{at: 2s, partition: [[follower 1], [others]]}, {at: 5s, heal: all}"
+    let told = try (0..<12 as Range<UInt64>).flatMap { seed in
+      let text = "protocol: multi-paxos\nnodes: 5\nduration: 10s\nevents: [\(isolated)]\n"
+      let run = try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed)
+      let facts = RunFacts(of: run, in: ProtocolCatalog.dialects)
+      let alone = facts.cuts[0].sides.filter { $0.count == 1 }.joined().map(run.name)
+      return Caption(of: facts).callouts.compactMap {
+        $0.text.plain.firstMatch(of: /(\w) refuses \w, which steps down/)
+      }
+      .map { alone == [String($0.1)] }
+    }
+    #expect(!told.isEmpty && !told.contains(false))
   }
 
   // MARK: What is not put down to a fault
@@ -104,7 +161,14 @@ struct ChronicleTruthTests {
     #expect(try count("No write can", in: caption("raft", cutOff + ", {at: 2s, partition: [[leader], [others]]}")) == 1)
     #expect(try count("No write can", in: caption("raft", cutOff + ", {at: 2s, crash: leader}")) == 0)
     let three = (1...3).map { _ in "{at: 2s, crash: follower 1}, " }.joined() + "{at: 5s, restart: stopped}"
-    #expect(try count("no node reaches a majority", in: caption("raft", three)) == 1)
+    #expect(try count("No node reaches a majority", in: caption("raft", three)) == 1)
+  }
+
+  @Test func `a node that two cuts make deaf deposes a leader once`() throws {
+    let events =
+      "{at: 2s, partition: [[A, B, C, D], [E]], oneWay: true}, {at: 2s, partition: [[A, B, C, D], [E]], oneWay: true}, "
+      + "{at: 4s, heal: all}, {at: 6s, crash: A}"
+    #expect(try count("Deaf to", in: caption("raft", events)) == 1)
   }
 
   @Test func `what lost messages bring about is no cost of a fault`() throws {

@@ -1,4 +1,4 @@
-import Timelines
+package import Timelines
 
 /// A leader that steps down right after a heal, on news from a node that the cut had kept from it.
 package struct Awakening: Hashable, Claimable {
@@ -6,13 +6,15 @@ package struct Awakening: Hashable, Claimable {
   package let old: Leadership
   /// Whether the news is a term that has no leader yet, and was begun by a node that the cut had left without a majority.
   package let isByMinority: Bool
+  /// The answer on which it gives up in its own term; nil where it does so on none.
+  package var refusal: Message?
   /// Who leads after that; nil where another one leads already.
   package let next: Leadership?
 
   /// Whether it enters a newer term as it steps down; a refusal may only end its own.
   package var learnsTerm: Bool { if case .steppedDown(let term, _) = old.ending { term > old.term } else { false } }
 
-  package var claims: [Claim] { cut.claims + old.claims + next.claims }
+  package var claims: [Claim] { cut.claims + old.claims + refusal.claims + next.claims }
 }
 
 extension Episodes {
@@ -31,9 +33,10 @@ extension Episodes {
       guard let source = rival?.node ?? raiser ?? (message ?? refusal).map({ facts.message($0).source }),
         let cut = healed.last(where: { $0.separates(old.node, from: source) || $0.separates(source, from: old.node) })
       else { return nil }
-      guard rival == nil else { return Awakening(cut: cut, old: old, isByMinority: false, next: nil) }
+      let answer = refusal.map(facts.message).flatMap { $0.messageClass == .no && term == old.term ? $0 : nil }
+      guard rival == nil else { return Awakening(cut: cut, old: old, isByMinority: false, refusal: answer, next: nil) }
       return Awakening(
-        cut: cut, old: old, isByMinority: raiser != nil && !keepsMajority(source, during: cut),
+        cut: cut, old: old, isByMinority: raiser != nil && !keepsMajority(source, during: cut), refusal: answer,
         next: leadership(after: end, newerThan: old.term))
     }
   }

@@ -18,7 +18,7 @@ package struct Chronicle: Hashable, Sendable {
   /// One for each of them.
   private var causes: [Cause] = []
   /// For so long after the edge of a fault, what happens may still come of it: the time of ten messages a node.
-  let aftermath: Elapsed
+  package let aftermath: Elapsed
   /// Where nobody votes, and leaders are there and of no use for longer than there is none.
   package private(set) var weakness: Weakness?
 
@@ -70,7 +70,9 @@ package struct Chronicle: Hashable, Sendable {
     if let outage = outages.last { return .outage(outage) }
     let cut = facts.cuts.last { $0.stretch.holds(at: instant) }
     let end = facts.faults.map(\.to).filter { $0 <= instant && instant - $0 <= aftermath }.max()
-    if let end, end >= cut?.stretch.from ?? .zero { return .end }
+    // A cut that has only just begun, and leaves the leader its majority, is not why.
+    let isUnharmed = leader.map { 2 * facts.reach(of: $0, at: instant).count > facts.nodes.count } ?? false
+    if let end, end >= cut?.stretch.from ?? .zero || isUnharmed { return .end }
     // In the middle of a cut, lost messages may as well be why.
     return facts.messages.lost(to: .loss) == 0 ? cut.map(Cause.cut) : nil
   }

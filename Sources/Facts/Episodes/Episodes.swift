@@ -137,7 +137,7 @@ extension Episodes {
   /// O(log elections + found).
   func lostElections(from start: Instant, to stop: Instant, heardOfBy node: NodeID?) -> (split: Int, failed: Int) {
     var next = facts.elections.partitioningIndex { $0.start >= start }
-    var lost = (split: 0, failed: 0)
+    var (lost, isHopeless) = ((split: 0, failed: 0), false)
     // Whoever enters the next era knows the one before; numbers of ballots are everybody's own.
     func hasHeard(of election: Election) -> Bool {
       facts.dialect.capabilities.votesOnce
@@ -147,10 +147,20 @@ extension Episodes {
     }
     while next < facts.elections.count, facts.elections[next].start < stop {
       defer { next += 1 }
-      guard hasHeard(of: facts.elections[next]) else { continue }
-      if facts.elections[next].outcome == .split { lost.split += 1 }
-      if facts.elections[next].outcome == .failed { lost.failed += 1 }
+      let election = facts.elections[next]
+      guard hasHeard(of: election), [.split, .failed].contains(election.outcome) else { continue }
+      if election.outcome == .split { lost.split += 1 } else { lost.failed += 1 }
+      if election.outcome == .split, !couldBeWon(election) { isHopeless = true }
     }
-    return lost
+    return isHopeless ? (0, lost.split + lost.failed) : lost
+  }
+
+  /// Whether one of its candidates reaches a majority as it stands: otherwise it would have failed without a rival too. True where faults are too
+  /// many to be looked at one by one.
+  private func couldBeWon(_ election: Election) -> Bool {
+    facts.outages.count + facts.cuts.count > Self.detailed || facts.isImported
+      || election.candidacies.contains {
+        isMajority(facts.reach(of: $0.node, at: $0.start), for: $0.node, at: $0.start)
+      }
   }
 }

@@ -7,7 +7,8 @@ package struct Fall: Hashable, Sendable {
   /// The next leader; nil when nobody led again.
   package var next: Leadership?
   /// Elections without a winner that began before that of the next leader: those of several candidates at once, and the
-  /// others. What began later, or what the next leader had not heard of when it stood, delayed nobody.
+  /// others; all count as failed where in one of the former no candidate reaches a majority.
+  /// What began later, or what the next leader had not heard of when it stood, delayed nobody.
   package var split = 0
   package var failed = 0
   /// Whether a newer leader existed already, so that nothing was lost with this one.

@@ -1,7 +1,7 @@
 # Paxos whose proposer is named by the failure detector Ω (Chandra, Hadzilacos and Toueg 1996).
 dialect: omega-paxos
 base: paxos
-title: Paxos with Ω
+title: Paxos with failure detector Ω
 milestones:
   holds-back: {marked: false}
 principles:

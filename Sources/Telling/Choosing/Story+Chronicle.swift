@@ -21,56 +21,113 @@ extension Story {
 
   /// Every fault, and as far as there is room what else comes of them.
   func remarks(in chronicle: Chronicle) -> [Draft] {
-    let outages = facts.outages.map { outage in
-      Draft(remark(on: outage, in: chronicle), at: outage.stretch.from, node: outage.node, Weight.chronicled)
-    }
-    let faults = outages + episodes.divisions.indices.map { remark(onCut: $0, in: chronicle) }
     let heals = episodes.awakenings(in: chronicle).map {
       Draft(HealEndsLead(awakening: $0), at: $0.old.stretch.to, node: $0.old.node, Weight.heal(0))
     }
-    let disruptions = facts.cuts.compactMap(episodes.disruption).map {
+    // Two cuts may make one node deaf.
+    var deposed: Set<Leadership> = []
+    let disruptions = facts.cuts.compactMap(episodes.disruption).filter { deposed.insert($0.deposed[0]).inserted }.map {
       Draft(DeafDepose(disruption: $0), at: $0.deposed[0].stretch.to, node: $0.deposed[0].node, Weight.heal(0))
     }
     let others = depositions(in: chronicle).filter { other in !heals.contains { $0.at == other.at } }
-    let turns = disruptions + heals + others + recoveries(in: chronicle) + rivalries()
-    let told = Array((faults + turns).prefix(Self.mostInChronicle.all))
+    let outages = facts.outages.map { outage in
+      Draft(remark(on: outage, in: chronicle), at: outage.stretch.from, node: outage.node, Weight.chronicled)
+    }
+    let rivalries = rivalries()
+    var named = (outages + heals + rivalries).compactMap(successor)
+    let recoveries = recoveries(in: chronicle, besides: named)
+    named += recoveries.compactMap(successor)
+    let faults = outages + episodes.divisions.indices.map { remark(onCut: $0, in: chronicle, besides: named) }
+    // That a majority is back, the row above the lanes says too.
+    let (returns, elections) = (
+      recoveries.filter { $0.sentence is MajorityIsBack }, recoveries.filter { $0.sentence is LeadsAfterHeal }
+    )
+    let turns = disruptions + heals + others + elections + rivalries + returns
+    let told = Array((withLapses(faults) + turns).prefix(Self.mostInChronicle.all))
     let attempts = facts.cuts.compactMap(remark(onIsolationBy:)).prefix(
       max(Self.mostInChronicle.atEase - told.count, 0))
     return inOrderOfEvents(told + attempts + noteRemarks())
   }
 
+  /// The new leader that a remark names.
+  private func successor(in draft: Draft) -> Leadership? {
+    switch draft.sentence {
+    case let fall as IsSucceeded: fall.fall.next
+    case let heal as HealEndsLead: heal.awakening.next
+    case let heal as LeadsAfterHeal: heal.next
+    case let back as MajorityIsBack: back.next
+    case is SeveralLead: facts.leaderships.first { $0.node == draft.node && $0.stretch.from == draft.at }
+    default: nil
+    }
+  }
+
+  /// The times without any majority that are long enough for an election.
+  private var lapses: [Standstill] {
+    let least = episodes.chronicle?.aftermath ?? .zero
+    return facts.lapsesOfMajority.filter { $0.stretch.length * 2 > least }
+  }
+
+  /// The remarks on faults, of which the last one at the beginning of each lapse tells it, unless it says for how long the cut stops writes.
+  private func withLapses(_ faults: [Draft]) -> [Draft] {
+    lapses.reduce(into: faults) { faults, lapse in
+      guard let place = faults.lastIndex(where: { $0.at == lapse.stretch.from }),
+        !(faults[place].sentence is CutStopsWrites)
+      else { return }
+      let remark = faults[place].sentence
+      let outage = (remark as? OutageStopsWrites)?.outage ?? (remark as? OutagePasses)?.outage
+      faults[place].sentence = TakesMajority(
+        fault: outage.map { GoesDown(outage: $0, hasLeft: false) } ?? remark, lapse: lapse)
+    }
+  }
+
   /// With the standstills that are put down to it.
-  private func remark(onCut index: Int, in chronicle: Chronicle) -> Draft {
+  ///
+  /// - Parameter named: the new leaders of which other remarks tell.
+  private func remark(onCut index: Int, in chronicle: Chronicle, besides named: [Leadership]) -> Draft {
     let (division, cut) = (episodes.divisions[index], episodes.divisions[index].cut)
     let place = facts.cuts.count > 1 ? Count("cuts until this one", index + 1) : nil
     var draft = remark(on: division, place, Weight.chronicled)
-    if cut.oneWay || !majority.isKnown, division.leader != nil, !division.reachesMajority {
-      draft.sentence = LeaderIsLeft(division: division, nodes: Count("nodes", facts.nodes.count))
+    // It is the shorter wording, and leaves room for what the cut costs.
+    if cut.oneWay || !majority.isKnown || place != nil, division.leader != nil, !division.reachesMajority {
+      draft.sentence = LeaderIsLeft(division: division, place: place, nodes: Count("nodes", facts.nodes.count))
     }
     // That nobody leads at its first instant says nothing of the seconds that it lasts.
     if draft.sentence is NetworkCut { draft.sentence = NetworkCut(cut: cut, place: place, isLeaderless: false) }
     let vacancies = chronicle.standstills(of: .cut(cut))
     if !vacancies.isEmpty {
-      draft.sentence = CutStopsWrites(cut: draft.sentence, vacancies: vacancies)
+      let next = vacancies.count == 1 ? leader(ending: vacancies[0].stretch, besides: named) : nil
+      draft.sentence = CutStopsWrites(cut: draft.sentence, vacancies: vacancies, next: next)
     } else if draft.sentence is NetworkCut {
       draft.sentence = withUnharmedLeader(draft.sentence, during: cut.stretch)
     }
     return draft
   }
 
-  /// What ends a standstill: the node that makes a majority again, or a heal that deposes nobody and brings a leader of which no other remark tells.
-  private func recoveries(in chronicle: Chronicle) -> [Draft] {
-    let successors =
-      episodes.falls.filter { !$0.wasOutlived }.map(\.next) + episodes.awakenings(in: chronicle).map(\.next)
-    let heals = episodes.electionsAtHeals(in: chronicle).filter { !successors.contains($0.next) }.map { cut, next in
-      Draft(LeadsAfterHeal(cut: cut, next: next), at: cut.stretch.to, Weight.heal(0))
+  /// The lead that begins as a standstill ends, unless it is among those that are `named`.
+  private func leader(ending standstill: Stretch, besides named: [Leadership]) -> Leadership? {
+    facts.leaderships.first { $0.stretch.from == standstill.to && !named.contains($0) }
+  }
+
+  /// What ends a standstill: a heal that deposes nobody and brings a leader of which no other remark tells, or the end of a fault that makes a majority again.
+  private func recoveries(in chronicle: Chronicle, besides named: [Leadership]) -> [Draft] {
+    let heals = episodes.electionsAtHeals(in: chronicle).filter { !named.contains($0.next) }
+    let told = heals.map(\.cut) + episodes.awakenings(in: chronicle).map(\.cut)
+    let returns = lapses.compactMap { lapse -> Draft? in
+      let end = lapse.stretch.to
+      let (outage, cut) = (facts.outages.first { $0.stretch.to == end }, facts.cuts.last { $0.stretch.to == end })
+      // Where nobody counts votes, a node that has forgotten all may have no part for some time.
+      if !majority.isKnown, outage?.isDown == true { return nil }
+      // Cuts that end together are one heal.
+      guard !lapse.stretch.isOpen, facts.outages.count(where: { $0.stretch.to == end }) == (cut == nil ? 1 : 0),
+        !told.contains(where: { $0.stretch.to == end }), !facts.cuts.contains(where: { $0.stretch.from == end })
+      else { return nil }
+      let standstill = chronicle.standstills.first { $0.stretch.holds(at: end) }?.stretch
+      let next = standstill.flatMap { leader(ending: $0, besides: named + heals.map(\.next)) }
+      let isSoon = next.map { $0.stretch.from - end <= chronicle.aftermath * 2 } ?? false
+      let remark = MajorityIsBack(outage: outage, cut: cut, lapse: lapse, next: isSoon ? next : nil)
+      return Draft(remark, at: end, node: outage?.node, Weight.heal(0))
     }
-    guard majority.isKnown, let lost = facts.lostMajority?.longest, !lost.stretch.isOpen,
-      facts.faults.count(where: { $0.to == lost.stretch.to }) == 1,
-      let outage = facts.outages.first(where: { $0.stretch.to == lost.stretch.to })
-    else { return heals }
-    let remark = MajorityIsBack(outage: outage, lostMajority: lost)
-    return heals + [Draft(remark, at: lost.stretch.to, node: outage.node, Weight.heal(0))]
+    return heals.map { Draft(LeadsAfterHeal(cut: $0, next: $1), at: $0.stretch.to, Weight.heal(0)) } + returns
   }
 
   /// The messages that end a lead, and with it the writes, after the end of a fault; those of the deaf are told together.
@@ -102,9 +159,7 @@ extension Story {
       return IsSucceeded(fall: fall)
     }
     if let vacancy = chronicle.standstills(of: .outage(outage)).first {
-      let longest = majority.isKnown ? facts.lostMajority?.longest : nil
-      let lost = longest?.stretch.from == stretch.from ? longest : nil
-      return OutageStopsWrites(outage: outage, vacancy: vacancy, lostMajority: lost)
+      return OutageStopsWrites(outage: outage, vacancy: vacancy)
     }
     // A pause that a crash ends is not woken from.
     if facts.outages.contains(where: { $0.node == outage.node && $0 != outage && $0.stretch.from == stretch.to }) {

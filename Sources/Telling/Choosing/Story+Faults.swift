@@ -187,8 +187,13 @@ extension Story {
 
   /// The first messages lost, in a run about which little else can be said.
   func lossRemarks() -> [Draft] {
-    facts.firstLosses.enumerated().map { index, loss in
+    facts.firstLosses.enumerated().compactMap { index, loss in
       let message = facts.message(loss.message)
+      // Among many nodes, one message that finds a node down stands for all.
+      let isSaid = facts.firstLosses[..<index].contains {
+        $0.cause == .down && facts.message($0.message).target == message.target
+      }
+      if needsExplaining, loss.cause == .down, isSaid { return nil }
       return Draft(MessageLost(message: message, loss: loss), at: loss.at, node: message.target, Weight.loss(index))
     }
   }

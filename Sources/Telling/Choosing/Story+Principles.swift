@@ -61,10 +61,10 @@ extension Remark {
     case is SeveralLead: .overlap
     case is StepsDownOnMessage, is HealedWithNews: .deposition
     case let end as GivesUp where end.isByItselfBehindCut: .resignation
-    case let end as HealEndsLead where end.awakening.learnsTerm: .deposition
+    case let end as HealEndsLead where end.awakening.learnsTerm || end.awakening.refusal != nil: .deposition
     case is IsSucceeded: .succession
     case is DoesNoHarm: .tolerance
-    case is OutageStopsWrites, is CutStopsWrites, is LeaderIsLeft: .standstill
+    case is OutageStopsWrites, is TakesMajority, is CutStopsWrites, is LeaderIsLeft: .standstill
     case is StandInVain, is StandsCutOff: .futility
     case is DeafDepose: .disruption
     case is HandsOver: .handover

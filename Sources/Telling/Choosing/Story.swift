@@ -88,8 +88,11 @@ struct Story {
   }
 
   /// Whether a remark tells of the start, or of a first election that was won at once and before any fault or request, under a headline that is
-  /// about something else.
+  /// about something else; or only of links that are cut from the start on, which a picture names in a row of their own.
   func setsScene(_ remark: Draft, for headline: any Sentence) -> Bool {
+    if let cut = (remark.sentence as? NetworkCut)?.cut, remark.at == .zero, !facts.isImported {
+      return !cut.isComplete(among: facts.nodes.count)
+    }
     if headline is OneElection || headline is ElectedWithoutOne || headline is ElectedDespiteLosses { return false }
     let fault =
       [facts.cuts.first?.stretch.from, facts.outages.first?.stretch.from].compactMap { $0 }.min()

@@ -52,6 +52,8 @@ struct FaultsWeakenLeaders: Headline {
 struct LeaderIsLeft: Remark {
   /// With a leader, and those with which it can exchange messages as the cut begins.
   let division: Division
+  /// Among several cuts.
+  let place: Count?
   let nodes: Count
 
   func told(in words: Wording) -> Prose {
@@ -60,7 +62,8 @@ struct LeaderIsLeft: Remark {
     let share = Wording.share(division.reach.count, of: nodes.number)
     let left = others.isEmpty ? "alone" : "with \(words.list(others)): \(share)"
     return say(
-      "", words.opening(of: division.cut, nil), " \(words.name(leader.node)), the \(words.leader.one), is left \(left)."
+      "", words.opening(of: division.cut, place),
+      " \(words.name(leader.node)), the \(words.leader.one), is left \(left)."
     )
   }
 }
@@ -75,7 +78,7 @@ struct IsSucceeded: Remark {
     return say(
       "", "\(words.name(fall.outage.node)) \(words.falls(fall.outage))",
       " as \(words.leader.one)\(words.era("of", fall.term)); \(words.price(of: fall, until: next)) ",
-      "\(words.name(next.node)) \(words.lead.one)\(words.era("", next.term))", ".")
+      words.leads(next), ".")
   }
 }
 
@@ -108,31 +111,49 @@ struct DoesNoHarm: Remark {
   }
 }
 
-/// "C crashes: with that, no node reaches a majority for 1.47 s", "C crashes, and no write can commit for 200 ms."
+/// "C crashes. No write can commit for 200 ms."
 struct OutageStopsWrites: Remark {
   let outage: Outage
   let vacancy: Vacancy
-  /// Where it begins with the outage.
-  let lostMajority: Standstill?
 
   func told(in words: Wording) -> Prose {
-    let falls = "\(words.name(outage.node)) \(words.falls(outage))"
-    guard let lostMajority else { return say("", falls, ". ", words.told([vacancy]), ".") }
-    return say(
-      "", falls, ": with that, ", "no node reaches a majority", " for \(Wording.length(of: lostMajority.stretch)).")
+    say("", "\(words.name(outage.node)) \(words.falls(outage))", ". ", words.told([vacancy]), ".")
   }
 }
 
-/// "With E back, there is a majority again, after 1.47 s without one."
-struct MajorityIsBack: Remark {
-  let outage: Outage
-  /// It ends with the outage.
-  let lostMajority: Standstill
+/// What is said of a fault, and then "No node reaches a majority for 1.47 s."
+struct TakesMajority: Remark {
+  let fault: any Remark
+  /// It begins with the fault.
+  let lapse: Standstill
 
   func told(in words: Wording) -> Prose {
-    say(
-      "With \(words.name(outage.node)) \(outage.kind == .pause ? "awake" : "back"), there is ", "a majority again",
-      ", after \(Wording.length(of: lostMajority.stretch)) without one.")
+    let length = " for \(Wording.length(of: lapse.stretch))"
+    // The successor comes after the lapse.
+    guard let fall = (fault as? IsSucceeded)?.fall, let next = fall.next else {
+      return fault.told(in: words) + say(" ", "No node reaches a majority", length + ".")
+    }
+    let falls = "\(words.name(fall.outage.node)) \(words.falls(fall.outage))"
+    return say(
+      "", falls, " as \(words.leader.one)\(words.era("of", fall.term)), and ", "no node reaches a majority",
+      length + ". Later ", words.leads(next), ".")
+  }
+}
+
+/// "With E back, there is a majority again", "Healed. There is a majority again; then B leads t9."
+struct MajorityIsBack: Remark {
+  /// One of the two ends with the lapse.
+  var outage: Outage?
+  var cut: Cut?
+  let lapse: Standstill
+  /// The leader that comes of it, where no other remark names it.
+  var next: Leadership?
+
+  func told(in words: Wording) -> Prose {
+    let back = outage.map { "With \(words.name($0.node)) \($0.kind == .pause ? "awake" : "back"), there is " }
+    let opening = cut.map { say("", words.healed($0), " There is ") } ?? say(back ?? "")
+    guard let next else { return opening + say("", "a majority again", ".") }
+    return opening + say("", "a majority again", "; then ", words.leads(next), ".")
   }
 }
 
@@ -143,7 +164,7 @@ struct LeadsAfterHeal: Remark {
   let next: Leadership
 
   func told(in words: Wording) -> Prose {
-    say("", words.healed(cut), " Then ", "\(words.name(next.node)) \(words.lead.one)\(words.era("", next.term))", ".")
+    say("", words.healed(cut), " Then ", words.leads(next), ".")
   }
 }
 
@@ -153,20 +174,26 @@ struct CutStopsWrites: Remark {
   let cut: any Remark
   /// Those that begin while it lasts; at least one.
   let vacancies: [Vacancy]
+  /// The leader that ends the only one of them, where no other remark names it.
+  var next: Leadership?
 
-  func told(in words: Wording) -> Prose { cut.told(in: words) + say(" ", words.told(vacancies), ".") }
+  func told(in words: Wording) -> Prose {
+    let end = next.map { say(". Then ", words.leads($0), ".") } ?? say(".")
+    return cut.told(in: words) + say(" ", words.told(vacancies)) + end
+  }
 }
 
-/// "Healed. E learns of a newer term, and steps down", "Healed. A higher term from behind the cut deposes G; then E leads t14."
+/// "Healed. E learns of a newer term, and steps down", "Healed. D refuses E, which steps down", "Healed. A higher term from behind the cut deposes G; then E leads t14."
 struct HealEndsLead: Remark {
   let awakening: Awakening
 
   func told(in words: Wording) -> Prose {
     let name = words.name(awakening.old.node)
     let why = awakening.learnsTerm ? "learns of a newer \(words.era.one), and " : ""
+    let who = awakening.refusal.map { "\(words.name($0.source)) refuses \(name), which" } ?? name
     let news =
       awakening.isByMinority
-      ? " A higher \(words.era.one) from behind the cut deposes \(name)" : " \(name) \(why)steps down"
+      ? " A higher \(words.era.one) from behind the cut deposes \(name)" : " \(who) \(why)steps down"
     guard let next = awakening.next else { return say("", words.healed(awakening.cut), news + ".") }
     let leads = next.node == awakening.old.node ? "it" : words.name(next.node)
     return say(
@@ -203,6 +230,11 @@ struct StandInVain: Remark {
 }
 
 extension Wording {
+  /// "E leads t2".
+  fileprivate func leads(_ leadership: Leadership) -> String {
+    "\(name(leadership.node)) \(lead.one)\(era("", leadership.term))"
+  }
+
   /// "two crashes", "one pause", "one cut", of those that there are.
   static func counts(of outages: [Outage], cuts: Int) -> [String] {
     let kinds = [(Outage.Kind.crash, "crashes"), (.stop, "stops"), (.pause, "pauses")]
