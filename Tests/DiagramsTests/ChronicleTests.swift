@@ -32,21 +32,10 @@ struct ChronicleTests: SpaceTimeCases {
     return chronicles
   }
 
-  /// What is drawn above its enlargement.
-  private func overview(of scene: Scene) -> Scene {
-    guard let top = boxes(in: scene, where: { $0.style == "funnel" }).map(\.minY).min() else { return scene }
-    var overview = scene
-    overview.items.removeAll { item in
-      switch item.shape {
-      case .stroke(let path, _), .fill(let path, _): path.bounds?.minY ?? 0 >= top
-      default: false
-      }
-    }
-    return overview
-  }
-
   private func lanes(of scene: Scene) -> [(name: String, y: Double)] {
-    texts(in: scene) { $0.kind == .laneName }.map { ($0.text.string, OrientedBox($0.text).bounds.center.y) }
+    texts(in: overview(of: scene)) { $0.kind == .laneName }.map {
+      ($0.text.string, OrientedBox($0.text).bounds.center.y)
+    }
   }
 
   @Test func `every fault has a remark at its instant, which is printed unless the lane says the same`() throws {
@@ -88,7 +77,7 @@ struct ChronicleTests: SpaceTimeCases {
     let events =
       "[{at: 20s, crash: leader}, {at: 22s, restart: stopped}, {at: 23s, crash: leader}, {at: 25s, restart: stopped}]"
     let scene = try scene(run(written: "protocol: raft\nnodes: 5\nduration: 50s\nevents: \(events)\n"))
-    let signs = boxes(in: scene) { $0.kind == .crash || $0.kind == .restart }.map(\.center.x)
+    let signs = boxes(in: overview(of: scene)) { $0.kind == .crash || $0.kind == .restart }.map(\.center.x)
     #expect(try #require(signs.max()) - #require(signs.min()) > 450)
     #expect(
       words(in: scene) { $0.kind == .legendText }.contains { $0.contains(/the first 19[.\d]* s, the last 24[.\d]* s/) })
@@ -122,13 +111,29 @@ struct ChronicleTests: SpaceTimeCases {
     }
   }
 
-  @Test func `it passes the lint without a pill, and mostly without an enlargement`() throws {
+  @Test func `it passes the lint, and its overview has no pill`() throws {
     for (_, _, scene, call) in try Self.pictures.get() { expectTruth(of: scene, call) }
     for (_, _, scene, call) in try chronicles() {
       #expect(scene.lintFailures == [], "\(call)")
-      #expect(!scene.items.contains { $0.tag.kind == .pill }, "\(call)")
+      #expect(!overview(of: scene).items.contains { $0.tag.kind == .pill }, "\(call)")
     }
-    #expect(try chronicles().count { $0.scene.items.contains { $0.tag.style == "enlarged" } } < 20)
+  }
+
+  @Test func `the enlargement of a takeover has the consents of a majority, and no later one`() throws {
+    var seen = 0
+    for (run, facts, scene, call) in try chronicles() {
+      let notes = words(in: scene) { $0.kind == .note }
+      guard let name = notes.lazy.compactMap({ $0.firstMatch(of: /(\w) takes over:/)?.1 }).first else { continue }
+      let consents = run.events.filter {
+        $0.kind == .receive && drawn(in: scene).contains(Int($0.message.index))
+          && run.message($0.message).messageClass == .yes
+      }
+      let lead = try #require(facts.leaderships.first { $0.stretch.from == consents.last?.time }, "\(call)")
+      #expect(run.name(lead.node) == name && consents.allSatisfy { $0.node == lead.node }, "\(call)")
+      #expect(Set(consents.map { run.message($0.message).source }).count >= run.nodes.count / 2, "\(call)")
+      seen += 1
+    }
+    #expect(seen > 20)
   }
 
   @Test func `a headline about writes has all the time in which none can commit`() throws {
@@ -165,7 +170,7 @@ struct ChronicleTests: SpaceTimeCases {
       func isWeak(_ lead: Leadership, at instant: Instant) -> Bool {
         lead.stretch.holds(at: instant) && 2 * facts.reach(of: lead.node, at: instant).count <= run.nodes.count
       }
-      let ribbons = scene.items.filter { $0.tag.kind == .ribbon && $0.tag.style == "leader" }
+      let ribbons = overview(of: scene).items.filter { $0.tag.kind == .ribbon && $0.tag.style == "leader" }
       let hollow = Set(
         ribbons.compactMap { if case .stroke = $0.shape { $0.tag.node } else { nil } })
       let begins = facts.cuts.map(\.stretch.from) + facts.outages.map(\.stretch.from)
@@ -194,9 +199,86 @@ struct ChronicleTests: SpaceTimeCases {
     #expect(seen > 8)
   }
 
+  /// A node or two hear nothing for three seconds of thirty, and depose one leader after the other.
+  private func deafened() throws -> [Picture] {
+    try (0..<10).map { index in
+      let events =
+        "[{at: 2s, crash: B}, {at: 4s, restart: B}, {at: 9s, partition: [[others], [follower 1]], oneWay: true}, {at: 12s, heal: all},"
+        + " {at: 14s, crash: C}, {at: 17s, restart: C}, {at: 20s, crash: D}, {at: 23s, restart: D}]"
+      let text =
+        "protocol: \(["raft", "multi-paxos"][index % 2])\nnodes: \(5 + index / 2)\nduration: 30s\nevents: \(events)\n"
+      let run = try run(written: text, seed: UInt64(index))
+      return (run, RunFacts(of: run, in: library), try scene(run), "\(text)seed: \(index)")
+    }
+  }
+
+  @Test func `an enlargement has a line for every leader that the deaf depose, and a box stands for it above`() throws {
+    var seen = 0
+    for (run, facts, scene, call) in try deafened() {
+      guard let box = boxes(in: scene, where: { $0.style == "churn" }).first else { continue }
+      let deposing = facts.leaderships.compactMap { lead -> Int? in
+        guard case .steppedDown(_, let message?) = lead.ending, facts.cuts[0].stretch.holds(at: lead.stretch.to) else {
+          return nil
+        }
+        return facts.cuts[0].sides[1].contains(run.message(message).source) ? Int(message.index) : nil
+      }
+      #expect(deposing.count > 1 && drawn(in: scene).isSuperset(of: deposing), "\(call)")
+      #expect(!boxes(in: scene) { $0.kind == .bar }.contains { box.inset(by: 6).contains($0.center) }, "\(call)")
+      #expect(scene.lintFailures == [], "\(call)")
+      seen += 1
+    }
+    #expect(seen > 5)
+  }
+
+  @Test func `the lengths at the row above the lanes add up to those of all standstills`() throws {
+    var whole = 0
+    let pictures = try (chronicles() + deafened()).filter { $0.scene.title.contains("writes stop") }
+    for (_, facts, scene, call) in pictures {
+      let end = lanes(of: scene)[0].y
+      let said = texts(in: scene) { $0.kind == .stripText }.filter { $0.text.position.y < end }.compactMap {
+        $0.text.string.firstMatch(of: /([\d.]+)\s(m?s)/).flatMap { match in
+          Double(match.1).map { $0 * (match.2 == "s" ? 1e6 : 1e3) }
+        }
+      }.reduce(0, +)
+      let all = Double(facts.unwritable.filter { !$0.isStartUp }.reduce(0) { $0 + $1.length.microseconds })
+      #expect(said < 1.01 * all, "\(call)")
+      whole += said > 0.99 * all ? 1 : 0
+    }
+    #expect(whole * 10 >= pictures.count * 8, "\(whole) of \(pictures.count)")
+  }
+
+  @Test func `replies that do not get out are lost inside the box`() throws {
+    for nodes in 5...9 {
+      let events = "[{at: 2s, partition: [[follower 1], [others]], oneWay: true}, {at: 5s, heal: all}]"
+      let scene = try scene(run(written: "protocol: raft\nnodes: \(nodes)\nduration: 10s\nevents: \(events)\n"))
+      let box = try #require(boxes(in: scene) { $0.style == "enclosure" }.first)
+      let lost = boxes(in: scene) { $0.kind == .bar && $0.style == "lost" }
+      #expect(!lost.isEmpty && lost.allSatisfy { box.minY < $0.minY && $0.maxY < box.maxY }, "\(nodes) nodes")
+    }
+  }
+
+  @Test func `bars are as long as two rounds or more, also while two lead`() throws {
+    for nodes in 5...9 {
+      let events = "[{at: 2s, partition: [[leader, follower 1], [others]]}, {at: 8s, heal: all}]"
+      let scene = try scene(run(written: "protocol: raft\nnodes: \(nodes)\nduration: 10s\nevents: \(events)\n"))
+      #expect(scene.saysWhole("received per 100 ms"), "\(nodes) nodes")
+    }
+  }
+
+  @Test func `the requests of an election are one line through the lanes at which they arrive`() throws {
+    let events =
+      "[{at: 2s, crash: leader}, {at: 4s, restart: stopped}, {at: 6s, crash: follower 1}, {at: 8s, restart: stopped}]"
+    let scene = try scene(run(written: "protocol: raft\nnodes: 5\nduration: 10s\nevents: \(events)\n"))
+    let lines = boxes(in: overview(of: scene)) { $0.kind == .arrow }
+    let heads = boxes(in: overview(of: scene)) { $0.kind == .arrowHead }.map(\.center.y)
+    let (top, bottom) = (try #require(lines.map(\.minY).min()), try #require(lines.map(\.maxY).max()))
+    let passed = lanes(of: scene).map(\.y).filter { y in top < y && y < bottom && heads.contains { abs($0 - y) < 10 } }
+    #expect(!passed.isEmpty && passed.allSatisfy { y in lines.contains { $0.minY < y - 2 && y + 2 < $0.maxY } })
+  }
+
   @Test func `no candidacy is a speck`() throws {
     for (_, _, scene, call) in try chronicles() {
-      #expect(!scene.items.contains { $0.tag.kind == .lane && $0.tag.style == "candidate" }, "\(call)")
+      #expect(!overview(of: scene).items.contains { $0.tag.kind == .lane && $0.tag.style == "candidate" }, "\(call)")
       let ribbons = overview(of: scene).items.filter { $0.tag.kind == .ribbon && $0.tag.style == "candidate" }
       for (node, own) in Dictionary(grouping: ribbons, by: \.tag.node) {
         // Behind each of two cuts, and perhaps parted by an outage.

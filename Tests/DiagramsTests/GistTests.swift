@@ -27,7 +27,7 @@ struct GistTests: SpaceTimeCases {
     let counted = words(in: scene) { $0.kind == .legendText }.filter { $0.hasPrefix("not drawn") }
       .flatMap { $0.split { !$0.isNumber } }.compactMap { Int($0) }.reduce(0, +)
     let own = run.messages.count { $0.source == $0.target }
-    #expect(counted > 0 && drawn.count + counted + own == run.messages.count)
+    #expect(counted > 0 && drawn.count + pale(in: scene).count + counted + own == run.messages.count)
     let lead = try #require(facts.leaderships.last)
     // A first election that only sets the scene is left out whole.
     let isPrelude = facts.leaderships.count == 1 && !facts.requests.isEmpty && facts.decisions.isEmpty

@@ -50,6 +50,20 @@ extension SpaceTimeCases {
     Set(scene.items.filter { $0.tag.style == "backdrop" }.compactMap(\.tag.message))
   }
 
+  /// What is drawn above its enlargement.
+  func overview(of scene: Scene) -> Scene {
+    guard let top = boxes(in: scene, where: { $0.style == "funnel" }).map(\.minY).min() else { return scene }
+    var overview = scene
+    overview.items.removeAll { item in
+      switch item.shape {
+      case .stroke(let path, _), .fill(let path, _): path.bounds?.minY ?? 0 >= top
+      case .text(let text): text.position.y >= top
+      default: false
+      }
+    }
+    return overview
+  }
+
   func runsDown(_ scene: Scene) -> Bool {
     words(in: scene) { $0.kind == .subtitle }.joined(separator: " ").contains("Time runs down")
   }

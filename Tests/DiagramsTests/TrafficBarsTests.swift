@@ -17,7 +17,7 @@ struct TrafficBarsTests: SpaceTimeCases {
   func `a few lanes stand for all, no follower’s bars are dwarfed, and every message is counted`(seed: UInt64) throws {
     let run = try run("raft-twenty-seconds", seed: seed, ["nodes": "\(5 + 2 * seed)"])
     let scene = try scene(run)
-    let lanes = words(in: scene) { $0.kind == .laneName }
+    let lanes = words(in: overview(of: scene)) { $0.kind == .laneName }
     let heights = lanes.compactMap { node in
       boxes(in: scene) { $0.style == "received" && $0.node == node }.map(\.height).max()
     }

@@ -42,6 +42,8 @@ struct ArrowLayouter {
   /// Free space between what lies on a lane and the messages of that lane, and round lanes that messages pass; 1 is that
   /// of pictures of their own.
   var air = 1.0
+  /// By step of a sender: the lanes at which its upright broadcast arrives. It has no gap there, or it would seem to be passed on.
+  var served: [NodeStep: [NodeID]] = [:]
 
   /// All arrows with their crosses placed, the routine first and the rare last, so that the rare lies on top.
   func layouts(of arrows: [Arrow]) -> [ArrowLayout] {
@@ -317,6 +319,7 @@ struct ArrowLayouter {
         && isOverRibbon(segment.start, node)
       guard emerges || min(start, end) < position && position < max(start, end) else { continue }
       let middle = (position - start) / (end - start)
+      if served[arrow.departure]?.contains(node) == true, !isOverRibbon(segment.point(at: middle), node) { continue }
       // Among many lanes a slanted line that crosses beside the end of a ribbon often meets its corner.
       let edges = (axes.hasManyLanes ? [-ribbon, ribbon] : []).map { middle + $0 / abs(end - start) }
       let meetsCorner = edges.contains { (0...1).contains($0) && isOverRibbon(segment.point(at: $0), node) }

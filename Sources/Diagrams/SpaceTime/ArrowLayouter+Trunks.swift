@@ -20,8 +20,14 @@ extension ArrowLayouter {
   /// Steep fans as trunks at the instant of sending, with a twig to each arrival. For overviews whose time runs right.
   func bundled(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
     guard axes.hasManyLanes else { return layouts }
+    func advance(_ layout: ArrowLayout) -> Double { axes.along(layout.visible.end - layout.visible.start) }
+    // A fan that is part trunk and part straight would be read as two.
+    let medians = Dictionary(grouping: layouts.filter(\.reachesTarget), by: Bundle.init).mapValues {
+      $0.map(advance).sorted()[($0.count - 1) / 2]
+    }
     func isSteep(_ layout: ArrowLayout) -> Bool {
-      axes.along(layout.visible.end) - axes.along(layout.visible.start) < Self.steep
+      guard layout.reachesTarget, let median = medians[Bundle(layout)] else { return advance(layout) < Self.steep }
+      return median < Self.steep && advance(layout) < 2.5 * Self.steep
     }
     let fans = Dictionary(grouping: layouts.filter(isSteep), by: Bundle.init)
     return layouts.map { layout in

@@ -17,8 +17,10 @@ extension DrawnRun {
 
   /// The usual time from one of a leader's first rounds to the next; nil where there are hardly any.
   var heartbeatPeriod: Elapsed? {
-    let starts = Array(arrows.lazy.filter { $0.messageClass == .append }.prefix(400).map(\.start))
-    let periods = zip(starts, starts.dropFirst()).map { $1 - $0 }.filter { $0 > .zero }.sorted()
+    // Two leaders at once do not beat twice as fast.
+    let rounds = Dictionary(grouping: arrows.lazy.filter { $0.messageClass == .append }.prefix(400), by: \.source)
+    let periods = rounds.values.flatMap { zip($0, $0.dropFirst()).map { $1.start - $0.start } }.filter { $0 > .zero }
+      .sorted()
     return periods.count < 5 ? nil : periods[periods.count / 2]
   }
 

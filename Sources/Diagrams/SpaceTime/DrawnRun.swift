@@ -43,8 +43,12 @@ struct DrawnRun {
   var allowsGist = false
   /// Whether its picture draws the ``Gist`` and counts the rest.
   var showsGist = false
-  /// Whether its picture is the texture of a ``Chronicle``: faults and leaders with words at their marks, and nothing enlarged.
+  /// Whether its picture is the texture of a ``Chronicle``: faults and leaders with words at their marks.
   var isChronicle = false
+  /// Whether it is drawn message by message below a chronicle.
+  var enlargesChronicle = false
+  /// In the overview of a chronicle, what is left to its enlargement.
+  var churn: Churn?
   /// Whether its picture draws the ``CausalChains`` and counts the rest.
   var showsChains = false
   /// In the story of a ``LongChain``, the messages of that chain: its plan draws these and chooses no others.

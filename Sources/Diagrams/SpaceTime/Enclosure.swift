@@ -26,10 +26,12 @@ struct Enclosure {
   /// - Parameter names: of its nodes, where it has to be told from another box.
   func words(naming names: String?) -> [String] {
     guard cut.oneWay else { return (names.map { ["\($0) cut off"] } ?? ["cut off from the others"]) + ["cut off"] }
-    let (way, word) = nodes == cut.sides[0] ? ("nothing gets out", "unheard") : ("nothing gets in", "deaf")
+    let way = nodes == cut.sides[0] ? "nothing gets out" : "nothing gets in"
     // Inside the box messages go on arriving.
-    let whole = nodes == cut.sides[0] || nodes.count == 1 ? [] : ["\(names ?? "one-way cut"): \(way) from outside"]
-    return whole + ["\(names ?? "one-way cut"): \(way)", way, word]
+    let whole =
+      nodes == cut.sides[0] || nodes.count == 1
+      ? [] : ["\(names ?? "one-way cut"): \(way) from outside"] + (names == nil ? ["\(way) from outside"] : [])
+    return whole + ["\(names ?? "one-way cut"): \(way)", way, "one-way cut", "one-way"]
   }
 
   func overlaps(_ other: Enclosure) -> Bool {

@@ -55,6 +55,8 @@ struct LabelPlacer {
     var twins: Twins?
     /// What it costs more to stand before or above the line, and behind or below it.
     var sides = (before: 0.0, behind: 3.0)
+    /// Whether its words say what its receiver has counted, and so belong near its head.
+    var isOfReceiver = false
   }
 
   /// What messages have in common that are worded alike.
@@ -230,7 +232,8 @@ struct LabelPlacer {
 
   private func places(for request: Request) -> [Place] {
     let (segment, pieces) = (request.segment, request.pieces)
-    let best = manner == .sparse && [.yes, .ok].contains(request.group.messageClass) ? 0.33 : 0.45
+    let usual = manner == .sparse && [.yes, .ok].contains(request.group.messageClass) ? 0.33 : 0.45
+    let best = request.isOfReceiver ? 0.75 : usual
     guard segment.length > 4 else { return [] }
     return (5...35).flatMap { step -> [Place] in
       let fraction = Double(step) / 40

@@ -8,8 +8,29 @@ extension Lane {
   /// The shortest part of a lead that is set off, in pixels.
   private static let leastPart = 8.0
 
+  /// Its stretches as a chronicle draws them.
+  func chronicled(in story: DrawnRun, on time: TimeMap) -> [Stretch] {
+    Self.withoutSpecks(joiningAttempts(in: story), on: time).flatMap { parted($0, in: story, on: time) }
+  }
+
+  /// With the plain line going on through candidacies that are too short for their hatching.
+  private static func withoutSpecks(_ stretches: [Stretch], on time: TimeMap) -> [Stretch] {
+    stretches.reduce(into: []) { kept, stretch in
+      var stretch = stretch
+      if [.up(.candidate), .up(.preCandidate)].contains(stretch.condition),
+        time.position(stretch.to) - time.position(stretch.from) < Panel.leastHatched
+      {
+        stretch.condition = .up(.follower)
+      }
+      guard stretch.condition == .up(.follower), kept.last?.condition == .up(.follower) else {
+        return kept.append(stretch)
+      }
+      kept[kept.count - 1].to = stretch.to
+    }
+  }
+
   /// Its stretches with one for each row of candidacies between which it has no leader.
-  func joiningAttempts(in story: DrawnRun) -> [Stretch] {
+  private func joiningAttempts(in story: DrawnRun) -> [Stretch] {
     func hasLeader(during pause: Stretch) -> Bool {
       story.facts.leaderships.contains { lead in
         let (from, to) = (max(lead.stretch.from, pause.from), min(lead.stretch.to, pause.to))

@@ -56,7 +56,11 @@ struct Lane {
   init(_ node: NodeID, in story: DrawnRun, on time: TimeMap) {
     self.init(node, in: story)
     outages = stretches.filter(\.condition.isDown)
-    if story.isChronicle { stretches = joiningAttempts(in: story).flatMap { parted($0, in: story, on: time) } }
+    if story.isChronicle { stretches = chronicled(in: story, on: time) }
+    // A new leader may need a round before it can commit: that is no weakness.
+    if story.enlargesChronicle {
+      stretches = stretches.flatMap { $0.from > story.from ? [$0] : parted($0, in: story, on: time) }
+    }
     joinCrowds(in: story, on: time)
   }
 

@@ -22,6 +22,8 @@ struct LeaderStrip {
     var isUnknown = false
     /// Whether the answer changed in it, and nothing tells when.
     var isUnproven = false
+    /// Of the one that stands for a ``Churn``: what its standstills are called, and how long they are in all.
+    var total: (name: String, length: Elapsed)?
     /// Who is said to lead.
     var leader: String?
     /// Whose lead it tells of.
@@ -34,17 +36,30 @@ struct LeaderStrip {
     let answers = story.dialect.strip.map { Self.untilLastProof(Self.answers(to: $0, story), story) } ?? []
     // What is so all the time needs no strip, unless it says who.
     let isNews = answers.contains { $0.isNone } || answers.contains { !$0.words.isEmpty && !$0.isNone }
-    let blocks = isNews ? answers.filter { $0.from < story.to && story.from < $0.to } : []
+    let blocks =
+      isNews ? Self.joining(story.churn, in: answers.filter { $0.from < story.to && story.from < $0.to }) : []
     let crowding = Crowding(blocks, most: RowCapacity.alone, in: story.window, place: time.position) {
       Stretch(from: $0.from, to: $0.to)
     }
-    let placed = Self.placed(crowding.singles)
+    // In a chronicle a second leader of a moment would be a stray line.
+    let placed = Self.placed(crowding.singles).filter {
+      !story.isChronicle || $0.row == 0 || time.position($0.block.to) - time.position($0.block.from) >= 6
+    }
     self.placed = placed
     // Beside a leader that lasts, those that come and go have a row of their own.
     crowds = crowding.crowds.map { crowd in
       let beside = placed.filter { $0.block.from < crowd.stretch.to && crowd.stretch.from < $0.block.to }.map(\.row)
       return (crowd, (0...).first { !beside.contains($0) } ?? 0)
     }
+  }
+
+  /// With one block for all that lie in `churn`.
+  private static func joining(_ churn: Churn?, in blocks: [Block]) -> [Block] {
+    guard let churn else { return blocks }
+    let name = blocks.first { $0.isNone && $0.from == churn.from }?.words.last ?? ""
+    let total = (name, churn.standstills.map(\.length).reduce(Elapsed.zero, +))
+    return blocks.filter { $0.from < churn.from || churn.to < $0.to }
+      + [Block(from: churn.from, to: churn.to, words: ["on and off"], isNone: true, total: total)]
   }
 
   private static func answers(to strip: Strip, _ story: DrawnRun) -> [Block] {
@@ -198,24 +213,27 @@ struct LeaderStrip {
     guard !story.facts.isImported, !story.facts.header.isOrder, crowds.isEmpty else { return }
     let slivers = placed.map(\.block).filter { block in
       block.isNone && story.from < block.from && block.to < story.to && block.from < block.to
-        && words(for: block, in: time.unfolded(time.block(block.from, block.to, below: y)), canvas) == nil
-    }
+        && (block.total != nil
+          || words(for: block, in: time.unfolded(time.block(block.from, block.to, below: y)), canvas) == nil)
+    }.sorted { $0.from < $1.from }
     guard slivers.count <= 4 || story.isChronicle else { return }
     // A chronicle has the length of each, if need be without its name.
     var named = Set(story.isChronicle ? [] : slivers.map(\.from))
-    func labels(naming named: Set<Instant>) -> [(words: String, left: Double)] {
-      places(of: slivers, canvas) { block in
-        let name = nameOfSliver ?? block.words.last { !$0.isEmpty } ?? ""
-        return (named.contains(block.from) ? "\(name) for " : "") + "\(block.to - block.from)"
-      }
+    func labels(naming named: Set<Instant>) -> [Length] {
+      places(of: slivers, canvas) { length(of: $0, isNamed: named.contains($0.from), canvas) }
     }
     for block in slivers where labels(naming: named.union([block.from])).count >= labels(naming: named).count {
       named.insert(block.from)
     }
     let lengths = labels(naming: named)
-    for (words, left) in lengths {
+    // In a chronicle those that find no room above the row stand below it.
+    let rest =
+      story.isChronicle && rows == 1 ? slivers.filter { block in !lengths.contains { $0.from == block.from } } : []
+    let lower = places(of: rest, canvas) { length(of: $0, isNamed: false, canvas) }
+    for (length, line) in lengths.map({ ($0, y - 4) }) + lower.map({ ($0, y + Metrics.stripHeight + 11.5) }) {
       canvas.text(
-        words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: Point(left, y - 4),
+        length.words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail,
+        at: Point(length.left, line),
         Tag(.stripText))
     }
     // The headline of a chronicle does not count the time before the first leader.
@@ -227,31 +245,43 @@ struct LeaderStrip {
       startUp, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(time.start, y - 4), Tag(.stripText))
   }
 
-  /// Where the words of blocks begin, above their middles; none for those that have no room there.
-  private func places(of blocks: [Block], _ canvas: Canvas, words: (Block) -> String) -> [(words: String, left: Double)]
-  {
+  /// The words on the block that begins at `from`, and where they begin.
+  private typealias Length = (from: Instant, words: String, left: Double)
+
+  /// "nobody for 181 ms", "181 ms", "nobody for 2.04 s in all".
+  private func length(of block: Block, isNamed: Bool, _ canvas: Canvas) -> String {
+    let name = nameOfSliver ?? block.total?.name ?? block.words.last { !$0.isEmpty } ?? ""
+    let isBare = block.total != nil && words(for: block, in: time.block(block.from, block.to, below: 0), canvas) == nil
+    return (isNamed ? (isBare ? "on and off: " : "") + "\(name) for " : "")
+      + (block.total.map { "\($0.length) in all" } ?? "\(block.to - block.from)")
+  }
+
+  /// Above the middles of blocks; none for those that have no room there.
+  private func places(of blocks: [Block], _ canvas: Canvas, words: (Block) -> String) -> [Length] {
     var taken = time.start
     return blocks.compactMap { block in
       let words = words(block)
       let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
+      let middle = time.block(block.from, block.to, below: 0).center.x
       func isFree(_ left: Double) -> Bool {
         let isTorn = time.folds.contains { $0.start - 4 < left + width && left < $0.end + 4 }
         // Above another such block they would be read as its length.
         let isAmbiguous = placed.contains { other, _ in
-          other.isNone && other.from != block.from && time.position(other.from) < left + width
-            && left < time.position(other.to)
+          // In a chronicle a short length that stands right at its block may reach over a neighbour.
+          let slack = story.isChronicle && width < 50 && abs(left + width / 2 - middle) < 1 ? width / 2 - 9 : 0
+          return other.isNone && other.from != block.from && time.position(other.from) < left + width - slack
+            && left + slack < time.position(other.to)
         }
         return left >= taken && !isTorn && !isAmbiguous
       }
       // In a chronicle they make way for the next, or move aside a little.
-      let middle = time.block(block.from, block.to, below: 0).center.x
       let isPressed = blocks.contains { block.from < $0.from && time.position($0.from) < middle + width }
       let shifts = !story.isChronicle ? [0] : isPressed ? [-16.0, -8, 0] : [0.0, 8, 16, -8, -16]
       guard let left = shifts.map({ min(middle + $0 - width / 2, time.end - width) }).first(where: isFree) else {
         return nil
       }
       taken = left + width + (story.isChronicle ? 16 : 10)
-      return (words, left)
+      return (block.from, words, left)
     }
   }
 
@@ -285,11 +315,13 @@ struct LeaderStrip {
     let rect = time.block(from, to, row: row, below: y)
     let area = Path.roundedRect(rect, radius: 2)
     // Of a hatch there would be specks.
-    if block.isNone, rect.width < 6 {
+    if block.isNone, rect.width < (story.isChronicle ? 3.5 : 6) {
       let tick = Rect(center: rect.center, width: max(rect.width, 1.5), height: rect.height)
       return canvas.fill(.rect(tick), theme.fail, Tag(.strip, style: "none"), in: .band)
     }
-    let fill = block.isNone ? theme.failFill : block.isStale || block.isUnknown ? theme.panel : theme.appendFill
+    // In a churn somebody leads now and then.
+    let isVacant = block.isNone && block.total == nil
+    let fill = isVacant ? theme.failFill : block.isStale || block.isUnknown ? theme.panel : theme.appendFill
     let style = block.isNone ? "none" : block.isUnknown ? "unknown" : block.isUnproven ? "unproven" : "leader"
     canvas.fill(area, fill, Tag(.strip, node: block.leader, style: style), in: .band)
     if block.isUnknown {
@@ -299,7 +331,7 @@ struct LeaderStrip {
     if block.isStale {
       canvas.stroke(area, theme.rule, width: 1, dash: [3, 2.5], Tag(.strip, style: "stale"), in: .band)
     }
-    if block.isNone {
+    if block.isNone, rect.width >= 6 {
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 6)), Tag(.strip, style: "hatch"), in: .band)
     }
@@ -308,6 +340,9 @@ struct LeaderStrip {
     let first = head.map { Rect(minX: rect.minX, minY: rect.minY, maxX: $0.start - 4, maxY: rect.maxY) }
     let rooms = [first.flatMap { story.showsGist && $0.maxX < longest.minX ? $0 : nil }, longest].compactMap(\.self)
     for room in rooms { drawWords(of: block, in: room, on: fill, &canvas) }
+    // In a frame a long standstill is seen to be the same as one that is only a line.
+    guard story.isChronicle, block.isNone else { return }
+    canvas.stroke(.rect(rect.inset(by: 0.5)), theme.fail, width: 1, Tag(.strip, style: "frame"), in: .band)
   }
 
   private func drawWords(of block: Block, in room: Rect, on fill: Color, _ canvas: inout Canvas) {

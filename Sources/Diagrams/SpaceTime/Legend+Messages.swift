@@ -15,7 +15,10 @@ extension Legend {
       sample.provenance = .logged
       let weight = panels.first?.penWeight ?? .fine
       var pen = Panel.Pen(sample, weight == .overview ? .fine : weight, theme: theme)
-      if panels[0].story.isChronicle { pen.color = panels[0].pen(for: drawn[0], theme).color }
+      if panels[0].story.isChronicle {
+        let own = panels[0].pen(for: drawn[0], theme)
+        (pen.color, pen.head) = (own.color, own.head)
+      }
       // There colours tell values, and heads tell kinds.
       if panels.allSatisfy({ $0.usualValue != nil }) { pen.color = theme.append }
       return messageEntry(words(of: ofKind), pen, hasHead: drawn.contains(where: \.reachesTarget), theme)

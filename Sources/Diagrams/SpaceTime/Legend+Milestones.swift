@@ -24,7 +24,8 @@ extension Legend {
     var entries = (StepShape.solid + [nil]).compactMap { shape -> Page.LegendEntry? in
       let own = ranks.filter { (dialect.milestones[$0].isReading ? nil : story.shape(ofMilestone: $0)) == shape }
       let hidden = spared.count { sign in own.contains { sign.kind == .milestone(rank: $0) } }
-      guard !own.allSatisfy(isSaid) || hidden > 0 else { return nil }
+      // Of many, most have no words.
+      guard !own.allSatisfy(isSaid) || hidden > 0 || own.contains(where: { count($0) > 3 }) else { return nil }
       var seen: Set<String> = []
       let names = own.map { dialect.milestones[$0].name }.filter {
         seen.insert($0).inserted

@@ -174,6 +174,7 @@ enum Legend {
     entries +=
       panels.prefix(1).flatMap { milestoneEntries(marks, spared: spared, said, $0.story, theme) }
       + lieEntries(panels, theme) + rivalEntries(panels, theme) + backdropEntries(panels, theme)
+      + stubEntries(panels, theme)
     let crossed = arrows.filter { ($0.cross?.radius ?? 0) > 5 }
     let withheld = crossed.count { $0.arrow.fate == .lost(.byzantine) }
     if !crossed.isEmpty {

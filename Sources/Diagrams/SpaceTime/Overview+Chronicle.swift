@@ -9,9 +9,7 @@ extension Overview {
   /// In pixels: lines that are closer would be one column of heads.
   private static let leastBetweenLines = 10.0
   private static let mostTakeovers = 5
-  /// So many turns in a row, each within so many pixels of the last, are enlarged.
-  private static let leastTurns = 4
-  private static let leastBetweenTurns = 40.0
+  private static let leastEnlargement = 3.2
   /// Enough for "B leads t12" in a ribbon; in pixels.
   static let roomOfLeader = 84.0
   /// Of routine before the first fault and after the last, at least; in pixels.
@@ -48,32 +46,31 @@ extension Overview {
       }
   }
 
-  /// The enlargement of a stretch in which leads begin and remarks stand too closely to be told apart; nil where there is none.
-  func turmoil(under frame: RightFrame) -> ZoomPanel? {
-    let leads = story.facts.leaderships.dropFirst().map(\.stretch.from)
-    let turns = Set(callouts.filter { !$0.tellsOnlyOutage }.map(\.at) + leads).filter(story.contains).sorted()
-    let rows = turns.reduce(into: [[Instant]]()) { rows, turn in
-      let isClose = rows.last?.last.map { time.position(turn) - time.position($0) < Self.leastBetweenTurns } ?? false
-      if isClose { rows[rows.count - 1].append(turn) } else { rows.append([turn]) }
-    }
-    guard options.enlargements, let row = rows.max(by: { $0.count < $1.count }), row.count >= Self.leastTurns else {
-      return nil
-    }
-    // Two falls, each with its successor, need no second look.
-    guard row.count > Self.leastTurns || row.count(where: leads.contains) != 2 else { return nil }
-    let margin = Elapsed(microseconds: (row[row.count - 1] - row[0]).microseconds / 5)
-    let window = ZoomWindow(from: max(row[0] - margin, story.from), to: min(row[row.count - 1] + margin, story.to))
+  /// The enlargement of its ``Churn``, with the cuts that begin or end near that, on the lanes of those who lead or meet a fault; nil where
+  /// there is none, it is torn, or an enlargement gains little.
+  func turmoil(under frame: RightFrame) -> (churn: Churn, zoom: ZoomPanel)? {
+    guard options.enlargements, let churn = Churn(in: story, on: time) else { return nil }
+    let near = Elapsed(microseconds: (churn.to - churn.from).microseconds / 4)
+    let edges = story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }
+      .filter { churn.from - near <= $0 && $0 <= churn.to + near }
+    let (first, last) = (edges.reduce(churn.from, min), edges.reduce(churn.to, max))
+    let margin = Elapsed(microseconds: (last - first).microseconds / 6)
+    let air = Elapsed(microseconds: margin.microseconds / 2)
+    let window = ZoomWindow(
+      from: max(min(first - air, churn.from - margin), story.from),
+      to: min(max(last + air, churn.to + margin), story.to))
     let length = time.position(window.to) - time.position(window.from)
-    guard length > 0, 5 * length < 2 * (time.end - time.start),
+    guard length > 0, Self.leastEnlargement * length < time.end - time.start,
       !time.folds.contains(where: { $0.from < window.to && window.from < $0.to })
     else { return nil }
     let part = frame.story.part(from: window.from, to: window.to)
+    let deposing = part.messages(ending: story.facts.leaderships).filter { frame.order.contains($0.source) }
+    let lanes = part.lanes(among: frame.order, with: Set(deposing.map(\.source)), hasClients: false)
     let enlarged = RightFrame(
-      part, order: frame.order, from: window.from, to: window.to, start: time.start, width: options.width, gap: 48)
-    let lines = changesOfLeader(in: part, on: enlarged.time).filter {
-      frame.order.contains($0.source) && frame.order.contains($0.target)
-    }
-    return ZoomPanel(turmoilIn: enlarged, lines)
+      part.narrowed(to: lanes), order: lanes, from: window.from, to: window.to, start: time.start, width: options.width,
+      gap: 46)
+    let lines = Self.thinned(deposing, on: enlarged.time, to: Self.leastBetweenLines)
+    return (churn, ZoomPanel(turmoilIn: enlarged, lines, of: frame.order))
   }
 
   /// The same without the remarks on harmless outages whose lanes say how long they are, where two others remain.
@@ -86,24 +83,31 @@ extension Overview {
 
   /// The messages by which the deaf depose a leader; and outside such times the requests by which each leader but the first is elected, or where
   /// nobody votes its first round. None that would run beside the next.
-  func changesOfLeader(in story: DrawnRun, on time: TimeMap) -> [Arrow] {
+  var changesOfLeader: [Arrow] {
     let (facts, episodes) = (story.facts, Episodes(of: story.facts))
     let (hasVotes, disruptions) = (facts.dialect.capabilities.hasVotes, facts.cuts.compactMap(episodes.disruption))
-    let takeovers = facts.leaderships.dropFirst().compactMap { lead -> NodeStep? in
+    // One that wakes from a pause may begin a term that is long over.
+    let fresh = facts.leaderships.dropFirst().filter { $0.staleFrom ?? .never > $0.stretch.from }
+    let takeovers = fresh.compactMap { lead -> NodeStep? in
       let stand = facts.elections.first { $0.term == lead.term }?.candidacies.last { $0.node == lead.node }
       return (hasVotes ? stand?.start : lead.stretch.from).map { NodeStep(node: lead.node, at: $0) }
     }.filter { step in story.contains(step.at) && !disruptions.contains { $0.cut.stretch.holds(at: step.at) } }
     let elected = Self.apart(takeovers, on: time)
-    // The first has the remark; of the others those that stand well apart.
-    let deposed = disruptions.flatMap(\.deposed).reduce(into: [NodeStep]()) { steps, lead in
-      let distance = steps.last.map { abs(time.position(lead.stretch.to) - time.position($0.at)) } ?? .infinity
-      if distance > 3 * Self.leastBetweenLines { steps.append(NodeStep(node: lead.node, at: lead.stretch.to)) }
-    }
-    return arrows.filter { arrow in
-      guard arrow.fate == .received, arrow.wait == .zero, story.contains(arrow.start) else { return false }
-      return deposed.contains(arrow.arrival)
-        || arrow.messageClass == (hasVotes ? .ask : .append) && elected.count <= Self.mostTakeovers
-          && elected.contains(arrow.departure)
+    let deposing = Self.thinned(
+      story.messages(ending: disruptions.flatMap(\.deposed)), on: time, to: 2 * Self.leastBetweenLines)
+    guard elected.count <= Self.mostTakeovers else { return deposing }
+    return deposing
+      + arrows.filter {
+        $0.fate == .received && $0.wait == .zero && $0.messageClass == (hasVotes ? .ask : .append)
+          && elected.contains($0.departure) && !deposing.contains($0)
+      }
+  }
+
+  /// The first, which has the remark, and of the others those whose heads stand so many pixels apart.
+  private static func thinned(_ lines: [Arrow], on time: TimeMap, to pixels: Double) -> [Arrow] {
+    lines.reduce(into: []) { kept, arrow in
+      let distance = kept.last.map { abs(time.position(arrow.end) - time.position($0.end)) } ?? .infinity
+      if distance > pixels { kept.append(arrow) }
     }
   }
 
@@ -117,6 +121,18 @@ extension Overview {
 }
 
 extension DrawnRun {
+  /// Those of its messages on which these leaders step down as they arrive, in that order.
+  func messages(ending leads: [Leadership]) -> [Arrow] {
+    let ends = leads.filter { contains($0.stretch.to) }.compactMap { lead -> NodeStep? in
+      if case .steppedDown = lead.ending { NodeStep(node: lead.node, at: lead.stretch.to) } else { nil }
+    }
+    guard let first = ends.map(\.at).min(), let last = ends.map(\.at).max() else { return [] }
+    return arrows.filter {
+      first <= $0.end && $0.end <= last && $0.fate == .received && $0.wait == .zero && contains($0.start)
+        && ends.contains($0.arrival)
+    }.sorted { $0.end < $1.end }
+  }
+
   /// An instant shortly before `instant` from which bars can be counted without their edges parting the arrivals of a round: steady traffic
   /// would look ragged. O(messages).
   fileprivate func betweenRounds(before instant: Instant) -> Instant {

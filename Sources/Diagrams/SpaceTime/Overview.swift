@@ -218,6 +218,21 @@ struct Overview {
     return limited(to: story, on: torn)
   }
 
+  /// The same as no chronicle, for the enlargement of single messages.
+  var inDetail: Overview {
+    var overview = self
+    (overview.story.isChronicle, overview.story.enlargesChronicle) = (false, true)
+    return overview
+  }
+
+  /// The same with boxes in place of what happens in `churn`.
+  func covering(_ churn: Churn) -> Overview {
+    var overview = self
+    overview.story.churn = churn
+    overview.strip = LeaderStrip(story: overview.story, time: time)
+    return overview
+  }
+
   /// The run without the messages in its folds, which may be millions.
   var unfolded: DrawnRun { story.with(only: arrows) }
 
@@ -259,6 +274,10 @@ struct Overview {
   /// The same on about five lanes, with the others, who only follow like one of those, in a row below; nil where there are none such.
   var withFewFollowers: (Overview, Bystanders)? {
     guard story.showsGist, options.nodes.isEmpty else { return nil }
+    // Where it is not plain which side of a cut has the majority, a reader counts their lanes.
+    if story.isChronicle, story.facts.cuts.contains(where: { cut in cut.sides.allSatisfy { $0.count > 2 } }) {
+      return nil
+    }
     let failed = story.facts.elections.filter { [.split, .failed].contains($0.outcome) }.compactMap(\.candidates.first)
     let named = order.filter { node in callouts.contains { $0.text.names(story.timeline.name(node)) } }
     let needed = story.lanes(among: order, with: Set(callouts.compactMap(\.node) + failed + named))

@@ -47,6 +47,34 @@ extension CausalChains {
 }
 
 extension DrawnRun {
+  /// What a gist spares of the elections that are won among `lines` without a rival: without it a node would seem not to be asked, or to
+  /// refuse. Of one election all or nothing, as far as it keeps off the vote that decides and off other lines. Nothing where entries follow at once.
+  ///
+  /// - Parameter time: each lies within one of its windows.
+  func surplus(beside lines: [Arrow], on lanes: [NodeID], _ time: TimeMap) -> [Arrow] {
+    let (causality, knots, drawn) = (Causality(self), Knots(on: lanes, of: self), Set(lines.map(\.message)))
+    return lines.filter { $0.messageClass == .yes && causality.changesReceiver($0) }.flatMap { last -> [Arrow] in
+      guard let question = causality.cause(of: last) else { return [] }
+      let round = (causality.sent[question.departure] ?? []).filter { $0.type == question.type }
+      let votes = arrows.filter { $0.messageClass == .yes && causality.cause(of: $0).map(round.contains) == true }
+      let spared = (round + votes).filter { $0.fate == .received && !drawn.contains($0.message) }
+      let end = spared.map(\.landing).reduce(last.end, max)
+      let others = lines.filter { $0.start < end && question.start < $0.end && !(round + votes).contains($0) }
+      func fits(_ arrow: Arrow) -> Bool {
+        lanes.contains(arrow.source) && lanes.contains(arrow.target)
+          && time.windows.contains { $0.from <= arrow.start && arrow.landing <= $0.to }
+          && (!arrow.isAnswer || time.position(arrow.landing) - time.position(last.end) >= Self.clearOfVictory)
+      }
+      let isClear =
+        others.allSatisfy { $0.source == question.source && $0.messageClass == .append && $0.detail.isEmpty }
+        && spared.allSatisfy(fits) && knots.count(of: spared, beside: lines) <= 2 * spared.count
+      return isClear ? spared : []
+    }
+  }
+
+  /// From the head of the vote that elects to that of a later one, in pixels.
+  private static let clearOfVictory = 8.0
+
   fileprivate func changesLane(_ step: NodeStep) -> Bool {
     nodeEvents[step.node]?.contains { $0.time == step.at && $0.kind == .state } ?? false
   }
@@ -55,7 +83,9 @@ extension DrawnRun {
 extension Panel {
   /// The heads of the pale lines.
   var backdropHeads: [Rect] {
-    backdrop.map(\.visible).map { Segment($0.end.toward($0.start, by: min(12 / max($0.length, 1), 1)), $0.end).bounds }
+    (backdrop.map(\.visible) + stubs.map(\.line)).map {
+      Segment($0.end.toward($0.start, by: min(12 / max($0.length, 1), 1)), $0.end).bounds
+    }
   }
 
   func drawBackdrop(on canvas: inout Canvas) {
@@ -66,7 +96,7 @@ extension Panel {
   }
 
   /// Thin and pale, with the dash and the head of its kind; grey where colours tell values.
-  fileprivate func pen(behind arrow: Arrow, _ theme: Theme) -> Pen {
+  func pen(behind arrow: Arrow, _ theme: Theme) -> Pen {
     var pen = Pen(arrow, .overview, theme: theme)
     let color = (usualValue == nil ? pen.color : theme.neutral).opacity(pen.dash.isEmpty ? 0.38 : 0.55)
     (pen.color, pen.width, pen.length) = (color.over(style.paper), 0.9, 6.5)
@@ -75,7 +105,7 @@ extension Panel {
 }
 
 extension Panel.Pen {
-  fileprivate func drawPale(_ pieces: [Segment], paper: Color, _ tag: Tag, on canvas: inout Canvas) {
+  func drawPale(_ pieces: [Segment], paper: Color, _ tag: Tag, on canvas: inout Canvas) {
     guard let last = pieces.last, last.length > 0 else { return }
     let unit = (last.end - last.start) * (1 / last.length)
     for piece in pieces.dropLast() + [Segment(last.start, last.end - unit * min(lineEnd, last.length))] {
@@ -87,13 +117,14 @@ extension Panel.Pen {
 }
 
 extension Legend {
-  /// "other “ready”".
+  /// "other “ready”"; in a gist "not needed for the majority".
   static func backdropEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
     let arrows = panels.flatMap(\.backdrop).map(\.arrow)
     guard let first = arrows.first, let panel = panels.first(where: { !$0.backdrop.isEmpty }) else { return [] }
     let what = arrows.allSatisfy { $0.type == first.type } ? "“\(first.kindWord)”" : "message"
     return [
-      Page.LegendEntry(words: "other \(what)", swatchWidth: 26) { canvas, point in
+      Page.LegendEntry(words: panel.story.showsGist ? "not needed for the majority" : "other \(what)", swatchWidth: 26)
+      { canvas, point in
         panel.pen(behind: first, theme)
           .drawPale(
             [Segment(point + Point(0, 4), point + Point(26, -4))], paper: theme.paper, Tag(.legend), on: &canvas)

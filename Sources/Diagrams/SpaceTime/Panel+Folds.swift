@@ -39,8 +39,8 @@ extension Panel {
   /// Whether what it hides is a rhythm that goes on, and no silence.
   private func isFlat(_ fold: TimeMap.Fold) -> Bool {
     if case .repeats = fold.tear { return true }
-    // Side by side in an enlargement, two kinds of tears would be a riddle.
-    guard axes.orientation == .down else { return false }
+    // Side by side in an enlargement, or in a row along a chain, two kinds of tears would be a riddle.
+    guard axes.orientation == .down, !story.showsChains else { return false }
     return fold.tear == .quiet && undrawn(in: fold).contains { $0.messageClass == .append && $0.start > fold.from }
   }
 

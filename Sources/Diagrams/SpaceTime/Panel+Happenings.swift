@@ -175,16 +175,20 @@ extension Panel {
     guard isLabelledGist || story.showsChains && !style.isOverview else { return [] }
     let reach = 44.0
     return axes.lanes.filter { node in
-      guard let first = lanes[node]?.stretches.first, first.condition.isDown, first.from <= story.from else {
+      guard let first = lanes[node]?.stretches.first, first.from <= story.from,
+        first.condition.isDown || story.enlargesChronicle && first.condition == .paused
+      else {
         return false
       }
       return axes.time.position(first.to) - axes.time.start >= 2 * reach
     }
     .map { node in
       let (name, place) = (story.timeline.name(node), Point(axes.time.start + reach, axes.across(node)))
+      let (state, color) =
+        lanes[node]?.stretches.first?.condition == .paused ? ("paused", theme.ink) : ("down", theme.fail)
       return Happening(
         at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
-        words: name.count <= 8 ? ["\(Wording.subject(name)) is down", "down"] : ["down"], color: theme.fail,
+        words: name.count <= 8 ? ["\(Wording.subject(name)) is \(state)", state] : [state], color: color,
         standsAbove: true)
     }
   }

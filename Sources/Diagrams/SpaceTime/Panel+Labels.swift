@@ -151,7 +151,10 @@ extension Panel {
     guard !words.isEmpty else { return }
     let isLeading = story.showsGist && axes.orientation == .right && mark.kind == .request
     var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, isLeading: isLeading, on: canvas)
-    if text == nil, story.showsGist, axes.orientation == .right || mark.kind == .commit {
+    // What a read answers may be the whole point.
+    let isNeeded =
+      story.showsGist ? axes.orientation == .right || mark.kind == .commit : story.showsChains && answersRead(mark)
+    if text == nil, isNeeded {
       text = placer.place(near: mark.rect, words, color: color, on: canvas)
     }
     // A broad pill pushes the arrow of a client towards the axis: its words stand beyond the pill, or the first of them alone.
@@ -256,7 +259,7 @@ extension Panel {
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
         need: speaksForItself(arrow) || story.isDuel && arrow.isAnswer && !cargo.isEmpty ? .always : .onceInFan,
         twins: twins(of: arrow, carrying: cargo),
-        sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9))
+        sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9), isOfReceiver: tally != nil)
     }
   }
 
@@ -365,10 +368,9 @@ extension Panel {
       if let end = layout.unknownEnd { obstacles.texts.insert([Rect(center: end, width: 9, height: 12)]) }
     }
     // Words on a pale line would be taken for its own.
-    for layout in backdrop {
-      for segment in layout.pieces {
-        let line = LabelPlacer.Line(
-          segment: segment, half: 0.5, message: layout.arrow.message, kind: "", fan: fan(layout.arrow))
+    for (arrow, pieces) in backdrop.map({ ($0.arrow, $0.pieces) }) + stubs.map({ ($0.arrow, [$0.line]) }) {
+      for segment in pieces {
+        let line = LabelPlacer.Line(segment: segment, half: 0.5, message: arrow.message, kind: "", fan: fan(arrow))
         obstacles.messages.insert(line, within: segment.bounds)
       }
     }
@@ -408,6 +410,6 @@ extension Panel {
       return axes.rect(along: pill.changes.first ?? 0, pill.changes.last ?? 0, across: across - half, across + half)
     }
     let bands = preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
-    return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + bands
+    return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + bands + boxesOfChurn
   }
 }

@@ -73,8 +73,6 @@ extension Panel {
     // In an overview, so short a ribbon would be a speck: the lane takes its colour.
     if story.sparesSlivers, style.isOverview, isHidden(stretch, of: lane.node) {
       let line = Path.line(axes.point(along: from, across: across), axes.point(along: to, across: across))
-      // In a chronicle even that would be dust.
-      if story.isChronicle { return canvas.stroke(line, theme.rule, width: 1.6, Tag(.lane, node: name), in: .lane) }
       return canvas.stroke(line, theme.ask, width: 3, Tag(.lane, node: name, style: role), in: .lane)
     }
     canvas.fill(area, theme.askFill, Tag(.ribbon, node: name, style: role), in: .lane)
@@ -176,6 +174,7 @@ extension Panel {
   /// Where no word can stand on a lane.
   func taken(on lane: Lane) -> [ClosedRange<Double>] {
     var blocked = axes.time.folds.map { ($0.start - 2)...($0.end + 2) }
+    blocked += boxesOfChurn.filter { $0.contains(Point($0.center.x, axes.across(lane.node))) }.map { $0.minX...$0.maxX }
     blocked += lane.restarts.map(axes.time.position).map { ($0 - 4)...($0 + 4) }
     for pill in pills where pill.node == lane.node {
       if pill.isBracket { blocked += pill.changes.map { ($0 - 3)...($0 + 3) } }
@@ -200,6 +199,14 @@ extension Panel {
     }
     for pass in arrows.flatMap(passes) where abs(pass.point(at: 0.5).y - axes.across(lane.node)) < style.ribbon {
       blocked.append(pass.start.x...pass.end.x)
+    }
+    // A flat line that leaves just before a ribbon begins runs through it.
+    let middle = axes.across(lane.node)
+    for piece in arrows.lazy.filter({ $0.arrow.source == lane.node }).compactMap(\.pieces.first) {
+      let (offset, rise) = (abs(axes.across(piece.start) - middle), abs(axes.across(piece.end - piece.start)))
+      guard offset < style.ribbon - 2, rise > 0 else { continue }
+      let ends = [piece.start, piece.point(at: min((style.ribbon - 2 - offset) / rise, 1))].map(axes.along)
+      if ends[1] - ends[0] > 8 { blocked.append(ends[0]...ends[1]) }
     }
     // The faint rest of a lost message ends at the edge of the ribbon.
     for end in arrows.flatMap(\.ghosts).flatMap({ [$0.start, $0.end] })

@@ -122,8 +122,8 @@ extension Panel {
     }
     if story.isChronicle {
       (pen.width, pen.length) = (1.5, 7.5)
-      // A new leader's first round would drown among the bars of its colour.
-      if layout.arrow.messageClass == .append { pen.color = theme.ink }
+      // A new leader's first round would drown among the bars of its colour; in print its head tells it from a yes.
+      if layout.arrow.messageClass == .append { (pen.color, pen.head) = (theme.ink, .open) }
     }
     if runsIntoAnother(layout) { pen.width = min(pen.width, 1.5) }
     return pen

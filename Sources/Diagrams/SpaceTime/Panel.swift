@@ -96,6 +96,7 @@ struct Panel {
   /// Where labels may stand.
   let area: Rect
   private(set) var outageLengths: [OutageLength] = []
+  private(set) var stubs: [Stub] = []
 
   init(
     _ story: DrawnRun, axes: Axes, style: Style, arrows: [Arrow], area: Rect, canvas: Canvas
@@ -115,10 +116,13 @@ struct Panel {
       }
     }
     marks = MarkLayout.marks(in: story, axes, style, on: lanes, beside: pills, restarts, arrows)
-    let layouter = ArrowLayouter(
+    var layouter = ArrowLayouter(
       axes: axes, lanes: lanes, walls: walls, cuts: story.facts.cuts, pills: pills, marks: marks, ribbon: style.ribbon,
       end: axes.time.end, dropsFragments: axes.orientation == .right && !style.isOverview,
       air: axes.lanes.count > 5 ? 0.35 : axes.hasManyLanes ? 0.55 : 1)
+    if story.isChronicle {
+      layouter.served = Dictionary(grouping: arrows, by: \.departure).mapValues { $0.map(\.target) }
+    }
     var layouts = layouter.layouts(of: arrows)
     if axes.orientation == .right, style.isOverview, !story.showsChains { layouts = layouter.bundled(layouts) }
     self.arrows = style.isOverview ? layouts : ArrowLayout.bridged(layouts)
@@ -141,6 +145,7 @@ struct Panel {
     let hasTwoTales = story.showsChains && !seconds.isEmpty && !story.facts.liars.isEmpty
     usualValue = hasTwoTales ? Self.usualValue(among: self.arrows.map(\.arrow), beside: oddOnes) : nil
     outageLengths = lengthsOfOutages(canvas)
+    stubs = stubs(by: layouter)
   }
 
   /// Draws everything of the panel; returns the messages whose labels found no place.
@@ -160,6 +165,7 @@ struct Panel {
     for rival in rivals { drawTint(under: rival, canvas.theme.rivalTint, "second value", on: &canvas) }
     drawEvidence(on: &canvas)
     drawBackdrop(on: &canvas)
+    drawStubs(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }
     drawBrackets(on: &canvas)
     if !style.hasBars {
@@ -173,6 +179,7 @@ struct Panel {
     }
     for mark in self.marks.filter({ !isTold($0) }) + self.marks.filter(isTold) { draw(mark, on: &canvas) }
     for fold in axes.time.folds { draw(fold, on: &canvas) }
+    drawChurn(on: &canvas)
     return drawLabels(on: &canvas, avoiding: marks)
   }
 

@@ -154,9 +154,10 @@ struct RightFrame {
     }
   }
 
-  /// From the last lane to the axis: more where a disc may have to stand between them.
+  /// From the last lane to the axis: more where a disc, or the words of a box, may have to stand between them.
   func roomBelow(for discs: [Discs.Disc]) -> Double {
-    order.count > 3 && discs.contains { $0.node ?? story.victor(at: $0.at) == order.last } ? 38 : 30
+    if story.enclosures(among: order).contains(where: { $0.placeOfWords(among: order)?.isBelow == true }) { return 42 }
+    return order.count > 3 && discs.contains { $0.node ?? story.victor(at: $0.at) == order.last } ? 38 : 30
   }
 
   /// Draws discs, lanes, messages and axis from `y` on; returns the panel and the y below its axis.

@@ -125,9 +125,11 @@ struct StoryForm {
     if !plan.grid.hasMargin, !callouts.isEmpty {
       bottom = page.drawNotes(callouts.map(\.text), principles: callouts.principles(), from: bottom + 26, on: &canvas)
     }
+    let pale = Set(panels.flatMap(\.backdrop).map(\.arrow.message))
     let leftOut =
       story.chosen == nil
-      ? Legend.entries(counting: spared, opening: "not drawn", width: options.width)
+      ? Legend.entries(
+        counting: spared.filter { !pale.contains($0.message) }, opening: "not drawn", width: options.width)
       : Legend.entry(counting: spared, besides: leftOut(besideChainIn: panels), opening: "not drawn")
     bottom = page.drawLegend(
       Legend.entries(panels, on: canvas) + leftOut + Legend.entry(ofIdleNodesIn: story), from: bottom + 20, on: &canvas)
@@ -175,6 +177,7 @@ struct StoryForm {
     var style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
       labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
+    if story.showsGist { style.backdrop = story.surplus(beside: column.arrows, on: order, time) }
     let lastLane = axes.positions.last ?? firstLane
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)

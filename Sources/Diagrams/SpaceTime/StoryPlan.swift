@@ -309,6 +309,7 @@ struct StoryPlan {
       anchors += run.localEvents.filter { $0.event.kind == .commit }.map { $0.event.time + room }
     }
     anchors = Array(Set(anchors)).sorted().filter(run.contains)
+    if run.showsGist { anchors = withoutSlivers(anchors, in: run, arrows) }
     let lastAnchor = anchors.last ?? run.from
     // After the gist only rounds are worth a fold.
     let isOver = run.showsGist && !run.arrows.contains { $0.messageClass == .append && $0.start > lastAnchor }
@@ -326,6 +327,20 @@ struct StoryPlan {
       maximumFolds: run.facts.header.isOrder ? 0 : 40,
       shortestTail: Elapsed(microseconds: (run.to - run.from).microseconds / (isOver ? 1 : 5)))
     return Column(run: run, arrows: arrows, time: time)
+  }
+
+  /// A node that only begins to look for a leader, far from all else, would have a sliver between two tears: it goes into one tear.
+  private static func withoutSlivers(_ anchors: [Instant], in run: DrawnRun, _ arrows: [Arrow]) -> [Instant] {
+    let needed = Set(arrows.flatMap { [$0.start, $0.end] } + run.caption.callouts.map(\.at))
+    let events = Dictionary(grouping: run.localEvents.map(\.event).filter { $0.kind != .timer }, by: \.time)
+    let reach = run.typicalLatency * 2
+    return anchors.indices.filter { index in
+      let at = anchors[index]
+      guard index > 0, index < anchors.count - 1, at - anchors[index - 1] > reach, anchors[index + 1] - at > reach,
+        !needed.contains(at), let own = events[at]
+      else { return true }
+      return !own.allSatisfy { $0.kind == .state && $0.role == .preCandidate }
+    }.map { anchors[$0] }
   }
 
   /// Two columns of about one height, parted shortly before an event, where few messages are on their way.

@@ -48,24 +48,28 @@ struct TextureForm {
     let fewer = arranged == nil && !isEnlarged ? plain.withFewFollowers : nil
     let chained = isEnlarged && arranged == nil ? ZoomWindow.ofChains(in: plain) : nil
     let loosened = chained.flatMap(plain.enlargement).map { plain.loosening($0.arrows) }
-    let (overview, election) = (arranged?.overview ?? fewer?.0 ?? loosened ?? plain, arranged?.zooms)
+    var overview = arranged?.overview ?? fewer?.0 ?? loosened ?? plain
+    let election = arranged?.zooms
     let bystanders = arranged?.bystanders ?? fewer?.1
     (self.story, self.whole) = (story, whole)
     let crowd = Double(max(0, overview.order.count - (bystanders?.nodes.count ?? 0) - 5))
     let gap =
       story.showsGist
       ? max(story.isChronicle ? 50 : 44, (election == nil ? 60 : 50) - 4 * crowd) : max(36, 52 - 4 * crowd)
+    let mayCover = story.isChronicle && plain.order.count <= Self.mostEnlargedLanes
+    let covered = mayCover ? overview.turmoil(under: overview.frame(gap: gap, bystanders: bystanders)) : nil
+    let turmoil = covered?.zoom
+    if let covered { overview = overview.covering(covered.churn) }
     frame = overview.frame(gap: gap, bystanders: bystanders)
     // Where one election is enlarged, the requests of the others would only cut the bars to pieces.
-    let turmoil =
-      story.isChronicle && plain.order.count <= Self.mostEnlargedLanes ? overview.turmoil(under: frame) : nil
     rare = (election == nil ? Self.rare(in: overview) : []).filter { [lanes = frame.order] in
       lanes.contains($0.source) && lanes.contains($0.target) && turmoil?.part.contains($0.start) != true
     }
-    bars = TrafficBars(story, on: frame.order, overview.time, besides: rare + (turmoil?.arrows ?? []))
+    let detail = turmoil ?? (story.isChronicle ? overview.takeover : nil)
+    bars = TrafficBars(overview.story, on: frame.order, overview.time, besides: rare + (detail?.arrows ?? []))
     let windows = isEnlarged && election == nil ? chained.map { [$0] } ?? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
-      election ?? turmoil.map { [$0] }
+      election ?? detail.map { [$0] }
       ?? (windows.count == 2 ? overview.enlargements(of: windows[0], beside: windows[1]) : nil)
       ?? Array(windows.compactMap(overview.enlargement).prefix(1))
     // Of elections that were won at once, an enlargement says enough.
@@ -78,7 +82,7 @@ struct TextureForm {
 
   /// Requests of kinds that make up less than 5 % of the traffic; none when they are too many to be told apart.
   private static func rare(in overview: Overview) -> [Arrow] {
-    if overview.story.isChronicle { return overview.changesOfLeader(in: overview.story, on: overview.time) }
+    if overview.story.isChronicle { return overview.changesOfLeader }
     guard overview.story.countsByClass[Int(MessageClass.ask.rawValue)] > 0 else { return [] }
     let asks = overview.arrows.filter { $0.messageClass == .ask }
     if overview.story.showsGist { return requestsOfElections(among: asks, overview.story, overview.time) }
@@ -121,8 +125,8 @@ struct TextureForm {
     let allAbove = Discs(overview.remarks, enlarged: zooms).above
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     style.leftToEnlargement = zooms.first.flatMap {
-      $0.part.showsChains || story.isChronicle
-        ? $0.window(under: frame, narrowerThan: story.isChronicle ? .infinity : 120) : nil
+      if $0.part.isChronicle { return ZoomWindow(from: $0.shown.from, to: $0.shown.to) }
+      return $0.part.showsChains ? $0.window(under: frame, narrowerThan: 120) : nil
     }
     if style.hasClients { style.skyline = skyline }
     // Where all lanes have bars of about one height, they stand evenly.
@@ -165,7 +169,7 @@ struct TextureForm {
     overview.drawAnnotations(from: top, to: bottom, on: &canvas)
     let (enlarged, end) = ZoomPanel.draw(
       zooms, under: frame, discs.inside, from: bottom + 26, overview.page, on: &canvas)
-    for panel in enlarged where story.isChronicle { drawOrigins(on: panel, &canvas) }
+    for panel in enlarged where panel.story.isChronicle { drawOrigins(on: panel, &canvas) }
     let panels = [panel] + enlarged
     let height = told.drawFoot(
       panels, votes: votes,

@@ -24,6 +24,8 @@ struct TrafficBars {
   private var most = (received: 0, lost: 0)
   /// Height of one message: the same above and below, but in a gist, where what a cut stops is drawn quietly.
   private var unit = (received: 0.0, lost: 0.0)
+  /// In pixels. Beside the dashed box of a chronicle, flatter bars would be taken for its edge.
+  private let leastFall: Double
 
   /// From a lane to its bars: beside a ribbon, and on a plain line.
   private static let clearance = (ribbon: 8.6, plain: 2.5)
@@ -44,6 +46,7 @@ struct TrafficBars {
       story.sparesCrowds && !story.facts.hasRoles
       && Double(story.arrows.count / order.count) < 0.3 * (time.end - time.start)
     bins = TimeBins(story, time, rhythm: story.heartbeatPeriod, width: isSparse ? 9 : story.isChronicle ? 4 : 5)
+    leastFall = story.isChronicle ? 3.5 : 2
     let zeros = Array(repeating: 0, count: bins.count)
     lanes = order.map { _ in Counts(received: zeros, lost: zeros) }
     let rows = story.timeline.nodeIDs.map { order.firstIndex(of: $0) }
@@ -53,6 +56,7 @@ struct TrafficBars {
     let sparesChance =
       sparesReplies && story.arrows.contains { $0.fate == .lost(.partition) }
       && story.arrows.count { $0.isLostByChance } > Self.mostByChance
+    let isCovered = story.churn?.covering(order, in: story)
     for arrow in story.arrows where rare >> Int(arrow.messageClass.rawValue) & 1 == 0 || !drawn.contains(arrow.message)
     {
       let once = arrow.isDuplicate ? 0 : 1
@@ -62,7 +66,8 @@ struct TrafficBars {
       }
       let isByChance = sparesChance && arrow.isLostByChance
       let isSpared = isByChance || sparesReplies && !story.hasBar(for: arrow)
-      guard !isSpared, let row = rows[Int(arrow.target.index)] else {
+      let node = story.laneOfBar(for: arrow)
+      guard !isSpared, isCovered?(node, arrow.end) != true, let row = rows[Int(node.index)] else {
         spared.all += once
         if isByChance { spared.byChance += once }
         continue
@@ -104,7 +109,7 @@ struct TrafficBars {
 
   /// Heights of bars; few messages are seen as well.
   private func rise(_ received: Int) -> Double { received == 0 ? 0 : max(Double(received) * unit.received, 1) }
-  private func fall(_ lost: Int) -> Double { lost == 0 ? 0 : max(Double(lost) * unit.lost, 2) }
+  private func fall(_ lost: Int) -> Double { lost == 0 ? 0 : max(Double(lost) * unit.lost, leastFall) }
 
   /// How far the bars of each lane reach above and below it.
   var reaches: [(before: Double, behind: Double)] {
@@ -134,8 +139,7 @@ struct TrafficBars {
         (panel.lanes[node]?.stretches ?? []).filter { fits($0.condition) }.compactMap { stretch in
           let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
           guard to - from < Panel.leastHatched else { return from...to }
-          // In a chronicle, candidacies that are too short to be seen push a short lead on by a pixel each.
-          return stretch.condition == .up(.leader) ? from...(panel.story.isChronicle ? to + 2 : to) : nil
+          return stretch.condition == .up(.leader) ? from...to : nil
         }
       }
       let (broad, ribbons) = (extents { $0 != .up(.follower) }, extents(where: \.isRibbon))
@@ -197,19 +201,28 @@ struct TrafficBars {
 }
 
 extension DrawnRun {
+  /// That of its target; but a reply that does not get out of a box is lost in that box.
+  fileprivate func laneOfBar(for arrow: Arrow) -> NodeID {
+    guard isChronicle, let box = oneWayCut(stopping: arrow).flatMap(Enclosure.init) else { return arrow.target }
+    return box.nodes.contains(arrow.source) ? arrow.source : arrow.target
+  }
+
+  /// Nil for all but replies.
+  private func oneWayCut(stopping arrow: Arrow) -> Cut? {
+    guard arrow.fate == .lost(.partition), arrow.messageClass == .ok else { return nil }
+    return facts.cuts.first {
+      $0.oneWay && $0.stretch.covers(arrow.end) && $0.separates(arrow.source, from: arrow.target)
+    }
+  }
+
   /// In a gist.
   fileprivate func hasBar(for arrow: Arrow) -> Bool {
     if isChronicle, arrow.isLost {
       // The line of an outage has words in it.
-      if facts.outages.contains(where: { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }) {
-        return false
-      }
+      let node = laneOfBar(for: arrow)
+      if facts.outages.contains(where: { $0.node == node && $0.stretch.holds(at: arrow.end) }) { return false }
       // A cut of one direction may stop nothing but replies.
-      if arrow.fate == .lost(.partition), arrow.messageClass == .ok {
-        return facts.cuts.contains {
-          $0.oneWay && $0.stretch.covers(arrow.end) && $0.separates(arrow.source, from: arrow.target)
-        }
-      }
+      if oneWayCut(stopping: arrow) != nil { return true }
     }
     // What has waited for a paused node comes all at once, and would dwarf every other bar.
     // So would the bursts in which nodes look for a leader.

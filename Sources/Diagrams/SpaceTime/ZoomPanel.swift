@@ -12,6 +12,8 @@ struct ZoomPanel {
   /// What is not drawn: "routine replies".
   private var omitted: [String]
   private(set) var abdication: Abdication?
+  /// What it shows, where no remark need stand in it: "D takes over".
+  var subject: String?
   /// The node from whose place its key messages are seen.
   var witness: NodeID?
   /// The messages that are drawn pale behind those.
@@ -115,8 +117,11 @@ struct ZoomPanel {
   }
 
   /// A part of a chronicle, drawn like the whole but without bars.
-  init(turmoilIn frame: RightFrame, _ arrows: [Arrow]) {
-    (part, self.frame, self.arrows, omitted) = (frame.story, frame, arrows, ["the routine"])
+  ///
+  /// - Parameter lanes: those of the overview.
+  init(turmoilIn frame: RightFrame, _ arrows: [Arrow], of lanes: [NodeID]) {
+    (part, self.frame, self.arrows) = (frame.story, frame, arrows)
+    omitted = ["the routine"] + (lanes == frame.order ? [] : Self.nodes(of: frame.story, without: frame.order))
   }
 
   /// A chain of messages and timeouts; all but its own `instants` and the faults may be torn out.
@@ -266,7 +271,7 @@ struct ZoomPanel {
       let strip = LeaderStrip(story: part, time: frame.time)
       strip.drawLengthsOfSlivers(above: end + 20, on: &canvas)
       strip.draw(from: end + 20, on: &canvas)
-      end += 20 + strip.height - LeaderStrip.air + 4
+      end += 20 + strip.height
     }
     end = abdication?.lease?.draw(on: frame.time, from: end, on: &canvas) ?? end
     guard end > y else { return y }
@@ -317,7 +322,7 @@ struct ZoomPanel {
   /// "enlarged 15 times", what is left out, and how exact the stamps are where the slopes of arrows depend on it.
   private func words(_ overview: RightFrame) -> String {
     let words =
-      enlargement(of: overview)
+      (subject.map { $0 + ": " } ?? "") + enlargement(of: overview)
       + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && !part.isChronicle
         && frame.time.end - frame.time.start > 210
         ? ", key messages only" : "")
