@@ -257,12 +257,11 @@ struct ChronicleTests: SpaceTimeCases {
     }
   }
 
-  @Test func `bars are as long as two rounds or more, also while two lead`() throws {
-    for nodes in 5...9 {
-      let events = "[{at: 2s, partition: [[leader, follower 1], [others]]}, {at: 8s, heal: all}]"
-      let scene = try scene(run(written: "protocol: raft\nnodes: \(nodes)\nduration: 10s\nevents: \(events)\n"))
-      #expect(scene.saysWhole("received per 100 ms"), "\(nodes) nodes")
-    }
+  @Test func `bars are as long as two rounds, also where two lead for much of the time`() throws {
+    let faults = "{crashes: 1..2, partitions: 0..1, pauses: 0..1, between: 1s..6s, mend: 1s..4s}"
+    let run = try run(written: "protocol: raft\nnodes: 9\nduration: 10s\nfaults: \(faults)\n", seed: 592)
+    #expect(!RunFacts(of: run, in: library).overlaps.isEmpty)
+    #expect(try scene(run).saysWhole("received per 100 ms"))
   }
 
   @Test func `the requests of an election are one line through the lanes at which they arrive`() throws {
