@@ -17,7 +17,7 @@ struct Churn {
   var from: Instant { standstills[0].from }
   var to: Instant { standstills[standstills.count - 1].to }
 
-  /// The one with most leaders; nil where there is none. Where the deaf depose some of them, it has all that these depose.
+  /// The one with most leaders; nil where there is none. Leads that the deaf end one after the other count as close.
   init?(in story: DrawnRun, on time: TimeMap) {
     let (facts, episodes) = (story.facts, Episodes(of: story.facts))
     let disruptions = facts.cuts.compactMap(episodes.disruption)

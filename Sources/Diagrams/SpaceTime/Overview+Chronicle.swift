@@ -3,7 +3,7 @@ import Facts
 import Telling
 import Timelines
 
-// What a chronicle draws of its run: from when on, and which messages one by one.
+// What a chronicle draws of its run: from when on, which messages one by one, and the stretch in which leaders come and go.
 
 extension Overview {
   /// In pixels: lines that are closer would be one column of heads.

@@ -2,7 +2,7 @@ import Facts
 import Scenes
 import Timelines
 
-/// The bars of a texture: on each lane what it receives above, and below what does not reach it.
+/// The bars of a texture: on each lane what it receives above, and below what does not reach it, or in a chronicle does not get out of its box.
 struct TrafficBars {
   /// The counts of one lane, by bar.
   private struct Counts {

@@ -155,7 +155,7 @@ extension Episodes {
     return isHopeless ? (0, lost.split + lost.failed) : lost
   }
 
-  /// Whether one of its candidates reaches a majority as it stands: otherwise it would have failed without a rival too. True where faults are too
+  /// Whether one of its candidates reaches a majority as it stands: otherwise it would have failed without a rival too. True of logs, and where faults are too
   /// many to be looked at one by one.
   private func couldBeWon(_ election: Election) -> Bool {
     facts.outages.count + facts.cuts.count > Self.detailed || facts.isImported
