@@ -43,6 +43,13 @@ struct FilePartsTests {
     #expect(PNGPalette(of: colors.dropLast(), width: 1)?.colors.count == 256 && PNGPalette(of: colors, width: 1) == nil)
   }
 
+  @Test func `of too many plain colours those of the shortest lines give way`() {
+    func lines(of length: Int) -> [UInt32] {
+      (0..<300).flatMap { (index: UInt32) in Array(repeating: index / 20 * 0x100 + index % 20, count: length) }
+    }
+    #expect(PNGPalette(of: lines(of: 50), width: 1) != nil && PNGPalette(of: lines(of: 80), width: 1) == nil)
+  }
+
   @Test func `a document is known by its beginning and whole by its end`() {
     let padding = String(repeating: " ", count: 2_044)
     let cases: [(String, String?, Recipe.Condition)] = [

@@ -9,8 +9,8 @@ struct PNGPalette {
 
   /// Steps of 255 that a pixel of an edge may change in each channel: as if the edge lay a tenth of a pixel farther.
   static let farthest = 24
-  /// A colour stays where so many of its pixels lie in an area or a line.
-  private static let leastPlain = 32
+  /// A colour stays where so many of its pixels lie in an area or a line; more where those are too many, as the hairlines of thumbnails are.
+  private static let leastPlain = (usual: 32, crowded: 64)
   /// An image of more colours is no drawing.
   private static let mostColors = 20_000
 
@@ -18,9 +18,15 @@ struct PNGPalette {
   ///
   /// - Parameter pixels: 0xRRGGBB, in rows of `width`.
   init?(of pixels: [UInt32], width: Int) {
-    guard let plain = Self.plainPixels(in: pixels, width: width) else { return nil }
+    guard let plain = Self.plainPixels(in: pixels, width: width),
+      let palette = Self(plain, keeping: Self.leastPlain.usual) ?? Self(plain, keeping: Self.leastPlain.crowded)
+    else { return nil }
+    self = palette
+  }
+
+  private init?(_ plain: [UInt32: Int], keeping leastPlain: Int) {
     let known = plain.sorted { $0.value != $1.value ? $0.value > $1.value : $0.key < $1.key }.map(\.key)
-    let exact = plain.values.count { $0 >= Self.leastPlain }
+    let exact = plain.values.count { $0 >= leastPlain }
     var nearest = [(distance: Int, place: UInt8)](repeating: (.max, 0), count: known.count)
     while let far = nearest.indices.max(by: { nearest[$0].distance < nearest[$1].distance }),
       colors.count < exact || nearest[far].distance > Self.farthest
