@@ -219,7 +219,19 @@ extension Wording {
     "\(possessive(clock.node)) clock \(clock.percent == nil ? "is" : "runs") \(state(of: clock))"
   }
 
-  func healed(_ cut: Cut) -> String { cut.provenance == .logged ? "Healed." : "Apparently healed." }
+  /// Those that are in force before and after its end. O(cuts).
+  func cuts(outlasting cut: Cut) -> [Cut] {
+    cuts.filter { $0.stretch.from < cut.stretch.to && cut.stretch.to < $0.stretch.to }
+  }
+
+  /// "Healed.", and where another lasts on: "The earlier cut heals."
+  func healed(_ cut: Cut) -> String {
+    guard cut.provenance == .logged else { return "Apparently healed." }
+    let (begin, others) = (cut.stretch.from, cuts(outlasting: cut))
+    guard let other = others.first else { return "Healed." }
+    if others.count > 1 || other.stretch.from == begin { return "Only this cut heals." }
+    return "The \(begin < other.stretch.from ? "earlier" : "later") cut heals."
+  }
 
   /// "R = 1", "disk 5 to 15 ms".
   func told(_ setting: SettingInForce) -> String? {

@@ -30,6 +30,9 @@ package struct Wording {
   /// Whether time passes between a client's asking and the `request` of a node: on the network, or in a queue.
   private(set) var requestsWait = false
 
+  /// Those of the run, so that the end of one is not told as that of all.
+  private(set) var cuts: [Cut] = []
+
   var isCutOut: Bool { partLength != nil }
   /// Whether a run has one node, and no others to ask.
   var isAboutOneNode: Bool { names.count == 1 }
@@ -50,6 +53,7 @@ package struct Wording {
     isLeaderUntold = !facts.leaderUnknown.isEmpty
     isOfLogs = facts.isImported
     clock = facts.clock
+    cuts = facts.cuts
     requestsWait = facts.header.settings.contains { ["clients", "disk", "service"].contains($0.key) }
   }
 
@@ -65,13 +69,16 @@ package struct Wording {
     self.system = Self.tame(system, limit: 32)
     names = NameCut.fitting(nodes.map { Self.tame($0, limit: 120) }, to: 24).enumerated().map { index, tamed in
       if tamed.isEmpty { return "node \(index + 1)" }
-      return Self.needsNoun(tamed) ? "node \(tamed)" : tamed
+      return Self.called(tamed)
     }
     countsNodes = nodes.contains(where: Self.needsNoun)
   }
 
   /// Whether a name would be read as a count, or as the one who speaks: "I decides".
   private static func needsNoun(_ name: String) -> Bool { name == "I" || name.allSatisfy(\.isNumber) }
+
+  /// A name before a verb that could be a noun: "node 3", since "3 crashes" would be a count.
+  package static func called(_ name: String) -> String { needsNoun(name) ? "node \(name)" : name }
 
   /// A name as the subject of a few words in a picture: "node I", since "I leads" would be read as a slip.
   package static func subject(_ name: String) -> String { name == "I" ? "node \(name)" : name }

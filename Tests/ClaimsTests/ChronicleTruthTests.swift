@@ -123,6 +123,8 @@ struct ChronicleTruthTests {
       let possible = splits.count { $0.candidacies.contains { $0.start >= .zero + .milliseconds(1400) } }
       for fall in Episodes(of: facts).falls { #expect(fall.split <= possible, "seed \(seed)") }
       failed += splits.count - possible
+      if splits.count > possible { #expect(!Caption(of: facts).alt.contains(/(is|are) split/), "seed \(seed)") }
+      #expect(facts.report.matches(of: /\s\ssplit\s/).count <= possible, "seed \(seed)")
     }
     #expect(failed > 0)
   }
@@ -175,6 +177,16 @@ struct ChronicleTruthTests {
     let cut = "{at: 1s, partition: [[follower 1], [others]]}, {at: 9s, heal: all}"
     #expect(try caption("raft", cut).headline.hasPrefix("One cut: "))
     #expect(try !caption("raft", cut, more: "network: {loss: 25%}").headline.hasPrefix("One cut: "))
+  }
+
+  @Test(arguments: [("first", "earlier"), ("2nd", "later")])
+  func `a heal beside a cut that lasts says which one ends`(which: String, word: String) throws {
+    let cuts = "{at: 2s, partition: [[leader], [others]]}, {at: 3s, partition: [[leader], [others]]}"
+    let told = try caption("raft", "\(cuts), {at: 5s, heal: \(which)}, {at: 8s, heal: all}")
+    let early = told.callouts.filter { $0.at < .zero + .milliseconds(8000) }.map(\.text.plain)
+    #expect(
+      early.contains { $0.hasPrefix("The \(word) cut heals.") } && !early.contains { $0.contains("Healed") }, "\(early)"
+    )
   }
 
   @Test func `a restart long after a heal is not told as the heal`() throws {

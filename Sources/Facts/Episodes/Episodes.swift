@@ -157,7 +157,7 @@ extension Episodes {
 
   /// Whether one of its candidates reaches a majority as it stands: otherwise it would have failed without a rival too. True of logs, and where faults are too
   /// many to be looked at one by one.
-  private func couldBeWon(_ election: Election) -> Bool {
+  package func couldBeWon(_ election: Election) -> Bool {
     facts.outages.count + facts.cuts.count > Self.detailed || facts.isImported
       || election.candidacies.contains {
         isMajority(facts.reach(of: $0.node, at: $0.start), for: $0.node, at: $0.start)

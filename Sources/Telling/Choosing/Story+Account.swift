@@ -39,7 +39,11 @@ extension Story {
           pauses: facts.outages.filter { $0.kind == .pause })
     ]
     if !facts.elections.isEmpty {
-      sentences.append(isDecree ? BallotsHeld(elections: facts.elections) : ElectionsHeld(elections: facts.elections))
+      let isHopeless = facts.elections.contains { $0.outcome == .split && !episodes.couldBeWon($0) }
+      sentences.append(
+        isDecree
+          ? BallotsHeld(elections: facts.elections)
+          : ElectionsHeld(elections: facts.elections, hasHopelessRivals: isHopeless))
     }
     if !facts.liars.isEmpty || !accusations.first.isEmpty {
       sentences.append(

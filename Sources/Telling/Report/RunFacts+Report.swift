@@ -86,12 +86,13 @@ extension RunFacts {
   }
 
   private func electionLines(_ words: Wording) -> [[String]] {
-    elections.map { election in
+    let episodes = Episodes(of: self)
+    return elections.map { election in
       let outcome: String
       switch election.outcome {
       case .won(let winner, let at): outcome = "won by \(words.name(winner)) at \(words.instant(at))"
-      case .split: outcome = "split"
-      case .failed: outcome = "no majority"
+      case .split where episodes.couldBeWon(election): outcome = "split"
+      case .split, .failed: outcome = "no majority"
       case .open: outcome = "open \(words.atTheEnd)"
       }
       let candidates = election.candidacies.map { candidacy in

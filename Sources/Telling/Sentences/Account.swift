@@ -78,14 +78,17 @@ struct WhoDecided: Description {
 /// "Two elections: t1 is split between A and B, t2 is won by A."
 struct ElectionsHeld: Description {
   let elections: [Election]
+  /// Whether rivals stand somewhere of whom none reaches a majority: such votes are not lost for being split, and none is called so.
+  var hasHopelessRivals = false
 
   func told(in words: Wording) -> String {
+    let split = hasHopelessRivals ? 0 : elections.count { $0.outcome == .split }
     let count = Wording.count(elections.count, words.election)
     if elections.count > 3 {
       let outcomes: [(one: String, many: String, count: Int)] = [
         ("is won", "are won", elections.count(where: \.isWon)),
-        ("is split", "are split", elections.count { $0.outcome == .split }),
-        ("fails", "fail", elections.count { $0.outcome == .failed }),
+        ("is split", "are split", split),
+        ("fails", "fail", elections.count { $0.outcome == .failed || $0.outcome == .split } - split),
         ("is still open", "are still open", elections.count { $0.outcome == .open }),
       ].filter { $0.count > 0 }
       if outcomes.count == 1 { return "All \(count) \(outcomes[0].many)" }
@@ -95,8 +98,9 @@ struct ElectionsHeld: Description {
     let parts = elections.map { election in
       switch election.outcome {
       case .won(let winner, _): "\(words.term(election.term)) is won by \(words.name(winner))"
-      case .split: "\(words.term(election.term)) is split between \(words.list(election.candidates))"
-      case .failed: "\(words.term(election.term)) ends without a majority for \(words.list(election.candidates))"
+      case .split where split > 0: "\(words.term(election.term)) is split between \(words.list(election.candidates))"
+      case .split, .failed:
+        "\(words.term(election.term)) ends without a majority for \(words.list(election.candidates))"
       case .open: "\(words.term(election.term)) is undecided \(words.atTheEnd)"
       }
     }

@@ -103,7 +103,10 @@ struct Healed: Remark {
 
   func told(in words: Wording) -> Prose {
     let end = isReplaced ? "One cut gives way to another." : words.healed(cut)
-    return say("", end, " The \(words.ordinal(place))cut lasted \(Wording.length(of: cut.stretch)).")
+    let subject =
+      isReplaced || words.cuts(outlasting: cut).isEmpty || cut.provenance != .logged
+      ? "The \(words.ordinal(place))cut" : "It"
+    return say("", end, " \(subject) lasted \(Wording.length(of: cut.stretch)).")
   }
 }
 

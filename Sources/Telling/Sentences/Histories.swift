@@ -40,11 +40,11 @@ struct ForbiddenRead: Headline, Remark {
   }
 }
 
-/// "D acknowledges x=1, on the word of D and E", "D answers “2 or 3” to “get x”", "A refuses “x=2”: no quorum", "“x=2” finds A down."
+/// "D acknowledges x=1, once D and E have confirmed it", "D answers “2 or 3” to “get x”", "A refuses “x=2”: no quorum", "“x=2” finds A down."
 struct Answers: Remark {
   let request: ClientRequest
   let answer: ClientRequest.Attempt
-  /// On whose word, where the answer says so.
+  /// Whose answers count, where the answer says so.
   let quorum: Quorum?
   /// Of a read: that of the last write which was acknowledged before it began, where it reads what that has written.
   var write: Quorum?
@@ -55,12 +55,19 @@ struct Answers: Remark {
     )
     if request.foundNodeDown { return say("", "“\(what)” finds \(name) down", ".") }
     guard request.succeeded else { return say("", "\(name) refuses “\(what)”", said.isEmpty ? "." : ": \(said).") }
-    let grounds =
-      quorum.map { $0.members == [answer.node] ? ", by itself" : ", on the word of \(words.list($0.members))" } ?? ""
     guard request.function.map(words.text) == "read" else {
-      return say("", "\(name) acknowledges \(what)", "\(grounds).")
+      return say("", "\(name) acknowledges \(what)", "\(grounds(isRead: false, words)).")
     }
-    return say("", "\(name) answers “\(said)”", " to “\(what)”\(grounds).\(overlap(words))")
+    return say("", "\(name) answers “\(said)”", " to “\(what)”\(grounds(isRead: true, words)).\(overlap(words))")
+  }
+
+  /// ", from the copies of B and E".
+  private func grounds(isRead: Bool, _ words: Wording) -> String {
+    guard let members = quorum?.members else { return "" }
+    if members == [answer.node] { return isRead ? ", from its own copy" : ", by itself" }
+    let (names, isOne) = (words.list(members), members.count == 1)
+    return isRead
+      ? ", from the \(isOne ? "copy" : "copies") of \(names)" : ", once \(names) \(isOne ? "has" : "have") confirmed it"
   }
 
   /// " E is in the quorum of x=1 too."
