@@ -18,6 +18,7 @@ extension Dialect {
     rows += machines.map { machine in
       ["machine", machine.states.map { $0.word.map(filled) ?? roleNoun(named: $0.key).one }.joined(separator: ", ")]
     }
+    if !stages.isEmpty { rows.append(["stages", stages.map(\.key).joined(separator: ", ")]) }
     for (name, choice) in [("rules", rules), ("figures", figures), ("measures", measures), ("lessons", lessons)] {
       if case .only(let names) = choice { rows.append([name, names.joined(separator: ", ")]) }
     }

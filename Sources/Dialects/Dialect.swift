@@ -29,6 +29,8 @@ public struct Dialect: Hashable, Sendable {
   public var strip: Strip?
   /// The first one that fits a run is its machine.
   public var machines: [MachineForm] = []
+  /// What a node is in the middle of where its role does not say so; the space-time diagram writes that along its lane. The first is none.
+  public var stages: [MachineForm.State] = []
   /// Codes or texts of reasons, and what they mean.
   public var reasons: [(code: NamePattern, words: String)] {
     get { Array(zip(reasonCodes, reasonWords)) }

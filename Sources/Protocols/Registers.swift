@@ -13,6 +13,13 @@ struct Registers: Hashable, Sendable {
   /// The value of `name`; nil unless it is set to a number.
   func value(of name: String) -> Int? { values[name].flatMap { Int($0) } }
 
+  /// The registers that hold something else than in `other`, by name; nil for one that holds nothing.
+  func changes(since other: Registers) -> [(name: String, value: String?)] {
+    Set(values.keys).union(other.values.keys).filter { values[$0] != other.values[$0] }.sorted().map {
+      ($0, values[$0])
+    }
+  }
+
   /// The answer to request `number`; nil before it is executed.
   func answer(to number: Int) -> String? { answers[number] }
 

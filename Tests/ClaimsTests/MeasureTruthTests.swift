@@ -20,8 +20,8 @@ struct MeasureTruthTests {
       let told = try Told("\(name)-\(kind)", seed: seed)
       for measure in measures {
         let count = try #require(NaiveMeasures.byName[measure.name], "nobody counts \(measure.name)")
-        // What a node of the quorum store learns is its own copy of a key, and no news for all.
-        let isVoid = name == "quorum-store" && Self.ofNews.contains(measure.name)
+        // What a node of the quorum store or of CASPaxos learns is its own copy of a key, and no news for all.
+        let isVoid = ["quorum-store", "caspaxos"].contains(name) && Self.ofNews.contains(measure.name)
         let expected: Int? = isVoid ? nil : count(told.run)
         #expect(measure.value(told.facts).map(Int.init) == expected, "\(told.command): \(measure.name)")
       }

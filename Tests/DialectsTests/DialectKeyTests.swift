@@ -156,6 +156,25 @@ struct DialectKeyTests {
     #expect(states[1].entries.isEmpty && !states[1].isOnlyWhereSeen)
   }
 
+  @Test func `stages are handed down unless they are taken back`() throws {
+    let base =
+      "stages: [{state: idle}, {state: busy, look: trying, with: era, stored: true, enters: [{event: note, code: [a, b]}]}]"
+    let busy = try read("", over: base).stages[1]
+    #expect(busy.detail == .era && busy.isStored && busy.entries.map(\.codes) == [["a", "b"]])
+    #expect(try read("stages: none", over: base).stages.isEmpty)
+  }
+
+  @Test(arguments: [
+    ("{state: a, look: done}", "found a first stage with a look; expected a plain one"),
+    ("{state: a, enters: [{event: send, code: x}]}", "found code of an event that is no note"),
+    ("{state: a, enters: [{event: note, from: b}]}", "found the unknown state \"b\""),
+    ("{state: a, with: term}", "expected one of value, era for with"),
+  ])
+  func `a mistake in a stage is told`(stage: String, expected: String) {
+    let error = #expect(throws: DialectError.self) { try read("stages: [\(stage)]") }
+    #expect(error?.description.contains(expected) ?? false, "\(error?.description ?? "")")
+  }
+
   private func entry(_ keys: String) throws -> StateEntry {
     try read("machine: {states: [{state: a}, {role: leader, enters: [{\(keys)}]}]}").machines[0].states[1].entries[0]
   }

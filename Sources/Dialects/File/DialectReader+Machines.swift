@@ -3,11 +3,11 @@ import Timelines
 
 extension DialectReader {
   static let machineKeys = ["when", "tells", "stored", "nouns", "states", "ways"]
-  static let stateKeys = ["state", "role", "word", "look", "when", "enters"]
+  static let stateKeys = ["state", "role", "word", "look", "with", "stored", "when", "enters"]
   static let wayKeys = ["from", "to", "cause", "unless"]
   static let entryKeys = [
-    "event", "role", "type", "value", "reason", "from", "been", "not-been", "after", "heard", "newer", "conflict",
-    "cause", "stays",
+    "event", "role", "type", "value", "reason", "code", "from", "been", "not-been", "after", "heard", "newer",
+    "conflict", "cause", "stays",
   ]
 
   /// One machine, or a list of which the first that fits a run is taken.
@@ -30,23 +30,38 @@ extension DialectReader {
     }
     machine.isStored = try map.flag("stored")
     machine.wordsAreNouns = try map.flag("nouns")
-    for item in try map.list("states") {
-      let state = try self.state(item, dialect)
-      guard !machine.states.contains(where: { $0.key == state.key }) else {
-        throw error(item, "the state \"\(state.key)\" a second time", "each state once")
-      }
-      machine.states.append(state)
-      guard machine.states.count <= Self.mostStates else {
-        throw error(item, "more than \(Self.mostStates) states", "as many as a picture has room for")
-      }
-    }
+    machine.states = try states(try map.list("states"), dialect)
     guard !machine.states.isEmpty else {
       throw map.error("a machine without states", expected: "the key states: a list")
     }
-    try checkOrigins(of: map, machine)
     for item in try map.list("ways") { machine.ways.append(try way(item, machine, dialect)) }
     machine.tale = try tale(map, machine)
     return machine
+  }
+
+  /// The states of a machine that is only drawn along lanes, or `none`.
+  func readStages(_ top: DialectMap, _ dialect: Dialect) throws(DialectError) -> [MachineForm.State] {
+    if top["stages"]?.text == "none" { return [] }
+    let items = try top.list("stages")
+    let stages = try states(items, dialect)
+    guard let first = items.first, stages[0].look != .plain else { return stages }
+    throw error(first, "a first stage with a look", "a plain one, in which every node begins")
+  }
+
+  private func states(_ items: [Node], _ dialect: Dialect) throws(DialectError) -> [MachineForm.State] {
+    var states: [MachineForm.State] = []
+    for item in items {
+      let state = try self.state(item, dialect)
+      guard !states.contains(where: { $0.key == state.key }) else {
+        throw error(item, "the state \"\(state.key)\" a second time", "each state once")
+      }
+      states.append(state)
+      guard states.count <= Self.mostStates else {
+        throw error(item, "more than \(Self.mostStates) states", "as many as a picture has room for")
+      }
+    }
+    try checkOrigins(of: items, states)
+    return states
   }
 
   private static let mostStates = 30
@@ -84,6 +99,9 @@ extension DialectReader {
     if let look = try choice(map, "look", of: StateLook.allCases.map(\.rawValue)) {
       state.look = StateLook(rawValue: look) ?? .plain
     }
+    state.detail = try choice(map, "with", of: StateMachine.Detail.allCases.map(\.rawValue))
+      .flatMap(StateMachine.Detail.init)
+    state.isStored = try map.flag("stored")
     state.isOnlyWhereSeen = try choice(map, "when", of: ["always", "seen"]) == "seen"
     for item in try map.list("enters") { state.entries.append(try entry(item, role: role, dialect)) }
     if map["enters"] == nil, let role {
@@ -113,6 +131,12 @@ extension DialectReader {
     if let types = map["type"] { entry.types = try patterns(types, "type") }
     entry.value = try map.string("value")
     entry.reason = try map.string("reason").map { $0 == "none" ? "" : Self.reasonCode($0) }
+    if let codes = map["code"] {
+      guard entry.event == .note else {
+        throw error(codes, "code of an event that is no note", "event: note beside it")
+      }
+      entry.codes = try map.texts("code").map(\.text)
+    }
     let from = try map.texts("from").map(\.text)
     if !from.isEmpty { entry.from = from == ["none"] ? .nothing : .states(from) }
     if let key = try map.string("been") { entry.been = (key, true) }
@@ -136,22 +160,22 @@ extension DialectReader {
   }
 
   /// Entries and ways can only name states that there are.
-  private func checkOrigins(of map: DialectMap, _ machine: MachineForm) throws(DialectError) {
-    for item in try map.list("states") {
+  private func checkOrigins(of items: [Node], _ states: [MachineForm.State]) throws(DialectError) {
+    for item in items {
       let state = try DialectMap(item, file: file, expected: "a table")
       for entry in try state.list("enters") {
         let entry = try DialectMap(entry, file: file, expected: "a table")
         for key in ["from", "been", "not-been"] {
           for (name, node) in try entry.texts(key) where !(key == "from" && name == "none") {
-            try checkState(name, node, machine)
+            try checkState(name, node, states)
           }
         }
       }
     }
   }
 
-  private func checkState(_ name: String, _ node: Node, _ machine: MachineForm) throws(DialectError) {
-    let keys = machine.states.map(\.key)
+  private func checkState(_ name: String, _ node: Node, _ states: [MachineForm.State]) throws(DialectError) {
+    let keys = states.map(\.key)
     if keys.contains(name) { return }
     throw error(node, "the unknown state \"\(name)\"\(hint(name, among: keys))", "one of \(list(keys))")
   }
@@ -161,7 +185,7 @@ extension DialectReader {
     try map.allow(Self.wayKeys)
     let (from, to) = (try map.required("from"), try map.required("to"))
     for key in ["from", "to", "unless"] {
-      if let name = try map.string(key), let value = map[key] { try checkState(name, value, machine) }
+      if let name = try map.string(key), let value = map[key] { try checkState(name, value, machine.states) }
     }
     guard let cause = map["cause"] else { throw map.error("no cause", expected: "the key cause: why the way is taken") }
     return MachineForm.Way(

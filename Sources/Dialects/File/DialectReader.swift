@@ -5,8 +5,8 @@ import Timelines
 struct DialectReader {
   static let keys = [
     "dialect", "title", "spelling", "base", "layers", "words", "roles", "messages", "answer-ending", "capabilities",
-    "quorums", "faulty", "strip", "machine", "reasons", "settings", "milestones", "principles", "rules", "figures",
-    "measures", "lessons",
+    "quorums", "faulty", "strip", "machine", "stages", "reasons", "settings", "milestones", "principles", "rules",
+    "figures", "measures", "lessons",
   ]
 
   let file: String
@@ -47,6 +47,7 @@ struct DialectReader {
     if top["words"] != nil || top["roles"] != nil { dialect.principles = [:] }
     if let principles = top["principles"] { try readPrinciples(principles, into: &dialect) }
     if let machine = top["machine"] { dialect.machines = try readMachines(machine, dialect) }
+    if top["stages"] != nil { dialect.stages = try readStages(top, dialect) }
     dialect.rules = try names(top, "rules", among: catalogs.rules) ?? base.rules
     dialect.figures = try names(top, "figures", among: catalogs.figures) ?? base.figures
     dialect.measures = try names(top, "measures", among: catalogs.measures) ?? base.measures

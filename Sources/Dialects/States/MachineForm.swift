@@ -21,6 +21,8 @@ public struct MachineForm: Hashable, Sendable {
     var word: String?
     var look = StateLook.plain
     var entries: [StateEntry] = []
+    var detail: StateMachine.Detail?
+    var isStored = false
     /// Left out of the machine where no node is ever in it.
     var isOnlyWhereSeen = false
   }
@@ -67,6 +69,13 @@ extension Dialect {
     machines.first { $0.fits(timeline) }.flatMap { machine($0, of: timeline) }
   }
 
+  /// The ``stages`` as a machine; nil where there are none.
+  package func stageMachine(of timeline: Timeline) -> StateMachine? {
+    var form = MachineForm()
+    form.states = stages
+    return machine(form, of: timeline)
+  }
+
   private func machine(_ form: MachineForm, of timeline: Timeline) -> StateMachine? {
     let states = form.states.filter { state in
       !state.isOnlyWhereSeen
@@ -79,7 +88,9 @@ extension Dialect {
     let tale = form.tale.flatMap { $0.fits(states.map(\.look)) ? $0 : nil }
     var machine = StateMachine(tale: tale, isStored: form.isStored, wordsAreNouns: form.wordsAreNouns)
     machine.states = states.map { state in
-      .init(key: state.key, word: state.word.map(filled) ?? roleNoun(named: state.key).one, look: state.look)
+      .init(
+        key: state.key, word: state.word.map(filled) ?? roleNoun(named: state.key).one, look: state.look,
+        detail: state.detail, isStored: state.isStored)
     }
     func place(_ key: String) -> Int? { states.firstIndex { $0.key == key } }
     machine.edges = form.ways.compactMap { way in

@@ -24,10 +24,12 @@ public struct StateEntry: Hashable, Sendable {
   public var roles: [String]?
   /// The types of the message that is sent, received or dropped.
   public var types: [NamePattern]?
-  /// The value that is decided, or the item that is learned.
+  /// The value that is decided, the item that is learned, or the detail of the message.
   public var value: String?
   /// The reason of a `state` event; empty for none.
   public var reason: String?
+  /// The codes of a `note`, one of which it has.
+  public var codes: [String]?
   /// Where the node must come from.
   public var from: Origin?
   /// Whether the node has been in the state of this key before; `hasBeen` says whether it must or must not have been.

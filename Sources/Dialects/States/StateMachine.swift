@@ -8,6 +8,18 @@ public struct StateMachine: Hashable, Sendable {
     public var word: String
     /// What figures draw it by, so that equal parts of different protocols look alike.
     public var look: StateLook
+    /// What follows its word along a lane; nil for nothing.
+    public var detail: Detail?
+    /// Of a stage: whether a node is still in it when it comes back from a crash.
+    public var isStored = false
+  }
+
+  /// What the event that begins a stage has to add to its word. Raw values are the words of a dialect's file.
+  public enum Detail: String, CaseIterable, Hashable, Sendable {
+    /// What its message carries, or the first word of a note that has a digit: "accepted x".
+    case value
+    /// The era of its message: "preparing b2".
+    case era
   }
 
   /// A way that the protocol knows, with its usual cause.

@@ -68,7 +68,8 @@ struct StateReader {
     }
     if let wanted = entry.reason, wanted != reason { return false }
     if let types = entry.types, !says(event, types) { return false }
-    if let value = entry.value, timeline.text(event.label) != value { return false }
+    if let value = entry.value, timeline.text(timeline.said(by: event)) != value { return false }
+    if let codes = entry.codes, !codes.contains(timeline.text(timeline.code(ofEvent: index) ?? .empty)) { return false }
     if let from = entry.from, !isFrom(from, state) { return false }
     if let (key, hasBeen) = entry.been, let place = place(key), been[node].contains(place) != hasBeen { return false }
     if let isInConflict = entry.isInConflict, conflicts.holds(event.node) != isInConflict { return false }
@@ -117,4 +118,9 @@ struct StateReader {
     reasons[key] = reason
     return reason
   }
+}
+
+extension Timeline {
+  /// The detail of a message, or else the event's label.
+  func said(by event: Event) -> LabelID { event.isMessage ? message(event.message).detail : event.label }
 }

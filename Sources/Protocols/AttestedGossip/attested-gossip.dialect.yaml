@@ -26,6 +26,9 @@ machine:
     - {from: trusting, to: warned, cause: a check fails}
     - {from: warned, to: convinced, cause: holds a proof}
     - {from: trusting, to: convinced, cause: holds a proof}
+stages:
+  - {state: idle, enters: [{event: detect}, {event: note}]}
+  - {state: told, look: probing, with: value, enters: [{event: receive, type: say}]}
 # Not `linearizable`: a node answers from what it has heard.
 rules:
   - no receive before its send

@@ -61,6 +61,9 @@ struct Generals: NodeProgram {
   mutating func receive(_ message: Message, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
     // What has passed k generals arrives in round k; a traitor may be late on purpose.
     let isLate = turn.now - Instant.zero > settings.round * Int64(message.path.count)
+    if isLate, obeyed == nil, message.path.count == 1, !heard.contains(where: { $0.path == message.path }) {
+      turn.recordMilestone("late-order", "ignores the order: it comes after its round")
+    }
     guard !isCommander, obeyed == nil, !isLate, !message.path.contains(me), message.path.last == source else { return }
     if settings.isSigned {
       guard !heard.contains(where: { $0.attacks == message.attacks }) else { return }
@@ -68,6 +71,7 @@ struct Generals: NodeProgram {
       guard !heard.contains(where: { $0.path == message.path }) else { return }
     }
     heard.append(message)
+    if settings.isSigned, heard.count == 2 { turn.recordMilestone("both-orders", "has seen both orders signed") }
     guard message.path.count <= settings.traitors else { return }
     var passed = message
     passed.path.append(me)

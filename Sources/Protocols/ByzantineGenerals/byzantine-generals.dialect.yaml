@@ -15,6 +15,13 @@ settings: {messages=signed: signed orders, messages=oral: oral orders}
 strip: none
 milestones:
   two-orders: {marked: false}
+  late-order: {marked: false}
+  both-orders: {tells: never, marked: false}
+stages:
+  - {state: idle, enters: [{event: note, code: late-order, from: told}]}
+  - {state: told, look: probing, with: value, enters: [{event: receive, type: order, from: idle}]}
+  - {state: has both, word: has both orders, look: done, enters: [{event: note, code: both-orders}]}
+  - {state: decided, enters: [{event: decide}]}
 # A traitor may decide as it likes: whether the loyal agree is a rule of the program.
 rules:
   - no receive before its send

@@ -90,7 +90,7 @@ struct CASPaxos: NodeProgram {
       if heed(ballot, of: source, &turn) { turn.send(.promise(ballot, persistent.accepted), to: source) }
     case .accept(let state, let command):
       guard heed(state.ballot, of: source, &turn) else { return }
-      persistent.accepted = state
+      accept(state, &turn)
       turn.send(.accepted(state.ballot, command: command), to: source)
     case .promise(let ballot, let state):
       guard let found = round?.state, round?.ballot == ballot, round?.answer == nil else { return }
@@ -123,6 +123,13 @@ struct CASPaxos: NodeProgram {
     return true
   }
 
+  private mutating func accept(_ state: State, _ turn: inout Turn<Message, Timer>) {
+    for (name, value) in state.registers.changes(since: persistent.accepted.registers) {
+      turn.recordLearn(name, value: value ?? "nothing")
+    }
+    persistent.accepted = state
+  }
+
   // MARK: The proposer
 
   private mutating func prepare(_ turn: inout Turn<Message, Timer>) {
@@ -152,7 +159,8 @@ struct CASPaxos: NodeProgram {
     // A read is written back too: what it has found may be on no majority yet.
     round.answer = round.state.registers.apply(command, number: isRead ? nil : number)
     (round.state.ballot, round.heard) = (round.ballot, [])
-    (self.round, persistent.accepted) = (round, round.state)
+    self.round = round
+    accept(round.state, &turn)
     turn.broadcast(.accept(round.state, command: command))
     hear(turn.me, &turn)
   }

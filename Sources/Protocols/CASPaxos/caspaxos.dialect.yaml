@@ -10,6 +10,8 @@ capabilities:
   election: false
   log: false
   registers: true
+  records: false
+  rumors: false
   witnesses: {counts: accepted}
 strip: {question: quorum, nobody: none, asks: quorum}
 lessons: [broken rule, milestone]
@@ -18,6 +20,12 @@ milestones:
   finds: {word: takes later state, tells: headline}
   ignores: {marked: false}
   retries: {marked: false}
+# What its acceptors learn is no rumor, and has not the machine of one.
+machine: {when: states, states: [{state: acceptor}]}
+stages:
+  - {state: idle, enters: [{event: decide}, {event: note, code: outbid}]}
+  - {state: preparing, look: trying, with: era, enters: [{event: send, type: prepare}]}
+  - {state: proposing, look: ruling, with: value, enters: [{event: send, type: accept}]}
 rules:
   - decisions were asked for
   - linearizable

@@ -9,6 +9,9 @@ milestones:
   total: {word: adds up, tells: headline}
   records: {word: records, joined: true}
   on-its-way: on the way
+stages:
+  - {state: idle, enters: [{event: send, type: report}, {event: note, code: total}]}
+  - {state: recorded, look: probing, with: value, enters: [{event: note, code: records}]}
 rules:
   - no receive before its send
   - every receive has a send

@@ -15,6 +15,16 @@ milestones:
   collision: {word: collision, tells: headline}
   fast: {tells: headline, marked: false}
   picks: {marked: false}
+stages:
+  - {state: idle, enters: [{event: send, type: promise, from: [preparing, proposing]}]}
+  - state: accepted
+    stored: true
+    look: probing
+    with: value
+    enters: [{event: send, type: accepted, from: [idle, accepted, preparing]}]
+  - {state: preparing, look: trying, with: era, enters: [{event: send, type: prepare}]}
+  - {state: proposing, look: ruling, with: value, enters: [{event: send, type: accept, from: preparing}]}
+  - {state: decided, stored: true, enters: [{event: decide}]}
 rules:
   - one decision
   - decisions were asked for

@@ -26,6 +26,10 @@ milestones:
   asks-for-view: {word: times out, tells: remark}
 reasons:
   new-view: a new view begins
+stages:
+  - {state: idle, enters: [{event: commit}, {event: state}, {event: send, type: view-change}]}
+  - {state: pre-prepared, look: probing, with: value, enters: [{event: send, type: prepare}]}
+  - {state: prepared, look: done, with: value, enters: [{event: send, type: commit}]}
 rules:
   - one leader per term
   - terms never decrease

@@ -14,6 +14,12 @@ strip: none
 milestones:
   terminates: {tells: headline, marked: false}
   takes-over: {marked: false}
+stages:
+  - {state: idle, enters: [{event: send, type: [phase 1b, phase 2b], from: [preparing, proposing]}]}
+  - {state: prepared, stored: true, look: probing, enters: [{event: send, type: prepared, from: idle}]}
+  - {state: preparing, look: trying, with: era, enters: [{event: send, type: phase 1a}]}
+  - {state: proposing, look: ruling, with: era, enters: [{event: send, type: phase 2a, from: preparing}]}
+  - {state: decided, stored: true, enters: [{event: decide}]}
 rules:
   - one decision
   - no receive before its send

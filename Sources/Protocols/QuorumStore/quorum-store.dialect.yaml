@@ -19,6 +19,9 @@ milestones:
   sloppy: {marked: false}
 # Its nodes record no states. Without this they would get the machine of a rumor, since they record what they learn.
 machine: {when: states, states: [{state: replica}]}
+stages:
+  - {state: idle, enters: [{event: response}]}
+  - {state: waits, word: waits for a quorum, look: trying, enters: [{event: request}]}
 # Not `linearizable`: siblings are no fault here.
 rules:
   - no receive before its send

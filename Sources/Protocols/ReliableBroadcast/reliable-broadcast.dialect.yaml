@@ -16,6 +16,11 @@ faulty: (n - 1) / 3
 strip: {question: quorum, nobody: none, asks: quorum}
 milestones:
   split: {marked: false}
+stages:
+  - {state: idle}
+  - {state: echoed, stored: true, look: probing, with: value, enters: [{event: send, type: echo, from: idle}]}
+  - {state: ready, stored: true, look: done, with: value, enters: [{event: send, type: ready, from: [idle, echoed]}]}
+  - {state: delivered, stored: true, enters: [{event: decide}]}
 rules:
   - one decision
   - decisions were asked for

@@ -30,6 +30,13 @@ machine:
     - {from: uncertain, to: precommitted, cause: all have voted yes}
     - {from: precommitted, to: committed, cause: commits}
     - {from: uncertain, to: aborted, cause: aborts}
+stages:
+  - {state: idle, enters: [{event: decide}]}
+  - {state: uncertain, stored: true, look: probing, enters: [{event: send, type: ["yes", canCommit], from: idle}]}
+  - state: precommitted
+    stored: true
+    look: done
+    enters: [{event: send, type: [ack, preCommit]}, {event: receive, type: state, value: precommitted, from: uncertain}]
 rules:
   - one decision
   - no receive before its send

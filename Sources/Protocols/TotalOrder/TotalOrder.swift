@@ -123,6 +123,7 @@ struct TotalOrder: Deciding {
 
   /// Links keep their order, so that nothing earlier can come from a node that has been heard with this time or a later one.
   private mutating func deliver(_ turn: inout Turn<Message, Never>) {
+    let count = waiting.count
     while let first = waiting.first, settings.deliversAtOnce || heard.allSatisfy({ $0 >= first.stamp.time }) {
       waiting.removeFirst()
       delivered.append(first.command)
@@ -138,6 +139,9 @@ struct TotalOrder: Deciding {
       }
       let answer = registers.apply(first.command, number: nil)
       if let client = first.client { turn.tell(answer, to: client) }
+    }
+    if let next = waiting.first, waiting.count < count {
+      turn.recordMilestone("holds-back", "still holds \(next.command) back")
     }
   }
 }

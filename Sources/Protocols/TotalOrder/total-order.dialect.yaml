@@ -10,10 +10,20 @@ settings:
 strip: none
 milestones:
   clock: {tells: never}
+  holds-back: {tells: never, marked: false}
   jumps: {tells: headline, marked: false}
   concurrent: {tells: headline, marked: false}
   reorders: {word: delivers, tells: headline}
   delivers: {word: delivers, tells: headline}
+stages:
+  - {state: idle, enters: [{event: note, code: [delivers, reorders]}]}
+  - state: holds back
+    look: probing
+    with: value
+    enters:
+      - {event: send, type: command, from: idle}
+      - {event: receive, type: command, from: idle}
+      - {event: note, code: holds-back}
 rules:
   - no receive before its send
   - every receive has a send
