@@ -9,7 +9,7 @@ import Timelines
 /// A picture of many nodes says who is who, what messages are for and what is waited for, and each is true of the run.
 struct ExplainedRunTests: SpaceTimeCases {
   /// Of five to nine nodes.
-  private func pictures(of name: String) throws -> [(run: Timeline, scene: Scene, call: String)] {
+  private func fivePictures(of name: String) throws -> [(run: Timeline, scene: Scene, call: String)] {
     try (5...9).map { nodes in
       let seed = RandomRunLegibilityTests.seed(3 * nodes + name.count) % 100_000
       let run = try run(name, seed: seed, ["nodes": "\(nodes)"])
@@ -22,7 +22,7 @@ struct ExplainedRunTests: SpaceTimeCases {
     ("paxos-commit", "prepare", "leader"), ("kubernetes-lease", "record", "store"),
   ])
   func `a node has under its name the part that its messages show`(name: String, type: String, part: String) throws {
-    for (run, scene, call) in try pictures(of: name) {
+    for (run, scene, call) in try fivePictures(of: name) {
       let senders = Set(run.messages.filter { run.text($0.type) == type }.map { run.name($0.source) })
       let called = texts(in: scene) { $0.style == "part" }.filter { $0.text.string == part }.compactMap(\.tag.node)
       #expect(senders.count == 1 && Set(called) == senders, "\(call)")
@@ -32,7 +32,7 @@ struct ExplainedRunTests: SpaceTimeCases {
   @Test(arguments: ["pbft", "reliable-broadcast", "paxos-commit", "fast-paxos", "swim-crash", "caspaxos-collision"])
   func `a remark on what messages are for is printed where one of them is drawn`(name: String) throws {
     var printed = 0
-    for (run, scene, call) in try pictures(of: name) {
+    for (run, scene, call) in try fivePictures(of: name) {
       let facts = RunFacts(of: run, in: library)
       for remark in Caption(of: facts).callouts where remark.tellsSending {
         let sent = run.events.filter { $0.kind == .send && $0.time == remark.at && $0.node == remark.node }
@@ -48,7 +48,7 @@ struct ExplainedRunTests: SpaceTimeCases {
 
   @Test(arguments: ["three-phase-commit-partition", "paxos-commit-crash", "quorum-store-refuses"])
   func `bursts of messages far apart stand on two plots with the same lanes`(name: String) throws {
-    let parted = try pictures(of: name).filter { $0.scene.saysWhole("on in the second plot") }
+    let parted = try fivePictures(of: name).filter { $0.scene.saysWhole("on in the second plot") }
     #expect(parted.count >= 2)
     for (run, scene, call) in parted {
       let lanes = texts(in: scene) { $0.kind == .laneName }.sorted { $0.text.position.y < $1.text.position.y }
@@ -63,7 +63,7 @@ struct ExplainedRunTests: SpaceTimeCases {
   @Test(arguments: ["raft-leader-crash", "raft-leader-isolated"])
   func `the silence before a takeover is measured from the last message of the old leader`(name: String) throws {
     var measured = 0
-    for (run, scene, call) in try pictures(of: name) {
+    for (run, scene, call) in try fivePictures(of: name) {
       for (tag, text) in texts(in: scene, where: { $0.kind == .label && $0.style == "timeout" }) {
         let own = run.events.filter { $0.node != .network && run.name($0.node) == tag.node }
         let victory = try #require(own.last { $0.kind == .state && $0.role == .leader }, "\(call)")
@@ -80,7 +80,7 @@ struct ExplainedRunTests: SpaceTimeCases {
   }
 
   @Test func `the second tale of a liar has a colour that no other line has`() throws {
-    for (_, scene, call) in try pictures(of: "reliable-broadcast-liar") where !runsDown(scene) {
+    for (_, scene, call) in try fivePictures(of: "reliable-broadcast-liar") where !runsDown(scene) {
       let tinted = Set(scene.items.filter { $0.tag.style == "second value" }.compactMap(\.tag.message))
       let red = scene.items.filter { item in
         if case .stroke(_, let pen) = item.shape {
@@ -97,7 +97,7 @@ struct ExplainedRunTests: SpaceTimeCases {
   func `a story tints the lane of a node whose timer runs through a fold, and has words at the step that follows`()
     throws
   {
-    let stories = try pictures(of: "swim-crash").filter { runsDown($0.scene) }
+    let stories = try fivePictures(of: "swim-crash").filter { runsDown($0.scene) }
     #expect(stories.count >= 3)
     for (_, scene, call) in stories {
       let (bands, folds) = (boxes(in: scene) { $0.style == "timer runs" }, boxes(in: scene) { $0.kind == .fold })

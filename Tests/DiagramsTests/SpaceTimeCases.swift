@@ -1,4 +1,5 @@
 import Diagrams
+import Dialects
 import Facts
 import Scenarios
 import Scenes
@@ -21,6 +22,25 @@ extension SpaceTimeCases {
 
   func run(written text: String, seed: UInt64 = 7) throws -> Timeline {
     try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed)
+  }
+
+  /// Of five to nine nodes.
+  ///
+  /// - Parameter hasStages: false for the picture of a protocol whose dialect names none.
+  func pictures(of name: String, seeds: Int = 2, hasStages: Bool = true) throws -> [(
+    run: Timeline, scene: Scene, call: String
+  )] {
+    try (0..<5 * seeds).map { number in
+      let (seed, nodes) = (RandomRunLegibilityTests.seed(number + name.count) % 100_000, 5 + number % 5)
+      let run = try run(name, seed: seed, ["nodes": "\(nodes)"])
+      return (run, try hasStages ? scene(run) : sceneWithoutStages(run), "\(name) --set nodes=\(nodes) --seed \(seed)")
+    }
+  }
+
+  func sceneWithoutStages(_ run: Timeline) throws -> Scene {
+    var facts = RunFacts(of: run, in: library)
+    facts.dialect.stages = []
+    return try Figure.named("space-time").scene(facts, FigureOptions(), FixedTextMeasurer())
   }
 
   func texts(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [(tag: Scenes.Tag, text: Text)] {

@@ -6,14 +6,6 @@ import Timelines
 
 /// A message that a picture spares must not make a node seem to keep silent, or to act on nothing.
 struct SparedMessageTests: SpaceTimeCases {
-  private func pictures(of name: String, seeds: Int = 2) throws -> [(run: Timeline, scene: Scene, call: String)] {
-    try (0..<5 * seeds).map { index in
-      let (nodes, seed) = (5 + index % 5, RandomRunLegibilityTests.seed(index + name.count) % 100_000)
-      let run = try run(name, seed: seed, ["nodes": "\(nodes)"])
-      return (run, try scene(run), "\(name) --set nodes=\(nodes) --seed \(seed)")
-    }
-  }
-
   private func event(_ kind: EventKind, of message: Int, in run: Timeline) throws -> Event {
     try #require(run.events.first { $0.kind == kind && $0.message == MessageID(message) })
   }
@@ -23,7 +15,7 @@ struct SparedMessageTests: SpaceTimeCases {
     throws
   {
     var seen = 0
-    for (run, scene, call) in try pictures(of: name) where !runsDown(scene) {
+    for (run, scene, call) in try pictures(of: name, hasStages: false) where !runsDown(scene) {
       let stubs = Set(scene.items.filter { $0.tag.style == "stub" }.compactMap(\.tag.message))
       #expect(stubs.isDisjoint(with: drawn(in: scene).union(pale(in: scene))), "\(call)")
       #expect(stubs.isEmpty != scene.saysWhole("end of an undrawn"), "\(call)")

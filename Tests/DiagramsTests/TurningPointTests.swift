@@ -7,15 +7,6 @@ import Timelines
 
 /// Where a run of many nodes turns, lines, signs and words keep out of each other's way, and say what they carry.
 struct TurningPointTests: SpaceTimeCases {
-  /// Of five to nine nodes.
-  private func pictures(of name: String, seeds: Int = 2) throws -> [(run: Timeline, scene: Scene, call: String)] {
-    try (0..<5 * seeds).map { number in
-      let (seed, nodes) = (RandomRunLegibilityTests.seed(number + name.count) % 100_000, 5 + number % 5)
-      let run = try run(name, seed: seed, ["nodes": "\(nodes)"])
-      return (run, try scene(run), "\(name) --set nodes=\(nodes) --seed \(seed)")
-    }
-  }
-
   private func strokes(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [(
     tag: Scenes.Tag, path: Path, color: Color
   )] {
@@ -92,9 +83,11 @@ struct TurningPointTests: SpaceTimeCases {
   @Test func `no words of a message lie on a pale line`() throws {
     // Here the count of the quorum once did.
     let found = try run("fast-paxos", seed: 98_367, ["nodes": "9"])
-    let cases = try [(run: found, scene: scene(found), call: "seed 98367")] + pictures(of: "pbft", seeds: 4)
+    let cases =
+      try [(run: found, scene: sceneWithoutStages(found), call: "seed 98367")]
+      + pictures(of: "pbft", seeds: 4, hasStages: false)
     var pales = 0
-    for (_, scene, call) in try cases + pictures(of: "fast-paxos") {
+    for (_, scene, call) in try cases + pictures(of: "fast-paxos", hasStages: false) {
       let lines = strokes(in: scene) { $0.style == "backdrop" }.compactMap { line -> Segment? in
         guard line.path.elements.count == 2, case .move(let start) = line.path.elements[0],
           case .line(let end) = line.path.elements[1]
@@ -131,7 +124,11 @@ struct TurningPointTests: SpaceTimeCases {
       else { continue }
       spared += 1
       #expect(drawn(in: scene).count == run.messages.count - others.count, "\(call)")
-      #expect(scene.saysWhole("not drawn: \(others.count) messages"), "\(call)")
+      let busy = run.messages.filter { $0.messageClass != .other }.flatMap { [$0.source, $0.target] }
+      let idle = Set(run.messages.flatMap { [$0.source, $0.target] }).subtracting(busy).sorted().map(run.name)
+      let lanes =
+        idle.isEmpty ? "" : "\(idle.count) lane\(idle.count > 1 ? "s" : "") (\(idle.joined(separator: ", "))) and "
+      #expect(scene.saysWhole("not drawn: \(lanes)\(others.count) messages"), "\(call)")
       expectTruth(of: scene, call)
     }
     #expect(spared >= 2)

@@ -58,7 +58,9 @@ struct WordsInPlaceTests: SpaceTimeCases {
   }
 
   @Test func `the sign of a step has the value of its note`() throws {
-    for (run, scene, call) in try strips(of: "chandy-lamport", nodes: 5...7) {
+    for (run, _, call) in try strips(of: "chandy-lamport", nodes: 5...7) {
+      // A stage would say it instead.
+      let scene = try sceneWithoutStages(run)
       let labels = texts(in: scene) { $0.kind == .label }.filter { $0.text.string.hasPrefix("records ") }
       #expect(labels.count > 1, "\(call)")
       for (tag, text) in labels {

@@ -187,7 +187,7 @@ struct CompactRun {
       case .up(.candidate), .up(.preCandidate): drawHatched(stretch, lane, name, from, to, axes, on: &canvas)
       case .unknown: line(1, [1, 5], "unknown")
       case .up where story.isLiar(lane.node): line(1.4, Diagrams.Metrics.liarDash, "liar")
-      case .up: line(1.1, [], nil)
+      case .up, .staged: line(1.1, [], nil)
       case .crashed, .stopped:
         line(1, [1.5, 3.5], "down", round: true)
         let fallsAtZero = story.facts.outages.contains {

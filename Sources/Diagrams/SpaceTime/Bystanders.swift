@@ -93,13 +93,13 @@ extension DrawnRun {
     return kept.isEmpty ? order : order.filter(kept.contains)
   }
 
-  /// The same without two nodes or more, or one among seven and more, that neither send nor are sent anything, and on whose lanes nothing would stand. Each side of a
+  /// The same without the nodes, but for a single one among five, that neither send nor are sent anything, and on whose lanes nothing would stand. Each side of a
   /// cut keeps a lane, and so does who has a remark.
   var withoutIdleNodes: DrawnRun {
     guard (5...12).contains(nodes.count), !arrows.isEmpty else { return self }
     var idle = Set(nodes).subtracting(caption.callouts.compactMap(\.node))
-    // Seven lanes leave no margin for remarks.
-    let least = nodes.count < 7 ? 2 : 1
+    // Four lanes are not reordered.
+    let least = nodes.count == 5 ? 2 : 1
     for message in timeline.messages {
       idle.subtract([message.source, message.target])
       if idle.count < least { return self }

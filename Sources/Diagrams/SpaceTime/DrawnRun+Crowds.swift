@@ -66,7 +66,7 @@ extension DrawnRun {
   }
 
   /// The same for a story without the upkeep of a run without leaders: messages of a type of which all leave by a timer and bring nothing
-  /// about, not even an answer. Nil where they are few, or all that there is.
+  /// about, not even an answer; and without the lanes that have nothing else. Nil where they are few, or all that there is.
   var withoutUpkeep: DrawnRun? {
     guard mayRearrange, CausalChains.apply(to: self), !facts.hasRoles, facts.faults.isEmpty,
       arrows.count <= SpaceTimeFigure.mostStoryArrows
@@ -80,7 +80,10 @@ extension DrawnRun {
     let types = Set(busy.map(\.type))
     let kept = arrows.filter { types.contains($0.type) }
     guard kept.count > 3, arrows.count - kept.count > 3 else { return nil }
-    var story = self
+    let signed =
+      Signs(self, isOverview: false, hasClients: true).marked.map(\.node) + caption.callouts.compactMap(\.node)
+    let needed = kept.flatMap { [$0.source, $0.target] } + signed
+    var story = narrowed(to: nodes.filter { needed.contains($0) || !hasBareLane($0) })
     (story.showsChains, story.chosen) = (true, kept)
     return story
   }

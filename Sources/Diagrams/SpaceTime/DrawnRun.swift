@@ -76,6 +76,8 @@ struct DrawnRun {
   var states: [NodeID: [(at: Instant, word: String)]]
   /// Whether those are the values that replicas hold.
   var showsHoldings = false
+  /// What its lanes show beside roles.
+  var stages: [Stage] = []
   /// When nodes entered a state of which no line tells, only what others say of them.
   let concluded: [NodeID: Set<Instant>]
   /// The first event of each node, when that is well inside the run: before it nothing is known of the node.

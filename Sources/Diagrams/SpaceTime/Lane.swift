@@ -14,6 +14,8 @@ struct Lane {
     case paused
     /// One thing after the other, too quickly for the axis.
     case crowded
+    /// In the middle of something that its role does not say: see ``Stage``.
+    case staged(StateLook)
   }
 
   struct Stretch: Hashable {
@@ -24,8 +26,10 @@ struct Lane {
     var provenance: Provenance
     /// Whether it has its role by what others say, and no line of its own tells it.
     var isConcluded = false
-    /// Of a crowded one: what happened in it, from the longest form to the shortest.
+    /// Of a crowded or a staged one: what happens in it, from the longest form to the shortest.
     var words: [String] = []
+    /// Of a staged one: the value or the era that it is about; may be empty.
+    var detail = ""
     /// Of a candidate: whether it gives way to others in between, none of which it hears as a leader.
     var isOnAndOff = false
     /// Of a leader: whether no write can commit at it, or where that is not known, whether it has no majority.
@@ -194,7 +198,7 @@ extension Lane.Condition {
 
   var isRibbon: Bool {
     switch self {
-    case .up(.leader), .up(.candidate), .up(.preCandidate), .crowded: true
+    case .up(.leader), .up(.candidate), .up(.preCandidate), .crowded, .staged: true
     default: false
     }
   }

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -46,5 +47,22 @@ extension Lease {
         anchor: .middle, Tag(.stripText, style: "lease"))
     }
     return block.maxY + 8
+  }
+}
+
+extension Panel {
+  /// "leader, with a lease until 240 ms", in the ribbon of a story beside the band of that lease, whose end the picture may not reach; nil
+  /// where there is no room.
+  func wordsOfLease(
+    in ribbon: ClosedRange<Double>, of node: NodeID, without blocked: [ClosedRange<Double>], _ canvas: Canvas
+  ) -> (words: String, width: Double, along: Double)? {
+    guard let band = leaseBand?.rect, let (holder, lease) = story.leaseOfHeadline, holder == node,
+      ribbon.overlaps(band.minY...band.maxY),
+      let room = Intervals.longestGap(in: ribbon.clamped(to: band.minY...band.maxY), without: blocked)
+    else { return nil }
+    let words = "\(story.dialect.ribbon(.leader)), with a lease until \(lease.to - Instant.zero)"
+    let width = canvas.width(words, size: Metrics.roleSize, weight: .semibold)
+    return width + 8 <= room.upperBound - room.lowerBound
+      ? (words, width, (room.lowerBound + room.upperBound) / 2) : nil
   }
 }

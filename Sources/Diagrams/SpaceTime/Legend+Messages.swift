@@ -15,10 +15,9 @@ extension Legend {
       sample.provenance = .logged
       let weight = panels.first?.penWeight ?? .fine
       var pen = Panel.Pen(sample, weight == .overview ? .fine : weight, theme: theme)
-      if panels[0].story.isChronicle {
-        let own = panels[0].pen(for: drawn[0], theme)
-        (pen.color, pen.head) = (own.color, own.head)
-      }
+      let own = panels[0].pen(for: drawn[0], theme)
+      if panels[0].story.isChronicle { (pen.color, pen.head) = (own.color, own.head) }
+      if kind == .other, own.dash.isEmpty, pen.dash == Panel.Pen.dashOfOther { (pen.color, pen.dash) = (own.color, []) }
       // There colours tell values, and heads tell kinds.
       if panels.allSatisfy({ $0.usualValue != nil }) { pen.color = theme.append }
       return messageEntry(words(of: ofKind), pen, hasHead: drawn.contains(where: \.reachesTarget), theme)

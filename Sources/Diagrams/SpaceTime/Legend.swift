@@ -100,6 +100,7 @@ enum Legend {
         })
     }
     if leads.contains(where: \.isConcluded) { entries.append(concludedEntry("\(word(.leader)), others say", theme)) }
+    entries += stageEntries(panels)
     if occurs(.unknown) { entries.append(lineEntry("not known", theme, width: 1, dash: [1, 5])) }
     let outages = lanes.flatMap(\.stretches).filter { $0.condition == .crashed }
     let comesBack = lanes.contains { !$0.restarts.isEmpty }
@@ -163,7 +164,12 @@ enum Legend {
     // The first panel has all that the others have.
     let needless = panels.first.map { Signs($0.story, isOverview: true, hasClients: false).needless } ?? []
     entries += panels.prefix(1).flatMap { decisionEntries(marks, of: $0, theme) }.enumerated().map { index, entry in
-      entry.counting(spared: index == 0 ? needless.count { $0.kind == .decision } : 0)
+      let left = index == 0 ? needless.filter { $0.kind == .decision } : []
+      guard !left.isEmpty, left.allSatisfy({ panels[0].story.isLiar($0.node) }) else {
+        return entry.counting(spared: left.count)
+      }
+      return Page.LegendEntry(
+        words: "\(entry.words) (not drawn for a liar)", swatchWidth: entry.swatchWidth, draw: entry.draw)
     }
     if marks.contains(where: { $0.kind == .violation }) {
       entries.append(violationEntry(theme).counting(spared: needless.count { $0.kind == .violation }))

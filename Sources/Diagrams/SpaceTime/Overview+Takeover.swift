@@ -37,7 +37,7 @@ extension Overview {
     passage.absent = Set(story.nodes).subtracting(lines.flatMap { [$0.source, $0.target] })
     var zoom = inDetail.onLanes(of: passage, like: order).enlargement(of: passage)
     let name = story.timeline.name(lead.node).tamed(to: 16)
-    zoom?.subject = "\(name.allSatisfy(\.isNumber) ? "node \(name)" : Wording.subject(name)) takes over"
+    zoom?.subject = "\(Wording.called(name)) takes over"
     return zoom
   }
 }

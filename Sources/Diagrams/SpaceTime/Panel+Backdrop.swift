@@ -15,8 +15,8 @@ extension CausalChains {
   ///
   /// - Parameter time: each lies within one of its windows.
   func backdrop(behind lines: [Arrow], on lanes: [NodeID], _ time: TimeMap) -> [Arrow] {
-    // Where coins are tossed, pills stand in their way on every lane.
-    guard story.coins == nil else { return [] }
+    // Where coins are tossed, pills stand in their way on every lane; stages say themselves what nodes have heard.
+    guard story.coins == nil, story.stages(among: lines).isEmpty else { return [] }
     // Where one node stands for the others, that they decide too needs no line.
     let signs = Signs(story, isOverview: true, hasClients: true).marked.filter {
       !story.spares($0, beside: lines) && (witness(of: lines) == nil || $0.kind == .detection)

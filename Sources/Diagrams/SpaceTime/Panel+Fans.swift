@@ -62,10 +62,11 @@ extension Panel {
     return "\(quorum.members.count) of \(quorum.voters.first?.count ?? story.timeline.nodes.count)"
   }
 
-  /// Among many lanes, a message of a broadcast that finds its target down or cut off is one like the others; so is a key message that all refuse.
+  /// Among many lanes, a message of a broadcast that finds its target down or cut off is one like the others; so is a key message that all refuse,
+  /// and one of three such answers or more.
   func isLikeItsFan(_ arrow: Arrow) -> Bool {
     axes.hasManyLanes && (arrow.isDoomed || story.showsChains && arrow.fate == .lost(.refused) && !arrow.isTelling)
-      && !arrow.isUnread && !arrow.isAnswer
+      && !arrow.isUnread && (!arrow.isAnswer || arrows.count { $0.arrow.isDoomed && $0.arrow.isAnswer } > 2)
   }
 
   /// Among many lanes, lines of a fan that say the same and run to one side share a label: one word on each crowds the fan, and says no more.

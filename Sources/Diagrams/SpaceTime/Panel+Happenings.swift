@@ -89,8 +89,8 @@ extension Panel {
       elections[last].candidacies.contains(where: { $0.node == node && $0.start == stretch.from })
     else { return nil }
     let outbidding = story.arrows.first { $0.messageClass == .ask && $0.target == node && $0.end == stretch.to }
-    let hasBallots = story.dialect.capabilities.has(.slots) || story.dialect.capabilities.has(.decree)
-    let election = hasBallots ? elections.first { $0.term == outbidding?.term } : elections[last]
+    let election =
+      story.dialect.capabilities.settlesSingly ? elections.first { $0.term == outbidding?.term } : elections[last]
     guard case .won(let winner, let at)? = election?.outcome, winner != node, story.contains(at) else { return nil }
     return winner
   }
@@ -128,10 +128,9 @@ extension Panel {
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
-  /// "A crashes", then "crashes"; "node 3 crashes", since "3 crashes" would be a count.
+  /// "A crashes", then "crashes".
   private static func words(_ deed: String, of name: String) -> [String] {
-    let subject = name.allSatisfy(\.isNumber) ? "node \(name)" : Wording.subject(name)
-    return (name.count <= 8 ? ["\(subject) \(deed)"] : []) + [deed]
+    (name.count <= 8 ? ["\(Wording.called(name)) \(deed)"] : []) + [deed]
   }
 
   /// In a chronicle "A crashes" stands above its cross, and the end of an outage has no words: its line says how long it is.
@@ -261,7 +260,7 @@ extension Panel {
 
   /// The words of a mark; in a gist "try 2: x+=1" before those of a request that a client makes more than once.
   func words(of mark: MarkLayout) -> [String] {
-    guard let first = mark.words.first else { return [] }
+    guard let first = mark.words.first, !stageSays(mark) else { return [] }
     if let defeat = words(ofDefeat: mark, saying: first) { return defeat }
     guard story.showsGist else { return words(ofAnswer: mark, saying: first) + mark.words }
     // Between the close lanes of a story one word is better than none.

@@ -265,8 +265,9 @@ extension Panel {
 
   /// Among key messages a value is the story: a label has it or is left out.
   private func withValue(_ words: [String], of arrow: Arrow) -> [String] {
-    // Without pills, nothing else would say which of several ballots is the higher.
-    if story.showsChains || story.mayRearrange && !story.facts.hasRoles, pills.isEmpty, arrow.messageClass == .ask,
+    // Without pills for them, nothing else on its line would say which of several ballots is the higher.
+    if story.showsChains || story.mayRearrange && !story.facts.hasRoles, pills.isEmpty || story.showsHoldings,
+      arrow.messageClass == .ask,
       arrow.term.isKnown, !arrow.isLost,
       arrow.detail.isEmpty,
       arrows.contains(where: { $0.arrow.messageClass == .ask && $0.arrow.term != arrow.term })

@@ -25,6 +25,7 @@ extension Panel {
       case .crashed, .stopped: drawOutage(stretch, lane.node, from, to, on: &canvas)
       case .paused: drawPause(stretch, lane.node, from, to, on: &canvas)
       case .crowded: drawCrowd(stretch, lane, from, to, on: &canvas)
+      case .staged(let look): drawStage(stretch, look, lane, from, to, on: &canvas)
       }
     }
     drawRoleWords(lane, name, on: &canvas)
@@ -228,6 +229,10 @@ extension Panel {
       guard case .up(let role) = stretch.condition, stretch.condition.isRibbon else { continue }
       let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
       let isLeader = role == .leader
+      if isLeader, let lease = wordsOfLease(in: from...to, of: lane.node, without: blocked, canvas) {
+        drawRoleWord(lease.words, stretch, role, lease.width, at: lease.along, lane.node, name, on: &canvas)
+        continue
+      }
       guard to > from, let room = Intervals.longestGap(in: from...to, without: blocked) else { continue }
       let word = word(in: stretch, of: lane.node, role, room: room.upperBound - room.lowerBound, canvas)
       let width = canvas.width(word, size: Metrics.roleSize, weight: .semibold)

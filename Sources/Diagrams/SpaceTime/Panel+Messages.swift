@@ -22,6 +22,8 @@ extension Panel {
     /// Of the few that make a gist none is faint.
     enum Weight { case full, gist, fine, overview }
 
+    static let dashOfOther = [10, 2.2]
+
     var color: Color
     var width: Double
     var dash: [Double]
@@ -39,7 +41,7 @@ extension Panel {
       case .ok: self.init(theme.append, 1.1, [2, 2.4], 7, .open, .medium)
       case .client, .gossip: self.init(theme.client, 1.3, [], 8, .filled, .medium)
       case .other where weight == .gist: self.init(theme.ink, 1.85, [], 9, .open, .semibold)
-      case .other: self.init(theme.muted, 1.3, [10, 2.2], 8, .open, .medium)
+      case .other: self.init(theme.muted, 1.3, Self.dashOfOther, 8, .open, .medium)
       }
       // A request that is lost has no head: only its width tells it from a yes, which may be in an overview.
       let isBold = weight == .gist && !(arrow.isLost && arrow.messageClass == .ask)
@@ -83,7 +85,8 @@ extension Panel {
   }
 
   var penWeight: Pen.Weight {
-    let isReadHere = story.showsKeyMessages || story.sparesCrowds && axes.hasManyLanes && arrows.count <= 48
+    let isReadHere =
+      story.showsKeyMessages || (story.sparesCrowds || story.mayRearrange) && axes.hasManyLanes && arrows.count <= 48
     if style.isOverview, style.labels == .none || !isReadHere { return .overview }
     // Where nodes come to a decision without a gist, the news of it must not be the faintest line.
     let isDecided =
@@ -97,6 +100,10 @@ extension Panel {
   /// The pen of its kind, as broad as the message matters among the others.
   func pen(for layout: ArrowLayout, _ theme: Theme) -> Pen {
     var pen = Pen(layout.arrow, penWeight, theme: theme)
+    // Dashed and grey, it would be taken for a refusal.
+    if penWeight != .overview, tellsDecision(layout.arrow) {
+      (pen.color, pen.dash) = (theme.ink, pen.dash == Pen.dashOfOther ? [] : pen.dash)
+    }
     if isOverwriting(layout.arrow) { (pen.width, pen.length) = (2.4, 10) }
     if stressesVotes || stressesAcknowledgements && layout.arrow.messageClass == .ok {
       pen.width = widthInGist(layout.arrow) ?? pen.width
@@ -211,6 +218,14 @@ extension Panel {
     // Without a bold one among them, only their colour would tell them from what a leader sends.
     let areTold = votes.contains(where: completesQuorum) || !arrows.contains { $0.arrow.messageClass == .append }
     return votes.count > 1 && areTold ? 1.5 : nil
+  }
+
+  /// Whether it has no class, and all such messages of a plot with stages are sent by nodes that have decided.
+  private func tellsDecision(_ arrow: Arrow) -> Bool {
+    arrow.messageClass == .other && !story.stages.isEmpty
+      && arrows.lazy.map(\.arrow).allSatisfy { other in
+        other.messageClass != .other || story.facts.decided.contains { $0.node == other.source && $0.at <= other.start }
+      }
   }
 
   private func setsOffRemark(_ arrow: Arrow) -> Bool {

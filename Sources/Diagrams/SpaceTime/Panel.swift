@@ -97,16 +97,20 @@ struct Panel {
   let area: Rect
   private(set) var outageLengths: [OutageLength] = []
   private(set) var stubs: [Stub] = []
+  private(set) var stageLabels: [StageLabel] = []
 
   init(
     _ story: DrawnRun, axes: Axes, style: Style, arrows: [Arrow], area: Rect, canvas: Canvas
   ) {
+    var style = style
+    let stages = story.stages(on: axes.time, style, beside: arrows)
+    if !stages.isEmpty, !story.facts.hasRoles { style.ribbon = min(style.ribbon, Self.ribbonOfStages) }
     self.story = story
     self.axes = axes
     self.style = style
     self.area = area
     let lanes = Dictionary(uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time)) })
-      .mapValues { $0.keeping(style, beside: arrows, in: story) }
+      .mapValues { $0.keeping(style, beside: arrows, in: story).staged(stages, on: axes.time) }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
     pills = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
@@ -146,6 +150,7 @@ struct Panel {
     usualValue = hasTwoTales ? Self.usualValue(among: self.arrows.map(\.arrow), beside: oddOnes) : nil
     outageLengths = lengthsOfOutages(canvas)
     stubs = stubs(by: layouter)
+    stageLabels = labelsOfStages(canvas)
   }
 
   /// Draws everything of the panel; returns the messages whose labels found no place.

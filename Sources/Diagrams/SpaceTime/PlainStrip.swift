@@ -24,15 +24,17 @@ struct PlainStrip {
 
   /// More messages than these hide each other.
   private static let many = 60
-  /// By how many pixels lines have to advance to stand apart in a fan, and to have room for words.
-  private static let slants = (ofFans: 18.0, ofWords: 30.0)
+  /// By how many pixels lines have to advance to stand apart in a fan, to have room for words, and for both among all messages.
+  private static let slants = (ofFans: 18.0, ofWords: 30.0, ofAll: 45.0)
 
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
     let allToAll = plain.unfolded.surplusOfAllToAll
+    // Where a rule is broken among few nodes every line is drawn, and no second plot gives them room.
+    let wanted = plain.story.sparesCrowds ? Self.slants.ofWords : Self.slants.ofAll
     let mayTear =
       plain.options.enlargements && (CausalChains.apply(to: plain.story) || plain.story.mayRearrange)
-      && plain.slant < Self.slants.ofWords
+      && plain.slant < wanted
       && plain.arrows.count <= SpaceTimeFigure.mostStoryArrows
     // A few exchanges far apart are better all seen than one of them enlarged.
     let shorter = mayTear ? plain.torn(between: plain.arrows) : nil

@@ -28,7 +28,7 @@ enum SpaceTimeFigure {
     guard story.nodes.count <= mostLanes else { throw .tooManyLanes(story.nodes.count, limit: mostLanes) }
     guard options.width >= 320 else { throw .tooNarrow(width: options.width, minimum: 320) }
     if let kind = options.stamps { story.stamps = ClockStamps(kind, of: story) }
-    story = story.withHoldings
+    story = story.withHoldings.withStages
     let maySpare = options.gist && options.stamps == nil && options.isOfWhole(facts)
     if maySpare, !facts.isImported, !facts.header.isOrder {
       if options.nodes.isEmpty { story = story.withoutIdleNodes }

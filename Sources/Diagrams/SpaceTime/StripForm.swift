@@ -63,7 +63,7 @@ struct StripForm {
     let lanes = overview.order.count - (bystanders?.nodes.count ?? 0)
     // Many lines between few lanes have to be read here, if nothing is enlarged.
     let isCrowded = zooms.isEmpty && overview.order.count <= 3 && lines.count > 30 && overview.slant >= 30
-    let isRoomy = zooms.isEmpty && votes == nil && story.sparesCrowds && lanes > 3
+    let isRoomy = zooms.isEmpty && votes == nil && (story.sparesCrowds || story.mayRearrange) && lanes > 3
     let usual = RightFrame.overviewGap(overview.order.count, isEnlarged: !zooms.isEmpty)
     let gap = isCrowded ? 96 : isRoomy ? RightFrame.roomyGap(lanes, slant: overview.slant) : usual
     // Such a sign may stand beside its lane, and must not seem to be of the next one.

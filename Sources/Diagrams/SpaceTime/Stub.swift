@@ -48,9 +48,10 @@ struct Stub {
 }
 
 extension Panel {
-  /// Among key messages with words: for the decisions, commits, steps and lines whose causes have no line.
+  /// Among key messages with words: for the decisions, commits, steps and lines whose causes have no line. None where stages say what
+  /// nodes wait for.
   func stubs(by layouter: ArrowLayouter) -> [Stub] {
-    guard story.showsChains, style.labels == .all, story.coins == nil else { return [] }
+    guard story.showsChains, style.labels == .all, story.coins == nil, stagedStretches.isEmpty else { return [] }
     let causality = Causality(story)
     var known = Set((arrows + backdrop).map(\.arrow.message))
     let signs = marks.filter { [.decision, .commit].contains($0.kind) || $0.isMilestone }

@@ -1,0 +1,151 @@
+import Dialects
+import Facts
+import Scenes
+import Timelines
+
+// Who tries looks like a candidate, and who rules like a leader. What all nodes go through is a quiet tint, of two the later one with edges.
+
+/// What stands in the ribbon of a stage.
+struct StageLabel {
+  let node: NodeID
+  let stretch: Lane.Stretch
+  let text: String
+  /// Along the axis.
+  let extent: ClosedRange<Double>
+}
+
+extension Panel {
+  /// Half of a ribbon where no leader's stands beside it: many nodes have one, and lines and words need the room.
+  static let ribbonOfStages = 6.8
+  /// In pixels, with its outline.
+  private static let largestHead = (length: 10.0, half: 4.5)
+
+  /// For each stage the longest words that have room, as near to its beginning as they can stand: "told x=1", then "told", or "x=1" where
+  /// other nodes are told something else.
+  func labelsOfStages(_ canvas: Canvas) -> [StageLabel] {
+    let staged = stagedStretches
+    return staged.compactMap { node, stretch in
+      guard let lane = lanes[node] else { return nil }
+      let along = axes.time.position(stretch.from)...axes.time.position(stretch.to)
+      let gaps = Intervals.gaps(in: along, without: taken(on: lane) + linesOverWords(of: node))
+      let isDisputed = staged.contains {
+        $0.node != node && $0.stretch.words == stretch.words && $0.stretch.detail != stretch.detail
+      }
+      let detailed = stretch.words.map { "\($0) \(stretch.detail)" } + (isDisputed ? [stretch.detail] : [])
+      return ((stretch.detail.isEmpty ? [] : detailed) + stretch.words).lazy.compactMap { text in
+        let width = canvas.width(text, size: Metrics.smallSize, weight: .semibold)
+        guard let gap = gaps.first(where: { $0.upperBound - $0.lowerBound >= width + 8 }) else { return nil }
+        let start = gap.lowerBound + min(10, (gap.upperBound - gap.lowerBound - width) / 2)
+        return StageLabel(node: node, stretch: stretch, text: text, extent: start...(start + width))
+      }.first
+    }
+  }
+
+  /// Where lines reach into the band of a lane in which words stand: so they do beside the ends of a ribbon, and the heads of flat ones anywhere.
+  private func linesOverWords(of node: NodeID) -> [ClosedRange<Double>] {
+    let (middle, half) = (axes.across(node), Metrics.smallSize / 2 + 0.5)
+    let wings = arrows.filter { $0.reachesTarget && $0.arrow.target == node }.flatMap { layout in
+      let (tip, unit) = (
+        layout.visible.end, (layout.flight.end - layout.flight.start) * (1 / max(layout.flight.length, 1))
+      )
+      return [-Self.largestHead.half, Self.largestHead.half].map {
+        Segment(tip, tip - unit * Self.largestHead.length + Point(-unit.y, unit.x) * $0)
+      }
+    }
+    return (arrows.flatMap { $0.pieces + $0.ghosts } + wings).compactMap { piece in
+      let (start, end) = (axes.across(piece.start) - middle, axes.across(piece.end) - middle)
+      guard min(start, end) < half, max(start, end) > -half, start != end else { return nil }
+      let ends = [-half, half].map { axes.along(piece.point(at: min(max(($0 - start) / (end - start), 0), 1))) }
+      return (min(ends[0], ends[1]) - 1)...(max(ends[0], ends[1]) + 1)
+    }
+  }
+
+  var stagedStretches: [(node: NodeID, stretch: Lane.Stretch)] {
+    axes.lanes.flatMap { node in
+      (lanes[node]?.stretches ?? []).compactMap { if case .staged = $0.condition { (node, $0) } else { nil } }
+    }
+  }
+
+  /// Whether the ribbon that begins at a step says the value which the words of that would.
+  func stageSays(_ mark: MarkLayout) -> Bool {
+    mark.isMilestone
+      && stageLabels.contains { label in
+        let value = label.stretch.detail
+        return label.node == mark.node && label.stretch.from == mark.at && label.text.hasSuffix(value)
+          && mark.words.first?.hasSuffix(" " + value) == true
+      }
+  }
+
+  func drawStage(
+    _ stretch: Lane.Stretch, _ look: StateLook, _ lane: Lane, _ from: Double, _ to: Double, on canvas: inout Canvas
+  ) {
+    let (theme, name, across) = (canvas.theme, story.timeline.name(lane.node), axes.across(lane.node))
+    func band(_ from: Double, _ to: Double, half: Double) -> Rect {
+      axes.rect(along: from, to, across: across - half, across + half)
+    }
+    // Two of one tint would be one ribbon.
+    let follows = lane.stretches.contains { $0.to == stretch.from && $0.condition == stretch.condition }
+    let fill = tint(of: stretch, look, theme)
+    look.draw(
+      ribbon: band(from + (follows ? 2 : 0), to, half: style.ribbon), fill, axes.orientation, of: name, on: &canvas)
+    guard let label = stageLabels.first(where: { $0.node == lane.node && $0.stretch == stretch }) else { return }
+    let (start, end) = (label.extent.lowerBound, label.extent.upperBound)
+    if look.hatchesRibbon {
+      canvas.fill(
+        .rect(band(start - 4, end + 4, half: style.ribbon - 0.6)), fill, Tag(.knockout, node: name), in: .lane)
+    }
+    canvas.text(
+      label.text, size: Metrics.smallSize, weight: .semibold, color: look.ink(theme),
+      at: axes.point(along: (start + end) / 2, across: across + 3.6), anchor: .middle,
+      angle: axes.orientation == .down ? -90 : 0, Tag(.roleWord, node: name, style: "stage"))
+  }
+
+  /// A quiet stage that is about the rarer of two values has the tint of the lines that carry that.
+  private func tint(of stretch: Lane.Stretch, _ look: StateLook, _ theme: Theme) -> Color {
+    guard look == .probing || look == .done, !stretch.detail.isEmpty, lies.isEmpty,
+      arrows.contains(where: { oddOnes.contains($0.arrow.message) && $0.arrow.detail == stretch.detail })
+    else { return look.tint(theme) }
+    return story.facts.liars.isEmpty ? theme.clientFill : theme.failFill
+  }
+}
+
+extension StateLook {
+  fileprivate var hatchesRibbon: Bool { self == .trying || self == .failed }
+
+  /// In the colour of a candidate, one who only waits would seem to stand.
+  fileprivate func tint(_ theme: Theme) -> Color { self == .probing ? theme.appendFill : fill(theme) }
+
+  /// - Parameter name: nil in the legend.
+  fileprivate func draw(
+    ribbon rect: Rect, _ fill: Color, _ way: FigureOptions.Orientation, of name: String?, on canvas: inout Canvas
+  ) {
+    let theme = canvas.theme
+    func tag(_ style: String) -> Tag { Tag(name == nil ? .legend : .ribbon, node: name, style: style) }
+    canvas.fill(.rect(rect), fill, tag("stage \(rawValue)"), in: .lane)
+    if hatchesRibbon, let hatch = hatch(theme) {
+      canvas.add(.hatch(.rect(rect), hatch), tag("hatch"), in: .lane)
+    }
+    guard self != .ruling, self != .probing else { return }
+    let (first, last) = (Point(rect.minX, rect.minY), Point(rect.maxX, rect.maxY))
+    let (right, left) = (Point(rect.maxX, rect.minY), Point(rect.minX, rect.maxY))
+    for (start, end) in way == .down ? [(first, left), (right, last)] : [(first, right), (left, last)] {
+      canvas.stroke(
+        .line(start, end), edge(theme), width: hatchesRibbon ? 1.2 : 0.8, tag(hatchesRibbon ? "edge" : "outline"),
+        in: .lane)
+    }
+  }
+}
+
+extension Legend {
+  /// Of the stages whose word stands in none of their ribbons.
+  static func stageEntries(_ panels: [Panel]) -> [Page.LegendEntry] {
+    var named = Set(panels.flatMap(\.stageLabels).filter { $0.text != $0.stretch.detail }.map(\.stretch.words))
+    return panels.flatMap(\.stagedStretches).compactMap { _, stretch in
+      guard case .staged(let look) = stretch.condition, named.insert(stretch.words).inserted else { return nil }
+      return Page.LegendEntry(words: stretch.words[0], swatchWidth: 14) { canvas, point in
+        let swatch = Rect(center: point + Point(7, 0), width: 14, height: 15)
+        look.draw(ribbon: swatch, look.tint(canvas.theme), .down, of: nil, on: &canvas)
+      }
+    }
+  }
+}
