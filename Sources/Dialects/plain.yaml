@@ -66,7 +66,7 @@ strip: "{leader}"
 
 settings:
   # Or what goes wrong would be blamed on the protocol.
-  flaws: "broken on purpose ({value})"
+  flaws: "broken on purpose ({words})"
   disk: "disk {value}"
 
 reasons:

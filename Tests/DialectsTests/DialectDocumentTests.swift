@@ -49,7 +49,7 @@ struct DialectDocumentTests {
     let page = try document("dialects.md")
     let keys =
       DialectReader.keys + DialectReader.eraKeys + DialectReader.verbKeys + DialectReader.roleKeys
-      + DialectReader.stripKeys + DialectReader.messageKeys + DialectReader.machineKeys + DialectReader.stateKeys
+      + DialectReader.stripKeys + DialectReader.messageKeys + DialectReader.machineKeys + DialectReader.stageKeys
       + DialectReader.wayKeys + DialectReader.entryKeys + Capability.allCases.flatMap(DialectReader.keys)
     let words =
       NounKey.allCases.map(\.rawValue) + VerbKey.allCases.map(\.rawValue) + Capability.allCases.map(\.rawValue)
@@ -74,7 +74,7 @@ struct DialectDocumentTests {
     #expect(
       try keys("properties", "capabilities", "properties") == Capability.allCases.map(\.rawValue).sorted())
     #expect(try keys("$defs", "machine", "properties") == DialectReader.machineKeys.sorted())
-    #expect(try keys("$defs", "state", "properties") == DialectReader.stateKeys.sorted())
+    #expect(try keys("$defs", "state", "properties") == DialectReader.stageKeys.sorted())
     #expect(try keys("$defs", "entry", "properties") == DialectReader.entryKeys.sorted())
     #expect(try keys("$defs", "way", "properties") == DialectReader.wayKeys.sorted())
     #expect(try keys("$defs", "principles", "properties") == DialectReader.principleKeys.sorted())

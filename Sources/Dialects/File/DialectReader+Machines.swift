@@ -3,7 +3,8 @@ import Timelines
 
 extension DialectReader {
   static let machineKeys = ["when", "tells", "stored", "nouns", "states", "ways"]
-  static let stateKeys = ["state", "role", "word", "look", "with", "stored", "when", "enters"]
+  static let stateKeys = ["state", "role", "word", "look", "when", "enters"]
+  static let stageKeys = stateKeys + ["with", "stored"]
   static let wayKeys = ["from", "to", "cause", "unless"]
   static let entryKeys = [
     "event", "role", "type", "value", "reason", "code", "from", "been", "not-been", "after", "heard", "newer",
@@ -30,7 +31,7 @@ extension DialectReader {
     }
     machine.isStored = try map.flag("stored")
     machine.wordsAreNouns = try map.flag("nouns")
-    machine.states = try states(try map.list("states"), dialect)
+    machine.states = try states(try map.list("states"), with: Self.stateKeys, dialect)
     guard !machine.states.isEmpty else {
       throw map.error("a machine without states", expected: "the key states: a list")
     }
@@ -43,15 +44,17 @@ extension DialectReader {
   func readStages(_ top: DialectMap, _ dialect: Dialect) throws(DialectError) -> [MachineForm.State] {
     if top["stages"]?.text == "none" { return [] }
     let items = try top.list("stages")
-    let stages = try states(items, dialect)
+    let stages = try states(items, with: Self.stageKeys, dialect)
     guard let first = items.first, stages[0].look != .plain else { return stages }
     throw error(first, "a first stage with a look", "a plain one, in which every node begins")
   }
 
-  private func states(_ items: [Node], _ dialect: Dialect) throws(DialectError) -> [MachineForm.State] {
+  private func states(_ items: [Node], with keys: [String], _ dialect: Dialect) throws(DialectError) -> [MachineForm
+    .State]
+  {
     var states: [MachineForm.State] = []
     for item in items {
-      let state = try self.state(item, dialect)
+      let state = try self.state(item, with: keys, dialect)
       guard !states.contains(where: { $0.key == state.key }) else {
         throw error(item, "the state \"\(state.key)\" a second time", "each state once")
       }
@@ -77,9 +80,9 @@ extension DialectReader {
 
   // MARK: States
 
-  private func state(_ node: Node, _ dialect: Dialect) throws(DialectError) -> MachineForm.State {
+  private func state(_ node: Node, with keys: [String], _ dialect: Dialect) throws(DialectError) -> MachineForm.State {
     let map = try DialectMap(node, file: file, expected: "a table such as {role: leader, look: ruling} in states")
-    try map.allow(Self.stateKeys)
+    try map.allow(keys)
     let role = try map.string("role")
     if let role, !dialect.roles.contains(where: { $0.name == role }) {
       let names = dialect.roles.map(\.name)

@@ -4,7 +4,7 @@ public struct SettingWords: Hashable, Sendable {
   public var key: String
   /// The only value that is told; nil for every one that is not empty.
   public var value: String?
-  /// `{value}` stands for the value.
+  /// `{value}` stands for the value, and `{words}` for the same with the words of a name such as skipsCommitWait set apart.
   public var words: String
 
   /// `condition` is a key, or `key=value`.

@@ -1,0 +1,3 @@
+dialect: own
+machine:
+  states: [{role: leader, with: value}]
