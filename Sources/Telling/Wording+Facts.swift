@@ -237,6 +237,12 @@ extension Wording {
   func told(_ setting: SettingInForce) -> String? {
     let value = elapsedRange(setting.value).map(Self.span) ?? Self.tame(setting.value, limit: 32)
     return dialect.settings.first { $0.tells(setting.key, setting.value) }?.words.replacing("{value}", with: value)
+      .replacing("{words}", with: Self.tame(Self.words(ofCode: setting.value), limit: 48))
+  }
+
+  /// "skips commit wait" of skipsCommitWait.
+  private static func words(ofCode code: String) -> String {
+    zip(" " + code, code).map { $0.isLowercase && $1.isUppercase ? " " + $1.lowercased() : String($1) }.joined()
   }
 
   /// "an adversary holds back 30 “accept” messages until the next “prepare”".

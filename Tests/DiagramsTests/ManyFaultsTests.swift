@@ -97,11 +97,28 @@ struct ManyFaultsTests: SpaceTimeCases {
     #expect(silent.count > 3)
   }
 
-  @Test(arguments: [("raft-election", "votesTwice"), ("pbft", "skipsCommit"), ("gossip-push", "forgetsItems")])
-  func `a protocol that is broken on purpose is called so`(name: String, flaw: String) throws {
+  @Test(arguments: [
+    ("raft-election", "votesTwice", "votes twice"), ("pbft", "skipsCommit", "skips commit"),
+    ("gossip-push", "forgetsItems", "forgets items"),
+  ])
+  func `a protocol that is broken on purpose is called so`(name: String, flaw: String, words: String) throws {
     func subtitle(_ run: Timeline) -> String { Caption(of: RunFacts(of: run, in: library)).subtitle }
-    #expect(subtitle(try run(name, seed: 1, ["flaws": flaw])).contains("broken on purpose (\(flaw))"))
+    #expect(subtitle(try run(name, seed: 1, ["flaws": flaw])).contains("broken on purpose (\(words))"))
     #expect(!subtitle(try run(name, seed: 1)).contains("on purpose"))
+  }
+
+  @Test func `a description calls an election split that could be won, beside one that could not`() throws {
+    var seen = 0
+    for number in 0..<400 {
+      let run = try run("raft-swarm", seed: RandomRunLegibilityTests.seed(number) % 100_000)
+      let facts = RunFacts(of: run, in: library)
+      let split = facts.elections.filter { $0.outcome == .split }
+      let winnable = split.count(where: Episodes(of: facts).couldBeWon)
+      guard winnable > 0, winnable < split.count else { continue }
+      seen += 1
+      #expect(Caption(of: facts).alt.contains(/(is|are) split/), "\(number)")
+    }
+    #expect(seen > 0)
   }
 
   @Test func `a witness is named, where there is one`() throws {

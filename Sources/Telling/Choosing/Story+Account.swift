@@ -39,11 +39,11 @@ extension Story {
           pauses: facts.outages.filter { $0.kind == .pause })
     ]
     if !facts.elections.isEmpty {
-      let isHopeless = facts.elections.contains { $0.outcome == .split && !episodes.couldBeWon($0) }
+      let hopeless = facts.elections.filter { $0.outcome == .split && !episodes.couldBeWon($0) }
       sentences.append(
         isDecree
           ? BallotsHeld(elections: facts.elections)
-          : ElectionsHeld(elections: facts.elections, hasHopelessRivals: isHopeless))
+          : ElectionsHeld(elections: facts.elections, hopeless: hopeless))
     }
     if !facts.liars.isEmpty || !accusations.first.isEmpty {
       sentences.append(

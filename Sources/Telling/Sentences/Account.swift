@@ -78,11 +78,11 @@ struct WhoDecided: Description {
 /// "Two elections: t1 is split between A and B, t2 is won by A."
 struct ElectionsHeld: Description {
   let elections: [Election]
-  /// Whether rivals stand somewhere of whom none reaches a majority: such votes are not lost for being split, and none is called so.
-  var hasHopelessRivals = false
+  /// Those in which rivals stand of whom none reaches a majority: these votes are not lost for being split, and are not called so.
+  var hopeless: [Election] = []
 
   func told(in words: Wording) -> String {
-    let split = hasHopelessRivals ? 0 : elections.count { $0.outcome == .split }
+    let split = elections.count { $0.outcome == .split } - hopeless.count
     let count = Wording.count(elections.count, words.election)
     if elections.count > 3 {
       let outcomes: [(one: String, many: String, count: Int)] = [
@@ -98,7 +98,8 @@ struct ElectionsHeld: Description {
     let parts = elections.map { election in
       switch election.outcome {
       case .won(let winner, _): "\(words.term(election.term)) is won by \(words.name(winner))"
-      case .split where split > 0: "\(words.term(election.term)) is split between \(words.list(election.candidates))"
+      case .split where !hopeless.contains(where: { $0.term == election.term }):
+        "\(words.term(election.term)) is split between \(words.list(election.candidates))"
       case .split, .failed:
         "\(words.term(election.term)) ends without a majority for \(words.list(election.candidates))"
       case .open: "\(words.term(election.term)) is undecided \(words.atTheEnd)"
