@@ -27,7 +27,7 @@ machine:
     - {from: warned, to: convinced, cause: holds a proof}
     - {from: trusting, to: convinced, cause: holds a proof}
 stages:
-  - {state: idle, enters: [{event: detect}, {event: note}]}
+  - {state: idle, enters: [{event: detect}, {event: note, code: contradiction}]}
   - {state: told, look: probing, with: value, enters: [{event: receive, type: say}]}
 # Not `linearizable`: a node answers from what it has heard.
 rules:

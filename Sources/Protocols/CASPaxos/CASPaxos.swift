@@ -24,7 +24,7 @@ struct CASPaxos: NodeProgram {
     var registers = Registers()
     /// How many writes have led to it.
     var version = 0
-    /// The last of them; it is only there to be seen.
+    /// What the last of them has made of its key: "x=2". It is only there to be seen.
     var lastWrite = ""
   }
 
@@ -36,8 +36,8 @@ struct CASPaxos: NodeProgram {
   enum Message: Hashable, Sendable {
     case prepare(Ballot)
     case promise(Ballot, State)
-    /// The command is only there to be seen.
-    case accept(State, command: String)
+    /// The command, and what the state has for its key, are only there to be seen.
+    case accept(State, command: String, result: String)
     case accepted(Ballot, command: String)
     case nack(Ballot, promised: Ballot)
   }
@@ -88,7 +88,7 @@ struct CASPaxos: NodeProgram {
     switch message {
     case .prepare(let ballot):
       if heed(ballot, of: source, &turn) { turn.send(.promise(ballot, persistent.accepted), to: source) }
-    case .accept(let state, let command):
+    case .accept(let state, let command, _):
       guard heed(state.ballot, of: source, &turn) else { return }
       accept(state, &turn)
       turn.send(.accepted(state.ballot, command: command), to: source)
@@ -152,16 +152,18 @@ struct CASPaxos: NodeProgram {
     guard var round, round.heard.count > turn.nodeCount / 2, let (command, number) = waiting.first else { return }
     if let answer = round.answer { return finish(round, answer, &turn) }
     let isRead = ClientCommand.key(readBy: command) != nil
-    if !isRead, round.state.registers.answer(to: number) == nil {
-      round.state.version += 1
-      round.state.lastWrite = command
-    }
+    let isWrite = !isRead && round.state.registers.answer(to: number) == nil
     // A read is written back too: what it has found may be on no majority yet.
     round.answer = round.state.registers.apply(command, number: isRead ? nil : number)
+    let result = Self.reading(command)?.key.map { round.state.registers.apply("get \($0)", number: nil) } ?? command
+    if isWrite {
+      round.state.version += 1
+      round.state.lastWrite = result
+    }
     (round.state.ballot, round.heard) = (round.ballot, [])
     self.round = round
     accept(round.state, &turn)
-    turn.broadcast(.accept(round.state, command: command))
+    turn.broadcast(.accept(round.state, command: command, result: result))
     hear(turn.me, &turn)
   }
 
@@ -194,7 +196,7 @@ extension CASPaxos.Message: MessagePayload {
     switch self {
     case .prepare(let ballot): (0, ballot, nil)
     case .promise(let ballot, _): (1, ballot, nil)
-    case .accept(let state, let command): (2, state.ballot, command)
+    case .accept(let state, let command, _): (2, state.ballot, command)
     case .accepted(let ballot, let command): (3, ballot, command)
     case .nack(let ballot, _): (4, ballot, nil)
     }
@@ -205,7 +207,7 @@ extension CASPaxos.Message: MessagePayload {
 
   func detail(naming nodes: [String]) -> String {
     switch self {
-    case .accept(_, let command): command
+    case .accept(_, _, let result): result
     case .promise(_, let state): state.lastWrite
     default: ""
     }

@@ -93,8 +93,8 @@ struct LeaseLock: NodeProgram {
       if isOfAnother, since == turn.now { turn.recordTimerSet("record unchanged") }
       if hasExpired, mustRead {
         turn.recordTimerFired("record unchanged")
-        let reason = "a lease lasts \(settings.leaseDuration), and the store is \(turn.name(store))"
-        turn.recordMilestone("unchanged", "finds the record unchanged for \(turn.now - since): \(reason)", peer: store)
+        let finding = "finds the record at \(turn.name(store)) unchanged for \(turn.now - since)"
+        turn.recordMilestone("unchanged", "\(finding): a lease lasts \(settings.leaseDuration)", peer: store)
       }
       // One write for each period, however many answers come.
       if hasExpired || !isOfAnother, mustRead { write(after: record, &turn) }

@@ -130,7 +130,8 @@ struct Plumtree: NodeProgram {
     post(views.receive(message, from: source, &turn.random), &turn)
     guard gaps > 0, views.active.count > count, let new = views.active.last else { return }
     gaps -= 1
-    turn.recordMilestone("replaces", "takes \(turn.name(new)) into its active view, for a silent neighbour", peer: new)
+    turn.recordMilestone(
+      "replaces", "takes \(turn.name(new)) into its active view: a neighbour has gone silent", peer: new)
   }
 
   private mutating func take(_ item: String, from source: NodeID, _ turn: inout Turn<Message, Timer>) {

@@ -9,7 +9,7 @@ capabilities:
   leases: true
 messages:
   InstallSnapshot: {append: snapshot}
-settings: {witnesses: "{value} as witness"}
+settings: {witnesses: "{value} as witness without data"}
 reasons:
   is-told-to-stand: is told to stand
   is-removed: is removed
