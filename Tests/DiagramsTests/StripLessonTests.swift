@@ -133,8 +133,8 @@ struct StripLessonTests: SpaceTimeCases {
     let cut = try #require(strip.run.events.first { $0.kind == .partition })
     let measure =
       name == "etcd"
-      ? "\(lead.stretch.to - cut.time) behind the cut" : "2.5 s from the last round that a majority has answered"
-    #expect(words(in: strip.scene) { $0.style == "silence" || $0.style == "lease" } == [measure])
+      ? "cannot commit for \(lead.stretch.to - cut.time)" : "2.5 s from the last round that a majority has answered"
+    #expect(words(in: strip.scene) { $0.kind == .roleWord || $0.style == "lease" }.count { $0.hasSuffix(measure) } == 1)
     #expect(words(in: strip.scene) { $0.style == "happening" }.contains { $0.hasSuffix("steps down") })
   }
 

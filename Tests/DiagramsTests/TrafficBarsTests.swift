@@ -38,7 +38,8 @@ struct TrafficBarsTests: SpaceTimeCases {
     let enlargement = try #require(boxes(in: scene) { $0.style == "enlarged" }.first)
     #expect(texts(in: scene) { $0.kind == .laneName }.count { $0.text.position.y > enlargement.minY } == 2)
     #expect(words(in: scene) { $0.kind == .note }.contains { $0.hasSuffix("without replies and the other nodes") })
-    #expect(words(in: scene) { $0.kind == .roleWord }.contains { $0.hasSuffix("leads t1") })
+    #expect(words(in: scene) { $0.kind == .roleWord }.contains { $0.contains("t1") })
+    #expect(scene.saysWhole("cannot commit"))
     expectTruth(of: scene, name)
   }
 

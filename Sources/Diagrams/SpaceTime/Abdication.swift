@@ -1,5 +1,4 @@
 import Facts
-import Scenes
 import Telling
 import Timelines
 
@@ -112,31 +111,11 @@ extension DrawnRun {
 }
 
 extension Panel {
-  /// What the word of a role takes at the head of a ribbon, in pixels.
-  private static let roomOfRole = 76.0
-
-  /// Measures in the ribbon of the leader of an ``Abdication`` how long it goes on behind the cut, where there is room for the words.
-  /// A lease has a row, which says more.
-  func drawTimeBehindCut(on canvas: inout Canvas) {
-    guard let abdication = style.abdication, abdication.lease == nil, story.contains(abdication.cutOff),
-      let lane = lanes[abdication.lead.node]
-    else { return }
-    let (start, end, theme) = (abdication.cutOff, abdication.lead.stretch.to, canvas.theme)
-    let (from, to, y) = (axes.time.position(start), axes.time.position(end) - 3, axes.across(lane.node))
-    let words = "\(end - start) behind the cut"
-    let width = canvas.width(words, size: Metrics.roleSize, weight: .semibold)
-    let blocked = taken(on: lane) + [axes.time.start...axes.time.start + Self.roomOfRole]
-    guard from < to, !blocked.contains(where: { $0.contains(from) }),
-      let room = Intervals.longestGap(in: from...to, without: blocked), room.upperBound - room.lowerBound > width + 30
-    else { return }
-    let (middle, tag) = ((room.lowerBound + room.upperBound) / 2, Tag(.decoration, style: "silence"))
-    let lines = Intervals.gaps(in: from...to, without: blocked + [(middle - width / 2 - 6)...(middle + width / 2 + 6)])
-      .map { Path.line(Point($0.lowerBound, y), Point($0.upperBound, y)) }
-    for line in lines + [from, to].map({ .line(Point($0, y - 4), Point($0, y + 4)) }) {
-      canvas.stroke(line, theme.onSolid, width: 1, tag, in: .lane)
-    }
-    canvas.text(
-      words, size: Metrics.roleSize, weight: .semibold, color: theme.onSolid, at: Point(middle, y + 4), anchor: .middle,
-      Tag(.roleWord, node: story.timeline.name(lane.node), style: "silence"))
+  /// "cannot commit for 1.11 s", of the hollow ribbon of an ``Abdication``; nil of any other. A lease has a row, which says more.
+  func words(ofTimeBehindCut stretch: Lane.Stretch) -> String? {
+    guard let abdication = style.abdication, abdication.lease == nil, stretch.from == abdication.cutOff,
+      stretch.to == abdication.lead.stretch.to
+    else { return nil }
+    return "\(story.wordsOfPowerless) for \(stretch.to - stretch.from)"
   }
 }

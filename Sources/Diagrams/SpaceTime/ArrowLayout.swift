@@ -327,6 +327,7 @@ struct ArrowLayouter {
       let half = max(gap, meetsCorner ? ribbon + Metrics.tunnel * air : 0) / abs(end - start)
       gaps.append((middle - half)...(middle + half))
     }
+    if let corner = corner(of: arrow.target, cutBy: segment) { gaps.append(corner) }
     gaps.sort { $0.lowerBound < $1.lowerBound }
     var pieces: [Segment] = []
     var from = 0.0
@@ -338,6 +339,21 @@ struct ArrowLayouter {
     // Less than that is a speck, unless it is all that shows where the line begins.
     let seen = pieces.filter { $0.length > 4 || $0.start == segment.start && $0.length > 0.5 }
     return seen.isEmpty ? [segment] : seen
+  }
+
+  /// The part of a flat line that runs through the end of a solid ribbon before it arrives behind that, in fractions; nil where none does.
+  private func corner(of target: NodeID, cutBy line: Segment) -> ClosedRange<Double>? {
+    let (rest, way) = (abs(axes.across(line.end) - axes.across(target)), line.end - line.start)
+    let entry = 1 - (ribbon + 0.6 - rest) / abs(axes.across(way))
+    guard rest < ribbon, entry > 0, axes.along(way) > 0 else { return nil }
+    let along = axes.along(line.point(at: entry))
+    let solid = lanes[target]?.stretches.first {
+      $0.isSolid && axes.time.position($0.from) <= along && along < axes.time.position($0.to)
+    }
+    guard let exit = solid.map({ (axes.time.position($0.to) + 1 - axes.along(line.start)) / axes.along(way) }),
+      (1 - exit) * line.length > 8
+    else { return nil }
+    return entry...exit
   }
 
   /// Half of the gap across a lane: what lies there, and a little air.

@@ -258,6 +258,7 @@ struct CausalChains {
         Array(nearestFirst(step).prefix(1)), knotsEach: cause == nil ? 3 : 0, upTo: (cause == nil ? 2 : 1) * Self.crowd)
     }
     complete(&choice)
+    choice.left.formUnion(choice.kept.filter(isSurplus))
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
   }
 
@@ -338,6 +339,15 @@ struct CausalChains {
   /// Whether its receiver has decided before it arrives.
   private func isTooLate(_ arrow: Arrow) -> Bool {
     story.facts.decided.contains { $0.node == arrow.target && $0.at < arrow.end }
+  }
+
+  /// Among six nodes and more, whether it is an acknowledgement that comes after the decision: it would lie on those that bring that about.
+  func isSurplus(_ arrow: Arrow) -> Bool {
+    guard story.nodes.count > 5, arrow.messageClass == .ok, arrow.fate == .received, arrow.lie == nil,
+      !causality.changesReceiver(arrow),
+      causality.sent[arrow.arrival] == nil, let question = causality.cause(of: arrow), question.source == arrow.target
+    else { return false }
+    return story.facts.decided.contains { $0.node == arrow.target && question.start < $0.at && $0.at < arrow.end }
   }
 
   /// Losses by chance and lies, but no flood; of each step in which a node equivocates two messages that differ; and the evidence that a remark cites.

@@ -50,6 +50,20 @@ extension DrawnRun {
     return from < end && (to - end) * 12 > to - from ? part(from: from, to: end) : nil
   }
 
+  /// Shortly before its first request, where nothing at all comes before that and many lanes would stand empty; else nil.
+  var endOfSilence: Instant? {
+    guard sparesCrowds, (4...12).contains(timeline.nodes.count), let first = facts.requests.first?.at else {
+      return nil
+    }
+    let air = Elapsed(microseconds: typicalLatency.microseconds / 3)
+    let start = first - air
+    let isSilent =
+      arrows.allSatisfy { $0.start >= first } && caption.callouts.allSatisfy { $0.at >= first }
+      && firstFault ?? .never >= first && doubts.allSatisfy { $0.from > start }
+      && localEvents.allSatisfy { $1.time >= first || $1.kind == .timer || $1.kind == .state && $1.time == from }
+    return isSilent && start - from > air && first < to ? start : nil
+  }
+
   /// A whole run without leaders up to shortly after the last thing that happens on a lane, where messages that bring nothing about go on
   /// for five times as long; else nil.
   var withoutRoutineEnd: DrawnRun? {

@@ -133,6 +133,11 @@ extension DrawnRun {
     facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 
+  /// Whether a candidacy ends as it arrives.
+  func endsCandidacy(_ arrow: Arrow) -> Bool {
+    facts.elections.lazy.flatMap(\.candidacies).contains { $0.node == arrow.target && $0.end == arrow.end }
+  }
+
   /// Whether it is a leader's, and ends the asking of a node that was cut from that leader and has stayed in its term.
   func bringsBack(_ arrow: Arrow) -> Bool {
     guard arrow.messageClass == .append, arrow.fate == .received,

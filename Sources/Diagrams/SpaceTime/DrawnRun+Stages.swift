@@ -15,7 +15,9 @@ extension DrawnRun {
   var withStages: DrawnRun {
     guard arrows.count <= 10 * SpaceTimeFigure.mostArrows, facts.diskFaults.isEmpty else { return self }
     var story = self
-    let own = mixesCommands ? [] : Stage.all(in: facts, upTo: Self.mostStages * timeline.nodes.count)
+    // Where clocks are read, their readings need the room beside the lanes.
+    let hasReadings = facts.milestones.contains { dialect.milestones[$0.rank].isReading && isMarked($0) }
+    let own = mixesCommands || hasReadings ? [] : Stage.all(in: facts, upTo: Self.mostStages * timeline.nodes.count)
     story.stages = (own + quorumsOfRead + learners + (own.isEmpty ? [] : firstCamp)).filter { !isLiar($0.node) }
     return story
   }

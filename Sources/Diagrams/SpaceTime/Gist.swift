@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -59,6 +60,7 @@ struct Gist {
       kept.subtract(
         story.arrows.filter { $0.end > decision && !$0.isLost && !links.causality.changesReceiver($0) }.map(\.message))
     }
+    kept.subtract(links.latecomers.map(\.message))
     // Causes come before their effects.
     for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
       if let cause = links.causality.cause(of: arrow) { kept.insert(cause.message) }
@@ -136,14 +138,25 @@ private struct Links {
     Dictionary(grouping: story.arrows.filter { $0.isAnswer && !$0.isLost }, by: origin)
   }
 
+  /// The requests and answers of ballots that begin when the value is decided, come to nothing and have no remark: they would cross the news of it.
+  var latecomers: [Arrow] {
+    let (decided, told) = (story.facts.decided, Set(story.caption.callouts.map(\.at)))
+    guard story.dialect.capabilities.has(.decree), let decision = decided.first?.at,
+      !story.facts.leaderships.contains(where: { $0.stretch.from > decision })
+    else { return [] }
+    let votes = story.arrows.filter { [.ask, .yes, .no].contains($0.messageClass) && origin(of: $0).at > decision }
+    return Dictionary(grouping: votes, by: origin).values.filter { ballot in
+      !ballot.contains { $0.isLostByChance || told.contains($0.start) || told.contains($0.end) }
+    }.flatMap(\.self)
+  }
+
   func speaksForItself(_ arrow: Arrow) -> Bool {
     if arrow.isDoomed { return arrow.messageClass == .yes }
     // A request of a rival that loses matters where it ends a ribbon.
     if arrow.messageClass == .ask, !arrow.isLost, contested.contains(origin(of: arrow)),
       !winning.contains(origin(of: arrow))
     {
-      return story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
-        || story.facts.elections.lazy.flatMap(\.candidacies).contains { $0.node == arrow.target && $0.end == arrow.end }
+      return story.deposes(arrow) || story.endsCandidacy(arrow)
     }
     if arrow.isLost || causality.changesReceiver(arrow) { return true }
     // What leaves of its own accord and changes nothing is a sign of life.

@@ -30,7 +30,7 @@ struct GistStrip {
     let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zooms)
     var losses = zooms.isEmpty ? [] : Self.commonLosses(among: wanted, in: overview)
     let others = wanted.filter { !losses.contains($0) }
-    lines = zooms.isEmpty ? others.filter { isSteep || fewer.contains($0) } : Self.withoutBlots(others, in: overview)
+    let key = zooms.isEmpty ? others.filter { isSteep || fewer.contains($0) } : Self.withoutBlots(others, in: overview)
     // Where no wall stands, a node that misses its leader has crosses in place of its ticks.
     losses += (zooms.isEmpty ? [] : between).filter { [overview] in
       $0.messageClass == .append && plain.story.contains($0.end)
@@ -40,7 +40,7 @@ struct GistStrip {
     losses += between.filter { [story = overview.story] in
       $0.isLostByChance && story.contains($0.end) && story.piercesWall($0, among: lanes)
     }
-    let drawn = Set(lines.map(\.message))
+    let drawn = Set(key.map(\.message))
     // Under leaders that come and go, ticks would be a fringe on every lane.
     let isTicked =
       zooms.isEmpty
@@ -48,7 +48,10 @@ struct GistStrip {
       : !plain.story.hasFlappingLinks && !plain.story.isDuel && overview.tries == nil
     let rest = overview.arrows.filter { isTicked && !drawn.contains($0.message) && lanes.contains($0.target) }
     terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
-    ticks = RoundTicks(among: rest, in: overview, terms: terms).adding(losses)
+    let heard = RoundTicks(among: rest, in: overview, terms: terms)
+    let rounds = zooms.isEmpty || !losses.isEmpty ? nil : heard.lines(on: lanes, of: overview)
+    lines = (key + (rounds ?? [])).inOrderOfSending
+    ticks = rounds == nil ? heard.adding(losses) : RoundTicks()
   }
 
   /// Under one leader, or where one takes over from another, a pill on each lane says who has heard of it; more columns of them say nothing.
@@ -105,7 +108,10 @@ struct GistStrip {
           && !(isEnlarged && arrow.messageClass == .ask)
       }
       if overview.story.piercesWall(arrow, among: lanes) { return false }
-      return told.contains(arrow.message) && !isEnlarged && !overview.story.hasFlappingLinks
+      // What ends a lead is seen in both plots: above, the ribbon would end for no reason.
+      let deposes = [.append, .no].contains(arrow.messageClass) && overview.story.deposes(arrow)
+      let isNeeded = isEnlarged ? deposes && zooms.contains { $0.arrows.contains(arrow) } : told.contains(arrow.message)
+      return isNeeded && !overview.story.hasFlappingLinks
         || arrow.isLostByChance && !zooms.contains { $0.arrows.contains(arrow) }
     }
   }

@@ -64,6 +64,24 @@ extension Lane {
       return part
     }
   }
+
+  /// A lead of a log in its parts before and after a cut from which on it commits nothing more; any other stretch as it is.
+  func partedAtCut(_ stretch: Stretch, in story: DrawnRun) -> [Stretch] {
+    guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree), !story.hasFlappingLinks,
+      let lead = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from }),
+      let lost = story.timesInPower(of: node).last(where: { $0.from < lead.stretch.to })?.to,
+      lead.stretch.from < lost, lost < stretch.to, story.facts.cuts.contains(where: { $0.stretch.from == lost })
+    else { return [stretch] }
+    // Answers may still get through a one-way cut, and a flawed leader may need none.
+    let commits = (story.nodeEvents[node] ?? []).contains {
+      $0.kind == .commit && lost < $0.time && $0.time < lead.stretch.to
+    }
+    if commits { return [stretch] }
+    var (before, after) = (stretch, stretch)
+    (after.from, after.isPowerless) = (max(lost, stretch.from), true)
+    before.to = after.from
+    return [before, after].filter { $0.from < $0.to }
+  }
 }
 
 extension DrawnRun {

@@ -34,6 +34,9 @@ struct Lane {
     var isOnAndOff = false
     /// Of a leader: whether no write can commit at it, or where that is not known, whether it has no majority.
     var isPowerless = false
+
+    /// Whether its ribbon has the full colour, on which no line of that colour is seen.
+    var isSolid: Bool { condition == .staged(.ruling) || condition == .up(.leader) && !isConcluded && !isPowerless }
   }
 
   let node: NodeID
@@ -64,6 +67,9 @@ struct Lane {
     // A new leader may need a round before it can commit: that is no weakness.
     if story.enlargesChronicle {
       stretches = stretches.flatMap { $0.from > story.from ? [$0] : parted($0, in: story, on: time) }
+    }
+    if story.showsGist, !story.isChronicle, !story.enlargesChronicle {
+      stretches = stretches.flatMap { partedAtCut($0, in: story) }
     }
     joinCrowds(in: story, on: time)
   }

@@ -28,7 +28,7 @@ enum Legend {
         (panel.story.nodeEvents[$0] ?? []).contains { $0.kind == .state && $0.role != .member && $0.role != .unknown }
       }
     }
-    let pills = panels.flatMap(\.pills)
+    let pills = panels.flatMap(\.pills).filter { !$0.isEntry }
     let (era, eras) = (dialect.words[.era].one, dialect.words[.era].many)
     let isOfStates =
       panels.contains { !$0.story.states.isEmpty }
@@ -54,6 +54,7 @@ enum Legend {
     if pills.contains(where: \.isBracket) {
       entries.append(bracketEntry("changes of \(isOfStates ? "state" : eras)", theme))
     }
+    entries += cellEntries(panels)
     // Only a story has room to say again what stands in the plot.
     let said =
       panels.allSatisfy {
@@ -93,7 +94,7 @@ enum Legend {
       entries.append(ribbonEntry(word(.leader), solid: true, theme))
     }
     let powerless = panels.first?.story.wordsOfPowerless ?? ""
-    if leads.contains(where: \.isPowerless), !written.contains(powerless) {
+    if leads.contains(where: \.isPowerless), !written.contains(where: { $0.contains(powerless) }) {
       entries.append(
         Page.LegendEntry(words: "\(word(.leader)): \(powerless)", swatchWidth: 14) { canvas, point in
           canvas.fillPowerless(Rect(center: point + Point(7, 0), width: 14, height: 15), Tag(.legend, style: powerless))

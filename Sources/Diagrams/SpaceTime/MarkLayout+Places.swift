@@ -150,14 +150,29 @@ extension MarkLayout {
   /// In pixels along a lane: the head of a message that arrives so near to an answer lies on its arrow.
   private static let reachOfHead = 9.0
 
-  /// Whether it is an answer to a client in a story, and messages arrive on its side of the lane but none on the other.
+  /// Whether it is an answer to a client in a story, and fewer lines would run through it on the other side of its lane; or as many, and
+  /// messages arrive just then on its side only.
   func isBetterOpposite(among lines: [Arrow], _ axes: Axes) -> Bool {
     guard axes.orientation == .down, kind != .request, node != axes.lanes.last else { return false }
+    let (here, there) = (crossings(with: lines, axes), mirrored(axes).crossings(with: lines, axes))
+    guard here == there else { return there < here }
     let senders = lines.filter {
       $0.target == node && !$0.isLost
         && abs(axes.time.extrapolated($0.landing) - axes.time.position(at)) < Self.reachOfHead
     }.map { axes.across($0.source) }
     return !senders.isEmpty && senders.allSatisfy { $0 < axes.across(node) }
+  }
+
+  /// How many of the lines that arrive later at its node run through the outer half of its arrow.
+  private func crossings(with lines: [Arrow], _ axes: Axes) -> Int {
+    guard let outside else { return 0 }
+    return lines.count { arrow in
+      guard arrow.target == node, arrow.fate == .received, arrow.landing > at, axes.lanes.contains(arrow.source) else {
+        return false
+      }
+      let line = Segment(axes.point(arrow.start, arrow.source), axes.point(arrow.landing, node))
+      return [0.5, 1].contains { line.distance(to: point.toward(outside, by: $0)) < 5 }
+    }
   }
 
   /// The same on the other side of its lane, in a story.

@@ -128,6 +128,8 @@ struct MarkLayout: Hashable {
     let text = story.timeline.text(event.label)
     if event.kind == .request { return text }
     if text.isEmpty { return event.succeeded ? "ok" : "failed" }
+    // In the words of its request, an answer would seem to be another one.
+    if event.succeeded, !story.facts.isImported, story.echoesRequest(event) { return "ok" }
     return !event.succeeded && isDecided ? "no, \(text)" : text
   }
 
@@ -262,5 +264,13 @@ extension MarkLayout.Kind {
     case .commit, .decision: theme.yes
     case .hindrance: theme.ask
     }
+  }
+}
+
+extension DrawnRun {
+  /// Whether an answer has the words of its request, as far as all that its node answers just then do. O(requests).
+  fileprivate func echoesRequest(_ answer: Event) -> Bool {
+    let asked = facts.requests.filter { $0.answered?.at == answer.time && $0.answered?.node == answer.node }
+    return !asked.isEmpty && asked.allSatisfy { $0.text == answer.label }
   }
 }

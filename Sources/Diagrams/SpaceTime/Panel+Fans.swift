@@ -29,13 +29,20 @@ extension Panel {
   /// Whether what a label says of it is true of no other message.
   func speaksForItself(_ arrow: Arrow) -> Bool {
     arrow.isTelling && rivals.isEmpty || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow)
-      || isReport(arrow) || tallies[arrow.message] != nil
+      || isReport(arrow) || arrow.isAnswer && qualifies(arrow) || tallies[arrow.message] != nil
   }
 
   /// Whether it is a vote that brings something of which a remark tells.
   private func isReport(_ arrow: Arrow) -> Bool {
     isLabelledGist && arrow.messageClass == .yes && !arrow.detail.isEmpty
       && story.caption.callouts.contains { $0.at == arrow.start || $0.at == arrow.end }
+  }
+
+  /// Whether its detail is a few words that go with its name, where roles are the story: "response with log", "notification for E".
+  func qualifies(_ arrow: Arrow) -> Bool {
+    !story.facts.isImported && !arrow.saysDetail && !style.isOverview && [.yes, .other].contains(arrow.messageClass)
+      && !arrow.isLost && !arrow.isDuplicate && arrow.lie == nil && arrow.detail.count <= 10
+      && arrow.detail.contains(" ") && arrow.detail.first?.isLowercase == true
   }
 
   /// Whether it is the consent by which its receiver leads, commits or decides, in a gist that shows a majority of them.

@@ -28,14 +28,12 @@ extension Panel {
 
   /// What stands in a ribbon of that length.
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
-    if stretch.isPowerless { return story.wordsOfPowerless }
+    func fits(_ words: String) -> Bool { canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room }
+    if stretch.isPowerless { return words(ofPowerless: stretch, of: node).first(where: fits) ?? story.wordsOfPowerless }
     if stretch.isOnAndOff { return "\(story.dialect.ribbon(role)), on and off" }
     let telling =
       role == .candidate ? words(ofCandidate: stretch, of: node) : words(ofProposer: stretch, of: node, role)
-    let fitting = telling.first {
-      canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room
-    }
-    if let fitting { return fitting }
+    if let fitting = telling.first(where: fits) { return fitting }
     guard role == .leader, namesTermsInRibbons,
       let lead = story.facts.leaderships.first(where: { $0.node == node && $0.stretch.holds(at: stretch.from) })
     else { return story.dialect.ribbon(role) }
@@ -45,7 +43,17 @@ extension Panel {
       (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.subject(name)) \(deed)"] : [])
       + (deed.hasPrefix("is ") ? [] : [deed])
       + (story.isChronicle ? ["\(story.dialect.ribbon(role)) \(term)"] : [])
-    return words.first { canvas.width($0, size: Metrics.roleSize, weight: .semibold) + 10 <= room } ?? term
+    return words.first(where: fits) ?? term
+  }
+
+  /// "leader, but cannot commit", or where there are no pills "leads t1, but cannot commit"; none in a chronicle, which has many such ribbons.
+  private func words(ofPowerless stretch: Lane.Stretch, of node: NodeID) -> [String] {
+    guard !story.isChronicle else { return [] }
+    let lead = story.facts.leaderships.last { $0.node == node && $0.stretch.from <= stretch.from }
+    let role = (namesTermsInRibbons ? lead.map(deed) : nil) ?? story.dialect.ribbon(.leader)
+    return [words(ofTimeBehindCut: stretch), story.wordsOfPowerless].compactMap(\.self).flatMap {
+      ["\(role), but \($0)", $0]
+    }
   }
 
   /// "leads t2", "is primary of v2".
@@ -123,7 +131,7 @@ extension Panel {
         story.isChronicle ? chronicled($0, on: lane, canvas) : happening($0, on: lane, theme)
       }
     }
-    return overwriting(theme) + absences(theme)
+    return overwriting(theme) + absences(theme) + resignation(theme)
       + leaseStart(theme) + reasons(theme) + strays(theme) + limits(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
@@ -190,6 +198,19 @@ extension Panel {
         words: name.count <= 8 ? ["\(Wording.subject(name)) is \(state)", state] : [state], color: color,
         standsAbove: true)
     }
+  }
+
+  /// "A has stepped down" in the enlargement of the election after an ``Abdication``: its lane is a bare line there.
+  private func resignation(_ theme: Theme) -> [Happening] {
+    guard story.framesAbdication, !style.isOverview, let lead = story.facts.leaderships.first,
+      lead.stretch.to < story.from, lanes[lead.node]?.stretches.map(\.condition) == [.up(.follower)]
+    else { return [] }
+    let (name, place) = (story.timeline.name(lead.node), Point(axes.time.start + 80, axes.across(lead.node)))
+    return [
+      Happening(
+        at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
+        words: Self.words("has stepped down", of: name), color: theme.ink, standsAbove: true)
+    ]
   }
 
   /// Of two doubts on a lane, "latest 21 ms" at the end of the first and "earliest 21 ms" at the beginning of the second: whether the one
@@ -262,6 +283,7 @@ extension Panel {
   func words(of mark: MarkLayout) -> [String] {
     guard let first = mark.words.first, !stageSays(mark) else { return [] }
     if let defeat = words(ofDefeat: mark, saying: first) { return defeat }
+    if isStale(mark) { return ["\(first): stale"] + mark.words }
     guard story.showsGist else { return words(ofAnswer: mark, saying: first) + mark.words }
     // Between the close lanes of a story one word is better than none.
     let isLong = axes.orientation == .down && first.contains(" ")
@@ -275,11 +297,6 @@ extension Panel {
       }.first
       return (attempt.map { ["try \($0 + 1): \(first)", "try \($0 + 1)"] } ?? []) + mark.words
         + (isLong ? [String(first.prefix { $0 != " " })] : [])
-    // The words of the commit say it, and need the room.
-    case .response(succeeded: true)
-    where isLabelledGist && marks.contains { $0.kind == .request && $0.words == mark.words }
-      && marks.contains { $0.kind == .commit && $0.at == mark.at }:
-      return []
     case .response(succeeded: false) where style.labels == .none: return ["refused"]
     case .response(succeeded: false) where isLabelledGist:
       let isEvident = first.hasPrefix("no, ") || story.facts.transaction == nil && !story.facts.decided.isEmpty
@@ -293,6 +310,13 @@ extension Panel {
     }
   }
 
+  /// Whether it is the answer to the stale read that the headline is about, and the only one of its instant.
+  private func isStale(_ mark: MarkLayout) -> Bool {
+    mark.kind == .response(succeeded: true) && mark.at == story.caption.focus
+      && story.facts.requests.count { $0.answered?.at == mark.at } == 1
+      && story.facts.staleReads.contains { $0.read.completed == mark.at }
+  }
+
   /// "no: x has won", of the answer to a client whose value has lost, among many lanes or in a gist with words; nil for any other mark.
   private func words(ofDefeat mark: MarkLayout, saying text: String) -> [String]? {
     // The ends of a transaction are no rivals.
@@ -301,7 +325,7 @@ extension Panel {
       let decided = story.facts.decided.first.map({ story.timeline.text($0.value) }), text == "no, \(decided)",
       decided != story.dialect.words[.abort].many
     else { return nil }
-    return ["no: \(decided) has won", "\(decided) has won", text]
+    return ["no: \(decided) has won", "\(decided) has won", "\(decided) won", text]
   }
 
   /// What an answer to a client says before its bare words, in a plot with room for it: that it is a refusal, or to which request, if

@@ -253,7 +253,7 @@ extension Panel {
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,
-          traits: [tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides],
+          traits: [tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides, qualifies(arrow)],
           fan: cargo.isEmpty ? nil : fan(arrow)),
         name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
@@ -291,6 +291,7 @@ extension Panel {
     }
     // Behind several words, which of two values it is would be buried.
     if !oddOnes.isEmpty, arrow.type.contains(" "), value.count > 2, !arrow.isLost { return [value] }
+    if qualifies(arrow) { return [arrow.short + " " + value] + (arrow.isAnswer ? [value] : []) + words }
     guard arrow.saysDetail, !arrow.isTelling, !arrow.isLost, !value.isEmpty else { return words }
     guard story.showsChains else {
       // Where somebody lies, what an honest node passes on is the story too.
@@ -298,7 +299,7 @@ extension Panel {
       // So it is, among many lanes, with what a node answers when it is asked what it holds.
       let isRead = story.sparesCrowds && axes.hasManyLanes && arrow.messageClass == .yes && !arrow.term.isKnown
       return (isDisputed || isRead) && !arrow.isDuplicate && value.count > 2 && words[0].hasSuffix(" " + value)
-        ? [words[0], value] + words.dropFirst() : words
+        ? [words[0], value] + (isRead ? [] : words.dropFirst()) : words
     }
     // That it is false, its tint says too.
     if lies.contains(where: { $0.arrow == arrow }) { return words.filter { $0.contains(value) } + [value] }
@@ -316,7 +317,9 @@ extension Panel {
     {
       return arrow.detail.count <= 8 ? arrow.detail : ""
     }
-    if isLabelledGist, story.isDuel, arrow.messageClass == .yes, !arrow.isLost, (1...6).contains(arrow.detail.count) {
+    if story.showsGist, style.labels == .all, story.isDuel, arrow.messageClass == .yes, !arrow.isLost,
+      (1...6).contains(arrow.detail.count)
+    {
       return "reports \(arrow.detail)"
     }
     let isOfDecree = isLabelledGist && story.dialect.capabilities.has(.decree)

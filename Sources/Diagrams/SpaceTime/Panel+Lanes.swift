@@ -64,7 +64,7 @@ extension Panel {
       if stretch.isConcluded {
         canvas.fillConcluded(rect, style)
       } else if stretch.isPowerless {
-        canvas.fillPowerless(rect, style)
+        canvas.fillPowerless(rect, style, isOpen: stretch.to >= story.to && axes.orientation == .right)
       } else {
         canvas.fill(area, theme.append, style, in: .lane)
       }
@@ -282,9 +282,12 @@ extension Panel {
 
 extension Canvas {
   /// The ribbon of a leader at which no write can commit: hollow.
-  mutating func fillPowerless(_ rect: Rect, _ tag: Tag) {
+  ///
+  /// - Parameter isOpen: whether it goes on beyond its right end.
+  mutating func fillPowerless(_ rect: Rect, _ tag: Tag, isOpen: Bool = false) {
+    let corners = [(rect.maxX, rect.minY), (rect.minX, rect.minY), (rect.minX, rect.maxY), (rect.maxX, rect.maxY)]
     fill(.rect(rect), theme.paper, Tag(.knockout, node: tag.node), in: .lane)
-    stroke(.rect(rect), theme.append, width: 1.2, tag, in: .lane)
+    stroke(isOpen ? .polyline(corners.map(Point.init)) : .rect(rect), theme.append, width: 1.2, tag, in: .lane)
   }
 
   /// The ribbon of a leader that only others call one.

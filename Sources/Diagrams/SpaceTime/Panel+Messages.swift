@@ -118,6 +118,7 @@ extension Panel {
     } else if usualValue != nil {
       pen.color = theme.append
     }
+    if layout.arrow.messageClass == .append, hasOddConsent { pen.head = .open }
     if !story.showsGist, penWeight == .gist, layout.arrow.messageClass == .ok, !layout.arrow.isLost {
       (pen.width, pen.length) = setsOffRemark(layout.arrow) ? (2.3, 9) : (1.5, pen.length)
     }
@@ -131,6 +132,10 @@ extension Panel {
       (pen.width, pen.length) = (1.5, 7.5)
       // A new leader's first round would drown among the bars of its colour; in print its head tells it from a yes.
       if layout.arrow.messageClass == .append { (pen.color, pen.head) = (theme.ink, .open) }
+    }
+    // The one line of an overview that turns the story is no routine.
+    if story.showsGist, !story.isChronicle, style.labels == .none, layout.reachesTarget, story.deposes(layout.arrow) {
+      (pen.width, pen.length) = (max(pen.width, 1.4), 7.5)
     }
     if runsIntoAnother(layout) { pen.width = min(pen.width, 1.5) }
     return pen
@@ -226,6 +231,14 @@ extension Panel {
       && arrows.lazy.map(\.arrow).allSatisfy { other in
         other.messageClass != .other || story.facts.decided.contains { $0.node == other.source && $0.at <= other.start }
       }
+  }
+
+  /// Whether a yes and a proposal both have the colour of the odd ones, so that only their heads can tell them apart.
+  private var hasOddConsent: Bool {
+    !oddOnes.isEmpty
+      && Set(arrows.lazy.map(\.arrow).filter { oddOnes.contains($0.message) }.map(\.messageClass)).isSuperset(of: [
+        .yes, .append,
+      ])
   }
 
   private func setsOffRemark(_ arrow: Arrow) -> Bool {

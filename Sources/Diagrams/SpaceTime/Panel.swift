@@ -113,7 +113,8 @@ struct Panel {
       .mapValues { $0.keeping(style, beside: arrows, in: story).staged(stages, on: axes.time) }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
-    pills = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
+    let terms = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
+    pills = terms + Self.cells(for: arrows, beside: terms, story, axes, style, canvas)
     let restarts = axes.lanes.flatMap { node in
       (lanes[node]?.restarts ?? []).map {
         (node: node, rect: Rect(center: axes.point($0, node), width: 12, height: 12))
@@ -165,7 +166,6 @@ struct Panel {
     drawWalls(on: &canvas)
     drawEnclosures(on: &canvas)
     drawWaits(on: &canvas)
-    drawTimeBehindCut(on: &canvas)
     for cause in causesOfViolations + lies { drawCause(cause, on: &canvas) }
     for rival in rivals { drawTint(under: rival, canvas.theme.rivalTint, "second value", on: &canvas) }
     drawEvidence(on: &canvas)

@@ -345,8 +345,9 @@ struct Passage {
     if let heal = story.facts.cuts.map(\.stretch.to).first(where: (from...window.from).contains) {
       from = min(from, heal - story.typicalLatency)
     }
+    // An answer that breaks a rule has words beside its sign.
     let isBroken = story.facts.violations.contains { $0.at == window.to }
-    let to = max(min(window.to + (isBroken ? half : air), after), window.to + half)
+    let to = max(min(window.to + (isBroken ? story.typicalLatency : air), after), window.to + half)
     return ZoomWindow(from: max(from, story.from), to: min(to, story.to))
   }
 

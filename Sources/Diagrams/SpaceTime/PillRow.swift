@@ -18,6 +18,8 @@ struct PillLayout {
   let value: String?
   /// Whether it names one change, which its node has left to a coin.
   let isTossed: Bool
+  /// Whether it is the cell of an entry that its node stores there, and no change of term.
+  var isEntry = false
 }
 
 /// The terms of one lane. A pill reaches over the changes that it names; where no pill can, they are ticks under a bracket.
@@ -223,6 +225,7 @@ extension Panel {
   func draw(_ pill: PillLayout, on canvas: inout Canvas) {
     let name = story.timeline.name(pill.node)
     guard let rect = pill.rect else { return }
+    if pill.isEntry { return canvas.drawCell(rect, pill.text, Tag(.mark, node: name, style: "entry")) }
     let outline = Path.roundedRect(rect, radius: pill.isTossed ? rect.height / 2 : 4)
     canvas.fill(outline, fill(of: pill, canvas.theme), Tag(.pill, node: name), in: .mark)
     canvas.stroke(outline, canvas.theme.ink, width: 1.3, Tag(.pill, node: name, style: pill.words), in: .mark)

@@ -15,6 +15,8 @@ struct RoundTicks {
   /// So many of equal rounds in a row are drawn before the ticks begin.
   private static let drawnRounds = 2
   private static let height = 6.0
+  /// In pixels, from round to round.
+  private static let leastBetweenLines = 16.0
 
   /// None.
   init() { arrows = [] }
@@ -60,6 +62,21 @@ struct RoundTicks {
     var ticks = self
     ticks.arrows.removeAll(where: Set(others).contains)
     return ticks
+  }
+
+  /// Its messages as lines, which say who sends: where each joins two lanes that stand side by side, and rounds stand apart. Without those that have
+  /// left before the plot begins; nil where they are better ticks.
+  func lines(on lanes: [NodeID], of overview: Overview) -> [Arrow]? {
+    let lines = arrows.filter { overview.story.contains($0.start) }
+    let areApart = Dictionary(grouping: lines) { [$0.source, $0.target] }.values.allSatisfy { link in
+      let places = link.map { overview.time.position($0.start) }.sorted()
+      return zip(places, places.dropFirst()).count { $1 - $0 < Self.leastBetweenLines } * 4 < places.count
+    }
+    let areNear = lines.allSatisfy {
+      abs(lanes.way(of: $0)) == 1 && $0.fate == .received && $0.wait == .zero
+        && !overview.story.piercesWall($0, among: lanes)
+    }
+    return areApart && areNear && !lines.isEmpty ? lines : nil
   }
 
   /// - Parameter sent: by one node, in order of time.

@@ -77,7 +77,8 @@ struct Rows {
         && keys.contains { $0.start - near <= arrow.start && arrow.end <= $0.end + near }
     }
     let (all, chains) = (Array(Set(keys + others)).inOrderOfSending, CausalChains(in: part))
-    let own = chains.untangling(all, on: overview.order).map { Array(Set($0 + keys)).inOrderOfSending } ?? all
+    let own = (chains.untangling(all, on: overview.order).map { Array(Set($0 + keys)).inOrderOfSending } ?? all)
+      .filter { !chains.isSurplus($0) }
     guard keys.count > 1 else { return nil }
     return ZoomPanel(
       window, of: story, only: own, order: overview.order, start: overview.time.start,

@@ -11,7 +11,8 @@ struct StoryEnds {
   private var after: [String] = []
 
   init(of story: DrawnRun, in whole: DrawnRun) {
-    if story.from > whole.from {
+    // Where nothing has happened yet, the axis says all.
+    if story.from > whole.from, story.from != whole.endOfSilence {
       let length = "the first \(story.from - whole.from)"
       let leads = whole.facts.leaderships.filter { $0.stretch.from < story.from }.map { lead in
         let term = lead.term.isKnown ? " " + whole.dialect.short(lead.term) : ""

@@ -94,7 +94,7 @@ extension Panel {
   /// on, or it hides a head; or the message that brings its term is not drawn.
   var hasMisleadingPill: Bool {
     pills.contains { pill in
-      guard let rect = pill.rect, let lane = lanes[pill.node] else { return false }
+      guard let rect = pill.rect, !pill.isEntry, let lane = lanes[pill.node] else { return false }
       let (near, far) = axes.orientation == .down ? (rect.minY, rect.maxY) : (rect.minX, rect.maxX)
       let isOnRibbon = lane.stretches.contains {
         $0.condition.isRibbon && axes.time.position($0.from) <= far && near <= axes.time.position($0.to)

@@ -47,8 +47,9 @@ struct StoryForm {
   }
 
   private static func scene(
-    of story: DrawnRun, in whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool
+    of part: DrawnRun, in whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool
   ) -> Scene? {
+    let story = (part.from == whole.from ? whole.endOfSilence : nil).map { part.part(from: $0, to: part.to) } ?? part
     if !isForced {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
       guard story.nodes.count <= SpaceTimeFigure.mostStoryLanes, !isCut, !story.hasBurstOfRequests else { return nil }
@@ -146,7 +147,7 @@ struct StoryForm {
     let signs = Signs(whole, isOverview: false, hasClients: true).marked.count - panels.flatMap(\.marks).count
     let names = absent.joined(separator: ", ")
     let lanes = Wording.count(absent.count, "lane", digits: true) + (names.count > 24 ? "" : " (\(names))")
-    return (absent.isEmpty ? [] : [lanes]) + (signs > 0 ? [Wording.count(signs, "sign", digits: true)] : [])
+    return (absent.isEmpty ? [] : [lanes]) + (signs > 0 ? [Wording.count(signs, "event", digits: true)] : [])
   }
 
   /// Draws names, lanes, axis, and the remarks or their discs; returns the y below them.

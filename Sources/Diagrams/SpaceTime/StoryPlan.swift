@@ -155,7 +155,7 @@ struct StoryPlan {
       // Among six nodes and more an empty first round would cut a late vote: it is shown to the lanes beside its leader.
       func isFar(_ arrow: Arrow) -> Bool {
         story.nodes.count > 5 && hasLateVote && arrow.detail.isEmpty && story.isGreeting(arrow)
-          && !arrows.contains { $0.departure == arrow.arrival }
+          && !arrows.contains { $0.departure == arrow.arrival } && !story.endsCandidacy(arrow)
           && abs((order.firstIndex(of: arrow.source) ?? 0) - (order.firstIndex(of: arrow.target) ?? 0)) > 1
       }
       return (order, excess, Folding(gist: gist(.nearest(among: order)).filter { !spared.contains($0) && !isFar($0) }))
@@ -169,14 +169,12 @@ struct StoryPlan {
       ($0.messageClass == .ask || hasOneValue && $0.messageClass == .append) && $0.fate == .received
     }
     let answered = asks.filter { ask in arrows.contains { $0.source == ask.target && $0.start == ask.end } }
-    let candidacies = story.facts.elections.flatMap(\.candidacies)
     // In a long duel, the first to arrive speaks for a broadcast that comes to nothing.
     let isLong = arrows.count > 2 * few
     return Set(asks).subtracting(answered).filter { ask in
       (answered.contains { $0.departure == ask.departure }
         || isLong && asks.contains { $0.departure == ask.departure && $0.end < ask.end })
-        && !story.deposes(ask)
-        && !candidacies.contains { $0.node == ask.target && $0.end == ask.end }
+        && !story.deposes(ask) && !story.endsCandidacy(ask)
     }
   }
 
