@@ -30,6 +30,20 @@ struct QuorumTests {
     #expect(try size("R", nodes: 5, [("R", "1"), ("R", "3")]) == 3)
   }
 
+  @Test(arguments: [("", 4), ("half", 3), ("votesTwice,half", 3), ("halfway", 4)])
+  func `a choice asks whether a setting lists a word`(flaws: String, expected: Int) throws {
+    #expect(try size("if(flaws=half, n / 2, majority)", nodes: 6, [("flaws", flaws)]) == expected)
+  }
+
+  @Test func `a choice does without its setting, and counts only the number that it takes`() throws {
+    #expect(try size("1 + if(flaws=half, R, 2)", nodes: 6) == 3)
+  }
+
+  @Test(arguments: ["if(flaws, 1, 2)", "if(flaws=3, 1, 2)", "if(flaws=half, 1)", "if(flaws=half, 1, 2", "n = 3"])
+  func `a choice with a part missing is refused`(text: String) {
+    #expect(throws: QuorumError.self) { try QuorumExpression(text) }
+  }
+
   @Test func `what no group can be is refused`() {
     #expect(throws: QuorumError.outOfRange(0, nodes: 3)) { try size("n - 3", nodes: 3) }
     #expect(throws: QuorumError.outOfRange(4, nodes: 3)) { try size("n + 1", nodes: 3) }

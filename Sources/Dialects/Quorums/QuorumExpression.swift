@@ -1,7 +1,8 @@
 /// How many nodes make a quorum: "majority", "2f + 1", "n - f", "R", "all".
 ///
 /// Whole numbers throughout: a division drops the rest. n is the number of nodes, f how many may be faulty, every other name a
-/// setting of the run; "majority" stands for n / 2 + 1 and "all" for n.
+/// setting of the run; "majority" stands for n / 2 + 1 and "all" for n. "if(flaws=halfQuorum, n / 2, majority)" asks whether
+/// a setting has a word.
 public struct QuorumExpression: Hashable, Sendable {
   /// As it was written.
   public let text: String

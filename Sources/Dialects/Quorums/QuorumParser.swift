@@ -47,7 +47,7 @@ struct QuorumParser {
           index += 1
         }
         tokens.append((.name(String(letters[start..<index])), start))
-      } else if "+-*/(),".contains(letter) {
+      } else if "+-*/(),=".contains(letter) {
         tokens.append((.sign(letter), start))
         index += 1
       } else {
@@ -117,11 +117,12 @@ struct QuorumParser {
     }
   }
 
-  /// A name, a call of min or max, or an expression in brackets.
+  /// A name, a call of min, max or if, or an expression in brackets.
   private mutating func operand() throws(QuorumError) -> QuorumTerm {
     switch next {
     case .name(let name):
       position += 1
+      if name == "if", next == .sign("(") { return try bracket { (parser) throws(QuorumError) in try parser.choice() } }
       guard ["min", "max"].contains(name), next == .sign("(") else { return .name(name) }
       return try bracket { (parser) throws(QuorumError) in
         let first = try parser.sum()
@@ -131,6 +132,23 @@ struct QuorumParser {
     case .sign("("): return try bracket { (parser) throws(QuorumError) in try parser.sum() }
     default: throw unexpected("a number, a name or a bracket")
     }
+  }
+
+  /// `name "=" name "," sum "," sum`.
+  private mutating func choice() throws(QuorumError) -> QuorumTerm {
+    let setting = try name("the name of a setting")
+    guard take("=") else { throw unexpected("= and a word, as in if(flaws=halfQuorum, n / 2, majority)") }
+    let word = try name("a word that the setting may have")
+    guard take(",") else { throw unexpected("a comma and the number with that word") }
+    let then = try sum()
+    guard take(",") else { throw unexpected("a comma and the number without that word") }
+    return .choice(setting: setting, word: word, then: then, otherwise: try sum())
+  }
+
+  private mutating func name(_ expected: String) throws(QuorumError) -> String {
+    guard case .name(let name) = next else { throw unexpected(expected) }
+    position += 1
+    return name
   }
 
   private mutating func bracket(

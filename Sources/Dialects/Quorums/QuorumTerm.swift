@@ -5,12 +5,15 @@ indirect enum QuorumTerm: Hashable, Sendable {
   case number(Int)
   case name(String)
   case operation(Operation, QuorumTerm, QuorumTerm)
+  /// `if(setting=word, then, otherwise)`.
+  case choice(setting: String, word: String, then: QuorumTerm, otherwise: QuorumTerm)
 
   var names: [String] {
     switch self {
     case .number: []
     case .name(let name): [name]
     case .operation(_, let left, let right): left.names + right.names
+    case .choice(let setting, _, let then, let otherwise): [setting] + then.names + otherwise.names
     }
   }
 
@@ -20,6 +23,8 @@ indirect enum QuorumTerm: Hashable, Sendable {
     case .name(let name): return try scope.value(of: name)
     case .operation(let operation, let left, let right):
       return try Self.apply(operation, try left.value(in: scope), try right.value(in: scope))
+    case .choice(let setting, let word, let then, let otherwise):
+      return try (scope.has(word, in: setting) ? then : otherwise).value(in: scope)
     }
   }
 
@@ -45,6 +50,11 @@ struct QuorumScope {
   let nodes: Int
   let faulty: Int?
   let settings: [(key: String, value: String)]
+
+  /// Whether a setting is that word, or a list with it. One that the run lacks has none.
+  func has(_ word: String, in setting: String) -> Bool {
+    settings.last { $0.key == setting }?.value.split(separator: ",").contains { $0 == word } ?? false
+  }
 
   func value(of name: String) throws(QuorumError) -> Int {
     switch name {
