@@ -18,6 +18,9 @@ capabilities:
     heartbeats: heartbeat
     heartbeats-answered: false
     filler: no-op
+quorums:
+  election: if(flaws=halfIsEnough, max(n / 2, 1), majority)
+  commit: if(flaws=halfIsEnough, max(n / 2, 1), majority)
 reasons:
   higher-ballot: "higher {era}"
 # The roles of Raft's Figure 4, with its words.

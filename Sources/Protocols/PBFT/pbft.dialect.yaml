@@ -18,7 +18,9 @@ capabilities:
     appends: pre-prepare
     acknowledges: commit
     filler: no-op
-quorums: {election: (n + f) / 2 + 1, commit: (n + f) / 2 + 1}
+quorums:
+  election: if(flaws=smallQuorum, f + 1, (n + f) / 2 + 1)
+  commit: if(flaws=smallQuorum, f + 1, (n + f) / 2 + 1)
 faulty: (n - 1) / 3
 strip: {question: "{leader}", nobody: nobody}
 milestones:

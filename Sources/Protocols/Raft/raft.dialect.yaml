@@ -12,6 +12,9 @@ capabilities:
     acknowledges: [heartbeat reply, AppendEntries reply]
     heartbeats: [heartbeat, heartbeat reply]
     filler: no-op
+quorums:
+  election: if(flaws=halfQuorum, max(n / 2, 1), majority)
+  commit: if(flaws=halfQuorum, max(n / 2, 1), majority)
 strip: {question: writes, nobody: nobody, asks: writer}
 principles:
   fall: "Followers are not told: they only miss its heartbeats."

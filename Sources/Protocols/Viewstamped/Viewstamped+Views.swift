@@ -42,7 +42,7 @@ extension Viewstamped {
     }
     best.committed = known.map(\.committed).max() ?? 0
     becomeNormal(in: view, with: best, Cause("logs of a majority"), &turn)
-    turn.recordMilestone("begins-view", "begins a new view: it is next in turn")
+    turn.recordMilestone("begins-view", "begins a new view: its turn has come")
     turn.broadcast(.startView(state))
   }
 

@@ -85,8 +85,9 @@ struct Viewstamped: KeepingCommandLog {
     case .silence where status == .recovering: askForRecovery(&turn)
     case .silence:
       turn.recordTimerFired("view timeout")
-      turn.recordMilestone("calls", "hears no primary, and calls for the next view")
-      changeView(to: Term(Int(view.number) + 1), Cause("timeout"), &turn)
+      let next = Int(view.number) + 1
+      turn.recordMilestone("calls", "hears no primary, and calls for the next view, v\(next)")
+      changeView(to: Term(next), Cause("timeout"), &turn)
     }
   }
 

@@ -22,6 +22,7 @@ capabilities:
     heartbeats: [ping, ping reply]
   registers: true
   rumors: false
+quorums: {commit: "if(flaws=commitsAlone, 1, majority)"}
 strip: {question: writes, nobody: nobody, asks: writer}
 milestones:
   reads-unheard: {word: reads, tells: headline}
