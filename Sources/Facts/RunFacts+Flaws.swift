@@ -1,3 +1,4 @@
+import Dialects
 import Timelines
 
 extension RunFacts {
@@ -5,4 +6,10 @@ extension RunFacts {
   package var flaws: [String] {
     header.settings.last { $0.key == "flaws" }?.value.split(separator: ",").map(String.init) ?? []
   }
+
+  /// Whether a flaw lets half of the nodes or fewer commit, so that two leaders can.
+  package var maySplitBrain: Bool { !flaws.isEmpty && 2 * commitQuorum <= nodes.count }
+
+  /// How many of all nodes commit an entry.
+  package var commitQuorum: Int { dialect.quorums(.commit, of: timeline)[nodes.count] }
 }

@@ -62,7 +62,8 @@ extension RunFacts {
     let moments =
       faults.flatMap { [$0.from, $0.to] } + membershipChanges.map(\.at) + ownMemberships.joined().map(\.from)
     let changes = Set([begin] + moments).filter { begin <= $0 && $0 < end }.sorted()
-    let quorums = dialect.commitQuorums(of: timeline)
+    // A flaw that lets fewer commit need not let fewer elect.
+    let quorums = dialect.quorums(maySplitBrain ? .election : .commit, of: timeline)
     var inForce = FaultsInForce(self)
     var stretches: [Stretch] = []
     for (from, to) in zip(changes, changes.dropFirst() + [end]) {
@@ -165,13 +166,13 @@ extension Stretch {
 }
 
 extension Dialect {
-  /// By the number of voters, up to all nodes of a run: how many of them commit an entry; more than half where the settings that say so
+  /// By the number of voters, up to all nodes of a run: how many of them decide in that phase; more than half where the settings that say so
   /// are not known.
-  func commitQuorums(of timeline: Timeline) -> [Int] {
+  func quorums(_ phase: QuorumPhase, of timeline: Timeline) -> [Int] {
     let settings = timeline.header.settings.map { (key: $0.key, value: $0.value) }
     var sizes: [Int] = []
     for voters in 0...timeline.nodes.count {
-      sizes.append((try? quorum(.commit, nodes: voters, settings: settings)) ?? voters / 2 + 1)
+      sizes.append((try? quorum(phase, nodes: voters, settings: settings)) ?? voters / 2 + 1)
     }
     return sizes
   }

@@ -36,7 +36,7 @@ struct Trackers {
     members = MembershipTracker(nodes: timeline.nodes.count)
     hindrances = HindranceTracker(from: begin)
     leaders = LeadershipTracker(
-      quorums: dialect.commitQuorums(of: timeline),
+      quorums: dialect.quorums(.commit, of: timeline),
       needsMajority: dialect.capabilities.hasVotes,
       needsEstablishing: dialect.milestones.contains(where: \.establishes), tolerance: timeline.tolerance)
     elections = ElectionTracker(timeline, dialect, types)

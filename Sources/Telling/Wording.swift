@@ -23,6 +23,8 @@ package struct Wording {
 
   /// Whether somebody may have led of whom nothing tells it.
   private(set) var isLeaderUntold = false
+  /// What those are called who are enough to decide: no majority, where a flaw lets fewer do.
+  private(set) var majority = "majority"
   /// Whether the run comes from logs, which begin anywhere and do not tell all.
   private(set) var isOfLogs = false
   /// Tells instants as the time of day.
@@ -51,6 +53,7 @@ package struct Wording {
       partLength: facts.begin > .zero ? facts.end - facts.begin : nil,
       seenUntil: facts.end < facts.header.end ? facts.end : nil, isFinal: facts.header.isQuiet)
     isLeaderUntold = !facts.leaderUnknown.isEmpty
+    if facts.maySplitBrain { majority = "quorum" }
     isOfLogs = facts.isImported
     clock = facts.clock
     cuts = facts.cuts

@@ -123,7 +123,7 @@ extension NaiveChecks {
   ) -> (members: Set<String>, late: Set<String>, before: Int) {
     let index = run.events[place].number("index")
     let voters = voters(at: place, in: run).joined()
-    let answers = answers(to: claim, index, in: run).filter { voters.contains($0.source) }
+    let answers = answers(to: claim, index, in: run).filter { voters.contains($0.source) && $0.lie != "withhold" }
     let heard = answers.filter { answer in
       run.events[..<place].contains { $0.kind == "receive" && $0.number("message") == answer.id }
     }

@@ -168,7 +168,7 @@ enum NaiveChecks {
       let settings = run.header["settings"]
       let acceptances =
         settings["acceptances"].text ?? settings.list.first { $0.texts.first == "acceptances" }?.texts.last
-      let size = acceptances.flatMap { Int($0) }.map { count + 1 - min($0, count) } ?? count / 2 + 1
+      let size = acceptances.flatMap { Int($0) }.map { count + 1 - min($0, count) } ?? run.quorum(of: count)
       guard claim["voters"] == .null || claim["voters"].list.map(\.texts) == halves else { return false }
       guard claim["known"].flag else { return claim["of"].number == count && claim["majority"] == .null }
       return claim["of"].number == count && claim["majority"].number == size && halves.count == 1

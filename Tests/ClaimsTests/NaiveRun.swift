@@ -212,7 +212,16 @@ final class NaiveRun {
   func isMajority(_ some: [String], for node: String, at time: Int) -> Bool {
     // Flexible Paxos says itself how many have to accept.
     let given = header["settings"]["acceptances"].text.flatMap { Int($0) }.map { min($0, nodes.count) }
-    return voters(of: node, at: time).allSatisfy { $0.count(where: some.contains) >= given ?? $0.count / 2 + 1 }
+    return voters(of: node, at: time).allSatisfy { $0.count(where: some.contains) >= given ?? quorum(of: $0.count) }
+  }
+
+  /// More than half, unless the program is broken so that half will do.
+  func quorum(of voters: Int) -> Int {
+    let settings = header["settings"]
+    let listed = settings["flaws"].text ?? settings.list.first { $0.texts.first == "flaws" }?.texts.last
+    let flaws = (listed ?? "").split(separator: ",")
+    let isHalf = flaws.contains("halfQuorum") || flaws.contains("halfIsEnough") && header["system"].text != "ben-or"
+    return isHalf ? max(voters / 2, 1) : voters / 2 + 1
   }
 
   /// Whether the places of a log are decided one by one.

@@ -77,6 +77,8 @@ struct QuorumTracker {
 
   private mutating func absorbMessage(_ event: Event) {
     let message = timeline.message(event.message)
+    // What a liar withholds, it has not said.
+    if message.lie == .withhold { return }
     if capabilities.has(.witnesses), types.isNamed(message.type, .counts),
       let value = timeline.content(of: event.message)?.value
     {

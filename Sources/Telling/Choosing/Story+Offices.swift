@@ -61,7 +61,7 @@ extension Story {
       let outage = facts.outages.first {
         $0.node == leadership.node && $0.stretch.to == leadership.stretch.from && $0.ledTerm == leadership.term
       }
-      let step = overlap == nil ? step(beginning: leadership) : nil
+      let step = step(beginning: leadership)
       return Draft(
         TakesOffice(leadership: leadership, overlap: overlap, outage: outage, step: step), at: leadership.stretch.from,
         node: leadership.node,

@@ -7,14 +7,21 @@ package struct OperationsTelling {
   private let operations: [ClientOperation]
   private let linearization: Linearization
   private let isOrder: Bool
+  private let hasSeveralKeys: Bool
 
   package init(_ operations: [ClientOperation], _ linearization: Linearization, _ facts: RunFacts) {
     words = Wording(facts)
     (self.operations, self.linearization, isOrder) = (operations, linearization, facts.header.isOrder)
+    hasSeveralKeys = Set(facts.operations.map(\.key)).count > 1
   }
 
-  /// "read 3", "cas 1 0".
-  package func label(of operation: ClientOperation) -> String { Wording.name(of: operation) }
+  /// "read 3", "cas 1 0"; among several keys "read x: 3".
+  package func label(of operation: ClientOperation) -> String {
+    let name = Wording.name(of: operation)
+    guard hasSeveralKeys, let key = operation.key else { return name }
+    let parts = name.split(separator: " ", maxSplits: 1)
+    return "\(parts.first ?? "") \(Wording.tame(key, limit: 12))" + parts.dropFirst().map { ": " + $0 }.joined()
+  }
 
   /// "r 3", "c 1 0": where there is no room for the word.
   package func shortLabel(of operation: ClientOperation) -> String {

@@ -11,11 +11,8 @@ struct RuleBroken: Remark {
     let isSentence = text.last.map { ".!?…".contains($0) } ?? false
     let end = isSentence ? "" : "."
     if !violation.rule.isEmpty, text.hasPrefix("\(violation.rule): ") {
-      // What follows may begin with a name, which keeps its spelling.
       let rest = String(text.dropFirst(violation.rule.count + 2))
-      let hasArticle =
-        ["a ", "an ", "the "].contains(where: rest.hasPrefix) && !words.isName(rest.prefix { $0 != " " })
-      return say("", "Broken: \(violation.rule).", " \(hasArticle ? Wording.capitalised(rest) : rest)\(end)")
+      return say("", "Broken: \(violation.rule).", " \(words.opening(rest))\(end)")
     }
     return say("", "Broken:", " " + (text.isEmpty ? "a rule of the protocol." : text + end))
   }
@@ -98,7 +95,7 @@ struct RulesBroken: Headline {
   }
 
   func wordings(in words: Wording) -> [String] {
-    let found = finding.isEmpty ? [] : ["\(finding): \(first.rule) is broken", "Broken: \(finding)"]
+    let found = finding.isEmpty ? [] : ["\(words.opening(finding)): \(first.rule) is broken", "Broken: \(finding)"]
     return found + plain(words)
   }
 
@@ -108,5 +105,13 @@ struct RulesBroken: Headline {
     let plain = "A rule is broken \(words.into(first.at))"
     return tamed.isEmpty
       ? [plain] : ["Broken at \(words.instant(first.at)): \(tamed)\(others)", "Broken: \(tamed)", plain]
+  }
+}
+
+extension Wording {
+  /// A finding at the head of a sentence. It may begin with a name or a key, which keeps its spelling.
+  fileprivate func opening(_ finding: String) -> String {
+    let hasArticle = ["a ", "an ", "the "].contains(where: finding.hasPrefix) && !isName(finding.prefix { $0 != " " })
+    return hasArticle ? Self.capitalised(finding) : finding
   }
 }

@@ -44,7 +44,7 @@ struct FaultsWeakenLeaders: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let faults = Wording.opening(counting: outages, cuts)
-    return ["\(faults): no \(words.leader.one) has a majority \(Wording.duration(of: weakness.stretches))"]
+    return ["\(faults): no \(words.leader.one) has a \(words.majority) \(Wording.duration(of: weakness.stretches))"]
   }
 }
 
@@ -106,7 +106,7 @@ struct DoesNoHarm: Remark {
 
   func told(in words: Wording) -> Prose {
     let share = Wording.share(company.nodes.count, of: nodes.number)
-    let end = writer == nil ? "and stays \(words.leader.one)" : "a majority"
+    let end = writer == nil ? "and stays \(words.leader.one)" : "a \(words.majority)"
     return fault.told(in: words) + say(" \(words.name(leadership.node)) still reaches \(share), \(end).")
   }
 }
@@ -131,11 +131,11 @@ struct TakesMajority: Remark {
     let length = " for \(Wording.length(of: lapse.stretch))"
     // The successor comes after the lapse.
     guard let fall = (fault as? IsSucceeded)?.fall, let next = fall.next else {
-      return fault.told(in: words) + say(" ", "No node reaches a majority", length + ".")
+      return fault.told(in: words) + say(" ", "No node reaches a \(words.majority)", length + ".")
     }
     let falls = "\(words.name(fall.outage.node)) \(words.falls(fall.outage))"
     return say(
-      "", falls, " as \(words.leader.one)\(words.era("of", fall.term)), and ", "no node reaches a majority",
+      "", falls, " as \(words.leader.one)\(words.era("of", fall.term)), and ", "no node reaches a \(words.majority)",
       length + ". Later ", words.leads(next), ".")
   }
 }
@@ -152,8 +152,8 @@ struct MajorityIsBack: Remark {
   func told(in words: Wording) -> Prose {
     let back = outage.map { "With \(words.name($0.node)) \($0.kind == .pause ? "awake" : "back"), there is " }
     let opening = cut.map { say("", words.healed($0), " There is ") } ?? say(back ?? "")
-    guard let next else { return opening + say("", "a majority again", ".") }
-    return opening + say("", "a majority again", "; then ", words.leads(next), ".")
+    guard let next else { return opening + say("", "a \(words.majority) again", ".") }
+    return opening + say("", "a \(words.majority) again", "; then ", words.leads(next), ".")
   }
 }
 
@@ -223,7 +223,7 @@ struct StandInVain: Remark {
     let (nodes, count) = (isolation.nodes, isolation.candidacies.count)
     let attempts = Wording.count(count, "attempt")
     return say(
-      "Cut off from a majority, \(words.list(nodes)) \(nodes.count == 1 ? "makes" : "make") ",
+      "Cut off from a \(words.majority), \(words.list(nodes)) \(nodes.count == 1 ? "makes" : "make") ",
       "\(attempts) to \(words.lead.many), in vain",
       ": \(words.terms(isolation.elections.map(\.term).sorted())).")
   }

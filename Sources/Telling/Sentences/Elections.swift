@@ -126,7 +126,7 @@ struct RequestsLost: Remark {
     return say(
       "",
       "\(words.possessive(candidate)) \(isOne ? "request" : "requests") to \(words.list(voters)) \(isOne ? "is" : "are") lost",
-      ". \(votes) still free, and would give \(words.name(candidate)) a majority.")
+      ". \(votes) still free, and would give \(words.name(candidate)) a \(words.majority).")
   }
 }
 

@@ -129,8 +129,9 @@ struct SeveralLead: Remark {
     let count = Wording.capitalised(Wording.count(overlap.leaders.count, words.leader))
     let opening = "\(count) for \(Wording.length(of: overlap.stretch)):"
     guard overlap.terms.allSatisfy(\.isKnown) else { return say("", opening, " \(words.list(overlap.leaders)).") }
-    let parts = zip(overlap.leaders, overlap.terms).map { node, term in
-      "\(words.name(node))\(node == overlap.leaders.last ? "" : " still")\(words.era("in", term))"
+    // Who wakes from a pause is the last to join, and has the oldest term.
+    let parts = zip(overlap.leaders, overlap.terms).sorted { $0.1 < $1.1 }.map { node, term in
+      "\(words.name(node))\(term == overlap.terms.max() ? "" : " still")\(words.era("in", term))"
     }
     return say("", opening, " \(parts.joined(separator: ", ")).")
   }

@@ -167,16 +167,16 @@ struct LeadsThroughCuts: Headline {
     let name = words.name(leader.node)
     if division.reachesMajority {
       // Of a part it is not known what the cut began or ended with.
-      if words.isOfPart { return ["\(name) keeps its majority and \(words.lead.one) on"] }
+      if words.isOfPart { return ["\(name) keeps its \(words.majority) and \(words.lead.one) on"] }
       let through = cuts.number == 1 ? "the cut" : Wording.count(cuts.number, "cut")
       return [
-        "\(name) keeps its majority and \(words.lead.one) through \(through)",
-        "The \(words.leader.one) keeps its majority",
+        "\(name) keeps its \(words.majority) and \(words.lead.one) through \(through)",
+        "The \(words.leader.one) keeps its \(words.majority)",
       ]
     }
     return [
-      "\(name) \(words.lead.one) on without a majority",
-      "\(Wording.capitalised(words.leader.withArticle)) \(words.lead.one) on without a majority",
+      "\(name) \(words.lead.one) on without a \(words.majority)",
+      "\(Wording.capitalised(words.leader.withArticle)) \(words.lead.one) on without a \(words.majority)",
     ]
   }
 }

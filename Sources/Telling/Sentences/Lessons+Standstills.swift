@@ -15,16 +15,18 @@ struct MajorityLost: Headline {
       ? "from \(words.instant(stretch.from)) \(words.end(of: stretch))"
       : "for \(isLongest ? "up to " : "")\(isLongest ? "\(stretch.length)" : Wording.length(of: stretch))"
     // Who was down at its beginning may have come back while others fell.
-    guard standstill.outages.allSatisfy({ $0.stretch.to >= stretch.to }) else { return ["No majority \(length)"] }
+    guard standstill.outages.allSatisfy({ $0.stretch.to >= stretch.to }) else {
+      return ["No \(words.majority) \(length)"]
+    }
     if standstill.outages.isEmpty {
       let apparent = standstill.cuts.allSatisfy { $0.provenance == .logged } ? "" : "Apparently "
-      return [Wording.capitalised("\(apparent)no side has a majority \(length)")]
+      return [Wording.capitalised("\(apparent)no side has a \(words.majority) \(length)")]
     }
     let nodes = Array(Set(standstill.outages.map(\.node))).sorted()
     let state = standstill.outages.contains { $0.kind == .pause } ? "out" : "down"
     let cut = standstill.cuts.isEmpty ? "" : " and the network cut"
     return [
-      "With \(words.list(nodes)) \(state)\(cut), no majority \(length)", "No majority \(length)",
+      "With \(words.list(nodes)) \(state)\(cut), no \(words.majority) \(length)", "No \(words.majority) \(length)",
     ]
   }
 }

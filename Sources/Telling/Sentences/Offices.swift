@@ -86,8 +86,12 @@ struct TakesOffice: Remark {
   }
 
   func told(in words: Wording) -> Prose {
-    if let step { return TakesStep(milestone: step).told(in: words) }
     let others = overlap?.leaders.filter { $0 != leadership.node } ?? []
+    if let step {
+      let own = TakesStep(milestone: step).told(in: words)
+      if others.isEmpty { return own }
+      return own + say(" \(words.list(others)) \(others.count == 1 ? words.lead.one : words.lead.many) too.")
+    }
     let also = others.isEmpty ? "" : " beside \(words.list(others))"
     if outage != nil {
       let office = "\(words.leader.one)\(words.era("of", leadership.term))"

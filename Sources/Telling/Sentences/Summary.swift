@@ -191,6 +191,9 @@ struct Troubles: Sentence {
     guard words.leavesOutNodes(cut.sides) else {
       return "the network \(verb)\(way) \(words.sides(cut.sides)) \(length)"
     }
+    if cut.sides.map(\.count) == [1, 1], !cut.oneWay {
+      return "the link between \(words.list(cut.sides.joined().sorted())) \(verb) \(length)"
+    }
     return "the links \(words.sides(cut.sides)) \(cut.provenance == .logged ? "are" : "appear") cut\(way) \(length)"
   }
 }

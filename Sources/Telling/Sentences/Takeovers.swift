@@ -20,7 +20,7 @@ struct TakesOverBehindCut: Headline {
   func wordings(in words: Wording) -> [String] {
     let (old, new) = (words.name(takeover.old.node), words.name(takeover.new.node))
     return [
-      "Cut from \(old), but not from a majority, \(new) takes over",
+      "Cut from \(old), but not from a \(words.majority), \(new) takes over",
       "Cut from the \(words.leader.one), a node takes over",
     ]
   }
