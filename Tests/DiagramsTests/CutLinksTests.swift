@@ -25,7 +25,7 @@ struct CutLinksTests: SpaceTimeCases {
     let before = Set(names.filter { $0.position.y < wall.minY }.map(\.string))
     #expect(before.contains("A") == before.contains("B") && before.contains("A") != before.contains("C"))
     let said = words(in: scene) { $0.kind == .wallText }
-    #expect(!said.isEmpty && said.allSatisfy { $0.hasPrefix("A, B do not reach C") })
+    #expect(!said.isEmpty && said.allSatisfy { $0.hasPrefix("A, B are cut from C") })
     let others = run.nodeIDs.dropFirst(3).map { run.name($0) }.joined(separator: ", ")
     #expect(words(in: scene) { $0.style == "links" }.contains(others))
     expectTruth(of: scene, "seed \(seed)")

@@ -26,7 +26,8 @@ struct LeaderBehindCutTests: SpaceTimeCases {
     }
   }
 
-  @Test func `in random runs, who is said not to commit has a lead in which nothing commits that it takes after a cut`()
+  @Test
+  func `in random runs, who is said not to commit has a lead in which nothing commits that it takes during a fault`()
     throws
   {
     var seen = 0
@@ -41,8 +42,9 @@ struct LeaderBehindCutTests: SpaceTimeCases {
       for name in powerless(in: scene) {
         seen += 1
         let isSo = facts.leaderships.filter { run.name($0.node) == name }.contains { lead in
-          facts.cuts.map(\.stretch.from).filter(lead.stretch.holds).contains { cut in
-            let own = run.events.filter { $0.node == lead.node && cut < $0.time && $0.time < lead.stretch.to }
+          facts.faults.filter { lead.stretch.holds(at: $0.from) }.contains { fault in
+            let end = facts.faults.map(\.to).filter { $0 > fault.from }.reduce(lead.stretch.to, min)
+            let own = run.events.filter { $0.node == lead.node && fault.from < $0.time && $0.time < end }
             let taken = own.filter { $0.kind == .append }.map { run.entries[$0.entry].index }
             return !own.contains { $0.kind == .commit && taken.contains(run.entries[$0.entry].index) }
           }

@@ -44,10 +44,11 @@ struct Bystanders {
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
     let words = ["\(names): \(role)", role].first { canvas.width($0, size: Metrics.smallSize) + 40 <= room.width }
     let gap = (from: room.minX + 14, to: room.minX + 26 + canvas.width(words ?? "", size: Metrics.smallSize))
+    let lines = nodes.count == 1 ? [y] : nodes.count == 2 ? [y - 2, y + 2] : [y - 3, y, y + 3]
     for window in time.windows {
       let isParted = words != nil && window.start < gap.from && gap.to < window.end
       for (from, to) in isParted ? [(window.start, gap.from), (gap.to, window.end)] : [(window.start, window.end)] {
-        for line in nodes.count == 1 ? [y] : [y - 3, y, y + 3] {
+        for line in lines {
           canvas.stroke(
             .line(Point(from, line), Point(to, line)), canvas.theme.rule, width: 0.8,
             Tag(.connector, style: "bystanders"), in: .lane)

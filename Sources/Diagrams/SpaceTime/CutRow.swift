@@ -118,7 +118,10 @@ extension Cut {
     let sure = provenance == .logged ? "" : ", inferred"
     guard names.count == 2 else { return [names.joined(separator: " | ") + sure, "cut\(sure)", "cut"] }
     if oneWay {
-      return ["nothing from \(names[0]) to \(names[1])\(sure)", "\(names[0]) → \(names[1])\(sure)", "one way", "cut"]
+      // Where the other side is everybody else, the smaller one says all.
+      let smaller = parts[0].count < parts[1].count ? "from \(names[0])" : "to \(names[1])"
+      let short = parts.joined().count == timeline.nodes.count ? ["nothing \(smaller)\(sure)"] : []
+      return ["nothing from \(names[0]) to \(names[1])\(sure)"] + short + ["one way", "cut"]
     }
     let neither =
       switch (sides[0].count, sides[1].count) {

@@ -133,6 +133,12 @@ extension DrawnRun {
     facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 
+  /// Whether a fault keeps it from a participant of a transaction, while the others get theirs: every one of them is needed.
+  func leavesOutParticipant(_ arrow: Arrow) -> Bool {
+    arrow.isDoomed && facts.transaction?.manager == arrow.source
+      && arrows.contains { $0.departure == arrow.departure && $0.type == arrow.type && $0.fate == .received }
+  }
+
   /// Whether a candidacy ends as it arrives.
   func endsCandidacy(_ arrow: Arrow) -> Bool {
     facts.elections.lazy.flatMap(\.candidacies).contains { $0.node == arrow.target && $0.end == arrow.end }

@@ -11,6 +11,7 @@ import Timelines
 /// - the answers to a broadcast up to the one that brings something about, and all answers to a candidate that fails alone;
 /// - of a candidate that loses beside a rival only the votes that it counts, or else one answer;
 /// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry;
+/// - what a round of a transaction fails to bring to a participant;
 /// - the answers that grant the lease which the headline is about;
 /// - whatever set one of these off.
 struct Gist {
@@ -151,7 +152,7 @@ private struct Links {
   }
 
   func speaksForItself(_ arrow: Arrow) -> Bool {
-    if arrow.isDoomed { return arrow.messageClass == .yes }
+    if arrow.isDoomed { return arrow.messageClass == .yes || story.leavesOutParticipant(arrow) }
     // A request of a rival that loses matters where it ends a ribbon.
     if arrow.messageClass == .ask, !arrow.isLost, contested.contains(origin(of: arrow)),
       !winning.contains(origin(of: arrow))

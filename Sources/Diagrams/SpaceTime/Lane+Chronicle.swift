@@ -53,34 +53,37 @@ extension Lane {
   /// A lead in its parts in which writes can commit at it, and those in which they cannot; any other stretch as it is.
   func parted(_ stretch: Stretch, in story: DrawnRun, on time: TimeMap) -> [Stretch] {
     guard stretch.condition == .up(.leader) else { return [stretch] }
-    let able = story.timesInPower(of: node).filter { $0.from < stretch.to && stretch.from < $0.to }
-    let gaps = Facts.Stretch.gaps(between: able, from: stretch.from, until: stretch.to).filter {
-      time.position($0.to) - time.position($0.from) >= Self.leastPart
+    let gaps = story.timesOutOfPower(of: node, from: stretch.from, to: stretch.to)
+    return stretch.powerless(in: gaps.filter { time.position($0.to) - time.position($0.from) >= Self.leastPart })
+  }
+
+  /// A lead of a log with those parts set off in which a cut, a crash or a pause has left it unable to commit; any other stretch as it is.
+  func partedByFaults(_ stretch: Stretch, in story: DrawnRun) -> [Stretch] {
+    guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree), !story.hasFlappingLinks,
+      let lead = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from })?.stretch
+    else { return [stretch] }
+    // Answers may still get through a one-way cut.
+    let commits = (story.nodeEvents[node] ?? []).filter { $0.kind == .commit }.map(\.time)
+    let gaps = story.timesOutOfPower(of: node, from: lead.from, to: lead.to).filter { gap in
+      story.facts.faults.contains { $0.from == gap.from } && !commits.contains { gap.from < $0 && $0 < gap.to }
     }
-    let edges = [stretch.from] + gaps.flatMap { [$0.from, $0.to] } + [stretch.to]
+    return stretch.powerless(in: gaps)
+  }
+}
+
+extension Lane.Stretch {
+  /// In parts, of which those within `gaps` are powerless.
+  ///
+  /// - Parameter gaps: in order, and apart from each other.
+  fileprivate func powerless(in gaps: [Stretch]) -> [Self] {
+    let inside = gaps.filter { $0.from < to && from < $0.to }
+    if inside.isEmpty { return [self] }
+    let edges = [from] + inside.flatMap { [max($0.from, from), min($0.to, to)] } + [to]
     return zip(edges, edges.dropFirst()).enumerated().filter { $1.0 < $1.1 }.map { place, ends in
-      var part = stretch
+      var part = self
       (part.from, part.to, part.isPowerless) = (ends.0, ends.1, !place.isMultiple(of: 2))
       return part
     }
-  }
-
-  /// A lead of a log in its parts before and after a cut from which on it commits nothing more; any other stretch as it is.
-  func partedAtCut(_ stretch: Stretch, in story: DrawnRun) -> [Stretch] {
-    guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree), !story.hasFlappingLinks,
-      let lead = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from }),
-      let lost = story.timesInPower(of: node).last(where: { $0.from < lead.stretch.to })?.to,
-      lead.stretch.from < lost, lost < stretch.to, story.facts.cuts.contains(where: { $0.stretch.from == lost })
-    else { return [stretch] }
-    // Answers may still get through a one-way cut, and a flawed leader may need none.
-    let commits = (story.nodeEvents[node] ?? []).contains {
-      $0.kind == .commit && lost < $0.time && $0.time < lead.stretch.to
-    }
-    if commits { return [stretch] }
-    var (before, after) = (stretch, stretch)
-    (after.from, after.isPowerless) = (max(lost, stretch.from), true)
-    before.to = after.from
-    return [before, after].filter { $0.from < $0.to }
   }
 }
 
@@ -94,5 +97,18 @@ extension DrawnRun {
   func timesInPower(of node: NodeID) -> [Stretch] {
     guard dialect.capabilities.hasVotes else { return facts.timesWithMajority(of: node) }
     return facts.writable.filter { $0.node == node }.map(\.stretch)
+  }
+
+  /// The gaps between ``timesInPower(of:)``. Where a flaw lets two leaders commit at once, the facts follow only the newer one: then as
+  /// far as the node reaches too few.
+  fileprivate func timesOutOfPower(of node: NodeID, from: Instant, to: Instant) -> [Stretch] {
+    let able = timesInPower(of: node).filter { $0.from < to && from < $0.to }
+    let gaps = Stretch.gaps(between: able, from: from, until: to)
+    guard facts.maySplitBrain else { return gaps }
+    return gaps.compactMap { gap in
+      let changes = [gap.from] + facts.faults.map(\.to).filter { gap.from < $0 && $0 < gap.to }.sorted()
+      let end = changes.first { facts.reach(of: node, at: $0).count >= facts.commitQuorum } ?? gap.to
+      return gap.from < end ? Stretch(from: gap.from, to: end) : nil
+    }
   }
 }

@@ -69,7 +69,7 @@ struct Lane {
       stretches = stretches.flatMap { $0.from > story.from ? [$0] : parted($0, in: story, on: time) }
     }
     if story.showsGist, !story.isChronicle, !story.enlargesChronicle {
-      stretches = stretches.flatMap { partedAtCut($0, in: story) }
+      stretches = stretches.flatMap { partedByFaults($0, in: story) }
     }
     joinCrowds(in: story, on: time)
   }
@@ -171,7 +171,10 @@ struct Lane {
     lane.terms = terms.filter { change in
       switch style.terms {
       case _ where !change.word.isEmpty: true
-      case .ofCandidates: stretches.contains { $0.condition.isRibbon && $0.from <= change.at && change.at <= $0.to }
+      case .ofCandidates:
+        // A leader that is deposed as it wakes has no ribbon there.
+        stretches.contains { $0.condition.isRibbon && $0.from <= change.at && change.at <= $0.to }
+          || story.facts.leaderships.contains { $0.node == node && $0.stretch.to == change.at }
       case .own:
         stands.contains { $0.start == change.at }
           || !style.isOverview && arrows.contains { $0.target == node && $0.end == change.at }

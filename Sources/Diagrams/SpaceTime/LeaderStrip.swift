@@ -142,9 +142,16 @@ struct LeaderStrip {
         + nobody(Stretch.gaps(between: quorate, from: facts.begin, until: facts.end))
     case .agreement:
       let apart = facts.replication?.divergences.map(\.stretch) ?? []
-      return Stretch.gaps(between: apart, from: facts.begin, until: facts.end).map {
+      let equal = Stretch.gaps(between: apart, from: facts.begin, until: facts.end).map {
         Block(from: $0.from, to: $0.to, words: [])
-      } + nobody(apart)
+      }
+      // As the headline has it, which knows nothing of what comes after a window.
+      guard let store = story.seen.replication, let last = store.divergences.last?.stretch, last.isOpen,
+        let agreed = story.seen.agreementOfRunning(in: store)
+      else { return equal + nobody(apart) }
+      let running = Block(from: max(agreed, last.from), to: last.to, words: ["those that run agree", ""])
+      let before = apart.filter { $0.from < running.from }.map { Stretch(from: $0.from, to: min($0.to, running.from)) }
+      return equal + [running] + nobody(before)
     }
   }
 

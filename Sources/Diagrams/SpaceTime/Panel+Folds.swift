@@ -61,8 +61,9 @@ extension Panel {
       let kind = Set(rounds.map(\.kindWord)).count == 1 ? rounds[0].kindWord + " " : ""
       let noun = count == 1 ? "round" : "rounds"
       let counted = "\(count.formattedWithSeparators) \(kind)\(noun) in \(length)"
-      // "2 rounds" alone would be a riddle.
-      return (kind.isEmpty ? [] : [counted]) + leftOut
+      // "2 rounds" alone would be a riddle, and single messages among equals are no rounds.
+      let areRounds = story.facts.hasRoles || count < rounds.count
+      return (kind.isEmpty || !areRounds ? [] : [counted]) + leftOut
     }
     let isLeaderless = story.facts.leaderless.contains { $0.from <= fold.from && fold.to <= $0.to }
     let asksForLeader = story.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false

@@ -310,11 +310,18 @@ extension Panel {
     }
   }
 
-  /// Whether it is the answer to the stale read that the headline is about, and the only one of its instant.
+  func isRead(answeredAt instant: Instant) -> Bool {
+    story.facts.requests.contains { $0.answered?.at == instant && story.facts.isRead($0) }
+  }
+
+  /// Whether it is the answer to a stale read, and the only one of its instant, where the headline is about such a read.
   private func isStale(_ mark: MarkLayout) -> Bool {
-    mark.kind == .response(succeeded: true) && mark.at == story.caption.focus
+    guard mark.kind == .response(succeeded: true), let focus = story.caption.focus,
+      [focus, mark.at].allSatisfy(isRead(answeredAt:))
+    else { return false }
+    let answers = story.facts.staleReads.map(\.read.completed)
+    return answers.contains(focus) && answers.contains(mark.at)
       && story.facts.requests.count { $0.answered?.at == mark.at } == 1
-      && story.facts.staleReads.contains { $0.read.completed == mark.at }
   }
 
   /// "no: x has won", of the answer to a client whose value has lost, among many lanes or in a gist with words; nil for any other mark.

@@ -117,11 +117,21 @@ extension Panel {
     guard !story.showsGist, !story.facts.isImported, story.timeline.nodes.count > 3, !style.hasBars else { return [] }
     var said: Set<[String]> = []
     return marks.filter { mark in
-      let isTold = story.caption.callouts.contains { $0.at == mark.at && $0.node == mark.node }
       let isWanted =
-        mark.kind == .decision ? story.dissent != nil : isTold && (mark.isMilestone || mark.kind == .detection)
+        mark.kind == .decision ? story.dissent != nil : isTold(mark) && (mark.isMilestone || mark.kind == .detection)
       return isWanted && said.insert(mark.words).inserted
     }
+  }
+
+  /// Whether a remark tells of its step; of several milestones of one step, whether one has its words.
+  func isTold(_ mark: MarkLayout) -> Bool {
+    let remarks = story.caption.callouts.filter { $0.at == mark.at && $0.node == mark.node }
+    guard mark.isMilestone, !remarks.isEmpty else { return !remarks.isEmpty }
+    let quoted = marks.filter { other in
+      other.isMilestone && other.at == mark.at && other.node == mark.node
+        && remarks.contains { other.words.contains(where: $0.text.plain.contains) }
+    }
+    return quoted.isEmpty || quoted.contains(mark)
   }
 
   /// Of more than three suspicions that all say the same, or steps or waits for a disk among many lanes, those after the first that no remark tells of.
@@ -143,7 +153,7 @@ extension Panel {
   /// Whether it is the answer to a read, which says what was read, or that nothing was.
   private func answersRead(_ mark: MarkLayout) -> Bool {
     [.response(succeeded: true), .response(succeeded: false)].contains(mark.kind)
-      && story.facts.requests.contains { $0.answered?.at == mark.at && story.facts.isRead($0) }
+      && isRead(answeredAt: mark.at)
   }
 
   private func drawWords(of mark: MarkLayout, with placer: inout LabelPlacer, on canvas: inout Canvas) {
@@ -168,8 +178,8 @@ extension Panel {
     }
     var lines = [text].compactMap(\.self)
     // Between close lanes, what a remark or a client is about may still have room on two lines.
-    let isTold = story.caption.callouts.contains { $0.at == mark.at && $0.node == mark.node }
-    if lines.isEmpty, axes.orientation == .down, story.sparesCrowds, mark.isMilestone && isTold || mark.kind == .request
+    if lines.isEmpty, axes.orientation == .down, story.sparesCrowds,
+      mark.isMilestone && isTold(mark) || mark.kind == .request
     {
       lines = placer.place(stacked: words[0], beside: mark.rect, color: color, on: canvas)
     }

@@ -178,11 +178,8 @@ struct Panel {
     }
     drawBeneathMilestones(on: &canvas)
     // Where steps cover each other, the one that a remark tells of is seen.
-    func isTold(_ mark: MarkLayout) -> Bool {
-      style.isOverview && mark.isMilestone
-        && story.caption.callouts.contains { $0.at == mark.at && $0.node == mark.node }
-    }
-    for mark in self.marks.filter({ !isTold($0) }) + self.marks.filter(isTold) { draw(mark, on: &canvas) }
+    func isOnTop(_ mark: MarkLayout) -> Bool { style.isOverview && mark.isMilestone && isTold(mark) }
+    for mark in self.marks.filter({ !isOnTop($0) }) + self.marks.filter(isOnTop) { draw(mark, on: &canvas) }
     for fold in axes.time.folds { draw(fold, on: &canvas) }
     drawChurn(on: &canvas)
     return drawLabels(on: &canvas, avoiding: marks)

@@ -256,7 +256,8 @@ struct Passage {
             $0.source == arrow.source && $0.start == arrow.start && lanes.way(of: $0) * lanes.way(of: arrow) > 0
           }
       }
-      guard !essentials.contains(arrow) else { return false }
+      let isTold = arrow.isDoomed && overview.callouts.contains { $0.tellsLoss && $0.at == arrow.end }
+      guard !essentials.contains(arrow), !isTold, !story.leavesOutParticipant(arrow) else { return false }
       guard let from = lanes.firstIndex(of: arrow.source), let to = lanes.firstIndex(of: arrow.target),
         abs(from - to) == 1
       else { return true }

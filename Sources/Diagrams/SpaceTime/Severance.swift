@@ -64,13 +64,13 @@ extension DrawnRun {
 }
 
 extension Cut {
-  /// "A, B do not reach C; the others reach both sides", longest first.
+  /// "A, B are cut from C; the others reach both sides", longest first.
   func wordsOfSeverance(in timeline: Timeline) -> [String] {
     let names = sides.sorted { $0.count < $1.count }.map { $0.map(timeline.name).joined(separator: ", ") }
     let outside = timeline.nodeIDs.filter { !sides.joined().contains($0) }
     let others = outside.count == 1 ? "\(timeline.name(outside[0])) reaches" : "the others reach"
-    let verb = sides.allSatisfy { $0.count == 1 } ? "does" : "do"
-    let (cut, parted) = ("\(names[1]) \(verb) not reach \(names[0])", names.joined(separator: " | "))
+    let verb = sides.allSatisfy { $0.count == 1 } ? "is" : "are"
+    let (cut, parted) = ("\(names[1]) \(verb) cut from \(names[0])", names.joined(separator: " | "))
     return ["\(cut); \(others) both sides", cut, "cut: \(parted)", parted, "cut"]
   }
 }

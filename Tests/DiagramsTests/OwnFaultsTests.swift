@@ -1,0 +1,144 @@
+import Diagrams
+import Dialects
+import Facts
+import Scenes
+import Testing
+import Timelines
+
+/// With faults that no built-in scenario has, the parts of a picture agree with each other and with the run.
+struct OwnFaultsTests: SpaceTimeCases {
+  private static let seeds: Range<UInt64> = 0..<10
+
+  /// Of five to nine nodes, by the seed.
+  private func run(
+    of system: String, seed: UInt64, nodes: Int? = nil, settings: String = "", _ events: String...
+  ) throws -> Timeline {
+    let text = """
+      protocol: \(system)
+      nodes: \(nodes ?? 5 + Int(seed % 5))
+      duration: 2s
+      settings: {\(settings)}
+      events: [\(events.map { "{\($0)}" }.joined(separator: ", "))]
+      """
+    return try run(written: text, seed: seed)
+  }
+
+  private func hollow(in scene: Scene) -> Bool { scene.saysWhole("cannot commit") }
+
+  @Test(arguments: [("raft", "halfQuorum"), ("multi-paxos", "halfIsEnough"), ("zab-ensemble", "commitsAlone")])
+  func `a flawed leader that needs no majority commits nothing while the writes row says nobody`(
+    system: String, flaw: String
+  ) throws {
+    var seen = 0
+    for seed in Self.seeds {
+      let run = try run(
+        of: system, seed: seed, nodes: 6, settings: "flaws: \(flaw)", "at: 600ms, partition: [[A, B, C], [D, E, F]]",
+        "at: 610ms, propose: x=1, to: leader", "at: 1500ms, heal: all")
+      let facts = RunFacts(of: run, in: library)
+      let commits = run.events.filter { $0.kind == .commit && (610_000..<700_000).contains($0.time.microseconds) }
+      guard let commit = commits.first else { continue }
+      seen += 1
+      #expect(!facts.unwritable.contains { $0.holds(at: commit.time) }, "seed \(seed)")
+      #expect(!hollow(in: try scene(run)), "seed \(seed)")
+    }
+    #expect(seen > 4)
+  }
+
+  @Test(arguments: seeds)
+  func `two of five are called no majority, though a flaw lets them commit`(seed: UInt64) throws {
+    let run = try run(
+      of: "raft", seed: seed, nodes: 5, settings: "flaws: halfQuorum, firstTimeouts: {A: 100ms}", "at: 300ms, crash: C",
+      "at: 300ms, crash: D", "at: 400ms, partition: [[A, B], [C, D], [E]]")
+    #expect(try scene(run).saysWhole("A keeps its quorum"))
+  }
+
+  @Test(arguments: seeds)
+  func `a leader whose followers are down is hollow until they are back`(seed: UInt64) throws {
+    let run = try run(
+      of: "raft", seed: seed, nodes: 5, "at: 600ms, crash: follower 1", "at: 650ms, crash: follower 1",
+      "at: 700ms, crash: follower 1", "at: 800ms, propose: x=1, to: leader", "at: 1400ms, restart: stopped")
+    let scene = try scene(run)
+    #expect(hollow(in: scene) || !scene.saysWhole("Key messages only"))
+    expectTruth(of: scene, "seed \(seed)")
+  }
+
+  @Test func `of two leaders it is the one that wakes from a pause that is still in its epoch`() throws {
+    var seen = 0
+    for seed in Self.seeds {
+      let run = try run(of: "zab-ensemble", seed: seed, "at: 400ms, pause: leader", "at: 1100ms, resume: stopped")
+      let scene = try scene(run)
+      let paused = try #require(run.events.first { $0.kind == .pause })
+      guard scene.saysWhole("Two leaders for") else { continue }
+      seen += 1
+      #expect(scene.saysWhole("\(run.name(paused.node)) still in epoch"), "seed \(seed)")
+    }
+    #expect(seen > 0)
+  }
+
+  @Test func `a vote of which a remark says that it dies at the cut is drawn`() throws {
+    var seen = 0
+    for seed in Self.seeds {
+      let run = try run(
+        of: "raft", seed: seed, "at: 400ms, partition: [[leader], [others]], oneWay: true", "at: 1200ms, heal: all")
+      let scene = try scene(run)
+      guard scene.saysWhole("the reply dies at the cut") else { continue }
+      seen += 1
+      let lost = run.events.filter { $0.kind == .drop && run.message($0.message).messageClass == .yes }
+      #expect(lost.contains { drawn(in: scene).contains(Int($0.message.index)) }, "seed \(seed)")
+    }
+    #expect(seen > 0)
+  }
+
+  @Test(arguments: seeds)
+  func `the decision that fails to reach a participant is drawn`(seed: UInt64) throws {
+    let run = try run(
+      of: "two-phase-commit", seed: seed, nodes: 6, "at: 10ms, propose: transfer, to: A", "at: 12ms, crash: C",
+      "at: 60ms, partition: [[D], [others]]", "at: 700ms, restart: C")
+    let lost = run.events.filter {
+      $0.kind == .drop && run.name(run.message($0.message).target) == "D"
+    }
+    #expect(drawn(in: try scene(run)).contains(Int(try #require(lost.first).message.index)))
+  }
+
+  @Test(arguments: seeds)
+  func `the row of replicas agrees with a headline on those that run`(seed: UInt64) throws {
+    let (crash, write) = ("at: 100ms, crash: E", "at: 200ms, propose: likes+=2, to: B")
+    let scene = try scene(try run(of: "crdt", seed: seed, crash, write))
+    #expect(scene.saysWhole("replicas that run agree"))
+    #expect(words(in: scene) { $0.kind == .stripText }.contains("those that run agree"))
+  }
+
+  @Test(arguments: seeds)
+  func `calls for two views are not told as one`(seed: UInt64) throws {
+    let scene = try scene(try run(of: "viewstamped", seed: seed, "at: 300ms, crash: A", "at: 310ms, crash: B"))
+    #expect(scene.saysWhole("calls for the next view, v2"))
+  }
+
+  @Test func `a lead that begins beside another is told once`() throws {
+    for seed in Self.seeds {
+      let run = try run(of: "bully", seed: seed, "at: 300ms, partition: [[A, B, C], [others]]", "at: 800ms, heal: all")
+      let scene = try scene(run)
+      #expect(scene.saysWhole("coordinates too") && !scene.saysWhole("becomes coordinator beside"), "seed \(seed)")
+    }
+  }
+
+  @Test func `among several keys an operation names its own`() throws {
+    let run = try run(
+      of: "quorum-store", seed: 0, "at: 10ms, propose: x=1, to: D", "at: 600ms, propose: y=3, to: A",
+      "at: 1200ms, propose: get x, to: B")
+    let scene = try Figure.named("operations").scene(
+      RunFacts(of: run, in: library), FigureOptions(), FixedTextMeasurer())
+    #expect(["write x: 1", "write y: 3", "read x: 1"].allSatisfy(scene.saysWhole))
+  }
+
+  @Test func `a single link is cut, and a one-way cut has no arrow that seems to pass`() throws {
+    let link = try run(of: "raft", seed: 0, "at: 400ms, partition: [[A], [C]]", "at: 1600ms, heal: all")
+    #expect(try scene(link).saysWhole("the link between A and C is cut"))
+    for seed in Self.seeds {
+      let run = try run(
+        of: "zab-ensemble", seed: seed, "at: 500ms, partition: [[others], [leader]], oneWay: true",
+        "at: 1300ms, heal: all")
+      #expect(!words(in: try scene(run)) { $0.kind == .stripText }.contains { $0.contains("→") }, "seed \(seed)")
+    }
+  }
+}
