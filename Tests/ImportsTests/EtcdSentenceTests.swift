@@ -54,7 +54,7 @@ import Testing
     ),
     (
       "\(a) [term: 1] received a MsgAppResp message with higher term from \(b) [term: 2]",
-      "receive: term 2, type MsgAppResp, from \(b), merge next|reason; says code higher-term, peer \(b), because true"
+      "receive: term 2, type MsgAppResp, from \(b), detail stale term, verdict no|reason; says code higher-term, peer \(b), because true"
     ),
     (
       "\(a) [term: 9] ignored a MsgVote message with lower term from \(b) [term: 3]",

@@ -82,6 +82,12 @@ rules:
   - name: vote received
     match: ' received (?<type>MsgVoteResp|MsgPreVoteResp) from (?<from>[0-9a-f]+) at term (?<term>\d+)$'
     emit: {receive: {type: '{type}', from: '{from | from-hex}', term: '{term}', key: "{type | find 'PreVote'}", verdict: yes}}
+  # A node answers a leader in a higher term only to turn it down.
+  - name: higher term, to a leader
+    match: '\[term: \d+\] received a (?<type>MsgAppResp|MsgHeartbeatResp) message with higher term from (?<from>[0-9a-f]+) \[term: (?<term>\d+)\]'
+    emit:
+      - {receive: {type: '{type}', from: '{from | from-hex}', term: '{term}', verdict: no, detail: stale term}}
+      - {reason: {says: {code: higher-term, peer: '{from | from-hex}', because: true}}}
   # Followed by a role, and by "cast" or "rejected" for the same message: one receipt.
   - name: higher term
     match: '\[term: \d+\] received a (?<type>Msg\w+) message with higher term from (?<from>[0-9a-f]+) \[term: (?<term>\d+)\]'

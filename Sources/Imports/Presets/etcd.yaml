@@ -182,9 +182,15 @@ rules:
   - name: pre-vote ignored
     match: 'ignored (?<type>MsgPreVote) from (?<from>[0-9a-f]+) \[(?:logterm: (?<theirterm>\d+), index: (?<theirindex>\d+)|[^\]]*)\] at term \d+: lease is not expired'
     emit: {receive: {type: '{type}', from: '{from}', key: pre-vote, detail: 'ignored: lease not expired', says: {last: ['{theirindex}', '{theirterm}']}}}
+  # A node answers a leader in a higher term only to turn it down.
+  - name: higher term, to a leader
+    match: '\[term: \d+\] received a (?<type>MsgAppResp|MsgHeartbeatResp) message with higher term from (?<from>[0-9a-f]+) \[term: (?<term>\d+)\]$'
+    emit:
+      - {receive: {type: '{type}', from: '{from}', term: '{term}', verdict: no, detail: stale term}}
+      - {reason: {says: {code: higher-term, peer: '{from}', because: true}}}
   # Followed by "became follower", and by "cast" or "rejected" for the same message: one receipt.
   - name: higher term
-    match: '\[term: \d+\] received a (?<type>Msg(?:App|AppResp|Heartbeat|HeartbeatResp|Vote|VoteResp|Snap|TimeoutNow|Prop|ReadIndex|ReadIndexResp|TransferLeader)) message with higher term from (?<from>[0-9a-f]+) \[term: (?<term>\d+)\]$'
+    match: '\[term: \d+\] received a (?<type>Msg(?:App|Heartbeat|Vote|VoteResp|Snap|TimeoutNow|Prop|ReadIndex|ReadIndexResp|TransferLeader)) message with higher term from (?<from>[0-9a-f]+) \[term: (?<term>\d+)\]$'
     emit:
       - {receive: {type: '{type}', from: '{from}', term: '{term}', merge: next}}
       - {reason: {says: {code: higher-term, peer: '{from}', because: true}}}

@@ -26,7 +26,8 @@ messages:
   apply_command_response: client
 
 rules:
-  - {name: start, text: start, emit: start}
+  # Only changes of state are printed, and every node begins as a follower.
+  - {name: start, text: start, emit: [start, {role: {role: follower}}]}
   - name: state
     text: state
     emit: {role: {role: '{new}', term: '{term}'}}
@@ -41,7 +42,10 @@ rules:
   - name: request sent
     text: send
     when: {msg.type: request_vote}
-    emit: {send: {type: '{msg.type}', to: '{to}', term: '{msg.term}', says: {last: ['{msg.last_log_index}', '{msg.last_log_term}']}}}
+    # A candidate that stands again prints no state.
+    emit:
+      - {role: {role: candidate, term: '{msg.term}'}}
+      - {send: {type: '{msg.type}', to: '{to}', term: '{msg.term}', says: {last: ['{msg.last_log_index}', '{msg.last_log_term}']}}}
   - name: request received
     text: recv
     when: {msg.type: request_vote}
