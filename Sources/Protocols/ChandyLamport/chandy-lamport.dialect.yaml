@@ -6,7 +6,7 @@ messages:
 capabilities: {election: false, log: false}
 strip: none
 milestones:
-  total: {word: adds up, tells: headline}
+  total: {word: counts, tells: headline}
   records: {word: records, joined: true}
   on-its-way: on the way
 stages:

@@ -199,7 +199,7 @@ struct PaxosCommit: Deciding {
     attempt?.answered.insert(source)
     guard attempt?.answered.count ?? 0 >= quorum else { return }
     if persistent.hasCommitted == nil {
-      let deed = (commits ? "commits" : "aborts") + (me == acceptors[0] ? "" : " without the leader")
+      let deed = (commits ? "commits" : "aborts") + (me == acceptors[0] ? "" : " in the leader’s place")
       let known = "\(quorum) of \(acceptors.count) acceptors \(commits ? "have all votes" : "agree")"
       turn.recordMilestone("terminates", acceptors.count == 1 ? deed : "\(deed): \(known)")
     }

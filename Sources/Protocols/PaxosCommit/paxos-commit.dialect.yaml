@@ -8,7 +8,7 @@ messages:
   prepared: {sender: participant, receiver: acceptor, deed: sends its vote to a majority of the acceptors}
   inquiry: {receiver: acceptor, deed: "asks an acceptor how it has ended: it has waited too long"}
   phase 1a: {receiver: acceptor}
-  phase 2b: {deed: reports that it has accepted a vote of each participant}
+  phase 2b: {deed: reports that it has accepted a value for each participant}
 capabilities: {election: false, log: false}
 strip: none
 milestones:

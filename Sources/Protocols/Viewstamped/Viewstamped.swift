@@ -86,7 +86,14 @@ struct Viewstamped: KeepingCommandLog {
     case .silence:
       turn.recordTimerFired("view timeout")
       let next = Int(view.number) + 1
-      turn.recordMilestone("calls", "hears no primary, and calls for the next view, v\(next)")
+      if status == .changingView {
+        let whose = primary(of: view) == me ? "its own" : "\(turn.name(primary(of: view)))’s"
+        turn.recordMilestone(
+          "gives-up", "gives up on v\(view.number): it was \(whose) turn, and the view has not begun",
+          peer: primary(of: view) == me ? nil : primary(of: view))
+      } else {
+        turn.recordMilestone("calls", "hears no primary, and calls for the next view, v\(next)")
+      }
       changeView(to: Term(next), Cause("timeout"), &turn)
     }
   }

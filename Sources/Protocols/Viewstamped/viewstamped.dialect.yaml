@@ -23,6 +23,7 @@ milestones:
   recovered: {word: recovered, tells: headline}
   begins-view: {tells: headline, marked: false}
   calls: {marked: false}
+  gives-up: {marked: false}
 reasons:
   higher-view: "higher {era}"
   takes-the-log-of: takes the log
@@ -58,5 +59,6 @@ principles:
   commit: It takes a majority, so that one of those who begin the next view has it.
   steps:
     calls: The others join a view change as soon as they hear of it.
+    gives-up: A view that does not begin in time is skipped.
     begins-view: Nobody is elected. The new primary takes the most recent log of a majority.
     recovered: It takes no part until enough others have answered, the primary among them.
