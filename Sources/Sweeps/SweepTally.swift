@@ -12,8 +12,8 @@ public struct SweepTally: Sendable {
   public private(set) var firstFailure: SweepRow?
 
   private let plan: SweepPlan
-  /// What is counted: its place in a row, and whether a run without it is censored.
-  private let columns: [(index: Int, isWait: Bool)]
+  /// What is counted: its place in a row, whether a run without it is censored, and the place of what says that its value is a bound.
+  private let columns: [(index: Int, isWait: Bool, openEnd: Int?)]
   /// By combination, then by column.
   private var counters: [ValueCounter]
   /// By combination.
@@ -24,7 +24,9 @@ public struct SweepTally: Sendable {
   /// Of no row yet. It counts `measures`, which have to be among those of `plan`; with none it only looks for broken rules.
   public init(of plan: SweepPlan, measures: [Measure]) {
     self.plan = plan
-    columns = measures.map { (MeasureCatalog.column(of: $0.name), $0.isWait) }
+    columns = measures.map {
+      (MeasureCatalog.column(of: $0.name), $0.isWait, $0.openEnd.map { MeasureCatalog.column(of: $0.measure.name) })
+    }
     counters = Array(repeating: ValueCounter(), count: plan.combinations.count * measures.count)
     failures = plan.combinations.map { _ in 0 }
   }
@@ -35,6 +37,11 @@ public struct SweepTally: Sendable {
     for row in rows {
       for (place, column) in columns.enumerated() {
         let (counter, value) = (row.combination * columns.count + place, row.values[column.index])
+        if let value, let openEnd = column.openEnd, row.values[openEnd] == 1 {
+          counters[counter].add(nil)
+          counters[counter].censor(after: value)
+          continue
+        }
         counters[counter].add(value)
         // A run that could not be made has no end either.
         if value == nil, column.isWait, let end = row.values[Self.end] { counters[counter].censor(after: end) }

@@ -175,6 +175,8 @@ enum NaiveMeasures {
     "time-apart": { run in
       isStore(run) ? run.divergences.reduce(0) { $0 + $1.to - $1.from } : nil
     },
+    "unfinished": { run in isUnfinished(run) ? 1 : 0 },
+    "still-spreading": { run in isStillSpreading(run) ? 1 : 0 },
     "aborts": { run in run.events("decide").contains { $0.text("value") == "abort" } ? 1 : 0 },
     "hashes-compared": { run in
       let arrived = run.messages.values.filter { !$0.received.isEmpty }
@@ -187,6 +189,30 @@ enum NaiveMeasures {
   ]
 
   private static func isStore(_ run: NaiveRun) -> Bool { ["store", "crdt"].contains(run.header["system"].text) }
+
+  private static func isUnfinished(_ run: NaiveRun) -> Bool {
+    if isStore(run) {
+      let lengths = run.divergences.map { $0.to - $0.from }
+      let held = running(in: run).map { node in
+        Dictionary(run.events("learn", on: node).map { ($0.text("item"), $0.number("version")) }) { _, last in last }
+      }
+      let isOfDown = (2..<max(2, run.nodes.count)).contains(held.count) && Set(held).count == 1
+      return run.divergences.last?.to == run.end && lengths.last == lengths.max() && !isOfDown
+    }
+    guard hasRoles(run), run.family != "paxos" || run.events("decide").isEmpty else { return false }
+    let lengths = leaderless(in: run)
+    return run.leading(at: run.end).isEmpty && !lengths.isEmpty && lengths.last == lengths.max()
+  }
+
+  private static func isStillSpreading(_ run: NaiveRun) -> Bool {
+    if ["quorum-store", "caspaxos"].contains(run.header["system"].text) { return false }
+    let last = running(in: run).map { run.events(on: $0).last { ["learn", "retire"].contains($0.kind) }?.kind }
+    return !run.header["quiet"].flag && last.contains(nil) && last.contains("learn")
+  }
+
+  private static func running(in run: NaiveRun) -> [String] {
+    run.nodes.filter { !run.isDown($0, before: run.events.endIndex) }
+  }
 
   // MARK: News
 

@@ -63,7 +63,9 @@ struct AnswerWordsTests: SpaceTimeCases {
         - {at: 127ms, heal: all}
         - {at: 128ms, propose: "get x", to: A}
       """
-    #expect(!words(in: try scene(run(written: text))) { $0.kind == .label && $0.message == nil }.contains("ok"))
+    let words = words(in: try scene(run(written: text))) { $0.kind == .label && $0.message == nil }
+    // The write as it is asked for, and the answer to the read; that to the write is the only "ok".
+    #expect(words.count { $0 == "x=1" } == 2 && words.count { $0 == "ok" } <= 1)
   }
 
   @Test func `the round that stops a rival is drawn to it`() throws {

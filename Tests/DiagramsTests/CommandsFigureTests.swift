@@ -24,7 +24,11 @@ struct CommandsFigureTests {
         \.pathBounds)
       #expect(bars.count == facts.requests.count)
       for (bar, request) in zip(bars, facts.requests) {
-        let end = request.answered?.at ?? facts.end
+        // Who asks again after a refusal goes on waiting.
+        let end =
+          request.answered.flatMap { answer in
+            request.succeeded || request.attempts.allSatisfy { $0.at <= answer.at } ? answer.at : nil
+          } ?? facts.end
         let wait = Double((end - request.at).microseconds) / Double(facts.end.microseconds)
         #expect(abs(bar.width - max(2, wait * axis.width)) < 0.6, "\(name), seed \(seed)")
       }

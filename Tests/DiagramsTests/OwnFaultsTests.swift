@@ -58,7 +58,7 @@ struct OwnFaultsTests: SpaceTimeCases {
       of: "raft", seed: seed, nodes: 5, "at: 600ms, crash: follower 1", "at: 650ms, crash: follower 1",
       "at: 700ms, crash: follower 1", "at: 800ms, propose: x=1, to: leader", "at: 1400ms, restart: stopped")
     let scene = try scene(run)
-    #expect(hollow(in: scene) || !scene.saysWhole("Key messages only"))
+    #expect(hollow(in: scene))
     expectTruth(of: scene, "seed \(seed)")
   }
 
@@ -140,5 +140,70 @@ struct OwnFaultsTests: SpaceTimeCases {
         "at: 1300ms, heal: all")
       #expect(!words(in: try scene(run)) { $0.kind == .stripText }.contains { $0.contains("→") }, "seed \(seed)")
     }
+  }
+
+  /// The coins of the tinted messages are exactly those by which the snapshot is off.
+  @Test(arguments: [
+    "network: {latency: 5ms..40ms}",
+    "network: {latency: 1ms..25ms, order: sent}, settings: {flaws: ignoresLinks, pace: 5ms..20ms}",
+  ])
+  func `a snapshot that is off tints the messages that it miscounts`(cause: String) throws {
+    var seen = 0
+    for seed in 0..<20 as Range<UInt64> {
+      let text =
+        "{protocol: chandy-lamport, nodes: 3, duration: 200ms, \(cause), events: [{at: 50ms, propose: s, to: A}]}"
+      let run = try run(written: text, seed: seed)
+      guard let breach = run.events.first(where: { $0.kind == .violation }) else { continue }
+      let scene = try scene(run)
+      let tinted = Set(scene.items.filter { $0.tag.style == "led to the violation" }.compactMap(\.tag.message))
+      let records = RunFacts(of: run, in: library).milestones.filter { run.text($0.text).hasSuffix("sends markers") }
+      // What leaves after its sender has recorded is counted there already.
+      let excess = run.events.filter { $0.kind == .send && tinted.contains(Int($0.message.index)) }.reduce(0) {
+        sum, send in
+        let coins = Int(run.text(run.message(send.message).detail)) ?? 1_000
+        return sum + (records.contains { $0.node == send.node && $0.at <= send.time } ? coins : -coins)
+      }
+      seen += 1
+      #expect(scene.saysWhole("has \(300 + excess) of 300 coins"), "seed \(seed), at \(breach.time)")
+    }
+    #expect(seen > 2)
+  }
+
+  @Test(arguments: seeds)
+  func `every replica answers the client of PBFT in the same words`(seed: UInt64) throws {
+    let scene = try scene(try run("pbft", seed: seed))
+    let words = scene.items.compactMap { item in if case .text(let text) = item.shape { text.string } else { nil } }
+    #expect(words.count { $0 == "x=1" } <= 1)
+  }
+
+  @Test(arguments: seeds)
+  func `a view whose primary is down is told as given up`(seed: UInt64) throws {
+    let run = try run(of: "viewstamped", seed: seed, "at: 300ms, crash: A", "at: 310ms, crash: B")
+    #expect(try scene(run).saysWhole("gives up on v2"))
+  }
+
+  @Test(arguments: seeds)
+  func `a copy that arrives with its message has not heard otherwise`(seed: UInt64) throws {
+    let run = try run(written: "{protocol: gossip, nodes: 14, duration: 3s, network: {duplication: 40%}}", seed: seed)
+    let scene = try Figure.named("spread").scene(RunFacts(of: run, in: library), FigureOptions(), FixedTextMeasurer())
+    #expect(!scene.saysWhole("heard otherwise") && scene.saysWhole("messages that arrive or are lost"))
+  }
+
+  @Test func `a table of quorums says who lies`() throws {
+    let run = try run(
+      of: "reliable-broadcast", seed: 3, nodes: 7, settings: "lies: {C: equivocate, F: withhold}",
+      "at: 10ms, propose: x=1, to: A")
+    let scene = try Figure.named("quorums").scene(RunFacts(of: run, in: library), FigureOptions(), FixedTextMeasurer())
+    #expect(scene.saysWhole("C and F are liars."))
+  }
+
+  @Test func `stale reads are marked among several keys too`() throws {
+    let run = try run(
+      of: "quorum-store", seed: 4, nodes: 7, settings: "sloppy: on", "at: 10ms, propose: x=1, to: D",
+      "at: 60ms, partition: [[A, C, F], [others]]", "at: 180ms, propose: x=2, to: A", "at: 200ms, propose: y=3, to: D",
+      "at: 300ms, propose: get x, to: G")
+    let scene = try Figure.named("operations").scene(
+      RunFacts(of: run, in: library), FigureOptions(), FixedTextMeasurer())
+    #expect(scene.title == "One stale read among four operations" && scene.saysWhole("read x: 1, stale"))
   }
 }

@@ -43,7 +43,7 @@ struct ComparedRunsTests {
     let subtitles = runs.map { Caption(of: RunFacts(of: $0.timeline)).subtitle }
     #expect(subtitles[0] != subtitles[1] && subtitles.allSatisfy { $0.contains("{A} | {B, C, D, E}") })
     let subtitle = compared(runs).subtitle
-    #expect(subtitle == "Raft, five nodes.")
+    #expect(subtitle == "Raft, five nodes, one network cut.")
   }
 
   @Test func `runs that have little in common are outlined in one line`() throws {

@@ -15,6 +15,29 @@ struct CompareCommandTests {
     #expect(told.output.contains("first difference at 150 ms: A becomes pre-candidate in t0"))
   }
 
+  @Test func `a run that never converges wins nothing`() throws {
+    let told = try Program.run([
+      "compare", "gossip-merkle", "--set", "loss=30%", "--vary", "comparison=full,digests,merkle",
+    ])
+    #expect(
+      told.output.hasPrefix("With merkle, the run ends with replicas apart\n") && told.output.contains("≥ 990 ms"))
+  }
+
+  @Test func `faults that all runs share are told, and tables are called by what they differ in`() throws {
+    let folder = try Scratch()
+    let events = "[{at: 0ms, partition: [[A, B, C, D], [others]]}, {at: 350ms, crash: B}, {at: 1s, heal: all}]"
+    let news = try folder.write(
+      "{protocol: gossip, nodes: 20, duration: 4s, network: {loss: 20%}, events: \(events)}", to: "g.yaml")
+    func drawn(_ words: String...) throws -> String {
+      let outcome = try Program.run(["compare"] + words + ["-o", "sheet.txt"], in: folder.url)
+      #expect(outcome.status == 0, "\(outcome.errors)")
+      return try String(contentsOf: folder.file("sheet.txt"), encoding: .utf8)
+    }
+    let curves = try drawn(news, "--vary", "strategy=push,pull", "--figure", "spread")
+    #expect(curves.contains("one crash, one network cut") && curves.contains("Hatched above the curves"))
+    #expect(try drawn("raft-election", "--vary", "nodes=3,5", "--figure", "quorums").contains("5 nodes"))
+  }
+
   @Test func `the recipe in the picture is the whole command`() throws {
     let folder = try Scratch()
     let words = [

@@ -13,8 +13,11 @@ struct SweepTruthTests {
       }
       guard let names = lines.first, let key = names.firstIndex(of: Substring(varied)) else { return }
       for line in lines.dropFirst() {
+        let isUnfinished = zip(names, line).contains { $0 == "unfinished" && $1 == "1" }
         for (name, value) in zip(names, line) {
-          values[String(line[key]), default: [:]][String(name), default: []].append(Int(value))
+          // A time that the end cuts short is only a bound.
+          let isBound = isUnfinished && name == "time-without-leader"
+          values[String(line[key]), default: [:]][String(name), default: []].append(isBound ? nil : Int(value))
         }
       }
     }

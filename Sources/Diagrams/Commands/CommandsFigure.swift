@@ -85,7 +85,7 @@ private struct CommandsPicture {
       label, size: Metrics.labelSize, color: theme.ink, at: Point(plot.start - Self.gap, y + 4), anchor: .end,
       Tag(.label))
     let start = x(fate.begun)
-    let answered = fate.request.wait == nil ? fate.request.answered?.at : fate.done
+    let answered = fate.request.wait == nil && fate.isRefused ? fate.request.answered?.at : fate.done
     let end = max(x(answered ?? facts.end), start + 2)
     let bar = Path.rect(Rect(minX: start, minY: y - Self.barHeight / 2, maxX: end, maxY: y + Self.barHeight / 2))
     canvas.fill(
@@ -96,7 +96,8 @@ private struct CommandsPicture {
     }
     canvas.stroke(bar, fate.done == nil ? theme.fail : theme.client, width: 1, Tag(.bar, style: "edge"), in: .lane)
     let attempts = Crowding(
-      fate.request.attempts, most: RowCapacity.each(of: fates.count), in: facts.begin...facts.end, place: x
+      fate.request.attempts.filter { (facts.begin...facts.end).contains($0.at) },
+      most: RowCapacity.each(of: fates.count), in: facts.begin...facts.end, place: x
     ) { Stretch(from: $0.at, to: $0.at) }
     for crowd in attempts.crowds {
       let band = Rect(minX: x(crowd.stretch.from) - 1, minY: y - 7, maxX: x(crowd.stretch.to) + 1, maxY: y + 7)
@@ -157,7 +158,9 @@ private struct CommandsPicture {
       entries.append(swatch("until the answer", theme.clientFill, theme.client))
     }
     if fates.contains(where: { $0.done == nil }) {
-      entries.append(swatch("refused or not answered", theme.failFill, theme.fail, isHatched: true))
+      entries.append(
+        swatch(
+          "\(facts.isImported ? "failed" : "refused") or not answered", theme.failFill, theme.fail, isHatched: true))
     }
     if !vacancies.isEmpty {
       entries.append(swatch("no \(facts.dialect.word(.leader))", theme.panel, theme.panel))

@@ -71,6 +71,12 @@ struct CoverageLayout {
     let top = y + 40 + Self.labelLeading * Double(names.map(\.level).max() ?? 0)
     let bottom = top + Self.height
     drawGrid(axis, top: top, bottom: bottom)
+    if let row = rowOfCuts {
+      let window = (row.run.zero + Elapsed(microseconds: axis.low))...(row.run.zero + Elapsed(microseconds: axis.high))
+      canvas.drawCutBars(
+        row.facts.cuts, in: window, place: { axis.position($0 - row.run.zero) },
+        bar: { Rect(minX: $0, minY: top - 9, maxX: $1, maxY: top - 4) })
+    }
     for (index, curve) in curves.enumerated() { draw(curve, pen(index), axis, top: top, bottom: bottom) }
     for name in names { draw(name, axis, top: top, bottom: bottom) }
     sheet.drawTicks(axis, at: bottom, on: &canvas)
@@ -90,7 +96,23 @@ struct CoverageLayout {
   private var key: String {
     let short = curves.filter { !$0.isWhole }
     let missing = short.map { "\($0.label) leaves \($0.nodes - $0.reached) of \($0.nodes) nodes without it" }
-    return (missing.isEmpty ? "" : missing.joined(separator: "; ") + ". ") + labels.key
+    let cuts =
+      rowOfCuts != nil
+      ? "Hatched above the curves: the network is cut. "
+      : sheet.data.rows.contains { !$0.facts.cuts.isEmpty }
+        ? "Not drawn: cuts of the network, which differ between runs. " : ""
+    return (missing.isEmpty ? "" : missing.joined(separator: "; ") + ". ") + cuts + labels.key
+  }
+
+  /// The longest run, where it has cuts and every other one has the same as long as it lasts.
+  private var rowOfCuts: ComparisonData.Row? {
+    func cuts(of row: ComparisonData.Row, until end: Elapsed) -> [Elapsed] {
+      row.facts.cuts.filter { $0.stretch.from - row.run.zero < end }
+        .flatMap { [$0.stretch.from - row.run.zero, min($0.stretch.to - row.run.zero, end)] }
+    }
+    let rows = sheet.data.rows
+    guard let longest = rows.max(by: { $0.run.end < $1.run.end }), !longest.facts.cuts.isEmpty else { return nil }
+    return rows.allSatisfy { cuts(of: $0, until: $0.run.end) == cuts(of: longest, until: $0.run.end) } ? longest : nil
   }
 
   // MARK: Curves

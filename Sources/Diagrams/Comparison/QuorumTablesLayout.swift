@@ -29,10 +29,12 @@ struct QuorumTablesLayout {
           row.run.timeline, QuorumsFigure.telling(of: row.facts, own),
           nodes: options.nodes.isEmpty ? [] : lanes.nodes(of: index).map(\.node), from: left, to: left + width, canvas))
     }
-    let labels = data.rows.map(\.label)
+    // No column is headed by what the runs differ in.
+    let labels = data.rows.map { Wording.called($0.label, under: data.parameter) }
     var data = data
+    for (index, label) in labels.enumerated() { data.rows[index].label = label }
     data.title = options.headline ?? QuorumTelling.headline(of: tables.map(\.words), called: labels)
-    data.subtitle = options.subtitle ?? "The quorums of each run in order of time, with a disc for each node in them."
+    data.subtitle = options.subtitle ?? "\(data.subtitle) The quorums of each run, in order of time."
     data.description = zip(labels, tables).map { "\($0): \($1.words.description)" }.joined(separator: " ")
     sheet = ComparisonSheet(data, options, canvas)
     (self.canvas, self.isBeside, self.tables) = (canvas, isBeside, tables)
@@ -52,7 +54,10 @@ struct QuorumTablesLayout {
       y = bottom + 30
     }
     y = page.drawLegend(QuorumLegend.entries(tables, theme), from: y - 16, on: &canvas)
-    let keys = zip(sheet.data.rows, tables).filter { !$1.key.isEmpty }.map { "\($0.label): \($1.key)" }
+    let keys = zip(sheet.data.rows, tables).compactMap { row, table -> String? in
+      let key = (table.words.omissions + [table.key]).filter { !$0.isEmpty }
+      return key.isEmpty ? nil : "\(row.label): \(key.joined(separator: " "))"
+    }
     y = page.drawSmallPrint(keys.joined(separator: " "), from: y + 2, on: &canvas)
     return sheet.finish(canvas, height: y + (keys.isEmpty ? 0 : 4), [])
   }

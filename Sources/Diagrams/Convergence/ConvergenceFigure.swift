@@ -14,13 +14,12 @@ enum ConvergenceFigure {
     let timeline = facts.timeline
     guard !timeline.nodes.isEmpty else { throw .noNodes }
     guard options.width >= 420 else { throw .tooNarrow(width: options.width, minimum: 420) }
-    let seen = options.seen(of: facts)
-    guard let replication = seen.replication else {
+    let story = try DrawnRun(timeline, facts, options: options)
+    guard let replication = story.seen.replication else {
       throw .nothingToShow(
         figure: "convergence",
         reason: "the run is not of replicas that tell what they hold (Sources/Protocols/Store/README.md)")
     }
-    let story = try DrawnRun(timeline, facts, caption: Caption(of: seen), options: options)
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     return ConvergenceLayout(story, replication, options, canvas).scene(canvas)
   }

@@ -20,7 +20,8 @@ struct ClientHistory {
     operations = all.filter { $0.reaches(into: window, end: facts.end) }
     let isOne = Set(all.map(\.key)).count == 1
     let linearization = isOne ? Linearization(of: all) : .otherFunction("")
-    telling = OperationsTelling(isOne ? all : operations, linearization, facts)
+    telling = OperationsTelling(
+      isOne ? all : operations, linearization, facts, isPart: window != Instant.zero...facts.end)
     effects = linearization.effects(of: all)
     obstacle = if case .impossible(let place, _) = linearization { all[place].number } else { nil }
   }

@@ -27,11 +27,12 @@ struct QuorumHeads {
   }
 
   /// Returns the y of the first row.
-  func draw(at columns: [Double], from top: Double, on canvas: inout Canvas) -> Double {
+  func draw(at columns: [Double], from top: Double, liars: Set<String>, on canvas: inout Canvas) -> Double {
     let y = top + (isTilted ? shown.width / 2 + 8 : 6)
     for column in stride(from: 0, to: names.count, by: step) {
       canvas.text(
-        shown[names[column]], size: size, weight: .semibold, color: canvas.theme.ink,
+        shown[names[column]], size: size, weight: .semibold,
+        color: liars.contains(names[column]) ? canvas.theme.fail : canvas.theme.ink,
         at: Point(columns[column] - (isTilted ? 2 : 0), y), anchor: isTilted ? .start : .middle,
         angle: isTilted ? -30 : 0, Tag(.laneName, node: names[column]))
     }

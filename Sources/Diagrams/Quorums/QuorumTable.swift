@@ -56,12 +56,13 @@ struct QuorumTable {
   /// What the heads of the columns leave open; may be empty.
   var key: String {
     let some = "Only \(nodes.count) of \(timeline.nodes.count) nodes have a column."
-    return [nodes.count < timeline.nodes.count ? some : "", heads.key].filter { !$0.isEmpty }.joined(separator: " ")
+    return [nodes.count < timeline.nodes.count ? some : "", heads.key, words.lying].filter { !$0.isEmpty }.joined(
+      separator: " ")
   }
 
   /// Returns the y below the last row.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
-    var y = heads.draw(at: columns, from: top, on: &canvas)
+    var y = heads.draw(at: columns, from: top, liars: Set(words.liars.map { timeline.name($0) }), on: &canvas)
     var middles: [Int: Double] = [:]
     for place in QuorumRows.arranged(words.rows.count, keeping: words.pairPlaces, most: QuorumsFigure.mostRows) {
       switch place {

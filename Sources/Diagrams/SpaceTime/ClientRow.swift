@@ -38,9 +38,9 @@ struct ClientRow {
     done = places
     var failures: [Failure] = []
     for request in asked.filter({ !$0.succeeded }).sorted(by: { $0.at < $1.at }) {
-      let end = request.answered.map { min($0.at, run.to) }
-      let (from, to) = (time.position(max(request.at, run.from)), time.position(end ?? run.to))
-      let isOpen = end == nil
+      let end = min(request.answered?.at ?? run.to, run.to)
+      let (from, to) = (time.position(max(request.at, run.from)), time.position(end))
+      let isOpen = request.answered.map { $0.at > run.to } ?? true
       if let last = failures.last, from <= last.to + 6 {
         failures[failures.count - 1].to = max(last.to, to)
         failures[failures.count - 1].count += 1
@@ -93,7 +93,9 @@ struct ClientRow {
     let color = canvas.theme.fail
     let tag = Tag(.mark, style: "failed")
     canvas.stroke(.line(Point(failure.from, y), Point(failure.to, y)), color, width: 1.8, tag, in: .mark)
-    canvas.stroke(.line(Point(failure.from, y - 4), Point(failure.from, y + 4)), color, width: 1.8, tag, in: .mark)
+    if failure.first.at >= run.from {
+      canvas.stroke(.line(Point(failure.from, y - 4), Point(failure.from, y + 4)), color, width: 1.8, tag, in: .mark)
+    }
     if failure.isOpen { return }
     for sign in [-1.0, 1] {
       canvas.stroke(
@@ -102,12 +104,14 @@ struct ClientRow {
     }
   }
 
-  /// "Put minority: refused after 2 s", "12 requests not done".
+  /// "Put minority: failed after 2 s", "12 requests not done".
   private func words(for failure: Failure) -> String {
     guard failure.count == 1 else { return "\(failure.count.formattedWithSeparators) requests not done" }
     let request = failure.first
     let text = Wording.tame(run.timeline.text(request.text), limit: 28)
-    let fate = request.answered.map { "refused after \($0.at - request.at)" } ?? "no answer seen"
+    let fate =
+      request.answered.map { "\(run.facts.isImported ? "failed" : "refused") after \($0.at - request.at)" }
+      ?? "no answer seen"
     return text.isEmpty ? fate : "\(text): \(fate)"
   }
 }

@@ -60,7 +60,9 @@ struct Lane {
   var terms: [Change] = []
 
   /// The lane as it is drawn on an axis.
-  init(_ node: NodeID, in story: DrawnRun, on time: TimeMap) {
+  ///
+  /// - Parameter tellsPower: whether a lead is set off where a fault has left it unable to commit.
+  init(_ node: NodeID, in story: DrawnRun, on time: TimeMap, tellsPower: Bool = false) {
     self.init(node, in: story)
     outages = stretches.filter(\.condition.isDown)
     if story.isChronicle { stretches = chronicled(in: story, on: time) }
@@ -68,7 +70,7 @@ struct Lane {
     if story.enlargesChronicle {
       stretches = stretches.flatMap { $0.from > story.from ? [$0] : parted($0, in: story, on: time) }
     }
-    if story.showsGist, !story.isChronicle, !story.enlargesChronicle {
+    if story.showsGist || tellsPower, !story.isChronicle, !story.enlargesChronicle {
       stretches = stretches.flatMap { partedByFaults($0, in: story) }
     }
     joinCrowds(in: story, on: time)
@@ -136,10 +138,18 @@ struct Lane {
     if isImported { endLeadAtLastProof(in: story) }
     // A node that is down when the window begins has no term to show until it is back.
     let isDown = stretches.first?.condition.isDown ?? false
-    if let startTerm, let at = isDown ? restarts.first : story.from {
+    if let startTerm,
+      let at = isDown ? restarts.first.map({ firstWord(of: startTerm, from: $0, in: story) }) : story.from
+    {
       terms.insert(Change(at: at, term: startTerm, isBefore: true), at: 0)
     }
     if terms.isEmpty { terms = Self.states(story.states[node] ?? [], from: story.from, to: story.to) }
+  }
+
+  /// When a node that is back says that it is still in `term`: in a log that may be a little after its restart.
+  private func firstWord(of term: Term, from restart: Instant, in story: DrawnRun) -> Instant {
+    let word = story.nodeEvents[node]?.first { $0.kind == .state && $0.time >= restart && $0.term.isKnown }
+    return word.flatMap { $0.term == term && $0.time <= story.to ? $0.time : nil } ?? restart
   }
 
   /// A leader that nobody has missed may be dead: nothing is known of it after its last sign of life.

@@ -101,9 +101,14 @@ struct LeaderStrip {
       return writers + nobody(facts.unwritable.flatMap(proven)) + unknown(facts.writesUnknown)
         + unproven.map { stretch in
           // Who has no proven part on the page is named here.
-          let writer = facts.writable[facts.writable.partitioningIndex { $0.stretch.to > stretch.from }...]
+          let writers = facts.writable[facts.writable.partitioningIndex { $0.stretch.to > stretch.from }...]
             .prefix { $0.stretch.from < stretch.to }
-            .first { !proven($0.stretch).contains { $0.from < story.to && story.from < $0.to } }
+            .filter { !proven($0.stretch).contains { $0.from < story.to && story.from < $0.to } }
+          // Of several, the one whose time it mostly is.
+          let (from, to) = (max(stretch.from, story.from), min(stretch.to, story.to))
+          let writer = writers.max {
+            min($0.stretch.to, to) - max($0.stretch.from, from) < min($1.stretch.to, to) - max($1.stretch.from, from)
+          }
           let words = writer.map { name($0.node, $0.term).map { $0 + "?" } } ?? [""]
           return Block(from: stretch.from, to: stretch.to, words: words, isUnproven: true)
         }

@@ -85,7 +85,7 @@ extension Legend {
     let names = story.idleNodes.map { story.timeline.name($0) }.joined(separator: ", ")
     let who = names.count <= 20 ? names : "\(story.idleNodes.count) nodes"
     let lanes = story.idleNodes.count == 1 ? "lane" : "lanes"
-    return [Page.LegendEntry(words: "no messages, so no \(lanes): \(who)", swatchWidth: -7) { _, _ in }]
+    return [Page.LegendEntry(words: "\(story.noMessages), so no \(lanes): \(who)", swatchWidth: -7) { _, _ in }]
   }
 
   /// Counts messages in one number, for a picture whose legend is long enough: "not drawn: the start and 412 messages".

@@ -138,7 +138,7 @@ enum Legend {
     if marks.contains(where: { $0.kind == .response(succeeded: false) }),
       said?.says("refused", of: .response(succeeded: false)) != true
     {
-      entries.append(refusalEntry(theme))
+      entries.append(refusalEntry(isImported: panels.contains(where: \.story.facts.isImported), theme))
     }
     if marks.contains(where: { $0.kind == .miss }) { entries.append(missEntry(theme)) }
     entries += waitEntries(panels, theme)
@@ -175,14 +175,18 @@ enum Legend {
     if marks.contains(where: { $0.kind == .violation }) {
       entries.append(violationEntry(theme).counting(spared: needless.count { $0.kind == .violation }))
     }
-    if panels.contains(where: { !$0.causesOfViolations.isEmpty }) {
-      entries.append(tintEntry("part of the cause", theme.yes, width: 2, theme))
-    }
+    entries += causeEntries(panels, theme)
     entries +=
       panels.prefix(1).flatMap { milestoneEntries(marks, spared: spared, said, $0.story, theme) }
       + lieEntries(panels, theme) + rivalEntries(panels, theme) + backdropEntries(panels, theme)
       + stubEntries(panels, theme)
-    let crossed = arrows.filter { ($0.cross?.radius ?? 0) > 5 }
+    // Heartbeats to a node that is down have the small cross of those at a wall.
+    let futile = panels.flatMap { panel in
+      panel.arrows.filter { ($0.cross?.radius ?? 0) > 5 && panel.isExpected($0.arrow) }
+    }
+    let crossed = panels.flatMap { panel in
+      panel.arrows.filter { ($0.cross?.radius ?? 0) > 5 && !panel.isExpected($0.arrow) }
+    }
     let withheld = crossed.count { $0.arrow.fate == .lost(.byzantine) }
     if !crossed.isEmpty {
       let unread = crossed.count(where: \.arrow.isUnread)
@@ -194,7 +198,10 @@ enum Legend {
       entries.append(shortWallEntry(theme))
     }
     let stopping = panels.filter { $0.arrows.contains { ($0.cross?.radius ?? 9) < 4 } }
-    if !stopping.isEmpty, said?.namesWall != true || stopping.contains(where: \.walls.isEmpty) {
+    if !futile.isEmpty {
+      entries.append(
+        crossEntry("\(stopping.isEmpty ? "" : "stopped at the cut, or ")sent to a node that is down", 2.8, theme))
+    } else if !stopping.isEmpty, said?.namesWall != true || stopping.contains(where: \.walls.isEmpty) {
       entries.append(crossEntry("stopped at the cut", 2.8, theme))
     }
     if arrows.contains(where: { $0.arrow.fate == .unseen }) { entries.append(unseenEntry(theme)) }
@@ -359,8 +366,8 @@ enum Legend {
 
   private static func clientEntry(_ theme: Theme) -> Page.LegendEntry { clientEntry("client", theme.client, []) }
 
-  private static func refusalEntry(_ theme: Theme) -> Page.LegendEntry {
-    clientEntry("client: refused", theme.fail, [3, 2])
+  private static func refusalEntry(isImported: Bool, _ theme: Theme) -> Page.LegendEntry {
+    clientEntry(isImported ? "client: failed" : "client: refused", theme.fail, [3, 2])
   }
 
   private static func missEntry(_ theme: Theme) -> Page.LegendEntry {

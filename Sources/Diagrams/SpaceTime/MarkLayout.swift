@@ -268,9 +268,8 @@ extension MarkLayout.Kind {
 }
 
 extension DrawnRun {
-  /// Whether an answer has the words of its request, as far as all that its node answers just then do. O(requests).
+  /// Whether an answer has the words of its request. O(requests).
   fileprivate func echoesRequest(_ answer: Event) -> Bool {
-    let asked = facts.requests.filter { $0.answered?.at == answer.time && $0.answered?.node == answer.node }
-    return !asked.isEmpty && asked.allSatisfy { $0.text == answer.label }
+    facts.requests.contains { $0.number == answer.number && $0.text == answer.label }
   }
 }

@@ -6,8 +6,12 @@ import Timelines
 
 extension Panel {
   /// The messages that a node received between its last change of term and its violation, and that could have brought it
-  /// there: answers, entries and lies, no honest requests.
+  /// there: answers, entries and lies, no honest requests. Of a snapshot, those that it miscounts.
   static func causes(among arrows: [ArrowLayout], _ story: DrawnRun, _ lanes: [NodeID: Lane]) -> [ArrowLayout] {
+    if let snapshot = SnapshotCut(in: story) {
+      let miscounted = arrows.filter { snapshot.miscount(of: $0.arrow) != nil }
+      if !miscounted.isEmpty { return miscounted }
+    }
     let violations = Dictionary(grouping: story.facts.violations, by: \.node)
     return arrows.filter { layout in
       let arrow = layout.arrow
@@ -29,5 +33,18 @@ extension Panel {
         .line(piece.start, piece.end), tint, width: 9, roundCaps: true,
         Tag(.halo, message: layout.arrow.message, style: style), in: .band)
     }
+  }
+}
+
+extension Legend {
+  /// What the tint of causes means; of a snapshot, what it makes of those messages.
+  static func causeEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
+    let causes = panels.flatMap(\.causesOfViolations).map(\.arrow)
+    guard let story = panels.first?.story, !causes.isEmpty else { return [] }
+    let snapshot = SnapshotCut(in: story)
+    let miscounts = Set(causes.compactMap { snapshot?.miscount(of: $0)?.rawValue }).sorted()
+    return miscounts.isEmpty
+      ? [tintEntry("part of the cause", theme.yes, width: 2, theme)]
+      : [tintEntry(miscounts.joined(separator: ", or "), theme.client, width: 1.2, theme)]
   }
 }

@@ -130,10 +130,9 @@ extension Panel {
       }
     }
     if isAllDown { return ["every node is down for \(length)", "\(length): all down", length] }
-    let isImported = if case .imported = story.timeline.header.source { true } else { false }
     // Lines that say nothing of messages or roles are not drawn.
     let isSilent = !story.timeline.events.contains { fold.from < $0.time && $0.time < fold.to }
-    let silence = isImported && isSilent ? "no event" : "no messages"
+    let silence = story.facts.isImported && isSilent ? "no event" : story.noMessages
     // The fold hides where its lane ceases to be known.
     let unproven = story.facts.leaderships.first { lead in
       axes.lanes.contains(lead.node) && lead.unprovenFrom.map { fold.from <= $0 && $0 < fold.to } ?? false
@@ -280,4 +279,9 @@ extension BinaryInteger {
     }
     return (self < 0 ? "−" : "") + result
   }
+}
+
+extension DrawnRun {
+  /// Logs print few of the messages that a cluster sends, and seldom a heartbeat.
+  var noMessages: String { facts.isImported ? "no message logged" : "no messages" }
 }

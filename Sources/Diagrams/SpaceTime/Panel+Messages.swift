@@ -272,7 +272,7 @@ extension Panel {
   private var hasFewLines: Bool { story.showsGist && arrows.count <= 22 }
 
   /// That a leader's routine does not reach a node that is down or cut off, the lane and the wall of an overview have said already.
-  private func isExpected(_ arrow: Arrow) -> Bool {
+  func isExpected(_ arrow: Arrow) -> Bool {
     style.isOverview && [.append, .ok].contains(arrow.messageClass) && arrow.isDoomed
   }
 

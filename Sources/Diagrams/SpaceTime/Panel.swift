@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -109,8 +110,12 @@ struct Panel {
     self.axes = axes
     self.style = style
     self.area = area
-    let lanes = Dictionary(uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time)) })
-      .mapValues { $0.keeping(style, beside: arrows, in: story).staged(stages, on: axes.time) }
+    // Logs tell when a fault began only within bounds, and who is not voted for may need no majority.
+    let tellsPower = axes.orientation == .right && !story.facts.isImported && story.dialect.capabilities.hasVotes
+    let lanes = Dictionary(
+      uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time, tellsPower: tellsPower)) }
+    )
+    .mapValues { $0.keeping(style, beside: arrows, in: story).staged(stages, on: axes.time) }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
     let terms = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }

@@ -27,7 +27,7 @@ struct StoryEnds {
       let messages = "\(count == 0 ? "no" : count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
       let deeds = Self.deeds(after: story.to, in: whole)
       let isSilent = !whole.arrows.contains { $0.end > story.to }
-      let counted = isSilent ? "no messages in the last \(whole.to - story.to)" : "\(length): \(messages)"
+      let counted = isSilent ? "\(story.noMessages) in the last \(whole.to - story.to)" : "\(length): \(messages)"
       after = (deeds.isEmpty ? [] : ["\(length): \(deeds.joined(separator: ", "))"]) + [counted, length]
     }
   }

@@ -67,6 +67,9 @@ struct SpreadPlots {
     case .coverage: return [data.isOfSome ? "nodes that know, of those shown" : "nodes that know"]
     case .messages:
       let per = (data.isOfSome ? " to those shown" : "") + (data.axis.isInRounds ? "" : " per \(data.axis.columnWords)")
+      // A bar has the messages that end in its round: with copies, or those that waited out a pause, not those that were sent in it.
+      let isOfSent = data.spread.traffic.duplicated == 0 && !data.facts.outages.contains { $0.kind == .pause }
+      if data.axis.isInRounds, !isOfSent, !data.isOfSome { return ["messages that arrive or are lost", "messages"] }
       return data.total.asks + data.asks > 0
         ? ["messages that carry the news\(per)", "messages with news\(per)"]
         : data.axis.isInRounds

@@ -155,6 +155,9 @@ extension Episodes {
     return isHopeless ? (0, lost.split + lost.failed) : lost
   }
 
+  /// Whether rivals have kept each other from a majority that was there to be had.
+  package func isSplit(_ election: Election) -> Bool { election.outcome == .split && couldBeWon(election) }
+
   /// Whether one of its candidates reaches a majority as it stands: otherwise it would have failed without a rival too. True of logs, and where faults are too
   /// many to be looked at one by one.
   package func couldBeWon(_ election: Election) -> Bool {

@@ -20,6 +20,8 @@ public struct Measure: Sendable {
   private var subject: Subject?
   /// Whether it is the time until something happens, so that a run without a value is censored: it waited to its end.
   public private(set) var isWait = false
+  /// The end at which its value is only a lower bound; nil where there is none such.
+  package private(set) var openEnd: OpenEnd?
   /// What has to be asked of a run for ``value`` to be right.
   public internal(set) var needs = FactKinds.all
 
@@ -35,6 +37,18 @@ public struct Measure: Sendable {
 
   /// Whether a 0, or no value, says something of the run; otherwise its protocol has no such thing, or its log is silent on it.
   public func isTold(by facts: RunFacts) -> Bool { subject.map(facts.tells(of:)) ?? true }
+
+  /// Whether a run may end so soon that its value is only a lower bound: statistics count such a run as censored.
+  public var mayBeCutShort: Bool { openEnd != nil }
+
+  /// Whether the run has a value, and that is only a lower bound.
+  public func isCutShort(in facts: RunFacts) -> Bool { openEnd?.measure.value(facts) == 1 && value(facts) != nil }
+
+  func cutShort(by end: OpenEnd) -> Measure {
+    var measure = self
+    measure.openEnd = end
+    return measure
+  }
 
   func about(_ subject: Subject) -> Measure {
     var measure = self

@@ -23,16 +23,17 @@ extension MeasureCatalog {
           sum + max(0, (divergence.stretch.to - max(divergence.stretch.from, facts.zero)).microseconds)
         }
       }
-    },
+    }.cutShort(by: .unfinished),
     .counting("lost-writes", "acknowledged writes that nobody holds at the end, though no later write knew of them") {
       $0.replication == nil ? nil : LostWrite.all(in: $0.timeline).count
     },
     .counting("aborts", "transactions that a node aborts") { facts in
       facts.decisions.contains { facts.text($0.what) == RunFacts.abort } ? 1 : 0
     }.about(.transactions),
-    .counting("bytes-sent", "bytes that the replicas of a store send each other") { $0.replication?.bytes },
+    .counting("bytes-sent", "bytes that the replicas of a store send each other") { $0.replication?.bytes }
+      .cutShort(by: .unfinished),
     .counting("hashes-compared", "hashes that replicas get to compare: of the nodes of trees, and of single keys") {
       $0.replication.map { $0.hashesCompared.adding($0.digestsCompared) }
-    },
+    }.cutShort(by: .unfinished),
   ]
 }

@@ -14,10 +14,12 @@ extension MeasureCatalog {
     .waiting("time-to-all", "when the last node hears, if all do") { facts in
       facts.spreading.flatMap { $0.arrivals.count == $0.nodeCount ? $0.arrivals.max() : nil }
     },
-    .timing("last-arrival", "when the last of those that hear does") { facts in facts.spreading?.arrivals.max() },
+    .timing("last-arrival", "when the last of those that hear does") { facts in
+      facts.spreading?.arrivals.max()
+    }.cutShort(by: .stillSpreading),
     .timing("mean-arrival", "when nodes first hear, on average, the source left out") { facts in
       facts.spreading?.meanArrival
-    },
+    }.cutShort(by: .stillSpreading),
     .timing(
       "mean-arrival-of-updates",
       "as printed by Demers and others for push: every update that reached a node which lacked it when the round began "
@@ -28,7 +30,7 @@ extension MeasureCatalog {
         return nil
       }
       return Int((last + round - 1) / round)
-    },
+    }.cutShort(by: .stillSpreading),
   ]
 }
 

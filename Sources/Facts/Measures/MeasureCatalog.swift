@@ -6,7 +6,7 @@ public enum MeasureCatalog {
   /// Those that every run of a sweep yields, whatever its protocol: `SweepRow` has its values in this order.
   public static let measures: [Measure] =
     (times.about(.leaders) + elections.about(.elections) + messages + others).needing([]) + agreement
-    + gossip.about(.oneItem).needing(.spreads)
+    + gossip.about(.oneItem).needing(.spreads) + OpenEnd.allCases.map(\.measure).needing([.spreads, .replication])
 
   package static let withoutLeader = times[2]
 
@@ -17,10 +17,10 @@ public enum MeasureCatalog {
     },
     .timing("time-without-leader", "how long nobody led, in all, as far as the run was observed") { facts in
       facts.hasRoles ? facts.leaderless.reduce(0) { $0 + $1.length.microseconds } : nil
-    },
+    }.cutShort(by: .unfinished),
     .timing("longest-without-leader", "the longest single time during which nobody led") { facts in
       facts.hasRoles ? facts.leaderless.map(\.length.microseconds).max() ?? 0 : nil
-    },
+    }.cutShort(by: .unfinished),
   ]
 
   private static let elections: [Measure] = [

@@ -35,9 +35,9 @@ extension Spread {
     func carries(_ id: MessageID) -> Bool {
       isTold(by: id, in: timeline, isOnly: isOnly)
     }
-    func settle() {
+    func settle(isRepeated: Bool = false) {
       if var last = open, last.carries {
-        if !isKnown[Int(last.arrival.node.index)] { last.arrival.fate = .unheeded }
+        if !isRepeated, !isKnown[Int(last.arrival.node.index)] { last.arrival.fate = .unheeded }
         body(last.arrival)
       }
       open = nil
@@ -45,7 +45,7 @@ extension Spread {
     for (index, event) in timeline.events.enumerated() {
       switch event.kind {
       case .receive:
-        settle()
+        settle(isRepeated: open?.arrival.message == event.message && open?.arrival.time == event.time)
         open = (
           SpreadArrival(message: event.message, node: event.node, time: event.time, fate: .known), index,
           carries(event.message)

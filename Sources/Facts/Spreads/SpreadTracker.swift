@@ -109,7 +109,7 @@ struct SpreadTracker {
 
   /// A `send`, `receive` or `drop`; `isDuplicate` tells an arrival beyond the first of its message.
   mutating func absorbMessage(_ event: Event, index: Int, isDuplicate: Bool, in timeline: Timeline) {
-    settle()
+    settle(isRepeated: event.kind == .receive && arrival?.message == event.message && arrival?.time == event.time)
     let message = timeline.message(event.message)
     let cargo = cargo(of: event.message, message, in: timeline)
     switch event.kind {
@@ -153,11 +153,13 @@ struct SpreadTracker {
   }
 
   /// Counts the last arrival as a repetition unless it told its target what it carried.
-  private mutating func settle() {
+  ///
+  /// - Parameter isRepeated: whether a copy arrives with it, so that what its target learns follows that one.
+  private mutating func settle(isRepeated: Bool = false) {
     guard let arrival else { return }
     self.arrival = nil
     guard arrival.cargo != .nothing else { return }
-    let isKnown = knows(arrival.node, arrival.cargo)
+    let isKnown = isRepeated || knows(arrival.node, arrival.cargo)
     count(at: arrival.time, arrival.cargo) { traffic in
       if !arrival.hasTold {
         if isKnown { traffic.repeated += 1 } else { traffic.unheeded += 1 }

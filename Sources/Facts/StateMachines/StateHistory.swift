@@ -106,6 +106,11 @@ public struct StateHistory: Hashable, Sendable {
       default: break
       }
       guard let step = reader.read(event, place, state: walkers[index].state) else { continue }
+      // What others say of a node may only confirm what it is.
+      if event.provenance != .logged, step.state == walkers[index].state, event.kind == .state, event.role == .follower
+      {
+        continue
+      }
       if isInside {
         counts.add(from: walkers[index].state, to: step.state, step.cause)
         visitors[step.state].insert(event.node)

@@ -105,7 +105,11 @@ extension RunFacts {
     violations.removeAll { $0.at < begin }
     decided.removeAll { $0.at < begin }
     commitments.removeAll { $0.at < begin }
-    requests.removeAll { ($0.answered?.at ?? .never) < begin }
+    // One that was refused may be asked for again.
+    requests.removeAll { request in
+      guard let answer = request.answered, answer.at < begin else { return false }
+      return request.succeeded || request.attempts.allSatisfy { $0.at <= answer.at }
+    }
     overwritings.removeAll { $0.at < begin }
     uncommitted.removeAll { $0.at < begin }
     detections.removeAll { $0.at < begin }

@@ -72,7 +72,9 @@ public struct CaseReport: Sendable {
             let run = try EventLimit.$current.withValue(most) {
               try cases[place / count].run(seed: seeds[place % count], alignment: alignment)
             }
-            let value = measure.value(of: run)
+            let facts = RunFacts(of: run.timeline, in: ProtocolCatalog.dialects).since(run.zero)
+            let value = measure.value(facts)
+            if let value, measure.isCutShort(in: facts) { return .censored(value) }
             return value == nil && measure.isWait ? .censored(run.end.microseconds) : .measured(value)
           } catch { return .failed }
         }
@@ -87,7 +89,7 @@ public struct CaseReport: Sendable {
 
   enum Value: Sendable {
     case measured(Int64?)
-    /// It was observed for so long, and what is measured did not happen.
+    /// It was observed for so long, and what is measured did not happen; or the end has cut it short at this value.
     case censored(Int64)
     case failed
   }

@@ -24,6 +24,9 @@ extension Story {
     }
     var lesson = BallotsDecide(
       ballots: begun, isDuel: episodes.isDuel(ballots), decision: decision, adversary: facts.adversary)
+    lesson.earlier = facts.leaderships.filter { lead in
+      lead.stretch.isEarlier && !begun.contains { $0.term == lead.term }
+    }
     lesson.suspicion = facts.detections.first {
       $0.node == decision.node && $0.at <= decision.at && $0.evidence.isEmpty
     }

@@ -139,21 +139,26 @@ extension Story {
     let voted = Set(rivals.flatMap { [$0.node] + $0.granted + $0.grantsNotReceived })
     let majority = episodes.majority(of: rivals.map(\.node), at: rivals.map(\.start).max() ?? at)
     let isOpen = !words.votesAreSpent || !facts.hasFixedVoters || majority.nodeCount - voted.count >= majority.size
-    if isOpen, let last = election.candidacies.last, last.start > at { at = min(last.end ?? facts.end, facts.end) }
+    var place = 0
+    if isOpen, let last = election.candidacies.last, last.start > at {
+      (at, place) = (min(last.end ?? facts.end, facts.end), election.candidacies.count - 1)
+    }
     // Nobody has counted a vote before it stood.
     at = max(at, rivals.map(\.start).max() ?? at)
     if rivals.count == 1 {
+      let counted = election.candidacies[place]
       let hasFallen = facts.outages.contains {
-        $0.node == rivals[0].node && $0.isDown && rivals[0].start <= $0.stretch.from && $0.stretch.from < at
+        $0.node == counted.node && $0.isDown && counted.start <= $0.stretch.from && $0.stretch.from < at
       }
       if hasFallen { return nil }
       return Draft(
-        NoMajority(election: election, majority: majority), at: at, node: rivals[0].node,
+        NoMajority(election: election, majority: majority, place: place), at: at, node: counted.node,
         Weight.noMajority)
     }
     let loss = episodes.decisiveLosses.first { $0.election.term == election.term }
-    return Draft(
-      VotesSplit(election: election, majority: majority, loss: loss), at: at, Weight.splitVote)
+    let remark = VotesSplit(
+      election: election, majority: majority, loss: loss, couldBeWon: episodes.couldBeWon(election))
+    return Draft(remark, at: at, Weight.splitVote)
   }
 
   /// That the deciding vote of a run's only election has waited for a disk, where nothing else is to be told.

@@ -37,7 +37,7 @@ extension Story {
     if fallen > 0, fallen * 2 > facts.leaderships.count(where: { $0.ending != .open }) {
       return SlowHeartbeats(pace: pace, fallen: Count("leaders deposed without need", fallen))
     }
-    let split = facts.elections.count { $0.outcome == .split }
+    let split = facts.elections.count(where: episodes.isSplit)
     let faults = facts.outages.count + facts.cuts.count
     return pace.isTooFar && split > 2 * faults + 1
       ? SlowMessages(pace: pace, split: Count("split votes", split)) : nil
@@ -46,7 +46,7 @@ extension Story {
   func splitVotes() -> (any Headline)? {
     // A lost vote would have decided some.
     let hung = Set(episodes.decisiveLosses.map(\.election.term))
-    guard let first = facts.elections.first(where: { $0.outcome == .split && !hung.contains($0.term) }) else {
+    guard let first = facts.elections.first(where: { episodes.isSplit($0) && !hung.contains($0.term) }) else {
       return nil
     }
     // Splits in a row, up to the next election that was won.
@@ -59,16 +59,17 @@ extension Story {
     let tries = facts.elections.prefix { !$0.isWon }
     let previous = facts.leaderships.last { $0.stretch.from < first.start }
     if previous == nil, let won, tries.contains(where: { $0.term == first.term }),
-      tries.contains(where: { $0.outcome != .split })
+      !tries.allSatisfy(episodes.isSplit)
     {
       return ElectedAtLast(
         failed: Count("failed elections", tries.count), election: won,
-        hasSplits: tries.contains { $0.outcome == .split })
+        hasSplits: tries.contains(where: episodes.isSplit))
     }
     var isFirstLeader = false
     if case .won(_, let at) = won?.outcome { isFirstLeader = facts.leaderships.first?.stretch.from == at }
+    let lost = later.prefix { !$0.isWon }.filter { $0.outcome != .split || episodes.isSplit($0) }
     return SplitVotes(
-      lost: later.prefix { !$0.isWon }.filter { !hung.contains($0.term) }, won: won, isFirstLeader: isFirstLeader,
+      lost: lost.filter { !hung.contains($0.term) }, won: won, isFirstLeader: isFirstLeader,
       previous: previous, cause: episodes.lostRequests(in: first))
   }
 
@@ -86,7 +87,7 @@ extension Story {
       }
       return ElectedAtLast(
         failed: Count("failed elections", tries), election: first,
-        hasSplits: facts.elections.prefix(tries).contains { $0.outcome == .split })
+        hasSplits: facts.elections.prefix(tries).contains(where: episodes.isSplit))
     }
     return ElectionsCounted(run: run, elections: Count("elections", facts.elections.count))
   }

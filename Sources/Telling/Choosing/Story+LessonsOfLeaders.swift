@@ -44,7 +44,11 @@ extension Story {
     guard let overlap = facts.overlaps.first, overlap.terms.first != overlap.terms.last else { return nil }
     if let takeover = onlyTakeover { return TakesOverBehindCut(takeover: takeover) }
     // That news of an election needs a moment is no lesson where leaders come and go.
-    return facts.leaderships.count > 2 && !isLasting(overlap) ? nil : StillLeads(overlap: overlap)
+    if facts.leaderships.count > 2, !isLasting(overlap) { return nil }
+    let elected = facts.leaderships.first {
+      $0.node == overlap.leaders.last && $0.stretch.from == overlap.stretch.from && !$0.stretch.isEarlier
+    }
+    return StillLeads(overlap: overlap, elected: elected)
   }
 
   /// No node reached a majority, whoever held itself to be the leader.

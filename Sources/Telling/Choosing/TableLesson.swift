@@ -46,13 +46,14 @@ enum TableLesson {
   /// Medians of those that came to an end say little where many did not: more than one run in twenty, or so many that the median
   /// of all reads otherwise.
   private static func missing(in rows: [Distribution]) -> RunsInVain? {
-    guard let measure = rows.first?.measure, measure.isWait else { return nil }
-    let missing = rows.reduce(0) { $0 + $1.statistics.missing }
+    guard let measure = rows.first?.measure, measure.isWait || measure.mayBeCutShort else { return nil }
+    // Runs that could not be made or aligned have no value either, and have not ended too soon.
+    let missing = rows.reduce(0) { $0 + (measure.isWait ? $1.statistics.missing : $1.statistics.censored.count) }
     let all = missing + rows.reduce(0) { $0 + $1.statistics.count }
     let isMoved = rows.contains { row in
       row.statistics.median.map { measure.text($0) } != row.statistics.estimate(500).map { measure.text($0.value) }
     }
-    return (missing * 20 > all || isMoved) && missing < all
+    return (missing * 20 > all || isMoved) && (missing < all || measure.mayBeCutShort)
       ? RunsInVain(rows: rows, runs: Count("runs without a value", missing, of: all)) : nil
   }
 

@@ -5,14 +5,19 @@ import Timelines
 /// One number of every run of a comparison.
 public struct ComparedNumber: Sendable {
   let compared: ComparedValues
-  /// By run, in words; "–" where the run has no such number.
+  /// By run, in words; "–" where the run has no such number, "≥ 990 ms" where its end cuts it short.
   public let words: [String]
+  /// By run: whether its value is only a lower bound, because it ends too soon.
+  let isCutShort: [Bool]
   /// By run: whether it tells of what is measured at all.
   private let isTold: [Bool]
   /// "time without leader".
   public var name: String { compared.measure.title }
   /// By run.
   public var values: [Int64?] { compared.values }
+
+  /// Its ``words`` without the signs of bounds.
+  private var digits: [String] { values.map { $0.map { compared.measure.text($0) } ?? "–" } }
 
   /// Whether every run tells of what is measured.
   var isOfAll: Bool { !isTold.contains(false) }
@@ -46,7 +51,7 @@ public struct ComparedNumber: Sendable {
     // Logs leave out what is routine.
     let imports = facts.count { if case .imported = $0.header.source { true } else { false } }
     let areOfOneOrigin = imports == 0 || imports == facts.count
-    let vacancies = ComparedNumber(MeasureCatalog.withoutLeader, facts, labels).words
+    let vacancies = ComparedNumber(MeasureCatalog.withoutLeader, facts, labels).digits
     for measure in measures {
       if !areOfOneLength || !areOfOneOrigin, growing.contains(measure.name) { continue }
       if !areOfOneSystem, measure.name == "max-term" { continue }
@@ -62,15 +67,15 @@ public struct ComparedNumber: Sendable {
       let number = ComparedNumber(measure, facts, labels)
       // What only one run tells of is no difference.
       if number.isTold.count(where: { $0 }) < min(2, facts.count) { continue }
-      if measure.name == "time-without-writes", number.words == vacancies { continue }
+      if measure.name == "time-without-writes", number.digits == vacancies { continue }
       // What prints the same is the same to a reader: in all runs, or as an earlier line of the table.
       let isTold = told.contains { known in
-        known.number.words == number.words
+        known.number.digits == number.digits
           && (measure.unit == .time && known.measure.unit == .time || measure.name.hasPrefix("lost-")
             || measure.name == "messages-lost" && known.measure.name == "refused"
             || measure.name == "terms-led-twice" && known.measure.name == "violations")
       }
-      let tellers = zip(number.words, number.isTold).filter(\.1).map(\.0)
+      let tellers = zip(number.digits, number.isTold).filter(\.1).map(\.0)
       if Set(tellers).count > 1, !isTold { told.append((number, measure)) }
     }
     return told.map(\.number)
@@ -92,7 +97,10 @@ public struct ComparedNumber: Sendable {
   private init(_ measure: Measure, _ facts: [RunFacts], _ labels: [String]) {
     isTold = facts.map(measure.isTold)
     compared = ComparedValues(measure, labels, facts.map { measure.isTold(by: $0) ? measure.value($0) : nil })
-    words = compared.values.map { $0.map { measure.text($0) } ?? "–" }
+    isCutShort = facts.map { measure.isTold(by: $0) && measure.isCutShort(in: $0) }
+    words = zip(compared.values, isCutShort).map { value, isBound in
+      value.map { (isBound ? "≥ " : "") + measure.text($0) } ?? "–"
+    }
   }
 
   /// The names of all numbers that a comparison can have.
@@ -108,8 +116,8 @@ public struct ComparedNumber: Sendable {
   /// From the gravest to the plainest. Where the observation ended is no result.
   static let measures: [Measure] = {
     let order = grave + marked
-    // A mean over updates belongs to the experiments that print it, and an abort is told as what was decided.
-    let left: Set = ["end", "mean-arrival-of-updates", "aborts"]
+    // A mean over updates belongs to the experiments that print it, an abort is told as what was decided, and an early end as a bound.
+    let left: Set = ["end", "mean-arrival-of-updates", "aborts", "unfinished", "still-spreading"]
     let all = (MeasureCatalog.measures + MeasureCatalog.ofComparisons).filter { !left.contains($0.name) }
     let first = order.compactMap { name in all.first { $0.name == name } }
     return first + all.filter { !order.contains($0.name) }

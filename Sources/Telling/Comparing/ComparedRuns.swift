@@ -86,7 +86,8 @@ public struct ComparedRuns: Sendable {
   /// The name of the number that the headline tells; nil where it tells none.
   public var headlineNumber: String? {
     let lesson = runs.count > 1 ? lesson : nil
-    return ((lesson as? NumberDiffers)?.number ?? (lesson as? NumberRanges)?.number)?.measure.title
+    let number = (lesson as? NumberDiffers)?.number ?? (lesson as? NumberRanges)?.number
+    return (number ?? (lesson as? EndsUnfinished)?.number)?.measure.title
   }
 
   /// A broken rule, another decision, another culprit; then what is grave, what differs markedly, and whatever differs.
@@ -99,12 +100,17 @@ public struct ComparedRuns: Sendable {
       if let convictions { return ConvictionsDiffer(by: by, convictions: convictions, isChange: sources.isChange) }
     }
     let ofAll = lessons.filter(\.isOfAll)
-    guard let number = (wanted ?? ofAll.first { $0.isGrave || $0.isMarked } ?? ofAll.first ?? lessons.first)?.compared
+    guard let chosen = wanted ?? ofAll.first(where: { $0.isGrave || $0.isMarked }) ?? ofAll.first ?? lessons.first
     else {
       return NoNumberDiffers(
         by: by,
         hasSameEvents: comparison.divergences.allSatisfy { $0 == nil } && !comparison.common.contains(0),
         hasSameTimes: comparison.shifts.allSatisfy { $0 == nil }, areComparable: ComparedNumber.areComparable(facts))
+    }
+    let number = chosen.compared
+    if chosen.isCutShort.contains(true), let end = number.measure.openEnd?.measure {
+      let unfinished = ComparedValues(end, names, facts.map(end.value))
+      return EndsUnfinished(by: by, number: number, unfinished: unfinished, hasNames: !sources.seedsDiffer)
     }
     if runs.count == 2, number.values.allSatisfy({ $0 != nil }) {
       return NumberDiffers(by: by, number: number, isChange: sources.isChange)
@@ -159,7 +165,9 @@ public struct ComparedRuns: Sendable {
   }
 
   /// The numbers that the description gives.
-  private var told: [NumberOfEachRun] { numbers.prefix(4).map { NumberOfEachRun(number: $0.compared) } }
+  private var told: [NumberOfEachRun] {
+    numbers.prefix(4).map { NumberOfEachRun(number: $0.compared, isCutShort: $0.isCutShort) }
+  }
 
   /// The headline of one run alone, where runs of different systems decide differently: no first difference says why. Else empty.
   public func lesson(of index: Int) -> String {

@@ -56,8 +56,10 @@ extension AlignedRun {
     if let store = facts.replication {
       guard let last = store.divergences.last else { return nil }
       let at = last.stretch.to - zero
-      return at < .zero
-        ? nil : Outcome(at: at, words: EndsWithReplicas(divergence: last, at: AxisInstant(at)).told(in: words))
+      let isOfRunning = facts.agreementOfRunning(in: store) != nil
+      let down = facts.outages.filter { isOfRunning && $0.isDown && $0.stretch.isOpen }
+      let ending = EndsWithReplicas(divergence: last, at: AxisInstant(at), down: down)
+      return at < .zero ? nil : Outcome(at: at, words: ending.told(in: words))
     }
     guard let spread = facts.spreads.first, spread.stretch.to >= zero else { return nil }
     let at = spread.stretch.to - zero
@@ -127,9 +129,13 @@ private struct EndsWithCommit: Sentence {
 private struct EndsWithReplicas: Sentence {
   let divergence: Replication.Divergence
   let at: AxisInstant
+  /// Of those that are down at the end, where all others agree.
+  let down: [Outage]
 
   func told(in words: Wording) -> String {
-    divergence.stretch.isOpen ? "still apart at the end" : "all agree at \(at.at)"
+    guard divergence.stretch.isOpen else { return "all agree at \(at.at)" }
+    if down.isEmpty { return "still apart at the end" }
+    return "those that run agree; \(words.list(down.map(\.node))) \(down.count == 1 ? "is" : "are") down"
   }
 }
 

@@ -35,7 +35,8 @@ package struct ChainTelling {
       LeavesBlocks(change: $0.element).told(in: words)
     }
     let all = tree.reorganisations.filter { $0.at >= begin }
-    return all.count > told.count ? told + [Reorganisations(changes: all).told(in: words)] : told
+    return all.count > told.count
+      ? told + [Reorganisations(changes: all, begin: begin > .zero ? begin : nil).told(in: words)] : told
   }
 
   /// For readers who cannot see the picture.

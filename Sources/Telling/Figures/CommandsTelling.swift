@@ -5,12 +5,14 @@ import Timelines
 package struct CommandsTelling {
   private let words: Wording
   private let fates: [CommandFate]
+  private let isImported: Bool
   private let lesson: CommandsAnswered
   package let subtitle: String
 
   package init(_ fates: [CommandFate], _ facts: RunFacts) {
     words = Wording(facts)
     self.fates = fates
+    isImported = facts.isImported
     lesson = CommandsAnswered(fates: fates)
     subtitle = Caption(of: facts).subtitle
   }
@@ -25,7 +27,9 @@ package struct CommandsTelling {
   }
 
   /// "52 ms, asked twice", "no answer".
-  package func note(on fate: CommandFate) -> String { WaitOfClient(fate: fate).told(in: words) }
+  package func note(on fate: CommandFate) -> String { wait(fate).told(in: words) }
+
+  private func wait(_ fate: CommandFate) -> WaitOfClient { WaitOfClient(fate: fate, isImported: isImported) }
 
   /// For readers who cannot see the picture.
   package var description: String {
@@ -35,5 +39,5 @@ package struct CommandsTelling {
   }
 
   /// All that is said beside the bars.
-  package var sentences: [any Sentence] { [lesson] + fates.map(WaitOfClient.init) }
+  package var sentences: [any Sentence] { [lesson] + fates.map(wait) }
 }

@@ -8,11 +8,19 @@ package struct OperationsTelling {
   private let linearization: Linearization
   private let isOrder: Bool
   private let hasSeveralKeys: Bool
+  /// By number; only among several keys, for which no one order is looked for.
+  private let stale: Set<Int>
+  /// Whether less than the whole run is drawn.
+  private let isPart: Bool
 
-  package init(_ operations: [ClientOperation], _ linearization: Linearization, _ facts: RunFacts) {
+  package init(_ operations: [ClientOperation], _ linearization: Linearization, _ facts: RunFacts, isPart: Bool = false)
+  {
+    self.isPart = isPart
     words = Wording(facts)
     (self.operations, self.linearization, isOrder) = (operations, linearization, facts.header.isOrder)
     hasSeveralKeys = Set(facts.operations.map(\.key)).count > 1
+    let missed = if case .otherFunction = linearization, hasSeveralKeys { facts.staleReads } else { [MissedWrite]() }
+    stale = Set(missed.map(\.read.number)).intersection(operations.map(\.number))
   }
 
   /// "read 3", "cas 1 0"; among several keys "read x: 3".
@@ -21,6 +29,7 @@ package struct OperationsTelling {
     guard hasSeveralKeys, let key = operation.key else { return name }
     let parts = name.split(separator: " ", maxSplits: 1)
     return "\(parts.first ?? "") \(Wording.tame(key, limit: 12))" + parts.dropFirst().map { ": " + $0 }.joined()
+      + (stale.contains(operation.number) ? ", stale" : "")
   }
 
   /// "r 3", "c 1 0": where there is no room for the word.
@@ -36,7 +45,8 @@ package struct OperationsTelling {
         ? "Nothing was done"
         : order.count == 1 ? "One operation, and nothing to disagree with" : "One order explains all that clients saw"
     case .impossible(let place, _): "No order explains “\(label(of: operations[place]))”\(client(operations[place]))"
-    case .undecided, .otherFunction: Wording.capitalised(count)
+    case .undecided, .otherFunction:
+      Wording.capitalised(stale.isEmpty ? count : "\(Wording.count(stale.count, "stale read")) among \(count)")
     }
   }
 
@@ -59,7 +69,10 @@ package struct OperationsTelling {
     let isTold = operations.contains { $0.process != nil }
     let who = isTold ? "\(Wording.count(clients, "client")), " : ""
     let opening = "\(system)\(who)\(count): \(parts.joined(separator: ", "))."
-    return Wording.capitalised(opening) + (isOrder ? " Order, not time." : "")
+    // The order is one of all operations, and what became of each is known only later.
+    let scope = hasSeveralKeys ? "Their fates are those at the end of the run" : "These are of the whole run"
+    return Wording.capitalised(opening)
+      + (isOrder ? " Order, not time." : isPart ? " \(scope), of which a part is drawn." : "")
   }
 
   /// What the marks on the bars mean.

@@ -16,6 +16,8 @@ package struct QuorumTelling {
   package let partners: [Int?]
   /// Whether two quorums share no node, and that is a fault.
   package let isBreach: Bool
+  /// Who lies: a quorum counts their answers like any other.
+  package let liars: [NodeID]
   private let nodes: Count
   private let lesson: any Headline
   private let notes: [any Remark]
@@ -25,6 +27,7 @@ package struct QuorumTelling {
     words = Wording(facts)
     summary = Caption(of: facts).subtitle
     self.rows = rows
+    liars = Set(facts.liars.map(\.node)).sorted()
     let accesses = ReadsAndWrites(rows)
     self.accesses = accesses
     let overlap = QuorumOverlap(accesses == nil ? rows : [])
@@ -127,6 +130,16 @@ package struct QuorumTelling {
   }
 
   package var remarks: [Prose] { notes.map { words.opened($0.told(in: words)) } }
+
+  /// "C and F are liars."; empty where nobody is.
+  package var lying: String {
+    liars.isEmpty ? "" : "\(words.opening(liars)) \(liars.count == 1 ? "is a liar" : "are liars")."
+  }
+
+  /// Those of the ``remarks`` that tell what has no row.
+  package var omissions: [String] {
+    notes.filter { $0 is QuorumsUntold || $0 is TermsWithoutQuorum }.map { $0.told(in: words).plain }
+  }
 
   /// For readers who cannot see the picture.
   package var description: String {

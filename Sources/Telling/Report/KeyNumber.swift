@@ -45,7 +45,7 @@ extension RunFacts {
         vacancies.isEmpty ? none(isKnown: isKnown) : Wording.length(inAll: vacancies), "without any \(words.leader.one)"
       ))
     if !leaderUnknown.isEmpty {
-      numbers.append(KeyNumber(Wording.length(inAll: leaderUnknown), "of which no log tells who led"))
+      numbers.append(KeyNumber(Wording.length(inAll: leaderUnknown), "for which no log tells who led"))
     }
     return numbers
   }
@@ -74,9 +74,16 @@ extension RunFacts {
       let won = Set(leaderships.map(\.term))
       let lost = elections.count { ($0.outcome == .split || $0.outcome == .failed) && !won.contains($0.term) }
       // A lead that no line tells how it was won was won in an election, too.
-      let unseen = won.subtracting(elections.map(\.term)).count { $0.isKnown }
-      let all = elections.count + (begin == .zero ? unseen : 0)
-      numbers.append(KeyNumber("\(lost) of \(all)", "\(words.election.many) that nobody won"))
+      let begun = Set(leaderships.filter { !$0.stretch.isEarlier }.map(\.term))
+      let unseen = begun.subtracting(elections.map(\.term)).count { $0.isKnown }
+      // Counted with the others, one that goes on would seem to be won.
+      let open = elections.count { $0.outcome == .open && !won.contains($0.term) }
+      let all = elections.count - open + unseen
+      let rest = open == 0 ? "" : "; \(Wording.word(open)) more still open"
+      numbers.append(
+        all == 0
+          ? KeyNumber("\(open)", "\(words.election.form(open)) still open")
+          : KeyNumber("\(lost) of \(all)", "\(words.election.many) that nobody won\(rest)"))
     }
     if !requests.isEmpty {
       let failed = requests.count { !$0.succeeded }

@@ -180,6 +180,8 @@ struct BallotsDecide: Headline {
   var suspicion: Detection?
   /// Requests for several values, where there was no duel all the same.
   var rivals: [ClientRequest] = []
+  /// Those of other ballots, which are under way where what is told begins.
+  var earlier: [Leadership] = []
 
   func wordings(in words: Wording) -> [String] { circumstance(in: words) + plain(in: words) }
 
@@ -203,6 +205,7 @@ struct BallotsDecide: Headline {
     let count = Wording.capitalised(Wording.count(ballots.count, words.era))
     guard let decision else { return ["\(count)\(isDuel ? " duel" : ""), and nothing is \(words.decide.done)"] }
     let what = words.value(decision.value)
+    if !earlier.isEmpty { return [Wording.capitalised("\(words.term(decision.term)) \(words.decide.one) \(what)")] }
     let one = "One \(words.era.one) \(words.decide.one)"
     let length = decision.at - (ballots.first?.start ?? .zero)
     if ballots.count == 1 { return ["\(one) \(what) in \(length)", "\(one) in \(length)"] }

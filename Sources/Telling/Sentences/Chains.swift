@@ -56,8 +56,11 @@ struct LeavesBlocks: Remark, Headline {
 /// "In all, nodes abandon blocks seven times."
 struct Reorganisations: Remark {
   let changes: [Reorganisation]
+  /// Where they are counted from; nil for the start of the run.
+  let begin: Instant?
 
   func told(in words: Wording) -> Prose {
-    say("In all, nodes abandon \(words.dialect.words[.entry].many) \(Wording.times(changes.count)).")
+    let when = begin.map { "From \(words.instant($0)) on" } ?? "In all"
+    return say("\(when), nodes abandon \(words.dialect.words[.entry].many) \(Wording.times(changes.count)).")
   }
 }

@@ -228,12 +228,14 @@ struct CommandsAnswered: Headline {
 /// How long a client waited, and how often it asked: "52 ms, asked twice", "52 ms, arrived twice", "no answer".
 struct WaitOfClient: Sentence {
   let fate: CommandFate
+  /// A log that tells of a request as not done seldom says whether it was turned down or timed out.
+  let isImported: Bool
 
   func told(in words: Wording) -> String {
     let attempts = fate.request.attempts.count
     let again = attempts > 1 ? ", \(Wording.repeats(of: fate.request))" : ""
     if let done = fate.done { return "\(done - fate.begun)\(again)" }
     if attempts == 0 { return "reached no node" }
-    return (fate.isRefused ? "refused" : "no answer") + again
+    return (fate.isRefused ? isImported ? "failed" : "refused" : "no answer") + again
   }
 }

@@ -117,6 +117,26 @@ struct NumberDiffers: TableSentence {
   }
 }
 
+/// "With merkle, the run ends with replicas apart": who has not finished has neither won nor lost by its number.
+struct EndsUnfinished: TableSentence {
+  let by: ComparedBy
+  /// What the end cuts short.
+  let number: ComparedValues
+  let unfinished: ComparedValues
+  let hasNames: Bool
+
+  var wordings: [String] {
+    let words = MeasureWords(number.measure, isCensored: true)
+    let open = number.labels.indices.filter { unfinished.values[$0] == 1 && number.values[$0] != nil }
+    let (all, ending) = (number.labels.count, words.missing(in: open.count))
+    if open.count == all { return ["\(all == 2 ? "Both" : "All \(Wording.word(all))") runs \(ending)"] }
+    let counted = "\(Wording.capitalised(Wording.word(open.count))) of \(Wording.word(all)) runs \(ending)"
+    guard hasNames, open.count <= 2 else { return ["\(by.opening): \(Wording.word(open.count)) \(ending)", counted] }
+    let which = Wording.capitalised(Wording.with(Wording.join(open.map { number.labels[$0] })))
+    return ["\(which), the run\(open.count == 1 ? "" : "s") \(ending)", counted]
+  }
+}
+
 /// "Fewer rounds with push-pull than with push: four, not six": of runs with names of their own those with the least and the most.
 /// Without names "Three seeds: one to three elections".
 struct NumberRanges: TableSentence {

@@ -136,6 +136,8 @@ struct VotesSplit: Remark {
   let majority: Majority
   /// What would have made a majority, had it arrived: then the votes were not split.
   let loss: DecisiveLoss?
+  /// Whether one of them reaches a majority: else none would have won without its rivals either.
+  let couldBeWon: Bool
 
   func told(in words: Wording) -> Prose {
     let rivals = election.rivals
@@ -158,7 +160,7 @@ struct VotesSplit: Remark {
       opening = parts.joined(separator: ", ") + "."
     }
     let end = "\(words.era("in", election.term))."
-    return say(opening + words.needed(majority), loss == nil ? words.tie.withArticle : "no majority", end)
+    return say(opening + words.needed(majority), loss == nil && couldBeWon ? words.tie.withArticle : "no majority", end)
   }
 }
 
@@ -166,9 +168,11 @@ struct VotesSplit: Remark {
 struct NoMajority: Remark {
   let election: Election
   let majority: Majority
+  /// Of those who stood in it one after the other, whose votes are counted.
+  let place: Int
 
   func told(in words: Wording) -> Prose {
-    let candidacy = election.rivals[0]
+    let candidacy = election.candidacies[place]
     let (name, count) = (words.name(candidacy.node), candidacy.votesInTime)
     let refusals = candidacy.refusalsInTime
     guard count == 1, !refusals.isEmpty else {

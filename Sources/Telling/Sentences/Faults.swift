@@ -58,6 +58,7 @@ struct LeaderCut: Remark {
     let share = majority.isKnown ? ", \(words.share(division.reach.count, of: majority))" : ""
     if division.reachesMajority {
       let keeps = division.keepsMajority && majority.isKnown ? ", so \(name) keeps leading" : ""
+      if others.isEmpty { return say("", opening, " \(name) is a quorum by itself\(share)\(keeps).") }
       let whom = words.isNamed(others) ? words.list(others) : Wording.count(others.count, "other")
       let share = words.isNamed(others) || share.isEmpty ? share : ", together\(share.dropFirst())"
       return say("", opening, " \(name) still reaches \(whom)\(share)\(keeps).")

@@ -107,14 +107,16 @@ struct RivalElected: Headline {
   }
 }
 
-/// "A still leads when B is elected in t2"; where that was before what is told, "A and B lead at once".
+/// "A still leads when B is elected in t2"; where that was before what is told, or one of them wakes from a pause, "A and B lead at once".
 struct StillLeads: Headline {
   let overlap: Overlap
+  /// The lead with whose beginning there are two.
+  let elected: Leadership?
 
   func wordings(in words: Wording) -> [String] {
     let (old, new) = (overlap.leaders[0], overlap.leaders[overlap.leaders.count - 1])
     let term = overlap.terms.last ?? .unknown
-    if overlap.stretch.isEarlier { return ["\(words.name(old)) and \(words.name(new)) \(words.lead.many) at once"] }
+    if elected == nil { return ["\(words.name(old)) and \(words.name(new)) \(words.lead.many) at once"] }
     return [
       "\(words.name(old)) still \(words.lead.one) when \(words.name(new)) is elected\(words.era("in", term))",
       "The old \(words.leader.one) still \(words.lead.one) when another is elected",

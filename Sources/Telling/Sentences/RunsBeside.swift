@@ -32,7 +32,11 @@ struct RunsAbout: Sentence {
       }
       let shared =
         common == clauses[0].count ? String(whole[0].dropLast()) : clauses[0].prefix(common).joined(separator: ", ")
-      let told = [shared, source.seed.map { "seed \($0)" } ?? ""].filter { !$0.isEmpty }.joined(separator: ", ")
+      // Runs that lose other messages have the same faults all the same.
+      let opening = summaries[0].opening(in: words[0]).count
+      let faults = common < clauses[0].count && common <= opening ? sharedTroubles : []
+      let told = ([shared] + faults + [source.seed.map { "seed \($0)" } ?? ""]).filter { !$0.isEmpty }.joined(
+        separator: ", ")
       return "\(told.isEmpty ? source.scenario : told)."
     }
     // The systems, and what is the same of all.
@@ -66,12 +70,17 @@ struct RunsAbout: Sentence {
 
   /// "Three nodes; one crash in each run."
   private func outline(in words: [Wording], called labels: [String]) -> String {
-    let opening = systemsAndSizes(in: words, called: labels)
+    let shared = sharedTroubles
+    return systemsAndSizes(in: words, called: labels)
+      + (shared.isEmpty ? "." : "; \(Wording.join(shared)) in each run.")
+  }
+
+  /// "one crash", "two liars": what every run has.
+  private var sharedTroubles: [String] {
     let troubles = summaries.map(\.troubles).map { troubles in
       (troubles.liars.isEmpty ? [] : [Wording.count(troubles.liars.count, "liar")]) + troubles.faultCounts
     }
-    let shared = (troubles.first ?? []).filter { trouble in troubles.allSatisfy { $0.contains(trouble) } }
-    return opening + (shared.isEmpty ? "." : "; \(Wording.join(shared)) in each run.")
+    return (troubles.first ?? []).filter { trouble in troubles.allSatisfy { $0.contains(trouble) } }
   }
 }
 
@@ -91,9 +100,13 @@ struct SettingOfEachRun: TableSentence {
 /// "Elections: two and three."
 struct NumberOfEachRun: TableSentence {
   let number: ComparedValues
+  /// By run.
+  let isCutShort: [Bool]
 
   var wordings: [String] {
-    let texts = number.values.map { value in value.map { number.measure.text($0) } ?? "–" }
+    let texts = zip(number.values, isCutShort).map { value, isBound in
+      value.map { (isBound ? "at least " : "") + number.measure.text($0) } ?? "–"
+    }
     return ["\(Wording.capitalised(number.measure.title)): \(Wording.join(texts))."]
   }
 }
@@ -130,7 +143,8 @@ struct RunsWithoutValue: TableSentence {
     let missing = row.statistics.missing - failures.number
     var parts: [String] = []
     if missing > 0 {
-      parts.append("\(Wording.count(missing, "run", digits: true)) \(MeasureWords(row.measure).missing(in: missing))")
+      let words = MeasureWords(row.measure, isCensored: row.statistics.isCensored)
+      parts.append("\(Wording.count(missing, "run", digits: true)) \(words.missing(in: missing))")
     }
     if failures.number > 0 {
       parts.append("\(Wording.count(failures.number, "run", digits: true)) could not be made or aligned")

@@ -144,6 +144,8 @@ struct SpreadLesson: Headline {
     }
     guard spread.isComplete else { return nil }
     let end = barrier.cut.stretch.to
+    // Where it is slow on its own side too, the cut is not why it takes so long.
+    guard 4 * barrier.waiting.count >= 3 * spread.spread.hearings.count(where: { $0 > end }) else { return nil }
     let until =
       spread.spread.roundLength.map { "through round \($0.roundOfSend(at: end) - 1)" } ?? "until \(words.instant(end))"
     let all = "all \(Wording.word(nodeCount)) know \(lasting)"

@@ -184,10 +184,12 @@ struct Troubles: Sentence {
   private func phrase(for cut: Cut, _ words: Wording) -> String {
     let verb = cut.provenance == .logged ? "is cut" : "appears cut"
     let way = cut.oneWay ? " one way" : ""
+    // Logs show a cut only once something fails to cross it.
+    let since = cut.provenance == .logged || cut.stretch.from == .zero ? "on" : "at the latest"
     let length =
       cut.stretch.isEarlier
       ? (cut.stretch.isOpen ? "throughout" : "until \(words.instant(cut.stretch.to))")
-      : cut.stretch.isOpen ? "from \(words.start(of: cut.stretch)) on" : "for \(Wording.length(of: cut.stretch))"
+      : cut.stretch.isOpen ? "from \(words.start(of: cut.stretch)) \(since)" : "for \(Wording.length(of: cut.stretch))"
     guard words.leavesOutNodes(cut.sides) else {
       return "the network \(verb)\(way) \(words.sides(cut.sides)) \(length)"
     }
@@ -227,6 +229,9 @@ struct Summary: Sentence {
     let (opening, faults, _) = clauses(in: words, of: words.system)
     return opening + faults
   }
+
+  /// Its ``clauses(in:)`` before those of faults.
+  func opening(in words: Wording) -> [String] { clauses(in: words, of: words.system).opening }
 
   private func clauses(in words: Wording, of system: String) -> (opening: [String], faults: [String], isCounted: Bool) {
     let apart = nodes.number > 1 ? distance.map { " \(Wording.span($0.latency)) apart" } : nil

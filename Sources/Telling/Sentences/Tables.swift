@@ -54,10 +54,14 @@ struct HalfOfRuns: TableSentence {
 
   var wordings: [String] {
     let (measure, statistics) = (runs.measure, runs.statistics)
-    let words = MeasureWords(measure)
+    let words = MeasureWords(measure, isCensored: statistics.isCensored)
     let all = Wording.digits(statistics.count + statistics.missing)
     guard let median = statistics.median, let most = statistics.max else {
-      return [all == "1" ? "The run has no such value" : "All \(all) runs \(words.missing)"]
+      return [
+        all == "1"
+          ? "The run \(measure.mayBeCutShort ? words.missing(in: 1) : "has no such value")"
+          : "All \(all) runs \(words.missing)"
+      ]
     }
     if all == "1" { return ["One run: \(words.brief(measure.text(median)))"] }
     // Said of all runs, a quantile holds only when runs without a value count as beyond every number.
@@ -83,11 +87,14 @@ struct RunsInVain: TableSentence {
 
   var wordings: [String] {
     guard let measure = rows.first?.measure else { return [] }
+    let words = MeasureWords(measure, isCensored: true)
     func told(of whole: Int) -> String {
-      "\(Wording.digits(runs.number)) of \(Wording.digits(whole)) runs \(MeasureWords(measure).missing(in: runs.number))"
+      "\(Wording.digits(runs.number)) of \(Wording.digits(whole)) runs \(words.missing(in: runs.number))"
     }
     // Where they are all of one row, that is the lesson.
-    let only = rows.first { $0.statistics.missing == runs.number && !$0.label.isEmpty }
+    let only = rows.first { row in
+      (measure.isWait ? row.statistics.missing : row.statistics.censored.count) == runs.number && !row.label.isEmpty
+    }
     guard let only else { return [told(of: runs.whole ?? 0)] }
     return ["\(Wording.capitalised(Wording.with(only.label))), \(told(of: only.statistics.count + runs.number))"]
   }

@@ -59,7 +59,11 @@ struct ParticipantsEnd: StateSentence {
       Wording.capitalised(Wording.count(prepared.nodes, "node")) + " \(dialect.words[.prepare].form(prepared.nodes))"
     let (commit, abort) = (dialect.words[.commit].many, dialect.words[.abort].many)
     switch (committed.nodes, aborted.nodes) {
+    case (0, 0) where prepared.nodes == 0: return "Nobody reaches an end"
     case (0, 0): return "\(ready), and nobody reaches an end"
+    // They may have prepared before the part that is told.
+    case (let count, 0) where prepared.nodes == 0: return Wording.capitalised("\(nodes.share(count)) nodes \(commit)")
+    case (0, let count) where prepared.nodes == 0: return Wording.capitalised("\(nodes.share(count)) nodes \(abort)")
     case (let count, 0): return "\(ready), \(nodes.share(count)) \(commit)"
     case (0, let count): return "\(ready), \(nodes.share(count)) \(abort)"
     case (let one, let other):

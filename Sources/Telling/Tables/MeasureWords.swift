@@ -133,6 +133,9 @@ struct MeasureWords: Sendable {
     "stale-reads": count("stale read", "stale reads"),
     "refused-requests": count("refused request", "refused requests"),
     "lost-writes": count("lost write", "lost writes", deed: ("loses data", "lose data")),
+    "unfinished": count("unfinished run", "unfinished runs", deed: ("ends unfinished", "end unfinished")),
+    "still-spreading": count(
+      "spreading run", "spreading runs", deed: ("ends while news spreads", "end while news spreads")),
     "aborts": count("abort", "aborts", deed: ("aborts", "abort")),
     "detections": count("conviction", "convictions"),
     "time-apart": time(
@@ -181,10 +184,18 @@ struct MeasureWords: Sendable {
     "mean-arrival-of-updates": "updates come sooner",
   ]
 
+  /// What is said of runs in which the end cuts a measure short.
+  private static let endings = [
+    "time-without-leader": "end without a leader", "longest-without-leader": "end without a leader",
+    "time-apart": "end with replicas apart", "bytes-sent": "end with replicas apart",
+    "hashes-compared": "end with replicas apart",
+  ]
+
   /// Those that have words of their own.
   static var names: Set<String> { Set(known.keys) }
 
-  init(_ measure: Measure) {
+  /// - Parameter isCensored: whether runs without a value have ended too soon for one.
+  init(_ measure: Measure, isCensored: Bool = false) {
     let name = measure.name.replacing("-", with: " ")
     self =
       Self.known[measure.name]
@@ -192,6 +203,7 @@ struct MeasureWords: Sendable {
         less: "lowers “\(name)”", more: "raises “\(name)”", most: "have “\(name)” up to #", same: "have “\(name)” #",
         short: "# “\(name)”")
     advantage = Self.advantages[measure.name] ?? "less \(name)"
+    if isCensored, measure.mayBeCutShort { missing = Self.endings[measure.name] ?? "end before all have heard" }
   }
 
   private init(

@@ -35,7 +35,8 @@ extension TableReport {
     let missing = row.statistics.missing - row.failures
     var parts: [String] = []
     if missing > 0 {
-      parts.append("\(Wording.count(missing, "run", digits: true)) \(MeasureWords(measure).missing(in: missing))")
+      let words = MeasureWords(measure, isCensored: row.statistics.isCensored)
+      parts.append("\(Wording.count(missing, "run", digits: true)) \(words.missing(in: missing))")
     }
     if row.failures > 0 { parts.append("\(Wording.count(row.failures, "run", digits: true)) could not be made") }
     return parts.joined(separator: "; ")

@@ -113,7 +113,7 @@ extension Wording {
 
 extension Wording {
   /// A row as a sentence calls it. A bare number says nothing without the heading of its column: "5 % loss", "9 nodes".
-  static func called(_ label: String, under parameter: String) -> String {
+  package static func called(_ label: String, under parameter: String) -> String {
     let isBare = !parameter.isEmpty && !parameter.contains(",") && label.first?.isNumber == true
     return isBare ? setting(parameter, at: tame(label, limit: 400)) : tame(label, limit: 400)
   }

@@ -1,0 +1,53 @@
+import Dialects
+import Timelines
+
+/// A way in which a run ends too soon for some measures, so that their values are only lower bounds.
+package enum OpenEnd: CaseIterable, Sendable {
+  /// In the longest time in which the running replicas of a store differ, or in the longest without a leader.
+  ///
+  /// A shorter one does not count: in a run with many of them, some end falls into one by chance.
+  case unfinished
+  /// While news may still reach a node that runs.
+  case stillSpreading
+
+  /// 1 for a run that ends so, else 0: a row of a sweep has it beside what it may cut short.
+  package var measure: Measure {
+    switch self {
+    case .unfinished:
+      .counting("unfinished", "1 if the run ends in its longest time without a leader, or with replicas apart") {
+        $0.isUnfinished ? 1 : 0
+      }
+    case .stillSpreading:
+      .counting("still-spreading", "1 if the run ends while news may still reach a node that runs") {
+        $0.isStillSpreading ? 1 : 0
+      }
+    }
+  }
+}
+
+extension RunFacts {
+  fileprivate var isUnfinished: Bool {
+    func endsInLongest(_ stretches: [Stretch]) -> Bool {
+      guard let last = stretches.last, last.isOpen else { return false }
+      return stretches.allSatisfy { $0.length <= last.length }
+    }
+    if let replication {
+      return endsInLongest(replication.divergences.map(\.stretch)) && agreementOfRunning(in: replication) == nil
+    }
+    // Once a single value is decided, nobody needs to lead.
+    if dialect.capabilities.has(.decree), !decided.isEmpty { return false }
+    return hasRoles && endsInLongest(leaderless)
+  }
+
+  /// Whether, at the end, a node that runs has heard nothing, and another one has not given up telling. O(events).
+  fileprivate var isStillSpreading: Bool {
+    guard !header.isQuiet, dialect.learnsNews, !spreads.isEmpty else { return false }
+    var isTelling: [NodeID: Bool] = [:]
+    for event in timeline.events where event.kind == .learn || event.kind == .retire {
+      isTelling[event.node] = event.kind == .learn
+    }
+    let down = nodesDownAtEnd
+    let running = nodeIDs.filter { !down.contains($0) }.map { isTelling[$0] }
+    return running.contains(nil) && running.contains(true)
+  }
+}
