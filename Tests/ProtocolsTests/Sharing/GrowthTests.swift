@@ -6,7 +6,8 @@ import Timelines
 
 /// Four times the commands take four times as long, invariants and all.
 ///
-/// What is measured is the CPU time of this thread, which other tests and programs hardly change, and the best of a few tries.
+/// What is measured is the CPU time of this thread. On a shared machine that of one and the same run varies twofold from second to
+/// second, so only runs that follow each other are compared.
 struct GrowthTests {
   struct Workload: CustomTestStringConvertible {
     var system: String
@@ -76,12 +77,15 @@ struct GrowthTests {
   /// Linear is 4, and quadratic 16.
   @Test(arguments: workloads)
   func `four times the commands take less than six times as long`(workload: Workload) throws {
-    var (few, many) = (Int.max, Int.max)
+    var tries: [String] = []
     for _ in 0..<4 {
-      few = min(few, try cost(of: workload, commands: 1_000))
-      many = min(many, try cost(of: workload, commands: 4_000))
+      // Not the best of each: a short run fits into a quiet moment of the machine more often than a long one.
+      let before = try cost(of: workload, commands: 1_000)
+      let many = try cost(of: workload, commands: 4_000)
+      let few = (before + (try cost(of: workload, commands: 1_000))) / 2
       if many < 6 * few { return }
+      tries.append("\(few / 1_000) µs for 1,000 commands, \(many / 1_000) µs for 4,000")
     }
-    Issue.record("\(few / 1_000) µs for 1,000 commands, \(many / 1_000) µs for 4,000")
+    Issue.record("\(tries.joined(separator: "; "))")
   }
 }
