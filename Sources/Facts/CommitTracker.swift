@@ -104,6 +104,12 @@ public struct ClientRequest: Hashable, Sendable {
 
   /// Whether its client is told of apart from the nodes: ``attempts`` are then arrivals, which may be more or fewer than were sent.
   package var hasCrossedNetwork: Bool { wait != nil }
+
+  /// Whether a node said no to its last attempt, and none said yes.
+  package var isRefused: Bool {
+    guard let answered, !succeeded else { return false }
+    return attempts.allSatisfy { $0.at <= answered.at }
+  }
 }
 
 /// An entry that one node's log held, never committed by anybody, and gave up for another (Raft §5.3).

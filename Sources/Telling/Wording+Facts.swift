@@ -170,6 +170,9 @@ extension Wording {
   /// The same from one edge to a later one.
   static func length(_ start: Edge, _ finish: Edge) -> String { length(of: Stretch(start, finish)) }
 
+  /// Of a request that was not done: a log seldom says whether it was turned down or timed out.
+  package static func refused(isImported: Bool) -> String { isImported ? "failed" : "refused" }
+
   /// "until 400 ms", "to the end"; "on" of what went on after what is told.
   func end(of stretch: Stretch) -> String {
     stretch.isLater ? "on" : stretch.isOpen ? "to the end" : "until \(instant(stretch.to))"

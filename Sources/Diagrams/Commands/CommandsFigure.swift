@@ -85,7 +85,7 @@ private struct CommandsPicture {
       label, size: Metrics.labelSize, color: theme.ink, at: Point(plot.start - Self.gap, y + 4), anchor: .end,
       Tag(.label))
     let start = x(fate.begun)
-    let answered = fate.request.wait == nil && fate.isRefused ? fate.request.answered?.at : fate.done
+    let answered = fate.request.wait == nil && fate.request.isRefused ? fate.request.answered?.at : fate.done
     let end = max(x(answered ?? facts.end), start + 2)
     let bar = Path.rect(Rect(minX: start, minY: y - Self.barHeight / 2, maxX: end, maxY: y + Self.barHeight / 2))
     canvas.fill(
@@ -160,7 +160,7 @@ private struct CommandsPicture {
     if fates.contains(where: { $0.done == nil }) {
       entries.append(
         swatch(
-          "\(facts.isImported ? "failed" : "refused") or not answered", theme.failFill, theme.fail, isHatched: true))
+          "\(Wording.refused(isImported: facts.isImported)) or not answered", theme.failFill, theme.fail, isHatched: true))
     }
     if !vacancies.isEmpty {
       entries.append(swatch("no \(facts.dialect.word(.leader))", theme.panel, theme.panel))

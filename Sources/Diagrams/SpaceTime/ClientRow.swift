@@ -110,7 +110,7 @@ struct ClientRow {
     let request = failure.first
     let text = Wording.tame(run.timeline.text(request.text), limit: 28)
     let fate =
-      request.answered.map { "\(run.facts.isImported ? "failed" : "refused") after \($0.at - request.at)" }
+      request.answered.map { "\(Wording.refused(isImported: run.facts.isImported)) after \($0.at - request.at)" }
       ?? "no answer seen"
     return text.isEmpty ? fate : "\(text): \(fate)"
   }

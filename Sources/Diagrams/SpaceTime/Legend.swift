@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// The legend of a space-time picture: only what occurs in it and is not labelled in place.
@@ -367,7 +368,7 @@ enum Legend {
   private static func clientEntry(_ theme: Theme) -> Page.LegendEntry { clientEntry("client", theme.client, []) }
 
   private static func refusalEntry(isImported: Bool, _ theme: Theme) -> Page.LegendEntry {
-    clientEntry(isImported ? "client: failed" : "client: refused", theme.fail, [3, 2])
+    clientEntry("client: \(Wording.refused(isImported: isImported))", theme.fail, [3, 2])
   }
 
   private static func missEntry(_ theme: Theme) -> Page.LegendEntry {

@@ -13,11 +13,6 @@ package struct CommandFate: Hashable, Sendable {
     if let wait = request.wait { return wait.until }
     return request.succeeded ? request.answered?.at : nil
   }
-  /// Whether a node said no to its last attempt, and none said yes.
-  package var isRefused: Bool {
-    guard let answer = request.answered, !request.succeeded else { return false }
-    return request.attempts.allSatisfy { $0.at <= answer.at }
-  }
 }
 
 extension Episodes {

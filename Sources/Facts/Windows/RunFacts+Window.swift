@@ -106,10 +106,7 @@ extension RunFacts {
     decided.removeAll { $0.at < begin }
     commitments.removeAll { $0.at < begin }
     // One that was refused may be asked for again.
-    requests.removeAll { request in
-      guard let answer = request.answered, answer.at < begin else { return false }
-      return request.succeeded || request.attempts.allSatisfy { $0.at <= answer.at }
-    }
+    requests.removeAll { ($0.succeeded || $0.isRefused) && $0.answered?.at ?? .never < begin }
     overwritings.removeAll { $0.at < begin }
     uncommitted.removeAll { $0.at < begin }
     detections.removeAll { $0.at < begin }

@@ -216,7 +216,7 @@ struct CommandsAnswered: Headline {
     guard waits.count == fates.count, let longest = waits.max() else {
       let open = fates.count - waits.count
       let share = fates.count == 1 ? all : "\(Wording.share(open, of: fates.count)) commands"
-      let isSilent = fates.allSatisfy { $0.done != nil || !$0.isRefused }
+      let isSilent = fates.allSatisfy { $0.done != nil || !$0.request.isRefused }
       return [Wording.capitalised("\(share) not \(isSilent ? "answered" : "done") \(words.byTheEnd)")]
     }
     if longest == .zero { return [Wording.capitalised("\(all) answered at once")] }
@@ -228,7 +228,6 @@ struct CommandsAnswered: Headline {
 /// How long a client waited, and how often it asked: "52 ms, asked twice", "52 ms, arrived twice", "no answer".
 struct WaitOfClient: Sentence {
   let fate: CommandFate
-  /// A log that tells of a request as not done seldom says whether it was turned down or timed out.
   let isImported: Bool
 
   func told(in words: Wording) -> String {
@@ -236,6 +235,6 @@ struct WaitOfClient: Sentence {
     let again = attempts > 1 ? ", \(Wording.repeats(of: fate.request))" : ""
     if let done = fate.done { return "\(done - fate.begun)\(again)" }
     if attempts == 0 { return "reached no node" }
-    return (fate.isRefused ? isImported ? "failed" : "refused" : "no answer") + again
+    return (fate.request.isRefused ? Wording.refused(isImported: isImported) : "no answer") + again
   }
 }
