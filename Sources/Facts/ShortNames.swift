@@ -67,8 +67,23 @@ package enum NameCut {
       let cut = names.map { $0.count <= limit ? $0 : self.cut($0, to: limit, keepsEnd: keepsEnd) }
       if Set(cut).count == Set(names).count { return cut }
     }
-    // They differ in the middle: a number in front tells them apart.
-    return names.enumerated().map { $1.count <= limit ? $1 : "\($0 + 1) \($1.prefix(limit - 5))…" }
+    // The number is the place of the node in its run.
+    return excerpts(of: names) { $0.count <= limit }.enumerated().map { index, excerpt in
+      excerpt ?? "\(names[index].prefix(limit - 3 - "\(index + 1)".count))… #\(index + 1)"
+    }
+  }
+
+  /// More names are not compared with each other.
+  private static let mostExcerpts = 64
+
+  /// For names that differ in the middle: each whole if it `fits`, otherwise enough of its words to tell it from all others, or nil.
+  package static func excerpts(of names: [String], fitting fits: (String) -> Bool) -> [String?] {
+    guard names.count <= mostExcerpts else { return names.map { fits($0) ? $0 : nil } }
+    let all = names.map { NameWords(String($0.prefix(200))) }
+    return zip(names, all).map { name, words in
+      if fits(name) { return name }
+      return words.excerpt(among: zip(names, all).filter { $0.0 != name }.map(\.1), fitting: fits)
+    }
   }
 
   /// The end of a name from its first whole word on, where that is more than half of it.

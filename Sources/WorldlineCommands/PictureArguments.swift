@@ -299,6 +299,8 @@ extension PictureArguments {
       reportUndrawnNotes(options.annotations, in: scene)
       if !facts.notes.isEmpty, try !Figure.named(figure).showsNotes {
         Console.note("note: the figure \(figure) has no place for the notes of the run; --figure space-time draws them")
+      } else if figure == "post-mortem", options.from == nil, options.to == nil, let troubled = facts.troubled {
+        Self.reportNotes(of: facts, outside: troubled)
       }
       return (scene, figure)
     } catch let error as DiagramError {
@@ -329,6 +331,14 @@ extension PictureArguments {
     let drawn = scene.items.count { $0.tag.kind == .connector && $0.tag.style == "annotation" }
     guard drawn < notes.count else { return }
     Console.note("note: no place in this picture for \(notes.count - drawn) of \(notes.count) notes (--note, --notes)")
+  }
+
+  /// For a part of the run that the user has not chosen.
+  static func reportNotes(of facts: RunFacts, outside part: Stretch) {
+    let count = facts.notes.count { !part.covers($0.at) }
+    guard count > 0 else { return }
+    Console.note(
+      "note: far from all incidents, and left out: \(count) of the run’s \(facts.notes.count) notes; --figure space-time draws them")
   }
 
   /// The picture of the timeline as a figure of the catalog.

@@ -1,10 +1,37 @@
 import Facts
 import Scenes
+import Timelines
 
 extension Canvas {
-  /// The names of lanes, each cut to `width` so that names that differ still do: by their beginnings, their ends, or what
-  /// stands where they part. A single name that is cut keeps its end, which is what tells nodes apart elsewhere.
+  /// The names of the lanes of `nodes`, cut as by ``clipped(apart:size:weight:width:)``. A number is the place of the node in its run, and so the
+  /// same in every plot.
+  func names(of nodes: [NodeID], in timeline: Timeline, size: Double, width: Double) -> [String] {
+    zip(nodes, cut(apart: nodes.map(timeline.name), size: size, weight: .semibold, width: width)).map {
+      $1 ?? "#\($0.index + 1)"
+    }
+  }
+
+  /// Names, each cut to `width` so that those that differ still do: by their beginnings, their ends, or the words in which they differ, and
+  /// else by a number. A single name that is cut keeps its end, which is what tells nodes apart elsewhere.
   func clipped(apart names: [String], size: Double, weight: TextRun.Weight = .semibold, width: Double) -> [String] {
+    cut(apart: names, size: size, weight: weight, width: width).enumerated().map { $1 ?? "#\($0 + 1)" }
+  }
+
+  /// The key to the names of nodes that had to be cut, as long as they are few, and to all that have become numbers.
+  var nameKey: [Page.LegendEntry] {
+    var told: Set<[String]> = []
+    let cut = items.compactMap { item -> (shown: String, name: String)? in
+      guard case .text(let text) = item.shape, let name = item.tag.node, text.string != name,
+        item.tag.kind == .laneName || item.tag.kind == .barText && text.string.hasPrefix("#"),
+        told.insert(text.string.hasPrefix("#") ? [name, text.string] : [name]).inserted
+      else { return nil }
+      return (text.string, name)
+    }
+    let areFew = Set(cut.map(\.name)).count <= 9
+    return cut.filter { areFew || $0.shown.hasPrefix("#") }.map { .note("\($0.shown) is \($0.name.tamed(to: 120))") }
+  }
+
+  private func cut(apart names: [String], size: Double, weight: TextRun.Weight, width: Double) -> [String?] {
     let ends = names.map { clippedBefore($0, size: size, weight: weight, width: width) }
     // As in sentences, those that begin alike keep their ends.
     if ends != names, NameCut.keepsEnd(names), Set(ends).count == Set(names).count { return ends }
@@ -12,8 +39,7 @@ extension Canvas {
     let count = Set(names).count
     if Set(beginnings).count == count, count > 1 || beginnings == names { return beginnings }
     if Set(ends).count == count { return ends }
-    let shared = names.reduce(names.first ?? "") { $0.commonPrefix(with: $1) }.count
-    return names.map { clipped("…" + $0.dropFirst(shared), size: size, weight: weight, width: width) }
+    return NameCut.excerpts(of: names) { self.width($0, size: size, weight: weight) <= width }
   }
 
   /// The end of a name that is too long, behind an ellipsis.
@@ -22,11 +48,5 @@ extension Canvas {
     var kept = name.suffix(200)
     while !kept.isEmpty, self.width("…" + kept, size: size, weight: weight) > width { kept.removeFirst() }
     return "…" + NameCut.wholeWords(ending: kept)
-  }
-}
-
-extension String {
-  fileprivate func commonPrefix(with other: String) -> String {
-    String(zip(self, other).prefix { $0 == $1 }.map(\.0))
   }
 }

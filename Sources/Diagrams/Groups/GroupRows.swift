@@ -28,7 +28,7 @@ struct GroupRows {
     let telling = GroupsTelling(facts)
     (self.history, self.facts, self.telling) = (history, facts, telling)
     let nodes = facts.nodeIDs.filter { facts.shown?.contains($0) ?? true }
-    let nodeNames = canvas.clipped(apart: nodes.map(facts.name), size: Metrics.laneNameSize, width: width / 7)
+    let nodeNames = canvas.names(of: nodes, in: facts.timeline, size: Metrics.laneNameSize, width: width / 7)
     let groupNames = canvas.clipped(apart: history.groups.map(telling.name), size: Metrics.smallSize, width: width / 8)
     names = Dictionary(uniqueKeysWithValues: zip(history.groups, groupNames))
     let (spells, reigns) = (

@@ -33,7 +33,7 @@ enum GroupsFigure {
     y = rows.drawLanes(from: y, on: &canvas)
     y = rows.drawGrid(from: y, on: &canvas)
     y = page.drawNotes(callouts.map(\.text), from: y + 44, on: &canvas)
-    let end = page.drawLegend(rows.legend(canvas), from: y, on: &canvas)
+    let end = page.drawLegend(rows.legend(canvas) + canvas.nameKey, from: y, on: &canvas)
     var scene = Scene(width: options.width, height: end.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline

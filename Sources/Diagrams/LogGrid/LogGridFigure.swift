@@ -57,8 +57,7 @@ struct LogGrid {
     self.words = words
     let terms = Set(facts.timeline.entries.map(\.term)).filter { $0 > Term(1) }.sorted()
     ranks = Dictionary(uniqueKeysWithValues: terms.enumerated().map { ($1, $0 + 2) })
-    names = canvas.clipped(
-      apart: nodes.map { facts.timeline.name($0) }, size: Metrics.laneNameSize, width: Self.widestName)
+    names = canvas.names(of: nodes, in: facts.timeline, size: Metrics.laneNameSize, width: Self.widestName)
     roles = nodes.map { words.role(of: $0) }
     let widths = zip(names, roles).map { name, role in
       (
@@ -101,7 +100,7 @@ struct LogGrid {
     }
     var bottom = firstRow + Double(nodes.count) * Self.rowHeight
     bottom = drawCommit(columns, x, from: top - 6, to: bottom, on: &canvas)
-    bottom = page.drawLegend(legend(columns, on: canvas), from: bottom + 8, on: &canvas)
+    bottom = page.drawLegend(legend(columns, on: canvas) + canvas.nameKey, from: bottom + 8, on: &canvas)
     var scene = Scene(width: options.width, height: bottom.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = options.headline ?? words.headline

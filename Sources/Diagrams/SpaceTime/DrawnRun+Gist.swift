@@ -104,7 +104,8 @@ extension DrawnRun {
     guard let victory = endOfPrelude, let trigger = [firstFault, facts.requests.first?.at].compactMap(\.self).min(),
       trigger > victory
     else { return nil }
-    let start = victory + max(min(typicalLatency * 3, trigger - victory - typicalLatency * 3), .microseconds(1))
+    let first = min(trigger, facts.notes.first?.at ?? .never)
+    let start = victory + max(min(typicalLatency * 3, first - victory - typicalLatency * 3), .microseconds(1))
     return start < to ? part(from: start, to: to) : nil
   }
 

@@ -212,19 +212,7 @@ enum Legend {
     if arrows.contains(where: { $0.arrow.provenance == .assumed }) {
       entries.append(dashEntry("assumed", [1.5, 3], theme))
     }
-    return entries + (panels.first?.story.stamps?.legend(of: panels, on: canvas) ?? []) + nameEntries(on: canvas)
-  }
-
-  /// The key to names of lanes that had to be cut, as long as they are few.
-  private static func nameEntries(on canvas: Canvas) -> [Page.LegendEntry] {
-    var told: Set<String> = []
-    let entries = canvas.items.compactMap { item -> Page.LegendEntry? in
-      guard item.tag.kind == .laneName, case .text(let text) = item.shape, let name = item.tag.node,
-        text.string != name, told.insert(name).inserted
-      else { return nil }
-      return Page.LegendEntry(words: "\(text.string) is \(name.tamed(to: 120))", swatchWidth: -7) { _, _ in }
-    }
-    return entries.count <= 9 ? entries : []
+    return entries + (panels.first?.story.stamps?.legend(of: panels, on: canvas) ?? []) + canvas.nameKey
   }
 
   private static func termEntry(

@@ -247,7 +247,7 @@ struct StoryForm {
     let edge = min(axes.positions[0], options.width - axes.positions[axes.positions.count - 1])
     let closest = zip(axes.positions, axes.positions.dropFirst()).map { $1 - $0 }.min()
     let room = min(closest.map { $0 - 12 } ?? 200, 2 * (edge - 8))
-    let shown = canvas.clipped(apart: names, size: Metrics.laneNameSize, width: room)
+    let shown = canvas.names(of: axes.lanes, in: story.timeline, size: Metrics.laneNameSize, width: room)
     for (index, (node, x)) in zip(axes.lanes, axes.positions).enumerated() {
       let name = names[index]
       canvas.text(

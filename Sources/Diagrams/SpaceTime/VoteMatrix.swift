@@ -169,8 +169,7 @@ struct VoteMatrix {
       TextRun("  for \(which), and how long after its beginning they came", color: theme.muted),
     ]
     canvas.add(.text(canvas.line(caption, size: size, at: Point(page.left, y + 8))), Tag(.legendText), in: .text)
-    let names = voters.map(story.timeline.name)
-    let candidates = canvas.clipped(apart: names, size: size, width: 64)
+    let candidates = canvas.names(of: voters, in: story.timeline, size: size, width: 64)
     // Each on its own, since a name may be written from right to left.
     let heads = rows.map { row in
       [
@@ -186,10 +185,10 @@ struct VoteMatrix {
     }
     let left = stops[3]
     let width = (page.right - 38 - left) / Double(voters.count)
-    for (index, name) in canvas.clipped(apart: names, size: size, width: width - 6).enumerated() {
+    for (index, name) in canvas.names(of: voters, in: story.timeline, size: size, width: min(width - 6, 64)).enumerated() {
       canvas.text(
         name, size: size, weight: .semibold, color: theme.ink, at: Point(left + (Double(index) + 0.5) * width, y + 28),
-        anchor: .middle, Tag(.barText))
+        anchor: .middle, Tag(.barText, node: name.hasPrefix("#") ? story.timeline.name(voters[index]) : nil))
     }
     func worded(isPlain: Bool) -> [[Cell]] {
       rows.map { row in voters.map { cell(of: $0, in: row, isPlain: isPlain) } }

@@ -39,6 +39,8 @@ package struct Reorganisation: Hashable, Sendable {
   package let depth: Int
   /// The lowest of them.
   package let block: LabelID
+  /// Who found that one.
+  package let miner: NodeID
   /// Who found the block that takes its place; nil where none does.
   package var winner: NodeID?
 }
@@ -61,9 +63,9 @@ package struct BlockTree: Hashable, Sendable {
       case .truncate:
         let depth = chains[node].count - timeline.entries[event.entry].index + 1
         guard depth > 0 else { continue }
-        let lowest = blocks[chains[node][chains[node].count - depth]].name
+        let lowest = blocks[chains[node][chains[node].count - depth]]
         chains[node].removeLast(depth)
-        reorganisations.append(Reorganisation(node: event.node, at: event.time, depth: depth, block: lowest))
+        reorganisations.append(Reorganisation(node: event.node, at: event.time, depth: depth, block: lowest.name, miner: lowest.miner))
       case .append:
         let name = timeline.entries[event.entry].value
         if places[name] == nil {

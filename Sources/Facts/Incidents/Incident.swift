@@ -65,11 +65,15 @@ extension RunFacts {
     }
   }
 
-  /// The part of the run from before its first incident until after the last; nil without any.
+  /// The part of the run from before its first incident until after the last, with the author's notes that lie near; nil without any incident.
   public var troubled: Stretch? {
     let incidents = incidents
     guard let first = incidents.first, let last = incidents.last else { return nil }
-    return Stretch(from: window(around: first).from, to: max(window(around: first).to, window(around: last).to))
+    let (from, to) = (window(around: first).from, max(window(around: first).to, window(around: last).to))
+    let (reach, margin) = (max(.seconds(10), to - from), Elapsed(microseconds: (to - from).microseconds / 50))
+    let near = notes.map(\.at).filter { from - $0 <= reach && $0 - to <= reach }
+    return Stretch(
+      from: near.reduce(from) { min($0, max(begin, $1 - margin)) }, to: near.reduce(to) { max($0, min(end, $1 + margin)) })
   }
 
   /// An incident with what led to it and what came after, for a picture: a fifth as much again on either side, at least

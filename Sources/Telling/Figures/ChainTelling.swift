@@ -22,7 +22,7 @@ package struct ChainTelling {
   package var headline: String { lesson.wordings(in: words)[0] + (begin > .zero ? ", from 0 to \(end)" : "") }
 
   /// "B3".
-  package func label(of block: ChainBlock) -> String { words.text(block.name, limit: 24) }
+  package func label(of block: ChainBlock) -> String { words.block(block.name, of: block.miner) }
 
   /// "C abandons two blocks at 612 ms"; of each fork the first node to leave it, and of those the `count` deepest.
   package func remarks(_ count: Int) -> [Prose] {

@@ -11,10 +11,12 @@ package struct LogGridTelling {
   private let roles: [LogHolder]
   private let lesson: any Headline
   private let committed: CommittedOn
+  private let sharedName: SharedName?
 
   /// Tells `logs` of the run of `facts`, as far as `nodes` hold them.
   package init(_ logs: ReplicatedLogs, of nodes: [NodeID], _ facts: RunFacts) {
     words = Wording(facts).abbreviated(to: 16)
+    sharedName = facts.sharedName
     self.logs = logs
     self.nodes = nodes
     roles = facts.logHolders(at: logs.at)
@@ -62,6 +64,7 @@ package struct LogGridTelling {
     let cell = "Number in a cell = \(words.era.one) of the \(words.dialect.words[.entry].one)"
     return
       "\(at.told(in: words)) \(cell)\(logs.hasCommands ? "; below it, the command." : ".")"
+      + (sharedName.map { " " + words.told($0) } ?? "")
   }
 
   /// What differs on a node; the brief form leaves out that it speaks of entries.

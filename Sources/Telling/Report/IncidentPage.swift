@@ -26,7 +26,7 @@ public struct IncidentPage {
 
   /// The page; `picture` is the path of an image that shows the same, as the page calls it.
   public func text(picture: String? = nil) -> String {
-    var parts = ["# \(caption.headline)", subtitle]
+    var parts = ["# \(caption.headline)", subtitle] + nameKey
     if let picture { parts.append("![\(caption.alt)](\(picture))") }
     parts.append(Self.table(["", ""], facts.keyNumbers.map { [$0.value, $0.meaning] }))
     let others = facts.incidents
@@ -43,6 +43,13 @@ public struct IncidentPage {
   private var subtitle: String {
     guard let clock = facts.clock else { return caption.subtitle }
     return "\(caption.subtitle) \(clock.date(facts.begin)), times in \(clock.zone)."
+  }
+
+  /// The whole names of the nodes that sentences call by a part of theirs.
+  private var nameKey: [String] {
+    let cut = facts.nodeIDs.filter { words.name($0).contains("…") }
+    let pairs = cut.map { Self.escaped("\(words.name($0)) is \(facts.name($0).tamed(to: 120))") }
+    return cut.isEmpty ? [] : [list(pairs)]
   }
 
   private var timeTitle: String { facts.clock.map { "time (\($0.zone))" } ?? "time" }

@@ -14,7 +14,7 @@ struct AuthorNotes: Remark {
   let note: AuthorsNote
 
   func told(in words: Wording) -> Prose {
-    say("", note.heading(in: words) + ":", " " + words.text(note.text, limit: 96))
+    say("", note.heading(in: words) + ":", " " + words.text(note.text, limit: 240))
   }
 }
 

@@ -42,7 +42,7 @@ struct LeavesBlocks: Remark, Headline {
   let change: Reorganisation
 
   func told(in words: Wording) -> Prose {
-    let from = " (\(change.depth > 1 ? "from " : "")\(words.text(change.block, limit: 24)))"
+    let from = " (\(change.depth > 1 ? "from " : "")\(words.block(change.block, of: change.miner)))"
     return say("", deed(in: words), "\(from) at \(words.instant(change.at)).")
   }
 
@@ -62,5 +62,14 @@ struct Reorganisations: Remark {
   func told(in words: Wording) -> Prose {
     let when = begin.map { "From \(words.instant($0)) on" } ?? "In all"
     return say("\(when), nodes abandon \(words.dialect.words[.entry].many) \(Wording.times(changes.count)).")
+  }
+}
+
+extension Wording {
+  /// "B3". Of a long one, the number at its end stays, after what sentences call its miner.
+  func block(_ label: LabelID, of miner: NodeID) -> String {
+    let whole = text(label)
+    let number = whole.suffix(8).reversed().prefix(while: \.isNumber).reversed()
+    return whole.count <= 24 || number.isEmpty ? text(label, limit: 24) : "\(name(miner))·\(String(number))"
   }
 }
