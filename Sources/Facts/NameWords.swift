@@ -20,19 +20,20 @@ struct NameWords {
     words = ranges.map { name[$0] }
   }
 
-  /// The name with as few words left out as makes it fit, those first that most of the `others` have too. What is left is found in none of
+  /// The name with words left out until it fits, those first that most of the `others` have too. What is left is found in none of
   /// the others. Nil where that cannot be had. O(words² × others).
   func excerpt(among others: [NameWords], fitting fits: (String) -> Bool) -> String? {
     let ranks = words.map { word in (others.count { $0.words.contains(word) }, word.count) }
     var kept = Array(words.indices)
     for place in words.indices.sorted(by: { ranks[$0] == ranks[$1] ? $0 < $1 : ranks[$0] > ranks[$1] }) {
+      // A word that all have goes even where it would fit.
+      let isCommon = ranks[place].0 == others.count && ranks[place].1 > 1
+      if !isCommon, kept.count < words.count, fits(text(of: kept)) { break }
       let fewer = kept.filter { $0 != place }
       if fewer.isEmpty || others.contains(where: { $0.has(inOrder: fewer.map { words[$0] }) }) { continue }
       kept = fewer
-      let text = text(of: kept)
-      if fits(text) { return text }
     }
-    return nil
+    return kept.count < words.count && fits(text(of: kept)) ? text(of: kept) : nil
   }
 
   private func has(inOrder sought: [Substring]) -> Bool {

@@ -15,7 +15,9 @@ public struct RunFacts: Hashable, Sendable {
   /// The nodes that are told of; nil when those are all. See ``told(of:)``.
   public internal(set) var shown: Set<NodeID>?
   /// How many crashes, stops and pauses are of nodes that are not told of.
-  public internal(set) var outagesLeftOut = 0
+  public var outagesLeftOut: Int { untoldOutages.count }
+  /// These themselves: whom a node reaches depends on them all the same.
+  var untoldOutages: [Outage] = []
   /// What was taken off the names of all nodes; nil when they are whole. See ``withShortNames()``.
   public internal(set) var sharedName: SharedName?
   /// Every time a node led, in the order in which they began.

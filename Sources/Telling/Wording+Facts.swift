@@ -34,13 +34,18 @@ extension Wording {
   func type(of message: Message, limit: Int) -> String { type(text(message.type), limit: limit) }
 
   /// "C answers A’s heartbeat with t3".
-  func carrying(_ message: Message, to node: NodeID) -> String {
+  func carrying(_ message: Message, to node: NodeID, at time: Instant) -> String {
     let (source, term) = (name(message.source), term(message.term))
+    // What has waited for a node that slept, or outlived its sender, is no deed of that instant.
+    let isOld = outages.contains { outage in
+      outage.node == message.source && outage.stretch.holds(at: time)
+        || outage.node == node && outage.kind == .pause && outage.stretch.to == time
+    }
     // Without votes, a consent may go to all, and unasked.
     let answers: [MessageClass] = dialect.capabilities.hasVotes ? [.ok, .no, .yes] : [.no]
     switch message.messageClass {
-    case let kind where answers.contains(kind): return "\(source) answers \(answered(message, by: node)) with \(term)"
-    case .ask where dialect.capabilities.hasVotes: return "\(source) asks \(name(node)) for its \(vote.one) in \(term)"
+    case let kind where answers.contains(kind) && !isOld: return "\(source) answers \(answered(message, by: node)) with \(term)"
+    case .ask where dialect.capabilities.hasVotes && !isOld: return "\(source) asks \(name(node)) for its \(vote.one) in \(term)"
     default:
       let type = type(of: message, limit: 20)
       return "\(possessive(message.source)) \(type.isEmpty ? "message" : type) of \(term) reaches \(name(node))"
@@ -166,6 +171,9 @@ extension Wording {
     if most.microseconds <= least.microseconds * 4 { return Self.span(least...most) }
     return most.microseconds > least.microseconds * 20 ? "up to \(most)" : "at least \(least)"
   }
+
+  /// The same before "after", where "up to 5 s" would be read as a delay that was seen: "at most 5 s".
+  static func delay(_ stretch: Stretch) -> String { length(of: stretch).replacing("up to", with: "at most") }
 
   /// The same from one edge to a later one.
   static func length(_ start: Edge, _ finish: Edge) -> String { length(of: Stretch(start, finish)) }

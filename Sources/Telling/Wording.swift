@@ -34,6 +34,8 @@ package struct Wording {
 
   /// Those of the run, so that the end of one is not told as that of all.
   private(set) var cuts: [Cut] = []
+  /// Those of the run, so that no node is said to act while it is down.
+  private(set) var outages: [Outage] = []
 
   var isCutOut: Bool { partLength != nil }
   /// Whether a run has one node, and no others to ask.
@@ -56,7 +58,7 @@ package struct Wording {
     if facts.maySplitBrain { majority = "quorum" }
     isOfLogs = facts.isImported
     clock = facts.clock
-    cuts = facts.cuts
+    (cuts, outages) = (facts.cuts, facts.outages)
     requestsWait = facts.header.settings.contains { ["clients", "disk", "service"].contains($0.key) }
   }
 

@@ -38,7 +38,7 @@ struct ReportCommand: ParsableCommand {
       let part = try incident.map { try PictureArguments.window(ofIncident: $0, in: whole) } ?? whole.troubled
       let facts = part.map { whole.seen(from: $0.from, to: $0.to) } ?? whole
       if incident == nil, let part { PictureArguments.reportNotes(of: whole, outside: part) }
-      let page = IncidentPage(of: facts) { log?[$0] }
+      let page = IncidentPage(of: facts.withShortNames()) { log?[$0] }
       guard output != "-" else { return try Console.output(page.text()) }
       let stem = output.hasSuffix(".md") ? String(output.dropLast(3)) : output
       try drawing(of: facts, from: log, to: stem + ".png")

@@ -3,13 +3,11 @@
 extension NaiveChecks {
   static let chains: [String: Check] = [
     "forks": { run, claim in
-      let (all, kept, alive) = run.blocks
-      let heights = all.filter { alive.contains($0.text("value")) }.map { $0.number("index") }
-      let open = Set(heights).count == heights.count ? 0 : alive.count - kept.count
-      return [all.count, all.count - alive.count, open] == ["blocks", "lost", "open"].map { claim[$0].number }
+      let (all, _, alive, open) = run.blocks
+      return [all.count, all.count - alive.count, open.count] == ["blocks", "lost", "open"].map { claim[$0].number }
     },
     "attacks": { run, claim in
-      let (all, kept, _) = run.blocks
+      let (all, kept, _, _) = run.blocks
       let node = claim["node"].text
       let own = all.filter { $0.node == node }.map { $0.text("value") }
       let replaced = run.reorganisations.filter { $0.winner == node && $0.node != node }.map(\.depth).max() ?? 0
@@ -76,8 +74,13 @@ extension NaiveChecks {
     },
     "sends": { run, claim in
       let own = run.messages.values.filter { $0.source == claim["node"].text }
-      return own.contains {
-        $0.sent == claim["at_us"].number && $0.type == claim["type"].text && $0.source != $0.target
+      return own.contains { message in
+        let isAgain = own.contains {
+          $0.sent < message.sent && $0.type == message.type && $0.term == message.term
+            && $0.fields["detail"] == message.fields["detail"]
+        }
+        return message.sent == claim["at_us"].number && message.type == claim["type"].text
+          && message.source != message.target && claim["again"] == .flag(isAgain)
       }
     },
     "holds back": { run, claim in

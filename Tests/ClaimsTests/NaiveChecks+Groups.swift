@@ -18,7 +18,11 @@ extension NaiveChecks {
       guard let at = claim["at_us"].number else { return false }
       let living = Set(run.grouped.compactMap { $0.text("group") }).filter { run.lives($0, at: at) }
       let stalled = living.count { run.writer(of: $0, at: at - 1) != nil && run.writer(of: $0, at: at) == nil }
-      return stalled == claim["stalled"].number && living.count == claim["groups"].number
+      let others = living.count { group in
+        run.writer(of: group, at: at - 1) == nil && run.writer(of: group, at: at) == nil
+          && run.momentsOfGroups.contains { $0 < at && run.writer(of: group, at: $0) != nil }
+      }
+      return [stalled, living.count, others] == ["stalled", "groups", "others"].map { claim[$0].number }
     },
   ]
 }

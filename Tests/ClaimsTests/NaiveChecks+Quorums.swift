@@ -145,6 +145,11 @@ extension NaiveChecks {
         return message.target == claim["node"].text && message.type == "prepared"
       }
       guard message.target == claim["node"].text, message.term == claim["term"].number else { return false }
+      if message.kind == "ok", run.hasSlots || claim["decision"].text == "acceptance",
+        let value = value(acceptedBy: message, in: run), value != claim["value"].text
+      {
+        return false
+      }
       return switch claim["decision"].text {
       case "election", "promises": message.kind == "yes" && !message.type.hasPrefix("PreVote")
       case "acceptance": message.kind == "ok"
@@ -154,5 +159,13 @@ extension NaiveChecks {
           && (message.fields["match"].number.map { $0 >= index ?? 0 } ?? (message.fields["index"].number == index))
       }
     }
+  }
+
+  /// What an ok names, or else the proposal that its sender had received last.
+  private static func value(acceptedBy ok: NaiveRun.Message, in run: NaiveRun) -> String? {
+    guard run.messages.values.contains(where: { $0.lie != nil }) else { return nil }
+    if ok.fields["index"].number != nil { return ok.fields["value"].text }
+    let proposals = run.messages.values.filter { $0.kind == "append" && $0.source == ok.target && $0.target == ok.source }
+    return proposals.first { $0.received.contains(ok.sent) }?.fields["value"].text
   }
 }

@@ -1,20 +1,22 @@
 extension NaiveRun {
-  /// The first line of every block; those on the chain that most nodes have; and those on any chain that is at least as high.
-  var blocks: (all: [Event], kept: [String?], alive: Set<String?>) {
+  /// The first line of every block; those that most nodes hold in the end; those that any does; and of these, unless they are kept, all from
+  /// the lowest at which two nodes differ.
+  var blocks: (all: [Event], kept: [String?], alive: Set<String?>, open: Set<String?>) {
     var held: [String?: [String?]] = [:]
     var all: [Event] = []
-    var chains: [[String?]] = []
     for event in events("append") {
-      let chain = held[event.node, default: []].prefix((event.number("index") ?? 1) - 1) + [event.text("value")]
-      held[event.node] = Array(chain)
-      if all.contains(where: { $0.text("value") == event.text("value") }) { continue }
-      all.append(event)
-      chains.append(Array(chain))
+      held[event.node] = held[event.node, default: []].prefix((event.number("index") ?? 1) - 1) + [event.text("value")]
+      if !all.contains(where: { $0.text("value") == event.text("value") }) { all.append(event) }
     }
-    func rank(_ chain: [String?]) -> (Int, Int) { (held.values.count { $0 == chain }, chain.count) }
-    let best = chains.max { rank($0) < rank($1) } ?? []
-    let kept = best.filter { block in chains.allSatisfy { rank($0) != rank(best) || $0.contains(block) } }
-    return (all, kept, Set(chains.filter { $0.count >= best.count }.joined()))
+    let chains = Array(held.values)
+    let kept = all.map { $0.text("value") }.filter { block in 2 * chains.count { $0.contains(block) } > nodes.count }
+    let open = chains.flatMap { chain in
+      let fork = chain.indices.first { height in
+        !kept.contains(chain[height]) && chains.contains { $0.count > height && $0[height] != chain[height] }
+      }
+      return chain[(fork ?? chain.count)...]
+    }
+    return (all, kept, Set(chains.joined()), Set(open))
   }
 
   /// Every time a node drops blocks: how many, the lowest of them, and who found the one that it takes next.

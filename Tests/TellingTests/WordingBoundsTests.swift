@@ -101,6 +101,7 @@ struct WordingBoundsTests {
     #expect(NameCut.fitting(["abcdefgh", "zyxwvutsr"], to: 8) == ["abcdefgh", "zyxwvut…"])
     #expect(NameCut.fitting(["abcdefgh1", "abcdefgh2"], to: 8) == ["…cdefgh1", "…cdefgh2"])
     #expect(NameCut.fitting(["abcde-ghij", "abcd-fghij"], to: 8) == ["abcde…", "abcd-fg…"])
-    #expect(NameCut.fitting(["abcdefg1abcdefg", "abcdefg2abcdefg"], to: 8) == ["1 abc…", "2 abc…"])
+    #expect(NameCut.fitting(["abcdefg1abcdefg", "abcdefg2abcdefg"], to: 8) == ["…1…", "…2…"])
+    #expect(NameCut.fitting(["abcdefgXabcdefg", "abcdefgYabcdefg"], to: 8) == ["abcd… #1", "abcd… #2"])
   }
 }

@@ -203,7 +203,7 @@ private struct ChainPicture {
     }
     return [
       disc(.kept, "on the chain of most nodes"), disc(.lost, "lost to a longer chain"),
-      disc(.open, "not behind at the end: may yet be kept"), disc(.new, "not yet with most nodes"),
+      disc(.open, "on a branch that some still hold"), disc(.new, "not yet with most nodes"),
     ].compactMap { $0 }
   }
 }

@@ -11,5 +11,5 @@ public struct EraStyle: Hashable, Sendable {
   public init() {}
 
   /// "t2"; what is not known as it is.
-  public func short(_ term: Term) -> String { term.isKnown ? "\(short)\(term.number)" : term.description }
+  public func short(_ term: Term) -> String { term.isKnown ? "\(short)\(term.number)" : "\(short)?" }
 }

@@ -18,13 +18,13 @@ package struct ChainBlock: Hashable, Sendable {
 
   /// What can become of a block.
   package enum Fate: String, Hashable, Sendable {
-    /// It is on the chain that most nodes have.
+    /// More than half of the nodes have it on their chain.
     case kept
-    /// It is beside that chain, which is longer.
+    /// All who had it have left it for a longer chain.
     case lost
-    /// It is on one of several branches of which none is behind: any may be kept.
+    /// Some nodes hold its branch, and others another one: it may yet be kept.
     case open
-    /// It is on top of that chain and has no rival, but most nodes do not have it yet.
+    /// It has no rival, but most nodes do not have it yet.
     case new
   }
 }
@@ -83,26 +83,22 @@ package struct BlockTree: Hashable, Sendable {
       default: continue
       }
     }
-    judge(chains.compactMap(\.last))
+    judge(chains)
   }
 
-  /// Of two last blocks that as many nodes have, the higher one counts; of two as high, neither.
-  private mutating func judge(_ tips: [Int]) {
-    func rank(_ tip: Int) -> [Int] { [tips.count { $0 == tip }, blocks[tip].height] }
-    guard let best = tips.map(rank).max(by: { $0.lexicographicallyPrecedes($1) }) else { return }
-    let leading = Set(tips).filter { rank($0) == best }.map { Set(chain(to: $0)) }
-    let kept = leading.dropFirst().reduce(leading[0]) { $0.intersection($1) }
-    var alive = Set<Int>()
-    for top in blocks.indices where blocks[top].height >= best[1] {
-      var next: Int? = top
-      while let place = next, alive.insert(place).inserted { next = blocks[place].parent }
+  /// By the chains that the nodes hold in the end.
+  private mutating func judge(_ chains: [[Int]]) {
+    var holders = blocks.map { _ in 0 }
+    for place in chains.joined() { holders[place] += 1 }
+    let held = blocks.indices.filter { holders[$0] > 0 }
+    let rivals = Dictionary(grouping: held) { blocks[$0].height }
+    // A block is found after the one below it.
+    for place in held {
+      let isContested =
+        rivals[blocks[place].height]?.count != 1 || blocks[place].parent.map { blocks[$0].fate == .open } ?? false
+      blocks[place].fate = 2 * holders[place] > chains.count ? .kept : isContested ? .open : .new
     }
-    let isOneLine = alive.count == alive.map { blocks[$0].height }.max()
-    for place in alive { blocks[place].fate = kept.contains(place) ? .kept : isOneLine ? .new : .open }
   }
-
-  /// A block and all below it.
-  private func chain(to tip: Int) -> [Int] { Array(sequence(first: tip) { blocks[$0].parent }) }
 
   /// How many blocks have this fate.
   package func count(_ fate: ChainBlock.Fate) -> Int { blocks.count { $0.fate == fate } }

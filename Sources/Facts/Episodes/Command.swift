@@ -76,19 +76,23 @@ extension Episodes {
 
 /// Which request an entry of the log comes from.
 private struct RequestIndex {
-  private var ofPosition: [ClientRequest.Position: Int] = [:]
+  private var ofPosition: [ClientRequest.Position: (index: Int, text: LabelID)] = [:]
   private var ofText: [LabelID: Int] = [:]
 
   init(_ requests: [ClientRequest]) {
     var ambiguous: Set<LabelID> = [.empty]
     for (index, request) in requests.enumerated() {
-      for attempt in request.attempts { if let entry = attempt.entry { ofPosition[entry] = index } }
+      for attempt in request.attempts { if let entry = attempt.entry { ofPosition[entry] = (index, request.text) } }
       if ofText.updateValue(index, forKey: request.text) != nil { ambiguous.insert(request.text) }
     }
     for text in ambiguous { ofText[text] = nil }
   }
 
   func index(of commitment: Commitment) -> Int? {
-    ofPosition[.init(index: commitment.index, term: commitment.term)] ?? ofText[commitment.value]
+    // A liar gives one position to two commands.
+    guard let known = ofPosition[.init(index: commitment.index, term: commitment.term)],
+      commitment.value == known.text || commitment.value == .empty
+    else { return ofText[commitment.value] }
+    return known.index
   }
 }

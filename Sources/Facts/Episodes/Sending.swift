@@ -6,9 +6,16 @@ package struct Sending: Hashable, Fact {
   package let node: NodeID
   package let at: Instant
   package let type: LabelID
+  /// Whether it has sent the same before.
+  package var isRepeat = false
 
   package var claim: Claim {
-    Claim("sends", [.init("node", .node(node)), .init("at", .time(at)), .init("type", .text(type))])
+    Claim(
+      "sends",
+      [
+        .init("node", .node(node)), .init("at", .time(at)), .init("type", .text(type)),
+        .init("again", .flag(isRepeat)),
+      ])
   }
 }
 
@@ -26,8 +33,13 @@ extension RunFacts {
         gatherings.first(where: { $0.type == sent.type })?.messages.contains(event.message) != false
       else { return nil }
       types.insert(sent.type)
-      return dialect.deed(ofType: text(sent.type)).map { _ in Sending(node: event.node, at: event.time, type: sent.type)
+      guard dialect.deed(ofType: text(sent.type)) != nil else { return nil }
+      let isRepeat = timeline.events.prefix { $0.time < event.time }.contains { earlier in
+        guard earlier.kind == .send, earlier.node == event.node else { return false }
+        let other = message(earlier.message)
+        return other.type == sent.type && other.detail == sent.detail && other.term == sent.term
       }
+      return Sending(node: event.node, at: event.time, type: sent.type, isRepeat: isRepeat)
     }
   }
 }

@@ -57,6 +57,8 @@ package struct Blow: Hashable, Sendable {
   package var cut: Cut?
   /// How many groups there are then.
   package let groups: Int
+  /// How many others cannot commit then either, since earlier.
+  package var others = 0
 
   package var at: Instant { stalls[0].stretch.from }
   package var longest: Elapsed { stalls.map(\.stretch.length).max() ?? .zero }
@@ -75,6 +77,7 @@ extension Blow: Claimable {
   package var claims: [Claim] {
     let arguments: [Claim.Argument] = [
       .init("at", .time(at)), .init("stalled", .number(stalls.count)), .init("groups", .number(groups)),
+      .init("others", .number(others)),
     ]
     return [Claim("groups stall", arguments)] + stalls.claims + outage.claims + cut.claims
   }
@@ -117,6 +120,7 @@ extension RunFacts {
     let begun = Dictionary(grouping: history.stalls.filter { !$0.stretch.isEarlier }, by: \.stretch.from)
     return begun.sorted { $0.key < $1.key }.map { at, stalls in
       var blow = Blow(stalls: stalls, groups: history.lives.values.count { $0.holds(at: at) })
+      blow.others = history.stalls.count { $0.stretch.holds(at: at) && !stalls.contains($0) }
       let (fallen, parted) = (outages.filter { $0.stretch.from == at }, cuts.filter { $0.stretch.from == at })
       guard fallen.count + parted.count == 1, shown == nil else { return blow }
       (blow.outage, blow.cut) = (fallen.first { !$0.stretch.isEarlier }, parted.first { !$0.stretch.isEarlier })

@@ -1,3 +1,4 @@
+import Dialects
 public import Timelines
 
 /// A time in which something was wrong with a cluster: faults that overlap, and what came of them.
@@ -32,9 +33,12 @@ extension RunFacts {
   /// How long all has to be well between two incidents.
   private static let calm = Elapsed.seconds(1)
 
+  /// Whether something is wrong while nobody leads; not where a proposer leads only until one value is decided.
+  package var needsLeader: Bool { hasRoles && !dialect.capabilities.has(.decree) }
+
   /// Every incident, in order. The time before the first leader is none.
   public var incidents: [Incident] {
-    let vacancies = leaderless.filter { !$0.isStartUp }
+    let vacancies = needsLeader ? leaderless.filter { !$0.isStartUp } : []
     // Who was removed is not missed.
     let leavers = Set(membershipChanges.flatMap(\.left))
     let outages = outages.filter { !($0.kind == .stop && $0.stretch.isOpen && leavers.contains($0.node)) }

@@ -92,9 +92,24 @@ public struct ReplicatedLogs: Hashable, Sendable {
   /// Indices that are committed on some node and that the reference lacks or holds otherwise: a broken rule, if the
   /// reference leads.
   public var lostCommits: RangeSet<Int> {
-    guard let committer, committer != reference else { return RangeSet() }
+    guard let committer else { return RangeSet() }
+    guard committer != reference else { return contradictedCommits }
     let difference = difference(of: reference, from: committer)
     return difference.conflicting.union(difference.missing).intersection(RangeSet(1..<committed + 1))
+  }
+
+  /// Where some node has committed another command than the reference holds. Of slots, only the highest is known to be committed.
+  private var contradictedCommits: RangeSet<Int> {
+    var found = RangeSet<Int>()
+    for (log, commit) in zip(logs, commits) {
+      for (index, (own, other)) in zip(1..., zip(log.prefix(commit), logs[Int(reference.index)])) {
+        guard let own = own?.value, let other = other?.value, own != other, own != .empty, other != .empty,
+          !settlesSingly || index == commit
+        else { continue }
+        found.insert(contentsOf: index..<index + 1)
+      }
+    }
+    return found
   }
 
   /// The first entry that more than half of the nodes hold and that the leader lacks (Raft §5.4.2, figure 8); nil without a

@@ -11,14 +11,26 @@ struct OkTracker {
     var term: Term
   }
 
+  /// The place that an ok covers, and for which value; nil where nothing says it.
+  private struct Cover: Hashable {
+    var place: Int
+    var value: LabelID?
+  }
+
   /// How far one follower's oks reach. In Raft `upTo` alone counts, in Paxos the single places.
   private struct Reach {
     var upTo = 0
-    var places: Set<Int> = []
+    var places: Set<Cover> = []
 
-    mutating func extend(to place: Int) {
-      upTo = max(upTo, place)
-      places.insert(place)
+    mutating func extend(to cover: Cover) {
+      upTo = max(upTo, cover.place)
+      places.insert(cover)
+    }
+
+    /// An ok to what a liar has proposed beside `value` is none to that.
+    func has(_ value: LabelID, at place: Int) -> Bool {
+      places.contains(Cover(place: place)) || places.contains(Cover(place: place, value: value))
+        || value == .empty && places.contains { $0.place == place }
     }
   }
 
@@ -37,10 +49,12 @@ struct OkTracker {
   private let types: MessageTypes
   /// Whether a heartbeat's answer confirms the log; where the dialect does not say, it does in simulated runs only.
   private let countsHeartbeats: Bool
+  /// Only then are two values proposed for one place in one term.
+  private let hasLies: Bool
   private var logs: LogReplay
   private var eventCount = 0
   /// What each request covers once it is accepted, and what each ok therefore covers.
-  private var reach: [MessageID: Int] = [:]
+  private var reach: [MessageID: Cover] = [:]
   /// The request that a follower has received last from a leader: the one it answers next.
   private var lastRequest: [Pair: MessageID] = [:]
   private var answers: [Key: Answers] = [:]
@@ -51,6 +65,7 @@ struct OkTracker {
     self.types = types
     let isImported = if case .imported = timeline.header.source { true } else { false }
     countsHeartbeats = capabilities.heartbeatsConfirm ?? !isImported
+    hasLies = timeline.messages.contains { $0.lie != nil }
     logs = LogReplay(timeline, hasSlots: capabilities.settlesSingly)
   }
 
@@ -62,7 +77,7 @@ struct OkTracker {
   mutating func absorb(_ event: Event, _ message: Message) {
     switch (message.messageClass, event.kind) {
     case (.append, .send) where types.contains(message, as: .appends):
-      reach[event.message] = place(of: event.message, message)
+      reach[event.message] = Cover(place: place(of: event.message, message), value: value(of: event.message))
     case (.append, .receive) where types.contains(message, as: .appends):
       // What nobody answers, no ok answers.
       if !capabilities.heartbeatsAreAnswered, types.isNamed(message.type, .heartbeats) { return }
@@ -83,25 +98,27 @@ struct OkTracker {
     return logs.logs[Int(request.source.index)].end
   }
 
+  private func value(of id: MessageID) -> LabelID? { hasLies ? timeline.content(of: id)?.value : nil }
+
   // MARK: Oks
 
   private mutating func note(_ id: MessageID, _ ok: Message, isHeard: Bool) {
     guard ok.term.isKnown else { return }
     if !countsHeartbeats, types.isNamed(ok.type, .heartbeats) { return }
-    let place: Int
-    if let known = reach[id] ?? placeSaid(in: id) {
-      place = known
+    let cover: Cover
+    if let known = reach[id] ?? placeSaid(in: id).map({ Cover(place: $0, value: value(of: id)) }) {
+      cover = known
     } else {
       guard let request = lastRequest[Pair(source: ok.target, target: ok.source)],
         timeline.message(request).term == ok.term, let covered = reach[request]
       else { return }
-      place = covered
-      reach[id] = place
+      cover = covered
+      reach[id] = cover
     }
     // In place: a copy would take as long as the follower's oks are many.
     let key = Key(leader: ok.target, term: ok.term)
-    answers[key, default: Answers()].said[ok.source, default: Reach()].extend(to: place)
-    if isHeard { answers[key, default: Answers()].heard[ok.source, default: Reach()].extend(to: place) }
+    answers[key, default: Answers()].said[ok.source, default: Reach()].extend(to: cover)
+    if isHeard { answers[key, default: Answers()].heard[ok.source, default: Reach()].extend(to: cover) }
   }
 
   /// The place that an ok names itself.
@@ -111,17 +128,17 @@ struct OkTracker {
   }
 
   /// Whose oks covering this place the leader has received so far.
-  func heard(by leader: NodeID, term: Term, index: Int) -> Set<NodeID> {
-    covering(index, answers[Key(leader: leader, term: term)]?.heard ?? [:])
+  func heard(by leader: NodeID, term: Term, index: Int, value: LabelID) -> Set<NodeID> {
+    covering(index, value, answers[Key(leader: leader, term: term)]?.heard ?? [:])
   }
 
   /// Who has sent such an ok so far.
-  func said(to leader: NodeID, term: Term, index: Int) -> Set<NodeID> {
-    covering(index, answers[Key(leader: leader, term: term)]?.said ?? [:])
+  func said(to leader: NodeID, term: Term, index: Int, value: LabelID) -> Set<NodeID> {
+    covering(index, value, answers[Key(leader: leader, term: term)]?.said ?? [:])
   }
 
-  private func covering(_ index: Int, _ reaches: [NodeID: Reach]) -> Set<NodeID> {
+  private func covering(_ index: Int, _ value: LabelID, _ reaches: [NodeID: Reach]) -> Set<NodeID> {
     let isPrefix = !capabilities.settlesSingly
-    return Set(reaches.filter { isPrefix ? $0.value.upTo >= index : $0.value.places.contains(index) }.keys)
+    return Set(reaches.filter { isPrefix ? $0.value.upTo >= index : $0.value.has(value, at: index) }.keys)
   }
 }

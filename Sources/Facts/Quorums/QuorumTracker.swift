@@ -125,7 +125,7 @@ struct QuorumTracker {
     let entry = timeline.entries[event.entry]
     defer { highestCommit = max(highestCommit, entry.index) }
     guard let (role, term) = roles[Int(event.node.index)], role == .leader, term.isKnown else { return }
-    let heard = oks.heard(by: event.node, term: term, index: entry.index)
+    let heard = oks.heard(by: event.node, term: term, index: entry.index, value: entry.value)
     let before = capabilities.settlesSingly ? 0 : max(0, entry.index - highestCommit - 1)
     add(.commit, event, term, heard) { quorum in
       quorum.value = entry.value
@@ -159,7 +159,7 @@ struct QuorumTracker {
     guard capabilities.has(.decree), let (role, term) = roles[Int(event.node.index)], role == .leader,
       term == event.term
     else { return }
-    add(.acceptance, event, term, oks.heard(by: event.node, term: term, index: 1)) { $0.value = event.label }
+    add(.acceptance, event, term, oks.heard(by: event.node, term: term, index: 1, value: event.label)) { $0.value = event.label }
   }
 
   /// In a log that says of nobody that it was heard, who was cannot be told.
@@ -185,8 +185,8 @@ struct QuorumTracker {
       let said =
         switch quorum.kind {
         case .election, .promises: votes[Key(asker: quorum.decider, term: quorum.term)]?.said ?? []
-        case .commit: oks.said(to: quorum.decider, term: quorum.term, index: quorum.index)
-        case .acceptance: oks.said(to: quorum.decider, term: quorum.term, index: 1)
+        case .commit: oks.said(to: quorum.decider, term: quorum.term, index: quorum.index, value: quorum.value)
+        case .acceptance: oks.said(to: quorum.decider, term: quorum.term, index: 1, value: quorum.value)
         case .witness: words[Word(listener: quorum.decider, value: quorum.value, term: quorum.term)]?.said ?? []
         case .transaction: prepared[quorum.decider]?.said ?? []
         case .read, .write: Set<NodeID>()

@@ -25,7 +25,7 @@ extension RunFacts {
     var facts = self
     facts.shown = shown
     facts.outages.removeAll { !shown.contains($0.node) }
-    facts.outagesLeftOut += outages.count - facts.outages.count
+    facts.untoldOutages += outages.filter { !shown.contains($0.node) }
     facts.diskFaults.removeAll { !shown.contains($0.node) }
     facts.milestones.removeAll { !shown.contains($0.node) }
     facts.notes.removeAll { !($0.node.map(shown.contains) ?? true) }

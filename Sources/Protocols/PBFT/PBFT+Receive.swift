@@ -109,9 +109,10 @@ extension PBFT {
         > settings.faulty
     }
     guard let agreed, agreed <= commands.count else { return }
+    // A history does not say in which view its commands were committed.
     for command in commands.prefix(agreed) {
-      turn.recordAppend(index: stored.log.count + 1, term: Term(stored.view), value: command.text)
-      apply(command, view: stored.view, &turn)
+      turn.recordAppend(index: stored.log.count + 1, term: .unknown, value: command.text)
+      apply(command, in: .unknown, &turn)
     }
     execute(&turn)
   }

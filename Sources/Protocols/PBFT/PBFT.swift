@@ -230,7 +230,7 @@ struct PBFT: NodeProgram {
     {
       // What a later view has proposed there again is the same command.
       let latest = stored.places.filter { $0.index == place.index && $0.proposal != nil }.map(\.view).max()
-      apply(command, view: latest ?? place.view, &turn)
+      apply(command, in: Term(latest ?? place.view), &turn)
     }
     watch(&turn)
   }
@@ -240,11 +240,11 @@ struct PBFT: NodeProgram {
     return settings.skipsCommit || place.commits.count(of: proposal) >= quorum
   }
 
-  mutating func apply(_ command: Command, view: Int, _ turn: inout Turn<Message, Timer>) {
+  mutating func apply(_ command: Command, in view: Term, _ turn: inout Turn<Message, Timer>) {
     stored.log.append(command)
     // Whoever asks twice under one number is executed once.
     _ = stored.state.apply(command.text, number: command.number)
-    turn.recordCommit(upTo: stored.log.count, term: Term(view), value: command.text)
+    turn.recordCommit(upTo: stored.log.count, term: view, value: command.text)
     stored.wanted.removeAll { $0 == command }
     failures = 0
     if isWaiting { turn.cancelTimer(.patience) }

@@ -35,7 +35,7 @@ stages:
   - {state: uncertain, stored: true, look: probing, enters: [{event: send, type: ["yes", canCommit], from: idle}]}
   - state: precommitted
     stored: true
-    look: done
+    look: trying
     enters: [{event: send, type: [ack, preCommit]}, {event: receive, type: state, value: precommitted, from: uncertain}]
 rules:
   - one decision

@@ -132,11 +132,17 @@ extension Story {
     // An entry of which the run goes on may still reach one.
     if facts.end < facts.header.end || !facts.hasFixedVoters { return [] }
     let asked = Set(facts.requests.map(\.text))
-    let stranded = facts.uncommitted.filter { asked.contains($0.value) && $0.holders.count < majority.size }
+    // A command that stands in two places is told once, and not at all where others append it in the second.
+    let copies = Dictionary(grouping: facts.uncommitted, by: \.value)
+    let stranded = facts.uncommitted.filter { entry in
+      let all = copies[entry.value] ?? []
+      return asked.contains(entry.value) && entry.holders.count < majority.size && all.first == entry
+        && all.allSatisfy { $0.holders.allSatisfy(entry.holders.contains) }
+    }
     return Self.grouped(stranded) { $0.holders == $1.holders }.prefix(2).map { group in
       let last = group.max { $0.lastHeld < $1.lastHeld } ?? group[0]
       return Draft(
-        ReachesNoMajority(entries: group), at: last.lastHeld, node: last.holders.last ?? last.holders[0],
+        ReachesNoMajority(entries: group, isMajority: majority.size == majority.nodeCount / 2 + 1), at: last.lastHeld, node: last.holders.last ?? last.holders[0],
         Weight.stranded)
     }
   }

@@ -141,7 +141,9 @@ extension Story {
     let isOpen = !words.votesAreSpent || !facts.hasFixedVoters || majority.nodeCount - voted.count >= majority.size
     var place = 0
     if isOpen, let last = election.candidacies.last, last.start > at {
-      (at, place) = (min(last.end ?? facts.end, facts.end), election.candidacies.count - 1)
+      // What is told of rivals does not name it.
+      at = min(rivals.count > 1 ? lastEnd : last.end ?? facts.end, facts.end)
+      place = election.candidacies.count - 1
     }
     // Nobody has counted a vote before it stood.
     at = max(at, rivals.map(\.start).max() ?? at)

@@ -18,12 +18,23 @@ extension Story {
   }
 
   func groupRemarks() -> [Draft] {
-    blows.enumerated().flatMap { index, blow -> [Draft] in
+    let reigns = facts.groupHistory?.reigns ?? []
+    return blows.enumerated().flatMap { index, blow -> [Draft] in
       let stall = Draft(GroupsStall(blow: blow), at: blow.at, Weight.stall(index))
-      let ended = blow.stalls.filter { $0.after != nil }
-      guard let last = ended.map(\.stretch.to).max() else { return [stall] }
-      let recovery = Draft(GroupsRecover(stalls: ended), at: last, Weight.stall(index) - 1)
-      return blow.stalls.count == 1 ? [recovery] : [stall, recovery]
+      let recoveries = Self.together(blow.stalls.filter { $0.after != nil }, reigns).map { ended in
+        Draft(GroupsRecover(stalls: ended), at: ended.map(\.stretch.to).max() ?? blow.at, Weight.stall(index) - 1)
+      }
+      return blow.stalls.count == 1 && !recoveries.isEmpty ? recoveries : [stall] + recoveries
     }
+  }
+
+  /// Stalls whose ends can be told at the last of them, since all their groups can still commit then, under the same nodes.
+  private static func together(_ stalls: [Stall], _ reigns: [GroupReign]) -> [[Stall]] {
+    guard let last = stalls.map(\.stretch.to).max() else { return [] }
+    func lasts(_ stall: Stall) -> Bool {
+      stall.stretch.to == last
+        || reigns.contains { $0.group == stall.group && $0.stretch.from == stall.stretch.to && $0.stretch.holds(at: last) }
+    }
+    return together(stalls.filter { !lasts($0) }, reigns) + [stalls.filter(lasts)]
   }
 }

@@ -32,7 +32,9 @@ public struct IncidentPage {
     let others = facts.incidents
     if others.count > 1 { parts += ["## Incidents", IncidentList(of: facts).markdown] }
     if !caption.callouts.isEmpty {
-      parts += ["## What happened", Self.table([timeTitle, "node", "event", "log"], happenings)]
+      // A run that comes from no logs has no lines to cite, and nothing of it is concluded.
+      let titles = [timeTitle, "node", "event"] + (facts.isImported ? ["log"] : [])
+      parts += ["## What happened", Self.table(titles, happenings.map { Array($0.prefix(titles.count)) })]
     }
     let conclusions = conclusions
     if !conclusions.isEmpty { parts += ["## What is concluded, and from what", list(conclusions)] }

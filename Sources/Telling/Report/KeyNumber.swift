@@ -17,7 +17,7 @@ extension RunFacts {
   package var keyNumbers: [KeyNumber] {
     let words = Wording(self)
     let isComplete = LogEvidence(of: self).silentNodes.isEmpty
-    return (hasRoles ? times(words, isComplete: isComplete) : [])
+    return (needsLeader ? times(words, isComplete: isComplete) : [])
       + counts(words, isComplete: isComplete)
   }
 

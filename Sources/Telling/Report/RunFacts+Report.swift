@@ -95,8 +95,10 @@ extension RunFacts {
       case .split, .failed: outcome = "no majority"
       case .open: outcome = "open \(words.atTheEnd)"
       }
+      let over = election.rivals.map { $0.end ?? .never }.max() ?? .never
       let candidates = election.candidacies.map { candidacy in
-        "\(words.name(candidacy.node)) \(candidacy.votesInTime)"
+        let later = election.outcome == .split && candidacy.start >= over ? " (at \(words.instant(candidacy.start)))" : ""
+        return "\(words.name(candidacy.node)) \(candidacy.votesInTime)\(later)"
       }
       return [
         words.election.one, words.term(election.term), "at \(words.instant(election.start))", outcome,
@@ -149,15 +151,18 @@ extension RunFacts {
     let answers = hasRoles || !decisions.isEmpty || requests.contains { $0.answered != nil }
     for request in requests where request.attempts.count > 1 || !request.succeeded && answers {
       let asked = request.attempts.count > 1 ? "\(Wording.repeats(of: request)), " : ""
-      // A no to one attempt says nothing of the next.
-      let last = request.answered.flatMap {
-        request.succeeded || $0.at >= request.attempts.last?.at ?? .zero ? $0 : nil
-      }
-      let open = (request.answered == nil ? "" : "the last time ") + words.never("answered")
-      let answer = last.map { "\(request.succeeded ? "done" : "refused") at \(words.instant($0.at))" } ?? open
-      rows.append(["request \(request.number)", text(request.text), asked + answer])
+      rows.append(["request \(request.number)", text(request.text), asked + fate(of: request, words)])
     }
     return rows
+  }
+
+  /// A no to one attempt says nothing of the next, nor of those before it: one of them may take effect.
+  private func fate(of request: ClientRequest, _ words: Wording) -> String {
+    guard let answer = request.answered else { return words.never("answered") }
+    if request.succeeded { return "done at \(words.instant(answer.at))" }
+    guard request.isRefused else { return "the last time \(words.never("answered"))" }
+    let no = request.foundNodeDown ? "found \(words.name(answer.node)) down" : Wording.refused(isImported: isImported)
+    return "\(request.attempts.count > 1 ? "the last time " : "")\(no) at \(words.instant(answer.at))"
   }
 
   /// Who lied, who was detected by what, and what was noticed without an accusation.

@@ -99,7 +99,7 @@ struct ElectionsHeld: Description {
       switch election.outcome {
       case .won(let winner, _): "\(words.term(election.term)) is won by \(words.name(winner))"
       case .split where !hopeless.contains(where: { $0.term == election.term }):
-        "\(words.term(election.term)) is split between \(words.list(election.candidates))"
+        "\(words.term(election.term)) is split between \(words.list(election.rivals.map(\.node)))"
       case .split, .failed:
         "\(words.term(election.term)) ends without a majority for \(words.list(election.candidates))"
       case .open: "\(words.term(election.term)) is undecided \(words.atTheEnd)"

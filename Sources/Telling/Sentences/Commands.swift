@@ -159,11 +159,13 @@ struct TakesEffectOnce: Remark {
 struct ReachesNoMajority: Remark {
   /// All held by the same nodes.
   let entries: [UncommittedEntry]
+  /// Whether a majority is what it takes; otherwise that is called a quorum.
+  let isMajority: Bool
 
   func told(in words: Wording) -> Prose {
     let (first, isOne) = (entries[0], entries.count == 1)
     let what =
-      "\(words.value(first.value))\(words.more(than: entries)) \(isOne ? "reaches" : "reach") no majority:"
+      "\(words.value(first.value))\(words.more(than: entries)) \(isOne ? "reaches" : "reach") no \(isMajority ? "majority" : "quorum"):"
     let verb = first.holders.count == 1 ? "appends" : "append"
     let open = words.never(words.commit.done)
     let fate = isOne ? "it, and it is \(open)" : "them, and they are \(open)"

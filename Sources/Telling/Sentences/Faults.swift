@@ -84,12 +84,12 @@ struct HealedWithNews: Remark {
 
   func told(in words: Wording) -> Prose {
     let since = Stretch(cut.stretch.finish, leader.stretch.finish)
-    let news = words.carrying(message, to: leader.node)
+    let news = words.carrying(message, to: leader.node, at: leader.stretch.to)
     let name = words.name(leader.node)
     if isReplaced { return say("The cut has given way to another. ", news, ", and \(name) steps down.") }
     if since.length == .zero { return say("", words.healed(cut), " \(news), and \(name) steps down.") }
     let apparent = cut.provenance == .logged ? "" : "apparent "
-    let when = Wording.capitalised("\(Wording.length(of: since)) after the \(apparent)heal")
+    let when = Wording.capitalised("\(Wording.delay(since)) after the \(apparent)heal")
     return say("\(news). ", when, ", \(name) steps down.")
   }
 }

@@ -33,7 +33,7 @@ struct Sends: Remark {
 
   func told(in words: Wording) -> Prose {
     let (deed, reason) = words.deed(ofType: sending.type) ?? ("sends", "")
-    let said = "\(words.name(sending.node)) \(deed)"
+    let said = "\(words.name(sending.node)) \(sending.isRepeat ? "again " : "")\(deed)"
     // A whole sentence in bold would outweigh the remarks on what happens.
     return reason.isEmpty ? say(said + ".") : say("", said, reason + ".")
   }

@@ -9,6 +9,7 @@ struct GroupsStall: Headline, Remark {
   private func subject(_ words: Wording) -> String {
     let (count, noun) = (blow.stalls.count, words.dialect.words[.group])
     if count == 1 { return "\(noun.one) \(words.text(blow.stalls[0].group, limit: 24))" }
+    if blow.others > 0 { return "\(Wording.word(count)) more \(noun.many)" }
     return count == blow.groups
       ? "\(count == 2 ? "both" : "all \(Wording.word(count))") \(noun.many)"
       : "\(Wording.share(count, of: blow.groups)) \(noun.many)"
