@@ -86,6 +86,23 @@ struct SheetTests {
     for word in try Study(prompt()).lesson.relations.map(\.words) + ["your eye level"] { #expect(all.contains(word)) }
   }
 
+  @Test(arguments: 0..<12)
+  func `the word shadow stands at the end of the ray, not at its beginning`(day: Int) throws {
+    let study = try Study(Prompt(StudySeed(CalendarDate(dayNumber: 21_031 + day))), resolution: 500)
+    var page = Page(measurer)
+    page.shadows(study, in: .panel(0, 0, width: 208))
+    let scene = page.scene(height: 200, width: 700)
+    let discs = scene.items.compactMap { item -> Point? in
+      if case .fill(let path, _) = item.shape, item.tag.style == "ray" { path.bounds?.center } else { nil }
+    }
+    guard let rim = discs.last, let ray = study.lesson.ray else { return }
+    func distance(of word: String) throws -> Double {
+      let texts = scene.items.compactMap { if case .text(let text) = $0.shape { text } else { nil } }
+      return Rect(around: try #require(texts.first { $0.string == word }).corners).distance(to: rim)
+    }
+    #expect(try distance(of: ray.name) < distance(of: "shadow"))
+  }
+
   @Test func `24 following days make 24 drawings, no two alike`() throws {
     var drawings: Set<InkLayer> = []
     for day in 0..<24 {

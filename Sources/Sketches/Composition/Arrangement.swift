@@ -11,7 +11,7 @@ public enum Arrangement: String, CaseIterable, Sendable {
 
   var words: String {
     switch self {
-    case .angle: "an L"
+    case .angle: "an L as you see it, the flat one at the foot of the tall one"
     case .triangle: "a triangle, the flat one in front"
     case .diagonal: "a diagonal"
     }

@@ -52,7 +52,8 @@ struct TablePlan {
   /// The shadows of an object's surfaces, which overlap.
   func shadows(of object: StillObject) -> [[Point]] {
     let ray = life.light.shadow(of: .up) - .up
-    return object.patches.filter { !$0.material.isGreen }.map {
+    // Those of laces would be the teeth of a saw.
+    return object.patches.filter { !$0.material.isGreen && !$0.isQuiet }.map {
       Hull.around($0.points.map { place(($0 + ray * $0.z).onPlan) }, sides: 32)
     }
   }

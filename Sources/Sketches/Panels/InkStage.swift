@@ -12,19 +12,21 @@ struct InkStage {
     let tones: [[InkPass]] = [[.first], [.second], [.accents]]
     // The largest dark is the shadow on the table.
     let steps = limit == .darkFirst ? [[.first, .shadows]] + tones.dropFirst() + [[.outline]] : [[.outline]] + tones
+    // Hatching all the ground takes the time that the pale things leave.
+    let minutes = limit == .gaps ? [5, 1, 1, 1] : steps.map { $0.reduce(0) { $0 + $1.minutes } }
     return steps.indices.map { index in
       let passes = steps[index]
       let added = ink.layer.after(passes)
       let (title, words) = caption(passes, limit)
       return InkStage(
         title: title, words: added.strokes.isEmpty && added.shapes.isEmpty ? "none today: look instead" : words,
-        minutes: passes.reduce(0) { $0 + $1.minutes }, layer: ink.layer.after(steps[...index].joined()))
+        minutes: minutes[index], layer: ink.layer.after(steps[...index].joined()))
     }
   }
 
   private static func caption(_ passes: [InkPass], _ limit: Limit) -> (title: String, words: String) {
     switch passes[0] {
-    case .outline where limit == .gaps: ("The gaps", "outlines, and the ground up to them")
+    case .outline where limit == .gaps: ("The gaps", "outlines, then the ground")
     case .outline: ("Outline", limit == .darkFirst ? "last, to hold the tones" : "heavier away from the light")
     case .first: ("Layer 1", limit == .darkFirst ? "the largest dark first" : "all but the lights")
     case .second: ("Layer 2", "only where it is darker")

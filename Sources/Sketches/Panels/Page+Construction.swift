@@ -56,16 +56,18 @@ extension Page {
         .polyline(line), Palette.blue.opacity(0.7), width: weight * 0.7, dash: [6, 2, 1.5, 2],
         Tag(.decoration, style: "axis"))
     }
+    // A label that reaches round to the side lies a little before it, and is not to hide it.
+    let slack = object.patches.contains { $0.mass == "label" } ? 0.25 : 0.06
     for patch in object.patches where patch.isClosed && patch.material != .stem && !patch.isQuiet {
       for line in Contours.lines(patch, from: study.life.camera.position) {
-        dimmed(line, study, in: rect, weight, hidden: 0)
+        dimmed(line, study, in: rect, weight, hidden: 0, slack: slack)
       }
     }
   }
 
   /// A line in space: what can be seen in blue, what is hidden at 45 %.
   private mutating func dimmed(
-    _ line: [Vector3], _ study: Study, in rect: Rect, _ weight: Double, hidden: Double = 0.45
+    _ line: [Vector3], _ study: Study, in rect: Rect, _ weight: Double, hidden: Double = 0.45, slack: Double = 0.06
   ) {
     var run: [Point] = []
     var isOpen = true
@@ -78,7 +80,7 @@ extension Page {
         width: isOpen ? weight : weight * 0.75, Tag(.decoration, style: "construction"))
     }
     for point in line {
-      let open = study.view.isSeen(point, slack: 0.06)
+      let open = study.view.isSeen(point, slack: slack)
       run.append(rect.place(study.life.camera.frame(point)))
       if open != isOpen {
         finish(&self)

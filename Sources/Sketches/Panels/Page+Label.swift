@@ -16,8 +16,8 @@ struct LabelRoom {
     self.crowding = crowding
   }
 
-  /// The box near `target` that covers the least.
-  func best(width: Double, height: Double, near target: Point) -> Rect {
+  /// The box near `target` that covers the least; it is nearer to that than to a `rival`, of which it would seem to speak.
+  func best(width: Double, height: Double, near target: Point, rival: Point? = nil) -> Rect {
     let step = max(rect.width / 90, 2.5)
     let inner = rect.inset(by: 2)
     var boxes: [(distance: Double, box: Rect)] = []
@@ -25,6 +25,7 @@ struct LabelRoom {
       for x in stride(from: inner.minX, through: inner.maxX - width, by: step) {
         let box = Rect(minX: x, minY: y, maxX: x + width, maxY: y + height)
         guard !taken.contains(where: { $0.touches(box) }) else { continue }
+        if let rival, box.distance(to: rival) < 2 * box.distance(to: target) { continue }
         boxes.append(((box.distance(to: target) + 0.2 * (box.center - target).length) / 25, box))
       }
     }
@@ -41,9 +42,12 @@ struct LabelRoom {
 
 extension Page {
   /// Puts words near `target`, where they cover the least.
-  mutating func label(_ words: String, near target: Point, color: Color = Palette.amber, _ room: inout LabelRoom) {
+  mutating func label(
+    _ words: String, near target: Point, rival: Point? = nil, color: Color = Palette.amber, _ room: inout LabelRoom
+  ) {
     let size = room.rect.labelSize
-    let box = room.best(width: width(words, size: size, weight: .medium) + 4, height: size * 1.25, near: target)
+    let box = room.best(
+      width: width(words, size: size, weight: .medium) + 4, height: size * 1.25, near: target, rival: rival)
     room.taken.append(box)
     if room.crowding(box.inset(by: -1)) > 0 {
       fill(.roundedRect(box.inset(by: 0.5), radius: 2), Palette.paper, Tag(.knockout))

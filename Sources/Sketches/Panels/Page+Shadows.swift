@@ -5,7 +5,9 @@ extension Page {
   /// objects and the ray.
   mutating func shadows(_ study: Study, in rect: Rect) {
     let ray = study.lesson.ray
-    let shown = Rect(around: study.life.groupBox.corners + (ray?.corners(study.life.camera) ?? []))
+    let corners = ray?.corners(study.life.camera) ?? []
+    // With room for a word below the end of the ray.
+    let shown = Rect(around: study.life.groupBox.corners + corners + corners.suffix(1).map { $0 + Point(0, 0.05) })
     let whole = rect.isLarge ? rect : rect.showing(shown.inset(by: -0.045).window(for: rect))
     flat(ShadeShapes(study.view), study, in: rect, whole: whole)
     if let ray { draw(ray, study, in: rect, whole: whole) }
@@ -45,7 +47,7 @@ extension Page {
     fill(.circle(corners[0], radius: 2.6), Palette.amber, tag)
     var room = LabelRoom(rect, lines: [[corners[0], corners[2]], corners]) { study.crowding($0, in: whole) * 0.5 }
     room.taken = [corners[0], corners[2]].map { Rect(center: $0, width: 8, height: 8) }
-    label("shadow", near: corners[2], &room)
-    label(ray.name, near: corners[0], &room)
+    label("shadow", near: corners[2], rival: corners[0], &room)
+    label(ray.name, near: corners[0], rival: corners[2], &room)
   }
 }

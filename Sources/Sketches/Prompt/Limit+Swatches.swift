@@ -10,6 +10,7 @@ extension Limit {
     case (.threeValues, .flat): "For each side: paper, one layer or two."
     case (.dots, .flat): "Dots alone, closer where it is darker."
     case (.sixty, .round): "Few strokes, long, and along the form."
+    case (.short, .flat): "A long line is many short ones, end to end."
     case (.minute, .flat): "Forty long strokes. No time for grain."
     case (.litEdge, .round): "Outline the dark side; the eye closes the rest."
     case (.noOutline, .tall): "Let the strokes end where the form does."
