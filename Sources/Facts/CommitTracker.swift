@@ -105,6 +105,9 @@ public struct ClientRequest: Hashable, Sendable {
   /// Whether its client is told of apart from the nodes: ``attempts`` are then arrivals, which may be more or fewer than were sent.
   package var hasCrossedNetwork: Bool { wait != nil }
 
+  /// Whether its client learnt that it is done; a node may say so after the client has given up.
+  package var isConfirmed: Bool { wait.map { $0.until != nil } ?? succeeded }
+
   /// Whether a node said no to its last attempt, and none said yes.
   package var isRefused: Bool {
     guard let answered, !succeeded else { return false }

@@ -48,7 +48,10 @@ struct NameWords {
     var next = 0
     for place in kept {
       if place > next { text += "…" }
-      text += name[(place == next && place > 0 ? ranges[place - 1].upperBound : ranges[place].lowerBound)..<ranges[place].upperBound]
+      text +=
+        name[
+          (place == next && place > 0 ? ranges[place - 1].upperBound : ranges[place].lowerBound)..<ranges[place]
+            .upperBound]
       next = place + 1
     }
     return text + (next < ranges.count ? "…" : "") + name[ranges[ranges.count - 1].upperBound...]

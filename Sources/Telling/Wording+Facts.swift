@@ -44,8 +44,10 @@ extension Wording {
     // Without votes, a consent may go to all, and unasked.
     let answers: [MessageClass] = dialect.capabilities.hasVotes ? [.ok, .no, .yes] : [.no]
     switch message.messageClass {
-    case let kind where answers.contains(kind) && !isOld: return "\(source) answers \(answered(message, by: node)) with \(term)"
-    case .ask where dialect.capabilities.hasVotes && !isOld: return "\(source) asks \(name(node)) for its \(vote.one) in \(term)"
+    case let kind where answers.contains(kind) && !isOld:
+      return "\(source) answers \(answered(message, by: node)) with \(term)"
+    case .ask where dialect.capabilities.hasVotes && !isOld:
+      return "\(source) asks \(name(node)) for its \(vote.one) in \(term)"
     default:
       let type = type(of: message, limit: 20)
       return "\(possessive(message.source)) \(type.isEmpty ? "message" : type) of \(term) reaches \(name(node))"

@@ -59,7 +59,7 @@ struct CheckCommand: ParsableCommand {
   private func check(_ timeline: Timeline, _ library: DialectLibrary, _ file: String) throws {
     let facts = RunFacts(of: timeline, in: library)
     let verdicts = Verdict.all(on: facts)
-    for verdict in verdicts { try Console.verdicts(lines(for: verdict, in: facts, file)) }
+    for verdict in verdicts { try Console.verdicts(timeline.header.measured { lines(for: verdict, in: facts, file) }) }
     let failed = verdicts.filter(\.hasFailed).count
     if failed > 0 {
       throw Failure(.checkFailed, "\(failed) of \(verdicts.count) rules \(failed == 1 ? "is" : "are") broken")

@@ -338,7 +338,8 @@ extension PictureArguments {
     let count = facts.notes.count { !part.covers($0.at) }
     guard count > 0 else { return }
     Console.note(
-      "note: far from all incidents, and left out: \(count) of the run’s \(facts.notes.count) notes; --figure space-time draws them")
+      "note: far from all incidents, and left out: \(count) of the run’s \(facts.notes.count) notes; --figure space-time draws them"
+    )
   }
 
   /// The picture of the timeline as a figure of the catalog.

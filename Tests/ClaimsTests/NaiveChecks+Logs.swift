@@ -19,14 +19,17 @@ extension NaiveChecks {
       guard let node = claim["node"].text else { return false }
       let own = log(of: node, in: run)
       let contradicted = run.nodes.flatMap { other -> [Int] in
-        let (log, last) = (log(of: other, in: run), run.events("commit", on: other).compactMap { $0.number("index") }.max() ?? 0)
+        let (log, last) = (
+          log(of: other, in: run), run.events("commit", on: other).compactMap { $0.number("index") }.max() ?? 0
+        )
         return zip(1..., zip(log, own)).filter { index, pair in
           (run.hasSlots ? index == last : index <= last) && pair.0?.value != nil && pair.1?.value != nil
             && pair.0?.value != pair.1?.value
         }.map(\.0)
       }
       if keepers(in: run).contains(node) {
-        return claim["at_us"].number == run.end && !contradicted.isEmpty && indices(claim["entries"]) == Set(contradicted).sorted()
+        return claim["at_us"].number == run.end && !contradicted.isEmpty
+          && indices(claim["entries"]) == Set(contradicted).sorted()
       }
       return claim["at_us"].number == run.end
         && keepers(in: run).contains { keeper in

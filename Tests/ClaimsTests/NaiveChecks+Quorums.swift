@@ -165,7 +165,9 @@ extension NaiveChecks {
   private static func value(acceptedBy ok: NaiveRun.Message, in run: NaiveRun) -> String? {
     guard run.messages.values.contains(where: { $0.lie != nil }) else { return nil }
     if ok.fields["index"].number != nil { return ok.fields["value"].text }
-    let proposals = run.messages.values.filter { $0.kind == "append" && $0.source == ok.target && $0.target == ok.source }
+    let proposals = run.messages.values.filter {
+      $0.kind == "append" && $0.source == ok.target && $0.target == ok.source
+    }
     return proposals.first { $0.received.contains(ok.sent) }?.fields["value"].text
   }
 }

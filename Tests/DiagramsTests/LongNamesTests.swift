@@ -8,12 +8,15 @@ import Timelines
 /// Names that differ in several places, none of them at an end, as those of pods in several regions do.
 struct LongNamesTests: SpaceTimeCases {
   private static let families = [
-    ["eu-west-1", "us-east-1", "eu-west-2"].flatMap { region in (0..<3).map { "etcd-\($0).etcd.prod-\(region).svc.local" } },
+    ["eu-west-1", "us-east-1", "eu-west-2"].flatMap { region in
+      (0..<3).map { "etcd-\($0).etcd.prod-\(region).svc.local" }
+    },
     ["東京", "大阪", "札幌"].flatMap { city in ["一", "二", "三"].map { "\(city)データセンター第\($0)号機サーバー" } },
     ["a", "b", "c"].flatMap { first in ["x", "y", "z"].map { "node\(first)withoutanywords\($0)inallofitsname" } },
   ]
 
-  private func facts(of system: String, _ names: some Sequence<String>, _ rest: String, seed: UInt64) throws -> RunFacts {
+  private func facts(of system: String, _ names: some Sequence<String>, _ rest: String, seed: UInt64) throws -> RunFacts
+  {
     let text = "protocol: \(system)\nnodes: [\(names.joined(separator: ", "))]\n\(rest)"
     return RunFacts(of: try run(written: text, seed: seed), in: library)
   }
@@ -21,7 +24,10 @@ struct LongNamesTests: SpaceTimeCases {
   @Test(
     arguments: [
       ("raft", "space-time", "duration: 700ms\nevents: [{at: 400ms, crash: leader}]"),
-      ("raft", "space-time", "duration: 2s\nevents: [{at: 600ms, partition: [[leader], [others]]}, {at: 1.2s, heal: all}]"),
+      (
+        "raft", "space-time",
+        "duration: 2s\nevents: [{at: 600ms, partition: [[leader], [others]]}, {at: 1.2s, heal: all}]"
+      ),
       ("raft", "post-mortem", "duration: 2s\nevents: [{at: 600ms, crash: leader}]"),
       ("raft", "log-grid", "duration: 1s\nevents: [{at: 600ms, propose: x=1, to: leader}]"),
       ("multi-raft", "groups", "duration: 1s"),

@@ -57,7 +57,8 @@ struct OwnRunsWordsTests: SpaceTimeCases {
   @Test(arguments: seeds)
   func `a block that a node holds is not lost, and one that half of them hold is not kept`(seed: UInt64) throws {
     let facts = try facts(
-      "protocol: nakamoto", "nodes: 4", "duration: 3s", "events: [{at: 300ms, partition: [[A, B], [others]]}]", seed: seed)
+      "protocol: nakamoto", "nodes: 4", "duration: 3s", "events: [{at: 300ms, partition: [[A, B], [others]]}]",
+      seed: seed)
     let late = try #require(facts.blockTree).blocks.filter { $0.found > .zero + .milliseconds(300) }
     let held = Set(facts.logs(at: facts.end).logs.joined().compactMap { $0?.value })
     #expect(late.count > 4)
@@ -69,7 +70,8 @@ struct OwnRunsWordsTests: SpaceTimeCases {
     for seed in Self.seeds {
       let facts = try facts(
         "protocol: multi-raft", "nodes: 5", "duration: 1500ms", "settings: {ranges: 5}",
-        "events: [{at: 200ms, crash: A}, {at: 500ms, crash: B}, {at: 900ms, restart: A}, {at: 1s, pause: D}]", seed: seed)
+        "events: [{at: 200ms, crash: A}, {at: 500ms, crash: B}, {at: 900ms, restart: A}, {at: 1s, pause: D}]",
+        seed: seed)
       let history = try #require(facts.groupHistory)
       for callout in Caption(of: facts).callouts where callout.text.plain.contains("commit again") {
         for group in history.groups where callout.text.plain.contains(facts.text(group)) {
@@ -103,7 +105,9 @@ struct OwnRunsWordsTests: SpaceTimeCases {
         "events: [{at: 600ms, crash: A}, {at: 600ms, crash: B}, {at: 600ms, crash: C}]", seed: seed)
       let late = facts.elections.filter { $0.outcome == .split && $0.start > .zero + .milliseconds(600) }
       seen += late.count
-      for part in [facts.told(of: [NodeID(3), NodeID(4)])] + late.map({ facts.seen(from: $0.start + .milliseconds(1), to: facts.end) }) {
+      for part in [facts.told(of: [NodeID(3), NodeID(4)])]
+        + late.map({ facts.seen(from: $0.start + .milliseconds(1), to: facts.end) })
+      {
         #expect(!late.contains(where: Episodes(of: part).isSplit), "seed \(seed)")
       }
     }
@@ -113,7 +117,8 @@ struct OwnRunsWordsTests: SpaceTimeCases {
   @Test(arguments: seeds)
   func `a node that is down refuses nothing`(seed: UInt64) throws {
     let facts = try facts(
-      "protocol: raft", "nodes: 5", "duration: 1s", "events: [{at: 500ms, crash: A}, {at: 600ms, propose: x=1, to: A}]", seed: seed)
+      "protocol: raft", "nodes: 5", "duration: 1s", "events: [{at: 500ms, crash: A}, {at: 600ms, propose: x=1, to: A}]",
+      seed: seed)
     #expect(facts.report.contains("found A down at 600 ms"))
   }
 
@@ -121,19 +126,59 @@ struct OwnRunsWordsTests: SpaceTimeCases {
   func `three of five are not called no majority where it takes four`(seed: UInt64) throws {
     let facts = try facts(
       "protocol: pbft", "nodes: 5", "duration: 1s",
-      "events: [{at: 100ms, crash: D}, {at: 100ms, crash: E}, {at: 200ms, propose: x=1, to: A}]", seed: seed)
-    #expect(!facts.report.contains("no majority"))
+      "events: [{at: 10ms, propose: x=0, to: A}, {at: 100ms, crash: D}, {at: 100ms, crash: E}, {at: 200ms, propose: x=1, to: A}]",
+      seed: seed)
+    #expect(facts.report.contains("x=1 reaches no quorum"))
+  }
+
+  @Test(arguments: seeds)
+  func `a request that is done after its client has given up has failed`(seed: UInt64) throws {
+    let facts = try facts(
+      "protocol: quorum-store", "nodes: 5", "duration: 2s",
+      "clients: [{name: c1, asks: ['x={n}'], after: 60ms, nodes: [A], tries: 1, count: 6}]",
+      "events: [{at: 100ms, pause: A}, {at: 1s, resume: A}]", seed: seed)
+    let givenUp = facts.operations.count { $0.outcome == .unknown }
+    #expect(givenUp > 0 && facts.incidents.map(\.failed.count) == [givenUp])
+    #expect(facts.keyNumbers.contains { $0.value == "\(givenUp) of 6" })
+  }
+
+  @Test func `a request for a snapshot wants no answer, and a simulation has one clock`() throws {
+    let page = IncidentPage(of: RunFacts(of: try run("chandy-lamport", seed: 7), in: library)) { _ in nil }.text()
+    #expect(!page.contains("not answered") && !page.contains("clocks") && !page.contains("concluded"))
+  }
+
+  @Test(arguments: seeds)
+  func `a conflict that a write has settled is not left when all agree`(seed: UInt64) throws {
+    let facts = try facts(
+      "protocol: crdt", "nodes: 5", "duration: 3s",
+      "events: [{at: 900ms, partition: [[A, C], [others]]}, {at: 1s, propose: x=3, to: A}, {at: 1100ms, propose: x=4, to: E},",
+      "  {at: 1400ms, pause: D}, {at: 1500ms, heal: all}, {at: 2200ms, propose: x=5, to: E}, {at: 2500ms, resume: D}]",
+      seed: seed)
+    #expect(facts.replication?.conflicts.isEmpty == false)
+    #expect(!Caption(of: facts).headline.contains("conflict"))
+  }
+
+  @Test(arguments: seeds)
+  func `a window does not count the time to agree from its own edge`(seed: UInt64) throws {
+    let whole = try facts(
+      "protocol: crdt", "nodes: 5", "duration: 3s", "events: [{at: 1s, propose: x=1, to: A}]", seed: seed)
+    let part = whole.seen(from: .zero + .milliseconds(1_002), to: whole.end)
+    #expect(Caption(of: part).headline.hasPrefix("All agree again at "))
+    #expect(part.report.contains("before 1 s to ") || part.report.contains("before 1.002 s to "))
   }
 
   // MARK: The author's notes
 
   @Test(arguments: ["space-time", "post-mortem"], seeds)
   func `an early note is drawn, though the picture begins later without it`(figure: String, seed: UInt64) throws {
-    let plain = try facts("protocol: raft", "nodes: 5", "duration: 3s", "events: [{at: 1.5s, crash: leader}]", seed: seed)
+    let plain = try facts(
+      "protocol: raft", "nodes: 5", "duration: 3s", "events: [{at: 1.5s, crash: leader}]", seed: seed)
     let at = try #require(plain.leaderships.first).stretch.from + .milliseconds(5)
     let facts = try facts(
       "protocol: raft", "nodes: 5", "duration: 3s",
       "events: [{at: \(at.microseconds)us, note: the deploy starts}, {at: 1.5s, crash: leader}]", seed: seed)
-    #expect(try Figure.named(figure).scene(facts, FigureOptions(), FixedTextMeasurer()).saysWhole("the deploy starts"))
+    var options = FigureOptions()
+    options.orientation = .right
+    #expect(try Figure.named(figure).scene(facts, options, FixedTextMeasurer()).saysWhole("the deploy starts"))
   }
 }

@@ -160,7 +160,8 @@ private struct CommandsPicture {
     if fates.contains(where: { $0.done == nil }) {
       entries.append(
         swatch(
-          "\(Wording.refused(isImported: facts.isImported)) or not answered", theme.failFill, theme.fail, isHatched: true))
+          "\(Wording.refused(isImported: facts.isImported)) or not answered", theme.failFill, theme.fail,
+          isHatched: true))
     }
     if !vacancies.isEmpty {
       entries.append(swatch("no \(facts.dialect.word(.leader))", theme.panel, theme.panel))

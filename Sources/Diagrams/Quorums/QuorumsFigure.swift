@@ -46,7 +46,8 @@ enum QuorumsFigure {
     let quorums = Quorums(of: timeline, in: facts.dialect, window: window)
     let shown = Quorums.gathered(quorums.all)
     if shown.isEmpty, facts.groupHistory != nil {
-      let reason = "every \(facts.dialect.words[.group].one) of this run has quorums of its own; draw it with --figure groups"
+      let reason =
+        "every \(facts.dialect.words[.group].one) of this run has quorums of its own; draw it with --figure groups"
       throw .nothingToShow(figure: "quorums", reason: reason)
     }
     guard !shown.isEmpty else { throw nothing(Quorums(of: timeline, in: facts.dialect), window, facts.dialect) }

@@ -222,7 +222,8 @@ struct RightFrame {
   func drawNames(_ axes: Axes, on canvas: inout Canvas) {
     let names = axes.lanes.map { story.timeline.name($0) }
     let size = gap < 34 && !story.showsGist ? 12.0 : Metrics.laneNameSize
-    let shown = canvas.names(of: axes.lanes, in: story.timeline, size: size, width: time.start - Metrics.rightNameGap - 10)
+    let shown = canvas.names(
+      of: axes.lanes, in: story.timeline, size: size, width: time.start - Metrics.rightNameGap - 10)
     for (index, (node, y)) in zip(axes.lanes, axes.positions).enumerated() {
       let name = names[index]
       canvas.text(

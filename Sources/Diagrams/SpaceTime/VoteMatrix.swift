@@ -185,7 +185,9 @@ struct VoteMatrix {
     }
     let left = stops[3]
     let width = (page.right - 38 - left) / Double(voters.count)
-    for (index, name) in canvas.names(of: voters, in: story.timeline, size: size, width: min(width - 6, 64)).enumerated() {
+    for (index, name) in canvas.names(of: voters, in: story.timeline, size: size, width: min(width - 6, 64))
+      .enumerated()
+    {
       canvas.text(
         name, size: size, weight: .semibold, color: theme.ink, at: Point(left + (Double(index) + 0.5) * width, y + 28),
         anchor: .middle, Tag(.barText, node: name.hasPrefix("#") ? story.timeline.name(voters[index]) : nil))

@@ -65,7 +65,8 @@ package struct BlockTree: Hashable, Sendable {
         guard depth > 0 else { continue }
         let lowest = blocks[chains[node][chains[node].count - depth]]
         chains[node].removeLast(depth)
-        reorganisations.append(Reorganisation(node: event.node, at: event.time, depth: depth, block: lowest.name, miner: lowest.miner))
+        reorganisations.append(
+          Reorganisation(node: event.node, at: event.time, depth: depth, block: lowest.name, miner: lowest.miner))
       case .append:
         let name = timeline.entries[event.entry].value
         if places[name] == nil {

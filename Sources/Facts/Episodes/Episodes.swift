@@ -170,6 +170,8 @@ extension Episodes {
   /// The facts of a window have none of those before it.
   private func knowsFaults(at time: Instant) -> Bool {
     time >= facts.begin
-      || !facts.timeline.events.lazy.prefix { $0.time <= time }.contains { [.crash, .stop, .pause, .partition].contains($0.kind) }
+      || !facts.timeline.events.lazy.prefix { $0.time <= time }.contains {
+        [.crash, .stop, .pause, .partition].contains($0.kind)
+      }
   }
 }

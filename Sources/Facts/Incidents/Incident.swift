@@ -13,7 +13,7 @@ public struct Incident: Hashable, Sendable {
   public var leaderless: [Stretch] = []
   /// Times in it of which nothing tells whether anybody led.
   public var unknown: [Stretch] = []
-  /// What clients waited for in it and did not get: refused, or never answered.
+  /// What clients waited for in it and did not get: refused, or not answered in time.
   public var failed: [ClientRequest] = []
   /// What clients waited for in it at all.
   public var requests = 0
@@ -36,6 +36,11 @@ extension RunFacts {
   /// Whether something is wrong while nobody leads; not where a proposer leads only until one value is decided.
   package var needsLeader: Bool { hasRoles && !dialect.capabilities.has(.decree) }
 
+  /// None where a request only sets something off, such as a snapshot or a rumour, and wants no answer.
+  package var awaitedRequests: [ClientRequest] {
+    hasRoles || requests.contains { $0.answered != nil || $0.wait != nil } ? requests : []
+  }
+
   /// Every incident, in order. The time before the first leader is none.
   public var incidents: [Incident] {
     let vacancies = needsLeader ? leaderless.filter { !$0.isStartUp } : []
@@ -54,6 +59,7 @@ extension RunFacts {
         spans.append(trouble)
       }
     }
+    let awaited = awaitedRequests
     return spans.map { span in
       func begins(_ stretch: Stretch) -> Bool { span.from <= stretch.from && stretch.from <= span.to }
       var incident = Incident(stretch: span)
@@ -62,9 +68,9 @@ extension RunFacts {
       incident.leaderless = vacancies.filter(begins)
       incident.unknown = leaderUnknown.filter { $0.from < span.to && span.from < $0.to }
       // Who was waiting when it began waited for its end.
-      let asked = requests.filter { $0.at <= span.to && span.from <= $0.answered?.at ?? end }
+      let asked = awaited.filter { $0.at <= span.to && span.from <= $0.answered?.at ?? end }
       incident.requests = asked.count
-      incident.failed = asked.filter { !$0.succeeded }
+      incident.failed = asked.filter { !$0.isConfirmed }
       return incident
     }
   }
@@ -77,7 +83,8 @@ extension RunFacts {
     let (reach, margin) = (max(.seconds(10), to - from), Elapsed(microseconds: (to - from).microseconds / 50))
     let near = notes.map(\.at).filter { from - $0 <= reach && $0 - to <= reach }
     return Stretch(
-      from: near.reduce(from) { min($0, max(begin, $1 - margin)) }, to: near.reduce(to) { max($0, min(end, $1 + margin)) })
+      from: near.reduce(from) { min($0, max(begin, $1 - margin)) },
+      to: near.reduce(to) { max($0, min(end, $1 + margin)) })
   }
 
   /// An incident with what led to it and what came after, for a picture: a fifth as much again on either side, at least

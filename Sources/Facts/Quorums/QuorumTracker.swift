@@ -159,7 +159,9 @@ struct QuorumTracker {
     guard capabilities.has(.decree), let (role, term) = roles[Int(event.node.index)], role == .leader,
       term == event.term
     else { return }
-    add(.acceptance, event, term, oks.heard(by: event.node, term: term, index: 1, value: event.label)) { $0.value = event.label }
+    add(.acceptance, event, term, oks.heard(by: event.node, term: term, index: 1, value: event.label)) {
+      $0.value = event.label
+    }
   }
 
   /// In a log that says of nobody that it was heard, who was cannot be told.

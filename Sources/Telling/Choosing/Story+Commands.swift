@@ -142,7 +142,8 @@ extension Story {
     return Self.grouped(stranded) { $0.holders == $1.holders }.prefix(2).map { group in
       let last = group.max { $0.lastHeld < $1.lastHeld } ?? group[0]
       return Draft(
-        ReachesNoMajority(entries: group, isMajority: majority.size == majority.nodeCount / 2 + 1), at: last.lastHeld, node: last.holders.last ?? last.holders[0],
+        ReachesNoMajority(entries: group, isMajority: majority.size == majority.nodeCount / 2 + 1), at: last.lastHeld,
+        node: last.holders.last ?? last.holders[0],
         Weight.stranded)
     }
   }

@@ -33,7 +33,9 @@ extension Story {
     guard let last = stalls.map(\.stretch.to).max() else { return [] }
     func lasts(_ stall: Stall) -> Bool {
       stall.stretch.to == last
-        || reigns.contains { $0.group == stall.group && $0.stretch.from == stall.stretch.to && $0.stretch.holds(at: last) }
+        || reigns.contains {
+          $0.group == stall.group && $0.stretch.from == stall.stretch.to && $0.stretch.holds(at: last)
+        }
     }
     return together(stalls.filter { !lasts($0) }, reigns) + [stalls.filter(lasts)]
   }

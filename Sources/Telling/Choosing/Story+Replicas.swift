@@ -22,7 +22,11 @@ extension Story {
     }
     if let reunion {
       let conflict = store.conflicts.first { conflict in
-        conflict.leavesSiblings && (reunion.divergence?.stretch.covers(conflict.at) ?? false)
+        guard conflict.leavesSiblings, let apart = reunion.divergence?.stretch, apart.covers(conflict.at) else {
+          return false
+        }
+        // A later write may have settled it.
+        return !store.writes.contains { conflict.at < $0.at && $0.at <= apart.to && facts.text($0.key) == conflict.key }
       }
       return SidesReunite(reunion: reunion, conflict: conflict)
     }

@@ -4,7 +4,7 @@ import Timelines
 /// The incidents of a run as rows: when each began, how long it lasted, what it was, who was hit, and what it cost.
 public struct IncidentList {
   private static let titles = [
-    "#", "began", "well again after", "what", "nodes", "no leader", "not known", "failed requests",
+    "#", "began", "lasted", "what", "nodes", "no leader", "not known", "failed requests",
   ]
   private let rows: [[String]]
 

@@ -38,7 +38,8 @@ public struct IncidentPage {
     }
     let conclusions = conclusions
     if !conclusions.isEmpty { parts += ["## What is concluded, and from what", list(conclusions)] }
-    parts += ["## What is not known", list(unknown)]
+    let unknown = unknown
+    if !unknown.isEmpty { parts += ["## What is not known", list(unknown)] }
     return parts.joined(separator: "\n\n") + "\n"
   }
 
@@ -154,9 +155,12 @@ public struct IncidentPage {
 
   /// By how much times of different nodes may be wrong beside each other.
   private func clocks(of nodes: [NodeID]) -> String? {
+    // A simulation stamps all events by one clock.
+    if case .simulated = facts.header.source { return nil }
     guard nodes.count > 1 else { return nil }
     guard let error = ClockAgreement(of: nodes, in: facts).error else {
-      return "Whether the clocks of the nodes agreed: no messages both ways are told that would show it."
+      return
+        "Whether the clocks of the nodes agreed: between some of them, no messages both ways are told that would show it."
     }
     return error <= facts.tolerance
       ? nil : "How far the clocks of the nodes were apart, up to \(error): messages both ways show no more."

@@ -85,8 +85,8 @@ extension RunFacts {
           ? KeyNumber("\(open)", "\(words.election.form(open)) still open")
           : KeyNumber("\(lost) of \(all)", "\(words.election.many) that nobody won\(rest)"))
     }
-    if !requests.isEmpty {
-      let failed = requests.count { !$0.succeeded }
+    if !awaitedRequests.isEmpty {
+      let failed = requests.count { !$0.isConfirmed }
       numbers.append(
         KeyNumber("\(failed) of \(requests.count)", "requests of clients refused, or not answered in time"))
     }

@@ -6,11 +6,12 @@ extension RunFacts {
   func replicationLines(_ words: Wording) -> [[String]] {
     guard let store = replication else { return [] }
     var rows = store.divergences.map { divergence in
-      let to = divergence.stretch.isOpen ? "the end" : "\(divergence.stretch.to)"
       let rounds = Wording.count(store.rounds(from: divergence.stretch.from, to: divergence.stretch.to), "round")
       let keys =
         "up to \(Wording.count(divergence.mostKeys, "key")) at once, \(Wording.digits(divergence.keys.count)) in all"
-      return ["diverged", "\(divergence.stretch.from) to \(to)", "\(divergence.stretch.length), \(rounds), \(keys)"]
+      return [
+        "diverged", span(divergence.stretch, words), "\(Wording.length(of: divergence.stretch)), \(rounds), \(keys)",
+      ]
     }
     rows += store.conflicts.map { conflict in
       [

@@ -63,7 +63,7 @@ extension RunFacts {
 
   // MARK: Sections
 
-  private func span(_ stretch: Stretch, _ words: Wording) -> String {
+  func span(_ stretch: Stretch, _ words: Wording) -> String {
     "\(words.start(of: stretch)) \(stretch.isOpen ? words.end(of: stretch) : "to \(words.instant(stretch.to))")"
   }
 
@@ -97,7 +97,8 @@ extension RunFacts {
       }
       let over = election.rivals.map { $0.end ?? .never }.max() ?? .never
       let candidates = election.candidacies.map { candidacy in
-        let later = election.outcome == .split && candidacy.start >= over ? " (at \(words.instant(candidacy.start)))" : ""
+        let later =
+          election.outcome == .split && candidacy.start >= over ? " (at \(words.instant(candidacy.start)))" : ""
         return "\(words.name(candidacy.node)) \(candidacy.votesInTime)\(later)"
       }
       return [

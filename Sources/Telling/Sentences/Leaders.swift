@@ -36,7 +36,8 @@ struct StepsDownOnMessage: Remark {
   let message: Message
 
   func told(in words: Wording) -> Prose {
-    let text = "\(words.carrying(message, to: leadership.node, at: leadership.stretch.to)). \(words.name(leadership.node)) "
+    let text =
+      "\(words.carrying(message, to: leadership.node, at: leadership.stretch.to)). \(words.name(leadership.node)) "
     return say(text, "steps down", ".")
   }
 }

@@ -214,6 +214,10 @@ struct AgreeWithin: Headline {
   let divergences: [Replication.Divergence]
 
   func wordings(in words: Wording) -> [String] {
+    // What was written before a window, and when, is not seen in it.
+    if divergences.contains(where: \.stretch.isEarlier), let last = divergences.last {
+      return ["All agree again at \(words.instant(last.stretch.to))"]
+    }
     let apart = divergences.map(\.stretch.length).max() ?? .zero
     let keys = Wording.count(Set(divergences.flatMap(\.keys)).count, "key")
     return [
