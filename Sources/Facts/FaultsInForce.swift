@@ -16,8 +16,7 @@ struct FaultsInForce {
   /// Before the first fault.
   init(_ facts: RunFacts) {
     let faults =
-      (facts.outages + facts.untoldOutages).map { ($0.stretch, Fault.outage($0.node)) }
-      + facts.cuts.map { ($0.stretch, Fault.cut($0)) }
+      facts.outages.map { ($0.stretch, Fault.outage($0.node)) } + facts.cuts.map { ($0.stretch, Fault.cut($0)) }
     let beginnings = faults.map { (at: $0.from, fault: $1, begins: true) }
     let ends = faults.filter { !$0.0.isOpen }.map { (at: $0.to, fault: $1, begins: false) }
     turns = (beginnings + ends).sorted { $0.at < $1.at }.reversed()

@@ -20,6 +20,8 @@ struct NameWords {
     words = ranges.map { name[$0] }
   }
 
+  var count: Int { words.count }
+
   /// The name with words left out until it fits, those first that most of the `others` have too. What is left is found in none of
   /// the others. Nil where that cannot be had. O(words² × others).
   func excerpt(among others: [NameWords], fitting fits: (String) -> Bool) -> String? {

@@ -6,7 +6,8 @@ extension RunFacts {
   /// order: over all cuts, crashes, stops and pauses together. Nobody for a node that is down or paused itself.
   /// O(cuts + outages) for each node.
   public func reach(of node: NodeID, at time: Instant) -> [NodeID] {
-    let silent = Set([outages, untoldOutages].joined().filter { $0.stretch.holds(at: time) }.map(\.node))
+    let (outages, cuts) = time < begin ? (earlierOutages, earlierCuts) : (outages + untoldOutages, cuts)
+    let silent = Set(outages.filter { $0.stretch.holds(at: time) }.map(\.node))
     if silent.contains(node) { return [] }
     let active = cuts.filter { $0.stretch.holds(at: time) }
     return nodeIDs.filter { other in
@@ -58,7 +59,7 @@ extension RunFacts {
 
   /// Stretches in which some node could exchange messages with enough others for a quorum. O(faults × (log faults + nodes²)).
   package var quorate: [Stretch] {
-    let faults = (outages + untoldOutages).map(\.stretch) + cuts.map(\.stretch)
+    let faults = outages.map(\.stretch) + cuts.map(\.stretch)
     let moments =
       faults.flatMap { [$0.from, $0.to] } + membershipChanges.map(\.at) + ownMemberships.joined().map(\.from)
     let changes = Set([begin] + moments).filter { begin <= $0 && $0 < end }.sorted()

@@ -18,6 +18,9 @@ public struct RunFacts: Hashable, Sendable {
   public var outagesLeftOut: Int { untoldOutages.count }
   /// These themselves: whom a node reaches depends on them all the same.
   var untoldOutages: [Outage] = []
+  /// What began before a window, whole: an election that reaches into it may have begun under them.
+  var earlierOutages: [Outage] = []
+  var earlierCuts: [Cut] = []
   /// What was taken off the names of all nodes; nil when they are whole. See ``withShortNames()``.
   public internal(set) var sharedName: SharedName?
   /// Every time a node led, in the order in which they began.

@@ -73,13 +73,13 @@ package enum NameCut {
     }
   }
 
-  /// More names are not compared with each other.
-  private static let mostExcerpts = 64
+  /// Of all names together; the work grows with the square.
+  private static let mostWords = 600
 
   /// For names that differ in the middle: each whole if it `fits`, otherwise enough of its words to tell it from all others, or nil.
   package static func excerpts(of names: [String], fitting fits: (String) -> Bool) -> [String?] {
-    guard names.count <= mostExcerpts else { return names.map { fits($0) ? $0 : nil } }
-    let all = names.map { NameWords(String($0.prefix(200))) }
+    let all = names.prefix(mostWords + 1).map { NameWords(String($0.prefix(200))) }
+    guard all.reduce(0, { $0 + max($1.count, 1) }) <= mostWords else { return names.map { fits($0) ? $0 : nil } }
     return zip(names, all).map { name, words in
       if fits(name) { return name }
       return words.excerpt(among: zip(names, all).filter { $0.0 != name }.map(\.1), fitting: fits)

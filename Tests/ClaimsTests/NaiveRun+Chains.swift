@@ -9,7 +9,11 @@ extension NaiveRun {
       if !all.contains(where: { $0.text("value") == event.text("value") }) { all.append(event) }
     }
     let chains = Array(held.values)
-    let kept = all.map { $0.text("value") }.filter { block in 2 * chains.count { $0.contains(block) } > nodes.count }
+    let running = nodes.filter { !isDown($0, before: events.count) }
+    let voters = running.isEmpty ? nodes : running
+    let kept = all.map { $0.text("value") }.filter { block in
+      2 * voters.count { held[$0]?.contains(block) == true } > voters.count
+    }
     let open = chains.flatMap { chain in
       let fork = chain.indices.first { height in
         !kept.contains(chain[height]) && chains.contains { $0.count > height && $0[height] != chain[height] }

@@ -67,6 +67,12 @@ struct LongNamesTests: SpaceTimeCases {
     }
   }
 
+  @Test func `names of very many words are numbered, and not compared word by word`() {
+    let side = String(repeating: "東京データ", count: 10)
+    let cut = NameCut.fitting((0..<40).map { "\(side)\($0)\(side)" }, to: 24)
+    #expect(cut.enumerated().allSatisfy { $1.hasSuffix("#\($0 + 1)") })
+  }
+
   @Test func `the blocks of a miner with a long name keep their numbers`() throws {
     let facts = try facts(of: "nakamoto", Self.families[0].prefix(7), "duration: 3s", seed: 1)
     let (tree, short) = (try #require(facts.blockTree), facts.withShortNames())

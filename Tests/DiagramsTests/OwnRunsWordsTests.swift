@@ -167,6 +167,33 @@ struct OwnRunsWordsTests: SpaceTimeCases {
     #expect(part.report.contains("before 1 s to ") || part.report.contains("before 1.002 s to "))
   }
 
+  @Test(arguments: seeds)
+  func `a split vote stays one in a window, though a cut has long healed`(seed: UInt64) throws {
+    let whole = try facts(
+      "protocol: raft", "nodes: 3", "duration: 1s", "settings: {firstTimeouts: {A: 200ms, B: 200ms, C: 200ms}}",
+      "events: [{at: 10ms, partition: [[A], [B, C]]}, {at: 20ms, heal: all}]", seed: seed)
+    let part = whole.seen(from: .zero + .milliseconds(205), to: whole.end)
+    #expect(Episodes(of: part).isSplit(try #require(part.elections.first)))
+  }
+
+  @Test(arguments: seeds)
+  func `miners that are down have no say in what is kept`(seed: UInt64) throws {
+    let facts = try facts(
+      "protocol: nakamoto", "nodes: 4", "duration: 5s", "events: [{at: 200ms, crash: B}, {at: 200ms, crash: C}]",
+      seed: seed)
+    let tree = try #require(facts.blockTree)
+    #expect(tree.count(.kept) * 2 > tree.blocks.count)
+  }
+
+  @Test(arguments: seeds)
+  func `the troubled part of a run of Paxos reaches to its decision`(seed: UInt64) throws {
+    let facts = try facts(
+      "protocol: paxos", "nodes: 3", "duration: 5s",
+      "events: [{at: 10ms, propose: x, to: A}, {at: 12ms, crash: A}, {at: 100ms, restart: A}, {at: 2500ms, propose: y, to: B}]",
+      seed: seed)
+    #expect(try #require(facts.troubled).covers(try #require(facts.decided.first).at))
+  }
+
   // MARK: The author's notes
 
   @Test(arguments: ["space-time", "post-mortem"], seeds)

@@ -202,7 +202,8 @@ private struct ChainPicture {
       }
     }
     return [
-      disc(.kept, "on the chain of most nodes"), disc(.lost, "lost to a longer chain"),
+      disc(.kept, "on the chain of most nodes\(tree.countsRunningOnly ? " that run" : "")"),
+      disc(.lost, "lost to a longer chain"),
       disc(.open, "on a branch that some still hold"), disc(.new, "not yet with most nodes"),
     ].compactMap { $0 }
   }

@@ -40,8 +40,8 @@ extension Canvas {
     if Set(beginnings).count == count, count > 1 || beginnings == names { return beginnings }
     if Set(ends).count == count { return ends }
     let excerpts = NameCut.excerpts(of: names) { self.width($0, size: size, weight: weight) <= width }
-    // One excerpt among numbers would be read as another kind of thing.
-    return excerpts.contains(nil) ? zip(excerpts, names).map { $0 == $1 ? $1 : nil } : excerpts
+    // One excerpt among numbers would be read as another kind of thing, and a name that looks like a number as that.
+    return excerpts.contains(nil) ? zip(excerpts, names).map { $0 == $1 && !$1.hasPrefix("#") ? $1 : nil } : excerpts
   }
 
   /// The end of a name that is too long, behind an ellipsis.

@@ -18,7 +18,7 @@ package struct ChainBlock: Hashable, Sendable {
 
   /// What can become of a block.
   package enum Fate: String, Hashable, Sendable {
-    /// More than half of the nodes have it on their chain.
+    /// More than half of the nodes that run have it on their chain.
     case kept
     /// All who had it have left it for a longer chain.
     case lost
@@ -51,11 +51,14 @@ package struct BlockTree: Hashable, Sendable {
   package private(set) var blocks: [ChainBlock] = []
   /// In order of time.
   package private(set) var reorganisations: [Reorganisation] = []
+  /// Whether some nodes are down in the end, and have no say in what is kept.
+  package private(set) var countsRunningOnly = false
 
   /// O(events). Blocks with equal names are one.
   package init(of timeline: Timeline, until end: Instant) {
     var chains = [[Int]](repeating: [], count: timeline.nodes.count)
     var places: [LabelID: Int] = [:]
+    var isDown = chains.map { _ in false }
     for event in timeline.events where event.node != .network {
       if event.time > end { break }
       let node = Int(event.node.index)
@@ -81,23 +84,26 @@ package struct BlockTree: Hashable, Sendable {
         if let last = reorganisations.last, last.node == event.node, last.at == event.time, last.winner == nil {
           reorganisations[reorganisations.count - 1].winner = blocks[place].miner
         }
+      case .crash, .stop, .restart: isDown[node] = event.kind != .restart
       default: continue
       }
     }
-    judge(chains)
+    let running = zip(chains, isDown).filter { !$1 }.map(\.0)
+    countsRunningOnly = !running.isEmpty && running.count < chains.count
+    judge(chains, voters: countsRunningOnly ? running : chains)
   }
 
   /// By the chains that the nodes hold in the end.
-  private mutating func judge(_ chains: [[Int]]) {
+  private mutating func judge(_ chains: [[Int]], voters: [[Int]]) {
     var holders = blocks.map { _ in 0 }
-    for place in chains.joined() { holders[place] += 1 }
-    let held = blocks.indices.filter { holders[$0] > 0 }
+    for place in voters.joined() { holders[place] += 1 }
+    let held = Set(chains.joined()).sorted()
     let rivals = Dictionary(grouping: held) { blocks[$0].height }
     // A block is found after the one below it.
     for place in held {
       let isContested =
         rivals[blocks[place].height]?.count != 1 || blocks[place].parent.map { blocks[$0].fate == .open } ?? false
-      blocks[place].fate = 2 * holders[place] > chains.count ? .kept : isContested ? .open : .new
+      blocks[place].fate = 2 * holders[place] > voters.count ? .kept : isContested ? .open : .new
     }
   }
 

@@ -163,15 +163,7 @@ extension Episodes {
   package func couldBeWon(_ election: Election) -> Bool {
     facts.outages.count + facts.cuts.count > Self.detailed || facts.isImported
       || election.candidacies.contains {
-        knowsFaults(at: $0.start) && isMajority(facts.reach(of: $0.node, at: $0.start), for: $0.node, at: $0.start)
-      }
-  }
-
-  /// The facts of a window have none of those before it.
-  private func knowsFaults(at time: Instant) -> Bool {
-    time >= facts.begin
-      || !facts.timeline.events.lazy.prefix { $0.time <= time }.contains {
-        [.crash, .stop, .pause, .partition].contains($0.kind)
+        isMajority(facts.reach(of: $0.node, at: $0.start), for: $0.node, at: $0.start)
       }
   }
 }

@@ -79,7 +79,9 @@ extension RunFacts {
   public var troubled: Stretch? {
     let incidents = incidents
     guard let first = incidents.first, let last = incidents.last else { return nil }
-    let (from, to) = (window(around: first).from, max(window(around: first).to, window(around: last).to))
+    // Where one value is to be decided, nothing is over before it is.
+    let decision = dialect.capabilities.has(.decree) ? decided.last.map { min(end, $0.at + Self.calm) } ?? end : begin
+    let (from, to) = (window(around: first).from, max(window(around: first).to, window(around: last).to, decision))
     let (reach, margin) = (max(.seconds(10), to - from), Elapsed(microseconds: (to - from).microseconds / 50))
     let near = notes.map(\.at).filter { from - $0 <= reach && $0 - to <= reach }
     return Stretch(

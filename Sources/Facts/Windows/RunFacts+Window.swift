@@ -69,6 +69,8 @@ extension RunFacts {
     }
     elections.removeAll { $0.isOver(by: begin) }
     preCandidacies.removeAll { $0.start < begin }
+    earlierOutages = outages.filter { $0.stretch.from < begin }
+    earlierCuts = cuts.filter { $0.stretch.from < begin }
     outages = outages.compactMap { outage in
       seen(outage.stretch).map { stretch in
         var outage = outage
