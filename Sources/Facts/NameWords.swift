@@ -50,10 +50,9 @@ struct NameWords {
     var next = 0
     for place in kept {
       if place > next { text += "…" }
-      text +=
-        name[
-          (place == next && place > 0 ? ranges[place - 1].upperBound : ranges[place].lowerBound)..<ranges[place]
-            .upperBound]
+      // What stands between two words stays where both do.
+      let start = place == next && place > 0 ? ranges[place - 1].upperBound : ranges[place].lowerBound
+      text += name[start..<ranges[place].upperBound]
       next = place + 1
     }
     return text + (next < ranges.count ? "…" : "") + name[ranges[ranges.count - 1].upperBound...]

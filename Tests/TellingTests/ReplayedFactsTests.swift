@@ -19,7 +19,7 @@ struct ReplayedFactsTests {
   @Test func `a block is kept if it is on the chain of most nodes`() {
     let cases: [([String], [ChainBlock.Fate])] = [
       (["ab", "ab", "abc"], [.kept, .kept, .new]), (["ab", "ac"], [.kept, .open, .open]),
-      (["ab", "acd"], [.kept, .lost, .kept, .kept]), (["ab", "ab", "ac"], [.kept, .kept, .open]),
+      (["ab", "acd"], [.kept, .open, .open, .open]), (["ab", "ab", "ac"], [.kept, .kept, .open]),
     ]
     for (held, fates) in cases {
       #expect(BlockTree(of: chains(held).timeline(), until: .milliseconds(1)).blocks.map(\.fate) == fates, "\(held)")
@@ -36,8 +36,9 @@ struct ReplayedFactsTests {
     #expect(tree.blocks.map(\.height) == [1, 2, 3, 2, 3])
     #expect(tree.blocks.map(\.parent) == [nil, 0, 1, 0, 3])
     let left = Reorganisation(
-      node: NodeID(0), at: .milliseconds(5), depth: 2, block: tree.blocks[1].name, winner: NodeID(1))
+      node: NodeID(0), at: .milliseconds(5), depth: 2, block: tree.blocks[1].name, miner: NodeID(0), winner: NodeID(1))
     #expect(tree.reorganisations == [left])
+    #expect(tree.blocks.map(\.fate) == [.kept, .lost, .lost, .kept, .new])
   }
 
   /// The first and last index that are known after these entries, each an index and a term.

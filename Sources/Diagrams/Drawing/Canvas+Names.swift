@@ -3,18 +3,24 @@ import Scenes
 import Timelines
 
 extension Canvas {
-  /// The names of the lanes of `nodes`, cut as by ``clipped(apart:size:weight:width:)``. A number is the place of the node in its run, and so the
-  /// same in every plot.
+  /// The names of the lanes of `nodes`, cut as by ``clipped(apart:size:weight:width:)``. Where that does not tell them apart they are numbers, which
+  /// ``nameKey`` explains: the place of each node in its run, and so the same in every plot.
   func names(of nodes: [NodeID], in timeline: Timeline, size: Double, width: Double) -> [String] {
-    zip(nodes, cut(apart: nodes.map(timeline.name), size: size, weight: .semibold, width: width)).map {
-      $1 ?? "#\($0.index + 1)"
+    let names = nodes.map(timeline.name)
+    let cut = cut(apart: names, size: size, weight: .semibold, width: width)
+    guard cut.contains(nil) else { return cut.compactMap(\.self) }
+    // One excerpt among numbers would be read as another kind of thing, and a name that looks like a number as that.
+    return nodes.indices.map {
+      cut[$0] == names[$0] && !names[$0].hasPrefix("#") ? names[$0] : "#\(nodes[$0].index + 1)"
     }
   }
 
-  /// Names, each cut to `width` so that those that differ still do: by their beginnings, their ends, or the words in which they differ, and
-  /// else by a number. A single name that is cut keeps its end, which is what tells nodes apart elsewhere.
+  /// Names, each cut to `width` so that those that differ still do, if they can: by their beginnings, their ends, or the words in which they
+  /// differ. A single name that is cut keeps its end, which is what tells nodes apart elsewhere.
   func clipped(apart names: [String], size: Double, weight: TextRun.Weight = .semibold, width: Double) -> [String] {
-    cut(apart: names, size: size, weight: weight, width: width).enumerated().map { $1 ?? "#\($0 + 1)" }
+    zip(cut(apart: names, size: size, weight: weight, width: width), names).map {
+      $0 ?? clipped($1, size: size, weight: weight, width: width)
+    }
   }
 
   /// The key to the names of nodes that had to be cut, as long as they are few, and to all that have become numbers.
@@ -39,9 +45,7 @@ extension Canvas {
     let count = Set(names).count
     if Set(beginnings).count == count, count > 1 || beginnings == names { return beginnings }
     if Set(ends).count == count { return ends }
-    let excerpts = NameCut.excerpts(of: names) { self.width($0, size: size, weight: weight) <= width }
-    // One excerpt among numbers would be read as another kind of thing, and a name that looks like a number as that.
-    return excerpts.contains(nil) ? zip(excerpts, names).map { $0 == $1 && !$1.hasPrefix("#") ? $1 : nil } : excerpts
+    return NameCut.excerpts(of: names) { self.width($0, size: size, weight: weight) <= width }
   }
 
   /// The end of a name that is too long, behind an ellipsis.

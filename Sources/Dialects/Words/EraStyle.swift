@@ -10,6 +10,6 @@ public struct EraStyle: Hashable, Sendable {
   /// "t2", in pictures and in sentences.
   public init() {}
 
-  /// "t2"; what is not known as it is.
+  /// "t2"; "t?" where it is not known.
   public func short(_ term: Term) -> String { term.isKnown ? "\(short)\(term.number)" : "\(short)?" }
 }

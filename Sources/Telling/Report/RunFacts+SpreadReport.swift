@@ -11,9 +11,8 @@ extension RunFacts {
       func at(_ time: Instant) -> String { spread.round(of: time).map { "round \($0)" } ?? "\(time)" }
       if let half = spread.half, half > spread.stretch.from { parts.append("half by \(at(half))") }
       if count > 1, let last = spread.nodes.last {
-        parts.append(
-          "last \(words.name(last)) \(spread.round(of: spread.stretch.to) == nil ? "at" : "in") \(at(spread.stretch.to))"
-        )
+        let preposition = spread.round(of: spread.stretch.to) == nil ? "at" : "in"
+        parts.append("last \(words.name(last)) \(preposition) \(at(spread.stretch.to))")
       }
       return ["item", Wording.tame(text(spread.what), limit: 32), parts.joined(separator: ", ")]
     }
