@@ -71,7 +71,7 @@ extension Science {
         let timeline = try run(
           "nakamoto", nodes: 2, seed: seed, duration: .milliseconds(200 * Int64(runs)),
           network: Network(latency: .zero ... .zero), settings: settings)
-        let kept = BlockTree(of: timeline, until: timeline.header.end).blocks.filter { $0.fate == .kept }
+        let kept = BlockTree(of: timeline, until: timeline.header.end).longestChain
         return 100 * Double(kept.count { $0.miner == NodeID(1) }) / Double(max(1, kept.count))
       }
       let work = Double(percent) / 100

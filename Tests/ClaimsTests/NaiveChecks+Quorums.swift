@@ -123,7 +123,9 @@ extension NaiveChecks {
   ) -> (members: Set<String>, late: Set<String>, before: Int) {
     let index = run.events[place].number("index")
     let voters = voters(at: place, in: run).joined()
-    let answers = answers(to: claim, index, in: run).filter { voters.contains($0.source) && $0.lie != "withhold" }
+    let answers = answers(to: claim, index, run.events[place].text("value"), in: run).filter {
+      voters.contains($0.source) && $0.lie != "withhold"
+    }
     let heard = answers.filter { answer in
       run.events[..<place].contains { $0.kind == "receive" && $0.number("message") == answer.id }
     }
@@ -134,7 +136,9 @@ extension NaiveChecks {
   }
 
   /// The yeses that could count, heard or not.
-  private static func answers(to claim: NaiveClaim, _ index: Int?, in run: NaiveRun) -> [NaiveRun.Message] {
+  private static func answers(to claim: NaiveClaim, _ index: Int?, _ decided: String?, in run: NaiveRun) -> [NaiveRun
+    .Message]
+  {
     run.messages.values.filter { message in
       if claim["decision"].text == "witness" {
         return message.target == claim["node"].text && ["ready", "accepted"].contains(message.type)
@@ -146,7 +150,7 @@ extension NaiveChecks {
       }
       guard message.target == claim["node"].text, message.term == claim["term"].number else { return false }
       if message.kind == "ok", run.hasSlots || claim["decision"].text == "acceptance",
-        let value = value(acceptedBy: message, in: run), value != claim["value"].text
+        let value = value(acceptedBy: message, in: run), value != decided
       {
         return false
       }

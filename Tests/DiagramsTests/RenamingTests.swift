@@ -80,7 +80,7 @@ struct RenamingTests {
 
     /// The text with the old words again, small or with a large first letter.
     func undone(_ text: String, era: String) -> String {
-      let text = text.replacing(/Q(?=\d)/, with: era)
+      let text = text.replacing(/Q(?=[\d?])/, with: era)
       // Replacing is slow, and nearly every line lacks the word.
       let present = pairs.filter { strstr(text, String($0.value.dropFirst())) != nil }
       return present.sorted { ($1.key.count, $0.key) < ($0.key.count, $1.key) }.reduce(text) { text, pair in

@@ -7,7 +7,7 @@ struct DialectReaderTests {
     let dialect = try Samples.dialect(Samples.ring)
     #expect(dialect.short(Term(2)) == "e2")
     #expect(dialect.prose(Term(2)) == "e2")
-    #expect(dialect.short(.unknown) == Term.unknown.description)
+    #expect(dialect.short(.unknown) == "e?")
     #expect(dialect.word(.leader) == "coordinator")
     #expect(dialect.noun(.candidate) == Noun(one: "contender", many: "contenders"))
     #expect(dialect.word(.follower) == "follower")

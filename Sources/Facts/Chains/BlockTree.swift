@@ -107,6 +107,14 @@ package struct BlockTree: Hashable, Sendable {
     }
   }
 
+  /// The blocks from the highest down, whoever holds them; those that are kept where several are as high.
+  package var longestChain: [ChainBlock] {
+    let height = blocks.map(\.height).max()
+    let tops = blocks.filter { $0.height == height }
+    guard tops.count == 1 else { return blocks.filter { $0.fate == .kept } }
+    return Array(sequence(first: tops[0]) { $0.parent.map { blocks[$0] } })
+  }
+
   /// How many blocks have this fate.
   package func count(_ fate: ChainBlock.Fate) -> Int { blocks.count { $0.fate == fate } }
 }

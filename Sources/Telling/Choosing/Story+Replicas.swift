@@ -20,18 +20,19 @@ extension Story {
       return StillDiffer(
         divergence: last, keys: keys, isCut: facts.cuts.contains { $0.stretch.isOpen && $0.lost > 0 })
     }
-    if let reunion {
-      let conflict = store.conflicts.first { conflict in
-        guard conflict.leavesSiblings, let apart = reunion.divergence?.stretch, apart.covers(conflict.at) else {
-          return false
-        }
-        // A later write may have settled it.
-        return !store.writes.contains { conflict.at < $0.at && $0.at <= apart.to && facts.text($0.key) == conflict.key }
-      }
-      return SidesReunite(reunion: reunion, conflict: conflict)
-    }
+    if let reunion { return SidesReunite(reunion: reunion, conflict: openConflict(after: reunion, store)) }
     if let exchange = store.busiestTreeExchange, exchange.isComplete { return HashesFind(exchange: exchange) }
     return milestone() ?? AgreeWithin(divergences: store.divergences)
+  }
+
+  /// The first conflict of a key that nobody has written since, until all agreed: such a write may have settled it.
+  private func openConflict(after reunion: Reunion, _ store: Replication) -> Replication.WriteConflict? {
+    guard let apart = reunion.divergence?.stretch else { return nil }
+    var keys: Set<String> = []
+    let firsts = store.conflicts.filter { $0.leavesSiblings && apart.covers($0.at) && keys.insert($0.key).inserted }
+    return firsts.first { conflict in
+      !store.writes.contains { conflict.at < $0.at && $0.at <= apart.to && facts.text($0.key) == conflict.key }
+    }
   }
 
   /// The story of a replicated store: writes on both sides of a cut, what was found in conflict, when all agreed.
