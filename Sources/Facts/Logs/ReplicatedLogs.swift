@@ -130,9 +130,11 @@ public struct ReplicatedLogs: Hashable, Sendable {
   /// The log that the others will follow: the leader's, or without a leader the most up to date (Raft §5.4.1).
   public var reference: NodeID {
     if let leader { return leader }
+    func lastTerm(_ node: Int) -> Term {
+      (logs[node].last ?? nil).flatMap { $0.term.isKnown ? $0.term : nil } ?? Term(0)
+    }
     let best = logs.indices.max { left, right in
-      let (a, b) = (logs[left].last ?? nil, logs[right].last ?? nil)
-      let terms = (a?.term ?? Term(0), b?.term ?? Term(0))
+      let terms = (lastTerm(left), lastTerm(right))
       return terms.0 != terms.1 ? terms.0 < terms.1 : (logs[left].count, right) < (logs[right].count, left)
     }
     return NodeID(best ?? 0)
