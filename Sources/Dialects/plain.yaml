@@ -68,6 +68,7 @@ settings:
   # Or what goes wrong would be blamed on the protocol.
   flaws: "broken on purpose ({words})"
   disk: "disk {value}"
+  slow: "slowed ({value} times)"
 
 reasons:
   timeout: times out

@@ -63,6 +63,10 @@ public struct ClientRequest: Hashable, Sendable {
     public var from: Instant
     /// When it was told that it is done; nil when it never was.
     public var until: Instant?
+    /// When it stopped asking without being told so; nil while it waits, and where it was told.
+    public var givenUp: Instant?
+    /// Whether it was then sure that nothing is done.
+    public var hasFailed = false
   }
 
   /// What pairs it with its answer; a client that asks again keeps the number.
@@ -105,8 +109,8 @@ public struct ClientRequest: Hashable, Sendable {
   /// Whether its client is told of apart from the nodes: ``attempts`` are then arrivals, which may be more or fewer than were sent.
   package var hasCrossedNetwork: Bool { wait != nil }
 
-  /// Whether its client learnt that it is done; a node may say so after the client has given up.
-  package var isConfirmed: Bool { wait.map { $0.until != nil } ?? succeeded }
+  /// When its client learnt that it is done; nil where it never did. A node may say so after the client has given up.
+  package var confirmed: Instant? { wait.map(\.until) ?? (succeeded ? answered?.at : nil) }
 
   /// Whether a node said no to its last attempt, and none said yes.
   package var isRefused: Bool {
@@ -342,8 +346,12 @@ struct CommitTracker {
     if operation.phase == .invoke {
       wantOfNumber[operation.number] = wanted.count
       wanted.append((operation.number, operation, ClientRequest.Wait(from: time)))
-    } else if operation.phase == .ok, let known = wantOfNumber[operation.number] {
-      wanted[known].wait.until = time
+    } else if let known = wantOfNumber[operation.number] {
+      if operation.phase == .ok {
+        wanted[known].wait.until = time
+      } else {
+        (wanted[known].wait.givenUp, wanted[known].wait.hasFailed) = (time, operation.phase == .fail)
+      }
     }
   }
 

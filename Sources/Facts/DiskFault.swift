@@ -17,6 +17,14 @@ extension DiskFault: Fact {
   }
 }
 
+extension Timeline {
+  /// Whether an event says that the disk of its node is replaced: the node then holds what it did at the start.
+  func isWipe(_ index: Int) -> Bool {
+    events[index].kind == .note && events[index].node != .network
+      && code(ofEvent: index).map(text) == DiskNote.wiped.rawValue
+  }
+}
+
 extension RunFacts {
   /// The full disk at which a node crashed; nil where its crash names no such reason.
   package func fullDisk(behind outage: Outage) -> DiskFault? {

@@ -4,7 +4,8 @@ import Timelines
 ///
 ///     [STATISTIC] MEASURE of RUN [seed N | seeds A..<B] [with KEY=VALUE[,KEY=VALUE]…]
 public struct NumberPhrase: Hashable, Sendable {
-  /// What is said of the values of many runs. Runs without a value count for nothing but ``share``.
+  /// What is said of the values of many runs. A run that ends too soon for a value counts with its lower bound, and the
+  /// number then says "at least" or "at most"; other runs without a value count for nothing but ``share``.
   public enum Statistic: Hashable, Sendable {
     /// By nearest rank: the value of some run, never one between two.
     case median

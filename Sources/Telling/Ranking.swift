@@ -135,7 +135,8 @@ enum Weight {
   static let lessForPlainHeal = 30
   static let moreFaults = 50
   static let cutRecurs = 57
-  static let clock = 51
+  /// The first one that jumps or goes far wrong during the run may be why all else happens.
+  static func clock(isFirstGrave: Bool) -> Int { isFirstGrave ? 85 : 51 }
   static func disk(losesPromises: Bool) -> Int { losesPromises ? 87 : 61 }
   static func hindrance(_ index: Int, stopsWrites: Bool) -> Int { (stopsWrites ? 84 : 58) - index }
   static func members(_ index: Int) -> Int { 78 - index }

@@ -155,27 +155,27 @@ extension Wording {
   package static func length(of stretch: Stretch) -> String { length(inAll: [stretch]) }
 
   /// The same of several stretches together.
-  static func length(inAll stretches: [Stretch]) -> String {
+  static func length(inAll stretches: [Stretch], bound: String = "up to") -> String {
     let told = stretches.reduce(Elapsed.zero) { $0 + $1.length }
     let least = stretches.reduce(Elapsed.zero) { $0 + $1.lengths.lowerBound }
     let most = stretches.reduce(Elapsed.zero) { $0 + $1.lengths.upperBound }
     if stretches.contains(where: { $0.isEarlier || $0.isLater }) { return "at least \(least)" }
-    return length(told, within: least...most)
+    return length(told, within: least...most, bound: bound)
   }
 
-  /// A length of which only a range is known, as exactly as that allows.
-  static func length(_ told: Elapsed, within range: ClosedRange<Elapsed>) -> String {
+  /// A length of which only a range is known, as exactly as that allows; `bound` stands before an upper one.
+  static func length(_ told: Elapsed, within range: ClosedRange<Elapsed>, bound: String = "up to") -> String {
     let (least, most) = (range.lowerBound, range.upperBound)
     // What two numbers would say alike is as good as exact.
     if least.description == most.description { return "\(told)" }
-    if least == .zero { return "up to \(most)" }
+    if least == .zero { return "\(bound) \(most)" }
     if most.microseconds - least.microseconds <= least.microseconds / 10 { return "about \(told.rounded)" }
     if most.microseconds <= least.microseconds * 4 { return Self.span(least...most) }
-    return most.microseconds > least.microseconds * 20 ? "up to \(most)" : "at least \(least)"
+    return most.microseconds > least.microseconds * 20 ? "\(bound) \(most)" : "at least \(least)"
   }
 
   /// The same before "after", where "up to 5 s" would be read as a delay that was seen: "at most 5 s".
-  static func delay(_ stretch: Stretch) -> String { length(of: stretch).replacing("up to", with: "at most") }
+  static func delay(_ stretch: Stretch) -> String { length(inAll: [stretch], bound: "at most") }
 
   /// The same from one edge to a later one.
   static func length(_ start: Edge, _ finish: Edge) -> String { length(of: Stretch(start, finish)) }
@@ -266,7 +266,7 @@ extension Wording {
 
   /// What had happened to a command when a node was first asked for it.
   func arrival(of requests: [ClientRequest]) -> String {
-    requests.contains { $0.attempts.count > 1 } ? "was first asked for" : arrived
+    requests.contains { $0.attempts.count > 1 } ? "was first asked for" : arrived(requests)
   }
 
   // MARK: Liars

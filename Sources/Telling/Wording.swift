@@ -30,7 +30,8 @@ package struct Wording {
   /// Tells instants as the time of day.
   private(set) var clock: WallClock?
   /// Whether time passes between a client's asking and the `request` of a node: on the network, or in a queue.
-  private(set) var requestsWait = false
+  private var requestsWait = false
+  private var slowDisks: [DiskFault] = []
 
   /// Those of the run, so that the end of one is not told as that of all.
   private(set) var cuts: [Cut] = []
@@ -46,8 +47,19 @@ package struct Wording {
 
   func isName(_ word: Substring) -> Bool { names.contains(String(word)) }
 
-  /// What has happened to a command at the instant of its `request`.
-  var arrived: String { requestsWait ? "was taken up" : "arrived" }
+  /// Whether time may have passed between a client's asking and its first `request`, for any of these: as a rule of the run, at a disk
+  /// that has slowed down, or at a paused node. O(faults + requests).
+  func mayHaveWaited(_ requests: [ClientRequest]) -> Bool {
+    if requestsWait { return true }
+    let wakings = Dictionary(grouping: outages.filter { $0.kind == .pause }, by: \.stretch.to)
+    let slowSince = Dictionary(slowDisks.map { ($0.node, $0.at) }, uniquingKeysWith: min)
+    return requests.compactMap(\.attempts.first).contains { first in
+      slowSince[first.node] ?? .never < first.at || wakings[first.at]?.contains { $0.node == first.node } == true
+    }
+  }
+
+  /// What has happened to commands at the instant of their `request`.
+  func arrived(_ requests: [ClientRequest]) -> String { mayHaveWaited(requests) ? "was taken up" : "arrived" }
 
   package init(_ facts: RunFacts) {
     self.init(
@@ -60,6 +72,7 @@ package struct Wording {
     clock = facts.clock
     (cuts, outages) = (facts.cuts, facts.outages)
     requestsWait = facts.header.settings.contains { ["clients", "disk", "service"].contains($0.key) }
+    slowDisks = facts.diskFaults.filter { $0.kind == .slow }
   }
 
   package init(

@@ -20,14 +20,18 @@ package func fixedPoint(_ text: String, decimals: Int) -> Int64? {
 
 /// A time such as `150ms`, `1.5s`, `20us` or `2min`, up to a day; nil for anything else. The unit is required.
 package func elapsed(_ text: String) -> Elapsed? {
+  writtenTime(text).flatMap { $0.microseconds <= 86_400_000_000 ? $0 : nil }
+}
+
+/// The same of any length.
+package func writtenTime(_ text: String) -> Elapsed? {
   let units: [(name: String, microseconds: Int64)] = [
     ("us", 1), ("µs", 1), ("ms", 1_000), ("min", 60_000_000), ("h", 3_600_000_000), ("s", 1_000_000),
   ]
   guard let unit = units.first(where: { text.hasSuffix($0.name) }) else { return nil }
-  guard let thousandths = fixedPoint(trimmed(text.dropLast(unit.name.count)), decimals: 6) else { return nil }
-  let (product, overflow) = thousandths.multipliedReportingOverflow(by: unit.microseconds)
-  guard !overflow, product % 1_000_000 == 0, product / 1_000_000 <= 86_400_000_000 else { return nil }
-  return Elapsed(microseconds: product / 1_000_000)
+  guard let millionths = fixedPoint(trimmed(text.dropLast(unit.name.count)), decimals: 6) else { return nil }
+  let (whole, rest) = (Int128(millionths) * Int128(unit.microseconds)).quotientAndRemainder(dividingBy: 1_000_000)
+  return rest == 0 ? Int64(exactly: whole).map(Elapsed.init(microseconds:)) : nil
 }
 
 /// A range such as `150ms..300ms`, or a single time for a range of one value; nil for anything else.

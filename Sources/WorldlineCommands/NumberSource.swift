@@ -107,13 +107,20 @@ struct NumberSource {
   }
 
   private static func text(_ values: Statistics, _ statistic: NumberPhrase.Statistic, _ measure: Measure) -> String {
-    func value(_ number: Int64?) -> String { number.map { measure.text($0) } ?? "none" }
+    // Runs that ended too soon for a value have a lower bound of it; without them the rest would look better than it is.
+    let soonest = values.isCensored ? Statistics((values.sorted + values.censored).map(Optional.some)) : values
+    let atLeast = values.isCensored ? "at least " : ""
+    func quantile(_ thousandths: Int) -> String {
+      guard let estimate = values.estimate(thousandths) else { return "none" }
+      let relation = estimate.relation == .equal ? "" : estimate.relation == .atLeast ? "at least " : "at most "
+      return relation + measure.text(estimate.value)
+    }
     switch statistic {
-    case .median: return value(values.median)
-    case .min: return value(values.min)
-    case .max: return value(values.max)
-    case .percentile(let hundredths): return value(values.quantile(hundredths * 10))
-    case .mean: return values.meanThousandths.map { measure.text(thousandths: $0) } ?? "none"
+    case .median: return quantile(500)
+    case .percentile(let hundredths): return quantile(hundredths * 10)
+    case .min: return soonest.min.map { ($0 == values.min ? "" : atLeast) + measure.text($0) } ?? "none"
+    case .max: return soonest.max.map { atLeast + measure.text($0) } ?? "none"
+    case .mean: return soonest.meanThousandths.map { atLeast + measure.text(thousandths: $0) } ?? "none"
     case .count: return "\(values.count)"
     case .share:
       let share = values.shareThousandths ?? 0

@@ -39,11 +39,12 @@ struct ReportCommand: ParsableCommand {
       let facts = part.map { whole.seen(from: $0.from, to: $0.to) } ?? whole
       if incident == nil, let part { PictureArguments.reportNotes(of: whole, outside: part) }
       let page = IncidentPage(of: facts.withShortNames()) { log?[$0] }
-      guard output != "-" else { return try Console.output(page.text()) }
+      let title = PictureArguments.authorsTitle(of: facts.header)
+      guard output != "-" else { return try Console.output(page.text(title: title)) }
       let stem = output.hasSuffix(".md") ? String(output.dropLast(3)) : output
       try drawing(of: facts, from: log, to: stem + ".png")
       let name = stem.split(separator: "/").last.map(String.init) ?? stem
-      try Files.write(Array(page.text(picture: name + ".png").utf8), to: Files.target(of: output))
+      try Files.write(Array(page.text(picture: name + ".png", title: title).utf8), to: Files.target(of: output))
     }
   }
 

@@ -82,7 +82,11 @@ extension NaiveChecks {
       let unequal = all.filter { entry(own, $0)?.value != entry(its, $0)?.value }
       return (unequal.filter { entry(own, $0) != nil }, unequal.filter { entry(own, $0) == nil })
     }
-    let same = (0..<min(own.count, its.count)).first { own[$0] != its[$0] } ?? min(own.count, its.count)
+    // A witness has an entry without its command.
+    let same = zip(own, its).prefix { one, other in
+      one == other
+        || one != nil && other != nil && one?.term == other?.term && (one?.value == nil || other?.value == nil)
+    }.count
     return (all.filter { same < $0 && $0 <= own.count }, all.filter { own.count < $0 })
   }
 

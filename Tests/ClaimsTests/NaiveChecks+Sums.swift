@@ -58,6 +58,11 @@ extension NaiveChecks {
     "cuts": { cuts(in: $0) },
     "stale reads": { $0.staleReads.count },
     "refused requests": { $0.refusedRequests },
+    "failed requests": { run in
+      Dictionary(grouping: run.events("response")) { $0.number("number") }.values.count { answers in
+        !answers.contains { $0.fields["succeeded"].flag } && answers.contains { $0.time >= run.begin }
+      }
+    },
     "requests done": { NaiveMeasures.byName["acknowledged"]?($0) },
     "decisions": { NaiveMeasures.byName["decisions"]?($0) },
     "unanswered requests": { run in

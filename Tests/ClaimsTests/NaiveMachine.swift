@@ -12,9 +12,9 @@ struct NaiveMachine {
 
   /// Whether the state is on stable storage and there is one from the start.
   private static let first = [
-    "two-phase-commit": "working", "gossip": "ignorant", "attested-gossip": "trusting", "store": "empty",
+    "two-phase-commit": "working", "gossip": "ignorant", "attested-gossip": "trusting", "store": "as at first",
     "reliable-broadcast": "waiting", "ben-or": "undecided", "three-phase-commit": "working", "plumtree": "ignorant",
-    "crdt": "empty",
+    "crdt": "as at first",
   ]
 
   init(_ run: NaiveRun, of name: String) {
@@ -89,7 +89,7 @@ struct NaiveMachine {
     case ("attested-gossip", "note"): state == "trusting" ? "warned" : nil
     case ("attested-gossip", "detect"): state == "convinced" ? nil : "convinced"
     case ("store", "learn"), ("crdt", "learn"):
-      (state == "in conflict") == isOpen && state != "empty" ? nil : isOpen ? "in conflict" : "holding records"
+      (state == "in conflict") == isOpen && state != "as at first" ? nil : isOpen ? "in conflict" : "updated"
     default: nil
     }
   }

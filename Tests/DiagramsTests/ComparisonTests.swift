@@ -76,7 +76,7 @@ struct ComparisonTests {
     let many = Trial.data([40, 50, 60, 70, 80, 90].map { Trial.gossip(5, every: $0) })
     #expect(try Trial.scene(many, .rows, of: .spread).items == Trial.scene(many, .rows, of: .coverage).items)
     #expect(Trial.words(scene).contains("run 2: 3 of 5 at 180 ms"))
-    #expect(Trial.words(scene).contains { $0.hasPrefix("run 2 leaves 2 of 5 nodes") })
+    #expect(Trial.words(scene).contains { $0.hasPrefix("run 2 has yet to reach 2 of 5 nodes") })
     let failed = scene.lint().results.filter { Self.required.contains($0.check) && $0.hasFailed }
     #expect(failed.isEmpty, "\(failed.flatMap { $0.offenders.prefix(3).map { "\($0)" } })")
   }

@@ -72,8 +72,25 @@ struct DistributionTests {
     ]
     let scene = try scene(data(rows))
     try expectSnapshot(scene.dump(), named: "distribution-four.scene.txt")
-    #expect(words(scene).contains("3 unfinished runs ≥ 30 s") && words(scene).contains("3 runs have none"))
+    #expect(words(scene).contains("3 runs ≥ 30 s") && words(scene).contains("3 runs have none"))
     #expect(words(scene).contains("300 ms") && words(scene).contains("10 s"))
+  }
+
+  @Test func `censored runs stand at their bounds, and count for the largest`() throws {
+    let rows = [
+      DistributionData.Row(label: "dear", values: tail(50, from: 40_000, spread: 10_000)),
+      .init(label: "cheap", values: [2_000], censored: tail(50, from: 1_000, spread: 2_000) + [3_000]),
+    ]
+    let scene = try scene(data(rows, unit: .count))
+    let bars = scene.items.filter { $0.tag.kind == .bar }.compactMap { item -> (isCensored: Bool, x: Double)? in
+      switch item.shape {
+      case .fill(let path, _), .stroke(let path, _): path.bounds.map { (item.tag.style == "censored", $0.maxX) }
+      default: nil
+      }
+    }
+    let (censored, ended) = (bars.filter(\.isCensored).map(\.x), bars.filter { !$0.isCensored }.map(\.x))
+    #expect(try #require(censored.max()) < #require(ended.max()))
+    #expect(scene.description.contains("the largest ≥ 3,000"))
   }
 
   @Test func `counts stand in the middle of their bars`() throws {

@@ -45,6 +45,42 @@ struct OwnFaultsTests: SpaceTimeCases {
   }
 
   @Test(arguments: seeds)
+  func `a command that has waited for a slow disk is not timed from when the client asked`(seed: UInt64) throws {
+    let run = try run(
+      of: "raft", seed: seed, nodes: 3, settings: "firstTimeouts: {A: 100ms}", "at: 300ms, disk: slow by 60ms, of: A",
+      "at: 500ms, propose: x=1, to: A")
+    let scene = try scene(run)
+    #expect(!scene.saysWhole("after the client asked") && !scene.saysWhole("after it arrived"))
+  }
+
+  @Test(arguments: seeds)
+  func `a fold of rounds tells of the silence at its end`(seed: UInt64) throws {
+    let run = try run(
+      of: "raft", seed: seed, nodes: 3, settings: "firstTimeouts: {A: 100ms}, electionTimeout: 400ms..500ms",
+      "at: 200ms, disk: slow by 250ms, of: A", "at: 600ms, propose: x=1, to: A")
+    #expect(try scene(run).saysWhole("then none for"))
+  }
+
+  @Test(arguments: seeds)
+  func `nodes that were removed split no vote, and begin nobody’s wait`(seed: UInt64) throws {
+    let run = try run(
+      of: "raft-service", seed: seed, nodes: 5, settings: "firstTimeouts: {A: 100ms}",
+      "at: 400ms, propose: voters A B C, to: A", "at: 900ms, crash: D", "at: 900ms, crash: E", "at: 1s, crash: A")
+    let facts = RunFacts(of: run, in: library)
+    let early = facts.elections.filter { $0.candidacies.allSatisfy { $0.node.index > 2 } }
+    #expect(!early.contains(where: Episodes(of: facts).isSplit))
+    let waits = words(in: try scene(run)) { _ in true }.compactMap {
+      $0.firstMatch(of: /waits (\d+)/).flatMap { Int($0.1) }
+    }
+    #expect(waits.allSatisfy { $0 <= 300 })
+  }
+
+  @Test func `a slow machine is in the subtitle`() throws {
+    let run = try run(written: "{protocol: raft, nodes: 3, duration: 1s, machines: {disk: 2ms, slow: {B: 60}}}")
+    #expect(try scene(run).saysWhole("slowed (B: 60 times)"))
+  }
+
+  @Test(arguments: seeds)
   func `two of five are called no majority, though a flaw lets them commit`(seed: UInt64) throws {
     let run = try run(
       of: "raft", seed: seed, nodes: 5, settings: "flaws: halfQuorum, firstTimeouts: {A: 100ms}", "at: 300ms, crash: C",

@@ -92,7 +92,8 @@ struct DialectKeyTests {
     let milestones = try read("milestones: {b: new}", over: "milestones: {a: kept, b: old}").milestones
     #expect(milestones.map(\.word) == ["new", "kept"])
     let settings = try read("settings: {b=1: new}", over: "settings: {a: kept, b: old}").settings
-    #expect(settings.map(\.words) == ["new", "kept", "broken on purpose ({words})", "disk {value}"])
+    #expect(
+      settings.map(\.words) == ["new", "kept", "broken on purpose ({words})", "disk {value}", "slowed ({value} times)"])
     #expect(settings[0].tells("b", "1") && !settings[0].tells("b", "2") && !settings[0].tells("a", "1"))
     #expect(settings[1].tells("a", "anything"))
     let messages = try read("messages: {b: {word: new}}", over: "messages: {a: kept, b: old}").messages

@@ -44,7 +44,7 @@ struct NotesCommandTests {
       "day-006.md", "scenario: raft-split-vote\n", "scenario: raft-split-vote\nset: {latency: 9ms}\n",
       "day-006.raft-split-vote.png", "raft-split-vote"
     ),
-    ("cap-raft.yaml", "{A: 150ms,", "{A: 190ms,", "day-006.cap-raft.png", "cap-raft"),
+    ("cap-raft.yaml", "C: 150ms}", "C: 160ms}", "day-006.cap-raft.png", "cap-raft"),
   ])
   func `one setting of the study day changes exactly its picture and its numbers`(
     file: String, old: String, new: String, picture: String, subject: String
@@ -63,6 +63,18 @@ struct NotesCommandTests {
     #expect(!changed.isEmpty)
     for line in changed { #expect(line.contains(subject) || line.contains("latency: 9ms"), "\(line)") }
     if file != "day-006.md" { #expect(!outcome.errors.contains("0 new"), "\(outcome.errors)") }
+  }
+
+  @Test func `it is the cut that costs Raft a write on the study day`() throws {
+    let folder = try studyDay()
+    let whole = try text(folder, "cap-raft.yaml").split(separator: "\n").filter {
+      !$0.contains("partition:") && !$0.contains("heal:")
+    }
+    _ = try folder.write(whole.joined(separator: "\n"), to: "whole.yaml")
+    let path = try folder.write(
+      "<!-- worldline: min acknowledged of whole.yaml seeds 0..<30 -->?<!-- / -->\n", to: "note.md")
+    #expect(try Program.run(["notes", path]).status == 0)
+    #expect(try text(folder).contains("-->3<"))
   }
 
   @Test func `every example note is checked`() throws {
@@ -159,7 +171,8 @@ struct NotesCommandTests {
     let row = try #require((sweep?["rows"] as? [[String: Any]])?.first)
     let median = try #require(row["median"] as? Int)
     #expect(values[3] == "\((median + 500) / 1_000) ms", "\(values) \(median)")
-    #expect(values[0] == "1" && values[6] == "0" && values[7] == "none" && values[5].hasSuffix(" %"), "\(values)")
+    #expect(
+      values[0] == "1" && values[6] == "0" && values[7] == "at least 100 ms" && values[5].hasSuffix(" %"), "\(values)")
     try text(folder).replacing("-->1<!--", with: "-->2<!--").write(
       to: folder.file("note.md"), atomically: true, encoding: .utf8)
     let checked = try Program.run(["notes", "--check", path])

@@ -85,8 +85,10 @@ private struct ChainPicture {
     let bottom = top + Double(count - 1) * Self.rowHeight
     drawRowNames(count, from: top, on: &canvas)
     for place in tree.blocks.indices { drawLink(place, from: top, on: &canvas) }
-    let passing = tree.blocks.indices.compactMap { place in
-      tree.blocks[place].parent.flatMap { rows[$0] == rows[place] ? nil : Segment(point($0, top), point(place, top)) }
+    let passing = tree.blocks.indices.compactMap { place -> Segment? in
+      guard let parent = tree.blocks[place].parent, rows[parent] != rows[place] else { return nil }
+      let way = way(from: point(parent, top), to: point(place, top), top)
+      return Segment(way[0], way[1])
     }
     var ends = [Double](repeating: plot.start - 20, count: count)
     var unnamed = 0
@@ -122,6 +124,24 @@ private struct ChainPicture {
     Point(x(tree.blocks[place].found), top + Double(rows[place]) * Self.rowHeight)
   }
 
+  /// Straight, or round a corner where that keeps off a block in a row between, which would seem to be the one below.
+  private func way(from start: Point, to end: Point, _ top: Double) -> [Point] {
+    let between = tree.blocks.indices.map { point($0, top) }.filter { start.y < $0.y && $0.y < end.y }
+    func clearance(_ target: Point) -> Double {
+      between.map(Segment(start, target).distance).reduce(2 * Self.radius, min)
+    }
+    let corner = Point(start.x, end.y)
+    return clearance(corner) > clearance(end) ? [start, corner, end] : [start, end]
+  }
+
+  /// How many later blocks of its row lie on it.
+  private func covering(_ place: Int) -> Int {
+    let own = x(tree.blocks[place].found)
+    return tree.blocks.indices[(place + 1)...].prefix { x(tree.blocks[$0].found) - own < Self.radius }.count {
+      rows[$0] == rows[place]
+    }
+  }
+
   /// From the block below.
   private func drawLink(_ place: Int, from top: Double, on canvas: inout Canvas) {
     let block = tree.blocks[place]
@@ -131,7 +151,8 @@ private struct ChainPicture {
     if start.x < plot.start { start = Point(plot.start - 8, start.y) }
     let isKept = block.fate == .kept
     canvas.stroke(
-      .line(start, end), isKept ? theme.append : theme.muted, width: isKept ? 2.4 : 1.4, dash: isKept ? [] : [3, 3],
+      .polyline(way(from: start, to: end, top)), isKept ? theme.append : theme.muted, width: isKept ? 2.4 : 1.4,
+      dash: isKept ? [] : [3, 3],
       Tag(.connector, style: block.fate.rawValue), in: .lane)
   }
 
@@ -142,6 +163,8 @@ private struct ChainPicture {
     let hint = "\(telling.label(of: block)), found by \(facts.name(block.miner)) at \(block.found)"
     let isKept = block.fate == .kept
     if isKept {
+      // A rim parts it from the one that it lies on.
+      canvas.fill(.circle(centre, radius: Self.radius + 1), theme.paper, Tag(.halo), in: .mark)
       canvas.fill(circle, theme.append, tag, in: .mark, hint: hint)
     } else {
       canvas.fill(circle, theme.paper, Tag(.knockout), in: .mark)
@@ -157,7 +180,9 @@ private struct ChainPicture {
   private func drawName(
     of place: Int, from top: Double, beside passing: [Segment], ends: inout [Double], on canvas: inout Canvas
   ) -> Bool {
-    let (centre, label) = (point(place, top), telling.label(of: tree.blocks[place]))
+    // Remarks name the blocks of forks, which must not lose their room to a count.
+    let (centre, more) = (point(place, top), rows[place] == 0 ? covering(place) : 0)
+    let label = telling.label(of: tree.blocks[place]) + (more > 0 ? " +\(more)" : "")
     let width = canvas.width(label, size: Metrics.smallSize)
     let middle = Point(centre.x, rows[place] == 0 ? centre.y - 16 : centre.y + 16)
     let spots = (rows[place] == 0 ? [0] : [0, width / 2 + 4]).map { middle + Point($0, 0) }
@@ -174,7 +199,12 @@ private struct ChainPicture {
   }
 
   private func leftOut(_ unnamed: Int) -> [Page.LegendEntry] {
-    let words = "no room for the \(unnamed == 1 ? "name of 1 block" : "names of \(unnamed) blocks")"
+    let isPiled = tree.blocks.indices.contains {
+      rows[$0] == 0 && tree.blocks[$0].found >= facts.begin && covering($0) > 0
+    }
+    let words =
+      "no room for the \(unnamed == 1 ? "name of 1 block" : "names of \(unnamed) blocks")"
+      + (isPiled ? "; + counts kept ones on one spot" : "")
     return unnamed == 0 ? [] : [Page.LegendEntry(words: words, swatchWidth: -7) { _, _ in }]
   }
 

@@ -85,8 +85,7 @@ private struct CommandsPicture {
       label, size: Metrics.labelSize, color: theme.ink, at: Point(plot.start - Self.gap, y + 4), anchor: .end,
       Tag(.label))
     let start = x(fate.begun)
-    let answered = fate.request.wait == nil && fate.request.isRefused ? fate.request.answered?.at : fate.done
-    let end = max(x(answered ?? facts.end), start + 2)
+    let end = max(x(fate.over ?? facts.end), start + 2)
     let bar = Path.rect(Rect(minX: start, minY: y - Self.barHeight / 2, maxX: end, maxY: y + Self.barHeight / 2))
     canvas.fill(
       bar, fate.done == nil ? theme.failFill : theme.clientFill, Tag(.panel, style: fate.done == nil ? "open" : "done"),
@@ -142,7 +141,9 @@ private struct CommandsPicture {
 
   private func legend(_ theme: Theme) -> [Page.LegendEntry] {
     var entries = [
-      Page.LegendEntry(words: "asked", swatchWidth: 8) { canvas, point in
+      Page.LegendEntry(
+        words: fates.contains(where: \.request.hasCrossedNetwork) ? "reaches a node" : "asked", swatchWidth: 8
+      ) { canvas, point in
         canvas.fill(.circle(Point(point.x + 4, point.y), radius: 3.2), theme.ink, Tag(.legend), in: .mark)
       }
     ]

@@ -20,6 +20,8 @@ struct CoverageLayout {
     /// Nodes that hear of it, and nodes in all.
     let reached: Int
     let nodes: Int
+    /// Whether its run ends while more might hear.
+    let isStillRising: Bool
 
     var isWhole: Bool { reached == nodes }
 
@@ -29,6 +31,7 @@ struct CoverageLayout {
       nodes = run.timeline.nodes.count
       label = row.label
       end = run.end
+      isStillRising = OpenEnd.stillSpreading.measure.value(row.facts) == 1
       var known: Set<NodeID> = []
       var steps: [(at: Elapsed, share: Double)] = []
       for event in run.timeline.events where event.kind == .learn && event.label == spread.what {
@@ -80,7 +83,8 @@ struct CoverageLayout {
     for (index, curve) in curves.enumerated() { draw(curve, pen(index), axis, top: top, bottom: bottom) }
     for name in names { draw(name, axis, top: top, bottom: bottom) }
     sheet.drawTicks(axis, at: bottom, on: &canvas)
-    y = NumbersTable(sheet).draw(from: bottom + 48, on: &canvas)
+    y = page.drawLegend(legend, from: bottom + 34, on: &canvas)
+    y = NumbersTable(sheet).draw(from: y + 12, on: &canvas)
     y = page.drawSmallPrint(key, from: y + 6, on: &canvas)
     return sheet.finish(canvas, height: y + 6, [])
   }
@@ -95,7 +99,11 @@ struct CoverageLayout {
 
   private var key: String {
     let short = curves.filter { !$0.isWhole }
-    let missing = short.map { "\($0.label) leaves \($0.nodes - $0.reached) of \($0.nodes) nodes without it" }
+    let missing = short.map { curve in
+      let some = "\(curve.nodes - curve.reached) of \(curve.nodes) nodes"
+      return curve.isStillRising
+        ? "\(curve.label) has yet to reach \(some) when its run ends" : "\(curve.label) leaves \(some) without it"
+    }
     let cuts =
       rowOfCuts != nil
       ? "Hatched above the curves: the network is cut. "
@@ -128,6 +136,17 @@ struct CoverageLayout {
     let colors = [theme.append, theme.ask, theme.client, theme.yes, theme.fail]
     let dashes: [[Double]] = [[], [6, 3], [2, 2.5], [9, 3, 2, 3], [4, 2]]
     return Pen(color: colors[index % 5], dash: dashes[(index + index / 5) % 5])
+  }
+
+  /// Curves that end in one point are told apart by their dashes, also on paper without colour.
+  private var legend: [Page.LegendEntry] {
+    curves.enumerated().map { index, curve in
+      let pen = pen(index)
+      return Page.LegendEntry(words: labels[curve.label], swatchWidth: 26) { canvas, point in
+        canvas.stroke(
+          .line(point, point + Point(26, 0)), pen.color, width: 1.9, dash: pen.dash, Tag(.legend), in: .mark)
+      }
+    }
   }
 
   private mutating func draw(_ curve: Curve, _ pen: Pen, _ axis: SharedAxis, top: Double, bottom: Double) {

@@ -21,9 +21,10 @@ extension DistributionLayout {
       let numbers = zip(plot.numbers, [plot.median, plot.tail]).map { words, estimate in
         words + (plot.confidence(of: estimate).map { " (\($0))" } ?? "")
       }
+      let largest = [row.values.last, row.censored.last].compactMap(\.self).max()
       let parts =
         (row.runs > 0 ? [Wording.count(row.runs, "run", digits: true)] : []) + numbers
-        + (row.values.last.map { ["the largest \(axis.words($0))"] } ?? [])
+        + (largest.map { ["the largest \(row.censored.isEmpty ? "" : "≥ ")\(axis.words($0))"] } ?? [])
       sentences.append("\(row.label.isEmpty ? "" : "\(row.label): ")\(parts.joined(separator: ", ")).")
       if !row.note.isEmpty { sentences.append(row.note + ".") }
     }

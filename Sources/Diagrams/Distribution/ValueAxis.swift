@@ -47,11 +47,11 @@ struct ValueAxis {
     self.tickGap = tickGap
     let ends = data.rows.flatMap { [$0.values.first, $0.values.last, $0.censored.first, $0.censored.last] }
     let (least, most) = (ends.compactMap(\.self).min() ?? 0, max(1, ends.compactMap(\.self).max() ?? 1))
-    let bars = max(12, 5 * Double(data.rows.map(\.values.count).max() ?? 0).squareRoot())
+    let bars = max(12, 5 * Double(data.rows.map(\.runs).max() ?? 0).squareRoot())
     let bar = min(max(leastBar, (end - start) / bars), 40)
-    let values = Set(data.rows.flatMap(\.values)).sorted()
+    let values = Set(data.rows.flatMap { $0.values + $0.censored }).sorted()
     if Self.needsLogarithms(data, upTo: most) {
-      let first = (values + data.rows.flatMap(\.censored)).filter { $0 > 0 }.min() ?? 1
+      let first = values.first { $0 > 0 } ?? 1
       let (low, high) = (log10(Double(first)), log10(Double(most)))
       let air = max((high - low) / 25, (1 - (high - low)) / 2)
       scale = .logarithmic(

@@ -8,11 +8,13 @@ struct ValuePlot {
   let row: DistributionData.Row
   let axis: ValueAxis
   private let bars: [ValueAxis.Bar]
+  /// Of the censored runs, by their bounds; each stands on the `ended` runs of the same place.
+  private let openBars: [(bar: ValueAxis.Bar, ended: Int)]
   let median: Estimate?
   /// The 95 % quantile.
   let tail: Estimate?
 
-  /// What the quantiles need below the line, and censored runs right of the axis.
+  /// What the quantiles need below the line, and the arrow of censored runs right of the axis.
   static let below = 14.0
   static let gutter = 16.0
   /// Bars stand a little above the line, or it would be lost against them.
@@ -22,12 +24,16 @@ struct ValuePlot {
     self.row = row
     self.axis = axis
     bars = axis.bars(of: row.values)
+    let ended = Dictionary(bars.map { ($0.left, $0.count) }, uniquingKeysWith: +)
+    openBars = axis.bars(of: row.censored).map { ($0, ended[$0.left] ?? 0) }
     (median, tail) = axis.isOfShares ? (nil, nil) : (row.statistics.estimate(500), row.statistics.estimate(950))
   }
 
-  /// The share of the runs that the tallest bar holds. The censored are a bar too: without it the few that are left would look
+  /// The share of the runs that the tallest bar holds. The censored have bars too: without them the few that are left would look
   /// like many.
-  var tallest: Double { Double(max(bars.map(\.count).max() ?? 0, row.censored.count)) / Double(max(row.runs, 1)) }
+  var tallest: Double {
+    Double((bars.map(\.count) + openBars.map { $0.bar.count + $0.ended }).max() ?? 0) / Double(max(row.runs, 1))
+  }
 
   /// What the arrow of censored runs needs above the bars.
   var above: Double { row.censored.isEmpty ? 0 : 17 }
@@ -57,12 +63,21 @@ struct ValuePlot {
     let foot = baseline - Self.foot
     // A bar of one run in ten thousand is still seen.
     func top(_ count: Int) -> Double { foot - max(Double(count) / Double(row.runs) / full * height, 0.8) }
-    for bar in bars {
+    func outline(_ bar: ValueAxis.Bar, on ended: Int = 0) -> Path {
       // Narrow bars stand close, so that they are no thinner than they have to be.
-      let air = min(0.4, (bar.right - bar.left) / 14)
+      let (air, bottom) = (min(0.4, (bar.right - bar.left) / 14), ended > 0 ? top(ended) : foot)
+      return .rect(
+        Rect(minX: bar.left + air, minY: bottom - foot + top(bar.count), maxX: bar.right - air, maxY: bottom))
+    }
+    for bar in bars {
       canvas.fill(
-        .rect(Rect(minX: bar.left + air, minY: top(bar.count), maxX: bar.right - air, maxY: foot)), theme.append,
-        Tag(.bar), in: .band, hint: "\(share(bar.count)) from \(axis.words(bar.from))")
+        outline(bar), theme.append, Tag(.bar), in: .band, hint: "\(share(bar.count)) from \(axis.words(bar.from))")
+    }
+    for (bar, ended) in openBars {
+      let (path, tag) = (outline(bar, on: ended), Tag(.bar, style: "censored"))
+      canvas.add(.hatch(path, Hatch(theme.append, width: 1, gap: 3)), tag, in: .band)
+      canvas.stroke(
+        path, theme.append, width: 0.7, tag, in: .band, hint: "\(share(bar.count)) at least \(axis.words(bar.from))")
     }
     // The line is broken between zero and the logarithms.
     for (from, to) in axis.zeroEnd.map({ [(axis.start, $0 - 6), ($0, axis.end)] }) ?? [(axis.start, axis.end)] {
@@ -70,13 +85,7 @@ struct ValuePlot {
         .line(Point(from, baseline), Point(to, baseline)), theme.rule, width: 1, Tag(.axis, style: "base"), in: .lane)
     }
     drawQuantiles(at: baseline + 7.5, hasConfidence: hasConfidence, on: &canvas)
-    guard let bound = row.censored.first else { return }
-    let bar = Path.rect(Rect(minX: axis.end + 5, minY: top(row.censored.count), maxX: axis.end + 12, maxY: foot))
-    canvas.add(.hatch(bar, Hatch(theme.append, width: 1.2, gap: 3)), Tag(.bar, style: "censored"), in: .band)
-    canvas.stroke(
-      bar, theme.append, width: 1, Tag(.bar, style: "censored"), in: .band,
-      hint: "\(share(row.censored.count)) at least \(axis.words(bound))")
-    drawCensored(from: bound, y: baseline - height - 9, on: &canvas)
+    if let bound = row.censored.first { drawCensored(from: bound, y: baseline - height - 9, on: &canvas) }
   }
 
   /// Of what a run has once or not at all: one bar along the axis, as long as the share of the runs that have it.
@@ -97,11 +106,10 @@ struct ValuePlot {
     "\(count.formattedWithSeparators) of \(row.runs.formattedWithSeparators)"
   }
 
-  /// "12 unfinished runs ≥ 2 s" and an arrow from there on. The words stand before it or, where there is no room, in it.
+  /// "12 runs ≥ 2 s" and an arrow from there on. The words stand before it or, where there is no room, in it.
   private func drawCensored(from bound: Int64, y: Double, on canvas: inout Canvas) {
     let theme = canvas.theme
-    let run = axis.end - axis.start > 300 ? "unfinished run" : "run"
-    let words = "\(Wording.count(row.censored.count, run, digits: true)) ≥ \(axis.words(bound))"
+    let words = "\(Wording.count(row.censored.count, "run", digits: true)) ≥ \(axis.words(bound))"
     let width = canvas.width(words, size: Metrics.smallSize, weight: .medium)
     let (x, tip) = (axis.position(bound), axis.end + Self.gutter)
     let isBefore = x - 5 - width >= axis.start || x + width + 24 > tip
@@ -152,7 +160,7 @@ struct ValuePlot {
     var sentences = ["Dot: median. Line: 5 % to 95 % of runs."]
     if hasConfidence, hasBands { sentences.append("Shaded: 95 % confidence.") }
     if plots.contains(where: { !$0.row.censored.isEmpty }) {
-      sentences.append("Hatched: runs that ended while waiting.")
+      sentences.append("Hatched: only a lower bound, from where the run ended.")
     }
     if axis.isLogarithmic { sentences.append("Bars on a logarithmic axis.") }
     return sentences

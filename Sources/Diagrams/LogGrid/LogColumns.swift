@@ -3,7 +3,7 @@ import Timelines
 
 /// Which indices a log grid shows, and how wide its cells are.
 ///
-/// Long logs fold the prefix that all nodes share into one column. When what differs is still too long for the page, the
+/// Long logs fold the prefix that all nodes share into one column, and if need be all up to the first conflict. When what differs is still too long for the page, the
 /// end is counted instead of drawn.
 struct LogColumns {
   enum Column: Hashable {
@@ -41,9 +41,15 @@ struct LogColumns {
     }
     let capacity = max(4, Int(room / narrowest))
     cellWidth = room / Double(capacity)
-    let shared = Self.sharedPrefix(logs, nodes)
-    // Two shared entries stay visible as context.
-    let folded = min(max(shared - 2, 0), length)
+    let prefixes = nodes.map {
+      (shared: logs.sharedPrefix(of: $0, and: logs.reference), own: logs.logs[Int($0.index)].count)
+    }
+    // Two shared entries stay visible as context, unless that costs a conflict or the end its place.
+    let usual = max((prefixes.map(\.shared).min() ?? 0) - 2, 0)
+    let beforeConflict = prefixes.filter { $0.own > $0.shared }.map(\.shared).min() ?? length
+    // What the reference alone holds is not "the same".
+    let held = zip(nodes, prefixes).filter { $0.0 != logs.reference }.map(\.1.shared).max() ?? 0
+    let folded = max(usual, min(beforeConflict, length - capacity + 1, held - 1))
     var columns: [Column] = folded > 1 ? [.equal(folded)] : []
     let from = folded > 1 ? folded + 1 : 1
     let left = capacity - columns.count
@@ -54,15 +60,6 @@ struct LogColumns {
       columns.append(.more(from: from + left - 1))
     }
     self.columns = columns
-  }
-
-  /// How many leading entries are the same on every node that has them, and are held by at least the shortest log or
-  /// committed.
-  private static func sharedPrefix(_ logs: ReplicatedLogs, _ nodes: [NodeID]) -> Int {
-    let reference = logs.logs[Int(logs.reference.index)]
-    return nodes.map { node in
-      zip(logs.logs[Int(node.index)], reference).prefix { $0 == $1 }.count
-    }.min() ?? 0
   }
 
   /// The column edge right after `index`; nil when it is not on the page or nothing precedes it.

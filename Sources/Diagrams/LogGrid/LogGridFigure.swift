@@ -15,7 +15,7 @@ enum LogGridFigure {
     let timeline = facts.timeline
     guard !timeline.nodes.isEmpty else { throw .noNodes }
     guard options.width >= 420 else { throw .tooNarrow(width: options.width, minimum: 420) }
-    let at = options.at.map { min($0, facts.end) } ?? facts.logsDifferMostAt
+    let at = options.at.map { min($0, facts.end) } ?? options.seen(of: facts).logsDifferMostAt
     let logs = facts.logs(at: at)
     guard !logs.isEmpty else { throw .nothingToShow(figure: "log-grid", reason: "no node has a log entry at \(at)") }
     let nodes = options.nodes.isEmpty ? timeline.nodeIDs : options.nodes
@@ -210,10 +210,10 @@ struct LogGrid {
       Tag(.grid, node: timeline.name(node), style: "missing"), in: .band)
   }
 
-  /// One torn cell for the entries that all logs share.
+  /// One torn cell for the entries that all logs share, as far as they have them.
   private func drawEqual(_ count: Int, _ own: Int, _ node: NodeID, _ rect: Rect, on canvas: inout Canvas) {
     let theme = canvas.theme
-    guard own == count else { return drawMissing(node, rect, on: &canvas) }
+    guard own > 0 else { return drawMissing(node, rect, on: &canvas) }
     let teeth = (0...8).map { step -> Point in
       Point(rect.maxX - (step.isMultiple(of: 2) ? 0 : 3), rect.minY + rect.height * Double(step) / 8)
     }
@@ -222,9 +222,11 @@ struct LogGrid {
     canvas.stroke(outline, theme.rule, width: 0.9, Tag(.fold, style: "edge"), in: .lane)
     // Off the teeth.
     let middle = rect.center.x - 2
-    let words = "\(count) same"
+    let rest = own == count ? "same" : "of \(count)"
+    let words = "\(own) \(rest)"
     let isNarrow = canvas.width(words, size: Metrics.smallSize) > rect.width - 12
-    let lines = isNarrow ? ["\(count)", "same"] : [words]
+    let below = own == count && canvas.width(rest, size: Metrics.smallSize) > rect.width - 6 ? "=" : rest
+    let lines = isNarrow ? ["\(own)", below] : [words]
     for (index, line) in lines.enumerated() {
       canvas.text(
         line, size: Metrics.smallSize, color: theme.muted,
@@ -260,10 +262,12 @@ struct LogGrid {
   private func drawCommit(
     _ columns: LogColumns, _ x: (Int) -> Double, from top: Double, to bottom: Double, on canvas: inout Canvas
   ) -> Double {
-    guard let place = columns.edge(after: logs.committed) else { return bottom }
-    let theme = canvas.theme
+    guard logs.committed > 0 else { return bottom }
+    let (theme, edge) = (canvas.theme, columns.edge(after: logs.committed))
+    // Where the last of them has no column of its own, the caption stands alone.
+    let place = edge ?? 0
     // Past a log that lacks some of it, or holds other entries, the line is broken.
-    for (row, node) in nodes.enumerated() where logs.holdsCommitted(node) {
+    for (row, node) in nodes.enumerated() where edge != nil && logs.holdsCommitted(node) {
       let start = row == 0 ? top : top + 22 + Double(row) * Self.rowHeight - 4
       let end = row == nodes.count - 1 ? bottom : top + 22 + Double(row + 1) * Self.rowHeight - 4
       canvas.stroke(

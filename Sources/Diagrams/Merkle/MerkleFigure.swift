@@ -45,17 +45,26 @@ enum MerkleFigure {
     return scene
   }
 
-  /// The exchange in which most keys crossed; with `at`, the last that had begun by then.
+  /// Of the exchanges that reach into the window, that in which most keys crossed; with `at`, the last that had begun by then.
   private static func chosen(_ facts: RunFacts, _ options: FigureOptions) throws(DiagramError) -> Exchange {
-    let all = (facts.replication?.exchanges ?? []).filter { exchange in
+    let compared = (facts.replication?.exchanges ?? []).filter { exchange in
       exchange.comparison == .merkle && exchange.hashesCompared > 0
         && (options.nodes.isEmpty
           || options.nodes.contains(exchange.initiator) && options.nodes.contains(exchange.peer))
     }
-    guard !all.isEmpty else {
-      let pair = options.nodes.isEmpty ? "no two nodes" : "the chosen nodes never"
+    guard !compared.isEmpty else {
+      let pair = options.nodes.isEmpty ? "two nodes" : "the chosen nodes"
       throw .nothingToShow(
-        figure: "merkle", reason: "\(pair) compared Merkle trees (a store with comparison: merkle does)")
+        figure: "merkle",
+        reason:
+          "the run has no record of how \(pair) compared Merkle trees (protocol: store with comparison: merkle has)")
+    }
+    let (from, to) = (options.from ?? .zero, options.to ?? facts.end)
+    guard from <= to else { throw .emptyWindow(from: from, to: to, end: facts.end) }
+    let all = compared.filter { $0.stretch.from <= to && from <= $0.stretch.to }
+    guard !all.isEmpty else {
+      throw .nothingToShow(
+        figure: "merkle", reason: "no trees are compared from \(from) to \(to); widen --from and --to")
     }
     guard let at = options.at else {
       let most = all.map(\.keys.count).max() ?? 0

@@ -5,7 +5,7 @@ import Timelines
 /// One node in one quorum.
 enum QuorumDisc: CaseIterable {
   case decider, member
-  /// Could have been counted and was not: its yes came late, or it holds the key too.
+  /// Could have been counted and was not: its yes came late, or it is a replica of the key too.
   case late
   /// Was asked by a client, and only passed on what others said.
   case coordinator

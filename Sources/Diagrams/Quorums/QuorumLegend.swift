@@ -53,7 +53,7 @@ enum QuorumLegend {
       case .decider: nouns.count == 1 ? having[0].words.deciderNoun : "decides, counts itself"
       case .member: "its answer was counted"
       case .late where stores == 0: "yes not heard in time"
-      case .late: stores == having.count ? "holds the key too" : "could have counted, not heard in time"
+      case .late: stores == having.count ? "a replica of the key too" : "could have counted, not heard in time"
       case .coordinator: "asked by the client, not counted"
       case .outside: "not in it"
       }

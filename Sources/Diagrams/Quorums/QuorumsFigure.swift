@@ -44,22 +44,33 @@ enum QuorumsFigure {
     let window = Stretch(from: options.from ?? .zero, to: min(options.to ?? end, end))
     guard window.from <= window.to else { throw .emptyWindow(from: window.from, to: options.to ?? end, end: end) }
     let quorums = Quorums(of: timeline, in: facts.dialect, window: window)
-    let shown = Quorums.gathered(quorums.all)
+    let shown = Quorums.gathered(earlierWrites(readBy: quorums.all, before: window.from, facts) + quorums.all)
     if shown.isEmpty, facts.groupHistory != nil {
       let reason =
         "every \(facts.dialect.words[.group].one) of this run has quorums of its own; draw it with --figure groups"
       throw .nothingToShow(figure: "quorums", reason: reason)
     }
-    guard !shown.isEmpty else { throw nothing(Quorums(of: timeline, in: facts.dialect), window, facts.dialect) }
+    guard !shown.isEmpty else { throw nothing(window, facts) }
     return QuorumTelling(shown, untold: quorums.untold, options.seen(of: facts))
   }
 
-  private static func nothing(_ quorums: Quorums, _ window: Stretch, _ dialect: Dialect) -> DiagramError {
+  /// The writes before a window against which its reads are held, in order.
+  private static func earlierWrites(readBy seen: [Quorum], before start: Instant, _ facts: RunFacts) -> [Quorum] {
+    guard start > .zero, let last = seen.last(where: { $0.kind == .read }) else { return [] }
+    let all = Quorums(of: facts.timeline, in: facts.dialect, window: Stretch(from: .zero, to: last.at)).all
+    let met = ReadsAndWrites(all)?.meetings.filter { all[$0.read].at >= start && all[$0.write].at < start } ?? []
+    return Set(met.map(\.write)).sorted().map { all[$0] }
+  }
+
+  private static func nothing(_ window: Stretch, _ facts: RunFacts) -> DiagramError {
+    let (quorums, dialect) = (Quorums(of: facts.timeline, in: facts.dialect), facts.dialect)
     let reason =
       if !quorums.all.isEmpty {
         "no quorum decided anything from \(window.from) to \(window.to); widen --from and --to"
       } else if quorums.untold > 0 {
         "the log tells of decisions, but not whose answers arrived before them; draw it with --figure space-time"
+      } else if !facts.decided.isEmpty {
+        "the run has decisions, but does not tell whose answers were counted for them; draw it with --figure space-time"
       } else {
         "no quorum decided anything in this run; take one in which "
           + "\(dialect.noun(.leader).withArticle) is elected or a value decided, or draw it with --figure space-time"

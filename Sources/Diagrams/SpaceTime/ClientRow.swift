@@ -109,9 +109,13 @@ struct ClientRow {
     guard failure.count == 1 else { return "\(failure.count.formattedWithSeparators) requests not done" }
     let request = failure.first
     let text = Wording.tame(run.timeline.text(request.text), limit: 28)
+    let refused = Wording.refused(isImported: run.facts.isImported)
     let fate =
-      request.answered.map { "\(Wording.refused(isImported: run.facts.isImported)) after \($0.at - request.at)" }
-      ?? "no answer seen"
+      if let wait = request.wait, let end = wait.givenUp, request.answered != nil {
+        "\(wait.hasFailed ? refused : "given up") after \(end - wait.from)"
+      } else {
+        request.answered.map { "\(refused) after \($0.at - request.at)" } ?? "no answer seen"
+      }
     return text.isEmpty ? fate : "\(text): \(fate)"
   }
 }

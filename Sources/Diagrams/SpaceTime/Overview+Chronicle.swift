@@ -26,7 +26,8 @@ extension Overview {
     let time = Overview(whole.part(from: first, to: last), options, canvas).time
     func span(_ pixels: Double) -> Elapsed {
       let room = max(time.end - time.start - roomOfLeader - margin, 2 * roomOfLeader)
-      return Elapsed(microseconds: Int64(Double(time.shownLength.microseconds) * pixels / room))
+      let granted = time.isTornOften ? pixels / 6 : pixels
+      return Elapsed(microseconds: Int64(Double(time.shownLength.microseconds) * granted / room))
     }
     // The first leader and the last have room for their names.
     let ends = facts.unwritable.filter { !$0.isStartUp }.map(\.from) + facts.cuts.map(\.stretch.from)

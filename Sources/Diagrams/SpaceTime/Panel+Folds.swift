@@ -94,10 +94,23 @@ extension Panel {
     return ["the cut heals within these \(fold.to - fold.from)", "\(fold.to - fold.from): the cut heals"]
   }
 
+  /// The words for repeated rounds, which say so where these stop well before the fold ends: that may be why somebody times out.
+  private func withSilence(_ words: [String], in fold: TimeMap.Fold) -> [String] {
+    let arrows = story.arrows
+    let inside = arrows[
+      arrows.partitioningIndex { $0.start >= fold.from }..<arrows.partitioningIndex { $0.start >= fold.to }]
+    let starts = inside.filter { !$0.isAnswer }.map(\.start)
+    guard let last = starts.last, let period = zip(starts, starts.dropFirst()).map({ $1 - $0 }).max(), period > .zero,
+      fold.to - last > period * 2
+    else { return words }
+    return words.map { "\($0), then none for \(fold.to - last)" } + words
+  }
+
   /// What is folded away, longest wording first.
   private func foldWords(_ fold: TimeMap.Fold) -> [String] {
     switch fold.tear {
-    case .repeats(let words), .routine(let words): return words
+    case .repeats(let words): return withSilence(words, in: fold)
+    case .routine(let words): return words
     case .quiet: break
     }
     let running = story.toldTimeouts.filter { $0.setting.at <= fold.from && fold.to <= $0.expiry.at }

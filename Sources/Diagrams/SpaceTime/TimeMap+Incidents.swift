@@ -10,20 +10,50 @@ extension TimeMap {
   private static let leastContext = 26.0
   /// Enough for "cut" in a wall, and to part "A crashes" from "A is back"; in pixels.
   private static let roomOfFault = 52.0
+  /// In less than this, the signs of a fault and of its end touch; in pixels.
+  private static let roomOfSigns = 20.0
+  /// The width of one of many tears, and of the routine before and after it, in pixels. Who leads when a fault comes is seen after it.
+  private static let narrow = (fold: 26.0, before: 7.0, after: 19.0)
+
+  /// Whether its tears are so many that each has only a sliver of routine beside it.
+  var isTornOften: Bool { folds.contains { $0.end - $0.start < Metrics.rightFold - 1 } }
 
   /// A map of `length` pixels in which the incidents of a run are to scale and long stretches of routine are torn out; nil where the
   /// incidents have a good part of the axis anyway.
   ///
   /// - Parameter marked: further instants that have to be seen.
   init?(incidentsOf story: DrawnRun, marked: [Instant], start: Double, length: Double) {
-    guard !story.facts.header.isOrder, let routine = story.pausesBetweenIncidents(and: marked) else { return nil }
-    let total = (story.to - story.from).microseconds
-    let pauses = routine.sorted(by: Pause.isLonger)
-    // One instant is no stretch to scale by.
-    let least = max(20 * max(story.typicalLatency, story.stampUnit ?? .zero).microseconds, total / 100_000, 1)
-    func rest(without count: Int) -> Int64 {
-      max(pauses.prefix(count).reduce(total) { $0 - ($1.to - $1.from).microseconds }, least)
+    guard !story.facts.header.isOrder, let pauses = story.pausesBetweenIncidents(and: marked) else { return nil }
+    var torn = TimeMap(story, tearingSomeOf: pauses, start: start, length: length)
+    var scale: Double { torn?.scale ?? length / Double((story.to - story.from).microseconds) }
+    var isCramped: Bool { story.usualFault.map { Double($0.microseconds) * scale < Self.roomOfSigns } ?? false }
+    // Where faults are then no more than a blot, the work of clients is routine however little it is; then there may be many tears.
+    if isCramped, let pauses = story.pausesBetweenIncidents(and: marked, isWorkRoutine: true) {
+      let few = TimeMap(story, tearingSomeOf: pauses, start: start, length: length)
+      let many = TimeMap(story, tearingManyOf: pauses, start: start, length: length)
+      for case let other? in [few, many] where isCramped && other.scale > 3 * scale { torn = other }
     }
+    guard let torn else { return nil }
+    self = torn
+  }
+
+  /// With as many tears as give the largest scale, and little routine beside each; `pauses` come longest first.
+  private init?(_ story: DrawnRun, tearingManyOf pauses: [Pause], start: Double, length: Double) {
+    let (fold, before, after) = Self.narrow
+    func room(_ count: Int) -> Double { length - Double(count) * (fold + before + after) }
+    func scale(_ count: Int) -> Double { room(count) / Double(story.rest(without: pauses.prefix(count))) }
+    let counts = (0...pauses.count).prefix { room($0) >= length / 5 }
+    guard let count = counts.max(by: { scale($0) < scale($1) }), count > 0 else { return nil }
+    let most = (pauses[count - 1].to - pauses[count - 1].from).microseconds / 3
+    func span(_ pixels: Double) -> Elapsed { Elapsed(microseconds: max(min(Int64(pixels / scale(count)), most), 1)) }
+    let hidden = pauses.prefix(count).map { (from: $0.from + span(before), to: $0.to - span(after)) }
+    self.init(story, without: hidden, foldWidth: fold, start: start, length: length)
+  }
+
+  /// With the few tears that are worth their room, if any are; `pauses` come longest first.
+  private init?(_ story: DrawnRun, tearingSomeOf pauses: [Pause], start: Double, length: Double) {
+    let (total, least) = ((story.to - story.from).microseconds, story.leastRest)
+    func rest(without count: Int) -> Int64 { story.rest(without: pauses.prefix(count)) }
     // In a chronicle the leader that comes of a fault is named before the tear.
     func roomForName(before pause: Pause) -> Double {
       let isNew = story.facts.leaderships.contains {
@@ -72,8 +102,8 @@ extension TimeMap {
     // A chronicle ends in its last tear: beyond it there would be a sliver of routine.
     let hidden = pauses.prefix(count).map { pause in
       (from: pause.from + after(pause), to: story.isChronicle && pause.to == story.to ? pause.to : pause.to - context)
-    }.sorted { $0.from < $1.from }
-    self.init(story, without: hidden, start: start, length: length)
+    }
+    self.init(story, without: hidden, foldWidth: Metrics.rightFold, start: start, length: length)
   }
 
   /// For a chronicle: none where its usual fault and its shortest cut have room for their words, and no one tear gains half; else
@@ -81,8 +111,7 @@ extension TimeMap {
   ///
   /// - Parameter scale: pixels for a microsecond, by the number of tears.
   private static func tears(in story: DrawnRun, of pauses: Int, scale: (Int) -> Double) -> Int? {
-    let lengths = story.facts.faults.map(\.length).sorted()
-    let shortest = story.facts.cuts.map(\.stretch.length).reduce(lengths[(lengths.count - 1) / 2], min)
+    let shortest = story.facts.cuts.map(\.stretch.length).reduce(story.usualFault ?? .zero, min)
     guard Double(shortest.microseconds) * scale(0) < roomOfFault || scale(min(pauses, 1)) > 1.5 * scale(0) else {
       return nil
     }
@@ -92,13 +121,16 @@ extension TimeMap {
     return (0...min(pauses, mostTears - 2)).max { worth($0) < worth($1) }
   }
 
-  private init(_ story: DrawnRun, without hidden: [(from: Instant, to: Instant)], start: Double, length: Double) {
+  private init(
+    _ story: DrawnRun, without hidden: [(from: Instant, to: Instant)], foldWidth: Double, start: Double, length: Double
+  ) {
+    let hidden = hidden.sorted { $0.from < $1.from }
     let shown = zip([story.from] + hidden.map(\.to), hidden.map(\.from) + [story.to])
     let time = shown.reduce(Elapsed.zero) { $0 + ($1.1 - $1.0) }
-    let scale = (length - Double(hidden.count) * Metrics.rightFold) / Double(time.microseconds)
+    let scale = (length - Double(hidden.count) * foldWidth) / Double(time.microseconds)
     var windows: [Window] = []
     for (from, to) in shown {
-      let begin = windows.last.map { $0.end + Metrics.rightFold } ?? start
+      let begin = windows.last.map { $0.end + foldWidth } ?? start
       windows.append(Window(from: from, to: to, start: begin, end: begin + Double((to - from).microseconds) * scale))
     }
     let folds = zip(windows, windows.dropFirst()).map { before, after in
@@ -115,11 +147,31 @@ extension DrawnRun {
   /// For so long after the last event, messages may still be what it has set off.
   private static let latenciesOfAftermath: Int64 = 6
 
-  /// What may be torn. An incident is all that happens but the leader's rounds and what else goes on steadily; nil without any.
-  fileprivate func pausesBetweenIncidents(and marked: [Instant]) -> [TimeMap.Pause]? {
+  /// The median of how long its faults last; nil without any.
+  fileprivate var usualFault: Elapsed? {
+    let lengths = facts.faults.map(\.length).sorted()
+    return lengths.isEmpty ? nil : lengths[(lengths.count - 1) / 2]
+  }
+
+  /// One instant is no stretch to scale by: so many microseconds are taken to be left of it, at least.
+  fileprivate var leastRest: Int64 {
+    max(20 * max(typicalLatency, stampUnit ?? .zero).microseconds, (to - from).microseconds / 100_000, 1)
+  }
+
+  /// The microseconds that are left when `pauses` are torn out.
+  fileprivate func rest(without pauses: ArraySlice<TimeMap.Pause>) -> Int64 {
+    max(pauses.reduce((to - from).microseconds) { $0 - ($1.to - $1.from).microseconds }, leastRest)
+  }
+
+  /// What may be torn, longest first. An incident is all that happens but the leader's rounds and what else goes on steadily; nil
+  /// without any.
+  ///
+  /// - Parameter isWorkRoutine: whether requests and what comes of them are steady even where they are few.
+  fileprivate func pausesBetweenIncidents(and marked: [Instant], isWorkRoutine: Bool = false) -> [TimeMap.Pause]? {
     let steady: Set<EventKind> = [.request, .response, .operation, .append, .commit, .learn, .decide, .note]
     let events = Dictionary(grouping: localEvents.map(\.event), by: \.kind).filter { kind, events in
-      kind != .timer && (!steady.contains(kind) || events.count <= Self.mostIncidental.events)
+      kind != .timer
+        && (!steady.contains(kind) || !isWorkRoutine && events.count <= Self.mostIncidental.events)
     }
     let told = caption.callouts.map(\.at) + facts.notes.map(\.at) + facts.hindrances.map(\.stretch.from) + marked
     var anchors = (events.values.joined().map(\.time) + facts.milestones.map(\.at) + told).filter(contains)
@@ -145,7 +197,8 @@ extension DrawnRun {
     }
     flights += doubts
     anchors += flights.flatMap { [$0.from, $0.to] }.filter(contains)
-    return TimeMap.pauses(from: from, to: to, between: anchors.sorted(), flights: flights)
+    return TimeMap.pauses(from: from, to: to, between: anchors.sorted(), flights: flights).sorted(
+      by: TimeMap.Pause.isLonger)
   }
 
   /// Whether remarks of a simulated strip would follow each other more than once within the width of a few words, on so many pixels.
@@ -168,8 +221,15 @@ extension DrawnRun {
     let sent = arrows[arrows.partitioningIndex { $0.start >= from }..<arrows.partitioningIndex { $0.start >= to }]
     let (count, lost) = (sent.count { !$0.isDuplicate }, sent.count { $0.isLost && !$0.isDuplicate })
     let length = (to - from).description
-    guard count > 0 else { return ["\(length) folded", length] }
-    let messages = "\(length): \(count.formattedWithSeparators) \(count == 1 ? "message" : "messages")"
-    return (lost > 0 ? ["\(messages), \(lost.formattedWithSeparators) of them lost"] : []) + [messages, length]
+    let messages = Wording.count(count, "message", digits: true)
+    let traffic =
+      count == 0 ? [] : (lost > 0 ? ["\(messages), \(lost.formattedWithSeparators) of them lost"] : []) + [messages]
+    // Few requests would have their arrows, were they not torn out.
+    let asked =
+      facts.requests.count <= Self.mostIncidental.events ? facts.requests.filter { from < $0.at && $0.at < to } : []
+    let open = asked.isEmpty || facts.awaitedRequests.isEmpty ? 0 : asked.count { $0.confirmed == nil }
+    let requests = Wording.count(asked.count, "request") + (open > 0 ? ", \(Wording.word(open)) unconfirmed" : "")
+    let contents = asked.isEmpty ? traffic : traffic.map { "\($0); \(requests)" } + [requests] + traffic
+    return (contents.isEmpty ? ["\(length) folded"] : contents.map { "\(length): \($0)" }) + [length]
   }
 }

@@ -44,9 +44,11 @@ extension DrawnRun {
     let takeovers = facts.elections.filter { $0.isWon && contains($0.start) }
     guard showsGist, takeovers.count <= 2, !dialect.capabilities.has(.decree) else { return [] }
     return takeovers.compactMap { election in
+      // Another may have stood in that term long before.
       guard case .won(let winner, _) = election.outcome,
+        let start = election.candidacies.first(where: { $0.node == winner })?.start,
         let call = arrows.filter({
-          $0.target == winner && $0.messageClass == .append && $0.fate == .received && $0.end < election.start
+          $0.target == winner && $0.messageClass == .append && $0.fate == .received && $0.end < start
         }).map(\.end).max(),
         let expiry = nodeEvents[winner]?.first(where: { $0.time > call && [.state, .crash, .pause].contains($0.kind) }),
         expiry.kind == .state, [.candidate, .preCandidate].contains(expiry.role),

@@ -61,15 +61,20 @@ struct MachineDrawing {
     state.look.draw(area, word: state.word, on: &canvas)
     let full = canvas.width(state.word, size: 13, weight: .semibold)
     let size = full + 12 > box.width ? 12.0 : 13.0
+    let lines = canvas.lines(of: state.word, size: size, weight: .semibold, width: box.width)
+    let height = 13 * Double(lines.count - 1)
     if state.look.isHatched {
-      let width = canvas.width(state.word, size: size, weight: .semibold) + 8
+      let width = (lines.map { canvas.width($0, size: size, weight: .semibold) }.max() ?? 0) + 8
       canvas.fill(
-        .rect(Rect(center: box.center, width: min(width, box.width - 6), height: 20)), state.look.fill(canvas.theme),
-        Tag(.knockout), in: .lane)
+        .rect(Rect(center: box.center, width: min(width, box.width - 6), height: 20 + height)),
+        state.look.fill(canvas.theme), Tag(.knockout), in: .lane)
     }
-    canvas.text(
-      state.word, size: size, weight: .semibold, color: state.look.ink(canvas.theme),
-      at: Point(box.center.x, box.center.y + 4.5), anchor: .middle, Tag(.roleWord, style: state.word))
+    for (number, line) in lines.enumerated() {
+      canvas.text(
+        line, size: size, weight: .semibold, color: state.look.ink(canvas.theme),
+        at: Point(box.center.x, box.center.y + 4.5 - height / 2 + 13 * Double(number)), anchor: .middle,
+        Tag(.roleWord, style: state.word))
+    }
   }
 
   // MARK: Ways

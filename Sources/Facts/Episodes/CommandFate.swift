@@ -9,10 +9,14 @@ package struct CommandFate: Hashable, Sendable {
   /// Since when the client waited.
   package var begun: Instant { request.wait?.from ?? request.at }
   /// Until when it waited; nil when it was never told that it is done.
-  package var done: Instant? {
-    if let wait = request.wait { return wait.until }
-    return request.succeeded ? request.answered?.at : nil
+  package var done: Instant? { request.confirmed }
+  /// When the wait was over, either way; nil where it goes on.
+  package var over: Instant? {
+    if let wait = request.wait { return wait.until ?? wait.givenUp }
+    return request.succeeded || request.isRefused ? request.answered?.at : nil
   }
+  /// Whether the client was told no for good. One that asks again, or gives up in doubt, was not.
+  package var isRefused: Bool { request.isRefused && request.wait?.hasFailed ?? true }
 }
 
 extension Episodes {

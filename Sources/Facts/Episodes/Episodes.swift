@@ -158,10 +158,19 @@ extension Episodes {
   /// Whether rivals have kept each other from a majority that was there to be had.
   package func isSplit(_ election: Election) -> Bool { election.outcome == .split && couldBeWon(election) }
 
+  /// Whether all its candidates have been removed, and only do not know it.
+  package func isAmongRemoved(_ election: Election) -> Bool {
+    election.candidacies.allSatisfy { candidacy in
+      facts.voters(at: facts.begin).contains(candidacy.node)
+        && !facts.voters(at: candidacy.start).contains(candidacy.node)
+    }
+  }
+
   /// Whether one of its candidates reaches a majority as it stands: otherwise it would have failed without a rival too. True of logs, and where faults are too
   /// many to be looked at one by one.
   package func couldBeWon(_ election: Election) -> Bool {
-    facts.outages.count + facts.cuts.count > Self.detailed || facts.isImported
+    guard !isAmongRemoved(election) else { return false }
+    return facts.outages.count + facts.cuts.count > Self.detailed || facts.isImported
       || election.candidacies.contains {
         isMajority(facts.reach(of: $0.node, at: $0.start), for: $0.node, at: $0.start)
       }

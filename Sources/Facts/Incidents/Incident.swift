@@ -70,7 +70,7 @@ extension RunFacts {
       // Who was waiting when it began waited for its end.
       let asked = awaited.filter { $0.at <= span.to && span.from <= $0.answered?.at ?? end }
       incident.requests = asked.count
-      incident.failed = asked.filter { !$0.isConfirmed }
+      incident.failed = asked.filter { $0.confirmed == nil }
       return incident
     }
   }

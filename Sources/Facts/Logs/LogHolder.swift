@@ -4,12 +4,15 @@ package import Timelines
 package enum LogHolder: Hashable, Sendable {
   case role(Role)
   case down
+  /// It is no voter, as far as the log that all follow says.
+  case learner, outsider
   case unknown
 }
 
 extension RunFacts {
-  /// By node: what it was last seen to be at `time`. O(events).
-  package func logHolders(at time: Instant) -> [LogHolder] {
+  /// By node: what it was last seen to be at the instant of `logs`. O(events).
+  package func holders(of logs: ReplicatedLogs) -> [LogHolder] {
+    let time = logs.at
     var holders = [LogHolder](repeating: .unknown, count: nodes.count)
     for event in timeline.events {
       if event.time > time { break }
@@ -19,6 +22,11 @@ extension RunFacts {
       case .restart: holders[Int(event.node.index)] = .unknown
       default: break
       }
+    }
+    let members = membership(of: logs.reference, at: time)
+    for node in nodeIDs where !members.halves.joined().contains(node) {
+      guard [.role(.follower), .unknown].contains(holders[Int(node.index)]) else { continue }
+      holders[Int(node.index)] = members.learners.contains(node) ? .learner : .outsider
     }
     return holders
   }

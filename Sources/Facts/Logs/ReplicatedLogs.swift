@@ -1,7 +1,7 @@
 import Dialects
 public import Timelines
 
-/// The logs of all nodes at one instant, replayed from `append`, `truncate` and `commit` events.
+/// The logs of all nodes at one instant, replayed from `append`, `truncate` and `commit` events and from disks that are replaced.
 public struct ReplicatedLogs: Hashable, Sendable {
   /// One cell of a log.
   public struct Cell: Hashable, Sendable {
@@ -14,6 +14,11 @@ public struct ReplicatedLogs: Hashable, Sendable {
     public init(term: Term, value: LabelID) {
       self.term = term
       self.value = value
+    }
+
+    /// Whether two cells of one place are one entry; a witness has it without its command.
+    func isEntry(_ other: Cell) -> Bool {
+      term == other.term && (value == other.value || value == .empty || other.value == .empty)
     }
   }
 
@@ -40,8 +45,9 @@ public struct ReplicatedLogs: Hashable, Sendable {
     self.settlesSingly = settlesSingly
     logs = Array(repeating: [], count: timeline.nodes.count)
     commits = Array(repeating: 0, count: timeline.nodes.count)
-    for event in timeline.events {
+    for (index, event) in timeline.events.enumerated() {
       if event.time > at { break }
+      if timeline.isWipe(index) { (logs[Int(event.node.index)], commits[Int(event.node.index)]) = ([], 0) }
       apply(event, in: timeline)
     }
   }
@@ -119,8 +125,8 @@ public struct ReplicatedLogs: Hashable, Sendable {
     let own = logs[Int(leader.index)]
     for index in 0..<length {
       let held = logs.compactMap { $0.indices.contains(index) ? $0[index] : nil }
-      for cell in held where !own.indices.contains(index) || own[index] != cell {
-        let holders = held.count { $0 == cell }
+      for cell in held where !own.indices.contains(index) || own[index]?.isEntry(cell) != true {
+        let holders = held.count(where: cell.isEntry)
         if 2 * holders > logs.count { return (index + 1, cell, holders) }
       }
     }
@@ -178,10 +184,18 @@ public struct ReplicatedLogs: Hashable, Sendable {
       }
       return difference
     }
-    let shared = zip(own, other).prefix { $0 == $1 }.count
+    let shared = sharedPrefix(of: node, and: reference)
     if own.count > shared { difference.conflicting = RangeSet(shared + 1..<own.count + 1) }
     if other.count > own.count { difference.missing = RangeSet(own.count + 1..<other.count + 1) }
     return difference
+  }
+
+  /// How many entries two logs begin with alike.
+  package func sharedPrefix(of node: NodeID, and other: NodeID) -> Int {
+    zip(logs[Int(node.index)], logs[Int(other.index)]).prefix { one, other in
+      guard let one, let other, !settlesSingly else { return one == other }
+      return one.isEntry(other)
+    }.count
   }
 
   /// Whether a log holds all that is committed, as the node has it that committed most.
@@ -207,7 +221,7 @@ extension RunFacts {
   /// The start of the lead at which the logs differ most, otherwise the end: what is most worth looking at.
   public var logsDifferMostAt: Instant {
     var best: (score: Int, at: Instant)?
-    for leadership in leaderships.suffix(200) {
+    for leadership in leaderships.suffix(200) where !leadership.stretch.isEarlier {
       let logs = logs(at: leadership.stretch.from)
       let score = timeline.nodeIDs.reduce(0) { total, node in
         let difference = logs.difference(of: node)
@@ -215,6 +229,6 @@ extension RunFacts {
       }
       if score > (best?.score ?? 0) { best = (score, leadership.stretch.from) }
     }
-    return best?.at ?? timeline.header.end
+    return best?.at ?? end
   }
 }

@@ -51,12 +51,14 @@ package struct Bill: Hashable, Sendable {
     let senders = (flow == "pull" ? [] : [exchange.initiator]) + (flow == "push" ? [] : [exchange.peer])
     var held = senders.map { _ in [LabelID: Int]() }
     var smallest: Int?
-    for (index, event) in timeline.events.enumerated() where event.kind == .learn {
+    for (index, event) in timeline.events.enumerated() {
+      let sender = event.time <= exchange.stretch.from ? senders.firstIndex(of: event.node) : nil
+      if let sender, timeline.isWipe(index) { held[sender] = [:] }
+      guard event.kind == .learn else { continue }
       // A record travels with its key, which takes two bytes more than its letters.
       guard let size = timeline.bytes(ofEvent: index)?.adding(2 + timeline.text(event.label).utf8.count) else { return }
       smallest = min(smallest ?? size, size)
-      guard event.time <= exchange.stretch.from, let sender = senders.firstIndex(of: event.node) else { continue }
-      held[sender][event.label] = size
+      if let sender { held[sender][event.label] = size }
     }
     let preloaded = min(max(facts.setting("preload").flatMap { Int($0) } ?? 0, 0), 1 << 30)
     guard let smallest else { return }

@@ -65,6 +65,7 @@ struct ExchangeTracker {
   ) {
     exchanges[place].hashesCompared = exchanges[place].hashesCompared.adding(said.hashes ?? 0)
     exchanges[place].digestsCompared = exchanges[place].digestsCompared.adding(said.digests ?? 0)
+    if said.digests != nil { exchanges[place].digestLists += 1 }
     if said.isAll, said.digests == nil, message.messageClass == .gossip { exchanges[place].wholes += 1 }
     let isTree = exchanges[place].comparison == .merkle
     for item in said.items {

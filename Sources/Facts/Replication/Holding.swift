@@ -4,7 +4,7 @@ package import Timelines
 package struct Holding: Hashable, Sendable, Fact {
   package let key: LabelID
   package let nodes: [NodeID]
-  /// Nil for those that have never heard of the key.
+  /// Nil for those that have never heard of the key, or not since their disk was replaced.
   package let value: LabelID?
   /// When the last of them came to hold it.
   package let since: Instant
@@ -25,13 +25,17 @@ extension RunFacts {
   /// in the order of the nodes. Empty where there is no such key. O(events).
   package func holdingsApart() -> [Holding] {
     var (keys, last) = ([LabelID](), [LabelID: [NodeID: Int]]())
-    for (index, event) in timeline.events.enumerated() where event.kind == .learn && event.time <= end {
+    for (index, event) in timeline.events.enumerated() where event.time <= end {
+      if timeline.isWipe(index) {
+        for key in keys where last[key]?[event.node] != nil { last[key]?[event.node] = index }
+      }
+      guard event.kind == .learn else { continue }
       if last[event.label] == nil { keys.append(event.label) }
       last[event.label, default: [:]][event.node] = index
     }
     for key in keys {
       let learned = last[key] ?? [:]
-      guard learned.values.allSatisfy({ timeline.value(ofEvent: $0) != nil }) else { continue }
+      guard learned.values.allSatisfy({ timeline.value(ofEvent: $0) != nil || timeline.isWipe($0) }) else { continue }
       let holders = Dictionary(grouping: timeline.nodeIDs) { learned[$0].flatMap(timeline.value(ofEvent:)) }
       guard holders.count > 1 else { continue }
       return holders.map { value, nodes in

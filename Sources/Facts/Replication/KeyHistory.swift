@@ -24,7 +24,7 @@ package struct KeyHistory: Hashable, Sendable {
   }
 
   package enum Cause: Hashable, Sendable {
-    /// From another replica.
+    /// From another replica; or nothing any more, on a new disk.
     case heard
     case write
     case deletion
@@ -50,7 +50,11 @@ package struct KeyHistory: Hashable, Sendable {
     var histories: [KeyHistory] = []
     var places: [LabelID: Int] = [:]
     let lost = Dictionary(grouping: facts.lostWrites, by: \.at)
-    for (index, event) in timeline.events.enumerated() where event.kind == .learn && event.time <= facts.end {
+    for (index, event) in timeline.events.enumerated() where event.time <= facts.end {
+      if timeline.isWipe(index) {
+        for place in histories.indices { histories[place].change(event, to: 0, .heard, in: timeline, until: facts.end) }
+      }
+      guard event.kind == .learn else { continue }
       let place = places[event.label] ?? histories.count
       if place == histories.count {
         places[event.label] = place
@@ -80,12 +84,11 @@ package struct KeyHistory: Hashable, Sendable {
   }
 
   private mutating func learn(_ event: Event, _ index: Int, _ cause: Cause, in timeline: Timeline, until end: Instant) {
-    let (node, time) = (Int(event.node.index), event.time)
     let place = places[event.number] ?? contents.count
     if place == contents.count {
       places[event.number] = place
       let values = [timeline.value(ofEvent: index)].compactMap { $0 }
-      contents.append(Contents(values: values, held: Stretch(from: time, to: end)))
+      contents.append(Contents(values: values, held: Stretch(from: event.time, to: end)))
       holders.append(0)
     }
     // The replica that brings concurrent writes together says so in the next line.
@@ -94,6 +97,12 @@ package struct KeyHistory: Hashable, Sendable {
     {
       contents[place].values = kept
     }
+    change(event, to: place, cause, in: timeline, until: end)
+  }
+
+  private mutating func change(_ event: Event, to place: Int, _ cause: Cause, in timeline: Timeline, until end: Instant)
+  {
+    let (node, time) = (Int(event.node.index), event.time)
     let old = changes[node]?.last?.contents ?? 0
     guard old != place else { return }
     changes[node, default: []].append(Change(at: time, contents: place, cause: cause))

@@ -10,16 +10,20 @@ public struct LostWrite: Hashable, Sendable {
   public var node: NodeID
   /// When that replica took it.
   public var at: Instant
-  /// The replica that first gave it up, on finding that it and another write had not known of each other.
+  /// The replica that first gave it up, on finding that it and another write had not known of each other; or the last that held it,
+  /// whose disk was replaced.
   public var loser: NodeID
   /// When the first replica gave it up.
   public var givenUp: Instant
-  /// The value that was kept instead, without its key: "2".
+  /// The value that was kept instead, without its key: "2". Empty where the write went with a disk.
   public var winner: String
 
-  /// All of a run, in the order in which they were taken. O(events), and as good as nothing where the last writer never wins.
+  /// All of a run, in the order in which they were taken. O(events), and as good as nothing where the last writer never wins and
+  /// no disk is replaced.
   public static func all(in timeline: Timeline) -> [LostWrite] {
-    let canLose = timeline.events.indices.contains { WriteReplay.winner(ofNote: $0, in: timeline) != nil }
+    let canLose = timeline.events.indices.contains {
+      WriteReplay.winner(ofNote: $0, in: timeline) != nil || timeline.isWipe($0)
+    }
     guard canLose else { return [] }
     var replay = WriteReplay(timeline)
     for index in timeline.events.indices { replay.absorb(index) }
@@ -84,6 +88,7 @@ private struct WriteReplay {
 
   mutating func absorb(_ index: Int) {
     let event = timeline.events[index]
+    guard event.node != .network else { return }
     let node = Int(event.node.index)
     switch event.kind {
     case .request: asked[node] = register(index).map { ($0, $1, event.number) }
@@ -97,6 +102,7 @@ private struct WriteReplay {
     case .send: cargo[event.message] = records(in: event.message, of: node)
     case .receive:
       for (key, carried) in cargo[event.message] ?? [:] { merge(carried, under: key, at: node) }
+    case .note where timeline.isWipe(index): wipe(event)
     case .note: decide(event, index)
     default: break
     }
@@ -173,6 +179,18 @@ private struct WriteReplay {
     for write in live where values[write] != kept {
       replicas[node][key]?.live.remove(write)
       if givenUp[write] == nil { givenUp[write] = (event.time, event.node, kept) }
+    }
+  }
+
+  /// What no other replica holds, and none has given up for another write, goes with the disk.
+  private mutating func wipe(_ event: Event) {
+    let own = replicas[Int(event.node.index)]
+    replicas[Int(event.node.index)] = [:]
+    for (key, holding) in own {
+      for write in holding.live
+      where givenUp[write] == nil && !replicas.contains(where: { $0[key]?.live.contains(write) == true }) {
+        givenUp[write] = (event.time, event.node, "")
+      }
     }
   }
 

@@ -36,6 +36,16 @@ struct ReplicaContents {
     move(key, from: before ?? -1, to: event.number, at: event.time)
   }
 
+  /// The node holds what all did at the start.
+  mutating func wipe(_ event: Event) {
+    let node = Int(event.node.index)
+    for (key, version) in versions[node].sorted(by: { $0.key.index < $1.key.index }) {
+      move(key, from: version, to: -1, at: event.time)
+    }
+    (versions[node], sums[node]) = ([:], 0)
+    enterState(of: node, at: event.time)
+  }
+
   private mutating func enterState(of node: Int, at time: Instant) {
     let state = stateOfSum[sums[node]] ?? stateOfSum.count
     stateOfSum[sums[node]] = state

@@ -115,6 +115,8 @@ public struct Exchange: Hashable, Sendable {
   public var hashesCompared = 0
   /// Hashes of single keys that arrived.
   public var digestsCompared = 0
+  /// In how many messages they did; more than one where a question was repeated.
+  package var digestLists = 0
   /// Leaves of the trees; 0 without trees.
   public var leafCount = 0
   /// The root of the initiator's tree; empty when it is not told.

@@ -41,6 +41,7 @@ struct ReplicationTracker {
       }
       contents.learn(event)
       exchanges.learn(event, in: timeline)
+    case .note where timeline.isWipe(index): contents.wipe(event)
     case .note:
       if let conflict = Replication.WriteConflict(event, index, in: timeline) { facts.conflicts.append(conflict) }
     default: break

@@ -23,8 +23,13 @@ extension RunFacts {
       else {
         return []
       }
+      // Two liars may hit on the same lie.
+      var lies: [NodeID: MessageID] = [:]
+      for case (let node, let telling?) in zip(rival.nodes, rival.tellings) {
+        lies[node] = isFalsified(telling) ? telling : lies[message(telling).source]
+      }
       return zip(rival.nodes, rival.hearings).compactMap { node, time in
-        honest.contains(node) ? nil : Misled(node: node, version: rival.what, at: time, lie: lie)
+        honest.contains(node) ? nil : Misled(node: node, version: rival.what, at: time, lie: lies[node] ?? lie)
       }
     }.sorted { ($0.at, $0.node) < ($1.at, $1.node) }
   }
@@ -37,19 +42,20 @@ extension RunFacts {
 
   /// The falsified message with which an item began; nil for one that somebody knew by himself.
   private func falsification(of rival: Spread) -> MessageID? {
-    guard let first = rival.tellings.first, let lie = first, [.corrupt, .equivocate].contains(message(lie).lie) else {
-      return nil
-    }
+    guard let first = rival.tellings.first, let lie = first, isFalsified(lie) else { return nil }
     return lie
   }
 
-  /// What the liar had heard last of the same version when the lie arrived.
+  private func isFalsified(_ id: MessageID) -> Bool { [.corrupt, .equivocate].contains(message(id).lie) }
+
+  /// What the liar had heard last when the lie arrived: of the same version, or else of an earlier one, which another may have renumbered.
   private func truth(behind lie: MessageID, _ rival: Spread) -> LabelID? {
     let (liar, arrival) = (message(lie).source, rival.stretch.from)
-    var latest: (at: Instant, what: LabelID)?
-    for spread in spreads where spread.what != rival.what && spread.version == rival.version {
+    var latest: (rank: (version: Int, at: Instant), what: LabelID)?
+    for spread in spreads where spread.what != rival.what && spread.version ?? 0 <= rival.version ?? 0 {
       guard let place = spread.nodes.firstIndex(of: liar), spread.hearings[place] <= arrival else { continue }
-      if latest.map({ $0.at <= spread.hearings[place] }) ?? true { latest = (spread.hearings[place], spread.what) }
+      let rank = (spread.version ?? 0, spread.hearings[place])
+      if latest.map({ $0.rank <= rank }) ?? true { latest = (rank, spread.what) }
     }
     return latest?.what
   }

@@ -24,6 +24,8 @@ package struct SpreadFacts: Hashable, Sendable {
   /// What kept the nodes that never heard from hearing; nil when all did.
   package private(set) var residue: Residue?
   package private(set) var barrier: Barrier?
+  /// Whether, at the end, no link joins a running node that has heard to one that has not.
+  package private(set) var isWalledIn = false
 
   package init(_ spread: Spread, _ facts: RunFacts) {
     self.spread = spread
@@ -45,6 +47,12 @@ package struct SpreadFacts: Hashable, Sendable {
     lastTeller = spread.tellings.last?.map { facts.message($0).source }
     residue = unreached.isEmpty ? nil : residue(facts)
     barrier = barrier(facts)
+    if !isFinal, !unreachedAlive.isEmpty, let ground = Ground(of: spread, facts), ground.hasAllLinks {
+      let (neighbours, unheard) = (ground.neighbours(among: nodeCount), Set(unreached))
+      isWalledIn = unreachedAlive.allSatisfy { node in
+        neighbours[Int(node.index)].allSatisfy { unheard.contains(NodeID($0)) || down.contains(NodeID($0)) }
+      }
+    }
   }
 
   package var reached: Int { spread.nodes.count }

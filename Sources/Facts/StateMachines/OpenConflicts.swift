@@ -29,6 +29,8 @@ struct OpenConflicts {
       } else {
         keys[node].remove(event.label)
       }
+    } else if timeline.isWipe(index) {
+      keys[node] = []
     } else if let last, last.kind == .learn, saysSiblings(index) {
       open.insert(Version(key: last.label, number: last.number))
       keys[node].insert(last.label)

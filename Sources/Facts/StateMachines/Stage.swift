@@ -35,7 +35,7 @@ package struct Stage: Hashable, Sendable {
       let (before, place) = current[node]
       if event.kind == .commit { committed[node].insert(timeline.entries[event.entry].value) }
       let entered = reader.read(event, index, state: before)?.state
-      let forgets = [.crash, .stop].contains(event.kind) && !machine.states[before].isStored
+      let forgets = [.crash, .stop].contains(event.kind) && !machine.states[before].isStored || timeline.isWipe(index)
       guard let next = forgets ? 0 : entered,
         event.kind != .response || !facts.owesAnswer(event.node, after: event.time)
       else { continue }

@@ -100,6 +100,7 @@ public struct StateHistory: Hashable, Sendable {
         endings.insert(kind)
         if event.kind == .crash { provenances.insert(event.provenance) }
         walkers[index].goDown(at: event.time)
+      case .note where timeline.isWipe(place): walkers[index].forget(at: event.time)
       case .restart: walkers[index].restart(at: event.time)
       case .pause, .resume: walkers[index].pause(event.kind == .pause, at: event.time)
       case .state where event.role == .unknown: walkers[index].vanish(at: event.time)
@@ -196,6 +197,12 @@ private struct Walker {
   mutating func vanish(at time: Instant) {
     settle(until: time)
     state = nil
+  }
+
+  /// Its disk is replaced.
+  mutating func forget(at time: Instant) {
+    settle(until: time)
+    if keepsState { state = 0 }
   }
 
   mutating func goDown(at time: Instant) {

@@ -30,6 +30,12 @@ public struct Transaction: Hashable, Sendable {
     return prepared.contains { entry in ends[Int(entry.node.index)].map { $0 < end } ?? false }
   }
 
+  /// Whether the refuser gave up by itself, before the manager ended it.
+  package var isVetoed: Bool {
+    guard let refusal = refuser.flatMap({ ends[Int($0.index)] }), inquirer == nil else { return false }
+    return refusal <= ends[Int(manager.index)] ?? .never
+  }
+
   /// Whether everybody who was prepared had ended it by then.
   func isOver(before time: Instant) -> Bool {
     prepared.allSatisfy { entry in ends[Int(entry.node.index)].map { $0 < time } ?? false }

@@ -93,7 +93,7 @@ struct LeaseLock: NodeProgram {
       if isOfAnother, since == turn.now { turn.recordTimerSet("record unchanged") }
       if hasExpired, mustRead {
         turn.recordTimerFired("record unchanged")
-        let finding = "finds the record at \(turn.name(store)) unchanged for \(turn.now - since)"
+        let finding = "finds the record at \(turn.name(store)) unchanged for \(turn.now - since) by its clock"
         turn.recordMilestone("unchanged", "\(finding): a lease lasts \(settings.leaseDuration)", peer: store)
       }
       // One write for each period, however many answers come.

@@ -9,13 +9,13 @@ machine:
   when: learning
   stored: true
   states:
-    - {state: empty, look: plain}
-    - state: holding records
+    - {state: as at first, look: plain}
+    - state: updated
       look: ruling
       enters:
         - {event: learn, from: in conflict, conflict: false, cause: a later write settles it}
-        - {event: learn, from: empty, conflict: false, after: receive, cause: hears a record}
-        - {event: learn, from: empty, conflict: false, cause: takes a write}
+        - {event: learn, from: as at first, conflict: false, after: receive, cause: hears a record}
+        - {event: learn, from: as at first, conflict: false, cause: takes a write}
     - state: in conflict
       look: probing
       enters:
@@ -24,9 +24,9 @@ machine:
         - {event: learn, conflict: true, cause: hears of concurrent writes}
         - {event: note, conflict: true, cause: finds concurrent writes}
   ways:
-    - {from: empty, to: holding records, cause: hears a record}
-    - {from: holding records, to: in conflict, cause: finds concurrent writes}
-    - {from: in conflict, to: holding records, cause: a later write settles it}
+    - {from: as at first, to: updated, cause: hears a record}
+    - {from: updated, to: in conflict, cause: finds concurrent writes}
+    - {from: in conflict, to: updated, cause: a later write settles it}
 # All but `linearizable`: it promises that replicas converge, and no more.
 rules:
   - leaders have all that is committed

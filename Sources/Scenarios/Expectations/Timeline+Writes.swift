@@ -15,6 +15,9 @@ extension Timeline {
     if let broken { return (events[broken].time, text(events[broken].label)) }
     guard let lost = LostWrite.all(in: self).first else { return nil }
     let place = "\(name(lost.node)) acknowledged at \(lost.at)"
+    if lost.winner.isEmpty {
+      return (lost.givenUp, "\(lost.text), which \(place), goes with the disk of \(name(lost.loser))")
+    }
     return (
       lost.givenUp,
       "\(name(lost.loser)) gives up \(lost.text), which \(place), for \(lost.winner); neither knew of "

@@ -177,6 +177,7 @@ struct ScenarioReader {
     if text.isEmpty { return "nothing" }
     if text.hasPrefix("-") { return "the negative value \(text)" }
     if fixedPoint(text, decimals: 6) != nil { return "\(text) without a unit" }
+    if writtenTime(text) != nil, elapsed(text) == nil { return "\(text), which is more than a day" }
     let ends =
       text.firstRange(of: "..").map { [text[..<$0.lowerBound], text[$0.upperBound...]].map { trimmed($0) } } ?? []
     if let bare = ends.first(where: { fixedPoint($0, decimals: 6) != nil }) { return "\(bare) without a unit" }

@@ -72,7 +72,8 @@ extension Story {
   /// A picture that counts answers begins here: it says how many are needed, or why no promises are.
   private func remarks(onArrivalOf command: Command) -> [Draft] {
     let (asked, commitment) = (command.request.attempts[0], command.commitment)
-    guard countsAnswers, !words.requestsWait, facts.handovers.isEmpty, asked.node == commitment.node,
+    guard countsAnswers, !words.mayHaveWaited([command.request]), facts.handovers.isEmpty,
+      asked.node == commitment.node,
       commitment.holders.count >= majority.size
     else { return [] }
     var remark = CommandArrives(command: command, majority: majority)

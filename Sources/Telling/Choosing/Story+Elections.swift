@@ -157,6 +157,7 @@ extension Story {
         NoMajority(election: election, majority: majority, place: place), at: at, node: counted.node,
         Weight.noMajority)
     }
+    guard !episodes.isAmongRemoved(election) else { return nil }
     let loss = episodes.decisiveLosses.first { $0.election.term == election.term }
     let remark = VotesSplit(
       election: election, majority: majority, loss: loss, couldBeWon: episodes.couldBeWon(election))

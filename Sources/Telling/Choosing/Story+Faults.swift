@@ -112,8 +112,10 @@ extension Story {
 
   /// Clocks that go wrong explain timers that run out too early or too late.
   func clockRemarks() -> [Draft] {
-    facts.clocks.prefix(2).map {
-      Draft(ClockGoesWrong(clock: $0), at: $0.stretch.from, node: $0.node, Weight.clock)
+    // A few percent are lost in the spread of timeouts.
+    let first = facts.clocks.first { $0.stretch.from > facts.begin && $0.percent.map { abs($0 - 100) >= 25 } ?? true }
+    return facts.clocks.prefix(2).map {
+      Draft(ClockGoesWrong(clock: $0), at: $0.stretch.from, node: $0.node, Weight.clock(isFirstGrave: $0 == first))
     }
   }
 

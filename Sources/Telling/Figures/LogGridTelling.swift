@@ -9,6 +9,7 @@ package struct LogGridTelling {
   private let nodes: [NodeID]
   /// By node: what it was at the instant of the logs.
   private let roles: [LogHolder]
+  private let paused: Set<NodeID>
   private let lesson: any Headline
   private let committed: CommittedOn
   private let sharedName: SharedName?
@@ -19,9 +20,12 @@ package struct LogGridTelling {
     sharedName = facts.sharedName
     self.logs = logs
     self.nodes = nodes
-    roles = facts.logHolders(at: logs.at)
+    roles = facts.holders(of: logs)
+    paused = Set(facts.outages.filter { $0.kind == .pause && $0.stretch.holds(at: logs.at) }.map(\.node))
     lesson = Self.lesson(logs, nodes, countsHolders: !facts.dialect.capabilities.settlesSingly && facts.hasFixedVoters)
-    committed = CommittedOn(part: logs.committedPart(among: nodes), nodes: Count("logs", nodes.count))
+    committed = CommittedOn(
+      part: logs.committedPart(among: nodes), nodes: Count("logs", nodes.count),
+      isOfSome: nodes.count < facts.nodes.count)
   }
 
   private static func lesson(_ logs: ReplicatedLogs, _ nodes: [NodeID], countsHolders: Bool) -> any Headline {
@@ -37,9 +41,13 @@ package struct LogGridTelling {
 
   package func role(of node: NodeID) -> String {
     let leader = words.leader.one
+    if paused.contains(node) { return logs.leader == node ? "paused \(leader)" : "paused" }
     if logs.leader == node { return leader }
     switch roles[Int(node.index)] {
     case .down: return "down"
+    case .learner: return "learner"
+    case .outsider: return "outside"
+    case .role(let role) where role == .candidate || role == .preCandidate: return words.dialect.ribbon(role)
     case .role(let role):
       let word = words.dialect.word(role)
       // Another one has led since, even if it is gone by now.

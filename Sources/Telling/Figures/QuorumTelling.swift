@@ -41,7 +41,11 @@ package struct QuorumTelling {
       isBreach = accesses.apart > 0
       let meeting = accesses.closest.map { ReadsMeetWrites(all: accesses, write: rows[$0.write], read: rows[$0.read]) }
       lesson = meeting.map { $0 as any Headline } ?? NoReadAfterWrite(all: accesses)
-      notes = (meeting.map { [$0 as any Remark] } ?? []) + [CountedInQuorums(quorums: rows)]
+      let failed = Count(
+        "failed requests", facts.requests.count { !$0.succeeded && $0.answered.map { $0.at >= facts.begin } == true })
+      notes =
+        (meeting.map { [$0 as any Remark] } ?? []) + [CountedInQuorums(quorums: rows)]
+        + (failed.number > 0 ? [RequestsWithoutQuorum(requests: failed)] : [])
       return
     }
     partners = rows.indices.map { $0 > 0 ? $0 - 1 : nil }
@@ -50,8 +54,9 @@ package struct QuorumTelling {
     isBreach = overlap.pair != nil && overlap.shared.isEmpty && (apart == nil || !facts.violations.isEmpty)
     lesson = (isBreach ? nil : apart) ?? Self.lesson(rows, overlap, nodes, facts.violations)
     let least: any Remark = apart ?? LeastOverlap(overlap: overlap)
+    let veto: [any Remark] = facts.transaction.flatMap { $0.isVetoed ? [Vetoed(transaction: $0)] : nil } ?? []
     notes =
-      (overlap.pair != nil && (overlap.least == 0 || overlap.distinct > 1) ? [least] : [])
+      veto + (overlap.pair != nil && (overlap.least == 0 || overlap.distinct > 1) ? [least] : [])
       + [CountedInQuorums(quorums: rows)]
       + (untold > 0 ? [QuorumsUntold(decisions: Count("decisions not told", untold))] : [])
       + (inVain > 0 ? [TermsWithoutQuorum(elections: Count("elections in vain", inVain))] : [])
@@ -138,7 +143,9 @@ package struct QuorumTelling {
 
   /// Those of the ``remarks`` that tell what has no row.
   package var omissions: [String] {
-    notes.filter { $0 is QuorumsUntold || $0 is TermsWithoutQuorum }.map { $0.told(in: words).plain }
+    notes.filter { $0 is QuorumsUntold || $0 is TermsWithoutQuorum || $0 is RequestsWithoutQuorum }.map {
+      $0.told(in: words).plain
+    }
   }
 
   /// For readers who cannot see the picture.

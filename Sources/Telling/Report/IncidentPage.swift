@@ -24,9 +24,13 @@ public struct IncidentPage {
     evidence = LogEvidence(of: facts)
   }
 
-  /// The page; `picture` is the path of an image that shows the same, as the page calls it.
-  public func text(picture: String? = nil) -> String {
-    var parts = ["# \(caption.headline)", subtitle] + nameKey
+  /// The page; `picture` is the path of an image that shows the same, as the page calls it, and `title` what its author calls
+  /// the run: it stands above the headline.
+  public func text(picture: String? = nil, title: String = "") -> String {
+    let headings =
+      title.isEmpty
+      ? ["# \(caption.headline)"] : ["# \(Self.escaped(title.tamed(to: 240)))", "**\(caption.headline)**"]
+    var parts = headings + [subtitle] + nameKey
     if let picture { parts.append("![\(caption.alt)](\(picture))") }
     parts.append(Self.table(["", ""], facts.keyNumbers.map { [$0.value, $0.meaning] }))
     let others = facts.incidents

@@ -86,7 +86,7 @@ extension RunFacts {
           : KeyNumber("\(lost) of \(all)", "\(words.election.many) that nobody won\(rest)"))
     }
     if !awaitedRequests.isEmpty {
-      let failed = requests.count { !$0.isConfirmed }
+      let failed = requests.count { $0.confirmed == nil }
       numbers.append(
         KeyNumber("\(failed) of \(requests.count)", "requests of clients refused, or not answered in time"))
     }

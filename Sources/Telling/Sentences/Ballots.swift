@@ -101,7 +101,7 @@ struct DecidesFirst: RemarkOnMessage {
     let ending =
       first.request.map { request in
         let asked =
-          words.requestsWait
+          words.mayHaveWaited([request])
           ? "it \(words.arrival(of: [request]))"
           : request.attempts[0].node == node
             ? "it was asked" : "\(words.name(request.attempts[0].node)) was asked for it"

@@ -19,7 +19,7 @@ struct CommandCommitted: RemarkOnMessage {
     let (request, commitment) = (command.request, command.commitment)
     let what = words.value(request.text)
     let asked =
-      words.requestsWait
+      words.mayHaveWaited([request])
       ? "it \(words.arrival(of: [request]))"
       : isInherited ? "\(words.name(request.attempts[0].node)) was asked" : "the client asked"
     let opening =
@@ -87,7 +87,7 @@ struct MoreCommitted: Remark {
     let isAtOnce = lengths.allSatisfy { $0 == .zero }
     return say(
       "", "\(count) are \(words.commit.done)",
-      isAtOnce ? ", each at once." : ", each \(later) after it \(words.arrived).")
+      isAtOnce ? ", each at once." : ", each \(later) after it \(words.arrived(commands.map(\.request))).")
   }
 }
 
@@ -219,7 +219,9 @@ struct CommandsAnswered: Headline {
       let open = fates.count - waits.count
       let share = fates.count == 1 ? all : "\(Wording.share(open, of: fates.count)) commands"
       let isSilent = fates.allSatisfy { $0.done != nil || !$0.request.isRefused }
-      return [Wording.capitalised("\(share) not \(isSilent ? "answered" : "done") \(words.byTheEnd)")]
+      // What a client is in doubt of may have been done.
+      let lack = isSilent ? "answered" : fates.allSatisfy { $0.done != nil || $0.isRefused } ? "done" : "confirmed"
+      return [Wording.capitalised("\(share) not \(lack) \(words.byTheEnd)")]
     }
     if longest == .zero { return [Wording.capitalised("\(all) answered at once")] }
     let after = fates.count == 1 ? "after \(longest)" : "the longest after \(longest)"
@@ -237,6 +239,8 @@ struct WaitOfClient: Sentence {
     let again = attempts > 1 ? ", \(Wording.repeats(of: fate.request))" : ""
     if let done = fate.done { return "\(done - fate.begun)\(again)" }
     if attempts == 0 { return "reached no node" }
-    return (fate.request.isRefused ? Wording.refused(isImported: isImported) : "no answer") + again
+    if fate.isRefused { return Wording.refused(isImported: isImported) + again }
+    guard fate.request.isRefused else { return "no answer" + again }
+    return (fate.over == nil ? "still asking" : "given up") + again
   }
 }

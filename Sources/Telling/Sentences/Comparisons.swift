@@ -146,15 +146,16 @@ struct NumberRanges: TableSentence {
 
   var wordings: [String] {
     let known = number.values.compactMap { $0 }
+    let share = "\(Wording.word(known.count)) of \(Wording.word(number.values.count)) runs"
     guard let low = known.min(), let high = known.max(), low < high else {
-      let share = "\(Wording.word(known.count)) of \(Wording.word(number.values.count)) runs"
       return ["\(by.opening): \(number.measure.title) in \(share)"]
     }
     if hasNames, let alike = number.alike {
       // Of single runs it cannot be said that a setting does not matter.
       return Wording.alike(number.labels, alike)
     }
-    let range = "\(by.opening): \(low == 0 ? "up" : number.told(low)) to \(number.brief(high))"
+    let whose = known.count == number.values.count ? by.opening : Wording.capitalised(share)
+    let range = "\(whose): \(low == 0 ? "up" : number.told(low)) to \(number.brief(high))"
     // One run against all others.
     if hasNames, known.count == number.values.count, known.count > 3, Set(known).count == 2,
       let odd = [high, low].first(where: { value in known.count { $0 == value } == 1 }), let name = names(with: odd)

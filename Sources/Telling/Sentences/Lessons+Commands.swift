@@ -91,7 +91,10 @@ struct CommandsCommitted: Headline {
       return ["One \(words.era.one) serves \(Wording.count(done, "command")), each in one round trip", opening]
     }
     if takeOneRoundTrip {
-      return ["\(opening), \(done == 1 ? "" : "each ")one round trip after it \(words.arrived)", opening]
+      return [
+        "\(opening), \(done == 1 ? "" : "each ")one round trip after it \(words.arrived(commands.map(\.request)))",
+        opening,
+      ]
     }
     let longest = commands.map(\.length).max() ?? .zero
     if longest == .zero { return ["\(opening) at once", opening] }

@@ -158,11 +158,14 @@ struct LogBeside: Sentence {
 struct CommittedOn: Sentence {
   let part: CommittedPart
   let nodes: Count
+  /// Whether other nodes are not shown, which may hold it too.
+  let isOfSome: Bool
 
   func told(in words: Wording) -> String {
     let (count, holders) = (part.holders.count, part.holders)
     let places = count == 0 ? "" : count == nodes.number ? ", held by all" : ", held by \(words.names(holders))"
-    return "\(words.commit.done): \(words.entryFigures(part.length))\(places)"
+    return
+      "\(words.commit.done): \(words.entryFigures(part.length))\(places)\(isOfSome && count > 0 ? " of those shown" : "")"
   }
 }
 

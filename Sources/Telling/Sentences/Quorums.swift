@@ -67,7 +67,7 @@ struct OneQuorumForAll: Headline {
   }
 }
 
-/// "Any two quorums share a node: in t3 B remembers its vote of t2".
+/// "Any two quorums share a node: in t3 B remembers the entry of t2", "…: B is in that of t2 and of t3".
 struct WitnessRemembers: Headline {
   let first: Quorum
   let second: Quorum
@@ -76,21 +76,14 @@ struct WitnessRemembers: Headline {
   func wordings(in words: Wording) -> [String] {
     // One that did not count is the better witness.
     let witness = overlap.shared.first { $0 != first.decider && $0 != second.decider } ?? overlap.shared.first
-    let what =
-      switch first.kind {
-      case .election, .promises: "its \(words.vote.one) of"
-      case .commit where !words.dialect.capabilities.settlesSingly: "the \(words.dialect.words[.entry].one) of"
-      case .commit, .acceptance, .witness, .transaction, .read, .write: "what it accepted in"
-      }
     let (then, now) = (words.dialect.short(first.term), words.dialect.short(second.term))
     let all = "\(words.dialect.hasQuorumsByPhase ? "In this run any" : "Any") two quorums share a node"
-    // Whether it said so in its promise is not looked up, and it may have given the later promise first.
-    if first.kind == .promises || first.kind == .acceptance
-      || first.kind == .commit && words.dialect.capabilities.settlesSingly
-    {
-      return ["\(all): \(witness.map(words.name) ?? "") is in that of \(then) and of \(now)"]
+    let name = witness.map(words.name) ?? ""
+    // A vote is forgotten with its term. Whether a promise tells of what was accepted is not looked up, and it may have been given first.
+    guard first.kind == .commit, !words.dialect.capabilities.settlesSingly else {
+      return ["\(all): \(name) is in that of \(then) and of \(now)"]
     }
-    return ["\(all): in \(now) \(witness.map(words.name) ?? "") remembers \(what) \(then)"]
+    return ["\(all): in \(now) \(name) remembers the \(words.dialect.words[.entry].one) of \(then)"]
   }
 }
 
@@ -282,5 +275,25 @@ struct TermsWithoutQuorum: Remark {
   func told(in words: Wording) -> Prose {
     let count = Wording.capitalised(Wording.count(elections.number, words.election, kind: "more"))
     return say("", count, " came to no quorum.")
+  }
+}
+
+/// "Two more requests failed, and have no row."
+struct RequestsWithoutQuorum: Remark {
+  let requests: Count
+
+  func told(in words: Wording) -> Prose {
+    let count = Wording.capitalised(Wording.count(requests.number, "more request"))
+    return say("", count, " failed, and \(requests.number == 1 ? "has" : "have") no row.")
+  }
+}
+
+/// "C said no: it cannot commit."
+struct Vetoed: Remark {
+  let transaction: Transaction
+
+  func told(in words: Wording) -> Prose {
+    guard let refuser = transaction.refuser else { return Prose([]) }
+    return say("", "\(words.name(refuser)) said no", ": it cannot \(words.commit.many).")
   }
 }

@@ -149,6 +149,10 @@ struct GivesUpWrite: Remark {
 
   func told(in words: Wording) -> Prose {
     let who = loss.loser == loss.node ? "which it had acknowledged" : "which \(words.name(loss.node)) had acknowledged"
+    guard !loss.winner.isEmpty else {
+      let gone = "the last copy of \(Wording.tame(loss.text, limit: 24))"
+      return say("With its disk \(words.name(loss.loser)) loses ", gone, ", \(who).")
+    }
     return say(
       "\(words.name(loss.loser)) ", "discards \(Wording.tame(loss.text, limit: 24))",
       ", \(who), and keeps \(Wording.tame(loss.winner, limit: 24)).")
@@ -200,6 +204,13 @@ struct HashesFind: Headline {
     let hashes = Wording.capitalised(Wording.count(exchange.hashesCompared, "hash", plural: "hashes"))
     if exchange.keys.isEmpty { return ["\(hashes) compared, and no key crosses"] }
     let keys = Wording.count(exchange.keys.count, "key")
+    // What was no news to its receiver need not have differed.
+    let news = Set(exchange.crossed.filter(\.isNews).map(\.key)).count
+    guard news == exchange.keys.count else {
+      let cross =
+        exchange.keys.count == 1 ? "crosses, and is no news" : "cross, \(Wording.word(ofThem: news)) of them news"
+      return ["\(hashes) compared; \(keys) \(cross)"]
+    }
     let digests = exchange.digestsCompared
     let finds =
       digests > 0

@@ -28,7 +28,9 @@ struct SpreadSummary: Sentence {
     let faults = troubles.phrases(in: words).joined(separator: "; ")
     if !faults.isEmpty { sentences.append((troubles.openWithName ? faults : Wording.capitalised(faults)) + ".") }
     if run.isWhole, !spread.isFinal, !spread.unreachedAlive.isEmpty, spread.barrier?.cut.stretch.isOpen != true {
-      sentences.append("The run ends while more might still hear.")
+      sentences.append(
+        spread.isWalledIn
+          ? "No way over running nodes leads to the others." : "The run ends while more might still hear.")
     }
     if !run.isWhole { sentences.append("\(Wording.capitalised(words.part(run))).") }
     if let seed { sentences.append("Seed \(seed.number).") }

@@ -45,10 +45,10 @@ struct LeavesDiffer: Remark {
 
   func told(in words: Wording) -> Prose {
     let (leaves, held) = (exchange.differingLeaves, exchange.digestsCompared)
-    let found =
-      held > 0
-      ? " One side lists \(Wording.count(held, "key")) there; \(Wording.count(exchange.keys.count, "key")) crossed."
-      : ""
+    let listed =
+      exchange.digestLists > 1
+      ? "its keys there \(Wording.word(exchange.digestLists)) times" : "\(Wording.count(held, "key")) there"
+    let found = held > 0 ? " One side lists \(listed); \(Wording.count(exchange.keys.count, "key")) crossed." : ""
     return say(
       "", "\(Wording.digits(leaves)) of \(Wording.digits(exchange.leafCount)) leaves",
       " \(leaves == 1 ? "differs" : "differ").\(found)")

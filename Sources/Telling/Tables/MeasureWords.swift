@@ -186,7 +186,8 @@ struct MeasureWords: Sendable {
 
   /// What is said of runs in which the end cuts a measure short.
   private static let endings = [
-    "time-without-leader": "end without a leader", "longest-without-leader": "end without a leader",
+    "time-without-leader": "end in the longest time without a leader",
+    "longest-without-leader": "end in the longest time without a leader",
     "time-apart": "end with replicas apart", "bytes-sent": "end with replicas apart",
     "hashes-compared": "end with replicas apart",
   ]

@@ -1,0 +1,3 @@
+protocol: raft
+nodes: 3
+duration: 25h
