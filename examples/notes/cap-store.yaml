@@ -7,11 +7,11 @@ seed: 7
 duration: 3s
 settings: {exchangeEvery: 50ms, treeDepth: 3}
 events:
-  - {at: 200ms, propose: "x=1", to: A}
+  - {at: 200ms, propose: "x=1", to: C}
   - {at: 500ms, partition: [[A, B], [C]]}
-  - {at: 600ms, propose: "x=2", to: A}
-  - {at: 700ms, propose: "x=3", to: C}
-  - {at: 900ms, heal: all}
+  - {at: 1200ms, propose: "x=2", to: A}
+  - {at: 1300ms, propose: "x=3", to: C}
+  - {at: 1500ms, heal: all}
   - {at: 2s, stop: run}
 expect:
   - converged within 2s
