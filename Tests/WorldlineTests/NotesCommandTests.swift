@@ -18,7 +18,7 @@ struct NotesCommandTests {
     }
   }
 
-  @Test(arguments: [("election", 8), ("day-006", 50)])
+  @Test(arguments: [("election", 8), ("day-006", 49)])
   func `the example notes are true`(name: String, numbers: Int) throws {
     let outcome = try Program.run(["notes", "--check", "examples/notes/\(name).md"])
     #expect(outcome.status == 0, "\(outcome.errors)")
