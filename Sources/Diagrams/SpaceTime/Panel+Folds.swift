@@ -9,31 +9,9 @@ import Timelines
 extension Panel {
   func draw(_ fold: TimeMap.Fold, on canvas: inout Canvas) {
     let (near, far) = foldBreadth
-    let band = axes.rect(along: fold.start, fold.end, across: near, far)
     let fill = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
-    let words = wordsWithHeal(fold)
-    if isFlat(fold) {
-      canvas.fill(.rect(band), fill, Tag(.fold, style: "repeats"), in: .mark)
-    } else {
-      let edges = [fold.start, fold.end].map { zigzag(along: $0, near, far) }
-      let outline = Path.polyline(edges[0] + edges[1].reversed(), closed: true)
-      canvas.fill(outline, fill, Tag(.fold, style: "quiet"), in: .mark)
-      // Over ribbons it needs a ground of its own.
-      for edge in edges { canvas.stroke(.polyline(edge), fill, width: 3, Tag(.halo), in: .mark) }
-      for edge in edges {
-        canvas.stroke(.polyline(edge), canvas.theme.rule, width: 0.9, Tag(.fold, style: "edge"), in: .mark)
-      }
-    }
-    let room = axes.orientation == .down ? band.width : band.height
-    guard let text = words.first(where: { canvas.width($0, size: Metrics.smallSize) <= room - 12 }) ?? words.last else {
-      return
-    }
-    let centre = band.center
-    let isDown = axes.orientation == .down
-    canvas.text(
-      text, size: Metrics.smallSize, color: canvas.theme.muted,
-      at: isDown ? Point(centre.x, centre.y + 4) : Point(centre.x + 4, centre.y), anchor: .middle,
-      angle: isDown ? 0 : -90, Tag(.foldText))
+    FoldBand(fold: fold, axes: axes, near: near, far: far, isFlat: isFlat(fold))
+      .draw(fill: fill, words: wordsWithHeal(fold), on: &canvas)
   }
 
   /// Whether what it hides is a rhythm that goes on, and no silence.
@@ -76,15 +54,6 @@ extension Panel {
     axes.orientation == .down
       ? (area.minX - 2, breadth.far - 14)
       : (style.tearsFrom ?? breadth.near + 5, breadth.far - 5)
-  }
-
-  /// 28 teeth of 2.6 px over the breadth of the plot.
-  private func zigzag(along: Double, _ near: Double, _ far: Double) -> [Point] {
-    let teeth = max(6, Int((far - near) / 13.5))
-    return (0...2 * teeth).map { index in
-      let across = near + (far - near) * Double(index) / Double(2 * teeth)
-      return axes.point(along: along + (index.isMultiple(of: 2) ? -2.6 : 2.6), across: across)
-    }
   }
 
   /// The words of a fold, which begin with the end of a cut where it hides one.
@@ -186,90 +155,15 @@ extension Panel {
 // MARK: - The time axis
 
 extension Panel {
-  /// Draws the axis with ticks on 1-2-5 steps, none inside folds.
-  func drawAxis(at across: Double, on canvas: inout Canvas) {
-    let isDown = axes.orientation == .down
-    let step = tickStep
-    var last: (instant: Instant, along: Double, width: Double)?
-    for window in axes.time.windows where window.end - window.start > 4 {
-      let step = self.step(in: window, usually: step)
-      let ticks = step.ticks(from: window.from, to: window.to)
-      // A stub without a number would be a speck.
-      guard window.end - window.start > 14 || !ticks.isEmpty || !isDown else { continue }
-      canvas.stroke(
-        .line(
-          axes.point(along: window.start, across: across),
-          axes.point(along: window.end, across: across)),
-        canvas.theme.rule, width: 1, Tag(.axis, style: style.axisName), in: .lane)
-      for instant in ticks {
-        let along = axes.time.position(instant)
-        let text = step.label(instant, after: last?.instant)
-        let digits = [TextRun(text, color: canvas.theme.muted)]
-        let width = canvas.extent(digits, size: Metrics.smallSize, tabular: true).width
-        // Wide numbers keep their distance from each other and from the edge of the page.
-        if let last, along - last.along < (isDown ? 14 : max(34, (width + last.width) / 2 + 8)) { continue }
-        let excess = isDown ? 0 : max(along + width / 2 - (axes.time.end + Metrics.rightEnd - 9), 0)
-        // The last window of a torn axis may have no other number.
-        if excess > (axes.time.folds.isEmpty ? 0 : width / 3) { continue }
-        draw(tick: text, along, across, back: excess, on: &canvas)
-        last = (instant, along, width)
-      }
-    }
-    // Times of the day are wide, and the subtitle names their zone.
-    if last != nil, isDown || story.facts.clock == nil {
-      drawUnit(story.facts.clock?.zone ?? step.unit, at: across, on: &canvas)
-    }
+  private var timeAxis: TimeAxis {
+    TimeAxis(story: story, axes: axes, numbersEveryWindow: !style.isOverview, name: style.axisName)
   }
 
-  /// A finer step for a window of an enlargement that would have no number.
-  private func step(in window: TimeMap.Window, usually usual: TickStep) -> TickStep {
-    guard axes.orientation == .right, !style.isOverview else { return usual }
-    let finer = [30.0, 12].map(step(apart:))
-    return ([usual] + finer).first { $0.unit == usual.unit && !$0.ticks(from: window.from, to: window.to).isEmpty }
-      ?? usual
-  }
-
-  /// The finest whose ticks are so many pixels apart.
-  private func step(apart spacing: Double) -> TickStep {
-    TickStep.fitting(scale: axes.time.scale, spacing: spacing, upTo: story.to).counted(story.facts.header.isOrder)
-      .on(story.facts.clock)
-  }
-
-  private var tickStep: TickStep {
-    let steps = (axes.orientation == .down ? [38] : story.isChronicle && !axes.time.folds.isEmpty ? [40] : [66, 46])
-      .map(step(apart:))
-    // Two numbers hardly make a scale.
-    return steps.first { step in axes.time.windows.reduce(0) { $0 + step.ticks(from: $1.from, to: $1.to).count } > 2 }
-      ?? steps[0]
-  }
+  func drawAxis(at across: Double, on canvas: inout Canvas) { timeAxis.draw(at: across, on: &canvas) }
 
   /// Where its ticks stand along the axis.
-  var ticks: [Double] {
-    axes.time.windows.flatMap { tickStep.ticks(from: $0.from, to: $0.to) }.map(axes.time.position)
-  }
+  var ticks: [Double] { timeAxis.ticks }
 
-  private func draw(tick text: String, _ along: Double, _ across: Double, back: Double, on canvas: inout Canvas) {
-    let isDown = axes.orientation == .down
-    let length = isDown ? -4.0 : 4.0
-    canvas.stroke(
-      .line(axes.point(along: along, across: across), axes.point(along: along, across: across + length)),
-      canvas.theme.rule, width: 1, Tag(.axis, style: "tick"), in: .lane)
-    canvas.text(
-      text, size: Metrics.smallSize, color: canvas.theme.muted,
-      at: isDown ? Point(across - 8, along + 4) : Point(along - back, across + 16), anchor: isDown ? .end : .middle,
-      tabular: true, Tag(.tick))
-  }
-
-  /// The unit stands in the margin, before all numbers.
-  private func drawUnit(_ unit: String, at across: Double, on canvas: inout Canvas) {
-    let place =
-      axes.orientation == .down
-      ? Point(across - 8, axes.time.start - 14) : Point(axes.time.start - Metrics.rightNameGap, across + 16)
-    canvas.text(unit, size: Metrics.smallSize, color: canvas.theme.muted, at: place, anchor: .end, Tag(.tick))
-  }
-}
-
-extension Panel {
   /// The width of the widest number on an axis of this map.
   static func tickWidth(_ time: TimeMap, _ story: DrawnRun, _ canvas: Canvas) -> Double {
     let step = TickStep.fitting(scale: time.scale, spacing: 38, upTo: story.to).counted(story.facts.header.isOrder)
