@@ -17,7 +17,24 @@ extension DiskFault: Fact {
   }
 }
 
+extension DiskNote {
+  /// Whether something is gone that the node had told others to have.
+  package var losesWrites: Bool { [.wiped, .unsynced, .dropped].contains(self) }
+}
+
 extension Timeline {
+  /// What a note says of its node's disk; nil for all other notes.
+  package func diskNote(ofEvent index: Int) -> DiskNote? {
+    code(ofEvent: index).flatMap { DiskNote(rawValue: text($0)) }
+  }
+
+  /// The key of which an event says that; nil for every other event.
+  package func key(ofEvent index: Int, thatIs loss: RecordNote) -> LabelID? {
+    guard events[index].kind == .note, events[index].node != .network, code(ofEvent: index).map(text) == loss.rawValue
+    else { return nil }
+    return key(ofEvent: index)
+  }
+
   /// Whether an event says that the disk of its node is replaced: the node then holds what it did at the start.
   func isWipe(_ index: Int) -> Bool {
     events[index].kind == .note && events[index].node != .network

@@ -27,6 +27,9 @@ struct LeadershipTracker {
   /// Whether a new leader takes no writes until it says that it is established, and those that have not said so yet.
   private let needsEstablishing: Bool
   private var isProspective: Set<NodeID> = []
+  /// By leader: who has lost entries under it and has acknowledged nothing since. Only looked up.
+  private var forgetful: [NodeID: [NodeID]] = [:]
+  private(set) var lostFollowers: [LostFollower] = []
   /// The term that each node is in, as far as it is known.
   private var terms: [Term]
   /// By node: those of whom it needs a quorum, each, as it has them itself.
@@ -82,10 +85,24 @@ struct LeadershipTracker {
     refreshStaleness(at: time)
   }
 
+  /// `node`, which is down or about to be, counts for none of those who lead now until it acknowledges something to them.
+  mutating func loseEntries(of node: NodeID) {
+    for index in running { forgetful[done[index].node, default: []].append(node) }
+  }
+
+  private mutating func absorbSend(_ message: Message, at time: Instant) {
+    guard message.messageClass == .ok, forgetful[message.target]?.contains(message.source) == true else { return }
+    forgetful[message.target]?.removeAll { $0 == message.source }
+    // The leader has mended its log: that was an ordinary catching up.
+    lostFollowers.removeAll { $0.node == message.source && $0.leader == message.target }
+    refreshWriter(at: time)
+  }
+
   /// The term that `node` leads at this point of the pass.
   func termLed(by node: NodeID) -> Term? { current[Int(node.index)].map { done[$0].term } }
 
   mutating func absorbMessage(_ event: Event, in timeline: Timeline) {
+    if !forgetful.isEmpty, event.kind == .send { absorbSend(timeline.message(event.message), at: event.time) }
     guard event.kind == .receive, current[Int(event.node.index)] != nil else { return }
     lastReceive[Int(event.node.index)] = (event.time, event.message, timeline.message(event.message).term)
   }
@@ -173,6 +190,7 @@ struct LeadershipTracker {
     done[index].ending = ending
     current[Int(done[index].node.index)] = nil
     running.removeAll { $0 == index }
+    forgetful[done[index].node] = nil
   }
 
   /// A write can commit at a running leader that exchanges messages with enough running nodes, none of them in a newer
@@ -183,8 +201,9 @@ struct LeadershipTracker {
     if cuts.isEmpty, isOfAll, let newest = awake.map(\.term).max() { awake.removeAll { $0.term < newest } }
     var writer: Leadership?
     for leader in awake.reversed() where writer.map({ $0.term <= leader.term }) ?? true {
-      if canCommit(leader) { writer = leader }
+      if canCommit(leader, without: forgetful[leader.node] ?? []) { writer = leader }
     }
+    if !forgetful.isEmpty { noteLostFollower(of: writer == nil ? awake : [], at: time) }
     if let last = writable.indices.last, writable[last].stretch.isOpen {
       if let writer, writable[last].node == writer.node, writable[last].term == writer.term { return }
       writable[last].stretch.isOpen = false
@@ -195,11 +214,23 @@ struct LeadershipTracker {
       Writable(node: writer.node, term: writer.term, stretch: Stretch(from: time, to: time, isOpen: true)))
   }
 
-  private func canCommit(_ leader: Leadership) -> Bool {
+  /// Once for each node and leader: that one of the `stalled` could commit but for what that node has lost.
+  private mutating func noteLostFollower(of stalled: [Leadership], at time: Instant) {
+    // Of several changes in one instant the last counts.
+    if lostFollowers.last?.at == time { lostFollowers.removeLast() }
+    guard let leader = stalled.last(where: { canCommit($0, without: []) }),
+      let node = forgetful[leader.node]?.first(where: { reach(of: leader, among: [$0]) == 1 }),
+      !lostFollowers.contains(where: { $0.node == node && $0.leader == leader.node })
+    else { return }
+    lostFollowers.append(LostFollower(node: node, leader: leader.node, at: time))
+  }
+
+  private func canCommit(_ leader: Leadership, without lost: [NodeID]) -> Bool {
     !isRefusing.contains(leader.node) && !isProspective.contains(leader.node)
       && halves[Int(leader.node.index)].allSatisfy { voters in
-        reach(of: leader, among: voters) { terms[$0].isKnown && leader.term.isKnown && terms[$0] > leader.term }
-          >= quorum(of: voters)
+        reach(of: leader, among: voters) {
+          terms[$0].isKnown && leader.term.isKnown && terms[$0] > leader.term || lost.contains(NodeID($0))
+        } >= quorum(of: voters)
       }
   }
 
@@ -233,7 +264,7 @@ struct LeadershipTracker {
         // Between a heal and the cut that takes its place no time passes.
         let before = recoveries[index].flatMap { $0.at == time ? $0.staleFrom : nil }
         done[index].staleFrom = leader.staleFrom ?? before ?? time
-      } else if let staleFrom = leader.staleFrom, !needsMajority || canCommit(leader) {
+      } else if let staleFrom = leader.staleFrom, !needsMajority || canCommit(leader, without: []) {
         recoveries[index] = (time, staleFrom)
         done[index].staleFrom = nil
       }

@@ -74,8 +74,11 @@ struct Trackers {
       faults.absorbCut(event, in: timeline)
       leaders.absorbCut(event, in: timeline)
     case .timer: elections.absorbTimer(event)
-    case .append, .truncate, .request, .response:
+    case .append, .request, .response: commits?.absorb(event, index)
+    case .truncate:
       commits?.absorb(event, index)
+      // Logs seldom print the acknowledgement that would end it.
+      if timeline.isLossOfEntries(index), !facts.isImported { leaders.loseEntries(of: event.node) }
     case .commit:
       facts.highestCommit = max(facts.highestCommit, timeline.entries[event.entry].index)
       commits?.absorb(event, index)
@@ -170,6 +173,7 @@ struct Trackers {
   mutating func finish(into facts: inout RunFacts) {
     (facts.leaderships, facts.writable) = leaders.finish(at: end)
     facts.hasRoles = leaders.hasRoles
+    facts.lostFollowers = leaders.lostFollowers.filter { $0.at >= begin }
     (facts.memberships, facts.ownMemberships) = (members.changes, members.own)
     facts.hindrances = hindrances.finish(at: end)
     (facts.outages, facts.cuts, facts.clocks) = faults.finish(at: end)

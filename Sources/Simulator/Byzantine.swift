@@ -60,6 +60,7 @@ public struct Byzantine<Base: NodeProgram>: NodeProgram {
   }
 
   public func recordStorage(_ turn: inout Turn<Base.Payload, Base.Timer>) { base.recordStorage(&turn) }
+  public func recordForgetting(_ turn: inout Turn<Base.Payload, Base.Timer>) { base.recordForgetting(&turn) }
 
   public mutating func start(_ turn: inout Turn<Base.Payload, Base.Timer>) {
     base.start(&turn)

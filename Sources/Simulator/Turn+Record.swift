@@ -85,6 +85,12 @@ extension Turn {
     timeline.recordNote(text, code: code, evidence: evidence, at: time, node: node)
   }
 
+  /// Records that this node no longer holds what it has learned last under `key`.
+  public mutating func record(_ loss: RecordNote, key: String) {
+    let text = loss == .lost ? "forgets \(key)" : "forgets the latest of \(key)"
+    timeline.recordNote(text, code: loss.rawValue, key: key, at: time, node: node)
+  }
+
   /// Records a step that the protocol's dialect names under `milestones` by `code`. `text` says what this node does, without its name:
   /// "installs a snapshot"; what follows a colon may be left out of headlines. `peer` is another node that it names, and `time` what
   /// time the node knows it to be, at the earliest and at the latest; if it is wrong about that, no bounds are recorded.

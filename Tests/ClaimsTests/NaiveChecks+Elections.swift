@@ -128,6 +128,16 @@ extension NaiveChecks {
       return run.turns(from: from, to: to).allSatisfy { run.writer(at: $0) == claim["node"].text }
         && run.leads.contains { $0.node == claim["node"].text && $0.term == claim["term"].number && $0.from <= from }
     },
+    "lacks lost entries": { run, claim in
+      guard let at = claim["at_us"].number,
+        let lead = run.leading(at: at).first(where: { $0.node == claim["leader"].text })
+      else { return false }
+      func holds(at time: Int) -> Bool {
+        run.writer(at: time) == nil && run.lacksLostEntries(claim["node"].text, under: lead, at: time)
+          && run.isMajority(run.reach(of: lead.node, at: time), for: lead.node, at: time)
+      }
+      return holds(at: at) && !holds(at: at - 1)
+    },
     "deposes": { run, claim in
       guard let lead = claim.next("leads"), let cut = claim.next("is cut") else { return false }
       return lead["node"].text == claim["leader"].text && cut["to_us"].number ?? .max <= lead["to_us"].number ?? 0

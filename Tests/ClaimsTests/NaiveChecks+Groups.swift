@@ -60,10 +60,18 @@ extension NaiveRun {
       }
       return hasFallen ? nil : last
     }
+    func lacksLostEntries(_ node: String, since start: Int) -> Bool {
+      let losses = diskLosses.filter { $0.node == node && start <= $0.time && $0.time <= time }
+      return losses.contains { loss in
+        let own = grouped.filter { $0.node == node && $0.text("group") == group && $0.time <= time }
+        return own.contains { $0.kind == "truncate" && $0.time == loss.time }
+          && !own.contains { $0.kind == "append" && $0.time > loss.time }
+      }
+    }
     let leads = nodes.compactMap(state).filter { $0.text("role") == "leader" }
     return leads.sorted { $0.number("term") ?? 0 > $1.number("term") ?? 0 }.first { lead in
       let following = reach(of: lead.node ?? "", at: time).filter { node in
-        voters.contains(node) && state(node) != nil
+        voters.contains(node) && state(node) != nil && !lacksLostEntries(node, since: lead.time)
           && states.allSatisfy { $0.node != node || $0.number("term") ?? 0 <= lead.number("term") ?? 0 }
       }
       return 2 * following.count > voters.count

@@ -156,7 +156,7 @@ final class NaiveRun {
   func turns(from: Int, to: Int) -> [Int] {
     let kinds = Self.faultKinds + ["partition", "heal", "state", "membership"]
     let turns = events.filter { kinds.contains($0.kind) || $0.text("code") == "established" }
-    return [from] + turns.map(\.time).filter { from < $0 && $0 < to }
+    return [from] + (turns.map(\.time) + losses.flatMap(\.oks).map(\.sent)).filter { from < $0 && $0 < to }
   }
 
   // MARK: Who leads
@@ -238,6 +238,26 @@ final class NaiveRun {
       ?? 0
   }
 
+  private(set) lazy var diskLosses = events.filter {
+    ["disk-wiped", "unsynced-lost", "corrupt-dropped"].contains($0.text("code"))
+  }
+
+  /// Where a disk has taken entries from a log, and the first ok of that node to each other one afterwards.
+  private lazy var losses: [(node: String?, time: Int, oks: [Message])] = diskLosses.compactMap { note in
+    guard events("truncate", on: note.node).contains(where: { $0.time == note.time }) else { return nil }
+    let oks = messages.values.filter { $0.source == note.node && $0.kind == "ok" && $0.sent > note.time }
+    return (
+      note.node, note.time, nodes.compactMap { node in oks.filter { $0.target == node }.min { $0.sent < $1.sent } }
+    )
+  }
+
+  func lacksLostEntries(_ node: String?, under lead: Lead, at time: Int) -> Bool {
+    losses.contains { loss in
+      loss.node == node && lead.from <= loss.time && loss.time <= time
+        && !loss.oks.contains { $0.target == lead.node && $0.sent <= time }
+    }
+  }
+
   /// Who leads at `time`, runs, and exchanges messages with a majority that knows of no newer term; in Zab, once it is established.
   func writer(at time: Int) -> String? {
     leads.sorted { $0.term ?? 0 > $1.term ?? 0 }.first { lead in
@@ -250,7 +270,9 @@ final class NaiveRun {
         return false
       }
       return isMajority(
-        reach(of: lead.node, at: time).filter { term(of: $0, at: time) <= own }, for: lead.node, at: time)
+        reach(of: lead.node, at: time).filter {
+          term(of: $0, at: time) <= own && !lacksLostEntries($0, under: lead, at: time)
+        }, for: lead.node, at: time)
     }?.node
   }
 
@@ -295,7 +317,8 @@ final class NaiveRun {
     func differing() -> Set<String> {
       Set(held.values.flatMap(\.keys)).filter { key in Set(nodes.map { held[$0]?[key] }).count > 1 }
     }
-    for time in Set(events("learn").map(\.time) + [begin]).sorted() {
+    let changes = events.filter { $0.kind == "learn" || $0.text("code") == "record-lost" }
+    for time in Set(changes.map(\.time) + [begin]).sorted() {
       if time >= begin, !isSeen {
         isSeen = true
         // What had been settled by then is not told.
@@ -303,8 +326,8 @@ final class NaiveRun {
         current?.keys = differing()
       }
       var most = 0
-      for event in events("learn") where event.time == time {
-        held[event.node ?? "", default: [:]][event.text("item") ?? ""] = event.number("version")
+      for event in changes where event.time == time {
+        held[event.node ?? "", default: [:]][event.text("item") ?? event.text("key") ?? ""] = event.number("version")
         most = max(most, differing().count)
       }
       let now = differing()

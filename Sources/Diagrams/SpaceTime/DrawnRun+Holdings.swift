@@ -8,12 +8,13 @@ extension DrawnRun {
   /// More changes, and longer words, would hide the lanes.
   private static let mostHoldings = (changes: 24, letters: 14)
 
-  /// The same with a pill wherever a replica comes to hold another value: "x=1", "{milk, tea}". Unchanged where nodes have terms or states, where a disk may have lost a value,
+  /// The same with a pill wherever a replica comes to hold another value: "x=1", "{milk, tea}". Unchanged where nodes have terms or states, where a disk or a crash may have lost a value,
   /// and where the pills would be too many or too long.
   var withHoldings: DrawnRun {
     guard dialect.capabilities.has(.registers) || dialect.capabilities.has(.records), !facts.hasRoles, states.isEmpty,
       stamps == nil, facts.liars.isEmpty, facts.diskFaults.isEmpty
     else { return self }
+    if localEvents(until: to).contains(where: { timeline.key(ofEvent: $0.0, thatIs: .lost) != nil }) { return self }
     let all = localEvents(until: to).filter { $0.event.kind == .learn }
     guard (1...Self.mostHoldings.changes).contains(all.count), Set(all.map(\.event.label)).count == 1 else {
       return self

@@ -126,11 +126,6 @@ struct Signs {
   }
 }
 
-extension Timeline {
-  /// What a note says of its node's disk; nil for all other notes.
-  func diskNote(ofEvent index: Int) -> DiskNote? { code(ofEvent: index).flatMap { DiskNote(rawValue: text($0)) } }
-}
-
 extension DrawnRun {
   /// By value: among key messages, the decision that has words is the one which they lead to.
   fileprivate var toldDecisions: [LabelID: NodeStep] {

@@ -10,6 +10,8 @@ package struct Reunion: Hashable, Sendable {
   }
 
   package var cut: Cut
+  /// Whether no other cut heals at another instant.
+  package var isOnlyHeal = true
   /// The indices of the sides on which clients wrote while it lasted.
   package var sides: Set<Int> = []
   /// In the order in which they became so.
@@ -24,6 +26,7 @@ extension RunFacts {
     guard let store = replication else { return [] }
     return cuts.prefix(Episodes.detailed).map { cut in
       var reunion = Reunion(cut: cut)
+      reunion.isOnlyHeal = cuts.allSatisfy { $0.stretch.isOpen || $0.stretch.to == cut.stretch.to }
       var first: [LabelID: (side: Int, write: Replication.ClientWrite)] = [:]
       for write in store.writes where cut.stretch.from <= write.at && write.at < cut.stretch.to {
         guard let side = cut.sides.firstIndex(where: { $0.contains(write.node) }) else { continue }

@@ -7,6 +7,8 @@ struct GroupTracker {
     var spells: [NodeID: Int] = [:]
     var terms: [NodeID: Term] = [:]
     var voters: [NodeID]
+    /// By node: when its disk has lost entries, if it has been given none since. Whoever led then does not count it.
+    var losses: [NodeID: Instant] = [:]
     /// The place of the reign or the stall that is open.
     var reign: Int?
     var stall: Int?
@@ -40,6 +42,12 @@ struct GroupTracker {
       cuts.absorb(event, in: run)
       touched = Set(history.groups)
     case .state, .membership, .note: if let name = run.group(ofEvent: index) { absorb(event, index, of: name) }
+    case .truncate where run.isLossOfEntries(index):
+      if let name = run.group(ofEvent: index) { groups[name]?.losses[event.node] = now }
+    case .append:
+      guard let name = run.group(ofEvent: index), groups[name]?.losses[event.node] ?? now < now else { return }
+      groups[name]?.losses[event.node] = nil
+      touched.insert(name)
     default: break
     }
   }
@@ -87,6 +95,7 @@ struct GroupTracker {
       let following = group.voters.count { voter in
         group.spells[voter] != nil && !silent.contains(voter) && cuts.connects(lead.node, voter)
           && group.terms[voter].map { $0 <= lead.term } ?? true
+          && group.losses[voter].map { $0 < lead.stretch.from } ?? true
       }
       return following > group.voters.count / 2
     }.max { $0.term < $1.term }?.node

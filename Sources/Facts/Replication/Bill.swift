@@ -54,6 +54,7 @@ package struct Bill: Hashable, Sendable {
     for (index, event) in timeline.events.enumerated() {
       let sender = event.time <= exchange.stretch.from ? senders.firstIndex(of: event.node) : nil
       if let sender, timeline.isWipe(index) { held[sender] = [:] }
+      if let sender, let key = timeline.key(ofEvent: index, thatIs: .lost) { held[sender][key] = nil }
       guard event.kind == .learn else { continue }
       // A record travels with its key, which takes two bytes more than its letters.
       guard let size = timeline.bytes(ofEvent: index)?.adding(2 + timeline.text(event.label).utf8.count) else { return }

@@ -4,7 +4,7 @@ package import Timelines
 package struct Holding: Hashable, Sendable, Fact {
   package let key: LabelID
   package let nodes: [NodeID]
-  /// Nil for those that have never heard of the key, or not since their disk was replaced.
+  /// Nil for those that have never heard of the key, or not since they lost it.
   package let value: LabelID?
   /// When the last of them came to hold it.
   package let since: Instant
@@ -28,6 +28,8 @@ extension RunFacts {
     for (index, event) in timeline.events.enumerated() where event.time <= end {
       if timeline.isWipe(index) {
         for key in keys where last[key]?[event.node] != nil { last[key]?[event.node] = index }
+      } else if let key = timeline.key(ofEvent: index, thatIs: .lost) {
+        last[key]?[event.node] = index
       }
       guard event.kind == .learn else { continue }
       if last[event.label] == nil { keys.append(event.label) }
@@ -35,7 +37,8 @@ extension RunFacts {
     }
     for key in keys {
       let learned = last[key] ?? [:]
-      guard learned.values.allSatisfy({ timeline.value(ofEvent: $0) != nil || timeline.isWipe($0) }) else { continue }
+      guard learned.values.allSatisfy({ timeline.value(ofEvent: $0) != nil || timeline.events[$0].kind == .note })
+      else { continue }
       let holders = Dictionary(grouping: timeline.nodeIDs) { learned[$0].flatMap(timeline.value(ofEvent:)) }
       guard holders.count > 1 else { continue }
       return holders.map { value, nodes in

@@ -24,7 +24,7 @@ package struct KeyHistory: Hashable, Sendable {
   }
 
   package enum Cause: Hashable, Sendable {
-    /// From another replica; or nothing any more, on a new disk.
+    /// From another replica; or what is left after a crash, or on a new disk.
     case heard
     case write
     case deletion
@@ -53,6 +53,8 @@ package struct KeyHistory: Hashable, Sendable {
     for (index, event) in timeline.events.enumerated() where event.time <= facts.end {
       if timeline.isWipe(index) {
         for place in histories.indices { histories[place].change(event, to: 0, .heard, in: timeline, until: facts.end) }
+      } else if let key = timeline.key(ofEvent: index, thatIs: .lost), let place = places[key] {
+        histories[place].change(event, to: 0, .heard, in: timeline, until: facts.end)
       }
       guard event.kind == .learn else { continue }
       let place = places[event.label] ?? histories.count

@@ -11,18 +11,21 @@ public struct LostWrite: Hashable, Sendable {
   /// When that replica took it.
   public var at: Instant
   /// The replica that first gave it up, on finding that it and another write had not known of each other; or the last that held it,
-  /// whose disk was replaced.
+  /// which lost it in a crash or with its disk.
   public var loser: NodeID
   /// When the first replica gave it up.
   public var givenUp: Instant
-  /// The value that was kept instead, without its key: "2". Empty where the write went with a disk.
+  /// The value that was kept instead, without its key: "2". Empty where no other write has won.
   public var winner: String
+  /// Whether its last copy was on a disk that was replaced.
+  package var isWiped = false
 
   /// All of a run, in the order in which they were taken. O(events), and as good as nothing where the last writer never wins and
-  /// no disk is replaced.
+  /// no replica forgets.
   public static func all(in timeline: Timeline) -> [LostWrite] {
     let canLose = timeline.events.indices.contains {
       WriteReplay.winner(ofNote: $0, in: timeline) != nil || timeline.isWipe($0)
+        || timeline.key(ofEvent: $0, thatIs: .lost) ?? timeline.key(ofEvent: $0, thatIs: .reverted) != nil
     }
     guard canLose else { return [] }
     var replay = WriteReplay(timeline)
@@ -78,11 +81,17 @@ private struct WriteReplay {
   /// By request, its write.
   private var requests: [Int: Int] = [:]
   /// Where a write was given up first, and for which.
-  private var givenUp: [Int: (at: Instant, node: NodeID, winner: String)] = [:]
+  private var givenUp: [Int: (at: Instant, node: NodeID, winner: String, isWiped: Bool)] = [:]
+  /// By node and key: what it had under each version that it has learned, in order.
+  private var past: [[String: [(version: Int, holding: Holding)]]]
+  /// Only then is the past needed.
+  private let hasReverts: Bool
 
   init(_ timeline: Timeline) {
     self.timeline = timeline
     replicas = Array(repeating: [:], count: timeline.nodes.count)
+    hasReverts = timeline.events.indices.contains { timeline.key(ofEvent: $0, thatIs: .reverted) != nil }
+    past = Array(repeating: [:], count: timeline.nodes.count)
     asked = Array(repeating: nil, count: timeline.nodes.count)
   }
 
@@ -96,14 +105,21 @@ private struct WriteReplay {
       if event.succeeded, let write = requests[event.number] { writes[write].isAcknowledged = true }
       asked[node] = nil
     case .learn:
-      if let (key, value, number) = asked[node], timeline.text(event.label) == key {
-        write(value, under: key, number, event)
+      let key = timeline.text(event.label)
+      if index > 0, timeline.key(ofEvent: index - 1, thatIs: .reverted) == event.label {
+        fallBack(to: past[node][key]?.last { $0.version == event.number }?.holding, under: key, event)
+      } else if let request = asked[node], request.key == key {
+        write(request.value, under: key, request.number, event)
       }
+      remember(key, at: node, as: event.number)
     case .send: cargo[event.message] = records(in: event.message, of: node)
     case .receive:
       for (key, carried) in cargo[event.message] ?? [:] { merge(carried, under: key, at: node) }
-    case .note where timeline.isWipe(index): wipe(event)
-    case .note: decide(event, index)
+    case .note where timeline.isWipe(index):
+      for key in replicas[node].keys { fallBack(to: nil, under: key, event, isWiped: true) }
+    case .note:
+      if let key = timeline.key(ofEvent: index, thatIs: .lost) { fallBack(to: nil, under: timeline.text(key), event) }
+      decide(event, index)
     default: break
     }
   }
@@ -120,7 +136,7 @@ private struct WriteReplay {
       }
       return LostWrite(
         text: write.text, key: write.key, node: write.node, at: write.at, loser: loss.node, givenUp: loss.at,
-        winner: loss.winner)
+        winner: loss.winner, isWiped: loss.isWiped)
     }
   }
 
@@ -178,19 +194,24 @@ private struct WriteReplay {
     guard let live = replicas[node][key]?.live, live.count > 1 else { return }
     for write in live where values[write] != kept {
       replicas[node][key]?.live.remove(write)
-      if givenUp[write] == nil { givenUp[write] = (event.time, event.node, kept) }
+      if givenUp[write] == nil { givenUp[write] = (event.time, event.node, kept, false) }
     }
+    if let version = past[node][key]?.last?.version { remember(key, at: node, as: version) }
   }
 
-  /// What no other replica holds, and none has given up for another write, goes with the disk.
-  private mutating func wipe(_ event: Event) {
-    let own = replicas[Int(event.node.index)]
-    replicas[Int(event.node.index)] = [:]
-    for (key, holding) in own {
-      for write in holding.live
-      where givenUp[write] == nil && !replicas.contains(where: { $0[key]?.live.contains(write) == true }) {
-        givenUp[write] = (event.time, event.node, "")
-      }
+  private mutating func remember(_ key: String, at node: Int, as version: Int) {
+    guard hasReverts else { return }
+    past[node][key, default: []].append((version, replicas[node][key] ?? Holding()))
+  }
+
+  /// A replica forgets all under a key but what is `kept`. What no other replica holds, and none has given up for another
+  /// write, is gone.
+  private mutating func fallBack(to kept: Holding?, under key: String, _ event: Event, isWiped: Bool = false) {
+    let before = replicas[Int(event.node.index)][key]?.live ?? []
+    replicas[Int(event.node.index)][key] = kept
+    for write in before
+    where givenUp[write] == nil && !replicas.contains(where: { $0[key]?.live.contains(write) == true }) {
+      givenUp[write] = (event.time, event.node, "", isWiped)
     }
   }
 

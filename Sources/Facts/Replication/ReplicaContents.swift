@@ -38,12 +38,16 @@ struct ReplicaContents {
 
   /// The node holds what all did at the start.
   mutating func wipe(_ event: Event) {
+    for key in versions[Int(event.node.index)].keys.sorted(by: { $0.index < $1.index }) { forget(key, event) }
+  }
+
+  /// The same under one key.
+  mutating func forget(_ key: LabelID, _ event: Event) {
     let node = Int(event.node.index)
-    for (key, version) in versions[node].sorted(by: { $0.key.index < $1.key.index }) {
-      move(key, from: version, to: -1, at: event.time)
-    }
-    (versions[node], sums[node]) = ([:], 0)
+    guard let version = versions[node].removeValue(forKey: key) else { return }
+    sums[node] &-= Self.mixed(key, version)
     enterState(of: node, at: event.time)
+    move(key, from: version, to: -1, at: event.time)
   }
 
   private mutating func enterState(of node: Int, at time: Instant) {

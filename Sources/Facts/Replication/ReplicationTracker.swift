@@ -43,6 +43,7 @@ struct ReplicationTracker {
       exchanges.learn(event, in: timeline)
     case .note where timeline.isWipe(index): contents.wipe(event)
     case .note:
+      if let key = timeline.key(ofEvent: index, thatIs: .lost) { contents.forget(key, event) }
       if let conflict = Replication.WriteConflict(event, index, in: timeline) { facts.conflicts.append(conflict) }
     default: break
     }

@@ -31,6 +31,8 @@ struct OpenConflicts {
       }
     } else if timeline.isWipe(index) {
       keys[node] = []
+    } else if let key = timeline.key(ofEvent: index, thatIs: .lost) {
+      keys[node].remove(key)
     } else if let last, last.kind == .learn, saysSiblings(index) {
       open.insert(Version(key: last.label, number: last.number))
       keys[node].insert(last.label)

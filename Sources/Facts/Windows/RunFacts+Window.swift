@@ -27,6 +27,7 @@ extension RunFacts {
     facts.outages.removeAll { !shown.contains($0.node) }
     facts.untoldOutages += outages.filter { !shown.contains($0.node) }
     facts.diskFaults.removeAll { !shown.contains($0.node) }
+    facts.lostFollowers.removeAll { !shown.isSuperset(of: [$0.node, $0.leader]) }
     facts.milestones.removeAll { !shown.contains($0.node) }
     facts.notes.removeAll { !($0.node.map(shown.contains) ?? true) }
     facts.liars.removeAll { !shown.contains($0.node) }

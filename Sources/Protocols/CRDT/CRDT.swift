@@ -49,6 +49,10 @@ struct CRDT: NodeProgram {
 
   var replica: Replica { persistent.replica }
 
+  static func recordLoss(of lost: Persistent, keeping kept: Persistent, _ turn: inout Turn<Message, Timer>) {
+    turn.recordLoss(of: lost.replica, keeping: kept.replica)
+  }
+
   mutating func start(_ turn: inout Turn<Message, Timer>) {
     turn.setTimer(.round, after: turn.random.draw(in: .zero...settings.interval))
   }

@@ -116,6 +116,19 @@ struct QuorumStore: NodeProgram {
     settings.forgetsWrites ? Persistent(seen: stored.seen) : stored
   }
 
+  func recordForgetting(_ turn: inout Turn<Message, Timer>) {
+    if settings.forgetsWrites { Self.recordLoss(of: stored, keeping: persistent, &turn) }
+  }
+
+  static func recordLoss(of lost: Persistent, keeping kept: Persistent, _ turn: inout Turn<Message, Timer>) {
+    for held in lost.records {
+      let left = find(held.key, in: kept.records)
+      guard left != held.record else { continue }
+      turn.record(left == Record() ? .lost : .reverted, key: held.key)
+      if left != Record() { turn.recordLearn(held.key, value: left.text) }
+    }
+  }
+
   /// The preference list of a key: the N nodes that should hold it.
   func owners(of key: String) -> [NodeID] { Array(ring.order(of: key).prefix(settings.copies)) }
 

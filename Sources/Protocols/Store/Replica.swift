@@ -10,6 +10,8 @@ public struct Replica: Hashable, Sendable {
   public let conflicts: ConflictPolicy
   /// Whether elements can be removed from sets; the same on all replicas of a run.
   public let sets: SetPolicy
+  /// What it held at the start. Only looked up.
+  private var preloaded: [String: Record] = [:]
 
   /// Holds nothing. `depth`, 1...16, is that of the tree, and the same on all replicas of a run.
   public init(depth: Int, conflicts: ConflictPolicy = .siblings, sets: SetPolicy = .observedRemove) {
@@ -29,6 +31,7 @@ public struct Replica: Hashable, Sendable {
       _ = record.write(.value("0", at: .zero), by: writer) { _ in false }
       records[key] = record
     }
+    preloaded = records
     tree.set(keys.map { MerkleTree.Item(key: $0, hash: records[$0, default: Record()].hash) })
   }
 
@@ -37,6 +40,8 @@ public struct Replica: Hashable, Sendable {
 
   /// The first bits of the record's hash: two replicas hold the same under `key` exactly when these are equal.
   public func version(of key: String) -> Int { Int(self[key].hash.prefix) }
+
+  func isAsAtFirst(_ key: String) -> Bool { records[key] == preloaded[key] }
 
   private mutating func put(_ record: Record, under key: String) {
     records[key] = record

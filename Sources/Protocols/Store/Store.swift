@@ -54,6 +54,14 @@ public struct Store: NodeProgram {
 
   public var persistent: Persistent { settings.flaws.contains(.forgetsWrites) ? durable : stored }
 
+  public func recordForgetting(_ turn: inout Turn<Message, Timer>) {
+    if settings.flaws.contains(.forgetsWrites) { Self.recordLoss(of: stored, keeping: durable, &turn) }
+  }
+
+  public static func recordLoss(of lost: Persistent, keeping kept: Persistent, _ turn: inout Turn<Message, Timer>) {
+    turn.recordLoss(of: lost.replica, keeping: kept.replica)
+  }
+
   // MARK: Events
 
   public mutating func start(_ turn: inout Turn<Message, Timer>) {

@@ -1,4 +1,5 @@
 import Simulator
+import Timelines
 
 // What a replica says of its records.
 
@@ -7,6 +8,14 @@ extension Turn {
   mutating func recordLearn(_ key: String, in replica: Replica) {
     let record = replica[key]
     recordLearn(key, version: replica.version(of: key), value: record.text, bytes: record.bytes.count)
+  }
+
+  /// Records under which keys a replica falls back from `lost` to `kept`.
+  mutating func recordLoss(of lost: Replica, keeping kept: Replica) {
+    for key in lost.records.keys.sorted() where lost[key] != kept[key] {
+      record(kept.isAsAtFirst(key) ? .lost : .reverted, key: key)
+      if !kept.isAsAtFirst(key) { recordLearn(key, in: kept) }
+    }
   }
 
   /// Says that the other side wrote without knowing of what was written here: "concurrent x: 1 | 2, kept both".

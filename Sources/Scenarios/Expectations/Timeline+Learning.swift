@@ -1,3 +1,4 @@
+import Facts
 import Timelines
 
 /// What became of one item: the version that was learned last in the run, and what each node learned last.
@@ -9,11 +10,15 @@ struct Learning {
 }
 
 extension Timeline {
-  /// Every item, in the order in which they were first learned.
+  /// Every item that a node still knows, in the order in which they were first learned.
   func learnings() -> [Learning] {
     var learnings: [Learning] = []
     var places: [LabelID: Int] = [:]
-    for event in events where event.kind == .learn {
+    for (index, event) in events.enumerated() {
+      if let key = key(ofEvent: index, thatIs: .lost), let place = places[key] {
+        learnings[place].last[event.node] = nil
+      }
+      guard event.kind == .learn else { continue }
       let place = places[event.label] ?? learnings.count
       if place == learnings.count {
         places[event.label] = place
@@ -22,7 +27,7 @@ extension Timeline {
       learnings[place].version = event.number
       learnings[place].last[event.node] = (event.number, event.time)
     }
-    return learnings
+    return learnings.filter { !$0.last.isEmpty }
   }
 
   /// The first node that has not learned the last version of the item by `limit`, or has learned another since.

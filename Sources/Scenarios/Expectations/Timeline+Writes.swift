@@ -16,7 +16,8 @@ extension Timeline {
     guard let lost = LostWrite.all(in: self).first else { return nil }
     let place = "\(name(lost.node)) acknowledged at \(lost.at)"
     if lost.winner.isEmpty {
-      return (lost.givenUp, "\(lost.text), which \(place), goes with the disk of \(name(lost.loser))")
+      let fate = lost.isWiped ? "goes with the disk of" : "is forgotten by"
+      return (lost.givenUp, "\(lost.text), which \(place), \(fate) \(name(lost.loser))")
     }
     return (
       lost.givenUp,

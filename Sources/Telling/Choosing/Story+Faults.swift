@@ -124,10 +124,12 @@ extension Story {
     let breach = facts.violations.first?.at
     let told =
       breach.map { breach in facts.diskFaults.filter { $0.at <= breach }.suffix(2) } ?? facts.diskFaults.prefix(3)
-    return told.map { fault in
-      let weight = Weight.disk(losesPromises: [.wiped, .unsynced, .dropped].contains(fault.kind))
-      return Draft(DiskChanges(fault: fault), at: fault.at, node: fault.node, weight)
+    let stalls = facts.lostFollowers.prefix(1).map {
+      Draft(LacksLostEntries(follower: $0), at: $0.at, node: $0.node, Weight.disk(losesPromises: true))
     }
+    return told.map {
+      Draft(DiskChanges(fault: $0), at: $0.at, node: $0.node, Weight.disk(losesPromises: $0.kind.losesWrites))
+    } + stalls
   }
 
   /// Leaders that make way.

@@ -46,10 +46,16 @@ extension Story {
       let isNews = ending.last.map { agreed.insert($0.at).inserted } ?? false
       return contestRemarks(reunion) + (isNews ? ending : [])
     }
-    let losses = facts.lostWrites.prefix(2).map { loss in
+    let lost = facts.lostWrites.prefix(2)
+    let losses = lost.map { loss in
       Draft(GivesUpWrite(loss: loss), at: loss.givenUp, node: loss.loser, Weight.lostWrite)
     }
-    return told + losses + conflictRemarks(store) + decisionRemarks(store) + agreementRemarks(store, reunions)
+    // That a write is discarded says that it was in conflict.
+    let conflicts = conflictRemarks(store).filter { found in
+      let key = (found.sentence as? FindsConflict)?.conflict.key
+      return !lost.contains { $0.givenUp == found.at && $0.loser == found.node && $0.key == key }
+    }
+    return told + losses + conflicts + decisionRemarks(store) + agreementRemarks(store, reunions)
       + differenceRemarks()
   }
 
@@ -64,7 +70,8 @@ extension Story {
   private func contestRemarks(_ reunion: Reunion) -> [Draft] {
     reunion.contested.prefix(2).enumerated().map { index, contest in
       Draft(
-        WrittenOnBothSides(first: contest.first, second: contest.second), at: contest.second.at,
+        WrittenOnBothSides(first: contest.first, second: contest.second, hasMoreSides: reunion.cut.sides.count > 2),
+        at: contest.second.at,
         node: contest.second.node, Weight.contest(index))
     }
   }

@@ -22,6 +22,17 @@ struct DiskChanges: Remark {
   }
 }
 
+/// "A cannot commit: B has lost entries, and has acknowledged none since."
+struct LacksLostEntries: Remark {
+  let follower: LostFollower
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.name(follower.leader)) cannot \(words.commit.many):",
+      " \(words.name(follower.node)) has lost \(words.dialect.words[.entry].many), and has acknowledged none since.")
+  }
+}
+
 /// "C answers when its disk has the vote, 9.5 ms after the request has come."
 struct VotesAfterWrite: Remark {
   let wait: WaitForDisk

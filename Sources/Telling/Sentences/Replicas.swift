@@ -6,6 +6,7 @@ import Timelines
 struct WrittenOnBothSides: Remark {
   let first: Replication.ClientWrite
   let second: Replication.ClientWrite
+  let hasMoreSides: Bool
 
   func told(in words: Wording) -> Prose {
     let (one, other) = (words.request(first), words.request(second))
@@ -13,7 +14,9 @@ struct WrittenOnBothSides: Remark {
       one == other
       ? "\(words.name(first.node)) and \(words.name(second.node)) each take \(one)"
       : "\(words.name(first.node)) takes \(one), \(words.name(second.node)) \(other)"
-    return say("", "\(words.text(second.key, limit: 16)) is written on both sides:", " \(takes).")
+    return say(
+      "", "\(words.text(second.key, limit: 16)) is written on \(hasMoreSides ? "different" : "both") sides:",
+      " \(takes).")
   }
 }
 
@@ -151,7 +154,7 @@ struct GivesUpWrite: Remark {
     let who = loss.loser == loss.node ? "which it had acknowledged" : "which \(words.name(loss.node)) had acknowledged"
     guard !loss.winner.isEmpty else {
       let gone = "the last copy of \(Wording.tame(loss.text, limit: 24))"
-      return say("With its disk \(words.name(loss.loser)) loses ", gone, ", \(who).")
+      return say("\(loss.isWiped ? "With its disk " : "")\(words.name(loss.loser)) loses ", gone, ", \(who).")
     }
     return say(
       "\(words.name(loss.loser)) ", "discards \(Wording.tame(loss.text, limit: 24))",
@@ -170,7 +173,8 @@ struct WritesLost: Headline {
     let gone =
       losses.count == 1
       ? "an acknowledged write is gone" : "\(Wording.count(losses.count, "acknowledged write")) are gone"
-    guard let reunion, let divergence = reunion.divergence, !divergence.stretch.isOpen else {
+    // Among several cuts, the writes may be lost by another one.
+    guard let reunion, reunion.isOnlyHeal, let divergence = reunion.divergence, !divergence.stretch.isOpen else {
       return [Wording.capitalised(gone)]
     }
     return ["All agree \(divergence.stretch.to - reunion.cut.stretch.to) after the heal, and \(gone)"]
@@ -187,7 +191,8 @@ struct SidesReunite: Headline {
     let count = reunion.sides.count
     let sides = count == 2 ? "Both sides" : Wording.capitalised(Wording.count(count, "side"))
     guard let divergence = reunion.divergence else { return ["\(sides) take writes, and agree when the cut heals"] }
-    let after = "\(divergence.stretch.to - reunion.cut.stretch.to) after the heal"
+    let which = reunion.isOnlyHeal ? "" : " at \(words.instant(reunion.cut.stretch.to))"
+    let after = "\(divergence.stretch.to - reunion.cut.stretch.to) after the heal\(which)"
     let open = conflict.map { ", with \(Wording.tame($0.key, limit: 12)) in conflict" } ?? ""
     return ["\(sides) take writes; \(after) all agree\(open)", "All agree \(after)\(open)", "All agree again \(after)"]
   }

@@ -34,8 +34,9 @@ struct HashesCompared: Remark {
           ? "the roots, and two for each of \(above) pairs above the leaves that differ"
           : "the roots, and two for each of \(above) pairs that differ"
       }
-    let all = Wording.digits(2 * exchange.leafCount - 1)
-    return say("", "\(Wording.digits(exchange.hashesCompared)) of \(all) hashes", " compared: \(which)\(again).")
+    // With repeats the count is no share of the tree.
+    let ofAll = again.isEmpty ? " of \(Wording.digits(2 * exchange.leafCount - 1))" : ""
+    return say("", "\(Wording.digits(exchange.hashesCompared))\(ofAll) hashes", " compared: \(which)\(again).")
   }
 }
 
