@@ -74,12 +74,20 @@ struct ContentRow {
 
   static let primes = ["", "′", "″"]
 
-  /// The rows of a picture of `replicas`, and how many keys have none of their own. Where not all have room, those stay that
-  /// have siblings or lose a write, then those in which the replicas differ the longest, and a last row stands for all keys.
-  static func rows(_ story: DrawnRun, _ facts: Replication, replicas: Int) -> (rows: [ContentRow], leftOut: Int) {
-    let histories = KeyHistory.all(in: story.seen)
-    let room = min(12, max(replicas <= 40 ? 2 : 1, 54 / max(replicas, 1)))
-    if histories.count <= room, !histories.isEmpty { return (histories.map { ContentRow($0, story.seen) }, 0) }
+  /// The rows of a picture of `replicas`, and how many keys have none of their own. Where not all have room, a last row stands for
+  /// all keys.
+  static func rows(_ story: DrawnRun, _ facts: Replication, _ histories: [KeyHistory], replicas: Int) -> (
+    rows: [ContentRow], leftOut: Int
+  ) {
+    let room = min(12, max(2, 54 / max(replicas, 1)))
+    if (1...room).contains(histories.count) { return (mostTelling(room, of: histories, story), 0) }
+    let rows = mostTelling(room - 1, of: histories, story)
+    return (rows + [ContentRow(facts, histories, story.seen)], histories.count - rows.count)
+  }
+
+  /// The rows of up to `count` keys, in their order: those that have siblings or lose a write, then those in which the replicas
+  /// differ the longest.
+  static func mostTelling(_ count: Int, of histories: [KeyHistory], _ story: DrawnRun) -> [ContentRow] {
     let lengths = histories.map { history in
       history.apart.reduce(Elapsed.zero) { $0 + max(.zero, $1.to - max($1.from, story.from)) }
     }
@@ -87,10 +95,8 @@ struct ContentRow {
       history.contents.contains { $0.values.count > 1 && $0.held.to >= story.from }
         || history.changes.values.joined().contains { $0.cause == .lostWrite } ? 1 : 0
     }
-    let kept = histories.indices.sorted { (conflicts[$1], lengths[$1], $0) < (conflicts[$0], lengths[$0], $1) }
-      .prefix(room - 1).sorted()
-    let rows = kept.map { ContentRow(histories[$0], story.seen) }
-    return (rows + [ContentRow(facts, histories, story.seen)], histories.count - kept.count)
+    return histories.indices.sorted { (conflicts[$1], lengths[$1], $0) < (conflicts[$0], lengths[$0], $1) }
+      .prefix(count).sorted().map { ContentRow(histories[$0], story.seen) }
   }
 }
 

@@ -22,6 +22,9 @@ struct ContentRows {
     var causes: Set<KeyHistory.Cause> = []
     /// How many of ``Theme/valueTints`` are in use.
     var tints = 1
+    var lacksTints = false
+    /// From top to bottom of each line of words between the rows.
+    var headings: [ClosedRange<Double>] = []
     var hasOutages = false
     var hasPauses = false
     var hasWalls = false
@@ -40,10 +43,12 @@ struct ContentRows {
 
   private static let rowGap = 2.5
 
-  init(_ story: DrawnRun, _ facts: Replication, order: [NodeID], page: Page, _ canvas: Canvas) {
+  init(
+    _ story: DrawnRun, _ facts: Replication, _ histories: [KeyHistory], order: [NodeID], page: Page, _ canvas: Canvas
+  ) {
     self.story = story
     self.page = page
-    (rows, keysLeftOut) = ContentRow.rows(story, facts, replicas: order.count)
+    (rows, keysLeftOut) = ContentRow.rows(story, facts, histories, replicas: order.count)
     rowHeight = rows.count * order.count <= 6 ? 28 : rows.count * order.count <= 24 ? 20 : 16
     nameSize = order.count <= 12 ? Metrics.laneNameSize : 12
     let width = page.right - page.left
@@ -114,7 +119,9 @@ struct ContentRows {
       let (start, end) = (axes.time.position(crowd.stretch.from), axes.time.position(crowd.stretch.to))
       let band = Rect(
         center: Point((start + end) / 2, axes.across(node)), width: max(end - start, 1), height: height + 2)
-      canvas.drawCrowd(band, words: crowd.words(counting: "outages", isTimed: true), node: name, in: .ghost)
+      canvas.drawCrowd(
+        band, words: crowd.words(counting: "outages", isTimed: true), room: axes.time.unfolded(band), node: name,
+        in: .ghost)
       places.append(start...end)
     }
     for outage in outages.singles {

@@ -33,7 +33,7 @@ struct ContentStripe {
     let lost = values.crowds.flatMap(\.members).map(\.change).filter { $0.cause == .lostWrite }
     let marks =
       drawWrites(values.singles.map(\.change), apart: 0.5, &drawn, on: &canvas)
-      + drawWrites(lost, apart: 14, &drawn, on: &canvas)
+      + drawWrites(lost, apart: 14, &drawn, on: &canvas) + time.torn
     for crowd in values.crowds {
       guard let along = places(crowd.stretch.from, crowd.stretch.to) else { continue }
       let room = Intervals.longestGap(in: along, without: absences + marks) ?? along.lowerBound...along.lowerBound

@@ -32,6 +32,8 @@ struct ConvergenceLayout {
   let options: FigureOptions
   private let frame: RightFrame
   private let page: Page
+  private let words: ConvergenceTelling
+  private let callouts: [Callout]
   /// Nil where replicas are only counted.
   private let rows: ContentRows?
   /// At most one of them takes the place of the rows.
@@ -48,24 +50,27 @@ struct ConvergenceLayout {
     let page = Page(options)
     let isCounted = story.nodes.count > Self.mostReplicas
     let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    let rows = isCounted ? nil : ContentRows(story, facts, order: order, page: page, canvas)
+    let histories = isCounted ? [] : KeyHistory.all(in: story.seen)
+    let rows = isCounted ? nil : ContentRows(story, facts, histories, order: order, page: page, canvas)
     let growth = rows.flatMap { GrowthChart($0, order: order) }
-    let blocks = growth == nil ? rows.flatMap { KeyBlocks($0, order: order, page: page, canvas) } : nil
+    let blocks = growth == nil ? KeyBlocks(story, histories, order: order, page: page, canvas) : nil
     (self.page, self.rows, self.growth, self.blocks) = (page, rows, growth, blocks)
-    frame = RightFrame(
+    words = ConvergenceTelling(facts, of: story.seen, story.caption)
+    callouts = options.printed(words.remarks(among: SpaceTimeFigure.callouts(story, options))).filter { callout in
+      story.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
+    }
+    let whole = RightFrame(
       story, order: order, from: story.from, to: story.to,
       start: growth?.start(on: page) ?? blocks?.start ?? max(rows?.start ?? 0, CountChart.start),
       width: options.width - (blocks?.endWidth ?? 0), gap: (rows?.height ?? 0) + (order.count <= 9 ? 18 : 12))
+    let time = whole.time.folded(aroundChangesOf: facts, in: story, marked: callouts.map(\.at))
+    frame = RightFrame(story, order: order, time: time, gap: whole.gap)
   }
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let words = ConvergenceTelling(facts, of: story.seen, story.caption)
     let headline = options.headline ?? words.headline
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas)
-    let callouts = options.printed(words.remarks(among: SpaceTimeFigure.callouts(story, options))).filter { callout in
-      story.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
-    }
     // A remark stands at the block of its key, where it has one.
     let discs = Dictionary(grouping: Discs.each(of: callouts)) { blocks?.row(of: callouts[$0.first - 1]) }
     if let above = discs[nil] {
@@ -73,20 +78,22 @@ struct ConvergenceLayout {
       y += 22
     }
     y = DivergenceStrip(story: story, facts: facts, time: frame.time).draw(from: y, on: &canvas)
+    let top = y - Metrics.stripHeight
     // Without lanes there are no walls, so that every cut has its words here.
     let hasLanes = growth == nil && blocks == nil
     let cuts = CutRow(story: story, order: hasLanes ? frame.order : [], time: frame.time)
     y = cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
     var drawn = ContentRows.Drawn()
-    if let below = growth?.draw(frame.time, page, from: y, &drawn, on: &canvas)
+    y =
+      growth?.draw(frame.time, page, from: y, &drawn, on: &canvas)
       ?? blocks?.draw(frame, discs: discs, from: y, &drawn, on: &canvas)
-    {
-      drawAxis(at: below, on: &canvas)
-      y = page.drawLegend(ConvergenceLegend.entries(drawn, keysLeftOut: 0, canvas.theme), from: below + 30, on: &canvas)
-      y = page.drawKey(growth?.key ?? blocks?.key ?? [], from: y, on: &canvas)
-    } else {
-      y = rows.map { draw($0, from: y, on: &canvas) } ?? drawCounts(from: y, on: &canvas)
-    }
+      ?? rows.map { draw($0, from: y, &drawn, on: &canvas) } ?? drawCounts(from: y, on: &canvas)
+    // Where every key has its rows, they show how many differ.
+    if blocks?.keysLeftOut ?? rows?.keysLeftOut ?? 0 > 0 { y = differingKeys.draw(from: y, on: &canvas) + 4 }
+    drawTime(from: top, to: y, sparing: drawn.headings, on: &canvas)
+    let legend = ConvergenceLegend.entries(drawn, canvas.theme) + omissions.map(Page.LegendEntry.note)
+    y = page.drawLegend(legend, from: y + 30, on: &canvas)
+    y = page.drawKey(growth?.key ?? blocks?.key ?? rows?.names.key ?? [], from: y, on: &canvas)
     y = page.drawNotes(callouts.map(\.text), from: y + (callouts.isEmpty ? 0 : 6), on: &canvas) + 6
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
@@ -97,40 +104,51 @@ struct ConvergenceLayout {
     return scene
   }
 
-  /// Rows, walls, axis and legend; returns the y below.
-  private func draw(_ rows: ContentRows, from top: Double, on canvas: inout Canvas) -> Double {
+  /// What the legend says to be left out.
+  private var omissions: [String] {
+    guard let rows else { return ["All replicas are counted; --nodes draws what up to \(Self.mostReplicas) hold."] }
+    if let blocks { return blocks.omissions }
+    return rows.keysLeftOut > 0 ? ["\(Wording.count(rows.keysLeftOut, "key")) only in the row of all keys"] : []
+  }
+
+  /// Rows and walls; returns the y below.
+  private func draw(_ rows: ContentRows, from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas)
+    -> Double
+  {
     let half = rows.height / 2
     let axes = frame.axes(firstLane: top + 16 + half, bars: frame.order.map { _ in (half + 2, half + 2) })
-    var y = (axes.positions.last ?? top) + half + 10
+    let y = (axes.positions.last ?? top) + half + 10
     let style = Panel.Style(
       paper: canvas.theme.paper, ribbon: half, isOverview: true, labels: .none, labelsWithTerm: false)
     let area = Rect(minX: frame.time.start, minY: top, maxX: frame.time.end, maxY: y)
     let panel = Panel(story, axes: axes, style: style, arrows: [], area: area, canvas: canvas)
     panel.drawWalls(on: &canvas)
-    let drawn = rows.draw(axes, on: &canvas)
-    // Where every key has its rows, they show how many differ.
-    if rows.keysLeftOut > 0 { y = differingKeys.draw(from: y, on: &canvas) + 4 }
-    panel.drawAxis(at: y, on: &canvas)
-    y = page.drawLegend(
-      ConvergenceLegend.entries(drawn, keysLeftOut: rows.keysLeftOut, canvas.theme), from: y + 30, on: &canvas)
-    return page.drawKey(rows.names.key, from: y, on: &canvas)
+    drawn = rows.draw(axes, on: &canvas)
+    return y
   }
 
   private var differingKeys: CountChart {
     CountChart(title: ["keys that", "differ"], steps: facts.differing.map { ($0.at, $0.count) }, frame: frame)
   }
 
-  private func drawAxis(at y: Double, on canvas: inout Canvas) {
-    let step = TickStep.fitting(scale: frame.time.scale, spacing: 70, upTo: story.to)
-    // A number at the very end would leave the page.
-    let last = story.to - Elapsed(microseconds: Int64(12 / frame.time.scale))
-    canvas.drawTimeAxis(
-      step.counted(story.timeline.header.isOrder), story.from...max(last, story.from), from: frame.time.start,
-      to: frame.time.end,
-      y: y, at: frame.time.position)
+  /// The tears through all rows but the `headings`, and the axis below them.
+  private func drawTime(
+    from top: Double, to bottom: Double, sparing headings: [ClosedRange<Double>], on canvas: inout Canvas
+  ) {
+    let axes = Axes(orientation: .right, time: frame.time, lanes: [], positions: [])
+    let across = (top - 2)...(bottom - 2)
+    let longest = Intervals.longestGap(in: across, without: headings)
+    for fold in frame.time.folds {
+      let length = (fold.to - fold.from).description
+      for part in Intervals.gaps(in: across, without: headings) {
+        FoldBand(fold: fold, axes: axes, near: part.lowerBound, far: part.upperBound).draw(
+          fill: canvas.theme.panel, words: part == longest ? ["\(length) without a change", length] : [], on: &canvas)
+      }
+    }
+    TimeAxis(story: story, axes: axes, numbersEveryWindow: true).draw(at: bottom, on: &canvas)
   }
 
-  /// How many replicas hold what, and the axis; returns the y below.
+  /// How many replicas hold what; returns the y below.
   private func drawCounts(from top: Double, on canvas: inout Canvas) -> Double {
     let camps = facts.camps
     let charts = [
@@ -141,8 +159,6 @@ struct ConvergenceLayout {
     ]
     var y = top
     for chart in charts { y = chart.draw(from: y + 12, on: &canvas) }
-    drawAxis(at: y + 4, on: &canvas)
-    let words = "All replicas are counted; --nodes draws what up to \(Self.mostReplicas) hold."
-    return page.drawLegend([.note(words)], from: y + 34, on: &canvas)
+    return y + 4
   }
 }

@@ -7,9 +7,9 @@ import Timelines
 enum ConvergenceLegend {
   private static let mostUnremarked = 20
 
-  static func entries(_ drawn: ContentRows.Drawn, keysLeftOut keys: Int, _ theme: Theme) -> [Page.LegendEntry] {
+  static func entries(_ drawn: ContentRows.Drawn, _ theme: Theme) -> [Page.LegendEntry] {
     var entries = [ContentLook.apart, .siblings, .absent].filter(drawn.looks.contains).map { look in
-      let tints = look == .apart ? Array(theme.valueTints.prefix(drawn.tints)) : []
+      let tints = look == .apart ? Array(theme.valueTints.prefix(min(drawn.tints, Theme.paleTints))) : []
       let words = look.words + (tints.count > 1 ? "; the tint changes with the value" : "")
       return Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
         let area = Rect(center: Point(point.x + 11, point.y), width: 22, height: 13)
@@ -49,7 +49,7 @@ enum ConvergenceLegend {
       (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
       // A few narrow cells are seen for what they are.
       (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),
-      (keys > 0, "\(Wording.count(keys, "key")) only in the row of all keys"),
+      (drawn.lacksTints, "grey: more values at once than there are tints"),
     ]
     return entries + notes.filter(\.0).map { .note($0.1) }
   }

@@ -48,11 +48,12 @@ struct CountChart {
       canvas.fill(
         .rect(bar), theme.append, Tag(.bar, style: "differing"), in: .band, hint: "\(step.count) from \(step.from)")
       let words = step.count.formattedWithSeparators
-      guard bar.width >= 16, bar.width >= canvas.width(words, size: Metrics.smallSize) + 3,
+      let room = time.unfolded(bar)
+      guard room.width >= 16, room.width >= canvas.width(words, size: Metrics.smallSize) + 3,
         index == 0 || bars[index - 1].count != step.count
       else { continue }
       canvas.text(
-        words, size: Metrics.smallSize, color: theme.ink, at: Point(bar.center.x, bar.minY - 3), anchor: .middle,
+        words, size: Metrics.smallSize, color: theme.ink, at: Point(room.center.x, bar.minY - 3), anchor: .middle,
         tabular: true, Tag(.barText))
     }
     return baseline

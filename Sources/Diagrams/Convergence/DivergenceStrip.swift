@@ -34,7 +34,8 @@ struct DivergenceStrip {
     }
     for crowd in divergences.crowds {
       let words = crowd.words(counting: "times", isTimed: true).map { "differ \($0)" }.dropLast()
-      canvas.drawCrowd(time.block(crowd.stretch.from, crowd.stretch.to, below: y), words: Array(words))
+      let band = time.block(crowd.stretch.from, crowd.stretch.to, below: y)
+      canvas.drawCrowd(band, words: Array(words), room: time.unfolded(band))
     }
     return y + Metrics.stripHeight
   }
@@ -48,7 +49,7 @@ struct DivergenceStrip {
     let block = time.block(max(stretch.from, story.from), min(stretch.to, story.to), below: y)
     let words = words(for: stretch)
     let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
-    guard width > block.width - 8 else { return 0 }
+    guard width > time.unfolded(block).width - 8 else { return 0 }
     let x = max(min(block.center.x, time.end - width / 2), time.start + width / 2)
     canvas.text(
       words, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.fail, at: Point(x, y + 4), anchor: .middle,
@@ -72,17 +73,17 @@ struct DivergenceStrip {
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.22), width: 1, gap: 6)), Tag(.strip, style: "hatch"), in: .band)
     }
-    let weight = TextRun.Weight.semibold
+    let (weight, room) = (TextRun.Weight.semibold, time.unfolded(rect))
     guard
-      let words = wordings.first(where: { canvas.width($0, size: Metrics.labelSize, weight: weight) <= rect.width - 8 })
+      let words = wordings.first(where: { canvas.width($0, size: Metrics.labelSize, weight: weight) <= room.width - 8 })
     else { return }
     let width = canvas.width(words, size: Metrics.labelSize, weight: weight)
     if differs {
       canvas.fill(
-        .rect(Rect(center: rect.center, width: width + 8, height: rect.height)), fill, Tag(.knockout), in: .band)
+        .rect(Rect(center: room.center, width: width + 8, height: rect.height)), fill, Tag(.knockout), in: .band)
     }
     canvas.text(
       words, size: Metrics.labelSize, weight: weight, color: differs ? theme.fail : theme.ink,
-      at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.stripText))
+      at: Point(room.center.x, room.center.y + 4), anchor: .middle, Tag(.stripText))
   }
 }

@@ -53,6 +53,7 @@ struct GrowthChart {
     let written = writes.enumerated().map { (at: $1, count: $0 + 1) }
     var y = draw(written, most: writes.count, time, top: top + 40, height: 84, (theme.panel, theme.rule), on: &canvas)
     canvas.drawHeading(["how many of them each replica lacks", "lacking"], at: Point(time.start, y + 28), width: width)
+    drawn.headings += [(top + 10)...(top + 34), (y + 12)...(y + 36)]
     y += 22
     let all = order.map(lacks)
     let most = max(all.joined().map(\.count).max() ?? 0, 1)
@@ -76,8 +77,9 @@ struct GrowthChart {
   private func drawComplete(_ lacks: Steps, _ time: TimeMap, at y: Double, on canvas: inout Canvas) {
     guard let last = lacks.last, last.count == 0, story.contains(last.at) else { return }
     let x = time.position(last.at) + 6
+    let end = time.torn.first { $0.upperBound > x }?.lowerBound ?? time.end + 6
     let fitting = ["has all \(writes.count)", "all \(writes.count)", "all"].first {
-      x + canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= time.end + 6
+      x + canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= end
     }
     guard let words = fitting else { return }
     canvas.text(

@@ -26,7 +26,7 @@ extension KeyBlock {
       if isApart, width < Self.shortestNamedTwice, named.contains(holding) { continue }
       if label(area[0], in: rooms(in: area, without: marks), &drawn, on: &canvas) {
         if !isApart { named.insert(holding) }
-      } else if case .value = holding, !named.contains(holding) {
+      } else if case .value = holding, !named.contains(holding), takesWords(area[0].lane..<area[0].lane + 1) {
         drawn.unlabelled += 1
       }
     }
@@ -49,7 +49,7 @@ extension KeyBlock {
     var open: [Room] = []
     for lane in order.indices {
       let free = area.filter { $0.lane == lane }.flatMap { Intervals.gaps(in: $0.along, without: marks[lane]) }
-      let walls = lane > 0 ? walls(after: lane - 1) : []
+      let walls = open.isEmpty ? [] : walls(after: lane - 1)
       let grown = open.flatMap { room in
         free.compactMap(room.along.shared).flatMap { Intervals.gaps(in: $0, without: walls) }.map {
           Room(lanes: room.lanes.lowerBound...lane, along: $0)
@@ -58,7 +58,7 @@ extension KeyBlock {
       open = grown + free.map { Room(lanes: lane...lane, along: $0) }
       rooms += open
     }
-    return rooms
+    return rooms.filter { takesWords(Range($0.lanes)) }
   }
 
   /// At the left of the largest room that takes the words, or else what stands for them; returns whether one did.
@@ -82,7 +82,8 @@ extension KeyBlock {
       guard let room = fitting.max(by: { $0.width * Double($0.lanes.count) < $1.width * Double($1.lanes.count) }) else {
         continue
       }
-      let size = room.lanes.count > 1 && room.width >= width * 1.2 + 12 ? Metrics.noteSize : Metrics.smallSize
+      let isTall = y(room.lanes.upperBound + 1) - y(room.lanes.lowerBound) >= 2 * Self.lineHeight
+      let size = isTall && room.width >= width * 1.2 + 12 ? Metrics.noteSize : Metrics.smallSize
       let middle = (y(room.lanes.lowerBound) + y(room.lanes.upperBound + 1)) / 2
       canvas.text(
         words, size: size, weight: weight, color: color,

@@ -27,12 +27,18 @@ struct KeyBlock {
   let title: String
   let order: [NodeID]
   let time: TimeMap
-  let top: Double
-  let rowHeight: Double
+  /// The y above each row, and that below the last.
+  let edges: [Double]
 
+  /// What a line of words needs.
+  static let lineHeight = 13.0
+
+  var top: Double { y(0) }
   var bottom: Double { y(order.count) }
 
-  func y(_ lane: Int) -> Double { top + rowHeight * Double(lane) }
+  func y(_ lane: Int) -> Double { edges[lane] }
+  func middle(_ lane: Int) -> Double { (y(lane) + y(lane + 1)) / 2 }
+  func takesWords(_ lanes: Range<Int>) -> Bool { y(lanes.upperBound) - y(lanes.lowerBound) >= Self.lineHeight }
   func name(_ lane: Int) -> String { story.timeline.name(order[lane]) }
 
   private func x(_ instant: Instant) -> Double { time.position(min(max(instant, story.from), story.to)) }
@@ -77,7 +83,8 @@ struct KeyBlock {
     let (theme, cells) = (canvas.theme, cells)
     let tints = tints(of: Array(cells.joined()), among: theme.valueTints.count)
     drawn.tints = max(drawn.tints, Set(tints.values).count)
-    for cell in cells.joined() { fill(cell, theme.valueTints[tints[cell.holding] ?? 0], &drawn, on: &canvas) }
+    for cell in cells.joined() { fill(cell, tints[cell.holding].map { theme.valueTints[$0] }, &drawn, on: &canvas) }
+    let hasDeepTints = tints.values.contains { $0 >= Theme.paleTints }
     for along in row.apart.map(places) where along.lowerBound < along.upperBound {
       let bar = Rect(minX: along.lowerBound, minY: bottom, maxX: along.upperBound, maxY: bottom + 2.4)
       canvas.fill(.rect(bar), theme.ask, Tag(.strip, style: "edge"), in: .message)
@@ -88,21 +95,25 @@ struct KeyBlock {
       for wall in walls(after: lane) {
         drawn.hasWalls = true
         let line = Path.line(Point(wall.lowerBound, y(lane + 1)), Point(wall.upperBound, y(lane + 1)))
+        canvas.stroke(line, theme.paper, width: 3.8, Tag(.halo), in: .message)
         canvas.stroke(line, theme.fail, width: 2.6, Tag(.wall, style: "line"), in: .message)
       }
       let writes = changes(lane).filter { $0.cause != .heard && story.contains($0.at) }
       for write in writes {
         drawn.causes.insert(write.cause)
-        write.cause.draw(
-          at: Point(x(write.at), y(lane) + rowHeight / 2 + 0.5), kind: .mark, node: name(lane), on: &canvas)
+        let centre = Point(x(write.at), middle(lane) + 0.5)
+        if hasDeepTints {
+          canvas.fill(.circle(centre + Point(0, -0.8), radius: 6), theme.paper, Tag(.halo), in: .ghost)
+        }
+        write.cause.draw(at: centre, kind: .mark, node: name(lane), on: &canvas)
       }
-      marks.append(writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) })
+      marks.append(writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) } + time.torn)
     }
     drawLabels(cells, without: marks, &drawn, on: &canvas)
   }
 
-  /// For each value, in the order of their appearance, the tint that its words had before, or else the one that has been out of use
-  /// for longest: values that are held at once differ for as long as there are tints.
+  /// For each value, in the order of their appearance, the tint that its words had before, or else the pale one that has been out of use
+  /// for longest, or else a deep one. Values that are held at once never have the same: where all are in use, it has none.
   private func tints(of cells: [Cell], among count: Int) -> [Holding: Int] {
     let held = Dictionary(grouping: cells) { $0.holding }.compactMap { holding, cells -> (Double, Int, Double)? in
       guard case .value(let number) = holding else { return nil }
@@ -113,13 +124,15 @@ struct KeyBlock {
     for (from, number, to) in held.sorted(by: <) {
       let words = row.value(number).words
       let former = byWords[words].flatMap { inUseUntil[$0] < from ? $0 : nil }
-      let tint = former ?? inUseUntil.indices.min { inUseUntil[$0] < inUseUntil[$1] } ?? 0
+      let free = inUseUntil.indices.filter { inUseUntil[$0] <= from }
+      let pale = free.filter { $0 < Theme.paleTints }.min { inUseUntil[$0] < inUseUntil[$1] }
+      guard let tint = former ?? pale ?? free.first else { continue }
       (tints[.value(number)], byWords[words], inUseUntil[tint]) = (tint, tint, max(inUseUntil[tint], to))
     }
     return tints
   }
 
-  private func fill(_ cell: Cell, _ tint: Color, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
+  private func fill(_ cell: Cell, _ tint: Color?, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, name) = (canvas.theme, name(cell.lane))
     let rect = Rect(
       minX: cell.along.lowerBound, minY: y(cell.lane), maxX: cell.along.upperBound, maxY: y(cell.lane + 1))
@@ -134,6 +147,8 @@ struct KeyBlock {
     }
     let look = cell.isApart ? ContentLook.apart : .same
     drawn.looks.insert(look)
+    if tint == nil { drawn.lacksTints = true }
+    let tint = tint ?? theme.hair
     canvas.fill(
       .rect(rect), cell.isApart ? tint : theme.paper.mixed(with: tint, by: 0.3),
       Tag(.strip, node: name, style: look.rawValue), in: .band,
@@ -162,8 +177,14 @@ struct KeyBlock {
 }
 
 extension Theme {
-  /// What tells values apart in a ``KeyBlock``.
-  var valueTints: [Color] { [askFill, appendFill, yesFill, clientFill] }
+  /// So many of the ``valueTints`` are enough for most pictures.
+  static let paleTints = 4
+
+  /// What tells values apart in a ``KeyBlock``: pale ones, then the same hues deeper.
+  var valueTints: [Color] {
+    let pale = [askFill, appendFill, yesFill, clientFill]
+    return pale + zip(pale, [ask, append, yes, client]).map { $0.mixed(with: $1, by: 0.23) }
+  }
 }
 
 extension ClosedRange<Double> {

@@ -121,7 +121,8 @@ extension TimeMap {
     return (0...min(pauses, mostTears - 2)).max { worth($0) < worth($1) }
   }
 
-  private init(
+  /// A map of `length` pixels with a fold for each of the `hidden` stretches, which lie apart.
+  init(
     _ story: DrawnRun, without hidden: [(from: Instant, to: Instant)], foldWidth: Double, start: Double, length: Double
   ) {
     let hidden = hidden.sorted { $0.from < $1.from }
@@ -159,7 +160,7 @@ extension DrawnRun {
   }
 
   /// The microseconds that are left when `pauses` are torn out.
-  fileprivate func rest(without pauses: ArraySlice<TimeMap.Pause>) -> Int64 {
+  func rest(without pauses: ArraySlice<TimeMap.Pause>) -> Int64 {
     max(pauses.reduce((to - from).microseconds) { $0 - ($1.to - $1.from).microseconds }, leastRest)
   }
 

@@ -81,10 +81,13 @@ struct TimeMap {
     return Rect(minX: start, minY: top, maxX: max(position(to) - 0.75, start + 1), maxY: top + Metrics.stripHeight)
   }
 
+  /// What words keep off, along the axis: the folds with their teeth.
+  var torn: [ClosedRange<Double>] { folds.map { ($0.start - 4)...($0.end + 4) } }
+
   /// The longest part of a box, in a plot whose time runs right, that no fold covers; none is a box without width.
   func unfolded(_ box: Rect) -> Rect {
     guard !folds.isEmpty, box.minX < box.maxX else { return box }
-    let gap = Intervals.longestGap(in: box.minX...box.maxX, without: folds.map { ($0.start - 4)...($0.end + 4) })
+    let gap = Intervals.longestGap(in: box.minX...box.maxX, without: torn)
     return Rect(minX: gap?.lowerBound ?? box.minX, minY: box.minY, maxX: gap?.upperBound ?? box.minX, maxY: box.maxY)
   }
 
