@@ -17,7 +17,7 @@ struct RoundsPanel: TellingPanel {
     else { return nil }
     let names = NodeNames(data, canvas: canvas)
     let nodes = zip(data.told, data.tellers).map { RoundTree.Node(parent: $1, round: Int(data.axis.place($0.time))) }
-    let extra = data.misled.isEmpty ? 0 : names.largest * (NodeDisc.diamond - 1)
+    let extra = data.hasMisled ? names.largest * (NodeDisc.diamond - 1) : 0
     let sizes =
       data.nodes.count <= SpreadMetrics.mostWithLargeDiscs ? [names.largest + 2, names.largest] : [names.largest]
     let trees = sizes.lazy.compactMap { size in

@@ -21,6 +21,8 @@ struct SpreadData {
   let told: [Hearer]
   /// The nodes that told others another version.
   let liars: Set<NodeID>
+  /// How many tellings of the item have a false version number and are in no column, since they were news to nobody.
+  private(set) var misnumbered = 0
   /// Those that heard nothing.
   let unreached: [NodeID]
   let crashed: Set<NodeID>
@@ -39,7 +41,7 @@ struct SpreadData {
     var node: NodeID
     var time: Instant
     var message: MessageID?
-    /// It heard another version.
+    /// It heard another version first: other words, or the same under a false number.
     var isMisled = false
   }
 
@@ -66,14 +68,21 @@ struct SpreadData {
     isPart = !options.nodes.isEmpty || options.from != nil || options.to != nil
     var row = [Int32](repeating: -1, count: timeline.nodes.count)
     var hearers: [Hearer] = []
+    let falsified = Set(facts.misnumberedTellings(of: spread))
     for (place, node) in spread.nodes.enumerated() where isShown[Int(node.index)] {
       guard axis.place(spread.hearings[place]) <= axis.high else { continue }
-      hearers.append(Hearer(node: node, time: spread.hearings[place], message: spread.tellings[place]))
+      let telling = spread.tellings[place]
+      hearers.append(
+        Hearer(
+          node: node, time: spread.hearings[place], message: telling, isMisled: telling.map(falsified.contains) ?? false
+        ))
       row[Int(node.index)] = 0
     }
     self.hearers = hearers
     misled = allMisled.filter { isShown[Int($0.node.index)] && axis.place($0.at) <= axis.high }
-    liars = Set(misled.map { timeline.message($0.lie).source })
+    let lies = misled.map(\.lie) + hearers.compactMap(\.message).filter { timeline.message($0).lie == .version }
+    liars = Set(lies.map { timeline.message($0).source })
+    misnumbered = max(0, falsified.count - hearers.count(where: \.isMisled) - spread.traffic.updates)
     let others = misled.map { one in
       let rival = facts.spreads.first { $0.what == one.version }
       let message = rival?.nodes.firstIndex(of: one.node).flatMap { rival?.tellings[$0] }
@@ -92,6 +101,8 @@ struct SpreadData {
     repeats = Array(repeating: Array(repeating: 0, count: axis.count), count: rows)
     count(rows: row)
   }
+
+  var hasMisled: Bool { told.contains(where: \.isMisled) }
 
   private static func item(
     _ seen: RunFacts, _ facts: RunFacts, _ options: FigureOptions

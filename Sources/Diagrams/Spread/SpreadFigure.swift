@@ -289,6 +289,9 @@ struct SpreadPage {
       let what = data.facts.misled(about: data.spread).isEmpty ? "other items" : "other versions or items"
       parts.append("\(Wording.count(others, "telling", digits: true)) of \(what)")
     }
+    if data.misnumbered > 0, !data.isPart {
+      parts.append("\(Wording.count(data.misnumbered, "telling", digits: true)) with a false version number")
+    }
     if data.after.ended > 0 {
       let new = data.after.useful + data.after.updates > 0 ? "" : ", which brought nobody the news"
       parts.append(

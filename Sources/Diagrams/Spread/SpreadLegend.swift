@@ -5,7 +5,7 @@ import Timelines
 enum SpreadLegend {
   static func entries(_ data: SpreadData, _ theme: Theme) -> [Page.LegendEntry] {
     var entries: [Page.LegendEntry] = []
-    if !data.misled.isEmpty {
+    if data.hasMisled {
       entries.append(
         entry("told another version", theme.fail, fill: theme.failFill) { NodeDisc.outline($0, 7, misled: true) })
     }

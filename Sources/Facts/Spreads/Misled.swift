@@ -14,7 +14,7 @@ public struct Misled: Hashable, Sendable {
 
 extension RunFacts {
   /// The nodes that never heard what `spread` says, and heard another version of it: an item that begins with a falsified
-  /// message of somebody who knew better. In order of hearing. O(items · nodes).
+  /// or forged message. In order of hearing. O(items · nodes).
   public func misled(about spread: Spread) -> [Misled] {
     guard !liars.isEmpty, spreads.count > 1 else { return [] }
     let honest = Set(spread.nodes)
@@ -34,6 +34,20 @@ extension RunFacts {
     }.sorted { ($0.at, $0.node) < ($1.at, $1.node) }
   }
 
+  /// The messages that tell the item of `spread` under another version than its source gave it, in a run in which somebody
+  /// falsifies versions; in order. O(messages).
+  package func misnumberedTellings(of spread: Spread) -> [MessageID] {
+    guard !liars.isEmpty, replication == nil, timeline.messages.contains(where: { $0.lie == .version }) else {
+      return []
+    }
+    return timeline.messages.indices.map { MessageID($0) }.filter { id in
+      guard message(id).messageClass == .gossip,
+        case .item(spread.what, let version?) = timeline.item(in: id, message(id))
+      else { return false }
+      return version != spread.version
+    }
+  }
+
   /// The item of which `spread` is another version; itself where no lie began it.
   package func original(of spread: Spread) -> Spread {
     let truth = falsification(of: spread).flatMap { self.truth(behind: $0, spread) }
@@ -46,10 +60,15 @@ extension RunFacts {
     return lie
   }
 
-  private func isFalsified(_ id: MessageID) -> Bool { [.corrupt, .equivocate].contains(message(id).lie) }
+  private func isFalsified(_ id: MessageID) -> Bool { [.corrupt, .equivocate, .forge].contains(message(id).lie) }
 
   /// What the liar had heard last when the lie arrived: of the same version, or else of an earlier one, which another may have renumbered.
+  /// A forger need not have heard anything: its invention stands against the only true item, if there is but one.
   private func truth(behind lie: MessageID, _ rival: Spread) -> LabelID? {
+    if message(lie).lie == .forge {
+      let honest = spreads.filter { falsification(of: $0) == nil }
+      return honest.count == 1 ? honest[0].what : nil
+    }
     let (liar, arrival) = (message(lie).source, rival.stretch.from)
     var latest: (rank: (version: Int, at: Instant), what: LabelID)?
     for spread in spreads where spread.what != rival.what && spread.version ?? 0 <= rival.version ?? 0 {

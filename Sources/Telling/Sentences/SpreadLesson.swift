@@ -14,6 +14,7 @@ struct SpreadLesson: Headline {
 
   func wordings(in words: Wording) -> [String] {
     if nodeCount == 1 { return ["One node, and nobody to tell"] }
+    if let misled = misledHeadlines(words) { return misled }
     if spread.reached == spread.sources.count, spread.showsTelling || spread.reached < nodeCount {
       let source = words.list(spread.sources)
       return [
@@ -25,7 +26,7 @@ struct SpreadLesson: Headline {
               : "Only \(source) \(spread.sources.count == 1 ? "knows" : "know") when the run ends")
       ]
     }
-    let trouble = misledHeadlines(words) ?? barrierHeadlines(words) ?? residueHeadlines
+    let trouble = barrierHeadlines(words) ?? residueHeadlines
     return trouble ?? groundHeadlines ?? shortcutHeadlines ?? completeHeadlines
   }
 
