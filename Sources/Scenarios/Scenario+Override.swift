@@ -32,7 +32,7 @@ extension Scenario {
       guard let found = nodeNames(value, upTo: limit) else {
         throw bad("a number from 1 to \(limit) or different names such as A,B,C")
       }
-      nodes = Int(value) == nil ? found : keepingOwnNames(in: found)
+      nodes = Int(value) == nil ? found : keepingOwnNames(in: letteredIfNamed(found))
     case "seed":
       guard let found = UInt64(value) else { throw bad() }
       seed = found
@@ -58,13 +58,21 @@ extension Scenario {
     }
   }
 
+  /// More than 26 nodes have `numbers`. Where the scenario speaks of a node by its letter, they go on from Z with AA, AB … instead.
+  private func letteredIfNamed(_ numbers: [String]) -> [String] {
+    let alphabet = nodeNames("26", upTo: 26) ?? []
+    guard namedNodes().contains(where: { alphabet.contains($0.name) }) else { return numbers }
+    func letters(_ place: Int) -> String { (place < 26 ? "" : letters(place / 26 - 1)) + alphabet[place % 26] }
+    return numbers.indices.map(letters)
+  }
+
   /// As many nodes as `letters`. Where the scenario speaks of a node that has a name of its own among lettered ones, as of the manager `TM`,
   /// such names stay, before the letters or after them.
   private func keepingOwnNames(in letters: [String]) -> [String] {
     let lettered = Set(nodeNames("\(nodes.count)", upTo: 26) ?? [])
     let (own, first) = (nodes.filter { !lettered.contains($0) }, nodes.firstIndex(where: lettered.contains))
     guard let first, own.count < letters.count, letters[0] == "A",
-      namedNodes().contains(where: { own.contains($0.name) && !letters.contains($0.name) })
+      namedNodes().contains(where: { own.contains($0.name) })
     else { return letters }
     var names = own
     names.insert(contentsOf: letters.filter { !own.contains($0) }.prefix(letters.count - own.count), at: first)

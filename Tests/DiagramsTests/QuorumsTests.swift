@@ -191,10 +191,20 @@ struct QuorumsTests {
     }
   }
 
+  @Test(arguments: ["raft-leader-crash", "paxos-basic", "two-phase-commit"], [81, 130])
+  func `among very many nodes every member of a quorum has its sign`(name: String, nodes: Int) throws {
+    let timeline = try run(name, [Override("nodes", "\(nodes)")])
+    let rows = Quorums.gathered(Quorums(of: timeline, in: library.dialect(of: timeline.header)).all)
+    let scene = try scene(timeline)
+    let signs = scene.items.filter { ["member", "decider"].contains($0.tag.style) }.compactMap(\.tag.node)
+    #expect(signs == rows.flatMap(\.members).map(timeline.name))
+    #expect(scene.lintFailures == [])
+  }
+
   @Test func `runs without quorums and too many nodes are refused with the way out`() throws {
     #expect(throws: DiagramError.self) { try scene(run("gossip-push")) }
-    #expect(throws: DiagramError.tooManyLanes(66, limit: 59)) {
-      try scene(run("raft-election", [Override("nodes", "130")]))
+    #expect(throws: DiagramError.tooManyLanes(800, limit: 772)) {
+      try scene(run("two-phase-commit", [Override("nodes", "800")]))
     }
     #expect(throws: DiagramError.noNodes) { try scene(Timeline(nodes: [])) }
     let wide = try run("raft-swarm", seed: 1)

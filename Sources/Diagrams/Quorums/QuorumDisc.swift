@@ -19,6 +19,21 @@ enum QuorumDisc: CaseIterable {
     return (quorum.access?.holders ?? quorum.late).contains(node) ? .late : .outside
   }
 
+  /// Among too many nodes for discs: the more it had to say, the taller.
+  func drawBar(at centre: Point, width: Double, name: String? = nil, on canvas: inout Canvas) {
+    let (height, color): (Double, Color) =
+      switch self {
+      case .decider: (22, canvas.theme.ink)
+      case .member: (15, canvas.theme.append)
+      case .coordinator: (10, canvas.theme.ink)
+      case .late: (5.5, canvas.theme.rule)
+      case .outside: (1.2, canvas.theme.rule)
+      }
+    canvas.fill(
+      .rect(Rect(center: centre, width: width, height: height)), color, Tag(.mark, node: name, style: "\(self)"),
+      in: .mark)
+  }
+
   func draw(at centre: Point, radius: Double = Self.radius, name: String? = nil, on canvas: inout Canvas) {
     let theme = canvas.theme
     let circle = Path.circle(centre, radius: radius)

@@ -18,7 +18,7 @@ struct QuorumHeads {
     let tilted = KeyedNames(names, size: 12, weight: .semibold, width: 140, canvas)
     isTilted = mayTilt && gap >= 28 && upright.isNumbered && !tilted.isNumbered
     (shown, self.size) = isTilted ? (tilted, 12) : (upright, size)
-    step = isTilted ? 1 : [1, 2, 5, 10].first { upright.width + 3 <= gap * Double($0) } ?? 10
+    step = isTilted ? 1 : [1, 2, 5, 10, 20, 50].first { upright.width + 3 <= gap * Double($0) } ?? 100
   }
 
   /// What the heads leave open; may be empty.

@@ -14,10 +14,11 @@ enum QuorumLegend {
     }
     if !isJoined.isEmpty {
       let words = isJoined.allSatisfy(\.isOfReadsAndWrites) ? "in a read and the last write" : "in both rows"
+      let width = tables.contains { $0.barWidth != nil } ? 0.8 : 3.2
       entries.append(
         Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
           canvas.stroke(
-            .line(Point(point.x + 4, point.y - 8), Point(point.x + 4, point.y + 8)), theme.append, width: 3.2,
+            .line(Point(point.x + 4, point.y - 8), Point(point.x + 4, point.y + 8)), theme.append, width: width,
             Tag(.legend), in: .lane)
         })
     }
@@ -57,8 +58,12 @@ enum QuorumLegend {
       case .coordinator: "asked by the client, not counted"
       case .outside: "not in it"
       }
-    return Page.LegendEntry(words: words, swatchWidth: 2 * radius) { canvas, point in
-      kind.draw(at: Point(point.x + radius, point.y), radius: radius, on: &canvas)
+    // Tables beside each other may have the one and the other.
+    let barRoom = having.contains { $0.barWidth != nil } ? 5.0 : 0
+    let hasDiscs = having.contains { $0.barWidth == nil }
+    return Page.LegendEntry(words: words, swatchWidth: barRoom + (hasDiscs ? 2 * radius : 0)) { canvas, point in
+      if barRoom > 0 { kind.drawBar(at: point + Point(1.5, 0), width: 3, on: &canvas) }
+      if hasDiscs { kind.draw(at: point + Point(barRoom + radius, 0), radius: radius, on: &canvas) }
     }
   }
 }

@@ -13,13 +13,15 @@ struct QuorumTable {
   private let columns: [Double]
   /// Of a disc.
   let radius: Double
+  /// Nil where nodes are discs.
+  let barWidth: Double?
   private let left: Double
   /// Where the words behind the discs begin; nil in a narrow table, which has its words before them alone.
   private let right: Double?
   private let end: Double
 
-  /// Discs that stand closer cannot be told apart.
-  private static let leastGap = 6.5
+  /// Discs that stand closer cannot be told apart, and become bars; these need a pixel of a picture at twice its size.
+  private static let leastGap = (discs: 6.5, bars: 0.5)
   private static let foldHeight = 28.0
   private static let labelLeading = 15.0
 
@@ -40,9 +42,11 @@ struct QuorumTable {
     let stop = isNarrow ? end : end - (isCrowd ? 140 : 168)
     right = isNarrow ? nil : stop + (isCrowd ? 18 : 30)
     let room = stop - left - labelsWidth
-    let most = Int(room / Self.leastGap)
+    let most = Int(room / Self.leastGap.bars)
     let involved = Set(words.rows.flatMap { $0.members + [$0.decider] + ($0.access?.holders ?? []) }).sorted()
-    let nodes = !chosen.isEmpty ? chosen : timeline.nodes.count <= most ? timeline.nodeIDs : involved
+    // Those in no quorum are left out where that lets the others be discs, or be drawn at all.
+    let sparesIdle = [Int(room / Self.leastGap.discs), most].contains { involved.count <= $0 && $0 < count }
+    let nodes = !chosen.isEmpty ? chosen : sparesIdle ? involved : timeline.nodeIDs
     guard nodes.count <= most else { throw .tooManyLanes(nodes.count, limit: most) }
     self.nodes = nodes
     let gap = min(room / Double(nodes.count), 76)
@@ -50,6 +54,7 @@ struct QuorumTable {
     let start = stop - (room + gap * Double(nodes.count)) / 2
     columns = nodes.indices.map { start + gap * (Double($0) + 0.5) }
     radius = min(QuorumDisc.radius, gap > 14 ? gap * 0.36 : gap * 0.41)
+    barWidth = gap < Self.leastGap.discs ? gap * (gap > 2 ? 0.75 : 1) : nil
     heads = QuorumHeads(nodes.map { timeline.name($0) }, gap: gap, mayTilt: !isNarrow, canvas)
   }
 
@@ -78,7 +83,7 @@ struct QuorumTable {
       guard let partner, let above = middles[partner], let middle = middles[row] else { continue }
       for (column, node) in self.columns(of: words.rows[row].shared(with: words.rows[partner])) {
         canvas.stroke(
-          .line(Point(column, above), Point(column, middle)), canvas.theme.append, width: radius * 0.4,
+          .line(Point(column, above), Point(column, middle)), canvas.theme.append, width: max(radius * 0.4, 0.3),
           Tag(.connector, node: node, style: "shared"), in: .lane)
       }
     }
@@ -92,11 +97,16 @@ struct QuorumTable {
 
   // MARK: Rows
 
+  private func draw(_ sign: QuorumDisc, at centre: Point, name: String, on canvas: inout Canvas) {
+    guard let barWidth else { return sign.draw(at: centre, radius: radius, name: name, on: &canvas) }
+    sign.drawBar(at: centre, width: barWidth, name: name, on: &canvas)
+  }
+
   /// Returns the baseline of its lowest words.
   private func draw(_ row: Int, y: Double, on canvas: inout Canvas) -> Double {
     let (quorum, theme) = (words.rows[row], canvas.theme)
     for (x, node) in zip(columns, nodes) {
-      QuorumDisc.of(node, in: quorum).draw(at: Point(x, y), radius: radius, name: timeline.name(node), on: &canvas)
+      draw(QuorumDisc.of(node, in: quorum), at: Point(x, y), name: timeline.name(node), on: &canvas)
     }
     let (x, size) = right == nil ? (left, Metrics.labelSize) : (left + 24, 13)
     let room = columns[0] - radius - 9 - x
@@ -152,7 +162,7 @@ struct QuorumTable {
     if words.isBreach { return drawBreach(first, second, on: &canvas) }
     guard hasThreads else { return }
     let theme = canvas.theme
-    let ring = radius * 1.45
+    let ring = max(radius * 1.45, 3.5)
     for (x, name) in columns(of: pair.shared) {
       let thread = Path.roundedRect(
         Rect(minX: x - ring, minY: first - ring, maxX: x + ring, maxY: second + ring), radius: ring)
