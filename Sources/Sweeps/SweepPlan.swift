@@ -23,7 +23,7 @@ public struct SweepPlan: Sendable {
   ///   - seeds: at least one.
   ///   - variations: each of another key.
   ///   - measures: what is asked for; nil for all. `violations` is always measured, so that no broken rule goes unseen, and
-  ///     `end` beside a wait, for the runs that wait in vain, and `unfinished` or `still-spreading` beside what the end may cut short.
+  ///     `end` and `at-rest` beside a wait, for the runs that wait in vain, and `unfinished` or `still-spreading` beside what the end may cut short.
   ///   - shard: the part of the rows that is to be made.
   public init(
     seeds: Seeds, variations: [Variation] = [], measures: [Measure]? = nil, shard: Shard? = nil
@@ -41,7 +41,7 @@ public struct SweepPlan: Sendable {
     combinations = Variation.overrides(of: variations)
     let asked = measures ?? MeasureCatalog.measures
     var names = Set(asked.map(\.name) + ["violations"])
-    if asked.contains(where: \.isWait) { names.insert("end") }
+    if asked.contains(where: \.isWait) { names.formUnion(["end", MeasureCatalog.atRest.name]) }
     names.formUnion(asked.compactMap(\.openEnd?.measure.name))
     columns = MeasureCatalog.measures.indices.filter { names.contains(MeasureCatalog.measures[$0].name) }
   }

@@ -20,6 +20,7 @@ public struct SweepTally: Sendable {
   private var failures: [Int]
 
   private static let (violations, end) = (MeasureCatalog.column(of: "violations"), MeasureCatalog.column(of: "end"))
+  private static let atRest = MeasureCatalog.column(of: MeasureCatalog.atRest.name)
 
   /// Of no row yet. It counts `measures`, which have to be among those of `plan`; with none it only looks for broken rules.
   public init(of plan: SweepPlan, measures: [Measure]) {
@@ -44,7 +45,9 @@ public struct SweepTally: Sendable {
         }
         counters[counter].add(value)
         // A run that could not be made has no end either.
-        if value == nil, column.isWait, let end = row.values[Self.end] { counters[counter].censor(after: end) }
+        if value == nil, column.isWait, let end = row.values[Self.end] {
+          counters[counter].censor(after: row.values[Self.atRest] == 1 ? Statistics.never : end)
+        }
       }
       if row.failure != nil {
         failures[row.combination] += 1

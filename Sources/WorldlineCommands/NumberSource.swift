@@ -112,12 +112,15 @@ struct NumberSource {
     let atLeast = values.isCensored ? "at least " : ""
     func quantile(_ thousandths: Int) -> String {
       guard let estimate = values.estimate(thousandths) else { return "none" }
+      if estimate.value == Statistics.never { return "never" }
       let relation = estimate.relation == .equal ? "" : estimate.relation == .atLeast ? "at least " : "at most "
       return relation + measure.text(estimate.value)
     }
     switch statistic {
     case .median: return quantile(500)
     case .percentile(let hundredths): return quantile(hundredths * 10)
+    case .min where soonest.min == Statistics.never, .max where soonest.max == Statistics.never: return "never"
+    case .mean where soonest.max == Statistics.never: return "infinite"
     case .min: return soonest.min.map { ($0 == values.min ? "" : atLeast) + measure.text($0) } ?? "none"
     case .max: return soonest.max.map { atLeast + measure.text($0) } ?? "none"
     case .mean: return soonest.meanThousandths.map { atLeast + measure.text(thousandths: $0) } ?? "none"

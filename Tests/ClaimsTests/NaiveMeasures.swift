@@ -161,6 +161,13 @@ enum NaiveMeasures {
         run.events("response").contains { $0.number("number") == number && $0.fields["succeeded"].flag }
       }
     },
+    "time-to-answer": { run in
+      let done = run.events("response").filter(\.fields["succeeded"].flag)
+      let waits = Dictionary(grouping: run.events("request")) { $0.number("number") }.map { number, asked in
+        done.first { $0.number("number") == number }.map { $0.time - asked[0].time }
+      }
+      return waits.contains(nil) ? nil : waits.compactMap(\.self).max()
+    },
     "stale-reads": { run in
       run.hasRegisters ? run.staleReads.count : nil
     },
@@ -177,6 +184,7 @@ enum NaiveMeasures {
     },
     "unfinished": { run in isUnfinished(run) ? 1 : 0 },
     "still-spreading": { run in isStillSpreading(run) ? 1 : 0 },
+    "at-rest": { run in run.header["quiet"].flag ? 1 : 0 },
     "aborts": { run in run.events("decide").contains { $0.text("value") == "abort" } ? 1 : 0 },
     "hashes-compared": { run in
       let arrived = run.messages.values.filter { !$0.received.isEmpty }

@@ -1,4 +1,5 @@
 import Diagrams
+import Facts
 import Scenes
 import Testing
 
@@ -24,6 +25,16 @@ struct DistributionTests {
     var options = FigureOptions()
     options.theme = theme
     return try DistributionFigure.scene(data, options, FixedTextMeasurer())
+  }
+
+  @Test(arguments: [1, 30, 200, 2_000])
+  func `runs that never end have words, and no place on the axis`(endless: Int) throws {
+    let values = tail(100, from: 200_000, spread: 300_000)
+    let scene = try scene(
+      data([.init(label: "", values: values, censored: Array(repeating: Statistics.never, count: endless))]))
+    #expect(scene.saysWhole("never in") && scene.saysWhole("median: never") == (endless > 100))
+    #expect(!scene.items.contains { $0.tag.style == "censored" } && !scene.description.contains("≥"))
+    #expect(scene.lintFailures == [])
   }
 
   private func words(_ scene: Scene) -> [String] {

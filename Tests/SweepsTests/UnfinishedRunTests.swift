@@ -38,6 +38,13 @@ struct UnfinishedRunTests {
     #expect(try !statistics("gossip-rumor", "rounds", [Override("k", "1")]).isCensored)
   }
 
+  @Test func `a rumour that has died never reaches all, and one that is stopped may still`() throws {
+    #expect(try Set(statistics("gossip-rumor", "time-to-all", [Override("k", "1")]).censored) == [Statistics.never])
+    #expect(try Set(statistics("gossip-push", "time-to-all", [Override("rounds", "2")]).censored) == [200_000])
+    let inFlight = [Override("strategy", "direct-mail"), Override("until", "message is sent")]
+    #expect(try Set(statistics("gossip-push", "time-to-all", inFlight).censored) == [0])
+  }
+
   @Test func `a decided value needs no leader, and replicas that differ may all have heard`() throws {
     #expect(try !statistics("flexible-paxos", "time-without-leader", []).isCensored)
     let loss = [Override("loss", "60%")]

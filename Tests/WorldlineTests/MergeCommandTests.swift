@@ -131,7 +131,8 @@ struct MergeCommandTests {
       try run("\(Self.sweep) \(options) -o -").output.split(separator: "\n")[1]
     }
     #expect(try columns("--measure commits --measure elections") == "loss,seed,elections,commits,violations,failure")
-    #expect(try columns("--measure time-to-first-leader") == "loss,seed,time-to-first-leader,violations,end,failure")
+    #expect(
+      try columns("--measure time-to-first-leader") == "loss,seed,time-to-first-leader,violations,end,at-rest,failure")
     try run("\(Self.sweep) -o all.csv")
     let all = try text("all.csv")
     #expect(try run("\(Self.sweep) --measure elections -o all.csv").errors.contains("going on after 14 of 14"))

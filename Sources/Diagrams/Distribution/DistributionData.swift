@@ -19,16 +19,20 @@ public struct DistributionData: Hashable, Sendable {
     public let values: [Int64]
     /// For each run that ended before it had a value, what its value is at least; ascending.
     public let censored: [Int64]
+    /// How many runs will never have a value; they are not among the ``censored``.
+    public let endless: Int
     /// What the values leave out: "3 runs have no leader to the end"; may be empty.
     public var note: String
     let statistics: Statistics
 
-    /// `values` come in any order, one for each run that has one; so do the bounds of the `censored` runs.
+    /// `values` come in any order, one for each run that has one; so do the bounds of the `censored` runs, which may be
+    /// `Statistics.never`.
     public init(label: String, values: [Int64], censored: [Int64] = [], note: String = "") {
       self.label = label
       statistics = Statistics(values.map(Optional.some) + censored.map { _ in nil }, censored: censored)
       self.values = statistics.sorted
-      self.censored = statistics.censored
+      self.censored = statistics.censored.filter { $0 != Statistics.never }
+      endless = censored.count - self.censored.count
       self.note = note
     }
   }
@@ -60,7 +64,6 @@ public struct DistributionData: Hashable, Sendable {
 }
 
 extension DistributionData.Row {
-  /// Those with a value and the censored ones.
-  var runs: Int { values.count + censored.count }
-
+  /// Those with a value, the censored and the endless ones.
+  var runs: Int { values.count + censored.count + endless }
 }

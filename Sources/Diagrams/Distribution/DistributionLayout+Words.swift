@@ -21,7 +21,7 @@ extension DistributionLayout {
       let numbers = zip(plot.numbers, [plot.median, plot.tail]).map { words, estimate in
         words + (plot.confidence(of: estimate).map { " (\($0))" } ?? "")
       }
-      let largest = [row.values.last, row.censored.last].compactMap(\.self).max()
+      let largest = row.endless > 0 ? nil : [row.values.last, row.censored.last].compactMap(\.self).max()
       let parts =
         (row.runs > 0 ? [Wording.count(row.runs, "run", digits: true)] : []) + numbers
         + (largest.map { ["the largest \(row.censored.isEmpty ? "" : "≥ ")\(axis.words($0))"] } ?? [])

@@ -27,6 +27,8 @@ struct ValueAxis {
 
   let unit: DistributionData.Unit
   /// Left and right end, in pixels.
+  /// Whether no run has a place on it.
+  let isEmpty: Bool
   let start: Double
   let end: Double
   private let scale: Scale
@@ -42,6 +44,7 @@ struct ValueAxis {
   init(_ data: DistributionData, start: Double, end: Double, leastBar: Double = 4, tickGap: Double = 66) {
     unit = data.unit
     isOfShares = unit == .count && data.rows.allSatisfy { $0.censored.isEmpty && $0.values.last ?? 0 <= 1 }
+    isEmpty = data.rows.allSatisfy { $0.values.isEmpty && $0.censored.isEmpty }
     self.start = start
     self.end = end
     self.tickGap = tickGap
@@ -72,7 +75,9 @@ struct ValueAxis {
   }
 
   private static func needsLogarithms(_ data: DistributionData, upTo most: Int64) -> Bool {
-    let medians = data.rows.compactMap { $0.statistics.estimate(500)?.value }
+    let medians = data.rows.map(\.statistics).compactMap { runs in
+      runs.estimate(500).flatMap { $0.value == Statistics.never ? runs.median : $0.value }
+    }
     // Beside a time of zero every other one is far away; beside a count of zero, a few are not.
     let least = Double(max(1, medians.min() ?? 1))
     if Double(medians.max() ?? 0) > mostRatio * least { return true }

@@ -19,6 +19,7 @@ struct ValuePlot {
   static let gutter = 16.0
   /// Bars stand a little above the line, or it would be lost against them.
   private static let foot = 1.2
+  private static let line = 17.0
 
   init(_ row: DistributionData.Row, on axis: ValueAxis) {
     self.row = row
@@ -35,8 +36,10 @@ struct ValuePlot {
     Double((bars.map(\.count) + openBars.map { $0.bar.count + $0.ended }).max() ?? 0) / Double(max(row.runs, 1))
   }
 
-  /// What the arrow of censored runs needs above the bars.
-  var above: Double { row.censored.isEmpty ? 0 : 17 }
+  /// What the arrow of censored runs and the count of endless ones need above the bars.
+  var above: Double { roomOfCensored + (row.endless == 0 ? 0 : Self.line) }
+
+  private var roomOfCensored: Double { row.censored.isEmpty ? 0 : Self.line }
 
   /// "median 423 ms" and "95 % ≤ 814 ms"; of what a run has once or not at all, "in 84 %" and "67 of 80 runs".
   var numbers: [String] {
@@ -86,6 +89,12 @@ struct ValuePlot {
     }
     drawQuantiles(at: baseline + 7.5, hasConfidence: hasConfidence, on: &canvas)
     if let bound = row.censored.first { drawCensored(from: bound, y: baseline - height - 9, on: &canvas) }
+    guard row.endless > 0 else { return }
+    canvas.text(
+      "never in \(share(row.endless)) \(row.runs == 1 ? "run" : "runs")", size: Metrics.smallSize, weight: .medium,
+      color: theme.ink,
+      at: Point(axis.end + Self.gutter, baseline - height - 5 - roomOfCensored), anchor: .end, halo: theme.paper,
+      Tag(.barText, style: "endless"))
   }
 
   /// Of what a run has once or not at all: one bar along the axis, as long as the share of the runs that have it.
@@ -109,10 +118,14 @@ struct ValuePlot {
   /// "12 runs ≥ 2 s" and an arrow from there on. The words stand before it or, where there is no room, in it.
   private func drawCensored(from bound: Int64, y: Double, on canvas: inout Canvas) {
     let theme = canvas.theme
-    let words = "\(Wording.count(row.censored.count, "run", digits: true)) ≥ \(axis.words(bound))"
-    let width = canvas.width(words, size: Metrics.smallSize, weight: .medium)
     let (x, tip) = (axis.position(bound), axis.end + Self.gutter)
-    let isBefore = x - 5 - width >= axis.start || x + width + 24 > tip
+    let (before, within) = (x - 5 - axis.start, tip - 24 - x)
+    let least = "≥ \(axis.words(bound))"
+    let counted = "\(Wording.count(row.censored.count, "run", digits: true)) \(least)"
+    // The note on the row counts them too.
+    let words = canvas.width(counted, size: Metrics.smallSize, weight: .medium) <= max(before, within) ? counted : least
+    let width = canvas.width(words, size: Metrics.smallSize, weight: .medium)
+    let isBefore = width <= before || width > within
     canvas.text(
       words, size: Metrics.smallSize, weight: .medium, color: theme.ink, at: Point(isBefore ? x - 5 : x + 11, y + 4),
       anchor: isBefore ? .end : .start, halo: theme.paper, Tag(.barText, style: "censored"))
@@ -131,7 +144,7 @@ struct ValuePlot {
   /// A line from 5 % to 95 % of the runs with a dot at the median, and under both their confidence. What is only a lower bound is
   /// open: a ring, a head.
   private func drawQuantiles(at y: Double, hasConfidence: Bool, on canvas: inout Canvas) {
-    guard let median, let tail, let first = row.statistics.estimate(50) else { return }
+    guard let median, let tail, let first = row.statistics.estimate(50), first.value != Statistics.never else { return }
     let theme = canvas.theme
     for estimate in [median, tail] where hasConfidence {
       guard let low = estimate.low, let high = estimate.high, low < high else { continue }
@@ -140,13 +153,16 @@ struct ValuePlot {
         .roundedRect(band, radius: min(3.5, band.width / 2)), theme.append.opacity(0.22),
         Tag(.panel, style: "confidence"), in: .ground)
     }
-    let (right, tag) = (axis.position(tail.value), Tag(.mark, style: "quantiles"))
+    let (right, tag) = (
+      tail.value == Statistics.never ? axis.end : axis.position(tail.value), Tag(.mark, style: "quantiles")
+    )
     canvas.stroke(.line(Point(axis.position(first.value), y), Point(right, y)), theme.ink, width: 1.2, tag, in: .mark)
     if tail.relation == .atLeast {
       canvas.fill(Self.head(at: Point(right + 7, y)), theme.ink, tag, in: .mark)
     } else {
       canvas.stroke(.line(Point(right, y - 4), Point(right, y + 4)), theme.ink, width: 1.2, tag, in: .mark)
     }
+    guard median.value != Statistics.never else { return }
     let dot = Path.circle(Point(axis.position(median.value), y), radius: 2.8)
     let isOpen = median.relation == .atLeast
     canvas.fill(dot, isOpen ? theme.paper : theme.ink, Tag(isOpen ? .knockout : .mark, style: "median"), in: .mark)
@@ -155,7 +171,7 @@ struct ValuePlot {
 
   /// How to read such plots.
   static func key(to plots: [ValuePlot], hasConfidence: Bool) -> [String] {
-    guard let axis = plots.first?.axis, !axis.isOfShares else { return [] }
+    guard let axis = plots.first?.axis, !axis.isOfShares, !axis.isEmpty else { return [] }
     let hasBands = plots.flatMap { [$0.median, $0.tail] }.contains { $0?.low ?? .max < $0?.high ?? .min }
     var sentences = ["Dot: median. Line: 5 % to 95 % of runs."]
     if hasConfidence, hasBands { sentences.append("Shaded: 95 % confidence.") }
@@ -170,6 +186,7 @@ struct ValuePlot {
 extension Canvas {
   /// Draws the axis that plots of values share; its words end before `limit`.
   mutating func draw(_ axis: ValueAxis, at y: Double, limit: Double) {
+    if axis.isEmpty { return }
     let (ticks, unit) = axis.ticks
     drawAxis(ticks, unit: unit, from: axis.start, to: axis.end, y: y, limit: limit, isToScale: !axis.isLogarithmic)
   }

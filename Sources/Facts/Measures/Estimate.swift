@@ -10,7 +10,7 @@ public struct Estimate: Hashable, Sendable {
     case atLeast
   }
 
-  /// A value of a run, or the time for which a censored one was observed.
+  /// A value of a run, or the time for which a censored one was observed, or ``Statistics/never``.
   public let value: Int64
   /// Always ``Relation/equal`` where no run is censored.
   public let relation: Relation

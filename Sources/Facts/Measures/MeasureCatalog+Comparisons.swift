@@ -14,12 +14,16 @@ extension MeasureCatalog {
     }.about(.registers),
     .counting("refused-requests", "requests to which a node said no, and none yes") { $0.refusedRequests }.about(
       .registers),
+    .timing("time-to-answer", "the longest from a node's taking up a request to its being done, if all are") { facts in
+      guard facts.requests.allSatisfy(\.succeeded) else { return nil }
+      return facts.requests.compactMap { request in request.answered.map { ($0.at - request.at).microseconds } }.max()
+    }.about(.clients),
     .counting("ballots", "ballots that anybody prepared") {
       $0.dialect.capabilities.has(.decree) ? $0.elections.count : nil
     }.about(.ballots),
     .counting("coverage", "nodes that hear of the first item of news") {
       $0.replication == nil ? $0.spreads.first?.nodes.count : nil
-    }.about(.news),
+    }.about(.news).cutShort(by: .stillSpreading),
     .timing("last-node", "how long the first item of news takes to the last node, if all hear") { facts in
       guard let spread = facts.spreads.first, spread.nodes.count == facts.nodes.count, facts.replication == nil
       else { return nil }

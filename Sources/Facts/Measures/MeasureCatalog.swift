@@ -7,6 +7,12 @@ public enum MeasureCatalog {
   public static let measures: [Measure] =
     (times.about(.leaders) + elections.about(.elections) + messages + others).needing([]) + agreement
     + gossip.about(.oneItem).needing(.spreads) + OpenEnd.allCases.map(\.measure).needing([.spreads, .replication])
+    + [atRest].needing([])
+
+  /// What a run waits for at such an end never comes.
+  package static let atRest = Measure.counting("at-rest", "1 if the run ends with nothing left to happen") {
+    $0.header.isQuiet ? 1 : 0
+  }
 
   package static let withoutLeader = times[2]
 

@@ -4,6 +4,9 @@ import Timelines
 ///
 /// Each value is kept once, with how often it occurs.
 public struct Statistics: Hashable, Sendable {
+  /// The bound of a ``censored`` run that has come to rest: what it waits for never happens.
+  public static let never = Int64.max
+
   /// Runs that had no value.
   public let missing: Int
   let values: Frequencies
@@ -30,8 +33,8 @@ public struct Statistics: Hashable, Sendable {
 
   /// A value for each run that has one, ascending. O(n) at each call.
   public var sorted: [Int64] { values.all }
-  /// Of those runs without a value that ended while they waited for it: for how long each was observed, ascending. O(n) at each
-  /// call.
+  /// Of those runs without a value that ended while they waited for it: for how long each was observed, or ``never``; ascending.
+  /// O(n) at each call.
   public var censored: [Int64] { bounds.all }
   /// Whether any run is ``censored``.
   public var isCensored: Bool { bounds.count > 0 }

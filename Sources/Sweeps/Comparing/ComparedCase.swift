@@ -75,7 +75,8 @@ public struct CaseReport: Sendable {
             let facts = RunFacts(of: run.timeline, in: ProtocolCatalog.dialects).since(run.zero)
             let value = measure.value(facts)
             if let value, measure.isCutShort(in: facts) { return .censored(value) }
-            return value == nil && measure.isWait ? .censored(run.end.microseconds) : .measured(value)
+            guard value == nil, measure.isWait else { return .measured(value) }
+            return .censored(run.timeline.header.isQuiet ? Statistics.never : run.end.microseconds)
           } catch { return .failed }
         }
         state.withLock { $0.note(values, at: portion, progress) }

@@ -51,9 +51,12 @@ enum TableLesson {
     let missing = rows.reduce(0) { $0 + (measure.isWait ? $1.statistics.missing : $1.statistics.censored.count) }
     let all = missing + rows.reduce(0) { $0 + $1.statistics.count }
     let isMoved = rows.contains { row in
-      row.statistics.median.map { measure.text($0) } != row.statistics.estimate(500).map { measure.text($0.value) }
+      let ofAll = row.statistics.estimate(500)?.value
+      return ofAll == Statistics.never
+        || row.statistics.median.map { measure.text($0) } != ofAll.map { measure.text($0) }
     }
-    return (missing * 20 > all || isMoved) && (missing < all || measure.mayBeCutShort)
+    return (missing * 20 > all || isMoved)
+      && (missing < all || rows.allSatisfy(\.statistics.isCensored) || measure.mayBeCutShort)
       ? RunsInVain(rows: rows, runs: Count("runs without a value", missing, of: all)) : nil
   }
 

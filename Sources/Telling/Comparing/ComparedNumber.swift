@@ -67,6 +67,7 @@ public struct ComparedNumber: Sendable {
       let number = ComparedNumber(measure, facts, labels)
       // What only one run tells of is no difference.
       if number.isTold.count(where: { $0 }) < min(2, facts.count) { continue }
+      if measure.name == "time-to-answer", number.values.contains(nil) { continue }
       if measure.name == "time-without-writes", number.digits == vacancies { continue }
       // What prints the same is the same to a reader: in all runs, or as an earlier line of the table.
       let isTold = told.contains { known in
@@ -110,14 +111,14 @@ public struct ComparedNumber: Sendable {
   private static let marked = [
     "elections", "split-votes", "ballots", "time-without-writes", "time-without-leader", "refused-requests",
     "commits", "decisions", "nodes-that-decide", "coverage", "rounds", "last-node", "bytes-sent", "time-apart",
-    "hashes-compared", "time-to-decide",
+    "hashes-compared", "time-to-decide", "time-to-answer",
   ]
 
   /// From the gravest to the plainest. Where the observation ended is no result.
   static let measures: [Measure] = {
     let order = grave + marked
     // A mean over updates belongs to the experiments that print it, an abort is told as what was decided, and an early end as a bound.
-    let left: Set = ["end", "mean-arrival-of-updates", "aborts", "unfinished", "still-spreading"]
+    let left: Set = ["end", "mean-arrival-of-updates", "aborts", "unfinished", "still-spreading", "at-rest"]
     let all = (MeasureCatalog.measures + MeasureCatalog.ofComparisons).filter { !left.contains($0.name) }
     let first = order.compactMap { name in all.first { $0.name == name } }
     return first + all.filter { !order.contains($0.name) }

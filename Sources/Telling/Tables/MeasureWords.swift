@@ -130,14 +130,18 @@ struct MeasureWords: Sendable {
     "time-to-decide": time(
       "decide within", "decide after", brief: "to the last decision", less: "brings decisions sooner",
       more: "brings decisions later", missing: "leave nodes undecided"),
+    "time-to-answer": time(
+      "answer every request within", "answer the slowest request after", brief: "for the slowest request",
+      less: "answers requests sooner", more: "answers requests later"),
     "stale-reads": count("stale read", "stale reads"),
     "refused-requests": count("refused request", "refused requests"),
     "lost-writes": count("lost write", "lost writes", deed: ("loses data", "lose data")),
     "unfinished": count("unfinished run", "unfinished runs", deed: ("ends unfinished", "end unfinished")),
     "still-spreading": count(
       "spreading run", "spreading runs", deed: ("ends while news spreads", "end while news spreads")),
+    "at-rest": count("run at rest", "runs at rest", deed: ("comes to rest", "come to rest")),
     "aborts": count("abort", "aborts", deed: ("aborts", "abort")),
-    "detections": count("conviction", "convictions"),
+    "detections": count("detection", "detections"),
     "time-apart": time(
       "are apart for at most", "are apart for", brief: "apart", less: "shortens the time apart",
       more: "lengthens the time apart"),
@@ -181,7 +185,7 @@ struct MeasureWords: Sendable {
     "end": "an earlier end", "time-to-decide": "a decision sooner", "nodes-left-out": "fewer nodes left out",
     "updates-sent": "fewer updates", "time-to-all": "all know sooner", "last-arrival": "the last hears sooner",
     "last-node": "the last hears sooner", "mean-arrival": "nodes hear sooner",
-    "mean-arrival-of-updates": "updates come sooner",
+    "mean-arrival-of-updates": "updates come sooner", "time-to-answer": "faster answers",
   ]
 
   /// What is said of runs in which the end cuts a measure short.

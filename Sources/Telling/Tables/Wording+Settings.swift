@@ -141,11 +141,13 @@ extension Wording {
 extension Estimate {
   /// "median 423 ms", "median ≥ 2 s". `text` writes a value.
   package func asMedian(_ text: (Int64) -> String) -> String {
-    "median \(relation == .equal ? "" : relation == .atMost ? "≤ " : "≥ ")\(text(value))"
+    if value == Statistics.never { return "median: never" }
+    return "median \(relation == .equal ? "" : relation == .atMost ? "≤ " : "≥ ")\(text(value))"
   }
 
   /// "95 % ≤ 814 ms"; where that many runs do not come to an end, "over 5 % ≥ 2 s".
   package func asTail(_ text: (Int64) -> String) -> String {
-    relation == .atLeast ? "over 5 % ≥ \(text(value))" : "95 % ≤ \(text(value))"
+    if value == Statistics.never { return "over 5 %: never" }
+    return relation == .atLeast ? "over 5 % ≥ \(text(value))" : "95 % ≤ \(text(value))"
   }
 }

@@ -94,9 +94,10 @@ struct GossipRounds<Recorder: GossipRecorder> {
   /// Whether the next round would end too late.
   private var isLate: Bool { Instant.zero + plan.length * Int64(round + 1) > plan.end }
 
-  /// Whether nothing more can be learned: all know, nobody tells any more, the mail is out.
+  /// Whether nothing more can be learned: all know, nobody tells any more, the mail is out. A stop may have come in the
+  /// middle of a round, with messages on their way.
   var isQuiet: Bool {
-    guard hasBegun, waiting.isEmpty else { return false }
+    guard hasBegun, waiting.isEmpty, !hasStopped || informed == nodes.count else { return false }
     if plan.rules.mails, !hasMailed { return false }
     if plan.rules.strategy == .directMail { return true }
     return plan.rules.isEndless ? informed == nodes.count : infective == 0
