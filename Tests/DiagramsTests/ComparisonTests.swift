@@ -35,6 +35,15 @@ struct ComparisonTests {
     #expect(Trial.words(scene).contains("median run") && scene.items.contains { $0.tag.style == "logarithmic tick" })
   }
 
+  @Test(
+    arguments: [
+      ["chandy-lamport", "chang-roberts"], ["gossip-partition-heal", "gossip-merkle"], ["spanner", "spanner-swarm"],
+    ], [Theme.light, .print])
+  func `kinds of lines differ without colour, also from row to row`(names: [String], theme: Theme) throws {
+    let scene = try Trial.scene(Trial.data(names.map { try Trial.run($0) }), .rows, theme: theme)
+    #expect(scene.lintFailures.filter { $0.hasPrefix("L7") || $0.hasPrefix("L8") } == [])
+  }
+
   @Test func `a mirror has one axis between its runs`() throws {
     let runs = try ["off", "on"].map { try Trial.run("raft-pre-vote", ["preVote": $0]) }
     try expectSnapshot(Trial.scene(Trial.data(runs), .mirror).dump(), named: "comparison-mirror.scene.txt")

@@ -10,20 +10,26 @@ import Timelines
 extension Theme {
   /// Of messages that happen in the first run too: paler than lanes where requests or gossip look grey as well, to some eyes.
   var shared: Color {
-    let isClose = ColorVision.allCases.contains { eyes in
-      [ask, client].contains { rule.difference(from: $0, seenWith: eyes) < 11 }
-    }
-    return isClose ? rule.mixed(with: paper, by: 0.22) : rule
+    isAlike(rule, ask) || isAlike(rule, client) ? rule.mixed(with: paper, by: 0.22) : rule
+  }
+
+  fileprivate func isAlike(_ one: Color, _ other: Color) -> Bool {
+    ColorVision.allCases.contains { one.difference(from: other, seenWith: $0) < 11 }
   }
 }
 
 extension CompactRun {
+  /// A dash for what would otherwise be taken for a request.
+  private static let beads = [1.4, 1.1]
+
   /// Colour, width and dash of a message. Widths differ clearly from kind to kind, because heads are small or missing.
   static func line(_ arrow: Arrow, isShared: Bool, _ theme: Theme) -> (color: Color, width: Double, dash: [Double]) {
     let pen = Panel.Pen(arrow, .overview, theme: theme)
     if arrow.lie != nil { return (theme.fail, 1.6, Diagrams.Metrics.liarDash) }
     if isShared { return (theme.shared, 0.7, pen.dash) }
     switch arrow.messageClass {
+    case .client where pen.dash.isEmpty: return (pen.color, 1.4, beads)
+    case .gossip where pen.dash.isEmpty && theme.isAlike(theme.client, theme.ask): return (pen.color, 1, beads)
     case .append, .ok, .no, .gossip: return (pen.color, 1, pen.dash)
     case .yes: return (pen.color, 2, pen.dash)
     case .ask, .client, .other: return (pen.color, 1.4, pen.dash)
@@ -33,7 +39,7 @@ extension CompactRun {
   static func plainLine(_ theme: Theme) -> (color: Color, width: Double, dash: [Double]) { (theme.muted, 1, []) }
 
   /// Where lanes are close, all lines are thinner in one proportion.
-  var weight: Double { hasHeads ? 1 : 0.8 }
+  var weight: Double { hasHeads && !isBesideCloseLanes ? 1 : 0.8 }
 
   func draw(_ layout: ArrowLayout, _ story: DrawnRun, on canvas: inout Canvas) {
     let message = layout.arrow.message

@@ -30,6 +30,8 @@ struct CompactRun {
   /// The last sieve that was used; nil when everything is drawn.
   private(set) var coarsest: Int?
   private var hasUpkeep = false
+  /// Whether another run of its sheet has thin lines: a width means the same kind in all.
+  var isBesideCloseLanes = false
 
   /// Up to this many messages are drawn in one run, and up to this many with routine replies.
   static let mostArrows = 320
@@ -38,6 +40,7 @@ struct CompactRun {
   private static let mostTraced = 20_000
   /// Routine messages need this many pixels each.
   static let leastSpacing = 2.5
+  static let leastGapForHeads = 24.0
 
   init(
     _ row: ComparisonData.Row, _ orientation: FigureOptions.Orientation, _ axis: SharedAxis, nodes: [NodeID],
@@ -139,7 +142,7 @@ struct CompactRun {
 
   /// Half of the width of a ribbon.
   var ribbon: Double { min(8, max(1.6, gap * 0.23)) }
-  var hasHeads: Bool { gap >= 24 }
+  var hasHeads: Bool { gap >= Self.leastGapForHeads }
 
   // MARK: Drawing
 

@@ -93,7 +93,7 @@ struct ComparisonSheet {
   /// Words in lines no wider than `width`.
   func wrapped(_ words: String, size: Double, width: Double, color: Color, on canvas: Canvas) -> [[TextRun]] {
     let words = canvas.breakable(Canvas.withUnits(words), size: size, width: width)
-    return canvas.wrap(Prose(words), size: size, width: width, color: color)
+    return canvas.paragraph(Prose(words), size: size, width: width, color: color)
   }
 
   /// The whole label of a row, in lines no wider than `width`.

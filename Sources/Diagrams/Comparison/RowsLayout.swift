@@ -201,10 +201,13 @@ struct RowsLayout {
     let positions = nodes.indices.map { lane in
       first + gap * Double(lane) + CompactRun.wallRoom * Double(walled.count { $0 < lane })
     }
-    let run = CompactRun(
+    var run = CompactRun(
       row, .right, axis, nodes: nodes, positions: positions, gap: gap, walled: walled,
       firstMessage: sheet.firstMessages[index]
     ).sifted(with: sieve)
+    run.isBesideCloseLanes = data.rows.indices.contains {
+      Metrics.laneGap(sheet.nodes(of: $0).count, rows: data.rows.count) < CompactRun.leastGapForHeads
+    }
     for lane in stride(from: 0, to: nodes.count, by: Metrics.nameStep(gap)) {
       let name = row.run.timeline.name(nodes[lane])
       canvas.text(

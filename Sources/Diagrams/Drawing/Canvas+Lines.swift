@@ -3,7 +3,7 @@ import Scenes
 import Telling
 
 extension Canvas {
-  /// The whole of a text in lines no wider than `width`: broken at blanks, a word that is too long after its hyphens and
+  /// The whole of a text in lines no wider than `width`: broken at blanks, a word that is too long after its dashes and
   /// slashes, and what is still too long between its letters. Only beyond 400 letters it ends with "…".
   func lines(of text: String, size: Double, weight: TextRun.Weight = .regular, width: Double) -> [String] {
     func fits(_ text: String) -> Bool { self.width(text, size: size, weight: weight) <= width }
@@ -11,7 +11,7 @@ extension Canvas {
       if fits(word) { return [word] }
       let syllables = word.reduce(into: [""]) { syllables, letter in
         syllables[syllables.count - 1].append(letter)
-        if "-/_".contains(letter) { syllables.append("") }
+        if "-–/_".contains(letter) { syllables.append("") }
       }
       return syllables.filter { !$0.isEmpty }.flatMap { fits($0) ? [$0] : $0.map(String.init) }
     }

@@ -112,6 +112,13 @@ struct Canvas {
     return widest.map { merged($0.joined(by: space)) }
   }
 
+  /// The same in lines of at most 75 letters: from the end of longer ones the eye does not find back.
+  func paragraph(_ prose: Prose, size: Double, width: Double, color: Color) -> [[TextRun]] {
+    let lines = wrap(prose, size: size, width: width, color: color)
+    if width < 240 || lines.allSatisfy({ $0.reduce(0) { $0 + $1.string.count } <= 75 }) { return lines }
+    return paragraph(prose, size: size, width: width * 0.92, color: color)
+  }
+
   /// Lines of words, each as full as `width` allows.
   ///
   /// Measuring is what costs. A line begins with as many words as their letters promise, and grows or shrinks from there.

@@ -39,14 +39,9 @@ struct Page {
 
   // MARK: Remarks
 
-  /// A remark laid out, in lines of at most 75 letters: from the end of longer ones the eye does not find back.
+  /// A remark laid out.
   func lines(of note: Prose, width: Double, color: Color? = nil, canvas: Canvas) -> [[TextRun]] {
-    var room = width
-    while true {
-      let lines = canvas.wrap(note, size: Metrics.noteSize, width: room, color: color ?? canvas.theme.ink)
-      if room < 240 || lines.allSatisfy({ $0.reduce(0) { $0 + $1.string.count } <= 75 }) { return lines }
-      room *= 0.92
-    }
+    canvas.paragraph(note, size: Metrics.noteSize, width: width, color: color ?? canvas.theme.ink)
   }
 
   /// A principle holds of every run, and is paler than what is said of this one.

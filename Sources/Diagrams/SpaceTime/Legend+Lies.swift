@@ -26,8 +26,11 @@ extension Legend {
     if marks.contains(where: { $0.kind == .doubt }) {
       entries.append(glassEntry("noticed; nobody can say who lies", isDashed: true, theme))
     }
-    if panels.contains(where: { !$0.evidence.isEmpty }) { entries.append(tintEntry("evidence", theme.client, theme)) }
-    if let panel = panels.first(where: { !$0.lies.isEmpty }) {
+    let lying = panels.first { !$0.lies.isEmpty }
+    if panels.contains(where: { !$0.evidence.isEmpty }) {
+      // Both have one tint: two entries would differ in colour alone.
+      entries.append(tintEntry(lying == nil ? "evidence" : "a lie, or evidence", theme.client, theme))
+    } else if let panel = lying {
       entries.append(tintEntry("a lie", panel.oddOnes.isEmpty ? theme.ink : panel.oddColor(theme), theme))
     }
     if panels.contains(where: { $0.arrows.contains { $0.arrow.fate == .lost(.refused) && $0.cross != nil } }) {
