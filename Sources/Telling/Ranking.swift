@@ -202,6 +202,7 @@ enum Weight {
   static let hasNews = 50
   static let halfHaveHeard = 45
   static let lostWrite = 80
+  static func fork(_ index: Int) -> Int { 78 - 8 * index }
   static let reunion = 72
   static let merges = 62
   static func contest(_ index: Int) -> Int { 66 - 8 * index }

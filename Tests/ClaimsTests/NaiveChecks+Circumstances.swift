@@ -14,6 +14,17 @@ extension NaiveChecks {
       return own.count == claim["found"].number && own.count(where: kept.contains) == claim["kept"].number
         && replaced == claim["replaced"].number
     },
+    "finds a rival block": { run, claim in
+      let finds = ["rival", "block"].compactMap { key in
+        run.events.firstIndex { $0.kind == "append" && $0.text("value") == claim[key].text }
+      }
+      guard finds.count == 2, finds[0] < finds[1] else { return false }
+      let parents = finds.map {
+        run.logs(before: $0)[run.events[$0].node ?? ""]?[(run.events[$0].number("index") ?? 0) - 1]
+      }
+      return parents[0] == parents[1] && run.events[finds[1]].node == claim["node"].text
+        && run.events[finds[1]].time == claim["at_us"].number
+    },
     "leaves blocks": { run, claim in
       run.reorganisations.contains {
         $0.node == claim["node"].text && $0.time == claim["at_us"].number && $0.depth == claim["depth"].number

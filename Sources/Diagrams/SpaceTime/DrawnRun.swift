@@ -359,7 +359,8 @@ struct DrawnRun {
   }
 
   private var saysDetails: Bool {
-    facts.tellsOfDecisions || dialect.capabilities.has(.registers) || !dialect.milestones.isEmpty
+    facts.tellsOfDecisions || dialect.capabilities.has(.registers) || dialect.capabilities.has(.chain)
+      || !dialect.milestones.isEmpty
   }
 
   /// As short as an arrow can be that still has a slant: of a message of which nobody knows how long it took.

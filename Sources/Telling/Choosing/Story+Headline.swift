@@ -84,15 +84,6 @@ extension Story {
 
   var run: Span { Span(of: facts) }
 
-  private func forks() -> (any Headline)? {
-    guard let tree = facts.blockTree else { return nil }
-    if facts.shown == nil, facts.begin == .zero {
-      return BlocksLost(tree: tree, attacker: Attacker(in: tree, of: facts))
-    }
-    let seen = tree.reorganisations.filter { $0.at >= facts.begin && isShown($0.node) }
-    return seen.max { $0.depth < $1.depth }.map(LeavesBlocks.init)
-  }
-
   private func interruption() -> (any Headline)? {
     let standstills = facts.unwritable.filter { !$0.isStartUp }
     let triggers = facts.triggers(of: standstills)

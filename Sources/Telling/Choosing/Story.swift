@@ -120,7 +120,7 @@ struct Story {
   func allRemarks() -> [Draft] {
     var drafts =
       cutRemarks() + diskRemarks() + outageRemarks() + memberRemarks() + hindranceRemarks() + handoverRemarks()
-      + clockRemarks() + milestoneRemarks()
+      + clockRemarks() + milestoneRemarks() + chainRemarks()
       + violationRemarks()
       + lieRemarks()
     if words.dialect.capabilities.has(.decree) {

@@ -26,13 +26,8 @@ package struct ChainTelling {
 
   /// "C abandons two blocks at 612 ms"; of each fork the first node to leave it, and of those the `count` deepest.
   package func remarks(_ count: Int) -> [Prose] {
-    var left: Set<LabelID> = []
-    let firsts = tree.reorganisations.filter { $0.at >= begin && left.insert($0.block).inserted }
-    let deepest = firsts.enumerated().sorted {
-      ($1.element.depth, $0.offset) < ($0.element.depth, $1.offset)
-    }
-    let told = deepest.prefix(count).sorted { $0.offset < $1.offset }.map {
-      LeavesBlocks(change: $0.element).told(in: words)
+    let told = tree.deepestReorganisations(from: begin).prefix(count).sorted { $0.at < $1.at }.map {
+      LeavesBlocks(change: $0).told(in: words)
     }
     let all = tree.reorganisations.filter { $0.at >= begin }
     return all.count > told.count

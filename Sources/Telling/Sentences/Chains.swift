@@ -37,6 +37,18 @@ struct BlocksLost: Headline {
   }
 }
 
+/// "A finds A3, with the same parent as B3: a fork."
+struct FindsRivalBlock: Remark {
+  let fork: Fork
+
+  func told(in words: Wording) -> Prose {
+    let (block, rival) = (
+      words.block(fork.block.name, of: fork.block.miner), words.block(fork.rival.name, of: fork.rival.miner)
+    )
+    return say("\(words.name(fork.block.miner)) finds \(block), with the same parent as \(rival): ", "a fork", ".")
+  }
+}
+
 /// "C abandons two blocks (from B3) at 612 ms."
 struct LeavesBlocks: Remark, Headline {
   let change: Reorganisation
