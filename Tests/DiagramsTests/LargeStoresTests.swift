@@ -35,15 +35,34 @@ struct LargeStoresTests: SpaceTimeCases {
       nodes: nodes, seconds: 20 * (incidents + 1), (1...incidents).flatMap { conflict(at: 20 * $0) })
     let differences = boxes(in: scene) { $0.style == "differ" }
     #expect(differences.count == incidents && differences.allSatisfy { $0.width > 50 })
-    #expect(words(in: scene) { $0.kind == .foldText }.count == incidents + 1)
+    #expect(words(in: scene) { $0.kind == .foldText }.count == incidents - 1)
+    #expect(scene.saysWhole("no change in the first") && scene.saysWhole("and the last"))
     #expect(scene.title.contains("the heal at") == (incidents > 1))
     let changes = differences + boxes(in: scene) { $0.kind == .mark }
     #expect(!boxes(in: scene) { $0.kind == .fold }.contains { changes.contains(where: $0.touches) })
   }
 
-  @Test func `before the last tear there is room to say that only those agree which run`() throws {
+  @Test func `at the end of a long run there is room to say that only those agree which run`() throws {
     let scene = try convergence(nodes: 6, seconds: 60, conflict(at: 20) + ["at: 20s, crash: n5"])
-    #expect(scene.saysWhole("without a change") && scene.saysWhole("all that run agree"))
+    #expect(scene.saysWhole("no change in") && scene.saysWhole("all that run agree"))
+  }
+
+  @Test func `a conflict that is settled while replicas still differ is not settled again`() throws {
+    let writes = ["at: 20ms, propose: x=1, to: n1", "at: 21ms, propose: x=2, to: n2", "at: 3s, propose: x=4, to: n1"]
+    let outage = ["at: 10ms, crash: n5", "at: 2s, restart: n5"]
+    #expect(try convergence(nodes: 5, seconds: 4, writes + outage).saysWhole("settles"))
+    let early = try convergence(nodes: 5, seconds: 4, writes + outage + ["at: 1.5s, propose: x=3, to: n1"])
+    #expect(!early.saysWhole("x=4, having seen"))
+  }
+
+  @Test(arguments: 5...9)
+  func `a remark points into the block of its key, though other keys change with it`(nodes: Int) throws {
+    let other = ["at: 1.01s, propose: a=1, to: n2", "at: 1.02s, propose: b=1, to: n3"]
+    let scene = try convergence(nodes: nodes, seconds: 3, other + conflict(at: 1))
+    var ofX = scene
+    ofX.items.removeAll { $0.hint?.hasPrefix("x #") != true }
+    let (cells, pointers) = (boxes(in: ofX) { _ in true }, boxes(in: scene) { $0.style == "pointer" })
+    #expect(pointers.count >= 2 && pointers.allSatisfy { cells.contains(where: $0.inset(by: -1).touches) })
   }
 
   @Test(arguments: [19, 30, 41, 60])

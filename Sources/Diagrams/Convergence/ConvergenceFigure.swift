@@ -72,7 +72,10 @@ struct ConvergenceLayout {
     let headline = options.headline ?? words.headline
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas)
     // A remark stands at the block of its key, where it has one.
-    let discs = Dictionary(grouping: Discs.each(of: callouts)) { blocks?.row(of: callouts[$0.first - 1]) }
+    let discs = Dictionary(grouping: Discs.each(of: callouts)) { disc in
+      let callout = callouts[disc.first - 1]
+      return blocks?.row(of: callout, key: words.key(of: callout))
+    }
     if let above = discs[nil] {
       _ = frame.drawDiscs(above, y: y - 4, page, on: &canvas)
       y += 22
@@ -91,7 +94,7 @@ struct ConvergenceLayout {
     // Where every key has its rows, they show how many differ.
     if blocks?.keysLeftOut ?? rows?.keysLeftOut ?? 0 > 0 { y = differingKeys.draw(from: y, on: &canvas) + 4 }
     drawTime(from: top, to: y, sparing: drawn.headings, on: &canvas)
-    let legend = ConvergenceLegend.entries(drawn, canvas.theme) + omissions.map(Page.LegendEntry.note)
+    let legend = ConvergenceLegend.entries(drawn, canvas.theme) + (omissions + quietEnds).map(Page.LegendEntry.note)
     y = page.drawLegend(legend, from: y + 30, on: &canvas)
     y = page.drawKey(growth?.key ?? blocks?.key ?? rows?.names.key ?? [], from: y, on: &canvas)
     y = page.drawNotes(callouts.map(\.text), from: y + (callouts.isEmpty ? 0 : 6), on: &canvas) + 6
@@ -102,6 +105,15 @@ struct ConvergenceLayout {
     scene.messages.total = story.total
     scene.messages.outside = story.total
     return scene
+  }
+
+  /// "no change in the first 20 s and the last 3 min", where the axis leaves these out.
+  private var quietEnds: [String] {
+    guard let first = frame.time.windows.first?.from, let last = frame.time.windows.last?.to else { return [] }
+    let ends = [("first", first - story.from), ("last", story.to - last)].filter { $1 > .zero }.map {
+      "the \($0) \($1)"
+    }
+    return ends.isEmpty ? [] : ["no change in \(ends.joined(separator: " and "))"]
   }
 
   /// What the legend says to be left out.

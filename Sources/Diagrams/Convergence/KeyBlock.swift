@@ -79,12 +79,14 @@ struct KeyBlock {
 
   // MARK: Drawing
 
-  func draw(_ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
+  /// A line leads from each of the `discs` above the block to the row of which its remark tells.
+  func draw(pointingAt discs: [Discs.Disc], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, cells) = (canvas.theme, cells)
     let tints = tints(of: Array(cells.joined()), among: theme.valueTints.count)
     drawn.tints = max(drawn.tints, Set(tints.values).count)
     for cell in cells.joined() { fill(cell, tints[cell.holding].map { theme.valueTints[$0] }, &drawn, on: &canvas) }
-    let hasDeepTints = tints.values.contains { $0 >= Theme.paleTints }
+    let needsHalos = tints.values.contains { theme.valueTints[$0].contrast(with: theme.client) < 4.5 }
+    let pointers = drawPointers(from: discs, on: &canvas)
     for along in row.apart.map(places) where along.lowerBound < along.upperBound {
       let bar = Rect(minX: along.lowerBound, minY: bottom, maxX: along.upperBound, maxY: bottom + 2.4)
       canvas.fill(.rect(bar), theme.ask, Tag(.strip, style: "edge"), in: .message)
@@ -102,14 +104,29 @@ struct KeyBlock {
       for write in writes {
         drawn.causes.insert(write.cause)
         let centre = Point(x(write.at), middle(lane) + 0.5)
-        if hasDeepTints {
+        if needsHalos {
           canvas.fill(.circle(centre + Point(0, -0.8), radius: 6), theme.paper, Tag(.halo), in: .ghost)
         }
         write.cause.draw(at: centre, kind: .mark, node: name(lane), on: &canvas)
       }
-      marks.append(writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) } + time.torn)
+      let passing = pointers.filter { $0.lane >= lane }.map { ($0.x - 2)...($0.x + 2) }
+      marks.append(passing + writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) } + time.torn)
     }
     drawLabels(cells, without: marks, &drawn, on: &canvas)
+  }
+
+  /// Returns where they end.
+  private func drawPointers(from discs: [Discs.Disc], on canvas: inout Canvas) -> [(x: Double, lane: Int)] {
+    let pointers = discs.compactMap { disc in disc.node.flatMap(order.firstIndex).map { (x: x(disc.at), lane: $0) } }
+    for (along, lane) in pointers {
+      let (tip, tag) = (Point(along, middle(lane)), Tag(.connector, node: name(lane), style: "pointer"))
+      canvas.stroke(.line(Point(along, top - 4), tip), canvas.theme.ink, width: 0.9, dash: [2, 1.6], tag, in: .lane)
+      // The mark of a write is end enough.
+      if changes(lane).contains(where: { $0.cause != .heard && abs(x($0.at) - along) < 7 }) { continue }
+      canvas.fill(.circle(tip, radius: 3), canvas.theme.paper, Tag(.halo), in: .ghost)
+      canvas.fill(.circle(tip, radius: 2.2), canvas.theme.ink, tag, in: .ghost)
+    }
+    return pointers
   }
 
   /// For each value, in the order of their appearance, the tint that its words had before, or else the pale one that has been out of use
@@ -125,7 +142,7 @@ struct KeyBlock {
       let words = row.value(number).words
       let former = byWords[words].flatMap { inUseUntil[$0] < from ? $0 : nil }
       let free = inUseUntil.indices.filter { inUseUntil[$0] <= from }
-      let pale = free.filter { $0 < Theme.paleTints }.min { inUseUntil[$0] < inUseUntil[$1] }
+      let pale = free.filter { $0 < Theme.paleTints - 1 }.min { inUseUntil[$0] < inUseUntil[$1] }
       guard let tint = former ?? pale ?? free.first else { continue }
       (tints[.value(number)], byWords[words], inUseUntil[tint]) = (tint, tint, max(inUseUntil[tint], to))
     }
@@ -180,10 +197,11 @@ extension Theme {
   /// So many of the ``valueTints`` are enough for most pictures.
   static let paleTints = 4
 
-  /// What tells values apart in a ``KeyBlock``: pale ones, then the same hues deeper.
+  /// What tells values apart in a ``KeyBlock``: pale ones, then the same hues deeper. Green also says that all
+  /// agree, and is taken only where the three before it are in use.
   var valueTints: [Color] {
-    let pale = [askFill, appendFill, yesFill, clientFill]
-    return pale + zip(pale, [ask, append, yes, client]).map { $0.mixed(with: $1, by: 0.23) }
+    let pale = [askFill, appendFill, clientFill, yesFill]
+    return pale + zip(pale, [ask, append, client, yes]).map { $0.mixed(with: $1, by: 0.23) }
   }
 }
 

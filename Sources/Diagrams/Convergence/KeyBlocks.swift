@@ -16,7 +16,7 @@ struct KeyBlocks {
   /// Of the column of what is held at the end.
   private(set) var endWidth = 0.0
 
-  /// Up to so many rows stand by replica, unless one of these is ever away.
+  /// Up to so many rows stand by replica, unless these are more than four or one is ever away.
   private static let mostByReplica = 9
   /// Of more replicas, most may have thin rows.
   private static let mostInFull = 18
@@ -36,7 +36,8 @@ struct KeyBlocks {
     keysLeftOut = histories.count - rows.count
     let faults = story.facts.outages.count + story.facts.cuts.count
     guard keysLeftOut == 0 || order.count > Self.mostByReplica,
-      rows.count * order.count > Self.mostByReplica || !story.facts.outages.isEmpty, faults <= Self.mostChanges,
+      rows.count * order.count > Self.mostByReplica || order.count > 4 || !story.facts.outages.isEmpty,
+      faults <= Self.mostChanges,
       rows.allSatisfy({ !$0.values.isEmpty && $0.changes.values.allSatisfy { $0.count <= Self.mostChanges } }),
       !order.contains(where: story.isLiar)
     else { return nil }
@@ -79,9 +80,10 @@ struct KeyBlocks {
     }
   }
 
-  /// The row in which something changes at the instant of a remark.
-  func row(of callout: Callout) -> Int? {
-    rows.firstIndex { row in
+  /// The row of the `key` of a remark; without one, the first in which something changes at its instant.
+  func row(of callout: Callout, key: String?) -> Int? {
+    if let key { return rows.firstIndex { $0.title == key } }
+    return rows.firstIndex { row in
       order.contains { node in
         (callout.node ?? node) == node && row.changes[Int(node.index)]?.contains { $0.at == callout.at } == true
       }
@@ -100,7 +102,7 @@ struct KeyBlocks {
       let block = KeyBlock(
         story: story, row: row, title: names.keys.labels[index], order: order, time: frame.time,
         edges: edges(of: row, from: y))
-      block.draw(&drawn, on: &canvas)
+      block.draw(pointingAt: discs[index] ?? [], &drawn, on: &canvas)
       drawNames(of: block, on: &canvas)
       drawEnd(of: block, isFirst: index == 0, &drawn, on: &canvas)
       y = block.bottom

@@ -15,6 +15,7 @@ extension TimeMap {
   private static func leadOut(among tears: Int) -> Double { tears <= 4 ? 46 : tears <= 6 ? 22 : 9 }
 
   /// This map, without the long stretches in which no replica changes and no fault begins or ends; itself where that gains little.
+  /// Such a stretch at either end is cut off, and has no fold.
   ///
   /// - Parameter marked: further instants that have to be seen.
   func folded(aroundChangesOf store: Replication, in story: DrawnRun, marked: [Instant]) -> TimeMap {
@@ -30,13 +31,16 @@ extension TimeMap {
     let coda =
       store.divergences.last?.stretch.isOpen == true && story.seen.agreementOfRunning(in: store) != nil ? 80.0 : 0
     func room(_ tears: Int) -> Double {
-      length - coda - Double(tears) * (Self.leadOut(among: tears) + Self.tearWidth + Self.leadIn)
+      pauses.prefix(tears).reduce(length) { room, pause in
+        if pause.from == story.from { return room - 2 * Self.leadIn }
+        return room - Self.leadOut(among: tears) - (pause.to == story.to ? coda : Self.tearWidth + Self.leadIn)
+      }
     }
     func rest(_ tears: Int) -> Int64 { story.rest(without: pauses.prefix(tears)) }
     func tornScale(_ tears: Int) -> Double { room(tears) / Double(rest(tears)) }
     // A wait that is shorter than all that stays belongs to its incident.
-    let choices = (1...pauses.count).filter {
-      room($0) >= length / 5 && (pauses[$0 - 1].to - pauses[$0 - 1].from).microseconds >= rest($0)
+    let choices = (1...pauses.count).prefix { room($0) >= length / 5 }.filter {
+      (pauses[$0 - 1].to - pauses[$0 - 1].from).microseconds >= rest($0)
     }
     let enough = Self.enoughForMessage / Double(max(story.typicalLatency.microseconds, 1))
     let gainful = choices.filter { tornScale($0) >= Self.leastGain * scale }
@@ -45,14 +49,17 @@ extension TimeMap {
         ?? gainful.max(by: { tornScale($0) < tornScale($1) })
     else { return self }
     func span(_ pixels: Double) -> Elapsed { Elapsed(microseconds: max(Int64(pixels / tornScale(tears)), 1)) }
-    let hidden = pauses.prefix(tears).map { pause in
-      let before = pause.from == .zero ? Self.leadIn : Self.leadOut(among: tears)
-      let third = Elapsed(microseconds: (pause.to - pause.from).microseconds / 3)
-      return (
-        from: pause.from + min(span(before + (pause.to == story.to ? coda : 0)), third),
-        to: pause.to - span(Self.leadIn)
-      )
+    var (first, last, hidden) = (story.from, story.to, [(from: Instant, to: Instant)]())
+    for pause in pauses.prefix(tears) {
+      if pause.from == story.from {
+        first = pause.to - span(2 * Self.leadIn)
+      } else if pause.to == story.to {
+        last = min(pause.from + span(Self.leadOut(among: tears) + coda), last)
+      } else {
+        hidden.append((pause.from + span(Self.leadOut(among: tears)), pause.to - span(Self.leadIn)))
+      }
     }
-    return TimeMap(story, without: hidden, foldWidth: Self.tearWidth, start: start, length: length)
+    return TimeMap(
+      story, without: hidden, within: first...last, foldWidth: Self.tearWidth, start: start, length: length)
   }
 }

@@ -329,7 +329,8 @@ struct Overview {
   /// - Parameter reading: how the plot is read, for the subtitle.
   func drawHead(reading: String = "", on canvas: inout Canvas) -> (top: Double, bottom: Double) {
     let hidesRequests = story.facts.requests.contains { time.isTornOut($0.at) }
-    let tears = hidesRequests ? ", and is torn between incidents" : ", and is torn where nothing changes"
+    let hidesBlocks = story.facts.blockTree?.blocks.contains { time.isTornOut($0.found) } ?? false
+    let tears = hidesRequests || hidesBlocks ? ", and is torn between incidents" : ", and is torn where nothing changes"
     let way = reading + "Time runs right\(time.folds.isEmpty ? "" : tears)."
     let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
     // The lengths of short standstills stand above the strip, and would seem to belong to the subtitle.

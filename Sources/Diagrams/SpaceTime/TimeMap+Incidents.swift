@@ -121,12 +121,15 @@ extension TimeMap {
     return (0...min(pauses, mostTears - 2)).max { worth($0) < worth($1) }
   }
 
-  /// A map of `length` pixels with a fold for each of the `hidden` stretches, which lie apart.
+  /// A map of `length` pixels with a fold for each of the `hidden` stretches, which lie apart and `within` what it spans, by
+  /// default the whole story.
   init(
-    _ story: DrawnRun, without hidden: [(from: Instant, to: Instant)], foldWidth: Double, start: Double, length: Double
+    _ story: DrawnRun, without hidden: [(from: Instant, to: Instant)], within: ClosedRange<Instant>? = nil,
+    foldWidth: Double, start: Double, length: Double
   ) {
     let hidden = hidden.sorted { $0.from < $1.from }
-    let shown = zip([story.from] + hidden.map(\.to), hidden.map(\.from) + [story.to])
+    let shown = zip(
+      [within?.lowerBound ?? story.from] + hidden.map(\.to), hidden.map(\.from) + [within?.upperBound ?? story.to])
     let time = shown.reduce(Elapsed.zero) { $0 + ($1.1 - $1.0) }
     let scale = (length - Double(hidden.count) * foldWidth) / Double(time.microseconds)
     var windows: [Window] = []

@@ -4,12 +4,19 @@ import Timelines
 extension Story {
   private var replicas: Count { Count("replicas", facts.nodes.count) }
 
+  /// Of the healed cuts with writes on several sides, that in which replicas differ the longest; the last of equals.
+  private var chiefReunion: Reunion? {
+    facts.reunions().filter { $0.sides.count > 1 && !$0.cut.stretch.isOpen }.reversed().max {
+      $0.divergence?.stretch.length ?? .zero < $1.divergence?.stretch.length ?? .zero
+    }
+  }
+
   /// What a run of a replicated store shows: what a cut did to it, how much had to be compared, whether all agree.
   func reconciliation() -> (any Headline)? {
     guard let store = facts.replication, let last = store.divergences.last else { return nil }
-    let reunion = facts.reunions().last { $0.sides.count > 1 && !$0.cut.stretch.isOpen }
+    let reunion = chiefReunion
     let losses = facts.lostWrites
-    if !losses.isEmpty { return WritesLost(losses: losses, reunion: reunion) }
+    if !losses.isEmpty { return WritesLost(losses: losses, reunion: last.stretch.isOpen ? nil : reunion) }
     if last.stretch.isOpen {
       let keys = Count("keys that differ", store.differing.last?.count ?? last.mostKeys)
       if facts.agreementOfRunning(in: store) != nil {
@@ -41,12 +48,14 @@ extension Story {
     let reunions = facts.reunions()
     // Cuts that healed together are over with one agreement.
     var agreed: Set<Instant> = []
-    let told = reunions.prefix(3).flatMap { reunion in
+    let chief = chiefReunion?.cut
+    let told = (reunions.filter { $0.cut == chief } + reunions.filter { $0.cut != chief }).prefix(3).flatMap {
+      reunion in
       let ending = reunionRemarks(reunion, store)
       let isNews = ending.last.map { agreed.insert($0.at).inserted } ?? false
       return contestRemarks(reunion) + (isNews ? ending : [])
     }
-    let lost = facts.lostWrites.prefix(2)
+    let lost = facts.lostWrites.prefix(3)
     let losses = lost.map { loss in
       Draft(GivesUpWrite(loss: loss), at: loss.givenUp, node: loss.loser, Weight.lostWrite)
     }
@@ -106,11 +115,12 @@ extension Story {
     return drafts
   }
 
-  /// The first write to a key whose values are in conflict, by one who has both.
+  /// The first write to a key whose values are in conflict, where all have both by then. An earlier one may or may not have settled it.
   private func decisionRemarks(_ store: Replication) -> [Draft] {
     for conflict in store.conflicts where conflict.leavesSiblings {
       guard let agreed = store.divergences.first(where: { $0.stretch.covers(conflict.at) })?.stretch.to,
-        let write = store.writes.first(where: { $0.at > agreed && facts.text($0.key) == conflict.key })
+        let write = store.writes.first(where: { $0.at > conflict.at && facts.text($0.key) == conflict.key }),
+        write.at > agreed
       else { continue }
       return [
         Draft(

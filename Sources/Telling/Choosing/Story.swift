@@ -73,7 +73,7 @@ struct Story {
     }
   }
 
-  /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, lie or broken rule that it is about.
+  /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, attack, lie or broken rule that it is about.
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
     let step = (headline as? TakesStep)?.milestone ?? (headline as? TakesStepCutOff)?.milestone
     return remarks.first { remark in
@@ -81,6 +81,7 @@ struct Story {
         || step != nil && step == (remark.sentence as? TakesStep)?.milestone
         || headline is CommandsOverwritten && remark.sentence is EntryOverwritten
         || (remark.sentence as? TakesOffice)?.isSuccession(of: headline) == true
+        || (remark.sentence as? LeavesBlocks)?.isAttack(of: headline) == true
         || headline is ClientAsksAgain && remark.sentence is TakesEffectOnce
         || headline is AnotherFinishes && (remark.sentence as? CommandCommitted)?.isInherited == true
         || [Weight.brokenRule, Weight.secondLeader].contains(remark.weight)

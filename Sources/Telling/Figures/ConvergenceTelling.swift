@@ -7,8 +7,10 @@ package struct ConvergenceTelling {
   package let subtitle: String
   /// Nil where the lesson of the run will do.
   private let lesson: (any Sentence)?
-  /// What is said of writes and conflicts.
-  private let contents: Set<Prose>
+  /// What is said of writes and conflicts, and of which key, if of one.
+  private let contents: [(text: Prose, key: String?)]
+  /// The same, where all of the run is seen: many faults leave them no room in its caption.
+  private let reserve: [(sentence: any Sentence, callout: Callout)]
   /// The write that begins the difference of which the headline tells, for runs of which nothing else is said.
   private let parting: (sentence: WriteParts, callout: Callout)?
 
@@ -42,27 +44,44 @@ package struct ConvergenceTelling {
         || $0.sentence is HeldApart)
         && !($0.sentence is WrittenOnBothSides && $0.weight < Weight.contest(0))
     }
-    contents = Set(drafts.map { Callout($0, in: story.words).text })
+    contents = drafts.map { (Callout($0, in: story.words).text, Self.key(of: $0.sentence, in: facts)) }
+    reserve = story.run.isWhole && facts.shown == nil ? drafts.map { ($0.sentence, Callout($0, in: story.words)) } : []
     let sentence = lesson is AgreeAfterWrites ? nil : WriteParts(store, facts.outages)
     parting = sentence.map {
       ($0, Callout(Draft($0, at: $0.write.at, node: $0.write.node, Weight.agreeAgain), in: story.words))
     }
   }
 
+  private static func key(of sentence: any Sentence, in facts: RunFacts) -> String? {
+    switch sentence {
+    case let told as GivesUpWrite: told.loss.key
+    case let told as FindsConflict: told.conflict.key
+    case let told as ConflictDecided: told.conflict.key
+    case let told as WrittenOnBothSides: facts.text(told.second.key)
+    default: nil
+    }
+  }
+
+  /// The key of which a remark tells; nil where that is not one.
+  package func key(of callout: Callout) -> String? { contents.first { $0.text == callout.text }?.key }
+
   /// Those that the rows do not say by themselves, in their order: all of the author and of broken rules, and the weightiest
   /// about contents and liars; without any, how the replicas come to differ.
   package func remarks(among callouts: [Callout]) -> [Callout] {
     let grave = callouts.filter { $0.weight >= Weight.moreBrokenRules }
     let others = callouts.filter {
-      !grave.contains($0) && (contents.contains($0.text) || $0.weight >= Weight.equivocation(0))
+      !grave.contains($0) && (contents.map(\.text).contains($0.text) || $0.weight >= Weight.equivocation(0))
     }
-    let kept = others.sorted { $0.weight > $1.weight }.prefix(max(0, Self.mostRemarks - grave.count))
+    let spare = reserve.map(\.callout).filter { one in
+      !(grave + others).contains { $0.text.plain.contains(one.text.plain) }
+    }
+    let kept = (others + spare).sorted { $0.weight > $1.weight }.prefix(max(0, Self.mostRemarks - grave.count))
     if let parting, grave.isEmpty, kept.isEmpty { return [parting.callout] }
-    return callouts.filter { grave.contains($0) || kept.contains($0) }
+    return (callouts + spare).filter { grave.contains($0) || kept.contains($0) }.sorted { $0.at < $1.at }
   }
 
   /// What is said here and not of the run.
-  package var sentences: [any Sentence] { [lesson, parting?.sentence].compactMap { $0 } }
+  package var sentences: [any Sentence] { [lesson, parting?.sentence].compactMap { $0 } + reserve.map(\.sentence) }
 }
 
 /// "All replicas hold the same throughout".

@@ -60,6 +60,12 @@ struct LeavesBlocks: Remark, Headline {
 
   func wordings(in words: Wording) -> [String] { ["\(deed(in: words)) at \(words.instant(change.at))"] }
 
+  /// Whether these are the blocks that the attacker of a headline replaces at once.
+  func isAttack(of headline: any Sentence) -> Bool {
+    guard let attacker = (headline as? BlocksLost)?.attacker else { return false }
+    return change.winner == attacker.node && change.depth == attacker.replaced
+  }
+
   private func deed(in words: Wording) -> String {
     "\(words.name(change.node)) abandons \(Wording.count(change.depth, words.dialect.words[.entry]))"
   }

@@ -166,7 +166,7 @@ struct GivesUpWrite: Remark {
 struct WritesLost: Headline {
   /// At least one.
   let losses: [LostWrite]
-  /// The last cut with writes on several sides; nil without one.
+  /// A cut with writes on several sides; nil without one, and where the replicas differ at the end.
   let reunion: Reunion?
 
   func wordings(in words: Wording) -> [String] {
