@@ -90,13 +90,18 @@ extension NaiveChecks {
     },
     "is gone": { run, claim in
       let acknowledged = run.events("request", on: claim["node"].text).contains { request in
-        request.time == claim["at_us"].number
+        let key = request.text("key") ?? ""
+        let text =
+          request.text("function") == "delete" ? "the deletion of \(key)" : "\(key)=\(request.text("value") ?? "")"
+        return request.time == claim["at_us"].number && text == claim["text"].text
           && run.events("response").contains {
             $0.number("number") == request.number("number") && $0.fields["succeeded"].flag
           }
       }
       return acknowledged && claim["loser"].text != nil
-        && run.events("note", on: claim["loser"].text).contains { $0.time == claim["given_up_us"].number }
+        && run.events("note", on: claim["loser"].text).contains {
+          $0.time == claim["given_up_us"].number && $0.fields["kept"].texts.joined() == claim["winner"].text ?? ""
+        }
     },
     "is committed at": { run, claim in
       let asked = claim.previous("is asked for")?["text"].text

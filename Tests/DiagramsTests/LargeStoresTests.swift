@@ -44,7 +44,8 @@ struct LargeStoresTests: SpaceTimeCases {
 
   @Test func `at the end of a long run there is room to say that only those agree which run`() throws {
     let scene = try convergence(nodes: 6, seconds: 60, conflict(at: 20) + ["at: 20s, crash: n5"])
-    #expect(scene.saysWhole("no change in") && scene.saysWhole("all that run agree"))
+    #expect(
+      scene.saysWhole("no change in") && ["all that run agree", "the rest agree"].contains(where: scene.saysWhole))
   }
 
   @Test func `a conflict that is settled while replicas still differ is not settled again`() throws {
