@@ -175,8 +175,30 @@ enum NaiveMeasures {
     "nodes-that-decide": { run in Set(run.events("decide").compactMap(\.node)).count },
     "decisions": { run in Set(run.events("decide").compactMap { $0.text("value") }).count },
     "time-to-decide": { run in
-      let firsts = run.nodes.compactMap { run.events("decide", on: $0).first?.time }
-      return firsts.count == run.nodes.count ? firsts.max() : nil
+      let acceptors =
+        run.header["settings"]["acceptors"].text
+        ?? run.header["settings"].list.first { $0.texts.first == "acceptors" }?.texts.last
+      let untold = stride(from: 1, through: Int(acceptors ?? "") ?? 0, by: 2).filter { $0 < run.nodes.count }.max() ?? 0
+      let firsts = run.nodes.dropLast(untold).compactMap { run.events("decide", on: $0).first?.time }
+      return firsts.count == run.nodes.count - untold ? firsts.max() : nil
+    },
+    "undone-requests": { run in
+      let done = run.events("response").filter(\.fields["succeeded"].flag).map { $0.number("number") }
+      return Set(run.events("request").map { $0.number("number") }).subtracting(done).count
+    },
+    "time-to-suspect": { run in
+      guard let crash = run.events.first(where: { ["crash", "stop"].contains($0.kind) }) else { return nil }
+      let back = run.events("restart", on: crash.node).first?.time ?? run.end
+      return run.events("detect").first { $0.text("suspect") == crash.node && crash.time <= $0.time && $0.time <= back }
+        .map { $0.time - crash.time }
+    },
+    "lost-blocks": { run in
+      guard run.header["system"].text == "nakamoto" else { return nil }
+      let (all, _, alive, _) = run.blocks
+      return all.count - alive.count
+    },
+    "deepest-reorganisation": { run in
+      run.header["system"].text == "nakamoto" ? run.reorganisations.map(\.depth).max() ?? 0 : nil
     },
     "detections": { run in Set(run.events("detect").map { [$0.node, $0.text("suspect")] }).count },
     "time-apart": { run in

@@ -42,7 +42,10 @@ struct EstimateTests {
     ("two-phase-commit", "loss", "0,30%", "aborts"), ("two-phase-commit", "latency", "1ms,9ms", "time-to-decide"),
     ("gossip-push", "fanout", "1,2", "rounds"), ("gossip-rumor", "k", "1,2", "nodes-left-out"),
     ("gossip-merkle", "comparison", "full,merkle", "bytes-sent"),
-    ("raft-election", "loss", "0,5%", "time-without-leader"),
+    ("raft-election", "loss", "0,5%", "time-without-leader"), ("paxos-commit", "latency", "1ms,9ms", "time-to-decide"),
+    ("pbft", "latency", "1ms,9ms", "time-to-answer"), ("quorum-store", "latency", "1ms,4ms", "time-to-answer"),
+    ("caspaxos", "loss", "0,30%", "undone-requests"), ("nakamoto", "latency", "1ms,60ms", "lost-blocks"),
+    ("swim-crash", "latency", "1ms,4ms", "time-to-suspect"),
   ])
   func `each protocol is measured by what its settings do`(name: String, key: String, values: String, measure: String)
     throws

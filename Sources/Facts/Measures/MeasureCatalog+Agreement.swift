@@ -1,3 +1,4 @@
+import Dialects
 import Timelines
 
 // Measures of what clients were told and of what nodes agree on.
@@ -7,16 +8,39 @@ extension MeasureCatalog {
     .counting("acknowledged", "requests of clients that were answered as done") {
       $0.requests.count(where: \.succeeded)
     }.about(.clients),
+    .counting("undone-requests", "requests that a node has taken up, and that are not done by the end") {
+      $0.requests.count { !$0.succeeded }
+    }.about(.clients),
+    .timing("time-to-answer", "the longest from a node's taking up a request to its being done, if all are") { facts in
+      guard facts.requests.allSatisfy(\.succeeded) else { return nil }
+      return facts.requests.compactMap { request in request.answered.map { ($0.at - request.at).microseconds } }.max()
+    }.about(.clients),
+    .counting("stale-reads", "reads that miss a write which was acknowledged before they began") {
+      $0.dialect.capabilities.has(.registers) ? $0.staleReads.count : nil
+    }.about(.registers),
     .counting("decisions", "different values that nodes decided") { $0.decisions.count }.about(.decisions),
     .counting("nodes-that-decide", "nodes that decided anything") { Set($0.decided.map(\.node)).count }.about(
       .decisions),
-    .waiting("time-to-decide", "when the last node decides, if all do") { facts in
+    .waiting("time-to-decide", "when the last node decides, if all do that have to") { facts in
       let times = Dictionary(facts.decided.map { ($0.node, $0.at) }, uniquingKeysWith: min)
-      return times.count == facts.nodes.count ? times.values.max().flatMap(facts.sinceZero) : nil
+      let awaited = facts.deciders.map { times[$0] }
+      return awaited.contains(nil) ? nil : awaited.compactMap(\.self).max().flatMap(facts.sinceZero)
     }.about(.decisions),
     .counting("detections", "nodes that hold another to be faulty, each counted once for each suspect") {
       Set($0.detections.map { [$0.node, $0.suspect] }).count
     }.about(.accusations),
+    .timing("time-to-suspect", "from the first crash until a node suspects the one that is down, if one does") {
+      facts in
+      guard let crash = facts.outages.first(where: { $0.isDown && $0.stretch.from >= facts.zero }) else { return nil }
+      let first = facts.detections.first { $0.suspect == crash.node && crash.stretch.covers($0.at) }
+      return first.map { ($0.at - crash.stretch.from).microseconds }
+    }.about(.suspicions),
+    .counting("lost-blocks", "blocks that all who had them have left for a longer chain") { facts in
+      facts.countOfChain { $0.blocks.count { $0.fate == .lost && $0.found >= facts.zero } }
+    }.about(.chains),
+    .counting("deepest-reorganisation", "the most blocks that a node leaves at once") { facts in
+      facts.countOfChain { $0.reorganisations.filter { $0.at >= facts.zero }.map(\.depth).max() ?? 0 }
+    }.about(.chains),
     .timing("time-apart", "how long the replicas of a store held different things, in all") { facts in
       facts.replication.map { store in
         store.divergences.reduce(0) { sum, divergence in
@@ -36,4 +60,17 @@ extension MeasureCatalog {
       $0.replication.map { $0.hashesCompared.adding($0.digestsCompared) }
     }.cutShort(by: .unfinished),
   ]
+}
+
+extension RunFacts {
+  /// Those that wait for a decision: all, but for the last 2F + 1 where the settings make these mere `acceptors`, whom nobody tells.
+  fileprivate var deciders: ArraySlice<NodeID> {
+    let most = min(setting("acceptors").flatMap { Int($0) } ?? 0, nodes.count - 1)
+    return nodeIDs.dropLast(max(most.isMultiple(of: 2) && most > 0 ? most - 1 : most, 0))
+  }
+
+  /// Nil where the dialect has no chains, and 0 before the first block.
+  fileprivate func countOfChain(_ count: (BlockTree) -> Int) -> Int? {
+    tells(of: .chains) ? blockTree.map(count) ?? 0 : nil
+  }
 }

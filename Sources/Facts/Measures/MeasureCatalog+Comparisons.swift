@@ -9,15 +9,8 @@ extension MeasureCatalog {
       guard facts.hasRoles, facts.dialect.capabilities.hasVotes else { return nil }
       return facts.withoutWrites.reduce(0) { $0 + $1.length.microseconds }
     }.about(.leaders),
-    .counting("stale-reads", "reads that miss a write which was acknowledged before they began") {
-      $0.dialect.capabilities.has(.registers) ? $0.staleReads.count : nil
-    }.about(.registers),
     .counting("refused-requests", "requests to which a node said no, and none yes") { $0.refusedRequests }.about(
       .registers),
-    .timing("time-to-answer", "the longest from a node's taking up a request to its being done, if all are") { facts in
-      guard facts.requests.allSatisfy(\.succeeded) else { return nil }
-      return facts.requests.compactMap { request in request.answered.map { ($0.at - request.at).microseconds } }.max()
-    }.about(.clients),
     .counting("ballots", "ballots that anybody prepared") {
       $0.dialect.capabilities.has(.decree) ? $0.elections.count : nil
     }.about(.ballots),

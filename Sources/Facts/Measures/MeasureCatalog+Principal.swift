@@ -1,9 +1,12 @@
 extension MeasureCatalog {
   /// What matters more than any time, wherever cases differ in it.
-  private static let gravest = ["violations", "lost-writes", "aborts", "detections"]
+  private static let gravest = ["violations", "lost-writes", "stale-reads", "aborts", "detections"]
 
   /// Each kind of system has its own: the first of these of which any run has a value.
-  private static let usual = ["time-to-decide", "time-apart", "time-without-leader", "time-to-all", "nodes-left-out"]
+  private static let usual = [
+    "time-to-decide", "time-apart", "time-without-leader", "time-to-all", "nodes-left-out", "lost-blocks",
+    "time-to-suspect",
+  ]
 
   /// What runs are measured by when nobody says: the gravest in which their cases differ, or what such systems are measured by.
   ///
@@ -17,11 +20,17 @@ extension MeasureCatalog {
       let medians = rows(name).compactMap(\.median)
       return medians.max() ?? 0 > 2 * (medians.min() ?? 0)
     }
-    let grave = gravest.first { name in
+    func differs(_ name: String) -> Bool {
       let rows = rows(name).filter { $0.count > 0 }
       return Set(rows.map(\.median)).count > 1 || Set(rows.map(\.aboveZero)).count > 1
     }
-    switch grave ?? usual.first(where: hasValues) ?? "messages-sent" {
+    let isAlwaysLed = rows("time-without-leader").allSatisfy { $0.aboveZero == 0 }
+    let own = usual.first { hasValues($0) && !($0 == "time-without-leader" && isAlwaysLed) }
+    // Where many runs leave requests undone, the others are the lucky ones; and what a node answers by itself takes no time.
+    let answers = rows("time-to-answer")
+    let isTimed = answers.allSatisfy { 10 * $0.missing <= $0.count } && answers.contains { $0.aboveZero > 0 }
+    let ofClients = isTimed ? "time-to-answer" : ["undone-requests"].first(where: differs)
+    switch gravest.first(where: differs) ?? own ?? ofClients ?? "messages-sent" {
     // Replicas that agree about as soon differ in what it costs them.
     case "time-apart" where !areFarApart("time-apart") && areFarApart("bytes-sent"): return named("bytes-sent")
     // News that mostly die out are measured by their residue.

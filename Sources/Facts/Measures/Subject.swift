@@ -14,6 +14,8 @@ enum Subject {
   case news
   case oneItem
   case accusations
+  case suspicions
+  case chains
 }
 
 extension [Measure] {
@@ -37,6 +39,8 @@ extension RunFacts {
       capabilities.has(.transaction)
         || decisions.contains { [Self.abort, capabilities.goodEnd].contains(text($0.what)) }
     case .registers: capabilities.has(.registers) && !requests.isEmpty
+    case .chains: capabilities.has(.chain)
+    case .suspicions: !detections.isEmpty
     case .clients: !requests.isEmpty
     case .news: !spreads.isEmpty && replication == nil
     // What is heard first says little where there are several items.

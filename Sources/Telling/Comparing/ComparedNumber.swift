@@ -67,7 +67,7 @@ public struct ComparedNumber: Sendable {
       let number = ComparedNumber(measure, facts, labels)
       // What only one run tells of is no difference.
       if number.isTold.count(where: { $0 }) < min(2, facts.count) { continue }
-      if measure.name == "time-to-answer", number.values.contains(nil) { continue }
+      if ["time-to-answer", "time-to-suspect"].contains(measure.name), number.values.contains(nil) { continue }
       if measure.name == "time-without-writes", number.digits == vacancies { continue }
       // What prints the same is the same to a reader: in all runs, or as an earlier line of the table.
       let isTold = told.contains { known in
@@ -84,7 +84,7 @@ public struct ComparedNumber: Sendable {
 
   private static let growing: Set = [
     "messages-sent", "messages-lost", "lost-at-random", "lost-at-a-cut", "lost-to-nodes-down", "withheld",
-    "acknowledged", "commits",
+    "acknowledged", "commits", "lost-blocks",
   ]
 
   /// Whether there is anything of which two runs tell that not every run has.
@@ -111,14 +111,16 @@ public struct ComparedNumber: Sendable {
   private static let marked = [
     "elections", "split-votes", "ballots", "time-without-writes", "time-without-leader", "refused-requests",
     "commits", "decisions", "nodes-that-decide", "coverage", "rounds", "last-node", "bytes-sent", "time-apart",
-    "hashes-compared", "time-to-decide", "time-to-answer",
+    "hashes-compared", "time-to-decide", "deepest-reorganisation", "lost-blocks", "time-to-suspect", "time-to-answer",
   ]
 
   /// From the gravest to the plainest. Where the observation ended is no result.
   static let measures: [Measure] = {
     let order = grave + marked
-    // A mean over updates belongs to the experiments that print it, an abort is told as what was decided, and an early end as a bound.
-    let left: Set = ["end", "mean-arrival-of-updates", "aborts", "unfinished", "still-spreading", "at-rest"]
+    // A mean over updates belongs to the experiments that print it, an abort is told as what was decided, requests by those that are done, and an early end as a bound.
+    let left: Set = [
+      "end", "mean-arrival-of-updates", "aborts", "unfinished", "still-spreading", "at-rest", "undone-requests",
+    ]
     let all = (MeasureCatalog.measures + MeasureCatalog.ofComparisons).filter { !left.contains($0.name) }
     let first = order.compactMap { name in all.first { $0.name == name } }
     return first + all.filter { !order.contains($0.name) }

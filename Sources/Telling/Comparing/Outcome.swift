@@ -20,7 +20,7 @@ public struct Outcome: Hashable, Sendable {
 }
 
 extension AlignedRun {
-  /// A broken rule, what clients of registers got, the first leader after zero, a decision, a commit, or how far the news got; nil when there is none of these.
+  /// A broken rule, what clients of registers got, the first leader after zero, a decision, lost blocks, a commit, or how far the news got; nil when there is none of these.
   /// `facts` are those since zero.
   public func outcome(_ facts: RunFacts) -> Outcome? {
     let words = Wording(facts)
@@ -48,6 +48,9 @@ extension AlignedRun {
     }
     if facts.tellsOfDecisions, facts.decided.isEmpty, facts.replication == nil {
       return Outcome(at: .zero, words: "no decision by the end")
+    }
+    if let tree = facts.blockTree, zero == .zero, let last = tree.blocks.last {
+      return Outcome(at: last.found - zero, words: EndsWithChain(tree: tree).told)
     }
     if let commitment = facts.commitments.last, commitment.value != .empty {
       let at = commitment.at - zero
@@ -112,6 +115,15 @@ private struct EndsAgreed: Sentence {
 
   func told(in words: Wording) -> String {
     "all honest nodes \(words.decide.many) \(words.text(decision.what, limit: 16))"
+  }
+}
+
+/// "3 of 14 blocks lost".
+private struct EndsWithChain: Sentence {
+  let tree: BlockTree
+
+  var told: String {
+    "\(Wording.digits(tree.count(.lost))) of \(Wording.count(tree.blocks.count, "block", digits: true)) lost"
   }
 }
 

@@ -90,10 +90,26 @@ struct SettingOfEachRun: TableSentence {
 
   var wordings: [String] {
     let name = Wording.settingName(setting.key)
-    let values = setting.values.map { $0.isEmpty ? "none" : Wording.tame(Wording.settingValue($0), limit: 1_000) }
-    // Long values are not read here, and a part of one would be false.
-    if values.contains(where: { $0.count > 24 }) { return ["They differ in \(name)."] }
-    return ["\(Wording.capitalised(name)): \(Wording.join(values))."]
+    let values = setting.values.map(words)
+    // Long values are not read here, a part of one would be false, and lists would run into each other.
+    if values.contains(where: { $0.count > 24 || $0.contains(":") }) { return ["They differ in \(name)."] }
+    return [
+      "\(Wording.capitalised(name)): \(setting.key == "lies" ? values.joined(separator: "; ") : Wording.join(values))."
+    ]
+  }
+
+  /// A header has chances as fractions, unless they were set otherwise.
+  private func words(_ value: String) -> String {
+    if value.isEmpty { return "none" }
+    if setting.key == "lies" {
+      return Wording.tame(Wording.setting(.init(key: setting.key, value: value)), limit: 1_000)
+    }
+    if let match = value.wholeMatch(of: /([0-9]{1,3})\/([1-9][0-9]{0,2})/), let part = Int(match.1),
+      let whole = Int(match.2), (100 * part).isMultiple(of: whole)
+    {
+      return "\(100 * part / whole) %"
+    }
+    return Wording.tame(Wording.settingValue(value), limit: 1_000)
   }
 }
 

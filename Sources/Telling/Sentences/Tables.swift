@@ -153,7 +153,9 @@ struct HardlyMatters: TableSentence {
     let alike = Wording.alike(rows.map(\.label), span)
     guard let key = variation?.key else { return alike }
     let name = key == "nodes" ? "cluster size" : Wording.settingName(key)
-    return ["\(name.count > 2 ? Wording.capitalised(name) : name) hardly matters: \(span)"] + alike
+    // What costs as many messages may take ten times as long.
+    let verb = rows.first?.measure.name == "messages-sent" ? "changes the traffic" : "matters"
+    return ["\(name.count > 2 ? Wording.capitalised(name) : name) hardly \(verb): \(span)"] + alike
   }
 }
 

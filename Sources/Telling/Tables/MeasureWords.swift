@@ -132,7 +132,14 @@ struct MeasureWords: Sendable {
       more: "brings decisions later", missing: "leave nodes undecided"),
     "time-to-answer": time(
       "answer every request within", "answer the slowest request after", brief: "for the slowest request",
-      less: "answers requests sooner", more: "answers requests later"),
+      less: "answers requests sooner", more: "answers requests later", missing: "take no request or leave one undone"),
+    "time-to-suspect": time(
+      "notice the crash within", "notice the crash after", brief: "to notice the crash",
+      less: "shows the crash sooner", more: "shows the crash later", missing: "have no new suspicion after a crash"),
+    "undone-requests": count(
+      "request not done", "requests not done", deed: ("leaves a request undone", "leave a request undone")),
+    "lost-blocks": count("lost block", "lost blocks"),
+    "deepest-reorganisation": count("block left at once", "blocks left at once"),
     "stale-reads": count("stale read", "stale reads"),
     "refused-requests": count("refused request", "refused requests"),
     "lost-writes": count("lost write", "lost writes", deed: ("loses data", "lose data")),
@@ -186,6 +193,7 @@ struct MeasureWords: Sendable {
     "updates-sent": "fewer updates", "time-to-all": "all know sooner", "last-arrival": "the last hears sooner",
     "last-node": "the last hears sooner", "mean-arrival": "nodes hear sooner",
     "mean-arrival-of-updates": "updates come sooner", "time-to-answer": "faster answers",
+    "time-to-suspect": "a crash noticed sooner", "deepest-reorganisation": "fewer blocks left at once",
   ]
 
   /// What is said of runs in which the end cuts a measure short.
