@@ -38,7 +38,7 @@ extension Timeline {
   /// Whether an event says that the disk of its node is replaced: the node then holds what it did at the start.
   func isWipe(_ index: Int) -> Bool {
     events[index].kind == .note && events[index].node != .network
-      && code(ofEvent: index).map(text) == DiskNote.wiped.rawValue
+      && diskNote(ofEvent: index) == .wiped
   }
 }
 

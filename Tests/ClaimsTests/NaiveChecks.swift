@@ -371,6 +371,12 @@ enum NaiveChecks {
           && (claim["earlier"] == .null || claim["earlier"].flag == (divergence.from < run.seen(divergence.from)))
       }
     },
+    "catches up": { run, claim in
+      let then = run.events("learn").filter { $0.time == claim["at_us"].number }
+      return run.divergences.contains { $0.to == claim["at_us"].number }
+        && then.allSatisfy { $0.node == claim["node"].text }
+        && then.last?.text("item") == claim["key"].text
+    },
     "replicas hold": { run, claim in
       let learned = run.nodes.map { node in
         (node, run.events("learn", on: node).last { $0.text("item") == claim["key"].text && $0.time <= run.end })

@@ -9,6 +9,9 @@ package struct KeyHistory: Hashable, Sendable {
     package var values: [LabelID] = []
     /// From when the first replica came to hold it until the last gave it up.
     package var held: Stretch
+    /// Where it is what is left when the last writer has won: the place of the contents that this writer made. The two differ only in their
+    /// clocks.
+    package var original: Int?
   }
 
   /// From an instant on a replica holds something else.
@@ -90,7 +93,8 @@ package struct KeyHistory: Hashable, Sendable {
     if place == contents.count {
       places[event.number] = place
       let values = [timeline.value(ofEvent: index)].compactMap { $0 }
-      contents.append(Contents(values: values, held: Stretch(from: event.time, to: end)))
+      let original = original(of: values, learned: index, in: timeline)
+      contents.append(Contents(values: values, held: Stretch(from: event.time, to: end), original: original))
       holders.append(0)
     }
     // The replica that brings concurrent writes together says so in the next line.
@@ -100,6 +104,24 @@ package struct KeyHistory: Hashable, Sendable {
       contents[place].values = kept
     }
     change(event, to: place, cause, in: timeline, until: end)
+  }
+
+  /// The winner is what the replica held, or what the one held that has told it. Nil where both read the same, and are different writes.
+  private func original(of values: [LabelID], learned index: Int, in timeline: Timeline) -> Int? {
+    let event = timeline.events[index]
+    guard !values.isEmpty, index + 1 < timeline.events.count, timeline.winner(ofNote: index + 1) != nil,
+      let arrival = timeline.events[..<index].last(where: {
+        $0.time < event.time || $0.kind == .receive && $0.node == event.node
+      }),
+      arrival.time == event.time
+    else { return nil }
+    let own = changes[Int(event.node.index)]?.last
+    let told = changes[Int(timeline.message(arrival.message).source.index)]?.last {
+      contents[$0.contents].values == values
+    }
+    let places = [own, told].compactMap { $0?.contents }.filter { contents[$0].values == values }
+    let originals = Set(places.map { contents[$0].original ?? $0 })
+    return originals.count == 1 ? originals.first : nil
   }
 
   private mutating func change(_ event: Event, to place: Int, _ cause: Cause, in timeline: Timeline, until end: Instant)

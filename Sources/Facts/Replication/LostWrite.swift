@@ -24,7 +24,7 @@ public struct LostWrite: Hashable, Sendable {
   /// no replica forgets.
   public static func all(in timeline: Timeline) -> [LostWrite] {
     let canLose = timeline.events.indices.contains {
-      WriteReplay.winner(ofNote: $0, in: timeline) != nil || timeline.isWipe($0)
+      timeline.winner(ofNote: $0) != nil || timeline.isWipe($0)
         || timeline.key(ofEvent: $0, thatIs: .lost) ?? timeline.key(ofEvent: $0, thatIs: .reverted) != nil
     }
     guard canLose else { return [] }
@@ -176,17 +176,9 @@ private struct WriteReplay {
     replicas[node][key] = Holding(known: own.known.union(carried.known), live: live.union(news))
   }
 
-  /// The value that a note keeps of concurrent writes where the last writer wins; nil for any other event.
-  static func winner(ofNote index: Int, in timeline: Timeline) -> LabelID? {
-    guard timeline.events[index].kind == .note, let writes = timeline.concurrentWrites(ofEvent: index),
-      writes.kept.count == 1, timeline.code(ofEvent: index).map({ timeline.text($0) == "kept" }) ?? false
-    else { return nil }
-    return writes.kept[0]
-  }
-
   /// Concurrent writes of which one is kept: the last writer wins, and the other writes are given up here.
   private mutating func decide(_ event: Event, _ index: Int) {
-    guard let winner = Self.winner(ofNote: index, in: timeline),
+    guard let winner = timeline.winner(ofNote: index),
       let key = timeline.key(ofEvent: index).map({ timeline.text($0) })
     else { return }
     let kept = timeline.text(winner)
@@ -226,5 +218,15 @@ private struct WriteReplay {
       if replicas[node][key] != nil { carried[key] = replicas[node][key] }
     }
     return carried
+  }
+}
+
+extension Timeline {
+  /// The value that a note keeps of concurrent writes where the last writer wins; nil for any other event.
+  func winner(ofNote index: Int) -> LabelID? {
+    guard events[index].kind == .note, let writes = concurrentWrites(ofEvent: index), writes.kept.count == 1,
+      code(ofEvent: index).map(text) == "kept"
+    else { return nil }
+    return writes.kept[0]
   }
 }
