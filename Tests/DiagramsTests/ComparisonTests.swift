@@ -156,7 +156,8 @@ struct ComparisonTests {
   @Test(arguments: ["pbft", "paxos-basic", "three-phase-commit"])
   func `the steps of a protocol are no upkeep`(name: String) throws {
     let scene = try Trial.scene(Trial.data(try [UInt64(1), 2].map { try Trial.run(name, seed: $0) }), .rows)
-    #expect(scene.items.contains { $0.tag.kind == .arrow } && !scene.saysWhole("ends of runs"))
+    #expect(scene.items.contains { $0.tag.kind == .arrow })
+    #expect(!scene.saysWhole("ends of runs") || scene.messages.outside == 0, "only silence may be left out")
     if scene.messages.total <= 2 * 60 { #expect(scene.messages.folded == 0) }
   }
 

@@ -232,10 +232,11 @@ extension CompactRun {
       guard part.to - part.from >= width + 14 else { continue }
       let along = part.from + 8 + width / 2
       let across = axes.across(lane.node)
-      if role != .leader {
+      // Neither a hatch nor the dashes of a liar run through the word.
+      if role != .leader || story?.isLiar(lane.node) == true {
         let patch = axes.rect(
           along: along - width / 2 - 3, along + width / 2 + 3, across: across - ribbon + 0.6, across + ribbon - 0.6)
-        canvas.fill(.rect(patch), theme.askFill, Tag(.knockout, node: name), in: .lane)
+        canvas.fill(.rect(patch), role == .leader ? theme.append : theme.askFill, Tag(.knockout, node: name), in: .lane)
       }
       let centre = axes.point(along: along, across: across)
       let isDown = orientation == .down

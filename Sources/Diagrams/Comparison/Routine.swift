@@ -61,14 +61,22 @@ extension ComparisonData.Row {
     }
   }
 
-  /// When the last thing happens that is no upkeep, on the shared axis; nil where no leader is kept up.
+  /// When the last thing happens that is no upkeep, on the shared axis; where no leader is kept up, see ``lastOfService``.
   fileprivate var lastHappening: Elapsed? {
-    guard hasUpkeep, facts.liars.isEmpty else { return nil }
+    guard hasUpkeep, facts.liars.isEmpty else { return lastOfService }
     let timeline = run.timeline
     let last = timeline.events.last {
       $0.isHappening || $0.isMessage && !timeline.message($0.message).messageClass.isOfUpkeep
     }
     return last.flatMap { $0.time > run.zero ? $0.time - run.zero : nil }
+  }
+
+  /// The last event of a run that has done all that it was asked and is silent for most of its time; otherwise the silence may be the point.
+  private var lastOfService: Elapsed? {
+    guard !facts.requests.isEmpty, facts.requests.allSatisfy(\.succeeded), facts.outages.isEmpty, facts.cuts.isEmpty,
+      let last = run.timeline.events.last(where: { $0.kind != .timer })?.time, last > run.zero
+    else { return nil }
+    return 2 * (last - run.zero).microseconds < run.end.microseconds ? last - run.zero : nil
   }
 
   /// When the last thing happens that bears on who leads and who can commit.

@@ -109,7 +109,7 @@ extension Panel {
     drawLine(
       node, from, to, width: 1.2, dash: [1.5, 4], round: true, Tag(.lane, node: name, style: "down"), on: &canvas)
     // The ring of a quick restart would hide the cross, and so lies under it.
-    let isQuick = to - from < Self.restartRadius && stretch.condition == .crashed && stretch.provenance == .logged
+    let isQuick = to - from < 2 * Self.restartRadius && stretch.condition == .crashed && stretch.provenance == .logged
     if isQuick { drawRestart(after: stretch, node, to, on: &canvas) }
     if stretch.from > story.from, stretch.condition == .stopped {
       let square = Path.rect(Rect(center: axes.point(along: from, across: axes.across(node)), width: 10, height: 10))

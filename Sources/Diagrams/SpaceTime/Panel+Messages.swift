@@ -43,8 +43,8 @@ extension Panel {
       case .other where weight == .gist: self.init(theme.ink, 1.85, [], 9, .open, .semibold)
       case .other: self.init(theme.muted, 1.3, Self.dashOfOther, 8, .open, .medium)
       }
-      // A request that is lost has no head: only its width tells it from a yes, which may be in an overview.
-      let isBold = weight == .gist && !(arrow.isLost && arrow.messageClass == .ask)
+      // What is lost has no head: only its width tells a solid line from a yes, which may be in an overview.
+      let isBold = weight == .gist && !(arrow.isLost && [.ask, .other].contains(arrow.messageClass))
       if weight != .full { (width, length) = (max(width * (isBold ? 0.88 : 0.77), 1), length * 0.9) }
       if weight == .overview { length = min(length, arrow.isRoutine ? 5 : 6.5) }
       switch arrow.provenance {
