@@ -114,7 +114,9 @@ struct ConvergenceFigureTests {
     #expect(scene.items.count { $0.tag.style == "differs at the end" } >= 2 * (keys.count - agreed))
     #expect(scene.items.count { $0.tag.kind == .laneName } == keys.count * timeline.nodes.count)
     // The longest difference has its length, however short its block.
-    #expect(texts(scene).contains { $0.hasPrefix("differ for") || $0 == "differ to the end" })
+    #expect(
+      texts(scene).contains { $0.hasPrefix("differ for") || $0 == "differ to the end" }
+        || scene.items.contains { $0.tag.kind == .stripText && texts(of: $0)?.contains(/^[0-9.]+.m?s$/) == true })
   }
 
   @Test func `what seven replicas all hold is written once`() throws {

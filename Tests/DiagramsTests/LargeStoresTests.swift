@@ -6,11 +6,14 @@ import Timelines
 
 /// The convergence figure of long runs, many replicas and many values.
 struct LargeStoresTests: SpaceTimeCases {
-  private func convergence(nodes: Int, seconds: Int, _ events: [String], theme: Theme = .light) throws -> Scene {
+  private func convergence(nodes: Int, seconds: Int, _ events: [String], theme: Theme = .light, more: String = "")
+    throws -> Scene
+  {
     let text = """
       protocol: store
       nodes: [\((1...nodes).map { "n\($0)" }.joined(separator: ", "))]
       duration: \(seconds)s
+      \(more)
       events: [\(events.map { "{\($0)}" }.joined(separator: ", "))]
       """
     var options = FigureOptions()
@@ -35,11 +38,96 @@ struct LargeStoresTests: SpaceTimeCases {
       nodes: nodes, seconds: 20 * (incidents + 1), (1...incidents).flatMap { conflict(at: 20 * $0) })
     let differences = boxes(in: scene) { $0.style == "differ" }
     #expect(differences.count == incidents && differences.allSatisfy { $0.width > 50 })
-    #expect(words(in: scene) { $0.kind == .foldText }.count == incidents - 1)
+    // The wait for a heal, which takes less than a second, may be skipped too.
+    #expect(words(in: scene) { $0.kind == .foldText }.count { !$0.hasSuffix("ms") } == incidents - 1)
     #expect(scene.saysWhole("no change in the first") && scene.saysWhole("and the last"))
     #expect(scene.title.contains("the heal at") == (incidents > 1))
     let changes = differences + boxes(in: scene) { $0.kind == .mark }
     #expect(!boxes(in: scene) { $0.kind == .fold }.contains { changes.contains(where: $0.touches) })
+  }
+
+  @Test(arguments: [3, 5, 9])
+  func `what happens at the first or the last instant is behind a tear, and not cut off`(nodes: Int) throws {
+    let early = ["at: 0ms, partition: [[n1], [others]]", "at: 0ms, propose: x=1, to: n1", "at: 30s, heal: all"]
+    let late = ["at: 20s, propose: x=1, to: n1", "at: 60s, propose: x=2, to: n2"]
+    for (events, end) in [(early, "the first"), (late, "the last")] {
+      let scene = try convergence(nodes: nodes, seconds: 60, events)
+      #expect(words(in: scene) { $0.kind == .foldText }.count == 1)
+      #expect(!words(in: scene) { _ in true }.contains { $0.hasPrefix("no change") && $0.contains(end) })
+    }
+  }
+
+  @Test(arguments: 5...9)
+  func `a replica that is down beyond the heal is what all wait for`(nodes: Int) throws {
+    let scene = try convergence(
+      nodes: nodes, seconds: 9, conflict(at: 1) + ["at: 1s, crash: n4", "at: 6s, restart: n4"])
+    let measured = try #require(words(in: scene) { $0.style == "recovery" }.first)
+    #expect(measured.hasSuffix("ms after n4 is back") && scene.title == "All agree again \(measured)")
+    #expect(scene.saysWhole("n4 is the last"))
+  }
+
+  @Test func `the write that is blamed is of the key that still differs`() throws {
+    let events = [
+      "at: 10ms, propose: x=1, to: n1", "at: 11ms, propose: y=2, to: n2", "at: 5ms, crash: n5", "at: 1s, restart: n5",
+      "at: 990ms, propose: z=3, to: n3", "at: 990ms, partition: [[n3], [others]]",
+    ]
+    #expect(try convergence(nodes: 5, seconds: 3, events).saysWhole("n3 takes z=3"))
+  }
+
+  @Test(arguments: [5, 9, 30], [Theme.light, .dark, .print])
+  func `a lost write is named at its mark, and the winner is one value whatever its clock`(nodes: Int, theme: Theme)
+    throws
+  {
+    let scene = try convergence(
+      nodes: nodes, seconds: 3, conflict(at: 1), theme: theme, more: "settings: {conflicts: lastWriterWins}")
+    let lost = try #require(scene.items.first { $0.tag.kind == .mark && $0.tag.style == "lostWrite" }).tag.node
+    #expect(words(in: scene) { $0.style == "request" && $0.node == lost }.contains { $0.hasPrefix("x=") })
+    #expect(Set(scene.items.compactMap(\.hint).filter { $0.hasPrefix("x #") }).count == 2)
+  }
+
+  @Test(arguments: [13, 24, 60])
+  func `among many replicas a value spreads as one front, and each name stands at its own row`(nodes: Int) throws {
+    let scene = try convergence(nodes: nodes, seconds: 2, ["at: 100ms, propose: x=1, to: n7"])
+    let cells = boxes(in: scene) { $0.style == "apart" }.sorted { $0.minY < $1.minY }
+    #expect(cells.count == nodes - 1 && cells.map(\.minX) == cells.map(\.minX).sorted())
+    #expect(words(in: scene) { $0.kind == .laneName }.first == "n7")
+  }
+
+  @Test(arguments: [61, 90, 200], [Theme.light, .dark, .print])
+  func `of more than sixty replicas, a value is as high as its holders are many`(nodes: Int, theme: Theme) throws {
+    let minority = (1...20).map { "n\($0)" }.joined(separator: ", ")
+    let events = [
+      "at: 1ms, partition: [[\(minority)], [others]]", "at: 9ms, propose: x=few, to: n1",
+      "at: 9ms, propose: x=many, to: n50",
+    ]
+    let scene = try convergence(nodes: nodes, seconds: 12, events, theme: theme)
+    let heights = ["few", "many"].map { value in
+      let points = scene.items.filter { $0.hint == value }.flatMap { item -> [Point] in
+        guard case .fill(let path, _) = item.shape else { return [] }
+        return path.elements.compactMap { if case .line(let point) = $0 { point } else { nil } }
+      }
+      let last = points.filter { $0.x == points.map(\.x).max() }.map(\.y)
+      return (last.max() ?? 0) - (last.min() ?? 0)
+    }
+    #expect(abs(heights[0] / heights[1] - 20 / Double(nodes - 20)) < 0.001)
+    #expect(Set(words(in: scene) { $0.style == "value" }) == ["few", "many"])
+  }
+
+  @Test func `the only copy of a write is waited for, and not a cut that has healed long before`() throws {
+    let cut = ["at: 100ms, partition: [[n3], [others]]", "at: 200ms, heal: all"]
+    let scene = try convergence(
+      nodes: 5, seconds: 5, cut + ["at: 1ms, propose: x=1, to: n1", "at: 2ms, crash: n1", "at: 3s, restart: n1"])
+    #expect(scene.title.hasSuffix("ms after n1 is back"))
+  }
+
+  @Test(arguments: 5...7)
+  func `writes that read the same on two sides of a cut stay two`(nodes: Int) throws {
+    let writes = [1, 2, 2].enumerated().map { "at: \(10 + $0)ms, propose: x=\($1), to: n\($0 + 1)" }
+    let scene = try convergence(
+      nodes: nodes, seconds: 3, ["at: 1ms, partition: [[n1, n2], [others]]"] + writes,
+      more: "settings: {conflicts: lastWriterWins}")
+    let held = ["n1", "n3"].map { node in Set(scene.items.filter { $0.tag.node == node }.compactMap(\.hint)) }
+    #expect(held[0].count == 2 && held[0].isDisjoint(with: held[1]))
   }
 
   @Test func `at the end of a long run there is room to say that only those agree which run`() throws {
@@ -63,7 +151,9 @@ struct LargeStoresTests: SpaceTimeCases {
     var ofX = scene
     ofX.items.removeAll { $0.hint?.hasPrefix("x #") != true }
     let (cells, pointers) = (boxes(in: ofX) { _ in true }, boxes(in: scene) { $0.style == "pointer" })
-    #expect(pointers.count >= 2 && pointers.allSatisfy { cells.contains(where: $0.inset(by: -1).touches) })
+    // Both sides write x, and it is found in conflict; the last replica may then catch up on any key.
+    let lines = pointers.filter { $0.width == 0 }
+    #expect(lines.count <= 3 && 2 <= lines.count { cells.contains(where: $0.inset(by: -1).touches) })
   }
 
   @Test(arguments: [19, 30, 41, 60])

@@ -11,8 +11,8 @@ enum ContentLook: String, CaseIterable {
 
   var words: String {
     switch self {
-    case .same: "all hold it"
-    case .apart: "not what every replica holds"
+    case .same: "all agree"
+    case .apart: "replicas differ"
     case .siblings: "concurrent values, all kept"
     case .absent: "down or paused"
     }
@@ -28,10 +28,28 @@ enum ContentLook: String, CaseIterable {
       let bar = Rect(minX: rect.minX, minY: rect.maxY - 1.8, maxX: rect.maxX, maxY: rect.maxY + 0.45)
       canvas.fill(.rect(bar), theme.ask, Tag(tag.kind, node: tag.node, style: "edge"), in: .lane)
     case .siblings:
-      canvas.add(.hatch(.rect(rect), Hatch(theme.ask.opacity(0.6), width: 1, gap: 5.5, angle: -45)), tag, in: .band)
+      canvas.add(.hatch(.rect(rect), theme.siblingsHatch), tag, in: .band)
     case .absent:
       canvas.add(.hatch(.rect(rect), Hatch(theme.rule.opacity(0.45), width: 0.8, gap: 3.5)), tag, in: .band)
     }
+  }
+}
+
+extension Theme {
+  var siblingsHatch: Hatch { Hatch(ask.opacity(0.42), width: 0.9, gap: 7, angle: -45) }
+}
+
+extension Canvas {
+  /// Where a value stays, and only its clock changes.
+  mutating func drawMergedClock(at centre: Point, height: Double = 6, _ tag: Tag) {
+    stroke(.line(centre - Point(0, height / 2), centre + Point(0, height / 2)), theme.muted, width: 0.9, tag, in: .lane)
+  }
+
+  /// Below all that is held under a key, while it is not the same.
+  mutating func drawBar(ofDifference along: ClosedRange<Double>, below top: Double) {
+    guard along.lowerBound < along.upperBound else { return }
+    let bar = Rect(minX: along.lowerBound, minY: top, maxX: along.upperBound, maxY: top + 2.4)
+    fill(.rect(bar), theme.ask, Tag(.strip, style: "edge"), in: .message)
   }
 }
 
@@ -47,6 +65,15 @@ extension KeyHistory.Cause {
 
   /// From the middle of its mark to either side.
   var reach: Double { self == .lostWrite ? 7 : 4 }
+
+  func hue(_ theme: Theme) -> Color { self == .lostWrite ? theme.fail : theme.client }
+
+  /// Before its mark and behind it, as far as that is in the plot; none for words so wide that they would hide what is held.
+  func places(ofWords width: Double, at along: Double, in time: TimeMap) -> [ClosedRange<Double>] {
+    [along - reach - 2.5 - width, along + reach + 2.5].map { $0...($0 + width) }.filter {
+      width <= 90 && $0.lowerBound >= time.start + 2 && $0.upperBound <= time.end - 2
+    }
+  }
 
   /// A solid triangle for a write, a hollow one for a deletion, a ringed one for one that is lost.
   func draw(at centre: Point, kind: Tag.Kind, node: String?, on canvas: inout Canvas) {

@@ -13,6 +13,8 @@ struct ContentRow {
     var items: Int?
     /// Tells it from those that read the same and are held at the same time: 0 for the first of them, 1 for the next.
     var twin = 0
+    /// The number of the value from which it differs only in its clock.
+    var original: Int?
   }
 
   let title: String
@@ -32,6 +34,7 @@ struct ContentRow {
     values = history.contents.map { contents in
       let texts = contents.values.map(timeline.text)
       var value = Value(words: texts.joined(separator: " | ").tamed(to: 160), hasSiblings: texts.count > 1)
+      value.original = contents.original
       if texts.count > 1 {
         value.short = "\(texts.count) values"
       } else if let set = texts.first, set.hasPrefix("{"), set.hasSuffix("}"), set.count > 2, !set.contains("…") {
@@ -63,6 +66,23 @@ struct ContentRow {
   }
 
   func value(_ number: Int) -> Value { values.indices.contains(number) ? values[number] : Value() }
+
+  /// The changes that clients make at a replica, as far as they are drawn.
+  func writes(of node: NodeID, in story: DrawnRun) -> [KeyHistory.Change] {
+    changes[Int(node.index)]?.filter { $0.cause != .heard && story.contains($0.at) } ?? []
+  }
+
+  /// "x=2"; nil where the replica takes several at that instant.
+  func request(of write: KeyHistory.Change, to node: NodeID, in story: DrawnRun) -> String? {
+    let requests =
+      story.seen.replication?.writes.filter {
+        $0.at == write.at && $0.node == node && story.timeline.text($0.key) == title
+      } ?? []
+    return requests.count == 1 ? story.timeline.text(requests[0].text).tamed(to: 160) : nil
+  }
+
+  /// The number by which a block knows a value: one for all that differ only in their clocks.
+  func original(of number: Int) -> Int { value(number).original ?? number }
 
   /// What may stand for a value, the best first. Twins have primes, and from the fourth on their numbers, except where no twin stands beside them.
   func wordings(of number: Int, isAlone: Bool = false) -> [String] {

@@ -20,19 +20,26 @@ struct ContentRows {
   struct Drawn {
     var looks: Set<ContentLook> = []
     var causes: Set<KeyHistory.Cause> = []
-    /// How many of ``Theme/valueTints`` are in use.
-    var tints = 1
+    /// The tints of values, each once; none in rows by replica.
+    private(set) var tints: [ContentLook: [Color]] = [:]
     var lacksTints = false
-    /// From top to bottom of each line of words between the rows.
+    /// From top to bottom of each line of words or discs between the rows.
     var headings: [ClosedRange<Double>] = []
     var hasOutages = false
     var hasPauses = false
+    var hasReds = false
     var hasWalls = false
+    var hasMergedClocks = false
     var endsApart = false
     private(set) var hasNumbers = false
     private(set) var hasPrimes = false
     /// Values that have no room for any words.
     var unlabelled = 0
+
+    mutating func note(_ look: ContentLook, in tint: Color) {
+      looks.insert(look)
+      if tints[look]?.contains(tint) != true { tints[look, default: []].append(tint) }
+    }
 
     /// Takes note of the signs in the label of a value.
     mutating func note(_ label: String) {

@@ -4,7 +4,7 @@ import Telling
 import Timelines
 
 /// What the replicas of a store hold over time: a row for each key and replica with its value, and the walls of cuts
-/// between the replicas. Of more replicas than have room for a row each, how many hold what.
+/// between the replicas. Of more replicas than have room for a row each, how many hold what (``HolderCharts``).
 ///
 /// Few rows stand by replica, many by key (``KeyBlocks``); one set that grows by many writes is counted (``GrowthChart``).
 enum ConvergenceFigure {
@@ -39,6 +39,7 @@ struct ConvergenceLayout {
   /// At most one of them takes the place of the rows.
   private let growth: GrowthChart?
   private let blocks: KeyBlocks?
+  private let holders: HolderCharts?
 
   /// More replicas than these are counted.
   static let mostReplicas = 60
@@ -50,18 +51,20 @@ struct ConvergenceLayout {
     let page = Page(options)
     let isCounted = story.nodes.count > Self.mostReplicas
     let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    let histories = isCounted ? [] : KeyHistory.all(in: story.seen)
+    let histories = KeyHistory.all(in: story.seen)
     let rows = isCounted ? nil : ContentRows(story, facts, histories, order: order, page: page, canvas)
     let growth = rows.flatMap { GrowthChart($0, order: order) }
     let blocks = growth == nil ? KeyBlocks(story, histories, order: order, page: page, canvas) : nil
-    (self.page, self.rows, self.growth, self.blocks) = (page, rows, growth, blocks)
+    let holders = growth == nil && blocks == nil ? HolderCharts(story, histories, page: page, canvas) : nil
+    (self.page, self.growth, self.blocks, self.holders) = (page, growth, blocks, holders)
+    self.rows = holders == nil ? rows : nil
     words = ConvergenceTelling(facts, of: story.seen, story.caption)
     callouts = options.printed(words.remarks(among: SpaceTimeFigure.callouts(story, options))).filter { callout in
       story.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
     }
     let whole = RightFrame(
       story, order: order, from: story.from, to: story.to,
-      start: growth?.start(on: page) ?? blocks?.start ?? max(rows?.start ?? 0, CountChart.start),
+      start: growth?.start(on: page) ?? blocks?.start ?? holders?.start ?? max(rows?.start ?? 0, CountChart.start),
       width: options.width - (blocks?.endWidth ?? 0), gap: (rows?.height ?? 0) + (order.count <= 9 ? 18 : 12))
     let time = whole.time.folded(aroundChangesOf: facts, in: story, marked: callouts.map(\.at))
     frame = RightFrame(story, order: order, time: time, gap: whole.gap)
@@ -75,28 +78,25 @@ struct ConvergenceLayout {
     let discs = Dictionary(grouping: Discs.each(of: callouts)) { disc in
       let callout = callouts[disc.first - 1]
       return blocks?.row(of: callout, key: words.key(of: callout))
+        ?? words.key(of: callout).flatMap { holders?.row(of: $0) }
     }
+    y = drawStrips(from: y, on: &canvas)
     if let above = discs[nil] {
-      _ = frame.drawDiscs(above, y: y - 4, page, on: &canvas)
-      y += 22
+      _ = frame.drawDiscs(above, y: y + 17, reach: 15, page, on: &canvas)
+      y += 20
     }
-    y = DivergenceStrip(story: story, facts: facts, time: frame.time).draw(from: y, on: &canvas)
-    let top = y - Metrics.stripHeight
-    // Without lanes there are no walls, so that every cut has its words here.
-    let hasLanes = growth == nil && blocks == nil
-    let cuts = CutRow(story: story, order: hasLanes ? frame.order : [], time: frame.time)
-    y = cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
+    let top = y + 12
     var drawn = ContentRows.Drawn()
-    y =
-      growth?.draw(frame.time, page, from: y, &drawn, on: &canvas)
-      ?? blocks?.draw(frame, discs: discs, from: y, &drawn, on: &canvas)
-      ?? rows.map { draw($0, from: y, &drawn, on: &canvas) } ?? drawCounts(from: y, on: &canvas)
+    y = drawContents(discs, from: y, &drawn, on: &canvas)
     // Where every key has its rows, they show how many differ.
-    if blocks?.keysLeftOut ?? rows?.keysLeftOut ?? 0 > 0 { y = differingKeys.draw(from: y, on: &canvas) + 4 }
-    drawTime(from: top, to: y, sparing: drawn.headings, on: &canvas)
-    let legend = ConvergenceLegend.entries(drawn, canvas.theme) + (omissions + quietEnds).map(Page.LegendEntry.note)
+    if keysLeftOut > 0 { y = differingKeys.draw(from: y, on: &canvas) + 8 }
+    y = drawTime(from: top, to: y, sparing: drawn.headings, on: &canvas)
+    let legend =
+      ConvergenceLegend.entries(drawn, canvas.theme) + Slits(time: frame.time).legend
+      + (omissions + quietEnds).map(Page.LegendEntry.note)
     y = page.drawLegend(legend, from: y + 30, on: &canvas)
-    y = page.drawKey(growth?.key ?? blocks?.key ?? rows?.names.key ?? [], from: y, on: &canvas)
+    y = page.drawKey(
+      [growth?.key, blocks?.key, holders?.key, rows?.names.key].compactMap(\.self).first ?? [], from: y, on: &canvas)
     y = page.drawNotes(callouts.map(\.text), from: y + (callouts.isEmpty ? 0 : 6), on: &canvas) + 6
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
@@ -105,6 +105,38 @@ struct ConvergenceLayout {
     scene.messages.total = story.total
     scene.messages.outside = story.total
     return scene
+  }
+
+  private var keysLeftOut: Int { blocks?.keysLeftOut ?? holders?.keysLeftOut ?? rows?.keysLeftOut ?? 0 }
+
+  /// In the one form that the figure has; returns the y below.
+  private func drawContents(
+    _ discs: [Int?: [Discs.Disc]], from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
+  ) -> Double {
+    if let growth { return growth.draw(frame.time, page, from: top, &drawn, on: &canvas) }
+    guard
+      let bottom = blocks?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
+        ?? holders?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
+    else { return rows.map { draw($0, from: top, &drawn, on: &canvas) } ?? drawCounts(from: top, on: &canvas) }
+    // A cut lies behind all keys, so that it is seen what happened meanwhile.
+    for cut in story.cuts(on: frame.time).singles {
+      let ends = [max(cut.stretch.from, story.from), min(cut.stretch.to, story.to)].map(frame.time.position)
+      let band = Rect(minX: ends[0], minY: top - LeaderStrip.air - 3, maxX: ends[1], maxY: bottom - 4)
+      canvas.fill(.rect(band), canvas.theme.failFill.opacity(0.55), Tag(.panel, style: "cut"), in: .ground)
+    }
+    return bottom
+  }
+
+  /// When all agree, and the cuts; returns the y below.
+  private func drawStrips(from top: Double, on canvas: inout Canvas) -> Double {
+    let time = frame.time.seamless
+    let y = DivergenceStrip(story: story, facts: facts, time: time, recovery: words.recovery).draw(
+      from: top, on: &canvas)
+    Slits(time: frame.time).drawNotches(from: y - Metrics.stripHeight, to: y, on: &canvas)
+    // Without lanes there are no walls, so that every cut has its words here.
+    let cuts = CutRow(
+      story: story, order: growth == nil && blocks == nil && holders == nil ? frame.order : [], time: time)
+    return cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
   }
 
   /// "no change in the first 20 s and the last 3 min", where the axis leaves these out.
@@ -118,6 +150,7 @@ struct ConvergenceLayout {
 
   /// What the legend says to be left out.
   private var omissions: [String] {
+    if let holders { return holders.omissions }
     guard let rows else { return ["All replicas are counted; --nodes draws what up to \(Self.mostReplicas) hold."] }
     if let blocks { return blocks.omissions }
     return rows.keysLeftOut > 0 ? ["\(Wording.count(rows.keysLeftOut, "key")) only in the row of all keys"] : []
@@ -143,21 +176,16 @@ struct ConvergenceLayout {
     CountChart(title: ["keys that", "differ"], steps: facts.differing.map { ($0.at, $0.count) }, frame: frame)
   }
 
-  /// The tears through all rows but the `headings`, and the axis below them.
+  /// The tears through all rows but the `headings`, and the axis below them, whose y it returns.
   private func drawTime(
     from top: Double, to bottom: Double, sparing headings: [ClosedRange<Double>], on canvas: inout Canvas
-  ) {
+  ) -> Double {
+    let slits = Slits(time: frame.time)
+    slits.draw(through: Intervals.gaps(in: top...max(bottom - 4, top), without: headings), on: &canvas)
+    let y = slits.drawLengths(from: bottom + (frame.time.folds.isEmpty ? 0 : 2), on: &canvas)
     let axes = Axes(orientation: .right, time: frame.time, lanes: [], positions: [])
-    let across = (top - 2)...(bottom - 2)
-    let longest = Intervals.longestGap(in: across, without: headings)
-    for fold in frame.time.folds {
-      let length = (fold.to - fold.from).description
-      for part in Intervals.gaps(in: across, without: headings) {
-        FoldBand(fold: fold, axes: axes, near: part.lowerBound, far: part.upperBound).draw(
-          fill: canvas.theme.panel, words: part == longest ? ["\(length) without a change", length] : [], on: &canvas)
-      }
-    }
-    TimeAxis(story: story, axes: axes, numbersEveryWindow: true).draw(at: bottom, on: &canvas)
+    TimeAxis(story: story, axes: axes, numbersEveryWindow: true, isDense: true).draw(at: y, on: &canvas)
+    return y
   }
 
   /// How many replicas hold what; returns the y below.
@@ -171,6 +199,6 @@ struct ConvergenceLayout {
     ]
     var y = top
     for chart in charts { y = chart.draw(from: y + 12, on: &canvas) }
-    return y + 4
+    return y + 8
   }
 }

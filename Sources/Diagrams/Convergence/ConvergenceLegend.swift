@@ -8,13 +8,13 @@ enum ConvergenceLegend {
   private static let mostUnremarked = 20
 
   static func entries(_ drawn: ContentRows.Drawn, _ theme: Theme) -> [Page.LegendEntry] {
-    var entries = [ContentLook.apart, .siblings, .absent].filter(drawn.looks.contains).map { look in
-      let tints = look == .apart ? Array(theme.valueTints.prefix(min(drawn.tints, Theme.paleTints))) : []
-      let words = look.words + (tints.count > 1 ? "; the tint changes with the value" : "")
+    var entries = [ContentLook.apart, .same, .siblings, .absent].filter(drawn.looks.contains).map { look in
+      let tints = drawn.tints[look, default: []].filter { !theme.lostTints.contains($0) }.prefix(Theme.paleTints)
+      let words = look.words + (look == .apart && tints.count > 1 ? ", tinted by value" : "")
       return Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
         let area = Rect(center: Point(point.x + 11, point.y), width: 22, height: 13)
-        look.draw(area, Tag(.legend), on: &canvas)
-        for (place, tint) in tints.enumerated().dropFirst() {
+        if look != .same || tints.isEmpty { look.draw(area, Tag(.legend), on: &canvas) }
+        for (place, tint) in tints.enumerated() {
           let left = area.minX + area.width * Double(place) / Double(tints.count)
           canvas.fill(
             .rect(Rect(minX: left, minY: area.minY, maxX: area.maxX, maxY: area.maxY)), tint, Tag(.legend), in: .band)
@@ -23,7 +23,13 @@ enum ConvergenceLegend {
       }
     }
     entries += [KeyHistory.Cause.write, .deletion, .lostWrite].filter(drawn.causes.contains).map { cause in
-      Page.LegendEntry(words: cause.words, swatchWidth: 10) { canvas, point in
+      let red = cause == .lostWrite && drawn.hasReds ? theme.lostTints.first : nil
+      return Page.LegendEntry(
+        words: cause.words + (red == nil ? "" : ", and its copies"), swatchWidth: red == nil ? 10 : 28
+      ) { canvas, point in
+        if let red {
+          canvas.fill(.rect(Rect(center: point + Point(17, -0.8), width: 22, height: 13)), red, Tag(.legend), in: .band)
+        }
         cause.draw(at: point + Point(5, 0), kind: .legend, node: nil, on: &canvas)
       }
     }
@@ -44,8 +50,14 @@ enum ConvergenceLegend {
           canvas.stroke(.line(centre - half, centre + half), theme.fail, width: 2.4, Tag(.legend), in: .mark)
         })
     }
+    if drawn.hasMergedClocks {
+      entries.append(
+        Page.LegendEntry(words: "value stays, clocks merge", swatchWidth: 2) { canvas, point in
+          canvas.drawMergedClock(at: point + Point(1, 0), Tag(.legend))
+        })
+    }
     let notes = [
-      (drawn.hasPrimes, "′ same value, other writes"),
+      (drawn.hasPrimes, "a prime (′): reads the same, but comes of other writes"),
       (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
       // A few narrow cells are seen for what they are.
       (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),

@@ -2,7 +2,7 @@ import Facts
 import Scenes
 import Timelines
 
-/// A count over time, as bars.
+/// A count over time, as steps.
 struct CountChart {
   /// Lines before the chart.
   let title: [String]
@@ -12,7 +12,7 @@ struct CountChart {
 
   /// Where the plot begins at least, for a title to have room.
   static let start = 88.0
-  private static let height = 56.0
+  private static let height = 68.0
 
   /// Where there are more steps than could be seen, those within two pixels are one bar, as high as the highest of them.
   private var bars: [(from: Instant, to: Instant, count: Int)] {
@@ -40,13 +40,22 @@ struct CountChart {
     }
     canvas.stroke(
       .line(Point(time.start, baseline), Point(time.end, baseline)), theme.hair, width: 1, Tag(.grid), in: .ground)
+    func level(_ count: Int) -> Double {
+      baseline - (count > 0 ? max((Self.height - 16) * Double(count) / Double(most), 1) : 0)
+    }
+    let outline = bars.flatMap { bar in [bar.from, bar.to].map { Point(time.position($0), level(bar.count)) } }
+    if let first = outline.first {
+      canvas.stroke(
+        .polyline([Point(first.x, baseline)] + outline), theme.ask, width: 1.2, Tag(.strip, style: "outline"), in: .lane
+      )
+    }
     for (index, step) in bars.enumerated() where step.count > 0 {
       let start = time.position(step.from)
       let bar = Rect(
-        minX: start, minY: baseline - max((Self.height - 16) * Double(step.count) / Double(most), 1),
+        minX: start, minY: level(step.count),
         maxX: max(time.position(step.to), start + 0.5) + 0.3, maxY: baseline)
       canvas.fill(
-        .rect(bar), theme.append, Tag(.bar, style: "differing"), in: .band, hint: "\(step.count) from \(step.from)")
+        .rect(bar), theme.askFill, Tag(.strip, style: "differing"), in: .band, hint: "\(step.count) from \(step.from)")
       let words = step.count.formattedWithSeparators
       let room = time.unfolded(bar)
       guard room.width >= 16, room.width >= canvas.width(words, size: Metrics.smallSize) + 3,

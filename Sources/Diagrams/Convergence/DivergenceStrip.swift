@@ -8,6 +8,31 @@ struct DivergenceStrip {
   @Boxed private(set) var story: DrawnRun
   let facts: Replication
   let time: TimeMap
+  /// What is measured above the row: from the end of a fault until all agree.
+  let recovery: (stretch: Stretch, words: String)?
+
+  /// Words over a stretch of the row.
+  private struct Bracket {
+    let words: String
+    let style: String
+    let along: ClosedRange<Double>
+    /// Of the words.
+    let room: ClosedRange<Double>
+
+    /// What another one on its line keeps off.
+    var reach: ClosedRange<Double> {
+      (min(along.lowerBound, room.lowerBound) - 6)...(max(along.upperBound, room.upperBound) + 6)
+    }
+
+    func draw(above y: Double, on canvas: inout Canvas) {
+      canvas.text(
+        words, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink, at: Point(room.lowerBound, y - 13),
+        Tag(.label, style: style))
+      let (from, to) = (along.lowerBound, along.upperBound)
+      let line = [(from, 3.0), (from, 7), (to, 7), (to, 3)].map { Point($0, y - $1) }
+      canvas.stroke(.polyline(line), canvas.theme.ink, width: 1.2, Tag(.connector, style: style), in: .lane)
+    }
+  }
 
   /// Returns the y below. The longest difference always has its length: above the row where its block is too short for it.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
@@ -18,7 +43,17 @@ struct DivergenceStrip {
     let divergences = Crowding(
       seen, most: RowCapacity.alone / 2, in: story.window, place: time.position, stretch: \.self)
     let longest = divergences.singles.max { $0.length < $1.length }
-    let y = top + (longest.map { drawAbove($0, at: top, on: &canvas) } ?? 0)
+    var brackets: [Bracket] = []
+    if let longest, wording(among: wordings(for: longest).dropLast(), from: longest.from, to: longest.to, canvas) == nil
+    {
+      brackets.append(bracket(over: longest, wordings(for: longest)[0], style: "longest", canvas))
+    }
+    if let recovery { brackets.append(bracket(over: recovery.stretch, recovery.words, style: "recovery", canvas)) }
+    var y = top
+    for (index, bracket) in brackets.enumerated() {
+      if index == 0 || brackets[0].reach.overlaps(bracket.reach) { y += index == 0 ? 20 : 25 }
+      bracket.draw(above: y, on: &canvas)
+    }
     canvas.text(
       "all", size: Metrics.smallSize, color: canvas.theme.muted,
       at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
@@ -30,33 +65,34 @@ struct DivergenceStrip {
       drawBlock(same.from, same.to, words, differs: false, y, on: &canvas)
     }
     for stretch in divergences.singles {
-      drawBlock(stretch.from, stretch.to, [words(for: stretch), "differ"], differs: true, y, on: &canvas)
+      drawBlock(stretch.from, stretch.to, wordings(for: stretch), differs: true, y, on: &canvas)
     }
     for crowd in divergences.crowds {
       let words = crowd.words(counting: "times", isTimed: true).map { "differ \($0)" }.dropLast()
       let band = time.block(crowd.stretch.from, crowd.stretch.to, below: y)
-      canvas.drawCrowd(band, words: Array(words), room: time.unfolded(band))
+      canvas.drawCrowd(band, words: Array(words), room: band)
     }
     return y + Metrics.stripHeight
   }
 
-  private func words(for stretch: Stretch) -> String {
-    stretch.isOpen && !stretch.isLater ? "differ to the end" : "differ for \(Wording.length(of: stretch))"
+  /// All but the last say how long. Below the bracket of the recovery, the bare length spares a second one.
+  private func wordings(for stretch: Stretch) -> [String] {
+    if stretch.isOpen && !stretch.isLater { return ["differ to the end", "differ"] }
+    return ["differ for \(Wording.length(of: stretch))"]
+      + (stretch.to == recovery?.stretch.to ? [Wording.length(of: stretch)] : []) + ["differ"]
   }
 
-  /// The words of a difference over a bracket, unless its block takes them; returns the height that this needs.
-  private func drawAbove(_ stretch: Stretch, at y: Double, on canvas: inout Canvas) -> Double {
-    let block = time.block(max(stretch.from, story.from), min(stretch.to, story.to), below: y)
-    let words = words(for: stretch)
+  /// The first that a block takes.
+  private func wording(among wordings: [String], from: Instant, to: Instant, _ canvas: Canvas) -> String? {
+    let room = time.block(max(from, story.from), min(to, story.to), below: 0).width - 6
+    return wordings.first { canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= room }
+  }
+
+  private func bracket(over stretch: Stretch, _ words: String, style: String, _ canvas: Canvas) -> Bracket {
+    let block = time.block(max(stretch.from, story.from), min(stretch.to, story.to), below: 0)
     let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
-    guard width > time.unfolded(block).width - 8 else { return 0 }
-    let x = max(min(block.center.x, time.end - width / 2), time.start + width / 2)
-    canvas.text(
-      words, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.fail, at: Point(x, y + 4), anchor: .middle,
-      Tag(.label, style: "longest"))
-    let bracket = [(block.minX, 14.0), (block.minX, 10), (block.maxX, 10), (block.maxX, 14)].map { Point($0, y + $1) }
-    canvas.stroke(.polyline(bracket), canvas.theme.fail, width: 1.2, Tag(.connector), in: .lane)
-    return 16
+    let left = max(min(block.center.x - width / 2, time.end - width), time.start)
+    return Bracket(words: words, style: style, along: block.minX...block.maxX, room: left...(left + width))
   }
 
   private func drawBlock(
@@ -67,23 +103,16 @@ struct DivergenceStrip {
     guard from < to else { return }
     let rect = time.block(from, to, below: y)
     let area = Path.roundedRect(rect, radius: 2)
-    let fill = differs ? theme.failFill : theme.yesFill
+    let fill = differs ? theme.askFill : theme.yesFill
     canvas.fill(area, fill, Tag(.strip, style: differs ? "differ" : "same"), in: .band)
+    // As below a row, for paper without colour: a hatch says that the network is cut.
     if differs {
-      canvas.add(
-        .hatch(area, Hatch(theme.fail.opacity(0.22), width: 1, gap: 6)), Tag(.strip, style: "hatch"), in: .band)
+      let bar = Rect(minX: rect.minX, minY: rect.maxY - 1.4, maxX: rect.maxX, maxY: rect.maxY + 0.4)
+      canvas.fill(.rect(bar), theme.ask, Tag(.strip, style: "edge"), in: .band)
     }
-    let (weight, room) = (TextRun.Weight.semibold, time.unfolded(rect))
-    guard
-      let words = wordings.first(where: { canvas.width($0, size: Metrics.labelSize, weight: weight) <= room.width - 8 })
-    else { return }
-    let width = canvas.width(words, size: Metrics.labelSize, weight: weight)
-    if differs {
-      canvas.fill(
-        .rect(Rect(center: room.center, width: width + 8, height: rect.height)), fill, Tag(.knockout), in: .band)
-    }
+    guard let words = wording(among: wordings, from: from, to: to, canvas) else { return }
     canvas.text(
-      words, size: Metrics.labelSize, weight: weight, color: differs ? theme.fail : theme.ink,
-      at: Point(room.center.x, room.center.y + 4), anchor: .middle, Tag(.stripText))
+      words, size: Metrics.labelSize, weight: .semibold, color: theme.ink,
+      at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.stripText))
   }
 }

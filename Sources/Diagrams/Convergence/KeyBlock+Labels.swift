@@ -1,6 +1,8 @@
+import Facts
 import Scenes
+import Timelines
 
-// One label for each area of a block.
+// One label for each area of a block, and for each write that no such label explains.
 
 extension KeyBlock {
   /// Rows that follow each other, and a stretch in which nothing stands in any of them.
@@ -11,23 +13,67 @@ extension KeyBlock {
     var width: Double { along.upperBound - along.lowerBound }
   }
 
+  /// Where the words for something stand.
+  struct Label {
+    let holding: Holding
+    let box: Rect
+  }
+
   /// What comes or goes within so many pixels is named only where all hold it.
   private static let shortestNamedTwice = 70.0
 
   /// `marks` are by lane.
   func drawLabels(
     _ cells: [[Cell]], without marks: [[ClosedRange<Double>]], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
-  ) {
+  ) -> [Label] {
+    var labels: [Label] = []
     var named: Set<Holding> = []
     let areas = Self.areas(cells).filter { $0[0].holding != .nothing }
     for area in areas.filter({ !$0[0].isApart }) + areas.filter({ $0[0].isApart }) {
       let (holding, isApart) = (area[0].holding, area[0].isApart)
       let width = (area.map(\.along.upperBound).max() ?? 0) - (area.map(\.along.lowerBound).min() ?? 0)
       if isApart, width < Self.shortestNamedTwice, named.contains(holding) { continue }
-      if label(area[0], in: rooms(in: area, without: marks), &drawn, on: &canvas) {
+      if let box = label(area[0], in: rooms(in: area, without: marks), &drawn, on: &canvas) {
+        labels.append(Label(holding: holding, box: box))
         if !isApart { named.insert(holding) }
       } else if case .value = holding, !named.contains(holding), takesWords(area[0].lane..<area[0].lane + 1) {
         drawn.unlabelled += 1
+      }
+    }
+    return labels
+  }
+
+  /// "x=2" before the mark of a write, or else behind it, unless the value stands right behind it.
+  ///
+  /// - Parameter grounds: the colours of a part of a lane.
+  func drawRequests(
+    of causes: [KeyHistory.Cause], beside labels: [Label], taking marks: inout [[ClosedRange<Double>]],
+    grounds: (Int, ClosedRange<Double>) -> [Color], on canvas: inout Canvas
+  ) {
+    let (theme, size) = (canvas.theme, Metrics.smallSize)
+    for lane in order.indices where takesWords(lane..<lane + 1) {
+      let near = labels.filter { abs($0.box.center.y - middle(lane)) < Self.lineHeight }
+      marks[lane] += near.map { ($0.box.minX - 3)...($0.box.maxX + 3) }
+      for write in writes(lane) where causes.contains(write.cause) {
+        let along = x(write.at)
+        guard !near.contains(where: { $0.holding == .value(write.contents) && (0...30).contains($0.box.minX - along) }),
+          let words = row.request(of: write, to: order[lane], in: story)
+        else { continue }
+        let width = canvas.width(words, size: size, weight: .semibold)
+        // Only what is lost is worth hiding a whole cell.
+        let places = write.cause.places(ofWords: width, at: along, in: time).filter {
+          write.cause == .lostWrite || grounds(lane, $0).count <= 2
+        }
+        guard let place = places.first(where: { !marks[lane].contains(where: $0.overlaps) }) else { continue }
+        marks[lane].append((place.lowerBound - 4)...(place.upperBound + 4))
+        let (hue, centre) = (write.cause.hue(theme), (place.lowerBound + place.upperBound) / 2)
+        // On a hatch, a hue has less contrast than on its ground.
+        let isLegible = grounds(lane, place).allSatisfy { $0.contrast(with: hue) >= 5 }
+        canvas.text(
+          words, size: size, weight: .semibold, color: isLegible ? hue : theme.ink,
+          at: Point(place.lowerBound, middle(lane) + size * 0.35),
+          halo: grounds(lane, place).count > 2 ? theme.paper : grounds(lane, centre...centre).first,
+          Tag(.stripText, node: name(lane), style: "request"))
       }
     }
   }
@@ -61,9 +107,9 @@ extension KeyBlock {
     return rooms.filter { takesWords(Range($0.lanes)) }
   }
 
-  /// At the left of the largest room that takes the words, or else what stands for them; returns whether one did.
+  /// At the left of the largest room that takes the words, or else what stands for them; returns where, if one did.
   private func label(_ cell: Cell, in rooms: [Room], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas)
-    -> Bool
+    -> Rect?
   {
     let (theme, holding) = (canvas.theme, cell.holding)
     var (wordings, style, isHatched, color) = ([String](), "absent", true, theme.ink)
@@ -85,13 +131,15 @@ extension KeyBlock {
       let isTall = y(room.lanes.upperBound + 1) - y(room.lanes.lowerBound) >= 2 * Self.lineHeight
       let size = isTall && room.width >= width * 1.2 + 12 ? Metrics.noteSize : Metrics.smallSize
       let middle = (y(room.lanes.lowerBound) + y(room.lanes.upperBound + 1)) / 2
+      let left = room.along.lowerBound + min(5, (room.width - width) / 2)
       canvas.text(
         words, size: size, weight: weight, color: color,
-        at: Point(room.along.lowerBound + min(5, (room.width - width) / 2), middle + size * 0.35),
+        at: Point(left, middle + size * 0.35),
         halo: isHatched ? theme.paper : nil, Tag(.stripText, node: name(room.lanes.lowerBound), style: style))
       if case .value = holding { drawn.note(words) }
-      return true
+      return Rect(
+        minX: left, minY: middle - size / 2, maxX: left + width * size / Metrics.smallSize, maxY: middle + size / 2)
     }
-    return false
+    return nil
   }
 }

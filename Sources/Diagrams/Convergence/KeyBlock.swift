@@ -41,12 +41,15 @@ struct KeyBlock {
   func takesWords(_ lanes: Range<Int>) -> Bool { y(lanes.upperBound) - y(lanes.lowerBound) >= Self.lineHeight }
   func name(_ lane: Int) -> String { story.timeline.name(order[lane]) }
 
-  private func x(_ instant: Instant) -> Double { time.position(min(max(instant, story.from), story.to)) }
+  func x(_ instant: Instant) -> Double { time.position(min(max(instant, story.from), story.to)) }
   private func places(_ stretch: Stretch) -> ClosedRange<Double> {
     x(stretch.from)...x(stretch.isOpen ? story.to : max(stretch.to, stretch.from))
   }
 
   func changes(_ lane: Int) -> [KeyHistory.Change] { row.changes[Int(order[lane].index)] ?? [] }
+  func writes(_ lane: Int) -> [KeyHistory.Change] {
+    row.writes(of: order[lane], in: story)
+  }
 
   /// By lane, from left to right.
   var cells: [[Cell]] {
@@ -57,7 +60,7 @@ struct KeyBlock {
       let edges = Set(ends + changes(lane).map { x($0.at) } + [x(story.from), x(story.to)]).sorted()
       return zip(edges, edges.dropFirst()).reduce(into: [Cell]()) { cells, ends in
         let middle = (ends.0 + ends.1) / 2
-        let contents = changes(lane).last { x($0.at) < middle }?.contents ?? 0
+        let contents = row.original(of: changes(lane).last { x($0.at) < middle }?.contents ?? 0)
         let holding: Holding =
           outages.first { $0.0.contains(middle) }.map { .absent(isDown: $0.1) }
           ?? (contents > 0 ? .value(contents) : .nothing)
@@ -73,8 +76,14 @@ struct KeyBlock {
 
   /// Where a cut lies between a lane and the next one.
   func walls(after lane: Int) -> [ClosedRange<Double>] {
-    story.facts.cuts.filter { lane + 1 < order.count && $0.parts(order, after: lane) }.map { places($0.stretch) }
-      .filter { $0.lowerBound < $0.upperBound }
+    guard lane + 1 < order.count else { return [] }
+    // Between thin rows that alternate, walls would hide all else.
+    let parted = story.facts.cuts.filter {
+      $0.parts(order, after: lane)
+        || takesWords(lane..<lane + 1) && takesWords(lane + 1..<lane + 2)
+          && $0.parts([order[lane], order[lane + 1]], after: 0)
+    }
+    return parted.map { places($0.stretch) }.filter { $0.lowerBound < $0.upperBound }
   }
 
   // MARK: Drawing
@@ -82,15 +91,11 @@ struct KeyBlock {
   /// A line leads from each of the `discs` above the block to the row of which its remark tells.
   func draw(pointingAt discs: [Discs.Disc], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, cells) = (canvas.theme, cells)
-    let tints = tints(of: Array(cells.joined()), among: theme.valueTints.count)
-    drawn.tints = max(drawn.tints, Set(tints.values).count)
-    for cell in cells.joined() { fill(cell, tints[cell.holding].map { theme.valueTints[$0] }, &drawn, on: &canvas) }
-    let needsHalos = tints.values.contains { theme.valueTints[$0].contrast(with: theme.client) < 4.5 }
+    let tints = tints(of: Array(cells.joined()), theme, &drawn)
+    for cell in cells.joined() { fill(cell, tints[cell.holding], &drawn, on: &canvas) }
+    let needsHalos = tints.values.contains { $0.contrast(with: theme.client) < 4 }
     let pointers = drawPointers(from: discs, on: &canvas)
-    for along in row.apart.map(places) where along.lowerBound < along.upperBound {
-      let bar = Rect(minX: along.lowerBound, minY: bottom, maxX: along.upperBound, maxY: bottom + 2.4)
-      canvas.fill(.rect(bar), theme.ask, Tag(.strip, style: "edge"), in: .message)
-    }
+    for along in row.apart.map(places) { canvas.drawBar(ofDifference: along, below: bottom) }
     canvas.stroke(borders(cells), theme.rule, width: 0.9, Tag(.strip, style: "border"), in: .lane)
     var marks: [[ClosedRange<Double>]] = []
     for lane in order.indices {
@@ -100,7 +105,7 @@ struct KeyBlock {
         canvas.stroke(line, theme.paper, width: 3.8, Tag(.halo), in: .message)
         canvas.stroke(line, theme.fail, width: 2.6, Tag(.wall, style: "line"), in: .message)
       }
-      let writes = changes(lane).filter { $0.cause != .heard && story.contains($0.at) }
+      let (writes, merges) = (writes(lane), drawMergedClocks(lane, &drawn, on: &canvas))
       for write in writes {
         drawn.causes.insert(write.cause)
         let centre = Point(x(write.at), middle(lane) + 0.5)
@@ -110,9 +115,38 @@ struct KeyBlock {
         write.cause.draw(at: centre, kind: .mark, node: name(lane), on: &canvas)
       }
       let passing = pointers.filter { $0.lane >= lane }.map { ($0.x - 2)...($0.x + 2) }
-      marks.append(passing + writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) } + time.torn)
+      marks.append(
+        passing + merges + writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) } + time.torn)
     }
-    drawLabels(cells, without: marks, &drawn, on: &canvas)
+    func grounds(_ lane: Int, _ along: ClosedRange<Double>) -> [Color] {
+      cells[lane].filter { $0.along.overlaps(along) }.map {
+        Self.color(of: $0, tints[$0.holding], theme)
+      }
+    }
+    // What is lost comes before all other words.
+    drawRequests(of: [.lostWrite], beside: [], taking: &marks, grounds: grounds, on: &canvas)
+    let labels = drawLabels(cells, without: marks, &drawn, on: &canvas)
+    drawRequests(of: [.write, .deletion], beside: labels, taking: &marks, grounds: grounds, on: &canvas)
+  }
+
+  /// A tick where a replica takes in the clock of a write that has lost, when all have the winner already: nothing else would show in
+  /// what they still differ. Returns the room that the ticks take.
+  private func drawMergedClocks(_ lane: Int, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) -> [ClosedRange<
+    Double
+  >] {
+    let merges = zip(changes(lane), changes(lane).dropFirst()).filter {
+      row.original(of: $0.contents) == row.original(of: $1.contents) && story.contains($1.at)
+    }
+    func isOneValue(at instant: Instant) -> Bool {
+      Set(order.indices.map { row.original(of: changes($0).last { $0.at <= instant }?.contents ?? 0) }).count == 1
+    }
+    return merges.map(\.1.at).filter(isOneValue).map(x).map { along in
+      drawn.hasMergedClocks = true
+      canvas.drawMergedClock(
+        at: Point(along, middle(lane)), height: min(y(lane + 1) - y(lane) - 1, 6),
+        Tag(.strip, node: name(lane), style: "clock"))
+      return (along - 1)...(along + 1)
+    }
   }
 
   /// Returns where they end.
@@ -129,24 +163,17 @@ struct KeyBlock {
     return pointers
   }
 
-  /// For each value, in the order of their appearance, the tint that its words had before, or else the pale one that has been out of use
-  /// for longest, or else a deep one. Values that are held at once never have the same: where all are in use, it has none.
-  private func tints(of cells: [Cell], among count: Int) -> [Holding: Int] {
+  private func tints(of cells: [Cell], _ theme: Theme, _ drawn: inout ContentRows.Drawn) -> [Holding: Color] {
     let held = Dictionary(grouping: cells) { $0.holding }.compactMap { holding, cells -> (Double, Int, Double)? in
       guard case .value(let number) = holding else { return nil }
       return (cells.map(\.along.lowerBound).min() ?? 0, number, cells.map(\.along.upperBound).max() ?? 0)
     }
-    var inUseUntil = [Double](repeating: -.infinity, count: count)
-    var (tints, byWords) = ([Holding: Int](), [String: Int]())
-    for (from, number, to) in held.sorted(by: <) {
-      let words = row.value(number).words
-      let former = byWords[words].flatMap { inUseUntil[$0] < from ? $0 : nil }
-      let free = inUseUntil.indices.filter { inUseUntil[$0] <= from }
-      let pale = free.filter { $0 < Theme.paleTints - 1 }.min { inUseUntil[$0] < inUseUntil[$1] }
-      guard let tint = former ?? pale ?? free.first else { continue }
-      (tints[.value(number)], byWords[words], inUseUntil[tint]) = (tint, tint, max(inUseUntil[tint], to))
-    }
-    return tints
+    return Dictionary(uniqueKeysWithValues: row.tints(of: held, theme, &drawn).map { (.value($0), $1) })
+  }
+
+  private static func color(of cell: Cell, _ tint: Color?, _ theme: Theme) -> Color {
+    guard case .value = cell.holding else { return theme.paper }
+    return cell.isApart ? tint ?? theme.hair : theme.agreed(tint ?? theme.hair)
   }
 
   private func fill(_ cell: Cell, _ tint: Color?, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
@@ -156,6 +183,8 @@ struct KeyBlock {
     guard case .value(let number) = cell.holding else {
       canvas.fill(.rect(rect), theme.paper, Tag(.knockout, node: name), in: .band)
       if cell.holding == .nothing {
+        // Between thin rows, lines would be a tint.
+        guard rect.height >= 5 else { return }
         let line = Path.line(Point(rect.minX, rect.maxY), Point(rect.maxX, rect.maxY))
         return canvas.stroke(line, theme.hair, width: 0.8, Tag(.grid), in: .band)
       }
@@ -163,11 +192,9 @@ struct KeyBlock {
       return ContentLook.absent.draw(rect, Tag(.strip, node: name, style: "absent"), on: &canvas)
     }
     let look = cell.isApart ? ContentLook.apart : .same
-    drawn.looks.insert(look)
-    if tint == nil { drawn.lacksTints = true }
-    let tint = tint ?? theme.hair
+    drawn.note(look, in: Self.color(of: cell, tint, theme))
     canvas.fill(
-      .rect(rect), cell.isApart ? tint : theme.paper.mixed(with: tint, by: 0.3),
+      .rect(rect), Self.color(of: cell, tint, theme),
       Tag(.strip, node: name, style: look.rawValue), in: .band,
       hint: "\(title) #\(number) \(row.value(number).words)")
     guard row.value(number).hasSiblings else { return }
@@ -190,18 +217,6 @@ struct KeyBlock {
       }
     }
     return Path(lines.flatMap(\.elements))
-  }
-}
-
-extension Theme {
-  /// So many of the ``valueTints`` are enough for most pictures.
-  static let paleTints = 4
-
-  /// What tells values apart in a ``KeyBlock``: pale ones, then the same hues deeper. Green also says that all
-  /// agree, and is taken only where the three before it are in use.
-  var valueTints: [Color] {
-    let pale = [askFill, appendFill, clientFill, yesFill]
-    return pale + zip(pale, [ask, append, client, yes]).map { $0.mixed(with: $1, by: 0.23) }
   }
 }
 

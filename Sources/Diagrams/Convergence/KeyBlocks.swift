@@ -16,15 +16,19 @@ struct KeyBlocks {
   /// Of the column of what is held at the end.
   private(set) var endWidth = 0.0
 
-  /// Up to so many rows stand by replica, unless these are more than four or one is ever away.
+  /// Up to so many rows stand by replica, unless these are more than four, one is ever away or a write is lost.
   private static let mostByReplica = 9
+  /// Of more replicas, rows by replica would leave out most keys too.
+  private static let mostWithAllKeys = 9
+  /// More replicas stand in each block by when they catch up.
+  private static let mostInOneOrder = 12
   /// Of more replicas, most may have thin rows.
-  private static let mostInFull = 18
+  static let mostInFull = 18
   /// In all blocks together: with room for words in each, and without.
   private static let mostRows = (full: 72, thin: 240)
   /// In one row; more are drawn as crowds, which a block does not have.
   private static let mostChanges = 24
-  private static let keySize = 14.0
+  static let keySize = 14.0
   private static let widestEnd = 84.0
 
   /// Nil where rows by replica show it better.
@@ -35,11 +39,11 @@ struct KeyBlocks {
     rows = ContentRow.mostTelling(min(room, 12), of: histories, story)
     keysLeftOut = histories.count - rows.count
     let faults = story.facts.outages.count + story.facts.cuts.count
-    guard keysLeftOut == 0 || order.count > Self.mostByReplica,
-      rows.count * order.count > Self.mostByReplica || order.count > 4 || !story.facts.outages.isEmpty,
+    guard keysLeftOut == 0 || order.count > Self.mostWithAllKeys,
+      rows.count * order.count > Self.mostByReplica || order.count > 4 || !story.facts.outages.isEmpty
+        || !story.seen.lostWrites.isEmpty,
       faults <= Self.mostChanges,
-      rows.allSatisfy({ !$0.values.isEmpty && $0.changes.values.allSatisfy { $0.count <= Self.mostChanges } }),
-      !order.contains(where: story.isLiar)
+      rows.allSatisfy({ !$0.values.isEmpty && $0.changes.values.allSatisfy { $0.count <= Self.mostChanges } })
     else { return nil }
     (self.order, self.page) = (order, page)
     let width = (page.right - page.left) * 0.14
@@ -56,26 +60,56 @@ struct KeyBlocks {
 
   /// Where the plot may begin, right of the names.
   var start: Double {
-    let afterNames = (page.left + max(names.keys.width, 22) + 12 + names.replicas.width + 9).rounded(.up)
+    let liars = order.contains(where: story.isLiar) ? 22.0 : 0
+    let afterNames = (page.left + liars + max(names.keys.width, 22) + 12 + names.replicas.width + 9).rounded(.up)
     return keysLeftOut > 0 ? max(afterNames, CountChart.start) : afterNames
   }
   var key: [KeyEntry] { names.keys.key + names.replicas.key }
 
   /// What a legend has to say to be left out.
   var omissions: [String] {
-    (isThin ? ["a row for each of \(order.count) replicas, not all named"] : [])
+    (order.count > Self.mostInOneOrder
+      ? ["\(order.count) rows by when they catch up\(isThin ? ", not all named" : "")"] : [])
       + (keysLeftOut > 0 ? ["\(Wording.count(keysLeftOut, "more key")) only counted"] : [])
   }
 
   private var isThin: Bool { order.count > Self.mostInFull && rows.count * order.count > Self.mostRows.full / 2 }
 
-  /// The edges of the rows of a block. Among thin rows, a replica that takes a write or is ever away has room for words.
-  private func edges(of row: ContentRow, from top: Double) -> [Double] {
+  /// Many rows on the same sides of all cuts stand by when they get the value with which the longest difference ends, or the run: it then spreads
+  /// as one front, and not as a comb.
+  private func order(in row: ContentRow) -> [NodeID] {
+    let seen = row.apart.filter { $0.to > story.from }
+    guard order.count > Self.mostInOneOrder,
+      let apart = seen.first(where: \.isOpen) ?? seen.max(by: { $0.length < $1.length })
+    else { return order }
+    func sides(_ node: NodeID) -> [Int?] { story.facts.cuts.map { $0.sides.firstIndex { $0.contains(node) } } }
+    // Of a difference that lasts, the newest value first.
+    func arrival(_ node: NodeID) -> (Int, Instant, NodeID) {
+      let changes = row.changes[Int(node.index)]?.filter { $0.at <= apart.to } ?? []
+      let last = row.original(of: changes.last?.contents ?? 0)
+      return (-last, changes.first { row.original(of: $0.contents) == last }?.at ?? .never, node)
+    }
+    let camps = order.reduce(into: [[NodeID]]()) { camps, node in
+      if camps.last?.last.map(sides) == sides(node) {
+        camps[camps.count - 1].append(node)
+      } else {
+        camps.append([node])
+      }
+    }
+    return camps.flatMap { $0.sorted { arrival($0) < arrival($1) } }
+  }
+
+  /// The edges of the rows of a block. Among thin rows, a replica that takes a write, is `told` of, lies or is ever away has room for words.
+  private func edges(of row: ContentRow, in order: [NodeID], told: [NodeID], from top: Double) -> [Double] {
     let count = rows.count * order.count
-    let (full, thin) = (count <= 12 ? 22.0 : count <= 21 ? 18 : 15, Double(min(max(480 / count, 3), 7)))
+    let (full, thin) = (
+      count <= 6 ? 30.0 : count <= 12 ? 23 : count <= 21 ? 18 : 15, Double(min(max(480 / count, 3), 7))
+    )
     return order.reduce(into: [top]) { edges, node in
       let writes = row.changes[Int(node.index)]?.contains { $0.cause != .heard } ?? false
-      let isFull = !isThin || writes || story.facts.outages.contains { $0.node == node }
+      let isFull =
+        !isThin || writes || told.contains(node) || story.isLiar(node)
+        || story.facts.outages.contains { $0.node == node }
       edges.append(edges[edges.count - 1] + (isFull ? full : thin))
     }
   }
@@ -97,31 +131,24 @@ struct KeyBlocks {
   ) -> Double {
     var y = top.rounded(.up)
     for (index, row) in rows.enumerated() {
-      y += discs[index] == nil ? 16 : 30
+      let (gap, order) = (discs[index] == nil ? 16.0 : 30, order(in: row))
+      drawn.headings.append((y + 4)...(y + gap - 2))
+      y += gap
       if let discs = discs[index] { _ = frame.drawDiscs(discs, y: y - 13, reach: 13, page, on: &canvas) }
       let block = KeyBlock(
         story: story, row: row, title: names.keys.labels[index], order: order, time: frame.time,
-        edges: edges(of: row, from: y))
+        edges: edges(of: row, in: order, told: discs[index]?.compactMap(\.node) ?? [], from: y))
       block.draw(pointingAt: discs[index] ?? [], &drawn, on: &canvas)
       drawNames(of: block, on: &canvas)
       drawEnd(of: block, isFirst: index == 0, &drawn, on: &canvas)
       y = block.bottom
     }
-    // A cut lies behind all blocks, so that it is seen what happened meanwhile.
-    for cut in story.cuts(on: frame.time).singles {
-      let ends = [max(cut.stretch.from, story.from), min(cut.stretch.to, story.to)].map(frame.time.position)
-      let band = Rect(minX: ends[0], minY: top - LeaderStrip.air - 3, maxX: ends[1], maxY: y + 12)
-      canvas.fill(.rect(band), canvas.theme.failFill.opacity(0.55), Tag(.panel, style: "cut"), in: .ground)
-    }
     return y + 12
   }
 
   private func drawNames(of block: KeyBlock, on canvas: inout Canvas) {
-    let (theme, middle) = (canvas.theme, (block.top + block.bottom) / 2)
-    canvas.text("key", size: Metrics.smallSize, color: theme.muted, at: Point(page.left, middle - 5), Tag(.label))
-    canvas.text(
-      block.title, size: Self.keySize, weight: .semibold, color: theme.ink, at: Point(page.left, middle + 11),
-      Tag(.label, style: "key"))
+    let theme = canvas.theme
+    page.drawName(ofKey: block.title, at: (block.top + block.bottom) / 2, on: &canvas)
     // Full rows first; of the thin ones, those beside which there is still room.
     var named = order.indices.filter { block.takesWords($0..<$0 + 1) }
     for lane in [order.count - 1] + order.indices
@@ -130,8 +157,15 @@ struct KeyBlocks {
     }
     for lane in named.sorted() {
       let edge = Point(block.time.start, block.middle(lane))
+      if story.isLiar(block.order[lane]) {
+        canvas.text(
+          "liar", size: Metrics.smallSize, weight: .semibold, color: theme.fail,
+          at: edge + Point(-13 - names.replicas.width, 4),
+          anchor: .end, Tag(.roleWord, node: block.name(lane), style: "liar"))
+      }
       canvas.text(
-        names.replicas.labels[lane], size: Metrics.smallSize, color: theme.ink, at: edge + Point(-9, 4), anchor: .end,
+        names.replicas.labels[order.firstIndex(of: block.order[lane]) ?? lane], size: Metrics.smallSize,
+        color: theme.ink, at: edge + Point(-9, 4), anchor: .end,
         Tag(.laneName, node: block.name(lane)))
       if isThin { canvas.stroke(.line(edge - Point(5, 0), edge), theme.rule, width: 0.9, Tag(.connector), in: .lane) }
     }
@@ -143,8 +177,11 @@ struct KeyBlocks {
 
   /// Neighbours that hold the same at the end.
   private func lasts(in row: ContentRow) -> [(lanes: Range<Int>, contents: Int)] {
-    order.enumerated().reduce(into: []) { runs, lane in
-      let contents = row.changes[Int(lane.element.index)]?.last { $0.at <= story.to }?.contents ?? 0
+    let held = order(in: row).map { row.changes[Int($0.index)]?.last { $0.at <= story.to }?.contents ?? 0 }
+    // Clocks matter only where nothing else differs.
+    let values = held.map(row.original)
+    return (Set(values).count > 1 ? values : held).enumerated().reduce(into: []) { runs, lane in
+      let contents = lane.element
       let first = runs.last?.contents == contents ? runs.removeLast().lanes.lowerBound : lane.offset
       runs.append((first..<lane.offset + 1, contents))
     }
@@ -178,21 +215,35 @@ struct KeyBlocks {
       canvas.text(
         endHeading, size: Metrics.smallSize, color: theme.muted, at: Point(x, block.top - 5), Tag(.label))
     }
+    let down = story.seen.outages.filter { $0.isDown && $0.stretch.isOpen }.map(\.node)
     let parts =
       tally(of: block.row, canvas).map { [(order.indices, $0)] }
       ?? runs.map { ($0.lanes, [endWords($0.contents, block.row, canvas)]) }
     for (lanes, lines) in parts {
       let (top, bottom) = (block.y(lanes.lowerBound), block.y(lanes.upperBound))
+      // Where those that run agree, only the others stand out.
+      let isOdd =
+        runs.count > 1 && (block.row.apart.last?.isOpen == true || lanes.allSatisfy { down.contains(block.order[$0]) })
       for line in lines { drawn.note(line) }
       canvas.text(
         lines: lines, size: Metrics.labelSize, leading: 15, weight: .semibold,
-        color: runs.count > 1 ? theme.fail : theme.ink,
+        color: isOdd ? theme.fail : theme.ink,
         at: Point(x, (top + bottom - 15 * Double(lines.count - 1)) / 2 + 4),
         Tag(.label, style: runs.count > 1 ? "differs at the end" : "at the end"))
-      guard runs.count > 1 else { continue }
+      guard isOdd else { continue }
       drawn.endsApart = true
       canvas.stroke(
         .line(Point(x - 5, top + 2), Point(x - 5, bottom - 2)), theme.fail, width: 2, Tag(.connector), in: .lane)
     }
+  }
+}
+
+extension Page {
+  /// In the left margin, beside the `middle` of what is held under it.
+  func drawName(ofKey title: String, at middle: Double, on canvas: inout Canvas) {
+    canvas.text("key", size: Metrics.smallSize, color: canvas.theme.muted, at: Point(left, middle - 5), Tag(.label))
+    canvas.text(
+      title, size: KeyBlocks.keySize, weight: .semibold, color: canvas.theme.ink, at: Point(left, middle + 11),
+      Tag(.label, style: "key"))
   }
 }

@@ -4,62 +4,89 @@ import Timelines
 // Long runs of a store: what changes to scale, and the time in which nothing does folded.
 
 extension TimeMap {
-  /// By how much tears have to enlarge the rest.
-  private static let leastGain = 2.5
-  /// Where a message takes so many pixels, the steps of news are seen, and no further tear is needed.
+  /// By how much each tear has to enlarge the rest.
+  private static let leastGain = 1.15
+  /// Where a message takes so many pixels, the steps of news are seen, and no tear is needed.
   private static let enoughForMessage = 1.5
-  /// In pixels: the width of a tear, and what is seen between it and the next change.
-  private static let (tearWidth, leadIn) = (24.0, 9.0)
-
-  /// The pixels between the last change and one of so many tears: among few, a word has room there.
-  private static func leadOut(among tears: Int) -> Double { tears <= 4 ? 46 : tears <= 6 ? 22 : 9 }
+  /// In pixels: less is not worth a word.
+  private static let leastLeftOut = 24.0
 
   /// This map, without the long stretches in which no replica changes and no fault begins or ends; itself where that gains little.
-  /// Such a stretch at either end is cut off, and has no fold.
+  /// Such a stretch at either end is cut off without a fold, unless something happens at that end or lasts up to it.
   ///
   /// - Parameter marked: further instants that have to be seen.
   func folded(aroundChangesOf store: Replication, in story: DrawnRun, marked: [Instant]) -> TimeMap {
-    let faults = story.facts.outages.map(\.stretch) + story.facts.cuts.map(\.stretch)
-    let anchors = (store.states.joined().map(\.at) + faults.flatMap { [$0.from, $0.to] } + marked).filter {
-      story.from < $0 && $0 < story.to
-    }
-    guard !anchors.isEmpty, !story.facts.header.isOrder else { return self }
-    let pauses = Self.pauses(from: story.from, to: story.to, between: anchors.sorted(), flights: [])
-      .sorted(by: Pause.isLonger)
-    let length = end - start
-    // That those agree which run takes more words than that all do.
-    let coda =
-      store.divergences.last?.stretch.isOpen == true && story.seen.agreementOfRunning(in: store) != nil ? 80.0 : 0
+    let enough = Self.enoughForMessage / Double(max(story.typicalLatency.microseconds, 1))
+    guard scale < enough, !story.facts.header.isOrder else { return self }
+    let (lulls, length) = (Lulls(of: store, in: story, marked: marked), end - start)
     func room(_ tears: Int) -> Double {
-      pauses.prefix(tears).reduce(length) { room, pause in
-        if pause.from == story.from { return room - 2 * Self.leadIn }
-        return room - Self.leadOut(among: tears) - (pause.to == story.to ? coda : Self.tearWidth + Self.leadIn)
+      lulls.all.prefix(tears).reduce(length) { $0 - lulls.width(of: $1, among: tears) }
+    }
+    func rest(_ tears: Int) -> Int64 { story.rest(without: lulls.all.prefix(tears)) }
+    func tornScale(_ tears: Int) -> Double { room(tears) / Double(rest(tears)) }
+    // Beyond twice what is enough, nothing is gained.
+    func worth(_ tears: Int) -> Double {
+      lulls.all.prefix(tears).reduce(min(tornScale(tears), 2 * enough)) {
+        lulls.opens($1) || lulls.closes($1) ? $0 : $0 / Self.leastGain
       }
     }
-    func rest(_ tears: Int) -> Int64 { story.rest(without: pauses.prefix(tears)) }
-    func tornScale(_ tears: Int) -> Double { room(tears) / Double(rest(tears)) }
-    // A wait that is shorter than all that stays belongs to its incident.
-    let choices = (1...pauses.count).prefix { room($0) >= length / 5 }.filter {
-      (pauses[$0 - 1].to - pauses[$0 - 1].from).microseconds >= rest($0)
-    }
-    let enough = Self.enoughForMessage / Double(max(story.typicalLatency.microseconds, 1))
-    let gainful = choices.filter { tornScale($0) >= Self.leastGain * scale }
-    guard scale < enough,
-      let tears = gainful.first(where: { tornScale($0) >= enough })
-        ?? gainful.max(by: { tornScale($0) < tornScale($1) })
-    else { return self }
+    let tears = (0...lulls.all.count).prefix { room($0) >= length / 5 }.max { worth($0) < worth($1) } ?? 0
     func span(_ pixels: Double) -> Elapsed { Elapsed(microseconds: max(Int64(pixels / tornScale(tears)), 1)) }
     var (first, last, hidden) = (story.from, story.to, [(from: Instant, to: Instant)]())
-    for pause in pauses.prefix(tears) {
-      if pause.from == story.from {
-        first = pause.to - span(2 * Self.leadIn)
-      } else if pause.to == story.to {
-        last = min(pause.from + span(Self.leadOut(among: tears) + coda), last)
-      } else {
-        hidden.append((pause.from + span(Self.leadOut(among: tears)), pause.to - span(Self.leadIn)))
-      }
+    for (rank, lull) in lulls.all.enumerated() where rank < tears || lulls.opens(lull) || lulls.closes(lull) {
+      let margins = lulls.margins(of: lull, among: tears)
+      let (from, to) = (lull.from + span(margins.before), lull.to - span(margins.after))
+      guard to - from > span(Self.leastLeftOut) else { continue }
+      if lulls.opens(lull) { first = to } else if lulls.closes(lull) { last = from } else { hidden.append((from, to)) }
     }
-    return TimeMap(
-      story, without: hidden, within: first...last, foldWidth: Self.tearWidth, start: start, length: length)
+    // Without a tear, the ends go only where they are a quarter of all.
+    if hidden.isEmpty, 4 * (last - first).microseconds > 3 * (story.to - story.from).microseconds { return self }
+    return TimeMap(story, without: hidden, within: first...last, foldWidth: Slits.width, start: start, length: length)
+  }
+
+  /// The same for rows that go on across the folds, and in which nothing begins or ends there.
+  var seamless: TimeMap { TimeMap(windows: windows, folds: [], scale: scale) }
+}
+
+/// The stretches in which nothing changes in a store, and how much is still drawn of one that is left out.
+private struct Lulls {
+  /// The longest first; none where nothing ever changes.
+  let all: [TimeMap.Pause]
+  private let window: ClosedRange<Instant>
+  /// Whether nothing happens at either end of the window, and nothing lasts up to it.
+  private let isIdle: (first: Bool, last: Bool)
+  /// That those agree which run takes more pixels to say than that all do.
+  private let coda: Double
+
+  init(of store: Replication, in story: DrawnRun, marked: [Instant]) {
+    let lasting =
+      story.facts.outages.map(\.stretch) + story.facts.cuts.map(\.stretch) + store.divergences.map(\.stretch)
+    let ends = lasting.filter { $0.from <= story.to && $0.to >= story.from }.flatMap {
+      [max($0.from, story.from), min($0.to, story.to)]
+    }
+    let changes = store.states.joined().filter { $0.state > 0 || $0.at > .zero }.map(\.at)
+    let anchors = (changes + ends + marked).filter(story.window.contains).sorted()
+    let pauses = TimeMap.pauses(from: story.from, to: story.to, between: anchors, flights: [])
+    all = pauses.count > 1 ? pauses.sorted(by: TimeMap.Pause.isLonger) : []
+    window = story.window
+    isIdle = (anchors.first != story.from, anchors.last != story.to)
+    coda = store.divergences.last?.stretch.isOpen == true && story.seen.agreementOfRunning(in: store) != nil ? 70 : 0
+  }
+
+  func opens(_ lull: TimeMap.Pause) -> Bool { isIdle.first && lull.from == window.lowerBound }
+  func closes(_ lull: TimeMap.Pause) -> Bool { isIdle.last && lull.to == window.upperBound }
+
+  /// The pixels before and after what is left out: among few tears, a word has room there.
+  func margins(of lull: TimeMap.Pause, among tears: Int) -> (before: Double, after: Double) {
+    if opens(lull) { return (0, tears <= 6 ? 42 : 18) }
+    if closes(lull) { return (52, 0) }
+    let before = tears <= 4 ? 30.0 : tears <= 8 ? 22 : 12
+    return (before + (lull.to == window.upperBound ? coda : 0), tears <= 6 ? 14 : 10)
+  }
+
+  /// The pixels that it still takes.
+  func width(of lull: TimeMap.Pause, among tears: Int) -> Double {
+    let margins = margins(of: lull, among: tears)
+    return margins.before + margins.after + (opens(lull) || closes(lull) ? 0 : Slits.width)
   }
 }

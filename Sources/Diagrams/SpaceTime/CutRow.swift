@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 extension Cut {
@@ -47,6 +48,8 @@ struct CutRow {
   @Boxed private var story: DrawnRun
   private let cuts: [(cut: Cut, row: Int)]
   private let crowds: [Crowding<Cut>.Crowd]
+  /// Without them, nothing else shows how large the sides are.
+  private let hasLanes: Bool
 
   private static let mostRows = 3
 
@@ -56,6 +59,7 @@ struct CutRow {
   init(story: DrawnRun, order: [NodeID], time: TimeMap) {
     self.story = story
     self.time = time
+    hasLanes = !order.isEmpty
     var ends: [Double] = []
     let all = story.cuts(on: time)
     crowds = all.crowds
@@ -81,7 +85,8 @@ struct CutRow {
     for (cut, row) in cuts {
       let rect = time.block(max(cut.stretch.from, story.from), min(cut.stretch.to, story.to), row: row, below: y)
       let area = Path.roundedRect(rect, radius: 2)
-      let words = cut.words(in: story.timeline)
+      var words = cut.words(in: story.timeline)
+      if !hasLanes { words.insert(contentsOf: cut.sizes(in: story.timeline), at: words.count - 1) }
       canvas.fill(area, theme.failFill, Tag(.strip, style: "cut"), in: .band, hint: words[0])
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.strip, style: "hatch"),
@@ -110,6 +115,18 @@ struct CutRow {
 }
 
 extension Cut {
+  /// "C, D cut off", "2 of 9 cut off", "2 nodes"; none unless it is known to part all nodes in two.
+  fileprivate func sizes(in timeline: Timeline) -> [String] {
+    guard !oneWay, provenance == .logged, sides.count == 2, sides.joined().count == timeline.nodes.count,
+      let fewer = sides.min(by: { $0.count < $1.count })
+    else { return [] }
+    let (names, share) = (fewer.map(timeline.name), "\(fewer.count) of \(timeline.nodes.count)")
+    // A name that is a number would be read as a count.
+    return (Int(names.first ?? "0") == nil ? ["\(names.joined(separator: ", ")) cut off"] : []) + [
+      "\(share) cut off", Wording.count(fewer.count, "node", digits: true),
+    ]
+  }
+
   /// "A, B do not reach C, and vice versa", "A and B do not reach each other", longest first.
   func words(in timeline: Timeline) -> [String] {
     // One way, all others hear each other, on however many sides they stand.

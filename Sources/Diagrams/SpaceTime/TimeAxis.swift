@@ -10,6 +10,8 @@ struct TimeAxis {
   let numbersEveryWindow: Bool
   /// Tells it from other axes of the picture.
   var name: String?
+  /// Whether it has short windows, each of which should have a scale.
+  var isDense = false
 
   /// Draws the axis with ticks on 1-2-5 steps, none inside folds.
   func draw(at across: Double, on canvas: inout Canvas) {
@@ -61,7 +63,8 @@ struct TimeAxis {
   }
 
   private var tickStep: TickStep {
-    let steps = (axes.orientation == .down ? [38] : story.isChronicle && !axes.time.folds.isEmpty ? [40] : [66, 46])
+    let steps =
+      (axes.orientation == .down ? [38] : (story.isChronicle || isDense) && !axes.time.folds.isEmpty ? [40] : [66, 46])
       .map(step(apart:))
     // Two numbers hardly make a scale.
     return steps.first { step in axes.time.windows.reduce(0) { $0 + step.ticks(from: $1.from, to: $1.to).count } > 2 }

@@ -7,12 +7,37 @@ package struct ConvergenceTelling {
   package let subtitle: String
   /// Nil where the lesson of the run will do.
   private let lesson: (any Sentence)?
-  /// What is said of writes and conflicts, and of which key, if of one.
-  private let contents: [(text: Prose, key: String?)]
+  /// From the end of a fault until all agree, in the difference that matters most, and "192 ms after the heal".
+  package let recovery: (stretch: Stretch, words: String)?
+  /// What is said of writes and conflicts.
+  private let contents: [Told]
   /// The same, where all of the run is seen: many faults leave them no room in its caption.
-  private let reserve: [(sentence: any Sentence, callout: Callout)]
-  /// The write that begins the difference of which the headline tells, for runs of which nothing else is said.
-  private let parting: (sentence: WriteParts, callout: Callout)?
+  private let reserve: [Told]
+  /// How the difference that matters most ends, and the write that it was waiting for.
+  private let course: [Told]
+  /// Whether the headline rests on the first of these, and on no remark of the run.
+  private let needsCourse: Bool
+
+  /// A remark, and the key of which it tells, if of one.
+  private struct Told {
+    let sentence: any Sentence
+    let callout: Callout
+    let key: String?
+
+    init(_ draft: Draft, in story: Story) {
+      (sentence, callout) = (draft.sentence, Callout(draft, in: story.words))
+      key =
+        switch draft.sentence {
+        case let told as GivesUpWrite: told.loss.key
+        case let told as FindsConflict: told.conflict.key
+        case let told as ConflictDecided: told.conflict.key
+        case let told as WrittenOnBothSides: story.facts.text(told.second.key)
+        case let told as WriteParts: story.facts.text(told.write.key)
+        case let told as CatchesUpLast: story.facts.text(told.catchUp.key)
+        default: nil
+        }
+    }
+  }
 
   /// So many remarks stand in one row below the picture.
   private static let mostRemarks = 3
@@ -21,22 +46,16 @@ package struct ConvergenceTelling {
   package init(_ store: Replication, of facts: RunFacts, _ caption: Caption) {
     let story = Story(facts)
     let usual = story.headline().sentence
-    if store.divergences.isEmpty {
-      let never = NeverApart(divergences: Count("divergences", 0))
-      (lesson, headline) = (never, never.told)
-    } else if let steady = AgreeAfterWrites(store), usual is TakesStep || usual is HashesFind || usual is AgreeWithin {
-      (lesson, headline) = (steady, steady.title(in: story.words) ?? caption.headline)
-    } else if usual is TakesStep || usual is HashesFind, !store.divergences.contains(where: \.stretch.isOpen) {
-      // Of messages and hashes nothing is seen here.
-      let agreement = AgreeWithin(divergences: store.divergences)
-      (lesson, headline) = (agreement, agreement.title(in: story.words) ?? caption.headline)
-    } else if let reunite = usual as? SidesReunite {
-      // What stays in conflict is hatched, and has a remark.
-      let plain = SidesReunite(reunion: reunite.reunion, conflict: nil)
-      (lesson, headline) = (plain, plain.title(in: story.words) ?? caption.headline)
-    } else {
-      (lesson, headline) = (nil, caption.headline)
-    }
+    let reunion = (usual as? SidesReunite)?.reunion ?? (usual as? WritesLost)?.reunion
+    let chief =
+      reunion?.divergence ?? store.divergences.first(where: \.stretch.isOpen)
+      ?? store.divergences.max { $0.stretch.length < $1.stretch.length }
+    let after = chief.flatMap(facts.reconvergence)
+    let own = Self.headline(of: store, insteadOf: usual, after: after)
+    (lesson, headline) = (own, own?.title(in: story.words) ?? caption.headline)
+    // Beside lost writes the headline has it only where there is one heal.
+    recovery =
+      usual is WritesLost && reunion?.isOnlyHeal != true ? nil : after.map { ($0.stretch, story.words.since($0)) }
     subtitle = caption.subtitle
     // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point.
     let drafts = story.replicationRemarks().filter {
@@ -44,51 +63,82 @@ package struct ConvergenceTelling {
         || $0.sentence is HeldApart)
         && !($0.sentence is WrittenOnBothSides && $0.weight < Weight.contest(0))
     }
-    contents = drafts.map { (Callout($0, in: story.words).text, Self.key(of: $0.sentence, in: facts)) }
-    reserve = story.run.isWhole && facts.shown == nil ? drafts.map { ($0.sentence, Callout($0, in: story.words)) } : []
-    let sentence = lesson is AgreeAfterWrites ? nil : WriteParts(store, facts.outages)
-    parting = sentence.map {
-      ($0, Callout(Draft($0, at: $0.write.at, node: $0.write.node, Weight.agreeAgain), in: story.words))
-    }
+    contents = drafts.map { Told($0, in: story) }
+    reserve = story.run.isWhole && facts.shown == nil ? contents : []
+    let isAside = own is AgreeAfterWrites || own is LostToRivals || usual is OnlyDownDiffer
+    course = (isAside ? nil : chief).map { Self.course(of: $0, store, after: after, in: story) } ?? []
+    needsCourse = !course.isEmpty && !(usual is WritesLost || own is SidesReunite)
   }
 
-  private static func key(of sentence: any Sentence, in facts: RunFacts) -> String? {
-    switch sentence {
-    case let told as GivesUpWrite: told.loss.key
-    case let told as FindsConflict: told.conflict.key
-    case let told as ConflictDecided: told.conflict.key
-    case let told as WrittenOnBothSides: facts.text(told.second.key)
-    default: nil
+  /// Nil where the `usual` one will do. Of messages and hashes nothing is seen here.
+  private static func headline(of store: Replication, insteadOf usual: Any, after: Reconvergence?) -> (any Headline)? {
+    guard let last = store.divergences.last else { return NeverApart(divergences: Count("divergences", 0)) }
+    if let reunite = usual as? SidesReunite {
+      // The time since a heal says nothing while a later fault keeps them apart.
+      if let after, after.stretch.from != reunite.reunion.cut.stretch.to { return AgreeAfterFault(after: after) }
+      // What stays in conflict is hatched, and has a remark.
+      return SidesReunite(reunion: reunite.reunion, conflict: nil)
     }
+    if let lost = usual as? WritesLost, lost.reunion?.isOnlyHeal != true, !lost.losses.contains(where: \.winner.isEmpty)
+    {
+      return LostToRivals(losses: lost.losses)
+    }
+    guard usual is TakesStep || usual is HashesFind || usual is AgreeWithin, !last.stretch.isOpen else { return nil }
+    if let steady = AgreeAfterWrites(store) { return steady }
+    if let after { return AgreeAfterFault(after: after) }
+    return AgreeWithin(divergences: store.divergences)
+  }
+
+  /// Who catches up last, and the last write of the key that it lacked, or of a key that differs to the end.
+  private static func course(
+    of divergence: Replication.Divergence, _ store: Replication, after: Reconvergence?, in story: Story
+  ) -> [Told] {
+    let (facts, isOpen) = (story.facts, divergence.stretch.isOpen)
+    var drafts: [Draft] = []
+    var keys = isOpen ? KeyHistory.all(in: facts).filter { $0.apart.last?.isOpen == true }.map(\.key) : []
+    if let last = facts.catchUp(ending: divergence) {
+      keys = [last.key]
+      drafts.append(Draft(CatchesUpLast(catchUp: last, after: after), at: last.at, node: last.node, Weight.agreeAgain))
+    }
+    if let write = store.writes.last(where: { divergence.stretch.covers($0.at) && keys.contains($0.key) }) {
+      let away = isOpen ? Array(facts.outages.filter(\.stretch.isOpen).prefix(2)) : []
+      let sentence = WriteParts(write: write, divergence: divergence, outages: away)
+      drafts.append(Draft(sentence, at: write.at, node: write.node, Weight.agreeAgain))
+    }
+    return drafts.map { Told($0, in: story) }
   }
 
   /// The key of which a remark tells; nil where that is not one.
-  package func key(of callout: Callout) -> String? { contents.first { $0.text == callout.text }?.key }
+  package func key(of callout: Callout) -> String? {
+    (contents + course).first { $0.callout.text == callout.text }?.key
+  }
 
   /// Those that the rows do not say by themselves, in their order: all of the author and of broken rules, and the weightiest
-  /// about contents and liars; without any, how the replicas come to differ.
+  /// about contents and liars; where these leave room, how the chief difference comes and goes.
   package func remarks(among callouts: [Callout]) -> [Callout] {
     let grave = callouts.filter { $0.weight >= Weight.moreBrokenRules }
     let others = callouts.filter {
-      !grave.contains($0) && (contents.map(\.text).contains($0.text) || $0.weight >= Weight.equivocation(0))
+      !grave.contains($0) && (contents.map(\.callout.text).contains($0.text) || $0.weight >= Weight.equivocation(0))
     }
     let spare = reserve.map(\.callout).filter { one in
       !(grave + others).contains { $0.text.plain.contains(one.text.plain) }
     }
-    let kept = (others + spare).sorted { $0.weight > $1.weight }.prefix(max(0, Self.mostRemarks - grave.count))
-    if let parting, grave.isEmpty, kept.isEmpty { return [parting.callout] }
-    return (callouts + spare).filter { grave.contains($0) || kept.contains($0) }.sorted { $0.at < $1.at }
+    let room = Self.mostRemarks - grave.count - (needsCourse ? 1 : 0)
+    let kept = (others + spare).sorted { $0.weight > $1.weight }.prefix(max(0, room))
+    let told = (callouts + spare).filter { grave.contains($0) || kept.contains($0) }
+    let further = course.map(\.callout).filter { one in !told.contains { $0.at == one.at } }
+    return (told + further.prefix(max(0, Self.mostRemarks - told.count))).sorted { $0.at < $1.at }
   }
 
   /// What is said here and not of the run.
-  package var sentences: [any Sentence] { [lesson, parting?.sentence].compactMap { $0 } + reserve.map(\.sentence) }
+  package var sentences: [any Sentence] { [lesson].compactMap { $0 } + (course + reserve).map(\.sentence) }
 }
 
 /// "All replicas hold the same throughout".
-private struct NeverApart: Sentence {
+private struct NeverApart: Headline {
   let divergences: Count
 
-  var told: String { "All replicas hold the same throughout" }
+  func wordings(in words: Wording) -> [String] { ["All replicas hold the same throughout"] }
 }
 
 /// "60 writes in 2.37 s; all agree 96 ms after the last one": how long they differ then tells of the clients, not of the
@@ -117,29 +167,62 @@ private struct AgreeAfterWrites: Headline {
   }
 }
 
-/// "A takes y=3, and the replicas differ for 255 ms.", "C takes x=1, and the replicas still differ at the end, when B is paused."
+/// "A takes y=3, and all agree 255 ms later.", "C takes x=1, and the replicas still differ at the end, when B is paused."
 private struct WriteParts: Remark {
   let write: Replication.ClientWrite
   let divergence: Replication.Divergence
   /// Those that last to the end, if the divergence does.
   let outages: [Outage]
 
-  /// Of the divergence that lasts to the end, or else of the longest; nil where no write begins it.
-  init?(_ store: Replication, _ outages: [Outage]) {
-    let all = store.divergences
-    guard let told = all.first(where: \.stretch.isOpen) ?? all.max(by: { $0.stretch.length < $1.stretch.length }),
-      let write = store.writes.first(where: { $0.at == told.stretch.from })
-    else { return nil }
-    (self.write, divergence) = (write, told)
-    self.outages = told.stretch.isOpen ? Array(outages.filter(\.stretch.isOpen).prefix(2)) : []
-  }
-
   func told(in words: Wording) -> Prose {
     let away = Wording.join(outages.map { "\(words.name($0.node)) is \($0.isDown ? "down" : "paused")" })
     let lasting =
-      divergence.stretch.isOpen ? "still differ \(words.atTheEnd)" : "differ for \(divergence.stretch.length)"
+      divergence.stretch.isOpen
+      ? "the replicas still differ \(words.atTheEnd)" : "all agree \(divergence.stretch.to - write.at) later"
     return say(
       "", "\(words.name(write.node)) takes \(words.request(write))",
-      ", and the replicas \(lasting)\(away.isEmpty ? "" : ", when \(away)").")
+      ", and \(lasting)\(away.isEmpty ? "" : ", when \(away)").")
+  }
+}
+
+/// "Two acknowledged writes are lost to concurrent ones".
+private struct LostToRivals: Headline {
+  let losses: [LostWrite]
+
+  func wordings(in words: Wording) -> [String] {
+    if losses.count == 1 { return ["An acknowledged write is lost to a concurrent one"] }
+    return [Wording.capitalised("\(Wording.count(losses.count, "acknowledged write")) are lost to concurrent ones")]
+  }
+}
+
+/// "C is the last to catch up, 192 ms after the heal."
+private struct CatchesUpLast: Remark {
+  let catchUp: CatchUp
+  let after: Reconvergence?
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.name(catchUp.node)) is the last to catch up",
+      after.map { ", \(words.since($0, isNamed: true))." } ?? "."
+    )
+  }
+}
+
+/// "All agree again 120 ms after C is back", "All agree again 192 ms after the heal at 4.2 s".
+private struct AgreeAfterFault: Headline {
+  let after: Reconvergence
+
+  func wordings(in words: Wording) -> [String] {
+    let which = after.isOnly ? "" : " at \(words.instant(after.stretch.from))"
+    return ["All agree again \(words.since(after))\(which)", "All agree again at \(words.instant(after.stretch.to))"]
+  }
+}
+
+extension Wording {
+  /// "192 ms after the heal", "120 ms after C is back"; the last replica is "it" where it `isNamed` already.
+  fileprivate func since(_ after: Reconvergence, isNamed: Bool = false) -> String {
+    guard case .outage(let outage) = after.obstacle else { return "\(after.stretch.length) after the heal" }
+    let who = isNamed && outage.node == after.catchUp.node ? "it" : name(outage.node)
+    return "\(after.stretch.length) after \(who) \(outage.isDown ? "is back" : "wakes")"
   }
 }
