@@ -86,8 +86,8 @@ private struct ChainPicture {
     drawRowNames(count, from: top, on: &canvas)
     for place in tree.blocks.indices { drawLink(place, from: top, on: &canvas) }
     let passing = tree.blocks.indices.compactMap { place -> Segment? in
-      guard let start = below(place, top), start.y != point(place, top).y else { return nil }
-      let way = way(from: start, to: point(place, top), top)
+      guard let parent = tree.blocks[place].parent, rows[parent] != rows[place] else { return nil }
+      let way = way(from: point(parent, top), to: point(place, top), top)
       return Segment(way[0], way[1])
     }
     var ends = [Double](repeating: plot.start - 20, count: count)
@@ -124,12 +124,6 @@ private struct ChainPicture {
     Point(x(tree.blocks[place].found), top + Double(rows[place]) * Self.rowHeight)
   }
 
-  /// Where the block below stands. First blocks that are rivals fork at the start of the run, where all have the same empty chain.
-  private func below(_ place: Int, _ top: Double) -> Point? {
-    if let parent = tree.blocks[place].parent { return point(parent, top) }
-    return tree.blocks.count { $0.parent == nil } > 1 ? Point(x(.zero), top) : nil
-  }
-
   /// Straight, or round a corner where that keeps off a block in a row between, which would seem to be the one below.
   private func way(from start: Point, to end: Point, _ top: Double) -> [Point] {
     let between = tree.blocks.indices.map { point($0, top) }.filter { start.y < $0.y && $0.y < end.y }
@@ -151,8 +145,9 @@ private struct ChainPicture {
   /// From the block below.
   private func drawLink(_ place: Int, from top: Double, on canvas: inout Canvas) {
     let block = tree.blocks[place]
-    guard var start = below(place, top), block.found >= facts.begin else { return }
+    guard let parent = block.parent, block.found >= facts.begin else { return }
     let (end, theme) = (point(place, top), canvas.theme)
+    var start = point(parent, top)
     if start.x < plot.start { start = Point(plot.start - 8, start.y) }
     let isKept = block.fate == .kept
     canvas.stroke(
