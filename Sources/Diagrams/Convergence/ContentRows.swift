@@ -71,8 +71,7 @@ struct ContentRows {
   /// Of the rows of one replica.
   var height: Double { Double(rows.count) * (rowHeight + Self.rowGap) - Self.rowGap }
 
-  func draw(_ axes: Axes, on canvas: inout Canvas) -> Drawn {
-    var drawn = Drawn()
+  func draw(_ axes: Axes, _ drawn: inout Drawn, on canvas: inout Canvas) {
     let capacity = RowCapacity.each(of: rows.count * axes.lanes.count / 2)
     let differences = rows.map { row in
       let seen = row.apart.filter { $0.from < story.to && ($0.isOpen || $0.to > story.from) }
@@ -95,7 +94,6 @@ struct ContentRows {
         stripe.draw(&drawn, on: &canvas)
       }
     }
-    return drawn
   }
 
   private func drawName(_ label: String, of node: NodeID, at middle: Double, on canvas: inout Canvas) {

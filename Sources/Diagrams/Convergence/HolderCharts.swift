@@ -21,7 +21,7 @@ struct HolderCharts {
   /// Nil of few replicas, and where values are too many or have no words.
   init?(_ story: DrawnRun, _ histories: [KeyHistory], page: Page, _ canvas: Canvas) {
     // All are counted: who chooses some wants their rows.
-    let most = story.nodes.count < story.timeline.nodes.count ? ConvergenceLayout.mostReplicas : KeyBlocks.mostInFull
+    let most = story.nodes.count < story.timeline.nodes.count ? ContentsPanel.mostReplicas : KeyBlocks.mostInFull
     guard story.nodes.count > most, !histories.isEmpty else { return nil }
     let rows = ContentRow.mostTelling(Self.mostKeys, of: histories, story)
     guard

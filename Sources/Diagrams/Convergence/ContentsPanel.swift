@@ -1,0 +1,168 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// What replicas hold in one stretch of a run, in the form that suits it: from the strips on top to the axis.
+struct ContentsPanel {
+  @Boxed private(set) var story: DrawnRun
+  let facts: Replication
+  let frame: RightFrame
+  private let page: Page
+  let words: ConvergenceTelling
+  let callouts: [Callout]
+  /// Nil where replicas are only counted.
+  private let rows: ContentRows?
+  /// At most one of them takes the place of the rows.
+  private let growth: GrowthChart?
+  private let blocks: KeyBlocks?
+  private let holders: HolderCharts?
+
+  /// More replicas than these are counted.
+  static let mostReplicas = 60
+
+  init(
+    _ story: DrawnRun, _ facts: Replication, _ histories: [KeyHistory], _ words: ConvergenceTelling,
+    _ options: FigureOptions, _ canvas: Canvas
+  ) {
+    self.story = story
+    self.facts = facts
+    self.words = words
+    let page = Page(options)
+    let isCounted = story.nodes.count > Self.mostReplicas
+    let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+    let rows = isCounted ? nil : ContentRows(story, facts, histories, order: order, page: page, canvas)
+    let growth = rows.flatMap { GrowthChart($0, order: order) }
+    let blocks = growth == nil ? KeyBlocks(story, histories, order: order, page: page, canvas) : nil
+    let holders = growth == nil && blocks == nil ? HolderCharts(story, histories, page: page, canvas) : nil
+    (self.page, self.growth, self.blocks, self.holders) = (page, growth, blocks, holders)
+    self.rows = holders == nil ? rows : nil
+    callouts = options.printed(words.remarks(among: SpaceTimeFigure.callouts(story, options))).filter { callout in
+      story.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
+    }
+    let whole = RightFrame(
+      story, order: order, from: story.from, to: story.to,
+      start: growth?.start(on: page) ?? blocks?.start ?? holders?.start ?? max(rows?.start ?? 0, CountChart.start),
+      width: options.width - (blocks?.endWidth ?? 0), gap: (rows?.height ?? 0) + (order.count <= 9 ? 18 : 12))
+    let time = whole.time.folded(aroundChangesOf: facts, in: story, marked: callouts.map(\.at))
+    frame = RightFrame(story, order: order, time: time, gap: whole.gap)
+  }
+
+  /// Returns the y of its axis.
+  func draw(from start: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) -> Double {
+    // A remark stands at the block of its key, where it has one.
+    let discs = Dictionary(grouping: Discs.each(of: callouts)) { disc in
+      let callout = callouts[disc.first - 1]
+      return blocks?.row(of: callout, key: words.key(of: callout))
+        ?? words.key(of: callout).flatMap { holders?.row(of: $0) }
+    }
+    var y = drawStrips(from: start, on: &canvas)
+    if let above = discs[nil] {
+      _ = frame.drawDiscs(above, y: y + 17, reach: 15, page, on: &canvas)
+      y += 20
+    }
+    let top = y + 12
+    y = drawContents(discs, from: y, &drawn, on: &canvas)
+    // Where every key has its rows, they show how many differ.
+    if keysLeftOut > 0 { y = differingKeys.draw(from: y, on: &canvas) + 8 }
+    return drawTime(from: top, to: y, sparing: drawn.headings, on: &canvas)
+  }
+
+  /// The names for which numbers stand.
+  var key: [KeyEntry] { [growth?.key, blocks?.key, holders?.key, rows?.names.key].compactMap(\.self).first ?? [] }
+
+  private var keysLeftOut: Int { blocks?.keysLeftOut ?? holders?.keysLeftOut ?? rows?.keysLeftOut ?? 0 }
+
+  /// In the one form that the figure has; returns the y below.
+  private func drawContents(
+    _ discs: [Int?: [Discs.Disc]], from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
+  ) -> Double {
+    if let growth { return growth.draw(frame.time, page, from: top, &drawn, on: &canvas) }
+    guard
+      let bottom = blocks?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
+        ?? holders?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
+    else { return rows.map { draw($0, from: top, &drawn, on: &canvas) } ?? drawCounts(from: top, on: &canvas) }
+    // A cut lies behind all keys, so that it is seen what happened meanwhile.
+    for cut in story.cuts(on: frame.time).singles {
+      let ends = [max(cut.stretch.from, story.from), min(cut.stretch.to, story.to)].map(frame.time.position)
+      let band = Rect(minX: ends[0], minY: top - LeaderStrip.air - 3, maxX: ends[1], maxY: bottom - 4)
+      canvas.fill(.rect(band), canvas.theme.failFill.opacity(0.55), Tag(.panel, style: "cut"), in: .ground)
+    }
+    return bottom
+  }
+
+  /// When all agree, and the cuts; returns the y below.
+  private func drawStrips(from top: Double, on canvas: inout Canvas) -> Double {
+    let time = frame.time.seamless
+    let y = DivergenceStrip(story: story, facts: facts, time: time, recovery: words.recovery).draw(
+      from: top, on: &canvas)
+    Slits(time: frame.time).drawNotches(from: y - Metrics.stripHeight, to: y, on: &canvas)
+    // Without lanes there are no walls, so that every cut has its words here.
+    let cuts = CutRow(
+      story: story, order: growth == nil && blocks == nil && holders == nil ? frame.order : [], time: time)
+    return cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
+  }
+
+  /// "no change in the first 20 s and the last 3 min", where the axis leaves these out.
+  var quietEnds: [String] {
+    guard let first = frame.time.windows.first?.from, let last = frame.time.windows.last?.to else { return [] }
+    let ends = [("first", first - story.from), ("last", story.to - last)].filter { $1 > .zero }.map {
+      "the \($0) \($1)"
+    }
+    return ends.isEmpty ? [] : ["no change in \(ends.joined(separator: " and "))"]
+  }
+
+  /// What the legend says to be left out.
+  var omissions: [String] {
+    if let holders { return holders.omissions }
+    guard let rows else { return ["All replicas are counted; --nodes draws what up to \(Self.mostReplicas) hold."] }
+    if let blocks { return blocks.omissions }
+    return rows.keysLeftOut > 0 ? ["\(Wording.count(rows.keysLeftOut, "key")) only in the row of all keys"] : []
+  }
+
+  /// Rows and walls; returns the y below.
+  private func draw(_ rows: ContentRows, from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas)
+    -> Double
+  {
+    let half = rows.height / 2
+    let axes = frame.axes(firstLane: top + 16 + half, bars: frame.order.map { _ in (half + 2, half + 2) })
+    let y = (axes.positions.last ?? top) + half + 10
+    let style = Panel.Style(
+      paper: canvas.theme.paper, ribbon: half, isOverview: true, labels: .none, labelsWithTerm: false)
+    let area = Rect(minX: frame.time.start, minY: top, maxX: frame.time.end, maxY: y)
+    let panel = Panel(story, axes: axes, style: style, arrows: [], area: area, canvas: canvas)
+    panel.drawWalls(on: &canvas)
+    rows.draw(axes, &drawn, on: &canvas)
+    return y
+  }
+
+  private var differingKeys: CountChart {
+    CountChart(title: ["keys that", "differ"], steps: facts.differing.map { ($0.at, $0.count) }, frame: frame)
+  }
+
+  /// The tears through all rows but the `headings`, and the axis below them, whose y it returns.
+  private func drawTime(
+    from top: Double, to bottom: Double, sparing headings: [ClosedRange<Double>], on canvas: inout Canvas
+  ) -> Double {
+    let slits = Slits(time: frame.time)
+    slits.draw(through: Intervals.gaps(in: top...max(bottom - 4, top), without: headings), on: &canvas)
+    let y = slits.drawLengths(from: bottom + (frame.time.folds.isEmpty ? 0 : 2), on: &canvas)
+    let axes = Axes(orientation: .right, time: frame.time, lanes: [], positions: [])
+    TimeAxis(story: story, axes: axes, numbersEveryWindow: true, isDense: true).draw(at: y, on: &canvas)
+    return y
+  }
+
+  /// How many replicas hold what; returns the y below.
+  private func drawCounts(from top: Double, on canvas: inout Canvas) -> Double {
+    let camps = facts.camps
+    let charts = [
+      CountChart(title: ["replicas", "unlike most"], steps: camps.map { ($0.at, $0.dissenters) }, frame: frame),
+      CountChart(
+        title: ["different", "contents"], steps: [(.zero, 1)] + camps.map { ($0.at, $0.count) }, frame: frame),
+      differingKeys,
+    ]
+    var y = top
+    for chart in charts { y = chart.draw(from: y + 12, on: &canvas) }
+    return y + 8
+  }
+}
