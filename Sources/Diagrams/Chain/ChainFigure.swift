@@ -68,8 +68,20 @@ private struct ChainPicture {
     return rows
   }
 
+  /// Whether several blocks have none below them but the genesis block, which is then drawn before the axis.
+  private var forksAtGenesis: Bool { tree.blocks.count { $0.parent == nil && $0.found >= facts.begin } > 1 }
+
+  private func genesis(_ top: Double) -> Point { Point(Metrics.margin + Self.labels, top) }
+
+  /// Where the line to a block begins.
+  private func origin(of place: Int, _ top: Double) -> Point? {
+    guard let parent = tree.blocks[place].parent else { return forksAtGenesis ? genesis(top) : nil }
+    let below = point(parent, top)
+    return below.x < plot.start ? Point(plot.start - 8, below.y) : below
+  }
+
   private var plot: (start: Double, end: Double) {
-    (Metrics.margin + Self.labels, options.width - Metrics.margin - 12)
+    (Metrics.margin + Self.labels + (forksAtGenesis ? 44 : 0), options.width - Metrics.margin - 12)
   }
   private var scale: Double { (plot.end - plot.start) / Double(max(1, (facts.end - facts.begin).microseconds)) }
 
@@ -84,10 +96,11 @@ private struct ChainPicture {
     let top = page.drawHeader(headline, options.subtitle ?? telling.subtitle, on: &canvas) + 14
     let bottom = top + Double(count - 1) * Self.rowHeight
     drawRowNames(count, from: top, on: &canvas)
+    if forksAtGenesis { drawGenesis(at: genesis(top), on: &canvas) }
     for place in tree.blocks.indices { drawLink(place, from: top, on: &canvas) }
     let passing = tree.blocks.indices.compactMap { place -> Segment? in
-      guard let parent = tree.blocks[place].parent, rows[parent] != rows[place] else { return nil }
-      let way = way(from: point(parent, top), to: point(place, top), top)
+      guard let start = origin(of: place, top), start.y != point(place, top).y else { return nil }
+      let way = way(from: start, to: point(place, top), top)
       return Segment(way[0], way[1])
     }
     var ends = [Double](repeating: plot.start - 20, count: count)
@@ -114,11 +127,19 @@ private struct ChainPicture {
     for (row, name) in names.enumerated() {
       canvas.text(
         name, size: Metrics.labelSize, color: canvas.theme.muted,
-        at: Point(plot.start - 16, top + Double(row) * Self.rowHeight + 4), anchor: .end, Tag(.tick))
+        at: Point(Metrics.margin + Self.labels - 16, top + Double(row) * Self.rowHeight + 4), anchor: .end, Tag(.tick))
     }
   }
 
   // MARK: Blocks
+
+  private func drawGenesis(at centre: Point, on canvas: inout Canvas) {
+    let square = Rect(center: centre, width: 2 * Self.radius - 1, height: 2 * Self.radius - 1)
+    canvas.fill(.rect(square), canvas.theme.append, Tag(.mark, style: "genesis"), in: .mark)
+    canvas.text(
+      "genesis", size: Metrics.smallSize, color: canvas.theme.ink, at: centre - Point(0, 12), anchor: .middle,
+      Tag(.label))
+  }
 
   private func point(_ place: Int, _ top: Double) -> Point {
     Point(x(tree.blocks[place].found), top + Double(rows[place]) * Self.rowHeight)
@@ -145,10 +166,8 @@ private struct ChainPicture {
   /// From the block below.
   private func drawLink(_ place: Int, from top: Double, on canvas: inout Canvas) {
     let block = tree.blocks[place]
-    guard let parent = block.parent, block.found >= facts.begin else { return }
+    guard let start = origin(of: place, top), block.found >= facts.begin else { return }
     let (end, theme) = (point(place, top), canvas.theme)
-    var start = point(parent, top)
-    if start.x < plot.start { start = Point(plot.start - 8, start.y) }
     let isKept = block.fate == .kept
     canvas.stroke(
       .polyline(way(from: start, to: end, top)), isKept ? theme.append : theme.muted, width: isKept ? 2.4 : 1.4,
