@@ -139,7 +139,7 @@ struct LargeStoresTests: SpaceTimeCases {
   @Test func `a conflict that is settled while replicas still differ is not settled again`() throws {
     let writes = ["at: 20ms, propose: x=1, to: n1", "at: 21ms, propose: x=2, to: n2", "at: 3s, propose: x=4, to: n1"]
     let outage = ["at: 10ms, crash: n5", "at: 2s, restart: n5"]
-    #expect(try convergence(nodes: 5, seconds: 4, writes + outage).saysWhole("settles"))
+    #expect(try convergence(nodes: 5, seconds: 4, writes + outage).saysWhole("x=4, having seen"))
     let early = try convergence(nodes: 5, seconds: 4, writes + outage + ["at: 1.5s, propose: x=3, to: n1"])
     #expect(!early.saysWhole("x=4, having seen"))
   }

@@ -195,7 +195,7 @@ struct RareSentencesTests {
       let conflict = Replication.WriteConflict(
         at: .zero, node: a, key: key, values: "", verdict: "", leavesSiblings: true)
       let sentence = ConflictDecided(write: write, conflict: conflict).told(in: Wording(run))
-      #expect(sentence.plain == "A takes x=1, having seen all values of \(told): that settles the conflict.")
+      #expect(sentence.plain == "A takes x=1, having seen all values of \(told), and so replaces them.")
     }
   }
 

@@ -196,6 +196,12 @@ extension Prose {
     let unit = right.prefix { $0.isLetter || $0 == "%" }
     let isNumber = left.last?.isNumber == true && left.first.map { $0.isNumber || "−-".contains($0) } == true
     if isNumber, ["µs", "ms", "s", "min", "h", "%"].contains(unit) { return true }
+    // "1 min 42 s" is one length.
+    if left.first?.isNumber == true, left.hasSuffix(" min") || left.hasSuffix(" h"), right.allSatisfy(\.isNumber) {
+      return true
+    }
+    // So are the short values of a conflict, "2 | 3".
+    if right == "|" || left.hasSuffix(" |"), !left.contains("}"), left.count + right.count < 16 { return true }
     return counted.contains(left) && right.first?.isNumber == true
   }
 

@@ -166,13 +166,17 @@ extension Episodes {
     }
   }
 
-  /// Whether one of its candidates reaches a majority as it stands: otherwise it would have failed without a rival too. True of logs, and where faults are too
-  /// many to be looked at one by one.
+  /// Whether one of its candidates reaches a majority as it stands, without those whose answers a loss keeps from it: otherwise it would have
+  /// failed without a rival too. True of logs; faults do not count where they are too many to be looked at one by one.
   package func couldBeWon(_ election: Election) -> Bool {
     guard !isAmongRemoved(election) else { return false }
-    return facts.outages.count + facts.cuts.count > Self.detailed || facts.isImported
-      || election.candidacies.contains {
-        isMajority(facts.reach(of: $0.node, at: $0.start), for: $0.node, at: $0.start)
+    let hasManyFaults = facts.outages.count + facts.cuts.count > Self.detailed
+    return facts.isImported
+      || election.candidacies.contains { candidacy in
+        let reached = hasManyFaults ? facts.nodeIDs : facts.reach(of: candidacy.node, at: candidacy.start)
+        let unheard = Set(candidacy.lostAsks.map(\.voter) + candidacy.votes.filter { $0.lost == .loss }.map(\.voter))
+          .subtracting(candidacy.granted + candidacy.refused)
+        return isMajority(reached.filter { !unheard.contains($0) }, for: candidacy.node, at: candidacy.start)
       }
   }
 }

@@ -35,6 +35,7 @@ extension RunFacts {
     case .decisions:
       capabilities.has(.decree) || capabilities.has(.transaction) || capabilities.has(.witnesses) || !decided.isEmpty
         || dialect.rules != .all && dialect.rules.contains("one decision") && !hasRoles
+          && !capabilities.has(.records)
     case .transactions:
       capabilities.has(.transaction)
         || decisions.contains { [Self.abort, capabilities.goodEnd].contains(text($0.what)) }

@@ -116,9 +116,8 @@ package struct KeyHistory: Hashable, Sendable {
       arrival.time == event.time
     else { return nil }
     let own = changes[Int(event.node.index)]?.last
-    let told = changes[Int(timeline.message(arrival.message).source.index)]?.last {
-      contents[$0.contents].values == values
-    }
+    let sent = timeline.events[..<index].last { $0.kind == .send && $0.message == arrival.message }?.time ?? event.time
+    let told = changes[Int(timeline.message(arrival.message).source.index)]?.last { $0.at <= sent }
     let places = [own, told].compactMap { $0?.contents }.filter { contents[$0].values == values }
     let originals = Set(places.map { contents[$0].original ?? $0 })
     return originals.count == 1 ? originals.first : nil

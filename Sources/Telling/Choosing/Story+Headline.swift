@@ -116,7 +116,9 @@ extension Story {
     if majority.isKnown, crashes.number + stops.number > 0, !standstills.isEmpty {
       return timeWithoutWrites(standstills, facts.triggers(of: standstills))
     }
-    return SeveralTroubles(run: run, crashes: crashes, stops: stops, cuts: facts.cuts, elections: facts.elections)
+    return SeveralTroubles(
+      run: run, crashes: crashes, stops: stops, cuts: facts.cuts, elections: facts.elections,
+      splits: facts.elections.filter(episodes.isSplit))
   }
 }
 

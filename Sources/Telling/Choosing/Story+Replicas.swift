@@ -16,7 +16,12 @@ extension Story {
     guard let store = facts.replication, let last = store.divergences.last else { return nil }
     let reunion = chiefReunion
     let losses = facts.lostWrites
-    if !losses.isEmpty { return WritesLost(losses: losses, reunion: last.stretch.isOpen ? nil : reunion) }
+    if !losses.isEmpty {
+      // Among several cuts, the writes may be lost by another one.
+      let apart = reunion?.isOnlyHeal == true && !last.stretch.isOpen ? reunion?.divergence?.stretch : nil
+      let hasAll = losses.allSatisfy { apart?.covers($0.givenUp) == true }
+      return WritesLost(losses: losses, reunion: hasAll ? reunion : nil)
+    }
     if last.stretch.isOpen {
       let keys = Count("keys that differ", store.differing.last?.count ?? last.mostKeys)
       if facts.agreementOfRunning(in: store) != nil {

@@ -46,7 +46,7 @@ extension AlignedRun {
       return Outcome(
         at: at, node: node, words: EndsWithDecision(decision: decision, at: AxisInstant(at)).told(in: words))
     }
-    if facts.tellsOfDecisions, facts.decided.isEmpty, facts.replication == nil {
+    if facts.tellsOfDecisions, facts.decided.isEmpty {
       return Outcome(at: .zero, words: "no decision by the end")
     }
     if let tree = facts.blockTree, zero == .zero, let last = tree.blocks.last {

@@ -55,7 +55,7 @@ package struct ConvergenceTelling {
     (lesson, headline) = (own, own?.title(in: story.words) ?? caption.headline)
     // Beside lost writes the headline has it only where there is one heal.
     recovery =
-      usual is WritesLost && reunion?.isOnlyHeal != true ? nil : after.map { ($0.stretch, story.words.since($0)) }
+      usual is WritesLost && reunion == nil ? nil : after.map { ($0.stretch, story.words.since($0)) }
     subtitle = caption.subtitle
     // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point.
     let drafts = story.replicationRemarks().filter {
@@ -79,8 +79,7 @@ package struct ConvergenceTelling {
       // What stays in conflict is hatched, and has a remark.
       return SidesReunite(reunion: reunite.reunion, conflict: nil)
     }
-    if let lost = usual as? WritesLost, lost.reunion?.isOnlyHeal != true, !lost.losses.contains(where: \.winner.isEmpty)
-    {
+    if let lost = usual as? WritesLost, lost.reunion == nil, !lost.losses.contains(where: \.winner.isEmpty) {
       return LostToRivals(losses: lost.losses)
     }
     guard usual is TakesStep || usual is HashesFind || usual is AgreeWithin, !last.stretch.isOpen else { return nil }

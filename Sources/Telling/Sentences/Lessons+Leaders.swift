@@ -299,11 +299,13 @@ struct SeveralTroubles: Headline {
   let stops: Count
   let cuts: [Cut]
   let elections: [Election]
+  /// Those of them in which rivals kept each other from a majority.
+  let splits: [Election]
 
   func wordings(in words: Wording) -> [String] {
     let span = Wording.capitalised(Wording.span(run.length))
     let won = elections.filter(\.isWon).count
-    let split = elections.filter { $0.outcome == .split }.count
+    let split = splits.count
     let tried = Wording.count(elections.count, words.election)
     var parts: [String] = []
     if crashes.number > 0 { parts.append(Wording.count(crashes.number, "crash", plural: "crashes")) }

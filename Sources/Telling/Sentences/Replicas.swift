@@ -66,7 +66,7 @@ struct FindsConflict: Remark {
   }
 }
 
-/// "B takes x=2, having seen all values of x: that settles the conflict."
+/// "B takes x=2, having seen all values of x, and so replaces them." Another write may not know of this one.
 struct ConflictDecided: Remark {
   let write: Replication.ClientWrite
   let conflict: Replication.WriteConflict
@@ -74,7 +74,7 @@ struct ConflictDecided: Remark {
   func told(in words: Wording) -> Prose {
     say(
       "", "\(words.name(write.node)) takes \(words.request(write))",
-      ", having seen all values of \(Wording.tame(conflict.key, limit: 16)): that settles the conflict.")
+      ", having seen all values of \(Wording.tame(conflict.key, limit: 16)), and so replaces them.")
   }
 }
 
@@ -166,17 +166,14 @@ struct GivesUpWrite: Remark {
 struct WritesLost: Headline {
   /// At least one.
   let losses: [LostWrite]
-  /// A cut with writes on several sides; nil without one, and where the replicas differ at the end.
+  /// The only cut that heals, if all are lost while it keeps the replicas apart, and these agree in the end.
   let reunion: Reunion?
 
   func wordings(in words: Wording) -> [String] {
     let gone =
       losses.count == 1
       ? "an acknowledged write is gone" : "\(Wording.count(losses.count, "acknowledged write")) are gone"
-    // Among several cuts, the writes may be lost by another one.
-    guard let reunion, reunion.isOnlyHeal, let divergence = reunion.divergence, !divergence.stretch.isOpen else {
-      return [Wording.capitalised(gone)]
-    }
+    guard let reunion, let divergence = reunion.divergence else { return [Wording.capitalised(gone)] }
     return ["All agree \(divergence.stretch.to - reunion.cut.stretch.to) after the heal, and \(gone)"]
   }
 }

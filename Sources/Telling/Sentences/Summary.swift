@@ -155,6 +155,7 @@ struct Troubles: Sentence {
       return outage.isFromStart
         ? "\(name) is down from the start" : "\(name) \(words.falls(outage)) \(words.into(outage.stretch.from))"
     }
+    let later = outage.stretch.length == .zero ? "at once" : "\(length) later"
     switch outage.kind {
     case .crash where outage.isFromStart, .stop where outage.isFromStart:
       return "\(name) is down " + (outage.stretch.isOpen ? "throughout" : "from the start and is back after \(length)")
@@ -164,11 +165,11 @@ struct Troubles: Sentence {
       guard tellsReturn else { return opening }
       return opening
         + (isLogged
-          ? " and is back \(length) later"
-          : " and \(outage.stretch.ends == nil ? "starts" : "is heard") again \(length) later")
+          ? " and is back \(later)"
+          : " and \(outage.stretch.ends == nil ? "starts" : "is heard") again \(later)")
     case .stop:
       let opening = "\(name) \(words.falls(outage)) \(words.into(outage.stretch.from)) and "
-      return opening + (outage.stretch.isOpen ? "stays down" : "is back \(length) later")
+      return opening + (outage.stretch.isOpen ? "stays down" : "is back \(later)")
     case .pause:
       let verb = isLogged ? "is paused" : "appears to pause"
       if let begins = outage.stretch.begins, !outage.stretch.isOpen,

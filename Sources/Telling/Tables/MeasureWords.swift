@@ -139,7 +139,7 @@ struct MeasureWords: Sendable {
     "undone-requests": count(
       "request not done", "requests not done", deed: ("leaves a request undone", "leave a request undone")),
     "lost-blocks": count("lost block", "lost blocks"),
-    "deepest-reorganisation": count("block left at once", "blocks left at once"),
+    "deepest-reorganisation": count("block undone at once", "blocks undone at once"),
     "stale-reads": count("stale read", "stale reads"),
     "refused-requests": count("refused request", "refused requests"),
     "lost-writes": count("lost write", "lost writes", deed: ("loses data", "lose data")),
@@ -193,7 +193,7 @@ struct MeasureWords: Sendable {
     "updates-sent": "fewer updates", "time-to-all": "all know sooner", "last-arrival": "the last hears sooner",
     "last-node": "the last hears sooner", "mean-arrival": "nodes hear sooner",
     "mean-arrival-of-updates": "updates come sooner", "time-to-answer": "faster answers",
-    "time-to-suspect": "a crash noticed sooner", "deepest-reorganisation": "fewer blocks left at once",
+    "time-to-suspect": "a crash noticed sooner", "deepest-reorganisation": "fewer blocks undone at once",
   ]
 
   /// What is said of runs in which the end cuts a measure short.
