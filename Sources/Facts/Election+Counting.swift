@@ -2,6 +2,11 @@ package import Timelines
 
 extension Stretch {
   package func covers(_ time: Instant) -> Bool { from <= time && time <= to }
+
+  /// Whether some of it lies in the window, beyond ending as that begins.
+  package func meets(_ window: ClosedRange<Instant>) -> Bool {
+    from <= window.upperBound && (isOpen || to > window.lowerBound)
+  }
 }
 
 extension Election {

@@ -109,11 +109,11 @@ struct ContentRow {
   /// differ the longest.
   static func mostTelling(_ count: Int, of histories: [KeyHistory], _ story: DrawnRun) -> [ContentRow] {
     let lengths = histories.map { history in
-      history.apart.reduce(Elapsed.zero) { $0 + max(.zero, $1.to - max($1.from, story.from)) }
+      history.apart.reduce(Elapsed.zero) { $0 + max(.zero, min($1.to, story.to) - max($1.from, story.from)) }
     }
     let conflicts = histories.map { history in
-      history.contents.contains { $0.values.count > 1 && $0.held.to >= story.from }
-        || history.changes.values.joined().contains { $0.cause == .lostWrite } ? 1 : 0
+      history.contents.contains { $0.values.count > 1 && $0.held.meets(story.window) }
+        || history.changes.values.joined().contains { $0.cause == .lostWrite && story.contains($0.at) } ? 1 : 0
     }
     return histories.indices.sorted { (conflicts[$1], lengths[$1], $0) < (conflicts[$0], lengths[$0], $1) }
       .prefix(count).sorted().map { ContentRow(histories[$0], story.seen) }

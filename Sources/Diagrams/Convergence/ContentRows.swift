@@ -28,9 +28,12 @@ struct ContentRows {
     var hasOutages = false
     var hasPauses = false
     var hasReds = false
+    /// Whether one mark of an overview stands for several writes.
+    var hasSharedMarks = false
     var hasWalls = false
     var hasMergedClocks = false
-    var endsApart = false
+    /// When values are marked that differ at the edge of the plot: "at the end".
+    var endsApart: String?
     private(set) var hasNumbers = false
     private(set) var hasPrimes = false
     /// Values that have no room for any words.

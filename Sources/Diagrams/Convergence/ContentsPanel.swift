@@ -10,6 +10,7 @@ struct ContentsPanel {
   let frame: RightFrame
   private let page: Page
   let words: ConvergenceTelling
+  /// Of all the picture: those outside of this panel stand in its overview.
   let callouts: [Callout]
   /// Nil where replicas are only counted.
   private let rows: ContentRows?
@@ -22,23 +23,25 @@ struct ContentsPanel {
   static let mostReplicas = 60
 
   init(
-    _ story: DrawnRun, _ facts: Replication, _ histories: [KeyHistory], _ words: ConvergenceTelling,
+    _ run: DrawnRun, part: ClosedRange<Instant>? = nil, _ facts: Replication, _ histories: [KeyHistory],
+    _ words: ConvergenceTelling,
     _ options: FigureOptions, _ canvas: Canvas
   ) {
+    let story = part.map { run.part(from: $0.lowerBound, to: $0.upperBound) } ?? run
     self.story = story
     self.facts = facts
     self.words = words
     let page = Page(options)
     let isCounted = story.nodes.count > Self.mostReplicas
-    let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
+    let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.cutsInWindow.map(\.sides))
     let rows = isCounted ? nil : ContentRows(story, facts, histories, order: order, page: page, canvas)
-    let growth = rows.flatMap { GrowthChart($0, order: order) }
+    let growth = part == nil ? rows.flatMap { GrowthChart($0, order: order) } : nil
     let blocks = growth == nil ? KeyBlocks(story, histories, order: order, page: page, canvas) : nil
     let holders = growth == nil && blocks == nil ? HolderCharts(story, histories, page: page, canvas) : nil
     (self.page, self.growth, self.blocks, self.holders) = (page, growth, blocks, holders)
     self.rows = holders == nil ? rows : nil
-    callouts = options.printed(words.remarks(among: SpaceTimeFigure.callouts(story, options))).filter { callout in
-      story.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
+    callouts = options.printed(words.remarks(among: SpaceTimeFigure.callouts(run, options))).filter { callout in
+      run.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
     }
     let whole = RightFrame(
       story, order: order, from: story.from, to: story.to,
@@ -50,9 +53,10 @@ struct ContentsPanel {
 
   /// Returns the y of its axis.
   func draw(from start: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) -> Double {
-    // A remark stands at the block of its key, where it has one.
-    let discs = Dictionary(grouping: Discs.each(of: callouts)) { disc in
+    // A remark stands at the block of its key, or at the rows of its replica.
+    let discs = Dictionary(grouping: Discs.each(of: callouts).filter { story.contains($0.at) }) { disc -> Int? in
       let callout = callouts[disc.first - 1]
+      if isByReplica { return disc.node.flatMap(frame.order.firstIndex) }
       return blocks?.row(of: callout, key: words.key(of: callout))
         ?? words.key(of: callout).flatMap { holders?.row(of: $0) }
     }
@@ -71,6 +75,10 @@ struct ContentsPanel {
   /// The names for which numbers stand.
   var key: [KeyEntry] { [growth?.key, blocks?.key, holders?.key, rows?.names.key].compactMap(\.self).first ?? [] }
 
+  private var isByReplica: Bool { rows != nil && growth == nil && blocks == nil }
+  /// Whether it counts the items of a set, which takes no room for each write.
+  var showsGrowth: Bool { growth != nil }
+
   private var keysLeftOut: Int { blocks?.keysLeftOut ?? holders?.keysLeftOut ?? rows?.keysLeftOut ?? 0 }
 
   /// In the one form that the figure has; returns the y below.
@@ -81,7 +89,7 @@ struct ContentsPanel {
     guard
       let bottom = blocks?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
         ?? holders?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
-    else { return rows.map { draw($0, from: top, &drawn, on: &canvas) } ?? drawCounts(from: top, on: &canvas) }
+    else { return rows.map { draw($0, discs, from: top, &drawn, on: &canvas) } ?? drawCounts(from: top, on: &canvas) }
     // A cut lies behind all keys, so that it is seen what happened meanwhile.
     for cut in story.cuts(on: frame.time).singles {
       let ends = [max(cut.stretch.from, story.from), min(cut.stretch.to, story.to)].map(frame.time.position)
@@ -99,7 +107,7 @@ struct ContentsPanel {
     Slits(time: frame.time).drawNotches(from: y - Metrics.stripHeight, to: y, on: &canvas)
     // Without lanes there are no walls, so that every cut has its words here.
     let cuts = CutRow(
-      story: story, order: growth == nil && blocks == nil && holders == nil ? frame.order : [], time: time)
+      story: story, order: isByReplica ? frame.order : [], time: time)
     return cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
   }
 
@@ -120,12 +128,21 @@ struct ContentsPanel {
     return rows.keysLeftOut > 0 ? ["\(Wording.count(rows.keysLeftOut, "key")) only in the row of all keys"] : []
   }
 
-  /// Rows and walls; returns the y below.
-  private func draw(_ rows: ContentRows, from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas)
+  /// Rows and walls, and the `discs` of each lane; returns the y below.
+  private func draw(
+    _ rows: ContentRows, _ discs: [Int?: [Discs.Disc]], from top: Double, _ drawn: inout ContentRows.Drawn,
+    on canvas: inout Canvas
+  )
     -> Double
   {
     let half = rows.height / 2
-    let axes = frame.axes(firstLane: top + 16 + half, bars: frame.order.map { _ in (half + 2, half + 2) })
+    let bars = frame.order.indices.map { (before: half + (discs[$0] == nil ? 2 : 24), behind: half + 2) }
+    let axes = frame.axes(firstLane: top + 14 + bars[0].before, bars: bars)
+    for (lane, middle) in axes.positions.enumerated() {
+      guard let own = discs[lane] else { continue }
+      _ = frame.drawDiscs(own, y: middle - half - 12, reach: 12, page, on: &canvas)
+      drawn.headings.append((middle - half - 23)...(middle - half - 2))
+    }
     let y = (axes.positions.last ?? top) + half + 10
     let style = Panel.Style(
       paper: canvas.theme.paper, ribbon: half, isOverview: true, labels: .none, labelsWithTerm: false)
@@ -165,4 +182,9 @@ struct ContentsPanel {
     for chart in charts { y = chart.draw(from: y + 12, on: &canvas) }
     return y + 8
   }
+}
+
+extension DrawnRun {
+  var cutsInWindow: [Cut] { facts.cuts.filter { $0.stretch.meets(window) } }
+  var outagesInWindow: [Outage] { facts.outages.filter { $0.stretch.meets(window) } }
 }

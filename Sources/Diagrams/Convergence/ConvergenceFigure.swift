@@ -6,7 +6,8 @@ import Timelines
 /// What the replicas of a store hold over time: a row for each key and replica with its value, and the walls of cuts
 /// between the replicas. Of more replicas than have room for a row each, how many hold what (``HolderCharts``).
 ///
-/// Few rows stand by replica, many by key (``KeyBlocks``); one set that grows by many writes is counted (``GrowthChart``).
+/// Few rows stand by replica, many by key (``KeyBlocks``); one set that grows by many writes is counted (``GrowthChart``). Of a run with
+/// more incidents than have room side by side, one is enlarged below a ``KeyOverview``.
 enum ConvergenceFigure {
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
@@ -22,18 +23,29 @@ enum ConvergenceFigure {
     }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     let words = ConvergenceTelling(replication, of: story.seen, story.caption)
-    let panel = ContentsPanel(story, replication, KeyHistory.all(in: story.seen), words, options, canvas)
-    return scene(of: panel, options, canvas)
+    let histories = KeyHistory.all(in: story.seen)
+    let whole = ContentsPanel(story, replication, histories, words, options, canvas)
+    guard options.enlargements, let part = whole.partToEnlarge else {
+      return scene(of: whole, below: nil, options, canvas)
+    }
+    let overview = KeyOverview(story, replication, histories, enlarging: part, page: Page(options), canvas)
+    let enlarged = ContentsPanel(
+      story, part: part, replication, overview.enlarged,
+      ConvergenceTelling(replication, of: story.seen, story.caption, enlarging: part), options, canvas)
+    return scene(of: enlarged, below: overview, options, canvas)
   }
 
-  private static func scene(of panel: ContentsPanel, _ options: FigureOptions, _ canvas: Canvas) -> Scene {
+  private static func scene(
+    of panel: ContentsPanel, below overview: KeyOverview?, _ options: FigureOptions, _ canvas: Canvas
+  ) -> Scene {
     var (canvas, drawn) = (canvas, ContentRows.Drawn())
     let (page, headline) = (Page(options), options.headline ?? panel.words.headline)
     var y = page.drawHeader(headline, options.subtitle ?? panel.words.subtitle, on: &canvas)
+    y = overview?.draw(above: panel, from: y, &drawn, on: &canvas) ?? y
     y = panel.draw(from: y, &drawn, on: &canvas)
     let legend =
       ConvergenceLegend.entries(drawn, canvas.theme) + Slits(time: panel.frame.time).legend
-      + (panel.omissions + panel.quietEnds).map(Page.LegendEntry.note)
+      + (panel.omissions + (overview == nil ? panel.quietEnds : [])).map(Page.LegendEntry.note)
     y = page.drawLegend(legend, from: y + 30, on: &canvas)
     y = page.drawKey(panel.key, from: y, on: &canvas)
     y = page.drawNotes(panel.callouts.map(\.text), from: y + (panel.callouts.isEmpty ? 0 : 6), on: &canvas) + 6

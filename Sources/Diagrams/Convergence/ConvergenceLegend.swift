@@ -42,7 +42,10 @@ enum ConvergenceLegend {
             Tag(.legend), in: .mark)
         })
     }
-    let lines = [("network cut", Point(9, 0), drawn.hasWalls), ("differ at the end", Point(0, 6), drawn.endsApart)]
+    let lines = [
+      ("network cut", Point(9, 0), drawn.hasWalls),
+      ("differ \(drawn.endsApart ?? "")", Point(0, 6), drawn.endsApart != nil),
+    ]
     for (words, half, isDrawn) in lines where isDrawn {
       entries.append(
         Page.LegendEntry(words: words, swatchWidth: 2 * half.x + 2) { canvas, point in
@@ -61,6 +64,7 @@ enum ConvergenceLegend {
       (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
       // A few narrow cells are seen for what they are.
       (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),
+      (drawn.hasSharedMarks, "in the overview, close writes share a mark"),
       (drawn.lacksTints, "grey: more values at once than there are tints"),
     ]
     return entries + notes.filter(\.0).map { .note($0.1) }

@@ -48,7 +48,9 @@ struct DivergenceStrip {
     {
       brackets.append(bracket(over: longest, wordings(for: longest)[0], style: "longest", canvas))
     }
-    if let recovery { brackets.append(bracket(over: recovery.stretch, recovery.words, style: "recovery", canvas)) }
+    if let recovery, story.contains(recovery.stretch.from), story.contains(recovery.stretch.to) {
+      brackets.append(bracket(over: recovery.stretch, recovery.words, style: "recovery", canvas))
+    }
     var y = top
     for (index, bracket) in brackets.enumerated() {
       if index == 0 || brackets[0].reach.overlaps(bracket.reach) { y += index == 0 ? 20 : 25 }
@@ -61,7 +63,7 @@ struct DivergenceStrip {
       between: (divergences.singles + divergences.crowds.map(\.stretch)).sorted { $0.from < $1.from },
       from: story.from, until: story.to)
     for same in agreements {
-      let words = ofRunning != nil && same.to >= story.to ? ["all that run agree", "the rest agree"] : ["agree"]
+      let words = ofRunning.map { same.from >= $0 } == true ? ["all that run agree", "the rest agree"] : ["agree"]
       drawBlock(same.from, same.to, words, differs: false, y, on: &canvas)
     }
     for stretch in divergences.singles {

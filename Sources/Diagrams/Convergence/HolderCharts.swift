@@ -52,7 +52,7 @@ struct HolderCharts {
     _ frame: RightFrame, discs: [Int?: [Discs.Disc]], from top: Double, _ drawn: inout ContentRows.Drawn,
     on canvas: inout Canvas
   ) -> Double {
-    var y = drawAbsences(frame.time, from: top.rounded(.up), &drawn, on: &canvas)
+    var y = AbsenceStrip(story: story, time: frame.time).draw(from: top.rounded(.up), &drawn, on: &canvas)
     drawn.headings.append(top...(y + 4))
     let height = rows.count == 1 ? 170.0 : rows.count <= 3 ? 110 : 80
     for (index, row) in rows.enumerated() {
@@ -72,45 +72,6 @@ struct HolderCharts {
       y += height
     }
     return y + 12
-  }
-
-  /// One strip of when any replica is away; returns the y below.
-  private func drawAbsences(
-    _ time: TimeMap, from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
-  ) -> Double {
-    let outages = story.facts.outages.filter {
-      $0.stretch.from < story.to && $0.stretch.to > story.from
-    }
-    if outages.isEmpty { return top }
-    let places = outages.map {
-      (time.position(max($0.stretch.from, story.from)) - 0.5)...(time.position(min($0.stretch.to, story.to)) + 0.5)
-    }
-    let (theme, whole, baseline) = (canvas.theme, time.start...time.end, top + Metrics.stripHeight / 2 + 8)
-    canvas.text(
-      "away", size: Metrics.smallSize, color: theme.muted, at: Point(time.start - 8, baseline), anchor: .end,
-      Tag(.label))
-    drawn.looks.insert(.absent)
-    for along in Intervals.gaps(in: whole, without: Intervals.gaps(in: whole, without: places)) {
-      let rect = Rect(
-        minX: along.lowerBound, minY: top + 4, maxX: along.upperBound, maxY: top + 4 + Metrics.stripHeight)
-      ContentLook.absent.draw(rect, Tag(.strip, style: "absent"), on: &canvas)
-      canvas.stroke(.rect(rect), theme.rule, width: 0.9, Tag(.strip, style: "border"), in: .lane)
-      let nodes = Set(zip(outages, places).filter { $1.overlaps(along) }.map(\.0.node)).sorted()
-      let wordings = [
-        nodes.map(story.timeline.name).map { Int($0) == nil ? $0 : "node \($0)" }.joined(separator: ", ").tamed(
-          to: 400), Wording.count(nodes.count, "replica"),
-      ]
-      guard
-        let words = wordings.first(where: {
-          canvas.width($0, size: Metrics.smallSize, weight: .semibold) + 8 <= rect.width
-        })
-      else { continue }
-      canvas.text(
-        words, size: Metrics.smallSize, weight: .semibold, color: theme.ink, at: Point(rect.center.x, baseline),
-        anchor: .middle,
-        halo: theme.paper, Tag(.stripText, style: "absent"))
-    }
-    return top + 4 + Metrics.stripHeight
   }
 
   /// The marks of writes with their requests, in up to four lines; what has no room in these is a bare mark in a fifth. Returns the y below.

@@ -42,7 +42,7 @@ struct HolderStack {
     (self.row, self.time, self.across, total) = (row, time, across, story.timeline.nodes.count)
     apart = row.apart.map { x($0.from)...x($0.to) }
     let changes = story.timeline.nodeIDs.flatMap { node in
-      let own = row.changes[Int(node.index)] ?? []
+      let own = row.changes[Int(node.index)]?.filter { $0.at <= story.to } ?? []
       return zip([0] + own.map(\.contents), own).map {
         (x: x($1.at), old: row.original(of: $0), new: row.original(of: $1.contents))
       }

@@ -55,7 +55,7 @@ struct KeyBlock {
   var cells: [[Cell]] {
     let apart = row.apart.map(places)
     return order.indices.map { lane in
-      let outages = story.facts.outages.filter { $0.node == order[lane] }.map { (places($0.stretch), $0.isDown) }
+      let outages = story.outagesInWindow.filter { $0.node == order[lane] }.map { (places($0.stretch), $0.isDown) }
       let ends = (apart + outages.map(\.0)).flatMap { [$0.lowerBound, $0.upperBound] }
       let edges = Set(ends + changes(lane).map { x($0.at) } + [x(story.from), x(story.to)]).sorted()
       return zip(edges, edges.dropFirst()).reduce(into: [Cell]()) { cells, ends in
@@ -78,7 +78,7 @@ struct KeyBlock {
   func walls(after lane: Int) -> [ClosedRange<Double>] {
     guard lane + 1 < order.count else { return [] }
     // Between thin rows that alternate, walls would hide all else.
-    let parted = story.facts.cuts.filter {
+    let parted = story.cutsInWindow.filter {
       $0.parts(order, after: lane)
         || takesWords(lane..<lane + 1) && takesWords(lane + 1..<lane + 2)
           && $0.parts([order[lane], order[lane + 1]], after: 0)

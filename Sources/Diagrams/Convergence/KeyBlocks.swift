@@ -38,12 +38,14 @@ struct KeyBlocks {
     let room = (order.count > Self.mostInFull ? Self.mostRows.thin : Self.mostRows.full) / order.count
     rows = ContentRow.mostTelling(min(room, 12), of: histories, story)
     keysLeftOut = histories.count - rows.count
-    let faults = story.facts.outages.count + story.facts.cuts.count
+    let faults = story.outagesInWindow.count + story.cutsInWindow.count
     guard keysLeftOut == 0 || order.count > Self.mostWithAllKeys,
       rows.count * order.count > Self.mostByReplica || order.count > 4 || !story.facts.outages.isEmpty
         || !story.seen.lostWrites.isEmpty,
       faults <= Self.mostChanges,
-      rows.allSatisfy({ !$0.values.isEmpty && $0.changes.values.allSatisfy { $0.count <= Self.mostChanges } })
+      rows.allSatisfy({
+        !$0.values.isEmpty && $0.changes.values.allSatisfy { $0.count { story.contains($0.at) } <= Self.mostChanges }
+      })
     else { return nil }
     (self.order, self.page) = (order, page)
     let width = (page.right - page.left) * 0.14
@@ -78,14 +80,15 @@ struct KeyBlocks {
   /// Many rows on the same sides of all cuts stand by when they get the value with which the longest difference ends, or the run: it then spreads
   /// as one front, and not as a comb.
   private func order(in row: ContentRow) -> [NodeID] {
-    let seen = row.apart.filter { $0.to > story.from }
+    let seen = row.apart.filter { $0.meets(story.window) }
     guard order.count > Self.mostInOneOrder,
       let apart = seen.first(where: \.isOpen) ?? seen.max(by: { $0.length < $1.length })
     else { return order }
-    func sides(_ node: NodeID) -> [Int?] { story.facts.cuts.map { $0.sides.firstIndex { $0.contains(node) } } }
+    let cuts = story.cutsInWindow
+    func sides(_ node: NodeID) -> [Int?] { cuts.map { $0.sides.firstIndex { $0.contains(node) } } }
     // Of a difference that lasts, the newest value first.
     func arrival(_ node: NodeID) -> (Int, Instant, NodeID) {
-      let changes = row.changes[Int(node.index)]?.filter { $0.at <= apart.to } ?? []
+      let changes = row.changes[Int(node.index)]?.filter { $0.at <= min(apart.to, story.to) } ?? []
       let last = row.original(of: changes.last?.contents ?? 0)
       return (-last, changes.first { row.original(of: $0.contents) == last }?.at ?? .never, node)
     }
@@ -106,10 +109,10 @@ struct KeyBlocks {
       count <= 6 ? 30.0 : count <= 12 ? 23 : count <= 21 ? 18 : 15, Double(min(max(480 / count, 3), 7))
     )
     return order.reduce(into: [top]) { edges, node in
-      let writes = row.changes[Int(node.index)]?.contains { $0.cause != .heard } ?? false
+      let writes = !row.writes(of: node, in: story).isEmpty
       let isFull =
         !isThin || writes || told.contains(node) || story.isLiar(node)
-        || story.facts.outages.contains { $0.node == node }
+        || story.outagesInWindow.contains { $0.node == node }
       edges.append(edges[edges.count - 1] + (isFull ? full : thin))
     }
   }
@@ -223,7 +226,8 @@ struct KeyBlocks {
       let (top, bottom) = (block.y(lanes.lowerBound), block.y(lanes.upperBound))
       // Where those that run agree, only the others stand out.
       let isOdd =
-        runs.count > 1 && (block.row.apart.last?.isOpen == true || lanes.allSatisfy { down.contains(block.order[$0]) })
+        runs.count > 1
+        && (block.row.apart.contains { $0.holds(at: story.to) } || lanes.allSatisfy { down.contains(block.order[$0]) })
       for line in lines { drawn.note(line) }
       canvas.text(
         lines: lines, size: Metrics.labelSize, leading: 15, weight: .semibold,
@@ -231,7 +235,7 @@ struct KeyBlocks {
         at: Point(x, (top + bottom - 15 * Double(lines.count - 1)) / 2 + 4),
         Tag(.label, style: runs.count > 1 ? "differs at the end" : "at the end"))
       guard isOdd else { continue }
-      drawn.endsApart = true
+      drawn.endsApart = endHeading
       canvas.stroke(
         .line(Point(x - 5, top + 2), Point(x - 5, bottom - 2)), theme.fail, width: 2, Tag(.connector), in: .lane)
     }

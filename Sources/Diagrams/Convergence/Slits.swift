@@ -8,6 +8,9 @@ struct Slits {
   static let width = 5.0
   private static let leading = 13.0
 
+  /// Then each has room to say what it is.
+  private var areFew: Bool { time.folds.count <= 2 }
+
   /// Tears the `parts` of the page, each from top to bottom.
   func draw(through parts: [ClosedRange<Double>], on canvas: inout Canvas) {
     for fold in time.folds {
@@ -31,12 +34,14 @@ struct Slits {
   func drawLengths(from top: Double, on canvas: inout Canvas) -> Double {
     if time.folds.isEmpty { return top }
     let (size, color) = (Metrics.smallSize, canvas.theme.muted)
-    let lengths = time.folds.map { ($0.to - $0.from).description }
+    let lengths = time.folds.map { "\($0.to - $0.from)\(areFew ? " skipped" : "")" }
     let lefts = zip(time.folds, lengths).map { fold, words in
       let width = canvas.width(words, size: size)
       return max(min((fold.start + fold.end - width) / 2, time.end + 8 - width), time.start)
     }
-    canvas.text("skipped", size: size, color: color, at: Point(time.start - 9, top + 6), anchor: .end, Tag(.label))
+    if !areFew {
+      canvas.text("skipped", size: size, color: color, at: Point(time.start - 9, top + 6), anchor: .end, Tag(.label))
+    }
     var ends: [Double] = []
     for (words, left) in zip(lengths, lefts) {
       let line = ends.firstIndex { $0 + 5 <= left } ?? ends.count

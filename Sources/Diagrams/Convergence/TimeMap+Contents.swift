@@ -17,7 +17,7 @@ extension TimeMap {
   /// - Parameter marked: further instants that have to be seen.
   func folded(aroundChangesOf store: Replication, in story: DrawnRun, marked: [Instant]) -> TimeMap {
     let enough = Self.enoughForMessage / Double(max(story.typicalLatency.microseconds, 1))
-    guard scale < enough, !story.facts.header.isOrder else { return self }
+    guard !story.facts.header.isOrder else { return self }
     let (lulls, length) = (Lulls(of: store, in: story, marked: marked), end - start)
     func room(_ tears: Int) -> Double {
       lulls.all.prefix(tears).reduce(length) { $0 - lulls.width(of: $1, among: tears) }
@@ -30,7 +30,8 @@ extension TimeMap {
         lulls.opens($1) || lulls.closes($1) ? $0 : $0 / Self.leastGain
       }
     }
-    let tears = (0...lulls.all.count).prefix { room($0) >= length / 5 }.max { worth($0) < worth($1) } ?? 0
+    let tears =
+      (0...(scale < enough ? lulls.all.count : 0)).prefix { room($0) >= length / 5 }.max { worth($0) < worth($1) } ?? 0
     func span(_ pixels: Double) -> Elapsed { Elapsed(microseconds: max(Int64(pixels / tornScale(tears)), 1)) }
     var (first, last, hidden) = (story.from, story.to, [(from: Instant, to: Instant)]())
     for (rank, lull) in lulls.all.enumerated() where rank < tears || lulls.opens(lull) || lulls.closes(lull) {

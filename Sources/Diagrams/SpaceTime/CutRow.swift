@@ -86,8 +86,10 @@ struct CutRow {
       let rect = time.block(max(cut.stretch.from, story.from), min(cut.stretch.to, story.to), row: row, below: y)
       let area = Path.roundedRect(rect, radius: 2)
       var words = cut.words(in: story.timeline)
-      if !hasLanes { words.insert(contentsOf: cut.sizes(in: story.timeline), at: words.count - 1) }
-      canvas.fill(area, theme.failFill, Tag(.strip, style: "cut"), in: .band, hint: words[0])
+      let sizes = hasLanes ? [] : cut.sizes(in: story.timeline)
+      let hint = words[0]
+      if !sizes.isEmpty { words = sizes + words.suffix(1) }
+      canvas.fill(area, theme.failFill, Tag(.strip, style: "cut"), in: .band, hint: hint)
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.strip, style: "hatch"),
         in: .band)
@@ -120,7 +122,7 @@ extension Cut {
     guard !oneWay, provenance == .logged, sides.count == 2, sides.joined().count == timeline.nodes.count,
       let fewer = sides.min(by: { $0.count < $1.count })
     else { return [] }
-    let (names, share) = (fewer.map(timeline.name), "\(fewer.count) of \(timeline.nodes.count)")
+    let (names, share) = (fewer.sorted().map(timeline.name), "\(fewer.count) of \(timeline.nodes.count)")
     // A name that is a number would be read as a count.
     return (Int(names.first ?? "0") == nil ? ["\(names.joined(separator: ", ")) cut off"] : []) + [
       "\(share) cut off", Wording.count(fewer.count, "node", digits: true),

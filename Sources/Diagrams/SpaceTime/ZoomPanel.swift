@@ -322,7 +322,7 @@ struct ZoomPanel {
   /// "enlarged 15 times", what is left out, and how exact the stamps are where the slopes of arrows depend on it.
   private func words(_ overview: RightFrame) -> String {
     let words =
-      (subject.map { $0 + ": " } ?? "") + enlargement(of: overview)
+      (subject.map { $0 + ": " } ?? "") + frame.time.enlargement(of: overview.time)
       + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && !part.isChronicle
         && frame.time.end - frame.time.start > 210
         ? ", key messages only" : "")
@@ -331,10 +331,12 @@ struct ZoomPanel {
     guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }
     return "\(words); stamps: \(unit)"
   }
+}
 
-  /// Two digits are enough for a factor.
-  private func enlargement(of overview: RightFrame) -> String {
-    let factor = frame.time.scale / overview.time.scale
+extension TimeMap {
+  /// "enlarged 15 times": two digits are enough for a factor.
+  func enlargement(of overview: TimeMap) -> String {
+    let factor = scale / overview.scale
     guard factor >= 1.95, factor < 1e9 else { return "enlarged" }
     var number = Int(factor.rounded())
     var unit = 1

@@ -48,9 +48,12 @@ extension Story {
   }
 
   /// The story of a replicated store: writes on both sides of a cut, what was found in conflict, when all agreed.
-  func replicationRemarks() -> [Draft] {
-    guard let store = facts.replication else { return [] }
-    let reunions = facts.reunions()
+  ///
+  /// - Parameter part: of the run: the few cuts, conflicts and losses that are told are then chosen from it.
+  func replicationRemarks(in part: ClosedRange<Instant>? = nil) -> [Draft] {
+    guard var store = facts.replication else { return [] }
+    store.conflicts.removeAll { part?.contains($0.at) == false }
+    let reunions = facts.reunions().filter { part.map($0.cut.stretch.meets) ?? true }
     // Cuts that healed together are over with one agreement.
     var agreed: Set<Instant> = []
     let chief = chiefReunion?.cut
@@ -60,7 +63,7 @@ extension Story {
       let isNews = ending.last.map { agreed.insert($0.at).inserted } ?? false
       return contestRemarks(reunion) + (isNews ? ending : [])
     }
-    let lost = facts.lostWrites.prefix(3)
+    let lost = facts.lostWrites.filter { part?.contains($0.at) ?? true }.prefix(3)
     let losses = lost.map { loss in
       Draft(GivesUpWrite(loss: loss), at: loss.givenUp, node: loss.loser, Weight.lostWrite)
     }

@@ -1,5 +1,5 @@
 package import Facts
-import Timelines
+package import Timelines
 
 /// The words of a convergence figure: those of the run, as far as they are about what replicas hold.
 package struct ConvergenceTelling {
@@ -9,6 +9,8 @@ package struct ConvergenceTelling {
   private let lesson: (any Sentence)?
   /// From the end of a fault until all agree, in the difference that matters most, and "192 ms after the heal".
   package let recovery: (stretch: Stretch, words: String)?
+  /// The difference that matters most, and the instant of it that does; nil where the headline is about all writes alike.
+  package let focus: (stretch: Stretch, at: Instant)?
   /// What is said of writes and conflicts.
   private let contents: [Told]
   /// The same, where all of the run is seen: many faults leave them no room in its caption.
@@ -29,6 +31,7 @@ package struct ConvergenceTelling {
       key =
         switch draft.sentence {
         case let told as GivesUpWrite: told.loss.key
+        case let told as WriteIsLost: told.loss.key
         case let told as FindsConflict: told.conflict.key
         case let told as ConflictDecided: told.conflict.key
         case let told as WrittenOnBothSides: story.facts.text(told.second.key)
@@ -42,13 +45,16 @@ package struct ConvergenceTelling {
   /// So many remarks stand in one row below the picture.
   private static let mostRemarks = 3
 
-  /// `store` and `caption` are those of `facts`.
-  package init(_ store: Replication, of facts: RunFacts, _ caption: Caption) {
+  /// `store` and `caption` are those of `facts`. Where a `part` is enlarged, the remarks tell of that.
+  package init(
+    _ store: Replication, of facts: RunFacts, _ caption: Caption, enlarging part: ClosedRange<Instant>? = nil
+  ) {
     let story = Story(facts)
     let usual = story.headline().sentence
     let reunion = (usual as? SidesReunite)?.reunion ?? (usual as? WritesLost)?.reunion
+    let losses = (usual as? WritesLost)?.losses ?? []
     let chief =
-      reunion?.divergence ?? store.divergences.first(where: \.stretch.isOpen)
+      reunion?.divergence ?? store.divergence(withMostOf: losses) ?? store.divergences.first(where: \.stretch.isOpen)
       ?? store.divergences.max { $0.stretch.length < $1.stretch.length }
     let after = chief.flatMap(facts.reconvergence)
     let own = Self.headline(of: store, insteadOf: usual, after: after)
@@ -57,17 +63,34 @@ package struct ConvergenceTelling {
     recovery =
       usual is WritesLost && reunion == nil ? nil : after.map { ($0.stretch, story.words.since($0)) }
     subtitle = caption.subtitle
+    focus = (own is AgreeAfterWrites ? nil : chief?.stretch).map { apart in
+      (apart, losses.map(\.at).first(where: apart.covers) ?? apart.to)
+    }
     // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point.
-    let drafts = story.replicationRemarks().filter {
+    let drafts = story.replicationRemarks(in: part).filter {
       !($0.sentence is AgreeAgain || $0.sentence is AgreeAfterHeal || $0.sentence is CompareTrees
         || $0.sentence is HeldApart)
         && !($0.sentence is WrittenOnBothSides && $0.weight < Weight.contest(0))
     }
-    contents = drafts.map { Told($0, in: story) }
-    reserve = story.run.isWhole && facts.shown == nil ? contents : []
+    let isWhole = story.run.isWhole && facts.shown == nil
+    // What the headline counts is told outside of the enlargement too, where that leaves room.
+    let elsewhere = losses.filter { part?.contains($0.at) == false }.prefix(Self.mostRemarks).map {
+      Draft(GivesUpWrite(loss: $0), at: $0.givenUp, node: $0.loser, Weight.lostWrite - 1)
+    }
+    contents = (drafts + elsewhere).map { Told(isWhole ? Self.atItsMark($0) : $0, in: story) }.filter {
+      part?.contains($0.callout.at) ?? true || $0.sentence is WriteIsLost || $0.sentence is GivesUpWrite
+    }
+    reserve = isWhole ? contents : []
     let isAside = own is AgreeAfterWrites || own is LostToRivals || usual is OnlyDownDiffer
-    course = (isAside ? nil : chief).map { Self.course(of: $0, store, after: after, in: story) } ?? []
+    let whole = (isAside ? nil : chief).map { Self.course(of: $0, store, after: after, in: story) } ?? []
+    course = whole.filter { part?.contains($0.callout.at) ?? true }
     needsCourse = !course.isEmpty && !(usual is WritesLost || own is SidesReunite)
+  }
+
+  /// A write that loses to another is told where it is taken: the row of who discards it need never show it.
+  private static func atItsMark(_ draft: Draft) -> Draft {
+    guard let loss = (draft.sentence as? GivesUpWrite)?.loss, !loss.winner.isEmpty else { return draft }
+    return Draft(WriteIsLost(loss: loss), at: loss.at, node: loss.node, draft.weight)
   }
 
   /// Nil where the `usual` one will do. Of messages and hashes nothing is seen here.
@@ -131,6 +154,30 @@ package struct ConvergenceTelling {
 
   /// What is said here and not of the run.
   package var sentences: [any Sentence] { [lesson].compactMap { $0 } + (course + reserve).map(\.sentence) }
+}
+
+extension Replication {
+  /// That in which most of them are given up, the longest of equals; nil without any.
+  fileprivate func divergence(withMostOf losses: [LostWrite]) -> Divergence? {
+    let counted = divergences.map { one in (count: losses.count { one.stretch.covers($0.givenUp) }, divergence: one) }
+    return counted.filter { $0.count > 0 }.max {
+      ($0.count, $0.divergence.stretch.length) < ($1.count, $1.divergence.stretch.length)
+    }?.divergence
+  }
+}
+
+/// "A takes x=2, which is lost: 693 ms later B keeps 3 instead."
+private struct WriteIsLost: Remark {
+  let loss: LostWrite
+
+  func told(in words: Wording) -> Prose {
+    let later = loss.givenUp > loss.at ? "\(loss.givenUp - loss.at) later " : ""
+    let keeps =
+      "\(loss.loser == loss.node ? "it" : words.name(loss.loser)) keeps \(Wording.tame(loss.winner, limit: 24))"
+    return say(
+      "\(words.name(loss.node)) takes ", "\(Wording.tame(loss.text, limit: 24)), which is lost:",
+      " \(later)\(keeps) instead.")
+  }
 }
 
 /// "All replicas hold the same throughout".

@@ -1,0 +1,54 @@
+import Facts
+import Telling
+import Timelines
+
+// Which incident of a crowded run is drawn by itself.
+
+extension ContentsPanel {
+  /// With more tears, none of the pieces between them has room for its words.
+  private static let mostFolds = 2
+  /// Nor have so many writes, where a message takes fewer pixels than these.
+  private static let crowd = (writes: 10, pixelsOfMessage: 1.25)
+  private static let leastGain = 1.5
+
+  /// The difference of which the headline tells, with a little of the time around it; nil where all has room as it is, or that would gain little.
+  var partToEnlarge: ClosedRange<Instant>? {
+    let (time, writes) = (frame.time, facts.writes.map(\.at).filter(story.contains))
+    let isCrowded =
+      writes.count >= Self.crowd.writes
+      && time.scale * Double(story.typicalLatency.microseconds) < Self.crowd.pixelsOfMessage
+    guard time.folds.count > Self.mostFolds || isCrowded, !showsGrowth, !story.facts.header.isOrder,
+      let focus = words.focus, focus.stretch.from < focus.stretch.to
+    else { return nil }
+    let part = shortened(surroundings(of: focus.stretch), around: focus.at)
+    guard writes.contains(where: part.contains), !writes.allSatisfy(part.contains) else { return nil }
+    return map(of: part).scale >= Self.leastGain * time.scale ? part : nil
+  }
+
+  /// As it would be on the width of this panel.
+  private func map(of window: ClosedRange<Instant>) -> TimeMap {
+    let part = story.part(from: window.lowerBound, to: window.upperBound)
+    return TimeMap(part, without: [], foldWidth: 0, start: frame.time.start, length: frame.time.end - frame.time.start)
+      .folded(aroundChangesOf: facts, in: part, marked: [])
+  }
+
+  /// With the beginning of the fault that it comes of, if that is near, and with some of the agreement at either side.
+  private func surroundings(of apart: Stretch) -> ClosedRange<Instant> {
+    let all = facts.divergences.map(\.stretch)
+    let earliest = all.last { $0.to <= apart.from }?.to ?? story.from
+    let latest = all.first { $0.from > apart.to }.map { $0.from - Elapsed(microseconds: 1) } ?? story.to
+    let margin = Elapsed(microseconds: map(of: apart.from...apart.to).shownLength.microseconds / 8)
+    let faults = story.cutsInWindow.map(\.stretch) + story.outagesInWindow.map(\.stretch)
+    let causes = faults.filter { $0.holds(at: apart.from) && apart.from - $0.from < margin * 3 }
+    let start = causes.map { $0.from - Elapsed(microseconds: margin.microseconds / 3) }.reduce(apart.from - margin, min)
+    return max(start, earliest)...min(apart.to + margin, latest)
+  }
+
+  /// Of a difference that spans many incidents, the pieces between tears that lead up to an instant.
+  private func shortened(_ window: ClosedRange<Instant>, around instant: Instant) -> ClosedRange<Instant> {
+    let pieces = map(of: window).windows
+    guard pieces.count > Self.mostFolds + 1 else { return window }
+    let last = max(pieces.lastIndex { $0.from <= instant } ?? 0, Self.mostFolds)
+    return pieces[last - Self.mostFolds].from...pieces[last].to
+  }
+}

@@ -1,0 +1,180 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// All of a run to scale, above the enlargement of one incident: its faults, and for each key one row with its writes, when the replicas
+/// differ in it, and on what they agree in between.
+struct KeyOverview {
+  @Boxed private var story: DrawnRun
+  private let page: Page
+  private let rows: [ContentRow]
+  /// Where the plot may begin, right of the titles.
+  private let start: Double
+  /// The keys in which replicas differ in the enlargement.
+  let enlarged: [KeyHistory]
+  /// What the others are called: "x and y", "nine keys"; nil without any.
+  private let spared: String?
+
+  /// More keys than these have one row together, and so have keys with names of more pixels.
+  private static let most = (keys: 7, name: 110.0)
+  /// From row to row.
+  private static let pitch = Metrics.stripHeight + 7
+  private static let funnelHeight = 20.0
+
+  init(
+    _ story: DrawnRun, _ store: Replication, _ histories: [KeyHistory], enlarging part: ClosedRange<Instant>,
+    page: Page,
+    _ canvas: Canvas
+  ) {
+    func width(_ row: ContentRow) -> Double { canvas.width(Self.title(of: row), size: Metrics.smallSize) }
+    func differs(_ history: KeyHistory) -> Bool { history.apart.contains { $0.meets(part) } }
+    (self.story, self.page, enlarged) = (story, page, histories.filter(differs))
+    let each = histories.prefix(Self.most.keys).map { ContentRow($0, story.seen) }
+    let areNamed = each.count == histories.count && each.allSatisfy { width($0) <= Self.most.name }
+    rows = areNamed ? each : [ContentRow(store, histories, story.seen)]
+    start = page.left + rows.map(width).reduce(32, max) + 8
+    let others = histories.filter { !differs($0) }.map { story.timeline.text($0.key).tamed(to: 160) }
+    spared =
+      others.isEmpty
+      ? nil : areNamed && others.joined().count <= 12 ? Wording.join(others) : Wording.count(others.count, "key")
+  }
+
+  private static func title(of row: ContentRow) -> String {
+    row.values.isEmpty ? row.title : "key \(row.title.tamed(to: 160))"
+  }
+
+  /// Draws itself, the discs that the `panel` has no place for, and the funnel to it; returns the y at which the panel begins.
+  func draw(above panel: ContentsPanel, from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas)
+    -> Double
+  {
+    let detail = panel.frame.time
+    let left = max(start, detail.start)
+    let time = TimeMap(story, without: [], foldWidth: 0, start: left, length: detail.end - left)
+    let frame = RightFrame(story, order: [], time: time, gap: 0)
+    let discs = Dictionary(grouping: Discs.each(of: panel.callouts).filter { !panel.story.contains($0.at) }) { disc in
+      rows.firstIndex { $0.title == panel.words.key(of: panel.callouts[disc.first - 1]) } ?? 0
+    }
+    let cuts = CutRow(story: story, order: [], time: time)
+    var y = cuts.isEmpty ? top - 4 : cuts.draw(from: top, isUnderStrip: false, on: &canvas) - LeaderStrip.air - 2
+    y = AbsenceStrip(story: story, time: time).draw(from: y, &drawn, on: &canvas) + 9
+    for (index, row) in rows.enumerated() {
+      if let own = discs[index] {
+        _ = frame.drawDiscs(own, y: y + 7, reach: 12, page, on: &canvas)
+        y += 23
+      }
+      draw(row, time, from: y, &drawn, on: &canvas)
+      y += Self.pitch
+    }
+    let axes = Axes(orientation: .right, time: time, lanes: [], positions: [])
+    TimeAxis(story: story, axes: axes, numbersEveryWindow: false).draw(at: y, on: &canvas)
+    return drawFunnel(from: time, across: (top - 4)...y, to: detail, on: &canvas)
+  }
+
+  // MARK: Rows
+
+  private func draw(
+    _ row: ContentRow, _ time: TimeMap, from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
+  ) {
+    let (theme, baseline) = (canvas.theme, top + Metrics.stripHeight / 2 + 4)
+    canvas.text(
+      Self.title(of: row), size: Metrics.smallSize, color: theme.ink, at: Point(time.start - 8, baseline), anchor: .end,
+      Tag(.label))
+    let marks = drawWrites(of: row, time, at: top + 1, &drawn, on: &canvas)
+    func rect(_ stretch: Stretch) -> Rect {
+      let (from, to) = (time.position(stretch.from), time.position(stretch.to))
+      return Rect(minX: from, minY: top, maxX: max(to, from + 1.5), maxY: top + Metrics.stripHeight)
+    }
+    func label(_ stretch: Stretch, _ wordings: [String], _ style: String) {
+      guard let room = Intervals.longestGap(in: rect(stretch).minX...rect(stretch).maxX, without: marks),
+        let words = wordings.first(where: {
+          canvas.width($0, size: Metrics.smallSize) + 7 <= room.upperBound - room.lowerBound
+        })
+      else { return }
+      drawn.note(words)
+      canvas.text(
+        words, size: Metrics.smallSize, color: theme.ink, at: Point((room.lowerBound + room.upperBound) / 2, baseline),
+        anchor: .middle,
+        Tag(.stripText, style: style))
+    }
+    let differences = Crowding(
+      row.apart.filter { $0.meets(story.window) }, most: RowCapacity.alone / 2, in: story.window, place: time.position,
+      stretch: \.self)
+    let apart = (differences.singles + differences.crowds.map(\.stretch)).sorted { $0.from < $1.from }
+    for same in Stretch.gaps(between: apart, from: story.from, until: story.to) {
+      canvas.fill(.rect(rect(same)), theme.yesFill, Tag(.strip, style: "same"), in: .band)
+      label(same, agreement(in: row, during: same), "agreed")
+    }
+    for stretch in differences.singles {
+      ContentLook.apart.draw(rect(stretch), Tag(.strip, style: "differ"), on: &canvas)
+      label(stretch, (stretch.isOpen ? [] : ["differ for \(stretch.length)"]) + ["differ"], "differing")
+    }
+    for crowd in differences.crowds {
+      canvas.drawCrowd(rect(crowd.stretch), words: [])
+    }
+  }
+
+  /// "agree on 4", and its shorter forms. In the end, replicas that stay down may hold something else.
+  private func agreement(in row: ContentRow, during same: Stretch) -> [String] {
+    let held = story.timeline.nodeIDs.map { node in
+      (node: node, contents: row.changes[Int(node.index)]?.last { $0.at <= same.from }?.contents ?? 0)
+    }
+    let down = story.seen.nodesDownAtEnd
+    let contents = (held.first { !down.contains($0.node) } ?? held[0]).contents
+    let agree = held.allSatisfy { $0.contents == contents } ? "agree" : "all that run agree"
+    guard contents > 0, !row.values.isEmpty else { return [agree] }
+    let values = row.wordings(of: contents, isAlone: true)
+    return values.flatMap { ["\(agree) on \($0)", $0] }
+  }
+
+  /// Writes that would hide each other have one mark, that of a lost one if there is any. Returns the room that the marks take.
+  private func drawWrites(
+    of row: ContentRow, _ time: TimeMap, at y: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
+  ) -> [ClosedRange<Double>] {
+    let writes = story.timeline.nodeIDs.flatMap { row.writes(of: $0, in: story) }.sorted { $0.at < $1.at }
+    var marks: [ClosedRange<Double>] = []
+    for write in writes.filter({ $0.cause == .lostWrite }) + writes.filter({ $0.cause != .lostWrite }) {
+      let (x, reach) = (time.position(write.at), write.cause.reach)
+      guard !marks.contains(where: ((x - reach + 2)...(x + reach - 2)).overlaps) else {
+        drawn.hasSharedMarks = true
+        continue
+      }
+      drawn.causes.insert(write.cause)
+      write.cause.draw(at: Point(x, y + (reach - 4) / 2), kind: .mark, node: nil, on: &canvas)
+      marks.append((x - reach)...(x + reach))
+    }
+    return marks
+  }
+
+  // MARK: Funnel
+
+  /// `across` ends at the axis. Returns the y below the words.
+  private func drawFunnel(from time: TimeMap, across: ClosedRange<Double>, to detail: TimeMap, on canvas: inout Canvas)
+    -> Double
+  {
+    let theme = canvas.theme
+    let ends = [detail.windows.first?.from ?? story.from, detail.windows.last?.to ?? story.to].map(time.position)
+    let (neck, mouth) = (across.upperBound + 22, across.upperBound + 22 + Self.funnelHeight)
+    let words = detail.enlargement(of: time) + (spared.map { "; all agree on \($0) meanwhile" } ?? "")
+    let lines = canvas.lines(of: words, size: Metrics.smallSize, width: detail.end - detail.start - 8)
+    let bottom = mouth + 13 * Double(lines.count) + 2
+    let sides = zip(ends, [detail.start, detail.end]).map {
+      [Point($0, across.lowerBound), Point($0, neck), Point($1, mouth), Point($1, bottom)]
+    }
+    canvas.fill(
+      .polyline(sides[0] + sides[1].reversed(), closed: true), theme.panel, Tag(.panel, style: "funnel"), in: .ground)
+    for side in sides {
+      canvas.stroke(.polyline(Array(side.dropFirst())), theme.rule, width: 0.9, Tag(.connector), in: .ground)
+      canvas.stroke(
+        .line(side[0], Point(side[0].x, across.upperBound)), theme.rule, width: 0.9, Tag(.grid), in: .ground)
+    }
+    let bar = Rect(
+      minX: ends[0] - 0.5, minY: across.upperBound - 1.5, maxX: ends[1] + 0.5, maxY: across.upperBound + 1.5)
+    canvas.fill(.rect(bar), theme.ink, Tag(.connector, style: "enlarged below"), in: .message)
+    canvas.text(
+      lines: lines, size: Metrics.smallSize, leading: 13, color: theme.muted,
+      at: Point((detail.start + detail.end) / 2, mouth + 10),
+      anchor: .middle, Tag(.note))
+    return bottom + 7
+  }
+}
