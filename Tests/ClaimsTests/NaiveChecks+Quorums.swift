@@ -129,7 +129,15 @@ extension NaiveChecks {
     let heard = answers.filter { answer in
       run.events[..<place].contains { $0.kind == "receive" && $0.number("message") == answer.id }
     }
-    let members = Set(heard.map(\.source) + [claim["node"].text ?? ""])
+    let own = run.messages.filter {
+      $0.source == claim["node"].text && ["ready", "accepted"].contains($0.type) && $0.term == claim["term"].number
+        && $0.fields["value"].text == claim["value"].text
+    }.map(\.id)
+    // Where nobody tells all what it has accepted, the decider is the proposer.
+    let countsItself =
+      claim["decision"].text != "witness" || !run.messages.contains { ["ready", "propose"].contains($0.type) }
+      || run.events[..<place].contains { $0.kind == "send" && own.contains($0.number("message") ?? -1) }
+    let members = Set(heard.map(\.source) + (countsItself ? [claim["node"].text ?? ""] : []))
     let highest = run.events[..<place].filter { $0.kind == "commit" }.compactMap { $0.number("index") }.max() ?? 0
     let before = !run.hasSlots ? max(0, (index ?? 0) - highest - 1) : 0
     return (members, Set(answers.map(\.source)).subtracting(members), before)

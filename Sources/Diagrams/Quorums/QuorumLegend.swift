@@ -55,7 +55,7 @@ enum QuorumLegend {
       case .member: "its answer was counted"
       case .late where stores == 0: "yes not heard in time"
       case .late: stores == having.count ? "a replica of the key too" : "could have counted, not heard in time"
-      case .coordinator: "asked by the client, not counted"
+      case .coordinator: stores > 0 ? "asked by the client, not counted" : "decides by the others alone"
       case .outside: "not in it"
       }
     // Tables beside each other may have the one and the other.

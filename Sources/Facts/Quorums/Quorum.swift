@@ -33,7 +33,8 @@ public struct Quorum: Hashable, Sendable {
   public var count = 1
   /// The term or ballot in which it was decided, which an old entry's own term may precede.
   public var term: Term
-  /// Who counted: the winner, leader or proposer; one of ``members``, but for a read or write that it only coordinates.
+  /// Who counted: the winner, leader or proposer; one of ``members``, but for a read or write that it only coordinates, and a value that it learns
+  /// without having vouched for it.
   public var decider: NodeID
   /// In node order, each once.
   public var members: [NodeID]

@@ -36,6 +36,8 @@ struct QuorumTracker {
   private var oks: OkTracker
   /// What each node has heard of each value, where nodes count the others' words.
   private var words: [Word: Answers] = [:]
+  /// Who has said each, in the place of the listener. Only looked up.
+  private var spoken: Set<Word> = []
   private var highestCommit = 0
   /// By node, where it has said who votes. Only looked up.
   private var voters: [NodeID: [[NodeID]]] = [:]
@@ -77,16 +79,18 @@ struct QuorumTracker {
 
   private mutating func absorbMessage(_ event: Event) {
     let message = timeline.message(event.message)
-    // What a liar withholds, it has not said.
-    if message.lie == .withhold { return }
     if capabilities.has(.witnesses), types.isNamed(message.type, .counts),
       let value = timeline.content(of: event.message)?.value
     {
+      spoken.insert(Word(listener: message.source, value: value, term: message.term))
+      if message.lie == .withhold { return }
       let word = Word(listener: message.target, value: value, term: message.term)
       words[word, default: Answers()].said.insert(message.source)
       if event.kind == .receive { words[word]?.heard.insert(message.source) }
       return
     }
+    // What a liar withholds, it has not said to others.
+    if message.lie == .withhold { return }
     if capabilities.has(.transaction), types.isNamed(message.type, .saysReady) {
       prepared[message.target, default: Answers()].said.insert(message.source)
       if event.kind == .receive { prepared[message.target]?.heard.insert(message.source) }
@@ -152,15 +156,27 @@ struct QuorumTracker {
     if let heard = prepared[event.node]?.heard {
       return add(.transaction, event, event.term, heard) { $0.value = event.label }
     }
-    if capabilities.has(.witnesses) {
-      let heard = words[Word(listener: event.node, value: event.label, term: event.term)]?.heard ?? []
-      return add(.witness, event, event.term, heard) { $0.value = event.label }
-    }
+    if capabilities.has(.witnesses) { return absorbWitnesses(of: event) }
     guard capabilities.has(.decree), let (role, term) = roles[Int(event.node.index)], role == .leader,
       term == event.term
     else { return }
     add(.acceptance, event, term, oks.heard(by: event.node, term: term, index: 1, value: event.label)) {
       $0.value = event.label
+    }
+  }
+
+  /// The decider counts itself where it has said the same, or where the others say it to nobody else: they answer its own proposal.
+  /// Who has neither said nor heard it is only told of the decision.
+  private mutating func absorbWitnesses(of event: Event) {
+    func word(_ node: NodeID) -> Word { Word(listener: node, value: event.label, term: event.term) }
+    let heard = words[word(event.node)]?.heard ?? []
+    let isAmongThem =
+      spoken.contains(word(event.node)) || timeline.nodes.count == 1
+      || timeline.nodeIDs.filter { words[word($0)] != nil } == [event.node]
+    guard isAmongThem || !heard.isEmpty || isImported else { return }
+    add(.witness, event, event.term, heard) { quorum in
+      quorum.value = event.label
+      if !isAmongThem { quorum.members.removeAll { $0 == event.node } }
     }
   }
 

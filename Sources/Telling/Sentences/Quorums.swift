@@ -231,7 +231,7 @@ extension Wording {
   /// "A and B elect A in t2", "C alone commits x=1".
   fileprivate func deed(_ quorum: Quorum, of nodes: Count) -> String {
     let (members, decider) = (quorum.members, name(quorum.decider))
-    let isOne = members.count == 1
+    let isOne = members.count == 1 && (quorum.kind != .witness || members == [quorum.decider])
     let who =
       isOne
       ? "\(decider) alone"
