@@ -4,7 +4,7 @@ public enum StateTale: String, CaseIterable, Sendable {
   case candidacies
   /// How many eras are prepared and proposed in, and who decides: the second, third and fourth state.
   case ballots
-  /// Who gets ready, and who commits or aborts: the second, third and fourth state.
+  /// Who gets ready, and who commits or aborts: the second state, and the last with the looks `done` and `failed`, or else the third and fourth.
   case transaction
   /// How many nodes the news reach: the second state.
   case news

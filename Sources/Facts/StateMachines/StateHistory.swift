@@ -113,7 +113,8 @@ public struct StateHistory: Hashable, Sendable {
         continue
       }
       if isInside {
-        counts.add(from: walkers[index].state, to: step.state, step.cause)
+        let isStart = machine.isStored && event.kind == .state && timeline.reasonCode(ofEvent: place) == "start"
+        counts.add(from: isStart ? nil : walkers[index].state, to: step.state, step.cause)
         visitors[step.state].insert(event.node)
       }
       walkers[index].enter(step.state, at: event.time)

@@ -28,17 +28,18 @@ rules:
   - every receive has a send
   - no violation recorded
 machine:
+  stored: true
   states:
-    - {state: waiting, look: plain}
+    - {state: waiting, look: plain, enters: [{event: restart, from: [attacks, retreats], cause: has forgotten}]}
     - state: attacks
       look: done
-      enters: [{event: decide, value: attack, cause: obeys}]
+      enters: [{event: decide, value: attack, cause: decides}]
     - state: retreats
       look: failed
-      enters: [{event: decide, cause: obeys}]
+      enters: [{event: decide, cause: decides}]
   ways:
-    - {from: waiting, to: attacks, cause: obeys}
-    - {from: waiting, to: retreats, cause: obeys}
+    - {from: waiting, to: attacks, cause: decides}
+    - {from: waiting, to: retreats, cause: decides}
 principles:
   equivocation: "No node can see that by itself: the nodes have to compare what they were told."
   agreement: All honest nodes apply the same rule to what they have collected.

@@ -20,8 +20,29 @@ milestones:
   finds: {word: takes later state, tells: headline}
   ignores: {marked: false}
   retries: {marked: false}
-# What its acceptors learn is no rumor, and has not the machine of one.
-machine: {when: states, states: [{state: acceptor}]}
+# A proposer; as an acceptor, a node only answers.
+machine:
+  stored: true
+  states:
+    - state: idle
+      look: plain
+      enters:
+        - {event: decide, cause: a majority accepts}
+        - {event: note, code: outbid, cause: is outbid}
+        - {event: restart, from: [preparing, proposing], cause: restarts}
+    - state: preparing
+      look: trying
+      enters:
+        - {event: note, code: retries, from: [preparing, proposing], cause: times out}
+        - {event: send, type: prepare, from: idle, cause: a command waits}
+    - state: proposing
+      look: ruling
+      enters: [{event: send, type: accept, from: preparing, cause: a majority promises}]
+  ways:
+    - {from: idle, to: preparing, cause: a command waits}
+    - {from: preparing, to: proposing, cause: a majority promises}
+    - {from: preparing, to: idle, cause: is outbid}
+    - {from: proposing, to: idle, cause: a majority accepts}
 stages:
   - {state: idle, enters: [{event: decide}, {event: note, code: outbid}]}
   - {state: preparing, look: trying, with: era, enters: [{event: send, type: prepare}]}

@@ -9,6 +9,21 @@ milestones:
   total: {word: counts, tells: headline}
   records: {word: records, joined: true}
   on-its-way: on the way
+machine:
+  stored: true
+  states:
+    - {state: running, look: plain, enters: [{event: restart, from: [recording, done], cause: has forgotten}]}
+    - state: recording
+      look: probing
+      enters:
+        - {event: note, code: records, heard: marker, cause: the first marker}
+        - {event: note, code: records, cause: a client asks}
+    - state: done
+      look: done
+      enters: [{event: send, type: report, cause: markers from all}, {event: note, code: total, cause: reports from all}]
+  ways:
+    - {from: running, to: recording, cause: the first marker}
+    - {from: recording, to: done, cause: markers from all}
 stages:
   - {state: idle, enters: [{event: send, type: report}, {event: note, code: total}]}
   - {state: recorded, look: probing, with: value, enters: [{event: note, code: records}]}

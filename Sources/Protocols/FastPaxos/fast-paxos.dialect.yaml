@@ -15,6 +15,27 @@ milestones:
   collision: {word: collision, tells: headline}
   fast: {tells: headline, marked: false}
   picks: {marked: false}
+# An acceptor, which is a learner too.
+machine:
+  stored: true
+  states:
+    - {state: free, look: plain}
+    - state: promised
+      look: trying
+      enters: [{event: send, type: [promise, prepare], from: [free, accepted], cause: a classic ballot begins}]
+    - state: accepted
+      look: probing
+      enters:
+        - {event: send, type: accepted, from: free, cause: takes the first value}
+        - {event: send, type: accepted, from: promised, cause: takes the picked value}
+    - state: decided
+      look: done
+      enters: [{event: decide, heard: decided, cause: is told}, {event: decide, cause: a quorum accepts}]
+  ways:
+    - {from: free, to: accepted, cause: takes the first value}
+    - {from: accepted, to: promised, cause: a classic ballot begins}
+    - {from: promised, to: accepted, cause: takes the picked value}
+    - {from: accepted, to: decided, cause: a quorum accepts}
 stages:
   - {state: idle, enters: [{event: send, type: promise, from: [preparing, proposing]}]}
   - state: accepted

@@ -28,6 +28,34 @@ milestones:
   asks-for-view: {word: times out, tells: remark}
 reasons:
   new-view: a new view begins
+# A replica between views (§4.4).
+machine:
+  stored: true
+  nouns: true
+  states:
+    - state: backup
+      look: plain
+      enters:
+        - {role: follower, reason: start, cause: starts}
+        - {role: follower, reason: new-view, cause: a new view begins}
+    - state: changing view
+      look: trying
+      enters:
+        - {event: note, code: asks-for-view, from: changing view, cause: times out again}
+        - {event: note, code: asks-for-view, cause: times out}
+        - {event: send, type: view-change, from: [backup, primary], cause: joins f + 1 others}
+    - state: primary
+      look: ruling
+      enters:
+        - {role: leader, reason: start, cause: starts}
+        - {role: leader, reason: new-view, cause: a quorum asks for its view}
+        - {role: leader, from: [backup, changing view], cause: has forgotten}
+  ways:
+    - {from: backup, to: changing view, cause: times out}
+    - {from: changing view, to: changing view, cause: times out again}
+    - {from: changing view, to: primary, cause: a quorum asks for its view}
+    - {from: changing view, to: backup, cause: a new view begins}
+    - {from: primary, to: changing view, cause: joins f + 1 others}
 stages:
   - {state: idle, enters: [{event: commit}, {event: state}, {event: send, type: view-change}]}
   - {state: pre-prepared, look: probing, with: value, enters: [{event: send, type: prepare}]}

@@ -12,6 +12,7 @@ milestones:
   takes-over: takes over
   hurries: {marked: false}
 machine:
+  tells: transaction
   stored: true
   states:
     - {state: working, look: plain}

@@ -29,7 +29,10 @@ extension StateHistory {
       return CandidaciesEnd(stood: entries(trying), won: entries(trying + 1))
     case .ballots: return BallotsEnd(prepared: entries(1), proposed: entries(2), decided: entries(3), nodes: nodes)
     case .transaction:
-      return ParticipantsEnd(prepared: entries(1), committed: entries(2), aborted: entries(3), nodes: nodes)
+      let looks = machine.states.map(\.look)
+      return ParticipantsEnd(
+        prepared: entries(1), committed: entries(looks.lastIndex(of: .done) ?? 2),
+        aborted: entries(looks.lastIndex(of: .failed) ?? 3), nodes: nodes)
     case .news: return NewsTakesHold(heard: entries(1), nodes: nodes)
     case nil:
       let changes = transitions.filter { $0.from != nil && $0.from != $0.to }.reduce(0) { $0 + $1.count }

@@ -42,7 +42,8 @@ struct BallotsEnd: StateSentence {
   func told(in dialect: Dialect) -> String {
     let opening = Wording.capitalised(Wording.count(prepared.times, dialect.words[.era]))
     let decide = dialect.words[.decide]
-    let ends = decided.nodes == 0 ? "nobody \(decide.one)" : "\(nodes.share(decided.nodes)) nodes \(decide.many)"
+    let ends =
+      decided.nodes == 0 ? "nobody \(decide.one)" : "\(nodes.share(decided.nodes)) nodes \(decide.form(decided.nodes))"
     return "\(opening) \(dialect.words[.stand].done), \(Wording.word(ofThem: proposed.times)) proposed; \(ends)"
   }
 }
@@ -57,7 +58,7 @@ struct ParticipantsEnd: StateSentence {
   func told(in dialect: Dialect) -> String {
     let ready =
       Wording.capitalised(Wording.count(prepared.nodes, "node")) + " \(dialect.words[.prepare].form(prepared.nodes))"
-    let (commit, abort) = (dialect.words[.commit].many, dialect.words[.abort].many)
+    let (commit, abort) = (dialect.words[.commit].form(committed.nodes), dialect.words[.abort].form(aborted.nodes))
     switch (committed.nodes, aborted.nodes) {
     case (0, 0) where prepared.nodes == 0: return "Nobody reaches an end"
     case (0, 0): return "\(ready), and nobody reaches an end"
