@@ -152,7 +152,9 @@ private struct ChainPicture {
       between.map(Segment(start, target).distance).reduce(2 * Self.radius, min)
     }
     let corner = Point(start.x, end.y)
-    return clearance(corner) > clearance(end) ? [start, corner, end] : [start, end]
+    // Below the genesis block nothing is in the way.
+    let isRival = forksAtGenesis && start == genesis(top) && end.y > top
+    return isRival || clearance(corner) > clearance(end) ? [start, corner, end] : [start, end]
   }
 
   /// How many later blocks of its row lie on it.

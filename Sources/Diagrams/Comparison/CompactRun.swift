@@ -169,6 +169,8 @@ struct CompactRun {
     for stretch in lane.stretches {
       let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
       func line(_ width: Double, _ dash: [Double], _ style: String?, round: Bool = false) {
+        // It would lie on the ribbon before it, which is a pixel long at least.
+        if to - from < 1 { return }
         canvas.stroke(
           .line(axes.point(along: from, across: across), axes.point(along: to, across: across)), theme.rule,
           width: width, dash: dash, roundCaps: round, Tag(.lane, node: name, style: style), in: .lane)

@@ -89,3 +89,13 @@ enum GroupLook: CaseIterable {
     }
   }
 }
+
+extension GroupsFigure {
+  /// Of a run with groups, another `figure` finds nothing although there is much.
+  static func refuse(_ figure: String, of facts: RunFacts, whoseGroupsHave thing: String) throws(DiagramError) {
+    guard facts.groupHistory != nil else { return }
+    let reason =
+      "every \(facts.dialect.words[.group].one) of this run has \(thing) of its own; draw it with --figure groups"
+    throw .nothingToShow(figure: figure, reason: reason)
+  }
+}

@@ -17,6 +17,7 @@ enum LogGridFigure {
     guard options.width >= 420 else { throw .tooNarrow(width: options.width, minimum: 420) }
     let at = options.at.map { min($0, facts.end) } ?? options.seen(of: facts).logsDifferMostAt
     let logs = facts.logs(at: at)
+    if logs.isEmpty { try GroupsFigure.refuse("log-grid", of: facts, whoseGroupsHave: "a log") }
     guard !logs.isEmpty else { throw .nothingToShow(figure: "log-grid", reason: "no node has a log entry at \(at)") }
     let nodes = options.nodes.isEmpty ? timeline.nodeIDs : options.nodes
     guard nodes.count <= 40 else { throw .tooManyLanes(nodes.count, limit: 40) }

@@ -45,11 +45,7 @@ enum QuorumsFigure {
     guard window.from <= window.to else { throw .emptyWindow(from: window.from, to: options.to ?? end, end: end) }
     let quorums = Quorums(of: timeline, in: facts.dialect, window: window)
     let shown = Quorums.gathered(earlierWrites(readBy: quorums.all, before: window.from, facts) + quorums.all)
-    if shown.isEmpty, facts.groupHistory != nil {
-      let reason =
-        "every \(facts.dialect.words[.group].one) of this run has quorums of its own; draw it with --figure groups"
-      throw .nothingToShow(figure: "quorums", reason: reason)
-    }
+    if shown.isEmpty { try GroupsFigure.refuse("quorums", of: facts, whoseGroupsHave: "quorums") }
     guard !shown.isEmpty else { throw nothing(window, facts) }
     return QuorumTelling(shown, untold: quorums.untold, options.seen(of: facts))
   }

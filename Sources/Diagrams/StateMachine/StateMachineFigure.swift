@@ -23,6 +23,7 @@ enum StateMachineFigure {
     let window = Stretch(from: options.from ?? .zero, to: min(options.to ?? end, end))
     guard window.from < window.to else { throw .emptyWindow(from: window.from, to: options.to ?? end, end: end) }
     guard let machine = facts.dialect.machine(of: timeline) else {
+      try GroupsFigure.refuse("state-machine", of: facts, whoseGroupsHave: "states")
       throw .nothingToShow(
         figure: "state-machine",
         reason: "the timeline has no state events; record them, or draw it with --figure space-time")
