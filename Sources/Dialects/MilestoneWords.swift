@@ -26,4 +26,6 @@ public struct MilestoneWords: Hashable, Sendable {
   public var isJoined = false
   /// Whether a new leader takes no writes until it has recorded such a note.
   public var establishes = false
+  /// Whether the note says that the node of which it speaks is down, which may be wrong.
+  public var declaresDown = false
 }

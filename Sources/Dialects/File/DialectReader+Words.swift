@@ -138,14 +138,16 @@ extension DialectReader {
         milestone.word = try word(value, code, upTo: 24)
       } else {
         let map = try DialectMap(
-          value, file: file, expected: "a word, or a table with word, tells, marked, joined and establishes")
-        try map.allow(["word", "tells", "marked", "joined", "establishes"])
+          value, file: file,
+          expected: "a word, or a table with word, tells, marked, joined, establishes and declares-down")
+        try map.allow(["word", "tells", "marked", "joined", "establishes", "declares-down"])
         milestone.word = try text(map, "word", upTo: 24)
         let tells = try choice(map, "tells", of: MilestoneWords.Telling.allCases.map(\.rawValue))
         milestone.tells = tells.flatMap(MilestoneWords.Telling.init) ?? .remark
         milestone.isMarked = try choice(map, "marked", of: ["true", "false"]) != "false"
         milestone.isJoined = try choice(map, "joined", of: ["true", "false"]) == "true"
         milestone.establishes = try choice(map, "establishes", of: ["true", "false"]) == "true"
+        milestone.declaresDown = try choice(map, "declares-down", of: ["true", "false"]) == "true"
       }
       own.append(milestone)
     }

@@ -6,7 +6,7 @@ messages:
 capabilities: {election: false, log: false, rumors: false}
 strip: none
 milestones:
-  declares-dead: {word: declares dead, tells: headline}
+  declares-dead: {word: declares dead, tells: headline, declares-down: true}
   refutes: {word: refutes, tells: headline}
   hears-dead: hears of a death
   hears-alive: hears of a return

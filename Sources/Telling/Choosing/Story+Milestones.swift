@@ -10,7 +10,8 @@ extension Story {
     let heading = facts.milestones.filter {
       (tells($0) == .headline || tells($0) == .calm && isCalm) && namesOnlyShown($0)
     }
-    guard let first = heading.min(by: { $0.rank < $1.rank }) else { return nil }
+    if let wrong = heading.first(where: isWrongVerdict) { return DeclaresRunningDown(milestone: wrong) }
+    guard let first = heading.min(by: { $0.rank < $1.rank }), !isOvertaken(first) else { return nil }
     let cut = facts.cuts.first { cut in
       cut.stretch.from < first.at && cut.stretch.holds(at: first.at) && cut.sides.contains([first.node]) && !cut.oneWay
         && cut.provenance == .logged && cut.isComplete(among: facts.nodes.count)
@@ -22,6 +23,19 @@ extension Story {
         && lead.stretch.to < cut.stretch.to && !cut.stretch.isEarlier
     }
     return TakesStepCutOff(milestone: first, cut: cut, leadership: lead)
+  }
+
+  /// Whether it declares a node down that has run all the time.
+  private func isWrongVerdict(_ milestone: Milestone) -> Bool {
+    facts.dialect.milestones[milestone.rank].declaresDown && milestone.peer != nil && !facts.isImported
+      && facts.begin == .zero
+      && !facts.outages.contains { $0.node == milestone.peer && $0.stretch.from <= milestone.at }
+  }
+
+  /// Whether the node of which it speaks crashes later and is suspected for that, which then is the lesson.
+  private func isOvertaken(_ milestone: Milestone) -> Bool {
+    guard let outage = (suspicion() as? SuspectsTheFallen)?.outage else { return false }
+    return outage.node == milestone.peer && milestone.at < outage.stretch.from
   }
 
   private func namesOnlyShown(_ milestone: Milestone) -> Bool {

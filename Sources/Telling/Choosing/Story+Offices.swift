@@ -27,7 +27,11 @@ extension Story {
       if let again, next.node != again.node, again.stretch.from <= next.stretch.to {
         return OfficeReclaimed(fall: fall, again: again)
       }
-      return LeaderFalls(fall: fall)
+      // The first to claim the office has not succeeded where a rival comes and outlasts it.
+      let isOutlasted = facts.leaderships.contains {
+        $0.stretch.from < next.stretch.to && next.stretch.to < $0.stretch.to && next.stretch.length < gap.length
+      }
+      return isOutlasted ? OfficeEmpty(vacancy: Vacancy(gap)) : LeaderFalls(fall: fall)
     }
     guard let first = facts.leaderships.first else { return nil }
     if let step = milestone() { return step }

@@ -32,6 +32,9 @@ public struct ComparedNumber: Sendable {
   /// Whether any difference in it matters more than times and costs.
   var isGrave: Bool { Self.grave.contains(compared.measure.name) }
 
+  /// Whether it is a time without a leader.
+  var isVacancy: Bool { ["time-without-leader", "longest-without-leader"].contains(compared.measure.name) }
+
   /// Whether it is what such systems are judged by, and differs by a fifth at least or is waited for in vain.
   var isMarked: Bool {
     let known = values.compactMap(\.self)

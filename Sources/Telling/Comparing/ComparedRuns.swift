@@ -99,8 +99,7 @@ public struct ComparedRuns: Sendable {
       if let decisions { return DecisionsDiffer(by: by, decisions: decisions, isChange: sources.isChange) }
       if let convictions { return ConvictionsDiffer(by: by, convictions: convictions, isChange: sources.isChange) }
     }
-    let ofAll = lessons.filter(\.isOfAll)
-    guard let chosen = wanted ?? ofAll.first(where: { $0.isGrave || $0.isMarked }) ?? ofAll.first ?? lessons.first
+    guard let chosen = wanted ?? Self.mostTelling(of: lessons.filter(\.isOfAll)) ?? lessons.first
     else {
       return NoNumberDiffers(
         by: by,
@@ -110,12 +109,31 @@ public struct ComparedRuns: Sendable {
     let number = chosen.compared
     if chosen.isCutShort.contains(true), let end = number.measure.openEnd?.measure {
       let unfinished = ComparedValues(end, names, facts.map(end.value))
-      return EndsUnfinished(by: by, number: number, unfinished: unfinished, hasNames: !sources.seedsDiffer)
+      return EndsUnfinished(
+        by: by, number: number, unfinished: unfinished, hasNames: !sources.seedsDiffer,
+        leader: chosen.isVacancy ? leader : nil)
     }
     if runs.count == 2, number.values.allSatisfy({ $0 != nil }) {
       return NumberDiffers(by: by, number: number, isChange: sources.isChange)
     }
     return NumberRanges(by: by, number: number, hasNames: !sources.seedsDiffer)
+  }
+
+  /// A run that is left without a leader has not done better by having had fewer elections; nor are runs alike of which one takes twice
+  /// the messages.
+  private static func mostTelling(of numbers: [ComparedNumber]) -> ComparedNumber? {
+    let stuck = numbers.first { $0.isVacancy && Set($0.isCutShort).count > 1 }
+    if let number = numbers.first(where: \.isGrave) ?? stuck ?? numbers.first(where: \.isMarked) { return number }
+    let traffic = numbers.first { number in
+      let known = number.values.compactMap(\.self)
+      return number.compared.measure.name == "messages-sent" && known.max() ?? 0 >= 2 * (known.min() ?? 0)
+    }
+    return numbers.first?.compared.alike == nil ? numbers.first : traffic ?? numbers.first
+  }
+
+  /// "a primary", where all call it so.
+  private var leader: String {
+    Set(stories.map(\.words.leader.one)).count == 1 ? stories[0].words.leader.withArticle : "a leader"
   }
 
   // MARK: Subtitle

@@ -124,16 +124,20 @@ struct EndsUnfinished: TableSentence {
   let number: ComparedValues
   let unfinished: ComparedValues
   let hasNames: Bool
+  /// "a primary", where the number is a time without one.
+  var leader: String?
 
   var wordings: [String] {
     let words = MeasureWords(number.measure, isCensored: true)
     let open = number.labels.indices.filter { unfinished.values[$0] == 1 && number.values[$0] != nil }
     let (all, ending) = (number.labels.count, words.missing(in: open.count))
-    if open.count == all { return ["\(all == 2 ? "Both" : "All \(Wording.word(all))") runs \(ending)"] }
+    // This cannot be counted: other runs may end in a short time without one.
+    let plain = leader.map { "\(open.count == 1 ? "ends" : "end") without \($0)" } ?? ending
+    if open.count == all { return ["\(all == 2 ? "Both" : "All \(Wording.word(all))") runs \(plain)"] }
     let counted = "\(Wording.capitalised(Wording.word(open.count))) of \(Wording.word(all)) runs \(ending)"
     guard hasNames, open.count <= 2 else { return ["\(by.opening): \(Wording.word(open.count)) \(ending)", counted] }
     let which = Wording.capitalised(Wording.with(Wording.join(open.map { number.labels[$0] })))
-    return ["\(which), the run\(open.count == 1 ? "" : "s") \(ending)", counted]
+    return ["\(which), the run\(open.count == 1 ? "" : "s") \(plain)", counted]
   }
 }
 
@@ -186,7 +190,7 @@ extension ComparedValues {
   }
 
   /// "176–185 ms without a leader", where all runs have a time and none is more than a tenth above the least.
-  fileprivate var alike: String? {
+  var alike: String? {
     let known = values.compactMap(\.self)
     guard measure.unit == .time, known.count == values.count, let low = known.min(), let high = known.max(),
       high - low <= low / 10

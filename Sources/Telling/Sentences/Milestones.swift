@@ -56,6 +56,16 @@ struct TakesStepCutOff: Headline {
   func title(in words: Wording) -> String? { TakesStep.longest(of: wordings(in: words)) }
 }
 
+/// "B declares A dead, although A runs".
+struct DeclaresRunningDown: Headline {
+  let milestone: Milestone
+
+  func wordings(in words: Wording) -> [String] {
+    let deed = TakesStep(milestone: milestone).wordings(in: words)[1]
+    return ["\(deed), although \(milestone.peer.map(words.name) ?? "it") runs", "A node that runs is taken for dead"]
+  }
+}
+
 extension Wording {
   /// What a node does, and why: the rest of the text, from its first colon on.
   static func parted(_ text: String) -> (deed: String, reason: String) {

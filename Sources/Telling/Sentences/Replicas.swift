@@ -204,6 +204,11 @@ struct HashesFind: Headline {
       return ["One hash shows that \(words.name(exchange.initiator)) and \(words.name(exchange.peer)) hold the same"]
     }
     let hashes = Wording.capitalised(Wording.count(exchange.hashesCompared, "hash", plural: "hashes"))
+    // What did not arrive may have been the news.
+    if !exchange.isComplete {
+      let leaves = Wording.count(exchange.differingLeaves, "leaf differs", plural: "leaves differ")
+      return ["\(hashes) compared\(exchange.differingLeaves > 0 ? ", \(leaves)" : ""); the exchange is cut short"]
+    }
     if exchange.keys.isEmpty { return ["\(hashes) compared, and no key crosses"] }
     let keys = Wording.count(exchange.keys.count, "key")
     // What was no news to its receiver need not have differed.
