@@ -28,6 +28,11 @@ struct FigureTruthTests {
       try add(CommandsTelling(Episodes(of: told.facts).commandFates(), told.facts).sentences, told, "commands")
       if let store = told.facts.replication {
         try add(ConvergenceTelling(store, of: told.facts, Caption(of: told.facts)).sentences, told, "convergence")
+        for apart in store.divergences.suffix(1).map(\.stretch) {
+          let words = ConvergenceTelling(
+            store, of: told.facts, Caption(of: told.facts), enlarging: apart.from...apart.to)
+          try add(words.sentences, told, "convergence")
+        }
       }
     }
     let logs = whole.facts.logs(at: part.facts.end)

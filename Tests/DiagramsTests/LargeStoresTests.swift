@@ -6,7 +6,9 @@ import Timelines
 
 /// The convergence figure of long runs, many replicas and many values.
 struct LargeStoresTests: SpaceTimeCases {
-  private func convergence(nodes: Int, seconds: Int, _ events: [String], theme: Theme = .light, more: String = "")
+  private func convergence(
+    nodes: Int, seconds: Int, _ events: [String], theme: Theme = .light, more: String = "", enlarges: Bool = true
+  )
     throws -> Scene
   {
     let text = """
@@ -17,7 +19,7 @@ struct LargeStoresTests: SpaceTimeCases {
       events: [\(events.map { "{\($0)}" }.joined(separator: ", "))]
       """
     var options = FigureOptions()
-    options.theme = theme
+    (options.theme, options.enlargements) = (theme, enlarges)
     let facts = RunFacts(of: try run(written: text, seed: UInt64(nodes + seconds)), in: library)
     let scene = try Figure.named("convergence").scene(facts, options, FixedTextMeasurer())
     #expect(scene.lintFailures == [])
@@ -35,15 +37,46 @@ struct LargeStoresTests: SpaceTimeCases {
   @Test(arguments: [3, 5, 9, 64], 1...3)
   func `in a long run every difference has room, and tears hide no write`(nodes: Int, incidents: Int) throws {
     let scene = try convergence(
-      nodes: nodes, seconds: 20 * (incidents + 1), (1...incidents).flatMap { conflict(at: 20 * $0) })
+      nodes: nodes, seconds: 20 * (incidents + 1), (1...incidents).flatMap { conflict(at: 20 * $0) }, enlarges: false)
     let differences = boxes(in: scene) { $0.style == "differ" }
     #expect(differences.count == incidents && differences.allSatisfy { $0.width > 50 })
     // The wait for a heal, which takes less than a second, may be skipped too.
-    #expect(words(in: scene) { $0.kind == .foldText }.count { !$0.hasSuffix("ms") } == incidents - 1)
+    #expect(words(in: scene) { $0.kind == .foldText }.count { !$0.contains("ms") } == incidents - 1)
     #expect(scene.saysWhole("no change in the first") && scene.saysWhole("and the last"))
     #expect(scene.title.contains("the heal at") == (incidents > 1))
     let changes = differences + boxes(in: scene) { $0.kind == .mark }
     #expect(!boxes(in: scene) { $0.kind == .fold }.contains { changes.contains(where: $0.touches) })
+  }
+
+  @Test(arguments: [3, 5, 9, 14, 64], [Theme.light, .dark, .print])
+  func `of many incidents the longest is enlarged, and the overview says on what all agree after each`(
+    nodes: Int, theme: Theme
+  ) throws {
+    let writes = (1...5).map { "at: \(4 * $0)s, propose: x=v\($0), to: n1" } + ["at: 1s, propose: y=calm, to: n2"]
+    let scene = try convergence(
+      nodes: nodes, seconds: 25, writes + ["at: 12s, crash: n3", "at: 13.5s, restart: n3"], theme: theme)
+    let agreed = words(in: scene) { $0.style == "agreed" }.filter { $0 != "agree" }.map {
+      $0.replacing("agree on ", with: "")
+    }
+    #expect(agreed == ["calm", "v1", "v2", "v3", "v4", "v5"])
+    #expect(Set(scene.items.compactMap(\.hint).map { $0.suffix(2) }) == ["v2", "v3"])
+    #expect(scene.title.hasSuffix("after n3 is back") && scene.saysWhole("all agree on y meanwhile"))
+    #expect(words(in: scene) { $0.kind == .foldText }.count <= 1)
+  }
+
+  @Test(arguments: 5...9)
+  func `writes that are lost in other incidents are marked and told, and the heal is not blamed for them`(nodes: Int)
+    throws
+  {
+    let races = [20, 30].flatMap { second in [1, 2].map { "at: \(second)s, propose: x=\(second + $0), to: n\($0)" } }
+    let scene = try convergence(
+      nodes: nodes, seconds: 40, conflict(at: 10) + races + ["at: 35s, note: the end is near"],
+      more: "settings: {conflicts: lastWriterWins}")
+    #expect(scene.title == "Three acknowledged writes are lost to concurrent ones")
+    #expect(scene.saysWhole("enlarged") && scene.saysWhole("the end is near"))
+    // A ring and a triangle each.
+    #expect(scene.items.count { $0.tag.kind == .mark && $0.tag.style == "lostWrite" && $0.tag.node == nil } == 2 * 3)
+    #expect(scene.items.count { $0.tag.kind == .calloutDigit } == 2 * 3)
   }
 
   @Test(arguments: [3, 5, 9])

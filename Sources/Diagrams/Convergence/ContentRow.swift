@@ -67,6 +67,11 @@ struct ContentRow {
 
   func value(_ number: Int) -> Value { values.indices.contains(number) ? values[number] : Value() }
 
+  /// The number of what a replica holds when all has happened that does at an instant.
+  func contents(of node: NodeID, at instant: Instant) -> Int {
+    changes[Int(node.index)]?.last { $0.at <= instant }?.contents ?? 0
+  }
+
   /// The changes that clients make at a replica, as far as they are drawn.
   func writes(of node: NodeID, in story: DrawnRun) -> [KeyHistory.Change] {
     changes[Int(node.index)]?.filter { $0.cause != .heard && story.contains($0.at) } ?? []

@@ -9,7 +9,7 @@ extension ContentsPanel {
   private static let mostFolds = 2
   /// Nor have so many writes, where a message takes fewer pixels than these.
   private static let crowd = (writes: 10, pixelsOfMessage: 1.25)
-  private static let leastGain = 1.5
+  private static let leastGain = 1.4
 
   /// The difference of which the headline tells, with a little of the time around it; nil where all has room as it is, or that would gain little.
   var partToEnlarge: ClosedRange<Instant>? {
@@ -17,7 +17,10 @@ extension ContentsPanel {
     let isCrowded =
       writes.count >= Self.crowd.writes
       && time.scale * Double(story.typicalLatency.microseconds) < Self.crowd.pixelsOfMessage
-    guard time.folds.count > Self.mostFolds || isCrowded, !showsGrowth, !story.facts.header.isOrder,
+    // Rows that are sorted by one difference make a comb of all others.
+    let isSorted = frame.order.count > KeyBlocks.mostInOneOrder
+    let isTorn = time.folds.count > (facts.divergences.count > 2 ? 0 : Self.mostFolds)
+    guard isTorn || isCrowded || isSorted, !showsGrowth, !story.facts.header.isOrder,
       let focus = words.focus, focus.stretch.from < focus.stretch.to
     else { return nil }
     let part = shortened(surroundings(of: focus.stretch), around: focus.at)

@@ -185,6 +185,8 @@ struct ContentsPanel {
 }
 
 extension DrawnRun {
+  /// Whether it is only a part of what its picture tells of.
+  var isEnlargement: Bool { from > seen.begin || to < seen.end }
   var cutsInWindow: [Cut] { facts.cuts.filter { $0.stretch.meets(window) } }
   var outagesInWindow: [Outage] { facts.outages.filter { $0.stretch.meets(window) } }
 }

@@ -25,7 +25,8 @@ enum ConvergenceLegend {
     entries += [KeyHistory.Cause.write, .deletion, .lostWrite].filter(drawn.causes.contains).map { cause in
       let red = cause == .lostWrite && drawn.hasReds ? theme.lostTints.first : nil
       return Page.LegendEntry(
-        words: cause.words + (red == nil ? "" : ", and its copies"), swatchWidth: red == nil ? 10 : 28
+        words: cause.words + (red == nil ? "" : ", and its copies")
+          + (cause == .write && drawn.hasSharedMarks ? " (on top: one or more)" : ""), swatchWidth: red == nil ? 10 : 28
       ) { canvas, point in
         if let red {
           canvas.fill(.rect(Rect(center: point + Point(17, -0.8), width: 22, height: 13)), red, Tag(.legend), in: .band)
@@ -64,7 +65,6 @@ enum ConvergenceLegend {
       (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
       // A few narrow cells are seen for what they are.
       (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),
-      (drawn.hasSharedMarks, "in the overview, close writes share a mark"),
       (drawn.lacksTints, "grey: more values at once than there are tints"),
     ]
     return entries + notes.filter(\.0).map { .note($0.1) }

@@ -25,6 +25,7 @@ struct HolderStack {
     }
   }
 
+  @Boxed private var story: DrawnRun
   private let row: ContentRow
   private let time: TimeMap
   private let across: ClosedRange<Double>
@@ -39,6 +40,7 @@ struct HolderStack {
 
   init(_ row: ContentRow, _ story: DrawnRun, time: TimeMap, across: ClosedRange<Double>) {
     func x(_ instant: Instant) -> Double { time.position(min(max(instant, story.from), story.to)) }
+    self.story = story
     (self.row, self.time, self.across, total) = (row, time, across, story.timeline.nodes.count)
     apart = row.apart.map { x($0.from)...x($0.to) }
     let changes = story.timeline.nodeIDs.flatMap { node in
@@ -95,7 +97,7 @@ struct HolderStack {
     let held = Dictionary(grouping: bands, by: \.number).map {
       (from: $1[0].steps[0].minX, number: $0, to: $1.last?.steps.last?.maxX ?? 0)
     }
-    let tints = row.tints(of: held, theme, &drawn)
+    let tints = row.tints(of: held, in: story, theme, &drawn)
     let frame = Path.rect(Rect(minX: time.start, minY: across.lowerBound, maxX: time.end, maxY: across.upperBound))
     canvas.fill(frame, theme.paper, Tag(.knockout), in: .band)
     canvas.stroke(frame, theme.rule, width: 0.9, Tag(.strip, style: "border"), in: .lane)
@@ -133,7 +135,11 @@ struct HolderStack {
         let steps = band.steps.filter { $0.maxX > left && $0.minX < left + width }
         return (left: left, top: steps.map(\.minY).max() ?? 0, bottom: steps.map(\.maxY).min() ?? 0)
       }
-      guard let room = rooms.max(by: { $0.bottom - $0.top < $1.bottom - $1.top }),
+      // What all hold is as thick everywhere, and keeps off the same words before it.
+      guard
+        let room = rooms.dropFirst(band.isApart ? 0 : rooms.count / 2).max(by: {
+          $0.bottom - $0.top < $1.bottom - $1.top
+        }),
         room.bottom - room.top > KeyBlock.lineHeight
       else { continue }
       canvas.text(

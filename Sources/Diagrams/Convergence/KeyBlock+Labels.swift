@@ -22,9 +22,10 @@ extension KeyBlock {
   /// What comes or goes within so many pixels is named only where all hold it.
   private static let shortestNamedTwice = 70.0
 
-  /// `marks` are by lane.
+  /// `marks` are by lane. No value stands in the row in which its request does, among the `requests`.
   func drawLabels(
-    _ cells: [[Cell]], without marks: [[ClosedRange<Double>]], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
+    _ cells: [[Cell]], without marks: [[ClosedRange<Double>]], beside requests: [Holding: Int],
+    _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
   ) -> [Label] {
     var labels: [Label] = []
     var named: Set<Holding> = []
@@ -33,7 +34,8 @@ extension KeyBlock {
       let (holding, isApart) = (area[0].holding, area[0].isApart)
       let width = (area.map(\.along.upperBound).max() ?? 0) - (area.map(\.along.lowerBound).min() ?? 0)
       if isApart, width < Self.shortestNamedTwice, named.contains(holding) { continue }
-      if let box = label(area[0], in: rooms(in: area, without: marks), &drawn, on: &canvas) {
+      let rooms = rooms(in: area, without: marks).filter { requests[holding].map($0.lanes.contains) != true }
+      if let box = label(area[0], in: rooms, &drawn, on: &canvas) {
         labels.append(Label(holding: holding, box: box))
         if !isApart { named.insert(holding) }
       } else if case .value = holding, !named.contains(holding), takesWords(area[0].lane..<area[0].lane + 1) {
@@ -46,10 +48,12 @@ extension KeyBlock {
   /// "x=2" before the mark of a write, or else behind it, unless the value stands right behind it.
   ///
   /// - Parameter grounds: the colours of a part of a lane.
+  /// - Returns: by value, the lane in which its request stands.
   func drawRequests(
     of causes: [KeyHistory.Cause], beside labels: [Label], taking marks: inout [[ClosedRange<Double>]],
     grounds: (Int, ClosedRange<Double>) -> [Color], on canvas: inout Canvas
-  ) {
+  ) -> [Holding: Int] {
+    var lanes: [Holding: Int] = [:]
     let (theme, size) = (canvas.theme, Metrics.smallSize)
     for lane in order.indices where takesWords(lane..<lane + 1) {
       let near = labels.filter { abs($0.box.center.y - middle(lane)) < Self.lineHeight }
@@ -74,8 +78,10 @@ extension KeyBlock {
           at: Point(place.lowerBound, middle(lane) + size * 0.35),
           halo: grounds(lane, place).count > 2 ? theme.paper : grounds(lane, centre...centre).first,
           Tag(.stripText, node: name(lane), style: "request"))
+        lanes[.value(write.contents)] = lane
       }
     }
+    return lanes
   }
 
   /// Cells that look alike and touch, from lane to lane.

@@ -124,9 +124,9 @@ struct KeyBlock {
       }
     }
     // What is lost comes before all other words.
-    drawRequests(of: [.lostWrite], beside: [], taking: &marks, grounds: grounds, on: &canvas)
-    let labels = drawLabels(cells, without: marks, &drawn, on: &canvas)
-    drawRequests(of: [.write, .deletion], beside: labels, taking: &marks, grounds: grounds, on: &canvas)
+    let lost = drawRequests(of: [.lostWrite], beside: [], taking: &marks, grounds: grounds, on: &canvas)
+    let labels = drawLabels(cells, without: marks, beside: lost, &drawn, on: &canvas)
+    _ = drawRequests(of: [.write, .deletion], beside: labels, taking: &marks, grounds: grounds, on: &canvas)
   }
 
   /// A tick where a replica takes in the clock of a write that has lost, when all have the winner already: nothing else would show in
@@ -168,7 +168,7 @@ struct KeyBlock {
       guard case .value(let number) = holding else { return nil }
       return (cells.map(\.along.lowerBound).min() ?? 0, number, cells.map(\.along.upperBound).max() ?? 0)
     }
-    return Dictionary(uniqueKeysWithValues: row.tints(of: held, theme, &drawn).map { (.value($0), $1) })
+    return Dictionary(uniqueKeysWithValues: row.tints(of: held, in: story, theme, &drawn).map { (.value($0), $1) })
   }
 
   private static func color(of cell: Cell, _ tint: Color?, _ theme: Theme) -> Color {

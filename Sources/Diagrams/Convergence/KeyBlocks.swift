@@ -13,15 +13,15 @@ struct KeyBlocks {
   private let names: (replicas: ShownNames, keys: ShownNames)
   /// Keys without a block.
   let keysLeftOut: Int
-  /// Of the column of what is held at the end.
+  /// Of the column of what is held at the end; 0 without one.
   private(set) var endWidth = 0.0
 
-  /// Up to so many rows stand by replica, unless these are more than four, one is ever away or a write is lost.
+  /// Up to so many rows stand by replica, unless these are more than four, one is ever away, a write is lost, they end apart or are enlarged.
   private static let mostByReplica = 9
   /// Of more replicas, rows by replica would leave out most keys too.
   private static let mostWithAllKeys = 9
   /// More replicas stand in each block by when they catch up.
-  private static let mostInOneOrder = 12
+  static let mostInOneOrder = 12
   /// Of more replicas, most may have thin rows.
   static let mostInFull = 18
   /// In all blocks together: with room for words in each, and without.
@@ -41,7 +41,8 @@ struct KeyBlocks {
     let faults = story.outagesInWindow.count + story.cutsInWindow.count
     guard keysLeftOut == 0 || order.count > Self.mostWithAllKeys,
       rows.count * order.count > Self.mostByReplica || order.count > 4 || !story.facts.outages.isEmpty
-        || !story.seen.lostWrites.isEmpty,
+        || !story.seen.lostWrites.isEmpty || story.isEnlargement
+        || rows.contains(where: { $0.apart.last?.isOpen == true }),
       faults <= Self.mostChanges,
       rows.allSatisfy({
         !$0.values.isEmpty && $0.changes.values.allSatisfy { $0.count { story.contains($0.at) } <= Self.mostChanges }
@@ -56,8 +57,10 @@ struct KeyBlocks {
     )
     let words =
       rows.flatMap { row in tally(of: row, canvas) ?? lasts(in: row).map { endWords($0.contents, row, canvas) } }
-    endWidth =
-      16 + ((words + [endHeading]).map { canvas.width($0, size: Metrics.labelSize, weight: .semibold) }.max() ?? 0)
+    let widths = (words + [endHeading]).map { canvas.width($0, size: Metrics.labelSize, weight: .semibold) }
+    // An enlargement that ends in agreement has room for short values in its blocks.
+    let isSaid = story.to < story.seen.end && words.count == rows.count && widths.dropLast().allSatisfy { $0 < 30 }
+    endWidth = isSaid ? 0 : 16 + (widths.max() ?? 0)
   }
 
   /// Where the plot may begin, right of the names.
@@ -143,7 +146,7 @@ struct KeyBlocks {
         edges: edges(of: row, in: order, told: discs[index]?.compactMap(\.node) ?? [], from: y))
       block.draw(pointingAt: discs[index] ?? [], &drawn, on: &canvas)
       drawNames(of: block, on: &canvas)
-      drawEnd(of: block, isFirst: index == 0, &drawn, on: &canvas)
+      if endWidth > 0 { drawEnd(of: block, isFirst: index == 0, &drawn, on: &canvas) }
       y = block.bottom
     }
     return y + 12
@@ -180,7 +183,7 @@ struct KeyBlocks {
 
   /// Neighbours that hold the same at the end.
   private func lasts(in row: ContentRow) -> [(lanes: Range<Int>, contents: Int)] {
-    let held = order(in: row).map { row.changes[Int($0.index)]?.last { $0.at <= story.to }?.contents ?? 0 }
+    let held = order(in: row).map { row.contents(of: $0, at: story.to) }
     // Clocks matter only where nothing else differs.
     let values = held.map(row.original)
     return (Set(values).count > 1 ? values : held).enumerated().reduce(into: []) { runs, lane in

@@ -117,7 +117,7 @@ struct KeyOverview {
   /// "agree on 4", and its shorter forms. In the end, replicas that stay down may hold something else.
   private func agreement(in row: ContentRow, during same: Stretch) -> [String] {
     let held = story.timeline.nodeIDs.map { node in
-      (node: node, contents: row.changes[Int(node.index)]?.last { $0.at <= same.from }?.contents ?? 0)
+      (node: node, contents: row.contents(of: node, at: same.from))
     }
     let down = story.seen.nodesDownAtEnd
     let contents = (held.first { !down.contains($0.node) } ?? held[0]).contents
@@ -155,7 +155,10 @@ struct KeyOverview {
     let theme = canvas.theme
     let ends = [detail.windows.first?.from ?? story.from, detail.windows.last?.to ?? story.to].map(time.position)
     let (neck, mouth) = (across.upperBound + 22, across.upperBound + 22 + Self.funnelHeight)
-    let words = detail.enlargement(of: time) + (spared.map { "; all agree on \($0) meanwhile" } ?? "")
+    // Where most of it is skipped, a factor would seem to belie the funnel.
+    let words =
+      (detail.folds.isEmpty ? detail.enlargement(of: time) : "enlarged")
+      + (spared.map { "; all agree on \($0) meanwhile" } ?? "")
     let lines = canvas.lines(of: words, size: Metrics.smallSize, width: detail.end - detail.start - 8)
     let bottom = mouth + 13 * Double(lines.count) + 2
     let sides = zip(ends, [detail.start, detail.end]).map {

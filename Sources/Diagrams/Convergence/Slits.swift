@@ -14,7 +14,9 @@ struct Slits {
   /// Tears the `parts` of the page, each from top to bottom.
   func draw(through parts: [ClosedRange<Double>], on canvas: inout Canvas) {
     for fold in time.folds {
-      for part in parts { Self.draw(at: fold.start, across: part, kind: .fold, on: &canvas) }
+      for part in parts where part.upperBound - part.lowerBound >= 8 {
+        Self.draw(at: fold.start, across: part, kind: .fold, on: &canvas)
+      }
     }
   }
 

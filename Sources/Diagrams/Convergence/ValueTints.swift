@@ -1,27 +1,35 @@
 import Facts
 import Scenes
+import Timelines
 
 // What tells the values of one key apart, beside their words and borders.
 
 extension ContentRow {
   /// For each value, in the order of their appearance, the tint that its words had before, or else the pale one that has been out of use
   /// for longest, or else a deep one. Values that are held at once never have the same: where all are in use, it has none.
-  /// What is lost is red, as far as there are reds.
+  /// What is lost is red, as far as there are reds, and what all hold as the plot begins is grey: the news stand out from it.
   ///
   /// - Parameter held: from where to where on the page each value is seen.
   /// - Returns: by the numbers of values.
-  func tints(of held: [(from: Double, number: Int, to: Double)], _ theme: Theme, _ drawn: inout ContentRows.Drawn)
+  func tints(
+    of held: [(from: Double, number: Int, to: Double)], in story: DrawnRun, _ theme: Theme,
+    _ drawn: inout ContentRows.Drawn
+  )
     -> [Int: Color]
   {
     let lost = Set(changes.values.joined().filter { $0.cause == .lostWrite }.map(\.contents))
     let reds = places(of: held.filter { lost.contains($0.number) }, among: theme.lostTints.count)
-    let others = places(of: held.filter { reds[$0.number] == nil }, among: theme.valueTints.count)
+    let first = Set(story.timeline.nodeIDs.map { original(of: contents(of: $0, at: story.from)) })
+    let old = held.first { first == [$0.number] && reds[$0.number] == nil && !theme.isGrey && held.count > 1 }?.number
+    let others = places(of: held.filter { reds[$0.number] == nil && $0.number != old }, among: theme.valueTints.count)
     drawn.hasReds = drawn.hasReds || !reds.isEmpty
-    drawn.lacksTints = drawn.lacksTints || reds.count + others.count < held.count
+    drawn.lacksTints = drawn.lacksTints || reds.count + others.count < held.count(where: { $0.number != old })
     // Beside reds, green comes before mauve.
     var tints = theme.valueTints
     if !reds.isEmpty { tints.swapAt(2, 3) }
-    return others.mapValues { tints[$0] }.merging(reds.mapValues { theme.lostTints[$0] }) { $1 }
+    var colors = others.mapValues { tints[$0] }.merging(reds.mapValues { theme.lostTints[$0] }) { $1 }
+    if let old { colors[old] = theme.paper.mixed(with: theme.ink, by: 0.07) }
+    return colors
   }
 
   private func places(of held: [(from: Double, number: Int, to: Double)], among count: Int) -> [Int: Int] {
@@ -31,7 +39,7 @@ extension ContentRow {
       let words = value(number).words
       let former = byWords[words].flatMap { inUseUntil[$0] < from ? $0 : nil }
       let free = inUseUntil.indices.filter { inUseUntil[$0] <= from }
-      let pale = free.filter { $0 < Theme.paleTints - 1 }.min { inUseUntil[$0] < inUseUntil[$1] }
+      let pale = free.filter { $0 < Theme.paleTints }.min { inUseUntil[$0] < inUseUntil[$1] }
       guard let tint = former ?? pale ?? free.first else { continue }
       (tints[number], byWords[words], inUseUntil[tint]) = (tint, tint, max(inUseUntil[tint], to))
     }
@@ -44,7 +52,7 @@ extension Theme {
   static let paleTints = 4
 
   /// What tells values apart: pale ones, then the same hues deeper. Green also says that all
-  /// agree, and is taken only where the three before it are in use.
+  /// agree, and is taken only where the three before it have been.
   var valueTints: [Color] {
     if isGrey { return [0.12, 0.22, 0.32, 0.42, 0.17, 0.27, 0.37, 0.085].map { paper.mixed(with: ink, by: $0) } }
     let pale = [askFill, appendFill, clientFill, yesFill]
@@ -57,7 +65,7 @@ extension Theme {
   /// What becomes of the tint of a value once all hold it.
   func agreed(_ tint: Color) -> Color { isGrey ? panel : paper.mixed(with: tint, by: 0.3) }
 
-  private var isGrey: Bool {
+  fileprivate var isGrey: Bool {
     [askFill, appendFill, clientFill].allSatisfy { $0.red == $0.green && $0.green == $0.blue }
   }
 }

@@ -53,6 +53,13 @@ struct TickStep {
     return TickStep(steps: microseconds)
   }
 
+  /// The same steps in seconds, where milliseconds up to `end` would have five digits or more.
+  func shortened(upTo end: Instant) -> TickStep {
+    unit == "ms" && microseconds >= 10_000 && end >= .seconds(10) ? TickStep(inSeconds: microseconds) : self
+  }
+
+  private init(inSeconds step: Int64) { (microseconds, unit, unitLength) = (step, "s", Self.second) }
+
   private init(steps: Int64) { (microseconds, unit, unitLength) = (steps, "step", 1) }
 
   /// The same steps on a clock.

@@ -89,7 +89,10 @@ struct CutRow {
       let sizes = hasLanes ? [] : cut.sizes(in: story.timeline)
       let hint = words[0]
       if !sizes.isEmpty { words = sizes + words.suffix(1) }
-      canvas.fill(area, theme.failFill, Tag(.strip, style: "cut"), in: .band, hint: hint)
+      // So short a hatch is not seen, and without lanes nothing else shows the cut.
+      canvas.fill(
+        area, rect.width < 4 && !hasLanes ? theme.fail : theme.failFill, Tag(.strip, style: "cut"), in: .band,
+        hint: hint)
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.strip, style: "hatch"),
         in: .band)

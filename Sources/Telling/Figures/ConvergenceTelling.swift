@@ -124,7 +124,9 @@ package struct ConvergenceTelling {
     }
     if let write = store.writes.last(where: { divergence.stretch.covers($0.at) && keys.contains($0.key) }) {
       let away = isOpen ? Array(facts.outages.filter(\.stretch.isOpen).prefix(2)) : []
-      let sentence = WriteParts(write: write, divergence: divergence, outages: away)
+      let sentence = WriteParts(
+        write: write, divergence: divergence, outages: away,
+        cut: isOpen ? facts.cuts.first(where: \.stretch.isOpen) : nil)
       drafts.append(Draft(sentence, at: write.at, node: write.node, Weight.agreeAgain))
     }
     return drafts.map { Told($0, in: story) }
@@ -166,17 +168,15 @@ extension Replication {
   }
 }
 
-/// "A takes x=2, which is lost: 693 ms later B keeps 3 instead."
+/// "A takes x=2, which is lost to the concurrent 3."
 private struct WriteIsLost: Remark {
   let loss: LostWrite
 
   func told(in words: Wording) -> Prose {
-    let later = loss.givenUp > loss.at ? "\(loss.givenUp - loss.at) later " : ""
-    let keeps =
-      "\(loss.loser == loss.node ? "it" : words.name(loss.loser)) keeps \(Wording.tame(loss.winner, limit: 24))"
+    let winner =
+      loss.winner == "deleted" ? "a concurrent deletion" : "the concurrent \(Wording.tame(loss.winner, limit: 24))"
     return say(
-      "\(words.name(loss.node)) takes ", "\(Wording.tame(loss.text, limit: 24)), which is lost:",
-      " \(later)\(keeps) instead.")
+      "\(words.name(loss.node)) takes ", "\(Wording.tame(loss.text, limit: 24)), which is lost", " to \(winner).")
   }
 }
 
@@ -219,9 +219,12 @@ private struct WriteParts: Remark {
   let divergence: Replication.Divergence
   /// Those that last to the end, if the divergence does.
   let outages: [Outage]
+  let cut: Cut?
 
   func told(in words: Wording) -> Prose {
-    let away = Wording.join(outages.map { "\(words.name($0.node)) is \($0.isDown ? "down" : "paused")" })
+    let away = Wording.join(
+      outages.map { "\(words.name($0.node)) is \($0.isDown ? "down" : "paused")" }
+        + (cut == nil ? [] : ["the network is cut"]))
     let lasting =
       divergence.stretch.isOpen
       ? "the replicas still differ \(words.atTheEnd)" : "all agree \(divergence.stretch.to - write.at) later"

@@ -117,7 +117,7 @@ struct CompareTrees: Remark {
 
 // MARK: Above the picture
 
-/// "The cut lasts, and the replicas differ in two keys at the end."
+/// "The cut lasts, and two keys differ at the end."
 struct StillDiffer: Headline {
   let divergence: Replication.Divergence
   /// In how many keys they differ at the end.
@@ -126,8 +126,8 @@ struct StillDiffer: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let keys = Wording.count(keys.number, "key")
-    let open = isCut ? "The cut lasts, and the replicas" : "The replicas"
-    return ["\(open) differ in \(keys) \(words.atTheEnd)", "The replicas differ in \(keys) \(words.atTheEnd)"]
+    let cut = "The cut lasts, and \(keys) \(self.keys.number == 1 ? "differs" : "differ") \(words.atTheEnd)"
+    return (isCut ? [cut] : []) + ["The replicas differ in \(keys) \(words.atTheEnd)"]
   }
 }
 
