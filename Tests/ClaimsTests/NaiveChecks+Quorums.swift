@@ -136,7 +136,10 @@ extension NaiveChecks {
     // Where nobody tells all what it has accepted, the decider is the proposer.
     let countsItself =
       claim["decision"].text != "witness" || !run.messages.contains { ["ready", "propose"].contains($0.type) }
-      || run.events[..<place].contains { $0.kind == "send" && own.contains($0.number("message") ?? -1) }
+      || run.events.contains {
+        $0.kind == "send" && $0.number("t") ?? 0 <= run.events[place].number("t") ?? 0
+          && own.contains($0.number("message") ?? -1)
+      }
     let members = Set(heard.map(\.source) + (countsItself ? [claim["node"].text ?? ""] : []))
     let highest = run.events[..<place].filter { $0.kind == "commit" }.compactMap { $0.number("index") }.max() ?? 0
     let before = !run.hasSlots ? max(0, (index ?? 0) - highest - 1) : 0

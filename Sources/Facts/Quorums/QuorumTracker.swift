@@ -9,9 +9,9 @@ struct QuorumTracker {
     var term: Term
   }
 
-  /// What a node counts.
+  /// What a node says, or counts.
   private struct Word: Hashable {
-    var listener: NodeID
+    var node: NodeID
     var value: LabelID
     var term: Term
   }
@@ -36,7 +36,7 @@ struct QuorumTracker {
   private var oks: OkTracker
   /// What each node has heard of each value, where nodes count the others' words.
   private var words: [Word: Answers] = [:]
-  /// Who has said each, in the place of the listener. Only looked up.
+  /// What each node has said itself. Only looked up.
   private var spoken: Set<Word> = []
   private var highestCommit = 0
   /// By node, where it has said who votes. Only looked up.
@@ -62,7 +62,7 @@ struct QuorumTracker {
     case .state: absorbState(event)
     case .append, .truncate: oks.absorbLog(event)
     case .commit: absorbCommit(event)
-    case .decide: absorbDecision(event)
+    case .decide: absorbDecision(event, index)
     case .request: requests[event.number] = requests[event.number] ?? index
     case .response: absorbResponse(event, index)
     case .membership:
@@ -79,12 +79,10 @@ struct QuorumTracker {
 
   private mutating func absorbMessage(_ event: Event) {
     let message = timeline.message(event.message)
-    if capabilities.has(.witnesses), types.isNamed(message.type, .counts),
-      let value = timeline.content(of: event.message)?.value
-    {
-      spoken.insert(Word(listener: message.source, value: value, term: message.term))
+    if var word = said(in: event.message) {
+      spoken.insert(word)
       if message.lie == .withhold { return }
-      let word = Word(listener: message.target, value: value, term: message.term)
+      word.node = message.target
       words[word, default: Answers()].said.insert(message.source)
       if event.kind == .receive { words[word]?.heard.insert(message.source) }
       return
@@ -106,6 +104,13 @@ struct QuorumTracker {
     case .append, .ok: oks.absorb(event, message)
     default: return
     }
+  }
+
+  /// The word of its sender; nil for a message that nobody counts.
+  private func said(in id: MessageID) -> Word? {
+    let message = timeline.message(id)
+    guard capabilities.has(.witnesses), types.isNamed(message.type, .counts) else { return nil }
+    return timeline.content(of: id)?.value.map { Word(node: message.source, value: $0, term: message.term) }
   }
 
   // MARK: Decisions
@@ -152,11 +157,11 @@ struct QuorumTracker {
     quorums.append(quorum)
   }
 
-  private mutating func absorbDecision(_ event: Event) {
+  private mutating func absorbDecision(_ event: Event, _ index: Int) {
     if let heard = prepared[event.node]?.heard {
       return add(.transaction, event, event.term, heard) { $0.value = event.label }
     }
-    if capabilities.has(.witnesses) { return absorbWitnesses(of: event) }
+    if capabilities.has(.witnesses) { return absorbWitnesses(of: event, index) }
     guard capabilities.has(.decree), let (role, term) = roles[Int(event.node.index)], role == .leader,
       term == event.term
     else { return }
@@ -167,8 +172,11 @@ struct QuorumTracker {
 
   /// The decider counts itself where it has said the same, or where the others say it to nobody else: they answer its own proposal.
   /// Who has neither said nor heard it is only told of the decision.
-  private mutating func absorbWitnesses(of event: Event) {
-    func word(_ node: NodeID) -> Word { Word(listener: node, value: event.label, term: event.term) }
+  private mutating func absorbWitnesses(of event: Event, _ index: Int) {
+    // What a node sends in a step stands behind what it decides in it.
+    let step = timeline.events[index...].prefix { $0.time == event.time && $0.kind != .receive }
+    spoken.formUnion(step.compactMap { $0.kind == .send ? said(in: $0.message) : nil })
+    func word(_ node: NodeID) -> Word { Word(node: node, value: event.label, term: event.term) }
     let heard = words[word(event.node)]?.heard ?? []
     let isAmongThem =
       spoken.contains(word(event.node)) || timeline.nodes.count == 1
@@ -205,7 +213,7 @@ struct QuorumTracker {
         case .election, .promises: votes[Key(asker: quorum.decider, term: quorum.term)]?.said ?? []
         case .commit: oks.said(to: quorum.decider, term: quorum.term, index: quorum.index, value: quorum.value)
         case .acceptance: oks.said(to: quorum.decider, term: quorum.term, index: 1, value: quorum.value)
-        case .witness: words[Word(listener: quorum.decider, value: quorum.value, term: quorum.term)]?.said ?? []
+        case .witness: words[Word(node: quorum.decider, value: quorum.value, term: quorum.term)]?.said ?? []
         case .transaction: prepared[quorum.decider]?.said ?? []
         case .read, .write: Set<NodeID>()
         }

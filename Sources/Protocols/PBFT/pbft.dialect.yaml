@@ -43,7 +43,8 @@ machine:
       enters:
         - {event: note, code: asks-for-view, from: changing view, cause: times out again}
         - {event: note, code: asks-for-view, cause: times out}
-        - {event: send, type: view-change, from: [backup, primary], cause: joins f + 1 others}
+        - {event: send, type: view-change, from: backup, cause: joins f + 1 others}
+        - {role: follower, reason: gives-up-the-view, from: primary, cause: joins f + 1 others}
     - state: primary
       look: ruling
       enters:
