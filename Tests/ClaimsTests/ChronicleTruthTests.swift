@@ -129,6 +129,22 @@ struct ChronicleTruthTests {
     #expect(failed > 0)
   }
 
+  @Test(arguments: [3, 5, 7], [40, 70, 100])
+  func `a vote is split only where some candidate has not lost touch with a majority`(nodes: Int, loss: Int) throws {
+    for seed in 0..<8 as Range<UInt64> {
+      let scenario = try Scenario(reading: "protocol: raft\nnodes: \(nodes)\nduration: 2s", file: "s.yaml", name: "s")
+      let run = try scenario.run(seed: seed, overrides: [Override("loss", "\(loss)%")])
+      let facts = RunFacts(of: run, in: ProtocolCatalog.dialects)
+      let lost = run.events.filter { $0.kind == .drop }.map { run.message($0.message) }
+      for election in facts.elections.filter(Episodes(of: facts).isSplit) {
+        let unasked = election.candidates.map { node in
+          lost.count { $0.source == node && $0.term == election.term && $0.messageClass == .ask }
+        }
+        #expect(unasked.contains { $0 <= nodes / 2 }, "seed \(seed)")
+      }
+    }
+  }
+
   @Test func `the leader that a cut brings is named, and so is who refuses one at a heal`() throws {
     let unheard = "{at: 2s, partition: [[leader], [others]], oneWay: true}, {at: 5s, heal: all}"
     #expect(try caption("raft", unheard).callouts.contains { $0.text.plain.contains(/\. Then \w leads t\d+\./) })

@@ -22,6 +22,60 @@ struct OtherFiguresTruthTests: SpaceTimeCases {
     try run(written: "{\(head), events: [\(events.map { "{\($0)}" }.joined(separator: ", "))]}", seed: seed)
   }
 
+  // MARK: Protocols other than Raft
+
+  @Test(arguments: seeds, 4...7)
+  func `a learner of Fast Paxos counts just a quorum, and itself only for its own value`(seed: UInt64, nodes: Int)
+    throws
+  {
+    let run = try run("fast-paxos-collision", seed: seed, ["nodes": "\(nodes)", "loss": "20%", "duration": "2s"])
+    let quorums = Quorums(of: run, in: library.dialect(of: run.header)).all
+    let majority = nodes / 2 + 1
+    #expect(!quorums.isEmpty)
+    for quorum in quorums {
+      #expect(quorum.members.count == (quorum.term.number > 0 ? majority : (2 * nodes - majority) / 2 + 1))
+    }
+  }
+
+  @Test(arguments: 0..<20 as Range<UInt64>)
+  func `the machine of PBFT has a primary as often as the run has`(seed: UInt64) throws {
+    let run = try run("pbft-swarm", seed: seed)
+    let facts = RunFacts(of: run, in: library)
+    let machine = try #require(facts.dialect.machine(of: run))
+    #expect(machine.states.map(\.word) == ["backup", "changing view", "primary"])
+    let history = StateHistory(
+      of: run, in: facts.dialect, machine: machine, nodes: run.nodeIDs, window: Stretch(from: .zero, to: facts.end))
+    for stay in history.stays {
+      let leads = facts.leadershipsAwake.filter { $0.node == stay.node }
+      #expect(stay.lengths[2] == leads.reduce(Elapsed.zero) { $0 + $1.stretch.length })
+    }
+  }
+
+  @Test(arguments: seeds, ["byzantine-generals", "caspaxos", "fast-paxos", "chandy-lamport"])
+  func `a machine knows the state of every node from the start`(seed: UInt64, system: String) throws {
+    let scene = try scene("state-machine", of: run("\(system)-swarm", seed: seed))
+    #expect(!scene.saysWhole("not known") && scene.lintFailures == [])
+  }
+
+  @Test(arguments: seeds, ["space-time", "post-mortem"])
+  func `a primary that hears nobody is not said to be well`(seed: UInt64, figure: String) throws {
+    let run = try run(
+      of:
+        "protocol: viewstamped, nodes: \(4 + seed), duration: 4s, clients: [{name: c, asks: ['x={n}'], start: 500ms, after: 150ms}]",
+      seed: seed, "at: 1s, partition: [[others], [leader]], oneWay: true", "at: 2.5s, heal: all")
+    let scene = try scene(figure, of: run)
+    #expect(scene.title.hasSuffix("no primary has a majority for 1.5 s") && scene.lintFailures == [])
+    #expect(words(in: scene) { $0.kind == .stripText }.contains("no majority"))
+    if figure == "post-mortem" { #expect(scene.items.contains { $0.tag.style == "failed" }) }
+  }
+
+  @Test(arguments: seeds)
+  func `every block of a chain has a line, where first blocks are rivals`(seed: UInt64) throws {
+    let scene = try scene("chain", of: run("nakamoto", seed: seed, ["loss": "100%"]))
+    #expect(scene.items.count { $0.tag.kind == .connector } == scene.items.count { $0.tag.kind == .mark } - 1)
+    #expect(scene.saysWhole("genesis") && scene.lintFailures == [])
+  }
+
   // MARK: Disks that are replaced
 
   @Test(arguments: seeds, ["store", "crdt"])

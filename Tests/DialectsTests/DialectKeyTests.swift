@@ -57,6 +57,10 @@ struct DialectKeyTests {
     #expect(own.milestones.map(\.isMarked) == [true, false, true])
   }
 
+  @Test func `a milestone declares a node down only where it says so`() throws {
+    #expect(try read("milestones: {a: cut, b: {declares-down: true}}").milestones.map(\.declaresDown) == [false, true])
+  }
+
   @Test func `a milestone establishes a leader only where it says so`() throws {
     let own = try read("milestones: {a: cut, b: {establishes: true}, c: {establishes: false}}")
     #expect(own.milestones.map(\.establishes) == [false, true, false])

@@ -28,19 +28,19 @@ struct ClientRow {
   init(_ run: DrawnRun, _ time: TimeMap) {
     self.run = run
     self.time = time
-    let asked = run.facts.requests.filter { $0.at <= run.to && run.from <= $0.answered?.at ?? run.to }
+    let asked = run.facts.requests.filter { $0.at <= run.to && run.from <= $0.end ?? run.to }
     var places: [Double] = []
-    for at in asked.filter(\.succeeded).compactMap(\.answered?.at).filter(run.contains).sorted() {
+    for at in asked.filter(\.isDoneInTime).compactMap(\.answered?.at).filter(run.contains).sorted() {
       let place = time.position(at)
       // Ticks on top of each other are one.
       if places.last.map({ place - $0 >= 2.5 }) ?? true { places.append(place) }
     }
     done = places
     var failures: [Failure] = []
-    for request in asked.filter({ !$0.succeeded }).sorted(by: { $0.at < $1.at }) {
-      let end = min(request.answered?.at ?? run.to, run.to)
+    for request in asked.filter({ !$0.isDoneInTime }).sorted(by: { $0.at < $1.at }) {
+      let end = min(request.end ?? run.to, run.to)
       let (from, to) = (time.position(max(request.at, run.from)), time.position(end))
-      let isOpen = request.answered.map { $0.at > run.to } ?? true
+      let isOpen = request.end.map { $0 > run.to } ?? true
       if let last = failures.last, from <= last.to + 6 {
         failures[failures.count - 1].to = max(last.to, to)
         failures[failures.count - 1].count += 1
@@ -111,11 +111,18 @@ struct ClientRow {
     let text = Wording.tame(run.timeline.text(request.text), limit: 28)
     let refused = Wording.refused(isImported: run.facts.isImported)
     let fate =
-      if let wait = request.wait, let end = wait.givenUp, request.answered != nil {
+      if let wait = request.wait, let end = wait.givenUp {
         "\(wait.hasFailed ? refused : "given up") after \(end - wait.from)"
       } else {
         request.answered.map { "\(refused) after \($0.at - request.at)" } ?? "no answer seen"
       }
     return text.isEmpty ? fate : "\(text): \(fate)"
   }
+}
+
+extension ClientRequest {
+  /// A node may say that it is done after its client has given up.
+  fileprivate var isDoneInTime: Bool { succeeded && wait?.givenUp == nil }
+  /// For its client; nil while that waits.
+  fileprivate var end: Instant? { wait?.givenUp ?? answered?.at }
 }

@@ -126,7 +126,7 @@ struct LeaderStrip {
         return stale > lead.stretch.from ? [before, after] : [after]
       }
       // Where the headline counts the time in which no leader has a majority, the row shows that time.
-      if story.isChronicle, let weak = Episodes(of: facts).chronicle?.weakness?.stretches {
+      if let weak = (story.isChronicle ? Episodes(of: facts).chronicle?.weakness : story.seen.weakness)?.stretches {
         let able = facts.leadershipsAwake.flatMap { lead in
           story.timesInPower(of: lead.node).compactMap { time -> Block? in
             let (from, to) = (max(time.from, lead.stretch.from), min(time.to, lead.stretch.to))

@@ -34,7 +34,7 @@ package struct Chronicle: Hashable, Sendable {
     // One crash alone is told by the messages that follow it.
     guard faults.count <= Self.mostFaults, faults.count > 1 || !facts.cuts.isEmpty,
       facts.messages.sent >= Self.leastMessages * facts.nodes.count,
-      facts.isOfOneLog, facts.hasOnlyOutagesAndCuts, episodes.overwrittenCommands().isEmpty,
+      facts.hasOneLog, Span(of: facts).isWhole, facts.hasOnlyOutagesAndCuts, episodes.overwrittenCommands().isEmpty,
       let first = facts.leaderships.first, faults.allSatisfy({ first.stretch.from < $0.from })
     else { return nil }
     let isOfWrites = facts.dialect.capabilities.hasVotes
@@ -101,6 +101,21 @@ extension RunFacts {
   /// When nodes are down or paused, and then when the network is cut.
   package var faults: [Stretch] { outages.map(\.stretch) + cuts.map(\.stretch) }
 
+  /// Where nobody votes, a leader stays in office without a majority. Nil unless that takes a tenth of what is seen, and more than the
+  /// time without any leader; and where a window cuts it off.
+  package var weakness: Weakness? {
+    guard !dialect.capabilities.hasVotes, hasOneLog, (1...Episodes.detailed).contains(faults.count),
+      let first = leaderships.first
+    else { return nil }
+    let weakness = Weakness(of: self, from: first.stretch.from)
+    let vacant = leaderless.filter { $0.from >= first.stretch.from }.map(\.length).reduce(Elapsed.zero, +)
+    let useless = weakness.stretches.map(\.length).reduce(Elapsed.zero, +) - vacant
+    let isSeen =
+      (begin == .zero || first.stretch.from == begin && weakness.stretches.first?.from != begin)
+      && (end == header.end || weakness.stretches.last?.to != end)
+    return isSeen && useless > vacant && useless * 10 > end - begin ? weakness : nil
+  }
+
   /// When a node runs and can exchange messages with more than half of all, in order. O(faults² × nodes).
   package func timesWithMajority(of node: NodeID) -> [Stretch] {
     let edges = Set(faults.flatMap { [$0.from, $0.to] } + [begin, end]).sorted()
@@ -114,9 +129,9 @@ extension RunFacts {
     }
   }
 
-  /// Whether it is all of a simulated run in which the same nodes keep one log under a leader.
-  fileprivate var isOfOneLog: Bool {
-    !isImported && Span(of: self).isWhole && shown == nil && !header.isOrder && nodes.count <= 12
+  /// Whether it is of a simulated run in which the same nodes keep one log under a leader.
+  fileprivate var hasOneLog: Bool {
+    !isImported && shown == nil && !header.isOrder && nodes.count <= 12
       && (dialect.capabilities.has(.log) || dialect.capabilities.has(.slots)) && !dialect.capabilities.has(.decree)
       && timeline.groups.isEmpty
       && membershipChanges.isEmpty && transaction == nil

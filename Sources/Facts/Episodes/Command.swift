@@ -67,9 +67,9 @@ extension Episodes {
     }
   }
 
-  /// Those overwritten entries whose values clients asked for.
+  /// Those overwritten entries whose values clients asked for. A read loses nothing by that, and may have been answered from another entry.
   package func overwrittenCommands() -> [Overwriting] {
-    let asked = Set(facts.requests.map(\.text))
+    let asked = Set(facts.requests.filter { $0.function.map(facts.text) != "read" }.map(\.text))
     return facts.overwritings.filter { asked.contains($0.old) }
   }
 }

@@ -218,17 +218,21 @@ extension RunFacts {
     ReplicatedLogs(of: timeline, at: instant, settlesSingly: dialect.capabilities.settlesSingly)
   }
 
-  /// The start of the lead at which the logs differ most, otherwise the end: what is most worth looking at.
+  /// What is most worth looking at: the start of the lead at which the logs differ most. Where they then differ only by what the
+  /// leader has just added, the like among the ends of faults and the last instants before entries are overwritten; otherwise the end.
   public var logsDifferMostAt: Instant {
-    var best: (score: Int, at: Instant)?
-    for leadership in leaderships.suffix(200) where !leadership.stretch.isEarlier {
-      let logs = logs(at: leadership.stretch.from)
-      let score = timeline.nodeIDs.reduce(0) { total, node in
-        let difference = logs.difference(of: node)
-        return total + 3 * difference.discards + difference.missing.count
+    func worst(of instants: [Instant]) -> Instant? {
+      let scores = instants.suffix(200).compactMap { instant -> (score: Int, at: Instant)? in
+        let differences = timeline.nodeIDs.map(logs(at: instant).difference)
+        let isFresh = differences.count { $0.discards == 0 && $0.missing.count == 1 } == nodes.count - 1
+        let score = differences.reduce(0) { $0 + 3 * $1.discards + $1.missing.count }
+        return score > 0 && !isFresh ? (score, instant) : nil
       }
-      if score > (best?.score ?? 0) { best = (score, leadership.stretch.from) }
+      return scores.max { $0.score < $1.score }?.at
     }
-    return best?.at ?? end
+    let repairs =
+      faults.filter { !$0.isOpen }.map(\.to) + overwritings.map { max($0.at - Elapsed(microseconds: 1), begin) }
+    return worst(of: leaderships.filter { !$0.stretch.isEarlier }.map(\.stretch.from)) ?? worst(of: repairs.sorted())
+      ?? end
   }
 }

@@ -141,9 +141,11 @@ extension Story {
   /// A command that a client had to ask for again.
   private func repeatedRequest() -> (any Headline)? {
     let repeated = episodes.commands.filter { $0.request.attempts.count > 1 }
-    // Among several faults a second attempt is no news.
-    return repeated.count == 1 && facts.outages.count + facts.cuts.count < 2
-      ? ClientAsksAgain(command: repeated[0]) : nil
+    // Among several faults a second attempt is no news, nor is one that is over before the only fault.
+    guard repeated.count == 1, facts.faults.count < 2,
+      facts.faults.allSatisfy({ $0.from <= repeated[0].request.attempts.last?.at ?? .never })
+    else { return nil }
+    return ClientAsksAgain(command: repeated[0])
   }
 
   /// Nothing happened but that commands were committed.

@@ -11,6 +11,9 @@ extension Story {
   /// Who led, who led at once with whom, and when nobody did: the longest of them is what mattered.
   func office() -> (any Headline)? {
     guard hasOffices else { return nil }
+    if let weakness = facts.weakness {
+      return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
+    }
     let gaps = facts.leaderless.filter { !$0.isStartUp || facts.leaderships.isEmpty }
     let gap = gaps.max { $0.length < $1.length }
     if let gap, gap.isOpen, gap.length.microseconds * 10 > run.length.microseconds {
@@ -21,7 +24,8 @@ extension Story {
     if let gap {
       let fall = episodes.falls.first { $0.outage.stretch.from == gap.from && $0.next != nil }
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }
-      guard let fall, let next = fall.next else { return OfficeEmpty(vacancy: Vacancy(gap)) }
+      let empty = OfficeEmpty(vacancy: Vacancy(gap), isLongest: gaps.count > 1)
+      guard let fall, let next = fall.next else { return empty }
       let again = facts.leaderships.first { $0.node == fall.outage.node && $0.stretch.from > next.stretch.from }
       // Who led in between is told where the next leader keeps the lead until then.
       if let again, next.node != again.node, again.stretch.from <= next.stretch.to {
@@ -31,7 +35,7 @@ extension Story {
       let isOutlasted = facts.leaderships.contains {
         $0.stretch.from < next.stretch.to && next.stretch.to < $0.stretch.to && next.stretch.length < gap.length
       }
-      return isOutlasted ? OfficeEmpty(vacancy: Vacancy(gap)) : LeaderFalls(fall: fall)
+      return isOutlasted ? empty : LeaderFalls(fall: fall)
     }
     guard let first = facts.leaderships.first else { return nil }
     if let step = milestone() { return step }

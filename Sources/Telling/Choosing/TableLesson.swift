@@ -17,6 +17,13 @@ enum TableLesson {
     return between(rows, variation)
   }
 
+  /// The same where some runs could not be made, so many in each row: those must not pass for runs in which the protocol fails.
+  static func of(_ rows: [Distribution], _ variation: Variation?, failures: [Int]) -> any TableSentence {
+    let (lesson, failing) = (of(rows, variation), zip(rows, failures).filter { $1 > 0 }.map(\.0))
+    guard !failing.isEmpty, lesson is RunsInVain || lesson is HalfOfRuns || lesson is SharesApart else { return lesson }
+    return RunsNotMade(rows: failing, runs: Count("runs that could not be made", failures.reduce(0, +)))
+  }
+
   /// Whether the first has the lower quantile beyond chance: the limits of their confidence lie apart.
   private static func isBelow(_ low: Statistics, _ high: Statistics, at thousandths: Int) -> Bool {
     guard let most = low.estimate(thousandths)?.high, let least = high.estimate(thousandths)?.low else { return false }

@@ -39,6 +39,10 @@ extension RunFacts {
             ? none(isKnown: writesUnknown.isEmpty) : length(of: standstills),
           "in which no write could be \(words.commit.done)"))
     }
+    if let weakness {
+      numbers.append(
+        KeyNumber(Wording.length(inAll: weakness.stretches), "in which no \(words.leader.one) had a \(words.majority)"))
+    }
     let vacancies = counted(leaderless)
     numbers.append(
       KeyNumber(

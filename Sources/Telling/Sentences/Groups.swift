@@ -5,6 +5,7 @@ import Timelines
 /// "A crashes: three of nine ranges cannot commit for up to 254 ms"; beside a picture "Three of nine ranges cannot commit: r1, r5 and r9."
 struct GroupsStall: Headline, Remark {
   let blow: Blow
+  var namesCause = true
 
   private func subject(_ words: Wording) -> String {
     let (count, noun) = (blow.stalls.count, words.dialect.words[.group])
@@ -26,7 +27,7 @@ struct GroupsStall: Headline, Remark {
     let cause =
       blow.outage.map { "\(words.name($0.node)) \(words.falls($0)): " } ?? blow.cut.map { _ in "The network is cut: " }
     let plain = "\(subject(words)) cannot \(words.commit.many)\(length)"
-    return [cause.map { $0 + plain }, Wording.capitalised(plain)].compactMap { $0 }
+    return [namesCause ? cause.map { $0 + plain } : nil, Wording.capitalised(plain)].compactMap { $0 }
   }
 
   /// The cause is worth a longer line.

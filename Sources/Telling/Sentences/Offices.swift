@@ -7,6 +7,8 @@ struct OfficeEmpty: Headline {
   let vacancy: Vacancy
   /// Where nobody ever led.
   var messages: MessageCounts?
+  /// Whether there were shorter ones.
+  var isLongest = false
 
   func wordings(in words: Wording) -> [String] {
     let stretch = vacancy.stretch
@@ -22,7 +24,10 @@ struct OfficeEmpty: Headline {
     let when =
       stretch.isOpen
       ? "from \(words.start(of: stretch)) \(words.end(of: stretch))" : "for \(Wording.length(of: stretch))"
-    return ["No \(words.leader.one) \(when)"]
+    return [
+      "No \(words.leader.one) \(when)\(isLongest && !stretch.isOpen ? ", the longest of several gaps" : "")",
+      "No \(words.leader.one) \(when)",
+    ]
   }
 }
 

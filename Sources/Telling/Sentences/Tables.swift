@@ -100,6 +100,19 @@ struct RunsInVain: TableSentence {
   }
 }
 
+/// "With 3 nodes, 20 runs could not be made".
+struct RunsNotMade: TableSentence {
+  /// Those that have such runs.
+  let rows: [Distribution]
+  let runs: Count
+
+  var wordings: [String] {
+    let told = "\(Wording.count(runs.number, "run")) could not be made"
+    let named = rows.count == 1 && !rows[0].label.isEmpty ? ["\(Wording.with(rows[0].label)), \(told)"] : []
+    return (named + [told]).map { Wording.capitalised($0) }
+  }
+}
+
 /// "With 30 % loss, 62 % of runs abort; with no loss, none": the cases with the most and the fewest such runs.
 struct SharesApart: TableSentence {
   let least: Distribution

@@ -44,7 +44,7 @@ public struct TableReport: Sendable {
       Distribution(table.measure, Wording.called($0.label, under: parameter), $0.statistics)
     }
     let variation = table.variations.count == 1 ? table.variations[0] : nil
-    let lesson = TableLesson.of(distributions, variation)
+    let lesson = TableLesson.of(distributions, variation, failures: rows.map(\.failures))
     headline = Wording.opened(lesson.title, under: parameter)
     claims = lesson.claims
     subtitle = table.subtitle
