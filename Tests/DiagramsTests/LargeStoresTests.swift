@@ -199,6 +199,20 @@ struct LargeStoresTests: SpaceTimeCases {
     #expect(scene.height < 1_100)
   }
 
+  @Test(arguments: [24, 41, 60])
+  func `among thin rows, a replica that is cut off alone has its name in every block`(nodes: Int) throws {
+    let writes = ["x", "y"].map { "at: 20ms, propose: \($0)=1, to: n9" }
+    let scene = try convergence(nodes: nodes, seconds: 2, ["at: 1ms, partition: [[n1], [others]]"] + writes)
+    #expect(words(in: scene) { $0.kind == .laneName }.count { $0 == "n1" } == 2)
+  }
+
+  @Test func `a short outage within a long one is not drawn as long`() throws {
+    let events = [
+      "at: 1ms, crash: n2", "at: 9ms, propose: x=1, to: n1", "at: 200ms, crash: n3", "at: 250ms, restart: n3",
+    ]
+    #expect(try convergence(nodes: 64, seconds: 2, events).saysWhole("n2; at times n3"))
+  }
+
   @Test func `where many replicas end apart, they are counted by what they hold`() throws {
     let scene = try convergence(nodes: 44, seconds: 3, conflict(at: 1).filter { !$0.contains("heal") })
     #expect(words(in: scene) { $0.style == "differs at the end" }.prefix(2) == ["43 have right", "1 has left"])

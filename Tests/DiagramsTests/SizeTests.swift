@@ -8,7 +8,7 @@ struct SizeTests {
   @Test func `the types that hold most others stay below two kilobytes`() {
     let sizes = [
       MemoryLayout<StripForm>.size, MemoryLayout<TextureForm>.size, MemoryLayout<StoryForm>.size,
-      MemoryLayout<ConvergenceLayout>.size, MemoryLayout<SpreadPage>.size, MemoryLayout<RowsLayout>.size,
+      MemoryLayout<ContentsPanel>.size, MemoryLayout<SpreadPage>.size, MemoryLayout<RowsLayout>.size,
       MemoryLayout<DrawnRun>.size, MemoryLayout<FigureOptions>.size, MemoryLayout<RunFacts>.size,
     ]
     #expect(sizes.allSatisfy { $0 < 2048 }, "\(sizes)")

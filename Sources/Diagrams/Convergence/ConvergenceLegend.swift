@@ -23,10 +23,10 @@ enum ConvergenceLegend {
       }
     }
     entries += [KeyHistory.Cause.write, .deletion, .lostWrite].filter(drawn.causes.contains).map { cause in
+      let words = cause == .write && drawn.hasSharedMarks ? "one or more writes" : cause.words
       let red = cause == .lostWrite && drawn.hasReds ? theme.lostTints.first : nil
       return Page.LegendEntry(
-        words: cause.words + (red == nil ? "" : ", and its copies")
-          + (cause == .write && drawn.hasSharedMarks ? " (on top: one or more)" : ""), swatchWidth: red == nil ? 10 : 28
+        words: words + (red == nil ? "" : ", and its copies"), swatchWidth: red == nil ? 10 : 28
       ) { canvas, point in
         if let red {
           canvas.fill(.rect(Rect(center: point + Point(17, -0.8), width: 22, height: 13)), red, Tag(.legend), in: .band)

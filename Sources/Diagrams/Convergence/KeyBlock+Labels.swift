@@ -45,7 +45,7 @@ extension KeyBlock {
     return labels
   }
 
-  /// "x=2" before the mark of a write, or else behind it, unless the value stands right behind it.
+  /// "x=2" behind the mark of a write where its value lasts so long, or else before it, unless the value stands right behind it.
   ///
   /// - Parameter grounds: the colours of a part of a lane.
   /// - Returns: by value, the lane in which its request stands.
@@ -64,10 +64,12 @@ extension KeyBlock {
           let words = row.request(of: write, to: order[lane], in: story)
         else { continue }
         let width = canvas.width(words, size: size, weight: .semibold)
-        // Only what is lost is worth hiding a whole cell.
-        let places = write.cause.places(ofWords: width, at: along, in: time).filter {
-          write.cause == .lostWrite || grounds(lane, $0).count <= 2
-        }
+        let sides = write.cause.places(ofWords: width, at: along, in: time)
+        let next = changes(lane).first { $0.at > write.at && row.original(of: $0.contents) != write.contents }
+        let own = sides.filter { $0.lowerBound > along && $0.upperBound <= x(next?.at ?? story.to) }
+        // Only what is lost is worth hiding a whole cell, or standing on a later value.
+        let places =
+          own + sides.filter { write.cause == .lostWrite || $0.upperBound < along && grounds(lane, $0).count <= 2 }
         guard let place = places.first(where: { !marks[lane].contains(where: $0.overlaps) }) else { continue }
         marks[lane].append((place.lowerBound - 4)...(place.upperBound + 4))
         let (hue, centre) = (write.cause.hue(theme), (place.lowerBound + place.upperBound) / 2)

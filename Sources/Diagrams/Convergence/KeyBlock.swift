@@ -96,7 +96,9 @@ struct KeyBlock {
     let needsHalos = tints.values.contains { $0.contrast(with: theme.client) < 4 }
     let pointers = drawPointers(from: discs, on: &canvas)
     for along in row.apart.map(places) { canvas.drawBar(ofDifference: along, below: bottom) }
-    canvas.stroke(borders(cells), theme.rule, width: 0.9, Tag(.strip, style: "border"), in: .lane)
+    canvas.stroke(
+      borders(cells), theme.rule, width: order.indices.allSatisfy { takesWords($0..<$0 + 1) } ? 0.9 : 0.5,
+      Tag(.strip, style: "border"), in: .lane)
     var marks: [[ClosedRange<Double>]] = []
     for lane in order.indices {
       for wall in walls(after: lane) {

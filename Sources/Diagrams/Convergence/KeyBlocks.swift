@@ -20,7 +20,7 @@ struct KeyBlocks {
   private static let mostByReplica = 9
   /// Of more replicas, rows by replica would leave out most keys too.
   private static let mostWithAllKeys = 9
-  /// More replicas stand in each block by when they catch up.
+  /// More replicas stand in each block by what they hold.
   static let mostInOneOrder = 12
   /// Of more replicas, most may have thin rows.
   static let mostInFull = 18
@@ -74,14 +74,14 @@ struct KeyBlocks {
   /// What a legend has to say to be left out.
   var omissions: [String] {
     (order.count > Self.mostInOneOrder
-      ? ["\(order.count) rows by when they catch up\(isThin ? ", not all named" : "")"] : [])
+      ? ["\(order.count) rows, sorted by what they hold\(isThin ? ", not all named" : "")"] : [])
       + (keysLeftOut > 0 ? ["\(Wording.count(keysLeftOut, "more key")) only counted"] : [])
   }
 
   private var isThin: Bool { order.count > Self.mostInFull && rows.count * order.count > Self.mostRows.full / 2 }
 
-  /// Many rows on the same sides of all cuts stand by when they get the value with which the longest difference ends, or the run: it then spreads
-  /// as one front, and not as a comb.
+  /// Many rows on the same sides of all cuts stand by the values that they go through in the longest difference, or the last, and then
+  /// by when they begin to: each value then spreads as few fronts, and not as a comb.
   private func order(in row: ContentRow) -> [NodeID] {
     let seen = row.apart.filter { $0.meets(story.window) }
     guard order.count > Self.mostInOneOrder,
@@ -90,10 +90,13 @@ struct KeyBlocks {
     let cuts = story.cutsInWindow
     func sides(_ node: NodeID) -> [Int?] { cuts.map { $0.sides.firstIndex { $0.contains(node) } } }
     // Of a difference that lasts, the newest value first.
-    func arrival(_ node: NodeID) -> (Int, Instant, NodeID) {
-      let changes = row.changes[Int(node.index)]?.filter { $0.at <= min(apart.to, story.to) } ?? []
-      let last = row.original(of: changes.last?.contents ?? 0)
-      return (-last, changes.first { row.original(of: $0.contents) == last }?.at ?? .never, node)
+    func course(_ node: NodeID) -> [Int64] {
+      let end = min(apart.to, story.to)
+      let changes = row.changes[Int(node.index)]?.filter { max(apart.from, story.from) <= $0.at && $0.at <= end } ?? []
+      let values = changes.map { Int64(row.original(of: $0.contents)) }
+      let steps = zip(values, [-1] + values).filter { $0 != $1 }.map(\.0)
+      let last = Int64(row.original(of: row.contents(of: node, at: end)))
+      return [-last] + steps + [.max, (changes.first?.at ?? .never).microseconds, Int64(node.index)]
     }
     let camps = order.reduce(into: [[NodeID]]()) { camps, node in
       if camps.last?.last.map(sides) == sides(node) {
@@ -102,20 +105,21 @@ struct KeyBlocks {
         camps.append([node])
       }
     }
-    return camps.flatMap { $0.sorted { arrival($0) < arrival($1) } }
+    return camps.flatMap { $0.map { ($0, course($0)) }.sorted { $0.1.lexicographicallyPrecedes($1.1) }.map(\.0) }
   }
 
-  /// The edges of the rows of a block. Among thin rows, a replica that takes a write, is `told` of, lies or is ever away has room for words.
+  /// The edges of the rows of a block. Among thin rows, a replica that takes a write, is `told` of, lies, is ever away or cut off with few others has room for words.
   private func edges(of row: ContentRow, in order: [NodeID], told: [NodeID], from top: Double) -> [Double] {
     let count = rows.count * order.count
     let (full, thin) = (
       count <= 6 ? 30.0 : count <= 12 ? 23 : count <= 21 ? 18 : 15, Double(min(max(480 / count, 3), 7))
     )
+    let isolated = story.cutsInWindow.flatMap(\.sides).filter { $0.count <= 3 }.joined()
     return order.reduce(into: [top]) { edges, node in
       let writes = !row.writes(of: node, in: story).isEmpty
       let isFull =
         !isThin || writes || told.contains(node) || story.isLiar(node)
-        || story.outagesInWindow.contains { $0.node == node }
+        || isolated.contains(node) || story.outagesInWindow.contains { $0.node == node }
       edges.append(edges[edges.count - 1] + (isFull ? full : thin))
     }
   }

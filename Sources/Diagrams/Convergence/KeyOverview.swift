@@ -121,10 +121,11 @@ struct KeyOverview {
     }
     let down = story.seen.nodesDownAtEnd
     let contents = (held.first { !down.contains($0.node) } ?? held[0]).contents
-    let agree = held.allSatisfy { $0.contents == contents } ? "agree" : "all that run agree"
-    guard contents > 0, !row.values.isEmpty else { return [agree] }
-    let values = row.wordings(of: contents, isAlone: true)
-    return values.flatMap { ["\(agree) on \($0)", $0] }
+    let values = contents > 0 && !row.values.isEmpty ? row.wordings(of: contents, isAlone: true) : []
+    guard held.allSatisfy({ $0.contents == contents }) else {
+      return values.map { "all that run agree on \($0)" } + ["all that run agree", "the rest agree"]
+    }
+    return values.isEmpty ? ["agree"] : values.flatMap { ["agree on \($0)", $0] }
   }
 
   /// Writes that would hide each other have one mark, that of a lost one if there is any. Returns the room that the marks take.

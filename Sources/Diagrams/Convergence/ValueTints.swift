@@ -5,8 +5,8 @@ import Timelines
 // What tells the values of one key apart, beside their words and borders.
 
 extension ContentRow {
-  /// For each value, in the order of their appearance, the tint that its words had before, or else the pale one that has been out of use
-  /// for longest, or else a deep one. Values that are held at once never have the same: where all are in use, it has none.
+  /// For each value, from that which is seen the longest on, the pale tint that is used farthest from it or not at all,
+  /// or else a deep one. Values that are held at once never have the same: where all are in use, it has none.
   /// What is lost is red, as far as there are reds, and what all hold as the plot begins is grey: the news stand out from it.
   ///
   /// - Parameter held: from where to where on the page each value is seen.
@@ -24,24 +24,24 @@ extension ContentRow {
     let others = places(of: held.filter { reds[$0.number] == nil && $0.number != old }, among: theme.valueTints.count)
     drawn.hasReds = drawn.hasReds || !reds.isEmpty
     drawn.lacksTints = drawn.lacksTints || reds.count + others.count < held.count(where: { $0.number != old })
-    // Beside reds, green comes before mauve.
+    // Beside reds, mauve gives way to violet.
     var tints = theme.valueTints
-    if !reds.isEmpty { tints.swapAt(2, 3) }
+    if !reds.isEmpty { tints[2] = theme.appendFill.mixed(with: theme.client, by: 0.16) }
     var colors = others.mapValues { tints[$0] }.merging(reds.mapValues { theme.lostTints[$0] }) { $1 }
     if let old { colors[old] = theme.paper.mixed(with: theme.ink, by: 0.07) }
     return colors
   }
 
   private func places(of held: [(from: Double, number: Int, to: Double)], among count: Int) -> [Int: Int] {
-    var inUseUntil = [Double](repeating: -.infinity, count: count)
-    var (tints, byWords) = ([Int: Int](), [String: Int]())
-    for (from, number, to) in held.sorted(by: { ($0.from, $0.number) < ($1.from, $1.number) }) {
-      let words = value(number).words
-      let former = byWords[words].flatMap { inUseUntil[$0] < from ? $0 : nil }
-      let free = inUseUntil.indices.filter { inUseUntil[$0] <= from }
-      let pale = free.filter { $0 < Theme.paleTints }.min { inUseUntil[$0] < inUseUntil[$1] }
-      guard let tint = former ?? pale ?? free.first else { continue }
-      (tints[number], byWords[words], inUseUntil[tint]) = (tint, tint, max(inUseUntil[tint], to))
+    var uses = [[(from: Double, to: Double)]](repeating: [], count: count)
+    var tints: [Int: Int] = [:]
+    for (from, number, to) in held.sorted(by: { ($0.from - $0.to, $0.number) < ($1.from - $1.to, $1.number) }) {
+      let distances = uses.map { $0.map { max($0.from - to, from - $0.to) }.min() ?? .infinity }
+      let free = uses.indices.filter { distances[$0] >= 0 }
+      let pale = free.filter { $0 < Theme.paleTints }.max { distances[$0] < distances[$1] }
+      guard let tint = pale ?? free.first else { continue }
+      tints[number] = tint
+      uses[tint].append((from, to))
     }
     return tints
   }

@@ -9,7 +9,7 @@ package struct ConvergenceTelling {
   private let lesson: (any Sentence)?
   /// From the end of a fault until all agree, in the difference that matters most, and "192 ms after the heal".
   package let recovery: (stretch: Stretch, words: String)?
-  /// The difference that matters most, and the instant of it that does; nil where the headline is about all writes alike.
+  /// The difference that matters most, and the instant of it that does; nil where the headline is about all writes alike, or a broken rule.
   package let focus: (stretch: Stretch, at: Instant)?
   /// What is said of writes and conflicts.
   private let contents: [Told]
@@ -63,7 +63,7 @@ package struct ConvergenceTelling {
     recovery =
       usual is WritesLost && reunion == nil ? nil : after.map { ($0.stretch, story.words.since($0)) }
     subtitle = caption.subtitle
-    focus = (own is AgreeAfterWrites ? nil : chief?.stretch).map { apart in
+    focus = (own is AgreeAfterWrites || !facts.violations.isEmpty ? nil : chief?.stretch).map { apart in
       (apart, losses.map(\.at).first(where: apart.covers) ?? apart.to)
     }
     // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point.
@@ -84,7 +84,7 @@ package struct ConvergenceTelling {
     let isAside = own is AgreeAfterWrites || own is LostToRivals || usual is OnlyDownDiffer
     let whole = (isAside ? nil : chief).map { Self.course(of: $0, store, after: after, in: story) } ?? []
     course = whole.filter { part?.contains($0.callout.at) ?? true }
-    needsCourse = !course.isEmpty && !(usual is WritesLost || own is SidesReunite)
+    needsCourse = !course.isEmpty && !(usual is WritesLost || own is SidesReunite && part == nil)
   }
 
   /// A write that loses to another is told where it is taken: the row of who discards it need never show it.
