@@ -129,13 +129,13 @@ extension NaiveChecks {
     let heard = answers.filter { answer in
       run.events[..<place].contains { $0.kind == "receive" && $0.number("message") == answer.id }
     }
-    let own = run.messages.filter {
+    let own = run.messages.values.filter {
       $0.source == claim["node"].text && ["ready", "accepted"].contains($0.type) && $0.term == claim["term"].number
         && $0.fields["value"].text == claim["value"].text
     }.map(\.id)
     // Where nobody tells all what it has accepted, the decider is the proposer.
     let countsItself =
-      claim["decision"].text != "witness" || !run.messages.contains { ["ready", "propose"].contains($0.type) }
+      claim["decision"].text != "witness" || !run.messages.values.contains { ["ready", "propose"].contains($0.type) }
       || run.events.contains {
         $0.kind == "send" && $0.number("t") ?? 0 <= run.events[place].number("t") ?? 0
           && own.contains($0.number("message") ?? -1)

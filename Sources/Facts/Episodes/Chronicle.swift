@@ -102,31 +102,43 @@ extension RunFacts {
   package var faults: [Stretch] { outages.map(\.stretch) + cuts.map(\.stretch) }
 
   /// Where nobody votes, a leader stays in office without a majority. Nil unless that takes a tenth of what is seen, and more than the
-  /// time without any leader; and where a window cuts it off.
+  /// time without any leader or with several; where a window cuts it off; and where a quorum is not a majority.
   package var weakness: Weakness? {
     guard !dialect.capabilities.hasVotes, hasOneLog, (1...Episodes.detailed).contains(faults.count),
       let first = leaderships.first
     else { return nil }
+    guard dialect.quorums(.commit, of: timeline)[nodes.count] == nodes.count / 2 + 1 else { return nil }
     let weakness = Weakness(of: self, from: first.stretch.from)
     let vacant = leaderless.filter { $0.from >= first.stretch.from }.map(\.length).reduce(Elapsed.zero, +)
     let useless = weakness.stretches.map(\.length).reduce(Elapsed.zero, +) - vacant
     let isSeen =
       (begin == .zero || first.stretch.from == begin && weakness.stretches.first?.from != begin)
       && (end == header.end || weakness.stretches.last?.to != end)
-    return isSeen && useless > vacant && useless * 10 > end - begin ? weakness : nil
+    let shared = overlaps.map(\.stretch.length).reduce(Elapsed.zero, +)
+    return isSeen && useless > max(vacant, shared) && useless * 10 > end - begin ? weakness : nil
   }
 
   /// When a node runs and can exchange messages with more than half of all, in order. O(faults² × nodes).
   package func timesWithMajority(of node: NodeID) -> [Stretch] {
     let edges = Set(faults.flatMap { [$0.from, $0.to] } + [begin, end]).sorted()
+    let unrecovered = outages.filter(isNeverRecoveredFrom)
     return zip(edges, edges.dropFirst()).reduce(into: []) { times, part in
-      guard 2 * reach(of: node, at: part.0).count > nodes.count else { return }
+      let absent = unrecovered.filter { $0.stretch.from <= part.0 }.map(\.node)
+      guard 2 * reach(of: node, at: part.0).count(where: { !absent.contains($0) }) > nodes.count else { return }
       if times.last?.to == part.0 {
         times[times.count - 1].to = part.1
       } else {
         times.append(Stretch(from: part.0, to: part.1))
       }
     }
+  }
+
+  /// Where nobody votes, a node that comes back as a pre-candidate asks the others for what it has forgotten, and counts for nothing until then.
+  private func isNeverRecoveredFrom(_ outage: Outage) -> Bool {
+    guard !dialect.capabilities.hasVotes, outage.isDown, !outage.stretch.isOpen else { return false }
+    let later = timeline.events[timeline.events.partitioningIndex { $0.time >= outage.stretch.to }...]
+    let states = later.lazy.filter { $0.kind == .state && $0.node == outage.node && $0.time <= end }
+    return !states.isEmpty && states.allSatisfy { $0.role == .preCandidate }
   }
 
   /// Whether it is of a simulated run in which the same nodes keep one log under a leader.

@@ -224,7 +224,9 @@ extension RunFacts {
     func worst(of instants: [Instant]) -> Instant? {
       let scores = instants.suffix(200).compactMap { instant -> (score: Int, at: Instant)? in
         let differences = timeline.nodeIDs.map(logs(at: instant).difference)
-        let isFresh = differences.count { $0.discards == 0 && $0.missing.count == 1 } == nodes.count - 1
+        let isFresh =
+          differences.count { $0.discards == 0 && $0.missing.count == 1 } == nodes.count - 1
+          && timeline.events.contains { $0.time == instant && $0.kind == .append }
         let score = differences.reduce(0) { $0 + 3 * $1.discards + $1.missing.count }
         return score > 0 && !isFresh ? (score, instant) : nil
       }

@@ -30,16 +30,16 @@ rules:
 machine:
   stored: true
   states:
-    - {state: waiting, look: plain, enters: [{event: restart, from: [attacks, retreats], cause: has forgotten}]}
-    - state: attacks
+    - {state: waiting, look: plain, enters: [{event: restart, from: [attacking, retreating], cause: has forgotten}]}
+    - state: attacking
       look: done
       enters: [{event: decide, value: attack, cause: decides}]
-    - state: retreats
+    - state: retreating
       look: failed
       enters: [{event: decide, cause: decides}]
   ways:
-    - {from: waiting, to: attacks, cause: decides}
-    - {from: waiting, to: retreats, cause: decides}
+    - {from: waiting, to: attacking, cause: decides}
+    - {from: waiting, to: retreating, cause: decides}
 principles:
   equivocation: "No node can see that by itself: the nodes have to compare what they were told."
   agreement: All honest nodes apply the same rule to what they have collected.
