@@ -14,7 +14,8 @@ struct NaiveMachine {
   private static let first = [
     "two-phase-commit": "working", "gossip": "ignorant", "attested-gossip": "trusting", "store": "as at first",
     "reliable-broadcast": "waiting", "ben-or": "undecided", "three-phase-commit": "working", "plumtree": "ignorant",
-    "crdt": "as at first",
+    "crdt": "as at first", "pbft": "backup", "byzantine-generals": "waiting", "caspaxos": "idle", "fast-paxos": "free",
+    "chandy-lamport": "running",
   ]
 
   init(_ run: NaiveRun, of name: String) {
@@ -24,6 +25,7 @@ struct NaiveMachine {
       var held: [String: String] = [:]
       for event in run.events where event.node == node {
         if event.kind == "restart", Self.first[name] == nil { state = nil }
+        if event.kind == "state", event.text("code") == "start" { state = nil }
         if event.kind == "learn" { held[event.text("item") ?? ""] = event.text("value") }
         // Values written concurrently stand beside each other until somebody chooses.
         let isOpen = held.values.contains { $0.contains(" or ") }
@@ -35,6 +37,36 @@ struct NaiveMachine {
     }
   }
 
+  /// Of PBFT.
+  private static func replica(_ event: NaiveRun.Event, _ state: String?) -> String? {
+    switch (event.kind, event.text("code") ?? event.text("type")) {
+    case ("state", "start"), ("state", "new-view"): event.text("role") == "leader" ? "primary" : "backup"
+    case ("state", "gives-up-the-view"): state == "primary" ? "changing view" : nil
+    case ("note", "asks-for-view"): "changing view"
+    case ("send", "view-change"): state == "backup" ? "changing view" : nil
+    default: nil
+    }
+  }
+
+  /// Of CASPaxos.
+  private static func proposer(_ event: NaiveRun.Event, _ state: String?) -> String? {
+    switch (event.kind, event.text("code") ?? event.text("type")) {
+    case ("decide", _), ("note", "outbid"): "idle"
+    case ("note", "retries"): state == "idle" ? nil : "preparing"
+    case ("send", "prepare"): state == "idle" ? "preparing" : nil
+    case ("send", "accept"): state == "preparing" ? "proposing" : nil
+    default: nil
+    }
+  }
+
+  /// Of Fast Paxos.
+  private static func acceptor(_ event: NaiveRun.Event, _ state: String?) -> String? {
+    if event.kind == "decide" { return "decided" }
+    guard event.kind == "send", state != "decided" else { return nil }
+    let next = ["prepare": "promised", "promise": "promised", "accepted": "accepted"][event.text("type") ?? ""]
+    return next == state ? nil : next
+  }
+
   private static func next(
     _ name: String, _ event: NaiveRun.Event, _ state: String?, _ hasDecided: Bool, _ isOpen: Bool
   ) -> String? {
@@ -42,7 +74,13 @@ struct NaiveMachine {
     case ("raft", "state"), ("multi-paxos", "state"): event.text("role")
     // Whoever asks for pre-votes again says nothing of its role.
     case ("raft", "timer"): state == "pre-candidate" ? state : nil
-    case ("pbft", "state"): event.text("role") == "leader" ? "primary" : "backup"
+    case ("pbft", _): replica(event, state)
+    case ("caspaxos", "restart"), ("byzantine-generals", "restart"), ("chandy-lamport", "restart"):
+      state == first[name] ? nil : first[name]
+    case ("caspaxos", _): proposer(event, state)
+    case ("fast-paxos", _): acceptor(event, state)
+    case ("chandy-lamport", "note"): ["records": "recording", "total": "done"][event.text("code")]
+    case ("chandy-lamport", "send"): event.text("type") == "report" ? "done" : nil
     case ("reliable-broadcast", "send"):
       switch event.text("type") {
       case "echo": state == "waiting" ? "echoed" : nil
@@ -53,7 +91,7 @@ struct NaiveMachine {
     // Every round that begins counts.
     case ("ben-or", "state"): state == "undecided" ? "undecided" : nil
     case ("ben-or", "decide"): "decided"
-    case ("byzantine-generals", "decide"): event.text("value") == "attack" ? "attacks" : "retreats"
+    case ("byzantine-generals", "decide"): event.text("value") == "attack" ? "attacking" : "retreating"
     case ("bully", "state"): event.text("role") == "leader" ? "coordinator" : event.text("role")
     case ("chang-roberts", "state"):
       switch event.text("role") {

@@ -104,8 +104,11 @@ struct ConvergenceFigureTests {
   {
     let timeline = try ScenarioCatalog.scenario(named: name).run(seed: seed)
     let keys = KeyHistory.all(in: RunFacts(of: timeline, in: library)).map { timeline.text($0.key) }
-    let scene = try scene(timeline)
+    var options = FigureOptions()
+    options.enlargements = false
+    let scene = try scene(timeline, options)
     #expect(scene.lintFailures == [])
+    #expect(try self.scene(timeline).lintFailures == [])
     guard texts(scene).contains("at the end") else {
       return #expect(keys.count * timeline.nodes.count <= 9 || keys.count > 6)
     }

@@ -71,7 +71,7 @@ private struct ChainPicture {
   /// Whether several blocks have none below them but the genesis block, which is then drawn before the axis.
   private var forksAtGenesis: Bool { tree.blocks.count { $0.parent == nil && $0.found >= facts.begin } > 1 }
 
-  private func genesis(_ top: Double) -> Point { Point(Metrics.margin + Self.labels, top) }
+  private func genesis(_ top: Double) -> Point { Point(plot.start - 34, top) }
 
   /// Where the line to a block begins.
   private func origin(of place: Int, _ top: Double) -> Point? {
@@ -81,7 +81,7 @@ private struct ChainPicture {
   }
 
   private var plot: (start: Double, end: Double) {
-    (Metrics.margin + Self.labels + (forksAtGenesis ? 44 : 0), options.width - Metrics.margin - 12)
+    (Metrics.margin + Self.labels + (forksAtGenesis ? 14 : 0), options.width - Metrics.margin - 12)
   }
   private var scale: Double { (plot.end - plot.start) / Double(max(1, (facts.end - facts.begin).microseconds)) }
 
@@ -104,6 +104,7 @@ private struct ChainPicture {
       return Segment(way[0], way[1])
     }
     var ends = [Double](repeating: plot.start - 20, count: count)
+    if forksAtGenesis { ends[0] = genesis(top).x + canvas.width("genesis", size: Metrics.smallSize) / 2 }
     var unnamed = 0
     for place in tree.blocks.indices where tree.blocks[place].found >= facts.begin {
       draw(place, from: top, on: &canvas)
@@ -127,7 +128,8 @@ private struct ChainPicture {
     for (row, name) in names.enumerated() {
       canvas.text(
         name, size: Metrics.labelSize, color: canvas.theme.muted,
-        at: Point(Metrics.margin + Self.labels - 16, top + Double(row) * Self.rowHeight + 4), anchor: .end, Tag(.tick))
+        at: Point(forksAtGenesis ? genesis(top).x - 12 : plot.start - 16, top + Double(row) * Self.rowHeight + 4),
+        anchor: .end, Tag(.tick))
     }
   }
 

@@ -25,7 +25,8 @@ extension ContentsPanel {
     else { return nil }
     let part = shortened(surroundings(of: focus.stretch), around: focus.at)
     guard writes.contains(where: part.contains), !writes.allSatisfy(part.contains) else { return nil }
-    return map(of: part).scale >= Self.leastGain * time.scale ? part : nil
+    let own = map(of: part)
+    return own.scale >= Self.leastGain * time.scale || own.folds.count + Self.mostFolds <= time.folds.count ? part : nil
   }
 
   /// As it would be on the width of this panel.

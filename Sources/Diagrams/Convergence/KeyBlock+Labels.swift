@@ -60,7 +60,7 @@ extension KeyBlock {
       marks[lane] += near.map { ($0.box.minX - 3)...($0.box.maxX + 3) }
       for write in writes(lane) where causes.contains(write.cause) {
         let along = x(write.at)
-        guard !near.contains(where: { $0.holding == .value(write.contents) && (0...30).contains($0.box.minX - along) }),
+        guard !near.contains(where: { $0.holding == .value(write.contents) && (0...60).contains($0.box.minX - along) }),
           let words = row.request(of: write, to: order[lane], in: story)
         else { continue }
         let width = canvas.width(words, size: size, weight: .semibold)

@@ -53,9 +53,9 @@ struct TickStep {
     return TickStep(steps: microseconds)
   }
 
-  /// The same steps in seconds, where milliseconds up to `end` would have five digits or more.
+  /// The same steps in seconds, as an axis of all the time up to `end` would have them.
   func shortened(upTo end: Instant) -> TickStep {
-    unit == "ms" && microseconds >= 10_000 && end >= .seconds(10) ? TickStep(inSeconds: microseconds) : self
+    unit == "ms" && microseconds >= 10_000 && end > .seconds(3) ? TickStep(inSeconds: microseconds) : self
   }
 
   private init(inSeconds step: Int64) { (microseconds, unit, unitLength) = (step, "s", Self.second) }

@@ -59,7 +59,7 @@ struct TimeAxis {
   /// The finest whose ticks are so many pixels apart.
   private func step(apart spacing: Double) -> TickStep {
     TickStep.fitting(scale: axes.time.scale, spacing: spacing, upTo: story.to).shortened(
-      upTo: isDense ? story.to : .zero
+      upTo: isDense ? story.seen.end : .zero
     ).counted(story.facts.header.isOrder)
       .on(story.facts.clock)
   }
