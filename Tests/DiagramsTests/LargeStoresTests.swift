@@ -206,6 +206,15 @@ struct LargeStoresTests: SpaceTimeCases {
     #expect(words(in: scene) { $0.kind == .laneName }.count { $0 == "n1" } == 2)
   }
 
+  @Test(arguments: [24, 41])
+  func `among thin rows, every key that a dead replica lacks is marked at the end`(nodes: Int) throws {
+    let writes = ["x", "y"].map { "at: 20ms, propose: \($0)=1, to: n9" }
+    let scene = try convergence(nodes: nodes, seconds: 3, ["at: 1ms, crash: n1"] + writes)
+    #expect(words(in: scene) { $0.style == "differs at the end" }.count { $0 == "1 has no value" } == 2)
+    #expect(
+      Set(words(in: scene) { $0.kind == .legendText }).isSuperset(of: ["differ at the end", "all that run agree"]))
+  }
+
   @Test func `a short outage within a long one is not drawn as long`() throws {
     let events = [
       "at: 1ms, crash: n2", "at: 9ms, propose: x=1, to: n1", "at: 200ms, crash: n3", "at: 250ms, restart: n3",
@@ -215,7 +224,7 @@ struct LargeStoresTests: SpaceTimeCases {
 
   @Test func `where many replicas end apart, they are counted by what they hold`() throws {
     let scene = try convergence(nodes: 44, seconds: 3, conflict(at: 1).filter { !$0.contains("heal") })
-    #expect(words(in: scene) { $0.style == "differs at the end" }.prefix(2) == ["43 have right", "1 has left"])
+    #expect(Set(words(in: scene) { $0.style == "differs at the end" }.prefix(2)) == ["43 have right", "1 has left"])
   }
 
   @Test(arguments: [5, 8, 10], [Theme.light, .dark, .print])

@@ -10,7 +10,9 @@ enum ConvergenceLegend {
   static func entries(_ drawn: ContentRows.Drawn, _ theme: Theme) -> [Page.LegendEntry] {
     var entries = [ContentLook.apart, .same, .siblings, .absent].filter(drawn.looks.contains).map { look in
       let tints = drawn.tints[look, default: []].filter { !theme.lostTints.contains($0) }.prefix(Theme.paleTints)
-      let words = look.words + (look == .apart && tints.count > 1 ? ", tinted by value" : "")
+      let isOfRunning = look == .same && drawn.endsApart != nil && drawn.looks.contains(.absent)
+      let words =
+        isOfRunning ? "all that run agree" : look.words + (look == .apart && tints.count > 1 ? ", tinted by value" : "")
       return Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in
         let area = Rect(center: Point(point.x + 11, point.y), width: 22, height: 13)
         if look != .same || tints.isEmpty { look.draw(area, Tag(.legend), on: &canvas) }

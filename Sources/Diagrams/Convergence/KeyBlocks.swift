@@ -56,7 +56,10 @@ struct KeyBlocks {
       ShownNames(rows.map(\.title), size: Self.keySize, width: width, sign: "no. ", canvas)
     )
     let words =
-      rows.flatMap { row in tally(of: row, canvas) ?? lasts(in: row).map { endWords($0.contents, row, canvas) } }
+      rows.flatMap { row in
+        (tally(of: row, canvas) ?? [])
+          + lasts(in: row).map { self.words(for: $0.lanes.count, holding: $0.contents, row, canvas) }
+      }
     let widths = (words + [endHeading]).map { canvas.width($0, size: Metrics.labelSize, weight: .semibold) }
     // An enlargement that ends in agreement has room for short values in its blocks.
     let isSaid = story.to < story.seen.end && words.count == rows.count && widths.dropLast().allSatisfy { $0 < 30 }
@@ -208,14 +211,19 @@ struct KeyBlocks {
       ?? "#\(contents)"
   }
 
-  /// "31 have tea", "1 has milk": how many hold what, the most first. Nil unless thin rows differ, which have no room for a value each.
+  /// "31 have tea", "1 has milk": how many hold what, the most first. Nil unless thin rows differ, which may have no room for a value each.
   private func tally(of row: ContentRow, _ canvas: Canvas) -> [String]? {
     let holders = Dictionary(lasts(in: row).map { ($0.contents, $0.lanes.count) }, uniquingKeysWith: +)
     guard isThin, holders.count > 1 else { return nil }
     let lines = holders.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map {
-      "\($0.value) \($0.value == 1 ? "has" : "have") \(endWords($0.key, row, canvas))"
+      words(for: $1, holding: $0, row, canvas)
     }
     return lines.count <= 4 ? lines : lines.prefix(3) + ["\(lines.count - 3) more values"]
+  }
+
+  /// "31 have tea"; the bare value where rows can be counted, or all hold it.
+  private func words(for count: Int, holding contents: Int, _ row: ContentRow, _ canvas: Canvas) -> String {
+    (isThin && count < order.count ? "\(count) \(count == 1 ? "has" : "have") " : "") + endWords(contents, row, canvas)
   }
 
   /// One value where all agree; else each in a second hue, with a bar along those that hold it.
@@ -226,15 +234,19 @@ struct KeyBlocks {
         endHeading, size: Metrics.smallSize, color: theme.muted, at: Point(x, block.top - 5), Tag(.label))
     }
     let down = story.seen.outages.filter { $0.isDown && $0.stretch.isOpen }.map(\.node)
+    let tally =
+      runs.allSatisfy { block.y($0.lanes.upperBound) - block.y($0.lanes.lowerBound) >= 15 }
+      ? nil : tally(of: block.row, canvas)
     let parts =
-      tally(of: block.row, canvas).map { [(order.indices, $0)] }
-      ?? runs.map { ($0.lanes, [endWords($0.contents, block.row, canvas)]) }
+      tally.map { [(order.indices, $0)] }
+      ?? runs.map { ($0.lanes, [words(for: $0.lanes.count, holding: $0.contents, block.row, canvas)]) }
     for (lanes, lines) in parts {
       let (top, bottom) = (block.y(lanes.lowerBound), block.y(lanes.upperBound))
       // Where those that run agree, only the others stand out.
       let isOdd =
         runs.count > 1
-        && (block.row.apart.contains { $0.holds(at: story.to) } || lanes.allSatisfy { down.contains(block.order[$0]) })
+        && (tally != nil || block.row.apart.contains { $0.holds(at: story.to) }
+          || lanes.allSatisfy { down.contains(block.order[$0]) })
       for line in lines { drawn.note(line) }
       canvas.text(
         lines: lines, size: Metrics.labelSize, leading: 15, weight: .semibold,

@@ -107,7 +107,9 @@ struct KeyOverview {
     }
     for stretch in differences.singles {
       ContentLook.apart.draw(rect(stretch), Tag(.strip, style: "differ"), on: &canvas)
-      label(stretch, (stretch.isOpen ? [] : ["differ for \(stretch.length)"]) + ["differ"], "differing")
+      label(
+        stretch, (stretch.isOpen || stretch.from < story.from ? [] : ["differ for \(stretch.length)"]) + ["differ"],
+        "differing")
     }
     for crowd in differences.crowds {
       canvas.drawCrowd(rect(crowd.stretch), words: [])

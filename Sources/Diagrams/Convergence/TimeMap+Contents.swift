@@ -32,9 +32,13 @@ extension TimeMap {
     }
     let tears =
       (0...(scale < enough ? lulls.all.count : 0)).prefix { room($0) >= length / 5 }.max { worth($0) < worth($1) } ?? 0
-    func span(_ pixels: Double) -> Elapsed { Elapsed(microseconds: max(Int64(pixels / tornScale(tears)), 1)) }
+    let skipped = lulls.all.enumerated().filter { $0 < tears || lulls.opens($1) || lulls.closes($1) }.map(\.element)
+    let left = skipped.reduce(length) { $0 - lulls.width(of: $1, among: tears) }
+    // Without the idle ends the rest grows, and the margins must not grow with it.
+    let grown = min(max(left / Double(story.rest(without: skipped[...])), tornScale(tears)), 8 * tornScale(tears))
+    func span(_ pixels: Double) -> Elapsed { Elapsed(microseconds: max(Int64(pixels / grown), 1)) }
     var (first, last, hidden) = (story.from, story.to, [(from: Instant, to: Instant)]())
-    for (rank, lull) in lulls.all.enumerated() where rank < tears || lulls.opens(lull) || lulls.closes(lull) {
+    for lull in skipped {
       let margins = lulls.margins(of: lull, among: tears)
       let (from, to) = (lull.from + span(margins.before), lull.to - span(margins.after))
       guard to - from > span(Self.leastLeftOut) else { continue }

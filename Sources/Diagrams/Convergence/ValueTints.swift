@@ -5,8 +5,8 @@ import Timelines
 // What tells the values of one key apart, beside their words and borders.
 
 extension ContentRow {
-  /// For each value, from that which is seen the longest on, the pale tint that is used farthest from it or not at all,
-  /// or else a deep one. Values that are held at once never have the same: where all are in use, it has none.
+  /// For each value, from that which is seen the longest on, the first tint that is not used yet, or else
+  /// the one that is used farthest from it. Values that are held at once never have the same: where all are in use, it has none.
   /// What is lost is red, as far as there are reds, and what all hold as the plot begins is grey: the news stand out from it.
   ///
   /// - Parameter held: from where to where on the page each value is seen.
@@ -38,8 +38,7 @@ extension ContentRow {
     for (from, number, to) in held.sorted(by: { ($0.from - $0.to, $0.number) < ($1.from - $1.to, $1.number) }) {
       let distances = uses.map { $0.map { max($0.from - to, from - $0.to) }.min() ?? .infinity }
       let free = uses.indices.filter { distances[$0] >= 0 }
-      let pale = free.filter { $0 < Theme.paleTints }.max { distances[$0] < distances[$1] }
-      guard let tint = pale ?? free.first else { continue }
+      guard let tint = free.max(by: { distances[$0] < distances[$1] }) else { continue }
       tints[number] = tint
       uses[tint].append((from, to))
     }

@@ -14,10 +14,10 @@ extension Story {
   func stalledGroups() -> (any Headline)? {
     guard let worst = blows.first else { return nil }
     let isGrave = worst.outage != nil || worst.cut != nil || worst.longest.microseconds * 10 > run.length.microseconds
-    // A fault that is soon over does not account for what another one prolongs.
+    // A crash costs an election however short it is; a cut that is soon over does not account for what another fault prolongs.
     let half = worst.at + Elapsed(microseconds: worst.longest.microseconds / 2)
     let isProlonged =
-      (worst.outage?.stretch ?? worst.cut?.stretch)?.to ?? .never < half
+      worst.cut?.stretch.to ?? .never < half
       && facts.faults.contains { worst.at < $0.from && $0.from < half }
     return isGrave ? GroupsStall(blow: worst, namesCause: !isProlonged) : nil
   }

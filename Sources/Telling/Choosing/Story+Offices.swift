@@ -33,7 +33,7 @@ extension Story {
       }
       // The first to claim the office has not succeeded where a rival comes and outlasts it.
       let isOutlasted = facts.leaderships.contains {
-        $0.stretch.from < next.stretch.to && next.stretch.to < $0.stretch.to && next.stretch.length < gap.length
+        next.stretch.holds(at: $0.stretch.from) && next.stretch.to < $0.stretch.to && next.stretch.length < gap.length
       }
       return isOutlasted ? empty : LeaderFalls(fall: fall)
     }

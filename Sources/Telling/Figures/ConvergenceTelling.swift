@@ -123,7 +123,7 @@ package struct ConvergenceTelling {
       drafts.append(Draft(CatchesUpLast(catchUp: last, after: after), at: last.at, node: last.node, Weight.agreeAgain))
     }
     if let write = store.writes.last(where: { divergence.stretch.covers($0.at) && keys.contains($0.key) }) {
-      let away = isOpen ? Array(facts.outages.filter(\.stretch.isOpen).prefix(2)) : []
+      let away = isOpen ? Array(facts.outages.filter { $0.stretch.to >= facts.end }.prefix(2)) : []
       let sentence = WriteParts(
         write: write, divergence: divergence, outages: away,
         cut: isOpen ? facts.cuts.first(where: \.stretch.isOpen) : nil)
@@ -223,11 +223,15 @@ private struct WriteParts: Remark {
 
   func told(in words: Wording) -> Prose {
     let away = Wording.join(
-      outages.map { "\(words.name($0.node)) is \($0.isDown ? "down" : "paused")" }
+      outages.map {
+        "\(words.name($0.node)) is \(!$0.stretch.isOpen ? "only just back" : $0.isDown ? "down" : "paused")"
+      }
         + (cut == nil ? [] : ["the network is cut"]))
+    // Where nothing keeps them apart, there may just not have been the time.
+    let since = away.isEmpty && write.at < divergence.stretch.to ? ", \(divergence.stretch.to - write.at) later" : ""
     let lasting =
       divergence.stretch.isOpen
-      ? "the replicas still differ \(words.atTheEnd)" : "all agree \(divergence.stretch.to - write.at) later"
+      ? "the replicas still differ \(words.atTheEnd)\(since)" : "all agree \(divergence.stretch.to - write.at) later"
     return say(
       "", "\(words.name(write.node)) takes \(words.request(write))",
       ", and \(lasting)\(away.isEmpty ? "" : ", when \(away)").")
