@@ -92,11 +92,13 @@ struct LargeStoresTests: SpaceTimeCases {
 
   @Test(arguments: 5...9)
   func `a replica that is down beyond the heal is what all wait for`(nodes: Int) throws {
-    let scene = try convergence(
-      nodes: nodes, seconds: 9, conflict(at: 1) + ["at: 1s, crash: n4", "at: 6s, restart: n4"])
+    let events = conflict(at: 1) + ["at: 1s, crash: n4", "at: 6s, restart: n4"]
+    let scene = try convergence(nodes: nodes, seconds: 9, events)
     let measured = try #require(words(in: scene) { $0.style == "recovery" }.first)
     #expect(measured.hasSuffix("ms after n4 is back") && scene.title == "All agree again \(measured)")
     #expect(scene.saysWhole("n4 is the last"))
+    let lossy = try convergence(nodes: nodes, seconds: 9, events, more: "settings: {conflicts: lastWriterWins}")
+    #expect(lossy.title == "An acknowledged write is lost to a concurrent one")
   }
 
   @Test func `the write that is blamed is of the key that still differs`() throws {

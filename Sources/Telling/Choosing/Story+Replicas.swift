@@ -20,7 +20,11 @@ extension Story {
       // Among several cuts, the writes may be lost by another one.
       let apart = reunion?.isOnlyHeal == true && !last.stretch.isOpen ? reunion?.divergence?.stretch : nil
       let hasAll = losses.allSatisfy { apart?.covers($0.givenUp) == true }
-      return WritesLost(losses: losses, reunion: hasAll ? reunion : nil)
+      // The time since the heal says nothing while a replica is still away.
+      let isProlonged = facts.outages.contains {
+        apart?.covers($0.stretch.to) == true && $0.stretch.to > reunion?.cut.stretch.to ?? .never
+      }
+      return WritesLost(losses: losses, reunion: hasAll && !isProlonged ? reunion : nil)
     }
     if last.stretch.isOpen {
       let keys = Count("keys that differ", store.differing.last?.count ?? last.mostKeys)
