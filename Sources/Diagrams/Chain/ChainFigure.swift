@@ -211,7 +211,7 @@ private struct ChainPicture {
     let spots = (rows[place] == 0 ? [0] : [0, width / 2 + 4]).map { middle + Point($0, 0) }
     let before = ends[rows[place]]
     let free = spots.first { spot in
-      spot.x - width / 2 > before + 4 && spot.x + width / 2 < options.width - 8
+      spot.x - width / 2 > before + 3 && spot.x + width / 2 < options.width - 8
         && (rows[place] == 0 || !passing.contains { $0.distance(to: spot) < width / 2 + 4 })
     }
     guard let free else { return false }

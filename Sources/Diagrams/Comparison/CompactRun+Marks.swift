@@ -225,12 +225,16 @@ extension CompactRun {
       if let known = longest[role], known.to - known.from >= part.1 - part.0 { continue }
       longest[role] = part
     }
+    let marks = markedEvents.filter { $0.kind == .violation && $0.node == lane.node }.map {
+      axes.time.position($0.time)
+    }.map { ($0 - 1)...($0 + 1) }
     for role in [Role.preCandidate, .candidate, .leader] {
       guard let part = longest[role] else { continue }
       let word = row.facts.dialect.ribbon(role)
       let width = canvas.width(word, size: Metrics.smallSize, weight: .semibold)
-      guard part.to - part.from >= width + 14 else { continue }
-      let along = part.from + 8 + width / 2
+      let rooms = Intervals.gaps(in: part.from...max(part.from, part.to), without: marks)
+      guard let room = rooms.first(where: { $0.upperBound - $0.lowerBound >= width + 14 }) else { continue }
+      let along = room.lowerBound + 8 + width / 2
       let across = axes.across(lane.node)
       // Neither a hatch nor the dashes of a liar run through the word.
       if role != .leader || story?.isLiar(lane.node) == true {
