@@ -200,7 +200,7 @@ extension Prose {
     if left.first?.isNumber == true, left.hasSuffix(" min") || left.hasSuffix(" h"), right.allSatisfy(\.isNumber) {
       return true
     }
-    // So are the short values of a conflict, "2 | 3".
+    // The short values of a conflict stay together too: "2 | 3".
     if right == "|" || left.hasSuffix(" |"), !left.contains("}"), left.count + right.count < 16 { return true }
     return counted.contains(left) && right.first?.isNumber == true
   }

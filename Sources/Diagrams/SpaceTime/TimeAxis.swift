@@ -10,7 +10,7 @@ struct TimeAxis {
   let numbersEveryWindow: Bool
   /// Tells it from other axes of the picture.
   var name: String?
-  /// Whether it has short windows, each of which should have a scale.
+  /// Whether it has short windows, each of which should have a scale, in the unit of all that the picture covers.
   var isDense = false
 
   /// Draws the axis with ticks on 1-2-5 steps, none inside folds.

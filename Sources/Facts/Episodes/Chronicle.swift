@@ -118,7 +118,8 @@ extension RunFacts {
     return isSeen && useless > max(vacant, shared) && useless * 10 > end - begin ? weakness : nil
   }
 
-  /// When a node runs and can exchange messages with more than half of all, in order. O(faults² × nodes).
+  /// When a node runs and can exchange messages with more than half of all, in order; who never recovers does not count.
+  /// O(faults² × nodes + restarts × events).
   package func timesWithMajority(of node: NodeID) -> [Stretch] {
     let edges = Set(faults.flatMap { [$0.from, $0.to] } + [begin, end]).sorted()
     let unrecovered = outages.filter(isNeverRecoveredFrom)

@@ -89,7 +89,8 @@ public struct Quorum: Hashable, Sendable {
 /// ballot of an election; each ok to a request that was sent when the leader's log already held the entry, for such a
 /// request reaches to the end of that log (Raft §5.3); in Multi-Paxos each ok to a request for that slot; in Paxos each
 /// promise and each acceptance of the ballot. Pre-votes decide nothing, and what a follower commits because its leader
-/// says so needs no quorum. Of a read or a write, the answer to the client says itself who was counted.
+/// says so needs no quorum. Of a read or a write, the answer to the client says itself who was counted. Where nodes count
+/// each other's words, the decider is among them only if it has vouched for the value.
 public struct Quorums: Hashable, Sendable {
   /// In order of time, and not gathered: see ``gathered(_:)``.
   public var all: [Quorum]

@@ -5,7 +5,7 @@ import Timelines
 // Steps that a protocol notes itself, and that its dialect names.
 
 extension Story {
-  /// The first of the weightiest kind.
+  /// A wrong verdict; else the first of the weightiest kind, unless a crash overtakes it.
   func milestone() -> (any Headline)? {
     let heading = facts.milestones.filter {
       (tells($0) == .headline || tells($0) == .calm && isCalm) && namesOnlyShown($0)
