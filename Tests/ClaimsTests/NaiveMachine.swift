@@ -15,7 +15,8 @@ struct NaiveMachine {
     "two-phase-commit": "working", "gossip": "ignorant", "attested-gossip": "trusting", "store": "as at first",
     "reliable-broadcast": "waiting", "ben-or": "undecided", "three-phase-commit": "working", "plumtree": "ignorant",
     "crdt": "as at first", "pbft": "backup", "byzantine-generals": "waiting", "caspaxos": "idle", "fast-paxos": "free",
-    "chandy-lamport": "running",
+    "chandy-lamport": "running", "swim": "trusting", "total-order": "idle", "quorum-store": "idle",
+    "nakamoto": "following", "paxos-commit": "working",
   ]
 
   init(_ run: NaiveRun, of name: String) {
@@ -23,18 +24,53 @@ struct NaiveMachine {
       var state = Self.first[name]
       var hasDecided = false
       var held: [String: String] = [:]
+      var past: [NaiveRun.Event] = []
       for event in run.events where event.node == node {
+        if event.kind == "restart" { past = [] }
+        past.append(event)
+        if event.kind == "request", past.contains(where: { ["crash", "stop"].contains($0.kind) }) { continue }
         if event.kind == "restart", Self.first[name] == nil { state = nil }
         if event.kind == "state", event.text("code") == "start" { state = nil }
         if event.kind == "learn" { held[event.text("item") ?? ""] = event.text("value") }
         // Values written concurrently stand beside each other until somebody chooses.
         let isOpen = held.values.contains { $0.contains(" or ") }
-        guard let next = Self.next(name, event, state, hasDecided, isOpen) else { continue }
+        guard let next = Self.next(name, event, state, hasDecided, isOpen) ?? Self.next(name, after: past, state, run)
+        else { continue }
         hasDecided = hasDecided || next == "decided"
         if event.time >= run.begin { steps.append(Step(node: node, from: state, to: next)) }
         state = next
       }
     }
+  }
+
+  /// Where it takes all that a node has done since its start.
+  private static func next(_ name: String, after past: [NaiveRun.Event], _ state: String?, _ run: NaiveRun) -> String? {
+    let event = past[past.count - 1]
+    var next = state
+    switch name {
+    case "swim" where ["note", "detect", "restart"].contains(event.kind):
+      let words = run.nodes.compactMap { peer in
+        past.last { $0.text("key") ?? $0.text("suspect") == peer }?.text("code")
+      }
+      let suspects = words.contains("silence") || words.contains("hears-suspected")
+      next = words.contains { $0.hasSuffix("-dead") } ? "excluding" : suspects ? "suspecting" : "trusting"
+    case "quorum-store" where ["request", "response", "restart"].contains(event.kind):
+      let lines = Dictionary(grouping: past.filter { ["request", "response"].contains($0.kind) }) {
+        $0.number("number")
+      }
+      let open = Set(lines.values.compactMap { $0.last?.text("function") })
+      next = open.isEmpty ? "idle" : open == ["read"] ? "reading" : "writing"
+    case "total-order":
+      let type = event.kind == "receive" ? event.number("message").flatMap { run.messages[$0]?.type } : nil
+      if event.kind == "request" || type == "command" || event.text("code") == "holds-back" { next = "holding back" }
+      if event.kind == "restart" || ["delivers", "reorders"].contains(event.text("code")) { next = "idle" }
+    case "nakamoto" where event.kind == "append":
+      // A block is named after its miner.
+      if let before = past.dropLast().last, before.time == event.time, before.kind != "receive" { return nil }
+      return event.text("value")?.hasPrefix(event.node ?? "") == true ? "on its own block" : "following"
+    default: break
+    }
+    return next == state ? nil : next
   }
 
   /// Of PBFT.
@@ -51,7 +87,8 @@ struct NaiveMachine {
   /// Of CASPaxos.
   private static func proposer(_ event: NaiveRun.Event, _ state: String?) -> String? {
     switch (event.kind, event.text("code") ?? event.text("type")) {
-    case ("decide", _), ("note", "outbid"): "idle"
+    case ("decide", _): state == "idle" ? nil : "idle"
+    case ("note", "outbid"): "idle"
     case ("note", "retries"): state == "idle" ? nil : "preparing"
     case ("send", "prepare"): state == "idle" ? "preparing" : nil
     case ("send", "accept"): state == "preparing" ? "proposing" : nil
@@ -106,8 +143,17 @@ struct NaiveMachine {
       default: event.text("code") == "decided" ? nil : hasDecided ? "decided" : "idle"
       }
     case ("paxos", "decide"): hasDecided ? nil : "decided"
-    case ("two-phase-commit", "send"): event.text("type") == "prepared" && state == "working" ? "prepared" : nil
-    case ("two-phase-commit", "decide"): event.text("value") == "commit" ? "committed" : "aborted"
+    case ("two-phase-commit", "send"), ("paxos-commit", "send"):
+      event.text("type") == "prepared" && state == "working" ? "prepared" : nil
+    case ("paxos-commit", "note"): event.text("code") == "takes-over" ? "taking over" : nil
+    case ("paxos-commit", "restart"): state == "taking over" ? "working" : nil
+    case ("nakamoto", "truncate"): "following"
+    case ("failure-detector", "detect"): "suspecting"
+    case ("failure-detector", "note"): event.text("code") == "trusts" ? "trusting" : nil
+    case ("failure-detector", "send"), ("failure-detector", "timer"):
+      state != nil ? nil : event.node == "A" ? "beating" : "trusting"
+    case ("two-phase-commit", "decide"), ("paxos-commit", "decide"):
+      event.text("value") == "commit" ? "committed" : "aborted"
     case ("zab-ensemble", "state"):
       ["pre-candidate": "looking", "follower": "following", "candidate": "discovering", "leader": "leading"][
         event.text("role")]

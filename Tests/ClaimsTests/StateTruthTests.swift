@@ -11,12 +11,10 @@ struct StateTruthTests {
   @Test(arguments: TruthTests.protocols)
   func `every number beside a state machine is that of the run`(name: String) throws {
     var judged = 0
-    var hasMachine = false
     for (seed, isPart) in Self.seeds.flatMap({ [($0, false), ($0, true)] }) {
       let told = try Told("\(name)-swarm", seed: seed, isPart: isPart)
       let (timeline, facts) = (told.facts.timeline, told.facts)
       guard let machine = facts.dialect.machine(of: timeline) else { continue }
-      hasMachine = true
       let window = Stretch(from: facts.begin, to: facts.end)
       let history = StateHistory(
         of: timeline, in: facts.dialect, machine: machine, nodes: timeline.nodeIDs, window: window)
@@ -29,7 +27,8 @@ struct StateTruthTests {
         #expect(!holds(exaggerated(claim), steps, told.run), "\(told.command): a false \(claim.kind) passes")
       }
     }
-    #expect(judged > 100 || !hasMachine)
+    // Their nodes have a state in each of their groups.
+    #expect(judged > 100 || ["multi-raft", "spanner"].contains(name))
   }
 
   /// The claim with every number of it made false.

@@ -2,13 +2,13 @@ import StrictYAML
 import Timelines
 
 extension DialectReader {
-  static let machineKeys = ["when", "tells", "stored", "nouns", "states", "ways"]
+  static let machineKeys = ["when", "tells", "each", "stored", "nouns", "states", "ways"]
   static let stateKeys = ["state", "role", "word", "look", "when", "enters"]
   static let stageKeys = stateKeys + ["with", "stored"]
   static let wayKeys = ["from", "to", "cause", "unless"]
   static let entryKeys = [
     "event", "role", "type", "value", "reason", "code", "from", "been", "not-been", "after", "heard", "newer",
-    "conflict", "cause", "stays",
+    "function", "conflict", "cause", "stays",
   ]
 
   /// One machine, or a list of which the first that fits a run is taken.
@@ -29,6 +29,8 @@ extension DialectReader {
     {
       machine.condition = condition
     }
+    machine.subject = try choice(map, "each", of: StateMachine.Subject.allCases.map(\.rawValue))
+      .flatMap(StateMachine.Subject.init)
     machine.isStored = try map.flag("stored")
     machine.wordsAreNouns = try map.flag("nouns")
     machine.states = try states(try map.list("states"), with: Self.stateKeys, dialect)
@@ -135,10 +137,14 @@ extension DialectReader {
     entry.value = try map.string("value")
     entry.reason = try map.string("reason").map { $0 == "none" ? "" : Self.reasonCode($0) }
     if let codes = map["code"] {
-      guard entry.event == .note else {
-        throw error(codes, "code of an event that is no note", "event: note beside it")
+      guard entry.event == .note || entry.event == .response else {
+        throw error(codes, "code of an event that is no note", "event: note or response beside it")
       }
       entry.codes = try map.texts("code").map(\.text)
+    }
+    entry.function = try map.string("function")
+    if let function = map["function"], entry.event != .request {
+      throw error(function, "function of an event that is no request", "event: request beside it")
     }
     let from = try map.texts("from").map(\.text)
     if !from.isEmpty { entry.from = from == ["none"] ? .nothing : .states(from) }

@@ -40,6 +40,8 @@ public struct MachineForm: Hashable, Sendable {
   public var condition = Condition.always
   /// Nil where the headline only counts the ways that were taken.
   public var tale: StateTale?
+  /// See ``StateMachine/subject``.
+  public var subject: StateMachine.Subject?
   /// Whether a node keeps its state through a crash and has one from the start.
   public var isStored = false
   /// Whether words name what a node is ("crashes as leader"), not what it does.
@@ -87,6 +89,7 @@ extension Dialect {
     // Without a state that it counts, nothing is told.
     let tale = form.tale.flatMap { $0.fits(states.map(\.look)) ? $0 : nil }
     var machine = StateMachine(tale: tale, isStored: form.isStored, wordsAreNouns: form.wordsAreNouns)
+    machine.subject = form.subject
     machine.states = states.map { state in
       .init(
         key: state.key, word: state.word.map(filled) ?? roleNoun(named: state.key).one, look: state.look,

@@ -28,8 +28,10 @@ public struct StateEntry: Hashable, Sendable {
   public var value: String?
   /// The reason of a `state` event; empty for none.
   public var reason: String?
-  /// The codes of a `note`, one of which it has.
+  /// The codes of a `note` or a `response`, one of which it has.
   public var codes: [String]?
+  /// What a `request` asks for: "read".
+  public var function: String?
   /// Where the node must come from.
   public var from: Origin?
   /// Whether the node has been in the state of this key before; `hasBeen` says whether it must or must not have been.

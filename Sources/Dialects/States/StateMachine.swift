@@ -22,6 +22,14 @@ public struct StateMachine: Hashable, Sendable {
     case era
   }
 
+  /// Of what a node has several at once, each in a state of its own. Raw values are the words of a dialect's file.
+  public enum Subject: String, CaseIterable, Hashable, Sendable {
+    /// Another node: the suspect of a `detect`, or the one that the key of a `note` names.
+    case peer
+    /// What a client has asked for: the number of a `request` or `response`.
+    case request
+  }
+
   /// A way that the protocol knows, with its usual cause.
   public struct Edge: Hashable, Sendable {
     /// A place in ``StateMachine/states``.
@@ -43,6 +51,8 @@ public struct StateMachine: Hashable, Sendable {
   }
   /// What its headline counts; nil for the ways that were taken.
   public var tale: StateTale?
+  /// Where it is set, a node is in the last of the states that its subjects are in.
+  public var subject: Subject?
   /// Whether the state is on stable storage, so that a node has one from the start and keeps it through a crash.
   public var isStored: Bool
   /// Whether the words name what a node is, not what it does: "crashes as leader", "crashes while preparing".

@@ -8,13 +8,16 @@ public enum StateTale: String, CaseIterable, Sendable {
   case transaction
   /// How many nodes the news reach: the second state.
   case news
+  /// How far nodes get: the states with the looks `done` and `failed` that are entered, or else the last one that is not plain and in
+  /// which nobody starts.
+  case progress
 
   /// Whether what is counted has its place among states that look so.
   func fits(_ looks: [StateLook]) -> Bool {
     switch self {
     case .candidacies: looks.firstIndex(of: .trying).map { $0 + 1 < looks.count } ?? false
     case .ballots, .transaction: looks.count >= 4
-    case .news: looks.count >= 2
+    case .news, .progress: looks.count >= 2
     }
   }
 
@@ -23,7 +26,7 @@ public enum StateTale: String, CaseIterable, Sendable {
     switch self {
     case .candidacies: "a state with look trying, and one after it"
     case .ballots, .transaction: "at least four states"
-    case .news: "at least two states"
+    case .news, .progress: "at least two states"
     }
   }
 }

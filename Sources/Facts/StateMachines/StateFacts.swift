@@ -83,7 +83,13 @@ extension StateHistory {
     let ways = states.flatMap { from in states.filter { $0 != from }.map { (from, $0, count(from: from, to: $0)) } }
     let most = ways.map(\.2).max() ?? 0
     guard most > 0, let way = ways.first(where: { $0.2 == most }) else { return nil }
-    return StateChange(from: machine.states[way.0].word, to: machine.states[way.1].word, cause: nil, times: most)
+    return change(from: way.0, to: way.1)
+  }
+
+  /// One way, whatever its causes.
+  package func change(from: Int, to: Int) -> StateChange {
+    StateChange(
+      from: machine.states[from].word, to: machine.states[to].word, cause: nil, times: count(from: from, to: to))
   }
 
   /// Crashes before stops, known states before others.

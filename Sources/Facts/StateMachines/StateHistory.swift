@@ -101,6 +101,7 @@ public struct StateHistory: Hashable, Sendable {
         if event.kind == .crash { provenances.insert(event.provenance) }
         walkers[index].goDown(at: event.time)
       case .note where timeline.isWipe(place): walkers[index].forget(at: event.time)
+      case .request where walkers[index].isDown: continue
       case .restart: walkers[index].restart(at: event.time)
       case .pause, .resume: walkers[index].pause(event.kind == .pause, at: event.time)
       case .state where event.role == .unknown: walkers[index].vanish(at: event.time)

@@ -28,6 +28,8 @@ struct StateReader {
   private var been: [Set<Int>]
   private var terms: [Term]
   private var conflicts: OpenConflicts
+  /// By node, and then by the number of a subject: its state, unless that is the first.
+  private var subjects: [[Int: Int]]
 
   init(_ timeline: Timeline, _ machine: StateMachine, _ dialect: Dialect) {
     self.timeline = timeline
@@ -40,6 +42,7 @@ struct StateReader {
     been = timeline.nodes.map { _ in [] }
     terms = timeline.nodes.map { _ in .unknown }
     conflicts = OpenConflicts(nodes: timeline.nodes.count)
+    subjects = machine.subject == nil ? [] : timeline.nodes.map { _ in [:] }
   }
 
   /// The state that `event` puts its node into; nil when it says nothing about states.
@@ -55,8 +58,32 @@ struct StateReader {
     }
     if event.kind == .state { terms[node] = event.term }
     if entry.stays { return nil }
-    been[node].insert(next)
-    return (next, entry.cause ?? reason.words)
+    let entered = machine.subject == nil ? next : move(subject(of: event, index), of: node, to: next)
+    if machine.subject != nil, entered == state { return nil }
+    been[node].insert(entered)
+    return (entered, entry.cause ?? reason.words)
+  }
+
+  // MARK: Subjects
+
+  /// Nil for an event that is about none.
+  private func subject(of event: Event, _ index: Int) -> Int? {
+    switch (machine.subject, event.kind) {
+    case (.request, .request), (.request, .response): event.number
+    case (.peer, .detect): Int(event.suspect.index)
+    case (.peer, .note): timeline.key(ofEvent: index).flatMap { timeline.nodes.firstIndex(of: timeline.text($0)) }
+    default: nil
+    }
+  }
+
+  /// Without a subject, all are forgotten. Returns the state of the node.
+  private mutating func move(_ subject: Int?, of node: Int, to state: Int) -> Int {
+    guard let subject else {
+      subjects[node] = [:]
+      return state
+    }
+    subjects[node][subject] = state == 0 ? nil : state
+    return subjects[node].values.max() ?? 0
   }
 
   // MARK: Conditions
@@ -70,6 +97,7 @@ struct StateReader {
     if let types = entry.types, !says(event, types) { return false }
     if let value = entry.value, timeline.text(timeline.said(by: event)) != value { return false }
     if let codes = entry.codes, !codes.contains(timeline.text(timeline.code(ofEvent: index) ?? .empty)) { return false }
+    if let function = entry.function, timeline.function(ofEvent: index).map(timeline.text) != function { return false }
     if let from = entry.from, !isFrom(from, state) { return false }
     if let (key, hasBeen) = entry.been, let place = place(key), been[node].contains(place) != hasBeen { return false }
     if let isInConflict = entry.isInConflict, conflicts.holds(event.node) != isInConflict { return false }

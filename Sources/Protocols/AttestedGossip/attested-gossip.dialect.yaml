@@ -7,6 +7,7 @@ capabilities:
   accusation: true
 # What a node makes of what it hears.
 machine:
+  tells: progress
   when: learning
   stored: true
   states:

@@ -28,6 +28,7 @@ rules:
   - every receive has a send
   - no violation recorded
 machine:
+  tells: progress
   stored: true
   states:
     - {state: waiting, look: plain, enters: [{event: restart, from: [attacking, retreating], cause: has forgotten}]}

@@ -22,12 +22,13 @@ milestones:
   retries: {marked: false}
 # A proposer; as an acceptor, a node only answers.
 machine:
+  tells: progress
   stored: true
   states:
     - state: idle
       look: plain
       enters:
-        - {event: decide, cause: a majority accepts}
+        - {event: decide, from: [preparing, proposing], cause: a majority accepts}
         - {event: note, code: outbid, cause: is outbid}
         - {event: restart, from: [preparing, proposing], cause: restarts}
     - state: preparing

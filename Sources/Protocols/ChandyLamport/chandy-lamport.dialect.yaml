@@ -10,6 +10,7 @@ milestones:
   records: {word: records, joined: true}
   on-its-way: on the way
 machine:
+  tells: progress
   stored: true
   states:
     - {state: running, look: plain, enters: [{event: restart, from: [recording, done], cause: has forgotten}]}

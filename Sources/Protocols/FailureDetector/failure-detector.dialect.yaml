@@ -10,6 +10,18 @@ strip: none
 milestones:
   trusts: {word: trusts, tells: headline}
   adapts: adapts
+# Those who watch; the one that is watched only beats.
+machine:
+  tells: progress
+  states:
+    - state: trusting
+      look: plain
+      enters: [{event: timer, from: none, cause: starts}, {event: note, code: trusts, cause: a heartbeat comes}]
+    - {state: suspecting, look: probing, enters: [{event: detect, cause: silence for too long}]}
+    - {state: beating, look: ruling, enters: [{event: send, from: none, cause: starts}]}
+  ways:
+    - {from: trusting, to: suspecting, cause: silence for too long}
+    - {from: suspecting, to: trusting, cause: a heartbeat comes}
 rules:
   - no receive before its send
   - every receive has a send

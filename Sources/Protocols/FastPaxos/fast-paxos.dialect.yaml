@@ -17,6 +17,7 @@ milestones:
   picks: {marked: false}
 # An acceptor, which is a learner too.
 machine:
+  tells: progress
   stored: true
   states:
     - {state: free, look: plain}

@@ -8,6 +8,24 @@ capabilities:
   log: false
   chain: true
 strip: none
+# On whose block a miner works. The blocks of a branch are taken in at one instant.
+machine:
+  tells: progress
+  stored: true
+  states:
+    - state: following
+      look: plain
+      enters:
+        - {event: append, heard: block, cause: the next block comes}
+        - {event: truncate, heard: block, cause: a longer branch comes}
+        - {event: truncate, after: append, cause: a longer branch comes}
+        - {event: truncate, cause: loses blocks}
+        - {event: append, after: truncate, stays: true}
+        - {event: append, after: append, stays: true}
+    - {state: on its own block, look: ruling, enters: [{event: append, cause: finds a block}]}
+  ways:
+    - {from: following, to: on its own block, cause: finds a block}
+    - {from: on its own block, to: following, cause: a longer branch comes}
 rules:
   - no receive before its send
   - every receive has a send

@@ -30,6 +30,7 @@ reasons:
   new-view: a new view begins
 # A replica between views (§4.4).
 machine:
+  tells: progress
   stored: true
   nouns: true
   states:

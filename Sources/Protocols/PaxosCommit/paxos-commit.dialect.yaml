@@ -14,6 +14,32 @@ strip: none
 milestones:
   terminates: {tells: headline, marked: false}
   takes-over: {marked: false}
+# Participants prepare, acceptors may take over; an acceptor that only answers never hears how it has ended.
+machine:
+  tells: progress
+  stored: true
+  states:
+    - {state: working, look: plain, enters: [{event: restart, from: taking over, cause: restarts}]}
+    - {state: prepared, look: probing, enters: [{event: send, type: prepared, from: working, cause: votes yes}]}
+    - {state: taking over, look: trying, enters: [{event: note, code: takes-over, cause: is asked how it ended}]}
+    - state: committed
+      look: done
+      enters:
+        - {event: decide, value: commit, heard: commit, cause: is told}
+        - {event: decide, value: commit, cause: a majority accepts}
+    - state: aborted
+      look: failed
+      enters:
+        - {event: decide, heard: abort, cause: is told}
+        - {event: decide, heard: refused, cause: one cannot commit}
+        - {event: decide, after: note, cause: a majority accepts}
+        - {event: decide, cause: cannot commit}
+  ways:
+    - {from: working, to: prepared, cause: votes yes}
+    - {from: working, to: taking over, cause: is asked how it ended}
+    - {from: prepared, to: committed, cause: is told}
+    - {from: prepared, to: aborted, cause: is told}
+    - {from: taking over, to: committed, cause: a majority accepts}
 stages:
   - {state: idle, enters: [{event: send, type: [phase 1b, phase 2b], from: [preparing, proposing]}]}
   - {state: prepared, stored: true, look: probing, enters: [{event: send, type: prepared, from: idle}]}

@@ -17,8 +17,26 @@ settings: {copies: "N = {value}", reads: "R = {value}", writes: "W = {value}", s
 strip: {question: quorum, nobody: none, asks: quorum}
 milestones:
   sloppy: {marked: false}
-# Its nodes record no states. Without this they would get the machine of a rumor, since they record what they learn.
-machine: {when: states, states: [{state: replica}]}
+# A node that coordinates what a client asks for; as a replica, it only answers.
+machine:
+  each: request
+  stored: true
+  states:
+    - state: idle
+      look: plain
+      enters:
+        - {event: response, code: no-quorum, cause: no quorum in time}
+        - {event: response, cause: a quorum answers}
+        - {event: restart, cause: restarts}
+    - {state: reading, look: probing, enters: [{event: request, function: read, cause: a client reads}]}
+    - state: writing
+      look: trying
+      enters: [{event: request, function: write, cause: a client writes}, {event: request, function: delete, cause: a client deletes}]
+  ways:
+    - {from: idle, to: reading, cause: a client reads}
+    - {from: reading, to: idle, cause: a quorum answers}
+    - {from: idle, to: writing, cause: a client writes}
+    - {from: writing, to: idle, cause: a quorum answers}
 stages:
   - {state: idle, enters: [{event: response}]}
   - {state: waits, word: waits for a quorum, look: trying, enters: [{event: request}]}

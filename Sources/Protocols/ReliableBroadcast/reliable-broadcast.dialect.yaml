@@ -30,6 +30,7 @@ rules:
   - no message crosses a cut
   - no violation recorded
 machine:
+  tells: progress
   stored: true
   states:
     - {state: waiting, look: plain}

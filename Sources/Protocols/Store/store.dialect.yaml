@@ -6,6 +6,7 @@ capabilities:
 strip: {question: replicas, nobody: differ, asks: agreement}
 # What a replica holds.
 machine:
+  tells: progress
   when: learning
   stored: true
   states:

@@ -45,10 +45,10 @@ extension Swim {
     for (index, event) in run.events.enumerated() where event.node == node {
       if event.kind == .restart { dead = [] }
       guard event.kind == .note, let member = run.key(ofEvent: index).map({ run.text($0) }) else { continue }
-      if run.code(ofEvent: index).map({ run.text($0) }) == "hears-alive" {
-        dead.remove(member)
-      } else {
-        dead.insert(member)
+      switch run.code(ofEvent: index).map({ run.text($0) }) {
+      case "hears-alive": dead.remove(member)
+      case "hears-dead", "declares-dead": dead.insert(member)
+      default: continue
       }
     }
     return dead

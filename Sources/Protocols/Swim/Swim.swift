@@ -165,10 +165,7 @@ struct Swim: NodeProgram {
       return
     }
     guard news.member == me else {
-      if (known.status == .dead) != (news.standing.status == .dead) {
-        let (name, word) = (turn.name(news.member), known.status == .dead ? "alive" : "dead")
-        turn.recordMilestone("hears-\(word)", "hears that \(name) is \(word)", peer: news.member)
-      }
+      record(news, insteadOf: known.status, &turn)
       return take(news, &turn)
     }
     let isAccused = news.standing.status != .alive
@@ -178,6 +175,20 @@ struct Swim: NodeProgram {
       turn.recordMilestone("refutes", "hears that it is \(charge), and refutes that: incarnation \(incarnation)")
     }
     take(News(member: me, standing: Standing(incarnation: incarnation)), &turn)
+  }
+
+  /// Who comes back from the dead as a suspect is heard to be both alive and suspected.
+  private func record(_ news: News, insteadOf known: Status, _ turn: inout Turn<Message, Timer>) {
+    let (name, status) = (turn.name(news.member), news.standing.status)
+    if (known == .dead) != (status == .dead) {
+      let word = known == .dead ? "alive" : "dead"
+      turn.recordMilestone("hears-\(word)", "hears that \(name) is \(word)", peer: news.member)
+    }
+    if status == .suspect, known != .suspect {
+      turn.recordMilestone("hears-suspected", "hears that \(name) is suspected", peer: news.member)
+    } else if status == .alive, known == .suspect {
+      turn.recordMilestone("hears-cleared", "no longer suspects \(name)", peer: news.member)
+    }
   }
 
   private mutating func hold(_ member: NodeID, as status: Status, _ turn: inout Turn<Message, Timer>) {

@@ -10,6 +10,35 @@ milestones:
   refutes: {word: refutes, tells: headline}
   hears-dead: hears of a death
   hears-alive: hears of a return
+  hears-suspected: {tells: never, marked: false}
+  hears-cleared: {tells: never, marked: false}
+# What a member makes of another one (§4.2).
+machine:
+  tells: progress
+  each: peer
+  stored: true
+  states:
+    - state: trusting
+      look: plain
+      enters:
+        - {event: note, code: hears-cleared, cause: hears a refutation}
+        - {event: note, code: hears-alive, cause: hears of a return}
+        - {event: restart, cause: restarts}
+    - state: suspecting
+      look: probing
+      enters:
+        - {event: detect, cause: no answer to its probe}
+        - {event: note, code: hears-suspected, cause: hears of a suspicion}
+    - state: excluding
+      look: failed
+      enters:
+        - {event: note, code: declares-dead, cause: no refutation in time}
+        - {event: note, code: hears-dead, cause: hears of a death}
+  ways:
+    - {from: trusting, to: suspecting, cause: no answer to its probe}
+    - {from: suspecting, to: trusting, cause: hears a refutation}
+    - {from: suspecting, to: excluding, cause: no refutation in time}
+    - {from: excluding, to: trusting, cause: hears of a return}
 rules:
   - no receive before its send
   - every receive has a send

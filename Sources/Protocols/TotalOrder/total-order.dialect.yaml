@@ -15,6 +15,25 @@ milestones:
   concurrent: {tells: headline, marked: false}
   reorders: {word: delivers, tells: headline}
   delivers: {word: delivers, tells: headline}
+# The head of a node's queue.
+machine:
+  tells: progress
+  stored: true
+  states:
+    - state: idle
+      look: plain
+      enters:
+        - {event: note, code: [delivers, reorders], from: holding back, cause: delivers}
+        - {event: restart, from: holding back, cause: restarts}
+    - state: holding back
+      look: probing
+      enters:
+        - {event: request, from: idle, cause: a client asks}
+        - {event: receive, type: command, from: idle, cause: a command comes}
+        - {event: note, code: holds-back, cause: the next one waits}
+  ways:
+    - {from: idle, to: holding back, cause: a command comes}
+    - {from: holding back, to: idle, cause: delivers}
 stages:
   - {state: idle, enters: [{event: note, code: [delivers, reorders]}]}
   - state: holds back

@@ -26,7 +26,8 @@ extension StateHistory {
     switch machine.tale {
     case .candidacies:
       let trying = machine.states.firstIndex { $0.look == .trying } ?? 1
-      return CandidaciesEnd(stood: entries(trying), won: entries(trying + 1))
+      return CandidaciesEnd(
+        stood: entries(trying), led: entries(trying + 1), wins: change(from: trying, to: trying + 1))
     case .ballots: return BallotsEnd(prepared: entries(1), proposed: entries(2), decided: entries(3), nodes: nodes)
     case .transaction:
       let looks = machine.states.map(\.look)
@@ -34,10 +35,20 @@ extension StateHistory {
         prepared: entries(1), committed: entries(looks.lastIndex(of: .done) ?? 2),
         aborted: entries(looks.lastIndex(of: .failed) ?? 3), nodes: nodes)
     case .news: return NewsTakesHold(heard: entries(1), nodes: nodes)
-    case nil:
+    case .progress where !furthest.isEmpty: return NodesReach(states: furthest, nodes: nodes)
+    case .progress, nil:
       let changes = transitions.filter { $0.from != nil && $0.from != $0.to }.reduce(0) { $0 + $1.count }
       return StatesChange(changes: Count("changes of state", changes), most: mostTaken)
     }
+  }
+
+  /// See ``StateTale/progress``.
+  private var furthest: [StateEntries] {
+    let reached = machine.states.indices.filter {
+      machine.states[$0].look != .plain && entries($0).times > 0 && count(from: nil, to: $0) == 0
+    }
+    let ends = reached.filter { [.done, .failed].contains(machine.states[$0].look) }
+    return (ends.isEmpty ? reached.suffix(1) : ends.suffix(2)).map(entries)
   }
 
   private var waysTaken: WaysTaken { WaysTaken(ways: changes.filter { $0.from != nil }) }

@@ -10,25 +10,31 @@ protocol StateSentence: Sentence {
 /// "Both candidacies win", "Four candidacies, one of them won", "Nobody stands for election".
 struct CandidaciesEnd: StateSentence {
   let stood: StateEntries
-  let won: StateEntries
+  let led: StateEntries
+  /// Of a node without a log, only the lead is known.
+  let wins: StateChange
 
   func told(in dialect: Dialect) -> String {
     let (candidacy, leader) = (dialect.words[.candidacy], dialect.noun(.leader))
     if stood.times == 0 {
-      return won.times == 0
+      return led.times == 0
         ? "Nobody stands for \(dialect.words[.election].one)"
-        : "\(Wording.capitalised(Wording.count(won.times, leader))) without \(candidacy.withArticle)"
+        : "\(Wording.capitalised(Wording.count(led.times, leader))) without \(candidacy.withArticle)"
     }
-    if won.times == stood.times {
+    let tries = Wording.capitalised(Wording.count(stood.times, candidacy))
+    if wins.times > stood.times { return "\(tries), \(Wording.count(led.times, leader))" }
+    if wins.times < led.times {
+      let others = Wording.count(led.times - wins.times, "lead")
+      return "\(tries), \(Wording.word(ofThem: wins.times)) won; \(others) without a known \(candidacy.one)"
+    }
+    if wins.times == stood.times {
       switch stood.times {
       case 1: return "One \(candidacy.one), and it wins"
       case 2: return "Both \(candidacy.many) win"
       default: return "All \(Wording.word(stood.times)) \(candidacy.many) win"
       }
     }
-    let tries = Wording.capitalised(Wording.count(stood.times, candidacy))
-    return won.times > stood.times
-      ? "\(tries), \(Wording.count(won.times, leader))" : "\(tries), \(Wording.word(ofThem: won.times)) of them won"
+    return "\(tries), \(Wording.word(ofThem: wins.times)) of them won"
   }
 }
 
@@ -43,7 +49,7 @@ struct BallotsEnd: StateSentence {
     let opening = Wording.capitalised(Wording.count(prepared.times, dialect.words[.era]))
     let decide = dialect.words[.decide]
     let ends =
-      decided.nodes == 0 ? "nobody \(decide.one)" : "\(nodes.share(decided.nodes)) nodes \(decide.form(decided.nodes))"
+      decided.nodes == 0 ? "nobody \(decide.one)" : "\(nodes.nodes(decided.nodes)) \(decide.form(decided.nodes))"
     return "\(opening) \(dialect.words[.stand].done), \(Wording.word(ofThem: proposed.times)) proposed; \(ends)"
   }
 }
@@ -63,8 +69,8 @@ struct ParticipantsEnd: StateSentence {
     case (0, 0) where prepared.nodes == 0: return "Nobody reaches an end"
     case (0, 0): return "\(ready), and nobody reaches an end"
     // They may have prepared before the part that is told.
-    case (let count, 0) where prepared.nodes == 0: return Wording.capitalised("\(nodes.share(count)) nodes \(commit)")
-    case (0, let count) where prepared.nodes == 0: return Wording.capitalised("\(nodes.share(count)) nodes \(abort)")
+    case (let count, 0) where prepared.nodes == 0: return Wording.capitalised("\(nodes.nodes(count)) \(commit)")
+    case (0, let count) where prepared.nodes == 0: return Wording.capitalised("\(nodes.nodes(count)) \(abort)")
     case (let count, 0): return "\(ready), \(nodes.share(count)) \(commit)"
     case (0, let count): return "\(ready), \(nodes.share(count)) \(abort)"
     case (let one, let other):
@@ -83,6 +89,20 @@ struct NewsTakesHold: StateSentence {
       heard.nodes == nodes.number
       ? Wording.all(heard.nodes, "node") : "\(Wording.share(heard.nodes, of: nodes.number)) nodes"
     return "\(Wording.capitalised(who)) become \(heard.state)"
+  }
+}
+
+/// "All four nodes reach “delivered”", "Two of three nodes reach “attacking”, and one “retreating”", "…, five times in all".
+struct NodesReach: StateSentence {
+  /// One or two.
+  let states: [StateEntries]
+  let nodes: Count
+
+  func told(in dialect: Dialect) -> String {
+    let first = states[0]
+    let told = "\(Wording.capitalised(nodes.nodes(first.nodes))) reach\(first.nodes == 1 ? "es" : "") “\(first.state)”"
+    if let second = states.dropFirst().first { return "\(told), and \(Wording.word(second.nodes)) “\(second.state)”" }
+    return first.times > first.nodes ? "\(told), \(Wording.times(first.times)) in all" : told
   }
 }
 
@@ -138,6 +158,9 @@ struct WaysTaken: StateSentence {
 }
 
 extension Count {
+  /// "two of four nodes", "the only node".
+  fileprivate func nodes(_ part: Int) -> String { number == 1 ? "the only node" : "\(share(part)) nodes" }
+
   /// "all four", "both", "two of four".
   fileprivate func share(_ part: Int) -> String {
     if part == number, number > 1 { return number == 2 ? "both" : "all \(Wording.word(number))" }
