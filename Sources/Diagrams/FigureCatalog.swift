@@ -149,7 +149,7 @@ public enum DiagramError: Error, Hashable, CustomStringConvertible {
         + " runs, not \(count)"
     case .unknownItem(let name, let known):
       "no node learns '\(name)'; the items are \(known.prefix(12).joined(separator: ", "))\(known.count > 12 ? ", …" : "")"
-    case .noValues(let measure): "no run has a \(measure) to draw"
+    case .noValues(let measure): "no run has a value of '\(measure)' to draw; choose another with --measure"
     }
   }
 }

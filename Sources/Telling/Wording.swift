@@ -67,7 +67,7 @@ package struct Wording {
       partLength: facts.begin > .zero ? facts.end - facts.begin : nil,
       seenUntil: facts.end < facts.header.end ? facts.end : nil, isFinal: facts.header.isQuiet)
     isLeaderUntold = !facts.leaderUnknown.isEmpty
-    if facts.maySplitBrain { majority = "quorum" }
+    if facts.maySplitBrain || facts.supermajority != nil { majority = "quorum" }
     isOfLogs = facts.isImported
     clock = facts.clock
     (cuts, outages) = (facts.cuts, facts.outages)

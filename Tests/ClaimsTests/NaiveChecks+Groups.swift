@@ -14,6 +14,10 @@ extension NaiveChecks {
       return run.writer(of: group, at: to) == claim["after"].text && goesOn == claim["open"].flag
         && (goesOn ? to == run.end : run.momentsOfGroups.contains(to))
     },
+    "starts late": { run, claim in
+      guard let group = claim["group"].text, run.lives(group, at: 0) else { return false }
+      return run.momentsOfGroups.sorted().first { run.writer(of: group, at: $0) != nil } == claim["at_us"].number
+    },
     "groups stall": { run, claim in
       guard let at = claim["at_us"].number else { return false }
       let living = Set(run.grouped.compactMap { $0.text("group") }).filter { run.lives($0, at: at) }

@@ -83,7 +83,7 @@ enum NaiveMeasures {
     "end": { $0.end },
   ]
 
-  /// For each term in which somebody stood, whether it was won or is still open, and whether two stood at one time.
+  /// For each term in which somebody stood, whether it was won or is still open, and whether two stood at one time, not all without hope.
   private static func outcomes(in run: NaiveRun) -> [(isDecided: Bool, hadRivals: Bool)] {
     guard run.hasVotes else { return [] }
     let stood = run.events("state").filter { $0.text("role") == "candidate" && $0.number("term") != nil }
@@ -104,9 +104,22 @@ enum NaiveMeasures {
           stretches.indices.contains { other in
             one != other && stretches[one].from <= stretches[other].from && stretches[other].from < stretches[one].to
           }
-        }
+        } && stood.contains { $0.number("term") == term && hasHope($0, in: run) }
       )
     }
+  }
+
+  /// Whether a candidate reaches a majority as it stands, without those of whom a loss keeps it from hearing.
+  private static func hasHope(_ stand: NaiveRun.Event, in run: NaiveRun) -> Bool {
+    let node = stand.node ?? ""
+    let own = run.messages.values.filter { $0.term == stand.number("term") && !$0.type.hasPrefix("PreVote") }
+    let heard = run.reach(of: node, at: stand.time).filter { voter in
+      let asks = own.filter { $0.kind == "ask" && $0.source == node && $0.target == voter }
+      let answers = own.filter { ["yes", "no"].contains($0.kind) && $0.source == voter && $0.target == node }
+      return answers.contains { !$0.received.isEmpty }
+        || !(asks + answers).flatMap(\.dropped).contains { $0.cause == "loss" }
+    }
+    return run.isMajority(heard, for: node, at: stand.time)
   }
 
   /// How many elections there are where nobody votes: it cannot be said where somebody leads, and none where nobody does.
@@ -141,7 +154,7 @@ enum NaiveMeasures {
     "lost-to-nodes-down": { run in lost(in: run, to: ["down"]) },
     "refused": { run in lost(in: run, to: ["refused"]) },
     "withheld": { run in lost(in: run, to: ["byzantine"]) },
-    "updates-sent": { run in hearers(in: run).isEmpty ? nil : run.messages.values.count { $0.kind == "gossip" } },
+    "updates-sent": { run in run.events("learn").isEmpty ? nil : run.messages.values.count { $0.kind == "gossip" } },
   ]
 
   private static func lost(in run: NaiveRun, to causes: [String]? = nil) -> Int {
@@ -247,7 +260,7 @@ enum NaiveMeasures {
   // MARK: News
 
   private static let news: [String: Count] = [
-    "nodes-left-out": { run in hearers(in: run).isEmpty ? nil : run.nodes.count - hearers(in: run).count },
+    "nodes-left-out": { run in run.events("learn").isEmpty ? nil : run.nodes.count - hearers(in: run).count },
     "time-to-all": { run in hearers(in: run).count == run.nodes.count ? hearers(in: run).values.max() : nil },
     "last-arrival": { run in hearers(in: run).values.max() },
     "rounds": { run in
@@ -275,7 +288,7 @@ enum NaiveMeasures {
       return times.max().map { $0 - start }
     },
     "waste": { run in
-      guard !hearers(in: run).isEmpty else { return nil }
+      guard !run.events("learn").isEmpty else { return nil }
       // What tells something new stands directly before the line that says what was learned; copies of it in a row are one.
       return run.nodes.reduce(0) { sum, node in
         let events = run.events(on: node).filter { $0.kind != "note" }
@@ -288,9 +301,13 @@ enum NaiveMeasures {
     },
   ]
 
-  /// When each node first learned anything.
+  /// When each node had learned every item; in a store or among liars, anything.
   private static func hearers(in run: NaiveRun) -> [String: Int] {
-    Dictionary(run.events("learn").map { ($0.node ?? "", $0.time) }) { first, _ in first }
+    let any = Dictionary(run.events("learn").map { ($0.node ?? "", $0.time) }) { first, _ in first }
+    if isStore(run) || run.messages.values.contains(where: { $0.lie != nil }) { return any }
+    let items = Set(run.events("learn").compactMap { $0.text("item") })
+    let all = Dictionary(grouping: items.flatMap { run.hearers(of: $0, by: "learn") }, by: \.node)
+    return all.compactMapValues { $0.count == items.count ? $0.map(\.time).max() : nil }
   }
 
   /// Who heard of the first item.

@@ -179,7 +179,9 @@ struct LogGrid {
     let centre = rect.center
     let value = timeline.text(cell.value)
     let shown = canvas.clipped(value, size: Metrics.labelSize, width: rect.width - 6)
-    let isTall = !value.isEmpty
+    // Blocks have no terms.
+    let isBlock = dialect.capabilities.has(.chain)
+    let isTall = !value.isEmpty && !isBlock
     if conflicts {
       let width =
         max(canvas.width(dialect.short(cell.term), size: 12, weight: .semibold), canvas.width(shown, size: 11.5))
@@ -189,7 +191,8 @@ struct LogGrid {
         Tag(.knockout), in: .band)
     }
     canvas.text(
-      dialect.short(cell.term), size: 12, weight: .semibold, color: theme.ink,
+      isBlock ? shown : dialect.short(cell.term), size: isBlock ? Metrics.labelSize : 12, weight: .semibold,
+      color: theme.ink,
       at: Point(centre.x, isTall ? centre.y - 2.5 : centre.y + 4),
       anchor: .middle, Tag(.label, node: name))
     guard isTall else { return }

@@ -90,12 +90,13 @@ extension Lane.Stretch {
 extension DrawnRun {
   /// Where nobody votes, the facts do not say where a write can commit.
   var wordsOfPowerless: String {
-    dialect.capabilities.hasVotes ? "cannot \(dialect.words[.commit].many)" : "no majority"
+    dialect.capabilities.hasVotes
+      ? "cannot \(dialect.words[.commit].many)" : facts.supermajority == nil ? "no majority" : "no quorum"
   }
 
-  /// When writes can commit at a node; where nobody votes, when it can exchange messages with more than half of all. In order.
+  /// When writes can commit at a node; where nobody votes, when it can exchange messages with a quorum. In order.
   func timesInPower(of node: NodeID) -> [Stretch] {
-    guard dialect.capabilities.hasVotes else { return facts.timesWithMajority(of: node) }
+    guard dialect.capabilities.hasVotes else { return facts.timesWithQuorum(of: node) }
     return facts.writable.filter { $0.node == node }.map(\.stretch)
   }
 

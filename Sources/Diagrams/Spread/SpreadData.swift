@@ -114,9 +114,7 @@ struct SpreadData {
     if let name = options.item, !facts.spreads.contains(where: { facts.text($0.what) == name }) {
       throw .unknownItem(name, known: facts.spreads.map { facts.text($0.what) })
     }
-    // A lie that gets farther than the truth is still drawn as a version of it.
-    let widest = seen.widestSpread.map(seen.original)
-    let chosen = options.item.map { name in seen.spreads.first { seen.text($0.what) == name } } ?? widest
+    let chosen = options.item.map { name in seen.spreads.first { seen.text($0.what) == name } } ?? seen.chiefSpread
     guard let chosen else {
       throw .nothingToShow(figure: "spread", reason: "nobody has heard of anything by \(seen.end); show more with --to")
     }

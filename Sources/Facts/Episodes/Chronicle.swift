@@ -45,11 +45,8 @@ package struct Chronicle: Hashable, Sendable {
     guard causes.count == gaps.count else { return nil }
     guard !isOfWrites || episodes.majority.isKnown else { return nil }
     guard !isOfWrites else { return }
-    let (weakness, leaderless) = (
-      Weakness(of: facts, from: first.stretch.from), gaps.map(\.length).reduce(Elapsed.zero, +)
-    )
-    let useless = weakness.stretches.map(\.length).reduce(Elapsed.zero, +) - leaderless
-    if useless > max(leaderless, aftermath * 2) { self.weakness = weakness }
+    let weakness = Weakness(of: facts, from: first.stretch.from)
+    if weakness.inOffice > max(weakness.vacant, aftermath * 2) { self.weakness = weakness }
   }
 
   package func standstills(of cause: Cause) -> [Vacancy] { zip(standstills, causes).filter { $1 == cause }.map(\.0) }
@@ -78,15 +75,20 @@ package struct Chronicle: Hashable, Sendable {
   }
 }
 
-/// The times in which no leader can exchange messages with a majority, or none leads.
+/// The times in which no leader can exchange messages with a quorum, or none leads.
 package struct Weakness: Hashable, Claimable {
   /// In order.
   package let stretches: [Stretch]
   /// Of all leaders and faults, from which those follow.
   package let claims: [Claim]
+  /// For how much of them nobody leads.
+  fileprivate let vacant: Elapsed
+
+  /// For how much of them somebody does.
+  fileprivate var inOffice: Elapsed { stretches.map(\.length).reduce(Elapsed.zero, +) - vacant }
 
   fileprivate init(of facts: RunFacts, from start: Instant) {
-    let majorities = facts.nodeIDs.map(facts.timesWithMajority)
+    let majorities = facts.nodeIDs.map(facts.timesWithQuorum)
     let able = facts.leaderships.flatMap { lead in
       majorities[Int(lead.node.index)].filter { $0.from < lead.stretch.to && lead.stretch.from < $0.to }.map {
         Stretch(from: max($0.from, lead.stretch.from), to: min($0.to, lead.stretch.to))
@@ -94,6 +96,7 @@ package struct Weakness: Hashable, Claimable {
     }
     stretches = Stretch.gaps(between: able.sorted { $0.from < $1.from }, from: start, until: facts.end)
     claims = facts.leaderships.claims + facts.outages.claims + facts.cuts.claims
+    vacant = facts.leaderless.filter { $0.from >= start }.map(\.length).reduce(.zero, +)
   }
 }
 
@@ -102,30 +105,35 @@ extension RunFacts {
   package var faults: [Stretch] { outages.map(\.stretch) + cuts.map(\.stretch) }
 
   /// Where nobody votes, a leader stays in office without a majority. Nil unless that takes a tenth of what is seen, and more than the
-  /// time without any leader or with several; where a window cuts it off; and where a quorum is not a majority.
+  /// time without any leader or with several; and where a window cuts it off.
   package var weakness: Weakness? {
     guard !dialect.capabilities.hasVotes, hasOneLog, (1...Episodes.detailed).contains(faults.count),
       let first = leaderships.first
     else { return nil }
-    guard dialect.quorums(.commit, of: timeline)[nodes.count] == nodes.count / 2 + 1 else { return nil }
     let weakness = Weakness(of: self, from: first.stretch.from)
-    let vacant = leaderless.filter { $0.from >= first.stretch.from }.map(\.length).reduce(Elapsed.zero, +)
-    let useless = weakness.stretches.map(\.length).reduce(Elapsed.zero, +) - vacant
     let isSeen =
       (begin == .zero || first.stretch.from == begin && weakness.stretches.first?.from != begin)
       && (end == header.end || weakness.stretches.last?.to != end)
     let shared = overlaps.map(\.stretch.length).reduce(Elapsed.zero, +)
-    return isSeen && useless > max(vacant, shared) && useless * 10 > end - begin ? weakness : nil
+    return isSeen && weakness.inOffice > max(weakness.vacant, shared) && weakness.inOffice * 10 > end - begin
+      ? weakness : nil
   }
 
-  /// When a node runs and can exchange messages with more than half of all, in order; who never recovers does not count.
+  /// How many a leader needs where nobody votes and a majority is not enough, as among liars; otherwise nil.
+  package var supermajority: Int? {
+    guard !dialect.capabilities.hasVotes, hasOneLog else { return nil }
+    let size = dialect.quorums(.commit, of: timeline)[nodes.count]
+    return size > nodes.count / 2 + 1 ? size : nil
+  }
+
+  /// When a node runs and can exchange messages with a majority, or the ``supermajority``, in order; who never recovers does not count.
   /// O(faults² × nodes + restarts × events).
-  package func timesWithMajority(of node: NodeID) -> [Stretch] {
+  package func timesWithQuorum(of node: NodeID) -> [Stretch] {
     let edges = Set(faults.flatMap { [$0.from, $0.to] } + [begin, end]).sorted()
-    let unrecovered = outages.filter(isNeverRecoveredFrom)
+    let (unrecovered, needed) = (outages.filter(isNeverRecoveredFrom), supermajority ?? nodes.count / 2 + 1)
     return zip(edges, edges.dropFirst()).reduce(into: []) { times, part in
       let absent = unrecovered.filter { $0.stretch.from <= part.0 }.map(\.node)
-      guard 2 * reach(of: node, at: part.0).count(where: { !absent.contains($0) }) > nodes.count else { return }
+      guard reach(of: node, at: part.0).count(where: { !absent.contains($0) }) >= needed else { return }
       if times.last?.to == part.0 {
         times[times.count - 1].to = part.1
       } else {

@@ -27,6 +27,15 @@ package struct Stall: Hashable, Sendable {
   package var stretch: Stretch
 }
 
+/// A group that is there from the start, and for which nobody can commit at first.
+package struct LateStart: Hashable, Fact {
+  package let group: LabelID
+  /// When somebody first can; nil where nobody ever does.
+  package let at: Instant?
+
+  package var claim: Claim { Claim("starts late", [.init("group", .text(group)), .init("at", .time(at))]) }
+}
+
 /// One group gives rise to another, or takes it in.
 package struct GroupChange: Hashable, Sendable {
   package let kind: GroupNote
@@ -48,6 +57,13 @@ package struct GroupHistory: Sendable {
   package var changes: [GroupChange] = []
   /// By group: from its freeze until it is taken in.
   package var freezes: [LabelID: Stretch] = [:]
+
+  /// In a whole run: that of the groups which last through it that waits the longest.
+  package var latestStart: LateStart? {
+    let firsts = Dictionary(reigns.map { ($0.group, $0.stretch.from) }, uniquingKeysWith: min)
+    return groups.filter { lives[$0]?.from == .zero && lives[$0]?.isOpen == true }
+      .map { LateStart(group: $0, at: firsts[$0]) }.max { $0.at ?? .never < $1.at ?? .never }
+  }
 }
 
 /// The stalls that begin in one instant, and the fault of that instant if there is just one.

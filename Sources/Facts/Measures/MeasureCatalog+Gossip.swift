@@ -39,7 +39,7 @@ extension RunFacts {
   fileprivate var spreading: Spreading? { spreads.isEmpty ? nil : Spreading(self) }
 }
 
-/// When the nodes of a run first hear of what any of them learns.
+/// When the nodes of a run first hear of what any of them learns; of ``RunFacts/hasSeveralItems``, when they have heard of all.
 private struct Spreading {
   let nodeCount: Int
   /// By node; nil for one that never hears.
@@ -55,6 +55,12 @@ private struct Spreading {
     let events = facts.dialect.learnsNews ? timeline.events : []
     for event in events where event.kind == .learn && first[Int(event.node.index)] == nil {
       first[Int(event.node.index)] = event.time
+    }
+    for spread in facts.hasSeveralItems ? facts.spreads : [] {
+      for node in facts.unreached(by: spread) { first[Int(node.index)] = nil }
+      for (node, time) in zip(spread.nodes, spread.hearings) {
+        first[Int(node.index)] = first[Int(node.index)].map { max($0, time) }
+      }
     }
     self.first = first
     arrivals = first.compactMap { $0.map(facts.sinceZero) }

@@ -6,7 +6,8 @@ public enum MeasureCatalog {
   /// Those that every run of a sweep yields, whatever its protocol: `SweepRow` has its values in this order.
   public static let measures: [Measure] =
     (times.about(.leaders) + elections.about(.elections) + messages + others).needing([]) + agreement
-    + gossip.about(.oneItem).needing(.spreads) + OpenEnd.allCases.map(\.measure).needing([.spreads, .replication])
+    + gossip.about(.oneItem).needing([.spreads, .replication])
+    + OpenEnd.allCases.map(\.measure).needing([.spreads, .replication])
     + [atRest].needing([])
 
   /// What a run waits for at such an end never comes.
@@ -31,12 +32,12 @@ public enum MeasureCatalog {
 
   private static let elections: [Measure] = [
     .counting("elections", "terms in which anyone stood") { $0.votedElections?.count },
-    .counting("split-votes", "elections without a winner in which several stood at once") {
-      $0.votedElections?.count { $0.outcome == .split }
+    .counting(
+      "split-votes", "elections without a winner in which several stood at once, one within reach of a majority"
+    ) {
+      $0.lostElections?.split
     },
-    .counting("failed-elections", "elections without a winner in which no two stood at once") {
-      $0.votedElections?.count { $0.outcome == .failed }
-    },
+    .counting("failed-elections", "all other elections without a winner") { $0.lostElections?.failed },
     .counting("max-term", "the highest term that any node entered") {
       $0.highestTerm.isKnown ? Int($0.highestTerm.number) : 0
     },
@@ -57,6 +58,13 @@ public enum MeasureCatalog {
 extension RunFacts {
   /// Nil where nodes come to lead without votes, so that nothing says which tries are one election.
   fileprivate var votedElections: [Election]? { hasRoles && !dialect.capabilities.hasVotes ? nil : elections }
+
+  /// Those that nobody won. Rivals who would each have failed alone have split nothing.
+  fileprivate var lostElections: (split: Int, failed: Int)? {
+    guard let lost = votedElections?.filter({ $0.outcome == .split || $0.outcome == .failed }) else { return nil }
+    let split = lost.contains { $0.outcome == .split } ? lost.count(where: Episodes(of: self).isSplit) : 0
+    return (split, lost.count - split)
+  }
 
   /// Microseconds from the zero of the run to `instant`; 0 before it.
   func sinceZero(_ instant: Instant) -> Int64 { max(0, (instant - zero).microseconds) }

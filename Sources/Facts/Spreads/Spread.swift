@@ -108,7 +108,18 @@ extension Elapsed {
 }
 
 extension RunFacts {
-  /// The item to show when none is asked for: the one that reached most nodes, of equals the first.
+  /// Whether several items of news are each meant for all: those of a liar are versions of one, and a store has keys.
+  var hasSeveralItems: Bool { spreads.count > 1 && liars.isEmpty && replication == nil }
+
+  /// The item to show when none is asked for. Of several that have left their sources, the one that reaches the fewest nodes, or else takes the longest.
+  /// A lie that gets farther than the truth is still a version of it.
+  package var chiefSpread: Spread? {
+    let passed = hasSeveralItems ? spreads.filter { $0.nodes.count > 1 } : []
+    return passed.min { ($0.nodes.count, $1.stretch.length) < ($1.nodes.count, $0.stretch.length) }
+      ?? widestSpread.map(original)
+  }
+
+  /// The item that reached most nodes, of equals the first.
   public var widestSpread: Spread? {
     spreads.enumerated().max { left, right in
       (left.element.nodes.count, right.offset) < (right.element.nodes.count, left.offset)

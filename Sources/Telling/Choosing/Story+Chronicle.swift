@@ -176,7 +176,7 @@ extension Story {
     let lead = leads.first { lead in
       guard outlasts(lead.stretch) else { return false }
       if majority.isKnown { return lead.node == writer?.node }
-      return leads.count == 1 && facts.timesWithMajority(of: lead.node).contains(where: outlasts)
+      return leads.count == 1 && facts.timesWithQuorum(of: lead.node).contains(where: outlasts)
     }
     guard let lead, facts.hasFixedVoters else { return remark }
     return DoesNoHarm(

@@ -111,8 +111,12 @@ extension Story {
     let less = retried.count > 2 ? Weight.lessForCommonRetry : 0
     let again = retried.prefix(2).map { request in
       let last = request.attempts[request.attempts.count - 1]
+      let outage = facts.outages.first {
+        $0.node == last.node && $0.isDown && $0.stretch.from < last.at && $0.stretch.holds(at: last.at)
+      }
       return Draft(
-        AskedAgain(request: request, retries: request.attempts.dropFirst().map(Retry.init)), at: last.at,
+        AskedAgain(request: request, retries: request.attempts.dropFirst().map(Retry.init), outage: outage),
+        at: last.at,
         node: last.node, Weight.askedAgain - less)
     }
     return again

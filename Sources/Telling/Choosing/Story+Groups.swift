@@ -12,7 +12,9 @@ extension Story {
 
   /// Without any fault, a short stall is what a transfer costs, and no lesson.
   func stalledGroups() -> (any Headline)? {
-    guard let worst = blows.first else { return nil }
+    let worst = blows.first
+    if let late = lateStart(longerThan: worst?.longest ?? .zero) { return GroupStartsLate(start: late) }
+    guard let worst else { return nil }
     let isGrave = worst.outage != nil || worst.cut != nil || worst.longest.microseconds * 10 > run.length.microseconds
     // A crash costs an election however short it is; a cut that is soon over does not account for what another fault prolongs.
     let half = worst.at + Elapsed(microseconds: worst.longest.microseconds / 2)
@@ -20,6 +22,14 @@ extension Story {
       worst.cut?.stretch.to ?? .never < half
       && facts.faults.contains { worst.at < $0.from && $0.from < half }
     return isGrave ? GroupsStall(blow: worst, namesCause: !isProlonged) : nil
+  }
+
+  /// Every group begins with an election: it is news only where it takes a third of a run, and something has gone wrong.
+  private func lateStart(longerThan stall: Elapsed) -> LateStart? {
+    guard run.isWhole, let start = facts.groupHistory?.latestStart else { return nil }
+    let end = start.at ?? facts.end
+    let isHindered = facts.faults.contains { $0.from < end } || facts.messages.lost(to: .loss) > 0
+    return isHindered && end - .zero > stall && (end - .zero) * 3 > run.length ? start : nil
   }
 
   func groupRemarks() -> [Draft] {

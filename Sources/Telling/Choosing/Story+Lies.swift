@@ -26,7 +26,13 @@ extension Story {
         tales: facts.tales(of: equivocation), isNoticed: !accusations.doubts.isEmpty, outcome: honestOutcome)
     }
     let isRefused = facts.liars.contains { $0.refused > 0 }
-    return FalsifiedUnaccused(liars: facts.liars, outcome: isRefused ? nil : honestOutcome)
+    return FalsifiedUnaccused(liars: facts.liars, outcome: isRefused || !isAnyLieFelt ? nil : honestOutcome)
+  }
+
+  /// Whether a falsified message arrives, or a true one is kept back: otherwise the honest have withstood nothing. O(events).
+  private var isAnyLieFelt: Bool {
+    facts.liars.contains { $0.count(.withhold) + $0.count(.delay) > 0 }
+      || facts.timeline.events.contains { $0.kind == .receive && facts.message($0.message).lie != nil }
   }
 
   /// The first suspicion that is right, where suspecting is all that the nodes do.

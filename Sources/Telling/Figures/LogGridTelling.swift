@@ -70,8 +70,8 @@ package struct LogGridTelling {
 
   package var subtitle: String {
     let cell = "Number in a cell = \(words.era.one) of the \(words.dialect.words[.entry].one)"
-    return
-      "\(at.told(in: words)) \(cell)\(logs.hasCommands ? "; below it, the command." : ".")"
+    let key = " \(cell)\(logs.hasCommands ? "; below it, the command." : ".")"
+    return at.told(in: words) + (words.dialect.capabilities.has(.chain) ? "" : key)
       + (sharedName.map { " " + words.told($0) } ?? "")
   }
 

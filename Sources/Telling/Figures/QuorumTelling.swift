@@ -52,7 +52,7 @@ package struct QuorumTelling {
     pair = overlap.pair.map { ($0.first, $0.second, overlap.shared) }
     let apart = Self.excuse(rows, overlap, nodes, facts)
     isBreach = overlap.pair != nil && overlap.shared.isEmpty && (apart == nil || !facts.violations.isEmpty)
-    lesson = (isBreach ? nil : apart) ?? Self.lesson(rows, overlap, nodes, facts.violations)
+    lesson = (isBreach ? nil : apart) ?? Self.lesson(rows, overlap, nodes, facts)
     let least: any Remark = apart ?? LeastOverlap(overlap: overlap)
     let veto: [any Remark] = facts.transaction.flatMap { $0.isVetoed ? [Vetoed(transaction: $0)] : nil } ?? []
     notes =
@@ -74,19 +74,21 @@ package struct QuorumTelling {
   }
 
   private static func lesson(
-    _ rows: [Quorum], _ overlap: QuorumOverlap, _ nodes: Count, _ violations: [Violation]
+    _ rows: [Quorum], _ overlap: QuorumOverlap, _ nodes: Count, _ facts: RunFacts
   ) -> any Headline {
     guard let pair = overlap.pair else {
-      return rows[0].count == 1 ? OneDecision(quorum: rows[0], nodes: nodes) : OneQuorumForAll(quorums: rows)
+      let outage = facts.outages.first { $0.node == rows[0].decider && $0.isDown && $0.stretch.to == rows[0].at }
+      return rows[0].count == 1
+        ? OneDecision(quorum: rows[0], nodes: nodes, outage: outage) : OneQuorumForAll(quorums: rows)
     }
     let (first, second) = (rows[pair.first], rows[pair.second])
     if overlap.shared.isEmpty { return QuorumsShareNobody(first: first, second: second, nodes: nodes) }
     if overlap.distinct == 1 { return OneQuorumForAll(quorums: rows) }
     // Only who is asked before anything is proposed remembers.
-    if violations.isEmpty, first.term < second.term, [.election, .promises].contains(second.kind) {
+    if facts.violations.isEmpty, first.term < second.term, [.election, .promises].contains(second.kind) {
       return WitnessRemembers(first: first, second: second, overlap: overlap)
     }
-    return AllQuorumsShare(overlap: overlap, violations: violations)
+    return AllQuorumsShare(overlap: overlap, violations: facts.violations)
   }
 
   package var nodeCount: Int { nodes.number }

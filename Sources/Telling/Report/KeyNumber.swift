@@ -71,6 +71,18 @@ extension RunFacts {
     }
   }
 
+  /// One that is younger at the end than most answers took is not late yet.
+  private var failedRequests: KeyNumber {
+    let waits = requests.compactMap { request in request.confirmed.map { $0 - request.at } }.sorted()
+    let usual = waits.isEmpty ? .zero : waits[waits.count * 3 / 4]
+    let open = requests.filter { $0.confirmed == nil }
+    let young = open.count { !$0.isRefused && $0.wait?.givenUp == nil && end - $0.at < usual }
+    return KeyNumber(
+      "\(open.count - young) of \(requests.count - young)",
+      "requests of clients refused, or not answered in time"
+        + (young == 0 ? "" : "; \(Wording.word(young)) more under way"))
+  }
+
   private func counts(_ words: Wording, isComplete: Bool) -> [KeyNumber] {
     var numbers: [KeyNumber] = []
     // Of elections that a missing log would tell of, nobody knows how they ended.
@@ -89,11 +101,7 @@ extension RunFacts {
           ? KeyNumber("\(open)", "\(words.election.form(open)) still open")
           : KeyNumber("\(lost) of \(all)", "\(words.election.many) that nobody won\(rest)"))
     }
-    if !awaitedRequests.isEmpty {
-      let failed = requests.count { $0.confirmed == nil }
-      numbers.append(
-        KeyNumber("\(failed) of \(requests.count)", "requests of clients refused, or not answered in time"))
-    }
+    if !awaitedRequests.isEmpty { numbers.append(failedRequests) }
     if !outages.isEmpty {
       let state = outages.contains { $0.kind == .pause } ? "down or paused" : "down"
       numbers.append(KeyNumber("\(outages.count)", "time\(outages.count == 1 ? "" : "s") that a node was \(state)"))

@@ -97,6 +97,8 @@ struct AskedAgain: Remark {
   let request: ClientRequest
   /// Whom the client asked after the first time, and when.
   let retries: [Retry]
+  /// Of the node that is asked last, if that is down.
+  var outage: Outage?
 
   func told(in words: Wording) -> Prose {
     let asked = retries.map(\.node)
@@ -109,8 +111,9 @@ struct AskedAgain: Remark {
       case 2 where isElsewhere: " at \(words.name(asked[0])), then at \(last)"
       default: " \(Wording.times(asked.count))\(isElsewhere ? ", the last time at \(last)" : "")"
       }
-    guard request.hasCrossedNetwork else { return say("", "The client retries", " \(what)\(place).") }
-    return say("", "The request for \(what) arrives again", "\(place).")
+    let end = outage == nil ? "." : ", but \(last) is down."
+    guard request.hasCrossedNetwork else { return say("", "The client retries", " \(what)\(place)\(end)") }
+    return say("", "The request for \(what) \(outage == nil ? "arrives" : "comes") again", place + end)
   }
 }
 

@@ -60,3 +60,13 @@ struct GroupsRecover: Remark {
       " after \(after)\(who).")
   }
 }
+
+/// "Range r1 cannot commit for the first 1.54 s".
+struct GroupStartsLate: Headline {
+  let start: LateStart
+
+  func wordings(in words: Wording) -> [String] {
+    let group = Wording.capitalised("\(words.dialect.words[.group].one) \(words.text(start.group, limit: 24))")
+    return ["\(group) cannot \(words.commit.many) \(start.at.map { "for the first \($0)" } ?? "from start to end")"]
+  }
+}

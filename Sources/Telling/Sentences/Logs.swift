@@ -116,6 +116,9 @@ struct LogsAt: Sentence {
   let hasStaleLeader: Bool
 
   func told(in words: Wording) -> String {
+    if words.dialect.capabilities.has(.chain) {
+      return "Chains at \(moment.at), compared with \(words.name(moment.reference))."
+    }
     if let leader = moment.leader {
       return "Logs at \(moment.at), while \(words.name(leader)) \(words.lead.one) \(words.dialect.short(moment.term))."
     }

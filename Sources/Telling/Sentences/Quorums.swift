@@ -6,11 +6,14 @@ import Timelines
 struct OneDecision: Headline {
   let quorum: Quorum
   let nodes: Count
+  /// Of the decider, if it decides as it comes back: then it has forgotten whom it had heard.
+  var outage: Outage?
 
   func wordings(in words: Wording) -> [String] {
     let deed = words.deed(quorum, of: nodes)
     guard quorum.kind == .transaction else { return [Wording.capitalised(deed)] }
     let share = Wording.capitalised(Wording.share(quorum.members.count, of: nodes.number))
+    if outage != nil { return ["\(deed) as it restarts; it had counted \(share.lowercased())", deed] }
     if quorum.members.count == nodes.number { return ["The quorum is everybody: \(deed)", deed] }
     let isGood = words.text(quorum.value, limit: 24) == words.dialect.capabilities.goodEnd
     return [isGood ? "\(share) are no quorum, and yet \(deed)" : "\(share) are no quorum: \(deed)", deed]

@@ -104,7 +104,10 @@ struct SpreadSummary: Sentence {
     case .directMail:
       return "Direct mail: the source sends to every \(ground == nil ? "other node" : "neighbour") itself."
     case .push:
-      guard let others else { return "Push \(spreading): nodes that know tell \(anyContacts)." }
+      // Whom they tell may follow a plan of the system's own, such as a tree.
+      let isNamed = !words.system.isEmpty && !words.system.lowercased().contains(spreading)
+      let name = isNamed ? Wording.capitalised(words.system) : "Push \(spreading)"
+      guard let others else { return "\(name): nodes that know tell \(anyContacts)." }
       return "Push \(spreading): each round, every node that knows tells \(others)."
     case .pull:
       guard let others else { return "Pull \(spreading): nodes ask \(anyContacts) for news." }
