@@ -22,15 +22,14 @@ struct ContentRow {
   private(set) var values: [Value] = []
   /// By node, in order.
   let changes: [Int: [KeyHistory.Change]]
-  /// When not all replicas hold the same in this row; in the end, those that stay down do not count.
+  /// When not all replicas hold the same in this row; those that stay down do not count.
   let apart: [Stretch]
 
   init(_ history: KeyHistory, _ seen: RunFacts) {
     let timeline = seen.timeline
     title = timeline.text(history.key)
     changes = history.changes
-    apart = history.apart.ending(
-      at: seen.agreementOfRunning { history.changes[Int($0.index)]?.last.map { ($0.at, $0.contents) } ?? (.zero, 0) })
+    apart = seen.differences(in: history)
     values = history.contents.map { contents in
       let texts = contents.values.map(timeline.text)
       var value = Value(words: texts.joined(separator: " | ").tamed(to: 160), hasSiblings: texts.count > 1)
@@ -44,9 +43,14 @@ struct ContentRow {
       }
       return value
     }
+    // What differs only in its clock is drawn as its original, which is seen for so much longer.
+    var ends = history.contents.map(\.held.to)
+    for contents in history.contents {
+      if let original = contents.original { ends[original] = max(ends[original], contents.held.to) }
+    }
     var alike: [String: [Int]] = [:]
     for (number, contents) in history.contents.enumerated() where !values[number].words.isEmpty {
-      let others = alike[values[number].words, default: []].filter { history.contents[$0].held.to > contents.held.from }
+      let others = alike[values[number].words, default: []].filter { ends[$0] > contents.held.from }
       let taken = Set(others.map { values[$0].twin })
       while taken.contains(values[number].twin) { values[number].twin += 1 }
       alike[values[number].words] = others + [number]
@@ -56,7 +60,7 @@ struct ContentRow {
   /// The row of all keys together; `histories` tell which changes were writes.
   init(_ facts: Replication, _ histories: [KeyHistory], _ seen: RunFacts) {
     title = "all keys"
-    apart = facts.divergences.map(\.stretch).ending(at: seen.agreementOfRunning(in: facts))
+    apart = seen.differences(in: facts)
     changes = Dictionary(
       uniqueKeysWithValues: facts.states.enumerated().map { node, states in
         let writes = histories.flatMap { $0.changes[node] ?? [] }.filter { $0.cause != .heard }
@@ -122,13 +126,5 @@ struct ContentRow {
     }
     return histories.indices.sorted { (conflicts[$1], lengths[$1], $0) < (conflicts[$0], lengths[$0], $1) }
       .prefix(count).sorted().map { ContentRow(histories[$0], story.seen) }
-  }
-}
-
-extension [Stretch] {
-  /// The same with an end to the one that has none, or without it where it would begin only then.
-  func ending(at end: Instant?) -> [Stretch] {
-    guard let end, let last, last.isOpen else { return self }
-    return dropLast() + (last.from < end ? [Stretch(from: last.from, to: end)] : [])
   }
 }

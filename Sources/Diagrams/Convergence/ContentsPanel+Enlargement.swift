@@ -19,7 +19,7 @@ extension ContentsPanel {
       && time.scale * Double(story.typicalLatency.microseconds) < Self.crowd.pixelsOfMessage
     // Rows that are sorted by one difference make a comb of all others.
     let isSorted = frame.order.count > KeyBlocks.mostInOneOrder
-    let isTorn = time.folds.count > (facts.divergences.count > 2 ? 0 : Self.mostFolds)
+    let isTorn = time.folds.count > (story.seen.differences(in: facts).count > 2 ? 0 : Self.mostFolds)
     guard isTorn || isCrowded || isSorted, !showsGrowth, !story.facts.header.isOrder,
       let focus = words.focus, focus.stretch.from < focus.stretch.to
     else { return nil }
@@ -38,7 +38,7 @@ extension ContentsPanel {
 
   /// With the beginning of the fault that it comes of, if that is near, and with some of the agreement at either side.
   private func surroundings(of apart: Stretch) -> ClosedRange<Instant> {
-    let all = facts.divergences.map(\.stretch)
+    let all = story.seen.differences(in: facts)
     let earliest = all.last { $0.to <= apart.from }?.to ?? story.from
     let latest = all.first { $0.from > apart.to }.map { $0.from - Elapsed(microseconds: 1) } ?? story.to
     let margin = Elapsed(microseconds: map(of: apart.from...apart.to).shownLength.microseconds / 8)

@@ -36,10 +36,8 @@ struct DivergenceStrip {
 
   /// Returns the y below. The longest difference always has its length: above the row where its block is too short for it.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
-    let all = facts.divergences.map(\.stretch)
-    // Nobody can tell a replica that stays down.
-    let ofRunning = all.last?.isOpen == true ? story.seen.agreementOfRunning(in: facts) : nil
-    let seen = all.ending(at: ofRunning).filter { $0.from < story.to && $0.to > story.from }
+    let lasting = facts.divergences.first(where: \.stretch.isOpen)?.stretch.from ?? .never
+    let seen = story.seen.differences(in: facts).filter { $0.from < story.to && $0.to > story.from }
     let divergences = Crowding(
       seen, most: RowCapacity.alone / 2, in: story.window, place: time.position, stretch: \.self)
     let longest = divergences.singles.max { $0.length < $1.length }
@@ -63,7 +61,7 @@ struct DivergenceStrip {
       between: (divergences.singles + divergences.crowds.map(\.stretch)).sorted { $0.from < $1.from },
       from: story.from, until: story.to)
     for same in agreements {
-      let words = ofRunning.map { same.from >= $0 } == true ? ["all that run agree", "the rest agree"] : ["agree"]
+      let words = same.to > lasting ? ["all that run agree", "the rest agree"] : ["agree"]
       drawBlock(same.from, same.to, words, differs: false, y, on: &canvas)
     }
     for stretch in divergences.singles {

@@ -11,6 +11,7 @@ extension KeyBlock {
     let along: ClosedRange<Double>
 
     var width: Double { along.upperBound - along.lowerBound }
+    var size: Double { width * Double(lanes.count) }
   }
 
   /// Where the words for something stand.
@@ -43,6 +44,20 @@ extension KeyBlock {
       }
     }
     return labels
+  }
+
+  /// Says once what a blank is, where one is large.
+  func labelBlank(_ cells: [[Cell]], without marks: [[ClosedRange<Double>]], on canvas: inout Canvas) {
+    let words = "no value"
+    let width = canvas.width(words, size: Metrics.smallSize)
+    let rooms = rooms(in: cells.joined().filter { $0.holding == .nothing }, without: marks)
+    guard let room = rooms.filter({ $0.width >= width + 20 }).max(by: { $0.size < $1.size }) else { return }
+    let lane = (room.lanes.lowerBound + room.lanes.upperBound) / 2
+    let middle =
+      takesWords(lane..<lane + 1) ? middle(lane) : (y(room.lanes.lowerBound) + y(room.lanes.upperBound + 1)) / 2
+    canvas.text(
+      words, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(room.along.lowerBound + 5, middle + 3.7),
+      halo: canvas.theme.paper, Tag(.label, style: "nothing"))
   }
 
   /// "x=2" behind the mark of a write where its value lasts so long, or else before it, unless the value stands right behind it.
@@ -133,7 +148,7 @@ extension KeyBlock {
       let weight: TextRun.Weight = words == wordings[0] ? .semibold : .regular
       let width = canvas.width(words, size: Metrics.smallSize, weight: weight)
       let fitting = rooms.filter { $0.width >= width + 4 }
-      guard let room = fitting.max(by: { $0.width * Double($0.lanes.count) < $1.width * Double($1.lanes.count) }) else {
+      guard let room = fitting.max(by: { $0.size < $1.size }) else {
         continue
       }
       let isTall = y(room.lanes.upperBound + 1) - y(room.lanes.lowerBound) >= 2 * Self.lineHeight

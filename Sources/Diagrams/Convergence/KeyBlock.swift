@@ -129,6 +129,7 @@ struct KeyBlock {
     let lost = drawRequests(of: [.lostWrite], beside: [], taking: &marks, grounds: grounds, on: &canvas)
     let labels = drawLabels(cells, without: marks, beside: lost, &drawn, on: &canvas)
     _ = drawRequests(of: [.write, .deletion], beside: labels, taking: &marks, grounds: grounds, on: &canvas)
+    labelBlank(cells, without: marks, on: &canvas)
   }
 
   /// A tick where a replica takes in the clock of a write that has lost, when all have the winner already: nothing else would show in

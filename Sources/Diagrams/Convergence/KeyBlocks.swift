@@ -211,7 +211,7 @@ struct KeyBlocks {
       ?? "#\(contents)"
   }
 
-  /// "31 have tea", "1 has milk": how many hold what, the most first. Nil unless thin rows differ, which may have no room for a value each.
+  /// "31 nodes: tea", "1 node: milk": how many hold what, the most first. Nil unless thin rows differ, which may have no room for a value each.
   private func tally(of row: ContentRow, _ canvas: Canvas) -> [String]? {
     let holders = Dictionary(lasts(in: row).map { ($0.contents, $0.lanes.count) }, uniquingKeysWith: +)
     guard isThin, holders.count > 1 else { return nil }
@@ -221,9 +221,10 @@ struct KeyBlocks {
     return lines.count <= 4 ? lines : lines.prefix(3) + ["\(lines.count - 3) more values"]
   }
 
-  /// "31 have tea"; the bare value where rows can be counted, or all hold it.
+  /// "31 nodes: tea"; the bare value where rows can be counted, or all hold it.
   private func words(for count: Int, holding contents: Int, _ row: ContentRow, _ canvas: Canvas) -> String {
-    (isThin && count < order.count ? "\(count) \(count == 1 ? "has" : "have") " : "") + endWords(contents, row, canvas)
+    (isThin && count < order.count ? "\(Wording.count(count, "node", digits: true)): " : "")
+      + endWords(contents, row, canvas)
   }
 
   /// One value where all agree; else each in a second hue, with a bar along those that hold it.

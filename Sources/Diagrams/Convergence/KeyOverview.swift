@@ -13,7 +13,7 @@ struct KeyOverview {
   private let start: Double
   /// The keys in which replicas differ in the enlargement.
   let enlarged: [KeyHistory]
-  /// What the others are called: "x and y", "nine keys"; nil without any.
+  /// "all agree on x and y", "all that run agree on nine keys"; nil without any others.
   private let spared: String?
 
   /// More keys than these have one row together, and so have keys with names of more pixels.
@@ -28,16 +28,16 @@ struct KeyOverview {
     _ canvas: Canvas
   ) {
     func width(_ row: ContentRow) -> Double { canvas.width(Self.title(of: row), size: Metrics.smallSize) }
-    func differs(_ history: KeyHistory) -> Bool { history.apart.contains { $0.meets(part) } }
+    func differs(_ history: KeyHistory) -> Bool { story.seen.differences(in: history).contains { $0.meets(part) } }
     (self.story, self.page, enlarged) = (story, page, histories.filter(differs))
     let each = histories.prefix(Self.most.keys).map { ContentRow($0, story.seen) }
     let areNamed = each.count == histories.count && each.allSatisfy { width($0) <= Self.most.name }
     rows = areNamed ? each : [ContentRow(store, histories, story.seen)]
     start = page.left + rows.map(width).reduce(32, max) + 8
     let others = histories.filter { !differs($0) }.map { story.timeline.text($0.key).tamed(to: 160) }
-    spared =
-      others.isEmpty
-      ? nil : areNamed && others.joined().count <= 12 ? Wording.join(others) : Wording.count(others.count, "key")
+    let keys = areNamed && others.joined().count <= 12 ? Wording.join(others) : Wording.count(others.count, "key")
+    let isOfRunning = histories.contains { !differs($0) && $0.apart.contains { $0.meets(part) } }
+    spared = others.isEmpty ? nil : "all \(isOfRunning ? "that run " : "")agree on \(keys)"
   }
 
   private static func title(of row: ContentRow) -> String {
@@ -116,7 +116,7 @@ struct KeyOverview {
     }
   }
 
-  /// "agree on 4", and its shorter forms. In the end, replicas that stay down may hold something else.
+  /// "agree on 4", and its shorter forms. Replicas that stay down may hold something else.
   private func agreement(in row: ContentRow, during same: Stretch) -> [String] {
     let held = story.timeline.nodeIDs.map { node in
       (node: node, contents: row.contents(of: node, at: same.from))
@@ -125,7 +125,9 @@ struct KeyOverview {
     let contents = (held.first { !down.contains($0.node) } ?? held[0]).contents
     let values = contents > 0 && !row.values.isEmpty ? row.wordings(of: contents, isAlone: true) : []
     guard held.allSatisfy({ $0.contents == contents }) else {
-      return values.map { "all that run agree on \($0)" } + ["all that run agree", "the rest agree"]
+      return values.flatMap { ["all that run agree on \($0)", "the rest: \($0)"] } + [
+        "all that run agree", "the rest agree",
+      ]
     }
     return values.isEmpty ? ["agree"] : values.flatMap { ["agree on \($0)", $0] }
   }
@@ -161,7 +163,7 @@ struct KeyOverview {
     // Where most of it is skipped, a factor would seem to belie the funnel.
     let words =
       (detail.folds.isEmpty ? detail.enlargement(of: time) : "enlarged")
-      + (spared.map { "; all agree on \($0) meanwhile" } ?? "")
+      + (spared.map { "; \($0) meanwhile" } ?? "")
     let lines = canvas.lines(of: words, size: Metrics.smallSize, width: detail.end - detail.start - 8)
     let bottom = mouth + 13 * Double(lines.count) + 2
     let sides = zip(ends, [detail.start, detail.end]).map {

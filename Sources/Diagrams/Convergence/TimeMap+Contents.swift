@@ -72,7 +72,10 @@ private struct Lulls {
     let changes = store.states.joined().filter { $0.state > 0 || $0.at > .zero }.map(\.at)
     let anchors = (changes + ends + marked).filter(story.window.contains).sorted()
     let pauses = TimeMap.pauses(from: story.from, to: story.to, between: anchors, flights: [])
-    all = pauses.count > 1 ? pauses.sorted(by: TimeMap.Pause.isLonger) : []
+    // One write that goes nowhere has no steps that a tear would show.
+    all =
+      pauses.count > 1 && !(story.isEnlargement && changes.count(where: story.contains) == 1)
+      ? pauses.sorted(by: TimeMap.Pause.isLonger) : []
     window = story.window
     isIdle = (anchors.first != story.from, anchors.last != story.to)
     coda = store.divergences.last?.stretch.isOpen == true && story.seen.agreementOfRunning(in: store) != nil ? 70 : 0

@@ -51,11 +51,13 @@ extension Theme {
   static let paleTints = 4
 
   /// What tells values apart: pale ones, then the same hues deeper. Green also says that all
-  /// agree, and is taken only where the three before it have been.
+  /// agree, and comes last.
   var valueTints: [Color] {
     if isGrey { return [0.12, 0.22, 0.32, 0.42, 0.17, 0.27, 0.37, 0.085].map { paper.mixed(with: ink, by: $0) } }
-    let pale = [askFill, appendFill, clientFill, yesFill]
-    return pale + zip(pale, [ask, append, client, yes]).map { $0.mixed(with: $1, by: 0.23) }
+    let deep = [(appendFill, append), (clientFill, client), (askFill, ask), (yesFill, yes)].map {
+      $0.mixed(with: $1, by: 0.23)
+    }
+    return [askFill, appendFill, clientFill] + deep.dropLast() + [yesFill, deep[3]]
   }
 
   /// Of values that are lost; none without hues, where their marks alone say so.

@@ -36,6 +36,7 @@ package struct ConvergenceTelling {
         case let told as ConflictDecided: told.conflict.key
         case let told as WrittenOnBothSides: story.facts.text(told.second.key)
         case let told as WriteParts: story.facts.text(told.write.key)
+        case let told as WriteIsMissed: story.facts.text(told.write.key)
         case let told as CatchesUpLast: story.facts.text(told.catchUp.key)
         default: nil
         }
@@ -57,14 +58,18 @@ package struct ConvergenceTelling {
       reunion?.divergence ?? store.divergence(withMostOf: losses) ?? store.divergences.first(where: \.stretch.isOpen)
       ?? store.divergences.max { $0.stretch.length < $1.stretch.length }
     let after = chief.flatMap(facts.reconvergence)
-    let own = Self.headline(of: store, insteadOf: usual, after: after)
+    let own =
+      story.lastingDifference(in: store, insteadOf: usual) ?? Self.headline(of: store, insteadOf: usual, after: after)
     (lesson, headline) = (own, own?.title(in: story.words) ?? caption.headline)
     // Beside lost writes the headline has it only where there is one heal.
     recovery =
       usual is WritesLost && reunion == nil ? nil : after.map { ($0.stretch, story.words.since($0)) }
     subtitle = caption.subtitle
-    focus = (own is AgreeAfterWrites || !facts.violations.isEmpty ? nil : chief?.stretch).map { apart in
-      (apart, losses.map(\.at).first(where: apart.covers) ?? apart.to)
+    focus = (own is AgreeAfterWrites || !facts.violations.isEmpty ? nil : chief?.stretch).map { whole in
+      // Beside a replica that stays down, the others part and agree several times.
+      let pieces = whole.isOpen ? facts.differences(in: store).filter { $0.from >= whole.from } : []
+      let apart = pieces.last { piece in losses.contains { piece.covers($0.at) } } ?? pieces.last ?? whole
+      return (apart, losses.map(\.at).first(where: apart.covers) ?? apart.to)
     }
     // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point.
     let drafts = story.replicationRemarks(in: part).filter {
@@ -83,7 +88,8 @@ package struct ConvergenceTelling {
     reserve = isWhole ? contents : []
     let isAside = own is AgreeAfterWrites || own is LostToRivals || usual is OnlyDownDiffer
     let whole = (isAside ? nil : chief).map { Self.course(of: $0, store, after: after, in: story) } ?? []
-    course = whole.filter { part?.contains($0.callout.at) ?? true }
+    let missed = (own as? MissesWrites)?.remark(in: part).map { [Told($0, in: story)] } ?? []
+    course = missed + whole.filter { part?.contains($0.callout.at) ?? true }
     needsCourse = !course.isEmpty && !(usual is WritesLost || own is SidesReunite && part == nil)
   }
 
@@ -117,16 +123,22 @@ package struct ConvergenceTelling {
   ) -> [Told] {
     let (facts, isOpen) = (story.facts, divergence.stretch.isOpen)
     var drafts: [Draft] = []
-    var keys = isOpen ? KeyHistory.all(in: facts).filter { $0.apart.last?.isOpen == true }.map(\.key) : []
+    let histories = isOpen ? KeyHistory.all(in: facts) : []
+    // Where those that run differ too, a replica that is down is not why.
+    let contested = histories.filter { facts.differences(in: $0).last?.isOpen == true }
+    var keys = (contested.isEmpty ? histories.filter { $0.apart.last?.isOpen == true } : contested).map(\.key)
     if let last = facts.catchUp(ending: divergence) {
       keys = [last.key]
       drafts.append(Draft(CatchesUpLast(catchUp: last, after: after), at: last.at, node: last.node, Weight.agreeAgain))
     }
     if let write = store.writes.last(where: { divergence.stretch.covers($0.at) && keys.contains($0.key) }) {
-      let away = isOpen ? Array(facts.outages.filter { $0.stretch.to >= facts.end }.prefix(2)) : []
+      let isAmongRunning = !contested.isEmpty && facts.nodes.count - facts.nodesDownAtEnd.count > 1
+      let away = facts.outages.filter {
+        isOpen && $0.stretch.to >= facts.end && !(isAmongRunning && $0.isDown && $0.stretch.isOpen)
+      }
       let sentence = WriteParts(
-        write: write, divergence: divergence, outages: away,
-        cut: isOpen ? facts.cuts.first(where: \.stretch.isOpen) : nil)
+        write: write, divergence: divergence, outages: Array(away.prefix(2)),
+        cut: isOpen ? facts.cutAtEnd : nil)
       drafts.append(Draft(sentence, at: write.at, node: write.node, Weight.agreeAgain))
     }
     return drafts.map { Told($0, in: story) }
@@ -226,7 +238,7 @@ private struct WriteParts: Remark {
       outages.map {
         "\(words.name($0.node)) is \(!$0.stretch.isOpen ? "only just back" : $0.isDown ? "down" : "paused")"
       }
-        + (cut == nil ? [] : ["the network is cut"]))
+        + (cut.map { [$0.stretch.isOpen ? "the network is cut" : "the cut heals"] } ?? []))
     // Where nothing keeps them apart, there may just not have been the time.
     let since = away.isEmpty && write.at < divergence.stretch.to ? ", \(divergence.stretch.to - write.at) later" : ""
     let lasting =
