@@ -290,8 +290,10 @@ extension Session {
       }
       // Another process or another role begins, of which what is said later does not hold for the one before it.
       if let belief, belief != views[views.count - 1].belief || belief == .unseen || draft.kind == .start {
-        // It follows a new leader since its last line, and may have lost the old one long ago.
-        let earliest = if case .leader = belief { last } else { views[views.count - 1].time }
+        // It follows a new leader since its last line, and may have lost the old one long ago. Who held itself for the leader has
+        // missed the election, whenever that was.
+        let hasLed = if case .leader(node, _) = views[views.count - 1].belief { true } else { false }
+        let earliest = if case .leader = belief, !hasLed { last } else { views[views.count - 1].time }
         views.append(View(time: draft.time, earliest: earliest, observer: node, belief: belief))
       }
     }

@@ -113,7 +113,12 @@ extension Story {
 
   /// Leaders that change again and again without a crash or a cut.
   func manyLeaders() -> (any Headline)? {
-    guard facts.leaderships.count > 2 else { return nil }
+    // A lead that logs lose sight of for a while is still one.
+    let leads = facts.leaderships.reduce(into: [Leadership]()) { leads, next in
+      if let last = leads.last, last.ending == .unseen, (last.node, last.term) == (next.node, next.term) { return }
+      leads.append(next)
+    }
+    guard leads.count > 2 else { return nil }
     let deaf = facts.elections.filter { $0.isWon && ($0.candidacies.first?.missed ?? 0) > 0 }.count
     let partial =
       facts.cuts.count > Episodes.detailed ? [] : facts.cuts.filter { !$0.isComplete(among: facts.nodes.count) }
@@ -125,7 +130,7 @@ extension Story {
         && partial.contains { $0.stretch.holds(at: stood) && $0.separates(old.node, from: new.node) }
     }
     return ManyLeaders(
-      leaderships: facts.leaderships, run: run, deaf: Count("elections after lost heartbeats", deaf),
+      leaderships: leads, run: run, deaf: Count("elections after lost heartbeats", deaf),
       usurpers: usurpers > 1 && !facts.isImported ? Count("leaders cut from the one before", usurpers) : nil)
   }
 

@@ -38,13 +38,16 @@ extension Story {
       return isOutlasted ? empty : LeaderFalls(fall: fall)
     }
     guard let first = facts.leaderships.first else { return nil }
+    // No gap follows it only because no log tells who leads then.
+    if facts.leaderships.count == 1, !first.stretch.isOpen, let untold = untoldLead() { return untold }
     if let step = milestone() { return step }
     // Equal commands that a backup has passed on cannot be told apart, and would be missing from the count.
     let areAllKnown = run.isWhole && episodes.commands.count == facts.commitments.count
     if first.stretch.isFromStart, areAllKnown, let committed = replication() { return committed }
-    return first.stretch.isFromStart && facts.leaderships.count == 1
-      ? LeadsThroughout(leadership: first, run: run)
-      : OfficeTaken(leadership: first, highest: HighestTerm(first.term, in: facts))
+    guard first.stretch.isFromStart, facts.leaderships.count == 1 else {
+      return OfficeTaken(leadership: first, highest: HighestTerm(first.term, in: facts))
+    }
+    return first.stretch.to == facts.end ? LeadsThroughout(leadership: first, run: run) : nil
   }
 
   /// Where the only two leaders follow each other, and the dialect has words for how the second begins.

@@ -28,7 +28,9 @@ extension RunFacts {
       leaderships.isEmpty ? stretches : stretches.filter { !$0.isStartUp }
     }
     func none(isKnown: Bool) -> String {
-      !isKnown ? "not known" : unprovenEnd > .zero ? "up to \(unprovenEnd)" : "0 s"
+      guard isKnown else { return "not known" }
+      // Logs tell of a fault only when somebody notices it, which may be after a window.
+      return unprovenEnd > .zero ? "up to \(unprovenEnd)" : isImported && end < header.end ? "none seen" : "0 s"
     }
     var numbers: [KeyNumber] = []
     if dialect.strip?.asks == .writer, isComplete {
@@ -44,10 +46,12 @@ extension RunFacts {
         KeyNumber(Wording.length(inAll: weakness.stretches), "in which no \(words.leader.one) had a \(words.majority)"))
     }
     let vacancies = counted(leaderless)
+    // One without a log may hold on to its lead unseen.
+    let isOfFollowed = !isComplete && !vacancies.isEmpty && leaderships.contains { $0.ending == .unseen }
     numbers.append(
       KeyNumber(
-        vacancies.isEmpty ? none(isKnown: isKnown) : Wording.length(inAll: vacancies), "without any \(words.leader.one)"
-      ))
+        vacancies.isEmpty ? none(isKnown: isKnown) : Wording.length(inAll: vacancies),
+        "without any \(words.leader.one)\(isOfFollowed ? " that others followed" : "")"))
     if !leaderUnknown.isEmpty {
       numbers.append(KeyNumber(Wording.length(inAll: leaderUnknown), "for which no log tells who led"))
     }

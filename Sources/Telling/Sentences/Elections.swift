@@ -63,8 +63,9 @@ struct StandsAgain: Remark {
       return say("\(words.name(node)) tries again with ", words.term(election.term), ".")
     }
     if freed.isEmpty { return say("", "\(words.name(node)) asks again", ",\(words.era("in", election.term)).") }
+    // A log that is missing may have an earlier one.
     return say(
-      "\(words.possessive(node)) timer runs out first. ", "\(words.term(election.term))",
+      "\(words.possessive(node)) timer runs out\(words.isOfLogs ? "" : " first"). ", "\(words.term(election.term))",
       " frees \(words.list(freed)) to \(words.cast.many) again.")
   }
 }
@@ -79,7 +80,10 @@ struct Stands: Remark {
     let first = election.candidacies[0]
     let name = words.name(first.node)
     guard first.timedOut else { return say("\(name) \(words.stand.one) ", "\(words.term(election.term))", ".") }
-    if words.isAboutOneNode { return say("\(name) times out and enters ", words.term(election.term), ".") }
+    let needsNobody = first.asks == 0 && first.votes.isEmpty && election.isWon && first.end == first.start
+    if words.isAboutOneNode || needsNobody {
+      return say("\(name) times out and enters ", words.term(election.term), ".")
+    }
     // Among so many a picture may have only the requests that win.
     let whom = words.nodeCount > 5 ? "for \(words.vote.many)" : words.others
     return words.votesAreSpent
