@@ -39,10 +39,10 @@ struct FoundFaultTests {
     }
   }
 
-  /// Puts what a command reads into a folder: inputs lie beside the table, logs in the package's examples.
+  /// Puts what a command reads into a folder: inputs lie beside the table, logs in the package's examples or with other tests.
   private static func gather(_ arguments: [String], in folder: Scratch) throws -> [String] {
     try arguments.map { word in
-      let isExample = word.hasPrefix("examples/")
+      let isExample = word.hasPrefix("examples/") || word.hasPrefix("Tests/")
       let input = isExample ? Program.root.appending(path: word) : fixtures.appending(path: "faults/\(word)")
       let name = input.lastPathComponent
       if isExample || word.contains("."), FileManager.default.fileExists(atPath: input.path) {

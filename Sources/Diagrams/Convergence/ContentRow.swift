@@ -43,14 +43,18 @@ struct ContentRow {
       }
       return value
     }
-    // What differs only in its clock is drawn as its original, which is seen for so much longer.
-    var ends = history.contents.map(\.held.to)
-    for contents in history.contents {
-      if let original = contents.original { ends[original] = max(ends[original], contents.held.to) }
+    numberTwins(history.contents)
+  }
+
+  /// What differs only in its clock is mostly drawn as its original, which is seen for so much longer.
+  private mutating func numberTwins(_ contents: [KeyHistory.Contents]) {
+    var ends = contents.map(\.held.to)
+    for one in contents {
+      if let original = one.original { ends[original] = max(ends[original], one.held.to) }
     }
     var alike: [String: [Int]] = [:]
-    for (number, contents) in history.contents.enumerated() where !values[number].words.isEmpty {
-      let others = alike[values[number].words, default: []].filter { ends[$0] > contents.held.from }
+    for number in contents.indices where !values[number].words.isEmpty {
+      let others = alike[values[number].words, default: []].filter { ends[$0] > contents[number].held.from }
       let taken = Set(others.map { values[$0].twin })
       while taken.contains(values[number].twin) { values[number].twin += 1 }
       alike[values[number].words] = others + [number]
@@ -93,7 +97,7 @@ struct ContentRow {
   /// The number by which a block knows a value: one for all that differ only in their clocks.
   func original(of number: Int) -> Int { value(number).original ?? number }
 
-  /// What may stand for a value, the best first. Twins have primes, and from the fourth on their numbers, except where no twin stands beside them.
+  /// What may stand for a value, the best first. Twins have primes, and from the fifth on their numbers, except where no twin stands beside them.
   func wordings(of number: Int, isAlone: Bool = false) -> [String] {
     let value = value(number)
     guard !value.words.isEmpty else { return ["#\(number)"] }
@@ -101,7 +105,7 @@ struct ContentRow {
     return [value.words + sign, value.short].filter { !$0.isEmpty }
   }
 
-  static let primes = ["", "′", "″"]
+  static let primes = ["", "′", "″", "‴"]
 
   /// The rows of a picture of `replicas`, and how many keys have none of their own. Where not all have room, a last row stands for
   /// all keys.

@@ -9,6 +9,8 @@ extension ContentsPanel {
   private static let mostFolds = 2
   /// Nor have so many writes, where a message takes fewer pixels than these.
   private static let crowd = (writes: 10, pixelsOfMessage: 1.25)
+  /// Nor have the values that come of so many different conflicts.
+  private static let mostConflicts = 5
   private static let leastGain = 1.4
 
   /// The difference of which the headline tells, with a little of the time around it; nil where all has room as it is, or that would gain little.
@@ -20,7 +22,8 @@ extension ContentsPanel {
     // Rows that are sorted by one difference make a comb of all others.
     let isSorted = frame.order.count > KeyBlocks.mostInOneOrder
     let isTorn = time.folds.count > (story.seen.differences(in: facts).count > 2 ? 0 : Self.mostFolds)
-    guard isTorn || isCrowded || isSorted, !showsGrowth, !story.facts.header.isOrder,
+    let isMotley = frame.order.count > 4 && Set(facts.conflicts.map(\.values)).count > Self.mostConflicts
+    guard isTorn || isMotley || isCrowded || isSorted, !showsGrowth, !story.facts.header.isOrder,
       let focus = words.focus, focus.stretch.from < focus.stretch.to
     else { return nil }
     let part = shortened(surroundings(of: focus.stretch), around: focus.at)

@@ -87,7 +87,8 @@ struct KeyBlocks {
   /// by when they begin to: each value then spreads as few fronts, and not as a comb.
   private func order(in row: ContentRow) -> [NodeID] {
     let seen = row.apart.filter { $0.meets(story.window) }
-    guard order.count > Self.mostInOneOrder,
+    // A block that stands alone need not keep to the order of others.
+    guard order.count > Self.mostInOneOrder || order.count > 6 && rows.count == 1 && seen.count == 1,
       let apart = seen.first(where: \.isOpen) ?? seen.max(by: { $0.length < $1.length })
     else { return order }
     let cuts = story.cutsInWindow

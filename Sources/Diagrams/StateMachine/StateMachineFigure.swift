@@ -66,7 +66,7 @@ struct StateMachinePicture {
   private var subtitle: String {
     Caption(of: options.seen(of: facts)).subtitle
       + " Ways that were taken often are thick, those that were not taken dashed."
-      + (history.machine.subject.map { " Of a node’s \($0.rawValue)s, the one farthest right counts." } ?? "")
+      + (history.machine.subject.map { " A node is in the rightmost state that it has for any \($0.rawValue)." } ?? "")
   }
 
   /// First states and crashes: ways that begin or end outside the machine.

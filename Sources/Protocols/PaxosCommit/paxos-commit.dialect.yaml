@@ -20,8 +20,8 @@ machine:
   stored: true
   states:
     - {state: working, look: plain, enters: [{event: restart, from: taking over, cause: restarts}]}
+    - {state: taking over, look: ruling, enters: [{event: note, code: takes-over, cause: is asked}]}
     - {state: prepared, look: probing, enters: [{event: send, type: prepared, from: working, cause: votes yes}]}
-    - {state: taking over, look: trying, enters: [{event: note, code: takes-over, cause: is asked how it ended}]}
     - state: committed
       look: done
       enters:
@@ -36,7 +36,7 @@ machine:
         - {event: decide, cause: cannot commit}
   ways:
     - {from: working, to: prepared, cause: votes yes}
-    - {from: working, to: taking over, cause: is asked how it ended}
+    - {from: working, to: taking over, cause: is asked}
     - {from: prepared, to: committed, cause: is told}
     - {from: prepared, to: aborted, cause: is told}
     - {from: taking over, to: committed, cause: a majority accepts}

@@ -30,7 +30,7 @@ machine:
         - {event: restart, cause: restarts}
     - {state: reading, look: probing, enters: [{event: request, function: read, cause: a client reads}]}
     - state: writing
-      look: trying
+      look: ruling
       enters: [{event: request, function: write, cause: a client writes}, {event: request, function: delete, cause: a client deletes}]
   ways:
     - {from: idle, to: reading, cause: a client reads}

@@ -23,7 +23,7 @@ machine:
     - state: idle
       look: plain
       enters:
-        - {event: note, code: [delivers, reorders], from: holding back, cause: delivers}
+        - {event: note, code: [delivers, reorders], from: holding back, cause: has heard from all}
         - {event: restart, from: holding back, cause: restarts}
     - state: holding back
       look: probing
@@ -33,7 +33,7 @@ machine:
         - {event: note, code: holds-back, cause: the next one waits}
   ways:
     - {from: idle, to: holding back, cause: a command comes}
-    - {from: holding back, to: idle, cause: delivers}
+    - {from: holding back, to: idle, cause: has heard from all}
 stages:
   - {state: idle, enters: [{event: note, code: [delivers, reorders]}]}
   - state: holds back

@@ -114,6 +114,12 @@ package struct ConvergenceTelling {
     guard usual is TakesStep || usual is HashesFind || usual is AgreeWithin, !last.stretch.isOpen else { return nil }
     if let steady = AgreeAfterWrites(store) { return steady }
     if let after { return AgreeAfterFault(after: after) }
+    if let longest = store.divergences.max(by: { $0.stretch.length < $1.stretch.length }),
+      !store.divergences[0].stretch.isEarlier,
+      let conflict = store.conflicts.first(where: { $0.leavesSiblings && longest.stretch.covers($0.at) })
+    {
+      return AgreeOnSiblings(conflict: conflict, longest: longest)
+    }
     return AgreeWithin(divergences: store.divergences)
   }
 
@@ -197,6 +203,18 @@ private struct NeverApart: Headline {
   let divergences: Count
 
   func wordings(in words: Wording) -> [String] { ["All replicas hold the same throughout"] }
+}
+
+/// "Concurrent writes to x are kept, and all agree within 522 ms".
+private struct AgreeOnSiblings: Headline {
+  let conflict: Replication.WriteConflict
+  let longest: Replication.Divergence
+
+  func wordings(in words: Wording) -> [String] {
+    [" to \(Wording.tame(conflict.key, limit: 160))", ""].map {
+      "Concurrent writes\($0) are kept, and all agree within \(longest.stretch.length)"
+    }
+  }
 }
 
 /// "60 writes in 2.37 s; all agree 96 ms after the last one": how long they differ then tells of the clients, not of the
