@@ -62,9 +62,11 @@ public struct FigureOptions: Sendable {
   public init() {}
 
   /// The facts of what the picture covers: all that is said beside it comes from them.
-  func seen(of facts: RunFacts) -> RunFacts {
-    let seen = from == nil && to == nil ? facts : facts.seen(from: from ?? .zero, to: to ?? facts.end)
-    return seen.told(of: nodes)
+  func seen(of facts: RunFacts) -> RunFacts { window(of: facts).told(of: nodes) }
+
+  /// The same of all nodes.
+  func window(of facts: RunFacts) -> RunFacts {
+    from == nil && to == nil ? facts : facts.seen(from: from ?? .zero, to: to ?? facts.end)
   }
 }
 

@@ -65,12 +65,14 @@ extension RunFacts {
     let changes = Set([begin] + moments).filter { begin <= $0 && $0 < end }.sorted()
     // A flaw that lets fewer commit need not let fewer elect.
     let quorums = dialect.quorums(maySplitBrain ? .election : .commit, of: timeline)
+    let copies = dialect.quorums[.read] == nil ? nil : copies
     var inForce = FaultsInForce(self)
     var stretches: [Stretch] = []
     for (from, to) in zip(changes, changes.dropFirst() + [end]) {
       inForce.advance(to: from)
       let isQuorate = nodeIDs.contains { node in
-        membership(of: node, at: from).halves.allSatisfy { voters in
+        if let (sets, needed) = copies { return sets.contains { $0.count { inForce.connects(node, $0) } >= needed } }
+        return membership(of: node, at: from).halves.allSatisfy { voters in
           voters.count { inForce.connects(node, $0) } >= quorums[min(voters.count, nodes.count)]
         }
       }
@@ -82,6 +84,14 @@ extension RunFacts {
       }
     }
     return stretches
+  }
+
+  /// Where reads and writes have quorums: who may answer for each key, and how many have to for the smaller of the two. O(events).
+  private var copies: (sets: Set<[NodeID]>, needed: Int) {
+    let holders = Set(Quorums(of: timeline, in: dialect).all.compactMap(\.access?.holders))
+    let hasStandIns = header.settings.contains { $0.key == "sloppy" && $0.value == "on" }
+    let sizes = [QuorumPhase.read, .write].map { dialect.quorums($0, of: timeline)[nodes.count] }
+    return (hasStandIns || holders.isEmpty ? [nodeIDs] : holders, min(sizes[0], sizes[1]))
   }
 }
 

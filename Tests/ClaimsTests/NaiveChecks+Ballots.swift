@@ -2,6 +2,13 @@
 
 extension NaiveChecks {
   static let ballots: [String: Check] = [
+    "is chosen": { run, claim in
+      let own = run.messages.values.filter {
+        $0.term == claim["term"].number && ["accept", "accepted"].contains($0.type)
+      }
+      return own.contains { $0.type == "accept" && $0.fields["value"].text == claim["value"].text }
+        && run.isMajority(own.map(\.source), for: run.nodes[0], at: 0)
+    },
     "proposes": { run, claim in
       guard let node = claim["node"].text, let at = claim["at_us"].number else { return false }
       let promises = run.messages.values.filter { $0.target == node && $0.kind == "yes" }

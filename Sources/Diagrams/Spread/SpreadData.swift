@@ -51,7 +51,8 @@ struct SpreadData {
     self.timeline = timeline
     self.facts = facts
     guard !timeline.nodes.isEmpty else { throw .noNodes }
-    let seen = options.seen(of: facts)
+    // The words count all nodes, whichever are drawn.
+    let seen = options.window(of: facts)
     self.seen = seen
     seenSpread = try Self.item(seen, facts, options)
     let what = seenSpread.what

@@ -1,3 +1,4 @@
+import Dialects
 public import Timelines
 
 /// A node's word that a value is decided.
@@ -12,10 +13,35 @@ public struct Decision: Hashable, Sendable {
   public var term: Term
 }
 
+/// A value that a quorum has accepted in one ballot, whether or not anybody knows that (Lamport, "Paxos Made Simple", §2.2).
+package struct Chosen: Hashable, Fact {
+  package let term: Term
+  package let value: LabelID
+
+  package var claim: Claim { Claim("is chosen", [.init("term", .term(term)), .init("value", .text(value))]) }
+}
+
 // What the ballots of a decree rest on, looked up in the events when it is told.
 extension RunFacts {
   /// When `node` first decided anything; nil when it never did.
   package func decidedFirst(by node: NodeID) -> Instant? { decided.first { $0.node == node }?.at }
+
+  /// The first, by the end of what is told; a proposer has accepted what it proposes. Nil among liars. O(events).
+  package var chosen: Chosen? {
+    guard liars.isEmpty, !isImported else { return nil }
+    let needed = dialect.quorums(.commit, of: timeline)[nodes.count]
+    var (values, acceptors) = ([Term: LabelID](), [Term: Set<NodeID>]())
+    for event in events(from: .zero, to: end) where event.kind == .send {
+      let message = message(event.message)
+      guard [.append, .ok].contains(message.messageClass), message.term.isKnown else { continue }
+      if message.messageClass == .append { values[message.term] = timeline.content(of: event.message)?.value }
+      acceptors[message.term, default: []].insert(event.node)
+      if acceptors[message.term]?.count ?? 0 >= needed, let value = values[message.term] {
+        return Chosen(term: message.term, value: value)
+      }
+    }
+    return nil
+  }
 
   /// Who refused a ballot, as far as its proposer heard by the end of what is told; nil for nobody. O(events).
   package func refusal(of ballot: Ballot) -> BallotRefusal? {

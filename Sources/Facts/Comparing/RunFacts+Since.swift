@@ -31,6 +31,7 @@ extension RunFacts {
     result.violations = violations.filter { $0.at >= zero }
     result.commitments = commitments.filter { $0.at >= zero }
     result.requests = requests.filter { $0.at >= zero }
+    result.unheardRequests = unheardRequests.filter { $0.at >= zero }
     result.detections = detections.filter { $0.at >= zero }
     result.messages = messageCounts(since: zero)
     return result

@@ -42,7 +42,7 @@ extension Episodes {
       // At the very end its messages are still on their way.
       (facts.end - decision.at).microseconds * 10 > (facts.end - facts.begin).microseconds
     else { return nil }
-    let down = Set(facts.outages.filter { $0.stretch.isOpen }.map(\.node))
+    let down = facts.nodesDownAtEnd
     let nodes = transaction.prepared.map(\.node).filter {
       $0 != transaction.manager && transaction.ends[Int($0.index)] == nil && !down.contains($0)
     }
@@ -50,7 +50,7 @@ extension Episodes {
   }
 }
 
-/// A decision of the manager that running nodes still wait for at the end.
+/// A decision of the manager that nodes still wait for at the end, paused ones included.
 package struct UnheardDecision: Hashable, Sendable {
   package var decision: Decision
   /// In node order.

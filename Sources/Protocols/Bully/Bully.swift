@@ -78,7 +78,7 @@ public struct Bully: NodeProgram {
     case .answer:
       turn.recordTimerFired("answer timeout")
       takeOver(Cause("nobody higher answers"), &turn)
-      turn.recordMilestone("takes-over", "becomes the coordinator: no higher node has answered in time")
+      turn.recordMilestone("takes-over", "becomes the coordinator: no higher node was heard in time")
     }
   }
 

@@ -13,7 +13,8 @@ extension Story {
       // Before a part that is told, it may have been decided already.
       if !run.isWhole, facts.begin > .zero { return nil }
       return BallotsDecide(
-        ballots: ballots, isDuel: episodes.isDuel(ballots), decision: nil, adversary: facts.adversary)
+        ballots: ballots, isDuel: episodes.isDuel(ballots), decision: nil, adversary: facts.adversary,
+        chosen: facts.chosen)
     }
     // What began after the decision did not lead to it, and the ballot that decides may have begun before what is told.
     let begun = ballots.filter { $0.start <= decision.at }

@@ -67,6 +67,7 @@ extension RequestsServed {
       done: Count("requests done", facts.requests.count(where: \.succeeded)),
       refused: Count("refused requests", facts.refusedRequests),
       unanswered: Count("unanswered requests", facts.requests.count { $0.answered == nil }),
-      stale: Count("stale reads", facts.staleReads.count))
+      stale: Count("stale reads", facts.staleReads.count),
+      unheard: facts.unheardRequests.filter { $0.wait?.givenUp != nil })
   }
 }

@@ -55,7 +55,7 @@ extension Remark {
     case is AsksFirst: .preVote
     case is Stands, is SeveralStand, is MissesHeartbeats, is LosesPatience, is StandsBehindCut: .candidacy
     case let begun as PreparesBallot: begun.ballot.asked == nil ? .retry : .candidacy
-    case let split as VotesSplit where split.loss == nil: .tie
+    case let split as VotesSplit where split.loss == nil && split.couldBeWon: .tie
     case is Outbids, is OutbidEachOther: .duel
     case is Wins, is TakesOffice: .victory
     case is SeveralLead: .overlap

@@ -182,11 +182,17 @@ struct BallotsDecide: Headline {
   var rivals: [ClientRequest] = []
   /// Those of other ballots, which are under way where what is told begins.
   var earlier: [Leadership] = []
+  /// Where there is no decision.
+  var chosen: Chosen?
 
   func wordings(in words: Wording) -> [String] { circumstance(in: words) + plain(in: words) }
 
   private func circumstance(in words: Wording) -> [String] {
     let count = Wording.count(ballots.count, words.era)
+    if let chosen {
+      let what = "\(words.value(chosen.value)) is chosen\(words.era("in", chosen.term))"
+      return ["\(Wording.capitalised(count)): \(what), but nobody knows it", "A value is chosen, but nobody knows it"]
+    }
     guard let decision else { return adversary == nil ? [] : ["Against an adversary, \(count) and no decision"] }
     let (name, what) = (words.name(decision.node), words.value(decision.value))
     if adversary != nil, ballots.count > 1 {

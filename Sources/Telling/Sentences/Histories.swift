@@ -107,11 +107,14 @@ struct RequestsServed: Headline {
   let refused: Count
   let unanswered: Count
   let stale: Count
+  /// Those that reach no node, and have no answer either.
+  let unheard: [ClientRequest]
 
   var phrase: String {
     let refusals = refused.number == 0 ? "none" : Wording.word(refused.number)
     let reads = stale.number == 0 ? "no stale read" : Wording.count(stale.number, "stale read")
-    let open = unanswered.number == 0 ? "" : " \(Wording.word(unanswered.number)) unanswered,"
+    let silences = unanswered.number + unheard.count
+    let open = silences == 0 ? "" : " \(Wording.word(silences)) unanswered,"
     return "\(Wording.count(done.number, "request")) done, \(refusals) refused,\(open) \(reads)"
   }
 
