@@ -22,17 +22,25 @@ extension RunFacts {
     let gaps = Stretch.gaps(between: writable.map(\.stretch), from: begin, until: end, knowingNothingOf: untold)
     let borders = UntoldBorders(untold, besides: writable.map(\.stretch))
     return gaps.map { gap in
-      var gap = gap
-      let before = writable[..<writable.partitioningIndex { $0.stretch.to > gap.from }].last?.stretch
-      let after = writable[writable.partitioningIndex { $0.stretch.from >= gap.to }...].first?.stretch
-      gap.begins = before?.to == gap.from ? before?.ends : nil
-      gap.ends = after?.from == gap.to ? after?.begins : nil
+      var gap = bounded(gap)
       borders.widen(&gap)
       gap.isEarlier = begin > .zero && gap.from == begin
       gap.hasBegunWithRun = gap.isEarlier && !wasWritable
       gap.isLater = gap.isOpen && end < header.end
       return gap
     }
+  }
+
+  /// A gap in ``writable`` with the bounds of its neighbours.
+  func bounded(_ gap: Stretch) -> Stretch {
+    var gap = gap
+    let before = writable[..<writable.partitioningIndex { $0.stretch.to > gap.from }].last?.stretch
+    let after = writable[writable.partitioningIndex { $0.stretch.from >= gap.to }...].first?.stretch
+    // Since the zero of a comparison, the leader that fell then is not seen.
+    gap.begins =
+      before?.to == gap.from ? before?.ends : zero > .zero ? leaderless.first { $0.from == gap.from }?.begins : nil
+    gap.ends = after?.from == gap.to ? after?.begins : nil
+    return gap
   }
 
   /// Stretches at the edges of ``writable`` in which a write may have been possible: between the last proof of one and the first of the

@@ -28,6 +28,8 @@ public struct Callout: Hashable, Sendable {
   package var tellsSending = false
   /// Whether it counts the votes of an election that nobody wins. Its instant is that of the last answer, and it holds without that being drawn.
   package var tellsTally = false
+  /// The kind of the event of which it tells, where that is the first of its kind at its instant, and not what comes of it.
+  var cause: EventKind?
   /// Whether it says no more than for how long a node is down or paused, and that this does no harm.
   package var tellsOnlyOutage = false
   /// Whether it is a note that the author has written into the run, or counts such notes: it stays where remarks are switched off.
@@ -48,6 +50,8 @@ public struct Callout: Hashable, Sendable {
     let text = words.opened(draft.sentence.told(in: words)).clipped(to: Self.limit)
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
     (backsHeadline, tellsSending) = (draft.backsHeadline, draft.sentence is Sends)
+    cause =
+      draft.sentence is Stands || draft.sentence is StandsAgain ? .state : draft.sentence is HandsOver ? .transfer : nil
     tellsTally = draft.sentence is VotesSplit
     tellsOnlyOutage = ((draft.sentence as? DoesNoHarm)?.fault ?? draft.sentence) is OutagePasses
     brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }

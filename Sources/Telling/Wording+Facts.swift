@@ -163,6 +163,12 @@ extension Wording {
     return length(told, within: least...most, bound: bound)
   }
 
+  /// The same where logs leave more than a tenth of it open: "up to 1.25 s"; otherwise nil.
+  package static func roughLength(inAll stretches: [Stretch]) -> String? {
+    let doubt = stretches.reduce(Elapsed.zero) { $0 + ($1.lengths.upperBound - $1.lengths.lowerBound) }
+    return doubt * 10 > stretches.reduce(.zero) { $0 + $1.length } ? length(inAll: stretches) : nil
+  }
+
   /// A length of which only a range is known, as exactly as that allows; `bound` stands before an upper one.
   static func length(_ told: Elapsed, within range: ClosedRange<Elapsed>, bound: String = "up to") -> String {
     let (least, most) = (range.lowerBound, range.upperBound)

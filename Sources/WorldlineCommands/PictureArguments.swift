@@ -167,6 +167,9 @@ extension PictureArguments {
     }
     if let window = facts.window(around: landmark, number: parts.count == 2 ? Int(parts[1]) : nil) { return window }
     let count = facts.count(of: landmark)
+    if landmark == .election, count == 0, facts.count(of: .leaderLoss) > 0 {
+      throw Failure(.badInput, "--around \(around): this run tells of no votes; try --around leader-loss")
+    }
     let has = count == 0 ? "has none" : "has \(count)"
     throw Failure(.badInput, "--around \(around): this run \(has)")
   }

@@ -18,7 +18,11 @@ enum CommandsFigure {
     guard seen.begin < seen.end else { throw .emptyWindow(from: seen.begin, to: seen.end, end: facts.end) }
     let fates = Episodes(of: seen).commandFates()
     guard !fates.isEmpty else {
-      throw .nothingToShow(figure: "commands", reason: "no client asks for anything; a scenario has 'propose' for that")
+      let reason =
+        facts.isImported
+        ? "no line was read as a client's request; a mapping has 'client' for that"
+        : "no client asks for anything; a scenario has 'propose' for that"
+      throw .nothingToShow(figure: "commands", reason: reason)
     }
     guard fates.count <= mostRows else { throw .tooManyRows(fates.count, limit: mostRows) }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])

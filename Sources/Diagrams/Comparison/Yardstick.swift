@@ -48,9 +48,10 @@ enum Yardstick: String {
       let along = max(places[index][0], axis.start)...min(places[index][1], axis.end)
       let next = index + 1 < places.count ? min(places[index + 1][0], axis.end) : axis.end
       let isTime = self == .withoutLeader || self == .withoutWrites
+      let length = Wording.roughLength(inAll: [stretch]) ?? "\(stretch.length)"
       let wordings =
         isTime
-        ? ["\(self == .withoutLeader ? "no leader" : "no writes") for \(stretch.length)", "\(stretch.length)"]
+        ? ["\(self == .withoutLeader ? "no leader" : "no writes") for \(length)", length]
         : (index == 0 ? ["\(rawValue.dropLast()) 1"] : []) + ["\(index + 1)"]
       mark(along, lanes, on: &canvas)
       for words in wordings.suffix(isNamed ? 1 : 2) {

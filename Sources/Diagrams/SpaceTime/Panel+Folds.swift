@@ -115,9 +115,10 @@ extension Panel {
     // Lines that say nothing of messages or roles are not drawn.
     let isSilent = !story.timeline.events.contains { fold.from < $0.time && $0.time < fold.to }
     let silence = story.facts.isImported && isSilent ? "no event" : story.noMessages
-    // The fold hides where its lane ceases to be known.
+    // The fold hides where its lane ceases to be known, unless that is at its very end.
     let unproven = story.facts.leaderships.first { lead in
-      axes.lanes.contains(lead.node) && lead.unprovenFrom.map { fold.from <= $0 && $0 < fold.to } ?? false
+      axes.lanes.contains(lead.node)
+        && lead.unprovenFrom.map { fold.from <= $0 && (fold.to - $0) * 10 > fold.to - fold.from } ?? false
     }
     if let name = unproven.map({ story.timeline.name($0.node) }) {
       return ["\(silence) for \(length); \(name) may be gone", "\(silence) for \(length)", length]

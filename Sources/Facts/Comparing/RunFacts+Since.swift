@@ -8,9 +8,17 @@ extension RunFacts {
   public func since(_ zero: Instant) -> RunFacts {
     guard zero > .zero else { return self }
     func moved(_ instant: Instant) -> Instant { Instant(microseconds: max(0, (instant - zero).microseconds)) }
+    // What zero is taken from may itself have been earlier.
+    func shifted(_ bounds: ClosedRange<Instant>) -> ClosedRange<Instant> {
+      Instant(
+        microseconds: (bounds.lowerBound - zero).microseconds)...Instant(
+          microseconds: (bounds.upperBound - zero).microseconds)
+    }
     func moved(_ stretch: Stretch) -> Stretch? {
       guard stretch.to > zero || stretch.isOpen else { return nil }
-      return Stretch(from: moved(stretch.from), to: moved(stretch.to), isOpen: stretch.isOpen)
+      var seen = Stretch(from: moved(stretch.from), to: moved(stretch.to), isOpen: stretch.isOpen)
+      (seen.begins, seen.ends) = (stretch.from < zero ? nil : stretch.begins.map(shifted), stretch.ends.map(shifted))
+      return seen
     }
     var result = self
     result.zero = zero

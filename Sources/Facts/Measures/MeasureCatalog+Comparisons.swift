@@ -37,6 +37,7 @@ extension RunFacts {
   /// When no write could commit, whoever led, as far as that is known; in order, counted from the zero of the run.
   package var withoutWrites: [Stretch] {
     Stretch.gaps(
-      between: writable.map(\.stretch), until: Instant(microseconds: sinceZero(end)), knowingNothingOf: untold)
+      between: writable.map(\.stretch), until: Instant(microseconds: sinceZero(end)), knowingNothingOf: untold
+    ).map(bounded)
   }
 }

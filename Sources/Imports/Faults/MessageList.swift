@@ -47,6 +47,8 @@ enum MessageList {
     let types = Set(found.map { $0.0.type })
     var details: [String: String] = [:]
     var fields: [String: Fields] = [:]
+    let arrivals = Dictionary(grouping: found) { key($0.0) }.compactMapValues { $0.count == 1 ? $0[0].receive : nil }
+    postponeLines(behind: arrivals, in: &session)
     for index in session.drafts.indices
     where [.send, .receive].contains(session.drafts[index].kind)
       && types.contains(session.drafts[index][.type] ?? "")
@@ -71,6 +73,22 @@ enum MessageList {
       add(parcel, send, receive, SourceLine(file: number, line: line), to: &session)
     }
     session.sortSequences()
+  }
+
+  /// A stamp that is cut to milliseconds puts what a node does on a message before the wire has delivered it. Such lines move behind it.
+  ///
+  /// - Parameter arrivals: by their keys, of messages that no other can be taken for.
+  private static func postponeLines(behind arrivals: [String: Int64], in session: inout Session) {
+    for sequence in session.sequences {
+      var earliest = Int64.min
+      for index in sequence {
+        let draft = session.drafts[index]
+        if draft.time < earliest { session.drafts[index].time = earliest }
+        guard draft.kind == .receive, let arrival = arrivals[key(draft)], arrival + 1 < draft.time + draft.resolution
+        else { continue }
+        earliest = max(earliest, arrival + 1)
+      }
+    }
   }
 
   /// What tells a message apart well enough to take over what the logs say about it: why a vote was refused.

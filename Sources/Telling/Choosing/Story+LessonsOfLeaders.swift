@@ -190,6 +190,13 @@ extension Story {
     guard let leader = facts.leaderships.first, facts.leaderships.count == 1, leader.stretch.isOpen,
       leader.stretch.isFromStart, facts.leaderless.isEmpty
     else { return nil }
-    return LeadsThroughout(leadership: leader, run: run)
+    return LeadsThroughout(leadership: leader, run: run, begins: unsureBeginning(of: leader))
+  }
+
+  /// Between when a lead began that is stamped before what is told, if that may have been later. O(events).
+  private func unsureBeginning(of lead: Leadership) -> ClosedRange<Instant>? {
+    guard facts.isImported, lead.stretch.isEarlier else { return nil }
+    let first = facts.timeline.events.lastIndex { $0.kind == .state && $0.node == lead.node && $0.time < facts.begin }
+    return first.flatMap(facts.timeline.bounds(ofEvent:)).flatMap { $0.upperBound > facts.begin ? $0 : nil }
   }
 }

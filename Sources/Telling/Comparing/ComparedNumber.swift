@@ -9,6 +9,8 @@ public struct ComparedNumber: Sendable {
   public let words: [String]
   /// By run: whether its value is only a lower bound, because it ends too soon.
   let isCutShort: [Bool]
+  /// By run: "2.02 to 2.99 s" where its logs leave a time open; otherwise nil.
+  let ranges: [String?]
   /// By run: whether it tells of what is measured at all.
   private let isTold: [Bool]
   /// "time without leader".
@@ -102,8 +104,22 @@ public struct ComparedNumber: Sendable {
     isTold = facts.map(measure.isTold)
     compared = ComparedValues(measure, labels, facts.map { measure.isTold(by: $0) ? measure.value($0) : nil })
     isCutShort = facts.map { measure.isTold(by: $0) && measure.isCutShort(in: $0) }
-    words = zip(compared.values, isCutShort).map { value, isBound in
+    ranges = zip(facts, isCutShort).map {
+      $1 || !measure.isTold(by: $0) ? nil : Wording.roughLength(inAll: Self.stretches(of: measure, in: $0))
+    }
+    let exact = zip(compared.values, isCutShort).map { value, isBound in
       value.map { (isBound ? "≥ " : "") + measure.text($0) } ?? "–"
+    }
+    words = zip(ranges, exact).map { $0 ?? $1 }
+  }
+
+  /// Those of which a measure is the sum; none for other measures.
+  private static func stretches(of measure: Measure, in facts: RunFacts) -> [Stretch] {
+    switch measure.name {
+    case "time-without-leader": facts.leaderless
+    case "longest-without-leader": facts.leaderless.max { $0.length < $1.length }.map { [$0] } ?? []
+    case "time-without-writes": facts.withoutWrites
+    default: []
     }
   }
 

@@ -87,7 +87,7 @@ public struct ComparedRuns: Sendable {
   public var headlineNumber: String? {
     let lesson = runs.count > 1 ? lesson : nil
     let number = (lesson as? NumberDiffers)?.number ?? (lesson as? NumberRanges)?.number
-    return (number ?? (lesson as? EndsUnfinished)?.number)?.measure.title
+    return (number ?? (lesson as? EndsUnfinished)?.number ?? (lesson as? TimesUnsure)?.number)?.measure.title
   }
 
   /// A broken rule, another decision, another culprit; then what is grave, what differs markedly, and whatever differs.
@@ -113,6 +113,7 @@ public struct ComparedRuns: Sendable {
         by: by, number: number, unfinished: unfinished, hasNames: !sources.seedsDiffer,
         leader: chosen.isVacancy ? leader : nil)
     }
+    if chosen.ranges.contains(where: { $0 != nil }) { return TimesUnsure(by: by, number: number, times: chosen.words) }
     if runs.count == 2, number.values.allSatisfy({ $0 != nil }) {
       return NumberDiffers(by: by, number: number, isChange: sources.isChange)
     }
@@ -184,7 +185,7 @@ public struct ComparedRuns: Sendable {
 
   /// The numbers that the description gives.
   private var told: [NumberOfEachRun] {
-    numbers.prefix(4).map { NumberOfEachRun(number: $0.compared, isCutShort: $0.isCutShort) }
+    numbers.prefix(4).map { NumberOfEachRun(number: $0.compared, isCutShort: $0.isCutShort, ranges: $0.ranges) }
   }
 
   /// The headline of one run alone, where runs of different systems decide differently: no first difference says why. Else empty.

@@ -95,6 +95,9 @@ private struct EndsWithLeader: Sentence {
 
   func told(in words: Wording) -> String {
     let election = elections.number > 0 ? ", \(words.election.one) \(elections.number)" : ""
+    if let latest = leadership.stretch.begins?.upperBound, (latest - leadership.stretch.from) * 10 > at.at {
+      return "\(words.lead.one) by \(latest)\(election)"
+    }
     return "\(words.lead.one) at \(at.at)\(election)"
   }
 }

@@ -42,6 +42,7 @@ package struct LogEvidence {
   package func line(for callout: Callout) -> SourceLine? {
     let all = entries(at: callout.at)
     let own = all.filter { callout.node == nil || $0.node == callout.node }
+    if let cause = own.first(where: { $0.kind == callout.cause }) { return cause.line }
     // What a node has become says more than what it did on the way there, and the last of it most.
     let candidates = own.isEmpty ? all : own
     let change = candidates.last { [.state, .stop, .restart].contains($0.kind) }

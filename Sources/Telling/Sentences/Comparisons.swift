@@ -200,3 +200,19 @@ extension ComparedValues {
 
   fileprivate func brief(_ value: Int64) -> String { MeasureWords(measure).brief(told(value)) }
 }
+
+/// "Time without leader: up to 1.25 s against 832 ms", where logs leave one of them open: which is the shorter may not be known.
+struct TimesUnsure: TableSentence {
+  let by: ComparedBy
+  let number: ComparedValues
+  /// By run.
+  let times: [String]
+
+  var wordings: [String] {
+    let (name, all) = (number.measure.title, times.count == 2 ? "\(times[0]) against \(times[1])" : Wording.join(times))
+    return [
+      "\(by.opening): \(name) \(all)", "\(Wording.capitalised(name)): \(all)",
+      "\(Wording.capitalised(name)), as far as logs tell it",
+    ]
+  }
+}

@@ -238,9 +238,15 @@ struct ManyLeaders: Headline {
 struct LeadsThroughout: Headline {
   let leadership: Leadership
   let run: Span
+  /// Where a coarse stamp leaves open whether it has begun with the part.
+  var begins: ClosedRange<Instant>?
 
   func wordings(in words: Wording) -> [String] {
     let (name, leads) = (words.name(leadership.node), words.lead.one == "leads")
+    if let begins {
+      let when = "between \(words.instant(begins.lowerBound)) and \(words.instant(begins.upperBound))"
+      return [name, "A node"].map { "\($0) becomes \(words.leader.one) \(when)" }
+    }
     // The lead itself is longer than the part.
     if !run.isWhole {
       let part = words.extent(of: run)

@@ -118,12 +118,14 @@ struct NumberOfEachRun: TableSentence {
   let number: ComparedValues
   /// By run.
   let isCutShort: [Bool]
+  /// By run: what stands for a time that logs leave open.
+  let ranges: [String?]
 
   var wordings: [String] {
     let texts = zip(number.values, isCutShort).map { value, isBound in
       value.map { (isBound ? "at least " : "") + number.measure.text($0) } ?? "–"
     }
-    return ["\(Wording.capitalised(number.measure.title)): \(Wording.join(texts))."]
+    return ["\(Wording.capitalised(number.measure.title)): \(Wording.join(zip(ranges, texts).map { $0 ?? $1 }))."]
   }
 }
 

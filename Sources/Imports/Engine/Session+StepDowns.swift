@@ -1,0 +1,30 @@
+import Timelines
+
+extension Session {
+  /// Gives a line that only says that a leader or candidate now follows the newer term of the message which it has just received (Raft §5.1).
+  /// Later lines without a term keep that one.
+  mutating func findTermsOfStepDowns() {
+    for node in sequences.indices
+    where indices(of: .role, on: node).contains(where: { drafts[$0].provenance == .inferred }) {
+      var (heard, stands, taken) = (Int?.none, false, Int?.none)
+      for index in indices(of: .role, .receive, on: node) {
+        guard drafts.kind(at: index) == .role else {
+          heard = index
+          continue
+        }
+        let draft = drafts[index]
+        defer { (heard, stands) = (nil, [Role.leader.word, Role.candidate.word].contains(draft[.role])) }
+        guard draft.provenance == .inferred, let term = draft.term else {
+          taken = nil
+          continue
+        }
+        if stands, draft[.role] == Role.follower.word, let receipt = heard.map({ drafts[$0] }),
+          draft.time - receipt.time <= Self.moment
+        {
+          taken = receipt.term ?? taken
+        }
+        drafts[index].term = max(term, taken ?? term)
+      }
+    }
+  }
+}
