@@ -66,8 +66,11 @@ struct NaiveMachine {
       if event.kind == "restart" || ["delivers", "reorders"].contains(event.text("code")) { next = "idle" }
     case "nakamoto" where event.kind == "append":
       // A block is named after its miner.
-      if let before = past.dropLast().last, before.time == event.time, before.kind != "receive" { return nil }
-      return event.text("value")?.hasPrefix(event.node ?? "") == true ? "on its own block" : "following"
+      let times = run.events("append").filter { $0.text("value") == event.text("value") }.map(\.time)
+      if event.text("value")?.hasPrefix(event.node ?? "") == true, times.first == event.time {
+        return "on its own block"
+      }
+      return past.dropLast().last?.kind == "receive" ? "following" : nil
     default: break
     }
     return next == state ? nil : next

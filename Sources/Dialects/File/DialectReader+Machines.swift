@@ -8,7 +8,7 @@ extension DialectReader {
   static let wayKeys = ["from", "to", "cause", "unless"]
   static let entryKeys = [
     "event", "role", "type", "value", "reason", "code", "from", "been", "not-been", "after", "heard", "newer",
-    "function", "conflict", "cause", "stays",
+    "function", "first", "conflict", "cause", "stays",
   ]
 
   /// One machine, or a list of which the first that fits a run is taken.
@@ -143,8 +143,10 @@ extension DialectReader {
       entry.codes = try map.texts("code").map(\.text)
     }
     entry.function = try map.string("function")
-    if let function = map["function"], entry.event != .request {
-      throw error(function, "function of an event that is no request", "event: request beside it")
+    if map["first"] != nil { entry.isFirst = try map.flag("first") }
+    for (key, kind) in [("function", EventKind.request), ("first", .append)] where entry.event != kind {
+      guard let value = map[key] else { continue }
+      throw error(value, "\(key) of an event that is no \(kind.word)", "event: \(kind.word) beside it")
     }
     let from = try map.texts("from").map(\.text)
     if !from.isEmpty { entry.from = from == ["none"] ? .nothing : .states(from) }

@@ -43,6 +43,8 @@ public struct StateEntry: Hashable, Sendable {
   public var after: Before?
   /// Whether the event's era is above the one that the node was in.
   public var isNewer: Bool?
+  /// Whether the value of an `append` is one that no node has appended before.
+  public var isFirst: Bool?
   /// Whether the node then holds values between which somebody has to choose.
   public var isInConflict: Bool?
   /// Why, in words; nil for the words of the reason.

@@ -30,6 +30,8 @@ struct StateReader {
   private var conflicts: OpenConflicts
   /// By node, and then by the number of a subject: its state, unless that is the first.
   private var subjects: [[Int: Int]]
+  /// By value: the event that appends it first; empty unless an entry asks for that. Only looked up.
+  private var origins: [LabelID: Int] = [:]
 
   init(_ timeline: Timeline, _ machine: StateMachine, _ dialect: Dialect) {
     self.timeline = timeline
@@ -43,6 +45,10 @@ struct StateReader {
     terms = timeline.nodes.map { _ in .unknown }
     conflicts = OpenConflicts(nodes: timeline.nodes.count)
     subjects = machine.subject == nil ? [] : timeline.nodes.map { _ in [:] }
+    guard machine.entries.contains(where: { $0.entry.isFirst != nil }) else { return }
+    for index in timeline.events.indices.reversed() where timeline.events[index].kind == .append {
+      origins[timeline.entries[timeline.events[index].entry].value] = index
+    }
   }
 
   /// The state that `event` puts its node into; nil when it says nothing about states.
@@ -98,6 +104,7 @@ struct StateReader {
     if let value = entry.value, timeline.text(timeline.said(by: event)) != value { return false }
     if let codes = entry.codes, !codes.contains(timeline.text(timeline.code(ofEvent: index) ?? .empty)) { return false }
     if let function = entry.function, timeline.function(ofEvent: index).map(timeline.text) != function { return false }
+    if let isFirst = entry.isFirst, (origins[timeline.entries[event.entry].value] == index) != isFirst { return false }
     if let from = entry.from, !isFrom(from, state) { return false }
     if let (key, hasBeen) = entry.been, let place = place(key), been[node].contains(place) != hasBeen { return false }
     if let isInConflict = entry.isInConflict, conflicts.holds(event.node) != isInConflict { return false }

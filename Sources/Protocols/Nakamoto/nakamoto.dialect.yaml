@@ -16,13 +16,11 @@ machine:
     - state: following
       look: plain
       enters:
-        - {event: append, heard: block, cause: the next block comes}
+        - {event: append, first: false, heard: block, cause: the next block comes}
         - {event: truncate, heard: block, cause: a longer branch comes}
         - {event: truncate, after: append, cause: a longer branch comes}
         - {event: truncate, cause: loses blocks}
-        - {event: append, after: truncate, stays: true}
-        - {event: append, after: append, stays: true}
-    - {state: on its own block, look: ruling, enters: [{event: append, cause: finds a block}]}
+    - {state: on its own block, look: ruling, enters: [{event: append, first: true, cause: finds a block}]}
   ways:
     - {from: following, to: on its own block, cause: finds a block}
     - {from: on its own block, to: following, cause: a longer branch comes}

@@ -1,0 +1,3 @@
+dialect: x
+machine:
+  states: [{state: a, enters: [{event: send, function: read}]}]
