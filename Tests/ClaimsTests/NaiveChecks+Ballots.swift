@@ -52,11 +52,11 @@ extension NaiveChecks {
         && claim["alone"].flag == isEndedAlone(in: run, by: nodes, manager: ready.first?.target)
     },
     "still wait": { run, claim in
-      let faults = ["crash", "stop", "pause", "restart", "resume"]
+      let faults = ["crash", "stop", "restart"]
       let waiting = run.nodes.filter { node in
         let isReady = run.messages.values.contains { $0.source == node && $0.type == "prepared" }
         let last = run.events.last { $0.node == node && faults.contains($0.kind) }?.kind
-        return isReady && run.events("decide", on: node).isEmpty && !["crash", "stop", "pause"].contains(last)
+        return isReady && run.events("decide", on: node).isEmpty && !["crash", "stop"].contains(last)
       }
       return claim["nodes"].texts == waiting
     },

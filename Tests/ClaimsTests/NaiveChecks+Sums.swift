@@ -144,7 +144,13 @@ extension NaiveChecks {
     // What a sentence counts of one election or of one exchange, which another claim beside it names.
     "cuts until this one": { _ in nil },
     "keys that crossed": { _ in nil },
-    "keys that differ": { _ in nil },
+    "keys that differ": { run in
+      var held: [String?: [String?: Int]] = [:]
+      for event in run.events where event.kind == "learn" || event.text("code") == "record-lost" {
+        held[event.text("item") ?? event.text("key"), default: [:]][event.node] = event.number("version")
+      }
+      return held.values.count { versions in Set(run.nodes.map { versions[$0] }).count > 1 }
+    },
     "split votes": { _ in nil },
     "failed elections": { _ in nil },
     "lost heartbeats": { _ in nil },

@@ -212,7 +212,7 @@ enum NaiveChecks {
       run.cuts.contains { cut in
         cut.sides == claim["sides"].list.map(\.texts) && cut.isOneWay == claim["one_way"].flag
           && run.seen(cut.from) == claim["from_us"].number && cut.to ?? run.end == claim["to_us"].number
-          && (cut.to == nil) == claim["open"].flag
+          && (cut.to == nil) == claim["open"].flag && (cut.from < run.begin) == claim["earlier"].flag
       }
     },
     "reaches": { run, claim in

@@ -105,8 +105,15 @@ enum NaiveMeasures {
             one != other && stretches[one].from <= stretches[other].from && stretches[other].from < stretches[one].to
           }
         } && stood.contains { $0.number("term") == term && hasHope($0, in: run) }
+          && stood.contains { $0.number("term") == term && !isRemoved($0, in: run) }
       )
     }
+  }
+
+  /// Whether a candidate had a vote at first, and has none by now.
+  private static func isRemoved(_ stand: NaiveRun.Event, in run: NaiveRun) -> Bool {
+    let lines = [run.events("membership").first, run.changesOfMembers.last { $0.at <= stand.time }?.new]
+    return lines.map { $0?.fields["voters"].texts.contains(stand.node ?? "") } == [true, false]
   }
 
   /// Whether a candidate reaches a majority as it stands, without those of whom a loss keeps it from hearing.

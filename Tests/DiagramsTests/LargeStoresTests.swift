@@ -212,7 +212,7 @@ struct LargeStoresTests: SpaceTimeCases {
   func `among thin rows, every key that a dead replica lacks is marked at the end`(nodes: Int) throws {
     let writes = ["x", "y"].map { "at: 20ms, propose: \($0)=1, to: n9" }
     let scene = try convergence(nodes: nodes, seconds: 3, ["at: 1ms, crash: n1"] + writes)
-    #expect(words(in: scene) { $0.style == "differs at the end" }.count { $0 == "1 has no value" } == 2)
+    #expect(words(in: scene) { $0.style == "differs at the end" }.count { $0 == "1 node: no value" } == 2)
     #expect(
       Set(words(in: scene) { $0.kind == .legendText }).isSuperset(of: ["differ at the end", "all that run agree"]))
   }
@@ -226,7 +226,8 @@ struct LargeStoresTests: SpaceTimeCases {
 
   @Test func `where many replicas end apart, they are counted by what they hold`() throws {
     let scene = try convergence(nodes: 44, seconds: 3, conflict(at: 1).filter { !$0.contains("heal") })
-    #expect(Set(words(in: scene) { $0.style == "differs at the end" }.prefix(2)) == ["43 have right", "1 has left"])
+    #expect(
+      Set(words(in: scene) { $0.style == "differs at the end" }.prefix(2)) == ["43 nodes: right", "1 node: left"])
   }
 
   @Test(arguments: [5, 8, 10], [Theme.light, .dark, .print])

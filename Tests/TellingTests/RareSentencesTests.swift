@@ -171,11 +171,11 @@ struct RareSentencesTests {
   }
 
   @Test func `of replicas that are away at the end two are named`() throws {
-    let run = store(falling: [.crash, .pause, .crash])
+    let run = store(falling: [.pause, .pause, .pause])
     let telling = ConvergenceTelling(try #require(run.replication), of: run, Caption(of: run))
     #expect(
       telling.remarks(among: []).map(\.text.plain) == [
-        "A takes x=1, and the replicas still differ at the end, when B is down and C is paused."
+        "A takes x=1, and the replicas still differ at the end, when B is paused and C is paused."
       ])
   }
 

@@ -6,7 +6,7 @@ public enum MeasureCatalog {
   /// Those that every run of a sweep yields, whatever its protocol: `SweepRow` has its values in this order.
   public static let measures: [Measure] =
     (times.about(.leaders) + elections.about(.elections) + messages + others).needing([]) + agreement
-    + gossip.about(.oneItem).needing([.spreads, .replication])
+    + gossip.about(.oneItem).needing([.spreads, .replication, .lies])
     + OpenEnd.allCases.map(\.measure).needing([.spreads, .replication])
     + [atRest].needing([])
 

@@ -52,7 +52,7 @@ struct Court {
       if case .leader(let leader, let term?) = view.belief, term > newestTerm {
         newestTerm = term
         // Who hears of a new lead has found its node again, whether or not a line says so.
-        if leader != observer { isAlone[leader] = false }
+        if leader != observer, !hasEnded[leader] { isAlone[leader] = false }
       }
       doesNotLead = if case .leader(observer, _) = view.belief { false } else { view.belief != .unseen }
     }

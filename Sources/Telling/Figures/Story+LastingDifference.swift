@@ -12,7 +12,7 @@ extension Story {
       let missed = store.writes.filter { $0.at > outage.stretch.from }
       return missed.isEmpty ? nil : MissesWrites(outage: outage, writes: missed, agreeing: down.agreeing)
     }
-    guard let apart = usual as? StillDiffer else { return nil }
+    guard let apart = usual as? StillDiffer, !store.divergences.isEmpty else { return nil }
     if let cut = facts.cutAtEnd {
       let isAlone = facts.cuts.count { $0.stretch.to >= facts.end } == 1 && cut.isComplete(among: facts.nodes.count)
       return DifferAcrossCut(apart: apart, cut: cut, namesSide: isAlone && cut.sides.count == 2 && !cut.oneWay)
