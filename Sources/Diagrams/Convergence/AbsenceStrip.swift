@@ -3,7 +3,7 @@ import Scenes
 import Telling
 import Timelines
 
-/// One strip of when any replica is down or paused, where replicas have no rows.
+/// When which replicas are down or paused, where replicas have no rows.
 struct AbsenceStrip {
   @Boxed private(set) var story: DrawnRun
   let time: TimeMap
@@ -27,18 +27,38 @@ struct AbsenceStrip {
     ]
   }
 
+  /// Outages that overlap stand below each other, unless they are alike; in one row where that takes more than three.
+  private var rows: [[Outage]] {
+    var rows: [[Outage]] = []
+    for outage in story.outagesInWindow {
+      let own = place(of: outage)
+      if let row = rows.firstIndex(where: { $0.last.map(place).map { $0 == own || !$0.overlaps(own) } ?? true }) {
+        rows[row].append(outage)
+      } else if rows.count < 3 {
+        rows.append([outage])
+      } else {
+        return [story.outagesInWindow]
+      }
+    }
+    return rows
+  }
+
   /// Returns the y below.
   func draw(
     from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
   ) -> Double {
     let outages = story.outagesInWindow
     if outages.isEmpty { return top }
-    let (theme, whole, baseline) = (canvas.theme, time.start...time.end, top + Metrics.stripHeight / 2 + 8)
     canvas.text(
-      outages.allSatisfy(\.isDown) ? "down" : "away", size: Metrics.smallSize, color: theme.muted,
-      at: Point(time.start - 8, baseline), anchor: .end,
+      outages.allSatisfy(\.isDown) ? "down" : "away", size: Metrics.smallSize, color: canvas.theme.muted,
+      at: Point(time.start - 8, top + Metrics.stripHeight / 2 + 8), anchor: .end,
       Tag(.label))
     drawn.looks.insert(.absent)
+    return rows.reduce(top) { draw($1, from: $0, on: &canvas) }
+  }
+
+  private func draw(_ outages: [Outage], from top: Double, on canvas: inout Canvas) -> Double {
+    let (theme, whole, baseline) = (canvas.theme, time.start...time.end, top + Metrics.stripHeight / 2 + 8)
     for along in Intervals.gaps(in: whole, without: Intervals.gaps(in: whole, without: outages.map(place))) {
       let rect = Rect(
         minX: along.lowerBound, minY: top + 4, maxX: along.upperBound, maxY: top + 4 + Metrics.stripHeight)

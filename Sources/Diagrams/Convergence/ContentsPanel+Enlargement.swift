@@ -14,7 +14,7 @@ extension ContentsPanel {
   private static let leastGain = 1.4
 
   /// The difference of which the headline tells, with a little of the time around it; nil where all has room as it is, or that would gain little.
-  var partToEnlarge: ClosedRange<Instant>? {
+  func partToEnlarge(among histories: [KeyHistory]) -> ClosedRange<Instant>? {
     let (time, writes) = (frame.time, facts.writes.map(\.at).filter(story.contains))
     let isCrowded =
       writes.count >= Self.crowd.writes
@@ -23,13 +23,34 @@ extension ContentsPanel {
     let isSorted = frame.order.count > KeyBlocks.mostInOneOrder
     let isTorn = time.folds.count > (story.seen.differences(in: facts).count > 2 ? 0 : Self.mostFolds)
     let isMotley = frame.order.count > 4 && Set(facts.conflicts.map(\.values)).count > Self.mostConflicts
-    guard isTorn || isMotley || isCrowded || isSorted, !showsGrowth, !story.facts.header.isOrder,
+    let isLossAmongMany = !words.losses.isEmpty && histories.count * frame.order.count > 12
+    guard isTorn || isMotley || isLossAmongMany || isCrowded || isSorted, !showsGrowth, !story.facts.header.isOrder,
       let focus = words.focus, focus.stretch.from < focus.stretch.to
     else { return nil }
-    let part = shortened(surroundings(of: focus.stretch), around: focus.at)
+    let part = shortened(
+      surroundings(of: lifeOfLosses(in: focus.stretch, histories) ?? focus.stretch), around: focus.at)
     guard writes.contains(where: part.contains), !writes.allSatisfy(part.contains) else { return nil }
     let own = map(of: part)
     return own.scale >= Self.leastGain * time.scale || own.folds.count + Self.mostFolds <= time.folds.count ? part : nil
+  }
+
+  /// From when replicas part in the first key that loses a write during `apart` until they agree in the last; where that takes long, only while any of them holds such a write.
+  private func lifeOfLosses(in apart: Stretch, _ histories: [KeyHistory]) -> Stretch? {
+    let lives =
+      words.losses.isEmpty
+      ? []
+      : histories.flatMap { history in
+        let differences = story.seen.differences(in: history)
+        return history.changes.values.joined().filter { $0.cause == .lostWrite && apart.covers($0.at) }.map { write in
+          let copies = history.contents.filter { $0.original == write.contents } + [history.contents[write.contents]]
+          let held = Stretch(from: write.at, to: copies.map(\.held.to).max() ?? apart.to)
+          let around = differences.first { $0.holds(at: write.at) } ?? held
+          return around.length < held.length * 3 ? around : held
+        }
+      }
+    guard let from = lives.map(\.from).min(), let to = lives.map(\.to).max() else { return nil }
+    let life = Stretch(from: max(from, apart.from), to: min(to, apart.to))
+    return life.from < life.to ? life : nil
   }
 
   /// As it would be on the width of this panel.

@@ -25,10 +25,11 @@ enum ConvergenceFigure {
     let words = ConvergenceTelling(replication, of: story.seen, story.caption)
     let histories = KeyHistory.all(in: story.seen)
     let whole = ContentsPanel(story, replication, histories, words, options, canvas)
-    guard options.enlargements, let part = whole.partToEnlarge else {
+    guard options.enlargements, let part = whole.partToEnlarge(among: histories) else {
       return scene(of: whole, below: nil, options, canvas)
     }
-    let overview = KeyOverview(story, replication, histories, enlarging: part, page: Page(options), canvas)
+    let overview = KeyOverview(
+      story, replication, histories, enlarging: part, losses: words.losses, page: Page(options), canvas)
     let enlarged = ContentsPanel(
       story, part: part, replication, overview.enlarged,
       ConvergenceTelling(replication, of: story.seen, story.caption, enlarging: part), options, canvas)

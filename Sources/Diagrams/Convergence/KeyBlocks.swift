@@ -57,7 +57,7 @@ struct KeyBlocks {
     )
     let words =
       rows.flatMap { row in
-        (tally(of: row, canvas) ?? [])
+        clockWords(of: row) ?? (tally(of: row, canvas) ?? [])
           + lasts(in: row).map { self.words(for: $0.lanes.count, holding: $0.contents, row, canvas) }
       }
     let widths = (words + [endHeading]).map { canvas.width($0, size: Metrics.labelSize, weight: .semibold) }
@@ -212,6 +212,12 @@ struct KeyBlocks {
       ?? "#\(contents)"
   }
 
+  /// Nil unless all end with one value, and some have yet to hear of a write that has lost to it.
+  private func clockWords(of row: ContentRow) -> [String]? {
+    let held = lasts(in: row).map { row.original(of: $0.contents) }
+    return held.count > 1 && Set(held).count == 1 ? ["one value;", "clocks differ"] : nil
+  }
+
   /// "31 nodes: tea", "1 node: milk": how many hold what, the most first. Nil unless thin rows differ, which may have no room for a value each.
   private func tally(of row: ContentRow, _ canvas: Canvas) -> [String]? {
     let holders = Dictionary(lasts(in: row).map { ($0.contents, $0.lanes.count) }, uniquingKeysWith: +)
@@ -236,9 +242,8 @@ struct KeyBlocks {
         endHeading, size: Metrics.smallSize, color: theme.muted, at: Point(x, block.top - 5), Tag(.label))
     }
     let down = story.seen.outages.filter { $0.isDown && $0.stretch.isOpen }.map(\.node)
-    let tally =
-      runs.allSatisfy { block.y($0.lanes.upperBound) - block.y($0.lanes.lowerBound) >= 15 }
-      ? nil : tally(of: block.row, canvas)
+    let hasRoom = runs.allSatisfy { block.y($0.lanes.upperBound) - block.y($0.lanes.lowerBound) >= 15 }
+    let tally = clockWords(of: block.row) ?? (hasRoom ? nil : tally(of: block.row, canvas))
     let parts =
       tally.map { [(order.indices, $0)] }
       ?? runs.map { ($0.lanes, [words(for: $0.lanes.count, holding: $0.contents, block.row, canvas)]) }

@@ -11,9 +11,9 @@ struct KeyOverview {
   private let rows: [ContentRow]
   /// Where the plot may begin, right of the titles.
   private let start: Double
-  /// The keys in which replicas differ in the enlargement.
+  /// The keys in which replicas differ in the enlargement; where it is of lost writes, only theirs.
   let enlarged: [KeyHistory]
-  /// "all agree on x and y", "all that run agree on nine keys"; nil without any others.
+  /// Why the others are not enlarged: "all agree on x and y meanwhile"; nil without any.
   private let spared: String?
 
   /// More keys than these have one row together, and so have keys with names of more pixels.
@@ -24,12 +24,14 @@ struct KeyOverview {
 
   init(
     _ story: DrawnRun, _ store: Replication, _ histories: [KeyHistory], enlarging part: ClosedRange<Instant>,
-    page: Page,
+    losses: [LostWrite], page: Page,
     _ canvas: Canvas
   ) {
     func width(_ row: ContentRow) -> Double { canvas.width(Self.title(of: row), size: Metrics.smallSize) }
     func differs(_ history: KeyHistory) -> Bool { story.seen.differences(in: history).contains { $0.meets(part) } }
-    (self.story, self.page, enlarged) = (story, page, histories.filter(differs))
+    let (differing, losing) = (histories.filter(differs), Set(losses.filter { part.contains($0.at) }.map(\.key)))
+    (self.story, self.page) = (story, page)
+    enlarged = differing.filter { losing.isEmpty || losing.contains(story.timeline.text($0.key)) }
     let each = histories.prefix(Self.most.keys).map { ContentRow($0, story.seen) }
     let areNamed = each.count == histories.count && each.allSatisfy { width($0) <= Self.most.name }
     rows = areNamed ? each : [ContentRow(store, histories, story.seen)]
@@ -37,7 +39,10 @@ struct KeyOverview {
     let others = histories.filter { !differs($0) }.map { story.timeline.text($0.key).tamed(to: 160) }
     let keys = areNamed && others.joined().count <= 12 ? Wording.join(others) : Wording.count(others.count, "key")
     let isOfRunning = histories.contains { !differs($0) && $0.apart.contains { $0.meets(part) } }
-    spared = others.isEmpty ? nil : "all \(isOfRunning ? "that run " : "")agree on \(keys)"
+    spared =
+      enlarged.count < differing.count
+      ? "only \(enlarged.count == 1 ? "the key that loses" : "the keys that lose") a write here"
+      : others.isEmpty ? nil : "all \(isOfRunning ? "that run " : "")agree on \(keys) meanwhile"
   }
 
   private static func title(of row: ContentRow) -> String {
@@ -163,7 +168,7 @@ struct KeyOverview {
     // Where most of it is skipped, a factor would seem to belie the funnel.
     let words =
       (detail.folds.isEmpty ? detail.enlargement(of: time) : "enlarged")
-      + (spared.map { "; \($0) meanwhile" } ?? "")
+      + (spared.map { "; \($0)" } ?? "")
     let lines = canvas.lines(of: words, size: Metrics.smallSize, width: detail.end - detail.start - 8)
     let bottom = mouth + 13 * Double(lines.count) + 2
     let sides = zip(ends, [detail.start, detail.end]).map {

@@ -11,6 +11,10 @@ package struct ConvergenceTelling {
   package let recovery: (stretch: Stretch, words: String)?
   /// The difference that matters most, and the instant of it that does; nil where the headline is about all writes alike, or a broken rule.
   package let focus: (stretch: Stretch, at: Instant)?
+  /// The writes that the headline counts, where it is about nothing else.
+  package let losses: [LostWrite]
+  /// How many remarks there are at most.
+  private let room: Int
   /// What is said of writes and conflicts.
   private let contents: [Told]
   /// The same, where all of the run is seen: many faults leave them no room in its caption.
@@ -45,6 +49,8 @@ package struct ConvergenceTelling {
 
   /// So many remarks stand in one row below the picture.
   private static let mostRemarks = 3
+  /// Up to so many lost writes have a remark each.
+  private static let mostLosses = 9
 
   /// `store` and `caption` are those of `facts`. Where a `part` is enlarged, the remarks tell of that.
   package init(
@@ -65,31 +71,42 @@ package struct ConvergenceTelling {
     recovery =
       usual is WritesLost && reunion == nil ? nil : after.map { ($0.stretch, story.words.since($0)) }
     subtitle = caption.subtitle
+    self.losses = reunion == nil ? losses : []
     focus = (own is AgreeAfterWrites || !facts.violations.isEmpty ? nil : chief?.stretch).map { whole in
       // Beside a replica that stays down, the others part and agree several times.
       let pieces = whole.isOpen ? facts.differences(in: store).filter { $0.from >= whole.from } : []
-      let apart = pieces.last { piece in losses.contains { piece.covers($0.at) } } ?? pieces.last ?? whole
+      let apart =
+        pieces.reversed().max { losses.map(\.at).count(where: $0.covers) < losses.map(\.at).count(where: $1.covers) }
+        ?? whole
       return (apart, losses.map(\.at).first(where: apart.covers) ?? apart.to)
     }
     // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point.
     let drafts = story.replicationRemarks(in: part).filter {
       !($0.sentence is AgreeAgain || $0.sentence is AgreeAfterHeal || $0.sentence is CompareTrees
-        || $0.sentence is HeldApart)
+        || $0.sentence is HeldApart || $0.sentence is GivesUpWrite && !losses.isEmpty)
         && !($0.sentence is WrittenOnBothSides && $0.weight < Weight.contest(0))
     }
     let isWhole = story.run.isWhole && facts.shown == nil
+    room = isWhole && losses.count <= Self.mostLosses ? max(Self.mostRemarks, losses.count) : Self.mostRemarks
     // What the headline counts is told outside of the enlargement too, where that leaves room.
-    let elsewhere = losses.filter { part?.contains($0.at) == false }.prefix(Self.mostRemarks).map {
-      Draft(GivesUpWrite(loss: $0), at: $0.givenUp, node: $0.loser, Weight.lostWrite - 1)
+    let inside = losses.filter { part?.contains($0.at) ?? true }
+    let counted = (inside + losses.filter { part?.contains($0.at) == false }).prefix(room).map {
+      Draft(GivesUpWrite(loss: $0), at: $0.givenUp, node: $0.loser, Weight.lostWrite)
     }
-    contents = (drafts + elsewhere).map { Told(isWhole ? Self.atItsMark($0) : $0, in: story) }.filter {
-      part?.contains($0.callout.at) ?? true || $0.sentence is WriteIsLost || $0.sentence is GivesUpWrite
+    // An enlargement of lost writes has only their keys.
+    func isSeen(_ told: Told) -> Bool {
+      guard let part else { return true }
+      return part.contains(told.callout.at)
+        && (reunion != nil || inside.isEmpty || inside.contains { $0.key == told.key })
+    }
+    contents = (drafts + counted).map { Told(isWhole ? Self.atItsMark($0) : $0, in: story) }.filter {
+      isSeen($0) || $0.sentence is WriteIsLost || $0.sentence is GivesUpWrite
     }
     reserve = isWhole ? contents : []
     let isAside = own is AgreeAfterWrites || own is LostToRivals || usual is OnlyDownDiffer
     let whole = (isAside ? nil : chief).map { Self.course(of: $0, store, after: after, in: story) } ?? []
     let missed = (own as? MissesWrites)?.remark(in: part).map { [Told($0, in: story)] } ?? []
-    course = missed + whole.filter { part?.contains($0.callout.at) ?? true }
+    course = missed + whole.filter(isSeen)
     needsCourse = !course.isEmpty && !(usual is WritesLost || own is SidesReunite && part == nil)
   }
 
@@ -165,7 +182,7 @@ package struct ConvergenceTelling {
     let spare = reserve.map(\.callout).filter { one in
       !(grave + others).contains { $0.text.plain.contains(one.text.plain) }
     }
-    let room = Self.mostRemarks - grave.count - (needsCourse ? 1 : 0)
+    let room = room - grave.count - (needsCourse ? 1 : 0)
     let kept = (others + spare).sorted { $0.weight > $1.weight }.prefix(max(0, room))
     let told = (callouts + spare).filter { grave.contains($0) || kept.contains($0) }
     let further = course.map(\.callout).filter { one in !told.contains { $0.at == one.at } }
