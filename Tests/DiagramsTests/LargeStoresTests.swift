@@ -221,7 +221,9 @@ struct LargeStoresTests: SpaceTimeCases {
     let events = [
       "at: 1ms, crash: n2", "at: 9ms, propose: x=1, to: n1", "at: 200ms, crash: n3", "at: 250ms, restart: n3",
     ]
-    #expect(try convergence(nodes: 64, seconds: 2, events).saysWhole("n2; at times n3"))
+    let scene = try convergence(nodes: 64, seconds: 2, events)
+    #expect(words(in: scene) { $0.style == "absent" }.first == "n2")
+    #expect(scene.items.count { $0.tag.kind == .strip && $0.tag.style == "absent" } == 2)
   }
 
   @Test func `where many replicas end apart, they are counted by what they hold`() throws {

@@ -290,12 +290,10 @@ extension Canvas {
     stroke(isOpen ? .polyline(corners.map(Point.init)) : .rect(rect), theme.append, width: 1.2, tag, in: .lane)
   }
 
-  /// The ribbon of a leader that only others call one.
+  /// The ribbon of a leader that only others call one: a dashed outline round a tint.
   mutating func fillConcluded(_ rect: Rect, _ tag: Tag) {
-    fill(.rect(rect), theme.appendFill, tag, in: .lane)
-    let inner = rect.inset(by: 0.6)
-    stroke(
-      .rect(inner), theme.append, width: 1.2, dash: [4, 2.5], Tag(.ribbon, node: tag.node, style: "edge"), in: .lane)
+    fill(.rect(rect), theme.appendFill, Tag(tag.kind, node: tag.node, style: "tint"), in: .lane)
+    stroke(.rect(rect.inset(by: 0.6)), theme.append, width: 1.2, dash: [4, 2.5], tag, in: .lane)
   }
 }
 
