@@ -175,7 +175,7 @@ struct RareSentencesTests {
     let telling = ConvergenceTelling(try #require(run.replication), of: run, Caption(of: run))
     #expect(
       telling.remarks(among: []).map(\.text.plain) == [
-        "A takes x=1, and the replicas still differ at the end, when B is paused and C is paused."
+        "A takes x=1, and the replicas still differ at the end, when B and C are paused."
       ])
   }
 

@@ -18,6 +18,8 @@ struct ContentsPanel {
   private let growth: GrowthChart?
   private let blocks: KeyBlocks?
   private let holders: HolderCharts?
+  /// Those of an enlargement of lost writes, beside which others may differ too; otherwise nil.
+  private let onlyKeys: [KeyHistory]?
 
   /// More replicas than these are counted.
   static let mostReplicas = 60
@@ -31,6 +33,7 @@ struct ContentsPanel {
     self.story = story
     self.facts = facts
     self.words = words
+    onlyKeys = part == nil || words.losses.isEmpty ? nil : histories
     let page = Page(options)
     let isCounted = story.nodes.count > Self.mostReplicas
     let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.cutsInWindow.map(\.sides))
@@ -102,7 +105,7 @@ struct ContentsPanel {
   /// When all agree, and the cuts; returns the y below.
   private func drawStrips(from top: Double, on canvas: inout Canvas) -> Double {
     let time = frame.time.seamless
-    let y = DivergenceStrip(story: story, facts: facts, time: time, recovery: words.recovery).draw(
+    let y = DivergenceStrip(story: story, facts: facts, keys: onlyKeys, time: time, recovery: words.recovery).draw(
       from: top, on: &canvas)
     Slits(time: frame.time).drawNotches(from: y - Metrics.stripHeight, to: y, on: &canvas)
     // Without lanes there are no walls, so that every cut has its words here.

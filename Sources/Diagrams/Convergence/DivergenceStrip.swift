@@ -7,6 +7,8 @@ import Timelines
 struct DivergenceStrip {
   @Boxed private(set) var story: DrawnRun
   let facts: Replication
+  /// Nil where it is of all keys.
+  let keys: [KeyHistory]?
   let time: TimeMap
   /// What is measured above the row: from the end of a fault until all agree.
   let recovery: (stretch: Stretch, words: String)?
@@ -34,10 +36,19 @@ struct DivergenceStrip {
     }
   }
 
+  private var differences: [Stretch] {
+    guard let keys else { return story.seen.differences(in: facts) }
+    return keys.flatMap(story.seen.differences(in:)).sorted { $0.from < $1.from }.reduce(into: []) { joined, next in
+      guard let last = joined.last, next.from <= last.to else { return joined.append(next) }
+      if next.to > last.to { joined[joined.count - 1] = Stretch(from: last.from, to: next.to, isOpen: next.isOpen) }
+    }
+  }
+
   /// Returns the y below. The longest difference always has its length: above the row where its block is too short for it.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
-    let lasting = facts.divergences.first(where: \.stretch.isOpen)?.stretch.from ?? .never
-    let seen = story.seen.differences(in: facts).filter { $0.from < story.to && $0.to > story.from }
+    let lasting =
+      (keys?.flatMap(\.apart) ?? facts.divergences.map(\.stretch)).filter(\.isOpen).map(\.from).min() ?? .never
+    let seen = differences.filter { $0.from < story.to && $0.to > story.from }
     let divergences = Crowding(
       seen, most: RowCapacity.alone / 2, in: story.window, place: time.position, stretch: \.self)
     let longest = divergences.singles.max { $0.length < $1.length }
@@ -78,7 +89,8 @@ struct DivergenceStrip {
   /// All but the last say how long. Below the bracket of the recovery, the bare length spares a second one.
   private func wordings(for stretch: Stretch) -> [String] {
     if stretch.isOpen && !stretch.isLater { return ["differ to the end", "differ"] }
-    return ["differ for \(Wording.length(of: stretch))"]
+    let isCropped = stretch.from < story.from || stretch.to > story.to
+    return ["differ for \(Wording.length(of: stretch))\(isCropped ? " in all" : "")"]
       + (stretch.to == recovery?.stretch.to ? [Wording.length(of: stretch)] : []) + ["differ"]
   }
 

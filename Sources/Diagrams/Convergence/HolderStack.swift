@@ -71,9 +71,10 @@ struct HolderStack {
   private var bands: [Band] {
     var bands: [Band] = []
     var latest: [Int: Int] = [:]
+    let running = total - story.seen.lastingFalls.count
     for column in columns {
       let isApart =
-        column.holders.values.first != total || apart.contains { $0.contains(column.along.upperBound - 0.01) }
+        column.holders.values.max() ?? 0 < running || apart.contains { $0.contains(column.along.upperBound - 0.01) }
       var below = 0
       for (number, count) in column.holders.sorted(by: >) {
         let step = Rect(

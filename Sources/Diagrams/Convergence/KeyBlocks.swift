@@ -112,19 +112,21 @@ struct KeyBlocks {
     return camps.flatMap { $0.map { ($0, course($0)) }.sorted { $0.1.lexicographicallyPrecedes($1.1) }.map(\.0) }
   }
 
-  /// The edges of the rows of a block. Among thin rows, a replica that takes a write, is `told` of, lies, is ever away or cut off with few others has room for words.
+  /// The edges of the rows of a block. Among thin rows, a replica that takes a write, is `told` of, lies, is ever away, or is one of few that change or are cut off has room for words.
   private func edges(of row: ContentRow, in order: [NodeID], told: [NodeID], from top: Double) -> [Double] {
     let count = rows.count * order.count
     let (full, thin) = (
       count <= 6 ? 30.0 : count <= 12 ? 23 : count <= 21 ? 18 : 15, Double(min(max(480 / count, 3), 7))
     )
     let isolated = story.cutsInWindow.flatMap(\.sides).filter { $0.count <= 3 }.joined()
+    let moved = order.filter { row.changes[Int($0.index)]?.contains { story.contains($0.at) } == true }
+    let isMostlyStill = moved.count <= min(order.count / 4, 8)
     return order.reduce(into: [top]) { edges, node in
       let writes = !row.writes(of: node, in: story).isEmpty
       let isFull =
-        !isThin || writes || told.contains(node) || story.isLiar(node)
+        !isThin || writes || isMostlyStill && moved.contains(node) || told.contains(node) || story.isLiar(node)
         || isolated.contains(node) || story.outagesInWindow.contains { $0.node == node }
-      edges.append(edges[edges.count - 1] + (isFull ? full : thin))
+      edges.append(edges[edges.count - 1] + (isFull ? full : isMostlyStill ? 3 : thin))
     }
   }
 
@@ -215,7 +217,9 @@ struct KeyBlocks {
   /// Nil unless all end with one value, and some have yet to hear of a write that has lost to it.
   private func clockWords(of row: ContentRow) -> [String]? {
     let held = lasts(in: row).map { row.original(of: $0.contents) }
-    return held.count > 1 && Set(held).count == 1 ? ["one value;", "clocks differ"] : nil
+    guard held.count > 1, Set(held).count == 1 else { return nil }
+    let value = row.wordings(of: held[0], isAlone: true).first { $0.count <= 8 }
+    return ["\(value ?? "one value"), but", "clocks differ"]
   }
 
   /// "31 nodes: tea", "1 node: milk": how many hold what, the most first. Nil unless thin rows differ, which may have no room for a value each.
@@ -241,7 +245,7 @@ struct KeyBlocks {
       canvas.text(
         endHeading, size: Metrics.smallSize, color: theme.muted, at: Point(x, block.top - 5), Tag(.label))
     }
-    let down = story.seen.outages.filter { $0.isDown && $0.stretch.isOpen }.map(\.node)
+    let down = story.seen.lastingFalls.map(\.node)
     let hasRoom = runs.allSatisfy { block.y($0.lanes.upperBound) - block.y($0.lanes.lowerBound) >= 15 }
     let tally = clockWords(of: block.row) ?? (hasRoom ? nil : tally(of: block.row, canvas))
     let parts =

@@ -124,13 +124,13 @@ struct KeyOverview {
   /// "agree on 4", and its shorter forms. Replicas that stay down may hold something else.
   private func agreement(in row: ContentRow, during same: Stretch) -> [String] {
     let held = story.timeline.nodeIDs.map { node in
-      (node: node, contents: row.contents(of: node, at: same.from))
+      (node: node, contents: row.contents(of: node, at: max(same.from, same.to - Elapsed(microseconds: 1))))
     }
-    let down = story.seen.nodesDownAtEnd
+    let down = story.seen.lastingFalls.map(\.node)
     let contents = (held.first { !down.contains($0.node) } ?? held[0]).contents
     let values = contents > 0 && !row.values.isEmpty ? row.wordings(of: contents, isAlone: true) : []
     guard held.allSatisfy({ $0.contents == contents }) else {
-      return values.flatMap { ["all that run agree on \($0)", "the rest: \($0)"] } + [
+      return values.flatMap { ["all that run agree on \($0)", "the rest agree on \($0)"] } + [
         "all that run agree", "the rest agree",
       ]
     }

@@ -16,9 +16,13 @@ extension TimeMap {
   ///
   /// - Parameter marked: further instants that have to be seen.
   func folded(aroundChangesOf store: Replication, in story: DrawnRun, marked: [Instant]) -> TimeMap {
-    let enough = Self.enoughForMessage / Double(max(story.typicalLatency.microseconds, 1))
     guard !story.facts.header.isOrder else { return self }
     let (lulls, length) = (Lulls(of: store, in: story, marked: marked), end - start)
+    // What is enough does not justify half a picture in which nothing changes.
+    let isHalfIdle = lulls.all.contains {
+      $0.from > story.from && $0.to < story.to && ($0.to - $0.from) * 2 > story.to - story.from
+    }
+    let enough = (isHalfIdle ? 2.5 : 1) * Self.enoughForMessage / Double(max(story.typicalLatency.microseconds, 1))
     func room(_ tears: Int) -> Double {
       lulls.all.prefix(tears).reduce(length) { $0 - lulls.width(of: $1, among: tears) }
     }

@@ -14,6 +14,9 @@ extension RunFacts {
     return (nodeIDs.map(last).filter { $0.contents == running[0] }.map(\.at) + crashes.map(\.stretch.from)).max()
   }
 
+  /// Of the replicas that stay down, or come back only in the last instant that is seen.
+  package var lastingFalls: [Outage] { outages.filter { $0.isDown && $0.stretch.to >= end } }
+
   /// When replicas differ under one key, in order. One that stays down counts only until it falls: nobody can tell it anything.
   package func differences(in history: KeyHistory) -> [Stretch] {
     withoutFallen(history.apart) { history.changes[Int($0.index)]?.map { ($0.at, $0.contents) } ?? [] }
@@ -26,7 +29,7 @@ extension RunFacts {
 
   /// `apart` with its last stretch in pieces, if that has no end and two replicas at least are left. O(changes · log changes).
   private func withoutFallen(_ apart: [Stretch], changes: (NodeID) -> [(at: Instant, contents: Int)]) -> [Stretch] {
-    let falls = outages.filter { $0.isDown && $0.stretch.isOpen }
+    let falls = lastingFalls
     guard let last = apart.last, last.isOpen, !falls.isEmpty, nodes.count - falls.count > 1 else { return apart }
     var moves: [Instant: [(old: Int, new: Int?)]] = [last.from: []]
     for node in nodeIDs {

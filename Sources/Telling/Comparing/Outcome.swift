@@ -95,8 +95,8 @@ private struct EndsWithLeader: Sentence {
 
   func told(in words: Wording) -> String {
     let election = elections.number > 0 ? ", \(words.election.one) \(elections.number)" : ""
-    if let latest = leadership.stretch.begins?.upperBound, (latest - leadership.stretch.from) * 10 > at.at {
-      return "\(words.lead.one) by \(latest)\(election)"
+    if let bounds = leadership.stretch.begins, (bounds.upperBound - leadership.stretch.from) * 10 > at.at {
+      return "\(words.lead.one) between \(max(.zero, bounds.lowerBound)) and \(bounds.upperBound)\(election)"
     }
     return "\(words.lead.one) at \(at.at)\(election)"
   }

@@ -13,8 +13,8 @@ package struct ConvergenceTelling {
   package let focus: (stretch: Stretch, at: Instant)?
   /// The writes that the headline counts, where it is about nothing else.
   package let losses: [LostWrite]
-  /// How many remarks there are at most.
-  private let room: Int
+  /// How many lost writes have a remark whatever else is told: all or none.
+  private let toldLosses: Int
   /// What is said of writes and conflicts.
   private let contents: [Told]
   /// The same, where all of the run is seen: many faults leave them no room in its caption.
@@ -87,12 +87,13 @@ package struct ConvergenceTelling {
         && !($0.sentence is WrittenOnBothSides && $0.weight < Weight.contest(0))
     }
     let isWhole = story.run.isWhole && facts.shown == nil
-    room = isWhole && losses.count <= Self.mostLosses ? max(Self.mostRemarks, losses.count) : Self.mostRemarks
+    toldLosses = isWhole && losses.count <= Self.mostLosses ? losses.count : 0
     // What the headline counts is told outside of the enlargement too, where that leaves room.
     let inside = losses.filter { part?.contains($0.at) ?? true }
-    let counted = (inside + losses.filter { part?.contains($0.at) == false }).prefix(room).map {
-      Draft(GivesUpWrite(loss: $0), at: $0.givenUp, node: $0.loser, Weight.lostWrite)
-    }
+    let counted = (inside + losses.filter { part?.contains($0.at) == false }).prefix(max(toldLosses, Self.mostRemarks))
+      .map {
+        Draft(GivesUpWrite(loss: $0), at: $0.givenUp, node: $0.loser, Weight.lostWrite)
+      }
     // An enlargement of lost writes has only their keys.
     func isSeen(_ told: Told) -> Bool {
       guard let part else { return true }
@@ -155,9 +156,9 @@ package struct ConvergenceTelling {
       drafts.append(Draft(CatchesUpLast(catchUp: last, after: after), at: last.at, node: last.node, Weight.agreeAgain))
     }
     if let write = store.writes.last(where: { divergence.stretch.covers($0.at) && keys.contains($0.key) }) {
-      let isAmongRunning = !contested.isEmpty && facts.nodes.count - facts.nodesDownAtEnd.count > 1
+      let isAmongRunning = !contested.isEmpty && facts.nodes.count - facts.lastingFalls.count > 1
       let away = facts.outages.filter {
-        isOpen && $0.stretch.to >= facts.end && !(isAmongRunning && $0.isDown && $0.stretch.isOpen)
+        isOpen && $0.stretch.to >= facts.end && !(isAmongRunning && $0.isDown)
       }
       let sentence = WriteParts(
         write: write, divergence: divergence, outages: Array(away.prefix(2)),
@@ -182,7 +183,11 @@ package struct ConvergenceTelling {
     let spare = reserve.map(\.callout).filter { one in
       !(grave + others).contains { $0.text.plain.contains(one.text.plain) }
     }
-    let room = room - grave.count - (needsCourse ? 1 : 0)
+    let least =
+      toldLosses == 0
+      ? 0
+      : toldLosses + others.count { $0.weight >= Weight.lostWrite && !reserve.map(\.callout.text).contains($0.text) }
+    let room = max(least, Self.mostRemarks - grave.count - (needsCourse ? 1 : 0))
     let kept = (others + spare).sorted { $0.weight > $1.weight }.prefix(max(0, room))
     let told = (callouts + spare).filter { grave.contains($0) || kept.contains($0) }
     let further = course.map(\.callout).filter { one in !told.contains { $0.at == one.at } }
@@ -270,9 +275,10 @@ private struct WriteParts: Remark {
 
   func told(in words: Wording) -> Prose {
     let away = Wording.join(
-      outages.map {
-        "\(words.name($0.node)) is \(!$0.stretch.isOpen ? "only just back" : $0.isDown ? "down" : "paused")"
-      }
+      Dictionary(grouping: outages) { !$0.stretch.isOpen ? "only just back" : $0.isDown ? "down" : "paused" }
+        .sorted { $0.key < $1.key }.map {
+          "\(words.list($1.map(\.node).sorted())) \($1.count == 1 ? "is" : "are") \($0)"
+        }
         + (cut.map { [$0.stretch.isOpen ? "the network is cut" : "the cut heals"] } ?? []))
     // Where nothing keeps them apart, there may just not have been the time.
     let since = away.isEmpty && write.at < divergence.stretch.to ? ", \(divergence.stretch.to - write.at) later" : ""

@@ -6,16 +6,21 @@ import Timelines
 extension Story {
   /// Nil where the `usual` headline is about something else, or no one thing is in the way.
   func lastingDifference(in store: Replication, insteadOf usual: Any) -> (any Headline)? {
+    // What befalls replicas that are not shown is not told.
+    guard facts.shown == nil else { return nil }
     if let down = usual as? OnlyDownDiffer, down.outages.count == 1, let outage = down.outages.first,
       !outage.stretch.isEarlier
     {
-      let missed = store.writes.filter { $0.at > outage.stretch.from }
+      let missed = store.writes.filter { $0.at >= outage.stretch.from && $0.node != outage.node }
       return missed.isEmpty ? nil : MissesWrites(outage: outage, writes: missed, agreeing: down.agreeing)
     }
     guard let apart = usual as? StillDiffer, !store.divergences.isEmpty else { return nil }
     if let cut = facts.cutAtEnd {
       let isAlone = facts.cuts.count { $0.stretch.to >= facts.end } == 1 && cut.isComplete(among: facts.nodes.count)
       return DifferAcrossCut(apart: apart, cut: cut, namesSide: isAlone && cut.sides.count == 2 && !cut.oneWay)
+    }
+    if !facts.lastingFalls.isEmpty, facts.differences(in: store).last?.isOpen != true {
+      return OnlyFallenLag(apart: apart, outages: facts.lastingFalls)
     }
     guard let write = store.writes.last, write.at < facts.end, facts.faults.allSatisfy({ $0.to <= write.at }) else {
       return nil
@@ -29,7 +34,7 @@ extension RunFacts {
   var cutAtEnd: Cut? { cuts.first(where: \.stretch.isOpen) ?? cuts.first { $0.stretch.to >= end } }
 }
 
-/// "C is down and misses five writes; the other two agree".
+/// "C is down for the last five writes; the other two agree". It may lack earlier ones too.
 struct MissesWrites: Headline {
   let outage: Outage
   /// All since it went down; one at least.
@@ -37,8 +42,9 @@ struct MissesWrites: Headline {
   let agreeing: Count
 
   func wordings(in words: Wording) -> [String] {
+    let last = writes.count == 1 ? "write" : Wording.count(writes.count, "write")
     let misses =
-      "is down and misses \(Wording.count(writes.count, "write")); the other \(Wording.word(agreeing.number)) agree"
+      "is down for the last \(last); the other \(Wording.word(agreeing.number)) agree"
     return ["\(words.name(outage.node)) \(misses)", "One replica \(misses)"]
   }
 
@@ -75,6 +81,18 @@ private struct DifferAcrossCut: Headline {
     }
     let who = "\(words.list(side.sorted())) \(side.count == 1 ? "stays" : "stay") cut off"
     return ["\(who), and \(apart.stillDiffer.lowercased()) \(words.atTheEnd)"] + apart.wordings(in: words)
+  }
+}
+
+/// "Two keys still differ at 3 s: B and C have been down".
+private struct OnlyFallenLag: Headline {
+  let apart: StillDiffer
+  /// Some end just then.
+  let outages: [Outage]
+
+  func wordings(in words: Wording) -> [String] {
+    let who = "\(words.list(outages.map(\.node).sorted())) \(outages.count == 1 ? "has" : "have")"
+    return ["\(apart.stillDiffer) \(words.atTheEnd): \(who) been down"] + apart.wordings(in: words)
   }
 }
 
