@@ -56,7 +56,8 @@ import Timelines
       }
       return isTrue ? nil : "\(name) led \(lead.term) from \(lead.stretch.from) to \(lead.stretch.to)"
     }
-    return vacancies + leaders
+    let doubled = part.facts.doublyLedTerms.map(\.term).filter { !whole.facts.doublyLedTerms.map(\.term).contains($0) }
+    return vacancies + leaders + doubled.map { "two led \($0)" }
   }
 
   static let systems = Presets.clusters.map(\.folder)

@@ -16,8 +16,6 @@ struct Court {
   private var isDead: [Bool]
   /// When each of them said so.
   private var heard: [Int64]
-  /// The newest term in which anybody was said to lead.
-  private var newestTerm = Int.min
   /// Since when the last thing that was heard may have been true.
   private(set) var earliest = Int64.max
 
@@ -49,11 +47,8 @@ struct Court {
     } else {
       beliefs[observer] = view.belief
       heard[observer] = view.time
-      if case .leader(let leader, let term?) = view.belief, term > newestTerm {
-        newestTerm = term
-        // Who hears of a new lead has found its node again, whether or not a line says so.
-        if leader != observer, !hasEnded[leader] { isAlone[leader] = false }
-      }
+      // Who hears from it has found it again, whether or not a line says so.
+      if case .leader(let leader, _) = view.belief, view.isFirstHand { isAlone[leader] = false }
       doesNotLead = if case .leader(observer, _) = view.belief { false } else { view.belief != .unseen }
     }
     // Those who follow it still follow nobody until they say so: neither its return nor the end of its log makes it lead again.

@@ -237,6 +237,8 @@ extension Session {
     var isAlone: Bool?
     /// Whether its log ends here.
     var hasEnded = false
+    /// Whether it has just received a message of the one that it follows.
+    var isFirstHand = false
   }
 
   /// What the lines of a node tell of its leader, from its first to its last.
@@ -246,6 +248,7 @@ extension Session {
       View(time: earliest(), earliest: earliest(), observer: node, belief: isComplete ? .nobody : .unseen)
     ]
     var last = lives[node].first
+    var receipt: (peer: Int?, time: Int64)?
     let idle: Belief = mapping.tellsOfLeaders ? .nobody : .unseen
     /// What a line says of the time before it is true since the node spoke last, and of the time before its first line nothing is known.
     func conclude(_ belief: Belief) {
@@ -262,6 +265,7 @@ extension Session {
       // These tell nothing of leaders, and may be millions.
       if [.client, .link, .note, .membership, .reason].contains(drafts.kind(at: index)) { continue }
       let draft = drafts[index]
+      if draft.kind == .receive { receipt = (draft.peer, draft.time) }
       var belief: Belief?
       switch draft.kind {
       case .start: belief = idle
@@ -294,7 +298,10 @@ extension Session {
         // missed the election, whenever that was.
         let hasLed = if case .leader(node, _) = views[views.count - 1].belief { true } else { false }
         let earliest = if case .leader = belief, !hasLed { last } else { views[views.count - 1].time }
-        views.append(View(time: draft.time, earliest: earliest, observer: node, belief: belief))
+        let isFirstHand =
+          receipt.map { $0.peer != nil && $0.peer == leader(by: draft) && draft.time - $0.time <= Self.moment } ?? false
+        views.append(
+          View(time: draft.time, earliest: earliest, observer: node, belief: belief, isFirstHand: isFirstHand))
       }
     }
     // When its log has ended, it may lead by now, whomever it followed.

@@ -118,7 +118,7 @@ extension Story {
       if let last = leads.last, last.ending == .unseen, (last.node, last.term) == (next.node, next.term) { return }
       leads.append(next)
     }
-    guard leads.count > 2 else { return nil }
+    guard facts.leaderships.count > 2, leads.count > 1 else { return nil }
     let deaf = facts.elections.filter { $0.isWon && ($0.candidacies.first?.missed ?? 0) > 0 }.count
     let partial =
       facts.cuts.count > Episodes.detailed ? [] : facts.cuts.filter { !$0.isComplete(among: facts.nodes.count) }

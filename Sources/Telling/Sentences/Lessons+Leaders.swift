@@ -217,7 +217,8 @@ struct ManyLeaders: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let count = leaderships.count
-    let isEachAnother = Set(leaderships.map(\.node)).count == count
+    // "Two leaders" would be read as rivals.
+    let isEachAnother = count > 2 && Set(leaderships.map(\.node)).count == count
     let what = isEachAnother ? words.leader : words.dialect.words[.leadership]
     let opening = Wording.capitalised("\(Wording.count(count, what)) in \(Wording.span(run.length))")
     if deaf.number > 1 { return ["\(opening): lost \(words.heartbeat.many), new \(words.election.many)", opening] }
