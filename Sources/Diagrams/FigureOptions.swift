@@ -32,7 +32,7 @@ public struct FigureOptions: Sendable {
   public var to: Instant?
   /// The instant that figures of one moment show; nil chooses a telling one.
   public var at: Instant?
-  /// The gossip item whose spread is shown; nil chooses the one that got farthest.
+  /// The gossip item whose spread is shown; nil chooses the one that has most trouble.
   public var item: String?
   /// Draw only these nodes, in this order; empty draws all.
   public var nodes: [NodeID] = []

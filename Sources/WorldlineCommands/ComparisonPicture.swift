@@ -78,7 +78,8 @@ extension ComparisonData {
       }
       return row
     }
-    let numbers = compared.numbers.map { Number(name: $0.name, words: $0.words, values: $0.values) }
+    // Bars would rank what is not known so well.
+    let numbers = compared.numbers.map { Number(name: $0.name, words: $0.words, values: $0.isRough ? [] : $0.values) }
     let told = compared.headlineNumber
     self.init(
       title: compared.headline, subtitle: compared.subtitle, parameter: parameter, rows: rows,

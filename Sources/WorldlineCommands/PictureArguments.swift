@@ -36,7 +36,7 @@ struct PictureArguments: ParsableArguments {
   @Option(help: "The instant that figures of one moment show, such as log-grid.")
   var at: String?
 
-  @Option(help: "The gossip item that the figure 'spread' shows; the one that got farthest when absent.")
+  @Option(help: "The gossip item that the figure 'spread' shows; the one that has most trouble when absent.")
   var item: String?
 
   @Option(help: "Only these nodes, in this order: A,C.")

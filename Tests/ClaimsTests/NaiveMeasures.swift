@@ -122,7 +122,11 @@ enum NaiveMeasures {
     let own = run.messages.values.filter { $0.term == stand.number("term") && !$0.type.hasPrefix("PreVote") }
     let heard = run.reach(of: node, at: stand.time).filter { voter in
       let asks = own.filter { $0.kind == "ask" && $0.source == node && $0.target == voter }
-      let answers = own.filter { ["yes", "no"].contains($0.kind) && $0.source == voter && $0.target == node }
+      // A refusal may bear a newer term.
+      let answers = run.messages.values.filter {
+        $0.source == voter && $0.target == node && ["yes", "no"].contains($0.kind)
+          && $0.fields["asked"].number ?? $0.term == stand.number("term") && !$0.type.hasPrefix("PreVote")
+      }
       return answers.contains { !$0.received.isEmpty }
         || !(asks + answers).flatMap(\.dropped).contains { $0.cause == "loss" }
     }
@@ -276,7 +280,7 @@ enum NaiveMeasures {
     },
     "mean-arrival": { run in
       let times = hearers(in: run).values
-      return times.count > 1 ? times.reduce(0, +) / (times.count - 1) : nil
+      return times.count > 1 ? times.sorted().dropFirst().reduce(0, +) / (times.count - 1) : nil
     },
     "mean-arrival-of-updates": { run in
       let known = hearers(in: run)

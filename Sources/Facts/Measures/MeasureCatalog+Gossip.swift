@@ -17,7 +17,7 @@ extension MeasureCatalog {
     .timing("last-arrival", "when the last of those that hear does") { facts in
       facts.spreading?.arrivals.max()
     }.cutShort(by: .stillSpreading),
-    .timing("mean-arrival", "when nodes first hear, on average, the source left out") { facts in
+    .timing("mean-arrival", "when nodes have heard, on average, the source left out") { facts in
       facts.spreading?.meanArrival
     }.cutShort(by: .stillSpreading),
     .timing(
@@ -69,7 +69,8 @@ private struct Spreading {
 
   /// Nil when nobody but the source hears.
   var meanArrival: Int64? {
-    arrivals.count > 1 ? Int64(arrivals.reduce(Int128(0)) { $0 + Int128($1) } / Int128(arrivals.count - 1)) : nil
+    guard arrivals.count > 1, let source = arrivals.min() else { return nil }
+    return Int64(arrivals.reduce(-Int128(source)) { $0 + Int128($1) } / Int128(arrivals.count - 1))
   }
 
   /// Nil for a run that does not go in rounds.

@@ -4,16 +4,17 @@ import Timelines
 // Where nodes take part in several groups.
 
 extension Story {
+  private func cost(_ blow: Blow) -> Elapsed { blow.stalls.reduce(.zero) { $0 + $1.stretch.length } }
+
   /// The one that costs most time first.
   private var blows: [Blow] {
-    func cost(_ blow: Blow) -> Elapsed { blow.stalls.reduce(.zero) { $0 + $1.stretch.length } }
-    return facts.groupHistory.map(facts.blows)?.sorted { (cost($1), $0.at) < (cost($0), $1.at) } ?? []
+    facts.groupHistory.map(facts.blows)?.sorted { (cost($1), $0.at) < (cost($0), $1.at) } ?? []
   }
 
   /// Without any fault, a short stall is what a transfer costs, and no lesson.
   func stalledGroups() -> (any Headline)? {
     let worst = blows.first
-    if let late = lateStart(longerThan: worst?.longest ?? .zero) { return GroupStartsLate(start: late) }
+    if let late = lateStart(longerThan: worst.map(cost) ?? .zero) { return GroupStartsLate(start: late) }
     guard let worst else { return nil }
     let isGrave = worst.outage != nil || worst.cut != nil || worst.longest.microseconds * 10 > run.length.microseconds
     // A crash costs an election however short it is; a cut that is soon over does not account for what another fault prolongs.

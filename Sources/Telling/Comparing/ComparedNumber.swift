@@ -18,6 +18,9 @@ public struct ComparedNumber: Sendable {
   /// By run.
   public var values: [Int64?] { compared.values }
 
+  /// Whether logs leave one of the ``values`` so far open that their order may be another.
+  package var isRough: Bool { ranges.contains { $0 != nil } }
+
   /// Its ``words`` without the signs of bounds.
   private var digits: [String] { values.map { $0.map { compared.measure.text($0) } ?? "–" } }
 

@@ -113,7 +113,7 @@ public struct ComparedRuns: Sendable {
         by: by, number: number, unfinished: unfinished, hasNames: !sources.seedsDiffer,
         leader: chosen.isVacancy ? leader : nil)
     }
-    if chosen.ranges.contains(where: { $0 != nil }) { return TimesUnsure(by: by, number: number, times: chosen.words) }
+    if chosen.isRough { return TimesUnsure(by: by, number: number, times: chosen.words) }
     if runs.count == 2, number.values.allSatisfy({ $0 != nil }) {
       return NumberDiffers(by: by, number: number, isChange: sources.isChange)
     }

@@ -1,0 +1,1 @@
+{protocol: store, nodes: [A,B,C,D,E], seed: 1, duration: 2s, figure: convergence, settings: {conflicts: lastWriterWins}, events: [{at: 20ms, propose: x=1, to: A},{at: 500ms, crash: C},{at: 600ms, wipe: C},{at: 1200ms, propose: y=1, to: A},{at: 1201ms, propose: y=2, to: B},{at: 100ms, propose: z=1, to: A}]}
