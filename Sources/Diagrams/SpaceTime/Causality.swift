@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -42,11 +43,11 @@ struct Causality {
     let crowded = Set(idle.map(\.arrival))
     let batches = Dictionary(
       grouping: story.arrows.filter { $0.fate == .received && crowded.contains($0.arrival) }, by: \.arrival)
-    for (step, batch) in batches { tellApart(batch, in: step, story.timeline) }
+    for (step, batch) in batches { tellApart(batch, in: step, story.timeline, story.dialect) }
   }
 
   /// A node handles one thing after the other: what follows a receipt on its lane, up to the next receipt, timer or request, comes of it.
-  private mutating func tellApart(_ batch: [Arrow], in step: NodeStep, _ timeline: Timeline) {
+  private mutating func tellApart(_ batch: [Arrow], in step: NodeStep, _ timeline: Timeline, _ dialect: Dialect) {
     idle.formUnion(batch)
     let arrows = Dictionary(batch.map { ($0.message, $0) }) { first, _ in first }
     var taken: Arrow?
@@ -61,7 +62,7 @@ struct Causality {
       case .drop where event.cause == .refused: taken = nil
       case .timer where event.phase == .fired: taken = nil
       case .timer, .drop: break
-      case .note where timeline.diskNote(ofEvent: index) == .synced: break
+      case .note where timeline.diskNote(ofEvent: index) == .synced || timeline.isBookkeeping(index, in: dialect): break
       default:
         guard let taken else { break }
         idle.remove(taken)
@@ -85,5 +86,14 @@ extension Callout {
   /// Whether it only says what some messages are for, and none of them is among `drawn`.
   func explainsNone(of drawn: [Arrow]) -> Bool {
     tellsSending && !drawn.contains { $0.source == node && $0.start == at }
+  }
+}
+
+extension Timeline {
+  /// Whether a note only keeps count of what its node makes of another one, and is neither told nor marked: such news ride on any
+  /// message, and make none of them a cause.
+  func isBookkeeping(_ index: Int, in dialect: Dialect) -> Bool {
+    guard key(ofEvent: index) != nil, let code = code(ofEvent: index).map(text) else { return false }
+    return dialect.milestones.contains { $0.code == code && $0.tells == .never && !$0.isMarked }
   }
 }

@@ -102,7 +102,9 @@ struct DrawnRun {
     coins = Coins(of: facts)
     parts = LaneTitle.parts(in: timeline, facts.dialect)
     milestoneRanks = Set(facts.milestones.lazy.map(\.rank))
-    quietEvents = timeline.events.enumerated().compactMap { $1.isMessage ? nil : ($0, $1) }
+    quietEvents = timeline.events.enumerated().compactMap {
+      $1.isMessage || $1.kind == .note && timeline.isBookkeeping($0, in: facts.dialect) ? nil : ($0, $1)
+    }
     nodeEvents = Dictionary(grouping: quietEvents, by: \.event.node).mapValues { $0.map(\.event) }
     let own = quietEvents.filter { step in
       step.event.kind == .state && step.event.role == .member
