@@ -22,8 +22,8 @@ extension ContentsPanel {
     // Rows that are sorted by one difference make a comb of all others.
     let isSorted = frame.order.count > KeyBlocks.mostInOneOrder
     let isTorn = time.folds.count > (story.seen.differences(in: facts).count > 2 ? 0 : Self.mostFolds)
-    let isMotley = frame.order.count > 4 && Set(facts.conflicts.map(\.values)).count > Self.mostConflicts
-    let isLossAmongMany = !words.losses.isEmpty && histories.count * frame.order.count > 12
+    let isMotley = story.nodes.count > 4 && Set(facts.conflicts.map(\.values)).count > Self.mostConflicts
+    let isLossAmongMany = !words.losses.isEmpty && histories.count * story.nodes.count > 12
     guard isTorn || isMotley || isLossAmongMany || isCrowded || isSorted, !showsGrowth, !story.facts.header.isOrder,
       let focus = words.focus, focus.stretch.from < focus.stretch.to
     else { return nil }

@@ -190,6 +190,10 @@ struct ContentsPanel {
 extension DrawnRun {
   /// Whether it is only a part of what its picture tells of.
   var isEnlargement: Bool { from > seen.begin || to < seen.end }
+  /// For what a replica holds before it learns anything: no event tells the value of a key that is preloaded.
+  var wordsOfBlank: String {
+    facts.header.settings.contains { $0.key == "preload" && $0.value != "0" } ? "as at first" : "no value"
+  }
   var cutsInWindow: [Cut] { facts.cuts.filter { $0.stretch.meets(window) } }
   var outagesInWindow: [Outage] { facts.outages.filter { $0.stretch.meets(window) } }
 }

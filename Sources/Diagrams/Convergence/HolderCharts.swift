@@ -58,7 +58,7 @@ struct HolderCharts {
     for (index, row) in rows.enumerated() {
       let (above, own) = (y, discs[index] ?? [])
       _ = frame.drawDiscs(own, y: y + 19, reach: 13, page, on: &canvas)
-      y += own.isEmpty ? 8 : 30
+      y += own.isEmpty ? 8 : 34
       let (pointers, first) = (own.map { frame.time.position($0.at) }, y)
       y = drawWrites(of: row, frame.time, from: y, sparing: pointers, &drawn, on: &canvas)
       for along in pointers {

@@ -204,7 +204,7 @@ struct KeyBlocks {
   }
 
   private func endWords(_ contents: Int, _ row: ContentRow, _ canvas: Canvas) -> String {
-    guard contents > 0 else { return "no value" }
+    guard contents > 0 else { return story.wordsOfBlank }
     let hasTwin = lasts(in: row).contains {
       $0.contents != contents && row.value($0.contents).words == row.value(contents).words
     }

@@ -22,7 +22,7 @@ extension TimeMap {
     let isHalfIdle = lulls.all.contains {
       $0.from > story.from && $0.to < story.to && ($0.to - $0.from) * 2 > story.to - story.from
     }
-    let enough = (isHalfIdle ? 2.5 : 1) * Self.enoughForMessage / Double(max(story.typicalLatency.microseconds, 1))
+    let enough = Self.enoughForMessage / Double(max(story.typicalLatency.microseconds, 1))
     func room(_ tears: Int) -> Double {
       lulls.all.prefix(tears).reduce(length) { $0 - lulls.width(of: $1, among: tears) }
     }
@@ -35,7 +35,9 @@ extension TimeMap {
       }
     }
     let tears =
-      (0...(scale < enough ? lulls.all.count : 0)).prefix { room($0) >= length / 5 }.max { worth($0) < worth($1) } ?? 0
+      (0...(scale < enough || isHalfIdle ? lulls.all.count : 0)).prefix { room($0) >= length / 5 }.max {
+        worth($0) < worth($1)
+      } ?? 0
     let skipped = lulls.all.enumerated().filter { $0 < tears || lulls.opens($1) || lulls.closes($1) }.map(\.element)
     let left = skipped.reduce(length) { $0 - lulls.width(of: $1, among: tears) }
     // Without the idle ends the rest grows, and the margins must not grow with it.

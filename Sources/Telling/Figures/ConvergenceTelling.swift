@@ -78,7 +78,7 @@ package struct ConvergenceTelling {
       let apart =
         pieces.reversed().max { losses.map(\.at).count(where: $0.covers) < losses.map(\.at).count(where: $1.covers) }
         ?? whole
-      return (apart, losses.map(\.at).first(where: apart.covers) ?? apart.to)
+      return (apart, (reunion == nil ? losses : []).map(\.givenUp).filter(apart.covers).max() ?? apart.to)
     }
     // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point.
     let drafts = story.replicationRemarks(in: part).filter {
@@ -119,7 +119,9 @@ package struct ConvergenceTelling {
 
   /// Nil where the `usual` one will do. Of messages and hashes nothing is seen here.
   private static func headline(of store: Replication, insteadOf usual: Any, after: Reconvergence?) -> (any Headline)? {
-    guard let last = store.divergences.last else { return NeverApart(divergences: Count("divergences", 0)) }
+    guard let last = store.divergences.last else {
+      return NeverApart(divergences: Count("divergences", 0), hasWrites: !store.writes.isEmpty)
+    }
     if let reunite = usual as? SidesReunite {
       // The time since a heal says nothing while a later fault keeps them apart.
       if let after, after.stretch.from != reunite.reunion.cut.stretch.to { return AgreeAfterFault(after: after) }
@@ -223,8 +225,11 @@ private struct WriteIsLost: Remark {
 /// "All replicas hold the same throughout".
 private struct NeverApart: Headline {
   let divergences: Count
+  let hasWrites: Bool
 
-  func wordings(in words: Wording) -> [String] { ["All replicas hold the same throughout"] }
+  func wordings(in words: Wording) -> [String] {
+    ["All replicas hold the same throughout\(hasWrites ? "" : ": none takes a write")"]
+  }
 }
 
 /// "Concurrent writes to x are kept, and all agree within 522 ms".
