@@ -120,12 +120,17 @@ enum NaiveMeasures {
   private static func hasHope(_ stand: NaiveRun.Event, in run: NaiveRun) -> Bool {
     let node = stand.node ?? ""
     let own = run.messages.values.filter { $0.term == stand.number("term") && !$0.type.hasPrefix("PreVote") }
+    let stands = run.events("state", on: node).filter { $0.text("role") == "candidate" }
+    // A refusal may bear a newer term than was asked for: it counts in that one if the node has stood in it by then.
+    func term(of answer: NaiveRun.Message) -> Int? {
+      stands.contains { $0.number("term") == answer.term && $0.time <= answer.sent }
+        ? answer.term : answer.fields["asked"].number
+    }
     let heard = run.reach(of: node, at: stand.time).filter { voter in
       let asks = own.filter { $0.kind == "ask" && $0.source == node && $0.target == voter }
-      // A refusal may bear a newer term.
       let answers = run.messages.values.filter {
         $0.source == voter && $0.target == node && ["yes", "no"].contains($0.kind)
-          && $0.fields["asked"].number ?? $0.term == stand.number("term") && !$0.type.hasPrefix("PreVote")
+          && term(of: $0) == stand.number("term") && !$0.type.hasPrefix("PreVote")
       }
       return answers.contains { !$0.received.isEmpty }
         || !(asks + answers).flatMap(\.dropped).contains { $0.cause == "loss" }

@@ -76,7 +76,8 @@ struct LargeStoresTests: SpaceTimeCases {
     #expect(scene.saysWhole("enlarged") && scene.saysWhole("the end is near"))
     // A ring and a triangle each.
     #expect(scene.items.count { $0.tag.kind == .mark && $0.tag.style == "lostWrite" && $0.tag.node == nil } == 2 * 3)
-    #expect(scene.items.count { $0.tag.kind == .calloutDigit } == 2 * 3)
+    // The author's note takes the place of none of them.
+    #expect(scene.items.count { $0.tag.kind == .calloutDigit } == 2 * 4)
   }
 
   @Test(arguments: [3, 5, 9])
