@@ -24,7 +24,9 @@ struct StoreQuorumTests {
       let facts = RunFacts(of: run, in: ProtocolCatalog.dialects)
       let quorate = facts.quorate
       #expect(!quorate.contains { $0.holds(at: .milliseconds(1_200)) })
-      for quorum in Quorums(of: run, in: facts.dialect).all {
+      let quorums = Quorums(of: run, in: facts.dialect).all
+      #expect(!quorums.isEmpty)
+      for quorum in quorums {
         let since = try #require(quorum.access).since
         #expect(quorate.contains { $0.meets(since...quorum.at) }, "seed \(seed), at \(quorum.at)")
       }

@@ -179,6 +179,12 @@ struct RareSentencesTests {
       ])
   }
 
+  @Test func `replicas that stay down are not blamed where others differ too`() throws {
+    let run = store(falling: [.crash, .pause, .crash])
+    let remarks = ConvergenceTelling(try #require(run.replication), of: run, Caption(of: run)).remarks(among: [])
+    #expect(remarks.map(\.text.plain) == ["A takes x=1, and the replicas still differ at the end, when C is paused."])
+  }
+
   @Test func `replicas that are never apart are said to be so, on the ground of no divergence`() throws {
     let run = store(falling: [])
     var replication = try #require(run.replication)

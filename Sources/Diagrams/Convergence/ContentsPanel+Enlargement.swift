@@ -36,18 +36,16 @@ extension ContentsPanel {
 
   /// From when replicas part in the first key that loses a write during `apart` until they agree in the last; where that takes long, only while any of them holds such a write.
   private func lifeOfLosses(in apart: Stretch, _ histories: [KeyHistory]) -> Stretch? {
-    let lives =
-      words.losses.isEmpty
-      ? []
-      : histories.flatMap { history in
-        let differences = story.seen.differences(in: history)
-        return history.changes.values.joined().filter { $0.cause == .lostWrite && apart.covers($0.at) }.map { write in
-          let copies = history.contents.filter { $0.original == write.contents } + [history.contents[write.contents]]
-          let held = Stretch(from: write.at, to: copies.map(\.held.to).max() ?? apart.to)
-          let around = differences.first { $0.holds(at: write.at) } ?? held
-          return around.length < held.length * 3 ? around : held
-        }
+    guard !words.losses.isEmpty else { return nil }
+    let lives = histories.flatMap { history in
+      let differences = story.seen.differences(in: history)
+      return history.changes.values.joined().filter { $0.cause == .lostWrite && apart.covers($0.at) }.map { write in
+        let copies = history.contents.filter { $0.original == write.contents } + [history.contents[write.contents]]
+        let held = Stretch(from: write.at, to: copies.map(\.held.to).max() ?? apart.to)
+        let around = differences.first { $0.holds(at: write.at) } ?? held
+        return around.length < held.length * 3 ? around : held
       }
+    }
     guard let from = lives.map(\.from).min(), let to = lives.map(\.to).max() else { return nil }
     let life = Stretch(from: max(from, apart.from), to: min(to, apart.to))
     return life.from < life.to ? life : nil

@@ -9,7 +9,7 @@ enum ConvergenceLegend {
 
   static func entries(_ drawn: ContentRows.Drawn, _ theme: Theme) -> [Page.LegendEntry] {
     var entries = [ContentLook.apart, .same, .siblings, .absent].filter(drawn.looks.contains).map { look in
-      let tints = drawn.tints[look, default: []].filter { !theme.lostTints.contains($0) }.prefix(Theme.paleTints)
+      let tints = drawn.tints[look, default: []].filter { !theme.lostTints.contains($0) }.prefix(Theme.usualTints)
       let isOfRunning = look == .same && drawn.endsApart != nil && drawn.looks.contains(.absent)
       let words =
         isOfRunning ? "all that run agree" : look.words + (look == .apart && tints.count > 1 ? ", tinted by value" : "")

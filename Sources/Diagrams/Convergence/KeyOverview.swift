@@ -36,9 +36,10 @@ struct KeyOverview {
     let areNamed = each.count == histories.count && each.allSatisfy { width($0) <= Self.most.name }
     rows = areNamed ? each : [ContentRow(store, histories, story.seen)]
     start = page.left + rows.map(width).reduce(32, max) + 8
-    let others = histories.filter { !differs($0) }.map { story.timeline.text($0.key).tamed(to: 160) }
+    let agreed = histories.filter { !differs($0) }
+    let others = agreed.map { story.timeline.text($0.key).tamed(to: 160) }
     let keys = areNamed && others.joined().count <= 12 ? Wording.join(others) : Wording.count(others.count, "key")
-    let isOfRunning = histories.contains { !differs($0) && $0.apart.contains { $0.meets(part) } }
+    let isOfRunning = agreed.contains { $0.apart.contains { $0.meets(part) } }
     spared =
       enlarged.count < differing.count
       ? "only \(enlarged.count == 1 ? "the key that loses" : "the keys that lose") a write here"

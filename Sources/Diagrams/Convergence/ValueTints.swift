@@ -50,7 +50,7 @@ extension ContentRow {
 
 extension Theme {
   /// So many of the ``valueTints`` are enough for most pictures.
-  static let paleTints = 4
+  static let usualTints = 4
 
   /// What tells values apart: pale ones, then the same hues deeper. Green also says that all
   /// agree, and comes last.

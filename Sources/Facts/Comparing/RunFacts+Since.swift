@@ -10,9 +10,8 @@ extension RunFacts {
     func moved(_ instant: Instant) -> Instant { Instant(microseconds: max(0, (instant - zero).microseconds)) }
     // What zero is taken from may itself have been earlier.
     func shifted(_ bounds: ClosedRange<Instant>) -> ClosedRange<Instant> {
-      Instant(
-        microseconds: (bounds.lowerBound - zero).microseconds)...Instant(
-          microseconds: (bounds.upperBound - zero).microseconds)
+      let ends = [bounds.lowerBound, bounds.upperBound].map { Instant(microseconds: ($0 - zero).microseconds) }
+      return ends[0]...ends[1]
     }
     func moved(_ stretch: Stretch) -> Stretch? {
       guard stretch.to > zero || stretch.isOpen else { return nil }

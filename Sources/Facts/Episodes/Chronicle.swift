@@ -104,7 +104,7 @@ extension RunFacts {
   /// When nodes are down or paused, and then when the network is cut.
   package var faults: [Stretch] { outages.map(\.stretch) + cuts.map(\.stretch) }
 
-  /// Where nobody votes, a leader stays in office without a majority. Nil unless that takes a tenth of what is seen, and more than the
+  /// Where nobody votes, a leader stays in office without a quorum. Nil unless that takes a tenth of what is seen, and more than the
   /// time without any leader or with several; and where a window cuts it off.
   package var weakness: Weakness? {
     guard !dialect.capabilities.hasVotes, hasOneLog, (1...Episodes.detailed).contains(faults.count),

@@ -65,7 +65,7 @@ public struct Replication: Hashable, Sendable {
     public var node: NodeID
     /// The key that both writes are about.
     public var key: String
-    /// What it held, and what arrived: "1 | 2".
+    /// What it held, and what arrived: "1 | 2". Two siblings stand in the order in which they are kept.
     public var values: String
     /// What became of them: "kept both".
     public var verdict: String

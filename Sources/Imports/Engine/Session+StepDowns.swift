@@ -1,7 +1,7 @@
 import Timelines
 
 extension Session {
-  /// Gives a line that only says that a leader or candidate now follows the newer term of the message which it has just received (Raft §5.1).
+  /// Where a leader or candidate steps down in a line without a term, it has that of the message just received, if that is newer (Raft §5.1).
   /// Later lines without a term keep that one.
   mutating func findTermsOfStepDowns() {
     for node in sequences.indices

@@ -47,7 +47,8 @@ enum MessageList {
     let types = Set(found.map { $0.0.type })
     var details: [String: String] = [:]
     var fields: [String: Fields] = [:]
-    let arrivals = Dictionary(grouping: found) { key($0.0) }.compactMapValues { $0.count == 1 ? $0[0].receive : nil }
+    let alike = Dictionary(grouping: found) { key($0.0) }
+    let arrivals = alike.compactMapValues { $0.count == 1 ? $0[0].receive : nil }
     postponeLines(behind: arrivals, in: &session)
     for index in session.drafts.indices
     where [.send, .receive].contains(session.drafts[index].kind)
@@ -65,8 +66,7 @@ enum MessageList {
       found[index].0.detail = details[key(found[index].0)] ?? ""
     }
     // Only of a message that no other can be taken for.
-    let counts = found.reduce(into: [:]) { counts, message in counts[key(message.0), default: 0] += 1 }
-    for index in found.indices where counts[key(found[index].0)] == 1 {
+    for index in found.indices where alike[key(found[index].0)]?.count == 1 {
       found[index].0.fields = fields[key(found[index].0)] ?? Fields()
     }
     for (parcel, send, receive, line) in found {

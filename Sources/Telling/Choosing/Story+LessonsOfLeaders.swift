@@ -196,7 +196,7 @@ extension Story {
   /// Between when a lead began that is stamped before what is told, if that may have been later. O(events).
   private func unsureBeginning(of lead: Leadership) -> ClosedRange<Instant>? {
     guard facts.isImported, lead.stretch.isEarlier else { return nil }
-    let first = facts.timeline.events.lastIndex { $0.kind == .state && $0.node == lead.node && $0.time < facts.begin }
-    return first.flatMap(facts.timeline.bounds(ofEvent:)).flatMap { $0.upperBound > facts.begin ? $0 : nil }
+    let state = facts.timeline.events.lastIndex { $0.kind == .state && $0.node == lead.node && $0.time < facts.begin }
+    return state.flatMap(facts.timeline.bounds(ofEvent:)).flatMap { $0.upperBound > facts.begin ? $0 : nil }
   }
 }

@@ -68,7 +68,7 @@ struct WriteIsMissed: Remark {
   }
 }
 
-/// "C stays cut off, and two keys differ at the end", "Two keys still differ as the cut heals, at 1.93 s".
+/// "C stays cut off, and two keys still differ at the end", "Two keys still differ as the cut heals, at 1.93 s".
 private struct DifferAcrossCut: Headline {
   let apart: StillDiffer
   let cut: Cut
