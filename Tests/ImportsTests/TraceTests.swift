@@ -43,7 +43,17 @@ import Timelines
     let timeline = try Importer.import(files: [Self.shared("p-lang/two_phase_commit_output.json")]).timeline
     let counts = Self.counts(timeline)
     #expect(counts == (39, 37, 37))
-    #expect(timeline.events(.violation).count == 1)
+    #expect(timeline.events(.violation).map { timeline.name($0.node) } == ["Client(8)"])
+    // A monitor follows what it watches.
+    let finished = try #require(timeline.events(.state).last { timeline.name($0.node).contains("Progress") })
+    #expect(finished.time > Instant(microseconds: timeline.header.end.microseconds / 2))
+  }
+
+  @Test(.enabled(if: areHere, "the traces of others are not here"))
+  func `a span with an empty error has failed, and calls without arrows are counted`() throws {
+    let timeline = try Importer.import(files: [Self.shared("spans/zipkin-messaging-kafka.json")]).timeline
+    #expect(timeline.events(.operation).count { $0.operationPhase == .fail } == 3)
+    #expect(timeline.header.remarks.contains { $0.hasPrefix("6 calls") })
   }
 
   /// Random runs of nodes that count as Fidge and Mattern say, their lines in no order.

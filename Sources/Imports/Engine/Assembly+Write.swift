@@ -125,7 +125,8 @@ extension Assembly {
     guard timeline.events.count > before else { return }
     if fault.source != .none { timeline.setSourceOfLastEvent(fault.source) }
     // A stamp in whole seconds was printed at any time in that second.
-    if let bounds = fault.bounds { setBounds(bounds.lowerBound, bounds.upperBound + coarsest - 1, at: instant) }
+    guard let bounds = fault.bounds else { return }
+    setBounds(bounds.lowerBound, min(bounds.upperBound + coarsest - 1, fault.back ?? .max), at: instant)
   }
 
   // MARK: Roles

@@ -55,11 +55,18 @@ struct LogLines {
     return joined
   }
 
-  /// Notes what every line tells of its node's knowledge. Lines without times are put in the order of that.
-  mutating func arrange(_ clocks: [VectorClock?], isTimed: Bool) {
+  /// Notes what every line tells of its node's knowledge. Lines without times are put in the order of that; one without a clock stays
+  /// behind the line above it, and behind the others of its node.
+  mutating func arrange(_ clocks: [VectorClock?], of nodes: [String?], isTimed: Bool) {
     self.clocks = clocks
     guard !isTimed else { return }
-    let order = ranges.indices.sorted { (clocks[$0]?.weight ?? .max, $0) < (clocks[$1]?.weight ?? .max, $1) }
+    var (above, latest) = (0, [String: Int]())
+    let weights = zip(clocks, nodes).map { clock, node in
+      above = clock?.weight ?? max(above, node.flatMap { latest[$0] } ?? 0)
+      if let node { latest[node] = above }
+      return above
+    }
+    let order = ranges.indices.sorted { (weights[$0], $0) < (weights[$1], $1) }
     (ranges, numbers) = (order.map { ranges[$0] }, order.map { numbers[$0] })
     self.clocks = order.map { clocks[$0] }
   }

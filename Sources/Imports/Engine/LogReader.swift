@@ -92,16 +92,17 @@ struct LogReader {
   /// Reads what every line says its node knew, and orders lines without times by it.
   private mutating func readClocks(_ files: [ImportFile], _ lines: inout [LogLines]) {
     var isTimed = false
-    let clocks = zip(files, lines).map { file, lines in
-      lines.ranges.map { line -> VectorClock? in
-        guard framer.frame(file.bytes, line, into: &record), let node = record.node,
-          let text = framer.mapping.framings[record.framing].clock.flatMap({ record.field($0) })
-        else { return nil }
+    let known = zip(files, lines).map { file, lines in
+      lines.ranges.map { line -> (node: String?, clock: VectorClock?) in
+        guard framer.frame(file.bytes, line, into: &record), let node = record.node else { return (nil, nil) }
+        guard let text = framer.mapping.framings[record.framing].clock.flatMap({ record.field($0) }) else {
+          return (node, nil)
+        }
         isTimed = isTimed || record.hasTime
-        return VectorClock(host: node, Slice(record.buffer.bytes, text))
+        return (node, VectorClock(host: node, Slice(record.buffer.bytes, text)))
       }
     }
-    let all = clocks.joined().compactMap { $0 }
+    let all = known.joined().compactMap(\.clock)
     // Lines in no order of their own leave that of the lanes to the names.
     if !isTimed {
       for host in Set(all.map(\.host)).sorted(by: { ($0.count, $0) < ($1.count, $1) }) { _ = session.makeNode(host) }
@@ -118,7 +119,9 @@ struct LogReader {
       }
     }
     order = CausalOrder(all)
-    for index in lines.indices { lines[index].arrange(clocks[index], isTimed: isTimed) }
+    for index in lines.indices {
+      lines[index].arrange(known[index].map(\.clock), of: known[index].map(\.node), isTimed: isTimed)
+    }
   }
 
   /// The order in which to read: as given, but files of one node by the time of their first line.
@@ -154,7 +157,7 @@ struct LogReader {
     var own: Int?
     /// Whose line the last one was: those of a document need not say it.
     var last: Int?
-    var untimed: Int64 = 0
+    var (untimed, level): (Int64, Int64?) = (0, nil)
     var cut = CutLines(width: lines.ranges)
     repetitions.open(file.bytes, lines.ranges)
     defer {
@@ -190,12 +193,19 @@ struct LogReader {
       }
       canContinue = true
       session.report.framed += 1
-      if let other = record.group, other != group { continue }
+      if let other = record.group, other != group {
+        // The process is that of all its groups.
+        if record.hasTime, let node = record.node.map({ nodes[$0] }) ?? own {
+          noteLife(of: node, at: record.stamp.microseconds)
+        }
+        continue
+      }
       clock = lines.clocks.isEmpty ? nil : lines.clocks[index]
       if !record.hasTime {
-        let level = clock.map { Int64(order.level(of: $0)) }
-        untimed = max(untimed, level ?? untimed + 1)
-        record.stamp.microseconds = level ?? untimed
+        // Among lines with clocks, one without belongs to the step of that above it.
+        level = clock.map { Int64(order.level(of: $0)) } ?? level
+        untimed = level.map { clock == nil ? max($0, last.flatMap { clocks[$0] } ?? 0) : $0 } ?? untimed + 1
+        record.stamp.microseconds = untimed
       }
       if let pattern = session.mapping.framings[record.framing].pattern, !pattern.hasYear {
         let period: Int64 = (pattern.hasDay ? framer.daysOfYear : 1) * 86_400_000_000
@@ -239,17 +249,20 @@ struct LogReader {
 
   /// Takes a line that tells nothing but that its node lives; false when it has to be read in full.
   private mutating func skim(_ bytes: [UInt8], _ line: Range<Int>, _ node: Int) -> Bool {
-    guard coarse[node].isEmpty, let before = clocks[node],
-      let glance = bytes.withUnsafeBufferPointer({ skimmer?.glance($0, line) }),
-      let stamp = framer.stamp(bytes, glance.time, framing: 0),
-      stamp.microseconds >= before, stamp.microseconds - before < Self.leap
+    guard coarse[node].isEmpty, let glance = bytes.withUnsafeBufferPointer({ skimmer?.glance($0, line) }),
+      let stamp = framer.stamp(bytes, glance.time, framing: 0), noteLife(of: node, at: stamp.microseconds)
     else { return false }
     session.report.framed += 1
-    if stamp.microseconds - before >= Session.Life.silence {
-      session.lives[node].addSilence(from: before, to: stamp.microseconds)
-    }
-    session.lives[node].last = stamp.microseconds
-    clocks[node] = stamp.microseconds
+    return true
+  }
+
+  /// Notes that a node has printed a line; false, and nothing is noted, for its first and for one whose time may be damage.
+  @discardableResult
+  private mutating func noteLife(of node: Int, at time: Int64) -> Bool {
+    guard let before = clocks[node], time >= before, time - before < Self.leap else { return false }
+    if time - before >= Session.Life.silence { session.lives[node].addSilence(from: before, to: time) }
+    session.lives[node].last = time
+    clocks[node] = time
     return true
   }
 

@@ -40,8 +40,10 @@ extension Session {
             if !hasStart, !isStop, !isLeading, ending == nil, mayHaveBeenStopping(node, until: lastSeen) {
               noteUntoldEnd(of: node, before: draft.time)
             } else {
-              faults.append(
-                fall(of: node, from: lastSeen, to: draft.time, lost, isStop: isStop, doubts: hasLed ? doubts : nil))
+              var fault = fall(
+                of: node, from: lastSeen, to: draft.time, lost, isStop: isStop, doubts: hasLed ? doubts : nil)
+              fault.back = draft.latest ?? draft.time
+              faults.append(fault)
             }
           }
           (isStopped, isStopping, isLeading, hasStart) = (false, false, false, true)

@@ -39,6 +39,8 @@ extension Session {
   /// The longest time between two signs of life, in the systems that are known.
   private static let slowestHeartbeat: Int64 = 2_000_000
   private static let lateness: Int64 = 1_000_000
+  /// How long nodes may take to report a link that is cut: Erlang's ticks take a minute.
+  private static let slowestNotice: Int64 = 60_000_000
   /// For how long a link may stay broken after the network is whole again.
   private static let redialling: Int64 = 4_000_000
 
@@ -84,12 +86,15 @@ extension Session {
       $0.time < $1.time
     }
     let longest = timeouts.map(\.silence).max() ?? 0
+    let unheard = unheardElections(outages)
     for (place, cut) in cuts.enumerated() {
       let next = place + 1 < cuts.count ? cuts[place + 1].start : latest()
       let near = timeouts[timeouts.partitioningIndex { $0.time >= cut.start - Self.redialling }...]
         .prefix { $0.time - longest < cut.start }
+      let elections = unheard[unheard.partitioningIndex { $0.time >= cut.start - Self.slowestNotice }...]
+        .prefix { $0.time < cut.start }.filter(cut.separates)
       add(
-        cut, signs, writes, missed: lossesOfLeader(across: cut, Array(near), outages),
+        cut, signs, writes, missed: lossesOfLeader(across: cut, Array(near), outages) + elections.map(\.time),
         overBy: firstContact(across: cut, signs, until: next) ?? next)
     }
   }
@@ -170,6 +175,29 @@ extension Session {
         !outages[leader].meets(from: since, to: timeout.time)
       else { return nil }
       return since
+    }
+  }
+
+  /// When a node set out to lead, and the leader of an older term ran and did not hear of it for a second; in order of time.
+  private func unheardElections(_ outages: [[(start: Int64, end: Int64)]]) -> [Sign] {
+    let leads = sequences.indices.flatMap { node -> [(node: Int, term: Int, from: Int64, to: Int64)] in
+      let changes = indices(of: .role, .start, on: node).map { drafts[$0] }
+      return changes.indices.compactMap { place in
+        guard changes[place][.role] == Role.leader.word, let term = changes[place].term else { return nil }
+        // Its requests have left before it leads, whether or not a line says so.
+        let first =
+          place > 0 && changes[place - 1].term == term && changes[place - 1][.role] == Role.candidate.word
+          ? place - 1 : place
+        let end = place + 1 < changes.count ? changes[place + 1].time : lives[node].last
+        return (node, term, (changes[first].latest ?? changes[first].time) - 1, end)
+      }
+    }.sorted { ($0.from, $0.node) < ($1.from, $1.node) }
+    return zip(leads, leads.dropFirst()).compactMap { old, new in
+      let late = new.from + Self.lateness
+      guard old.term < new.term, late < min(old.to, new.to), !outages[old.node].meets(from: new.from, to: late) else {
+        return nil
+      }
+      return Sign(time: new.from, observer: new.node, peer: old.node, isBroken: true)
     }
   }
 

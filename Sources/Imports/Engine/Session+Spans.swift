@@ -10,6 +10,7 @@ extension Session {
     guard !spans.isEmpty else { return }
     var places: [String: [Int]] = [:]
     for index in spans { places[drafts[index][.id] ?? "", default: []].append(index) }
+    var unpaired = Set(spans.filter { ["client", "producer"].contains(drafts[$0][.kind]) })
     for (number, index) in spans.enumerated() {
       let draft = drafts[index]
       let end = draft.time + spent(draft)
@@ -22,6 +23,7 @@ extension Session {
       let callers = (places[draft[.id] ?? ""] ?? []) + (draft[.parent].flatMap { places[$0] } ?? [])
       guard let other = callers.first(where: { drafts[$0][.kind] == caller }) else { continue }
       let (client, id) = (drafts[other], "\(draft[.id] ?? "") \(index)")
+      if client.node != draft.node || mapping.keepsSelfMessages { unpaired.remove(other) }
       message(client[.name] ?? "", id, from: client, at: client.time, to: draft, at: draft.time)
       guard kind == "server" else { continue }
       // A client that gave up hears no answer, and one that was over before the server was never did.
@@ -29,6 +31,12 @@ extension Session {
       guard client[.ok] != "false", served <= waited else { continue }
       let back = client.time + waited
       message("answer", id, from: draft, at: end, to: client, at: back)
+    }
+    if !unpaired.isEmpty {
+      let calls = unpaired.count == 1 ? "1 call has" : "\(unpaired.count) calls have"
+      let text = "\(calls) no span at another service, and no arrow"
+      report.find(.note, text)
+      remarks.append(text)
     }
     sortSequences()
   }

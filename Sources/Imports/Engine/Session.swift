@@ -150,6 +150,8 @@ struct Fault {
   var time: Int64
   /// Between which times it happened, where only that is known.
   var bounds: ClosedRange<Int64>?
+  /// By when its node ran again: however coarse the stamps of others are, it has happened before that.
+  var back: Int64?
   /// Nil for the network.
   var node: Int?
   var reason = ""

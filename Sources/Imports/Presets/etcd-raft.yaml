@@ -127,7 +127,9 @@ rules:
     emit: {log: {change: append, index: '{event.log | plus 1}', term: '{event.state.term}'}}
   - name: configuration proposed
     text: ChangeConf
-    emit: {note: {text: 'proposes a configuration change'}}
+    emit:
+      - {note: {text: 'proposes a configuration change'}}
+      - {log: {change: append, index: '{event.log | plus 1}', term: '{event.state.term}'}}
   - name: configuration applied
     text: ApplyConfChange
     emit:

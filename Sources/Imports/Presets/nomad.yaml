@@ -65,6 +65,10 @@ rules:
   - name: start of Vault
     match: '^proxy environment'
     emit: [{start: {}}, {system: {name: Vault}}]
+  # Its Raft may be shut down without a word of its own, and the seal takes half a second more.
+  - name: Vault is active no more
+    text: leadership lost, stopping active operation
+    emit: {role: {role: follower}}
   - name: sealed
     text: vault is sealed
     emit: {stop: {clean: true, reason: sealed}}

@@ -7,7 +7,8 @@ system: P
 framings:
   - {name: machine, json: {message: type, node: details.id, clock: details.clock}, requires: [details.id]}
   - {name: sender, json: {message: type, node: details.sender, clock: details.clock}, requires: [details.sender]}
-  - {name: monitor, json: {message: type, node: details.monitor, clock: details.clock}, requires: [details.monitor]}
+  # The clock of a monitor counts only itself. It runs in the step of the machine that it watches.
+  - {name: monitor, json: {message: type, node: details.monitor}, requires: [details.monitor]}
   - {name: other, json: {message: type}, requires: [details.log]}
 
 self-messages: true

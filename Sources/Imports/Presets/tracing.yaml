@@ -24,7 +24,8 @@ rules:
         name: "{name | or 'span'}"
         kind: '{kind | map CLIENT=client SERVER=server PRODUCER=producer CONSUMER=consumer}'
         spent: "{duration | or '0'}us"
-        ok: "{tags.error | then 'false'}"
+        # The tag means a failure even where it is empty.
+        ok: "{tags | find '(\"error\") *:' | then 'false'}"
   - name: OpenTelemetry
     match: .
     in: spanId
