@@ -1,3 +1,4 @@
+package import Facts
 public import Timelines
 
 /// A remark that belongs to an instant, and perhaps to a node.
@@ -52,8 +53,22 @@ public struct Callout: Hashable, Sendable {
     (backsHeadline, tellsSending) = (draft.backsHeadline, draft.sentence is Sends)
     cause =
       draft.sentence is Stands || draft.sentence is StandsAgain ? .state : draft.sentence is HandsOver ? .transfer : nil
+    if draft.sentence is Discards { cause = .truncate }
     tellsTally = draft.sentence is VotesSplit
     tellsOnlyOutage = ((draft.sentence as? DoesNoHarm)?.fault ?? draft.sentence) is OutagePasses
     brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }
+  }
+}
+
+extension RunFacts {
+  /// With remarks on the first entries that were discarded, where other remarks have left no room: a post-mortem is asked for them.
+  package func withDiscards(_ callouts: [Callout]) -> [Callout] {
+    let words = Wording(self)
+    return discards.prefix(3).reduce(into: callouts) { all, discard in
+      let callout = Callout(
+        Draft(Discards(discard: discard), at: discard.at, node: discard.node, Weight.discard), in: words)
+      if all.contains(where: { $0.at == callout.at && $0.text == callout.text }) { return }
+      all.insert(callout, at: all.firstIndex { $0.at > callout.at } ?? all.count)
+    }
   }
 }

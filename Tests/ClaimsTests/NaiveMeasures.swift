@@ -265,8 +265,13 @@ enum NaiveMeasures {
 
   private static func isStillSpreading(_ run: NaiveRun) -> Bool {
     if ["quorum-store", "caspaxos"].contains(run.header["system"].text) { return false }
-    let last = running(in: run).map { run.events(on: $0).last { ["learn", "retire"].contains($0.kind) }?.kind }
-    return !run.header["quiet"].flag && last.contains(nil) && last.contains("learn")
+    let isAny = isStore(run) || run.messages.values.contains { $0.lie != nil }
+    return Set(run.events("learn").map { $0.text("item") }).contains { item in
+      let last = running(in: run).map {
+        run.events(on: $0).last { ["learn", "retire"].contains($0.kind) && (isAny || $0.text("item") == item) }?.kind
+      }
+      return !run.header["quiet"].flag && last.contains(nil) && last.contains("learn")
+    }
   }
 
   private static func running(in run: NaiveRun) -> [String] {

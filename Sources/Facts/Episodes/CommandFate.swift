@@ -6,6 +6,9 @@ package struct CommandFate: Hashable, Sendable {
   /// When its entry was first known to be committed; nil when that is not known.
   package var committed: Instant?
 
+  /// Whether a paused node has taken it as it woke, and nothing tells since when it had lain there.
+  package var isTakenOnWaking = false
+
   /// Since when the client waited.
   package var begun: Instant { request.wait?.from ?? request.at }
   /// Until when it waited; nil when it was never told that it is done.
@@ -23,7 +26,12 @@ extension Episodes {
   /// One for each request, in the order in which clients began to wait.
   package func commandFates() -> [CommandFate] {
     let commits = Dictionary(commands.map { ($0.request, $0.commitment.at) }, uniquingKeysWith: min)
-    let fates = (facts.requests + facts.unheardRequests).map { CommandFate(request: $0, committed: commits[$0]) }
+    let wakings = Dictionary(
+      grouping: facts.outages.filter { $0.kind == .pause && !$0.stretch.isOpen }, by: \.stretch.to)
+    let fates = (facts.requests + facts.unheardRequests).map { request in
+      let wakes = wakings[request.at]?.contains { $0.node == request.attempts.first?.node } ?? false
+      return CommandFate(request: request, committed: commits[request], isTakenOnWaking: wakes && request.wait == nil)
+    }
     return fates.enumerated().sorted { ($0.element.begun, $0.offset) < ($1.element.begun, $1.offset) }.map(\.element)
   }
 }

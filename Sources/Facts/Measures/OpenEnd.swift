@@ -39,15 +39,16 @@ extension RunFacts {
     return hasRoles && endsInLongest(leaderless)
   }
 
-  /// Whether, at the end, a node that runs has heard nothing, and another one has not given up telling. O(events).
+  /// Whether, at the end, a node that runs has not heard of an item, and another one has not given up telling that. O(events).
   fileprivate var isStillSpreading: Bool {
     guard !header.isQuiet, dialect.learnsNews, !spreads.isEmpty else { return false }
-    var isTelling: [NodeID: Bool] = [:]
-    for event in timeline.events where event.kind == .learn || event.kind == .retire {
-      isTelling[event.node] = event.kind == .learn
-    }
+    // As the measures have it: keys of a store are no news, and what a liar makes up nobody has to hear.
+    let isAnyEnough = replication != nil || !liars.isEmpty
+    var tellers: [LabelID: [NodeID: Bool]] = [:]
     let down = nodesDownAtEnd
-    let running = nodeIDs.filter { !down.contains($0) }.map { isTelling[$0] }
-    return running.contains(nil) && running.contains(true)
+    for event in timeline.events where (event.kind == .learn || event.kind == .retire) && !down.contains(event.node) {
+      tellers[isAnyEnough ? .empty : event.label, default: [:]][event.node] = event.kind == .learn
+    }
+    return tellers.values.contains { $0.count < nodes.count - down.count && $0.values.contains(true) }
   }
 }

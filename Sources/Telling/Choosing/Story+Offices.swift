@@ -61,11 +61,17 @@ extension Story {
     return lesson.title(in: words) == nil ? nil : lesson
   }
 
-  /// Who came to lead; of many the first, and those beside another leader.
+  /// Whether a log says that a node takes over, and no remark tells it: by its election, or beside the leader of an older term.
+  private func isUnexplained(_ lead: Leadership) -> Bool {
+    facts.isImported && lead.stretch.begins == nil && lead != facts.leaderships.first
+      && !facts.overlaps.contains { $0.stretch.from == lead.stretch.from && lead.term.isKnown }
+      && !facts.elections.contains { $0.term == lead.term && $0.isWon }
+  }
+
+  /// Who came to lead without an election that is told; of many the first, and those beside another leader.
   func officeRemarks() -> [Draft] {
-    guard hasOffices else { return [] }
-    return facts.leaderships.prefix(Episodes.detailed).enumerated().compactMap { index, leadership in
-      guard !leadership.stretch.isFromStart else { return nil }
+    facts.leaderships.prefix(Episodes.detailed).enumerated().compactMap { index, leadership in
+      guard !leadership.stretch.isFromStart, hasOffices || isUnexplained(leadership) else { return nil }
       let overlap = facts.overlaps.first {
         $0.stretch.from == leadership.stretch.from && $0.leaders.contains(leadership.node)
       }

@@ -47,7 +47,7 @@ struct Story {
     for draft in ranked where kept.count < Self.remarkCount {
       if told.insert(draft.element.sentence.told(in: words)).inserted { kept.append(draft) }
     }
-    return withRest(inOrderOfEvents(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))
+    return inOrderOfEvents(withRest(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))
   }
 
   /// The same remarks, with those marked that tell what the headline says: that which it is about, the fall and the victory that it

@@ -209,9 +209,11 @@ public struct ComparedRuns: Sendable {
     isUnlikeFromStart(index) || beginsWithOtherNodes(index) ? nil : comparison.divergences[index]?.at
   }
 
-  /// Of another system it is no news that it begins otherwise; nor where each of many departs from the first.
+  /// Of another system it is no news that it begins otherwise; nor where each of many departs from the first. The logs of two
+  /// systems first differ in what they print, not in what happens.
   private func isUnlikeFromStart(_ index: Int) -> Bool {
-    Set(facts.map(\.header.system)).count > 2
+    if facts[0].isImported, facts[index].isImported, facts[0].dialect.name != facts[index].dialect.name { return true }
+    return Set(facts.map(\.header.system)).count > 2
       || facts[index].header.system != facts[0].header.system && comparison.divergences[index]?.at == .zero
   }
 

@@ -66,21 +66,15 @@ public struct IncidentPage {
   /// The remarks of the picture, and between them what it has no room for and a post-mortem is asked: the first requests that failed, and
   /// entries that were lost.
   private var happenings: [[String]] {
-    var rows = caption.callouts.map { row($0.at, $0.node, strong($0.text), evidence.line(for: $0)) }
+    var rows = facts.withDiscards(caption.callouts).map { row($0.at, $0.node, strong($0.text), evidence.line(for: $0)) }
     func line(_ kind: EventKind, at time: Instant, on node: NodeID) -> SourceLine? {
       evidence.entries(at: time).first { $0.kind == kind && $0.node == node }?.line
-    }
-    var others = facts.discards.prefix(3).map { discard in
-      let told = strong(Discards(discard: discard).told(in: words))
-      return row(discard.at, discard.node, told, line(.truncate, at: discard.at, on: discard.node))
     }
     for request in facts.requests.filter({ facts.isImported && !$0.succeeded }).prefix(3) {
       guard let asked = request.attempts.first else { continue }
       let fate = request.answered.map { "fails after \($0.at - asked.at)" } ?? "gets no answer"
       let told = "The request “\(Self.escaped(words.text(request.text, limit: 60)))” **\(fate)**."
-      others.append(row(asked.at, asked.node, told, line(.request, at: asked.at, on: asked.node)))
-    }
-    for other in others where !rows.contains(where: { $0.at == other.at && $0.cells[2] == other.cells[2] }) {
+      let other = row(asked.at, asked.node, told, line(.request, at: asked.at, on: asked.node))
       rows.insert(other, at: rows.firstIndex { $0.at > other.at } ?? rows.count)
     }
     return rows.map(\.cells)
@@ -128,9 +122,10 @@ public struct IncidentPage {
       text += ", between \(words.instant(bounds.lowerBound)) and \(words.instant(bounds.upperBound))"
     }
     text += "."
-    if let last { text += " The last that it tells: \(cite(last))." }
+    if let last { text += " The last line of it that was used: \(cite(last))." }
     let later = edge.bounds.map { $0.upperBound == edge.at ? [] : evidence.entries(at: $0.upperBound) } ?? []
-    let signs = evidence.entries(at: edge.at) + later
+    var cited = Set([last])
+    let signs = (evidence.entries(at: edge.at) + later).filter { $0.kind != .restart && cited.insert($0.line).inserted }
     if !signs.isEmpty { text += " First signs: \(signs.prefix(3).map { cite($0.line) }.joined(separator: "; "))." }
     if signs.isEmpty, let missed { text += " It is missed a timeout later: \(cite(missed))." }
     return text

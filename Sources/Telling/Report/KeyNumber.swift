@@ -8,8 +8,12 @@ package struct KeyNumber: Hashable, Sendable {
   package var value: String
   /// Goes on after the number: "without any leader".
   package var meaning: String
+  /// Whether it says that something has not happened: where room is short, others come first.
+  package var isNone: Bool
 
-  init(_ value: String, _ meaning: String) { (self.value, self.meaning) = (value, meaning) }
+  init(_ value: String, _ meaning: String, isNone: Bool = false) {
+    (self.value, self.meaning, self.isNone) = (value, meaning, isNone)
+  }
 }
 
 extension RunFacts {
@@ -18,7 +22,8 @@ extension RunFacts {
     let words = Wording(self)
     let isComplete = LogEvidence(of: self).silentNodes.isEmpty
     return (needsLeader ? times(words, isComplete: isComplete) : [])
-      + counts(words, isComplete: isComplete)
+      + counts(words, isComplete: isComplete) + damage(words) + extentOfFaults(words)
+      + (isComplete ? timeToElect(words) : [])
   }
 
   private func times(_ words: Wording, isComplete: Bool) -> [KeyNumber] {
@@ -39,23 +44,51 @@ extension RunFacts {
         KeyNumber(
           standstills.isEmpty && writesUnproven.isEmpty
             ? none(isKnown: writesUnknown.isEmpty) : length(of: standstills),
-          "in which no write could be \(words.commit.done)"))
+          (begin > .zero && writesUnproven.first?.from == begin ? "of the time shown " : "")
+            + "in which no write could be \(words.commit.done)"))
     }
-    if let weakness {
+    if let powerless = weakness?.stretches ?? (isKnown ? timesOfStaleLeaders : nil) {
       numbers.append(
-        KeyNumber(Wording.length(inAll: weakness.stretches), "in which no \(words.leader.one) had a \(words.majority)"))
+        KeyNumber(Wording.length(inAll: powerless), "in which no \(words.leader.one) had a \(words.majority)"))
     }
     let vacancies = counted(leaderless)
     // One without a log may hold on to its lead unseen.
     let isOfFollowed = !isComplete && !vacancies.isEmpty && leaderships.contains { $0.ending == .unseen }
-    numbers.append(
-      KeyNumber(
-        vacancies.isEmpty ? none(isKnown: isKnown) : Wording.length(inAll: vacancies),
-        "without any \(words.leader.one)\(isOfFollowed ? " that others followed" : "")"))
+    let vacant = KeyNumber(
+      vacancies.isEmpty ? none(isKnown: isKnown) : Wording.length(inAll: vacancies),
+      "without any \(words.leader.one)\(isOfFollowed ? " that others followed" : "")",
+      isNone: vacancies.isEmpty && isKnown)
+    if numbers.count == 1, isComplete, numbers[0].value == vacant.value, !vacancies.isEmpty,
+      vacancies.map(\.to) == counted(unwritable).map(\.to)
+    {
+      numbers[0].meaning += ": there was no \(words.leader.one)"
+    } else {
+      numbers.append(vacant)
+    }
     if !leaderUnknown.isEmpty {
       numbers.append(KeyNumber(Wording.length(inAll: leaderUnknown), "for which no log tells who led"))
     }
     return numbers
+  }
+
+  /// In logs that tell who leads and not who can write: when nobody led, or only one that was cut from its majority. Nil where that
+  /// never was so, and among several cuts: a lead does not tell of those that it has outlasted.
+  private var timesOfStaleLeaders: [Stretch]? {
+    guard isImported, dialect.strip?.asks == .leader, cuts.count == 1, outages.isEmpty, let cut = cuts.first?.stretch,
+      leaderships.contains(where: { $0.staleFrom == cut.from })
+    else { return nil }
+    let able = leaderships.map {
+      Stretch(from: $0.stretch.from, to: max($0.staleFrom ?? $0.stretch.to, $0.stretch.from))
+    }
+    let gaps = Stretch.gaps(between: able, from: leaderless.first(where: \.isStartUp)?.to ?? begin, until: end).map {
+      gap in
+      var gap = gap
+      (gap.begins, gap.isEarlier, gap.isLater) = (
+        gap.from == cut.from ? cut.begins : nil, gap.from == begin, gap.to == end
+      )
+      return gap
+    }
+    return gaps.isEmpty ? nil : gaps
   }
 
   /// Of all `standstills` together: at least what is proven of them, at most that and what else may have been one.
@@ -104,15 +137,65 @@ extension RunFacts {
       numbers.append(
         all == 0
           ? KeyNumber("\(open)", "\(words.election.form(open)) still open")
-          : KeyNumber("\(lost) of \(all)", "\(words.election.many) that nobody won\(rest)"))
+          : KeyNumber("\(lost) of \(all)", "\(words.election.many) that nobody won\(rest)", isNone: lost + open == 0))
     }
     if !awaitedRequests.isEmpty { numbers.append(failedRequests) }
-    if !outages.isEmpty {
-      let state = outages.contains { $0.kind == .pause } ? "down or paused" : "down"
-      numbers.append(KeyNumber("\(outages.count)", "time\(outages.count == 1 ? "" : "s") that a node was \(state)"))
+    return numbers
+  }
+
+  /// What an old leader may have answered or taken meanwhile is what a post-mortem has to follow up.
+  private func damage(_ words: Wording) -> [KeyNumber] {
+    var numbers: [KeyNumber] = []
+    let discards = discards
+    if discards.count == 1, let only = discards.first {
+      numbers.append(KeyNumber("entry \(only.index)", "and all behind it discarded on \(words.name(only.node))"))
+    } else if discards.count > 1 {
+      numbers.append(KeyNumber("\(discards.count)", "times that a node discarded entries"))
     }
-    if !cuts.isEmpty {
-      numbers.append(KeyNumber("\(cuts.count)", cuts.count == 1 ? "cut of the network" : "cuts of the network"))
+    // Without terms a log tells whom others name, as a Sentinel's does, and not for how long the old one takes itself for the leader.
+    if needsLeader, overlaps.contains(where: { $0.stretch.length > tolerance }),
+      !isImported || overlaps.allSatisfy({ $0.terms.allSatisfy(\.isKnown) })
+    {
+      let many = overlaps.allSatisfy { $0.leaders.count == 2 } ? "two" : "several"
+      numbers.append(
+        KeyNumber(Wording.length(inAll: overlaps.map(\.stretch)), "with \(many) \(words.leader.many) at once"))
+    }
+    return numbers
+  }
+
+  /// Of the only time without a leader, the part that is not spent waiting for a timeout.
+  private func timeToElect(_ words: Wording) -> [KeyNumber] {
+    let gaps = leaderless.filter { !$0.isStartUp }
+    guard needsLeader, gaps.count == 1, let gap = gaps.first, !gap.isOpen, !gap.isEarlier, gap.ends == nil,
+      let lead = leaderships.last(where: { $0.stretch.from < gap.from })
+    else { return [] }
+    let attempts =
+      elections.filter { $0.term > lead.term }.map(\.start)
+      + preCandidacies.map(\.start).filter { $0 > lead.stretch.from }
+    // Where one has begun under the old leader, there was no wait.
+    guard let first = attempts.min(), gap.from < first, first < gap.to else { return [] }
+    return [KeyNumber("\(gap.to - first)", "from the first attempt to the new \(words.leader.one)")]
+  }
+
+  /// How long the only outage and the only cut lasted; of several, how many there were.
+  private func extentOfFaults(_ words: Wording) -> [KeyNumber] {
+    func length(_ stretch: Stretch, _ what: String) -> KeyNumber {
+      KeyNumber(
+        Wording.length(of: stretch), "in which \(what)\(stretch.isOpen && !stretch.isLater ? ", to the end" : "")")
+    }
+    var numbers: [KeyNumber] = []
+    if outages.count == 1, let only = outages.first {
+      let verb = only.provenance == .logged ? "was" : "appeared"
+      numbers.append(
+        length(only.stretch, "\(words.name(only.node)) \(verb) \(only.kind == .pause ? "paused" : "down")"))
+    } else if outages.count > 1 {
+      let state = outages.contains { $0.kind == .pause } ? "down or paused" : "down"
+      numbers.append(KeyNumber("\(outages.count)", "times that a node was \(state)"))
+    }
+    if cuts.count == 1, let only = cuts.first {
+      numbers.append(length(only.stretch, "the network \(only.provenance == .logged ? "was" : "appeared") cut"))
+    } else if cuts.count > 1 {
+      numbers.append(KeyNumber("\(cuts.count)", "cuts of the network"))
     }
     return numbers
   }

@@ -43,10 +43,29 @@ package struct LogEvidence {
     let all = entries(at: callout.at)
     let own = all.filter { callout.node == nil || $0.node == callout.node }
     if let cause = own.first(where: { $0.kind == callout.cause }) { return cause.line }
+    if let reason = callout.node.flatMap({ reason(forWhich: $0, stepsDownAt: callout.at) }) { return reason }
     // What a node has become says more than what it did on the way there, and the last of it most.
     let candidates = own.isEmpty ? all : own
     let change = candidates.last { [.state, .stop, .restart].contains($0.kind) }
     return (change ?? all.first { $0.kind == .membership } ?? candidates.first)?.line
+  }
+
+  /// The line right before the one in which a leader steps down, where that gives the reason: a message, or words of its own.
+  private func reason(forWhich node: NodeID, stepsDownAt time: Instant) -> SourceLine? {
+    guard
+      case .steppedDown(_, let message) = facts.leaderships.first(where: { $0.node == node && $0.stretch.to == time })?
+        .ending
+    else { return nil }
+    let own = entries(at: time).filter { $0.node == node }
+    return zip(own, own.dropFirst()).first { reason, change in
+      change.kind == .state && reason.kind == (message == nil ? .note : .receive)
+        && reason.line.line + 1 == change.line.line
+    }?.0.line
+  }
+
+  /// Whether a line is cited only for being the first of a process, whatever it says.
+  package func beginsProcess(_ line: SourceLine, at time: Instant) -> Bool {
+    entries(at: time).contains { $0.line == line && $0.kind == .restart }
   }
 
   /// The first line in a stretch in which another node than `node` times out or changes its role.

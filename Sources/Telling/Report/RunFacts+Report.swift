@@ -103,7 +103,7 @@ extension RunFacts {
       }
       return [
         words.election.one, words.term(election.term), "at \(words.instant(election.start))", outcome,
-        "\(words.vote.many): \(candidates.joined(separator: ", "))",
+        "\(words.vote.many)\(isImported ? " seen" : ""): \(candidates.joined(separator: ", "))",
       ]
     }
   }

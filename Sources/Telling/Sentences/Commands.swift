@@ -226,6 +226,7 @@ struct CommandsAnswered: Headline {
       let lack = isSilent ? "answered" : fates.allSatisfy { $0.done != nil || $0.isRefused } ? "done" : "confirmed"
       return [Wording.capitalised("\(share) not \(lack) \(words.byTheEnd)")]
     }
+    if fates.contains(where: \.isTakenOnWaking) { return [Wording.capitalised("\(all) answered, despite a pause")] }
     if longest == .zero { return [Wording.capitalised("\(all) answered at once")] }
     let after = fates.count == 1 ? "after \(longest)" : "the longest after \(longest)"
     return [Wording.capitalised("\(all) answered, \(after)")]
@@ -239,7 +240,9 @@ struct WaitOfClient: Sentence {
 
   func told(in words: Wording) -> String {
     let attempts = fate.request.attempts.count
-    let again = attempts > 1 ? ", \(Wording.repeats(of: fate.request))" : ""
+    let again =
+      (fate.isTakenOnWaking ? " since its node woke" : "")
+      + (attempts > 1 ? ", \(Wording.repeats(of: fate.request))" : "")
     if let done = fate.done { return "\(done - fate.begun)\(again)" }
     if attempts == 0 { return "reached no node" }
     if fate.isRefused { return Wording.refused(isImported: isImported) + again }

@@ -213,7 +213,9 @@ struct Wins: RemarkOnMessage {
       return say(opening, "\(name) \(words.lead.one)\(words.era("", victory.term))", price(of: gap, words))
     }
     let ending = victory.lateVoter.map { ", before \(words.possessive($0)) \(words.vote.one) lands." } ?? "."
-    return say(opening, "\(name) \(words.lead.one) at \(words.instant(victory.at))", ending)
+    // A time of day is long, and stands beside the remark or on the axis.
+    let when = words.clock == nil ? " at \(words.instant(victory.at))" : words.era("", victory.term)
+    return say(opening, "\(name) \(words.lead.one)\(when)", ending)
   }
 
   func toldBriefly(in words: Wording) -> Prose {

@@ -123,12 +123,12 @@ struct MessagesCounted: Headline {
   }
 }
 
-/// "Twelve operations of clients."
+/// "Twelve operations": of clients, or the spans of services.
 struct OperationsCounted: Headline {
   let operations: Count
 
   func wordings(in words: Wording) -> [String] {
-    ["\(Wording.capitalised(Wording.count(operations.number, "operation"))) of clients"]
+    [Wording.capitalised(Wording.count(operations.number, "operation"))]
   }
 }
 

@@ -175,7 +175,10 @@ struct Troubles: Sentence {
       if let begins = outage.stretch.begins, !outage.stretch.isOpen,
         (begins.upperBound - begins.lowerBound).microseconds * 4 > outage.stretch.length.microseconds
       {
-        return "\(name) \(verb) by \(words.instant(outage.stretch.from)), for \(length)"
+        // The bound that is nearer to where it is drawn.
+        let isEarly = outage.stretch.from - begins.lowerBound < begins.upperBound - outage.stretch.from
+        let bound = isEarly ? "after \(words.instant(begins.lowerBound))" : "by \(words.instant(begins.upperBound))"
+        return "\(name) \(verb) \(bound), for \(length)"
       }
       let opening = "\(name) \(verb) \(words.into(outage.stretch.from))"
       return opening + (outage.stretch.isOpen ? ", to the end" : " for \(length)")
