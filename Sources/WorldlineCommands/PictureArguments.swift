@@ -282,7 +282,7 @@ extension PictureArguments {
   ) throws -> (scene: Scene, figure: String) {
     let wallClock = try Clock.wallClock(clock, of: timeline.header)
     let facts = RunFacts(of: timeline, in: try spoken.library(for: timeline)).told(on: wallClock)
-    let figure = chosenFigure(for: facts.dialect, unless: defaultFigure)
+    let figure = chosenFigure(for: facts, unless: defaultFigure)
     var options = try options(for: timeline, facts)
     guard stamps == nil || figure == "space-time" else {
       throw Failure(.usage, "--stamps is for the figure space-time, not for \(figure); add --figure space-time")
@@ -311,12 +311,15 @@ extension PictureArguments {
     }
   }
 
-  /// The figure that was asked for, or that of the scenario, or the first one that the dialect names.
-  private func chosenFigure(for dialect: Dialect, unless other: String?) -> String {
+  /// The figure that was asked for, or that of the scenario, or the first one that the dialect names. Operations alone would be bare lanes.
+  private func chosenFigure(for facts: RunFacts, unless other: String?) -> String {
+    let (dialect, events) = (facts.dialect, facts.timeline.events)
+    let isOfOperations =
+      dialect.figures.contains("operations") && !events.isEmpty && events.allSatisfy { $0.kind == .operation }
     if let figure, !dialect.figures.contains(figure) {
       Console.note("note: the dialect \(dialect.name) does not name \(figure) among the figures that fit")
     }
-    return figure ?? other ?? dialect.figures.first ?? "space-time"
+    return figure ?? other ?? (isOfOperations ? "operations" : dialect.figures.first) ?? "space-time"
   }
 
   /// Says which text will be drawn as boxes; with strict fonts that is an error.

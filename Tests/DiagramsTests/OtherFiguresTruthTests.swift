@@ -65,7 +65,7 @@ struct OtherFiguresTruthTests: SpaceTimeCases {
       seed: seed, "at: 1s, partition: [[others], [leader]], oneWay: true", "at: 2.5s, heal: all")
     let scene = try scene(figure, of: run)
     #expect(scene.title.hasSuffix("no primary has a majority for 1.5 s") && scene.lintFailures == [])
-    #expect(words(in: scene) { $0.kind == .stripText }.contains("no majority"))
+    #expect(words(in: scene) { $0.kind == .stripText }.contains { $0.hasPrefix("no majority") })
     if figure == "post-mortem" { #expect(scene.items.contains { $0.tag.style == "failed" }) }
   }
 

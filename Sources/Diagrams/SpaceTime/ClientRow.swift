@@ -114,7 +114,8 @@ struct ClientRow {
       if let wait = request.wait, let end = wait.givenUp {
         "\(wait.hasFailed ? refused : "given up") after \(end - wait.from)"
       } else {
-        request.answered.map { "\(refused) after \($0.at - request.at)" } ?? "no answer seen"
+        request.answered.map { $0.at == request.at ? refused : "\(refused) after \($0.at - request.at)" }
+          ?? "no answer seen"
       }
     return text.isEmpty ? fate : "\(text): \(fate)"
   }

@@ -29,7 +29,7 @@ struct DrawnRun {
   /// nothing is known of it.
   private(set) var typicalLatency = Elapsed.zero
   /// The same, where some message shows it.
-  private var usualLatency: Elapsed?
+  private(set) var usualLatency: Elapsed?
   private let flights: [Flight]
   /// By type and class: what messages are called, once one has been met.
   private var messageWords: [Arrow.Names?] = []
@@ -51,6 +51,8 @@ struct DrawnRun {
   var churn: Churn?
   /// Whether its picture draws the ``CausalChains`` and counts the rest.
   var showsChains = false
+  /// Whether its picture is on the scale of an outage and not of its messages: it draws ``DecisiveArrows``, and times its standstills.
+  var showsDecisive = false
   /// In the story of a ``LongChain``, the messages of that chain: its plan draws these and chooses no others.
   var chosen: [Arrow]?
   /// Whether it is the part of a run that an ``Abdication`` fills, so that this needs no enlargement.
@@ -246,9 +248,11 @@ struct DrawnRun {
     return step.last { $0.kind == .commit }.map { timeline.entries[$0.entry].index }
   }
 
-  /// Whether clients ask too often for each request to have an arrow; half as often will do beside many outages.
+  /// Whether clients ask too often for each request to have an arrow; half as often will do beside many outages, and far less where an
+  /// answer would stand on its request.
   var hasBurstOfRequests: Bool {
-    quietEventsOfWindow.count { $0.event.kind == .request } > (showsGist && hasManyOutages ? 12 : 24)
+    quietEventsOfWindow.count { $0.event.kind == .request }
+      > (showsDecisive && facts.isImported ? 2 : showsGist && hasManyOutages ? 12 : 24)
   }
 
   private mutating func collectArrows() {

@@ -22,6 +22,10 @@ struct LeaderStrip {
     var isUnknown = false
     /// Whether the answer changed in it, and nothing tells when.
     var isUnproven = false
+    /// Whether it is the time before the first leader, in a picture of what went wrong later.
+    var isStartUp = false
+    /// How long a standstill has lasted, with what is not proven of it; nil where that is just its extent.
+    var length: String?
     /// Of the one that stands for a ``Churn``: what its standstills are called, and how long they are in all.
     var total: (name: String, length: Elapsed)?
     /// Who is said to lead.
@@ -65,12 +69,7 @@ struct LeaderStrip {
   private static func answers(to strip: Strip, _ story: DrawnRun) -> [Block] {
     let facts = story.facts
     func nobody(_ gaps: [Stretch], called word: String = strip.nobody) -> [Block] {
-      gaps.map { gap in
-        // A length would not be that of a block which the axis cuts off.
-        let isTimed = story.isChronicle && story.from <= gap.from && gap.to <= story.to
-        let timed = isTimed ? ["\(word) for \(gap.length)", "\(gap.length)"] : []
-        return Block(from: gap.from, to: gap.to, words: timed + [word], isNone: true)
-      }
+      gaps.map { standstill($0, of: $0, called: word, in: story) }
     }
     func unknown(_ gaps: [Stretch]) -> [Block] {
       gaps.map { Block(from: $0.from, to: $0.to, words: ["not known", "?"], isUnknown: true) }
@@ -98,18 +97,24 @@ struct LeaderStrip {
           Block(from: $0.from, to: $0.to, words: words, leader: node, node: writer.node)
         }
       }
-      return writers + nobody(facts.unwritable.flatMap(proven)) + unknown(facts.writesUnknown)
+      let standstills = facts.unwritable.flatMap { gap in
+        proven(gap).map { standstill($0, of: gap, called: strip.nobody, in: story) }
+      }
+      return writers + standstills + unknown(facts.writesUnknown)
         + unproven.map { stretch in
-          // Who has no proven part on the page is named here.
+          // Who has no proven part on the page, or only a speck, is named here.
           let writers = facts.writable[facts.writable.partitioningIndex { $0.stretch.to > stretch.from }...]
             .prefix { $0.stretch.from < stretch.to }
-            .filter { !proven($0.stretch).contains { $0.from < story.to && story.from < $0.to } }
+            .filter {
+              !proven($0.stretch).contains { (min($0.to, story.to) - max($0.from, story.from)) * 20 > stretch.length }
+            }
           // Of several, the one whose time it mostly is.
           let (from, to) = (max(stretch.from, story.from), min(stretch.to, story.to))
           let writer = writers.max {
             min($0.stretch.to, to) - max($0.stretch.from, from) < min($1.stretch.to, to) - max($1.stretch.from, from)
           }
-          let words = writer.map { name($0.node, $0.term).map { $0 + "?" } } ?? [""]
+          let words =
+            writer.map { name($0.node, $0.term) }.map { ["\($0[0]), or \(strip.nobody)"] + $0.map { $0 + "?" } } ?? [""]
           return Block(from: stretch.from, to: stretch.to, words: words, isUnproven: true)
         }
     case .leader:
@@ -158,6 +163,24 @@ struct LeaderStrip {
       let before = apart.filter { $0.from < running.from }.map { Stretch(from: $0.from, to: min($0.to, running.from)) }
       return equal + [running] + nobody(before)
     }
+  }
+
+  /// The block for the `proven` part of a `gap`.
+  private static func standstill(_ proven: Stretch, of gap: Stretch, called word: String, in story: DrawnRun) -> Block {
+    var block = Block(from: proven.from, to: proven.to, words: [word], isNone: true)
+    // No total counts it. Where a fault draws it out, it is a standstill all the same.
+    if story.showsDecisive, gap.isStartUp, !gap.isOpen, let fault = story.firstFault, story.facts.hasRoles {
+      block.isStartUp = gap.to < fault
+      block.words = block.isStartUp ? ["start-up"] : ["\(word) yet", word]
+      return block
+    }
+    // A length would not be that of a block which the axis cuts off.
+    guard story.isChronicle || story.showsDecisive, story.from <= gap.from, gap.to <= story.to else { return block }
+    let length = Wording.length(of: gap)
+    // A few have room for their lengths above them.
+    let isOneOfMany = story.isChronicle || story.seen.leaderless.count > 4
+    (block.words, block.length) = (["\(word) for \(length)"] + (isOneOfMany ? [length] : []) + [word], length)
+    return block
   }
 
   /// The blocks of leaders that nobody has missed end at their last signs of life; the rest is not known.
@@ -222,11 +245,13 @@ struct LeaderStrip {
 
   /// "nobody for 181 ms" above the blocks that are too narrow to say so, where these are few and their ends are known.
   func drawLengthsOfSlivers(above y: Double, on canvas: inout Canvas) {
-    guard !story.facts.isImported, !story.facts.header.isOrder, crowds.isEmpty else { return }
-    let slivers = placed.map(\.block).filter { block in
-      block.isNone && story.from < block.from && block.to < story.to && block.from < block.to
-        && (block.total != nil
-          || words(for: block, in: time.unfolded(time.block(block.from, block.to, below: y)), canvas) == nil)
+    guard !story.facts.isImported || story.showsDecisive, !story.facts.header.isOrder, crowds.isEmpty else { return }
+    let slivers = placed.map(\.block).filter { block -> Bool in
+      guard block.isNone, story.from < block.from, block.to < story.to, block.from < block.to,
+        block.length != nil || !story.facts.isImported
+      else { return false }
+      return block.total != nil
+        || !saysEnough(block, in: time.unfolded(time.block(block.from, block.to, below: y)), canvas)
     }.sorted { $0.from < $1.from }
     guard slivers.count <= 4 || story.isChronicle else { return }
     // A chronicle has the length of each, if need be without its name.
@@ -257,15 +282,23 @@ struct LeaderStrip {
       startUp, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(time.start, y - 4), Tag(.stripText))
   }
 
+  /// Whether it has room for words; on the scale of an outage, for its length.
+  private func saysEnough(_ block: Block, in room: Rect, _ canvas: Canvas) -> Bool {
+    guard let words = words(for: block, in: room, canvas) else { return false }
+    return !story.showsDecisive || words.hasSuffix(block.length ?? "")
+  }
+
   /// The words on the block that begins at `from`, and where they begin.
   private typealias Length = (from: Instant, words: String, left: Double)
 
   /// "nobody for 181 ms", "181 ms", "nobody for 2.04 s in all".
   private func length(of block: Block, isNamed: Bool, _ canvas: Canvas) -> String {
     let name = nameOfSliver ?? block.total?.name ?? block.words.last { !$0.isEmpty } ?? ""
-    let isBare = block.total != nil && words(for: block, in: time.block(block.from, block.to, below: 0), canvas) == nil
+    let inside = words(for: block, in: time.unfolded(time.block(block.from, block.to, below: 0)), canvas)
+    if inside == name, let length = block.length { return length }
+    let isBare = block.total != nil && inside == nil
     return (isNamed ? (isBare ? "on and off: " : "") + "\(name) for " : "")
-      + (block.total.map { "\($0.length) in all" } ?? "\(block.to - block.from)")
+      + (block.total.map { "\($0.length) in all" } ?? block.length ?? "\(block.to - block.from)")
   }
 
   /// Above the middles of blocks; none for those that have no room there.
@@ -326,6 +359,10 @@ struct LeaderStrip {
     guard from < to else { return }
     let rect = time.block(from, to, row: row, below: y)
     let area = Path.roundedRect(rect, radius: 2)
+    if block.isStartUp {
+      canvas.fill(area, theme.panel, Tag(.strip, style: "none"), in: .band)
+      return drawWords(of: block, in: time.unfolded(rect), on: theme.panel, &canvas)
+    }
     // Of a hatch there would be specks.
     if block.isNone, rect.width < (story.isChronicle ? 3.5 : 6) {
       let tick = Rect(center: rect.center, width: max(rect.width, 1.5), height: rect.height)
@@ -367,7 +404,7 @@ struct LeaderStrip {
     }
     canvas.text(
       words, size: Metrics.labelSize, weight: .semibold,
-      color: block.isNone ? theme.fail : block.isStale || block.isUnknown ? theme.muted : theme.ink,
+      color: block.isStale || block.isUnknown || block.isStartUp ? theme.muted : block.isNone ? theme.fail : theme.ink,
       at: Point(room.center.x, room.center.y + 4), anchor: .middle, Tag(.stripText))
   }
 }

@@ -39,6 +39,23 @@ extension Legend {
     }.suffix(1)
   }
 
+  /// "no: log behind", where decisive refusals have found no room for their reason, and all have the same.
+  static func reasonEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
+    guard let panel = panels.first, panel.decisive != nil else { return [] }
+    let labels = canvas.items.compactMap { item -> String? in
+      if case .text(let text) = item.shape, item.tag.kind == .label { text.string } else { nil }
+    }
+    let bare = panel.arrows.filter { layout in
+      layout.arrow.messageClass == .no
+        && (layout.arrow.detail.isEmpty || !labels.contains { $0.hasSuffix(layout.arrow.detail) })
+    }
+    guard let first = bare.first, (1...30).contains(first.arrow.detail.count),
+      bare.allSatisfy({ $0.arrow.detail == first.arrow.detail })
+    else { return [] }
+    let words = "\(first.arrow.short): \(first.arrow.detail)"
+    return [messageEntry(words, panel.pen(for: first, canvas.theme), hasHead: first.reachesTarget, canvas.theme)]
+  }
+
   /// "heartbeat, AppendEntries": what the messages are called, the most frequent first.
   static func words(of arrows: [Arrow]) -> String {
     var messages: [String: Set<Int>] = [:]

@@ -90,7 +90,8 @@ enum Legend {
     }
     let leads = lanes.flatMap(\.stretches).filter { $0.condition == .up(.leader) }
     if leads.contains(where: { !$0.isConcluded }), !written.contains(word(.leader)),
-      !(panels[0].story.isChronicle && written.contains { $0.contains(dialect.words[.lead].one) })
+      !((panels[0].story.isChronicle || panels[0].ribbonsSayWhoLeads)
+        && written.contains { $0.contains(dialect.words[.lead].one) })
     {
       entries.append(ribbonEntry(word(.leader), solid: true, theme))
     }
@@ -113,7 +114,10 @@ enum Legend {
       let begins = panels.contains { panel in outages.contains { $0.from > panel.story.from } }
       entries.append(downEntry(isInferred: isInferred, begins: begins, comesBack: comesBack, theme))
     }
-    if occurs(.stopped) { entries.append(stoppedEntry(theme)) }
+    let stops = lanes.flatMap(\.stretches).filter { $0.condition == .stopped }
+    for isInferred in [false, true] where stops.contains(where: { ($0.provenance != .logged) == isInferred }) {
+      entries.append(stoppedEntry(isInferred: isInferred, theme))
+    }
     if occurs(.paused), said?.namesPause != true {
       let keepsWaiting = panels.contains { panel in
         (panel.earlyArrivals + panel.arrows.filter(\.reachesTarget).map(\.arrow)).contains(
@@ -123,7 +127,7 @@ enum Legend {
     }
     entries += messageEntries(
       panels, labelled: labelled.union(panels.flatMap(\.explainedRefusals).map(\.message)), theme)
-    entries += quorumEntries(panels, on: canvas)
+    entries += quorumEntries(panels, on: canvas) + reasonEntries(panels, on: canvas)
     let marks = panels.flatMap(\.marks)
     let echoes = Set(
       panels.filter(\.style.hasClients).flatMap { panel in
@@ -176,7 +180,7 @@ enum Legend {
     if marks.contains(where: { $0.kind == .violation }) {
       entries.append(violationEntry(theme).counting(spared: needless.count { $0.kind == .violation }))
     }
-    entries += causeEntries(panels, theme)
+    entries += causeEntries(panels, theme) + doubtEntries(ofWallsIn: panels)
     entries +=
       panels.prefix(1).flatMap { milestoneEntries(marks, spared: spared, said, $0.story, theme) }
       + lieEntries(panels, theme) + rivalEntries(panels, theme) + backdropEntries(panels, theme)
@@ -289,13 +293,14 @@ enum Legend {
     }
   }
 
-  private static func stoppedEntry(_ theme: Theme) -> Page.LegendEntry {
-    Page.LegendEntry(words: "stopped until it restarts", swatchWidth: 38) { canvas, point in
+  private static func stoppedEntry(isInferred: Bool, _ theme: Theme) -> Page.LegendEntry {
+    Page.LegendEntry(words: "stopped until it restarts\(isInferred ? ", inferred" : "")", swatchWidth: 38) {
+      canvas, point in
       canvas.stroke(
         .line(Point(point.x + 12, point.y), Point(point.x + 30, point.y)), theme.rule, width: 1.2, dash: [1.5, 4],
         roundCaps: true, Tag(.legend), in: .mark)
       let square = Path.rect(Rect(center: Point(point.x + 5, point.y), width: 8, height: 8))
-      canvas.stroke(square, theme.ink, width: 1.5, Tag(.legend), in: .mark)
+      canvas.stroke(square, theme.ink, width: 1.5, dash: isInferred ? [2.6, 2.1] : [], Tag(.legend), in: .mark)
       canvas.stroke(.circle(Point(point.x + 34, point.y), radius: 4), theme.ink, width: 1.5, Tag(.legend), in: .mark)
     }
   }

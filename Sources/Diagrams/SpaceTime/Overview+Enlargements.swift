@@ -35,6 +35,38 @@ extension Overview {
       start: time.start, width: options.width)?.seen(by: chains)
   }
 
+  /// Of a real cluster: the longest time without a leader after its start, where several elections crowd in that; or else the election
+  /// that ends it, where its stamps tell the messages apart.
+  var enlargementOfTakeover: ZoomPanel? {
+    func panel(from: Instant, to: Instant) -> ZoomPanel {
+      ZoomPanel(
+        loggedIn: ZoomWindow(from: from, to: to).framed(in: story), of: story, order: order, start: time.start,
+        width: options.width)
+    }
+    let elections = story.seen.elections.filter { story.contains($0.start) }
+    let gaps = story.seen.unwritable + story.seen.leaderless
+    let gap = gaps.filter { !$0.isStartUp && !$0.isOpen }.max { $0.length < $1.length }
+    let tries = gap.map { gap in elections.filter { gap.covers($0.start) } } ?? elections.suffix(1)
+    if let gap, (2...12).contains(tries.count), time.position(gap.to) - time.position(gap.from) < Self.crowdedGap {
+      let all = panel(from: gap.from, to: gap.to)
+      if all.arrows.count <= SpaceTimeFigure.mostArrows { return all.withoutOverprinting }
+    }
+    guard let last = tries.last, case .won(let winner, let at) = last.outcome,
+      let stood = last.candidacies.first(where: { $0.node == winner })?.start
+    else { return nil }
+    let asked = story.facts.preCandidacies.last {
+      $0.node == winner && $0.start <= stood && stood - $0.start <= story.typicalLatency * 5
+    }
+    let election = panel(from: asked?.start ?? stood, to: at + story.typicalLatency)
+    let isLegible =
+      election.isSlanted && election.arrows.count <= ZoomWindow.mostMessages
+      && election.frame.time.scale > 2 * time.scale
+    return isLegible ? election.withoutOverprinting : nil
+  }
+
+  /// In pixels of the overview.
+  private static let crowdedGap = 160.0
+
   func enlargement(of passage: Passage) -> ZoomPanel? {
     enlargement(of: passage, start: time.start, width: options.width)
   }

@@ -38,10 +38,7 @@ struct Overview {
       ?? RightFrame(story, order: order, from: story.from, to: story.to, start: start, width: options.width, gap: 0)
       .time
     self.time = time
-    arrows =
-      time.folds.isEmpty
-      ? story.arrows
-      : story.arrows.filter { arrow in !time.folds.contains { arrow.start < $0.to && $0.from < arrow.landing } }
+    arrows = time.withoutFolded(story.arrows)
     clients = isBurst ? ClientRow(story, time) : nil
     tries = ClientLane(story, time)
     strip = LeaderStrip(story: story, time: time)
@@ -65,6 +62,13 @@ struct Overview {
   func untangled(for arrows: [Arrow]) -> Overview {
     var overview = self
     if options.nodes.isEmpty { overview.order = untangled(order, for: arrows) }
+    return overview
+  }
+
+  /// The same in the order that its ``DecisiveArrows`` ask for, unless an order was asked for.
+  func ordered(for decisive: DecisiveArrows) -> Overview {
+    var overview = self
+    if options.nodes.isEmpty { overview.order = decisive.lanes(order) }
     return overview
   }
 
@@ -334,7 +338,7 @@ struct Overview {
     let way = reading + "Time runs right\(time.folds.isEmpty ? "" : tears)."
     let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
     // The lengths of short standstills stand above the strip, and would seem to belong to the subtitle.
-    let air = story.isChronicle && !(subtitle.isEmpty && options.headline == "") ? 8.0 : 0
+    let air = (story.isChronicle || story.showsDecisive) && !(subtitle.isEmpty && options.headline == "") ? 8.0 : 0
     let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas) + air
     return (top, drawRows(from: top, on: &canvas))
   }

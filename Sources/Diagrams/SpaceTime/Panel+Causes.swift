@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Timelines
@@ -39,6 +40,10 @@ extension Panel {
 extension Legend {
   /// What the tint of causes means; of a snapshot, what it makes of those messages.
   static func causeEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
+    if let panel = panels.first(where: { !$0.deposing.isEmpty }) {
+      let pen = panel.pen(for: panel.deposing[0], theme)
+      return [tintEntry("deposes the \(panel.story.dialect.word(.leader))", pen.color, width: pen.width, theme)]
+    }
     let causes = panels.flatMap(\.causesOfViolations).map(\.arrow)
     guard let story = panels.first?.story, !causes.isEmpty else { return [] }
     let snapshot = SnapshotCut(in: story)

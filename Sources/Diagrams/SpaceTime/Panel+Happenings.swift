@@ -34,7 +34,7 @@ extension Panel {
     let telling =
       role == .candidate ? words(ofCandidate: stretch, of: node) : words(ofProposer: stretch, of: node, role)
     if let fitting = telling.first(where: fits) { return fitting }
-    guard role == .leader, namesTermsInRibbons,
+    guard role == .leader, namesTermsInRibbons || ribbonsSayWhoLeads,
       let lead = story.facts.leaderships.first(where: { $0.node == node && $0.stretch.holds(at: stretch.from) })
     else { return story.dialect.ribbon(role) }
     let term = story.dialect.short(lead.term)
@@ -43,7 +43,12 @@ extension Panel {
       (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.subject(name)) \(deed)"] : [])
       + (deed.hasPrefix("is ") ? [] : [deed])
       + (story.isChronicle ? ["\(story.dialect.ribbon(role)) \(term)"] : [])
-    return words.first(where: fits) ?? term
+    return words.first(where: fits) ?? (namesTermsInRibbons ? term : story.dialect.ribbon(role))
+  }
+
+  /// Among decisive messages the room beside a victory belongs to its vote. A role that has a name of its own keeps that.
+  var ribbonsSayWhoLeads: Bool {
+    decisive != nil && story.facts.needsLeader && story.dialect.ribbon(.leader) == Role.leader.word
   }
 
   /// "leader, but cannot commit", or where there are no pills "leads t1, but cannot commit"; none in a chronicle, which has many such ribbons.
@@ -367,7 +372,7 @@ extension Panel {
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
     case .up(.leader) where style.isOverview:
-      if namesTermsInRibbons, !needsWordsBeside(stretch) { return nil }
+      if namesTermsInRibbons || ribbonsSayWhoLeads, !needsWordsBeside(stretch) { return nil }
       // One that goes on after a pause has led before.
       let leads = story.facts.leaderships
       let lead = leads[leads.partitioningIndex { $0.stretch.from >= stretch.from }...]

@@ -192,7 +192,9 @@ extension Panel {
   private func legible(_ text: Text, _ theme: Theme) -> Text {
     let box = OrientedBox(text)
     guard
-      (causesOfViolations + evidence + lies + rivals).flatMap(\.pieces).contains(where: { box.distance(to: $0) < 5.5 })
+      (causesOfViolations + evidence + lies + rivals + deposing).flatMap(\.pieces).contains(where: {
+        box.distance(to: $0) < 5.5
+      })
     else {
       return text
     }
@@ -230,12 +232,13 @@ extension Panel {
       where isBusy && layout.arrow.isRoutine || isLabelledGist && layout.arrow.isDoomed && !layout.arrow.isAnswer:
         return layout.visible.length > 16 && named.insert(layout.arrow.type).inserted
       case .all: return layout.visible.length > 16 && !explained.contains(layout.arrow)
+      case .rare where decisive != nil: return layout.visible.length > 16
       case .rare: return !layout.arrow.isRoutine && layout.arrow.messageClass != .ok && layout.visible.length > 16
       case .none: return false
       }
     }
     // Text on a tint is ink. The words of an answer may come to stand on the tint of another message.
-    var tinted = Set((causesOfViolations + lies + rivals).map(\.arrow.message))
+    var tinted = Set((causesOfViolations + lies + rivals + deposing).map(\.arrow.message))
     if !evidence.isEmpty || !lies.isEmpty {
       tinted.formUnion(arrows.filter { $0.arrow.messageClass == .ok }.map(\.arrow.message))
     }
@@ -247,6 +250,8 @@ extension Panel {
       let tellsLoss = arrow.isLost && !isLikeItsFan(arrow)
       let isEvident = tellsLoss && axes.isEvident(arrow)
       let decides = completesQuorum(arrow) || tallies[arrow.message] != nil
+      let decisiveWords =
+        (style.isOverview || arrows.count <= 8 ? decisive : nil)?.words(of: arrow, on: axes.lanes) ?? []
       let tally = tallies[arrow.message].map { "\(arrow.type): \($0)" }
       let words = arrow.words(
         target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
@@ -259,11 +264,13 @@ extension Panel {
           ? ["\(words[0]), held back"] : [])
           + (decides && !(story.isDuel && !cargo.isEmpty)
             ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
-          + (whole.isEmpty ? words : whole),
+          + decisiveWords + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,
-          traits: [tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides, qualifies(arrow)],
+          traits: [
+            tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides || !decisiveWords.isEmpty, qualifies(arrow),
+          ],
           fan: cargo.isEmpty ? nil : fan(arrow)),
         name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
@@ -423,7 +430,8 @@ extension Panel {
       let (across, half) = (axes.across(pill.node), style.ribbon + 1.3)
       return axes.rect(along: pill.changes.first ?? 0, pill.changes.last ?? 0, across: across - half, across + half)
     }
-    let bands = preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
+    var bands = preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
+    bands += whiskers.map { $0.bounds.inset(by: -0.6) }
     return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + bands + boxesOfChurn
   }
 }

@@ -85,6 +85,7 @@ extension Panel {
   }
 
   var penWeight: Pen.Weight {
+    if decisive != nil, style.labels == .rare { return .full }
     let isReadHere =
       story.showsKeyMessages || (story.sparesCrowds || story.mayRearrange) && axes.hasManyLanes && arrows.count <= 48
     if style.isOverview, style.labels == .none || !isReadHere { return .overview }
@@ -287,7 +288,10 @@ extension Panel {
   }
 
   func drawSelf(_ message: (message: Int, node: NodeID, at: Instant), on canvas: inout Canvas) {
-    let centre = axes.point(message.at, message.node)
+    var centre = axes.point(message.at, message.node)
+    if let pill = pills.lazy.compactMap(\.rect).first(where: { [centre] in $0.contains(centre) }) {
+      centre = centre + axes.point(along: 0, across: axes.across(Point(pill.width, pill.height)) / 2 + 1)
+    }
     canvas.fill(
       .circle(centre, radius: 2.2), canvas.theme.muted,
       Tag(.mark, message: message.message, node: story.timeline.name(message.node), style: "to itself"), in: .mark)

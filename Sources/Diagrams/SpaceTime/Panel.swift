@@ -80,6 +80,10 @@ struct Panel {
   let evidence: [ArrowLayout]
   /// The messages that can have brought a node where it broke a rule.
   let causesOfViolations: [ArrowLayout]
+  /// Nil unless its lines are chosen so.
+  let decisive: DecisiveArrows?
+  /// Among those, the messages that end a lead.
+  let deposing: [ArrowLayout]
   /// The falsified messages, where they are few and nothing else is tinted.
   let lies: [ArrowLayout]
   /// The key messages with the rarer of two values, where nothing else is tinted.
@@ -134,15 +138,22 @@ struct Panel {
       layouter.served = Dictionary(grouping: arrows, by: \.departure).mapValues { $0.map(\.target) }
     }
     var layouts = layouter.layouts(of: arrows)
-    if axes.orientation == .right, style.isOverview, !story.showsChains { layouts = layouter.bundled(layouts) }
+    if axes.orientation == .right, style.isOverview, !story.showsChains, !story.showsDecisive {
+      layouts = layouter.bundled(layouts)
+    }
     self.arrows = style.isOverview ? layouts : ArrowLayout.bridged(layouts)
     let begin = axes.time.windows.first?.from ?? story.from
     earlyArrivals = arrows.filter { $0.wait > .zero && $0.landing < begin && begin <= $0.end }
     hasBackground =
-      axes.hasManyLanes && !story.showsGist && story.hasRoutineReplies && !marks.contains { $0.kind == .violation }
+      axes.hasManyLanes && !story.showsGist && !story.showsDecisive && story.hasRoutineReplies
+      && !marks.contains { $0.kind == .violation }
       && (style.isOverview || arrows.contains { $0.messageClass == .append && !$0.detail.isEmpty })
     evidence = Self.evidence(among: self.arrows, story)
     causesOfViolations = marks.contains { $0.kind == .violation } ? Self.causes(among: self.arrows, story, lanes) : []
+    let decisive = story.showsDecisive && !style.hasBars ? DecisiveArrows(in: story) : nil
+    self.decisive = decisive
+    let mayStress = evidence.isEmpty && causesOfViolations.isEmpty
+    deposing = self.arrows.filter { mayStress && decisive?.part(of: $0.arrow) == .deposing }
     backdrop = layouter.layouts(of: style.backdrop)
     let mayTint = style.labels == .all && evidence.isEmpty && causesOfViolations.isEmpty
     lies = mayTint ? Self.lies(among: self.arrows) : []
@@ -169,9 +180,11 @@ struct Panel {
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     for length in outageLengths { draw(length, on: &canvas) }
     drawWalls(on: &canvas)
+    drawWhiskers(on: &canvas)
     drawEnclosures(on: &canvas)
     drawWaits(on: &canvas)
     for cause in causesOfViolations + lies { drawCause(cause, on: &canvas) }
+    for message in deposing { drawTint(under: message, canvas.theme.failFill, "deposes", on: &canvas) }
     for rival in rivals { drawTint(under: rival, canvas.theme.rivalTint, "second value", on: &canvas) }
     drawEvidence(on: &canvas)
     drawBackdrop(on: &canvas)
@@ -276,7 +289,9 @@ extension Panel {
         let half = Metrics.rightWall / 2
         return Wall(
           cut: cut.partition, lane: index, from: cut.stretch.from, to: cut.stretch.to, along: from...max(to, from + 1),
-          across: (middle - half)...(middle + half), words: words(cut, story), isInferred: cut.provenance != .logged)
+          across: (middle - half)...(middle + half), words: words(cut, story), isInferred: cut.provenance != .logged,
+          earliestStart: story.showsDecisive ? cut.stretch.begins?.lowerBound : nil,
+          earliestEnd: story.showsDecisive ? cut.stretch.ends?.lowerBound : nil)
       }
     }
   }
@@ -305,7 +320,12 @@ extension Panel {
     let theme = canvas.theme
     let area = Path.rect(axes.rect(of: wall))
     canvas.fill(area, theme.failFill, Tag(.wall, style: "cut \(wall.cut)"), in: .band)
-    canvas.add(.hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.wall, style: "hatch"), in: .band)
+    let proven = axes.rect(
+      along: wall.along.lowerBound, endOfProof(of: wall), across: wall.across.lowerBound, wall.across.upperBound)
+    if proven.width > 0 {
+      canvas.add(
+        .hatch(.rect(proven), Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.wall, style: "hatch"), in: .band)
+    }
     for (along, instant) in [(wall.along.lowerBound, wall.from), (wall.along.upperBound, wall.to)] {
       let isOpen = instant <= story.from || story.to <= instant
       let cap = Path.line(

@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// The discs of remarks at the very places of which they tell, each on a short stem, or level with it and with a beak.
@@ -49,7 +50,8 @@ private struct Pins {
     _ discs: [Discs.Disc], on panel: Panel, avoiding taken: [Rect], on canvas: Canvas, row: ([Discs.Disc]) -> [Rect]
   ) {
     (paper, axes, hasBars, rest) = (panel.style.paper, panel.axes, panel.style.hasBars, discs)
-    guard panel.story.timeline.nodes.count > 3 || panel.story.showsGist, !discs.isEmpty else { return }
+    guard panel.story.timeline.nodes.count > 3 || panel.story.showsGist || panel.story.showsDecisive, !discs.isEmpty
+    else { return }
     var obstacles = panel.obstacles(taken + panel.doubts.map(\.bar))
     for case .text(let text) in canvas.items.map(\.shape) { obstacles.texts.insert(OrientedBox(text)) }
     for item in canvas.items where item.tag.style == "timeout" {
@@ -132,7 +134,9 @@ private struct Pins {
     if !isOutage, let corner = panel.cornerOfEnclosure(at: disc.at) {
       return Target(point: corner + Point(0, 8), clearance: 8)
     }
-    let signed = panel.marks.first { $0.at == disc.at }?.node ?? panel.story.victor(at: disc.at)
+    let signed =
+      panel.marks.first { $0.at == disc.at }?.node ?? panel.story.victor(at: disc.at)
+      ?? panel.story.subject(at: disc.at)
     guard let node = disc.node ?? signed, let lane = panel.lanes[node],
       isOutage && panel.story.isChronicle || !panel.story.isCutOrHeal(at: disc.at)
     else {
@@ -248,6 +252,16 @@ extension Panel {
 extension DrawnRun {
   /// Who begins to lead at an instant.
   func victor(at instant: Instant) -> NodeID? { facts.leaderships.first { $0.stretch.from == instant }?.node }
+
+  /// Among decisive messages, at whose lane a remark on all belongs: who goes down then, ends a lead, or has stood last and still does.
+  fileprivate func subject(at instant: Instant) -> NodeID? {
+    guard showsDecisive else { return nil }
+    let isTally = caption.callouts.contains { $0.at == instant && $0.tellsTally }
+    let candidacies = isTally ? facts.elections.filter { !$0.isWon }.flatMap(\.candidacies) : []
+    return candidacies.last { $0.start <= instant && instant <= $0.end ?? .never }?.node
+      ?? facts.outages.first { $0.stretch.from == instant }?.node
+      ?? facts.leaderships.first { $0.stretch.to == instant }?.node
+  }
 
   fileprivate func isCutOrHeal(at instant: Instant) -> Bool {
     facts.cuts.contains { $0.stretch.from == instant || $0.stretch.to == instant }

@@ -74,6 +74,22 @@ struct PlainStrip {
     leftOut += Legend.entry(counting: prelude + epilogue + (spared ?? idle), besides: ends, opening: "not drawn")
   }
 
+  /// Of a real cluster: the overview has the ``DecisiveArrows``, and an enlargement is there only where it can show more.
+  init(decisiveOf plain: Overview) {
+    let decisive = DecisiveArrows(in: plain.story)
+    let overview = plain.ordered(for: decisive)
+    self.overview = overview
+    let chosen = decisive.chosen(among: overview.arrows, on: overview.order, overview.time)
+    zooms = [overview.options.enlargements ? overview.enlargementOfTakeover : nil].compactMap(\.self)
+    votes = VoteMatrix(of: overview, enlarged: zooms.map(\.shown))
+    let rest = overview.arrows.filter { !chosen.contains($0) }
+    (lines, ticks) = (chosen, RoundTicks(among: rest, in: overview, terms: .all))
+    let ticked = Set(ticks.arrows)
+    leftOut = Legend.entry(
+      counting: rest.filter { !ticked.contains($0) }, besides: [],
+      opening: StripForm.opening(of: overview, isEnlarged: !zooms.isEmpty))
+  }
+
   /// Keeps the key messages alone, where all would be a tangle that is slanted enough to be read; returns the others, if it does.
   private mutating func takeChains() -> [Arrow]? {
     let (story, all) = (overview.story, lines)

@@ -79,7 +79,7 @@ struct SignRows {
       let torn = row.signs.count - counts.reduce(0, +)
       let names = nodes.map { story.timeline.name($0).tamed(to: 16) }.joined(separator: ", ")
       let words =
-        "\(row.title): \(row.signs.count.formattedWithSeparators) in all, at \(nodes.count > 5 ? "\(nodes.count) nodes" : names)"
+        "\(row.title): \(row.signs.count.formattedWithSeparators) \(row.kind == .commit ? "times" : "in all"), at \(nodes.count > 5 ? "\(nodes.count) nodes" : names)"
         + (torn > 0 ? ", \(torn.formattedWithSeparators) of them in tears" : "")
         + "; a bar for every \(bins.length) (most = \((counts.max() ?? 0).formattedWithSeparators))"
       return .bars(words, color(of: row, theme), isRising: true)

@@ -19,6 +19,8 @@ enum SpaceTimeFigure {
   static let mostStoryArrows = 72
   static let mostStoryLanes = 7
   static let mostLanes = 60
+  /// With more, the story of a real cluster is shreds, and no longer shows how long anything took.
+  private static let mostTears = 5
 
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
@@ -48,12 +50,15 @@ enum SpaceTimeFigure {
     if story.showsGist { story = story.withFirstCommits() }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     if story.isChronicle { return TextureForm(.chronicle(of: story, options, canvas), in: story).scene(canvas) }
+    let isOfOutage = options.gist && options.stamps == nil && story.isOfUprightVotes(width: options.width)
     // The author's remarks stand above a plot whose time runs right.
     if options.orientation != .right, options.orientation == .down || options.annotations.isEmpty,
-      let scene = StoryForm.scene(story, options, canvas, isForced: options.orientation == .down)
+      let scene = StoryForm.scene(story, options, canvas, isForced: options.orientation == .down),
+      !isOfOutage || options.orientation == .down || scene.items.count(where: { $0.tag.kind == .foldText }) <= mostTears
     {
       return scene
     }
+    story.showsDecisive = isOfOutage
     let overview = Overview(story, options, canvas)
     let mayTrim = options.enlargements && options.annotations.isEmpty
     guard story.showsGist else {

@@ -28,7 +28,7 @@ struct StripForm {
 
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
-    let plan = PlainStrip(plain, in: whole)
+    let plan = plain.story.showsDecisive ? PlainStrip(decisiveOf: plain) : PlainStrip(plain, in: whole)
     overview = plan.overview.explaining(only: plan.lines + plan.zooms.flatMap(\.arrows))
     (story, self.whole, bystanders, backdrop) = (plan.overview.story, whole, plan.bystanders, plan.backdrop)
     (zooms, votes, lines, ticks, leftOut) = (plan.zooms, plan.votes, plan.lines, plan.ticks, plan.leftOut)
@@ -71,9 +71,10 @@ struct StripForm {
     let least = (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) + (story.isStormy ? 12 : 0)
     let closer = story.showsGist && !zooms.isEmpty ? least : gap
     let frame = overview.frame(gap: min(gap, closer), bystanders: bystanders)
-    let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages
+    let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages || story.showsDecisive
     var style = overview.style(
-      ribbon: Metrics.rightRibbon, labels: !zooms.isEmpty ? .none : isNamedOnce ? .rare : .all, hasBars: false,
+      ribbon: Metrics.rightRibbon, labels: !zooms.isEmpty && !story.showsDecisive ? .none : isNamedOnce ? .rare : .all,
+      hasBars: false,
       below: top)
     (style.terms, style.leftToEnlargement) = (
       terms, zooms.first?.abdication.flatMap { $0.hasNextRequest ? $0.window : nil }
@@ -100,7 +101,7 @@ struct StripForm {
 
   /// For the subtitle: that there are key messages only, and from whose place they are seen.
   private func reading(from witness: NodeID?) -> String {
-    guard story.showsKeyMessages, !leftOut.isEmpty else { return "" }
+    guard story.showsKeyMessages || story.showsDecisive && zooms.isEmpty, !leftOut.isEmpty else { return "" }
     return witness.map { "Key messages only, \(story.viewpoint(of: $0)). " } ?? SpaceTimeFigure.gistReading
   }
 

@@ -237,3 +237,11 @@ extension DrawnRun {
     return (contents.isEmpty ? ["\(length) folded"] : contents.map { "\(length): \($0)" }) + [length]
   }
 }
+
+extension TimeMap {
+  /// The messages of which no fold hides a part.
+  func withoutFolded(_ arrows: [Arrow]) -> [Arrow] {
+    folds.isEmpty
+      ? arrows : arrows.filter { arrow in !folds.contains { arrow.start < $0.to && $0.from < arrow.landing } }
+  }
+}

@@ -38,7 +38,7 @@ struct VoteMatrix {
   private static let rowsBelowEnlargement = 3...5
   private static let lanes = 4...9
 
-  /// Nil where votes are few, or elect no leader.
+  /// Nil where votes elect no leader, or are few and have lines of their own.
   ///
   /// - Parameter enlarged: the stretches whose elections are shown first, where not all can be.
   init?(of overview: Overview, enlarged: [(from: Instant, to: Instant)]) {
@@ -46,7 +46,8 @@ struct VoteMatrix {
     let abilities = story.dialect.capabilities
     guard Self.lanes.contains(overview.order.count), abilities.hasVotes, !abilities.has(.decree),
       story.timeline.groups.isEmpty, overview.options.width >= 600,
-      Self.count(votesOf: story.seen.elections) > Self.mostArrows
+      Self.count(votesOf: story.seen.elections)
+        > (story.showsDecisive && enlarged.isEmpty ? overview.order.count : Self.mostArrows)
     else { return nil }
     // The gist shows how an election was won; only where many votes were split, and no enlargement shows it, is there more to see.
     let split = story.seen.elections.filter { $0.outcome == .split && $0.start >= story.firstFault ?? .zero }

@@ -13,9 +13,13 @@ struct Wall {
   let across: ClosedRange<Double>
   let words: [String]
   let isInferred: Bool
+  /// Since when it may have stood, and from when on it may have been gone; nil where that is known, or is not to be shown.
+  var earliestStart: Instant?
+  var earliestEnd: Instant?
 
   /// Reaches over another one at the same place as well.
   mutating func join(_ other: Wall) {
+    if other.to > to { earliestEnd = other.earliestEnd }
     (from, to) = (min(from, other.from), max(to, other.to))
     along = min(along.lowerBound, other.along.lowerBound)...max(along.upperBound, other.along.upperBound)
   }

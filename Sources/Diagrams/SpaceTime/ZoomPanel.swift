@@ -116,6 +116,17 @@ struct ZoomPanel {
     frame = RightFrame(part, order: order, from: window.from, to: window.to, start: start, width: width, gap: 44)
   }
 
+  /// A part of a real cluster's run, all to scale, with the messages of which both ends are logged in it.
+  init(loggedIn window: ZoomWindow, of story: DrawnRun, order: [NodeID], start: Double, width: Double) {
+    let part = story.part(from: window.from, to: window.to)
+    self.part = part
+    arrows = part.arrows.filter { $0.fate == .received && window.contains($0.start) && window.contains($0.end) }
+    omitted = []
+    frame = RightFrame(
+      part, order: order, from: window.from, to: window.to, start: start, width: width,
+      gap: Self.gap(between: order, of: part))
+  }
+
   /// A part of a chronicle, drawn like the whole but without bars.
   ///
   /// - Parameter lanes: those of the overview.
@@ -175,6 +186,26 @@ struct ZoomPanel {
     var panel = self
     panel.arrows.removeAll(where: refusals.contains)
     panel.omitted.append("the table’s refusals")
+    return panel
+  }
+
+  /// Whether a third of its messages, and two at least, are seen to take time.
+  var isSlanted: Bool {
+    let whole = arrows.filter { $0.fate == .received && part.contains($0.start) && part.contains($0.landing) }
+    let slanted = whole.count { frame.time.position($0.landing) - frame.time.position($0.start) >= DecisiveArrows.hair }
+    return slanted >= 2 && slanted * 3 >= whole.count
+  }
+
+  /// The same without the lines that others would hide; where all stand upright, with the decisive ones alone.
+  var withoutOverprinting: ZoomPanel {
+    let decisive = DecisiveArrows(in: part)
+    var panel = self
+    panel.arrows =
+      isSlanted
+      ? decisive.apart(arrows, on: frame.order, frame.time)
+      : decisive.chosen(among: arrows, on: frame.order, frame.time)
+    let count = part.arrows.count - panel.arrows.count
+    if count > 0 { panel.omitted.append(Wording.count(count, "other message", digits: true)) }
     return panel
   }
 

@@ -116,7 +116,7 @@ struct ZoomWindow: Hashable {
   static let mostMessages = 64
 
   /// With a twelfth more on either side, or what stamps and messages need, and with whole messages at its edges.
-  private func framed(in story: DrawnRun) -> ZoomWindow {
+  func framed(in story: DrawnRun) -> ZoomWindow {
     // In less time than a message takes, all lines are level.
     let flight = story.arrows.isEmpty ? 0 : story.typicalLatency.microseconds * 3 / 2
     let missing = max(Self.leastStamps * (story.stampUnit ?? .zero).microseconds, flight) - (to - from).microseconds

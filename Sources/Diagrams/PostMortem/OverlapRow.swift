@@ -1,0 +1,40 @@
+import Dialects
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// A bracket over each time in which several nodes took themselves for the leader: on the lanes their ribbons may be far apart.
+struct OverlapRow {
+  private let brackets: [(along: ClosedRange<Double>, words: String)]
+
+  private static let height = 20.0
+
+  /// Leaves out those that are too short for their words.
+  init(_ run: DrawnRun, _ time: TimeMap, _ canvas: Canvas) {
+    brackets = (run.seen.needsLeader ? run.seen.overlaps : []).compactMap { overlap in
+      let words = "\(overlap.leaders.count == 2 ? "two" : "\(overlap.leaders.count)") \(run.dialect.noun(.leader).many)"
+      let (from, to) = (time.position(overlap.stretch.from), time.position(overlap.stretch.to))
+      let isTorn = time.folds.contains { $0.start < to && from < $0.end }
+      return !isTorn && to - from >= canvas.width(words, size: Metrics.smallSize, weight: .semibold) + 18
+        ? (from...to, words) : nil
+    }
+  }
+
+  /// Returns the y below it.
+  func draw(from y: Double, on canvas: inout Canvas) -> Double {
+    for (along, words) in brackets {
+      let middle = (along.lowerBound + along.upperBound) / 2
+      let half = canvas.width(words, size: Metrics.smallSize, weight: .semibold) / 2 + 5
+      for (outer, inner) in [(along.lowerBound, middle - half), (along.upperBound, middle + half)] {
+        let arm = Path.polyline([Point(outer, y + 14), Point(outer, y + 8), Point(inner, y + 8)])
+        canvas.stroke(arm, canvas.theme.fail, width: 1.2, Tag(.connector, style: "overlap"), in: .band)
+      }
+      canvas.text(
+        words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: Point(middle, y + 12),
+        anchor: .middle,
+        Tag(.stripText))
+    }
+    return brackets.isEmpty ? y : y + Self.height
+  }
+}

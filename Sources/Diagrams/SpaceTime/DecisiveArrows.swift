@@ -1,0 +1,211 @@
+import Dialects
+import Facts
+import Telling
+import Timelines
+
+/// Chooses among messages that take no time on their axis.
+///
+/// A real election takes two milliseconds and an outage ten seconds, so that requests and answers stand upright at one place, and
+/// print over each other. Of such lines the one is drawn that decides most.
+struct DecisiveArrows {
+  /// What a message has to do with who leads; the first matters most.
+  enum Part: Comparable {
+    case evidence, deposing, electing
+    /// Another yes that its winner has counted.
+    case counted
+    case loss, consent, refusal, request, other, idle
+  }
+
+  @Boxed private var story: DrawnRun
+  @Boxed private var episodes: Episodes
+  private let types: MessageTypes
+  /// The messages that end a lead which is not handed over.
+  private let deposing: Set<Int>
+  /// By their winners, in order of time.
+  private let victories: [NodeID: [Victory]]
+
+  /// In pixels: a line that advances by less stands upright, and two that are nowhere farther apart are seen as one.
+  static let hair = 9.0
+  /// In pixels: what a line needs for itself and a short word.
+  private static let room = 16.0
+  private static let most = (lines: 24, alike: 2)
+
+  init(in story: DrawnRun) {
+    let episodes = Episodes(of: story.facts)
+    (self.story, self.episodes) = (story, episodes)
+    types = MessageTypes(story.timeline, story.dialect.capabilities)
+    let handovers = Dictionary(grouping: story.facts.handovers, by: \.node).mapValues { $0.map(\.at) }
+    deposing = Set(
+      story.facts.leaderships.compactMap { lead in
+        let own = handovers[lead.node] ?? []
+        let next = own[own.partitioningIndex { $0 >= lead.stretch.from }...].first ?? .never
+        guard case .steppedDown(_, let message?) = lead.ending, next > lead.stretch.to else { return nil }
+        return Int(message.index)
+      })
+    let elections = story.facts.elections.filter { election in
+      if case .won(_, let at) = election.outcome { story.contains(at) } else { false }
+    }
+    victories = Dictionary(
+      grouping: elections.prefix(Episodes.detailed).compactMap(episodes.victory), by: \.winner)
+  }
+
+  func part(of arrow: Arrow) -> Part {
+    if arrow.isTelling { return .evidence }
+    if arrow.isDuplicate || arrow.fate == .onItsWay || arrow.fate == .lost(.down) { return .idle }
+    if deposing.contains(arrow.message) { return .deposing }
+    if [.append, .ok].contains(arrow.messageClass) { return .idle }
+    if arrow.isLostByChance { return .loss }
+    guard story.dialect.capabilities.hasVotes else { return arrow.isDoomed || changesReceiver(arrow) ? .other : .idle }
+    let victory = victory(of: arrow)
+    switch arrow.messageClass {
+    case .yes where victory != nil:
+      guard let victory, arrow.hasArrived, arrow.end <= victory.at, isVote(arrow) else { return .idle }
+      return victory.decidingVoter == arrow.source && victory.at - arrow.end <= story.facts.tolerance
+        ? .electing : .counted
+    case .yes: return isAtVictory(arrow) ? .idle : .consent
+    case .no: return victory == nil && !isAtVictory(arrow) ? .refusal : .idle
+    case .ask:
+      return victory == nil && !isAtVictory(arrow) && (arrow.fate == .received || arrow.isLost) ? .request : .idle
+    default: return .idle
+    }
+  }
+
+  /// The few lines that tell why leaders come and go, each with room for a word; in order of sending.
+  func chosen(among arrows: [Arrow], on lanes: [NodeID], _ time: TimeMap) -> [Arrow] {
+    // The signs of many faults, and their words, need the room.
+    let whole = candidates(among: arrows, upTo: story.seen.faults.count > 3 && !victories.isEmpty ? .electing : .other)
+    let answers = Dictionary(grouping: whole.filter(\.isAnswer), by: \.target).mapValues { $0.map(\.start) }
+    func isAnswered(_ request: Arrow) -> Bool {
+      let own = answers[request.source] ?? []
+      return own[own.partitioningIndex { $0 >= request.start }...].first.map { isSoon($0, after: request.start) }
+        ?? false
+    }
+    var kept: [Arrow] = []
+    for arrow in ranked(whole, on: lanes) where kept.count < Self.most.lines {
+      let part = part(of: arrow)
+      let alike = kept.count {
+        ($0.source, $0.target, $0.type, $0.fate) == (arrow.source, arrow.target, arrow.type, arrow.fate)
+      }
+      if part > .counted, alike >= Self.most.alike { continue }
+      if part > .counted, arrow.fate == .unseen, kept.contains(where: { $0.type == arrow.type }) { continue }
+      // An answer says that there was a request, and one request that there were others.
+      if part == .request, isAnswered(arrow) || kept.contains(where: { $0.departure == arrow.departure }) { continue }
+      if !kept.contains(where: { Self.distance($0, arrow, on: lanes, time) < Self.room }) { kept.append(arrow) }
+    }
+    return kept.inOrderOfSending
+  }
+
+  /// The `given` lanes, unless the lines that elect and depose pass far fewer in another order. A rolling restart is a staircase as it is.
+  func lanes(_ given: [NodeID]) -> [NodeID] {
+    let arrows = Array(candidates(among: story.arrows, upTo: .counted).prefix(SpaceTimeFigure.mostStoryArrows))
+    func passings(_ lanes: [NodeID]) -> Int { arrows.reduce(0) { $0 + abs(lanes.way(of: $1)) - 1 } }
+    guard story.facts.handovers.isEmpty, given.count <= PostMortemFigure.mostLanes, passings(given) > 0 else {
+      return given
+    }
+    let other = LaneOrder.choices(
+      for: story, given, arrows: arrows, votes: .init(crossing: 3, ribbon: 8, merging: 10), isEven: true)[0].order
+    return 2 * passings(other) <= passings(given) ? other : given
+  }
+
+  private func candidates(among arrows: [Arrow], upTo least: Part) -> [Arrow] {
+    let first = max(story.from, story.endOfStartUp ?? story.from)
+    return arrows.filter { first <= $0.start && first < $0.end && $0.end <= story.to && part(of: $0) <= least }
+  }
+
+  /// All but the upright lines that a weightier one would hide; in order of sending. O(arrows²).
+  func apart(_ arrows: [Arrow], on lanes: [NodeID], _ time: TimeMap) -> [Arrow] {
+    ranked(arrows, on: lanes).reduce(into: [Arrow]()) { kept, arrow in
+      let isUpright = time.position(arrow.landing) - time.position(arrow.start) < Self.hair
+      if !isUpright || !kept.contains(where: { Self.distance($0, arrow, on: lanes, time) < Self.hair }) {
+        kept.append(arrow)
+      }
+    }.inOrderOfSending
+  }
+
+  /// For its label, before the usual words: "n1’s yes: 3 of 5". An upright line that passes lanes could be from any of them.
+  func words(of arrow: Arrow, on lanes: [NodeID]) -> [String] {
+    if part(of: arrow) == .deposing, arrow.messageClass == .ok {
+      return ["answer in \(story.dialect.short(arrow.term))", story.dialect.short(arrow.term)]
+    }
+    // Why a vote is refused matters more than who refuses it.
+    if arrow.messageClass == .no, (1...18).contains(arrow.detail.count), !arrow.isLost {
+      return ["\(arrow.short): \(arrow.detail)", arrow.detail]
+    }
+    guard arrow.isAnswer, arrow.hasArrived else { return [] }
+    let name = story.timeline.name(arrow.source)
+    let whose = abs(lanes.way(of: arrow)) > 1 && name.count <= 8 ? ["\(name)’s \(arrow.short)"] : []
+    guard part(of: arrow) == .electing, story.facts.hasFixedVoters else { return whose }
+    let majority = episodes.majority(of: arrow.target, at: arrow.end)
+    return ["\(whose.first ?? arrow.short): \(majority.size) of \(majority.nodeCount)"] + whose
+  }
+
+  /// The weightiest first; of equals those that arrive, and then the short ones.
+  private func ranked(_ arrows: [Arrow], on lanes: [NodeID]) -> [Arrow] {
+    arrows.map { ($0, (part(of: $0), $0.hasArrived ? 0 : 1, abs(lanes.way(of: $0)), $0.start, $0.message, $0.end)) }
+      .sorted { $0.1 < $1.1 }.map(\.0)
+  }
+
+  /// That of the node which asks or is answered: in the term of the message, or within a few round trips, as after a pre-vote.
+  private func victory(of arrow: Arrow) -> Victory? {
+    victories[arrow.isAnswer ? arrow.target : arrow.source]?.first {
+      $0.term == arrow.term && arrow.term.isKnown && (arrow.messageClass == .ask || isVote(arrow))
+        || isSoon($0.at, after: arrow.start)
+        || isSoon(arrow.start, after: $0.at)
+    }
+  }
+
+  /// Whether anybody wins at about that time: what a loser hears beside that changes nothing.
+  private func isAtVictory(_ arrow: Arrow) -> Bool {
+    victories.values.joined().contains { isSoon($0.at, after: arrow.start) || isSoon(arrow.start, after: $0.at) }
+  }
+
+  private func changesReceiver(_ arrow: Arrow) -> Bool {
+    let events = story.nodeEvents[arrow.target] ?? []
+    return arrow.hasArrived
+      && events[events.partitioningIndex { $0.time >= arrow.end }...].prefix { $0.time == arrow.end }.contains {
+        $0.kind != .timer
+      }
+  }
+
+  private func isSoon(_ instant: Instant, after other: Instant) -> Bool {
+    other <= instant && instant - other <= (story.usualLatency ?? story.facts.tolerance) * 5
+  }
+
+  private func isVote(_ arrow: Arrow) -> Bool { types.contains(story.timeline.messages[arrow.message], as: .answers) }
+
+  /// How far two lines are apart at most, in pixels along the axis, where both run between the same lanes; infinite where they nowhere do.
+  private static func distance(_ one: Arrow, _ other: Arrow, on lanes: [NodeID], _ time: TimeMap) -> Double {
+    func place(_ node: NodeID) -> Double { Double(lanes.firstIndex(of: node) ?? 0) }
+    func along(_ arrow: Arrow, at lane: Double) -> Double {
+      let (start, end) = (time.position(arrow.start), time.position(arrow.landing))
+      return start + (end - start) * (lane - place(arrow.source)) / (place(arrow.target) - place(arrow.source))
+    }
+    let ends = [one, other].map { [place($0.source), place($0.target)].sorted() }
+    let (near, far) = (max(ends[0][0], ends[1][0]), min(ends[0][1], ends[1][1]))
+    guard near < far else { return .infinity }
+    return max(abs(along(one, at: near) - along(other, at: near)), abs(along(one, at: far) - along(other, at: far)))
+  }
+}
+
+extension Arrow {
+  fileprivate var hasArrived: Bool { fate == .received || fate == .unsent }
+}
+
+extension DrawnRun {
+  /// When the first leader is elected, where that is before anything goes wrong: it is no cause of an outage.
+  var endOfStartUp: Instant? {
+    guard let gap = facts.leaderless.first, gap.isStartUp, let fault = firstFault, gap.to < fault, contains(fault),
+      facts.isImported || caption.callouts.contains(where: { $0.setsScene && $0.at == gap.to })
+    else { return nil }
+    return gap.to
+  }
+
+  /// Whether it is a real cluster in which a leader is elected, and whose messages would stand upright on a page of `width` pixels. Where a rule is broken,
+  /// any of them may be the evidence.
+  func isOfUprightVotes(width: Double) -> Bool {
+    facts.isImported && !facts.header.isOrder && dialect.capabilities.hasVotes
+      && seen.leaderships.contains { !$0.stretch.isEarlier }
+      && facts.violations.isEmpty
+      && Double(usualLatency?.microseconds ?? 0) * width < DecisiveArrows.hair * Double((to - from).microseconds)
+  }
+}
