@@ -159,7 +159,11 @@ extension Wording {
     let told = stretches.reduce(Elapsed.zero) { $0 + $1.length }
     let least = stretches.reduce(Elapsed.zero) { $0 + $1.lengths.lowerBound }
     let most = stretches.reduce(Elapsed.zero) { $0 + $1.lengths.upperBound }
-    if stretches.contains(where: { $0.isEarlier || $0.isLater }) { return "at least \(least)" }
+    if stretches.contains(where: { $0.isEarlier || $0.isLater }) {
+      return least == .zero && told > .zero ? "an unknown time" : "at least \(least)"
+    }
+    // What may have begun with the logs may have begun before them.
+    if least > .zero, stretches.contains(where: { $0.begins?.lowerBound == .zero }) { return "at least \(least)" }
     return length(told, within: least...most, bound: bound)
   }
 

@@ -27,8 +27,9 @@ struct CounterStrip {
     options.from = max(run.from + shift, .zero)
     options.to = min(run.to + shift, other.facts.end)
     guard let from = options.from, let to = options.to, from < to,
-      let part = try? DrawnRun(other.facts.timeline, other.facts, caption: Caption(), options: options)
+      var part = try? DrawnRun(other.facts.timeline, other.facts, caption: Caption(), options: options)
     else { return nil }
+    part.showsDecisive = true
     let frame = RightFrame(
       part, order: [], from: from, to: to, start: time.position(from - shift),
       width: time.position(to - shift) + Metrics.rightEnd, gap: 0)
@@ -44,7 +45,8 @@ struct CounterStrip {
     ])
     let lines = page.lines(of: heading, width: page.right - page.left, canvas: canvas)
     page.draw(note: lines, at: Point(page.left, y + 12), on: &canvas)
-    let top = y + Double(lines.count) * Metrics.noteLeading + 8
+    let top = y + Double(lines.count) * Metrics.noteLeading + 20
+    strip.drawLengthsOfSlivers(above: top, on: &canvas)
     strip.draw(from: top, on: &canvas)
     return top + strip.height
   }

@@ -12,7 +12,7 @@ struct OverlapRow {
 
   /// Leaves out those that are too short for their words.
   init(_ run: DrawnRun, _ time: TimeMap, _ canvas: Canvas) {
-    brackets = (run.seen.needsLeader ? run.seen.overlaps : []).compactMap { overlap in
+    brackets = run.seen.provenOverlaps.compactMap { overlap in
       let words = "\(overlap.leaders.count == 2 ? "two" : "\(overlap.leaders.count)") \(run.dialect.noun(.leader).many)"
       let (from, to) = (time.position(overlap.stretch.from), time.position(overlap.stretch.to))
       let isTorn = time.folds.contains { $0.start < to && from < $0.end }

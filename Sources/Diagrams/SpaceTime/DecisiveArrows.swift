@@ -13,6 +13,8 @@ struct DecisiveArrows {
     case evidence, deposing, electing
     /// Another yes that its winner has counted.
     case counted
+    /// Where no leader is elected: its receiver changes its role, commits or decides.
+    case effective
     case loss, consent, refusal, request, other, idle
   }
 
@@ -28,7 +30,7 @@ struct DecisiveArrows {
   static let hair = 9.0
   /// In pixels: what a line needs for itself and a short word.
   private static let room = 16.0
-  private static let most = (lines: 24, alike: 2)
+  private static let most = (lines: 24, alike: 2, withoutElections: 60)
 
   init(in story: DrawnRun) {
     let episodes = Episodes(of: story.facts)
@@ -36,7 +38,7 @@ struct DecisiveArrows {
     types = MessageTypes(story.timeline, story.dialect.capabilities)
     let handovers = Dictionary(grouping: story.facts.handovers, by: \.node).mapValues { $0.map(\.at) }
     deposing = Set(
-      story.facts.leaderships.compactMap { lead in
+      (story.facts.needsLeader ? story.facts.leaderships : []).compactMap { lead in
         let own = handovers[lead.node] ?? []
         let next = own[own.partitioningIndex { $0 >= lead.stretch.from }...].first ?? .never
         guard case .steppedDown(_, let message?) = lead.ending, next > lead.stretch.to else { return nil }
@@ -49,13 +51,17 @@ struct DecisiveArrows {
       grouping: elections.prefix(Episodes.detailed).compactMap(episodes.victory), by: \.winner)
   }
 
+  private var elects: Bool { story.dialect.capabilities.hasVotes && story.facts.needsLeader }
+
   func part(of arrow: Arrow) -> Part {
     if arrow.isTelling { return .evidence }
-    if arrow.isDuplicate || arrow.fate == .onItsWay || arrow.fate == .lost(.down) { return .idle }
+    if arrow.isDuplicate || arrow.fate == .onItsWay { return .idle }
     if deposing.contains(arrow.message) { return .deposing }
-    if [.append, .ok].contains(arrow.messageClass) { return .idle }
+    guard elects else {
+      return changesReceiver(arrow) ? .effective : arrow.isRoutine || arrow.messageClass == .append ? .idle : .other
+    }
+    if [.append, .ok].contains(arrow.messageClass) || arrow.fate == .lost(.down) { return .idle }
     if arrow.isLostByChance { return .loss }
-    guard story.dialect.capabilities.hasVotes else { return arrow.isDoomed || changesReceiver(arrow) ? .other : .idle }
     let victory = victory(of: arrow)
     switch arrow.messageClass {
     case .yes where victory != nil:
@@ -72,8 +78,12 @@ struct DecisiveArrows {
 
   /// The few lines that tell why leaders come and go, each with room for a word; in order of sending.
   func chosen(among arrows: [Arrow], on lanes: [NodeID], _ time: TimeMap) -> [Arrow] {
+    let all = candidates(among: arrows, upTo: .other)
+    // Of other protocols nothing tells which messages go without saying.
+    if !elects, all.count <= Self.most.withoutElections { return apart(all, on: lanes, time) }
     // The signs of many faults, and their words, need the room.
-    let whole = candidates(among: arrows, upTo: story.seen.faults.count > 3 && !victories.isEmpty ? .electing : .other)
+    let least = !elects ? Part.effective : story.seen.faults.count > 3 && !victories.isEmpty ? .electing : .other
+    let whole = all.filter { part(of: $0) <= least }
     let answers = Dictionary(grouping: whole.filter(\.isAnswer), by: \.target).mapValues { $0.map(\.start) }
     func isAnswered(_ request: Arrow) -> Bool {
       let own = answers[request.source] ?? []
@@ -131,7 +141,7 @@ struct DecisiveArrows {
     if arrow.messageClass == .no, (1...18).contains(arrow.detail.count), !arrow.isLost {
       return ["\(arrow.short): \(arrow.detail)", arrow.detail]
     }
-    guard arrow.isAnswer, arrow.hasArrived else { return [] }
+    guard elects, arrow.isAnswer, arrow.hasArrived else { return [] }
     let name = story.timeline.name(arrow.source)
     let whose = abs(lanes.way(of: arrow)) > 1 && name.count <= 8 ? ["\(name)’s \(arrow.short)"] : []
     guard part(of: arrow) == .electing, story.facts.hasFixedVoters else { return whose }
@@ -163,7 +173,7 @@ struct DecisiveArrows {
     let events = story.nodeEvents[arrow.target] ?? []
     return arrow.hasArrived
       && events[events.partitioningIndex { $0.time >= arrow.end }...].prefix { $0.time == arrow.end }.contains {
-        $0.kind != .timer
+        [.state, .commit, .decide].contains($0.kind)
       }
   }
 

@@ -356,7 +356,8 @@ extension Panel {
 
   /// Whether the ribbon of a leader is too short to name it, where ribbons do that.
   private func needsWordsBeside(_ lead: Lane.Stretch) -> Bool {
-    axes.time.position(lead.to) - axes.time.position(lead.from) <= 70 && !story.hasFlappingLinks
+    axes.time.position(lead.to) - axes.time.position(lead.from) <= (ribbonsSayWhoLeads ? 62 : 70)
+      && !story.hasFlappingLinks
   }
 
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {

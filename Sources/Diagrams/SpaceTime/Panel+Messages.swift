@@ -85,7 +85,7 @@ extension Panel {
   }
 
   var penWeight: Pen.Weight {
-    if decisive != nil, style.labels == .rare { return .full }
+    if decisive != nil, style.labels == .rare, arrows.count <= 16 { return .full }
     let isReadHere =
       story.showsKeyMessages || (story.sparesCrowds || story.mayRearrange) && axes.hasManyLanes && arrows.count <= 48
     if style.isOverview, style.labels == .none || !isReadHere { return .overview }

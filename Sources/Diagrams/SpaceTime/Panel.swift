@@ -179,12 +179,13 @@ struct Panel {
     // Their ticks lie on the ribbons.
     for pill in pills where pill.isBracket { drawBracket(pill, on: &canvas) }
     for length in outageLengths { draw(length, on: &canvas) }
+    // Such a message comes right after a heal, and must not hide the end of the wall.
+    for message in deposing { drawTint(under: message, canvas.theme.failFill, "deposes", on: &canvas) }
     drawWalls(on: &canvas)
     drawWhiskers(on: &canvas)
     drawEnclosures(on: &canvas)
     drawWaits(on: &canvas)
     for cause in causesOfViolations + lies { drawCause(cause, on: &canvas) }
-    for message in deposing { drawTint(under: message, canvas.theme.failFill, "deposes", on: &canvas) }
     for rival in rivals { drawTint(under: rival, canvas.theme.rivalTint, "second value", on: &canvas) }
     drawEvidence(on: &canvas)
     drawBackdrop(on: &canvas)

@@ -21,9 +21,18 @@ extension RunFacts {
   package var keyNumbers: [KeyNumber] {
     let words = Wording(self)
     let isComplete = LogEvidence(of: self).silentNodes.isEmpty
-    return (needsLeader ? times(words, isComplete: isComplete) : [])
+    return (needsLeader ? withStartUp(times(words, isComplete: isComplete), words) : [])
       + counts(words, isComplete: isComplete) + damage(words) + extentOfFaults(words)
       + (isComplete ? timeToElect(words) : [])
+  }
+
+  /// With the time until the first leader before them, which they do not count, unless all that goes wrong comes later.
+  private func withStartUp(_ times: [KeyNumber], _ words: Wording) -> [KeyNumber] {
+    guard let gap = leaderless.first, gap.isStartUp, !gap.isOpen, !leaderships.isEmpty,
+      faults.isEmpty || faults.contains(where: { $0.from <= gap.to })
+    else { return times }
+    return [KeyNumber(Wording.length(of: gap), "until the first \(words.leader.one)")]
+      + times.map { KeyNumber($0.value, "after that " + $0.meaning, isNone: $0.isNone) }
   }
 
   private func times(_ words: Wording, isComplete: Bool) -> [KeyNumber] {
@@ -75,7 +84,7 @@ extension RunFacts {
   /// never was so, and among several cuts: a lead does not tell of those that it has outlasted.
   private var timesOfStaleLeaders: [Stretch]? {
     guard isImported, dialect.strip?.asks == .leader, cuts.count == 1, outages.isEmpty, let cut = cuts.first?.stretch,
-      leaderships.contains(where: { $0.staleFrom == cut.from })
+      !cut.isEarlier, !cut.isLater, leaderships.contains(where: { $0.staleFrom == cut.from })
     else { return nil }
     let able = leaderships.map {
       Stretch(from: $0.stretch.from, to: max($0.staleFrom ?? $0.stretch.to, $0.stretch.from))
@@ -95,7 +104,12 @@ extension RunFacts {
   private func length(of standstills: [Stretch]) -> String {
     let unproven = writesUnproven
     let least = standstills.reduce(Elapsed.zero) { $0 + Self.uncovered($1, by: unproven) }
-    if least > .zero, standstills.contains(where: { $0.isEarlier || $0.isLater }) { return "at least \(least)" }
+    let untold = Set(writesUnknown.flatMap { [$0.from, $0.to] })
+    if least > .zero,
+      standstills.contains(where: { $0.isEarlier || $0.isLater || !untold.isDisjoint(with: [$0.from, $0.to]) })
+    {
+      return "at least \(least)"
+    }
     let told = standstills.reduce(Elapsed.zero) { $0 + $1.length }
     return Wording.length(told, within: least...unproven.reduce(least) { $0 + $1.length })
   }
@@ -143,6 +157,13 @@ extension RunFacts {
     return numbers
   }
 
+  /// The times with several leaders, where their lengths mean something. Without terms a log tells whom others name, as a Sentinel's
+  /// does, and not for how long the old one takes itself for the leader.
+  package var provenOverlaps: [Overlap] {
+    let areKnown = !isImported || overlaps.allSatisfy { $0.terms.allSatisfy(\.isKnown) }
+    return needsLeader && areKnown && overlaps.contains { $0.stretch.length > tolerance } ? overlaps : []
+  }
+
   /// What an old leader may have answered or taken meanwhile is what a post-mortem has to follow up.
   private func damage(_ words: Wording) -> [KeyNumber] {
     var numbers: [KeyNumber] = []
@@ -152,10 +173,8 @@ extension RunFacts {
     } else if discards.count > 1 {
       numbers.append(KeyNumber("\(discards.count)", "times that a node discarded entries"))
     }
-    // Without terms a log tells whom others name, as a Sentinel's does, and not for how long the old one takes itself for the leader.
-    if needsLeader, overlaps.contains(where: { $0.stretch.length > tolerance }),
-      !isImported || overlaps.allSatisfy({ $0.terms.allSatisfy(\.isKnown) })
-    {
+    let overlaps = provenOverlaps
+    if !overlaps.isEmpty {
       let many = overlaps.allSatisfy { $0.leaders.count == 2 } ? "two" : "several"
       numbers.append(
         KeyNumber(Wording.length(inAll: overlaps.map(\.stretch)), "with \(many) \(words.leader.many) at once"))
@@ -184,18 +203,20 @@ extension RunFacts {
         Wording.length(of: stretch), "in which \(what)\(stretch.isOpen && !stretch.isLater ? ", to the end" : "")")
     }
     var numbers: [KeyNumber] = []
-    if outages.count == 1, let only = outages.first {
+    // Beyond the edge of a window, logs may tell that it was over long before.
+    func isMeasured(_ stretch: Stretch) -> Bool { !isImported || !stretch.isEarlier && !stretch.isLater }
+    if outages.count == 1, let only = outages.first, isMeasured(only.stretch) {
       let verb = only.provenance == .logged ? "was" : "appeared"
       numbers.append(
         length(only.stretch, "\(words.name(only.node)) \(verb) \(only.kind == .pause ? "paused" : "down")"))
-    } else if outages.count > 1 {
+    } else if !outages.isEmpty {
       let state = outages.contains { $0.kind == .pause } ? "down or paused" : "down"
-      numbers.append(KeyNumber("\(outages.count)", "times that a node was \(state)"))
+      numbers.append(KeyNumber("\(outages.count)", "time\(outages.count == 1 ? "" : "s") that a node was \(state)"))
     }
-    if cuts.count == 1, let only = cuts.first {
+    if cuts.count == 1, let only = cuts.first, isMeasured(only.stretch) {
       numbers.append(length(only.stretch, "the network \(only.provenance == .logged ? "was" : "appeared") cut"))
-    } else if cuts.count > 1 {
-      numbers.append(KeyNumber("\(cuts.count)", "cuts of the network"))
+    } else if !cuts.isEmpty {
+      numbers.append(KeyNumber("\(cuts.count)", "cut\(cuts.count == 1 ? "" : "s") of the network"))
     }
     return numbers
   }
