@@ -86,7 +86,9 @@ struct PictureArguments: ParsableArguments {
   @Flag(inversion: .prefixedNo, help: "Enlarge the parts of a long run in which most happens.")
   var enlargements = true
 
-  @Flag(inversion: .prefixedNo, help: "Among four nodes and more, draw only the messages that decide; count the rest.")
+  @Flag(
+    inversion: .prefixedNo,
+    help: "Among four nodes and more, and of logs, draw only the messages that decide; count the rest.")
   var gist = true
 
   @Option(help: "Write logical clocks where messages leave and arrive, in the figure space-time: lamport or vector.")

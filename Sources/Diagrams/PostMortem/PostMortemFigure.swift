@@ -44,17 +44,8 @@ private struct PostMortemPage {
     self.run = run
     self.options = options
     signs = SignRows(run, hasClients: false)
-    let start = RightFrame.plotStart(run, canvas, titles: signs.titles + [ClientRow.title])
-    let width = options.width >= Self.wide ? options.width * Self.share : options.width
-    let torn = TimeMap(
-      incidentsOf: run, marked: options.annotations.map(\.at), start: start, length: width - Metrics.rightEnd - start)
-    // Tears are for standstills that would be slivers; another run has its own elsewhere.
-    let longest = (run.seen.unwritable + run.seen.leaderless).filter { !$0.isStartUp }.map(\.length).max()
-    let mayTear = options.compared == nil && longest.map { $0 * 40 < run.to - run.from } ?? false
-    let time =
-      (mayTear ? torn : nil)
-      ?? RightFrame(run, order: run.nodes, from: run.from, to: run.to, start: start, width: width, gap: 0).time
-    self.time = time
+    time = Self.time(
+      of: run, options, from: RightFrame.plotStart(run, canvas, titles: signs.titles + [ClientRow.title]))
     let prelude = run.endOfStartUp
     let callouts = SpaceTimeFigure.callouts(run, options).filter { callout in
       callout.isAuthors || prelude.map { callout.at > $0 } ?? true
@@ -65,17 +56,27 @@ private struct PostMortemPage {
     arrows = decisive.chosen(among: time.withoutFolded(run.arrows), on: order, time)
   }
 
+  /// Torn only where standstills would be slivers, and no other run shares the axis: that has its own elsewhere.
+  private static func time(of run: DrawnRun, _ options: FigureOptions, from start: Double) -> TimeMap {
+    let width = options.width >= wide ? options.width * share : options.width
+    if options.compared == nil, let longest = run.longestStandstill, longest.length * 40 < run.to - run.from,
+      let torn = TimeMap(
+        incidentsOf: run, marked: options.annotations.map(\.at), start: start, length: width - Metrics.rightEnd - start)
+    {
+      return torn
+    }
+    return RightFrame(run, order: run.nodes, from: run.from, to: run.to, start: start, width: width, gap: 0).time
+  }
+
   private var isWide: Bool { options.width >= Self.wide }
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
     let page = Page(options)
     let way = "Time runs right\(time.folds.isEmpty ? "" : ", and is torn between incidents")."
+    let subtitle = SpaceTimeFigure.subtitle(run, options, direction: way)
     // Above the strip there is room for the lengths of short standstills.
-    let top =
-      6
-      + page.drawHeader(
-        SpaceTimeFigure.headline(run, options), SpaceTimeFigure.subtitle(run, options, direction: way), on: &canvas)
+    let top = page.drawHeader(SpaceTimeFigure.headline(run, options), subtitle, on: &canvas) + 6
     var frame = frame(gap: RightFrame.overviewGap(order.count))
     var bottom = top
     if isWide {

@@ -21,6 +21,8 @@ struct DecisiveArrows {
   @Boxed private var story: DrawnRun
   @Boxed private var episodes: Episodes
   private let types: MessageTypes
+  /// Whether leaders are voted for.
+  private let elects: Bool
   /// The messages that end a lead which is not handed over.
   private let deposing: Set<Int>
   /// By their winners, in order of time.
@@ -30,12 +32,15 @@ struct DecisiveArrows {
   static let hair = 9.0
   /// In pixels: what a line needs for itself and a short word.
   private static let room = 16.0
+  /// In letters.
+  static let longestReason = 30
   private static let most = (lines: 24, alike: 2, withoutElections: 60)
 
   init(in story: DrawnRun) {
     let episodes = Episodes(of: story.facts)
     (self.story, self.episodes) = (story, episodes)
     types = MessageTypes(story.timeline, story.dialect.capabilities)
+    elects = story.dialect.capabilities.hasVotes && story.facts.needsLeader
     let handovers = Dictionary(grouping: story.facts.handovers, by: \.node).mapValues { $0.map(\.at) }
     deposing = Set(
       (story.facts.needsLeader ? story.facts.leaderships : []).compactMap { lead in
@@ -51,8 +56,6 @@ struct DecisiveArrows {
       grouping: elections.prefix(Episodes.detailed).compactMap(episodes.victory), by: \.winner)
   }
 
-  private var elects: Bool { story.dialect.capabilities.hasVotes && story.facts.needsLeader }
-
   func part(of arrow: Arrow) -> Part {
     if arrow.isTelling { return .evidence }
     if arrow.isDuplicate || arrow.fate == .onItsWay { return .idle }
@@ -60,7 +63,7 @@ struct DecisiveArrows {
     guard elects else {
       return changesReceiver(arrow) ? .effective : arrow.isRoutine || arrow.messageClass == .append ? .idle : .other
     }
-    if [.append, .ok].contains(arrow.messageClass) || arrow.fate == .lost(.down) { return .idle }
+    if arrow.messageClass == .append || arrow.messageClass == .ok || arrow.fate == .lost(.down) { return .idle }
     if arrow.isLostByChance { return .loss }
     let victory = victory(of: arrow)
     switch arrow.messageClass {
@@ -118,8 +121,8 @@ struct DecisiveArrows {
   }
 
   private func candidates(among arrows: [Arrow], upTo least: Part) -> [Arrow] {
-    let first = max(story.from, story.endOfStartUp ?? story.from)
-    return arrows.filter { first <= $0.start && first < $0.end && $0.end <= story.to && part(of: $0) <= least }
+    let (first, last) = (max(story.from, story.endOfStartUp ?? story.from), story.to)
+    return arrows.filter { first <= $0.start && first < $0.end && $0.end <= last && part(of: $0) <= least }
   }
 
   /// All but the upright lines that a weightier one would hide; in order of sending. O(arrows²).
@@ -137,9 +140,10 @@ struct DecisiveArrows {
     if part(of: arrow) == .deposing, arrow.messageClass == .ok {
       return ["answer in \(story.dialect.short(arrow.term))", story.dialect.short(arrow.term)]
     }
-    // Why a vote is refused matters more than who refuses it.
-    if arrow.messageClass == .no, (1...18).contains(arrow.detail.count), !arrow.isLost {
-      return ["\(arrow.short): \(arrow.detail)", arrow.detail]
+    // Why a vote is refused matters more than who refuses it; of a request, a log may say why it gets no answer.
+    if (1...Self.longestReason).contains(arrow.detail.count), !arrow.isLost {
+      if arrow.messageClass == .no { return ["\(arrow.short): \(arrow.detail)", arrow.detail] }
+      if story.facts.isImported, part(of: arrow) == .request { return ["\(arrow.short) \(arrow.detail)"] }
     }
     guard elects, arrow.isAnswer, arrow.hasArrived else { return [] }
     let name = story.timeline.name(arrow.source)
@@ -202,10 +206,16 @@ extension Arrow {
 }
 
 extension DrawnRun {
+  /// Of the times without writes or without a leader that are seen to end, the start aside.
+  var longestStandstill: Stretch? {
+    (seen.unwritable + seen.leaderless).filter { !$0.isStartUp && !$0.isOpen }.max { $0.length < $1.length }
+  }
+
   /// When the first leader is elected, where that is before anything goes wrong: it is no cause of an outage.
   var endOfStartUp: Instant? {
-    guard let gap = facts.leaderless.first, gap.isStartUp, let fault = firstFault, gap.to < fault, contains(fault),
-      facts.isImported || caption.callouts.contains(where: { $0.setsScene && $0.at == gap.to })
+    guard facts.needsLeader, let gap = facts.leaderless.first, gap.isStartUp, let fault = firstFault, gap.to < fault,
+      contains(fault),
+      facts.isImported || caption.callouts.allSatisfy({ $0.setsScene || $0.isAuthors || $0.at > gap.to })
     else { return nil }
     return gap.to
   }

@@ -171,7 +171,7 @@ struct LeaderStrip {
     // No total counts it. Where a fault draws it out, it is a standstill all the same.
     if story.showsDecisive, gap.isStartUp, !gap.isOpen, let fault = story.firstFault, story.facts.hasRoles {
       block.isStartUp = gap.to < fault
-      block.words = block.isStartUp ? ["start-up"] : ["\(word) yet", word]
+      block.words = block.isStartUp ? ["start-up", "start"] : ["\(word) yet", word]
       return block
     }
     // A length would not be that of a block which the axis cuts off.

@@ -49,7 +49,7 @@ extension Legend {
       layout.arrow.messageClass == .no
         && (layout.arrow.detail.isEmpty || !labels.contains { $0.hasSuffix(layout.arrow.detail) })
     }
-    guard let first = bare.first, (1...30).contains(first.arrow.detail.count),
+    guard let first = bare.first, (1...DecisiveArrows.longestReason).contains(first.arrow.detail.count),
       bare.allSatisfy({ $0.arrow.detail == first.arrow.detail })
     else { return [] }
     let words = "\(first.arrow.short): \(first.arrow.detail)"

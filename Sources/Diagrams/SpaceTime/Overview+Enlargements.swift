@@ -35,7 +35,7 @@ extension Overview {
       start: time.start, width: options.width)?.seen(by: chains)
   }
 
-  /// Of a real cluster: the longest time without a leader after its start, where several elections crowd in that; or else the election
+  /// Of a real cluster: its longest standstill, where several elections crowd in that; or else the election
   /// that ends it, where its stamps tell the messages apart.
   var enlargementOfTakeover: ZoomPanel? {
     func panel(from: Instant, to: Instant) -> ZoomPanel {
@@ -44,8 +44,7 @@ extension Overview {
         width: options.width)
     }
     let elections = story.seen.elections.filter { story.contains($0.start) }
-    let gaps = story.seen.unwritable + story.seen.leaderless
-    let gap = gaps.filter { !$0.isStartUp && !$0.isOpen }.max { $0.length < $1.length }
+    let gap = story.longestStandstill
     let tries = gap.map { gap in elections.filter { gap.covers($0.start) } } ?? elections.suffix(1)
     if let gap, (2...12).contains(tries.count), time.position(gap.to) - time.position(gap.from) < Self.crowdedGap {
       let all = panel(from: gap.from, to: gap.to)

@@ -33,8 +33,11 @@ struct TimeAxis {
         let text = step.label(instant, after: last?.instant)
         let digits = [TextRun(text, color: canvas.theme.muted)]
         let width = canvas.extent(digits, size: Metrics.smallSize, tabular: true).width
-        // Wide numbers keep their distance from each other and from the edge of the page.
+        // Wide numbers keep their distance from each other, from the unit and from the edge of the page.
         if let last, along - last.along < (isDown ? 14 : max(34, (width + last.width) / 2 + 8)) { continue }
+        if !isDown, story.facts.clock == nil, along - width / 2 < axes.time.start - Metrics.rightNameGap + 1 {
+          continue
+        }
         let excess = isDown ? 0 : max(along + width / 2 - (axes.time.end + Metrics.rightEnd - 9), 0)
         // The last window of a torn axis may have no other number.
         if excess > (axes.time.folds.isEmpty ? 0 : width / 3) { continue }

@@ -192,8 +192,9 @@ extension DrawnRun {
     }.map {
       (from: arrows[$0].start, to: arrows[$0].end)
     }
-    // How long a fault lasts, and how long nobody can write, is what a reader has come to see.
-    let troubles = facts.unwritable + facts.faults
+    // How long a fault lasts, and how long nobody can write, is what a reader has come to see. One that is never mended becomes routine.
+    let lasting = 100 * leastRest
+    let troubles = facts.unwritable + facts.faults.filter { !$0.isOpen || $0.length.microseconds < lasting }
     // A chronicle may begin late.
     let span = to - (isChronicle ? facts.begin : from)
     flights += troubles.filter { $0.length.microseconds < span.microseconds / (isChronicle ? 2 : 4) }.map {
