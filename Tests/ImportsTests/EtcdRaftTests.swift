@@ -30,7 +30,8 @@ struct EtcdRaftTrace {
   @Test func `the trace has one leader, and its log only grows`() throws {
     let timeline = try Importer.import(files: [try Samples.file(Samples.etcdRaft)], format: "etcd-raft").timeline
     #expect(timeline.leaders == ["2 2"])
-    #expect(timeline.events(.append).count == 115)
+    // Entries 6 to 129, of which nine change the configuration.
+    #expect(timeline.events(.append).count == 124)
     #expect(timeline.events(.commit).count == 227)
     #expect(timeline.events(.crash, .partition, .pause).isEmpty)
     #expect(timeline.header.origin == "2024-04-05T15:08:49.602453Z")

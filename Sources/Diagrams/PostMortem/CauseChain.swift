@@ -95,16 +95,16 @@ struct CauseChain {
 
   private func layOut(_ entry: Entry, width: Double, _ page: Page, _ canvas: Canvas) -> [Line] {
     let theme = canvas.theme
-    var head = [TextRun(entry.time, color: theme.muted)]
+    var lines = [Line(runs: [TextRun(entry.time, color: theme.muted)], size: Metrics.labelSize, height: 16)]
     if let place = entry.place {
-      head.append(TextRun(" · ", color: theme.muted))
-      head.append(
-        TextRun(
-          canvas.clipped(
-            place, size: Metrics.labelSize, width: width - canvas.width(entry.time + " · ", size: Metrics.labelSize)),
-          color: theme.append))
+      let cited = TextRun(canvas.clipped(place, size: Metrics.labelSize, width: width), color: theme.append)
+      // Cut short, it would lose the number of its line.
+      if canvas.width("\(entry.time) · \(place)", size: Metrics.labelSize) <= width {
+        lines[0].runs += [TextRun(" · ", color: theme.muted), cited]
+      } else {
+        lines.append(Line(runs: [cited], size: Metrics.labelSize, height: 16))
+      }
     }
-    var lines = [Line(runs: head, size: Metrics.labelSize, height: 16)]
     lines += page.lines(of: entry.text, width: width, canvas: canvas).map {
       Line(runs: $0, size: Metrics.noteSize, height: Metrics.noteLeading)
     }

@@ -46,9 +46,9 @@ extension Panel {
     return words.first(where: fits) ?? (namesTermsInRibbons ? term : story.dialect.ribbon(role))
   }
 
-  /// Among decisive messages the room beside a victory belongs to its vote. A role that has a name of its own keeps that.
+  /// Among decisive messages the room beside a victory belongs to its vote.
   var ribbonsSayWhoLeads: Bool {
-    decisive != nil && story.facts.needsLeader && story.dialect.ribbon(.leader) == Role.leader.word
+    decisive != nil && story.facts.needsLeader && story.dialect.capabilities.hasVotes
   }
 
   /// "leader, but cannot commit", or where there are no pills "leads t1, but cannot commit"; none in a chronicle, which has many such ribbons.

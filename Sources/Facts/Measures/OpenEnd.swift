@@ -42,8 +42,7 @@ extension RunFacts {
   /// Whether, at the end, a node that runs has not heard of an item, and another one has not given up telling that. O(events).
   fileprivate var isStillSpreading: Bool {
     guard !header.isQuiet, dialect.learnsNews, !spreads.isEmpty else { return false }
-    // As the measures have it: keys of a store are no news, and what a liar makes up nobody has to hear.
-    let isAnyEnough = replication != nil || !liars.isEmpty
+    let isAnyEnough = !hasSeveralItems
     var tellers: [LabelID: [NodeID: Bool]] = [:]
     let down = nodesDownAtEnd
     for event in timeline.events where (event.kind == .learn || event.kind == .retire) && !down.contains(event.node) {

@@ -35,7 +35,7 @@ package struct OperationsTelling {
   /// "r 3", "c 1 0": where there is no room for the word.
   package func shortLabel(of operation: ClientOperation) -> String {
     // The names of spans are anybody's, and no letter stands for them.
-    if case .otherFunction = linearization { return label(of: operation) }
+    if case .otherFunction = linearization, operation.key == nil, operation.value == nil { return label(of: operation) }
     let words = label(of: operation).split(separator: " ")
     return ([words.first?.prefix(1) ?? ""] + words.dropFirst()).joined(separator: " ")
   }
