@@ -5,7 +5,7 @@ import Timelines
 
 /// Chooses among messages that take no time on their axis.
 ///
-/// A real election takes two milliseconds and an outage ten seconds, so that requests and answers stand upright at one place, and
+/// A real election takes milliseconds and an outage seconds, so that requests and answers stand upright at one place, and
 /// print over each other. Of such lines the one is drawn that decides most.
 struct DecisiveArrows {
   /// What a message has to do with who leads; the first matters most.

@@ -24,7 +24,7 @@ struct LeaderStrip {
     var isUnproven = false
     /// Whether it is the time before the first leader, in a picture of what went wrong later.
     var isStartUp = false
-    /// How long a standstill has lasted, with what is not proven of it; nil where that is just its extent.
+    /// How long a standstill has lasted, with what is not proven of it; nil where its own words do not time it.
     var length: String?
     /// Of the one that stands for a ``Churn``: what its standstills are called, and how long they are in all.
     var total: (name: String, length: Elapsed)?

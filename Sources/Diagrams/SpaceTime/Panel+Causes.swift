@@ -38,7 +38,7 @@ extension Panel {
 }
 
 extension Legend {
-  /// What the tint of causes means; of a snapshot, what it makes of those messages.
+  /// What the tint of causes means; of a snapshot, what it makes of those messages. One that deposes a leader has it too.
   static func causeEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
     if let panel = panels.first(where: { !$0.deposing.isEmpty }) {
       let pen = panel.pen(for: panel.deposing[0], theme)

@@ -182,7 +182,7 @@ extension RunFacts {
     return numbers
   }
 
-  /// Of the only time without a leader, the part that is not spent waiting for a timeout.
+  /// Of the only time without a leader, the part after the first timeout.
   private func timeToElect(_ words: Wording) -> [KeyNumber] {
     let gaps = leaderless.filter { !$0.isStartUp }
     guard needsLeader, gaps.count == 1, let gap = gaps.first, !gap.isOpen, !gap.isEarlier, gap.ends == nil,

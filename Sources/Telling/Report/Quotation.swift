@@ -1,6 +1,6 @@
 /// What is worth quoting of a line of a log where there is little room: its sentence without ids, and the fields that a reader can use.
 ///
-/// No word is changed, so that each part between two ellipses can be searched for in the log.
+/// No word is changed, so that the parts of the sentence can be searched for in the log.
 package struct Quotation {
   private let sentence: String
   private let fields: [String]
