@@ -111,13 +111,12 @@ struct DecisiveArrows {
   /// The `given` lanes, unless the lines that elect and depose pass far fewer in another order. A rolling restart is a staircase as it is.
   func lanes(_ given: [NodeID]) -> [NodeID] {
     let arrows = Array(candidates(among: story.arrows, upTo: .counted).prefix(SpaceTimeFigure.mostStoryArrows))
-    func passings(_ lanes: [NodeID]) -> Int { arrows.reduce(0) { $0 + abs(lanes.way(of: $1)) - 1 } }
-    guard story.facts.handovers.isEmpty, given.count <= PostMortemFigure.mostLanes, passings(given) > 0 else {
+    guard story.facts.handovers.isEmpty, given.count <= PostMortemFigure.mostLanes, given.passings(of: arrows) > 0
+    else {
       return given
     }
-    let other = LaneOrder.choices(
-      for: story, given, arrows: arrows, votes: .init(crossing: 3, ribbon: 8, merging: 10), isEven: true)[0].order
-    return 2 * passings(other) <= passings(given) ? other : given
+    let other = LaneOrder.evenlyUntangled(given, for: arrows, in: story)
+    return 2 * other.passings(of: arrows) <= given.passings(of: arrows) ? other : given
   }
 
   private func candidates(among arrows: [Arrow], upTo least: Part) -> [Arrow] {

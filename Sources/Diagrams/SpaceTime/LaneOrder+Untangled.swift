@@ -206,3 +206,10 @@ private struct Tangle {
     return cost
   }
 }
+
+extension LaneOrder {
+  /// The best order for a plot whose lanes stand at equal distances.
+  static func evenlyUntangled(_ lanes: [NodeID], for arrows: [Arrow], in story: DrawnRun) -> [NodeID] {
+    choices(for: story, lanes, arrows: arrows, votes: .init(crossing: 3, ribbon: 8, merging: 10), isEven: true)[0].order
+  }
+}

@@ -74,7 +74,9 @@ extension [NodeID] {
 
   /// Whether `arrows` pass a quarter fewer lanes than in the `given` order: for less, the order of the names is worth more.
   func shortens(_ arrows: [Arrow], against given: [NodeID]) -> Bool {
-    func passings(_ lanes: [NodeID]) -> Int { arrows.reduce(0) { $0 + abs(lanes.way(of: $1)) - 1 } }
-    return passings(given) > count && 4 * passings(self) <= 3 * passings(given)
+    given.passings(of: arrows) > count && 4 * passings(of: arrows) <= 3 * given.passings(of: arrows)
   }
+
+  /// How often `arrows` pass a lane on their ways.
+  func passings(of arrows: [Arrow]) -> Int { arrows.reduce(0) { $0 + abs(way(of: $1)) - 1 } }
 }

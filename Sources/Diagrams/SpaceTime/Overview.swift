@@ -303,8 +303,7 @@ struct Overview {
 
   /// Upside down an order is as good: the first leader stands above the second, as they are told.
   private func untangled(_ lanes: [NodeID], for arrows: [Arrow]) -> [NodeID] {
-    let order = LaneOrder.choices(
-      for: story, lanes, arrows: arrows, votes: .init(crossing: 3, ribbon: 8, merging: 10), isEven: true)[0].order
+    let order = LaneOrder.evenlyUntangled(lanes, for: arrows, in: story)
     let places = story.facts.leaderships.compactMap { order.firstIndex(of: $0.node) }
     guard let first = places.first, let second = places.first(where: { $0 != first }) else { return order }
     return first < second ? order : order.reversed()
