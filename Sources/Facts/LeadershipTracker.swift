@@ -107,7 +107,8 @@ struct LeadershipTracker {
     lastReceive[Int(event.node.index)] = (event.time, event.message, timeline.message(event.message).term)
   }
 
-  mutating func absorbState(_ event: Event) {
+  /// - Parameter isConcluded: whether no line of the node tells of it. Where one does, only its term may be inferred.
+  mutating func absorbState(_ event: Event, isConcluded: Bool) {
     if event.role != .member, event.role != .unknown { hasRoles = true }
     noteUntold(event.node, event.role == .unknown, at: event.time)
     let node = Int(event.node.index)
@@ -121,8 +122,7 @@ struct LeadershipTracker {
     }
     if let index = current[node] {
       if event.role == .leader, event.term == done[index].term { return }
-      var ending =
-        event.provenance == .inferred ? Leadership.Ending.unseen : .steppedDown(to: event.term, on: nil)
+      var ending = isConcluded ? Leadership.Ending.unseen : .steppedDown(to: event.term, on: nil)
       if let last = lastReceive[node], event.time - last.at <= tolerance, last.term.isKnown,
         last.term > done[index].term
       {

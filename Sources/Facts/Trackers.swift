@@ -60,7 +60,8 @@ struct Trackers {
       if event.term.isKnown, !facts.highestTerm.isKnown || event.term > facts.highestTerm {
         facts.highestTerm = event.term
       }
-      leaders.absorbState(event)
+      leaders.absorbState(
+        event, isConcluded: event.provenance == .inferred && timeline.sourceLine(ofEvent: index) == nil)
       if event.role == .leader { members.absorbLead(of: event.node, in: event.term, at: event.time) }
       silences.absorbState(event)
     case .crash, .stop, .restart, .pause, .resume:
