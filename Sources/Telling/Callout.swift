@@ -1,4 +1,3 @@
-package import Facts
 public import Timelines
 
 /// A remark that belongs to an instant, and perhaps to a node.
@@ -31,6 +30,12 @@ public struct Callout: Hashable, Sendable {
   package var tellsTally = false
   /// The kind of the event of which it tells, where that is the first of its kind at its instant, and not what comes of it.
   var cause: EventKind?
+  /// Whose attempt it says to be refused: the next refusal to that node tells why, and the line of its own instant does not.
+  var refused: NodeID?
+  /// The kinds of event of which one is the fault, or the heal, that it tells of.
+  var faults: [EventKind] = []
+  /// Whether it tells that a leader makes way.
+  package var tellsHandover: Bool { cause == .transfer }
   /// Whether it says no more than for how long a node is down or paused, and that this does no harm.
   package var tellsOnlyOutage = false
   /// Whether it is a note that the author has written into the run, or counts such notes: it stays where remarks are switched off.
@@ -45,30 +50,29 @@ public struct Callout: Hashable, Sendable {
   }
 
   /// A remark longer than this is a paragraph.
-  private static let limit = 120
+  static let limit = 120
 
-  init(_ draft: Draft, in words: Wording) {
-    let text = words.opened(draft.sentence.told(in: words)).clipped(to: Self.limit)
+  init(_ draft: Draft, in words: Wording, limit: Int = Self.limit) {
+    let text = words.opened(draft.sentence.told(in: words)).clipped(to: limit)
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
     (backsHeadline, tellsSending) = (draft.backsHeadline, draft.sentence is Sends)
+    isAuthors = draft.sentence is AuthorNotes || draft.sentence is MoreNotes
     cause =
-      draft.sentence is Stands || draft.sentence is StandsAgain ? .state : draft.sentence is HandsOver ? .transfer : nil
-    if draft.sentence is Discards { cause = .truncate }
+      switch draft.sentence {
+      case is Stands, is StandsAgain, is IsSetBack, is RivalsFail: .state
+      case is HandsOver: .transfer
+      case is Discards: .truncate
+      default: nil
+      }
+    faults =
+      switch draft.sentence {
+      case is GoesDown, is GoesAndComesBack: [.crash, .stop, .pause]
+      case is NetworkCut, is LeaderCut: [.partition]
+      case is Healed: [.heal]
+      default: []
+      }
     tellsTally = draft.sentence is VotesSplit
     tellsOnlyOutage = ((draft.sentence as? DoesNoHarm)?.fault ?? draft.sentence) is OutagePasses
     brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }
-  }
-}
-
-extension RunFacts {
-  /// With remarks on the first entries that were discarded, where other remarks have left no room: a post-mortem is asked for them.
-  package func withDiscards(_ callouts: [Callout]) -> [Callout] {
-    let words = Wording(self)
-    return discards.prefix(3).reduce(into: callouts) { all, discard in
-      let callout = Callout(
-        Draft(Discards(discard: discard), at: discard.at, node: discard.node, Weight.discard), in: words)
-      if all.contains(where: { $0.at == callout.at && $0.text == callout.text }) { return }
-      all.insert(callout, at: all.firstIndex { $0.at > callout.at } ?? all.count)
-    }
   }
 }

@@ -54,7 +54,6 @@ public struct Caption: Hashable, Sendable {
       callout.principle = principle
       callout.setsScene = story.setsScene(remark, for: lesson.sentence)
       callout.isAftermath = story.isAftermath(remark, of: lesson.sentence)
-      callout.isAuthors = remark.sentence is AuthorNotes || remark.sentence is MoreNotes
       callout.tellsVacancy = remark.sentence is LongestVacancy
       callout.tellsLoss =
         remark.sentence is VotesLost || remark.sentence is RequestsLost || remark.sentence is MessageLost

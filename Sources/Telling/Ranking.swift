@@ -211,3 +211,19 @@ enum Weight {
   static let compareTrees = 56
   static let conflictDecided = 54
 }
+
+extension Weight {
+  /// Of the steps of a post-mortem.
+  enum Step {
+    static let damage = 85
+    static let fault = 80
+    static let leader = 78
+    static let otherInterruption = 70
+    static let endOfFault = 68
+    static let setback = 66
+    static let failedPreVote = 58
+    static let circumstance = 55
+    static let sideFault = 40
+    static let moreInLongest = 20
+  }
+}

@@ -1,6 +1,6 @@
 package import Dialects
 package import Facts
-import Timelines
+package import Timelines
 
 // Turns of phrase for single facts that several sentences share.
 
@@ -89,7 +89,7 @@ extension Wording {
   }
 
   /// "400 ms"; in a part cut out of the run with as many digits as tell its events apart: "12.158 s".
-  func instant(_ time: Instant) -> String {
+  package func instant(_ time: Instant) -> String {
     if let clock { return clock.time(time) }
     guard let length = partLength else {
       // Long runs are torn, and their axes tell tenths of a second apart.
@@ -128,14 +128,13 @@ extension Wording {
   // MARK: Faults
 
   /// What a log that stops proves is silence, not death.
-  func falls(_ outage: Outage) -> String {
-    switch (outage.kind, outage.provenance) {
-    case (.crash, .logged): "crashes"
-    case (.crash, _): "falls silent"
-    case (.stop, .logged): "stops"
-    case (.stop, _): "appears to stop"
-    case (.pause, .logged): "pauses"
-    case (.pause, _): "appears to pause"
+  func falls(_ outage: Outage, count: Int = 1) -> String {
+    let ending = count == 1 ? "s" : ""
+    return switch (outage.kind, outage.provenance) {
+    case (.crash, .logged): count == 1 ? "crashes" : "crash"
+    case (.crash, _): "fall\(ending) silent"
+    case (_, .logged): outage.kind.rawValue + ending
+    default: "appear\(ending) to \(outage.kind.rawValue)"
     }
   }
 

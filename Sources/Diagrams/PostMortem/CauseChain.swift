@@ -3,127 +3,150 @@ import Scenes
 import Telling
 import Timelines
 
-/// The numbered remarks as a list, each with its time, and with the line of a log that says so.
+/// The steps of a post-mortem as a table: when and what, and under these the place and the words of the line that says so.
 struct CauseChain {
-  private let entries: [Entry]
+  private let finding: PostMortemTelling.Finding?
+  /// The rows under each number.
+  private let entries: [[Row]]
   /// One for each entry.
   let discs: [Discs.Disc]
 
-  private struct Entry {
+  private struct Row {
     var time: String
+    var text: Prose
     /// "n3.log:121"; nil for what was concluded.
     var place: String?
-    var text: Prose
-    var quote: Quotation?
+    /// What stands beside that, longest first.
+    var quotes: [String] = []
+    /// What is inferred, and a principle.
+    var asides: [String]
   }
 
   /// - Parameter quote: What a line of the logs says; nil for one that is not at hand.
-  init(_ callouts: [Callout], _ facts: RunFacts, _ time: TimeMap, quoting quote: (SourceLine) -> String?) {
-    let evidence = LogEvidence(of: facts)
-    let steps = Self.steps(of: callouts, on: time)
-    discs = Discs.each(of: steps.map { step in step.last { $0.node != nil } ?? step[0] })
-    var quoted: SourceLine?
-    entries = steps.map { step in
-      let main = step.filter { evidence.line(for: $0) != nil }.max { $0.weight < $1.weight } ?? step[0]
-      let line = evidence.line(for: main)
-      // Two entries may rest on one line.
-      defer { quoted = line }
-      let isFirst = line.map { evidence.beginsProcess($0, at: main.at) } ?? false
-      return Entry(
-        time: Self.time(from: step[0].at, to: step[step.count - 1].at, facts), place: line.flatMap(evidence.place),
-        text: step.dropFirst().reduce(step[0].text) { $0 + " " + $1.text },
-        quote: line == quoted || isFirst ? nil : line.flatMap(quote).map(Quotation.init))
-    }
-  }
-
-  /// Remarks on one node whose discs would have one place are one entry, of three at most. An author's words stand alone.
-  private static func steps(of callouts: [Callout], on time: TimeMap) -> [[Callout]] {
-    callouts.reduce(into: []) { steps, callout in
-      let step = (steps.last ?? []) + [callout]
-      let isOfAll = callout.node == nil || step[0].node == nil
-      guard (2...3).contains(step.count), Set(step.compactMap(\.node)).count <= 1,
-        !step.contains(where: { $0.isAuthors || $0.tellsLoss }),
-        isOfAll ? callout.at == step[0].at : abs(time.position(callout.at) - time.position(step[0].at)) < 4
-      else { return steps.append([callout]) }
-      steps[steps.count - 1] = step
-    }
-  }
-
-  /// "03:25:39.085", "03:25:39.085–39.087", "6.72 s to 6.73 s".
-  private static func time(from: Instant, to: Instant, _ facts: RunFacts) -> String {
-    let (first, last) = (facts.clock?.time(from) ?? "\(from)", facts.clock?.time(to) ?? "\(to)")
-    guard first != last else { return first }
-    guard let colon = last.lastIndex(of: ":"), first.hasPrefix(last[...colon]) else { return "\(first) to \(last)" }
-    return "\(first)–\(last[colon...].dropFirst())"
-  }
-
-  private static let indent = 26.0
-  private static let gap = 22.0
-
-  /// Fills the columns one after the other; returns the y below the longest.
-  func draw(
-    from y: Double, left: Double, right: Double, columns: Int, _ page: Page, on canvas: inout Canvas
-  ) -> Double {
-    let width = (right - left - Self.gap * Double(columns - 1)) / Double(columns)
-    let laidOut = entries.map { layOut($0, width: width - Self.indent, page, canvas) }
-    let heights = laidOut.map { $0.reduce(0) { $0 + $1.height } + 11 }
-    let share = heights.reduce(0, +) / Double(columns)
-    var (column, top, bottom) = (0, y, y)
-    for (index, lines) in laidOut.enumerated() {
-      // A column is full when the next entry would stand more outside its share than in it.
-      let isFull = top - y + heights[index] / 2 > share || entries.count <= columns
-      if column < columns - 1, index > 0, isFull { (column, top) = (column + 1, y) }
-      let x = left + Double(column) * (width + Self.gap)
-      page.drawDisc(index + 1, at: Point(x + Metrics.calloutRadius, top + 4), on: &canvas)
-      var baseline = top + 8
-      for line in lines {
-        canvas.add(
-          .text(canvas.line(line.runs, size: line.size, at: Point(x + Self.indent, baseline))), Tag(.note), in: .text)
-        baseline += line.height
-      }
-      top += heights[index]
-      bottom = max(bottom, top)
-    }
-    return bottom
-  }
-
-  private struct Line {
-    var runs: [TextRun]
-    var size: Double
-    var height: Double
-  }
-
-  private func layOut(_ entry: Entry, width: Double, _ page: Page, _ canvas: Canvas) -> [Line] {
-    let theme = canvas.theme
-    var lines = [Line(runs: [TextRun(entry.time, color: theme.muted)], size: Metrics.labelSize, height: 16)]
-    if let place = entry.place {
-      let cited = TextRun(canvas.clipped(place, size: Metrics.labelSize, width: width), color: theme.append)
-      // Cut short, it would lose the number of its line.
-      if canvas.width("\(entry.time) · \(place)", size: Metrics.labelSize) <= width {
-        lines[0].runs += [TextRun(" · ", color: theme.muted), cited]
-      } else {
-        lines.append(Line(runs: [cited], size: Metrics.labelSize, height: 16))
+  init(
+    _ callouts: [Callout], under finding: PostMortemTelling.Finding?, _ facts: RunFacts, _ time: TimeMap,
+    quoting quote: (SourceLine) -> String?
+  ) {
+    let (evidence, words) = (LogEvidence(of: facts), Wording(facts))
+    let groups = Self.groups(of: callouts, on: time)
+    self.finding = finding
+    discs = Discs.each(
+      of: groups.map { group in group.filter { $0.node != nil }.max { $0.weight < $1.weight } ?? group[0] })
+    var cited: Set<SourceLine> = []
+    entries = groups.map { group in
+      group.map { callout in
+        let asides = [evidence.inference(behind: callout), callout.principle].compactMap(\.self)
+        var row = Row(time: words.instant(callout.at), text: callout.text, asides: asides)
+        // Two remarks may rest on one line.
+        guard let line = evidence.line(for: callout), cited.insert(line).inserted else { return row }
+        row.place = evidence.place(of: line)
+        row.quotes =
+          evidence.beginsProcess(line, at: callout.at)
+          ? ["Its log shows a new start."] : quote(line).map { Quotation($0).forms.map { "“\($0)”" } } ?? []
+        return row
       }
     }
-    lines += page.lines(of: entry.text, width: width, canvas: canvas).map {
-      Line(runs: $0, size: Metrics.noteSize, height: Metrics.noteLeading)
-    }
-    for words in entry.quote.map({ self.lines(of: $0, width: width, canvas) }) ?? [] {
-      lines.append(Line(runs: [TextRun(words, color: theme.muted)], size: Metrics.labelSize, height: 15))
-    }
-    return lines
   }
 
-  /// The longest form that one line holds; else the sentence on two, and cut behind them.
-  private func lines(of quote: Quotation, width: Double, _ canvas: Canvas) -> [String] {
-    func fits(_ text: String) -> Bool { canvas.width(text, size: Metrics.labelSize) <= width }
-    func closed(_ text: String) -> String { canvas.clipped(text, size: Metrics.labelSize, width: width - 6) + "”" }
-    if let whole = quote.forms.lazy.map({ "“\($0)”" }).first(where: fits) { return [whole] }
-    let words = ("“" + (quote.forms.last ?? "")).split(separator: " ")
-    // One word alone on the second line would be stranded.
-    let first = words.indices.dropLast(words.count > 4 ? 2 : 1).prefix { fits(words[...$0].joined(separator: " ")) }
-      .count
-    let rest = closed(words[first...].joined(separator: " "))
-    return first == 0 ? [rest] : [words[..<first].joined(separator: " "), rest]
+  /// Remarks on one node, or on a handover, whose discs would have one place share a number. An author's words stand alone.
+  private static func groups(of callouts: [Callout], on time: TimeMap) -> [[Callout]] {
+    callouts.reduce(into: []) { groups, callout in
+      let group = (groups.last ?? []) + [callout]
+      guard (2...4).contains(group.count), !group.contains(where: { $0.isAuthors || $0.tellsLoss }),
+        group[0].tellsHandover || Set(group.compactMap(\.node)).count <= 1,
+        abs(time.position(callout.at) - time.position(group[0].at)) < 12
+      else { return groups.append([callout]) }
+      groups[groups.count - 1] = group
+    }
+  }
+
+  // MARK: Drawing
+
+  /// In pixels: from the disc to the time, from that to the words, between entries, and between small lines.
+  private static let (indent, gutter, air, leading) = (26.0, 12.0, 7.0, 16.0)
+  /// A wider place has a line of its own; in pixels.
+  private static let widestPlace = 100.0
+  /// In letters, as any line of a remark.
+  private static let longestQuote = 75
+
+  /// Returns the y below it.
+  func draw(from y: Double, left: Double, right: Double, _ page: Page, on canvas: inout Canvas) -> Double {
+    guard !entries.isEmpty || finding != nil else { return y }
+    var baseline = drawFinding(from: y + 8, left: left, right: right, page, on: &canvas)
+    let widths = entries.joined().map { row in
+      let place = canvas.width(row.place ?? "", size: Metrics.labelSize)
+      return max(canvas.width(row.time, size: Metrics.labelSize), place <= Self.widestPlace ? place : 0)
+    }
+    let start = left + Self.indent + (widths.max() ?? 0) + Self.gutter
+    for (index, rows) in entries.enumerated() {
+      page.drawDisc(index + 1, at: Point(left + Metrics.calloutRadius, baseline - 4), on: &canvas)
+      for (row, before) in zip(rows, [nil] + rows.map(\.time)) {
+        if row.time != before { drawAside(row.time, canvas.theme.muted, before: Point(start, baseline), on: &canvas) }
+        baseline = draw(row, at: Point(start, baseline), width: right - start, page, on: &canvas) + 2
+      }
+      baseline += Self.air
+    }
+    return baseline - 2 * Self.air
+  }
+
+  /// The question, and the parts of its answer as a sum; returns the baseline of the first row.
+  private func drawFinding(from baseline: Double, left: Double, right: Double, _ page: Page, on canvas: inout Canvas)
+    -> Double
+  {
+    guard let finding else { return baseline }
+    let size = Metrics.laneNameSize
+    let question = canvas.wrap(.strong(finding.question), size: size, width: right - left, color: canvas.theme.ink)
+    var place = Point(left, draw(question, at: Point(left, baseline), size: size, leading: 20, on: &canvas))
+    for (index, part) in finding.parts.enumerated() {
+      let lines = page.lines(of: index == 0 ? part : "+ " + part, width: right - left, canvas: canvas)
+      let width = lines.joined().reduce(0) { $0 + canvas.width($1.string, size: Metrics.noteSize, weight: $1.weight) }
+      if index > 0, place.x + width > right { place = Point(left, place.y + Metrics.noteLeading) }
+      let next = draw(lines, at: place, size: Metrics.noteSize, leading: Metrics.noteLeading, on: &canvas)
+      place = Point(place.x + width + 7, next - Metrics.noteLeading)
+    }
+    return place.y + Metrics.noteLeading + 2 * Self.air
+  }
+
+  /// All but its time; returns the next baseline.
+  private func draw(_ row: Row, at start: Point, width: Double, _ page: Page, on canvas: inout Canvas) -> Double {
+    let (size, theme) = (Metrics.labelSize, canvas.theme)
+    let text = page.lines(of: row.text, width: width, canvas: canvas)
+    let below = Point(start.x, draw(text, at: start, size: Metrics.noteSize, leading: Metrics.noteLeading, on: &canvas))
+    var small = quote(of: row, width: width, canvas).map { [[TextRun($0, color: theme.muted)]] } ?? []
+    if let place = row.place, small.isEmpty || canvas.width(place, size: size) > Self.widestPlace {
+      small.insert([TextRun(canvas.clipped(place, size: size, width: width), color: theme.append)], at: 0)
+    } else if let place = row.place {
+      drawAside(place, theme.append, before: below, on: &canvas)
+    }
+    small += row.asides.flatMap { canvas.paragraph(Prose($0), size: size, width: width, color: theme.muted) }
+    return draw(small, at: below, size: size, leading: Self.leading, on: &canvas)
+  }
+
+  /// The longest form that one line holds; else as many words of the shortest.
+  private func quote(of row: Row, width: Double, _ canvas: Canvas) -> String? {
+    func fits(_ text: String) -> Bool {
+      text.count <= Self.longestQuote && canvas.width(text, size: Metrics.labelSize) <= width
+    }
+    guard let shortest = row.quotes.last else { return nil }
+    if let whole = row.quotes.first(where: fits) { return whole }
+    let heads = (1...Self.longestQuote).reversed().map { shortest.prefix($0) }
+    let atWords = heads.filter { ($0.last == " " || $0.last == "(") && $0.count > Self.longestQuote / 3 }
+    return (atWords + heads).lazy.map { "\($0)…”" }.first(where: fits)
+  }
+
+  private func drawAside(_ words: String, _ color: Color, before start: Point, on canvas: inout Canvas) {
+    canvas.text(
+      words, size: Metrics.labelSize, color: color, at: start - Point(Self.gutter, 0), anchor: .end, Tag(.note))
+  }
+
+  /// Returns the next baseline.
+  private func draw(_ lines: [[TextRun]], at start: Point, size: Double, leading: Double, on canvas: inout Canvas)
+    -> Double
+  {
+    for (index, runs) in lines.enumerated() {
+      canvas.add(
+        .text(canvas.line(runs, size: size, at: start + Point(0, Double(index) * leading))), Tag(.note), in: .text)
+    }
+    return start.y + Double(lines.count) * leading
   }
 }

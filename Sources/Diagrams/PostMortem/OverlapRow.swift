@@ -25,11 +25,8 @@ struct OverlapRow {
   func draw(from y: Double, on canvas: inout Canvas) -> Double {
     for (along, words) in brackets {
       let middle = (along.lowerBound + along.upperBound) / 2
-      let half = canvas.width(words, size: Metrics.smallSize, weight: .semibold) / 2 + 5
-      for (outer, inner) in [(along.lowerBound, middle - half), (along.upperBound, middle + half)] {
-        let arm = Path.polyline([Point(outer, y + 14), Point(outer, y + 8), Point(inner, y + 8)])
-        canvas.stroke(arm, canvas.theme.fail, width: 1.2, Tag(.connector, style: "overlap"), in: .band)
-      }
+      let half = canvas.width(words, size: Metrics.smallSize, weight: .semibold) / 2
+      canvas.drawBracket(along, around: (middle - half)...(middle + half), at: y + 8, style: "overlap")
       canvas.text(
         words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: Point(middle, y + 12),
         anchor: .middle,

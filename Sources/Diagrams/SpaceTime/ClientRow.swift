@@ -65,20 +65,23 @@ struct ClientRow {
         .line(Point(place, middle - 6), Point(place, middle + 6)), theme.yes, width: 2, Tag(.mark, style: "served"),
         in: .mark)
     }
+    // On the line of another request, a tick would be read as its answer.
+    let drop =
+      failures.contains { failure in done.contains { failure.from - 3 < $0 && $0 < failure.to + 6 } } ? 13.0 : 0
     var taken = -Double.infinity
     for failure in failures {
-      draw(failure, middle, on: &canvas)
+      draw(failure, middle + drop, on: &canvas)
       let words = words(for: failure)
       let width = canvas.width(words, size: Metrics.labelSize)
       let start = min(failure.from, time.end - width)
       guard start > taken + 8, !time.folds.contains(where: { $0.start - 4 < start + width && start < $0.end + 4 })
       else { continue }
       canvas.text(
-        words, size: Metrics.labelSize, color: theme.fail, at: Point(start, middle + Self.wordsHeight + 3),
+        words, size: Metrics.labelSize, color: theme.fail, at: Point(start, middle + drop + Self.wordsHeight + 3),
         Tag(.label))
       taken = start + width
     }
-    return y + Self.height + (failures.isEmpty ? 0 : Self.wordsHeight) + LeaderStrip.air
+    return y + Self.height + drop + (failures.isEmpty ? 0 : Self.wordsHeight) + LeaderStrip.air
   }
 
   /// What its signs mean.

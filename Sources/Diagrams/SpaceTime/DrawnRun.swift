@@ -92,11 +92,11 @@ struct DrawnRun {
   let parts: [NodeID: String]
 
   init(
-    _ timeline: Timeline, _ facts: RunFacts, caption: Caption? = nil, options: FigureOptions
+    _ timeline: Timeline, _ facts: RunFacts, seen: RunFacts? = nil, caption: Caption? = nil, options: FigureOptions
   ) throws(DiagramError) {
     self.timeline = timeline
     self.facts = facts
-    let seen = caption == nil ? options.seen(of: facts) : facts
+    let seen = seen ?? (caption == nil ? options.seen(of: facts) : facts)
     self.seen = seen
     self.caption = caption ?? Caption(of: seen)
     flights = timeline.flights()
@@ -166,6 +166,15 @@ struct DrawnRun {
       let isFirst = committed.insert(entry.index).inserted
       if steps.contains(event.step) { return false }
       return !isFirst || isFiller(entry.value) && !caption.callouts.contains { $0.at == event.time }
+    }
+    return story
+  }
+
+  /// The same story without the commits of which no remark tells.
+  var withToldCommits: DrawnRun {
+    var story = self
+    story.quietEvents.removeAll { _, event in
+      event.kind == .commit && !caption.callouts.contains { $0.at == event.time }
     }
     return story
   }

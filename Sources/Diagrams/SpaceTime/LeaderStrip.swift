@@ -26,6 +26,8 @@ struct LeaderStrip {
     var isStartUp = false
     /// How long a standstill has lasted, with what is not proven of it; nil where its own words do not time it.
     var length: String?
+    /// Since when it may have lasted, where that length reaches back before it.
+    var earliest: Instant?
     /// Of the one that stands for a ``Churn``: what its standstills are called, and how long they are in all.
     var total: (name: String, length: Elapsed)?
     /// Who is said to lead.
@@ -115,7 +117,15 @@ struct LeaderStrip {
           }
           let words =
             writer.map { name($0.node, $0.term) }.map { ["\($0[0]), or \(strip.nobody)"] + $0.map { $0 + "?" } } ?? [""]
-          return Block(from: stretch.from, to: stretch.to, words: words, isUnproven: true)
+          let inside =
+            story.showsDecisive && unproven.count <= 4
+            ? facts.unwritable.filter {
+              stretch.covers($0.from) && stretch.covers($0.to) && !$0.isStartUp && story.contains($0.from)
+                && story.contains($0.to)
+            } : []
+          return Block(
+            from: stretch.from, to: stretch.to,
+            words: inside.count == 1 ? [Wording.length(of: inside[0])] + words : words, isUnproven: true)
         }
     case .leader:
       guard !facts.leaderships.isEmpty else { return [] }
@@ -140,6 +150,11 @@ struct LeaderStrip {
         }
         return able.sorted { $0.from < $1.from } + nobody(facts.leaderless.filter(\.isStartUp))
           + nobody(weak, called: story.wordsOfPowerless)
+      }
+      if story.showsDecisive, let times = story.seen.timesOfStaleLeaders {
+        return leads.filter { !$0.isStale } + nobody(facts.leaderless.filter(\.isStartUp))
+          + unknown(facts.leaderUnknown)
+          + nobody(times, called: "none with a majority")
       }
       let told =
         leads.filter { !$0.isStale }.map { Stretch(from: $0.from, to: $0.to) } + facts.leaderless + facts.leaderUnknown
@@ -180,6 +195,9 @@ struct LeaderStrip {
     // A few have room for their lengths above them.
     let isOneOfMany = story.isChronicle || story.seen.leaderless.count > 4
     (block.words, block.length) = (["\(word) for \(length)"] + (isOneOfMany ? [length] : []) + [word], length)
+    if Wording.roughLength(inAll: [gap]) != nil, story.dialect.strip?.asks == .writer {
+      block.earliest = gap.begins?.lowerBound
+    }
     return block
   }
 
@@ -223,7 +241,7 @@ struct LeaderStrip {
   /// What its dots mean; nil without any on the page.
   func unprovenEntry(_ theme: Theme) -> Page.LegendEntry? {
     guard placed.contains(where: \.block.isUnproven) else { return nil }
-    let words = "\(story.dialect.stripQuestion ?? ""): last proof until first contrary proof"
+    let words = "\(story.dialect.stripQuestion ?? ""): not proven either way"
     return Page.LegendEntry(words: words, swatchWidth: 24) { canvas, point in
       let rect = Rect(minX: point.x, minY: point.y - 7.5, maxX: point.x + 24, maxY: point.y + 7.5)
       canvas.fill(.rect(rect), theme.appendFill, Tag(.legend), in: .band)
@@ -255,7 +273,7 @@ struct LeaderStrip {
     }.sorted { $0.from < $1.from }
     guard slivers.count <= 4 || story.isChronicle else { return }
     // A chronicle has the length of each, if need be without its name.
-    var named = Set(story.isChronicle ? [] : slivers.map(\.from))
+    var named = Set(story.isChronicle || story.showsDecisive ? [] : slivers.map(\.from))
     func labels(naming named: Set<Instant>) -> [Length] {
       places(of: slivers, canvas) { length(of: $0, isNamed: named.contains($0.from), canvas) }
     }
@@ -272,6 +290,12 @@ struct LeaderStrip {
         length.words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail,
         at: Point(length.left, line),
         Tag(.stripText))
+      guard let block = slivers.first(where: { $0.from == length.from }), let earliest = block.earliest else {
+        continue
+      }
+      let words = length.left...(length.left + canvas.width(length.words, size: Metrics.smallSize, weight: .semibold))
+      canvas.drawBracket(
+        time.position(earliest)...time.position(block.to), around: words, at: line - 4, style: "standstill")
     }
     // The headline of a chronicle does not count the time before the first leader.
     let startUp = "start-up"
@@ -295,7 +319,7 @@ struct LeaderStrip {
   private func length(of block: Block, isNamed: Bool, _ canvas: Canvas) -> String {
     let name = nameOfSliver ?? block.total?.name ?? block.words.last { !$0.isEmpty } ?? ""
     let inside = words(for: block, in: time.unfolded(time.block(block.from, block.to, below: 0)), canvas)
-    if inside == name, let length = block.length { return length }
+    if inside == name, block.earliest == nil, let length = block.length { return length }
     let isBare = block.total != nil && inside == nil
     return (isNamed ? (isBare ? "on and off: " : "") + "\(name) for " : "")
       + (block.total.map { "\($0.length) in all" } ?? block.length ?? "\(block.to - block.from)")
@@ -307,7 +331,7 @@ struct LeaderStrip {
     return blocks.compactMap { block in
       let words = words(block)
       let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
-      let middle = time.block(block.from, block.to, below: 0).center.x
+      let middle = time.block(block.earliest ?? block.from, block.to, below: 0).center.x
       func isFree(_ left: Double) -> Bool {
         let isTorn = time.folds.contains { $0.start - 4 < left + width && left < $0.end + 4 }
         // Above another such block they would be read as its length.
@@ -406,22 +430,5 @@ struct LeaderStrip {
       words, size: Metrics.labelSize, weight: .semibold,
       color: block.isStale || block.isUnknown || block.isStartUp ? theme.muted : block.isNone ? theme.fail : theme.ink,
       at: Point(room.center.x, room.center.y + 4), anchor: .middle, Tag(.stripText))
-  }
-}
-
-extension Canvas {
-  /// Dots over an area of which nothing proves what was so in it.
-  mutating func fillUnproven(_ rect: Rect, _ tag: Tag) {
-    let gap = 5.0
-    let rows = max(1, Int(rect.height / gap))
-    let top = rect.center.y - Double(rows - 1) * gap / 2
-    for row in 0..<rows {
-      // Where there is room for one column, it stands in the middle.
-      let start = min(rect.minX + (row.isMultiple(of: 2) ? gap / 2 : gap), rect.center.x)
-      let y = top + Double(row) * gap
-      stroke(
-        .line(Point(start, y), Point(rect.maxX - 1, y)), theme.append, width: 1.5, dash: [0.01, gap], roundCaps: true,
-        tag, in: .band)
-    }
   }
 }

@@ -52,7 +52,8 @@ enum Legend {
       let fill = panels[0].fill(of: coin, theme)
       entries.append(termEntry(coin.text, rect.width, "begun with a coin toss", theme, coin: fill))
     }
-    if pills.contains(where: \.isBracket) {
+    // Among decisive messages a lone tick has its term beside it.
+    if pills.contains(where: { $0.isBracket && ($0.changes.count > 1 || panels[0].decisive == nil) }) {
       entries.append(bracketEntry("changes of \(isOfStates ? "state" : eras)", theme))
     }
     entries += cellEntries(panels)

@@ -431,7 +431,7 @@ extension Panel {
       return axes.rect(along: pill.changes.first ?? 0, pill.changes.last ?? 0, across: across - half, across + half)
     }
     var bands = preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
-    bands += whiskers.map { $0.bounds.inset(by: -0.6) }
+    bands += whiskers.flatMap { [$0.line.bounds.inset(by: -0.6)] + [$0.room].compactMap(\.self) }
     return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + bands + boxesOfChurn
   }
 }

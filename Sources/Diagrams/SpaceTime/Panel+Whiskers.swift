@@ -8,10 +8,44 @@ import Timelines
 extension Panel {
   private static let shortestWhisker = 8.0
 
-  /// From the earliest instant at which a cut can have begun, or from the edge of the plot, to its wall.
-  var whiskers: [Segment] {
+  /// The time in which an inferred fault has begun.
+  struct Whisker {
+    var line: Segment
+    var words: String
+    /// Where its words stand; nil where the legend has to say it.
+    var room: Rect?
+  }
+
+  var whiskers: [Whisker] {
     guard style.isOverview else { return [] }
-    return walls.compactMap { wall in
+    let ofOutages = story.seen.outages.prefix(style.datesFaults ? Episodes.detailed : 0).compactMap(whisker(of:))
+    return linesBeforeWalls.map { whisker($0, saying: "may be cut already") } + ofOutages
+  }
+
+  /// Under the ribbon of a leader, if it has room for words.
+  private func whisker(of outage: Outage) -> Whisker? {
+    guard let begins = outage.stretch.begins, outage.ledTerm != nil, outage.kind != .stop,
+      axes.lanes.contains(outage.node)
+    else { return nil }
+    let ends = [begins.lowerBound, begins.upperBound].map {
+      axes.point(along: axes.time.position($0), across: axes.across(outage.node) + style.ribbon + 11)
+    }
+    let whisker = self.whisker(
+      Segment(ends[0], ends[1]), saying: "\(outage.kind == .pause ? "pauses" : "fails") at some time in here")
+    return whisker.room == nil ? nil : whisker
+  }
+
+  private func whisker(_ line: Segment, saying words: String) -> Whisker {
+    let room = Rect(center: line.bounds.center, width: Double(words.count) * Metrics.smallSize * 0.56, height: 13)
+    let isFree =
+      style.datesFaults && room.width + 24 < line.length && axes.time.folds.isEmpty
+      && !arrows.contains { OrientedBox(room).isTouched(by: $0.visible) }
+    return Whisker(line: line, words: words, room: isFree ? room : nil)
+  }
+
+  /// From the earliest instant at which a cut can have begun, or from the edge of the plot, to its wall.
+  private var linesBeforeWalls: [Segment] {
+    walls.compactMap { wall in
       guard let earliest = wall.earliestStart else { return nil }
       let before = walls.last { $0.lane == wall.lane && $0.to <= wall.from }?.to ?? story.from
       let (start, middle) = (axes.time.position(max(earliest, before, story.from)), axes.middle(after: wall.lane))
@@ -29,8 +63,15 @@ extension Panel {
 
   func drawWhiskers(on canvas: inout Canvas) {
     for whisker in whiskers {
+      let (line, tag) = (whisker.line, Tag(.connector, style: "may have begun"))
+      let end = whisker.room.map { Point($0.minX, line.end.y) } ?? line.end
+      canvas.drawWhisker(Segment(line.start, end), isOpen: axes.along(line.start) <= axes.time.start, tag)
+      guard let room = whisker.room else { continue }
       canvas.drawWhisker(
-        whisker, isOpen: axes.along(whisker.start) <= axes.time.start, Tag(.connector, style: "may be cut"))
+        Segment(line.end, Point(room.maxX, line.end.y)), isOpen: axes.along(line.end) >= axes.time.end, tag)
+      canvas.text(
+        whisker.words, size: Metrics.smallSize, color: canvas.theme.fail, at: room.center + Point(0, 4),
+        anchor: .middle, Tag(.stripText))
     }
   }
 }
@@ -40,13 +81,13 @@ extension Legend {
     let begun = Page.LegendEntry(words: "inferred cut: may have begun", swatchWidth: 22) { canvas, point in
       canvas.drawWhisker(Segment(point, point + Point(22, 0)), isOpen: false, Tag(.legend))
     }
-    let healed = Page.LegendEntry(words: "cut may be over", swatchWidth: 22) { canvas, point in
+    let healed = Page.LegendEntry(words: "inferred cut: may be over", swatchWidth: 22) { canvas, point in
       canvas.fill(
         .rect(Rect(center: point + Point(11, 0), width: 22, height: 13)), canvas.theme.failFill, Tag(.legend), in: .band
       )
     }
     let mayBeOver = panels.contains { panel in panel.walls.contains { panel.endOfProof(of: $0) < $0.along.upperBound } }
-    return (panels.contains { !$0.whiskers.isEmpty } ? [begun] : []) + (mayBeOver ? [healed] : [])
+    return (panels.contains { $0.whiskers.contains { $0.room == nil } } ? [begun] : []) + (mayBeOver ? [healed] : [])
   }
 }
 

@@ -46,6 +46,12 @@ struct Panel {
     /// Tells its axis from that of a panel beside it.
     var axisName: String?
 
+    /// Whether whiskers have words, and crashes and pauses have whiskers too.
+    var datesFaults = false
+
+    /// How far behind the end of the axis signs and words may stand, in pixels.
+    var overhang = 0.0
+
     /// Which changes of term have a pill.
     var terms = Terms.all
 
@@ -341,9 +347,11 @@ extension Panel {
     let taken = named.filter { $0.wall.lane == wall.lane }.map(\.along)
     guard let place = freePlace(for: wall, without: taken, canvas) else { return nil }
     let angle: Double = axes.orientation == .down ? -90 : 0
+    // A hatching that ends under the words would leave crumbs above and below them.
+    let rim = story.showsDecisive ? 0.0 : 3
     let patch = axes.rect(
-      along: place.along - place.width / 2 - 6, place.along + place.width / 2 + 6, across: wall.across.lowerBound + 3,
-      wall.across.upperBound - 3)
+      along: place.along - place.width / 2 - 6, place.along + place.width / 2 + 6, across: wall.across.lowerBound + rim,
+      wall.across.upperBound - rim)
     canvas.fill(Path.rect(patch), theme.failFill, Tag(.knockout), in: .band)
     let middle = (wall.across.lowerBound + wall.across.upperBound) / 2
     let centre = axes.point(along: place.along, across: middle)
@@ -372,6 +380,9 @@ extension Panel {
     }
     for words in wall.words {
       let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
+      // They must not hide where the hatching ends.
+      let proof = endOfProof(of: wall)
+      let blocked = blocked + (wall.along.lowerBound < proof && proof < wall.along.upperBound ? [proof...proof] : [])
       if let gap = Intervals.longestGap(in: wall.along, without: blocked), gap.upperBound - gap.lowerBound >= width + 16
       {
         return (words, (gap.lowerBound + gap.upperBound) / 2, width)

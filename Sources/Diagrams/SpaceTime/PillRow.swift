@@ -159,7 +159,7 @@ struct PillRow {
   private func room(round group: Group) -> ClosedRange<Double> {
     let isDown = axes.orientation == .down
     var low = isDown ? -Double.infinity : axes.time.start - 14
-    var high = isDown ? Double.infinity : axes.time.end + 8
+    var high = isDown ? Double.infinity : axes.time.end + 8 + style.overhang
     for barrier in barriers {
       if isBefore(barrier, group.first) { low = max(low, barrier.at.upperBound + barrier.radius) }
       if !isBefore(barrier, group.last) { high = min(high, barrier.at.lowerBound - barrier.radius) }

@@ -261,6 +261,9 @@ extension DrawnRun {
     return candidacies.last { $0.start <= instant && instant <= $0.end ?? .never }?.node
       ?? facts.outages.first { $0.stretch.from == instant }?.node
       ?? facts.leaderships.first { $0.stretch.to == instant }?.node
+      ?? facts.membershipChanges.first { $0.at == instant }.flatMap {
+        ($0.joined + $0.joinedAsLearners + $0.promoted + $0.left).first
+      }
   }
 
   fileprivate func isCutOrHeal(at instant: Instant) -> Bool {

@@ -191,7 +191,7 @@ struct RightFrame {
       let rect = Rect(minX: time.start, minY: y - 4, maxX: time.end, maxY: bottom)
       canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "enlarged"), in: .ground)
     }
-    let area = Rect(minX: time.start + 2, minY: y + 2, maxX: time.end - 2, maxY: bottom - 4)
+    let area = Rect(minX: time.start + 2, minY: y + 2, maxX: time.end - 2 + style.overhang, maxY: bottom - 4)
     var panel = Panel(story, axes: axes, style: style, arrows: arrows, area: area, canvas: canvas)
     if panel.isLabelledGist, style.terms == .ofCandidates {
       // Followers have pills too where none of them is in the way.

@@ -154,9 +154,10 @@ enum SpaceTimeFigure {
   /// The scene with its words for readers who cannot see it.
   ///
   /// - Parameter whole: what the picture is of, where it says that it leaves out the start or the end of that; its axis is that of `story`.
+  /// - Parameter saying: what it says in place of the caption of the run.
   static func finish(
     _ canvas: Canvas, _ story: DrawnRun, _ options: FigureOptions, height: Double, account: Scene.MessageAccount,
-    panels: [Panel], of whole: DrawnRun? = nil
+    panels: [Panel], of whole: DrawnRun? = nil, saying: [Saying]? = nil
   ) -> Scene {
     let window = (whole ?? story).window
     var scene = Scene(width: options.width, height: height.rounded(.up), background: options.theme.paper)
@@ -173,7 +174,8 @@ enum SpaceTimeFigure {
     }
     let facts = story.facts
     scene.truth.told = OnDemand {
-      Caption.sayings(of: options.seen(of: facts)).filter { $0.at.map(window.contains) ?? true }.map { saying in
+      (saying ?? Caption.sayings(of: options.seen(of: facts))).filter { $0.at.map(window.contains) ?? true }.map {
+        saying in
         .init(text: saying.text, instants: saying.instants.map(\.microseconds), isForGood: saying.isForGood)
       }
     }

@@ -57,7 +57,7 @@ extension Episodes {
   }
 
   /// Whether a node could exchange messages with a majority, were there no other fault than this cut.
-  func keepsMajority(_ node: NodeID, during cut: Cut) -> Bool {
+  package func keepsMajority(_ node: NodeID, during cut: Cut) -> Bool {
     let reached = facts.nodeIDs.filter { !cut.separates(node, from: $0) && !cut.separates($0, from: node) }
     return isMajority(reached, for: node, at: cut.stretch.from)
   }

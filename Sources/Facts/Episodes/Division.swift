@@ -41,7 +41,7 @@ extension Cut {
 }
 
 extension Episodes {
-  func division(_ cut: Cut) -> Division {
+  package func division(_ cut: Cut) -> Division {
     var division = Division(cut: cut)
     division.returning = returns.first { $0.cut.partition == cut.partition }
     guard let leader = leaderAwake(at: cut.stretch.from) else { return division }

@@ -14,6 +14,8 @@ dialect:
     follower: replica
   capabilities: {election: false}
   strip: {question: leader, nobody: nobody, asks: leader}
+  principles:
+    succession: Replicas wait until the lock is released or runs out (ttl, default 30 s).
 
 framings:
   - name: Patroni

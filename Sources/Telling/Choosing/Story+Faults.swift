@@ -176,7 +176,7 @@ extension Story {
     ]
   }
 
-  private func remark(onReturnFrom outage: Outage) -> (any Remark)? {
+  func remark(onReturnFrom outage: Outage) -> (any Remark)? {
     switch outage.kind {
     case .crash, .stop: return ComesBack(outage: outage)
     case .pause:

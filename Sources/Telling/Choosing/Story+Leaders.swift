@@ -47,7 +47,7 @@ extension Story {
     return drafts
   }
 
-  private func remark(onGivingUp leadership: Leadership) -> Draft {
+  func remark(onGivingUp leadership: Leadership) -> Draft {
     let division = episodes.divisions.first {
       $0.leader == leadership && !$0.reachesMajority
         && $0.cut.stretch.holds(at: leadership.stretch.to)

@@ -3,7 +3,7 @@ import Timelines
 
 extension Story {
   /// Nodes that were stopped and started again in turn.
-  private func restartsInTurn() -> (any Headline)? {
+  func restartsInTurn() -> RestartsInTurn? {
     let stops = facts.outages
     guard stops.count > 1, Set(stops.map(\.node)).count == stops.count, facts.cuts.isEmpty,
       stops.allSatisfy({ $0.kind == .stop && !$0.stretch.isOpen && !$0.isFromStart }),

@@ -72,17 +72,20 @@ extension Story {
   func officeRemarks() -> [Draft] {
     facts.leaderships.prefix(Episodes.detailed).enumerated().compactMap { index, leadership in
       guard !leadership.stretch.isFromStart, hasOffices || isUnexplained(leadership) else { return nil }
-      let overlap = facts.overlaps.first {
-        $0.stretch.from == leadership.stretch.from && $0.leaders.contains(leadership.node)
-      }
-      let outage = facts.outages.first {
-        $0.node == leadership.node && $0.stretch.to == leadership.stretch.from && $0.ledTerm == leadership.term
-      }
-      let step = step(beginning: leadership)
+      let remark = takingOffice(leadership)
       return Draft(
-        TakesOffice(leadership: leadership, overlap: overlap, outage: outage, step: step), at: leadership.stretch.from,
-        node: leadership.node,
-        Weight.takesOffice(index, isShared: overlap != nil))
+        remark, at: leadership.stretch.from, node: leadership.node,
+        Weight.takesOffice(index, isShared: remark.overlap != nil))
     }
+  }
+
+  func takingOffice(_ leadership: Leadership) -> TakesOffice {
+    let overlap = facts.overlaps.first {
+      $0.stretch.from == leadership.stretch.from && $0.leaders.contains(leadership.node)
+    }
+    let outage = facts.outages.first {
+      $0.node == leadership.node && $0.stretch.to == leadership.stretch.from && $0.ledTerm == leadership.term
+    }
+    return TakesOffice(leadership: leadership, overlap: overlap, outage: outage, step: step(beginning: leadership))
   }
 }

@@ -23,11 +23,13 @@ extension Moment {
   fileprivate init?(of remark: any Remark) {
     switch remark {
     case let harmless as DoesNoHarm: self.init(of: harmless.fault)
-    case is GoesDown, is IsSucceeded, is OutagePasses, is OutageStopsWrites: self.init(.crash, .stop, .pause)
+    case is GoesDown, is IsSucceeded, is OutagePasses, is OutageStopsWrites, is GoDownTogether, is GoesAndComesBack:
+      self.init(.crash, .stop, .pause)
+    case is LosesMajority: self.init(.crash, .stop, .pause, .partition, isAfter: true)
     // What a crash takes from a disk is recorded while the node is still there.
     case let disk as DiskChanges where disk.fault.kind == .unsynced: self.init(.crash, isAfter: true)
     case is DiskChanges, is Complains: self.init(.note)
-    case is ComesBack, is WakesOutlived: self.init(.restart, .resume)
+    case is ComesBack, is WakesOutlived, is ComeBackTogether: self.init(.restart, .resume)
     case is NetworkCut, is LeaderCut, is CutSparesLeader, is CutStopsWrites, is LeaderIsLeft: self.init(.partition)
     case is Healed, is HealedQuietly: self.init(.heal)
     case is ClockGoesWrong: self.init(.clock)
@@ -37,11 +39,12 @@ extension Moment {
     case is RuleBroken, is ForbiddenRead, is MoreRulesBroken: self.init(.violation)
     case is Stands, is StandsAgain, is SeveralStand, is MissesHeartbeats, is LosesPatience, is PreparesBallot,
       is Outbids,
-      is StandsInVain, is StandsBehindCut, is StandsAsTold:
+      is StandsInVain, is StandsBehindCut, is StandsAsTold, is IsSetBack, is RivalsFail:
       self.init(.state, roles: [.candidate])
-    case is StepsDownOnMessage, is GivesUp, is HealedWithNews, is HealEndsLead, is DeafDepose, is AsksFirst:
+    case is StepsDownOnMessage, is GivesUp, is HealedWithNews, is HealEndsLead, is DeafDepose, is AsksFirst,
+      is DeposesOnReturn, is StepsDownAndStops:
       self.init(.state, roles: Role.allCases.filter { $0 != .leader })
-    case is Wins, is TakesOffice, is Proposes: self.init(.state, roles: [.leader])
+    case is Wins, is IsElected, is TakesOffice, is Proposes: self.init(.state, roles: [.leader])
     case is SeveralLead, is SecondLeader, is FindsOtherLogs: self.init(.state, roles: [.leader], isAfter: true)
     case let members as MembersChange where members.change.comesWithLeader:
       self.init(.state, roles: [.leader], isAfter: true)

@@ -7,7 +7,8 @@ public import Timelines
 public struct IncidentPage {
   @Boxed private var facts: RunFacts
   private let words: Wording
-  private let caption: Caption
+  private let telling: PostMortemTelling
+  private var caption: Caption { telling.caption }
   private let evidence: LogEvidence
   /// The text of a line of a log.
   private let quote: (SourceLine) -> String?
@@ -20,7 +21,7 @@ public struct IncidentPage {
     self.facts = facts
     self.quote = quote
     words = Wording(facts)
-    caption = Caption(of: facts)
+    telling = PostMortemTelling(of: facts)
     evidence = LogEvidence(of: facts)
   }
 
@@ -33,6 +34,7 @@ public struct IncidentPage {
     var parts = headings + [subtitle] + nameKey
     if let picture { parts.append("![\(caption.alt)](\(picture))") }
     parts.append(Self.table(["", ""], facts.keyNumbers.map { [$0.value, $0.meaning] }))
+    if let finding = telling.finding { parts += ["## \(finding.question)", list(finding.parts.map(strong))] }
     let others = facts.incidents
     if others.count > 1 { parts += ["## Incidents", IncidentList(of: facts).markdown] }
     if !caption.callouts.isEmpty {
@@ -63,10 +65,11 @@ public struct IncidentPage {
 
   // MARK: Rows and lists
 
-  /// The remarks of the picture, and between them what it has no room for and a post-mortem is asked: the first requests that failed, and
-  /// entries that were lost.
+  /// The remarks of the picture, and between them what it has no room for and a post-mortem is asked: the first requests that failed.
   private var happenings: [[String]] {
-    var rows = facts.withDiscards(caption.callouts).map { row($0.at, $0.node, strong($0.text), evidence.line(for: $0)) }
+    var rows = caption.callouts.map {
+      row($0.at, $0.node, strong($0.text + Prose($0.principle.map { " " + $0 } ?? "")), evidence.line(for: $0))
+    }
     func line(_ kind: EventKind, at time: Instant, on node: NodeID) -> SourceLine? {
       evidence.entries(at: time).first { $0.kind == kind && $0.node == node }?.line
     }

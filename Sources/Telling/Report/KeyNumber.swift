@@ -23,13 +23,17 @@ extension RunFacts {
     let isComplete = LogEvidence(of: self).silentNodes.isEmpty
     return (needsLeader ? withStartUp(times(words, isComplete: isComplete), words) : [])
       + counts(words, isComplete: isComplete) + damage(words) + extentOfFaults(words)
-      + (isComplete ? timeToElect(words) : [])
+  }
+
+  /// Whether somebody leads, and where that is not enough for a write, the first who does gets as far.
+  private var hasStartedUp: Bool {
+    guard let first = leaderships.first else { return false }
+    return isImported || unwritable.first(where: \.isStartUp).map { $0.to < first.stretch.to } ?? true
   }
 
   /// With the time until the first leader before them, which they do not count, unless all that goes wrong comes later.
   private func withStartUp(_ times: [KeyNumber], _ words: Wording) -> [KeyNumber] {
-    guard let gap = leaderless.first, gap.isStartUp, !gap.isOpen, !leaderships.isEmpty,
-      faults.isEmpty || faults.contains(where: { $0.from <= gap.to })
+    guard let gap = leaderless.first, gap.isStartUp, !gap.isOpen, hasStartedUp, endOfUndisturbedStartUp == nil
     else { return times }
     return [KeyNumber(Wording.length(of: gap), "until the first \(words.leader.one)")]
       + times.map { KeyNumber($0.value, "after that " + $0.meaning, isNone: $0.isNone) }
@@ -39,7 +43,7 @@ extension RunFacts {
     let isKnown = isComplete && leaderUnknown.isEmpty
     // What a run begins with is no outage, unless it is all there is.
     func counted(_ stretches: [Stretch]) -> [Stretch] {
-      leaderships.isEmpty ? stretches : stretches.filter { !$0.isStartUp }
+      hasStartedUp ? stretches.filter { !$0.isStartUp } : stretches
     }
     func none(isKnown: Bool) -> String {
       guard isKnown else { return "not known" }
@@ -67,37 +71,12 @@ extension RunFacts {
       vacancies.isEmpty ? none(isKnown: isKnown) : Wording.length(inAll: vacancies),
       "without any \(words.leader.one)\(isOfFollowed ? " that others followed" : "")",
       isNone: vacancies.isEmpty && isKnown)
-    if numbers.count == 1, isComplete, numbers[0].value == vacant.value, !vacancies.isEmpty,
-      vacancies.map(\.to) == counted(unwritable).map(\.to)
-    {
-      numbers[0].meaning += ": there was no \(words.leader.one)"
-    } else {
-      numbers.append(vacant)
-    }
+    // The same number twice would say nothing more.
+    if numbers.map(\.value) != [vacant.value] || vacancies.isEmpty { numbers.append(vacant) }
     if !leaderUnknown.isEmpty {
       numbers.append(KeyNumber(Wording.length(inAll: leaderUnknown), "for which no log tells who led"))
     }
     return numbers
-  }
-
-  /// In logs that tell who leads and not who can write: when nobody led, or only one that was cut from its majority. Nil where that
-  /// never was so, and among several cuts: a lead does not tell of those that it has outlasted.
-  private var timesOfStaleLeaders: [Stretch]? {
-    guard isImported, dialect.strip?.asks == .leader, cuts.count == 1, outages.isEmpty, let cut = cuts.first?.stretch,
-      !cut.isEarlier, !cut.isLater, leaderships.contains(where: { $0.staleFrom == cut.from })
-    else { return nil }
-    let able = leaderships.map {
-      Stretch(from: $0.stretch.from, to: max($0.staleFrom ?? $0.stretch.to, $0.stretch.from))
-    }
-    let gaps = Stretch.gaps(between: able, from: leaderless.first(where: \.isStartUp)?.to ?? begin, until: end).map {
-      gap in
-      var gap = gap
-      (gap.begins, gap.isEarlier, gap.isLater) = (
-        gap.from == cut.from ? cut.begins : nil, gap.from == begin, gap.to == end
-      )
-      return gap
-    }
-    return gaps.isEmpty ? nil : gaps
   }
 
   /// Of all `standstills` together: at least what is proven of them, at most that and what else may have been one.
@@ -131,19 +110,22 @@ extension RunFacts {
     let young = open.count { !$0.isRefused && $0.wait?.givenUp == nil && end - $0.at < usual }
     return KeyNumber(
       "\(open.count - young) of \(requests.count - young)",
-      "requests of clients refused, or not answered in time"
+      "requests refused, or not answered in time"
         + (young == 0 ? "" : "; \(Wording.word(young)) more under way"))
   }
 
   private func counts(_ words: Wording, isComplete: Bool) -> [KeyNumber] {
     var numbers: [KeyNumber] = []
+    // The election with which all begins has no part in an outage.
+    let prelude = endOfUndisturbedStartUp
+    let elections = elections.filter { $0.start > prelude ?? Instant(microseconds: .min) }
     // Of elections that a missing log would tell of, nobody knows how they ended.
     if !elections.isEmpty, isComplete {
       let won = Set(leaderships.map(\.term))
       let lost = elections.count { ($0.outcome == .split || $0.outcome == .failed) && !won.contains($0.term) }
       // A lead that no line tells how it was won was won in an election, too.
-      let begun = Set(leaderships.filter { !$0.stretch.isEarlier }.map(\.term))
-      let unseen = begun.subtracting(elections.map(\.term)).count { $0.isKnown }
+      let begun = Set(leaderships.filter { !$0.stretch.isEarlier && $0.stretch.from != prelude }.map(\.term))
+      let unseen = begun.subtracting(self.elections.map(\.term)).count { $0.isKnown }
       // Counted with the others, one that goes on would seem to be won.
       let open = elections.count { $0.outcome == .open && !won.contains($0.term) }
       let all = elections.count - open + unseen
@@ -151,7 +133,10 @@ extension RunFacts {
       numbers.append(
         all == 0
           ? KeyNumber("\(open)", "\(words.election.form(open)) still open")
-          : KeyNumber("\(lost) of \(all)", "\(words.election.many) that nobody won\(rest)", isNone: lost + open == 0))
+          : KeyNumber(
+            "\(lost) of \(all)",
+            "\(words.election.many) \(elections == self.elections ? "" : "after the start-up ")that nobody won\(rest)",
+            isNone: lost + open == 0))
     }
     if !awaitedRequests.isEmpty { numbers.append(failedRequests) }
     return numbers
@@ -180,20 +165,6 @@ extension RunFacts {
         KeyNumber(Wording.length(inAll: overlaps.map(\.stretch)), "with \(many) \(words.leader.many) at once"))
     }
     return numbers
-  }
-
-  /// Of the only time without a leader, the part after the first timeout.
-  private func timeToElect(_ words: Wording) -> [KeyNumber] {
-    let gaps = leaderless.filter { !$0.isStartUp }
-    guard needsLeader, gaps.count == 1, let gap = gaps.first, !gap.isOpen, !gap.isEarlier, gap.ends == nil,
-      let lead = leaderships.last(where: { $0.stretch.from < gap.from })
-    else { return [] }
-    let attempts =
-      elections.filter { $0.term > lead.term }.map(\.start)
-      + preCandidacies.map(\.start).filter { $0 > lead.stretch.from }
-    // Where one has begun under the old leader, there was no wait.
-    guard let first = attempts.min(), gap.from < first, first < gap.to else { return [] }
-    return [KeyNumber("\(gap.to - first)", "from the first attempt to the new \(words.leader.one)")]
   }
 
   /// How long the only outage and the only cut lasted; of several, how many there were.

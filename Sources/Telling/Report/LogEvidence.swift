@@ -40,6 +40,7 @@ package struct LogEvidence {
 
   /// The line that says most of what a remark tells; nil for what was concluded from others.
   package func line(for callout: Callout) -> SourceLine? {
+    if let refusal = callout.refused.flatMap({ refusal(to: $0, from: callout.at) }) { return refusal }
     let all = entries(at: callout.at)
     let own = all.filter { callout.node == nil || $0.node == callout.node }
     if let cause = own.first(where: { $0.kind == callout.cause }) { return cause.line }
@@ -48,6 +49,28 @@ package struct LogEvidence {
     let candidates = own.isEmpty ? all : own
     let change = candidates.last { [.state, .stop, .restart].contains($0.kind) }
     return (change ?? all.first { $0.kind == .membership } ?? candidates.first)?.line
+  }
+
+  private func refusal(to node: NodeID, from start: Instant) -> SourceLine? {
+    let events = facts.timeline.events
+    return events[events.partitioningIndex { $0.time >= start }...].indices.first { index in
+      guard events[index].isMessage, case let message = facts.message(events[index].message) else { return false }
+      return message.target == node && message.messageClass == .no
+    }.flatMap(facts.timeline.sourceLine(ofEvent:))
+  }
+
+  /// "Inferred: at some time between 1.3 s and 7.1 s.", of the fault that begins with a remark, or the cut that ends
+  /// with it; nil where a line tells the instant as exactly as a picture can.
+  package func inference(behind callout: Callout) -> String? {
+    let (events, words) = (facts.timeline.events, Wording(facts))
+    let fault = events[events.partitioningIndex { $0.time >= callout.at }...].prefix { $0.time == callout.at }.indices
+      .first {
+        callout.faults.contains(events[$0].kind) && [callout.node, .network].contains(events[$0].node)
+      }
+    guard let bounds = fault.flatMap(facts.timeline.bounds(ofEvent:)),
+      (bounds.upperBound - bounds.lowerBound) * 100 > facts.end - facts.begin || line(for: callout) == nil
+    else { return nil }
+    return "Inferred: at some time between \(words.instant(bounds.lowerBound)) and \(words.instant(bounds.upperBound))."
   }
 
   /// The line right before the one in which a leader steps down, where that gives the reason: a message, or words of its own.

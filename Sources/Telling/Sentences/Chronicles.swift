@@ -231,7 +231,7 @@ struct StandInVain: Remark {
 
 extension Wording {
   /// "E leads t2".
-  fileprivate func leads(_ leadership: Leadership) -> String {
+  func leads(_ leadership: Leadership) -> String {
     "\(name(leadership.node)) \(lead.one)\(era("", leadership.term))"
   }
 

@@ -9,13 +9,10 @@ struct SeveralStand: Remark {
 
   func told(in words: Wording) -> Prose {
     let rivals = election.rivals
-    let apart = rivals[rivals.count - 1].start - rivals[0].start
     let who = words.opening(rivals.map(\.node))
     let all = rivals.count == 2 ? "Both" : "All"
-    let timedOut = rivals.allSatisfy(\.timedOut)
-    let spaced = apart == .zero ? "at once" : rivals.count == 2 ? "\(apart) apart" : "within \(apart)"
     return say(
-      "\(who) \(timedOut ? "time out" : "stand") \(spaced). \(all) enter ", "\(words.term(election.term))",
+      "\(who) \(words.standTogether(rivals)). \(all) enter ", "\(words.term(election.term))",
       words.nodeCount > 4
         ? " and \(words.cast.many) for themselves." : ", \(words.cast.many) for themselves and ask the others.")
   }

@@ -66,7 +66,7 @@ struct OfficePassed: Headline {
   let step: Milestone
 
   func wordings(in words: Wording) -> [String] {
-    let opening = "\(words.name(old.node)) \(outage.map(words.falls) ?? "steps down")"
+    let opening = "\(words.name(old.node)) \(outage.map { words.falls($0) } ?? "steps down")"
     return TakesStep(milestone: step).wordings(in: words).map {
       "\(opening); \(Wording.length(of: vacancy.stretch)) later \($0)"
     }

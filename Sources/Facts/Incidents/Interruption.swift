@@ -1,0 +1,91 @@
+import Dialects
+package import Timelines
+
+/// A time after the start-up in which a cluster does not serve, with what it begins and ends.
+package struct Interruption: Hashable, Claimable {
+  /// What is missing, as far as the run tells.
+  package enum Lack: Sendable {
+    case writes, leader
+    /// A leader that is not cut from its majority.
+    case ableLeader
+  }
+
+  package let stretch: Stretch
+  package let lack: Lack
+  package let trigger: Trigger
+  /// The lead that begins in it or at its end, and outlasts it; nil where it is open, or the old leader goes on.
+  package let next: Leadership?
+
+  /// From when on an attempt to be elected belongs to it. Logs may date a fault by the first request that it stops.
+  package var earliestAttempt: Instant {
+    max(
+      stretch.begins?.lowerBound ?? stretch.from, stretch.from - Elapsed(microseconds: stretch.length.microseconds / 20)
+    )
+  }
+
+  package var claims: [Claim] {
+    (lack == .ableLeader ? [] : Vacancy(stretch, isOfWrites: lack == .writes).claims) + trigger.claims + next.claims
+  }
+}
+
+extension RunFacts {
+  /// In order of time. O(leaderships + interruptions × log leaderships).
+  package var interruptions: [Interruption] {
+    let stale = timesOfStaleLeaders
+    let lack: Interruption.Lack = dialect.strip?.asks == .writer ? .writes : stale == nil ? .leader : .ableLeader
+    let gaps = (lack == .writes ? unwritable : stale ?? leaderless).filter { !$0.isStartUp }
+    return zip(gaps, triggers(of: gaps)).map { gap, trigger in
+      let begun = leaderships[leaderships.partitioningIndex { $0.stretch.from > gap.from }...]
+        .prefix { $0.stretch.from <= gap.to }
+      let writer = writable[writable.partitioningIndex { $0.stretch.from >= gap.to }...].first
+      let next = begun.last { $0.stretch.holds(at: gap.to) && (lack != .writes || $0.node == writer?.node) }
+      return Interruption(stretch: gap, lack: lack, trigger: trigger, next: gap.isOpen ? nil : next)
+    }
+  }
+
+  /// The election in whose term a follower leaves the leader as an interruption begins; nil where none does.
+  package func desertion(before gap: Interruption) -> Election? {
+    let at = gap.stretch.from
+    guard let writer = writable.last(where: { $0.stretch.to == at }) else { return nil }
+    let change = events(from: at, to: at).first { $0.kind == .state && $0.node != writer.node && $0.term > writer.term }
+    return elections.first { $0.term == change?.term }
+  }
+
+  /// The interruptions of a simulated run with many faults, and some time around them; nil where that is most of it anyway, or
+  /// something outside them may matter.
+  package var aroundInterruptions: Stretch? {
+    guard !isImported, !hasGroups, faults.count > 3, violations.isEmpty, overwritings.isEmpty, notes.isEmpty,
+      case let gaps = interruptions, let first = gaps.first, let last = gaps.last, first.lack == .writes
+    else { return nil }
+    let span = last.stretch.to - first.stretch.from
+    let margin = max(Elapsed(microseconds: span.microseconds / 5), .milliseconds(100))
+    let part = Stretch(from: max(begin, first.stretch.from - margin), to: min(end, last.stretch.to + margin))
+    return part.length * 4 < (troubled?.length ?? .zero) * 3 ? part : nil
+  }
+
+  /// When the first leader is elected, where there are faults and all of them come later.
+  package var endOfUndisturbedStartUp: Instant? {
+    guard let gap = leaderless.first, gap.isStartUp, !faults.isEmpty else { return nil }
+    return faults.allSatisfy { gap.to < $0.from } ? gap.to : nil
+  }
+
+  /// In logs that tell who leads and not who can write: when nobody led, or only one that was cut from its majority. Nil where that
+  /// never was so, and among several cuts: a lead does not tell of those that it has outlasted.
+  package var timesOfStaleLeaders: [Stretch]? {
+    guard isImported, dialect.strip?.asks == .leader, cuts.count == 1, outages.isEmpty, let cut = cuts.first?.stretch,
+      !cut.isEarlier, !cut.isLater, leaderships.contains(where: { $0.staleFrom == cut.from })
+    else { return nil }
+    let able = leaderships.map {
+      Stretch(from: $0.stretch.from, to: max($0.staleFrom ?? $0.stretch.to, $0.stretch.from))
+    }
+    let gaps = Stretch.gaps(between: able, from: leaderless.first(where: \.isStartUp)?.to ?? begin, until: end).map {
+      gap in
+      var gap = gap
+      (gap.begins, gap.isEarlier, gap.isLater) = (
+        gap.from == cut.from ? cut.begins : nil, gap.from == begin, gap.to == end
+      )
+      return gap
+    }
+    return gaps.isEmpty ? nil : gaps
+  }
+}

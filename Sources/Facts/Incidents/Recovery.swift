@@ -1,0 +1,42 @@
+package import Timelines
+
+/// How an ``Interruption`` is spent that ends with an election.
+package struct Recovery: Hashable, Claimable {
+  package let interruption: Interruption
+  /// Who first asks for votes or pre-votes in it, and when; of those whom no cut keeps from the later leader.
+  package let first: NodeID
+  package let firstAttempt: Instant
+  /// Whether its timer has just run out.
+  package let timedOut: Bool
+  package let lead: Leadership
+  /// When its leader has stood for that lead; nil where the first attempt is that one, or its pre-vote.
+  package let lastAttempt: Instant?
+
+  package var claims: [Claim] { interruption.claims }
+}
+
+extension RunFacts {
+  /// Nil where its beginning is not seen or its end is not exact, and where no node wins that has stood in it. O(events in it).
+  package func recovery(from interruption: Interruption) -> Recovery? {
+    let gap = interruption.stretch
+    guard let lead = interruption.next, gap.ends == nil, !gap.isEarlier else { return nil }
+    let attempts = events(from: interruption.earliestAttempt, to: lead.stretch.from).filter {
+      $0.kind == .state && ($0.role == .candidate || $0.role == .preCandidate)
+    }
+    let first = attempts.first { attempt in
+      !cuts.contains { $0.stretch.holds(at: attempt.time) && $0.separates(attempt.node, from: lead.node) }
+    }
+    let own = attempts.filter { $0.node == lead.node }
+    guard let first, let last = own.last, last.role == .candidate else { return nil }
+    // A pre-vote that takes far longer than the vote has been asked for again.
+    let isAtOnce =
+      first.node == lead.node && own.count { $0.role == .candidate } == 1
+      && last.time - first.time <= max(lead.stretch.from - last.time, tolerance) * 4
+    return Recovery(
+      interruption: interruption, first: first.node, firstAttempt: first.time,
+      timedOut: events(from: first.time - tolerance, to: first.time).contains {
+        $0.node == first.node && $0.kind == .timer
+      },
+      lead: lead, lastAttempt: isAtOnce ? nil : last.time)
+  }
+}

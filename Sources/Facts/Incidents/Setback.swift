@@ -1,0 +1,106 @@
+import Dialects
+package import Timelines
+
+/// Elections that one node stands in and does not win, and what is seen to be in its way.
+package struct Setback: Hashable, Claimable {
+  /// What is the same in all of them.
+  package struct Obstacles: Hashable, Sendable {
+    /// What all refusals give as their reason: empty where they differ, nil without any.
+    package let reason: LabelID?
+    /// Whether it can exchange messages with no majority as it stands, and none answers later.
+    package let lacksMajority: Bool
+    /// Whether a cut stops one of its requests.
+    package let isStopped: Bool
+    /// Whether another node has stood in a higher term before.
+    package let isOutdated: Bool
+    /// By which it goes down or pauses while it stands.
+    package let outage: Outage?
+  }
+
+  package let node: NodeID
+  /// Of its first candidacy.
+  package let start: Instant
+  package let obstacles: Obstacles
+  package private(set) var elections: [Election]
+  /// Who says no in any of them, in node order.
+  package private(set) var refusers: [NodeID]
+  /// Its requests, and answers that say yes, which are lost by chance.
+  package private(set) var lost: Int
+
+  package var claims: [Claim] { elections.claims + obstacles.outage.claims }
+
+  /// O(elections + faults).
+  package init(of own: Election.Candidacy, in election: Election, _ episodes: Episodes) {
+    let (facts, end) = (episodes.facts, own.end ?? episodes.facts.end)
+    let votes = own.votes.filter { $0.sent ?? $0.received ?? .never <= end }
+    let refusals = votes.filter { !$0.isGrant }
+    (node, start, elections) = (own.node, own.start, [election])
+    refusers = Set(refusals.map(\.voter)).sorted()
+    lost = own.lostAsks.count + votes.count { $0.isGrant && $0.received == nil && $0.lost == .loss }
+    obstacles = Obstacles(
+      reason: Set(refusals.map(\.reason)).count > 1 ? .empty : refusals.first?.reason,
+      lacksMajority: episodes.lacksMajority(own.node, at: own.start, with: votes.map(\.voter)),
+      isStopped: own.asksStopped > 0,
+      isOutdated: facts.elections.contains { $0.term > election.term && $0.start < own.start },
+      outage: facts.outages.first { $0.node == own.node && own.start <= $0.stretch.from && $0.stretch.from <= end })
+  }
+
+  /// Both as one; nil unless the `next` is of the same node, and fails in the same way.
+  package func followed(by next: Setback) -> Setback? {
+    guard node == next.node, obstacles == next.obstacles else { return nil }
+    var both = self
+    both.elections += next.elections
+    both.refusers = Set(refusers + next.refusers).sorted()
+    both.lost += next.lost
+    return both
+  }
+}
+
+/// Nodes that ask for a pre-vote and do not get it, all for one reason.
+package struct FailedPreVotes: Hashable, Claimable {
+  /// At least one, in order of time.
+  package var candidacies: [PreCandidacy]
+  /// The answers that say no to them; none where they reach no majority.
+  package var refusals: [Message]
+
+  /// Empty where the refusals differ in it, nil without any.
+  package var reason: LabelID? { Set(refusals.map(\.detail)).count > 1 ? .empty : refusals.first?.detail }
+  package var claims: [Claim] { candidacies.claims + refusals.claims }
+}
+
+extension Episodes {
+  /// Whether a majority is known, and those whom a node reaches are none even with some `others`.
+  func lacksMajority(_ node: NodeID, at time: Instant, with others: [NodeID] = []) -> Bool {
+    majority(of: node, at: time).isKnown && !isMajority(facts.reach(of: node, at: time) + others, for: node, at: time)
+  }
+
+  /// Those that begin in `stretch` and are refused or reach no majority, by their reasons; not those behind a cut. O(events) for each.
+  package func failedPreVotes(in stretch: Stretch) -> [FailedPreVotes] {
+    let askers = facts.preCandidacies.filter { stretch.covers($0.start) }.prefix(Self.detailed)
+    return askers.compactMap { failure(of: $0, until: stretch.to) }.reduce(into: []) { groups, failure in
+      guard let alike = groups.firstIndex(where: { $0.reason == failure.reason }) else { return groups.append(failure) }
+      groups[alike].candidacies += failure.candidacies
+      groups[alike].refusals += failure.refusals
+    }
+  }
+
+  /// Of its first round, which its next timeout or role ends.
+  private func failure(of asker: PreCandidacy, until end: Instant) -> FailedPreVotes? {
+    let later = facts.events(from: asker.start, to: facts.end)
+      .drop { $0.node != asker.node || $0.kind != .state || $0.role != .preCandidate }
+    let over = later.first {
+      $0.node == asker.node
+        && ($0.kind == .state && $0.role != .preCandidate || $0.kind == .timer && $0.time > asker.start)
+    }
+    guard let over, over.kind == .timer || over.role == .follower,
+      division(isolating: asker.node, at: asker.start) == nil
+    else { return nil }
+    let answers = later.prefix { $0.time < min(over.time, end) }.filter { $0.kind == .send }
+      .map { facts.message($0.message) }.filter { $0.target == asker.node && [.yes, .no].contains($0.messageClass) }
+    if lacksMajority(asker.node, at: asker.start, with: answers.map(\.source)) {
+      return FailedPreVotes(candidacies: [asker], refusals: [])
+    }
+    let refusals = answers.filter { $0.messageClass == .no }
+    return refusals.isEmpty ? nil : FailedPreVotes(candidacies: [asker], refusals: refusals)
+  }
+}

@@ -1,0 +1,272 @@
+import Dialects
+import Facts
+import Timelines
+
+extension Inquiry {
+  /// With more interruptions or faults only the longest interruption is told step by step.
+  private static let mostInFull = 3
+  static let mostSteps = 14
+
+  /// What leads to the interruptions, draws them out and ends them, and what they leave behind; in the order of their events.
+  var steps: [Draft] {
+    let gaps = interruptions.filter { !isNegligible($0) }
+    let isFew = gaps.count <= Self.mostInFull && facts.faults.count <= Self.mostInFull || story.restartsInTurn() != nil
+    let scope =
+      isFew ? Stretch(from: facts.begin, to: facts.end) : longest?.stretch ?? Stretch(from: facts.begin, to: facts.end)
+    var drafts = faults(in: scope) + leaders(in: scope) + circumstances(in: scope)
+    for gap in gaps.filter({ isFew || $0 == longest }).prefix(Episodes.detailed) {
+      drafts += attempts(in: gap, isOnly: gaps.count == 1)
+      // No other step stands at its beginning.
+      if !gap.trigger.isFault, gap.trigger.fallen == nil, !gap.stretch.isEarlier {
+        drafts.append(Draft(Interrupts(onset: onset(of: gap)), at: gap.stretch.from, Weight.Step.fault))
+      }
+    }
+    for index in drafts.indices where longest?.stretch.covers(drafts[index].at) == true {
+      drafts[index].weight += Weight.Step.moreInLongest
+    }
+    let others = isFew ? [] : gaps.filter { $0 != longest }.sorted { $0.stretch.length > $1.stretch.length }
+    drafts += others.prefix(Self.mostSteps / 2).map { gap in
+      let node = gap.trigger.outages.first?.node ?? gap.trigger.fallen?.node
+      return Draft(Interrupts(onset: onset(of: gap)), at: gap.stretch.from, node: node, Weight.Step.otherInterruption)
+    }
+    let kept = drafts.indices.sorted { (drafts[$1].weight, $0) < (drafts[$0].weight, $1) }.prefix(Self.mostSteps)
+    return story.inOrderOfEvents(kept.sorted().map { drafts[$0] } + story.noteRemarks())
+  }
+
+  // MARK: Faults
+
+  private func faults(in scope: Stretch) -> [Draft] {
+    var drafts = outages(in: scope)
+    drafts += returns(in: scope, besides: drafts.map(\.sentence))
+    for cut in facts.cuts.filter({ $0.stretch.from <= scope.to && scope.from <= $0.stretch.to }).prefix(
+      Episodes.detailed)
+    {
+      let division = episodes.division(cut)
+      let place =
+        facts.cuts.count > 1 ? facts.cuts.firstIndex(of: cut).map { Count("cuts until this one", $0 + 1) } : nil
+      let isBrief =
+        cut.stretch.length * 20 < longest?.stretch.length ?? .zero
+        && !interruptions.contains { $0.trigger.cuts.contains(cut) }
+      if begins(cut.stretch, in: scope) {
+        drafts.append(story.remark(on: division, place, isBrief ? Weight.Step.sideFault : Weight.Step.fault))
+      }
+      guard !cut.stretch.isOpen, scope.covers(cut.stretch.to),
+        division.returning.flatMap({ returning(deposing: $0.deposed) }) == nil
+      else { continue }
+      let isReplaced = facts.cuts.contains { $0 != cut && $0.stretch.from == cut.stretch.to }
+      drafts.append(
+        Draft(
+          Healed(cut: cut, place: place, isReplaced: isReplaced), at: cut.stretch.to,
+          isBrief ? Weight.Step.sideFault : Weight.Step.endOfFault))
+    }
+    let own = lapses.filter { scope.covers($0.stretch.from) && $0.stretch.from > facts.begin }
+    guard let lapse = own.max(by: { $0.stretch.length < $1.stretch.length }) else { return drafts }
+    return drafts + [Draft(LosesMajority(lapse: lapse), at: lapse.stretch.from, Weight.Step.setback)]
+  }
+
+  /// The ends of outages of which the `told` sentences say nothing.
+  private func returns(in scope: Stretch, besides told: [any Remark]) -> [Draft] {
+    let known = told.flatMap {
+      ($0 as? PassInTurn)?.outages ?? [($0 as? GoesAndComesBack)?.down.outage].compactMap(\.self)
+    }
+    var rest = facts.outages.filter { !$0.stretch.isOpen && scope.covers($0.stretch.to) }.prefix(Episodes.detailed)
+      .filter { outage in
+        let end = outage.stretch.to
+        // A pause that a crash ends is not woken from.
+        return !known.contains(outage) && !facts.reach(of: outage.node, at: end).isEmpty
+          && (facts.faults.count == 1 || interruptions.contains { $0.stretch.covers(end) })
+      }.sorted { $0.stretch.to < $1.stretch.to }[...]
+    var drafts: [Draft] = []
+    while let first = rest.first {
+      let together = rest.prefix {
+        $0.isDown && ($0.stretch.to - first.stretch.to) * 200 < min(first.stretch.length, $0.stretch.length)
+      }
+      let sentence: (any Remark)? =
+        together.count > 1 ? ComeBackTogether(outages: Array(together)) : story.remark(onReturnFrom: first)
+      let last = together.last ?? first
+      if let sentence { drafts.append(Draft(sentence, at: last.stretch.to, node: last.node, Weight.Step.endOfFault)) }
+      rest.removeFirst(max(together.count, 1))
+    }
+    return drafts
+  }
+
+  private func begins(_ fault: Stretch, in scope: Stretch) -> Bool {
+    !fault.isEarlier && scope.from - fault.from <= facts.tolerance && fault.from <= scope.to
+  }
+
+  private func outages(in scope: Stretch) -> [Draft] {
+    var rest = Array(facts.outages.filter { begins($0.stretch, in: scope) }.prefix(Episodes.detailed))
+    let announced = leads { scope.covers($0.to) }.compactMap(stop(after:))
+    rest.removeAll(where: announced.contains)
+    var drafts: [Draft] = []
+    while let first = rest.first {
+      let (sentence, told) = remark(onFirstOf: rest)
+      let isGrave = told.contains { outage in
+        outage.ledTerm != nil || interruptions.contains { $0.trigger.outages.contains(outage) }
+          || lapses.contains { $0.outages.contains(outage) }
+      }
+      drafts.append(
+        Draft(sentence, at: first.stretch.from, node: first.node, isGrave ? Weight.Step.fault : Weight.Step.sideFault))
+      rest.removeAll(where: told.contains)
+    }
+    return drafts
+  }
+
+  /// With all of `outages` that it tells.
+  private func remark(onFirstOf outages: [Outage]) -> (any Remark, [Outage]) {
+    let first = outages[0]
+    if case let together = companions(of: first), together.count > 1, !first.isFromStart {
+      return (GoDownTogether(outages: together), together)
+    }
+    if let lead = episodes.leader(at: first.stretch.from), story.restartsInTurn() != nil {
+      let passing = Array(
+        outages.prefix {
+          $0.node != lead.node && $0.provenance == first.provenance && lead.stretch.covers($0.stretch.to)
+        })
+      if passing.count > 1 { return (PassInTurn(outages: passing, leadership: lead), passing) }
+    }
+    let down = GoesDown(outage: first, hasLeft: false, fullDisk: facts.fullDisk(behind: first))
+    // The end of the only fault has a step of its own.
+    return (first.stretch.isOpen || facts.faults.count == 1 ? down : GoesAndComesBack(down: down), [first])
+  }
+
+  // MARK: Leaders
+
+  private func leads(where isIncluded: (Stretch) -> Bool) -> ArraySlice<Leadership> {
+    facts.leaderships.filter { isIncluded($0.stretch) }.prefix(Episodes.detailed)
+  }
+
+  /// The stop for which a leader has made way by itself: before its successor leads, or within a second of that.
+  func stop(after lead: Leadership) -> Outage? {
+    guard case .steppedDown(_, nil) = lead.ending, handover(ending: lead) == nil else { return nil }
+    let next = facts.leaderships.first { $0.stretch.from >= lead.stretch.to }?.stretch.from ?? lead.stretch.to
+    return facts.outages.first {
+      $0.node == lead.node && $0.kind == .stop && lead.stretch.to < $0.stretch.from
+        && $0.stretch.from - next < .seconds(1)
+    }
+  }
+
+  /// The last of a lead, if its successor is the next to lead.
+  func handover(ending lead: Leadership) -> Handover? {
+    let next = facts.leaderships.first { $0.stretch.from > lead.stretch.from }
+    return facts.handovers.last { $0.node == lead.node && lead.stretch.covers($0.at) && $0.successor == next?.node }
+  }
+
+  private func leaders(in scope: Stretch) -> [Draft] {
+    let untold = interruptions.filter(isNegligible)
+    let ends = leads { scope.covers($0.to) }.filter { lead in !untold.contains { $0.trigger.fallen == lead } }
+    let first = facts.leaderless.first(where: \.isStartUp)?.to
+    let begins = leads { scope.covers($0.from) && !$0.isFromStart && !$0.isEarlier && $0.from != first }
+      .filter { lead in !untold.contains { $0.next == lead } }
+    return ends.compactMap(remark(onEndOf:)) + begins.map(remark(onBeginningOf:))
+  }
+
+  private func remark(onEndOf lead: Leadership) -> Draft? {
+    if let handover = handover(ending: lead) {
+      return Draft(HandsOver(handover: handover), at: handover.at, node: lead.node, Weight.Step.leader)
+    }
+    guard case .steppedDown(_, let message) = lead.ending else { return nil }
+    let sentence: any Remark =
+      if let returning = returning(deposing: lead) {
+        DeposesOnReturn(returning: returning)
+      } else if let message {
+        StepsDownOnMessage(leadership: lead, message: facts.message(message))
+      } else if let stop = stop(after: lead) {
+        StepsDownAndStops(leadership: lead, outage: stop)
+      } else {
+        story.remark(onGivingUp: lead).sentence
+      }
+    return Draft(sentence, at: lead.stretch.to, node: lead.node, Weight.Step.leader)
+  }
+
+  private func remark(onBeginningOf lead: Leadership) -> Draft {
+    let at = lead.stretch.from
+    let sentence: any Remark =
+      if let election = facts.elections.first(where: { $0.term == lead.term && $0.outcome == .won(lead.node, at: at) })
+      {
+        IsElected(leadership: lead, election: election, majority: episodes.majority(of: lead.node, at: at))
+      } else {
+        story.takingOffice(lead)
+      }
+    return Draft(sentence, at: at, node: lead.node, Weight.Step.leader)
+  }
+
+  // MARK: Attempts
+
+  /// Those that fail; where none does in the only interruption, the one that ends it.
+  private func attempts(in gap: Interruption, isOnly: Bool) -> [Draft] {
+    let won = facts.elections.first { $0.term == gap.next?.term && $0.term.isKnown }
+    let before = Stretch(from: gap.stretch.from, to: max(won?.start ?? gap.stretch.to, gap.stretch.from))
+    let drafts =
+      failures(in: gap)
+      + episodes.failedPreVotes(in: before).prefix(2).map {
+        Draft(
+          PreVotesFail(failed: $0), at: $0.candidacies[0].start, node: $0.candidacies[0].node, Weight.Step.failedPreVote
+        )
+      }
+    guard drafts.isEmpty, isOnly, let won, gap.stretch.covers(won.start), won.candidacies[0].timedOut else {
+      return drafts
+    }
+    let sentence: any Remark =
+      won.rivals.count > 1 ? SeveralStand(election: won) : Stands(election: won, asksVotersOnly: !facts.hasFixedVoters)
+    return [Draft(sentence, at: won.rivals[0].start, node: won.rivals[0].node, Weight.Step.sideFault)]
+  }
+
+  /// The first few failed attempts, and a count of the elections after them.
+  private func failures(in gap: Interruption) -> [Draft] {
+    let (failed, contests) = (failedCandidacies(in: gap), contests(in: gap))
+    var drafts: [Draft] = []
+    for (index, (own, election)) in failed.enumerated() {
+      let isRival = contests.contains(election) && election.rivals.contains(own)
+      if isRival, own != election.rivals[0] { continue }
+      let setback = Setback(of: own, in: election, episodes)
+      if !isRival, index < Episodes.detailed, let last = drafts.lastIndex(where: { $0.node == own.node }),
+        let both = (drafts[last].sentence as? IsSetBack)?.setback.followed(by: setback)
+      {
+        drafts[last].sentence = IsSetBack(setback: both)
+      } else if drafts.count > Self.mostInFull || index >= Episodes.detailed {
+        let rest = MoreFail(elections: failed[index...].map(\.election))
+        return drafts + [Draft(rest, at: own.start, node: own.node, Weight.Step.setback)]
+      } else if isRival, let last = election.rivals.last {
+        let majority = episodes.majority(of: election.rivals.map(\.node), at: last.start)
+        let sentence = RivalsFail(election: election, majority: majority, isTie: isTie(election))
+        // Where logs date the fault by the first of them, that would be told before its cause.
+        let one = own.start > gap.stretch.from ? own : last
+        drafts.append(Draft(sentence, at: one.start, node: one.node, Weight.Step.setback))
+      } else {
+        drafts.append(Draft(IsSetBack(setback: setback), at: own.start, node: own.node, Weight.Step.setback))
+      }
+    }
+    return drafts
+  }
+
+  // MARK: What any story tells
+
+  /// Damage is told wherever it lies.
+  private func circumstances(in scope: Stretch) -> [Draft] {
+    story.allRemarks().compactMap { draft in
+      var draft = draft
+      switch draft.sentence {
+      case is EntryOverwritten, is Discards, is OnMajority, is LacksLostEntries, is StaleRead:
+        draft.weight = Weight.Step.damage
+        return draft
+      case let isolated as StandsCutOff:
+        // Within an interruption its attempts are told with all others.
+        guard let start = isolated.attempts.first?.start,
+          !interruptions.contains(where: { $0.stretch.covers(isolated.elections.last?.start ?? start) })
+        else { return nil }
+        draft.at = start
+      case let several as SeveralLead:
+        guard story.isLasting(several.overlap), several.overlap.stretch.length > facts.tolerance else { return nil }
+      case let committed as CommandCommitted where committed.isInherited: break
+      case is AsksFirst, is Complains, is MembersChange, is DiskChanges, is ReachesNoMajority: break
+      case is TakesStep, is AskedAgain, is TakesEffectOnce:
+        guard draft.weight > Weight.Step.circumstance, facts.faults.count <= Self.mostInFull else { return nil }
+      case is ClockGoesWrong where draft.weight == Weight.clock(isFirstGrave: true): break
+      default: return nil
+      }
+      draft.weight = Weight.Step.circumstance
+      return scope.covers(draft.at) ? draft : nil
+    }
+  }
+}

@@ -1,0 +1,134 @@
+import Dialects
+import Facts
+import Timelines
+
+/// Chooses what a post-mortem says. A ``Story`` teaches how a protocol works; this asks why a cluster did not serve, and for so long.
+struct Inquiry {
+  @Boxed private(set) var story: Story
+  let interruptions: [Interruption]
+  /// The one that is looked into, however many there are.
+  let longest: Interruption?
+  let lapses: [Standstill]
+
+  var facts: RunFacts { story.facts }
+  var episodes: Episodes { story.episodes }
+
+  /// Nil where something else is to be told, such as a broken rule, and where missing logs or lanes would leave holes in the answer.
+  init?(_ story: Story) {
+    let facts = story.facts
+    let hasWriters = facts.dialect.strip?.asks == .writer && facts.dialect.capabilities.hasVotes
+    guard facts.needsLeader, hasWriters || facts.isImported && facts.dialect.strip?.asks == .leader,
+      !facts.leaderships.isEmpty, facts.violations.isEmpty, facts.liars.isEmpty, facts.shown == nil, !facts.hasGroups,
+      !facts.header.isOrder, LogEvidence(of: facts).silentNodes.isEmpty
+    else { return nil }
+    let interruptions = facts.interruptions
+    if interruptions.isEmpty, facts.handovers.isEmpty { return nil }
+    (self.story, self.interruptions) = (story, interruptions)
+    longest = interruptions.max { $0.stretch.length < $1.stretch.length }
+    lapses = hasWriters && story.majority.isKnown ? facts.lapsesOfMajority : []
+  }
+
+  /// Cause and cost; nil where the `usual` one tells of something graver, or no cost is known.
+  func headline(inPlaceOf usual: any Headline) -> (any Headline)? {
+    guard let longest, !(usual is AuthorSays || usual is CommandsOverwritten || usual is OverwrittenOnMajority),
+      !longest.stretch.isOpen, !longest.stretch.isEarlier, facts.leaderUnknown.allSatisfy({ $0.isOpen || $0.isStartUp })
+    else { return nil }
+    let (onset, others) = (onset(of: longest), interruptions.filter { $0 != longest && !isNegligible($0) })
+    guard others.isEmpty || others.count == 1 && onset.returning != nil && longest == interruptions.last else {
+      return TotalCost(
+        interruptions: interruptions, restarts: story.restartsInTurn(), outages: facts.outages, cuts: facts.cuts)
+    }
+    let ties = failedCandidacies(in: longest).count <= Episodes.detailed ? contests(in: longest).filter(isTie) : []
+    return CauseAndCost(onset: onset, ties: ties, earlier: others)
+  }
+
+  /// Where the time of the longest interruption goes; nil where nothing tells that, or stamps are too coarse for it.
+  var answer: (any Breakdown)? {
+    guard let longest, longest.stretch.length > facts.tolerance * 5 else { return nil }
+    let own = lapses.filter { longest.stretch.covers($0.stretch.from) && longest.stretch.covers($0.stretch.to) }
+    if own.reduce(Elapsed.zero, { $0 + $1.stretch.length }) * 2 > longest.stretch.length {
+      return WaitsForMajority(interruption: longest, lapses: own)
+    }
+    return facts.recovery(from: longest).flatMap {
+      Stretch(longest.stretch.start, Edge($0.firstAttempt)).lengths.upperBound > .zero ? TimeIsSpent(recovery: $0) : nil
+    }
+  }
+
+  /// Whether a leader only begins anew, in a hundredth of the longest interruption.
+  func isNegligible(_ gap: Interruption) -> Bool {
+    gap.next != nil && gap.trigger.fallen?.node == gap.next?.node
+      && gap.stretch.lengths.upperBound * 100 < longest?.stretch.length ?? .zero
+  }
+
+  func onset(of gap: Interruption) -> Onset {
+    let division = episodes.divisions.first { $0.cut == gap.trigger.cuts.first }
+    let cutOff = division?.leader.flatMap { leader in
+      episodes.division(isolating: leader.node, at: gap.trigger.cuts[0].stretch.from) == division ? leader : nil
+    }
+    let (outages, fallen) = (gap.trigger.outages.first.map(companions) ?? [], gap.trigger.fallen)
+    var election = gap.trigger.isFault ? nil : facts.desertion(before: gap)
+    if case .steppedDown(let term, let message)? = fallen?.ending {
+      election = message == nil ? nil : facts.elections.first { $0.term == term }
+    }
+    func isLater(_ fault: Stretch) -> Bool {
+      !fault.isEarlier && gap.stretch.from <= fault.from && fault.from < gap.stretch.to
+    }
+    let named = outages + [fallen.flatMap(stop(after:))].compactMap(\.self)
+    return Onset(
+      interruption: gap, outages: outages, cutOff: cutOff, returning: fallen.flatMap(returning(deposing:)),
+      handover: fallen.flatMap(handover(ending:)), election: election,
+      laterOutages: facts.outages.filter { isLater($0.stretch) && !named.contains($0) },
+      laterCuts: facts.cuts.filter {
+        isLater($0.stretch) && (!outages.isEmpty || $0.stretch.from != gap.trigger.cuts.first?.stretch.from)
+      })
+  }
+
+  /// Nil where it had a majority behind the cut: then it was the leader that was away.
+  func returning(deposing lead: Leadership) -> Return? {
+    episodes.returns.first { $0.deposed == lead && !episodes.keepsMajority($0.node, during: $0.cut) }
+  }
+
+  /// The outages of its kind that begin as good as with it, for how long they last, itself among them.
+  func companions(of outage: Outage) -> [Outage] {
+    facts.outages.filter { other in
+      let (first, last) = (min(other.stretch.from, outage.stretch.from), max(other.stretch.from, outage.stretch.from))
+      return other == outage
+        || (other.kind, other.provenance) == (outage.kind, outage.provenance) && !other.stretch.isEarlier
+          && (last - first) * 200 < min(other.stretch.length, outage.stretch.length)
+    }
+  }
+
+  /// The candidacies that begin in it and are over without a victory, in order of time; not those that begin after, or as good as
+  /// with, the one that ends it.
+  func failedCandidacies(in gap: Interruption) -> [(own: Election.Candidacy, election: Election)] {
+    let winning = facts.elections.first { $0.term == gap.next?.term }?.candidacies.first { $0.node == gap.next?.node }
+    let end =
+      winning.map {
+        $0.start - min(gap.stretch.to - $0.start, Elapsed(microseconds: gap.stretch.length.microseconds / 10))
+      } ?? gap.stretch.to
+    let leaders = Dictionary(grouping: facts.leaderships, by: \.term)
+    return facts.elections.filter(\.term.isKnown).flatMap { election in
+      election.candidacies.filter { own in
+        gap.earliestAttempt <= own.start && own.start < end && own.end != nil
+          && leaders[election.term]?.contains { $0.node == own.node } != true
+      }.map { (own: $0, election: election) }
+    }.sorted { $0.own.start < $1.own.start }
+  }
+
+  /// The elections of several rivals that begin in it and have no winner.
+  func contests(in gap: Interruption) -> [Election] {
+    failedCandidacies(in: gap).prefix(Episodes.detailed).filter { own, election in
+      election.outcome == .split && election.rivals.count > 1 && own == election.rivals[0]
+        && !episodes.hasLeader(in: election.term)
+    }.map(\.election)
+  }
+
+  /// Whether two of its rivals had nothing in their way but each other.
+  func isTie(_ election: Election) -> Bool {
+    let unhindered = election.rivals.map { Setback(of: $0, in: election, episodes) }.count {
+      !$0.obstacles.lacksMajority && $0.obstacles.outage == nil && (!$0.refusers.isEmpty || facts.isImported)
+    }
+    return unhindered > 1 && episodes.isSplit(election)
+      && !episodes.decisiveLosses.contains { $0.election.term == election.term }
+  }
+}

@@ -1,0 +1,94 @@
+import Dialects
+package import Facts
+import Timelines
+
+/// The words of a post-mortem, in a picture or on a page: cause and cost as the headline, where the time went, and the steps.
+package struct PostMortemTelling: Sendable {
+  /// Where the time of the longest interruption went.
+  package struct Finding: Sendable {
+    package let question: String
+    /// Lengths that add up to it, each with what it was spent on.
+    package let parts: [Prose]
+
+    var answer: Prose { parts.dropFirst().reduce(parts[0]) { $0 + ", and " + $1 } + "." }
+  }
+
+  /// Its remarks are the steps.
+  package private(set) var caption: Caption
+  /// The longest interruption; nil where the run is told as any other.
+  package private(set) var subject: Stretch?
+  /// Nil where the run has no answer.
+  package private(set) var finding: Finding?
+  /// Those that stand in place of the usual ones, each with its words and its place.
+  private var said: [(sentence: any Sentence, saying: Saying)] = []
+
+  /// What they claim can be held against the run.
+  package var sentences: [any Sentence] { said.map(\.sentence) }
+  /// Empty where the run is told as any other.
+  package var sayings: [Saying] { said.map(\.saying) }
+
+  package init(of facts: RunFacts) { self = facts.header.measured { Self(Story(facts)) } }
+
+  private init(_ story: Story) {
+    caption = Caption(story)
+    // How a protocol works is not what is asked here.
+    for index in caption.callouts.indices { caption.callouts[index].principle = nil }
+    if let inquiry = Inquiry(story) { tell(inquiry, in: story.words) } else { addDiscards(of: story) }
+  }
+
+  private mutating func tell(_ inquiry: Inquiry, in words: Wording) {
+    var headline = inquiry.story.headline().sentence
+    if let own = inquiry.headline(inPlaceOf: headline), let title = own.title(in: words) {
+      (headline, caption.headline) = (own, words.opened(title))
+    }
+    add(headline, as: caption.headline, in: words)
+    add(inquiry.story.summary(), as: caption.subtitle, in: words)
+    (subject, caption.focus, caption.callouts) = (inquiry.longest?.stretch, nil, [])
+    for step in inquiry.steps {
+      var callout = Callout(step, in: words, limit: 2 * Callout.limit)
+      let principle = Self.principle(of: step.sentence, inquiry.facts)
+      if !caption.callouts.contains(where: { $0.principle == principle }) { callout.principle = principle }
+      callout.refused = Self.refused(in: step.sentence)
+      caption.callouts.append(callout)
+      add(step.sentence, as: callout.text.plain, at: step.at, in: words)
+    }
+    guard let answer = inquiry.answer, let subject else { return }
+    let isOnly = inquiry.interruptions.count { !inquiry.isNegligible($0) } == 1
+    let which = isOnly ? "" : " in the longest gap (\(Wording.length(of: subject)))"
+    let found = Finding(question: "Where did the time go\(which)?", parts: answer.parts(in: words))
+    finding = found
+    add(answer, as: found.answer.plain, in: words)
+  }
+
+  private mutating func add(_ sentence: any Sentence, as text: String, at: Instant? = nil, in words: Wording) {
+    said.append((sentence, Saying(text, sentence, at: at, in: words)))
+  }
+
+  /// What is known to help, and what a system is known to wait for.
+  private static func principle(of step: any Remark, _ facts: RunFacts) -> String? {
+    if step is TakesOffice, facts.isImported { return facts.dialect.principles[.moment(.succession)] }
+    guard step is DeposesOnReturn, facts.dialect.capabilities.votesOnce, facts.preCandidacies.isEmpty else {
+      return nil
+    }
+    let words = facts.dialect.words
+    return
+      "No \(words[.preVote].one) is seen. With it, a node that is cut off keeps its \(words[.era].one)."
+  }
+
+  private static func refused(in step: any Remark) -> NodeID? {
+    if let setback = (step as? IsSetBack)?.setback, !setback.refusers.isEmpty, !setback.obstacles.lacksMajority {
+      return setback.node
+    }
+    return (step as? PreVotesFail)?.failed.refusals.first?.target
+  }
+
+  /// A post-mortem is asked for the first entries that were discarded, even where other remarks have left no room.
+  private mutating func addDiscards(of story: Story) {
+    for discard in story.facts.discards.prefix(3) {
+      let callout = Callout(
+        Draft(Discards(discard: discard), at: discard.at, node: discard.node, Weight.discard), in: story.words)
+      if caption.callouts.contains(where: { $0.at == callout.at && $0.text == callout.text }) { continue }
+      caption.callouts.insert(callout, at: caption.callouts.partitioningIndex { $0.at > callout.at })
+    }
+  }
+}

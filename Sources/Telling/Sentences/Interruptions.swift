@@ -1,0 +1,242 @@
+import Dialects
+import Facts
+import Timelines
+
+// The sentences of a post-mortem about times without service: what they begin with, and how long they are.
+
+/// "A crashes, then a split vote: writes stop for 350 ms", "C comes back and deposes A: writes stop again, for 3.4 s."
+struct CauseAndCost: Headline {
+  let onset: Onset
+  /// The split votes in it.
+  let ties: [Election]
+  let earlier: [Interruption]
+
+  func wordings(in words: Wording) -> [String] {
+    let gap = onset.interruption
+    let cost = "\(words.told(gap.lack))\(earlier.isEmpty ? "" : " again,") for \(Wording.length(of: gap.stretch))"
+    let causes = onset.told(in: words).map { cause in
+      (ties.isEmpty || onset.laterFaults > 0 ? [] : ["\(cause), then \(Wording.some(ties.count, words.tie))"]) + [cause]
+    }
+    return (causes ?? []).map { "\($0): \(cost)" } + [Wording.capitalised(cost)]
+  }
+
+  /// The cause is worth a long line.
+  func title(in words: Wording) -> String? { wordings(in: words).first { $0.count <= TitleLength.comfort + 7 } }
+}
+
+/// "Three restarts in turn: writes stop for 3.31 s in all", "Writes stop six times, for 974 ms in all."
+struct TotalCost: Headline {
+  let interruptions: [Interruption]
+  /// Where they are all that is done to the cluster.
+  let restarts: RestartsInTurn?
+  let outages: [Outage]
+  let cuts: [Cut]
+
+  func wordings(in words: Wording) -> [String] {
+    let lack = words.told(interruptions[0].lack)
+    let total = "for \(Wording.length(inAll: interruptions.map(\.stretch))) in all"
+    let planned = restarts.map { ["\(Wording.count($0.outages.count, "restart")) in turn: \(lack) \(total)"] } ?? []
+    let (plain, faults) = ("\(lack) \(Wording.times(interruptions.count)), \(total)", outages.count + cuts.count)
+    let amid = faults > 1 ? ["amid \(Wording.count(faults, "fault")), \(plain)"] : []
+    return (planned + amid + [plain]).map(Wording.capitalised)
+  }
+}
+
+/// What an interruption begins with, as part of a sentence.
+struct Onset: Sentence {
+  let interruption: Interruption
+  /// Those of its trigger, with others of their kind that begin as good as at once.
+  let outages: [Outage]
+  /// The leader whom the cut of its trigger leaves without a majority.
+  let cutOff: Leadership?
+  let returning: Return?
+  let handover: Handover?
+  /// The election for whose term the leader steps down, or its followers leave it.
+  let election: Election?
+  /// Those that begin later in it: the first is not to be blamed for all of its length.
+  let laterOutages: [Outage]
+  let laterCuts: [Cut]
+
+  var laterFaults: Int { laterOutages.count + laterCuts.count }
+
+  /// Nil where nothing is seen.
+  func told(in words: Wording) -> String? {
+    let noun = interruption.trigger.isFault ? "more fault" : "fault"
+    return beginning(in: words).map { laterFaults == 0 ? $0 : "\($0), then \(Wording.count(laterFaults, noun))" }
+  }
+
+  private func beginning(in words: Wording) -> String? {
+    if !outages.isEmpty { return words.fall(outages) }
+    if let cut = interruption.trigger.cuts.first {
+      let verb = cut.provenance == .logged ? "is" : "appears"
+      return cutOff.map { "\(words.name($0.node)) \(verb) cut off" } ?? "The network \(verb) cut"
+    }
+    let higher = election.map { "\(words.possessive($0.candidacies[0].node)) higher \(words.era.one)" }
+    guard let name = interruption.trigger.fallen.map({ words.name($0.node) }) else {
+      return higher.map { "\($0) costs the \(words.leader.one) its \(words.majority)" }
+    }
+    if let handover { return "\(name) hands over to \(words.name(handover.successor))" }
+    if let returning { return "\(words.name(returning.node)) comes back and deposes \(name)" }
+    return higher.map { "\($0) deposes \(name)" } ?? "\(name) steps down"
+  }
+}
+
+/// "E crashes: writes stop for 189 ms, until B leads t2", of one among many.
+struct Interrupts: Remark {
+  let onset: Onset
+
+  func told(in words: Wording) -> Prose {
+    let gap = onset.interruption
+    let cost = "\(words.told(gap.lack)) for \(Wording.length(of: gap.stretch))"
+    let next = gap.next.flatMap { $0.stretch.from == gap.stretch.to ? ", until \(words.leads($0))" : nil }
+    let end = (next ?? (gap.stretch.isOpen && !gap.stretch.isLater ? ", to the end" : "")) + "."
+    return onset.told(in: words).map { say("", $0, ": \(cost)\(end)") } ?? say("", Wording.capitalised(cost), end)
+  }
+}
+
+/// An answer to where the time of an interruption went.
+protocol Breakdown: Sentence {
+  /// Each a length, and until what.
+  func parts(in words: Wording) -> [Prose]
+}
+
+/// "163 ms until E times out", "170 ms until D stands in t3", "17 ms until it leads".
+struct TimeIsSpent: Breakdown {
+  let recovery: Recovery
+
+  func parts(in words: Wording) -> [Prose] {
+    let (gap, lead) = (recovery.interruption.stretch, recovery.lead)
+    let attempt = "\(words.name(recovery.first)) \(recovery.timedOut ? "times out" : "asks for \(words.vote.many)")"
+    var turns = [(at: recovery.firstAttempt, what: attempt)]
+    var winner = recovery.first == lead.node ? "it" : words.name(lead.node)
+    if let last = recovery.lastAttempt, recovery.firstAttempt < last, last < lead.stretch.from {
+      turns.append((last, "\(winner) \(words.stand.one) \(words.term(lead.term))"))
+      winner = "it"
+    }
+    turns.append((lead.stretch.from, "\(winner) \(words.lead.one)"))
+    if lead.stretch.from < gap.to { turns.append((gap.to, "it can \(words.commit.many)")) }
+    return zip([gap.start] + turns.map { Edge($0.at) }, turns).map {
+      say("", Wording.length($0, Edge($1.at)), " until \($1.what)")
+    }
+  }
+}
+
+/// "8.02 s in which no node reaches a majority", "553 ms in which one does".
+struct WaitsForMajority: Breakdown {
+  let interruption: Interruption
+  /// Within it.
+  let lapses: [Standstill]
+
+  func parts(in words: Wording) -> [Prose] {
+    let (gap, own) = (interruption.stretch, lapses.map(\.stretch))
+    let lacking = say(
+      "", (words.isOfLogs ? "about " : "") + Wording.length(inAll: own), " in which no node reaches a \(words.majority)"
+    )
+    let rest = own.reduce(gap.length) { $0 - $1.length }
+    guard rest > .zero, !gap.isEarlier, !gap.isLater else { return [lacking] }
+    return [lacking, say("", "\(rest)", " in which one does, and none can \(words.commit.many)")]
+  }
+}
+
+/// "A crashes as leader of t1. It is back 300 ms later."
+struct GoesAndComesBack: Remark {
+  let down: GoesDown
+
+  func told(in words: Wording) -> Prose {
+    let outage = down.outage
+    let length = Wording.delay(outage.stretch)
+    return down.told(in: words)
+      + say(outage.kind == .pause ? " The pause lasts \(length)." : " It is back \(length) later.")
+  }
+}
+
+/// "B, C and D are back."
+struct ComeBackTogether: Remark {
+  /// Crashes or stops, in the order of their ends.
+  let outages: [Outage]
+
+  func told(in words: Wording) -> Prose {
+    let state = outages.allSatisfy { $0.provenance == .logged } ? "back" : "heard again"
+    return say("", "\(words.opening(outages.map(\.node).sorted())) are \(state)", ".")
+  }
+}
+
+/// "With B and C down, no node reaches a majority."
+struct LosesMajority: Remark {
+  let lapse: Standstill
+
+  func told(in words: Wording) -> Prose {
+    let nodes = Set(lapse.outages.map(\.node)).sorted()
+    let state = words.isOfLogs ? "silent" : lapse.outages.contains { $0.kind == .pause } ? "down or paused" : "down"
+    let faults =
+      (nodes.isEmpty ? [] : ["\(words.list(nodes)) \(state)"]) + (lapse.cuts.isEmpty ? [] : ["the network cut"])
+    let opening = faults.isEmpty ? "Now " : "With \(faults.joined(separator: ", and ")), "
+    return say(opening, "no node reaches a \(words.majority)", ".")
+  }
+}
+
+/// "B, C and D crash, C as leader."
+struct GoDownTogether: Remark {
+  /// Of one kind, in order of time.
+  let outages: [Outage]
+
+  func told(in words: Wording) -> Prose {
+    let leader = outages.first { $0.ledTerm != nil }.map { ", \(words.name($0.node)) as \(words.leader.one)" }
+    return say("", words.fall(outages), (leader ?? "") + ".")
+  }
+}
+
+/// "A, B and C stop in turn, for 3 s in all. E goes on leading."
+struct PassInTurn: Remark {
+  /// Of one kind, each over before the next.
+  let outages: [Outage]
+  let leadership: Leadership
+
+  func told(in words: Wording) -> Prose {
+    let length = Wording.length(inAll: outages.map(\.stretch))
+    return say(
+      "", "\(words.fall(outages)) in turn", ", for \(length) in all. \(words.name(leadership.node)) goes on leading.")
+  }
+}
+
+/// "A steps down, and stops 350 ms later."
+struct StepsDownAndStops: Remark {
+  let leadership: Leadership
+  let outage: Outage
+
+  func told(in words: Wording) -> Prose {
+    let delay = Wording.length(leadership.stretch.finish, outage.stretch.start)
+    return say("", "\(words.name(outage.node)) steps down", ", and \(words.falls(outage)) \(delay) later.")
+  }
+}
+
+/// "28 ms after the cut has ended, C answers A’s heartbeat with t3: the higher term deposes A."
+struct DeposesOnReturn: Remark {
+  let returning: Return
+
+  func told(in words: Wording) -> Prose {
+    let (lead, cut) = (returning.deposed, returning.cut)
+    let isTimed = cut.provenance == .logged && cut.stretch.to < lead.stretch.to
+    let opening = isTimed ? "\(lead.stretch.to - cut.stretch.to) after the cut has ended, " : "After the cut, "
+    return say(
+      "\(opening)\(words.carrying(returning.message, to: lead.node, at: lead.stretch.to)): ",
+      "the higher \(words.era.one) deposes \(words.name(lead.node))", ".")
+  }
+}
+
+extension Wording {
+  /// "writes stop", "no leader".
+  func told(_ lack: Interruption.Lack) -> String {
+    switch lack {
+    case .writes: "writes stop"
+    case .leader: "no \(leader.one)"
+    case .ableLeader: "no \(leader.one) with a \(majority)"
+    }
+  }
+
+  /// "A crashes", "A and B fall silent", of outages of one kind.
+  fileprivate func fall(_ outages: [Outage]) -> String {
+    let nodes = Set(outages.map(\.node)).sorted()
+    return "\(opening(nodes)) \(falls(outages[0], count: nodes.count))"
+  }
+}

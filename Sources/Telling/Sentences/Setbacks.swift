@@ -1,0 +1,110 @@
+import Dialects
+import Facts
+import Timelines
+
+// The sentences of a post-mortem about elections: each from its beginning to its end, and with why it fails.
+
+/// "C stands in t7 and t8 in vain: A and B refuse (log behind)."
+struct IsSetBack: Remark {
+  let setback: Setback
+
+  func told(in words: Wording) -> Prose {
+    let obstacles = setback.obstacles
+    let losses = [
+      obstacles.isStopped ? "it is cut from a voter" : nil,
+      setback.lost == 0 ? nil : "\(Wording.count(setback.lost, "message")) \(words.fate(.loss, of: setback.lost))",
+    ]
+    let outdated = obstacles.isOutdated ? "a higher \(words.era.one) has begun" : nil
+    let reasons =
+      ((obstacles.lacksMajority
+      ? ["it reaches no \(words.majority)"]
+      : [words.refusal(by: setback.refusers, obstacles.reason) ?? outdated] + losses)
+      + [obstacles.outage.map { "it \(words.falls($0))" }]).compactMap(\.self)
+    return say(
+      "", "\(words.name(setback.node)) \(words.stand.one) \(words.terms(setback.elections.map(\.term))) in vain",
+      reasons.isEmpty ? "." : ": \(reasons.joined(separator: "; ")).")
+  }
+}
+
+/// "Five more attempts fail, in t7 to t9."
+struct MoreFail: Remark {
+  /// That of each candidacy.
+  let elections: [Election]
+
+  func told(in words: Wording) -> Prose {
+    let attempts = Wording.capitalised(Wording.count(elections.count, "more attempt"))
+    return say(
+      "", "\(attempts) \(elections.count == 1 ? "fails" : "fail")",
+      ", in \(words.terms(Set(elections.map(\.term)).sorted())).")
+  }
+}
+
+/// "A split vote in t2: A and B stand 3 ms apart; neither gets more than two of the three votes needed."
+struct RivalsFail: Remark {
+  let election: Election
+  let majority: Majority
+  /// Whether they have kept each other from a majority that was there to be had.
+  let isTie: Bool
+
+  func told(in words: Wording) -> Prose {
+    let rivals = election.rivals
+    let outcome = isTie ? Wording.capitalised(words.tie.withArticle) : "No winner"
+    let (most, nobody) = (rivals.map(\.votesInTime).max() ?? 1, rivals.count == 2 ? "neither" : "none")
+    // Logs need not tell of every vote.
+    let tally =
+      majority.isKnown && !words.isOfLogs && most < majority.size
+      ? "gets more than \(Wording.word(most)) of the \(words.votes(majority.size)) needed" : "wins"
+    return say(
+      "", outcome + words.era("in", election.term),
+      ": \(words.list(rivals.map(\.node))) \(words.standTogether(rivals)); \(nobody) \(tally).")
+  }
+}
+
+/// "A and B ask for a pre-vote in vain: C refuses (we have a leader)."
+struct PreVotesFail: Remark {
+  let failed: FailedPreVotes
+
+  func told(in words: Wording) -> Prose {
+    let nodes = Set(failed.candidacies.map(\.node)).sorted()
+    let why = words.refusal(by: Set(failed.refusals.map(\.source)).sorted(), failed.reason)
+    let deed = "\(nodes.count == 1 ? "asks" : "ask") for \(words.dialect.words[.preVote].withArticle) in vain"
+    return say("", "\(words.opening(nodes)) \(deed)", ": \(why ?? "no \(words.majority) is in reach").")
+  }
+}
+
+/// "D leads t3, with the votes of A, C and itself: three of five."
+struct IsElected: Remark {
+  let leadership: Leadership
+  let election: Election
+  let majority: Majority
+
+  func told(in words: Wording) -> Prose {
+    let votes = election.candidacies.filter { $0.node == leadership.node }.flatMap(\.votes)
+    let counted = votes.filter { $0.isGrant && $0.received ?? .never <= leadership.stretch.from }
+    let voters = Set(counted.map(\.voter)).subtracting([leadership.node]).sorted()
+    guard majority.isKnown, !voters.isEmpty, voters.count + 1 == majority.size else {
+      return say("", words.leads(leadership), ".")
+    }
+    let names = voters.map(words.name)
+    let others = names.joined().count <= 40 && names.count <= 4 ? names : [Wording.count(names.count, "other")]
+    return say(
+      "", words.leads(leadership),
+      ", with the \(words.vote.many) of \(Wording.join(others + ["itself"])): \(words.share(majority)).")
+  }
+}
+
+extension Wording {
+  /// "A and B refuse (log behind)"; nil for nobody.
+  fileprivate func refusal(by nodes: [NodeID], _ reason: LabelID?) -> String? {
+    guard let reason else { return nil }
+    let why = reason == .empty || !votesAreSpent ? "" : " (\(text(reason, limit: 48)))"
+    return "\(list(nodes)) \(nodes.count == 1 ? "refuses" : "refuse")\(why)"
+  }
+
+  /// "time out 3 ms apart", "stand within 5 ms".
+  func standTogether(_ rivals: [Election.Candidacy]) -> String {
+    let apart = rivals[rivals.count - 1].start - rivals[0].start
+    let spaced = apart == .zero ? "at once" : rivals.count == 2 ? "\(apart) apart" : "within \(apart)"
+    return "\(rivals.allSatisfy(\.timedOut) ? "time out" : "stand") \(spaced)"
+  }
+}
