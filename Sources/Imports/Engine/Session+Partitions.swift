@@ -21,6 +21,8 @@ private struct Sign {
   var sent: Int64?
   /// For a peer that is given up after a silence: when that was said. The cut may have begun a heartbeat after the silence.
   var told: Int64?
+  /// When that peer was last heard, where the line says so.
+  var heard: Int64?
 }
 
 /// A node gives up waiting for its leader, which has been out of its reach for `silence` at least.
@@ -38,6 +40,8 @@ extension Session {
   private static let minimumAgreement: Int64 = 500_000
   /// The longest time between two signs of life, in the systems that are known.
   private static let slowestHeartbeat: Int64 = 2_000_000
+  /// Of a message between continents.
+  private static let slowestFlight: Int64 = 150_000
   private static let lateness: Int64 = 1_000_000
   /// How long nodes may take to report a link that is cut: Erlang's ticks take a minute.
   private static let slowestNotice: Int64 = 60_000_000
@@ -138,7 +142,9 @@ extension Session {
     )
     let writes = writes(of: all, across: cut.sides, before: cut.start)
     let heard = signs[..<first].last { !$0.isBroken && cut.separates($0) }.map { $0.sent ?? $0.time } ?? earliest()
-    let contact = max(heard, writes.lastDone ?? .min)
+    let reported = signs[first...].prefix { $0.time <= cut.start + Self.slowestHeartbeat }.filter(cut.separates)
+      .compactMap(\.heard).min().flatMap { $0 < missed.reduce(cut.start, min) ? $0 : nil }
+    let contact = max(heard, writes.lastDone ?? .min, reported ?? .min)
     let before = faults.last { $0.kind == .heal }?.time ?? .min
     let stuck = writes.firstStuck.flatMap { $0.lowerBound > max(contact, before) ? $0 : nil }
     let missed = missed.filter { $0 > max(contact, before) }.min() ?? .max
@@ -201,6 +207,17 @@ extension Session {
     }
   }
 
+  /// By when the last message had left of which a report of a broken link tells. Nil where its node has taken a role
+  /// about then: a new leader counts from its election, whether it has heard the peer or not.
+  private func lastContact(toldBy report: Draft) -> Int64? {
+    guard let silence = report[.after].flatMap({ DurationReader.read($0, bareUnit: 0.001) }) else { return nil }
+    let (sent, own) = (report.time - silence - Self.slowestFlight, sequences[report.node])
+    let since = own[own.partitioningIndex { drafts[$0].time >= sent }...].prefix {
+      drafts[$0].time < min(report.time, sent + 2 * Self.slowestFlight)
+    }
+    return since.contains { drafts[$0].kind == .role } ? nil : sent
+  }
+
   /// The signs in time order.
   private func signs(_ outages: [[(start: Int64, end: Int64)]]) -> [Sign] {
     func isOut(_ node: Int, _ time: Int64, margin: Int64 = 0) -> Bool {
@@ -218,7 +235,7 @@ extension Session {
       signs.append(
         Sign(
           time: isBroken ? draft.since : draft.time, observer: draft.node, peer: peer, isBroken: isBroken,
-          told: draft.time))
+          told: draft.time, heard: isBroken ? lastContact(toldBy: draft) : nil))
     }
     for index in parcels.indices where parcels[index].source != parcels[index].target {
       let (source, target) = (parcels[index].source, parcels[index].target)

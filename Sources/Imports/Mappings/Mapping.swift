@@ -225,7 +225,7 @@ enum EmitKind: String, CaseIterable, Sendable {
     case .send: ([.type, .to], [.term, .key, .detail, .verdict])
     case .receive: ([.type], [.from, .term, .key, .detail, .verdict, .merge, .cause])
     case .sendFailed: ([.to], [.type, .detail])
-    case .link: ([.state, .peer], [.name, .stale, .by, .clean])
+    case .link: ([.state, .peer], [.name, .stale, .by, .after, .clean])
     case .member: ([.state, .peer], [.reason])
     case .client: ([.text], [.spent, .ok])
     case .note: ([.text], [])

@@ -145,8 +145,8 @@ rules:
     match: '^failed to heartbeat to'
     emit: {link: {state: down, peer: '{peer}', name: heartbeat failed}}
   - name: contact lost
-    match: '^failed to contact(?::|$)'
-    emit: {link: {state: down, peer: '{server-id}', name: no contact}}
+    match: '^failed to contact(?::.* time=(?<silence>\S+)|:|$)'
+    emit: {link: {state: down, peer: '{server-id}', name: no contact, after: '{silence, time}'}}
   - name: replication
     match: '^pipelining replication'
     emit: {link: {state: up, peer: "{peer.ID, peer | find '^(?:\\W\\w+ )?(\\S+)'}"}}
