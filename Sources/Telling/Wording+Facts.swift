@@ -172,6 +172,11 @@ extension Wording {
     return doubt * 10 > stretches.reduce(.zero) { $0 + $1.length } ? length(inAll: stretches) : nil
   }
 
+  /// Whether its length is rough, and told with its upper bound.
+  package static func isToldWithMost(_ stretch: Stretch) -> Bool {
+    roughLength(inAll: [stretch]).map { $0.hasSuffix("\(stretch.lengths.upperBound)") } ?? false
+  }
+
   /// A length of which only a range is known, as exactly as that allows; `bound` stands before an upper one.
   static func length(_ told: Elapsed, within range: ClosedRange<Elapsed>, bound: String = "up to") -> String {
     let (least, most) = (range.lowerBound, range.upperBound)

@@ -40,7 +40,7 @@ extension Told {
   /// What sentences say beyond their claims.
   fileprivate func bearsOut(_ sentence: any Sentence) -> Bool {
     switch sentence {
-    case let spent as TimeIsSpent: bearsOut(spent.recovery)
+    case let spent as TimeIsSpent: bearsOut(spent.failover)
     case let failure as IsSetBack: bearsOut(failure.setback)
     case let failure as PreVotesFail:
       failure.failed.candidacies.allSatisfy { asker in
@@ -64,16 +64,16 @@ extension Told {
     run.isMajority(run.reach(of: node, at: time.number), for: node, at: time.number)
   }
 
-  private func bearsOut(_ recovery: Recovery) -> Bool {
-    let (gap, winner) = (recovery.interruption.stretch, facts.name(recovery.lead.node))
+  private func bearsOut(_ failover: Failover) -> Bool {
+    let (gap, winner) = (failover.interruption.stretch, facts.name(failover.lead.node))
     let attempts = run.events("state").filter { event in
       event.text("role")?.hasSuffix("candidate") == true && gap.from.number <= event.time && event.time <= gap.to.number
         && !run.cuts.contains { $0.holds(at: event.time) && $0.stops(event.node ?? "", winner) }
     }
     let stood = attempts.filter { $0.node == winner && $0.text("role") == "candidate" }.map(\.time)
     guard let first = attempts.first, run.writer(at: gap.to.number) == winner else { return false }
-    let isLast = recovery.lastAttempt.map { $0.number == stood.last } ?? (stood.count == 1 && first.node == winner)
-    return first.time == recovery.firstAttempt.number && first.node == facts.name(recovery.first) && isLast
+    let isLast = failover.lastAttempt.map { $0.number == stood.last } ?? (stood.count == 1 && first.node == winner)
+    return first.time == failover.firstAttempt.number && first.node == facts.name(failover.first) && isLast
   }
 
   private func bearsOut(_ setback: Setback) -> Bool {

@@ -31,18 +31,25 @@ struct CauseChain {
     let groups = Self.groups(of: callouts, on: time)
     self.finding = finding
     discs = Discs.each(
-      of: groups.map { group in group.filter { $0.node != nil }.max { $0.weight < $1.weight } ?? group[0] })
+      of: groups.map { group in
+        group[0].tellsHandover ? group[0] : group.filter { $0.node != nil }.max { $0.weight < $1.weight } ?? group[0]
+      })
     var cited: Set<SourceLine> = []
     entries = groups.map { group in
       group.map { callout in
-        let asides = [evidence.inference(behind: callout), callout.principle].compactMap(\.self)
-        var row = Row(time: words.instant(callout.at), text: callout.text, asides: asides)
-        // Two remarks may rest on one line.
-        guard let line = evidence.line(for: callout), cited.insert(line).inserted else { return row }
+        let inference = evidence.inference(behind: callout)
+        let asides = [inference, callout.principle].compactMap(\.self)
+        var row = Row(
+          time: (inference == nil ? "" : "≈ ") + words.instant(callout.at), text: callout.text, asides: asides)
+        // Of remarks that rest on one line, the weightiest cites it.
+        guard let line = evidence.line(for: callout),
+          !group.contains(where: { $0.weight > callout.weight && evidence.line(for: $0) == line }),
+          cited.insert(line).inserted
+        else { return row }
         row.place = evidence.place(of: line)
         row.quotes =
           evidence.beginsProcess(line, at: callout.at)
-          ? ["Its log shows a new start."] : quote(line).map { Quotation($0).forms.map { "“\($0)”" } } ?? []
+          ? ["This log shows a new start."] : quote(line).map { Quotation($0).forms.map { "“\($0)”" } } ?? []
         return row
       }
     }
@@ -102,7 +109,7 @@ struct CauseChain {
       let width = lines.joined().reduce(0) { $0 + canvas.width($1.string, size: Metrics.noteSize, weight: $1.weight) }
       if index > 0, place.x + width > right { place = Point(left, place.y + Metrics.noteLeading) }
       let next = draw(lines, at: place, size: Metrics.noteSize, leading: Metrics.noteLeading, on: &canvas)
-      place = Point(place.x + width + 7, next - Metrics.noteLeading)
+      place = Point(place.x + width + 4, next - Metrics.noteLeading)
     }
     return place.y + Metrics.noteLeading + 2 * Self.air
   }

@@ -55,52 +55,38 @@ private struct PostMortemPage {
     let callouts = SpaceTimeFigure.callouts(whole, options).filter { callout in
       callout.isAuthors || prelude.map { callout.at > $0 } ?? true
     }
-    let run = Self.withoutStartUp(whole, before: callouts.map(\.at), options)
+    let run = PostMortemAxis.withoutStartUp(whole, before: callouts.map(\.at), options)
     (self.whole, self.run, self.telling) = (whole, run, telling)
     self.options = options
     signs = SignRows(run, hasClients: false)
-    time = Self.time(
-      of: run, options, from: RightFrame.plotStart(run, canvas, titles: signs.titles + [ClientRow.title]))
+    time = PostMortemAxis.time(
+      of: run, options, from: RightFrame.plotStart(run, canvas, titles: signs.titles + [ClientRow.title]),
+      width: options.width * (options.width >= Self.wide ? Self.share : 1))
     chain = CauseChain(
       callouts, under: options.callouts ? telling.finding : nil, run.seen, time, quoting: options.quote)
     let (decisive, given) = (DecisiveArrows(in: run), LaneOrder.arranged(run.nodes, cuts: run.facts.cuts.map(\.sides)))
     order = options.nodes.isEmpty ? decisive.lanes(given) : given
-    // A line that ends nowhere, or a request that comes to nothing, says less than the step that tells of it.
     let lines = time.withoutFolded(run.arrows).filter { arrow in
-      telling.subject == nil || arrow.fate != .unseen && (arrow.isLost || decisive.part(of: arrow) != .request)
+      telling.subject.map { Self.addsToSteps(arrow, decisive.part(of: arrow), in: run, about: $0) } ?? true
     }
     arrows = decisive.chosen(among: lines, on: order, time)
   }
 
-  /// From a little before the first thing that matters, where a leader is in office by then; all of a window that is asked for.
-  private static func withoutStartUp(_ run: DrawnRun, before told: [Instant], _ options: FigureOptions) -> DrawnRun {
-    let seen = run.seen
-    guard seen.needsLeader, run.facts.troubled?.from ?? .zero == run.from,
-      seen.endOfUndisturbedStartUp != nil || run.from > .zero,
-      let first = (told + seen.faults.map(\.from) + seen.requests.map(\.at) + options.annotations.map(\.at)).min(),
-      let lead = seen.leaderships.last(where: { $0.stretch.from < first }), !lead.stretch.isEarlier
-    else { return run }
-    let margin = Elapsed(microseconds: (run.to - first).microseconds / 6)
-    let earliest = seen.faults.compactMap(\.begins?.lowerBound).reduce(first, min)
-    let from = max(lead.stretch.from + .microseconds(1), earliest - margin)
-    return (first - from) * 6 >= margin && from < first ? run.part(from: from, to: run.to) : run
-  }
-
-  /// Room behind the axis for the signs of what happens in its last moment, as when logs end with the recovery; in pixels.
-  private static func overhang(of run: DrawnRun) -> Double {
-    (run.changes + run.caption.callouts.map(\.at)).contains { (run.to - $0) * 30 < run.to - run.from } ? 26 : 0
-  }
-
-  /// Torn only where standstills would be slivers, and no other run shares the axis: that has its own elsewhere.
-  private static func time(of run: DrawnRun, _ options: FigureOptions, from start: Double) -> TimeMap {
-    let width = (options.width >= wide ? options.width * share : options.width) - overhang(of: run)
-    if options.compared == nil, let longest = run.longestStandstill, longest.length * 40 < run.to - run.from,
-      let torn = TimeMap(
-        incidentsOf: run, marked: options.annotations.map(\.at), start: start, length: width - Metrics.rightEnd - start)
-    {
-      return torn
+  /// A line that ends nowhere, or a request that comes to nothing, says less than the step that tells of it.
+  private static func addsToSteps(_ arrow: Arrow, _ part: DecisiveArrows.Part, in run: DrawnRun, about subject: Stretch)
+    -> Bool
+  {
+    guard arrow.fate != .unseen else { return false }
+    switch part {
+    case .request: return arrow.isLost
+    case .effective, .other: return subject.covers(arrow.start) && subject.covers(arrow.end)
+    case .refusal:
+      // The reason of one from an older term is about another election.
+      let states = run.nodeEvents[arrow.target] ?? []
+      let term = states[..<states.partitioningIndex { $0.time > arrow.start }].last { $0.kind == .state }?.term
+      return !arrow.term.isKnown || arrow.term >= term ?? arrow.term
+    default: return true
     }
-    return RightFrame(run, order: run.nodes, from: run.from, to: run.to, start: start, width: width, gap: 0).time
   }
 
   private var isWide: Bool { options.width >= Self.wide }
@@ -109,7 +95,7 @@ private struct PostMortemPage {
     var canvas = canvas
     let page = Page(options)
     let way =
-      "Time runs right\(time.folds.isEmpty ? "" : ", and is torn between incidents")."
+      "Time runs right\(time.folds.isEmpty ? "" : ", and is torn \(run.seen.faults.count > 1 ? "between incidents" : "where nothing changes")")."
     let subtitle = SpaceTimeFigure.subtitle(run, options, direction: way)
     // Above the strip there is room for the lengths of short standstills.
     let top = page.drawHeader(SpaceTimeFigure.headline(run, options), subtitle, on: &canvas) + 6
@@ -117,7 +103,7 @@ private struct PostMortemPage {
     var bottom = top
     if isWide {
       bottom = chain.draw(
-        from: top, left: frame.time.end + 40 + Self.overhang(of: run), right: page.right, page, on: &canvas)
+        from: top, left: frame.time.end + 40 + PostMortemAxis.overhang(of: run), right: page.right, page, on: &canvas)
       frame = self.frame(gap: gap(of: frame, from: top, until: bottom, page, canvas))
     }
     var (panel, strip, plotEnd) = drawPlot(frame, from: top, page, on: &canvas)
@@ -140,7 +126,9 @@ private struct PostMortemPage {
   }
 
   private func frame(gap: Double) -> RightFrame {
-    RightFrame(run, order: order, time: time, gap: gap)
+    var frame = RightFrame(run, order: order, time: time, gap: gap)
+    frame.hasDiscsBesideWalls = telling.subject != nil && run.seen.cuts.count == 1
+    return frame
   }
 
   /// A distance between lanes at which the plot is as high as the causes beside it, if it need not be too wide for that.
@@ -169,12 +157,13 @@ private struct PostMortemPage {
     var style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.rightRibbon, isOverview: true, labels: .rare, labelsWithTerm: true,
       hasClients: false, tearsFrom: first - 4)
-    style.datesFaults = true
-    style.overhang = Self.overhang(of: run)
+    style.isOfPostMortem = true
+    style.overhang = PostMortemAxis.overhang(of: run)
     if telling.subject != nil, run.seen.faults.count > 3, !run.facts.isImported { style.terms = .ofCandidates }
     let (panel, bottom) = frame.drawPanel(
       style, arrows, chain.discs, from: y, page, on: &canvas)
     annotations.draw(from: top, to: bottom - 26, on: &canvas)
+    if style.overhang > 0 { drawEnd(from: first, to: bottom - 26, on: &canvas) }
     shadeSubject(from: first, to: bottom - 26, on: &canvas)
     for along in panel.ticks {
       canvas.stroke(
@@ -185,12 +174,25 @@ private struct PostMortemPage {
     return (panel, strip, bottom)
   }
 
-  /// Carries the longest interruption from the strip down through the lanes.
+  /// Carries what is proven of the longest interruption from the strip down through the lanes.
   private func shadeSubject(from top: Double, to bottom: Double, on canvas: inout Canvas) {
-    guard let subject = telling.subject else { return }
-    let rect = Rect(minX: time.position(subject.from), minY: top, maxX: time.position(subject.to), maxY: bottom)
+    guard let subject = telling.subject, telling.finding != nil || run.seen.interruptions.count == 1 else { return }
+    let (from, to) = (subject.begins?.upperBound ?? subject.from, subject.ends?.lowerBound ?? subject.to)
+    let rect = Rect(minX: time.position(from), minY: top, maxX: time.position(max(from, to)), maxY: bottom)
     guard rect.width >= 6 else { return }
     canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "longest interruption"), in: .ground)
+  }
+
+  /// Says why nothing follows the signs at the edge.
+  private func drawEnd(from top: Double, to bottom: Double, on canvas: inout Canvas) {
+    guard run.to == run.facts.header.end else { return }
+    canvas.stroke(
+      .line(Point(time.end, top), Point(time.end, bottom)), canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
+    let words = run.facts.isImported ? ["logs", "end"] : ["run", "ends"]
+    for (word, baseline) in zip(words, [top + 6, top + 19]) {
+      canvas.text(
+        word, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(time.end + 6, baseline), Tag(.stripText))
+    }
   }
 
   private var leftOut: Page.LegendEntry? {

@@ -9,10 +9,10 @@ import Timelines
 struct LeaderStrip {
   @Boxed private(set) var story: DrawnRun
   let time: TimeMap
-  private let placed: [(block: Block, row: Int)]
-  private let crowds: [(crowd: Crowding<Block>.Crowd, row: Int)]
+  let placed: [(block: Block, row: Int)]
+  let crowds: [(crowd: Crowding<Block>.Crowd, row: Int)]
 
-  private struct Block {
+  struct Block {
     var from: Instant
     var to: Instant
     var words: [String]
@@ -39,7 +39,8 @@ struct LeaderStrip {
   init(story: DrawnRun, time: TimeMap) {
     self.story = story
     self.time = time
-    let answers = story.dialect.strip.map { Self.untilLastProof(Self.answers(to: $0, story), story) } ?? []
+    let answers =
+      story.dialect.strip.map { Self.withDoubts(Self.untilLastProof(Self.answers(to: $0, story), story), story) } ?? []
     // What is so all the time needs no strip, unless it says who.
     let isNews = answers.contains { $0.isNone } || answers.contains { !$0.words.isEmpty && !$0.isNone }
     let blocks =
@@ -47,9 +48,10 @@ struct LeaderStrip {
     let crowding = Crowding(blocks, most: RowCapacity.alone, in: story.window, place: time.position) {
       Stretch(from: $0.from, to: $0.to)
     }
-    // In a chronicle a second leader of a moment would be a stray line.
+    // On the scale of faults a second leader of a moment would be a stray line.
     let placed = Self.placed(crowding.singles).filter {
-      !story.isChronicle || $0.row == 0 || time.position($0.block.to) - time.position($0.block.from) >= 6
+      !story.isChronicle && !story.showsDecisive || $0.row == 0
+        || time.position($0.block.to) - time.position($0.block.from) >= 6
     }
     self.placed = placed
     // Beside a leader that lasts, those that come and go have a row of their own.
@@ -117,15 +119,7 @@ struct LeaderStrip {
           }
           let words =
             writer.map { name($0.node, $0.term) }.map { ["\($0[0]), or \(strip.nobody)"] + $0.map { $0 + "?" } } ?? [""]
-          let inside =
-            story.showsDecisive && unproven.count <= 4
-            ? facts.unwritable.filter {
-              stretch.covers($0.from) && stretch.covers($0.to) && !$0.isStartUp && story.contains($0.from)
-                && story.contains($0.to)
-            } : []
-          return Block(
-            from: stretch.from, to: stretch.to,
-            words: inside.count == 1 ? [Wording.length(of: inside[0])] + words : words, isUnproven: true)
+          return Block(from: stretch.from, to: stretch.to, words: words, isUnproven: true)
         }
     case .leader:
       guard !facts.leaderships.isEmpty else { return [] }
@@ -195,10 +189,35 @@ struct LeaderStrip {
     // A few have room for their lengths above them.
     let isOneOfMany = story.isChronicle || story.seen.leaderless.count > 4
     (block.words, block.length) = (["\(word) for \(length)"] + (isOneOfMany ? [length] : []) + [word], length)
-    if Wording.roughLength(inAll: [gap]) != nil, story.dialect.strip?.asks == .writer {
+    if story.showsDecisive, Wording.isToldWithMost(gap) {
       block.earliest = gap.begins?.lowerBound
     }
     return block
+  }
+
+  /// Of a few interruptions in logs: the time in which each may have begun is not proven, and has its length where nothing of it is.
+  private static func withDoubts(_ blocks: [Block], _ story: DrawnRun) -> [Block] {
+    let gaps = story.showsDecisive && story.facts.isImported ? story.seen.interruptions : []
+    return (gaps.count > 4 ? [] : gaps).filter { Wording.roughLength(inAll: [$0.stretch]) != nil }.reduce(blocks) {
+      blocks, gap in
+      var blocks = blocks
+      if gap.lack != .writes, let begins = gap.stretch.begins,
+        let old = blocks.last(where: { $0.node != nil && $0.to == gap.stretch.from })
+      {
+        let (from, to) = (max(begins.lowerBound, old.from), min(begins.upperBound, gap.stretch.to))
+        for index in blocks.indices {
+          if blocks[index].node == old.node, blocks[index].to == old.to { blocks[index].to = from }
+          if blocks[index].isNone, blocks[index].from == old.to { blocks[index].from = to }
+        }
+        blocks.append(Block(from: from, to: to, words: old.words.map { $0 + "?" }, isUnproven: true))
+      }
+      if let whole = blocks.firstIndex(where: {
+        $0.isUnproven && $0.from <= gap.stretch.from && gap.stretch.to <= $0.to
+      }) {
+        (blocks[whole].length, blocks[whole].earliest) = (Wording.length(of: gap.stretch), blocks[whole].from)
+      }
+      return blocks.filter { $0.from < $0.to }
+    }
   }
 
   /// The blocks of leaders that nobody has missed end at their last signs of life; the rest is not known.
@@ -261,109 +280,8 @@ struct LeaderStrip {
     for (block, row) in placed { draw(block, row: row, y, on: &canvas) }
   }
 
-  /// "nobody for 181 ms" above the blocks that are too narrow to say so, where these are few and their ends are known.
-  func drawLengthsOfSlivers(above y: Double, on canvas: inout Canvas) {
-    guard !story.facts.isImported || story.showsDecisive, !story.facts.header.isOrder, crowds.isEmpty else { return }
-    let slivers = placed.map(\.block).filter { block -> Bool in
-      guard block.isNone, story.from < block.from, block.to < story.to, block.from < block.to,
-        block.length != nil || !story.facts.isImported
-      else { return false }
-      return block.total != nil
-        || !saysEnough(block, in: time.unfolded(time.block(block.from, block.to, below: y)), canvas)
-    }.sorted { $0.from < $1.from }
-    guard slivers.count <= 4 || story.isChronicle else { return }
-    // A chronicle has the length of each, if need be without its name.
-    var named = Set(story.isChronicle || story.showsDecisive ? [] : slivers.map(\.from))
-    func labels(naming named: Set<Instant>) -> [Length] {
-      places(of: slivers, canvas) { length(of: $0, isNamed: named.contains($0.from), canvas) }
-    }
-    for block in slivers where labels(naming: named.union([block.from])).count >= labels(naming: named).count {
-      named.insert(block.from)
-    }
-    let lengths = labels(naming: named)
-    // In a chronicle those that find no room above the row stand below it.
-    let rest =
-      story.isChronicle && rows == 1 ? slivers.filter { block in !lengths.contains { $0.from == block.from } } : []
-    let lower = places(of: rest, canvas) { length(of: $0, isNamed: false, canvas) }
-    for (length, line) in lengths.map({ ($0, y - 4) }) + lower.map({ ($0, y + Metrics.stripHeight + 11.5) }) {
-      canvas.text(
-        length.words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail,
-        at: Point(length.left, line),
-        Tag(.stripText))
-      guard let block = slivers.first(where: { $0.from == length.from }), let earliest = block.earliest else {
-        continue
-      }
-      let words = length.left...(length.left + canvas.width(length.words, size: Metrics.smallSize, weight: .semibold))
-      canvas.drawBracket(
-        time.position(earliest)...time.position(block.to), around: words, at: line - 4, style: "standstill")
-    }
-    // The headline of a chronicle does not count the time before the first leader.
-    let startUp = "start-up"
-    guard story.isChronicle, placed.contains(where: { $0.block.isNone && $0.block.from == story.facts.begin }),
-      time.start + canvas.width(startUp, size: Metrics.smallSize) + 6 < lengths.first?.left ?? time.end
-    else { return }
-    canvas.text(
-      startUp, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(time.start, y - 4), Tag(.stripText))
-  }
-
-  /// Whether it has room for words; on the scale of an outage, for its length.
-  private func saysEnough(_ block: Block, in room: Rect, _ canvas: Canvas) -> Bool {
-    guard let words = words(for: block, in: room, canvas) else { return false }
-    return !story.showsDecisive || words.hasSuffix(block.length ?? "")
-  }
-
-  /// The words on the block that begins at `from`, and where they begin.
-  private typealias Length = (from: Instant, words: String, left: Double)
-
-  /// "nobody for 181 ms", "181 ms", "nobody for 2.04 s in all".
-  private func length(of block: Block, isNamed: Bool, _ canvas: Canvas) -> String {
-    let name = nameOfSliver ?? block.total?.name ?? block.words.last { !$0.isEmpty } ?? ""
-    let inside = words(for: block, in: time.unfolded(time.block(block.from, block.to, below: 0)), canvas)
-    if inside == name, block.earliest == nil, let length = block.length { return length }
-    let isBare = block.total != nil && inside == nil
-    return (isNamed ? (isBare ? "on and off: " : "") + "\(name) for " : "")
-      + (block.total.map { "\($0.length) in all" } ?? block.length ?? "\(block.to - block.from)")
-  }
-
-  /// Above the middles of blocks; none for those that have no room there.
-  private func places(of blocks: [Block], _ canvas: Canvas, words: (Block) -> String) -> [Length] {
-    var taken = time.start
-    return blocks.compactMap { block in
-      let words = words(block)
-      let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
-      let middle = time.block(block.earliest ?? block.from, block.to, below: 0).center.x
-      func isFree(_ left: Double) -> Bool {
-        let isTorn = time.folds.contains { $0.start - 4 < left + width && left < $0.end + 4 }
-        // Above another such block they would be read as its length.
-        let isAmbiguous = placed.contains { other, _ in
-          // In a chronicle a short length that stands right at its block may reach over a neighbour.
-          let slack = story.isChronicle && width < 50 && abs(left + width / 2 - middle) < 1 ? width / 2 - 9 : 0
-          return other.isNone && other.from != block.from && time.position(other.from) < left + width - slack
-            && left + slack < time.position(other.to)
-        }
-        return left >= taken && !isTorn && !isAmbiguous
-      }
-      // In a chronicle they make way for the next, or move aside a little.
-      let isPressed = blocks.contains { block.from < $0.from && time.position($0.from) < middle + width }
-      let shifts = !story.isChronicle ? [0] : isPressed ? [-16.0, -8, 0] : [0.0, 8, 16, -8, -16]
-      guard let left = shifts.map({ min(middle + $0 - width / 2, time.end - width) }).first(where: isFree) else {
-        return nil
-      }
-      taken = left + width + (story.isChronicle ? 16 : 10)
-      return (block.from, words, left)
-    }
-  }
-
-  /// "no writes" behind a cut of some links. There a remark tells how long nobody leads, or two do, and that is another time.
-  private var nameOfSliver: String? {
-    guard story.showsGist, story.dialect.strip?.asks == .writer, let cut = story.facts.cuts.first,
-      !cut.isComplete(among: story.timeline.nodes.count)
-    else { return nil }
-    return story.dialect.stripQuestion.map { "no \($0)" }
-  }
-
   /// The longest of its words that fit.
-  private func words(for block: Block, in room: Rect, _ canvas: Canvas) -> String? {
+  func words(for block: Block, in room: Rect, _ canvas: Canvas) -> String? {
     block.words.first { !$0.isEmpty && canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= room.width - 4 }
   }
 

@@ -117,7 +117,7 @@ enum Legend {
     }
     let stops = lanes.flatMap(\.stretches).filter { $0.condition == .stopped }
     for isInferred in [false, true] where stops.contains(where: { ($0.provenance != .logged) == isInferred }) {
-      entries.append(stoppedEntry(isInferred: isInferred, theme))
+      entries.append(stoppedEntry(isInferred: isInferred, comesBack: comesBack, theme))
     }
     if occurs(.paused), said?.namesPause != true {
       let keepsWaiting = panels.contains { panel in
@@ -294,14 +294,18 @@ enum Legend {
     }
   }
 
-  private static func stoppedEntry(isInferred: Bool, _ theme: Theme) -> Page.LegendEntry {
-    Page.LegendEntry(words: "stopped until it restarts\(isInferred ? ", inferred" : "")", swatchWidth: 38) {
+  private static func stoppedEntry(isInferred: Bool, comesBack: Bool, _ theme: Theme) -> Page.LegendEntry {
+    Page.LegendEntry(
+      words: "stopped\(comesBack ? " until it restarts" : "")\(isInferred ? ", inferred" : "")",
+      swatchWidth: comesBack ? 38 : 30
+    ) {
       canvas, point in
       canvas.stroke(
         .line(Point(point.x + 12, point.y), Point(point.x + 30, point.y)), theme.rule, width: 1.2, dash: [1.5, 4],
         roundCaps: true, Tag(.legend), in: .mark)
       let square = Path.rect(Rect(center: Point(point.x + 5, point.y), width: 8, height: 8))
       canvas.stroke(square, theme.ink, width: 1.5, dash: isInferred ? [2.6, 2.1] : [], Tag(.legend), in: .mark)
+      guard comesBack else { return }
       canvas.stroke(.circle(Point(point.x + 34, point.y), radius: 4), theme.ink, width: 1.5, Tag(.legend), in: .mark)
     }
   }

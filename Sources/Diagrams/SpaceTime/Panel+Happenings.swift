@@ -131,13 +131,15 @@ extension Panel {
   /// Where nodes go down, stand still and begin to lead, in order of time; only the first ones of many.
   func happenings(_ canvas: Canvas) -> [Happening] {
     let theme = canvas.theme
+    // Among many faults the discs need the room, and their steps say the same.
+    if style.isOfPostMortem, style.terms == .ofCandidates { return [] }
     let all = axes.lanes.compactMap { lanes[$0] }.flatMap { lane in
       lane.stretches.filter { $0.from > story.from && !axes.time.isFolded($0.from) }.compactMap {
         story.isChronicle ? chronicled($0, on: lane, canvas) : happening($0, on: lane, theme)
       }
     }
     return overwriting(theme) + absences(theme) + resignation(theme)
-      + leaseStart(theme) + reasons(theme) + strays(theme) + limits(theme)
+      + leaseStart(theme) + reasons(theme) + strays(theme) + limits(theme) + plannedChanges(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 
@@ -378,7 +380,8 @@ extension Panel {
       let leads = story.facts.leaderships
       let lead = leads[leads.partitioningIndex { $0.stretch.from >= stretch.from }...]
         .prefix { $0.stretch.from == stretch.from }.first { $0.node == lane.node }
-      guard let lead, story.dialect.capabilities.hasVotes, !story.dialect.capabilities.has(.decree)
+      guard let lead, !(style.isOfPostMortem && !lead.term.isKnown), story.dialect.capabilities.hasVotes,
+        !story.dialect.capabilities.has(.decree)
       else { return nil }
       deed = (self.deed(of: lead), theme.append)
     case .up(.follower)

@@ -105,6 +105,9 @@ extension Panel {
     if penWeight != .overview, tellsDecision(layout.arrow) {
       (pen.color, pen.dash) = (theme.ink, pen.dash == Pen.dashOfOther ? [] : pen.dash)
     }
+    if style.isOfPostMortem, deposing.contains(where: { $0.arrow == layout.arrow }) {
+      (pen.color, pen.width, pen.length) = (theme.ink, 2, 10)
+    }
     if isOverwriting(layout.arrow) { (pen.width, pen.length) = (2.4, 10) }
     if stressesVotes || stressesAcknowledgements && layout.arrow.messageClass == .ok {
       pen.width = widthInGist(layout.arrow) ?? pen.width

@@ -18,13 +18,17 @@ extension Panel {
 
   var whiskers: [Whisker] {
     guard style.isOverview else { return [] }
-    let ofOutages = story.seen.outages.prefix(style.datesFaults ? Episodes.detailed : 0).compactMap(whisker(of:))
-    return linesBeforeWalls.map { whisker($0, saying: "may be cut already") } + ofOutages
+    let ofOutages = story.seen.outages.prefix(style.isOfPostMortem ? Episodes.detailed : 0).compactMap(whisker(of:))
+    // Where a wall is too short to say that it is inferred, the legend has to.
+    let areNamed = walls.allSatisfy { $0.along.upperBound - $0.along.lowerBound >= 100 }
+    return linesBeforeWalls.map { areNamed ? whisker($0, saying: "may be cut already") : Whisker(line: $0, words: "") }
+      + ofOutages
   }
 
   /// Under the ribbon of a leader, if it has room for words.
   private func whisker(of outage: Outage) -> Whisker? {
     guard let begins = outage.stretch.begins, outage.ledTerm != nil, outage.kind != .stop,
+      begins.lowerBound < outage.stretch.from,
       axes.lanes.contains(outage.node)
     else { return nil }
     let ends = [begins.lowerBound, begins.upperBound].map {
@@ -38,7 +42,7 @@ extension Panel {
   private func whisker(_ line: Segment, saying words: String) -> Whisker {
     let room = Rect(center: line.bounds.center, width: Double(words.count) * Metrics.smallSize * 0.56, height: 13)
     let isFree =
-      style.datesFaults && room.width + 24 < line.length && axes.time.folds.isEmpty
+      style.isOfPostMortem && room.width + 24 < line.length && axes.time.unfolded(room) == room
       && !arrows.contains { OrientedBox(room).isTouched(by: $0.visible) }
     return Whisker(line: line, words: words, room: isFree ? room : nil)
   }
@@ -61,7 +65,22 @@ extension Panel {
     return wall.along.upperBound - place < Self.shortestWhisker ? wall.along.upperBound : place
   }
 
+  /// The part of a wall without hatching, where both parts have room for words.
+  func wordedDoubt(of wall: Wall) -> ClosedRange<Double>? {
+    let proof = endOfProof(of: wall)
+    let hasRoom = proof - wall.along.lowerBound >= 90 && wall.along.upperBound - proof >= 80
+    return style.isOfPostMortem && axes.time.folds.isEmpty && hasRoom ? proof...wall.along.upperBound : nil
+  }
+
   func drawWhiskers(on canvas: inout Canvas) {
+    for wall in walls {
+      guard let along = wordedDoubt(of: wall) else { continue }
+      canvas.text(
+        along.upperBound - along.lowerBound > 130 ? "may be healed already" : "may be over", size: Metrics.smallSize,
+        color: canvas.theme.fail,
+        at: Point((along.lowerBound + along.upperBound) / 2, axes.middle(after: wall.lane) + 4), anchor: .middle,
+        Tag(.wallText))
+    }
     for whisker in whiskers {
       let (line, tag) = (whisker.line, Tag(.connector, style: "may have begun"))
       let end = whisker.room.map { Point($0.minX, line.end.y) } ?? line.end
@@ -86,7 +105,9 @@ extension Legend {
         .rect(Rect(center: point + Point(11, 0), width: 22, height: 13)), canvas.theme.failFill, Tag(.legend), in: .band
       )
     }
-    let mayBeOver = panels.contains { panel in panel.walls.contains { panel.endOfProof(of: $0) < $0.along.upperBound } }
+    let mayBeOver = panels.contains { panel in
+      panel.walls.contains { panel.endOfProof(of: $0) < $0.along.upperBound && panel.wordedDoubt(of: $0) == nil }
+    }
     return (panels.contains { $0.whiskers.contains { $0.room == nil } } ? [begun] : []) + (mayBeOver ? [healed] : [])
   }
 }

@@ -46,8 +46,8 @@ struct Panel {
     /// Tells its axis from that of a panel beside it.
     var axisName: String?
 
-    /// Whether whiskers have words, and crashes and pauses have whiskers too.
-    var datesFaults = false
+    /// Whether it has so few lines that doubts, handovers and members have words in place, and crashes and pauses whiskers.
+    var isOfPostMortem = false
 
     /// How far behind the end of the axis signs and words may stand, in pixels.
     var overhang = 0.0
@@ -378,11 +378,13 @@ extension Panel {
         blocked.append((min(alongs[0], alongs[1]) - 3)...(max(alongs[0], alongs[1]) + 3))
       }
     }
-    for words in wall.words {
+    for words
+      in (style.isOfPostMortem && endOfProof(of: wall) == wall.along.lowerBound
+      ? ["inferred cut; it may end earlier"] : []) + wall.words
+    {
       let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
-      // They must not hide where the hatching ends.
-      let proof = endOfProof(of: wall)
-      let blocked = blocked + (wall.along.lowerBound < proof && proof < wall.along.upperBound ? [proof...proof] : [])
+      // The part without hatching has words of its own.
+      let blocked = blocked + [wordedDoubt(of: wall)].compactMap(\.self)
       if let gap = Intervals.longestGap(in: wall.along, without: blocked), gap.upperBound - gap.lowerBound >= width + 16
       {
         return (words, (gap.lowerBound + gap.upperBound) / 2, width)

@@ -13,6 +13,8 @@ struct RightFrame {
   /// The nodes that share a row below the lanes.
   var bystanders: Bystanders?
   var client: ClientLane?
+  /// Whether a disc has room between a wall and a lane.
+  var hasDiscsBesideWalls = false
 
   /// With `folding`, quiet time between the given messages and the given repeats are folded; without, all time is to
   /// scale from end to end. Time in which an undrawn message is on its way is not quiet. The plot begins at `start`, with the
@@ -118,6 +120,7 @@ struct RightFrame {
     func distance(after index: Int, hasWall: Bool) -> Double {
       // Beside a wall there is room for the crosses of what it stops, unless lanes are very many.
       guard !bars.isEmpty else {
+        if hasWall, hasDiscsBesideWalls { return max(gap, 78) + Metrics.rightWall }
         return (hasWall && (gap >= 40 || story.showsGist) ? max(gap, 58) : gap) + (hasWall ? Metrics.rightWall : 0)
       }
       let wall = hasWall ? Metrics.rightWall + 2 * Metrics.wallEnd : 0

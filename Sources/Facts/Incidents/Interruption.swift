@@ -43,6 +43,14 @@ extension RunFacts {
     }
   }
 
+  /// Whether a leader gives as its reason for stepping down that it hears no majority. O(log events).
+  package func missesMajority(_ lead: Leadership) -> Bool {
+    let step = events(from: lead.stretch.to, to: lead.stretch.to)
+    return step.indices.contains {
+      step[$0].kind == .state && step[$0].node == lead.node && timeline.reasonCode(ofEvent: $0) == "heard-no-majority"
+    }
+  }
+
   /// The election in whose term a follower leaves the leader as an interruption begins; nil where none does.
   package func desertion(before gap: Interruption) -> Election? {
     let at = gap.stretch.from

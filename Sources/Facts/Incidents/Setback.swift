@@ -9,7 +9,7 @@ package struct Setback: Hashable, Claimable {
     package let reason: LabelID?
     /// Whether it can exchange messages with no majority as it stands, and none answers later.
     package let lacksMajority: Bool
-    /// Whether a cut stops one of its requests.
+    /// Whether a cut stops so many of its requests that the others make no majority.
     package let isStopped: Bool
     /// Whether another node has stood in a higher term before.
     package let isOutdated: Bool
@@ -40,7 +40,8 @@ package struct Setback: Hashable, Claimable {
     obstacles = Obstacles(
       reason: Set(refusals.map(\.reason)).count > 1 ? .empty : refusals.first?.reason,
       lacksMajority: episodes.lacksMajority(own.node, at: own.start, with: votes.map(\.voter)),
-      isStopped: own.asksStopped > 0,
+      isStopped: own.asksStopped > 0
+        && own.asks - own.asksStopped + 1 < episodes.majority(of: own.node, at: own.start).size,
       isOutdated: facts.elections.contains { $0.term > election.term && $0.start < own.start },
       outage: facts.outages.first { $0.node == own.node && own.start <= $0.stretch.from && $0.stretch.from <= end })
   }

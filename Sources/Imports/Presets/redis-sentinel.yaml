@@ -21,6 +21,11 @@ dialect:
     silent: {like: member, one: node without a server, many: nodes without a server, ribbon: no server}
   capabilities: {election: {answers: vote}, log: false}
   strip: {question: master, nobody: nobody}
+  principles:
+    fall: Sentinels miss a master only after down-after-milliseconds (default 30 s).
+    succession: Sentinels first elect one of themselves, which then promotes a replica.
+    overlap: Writes that the old master takes are lost when it becomes a replica.
+    resignation: So says its Sentinel. The server itself is made a replica seconds later.
 
 framings:
   - name: text

@@ -5,7 +5,13 @@ title: ZooKeeper servers, best with quorum classes at DEBUG, one file a node
 system: ZooKeeper
 
 # Votes go round until all agree: nobody asks for one, and nobody counts those that it was given.
-dialect: {dialect: zookeeper, base: zab, spelling: as-written, capabilities: {election: false}}
+dialect:
+  dialect: zookeeper
+  base: zab
+  spelling: as-written
+  capabilities: {election: false}
+  principles:
+    succession: A node waits 200 ms for a better vote, and a leader then for its followers.
 
 framings:
   - name: log4j

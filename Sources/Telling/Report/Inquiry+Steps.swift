@@ -173,6 +173,8 @@ extension Inquiry {
         StepsDownOnMessage(leadership: lead, message: facts.message(message))
       } else if let stop = stop(after: lead) {
         StepsDownAndStops(leadership: lead, outage: stop)
+      } else if facts.isImported, facts.missesMajority(lead) {
+        MissesMajority(leadership: lead)
       } else {
         story.remark(onGivingUp: lead).sentence
       }
@@ -261,7 +263,9 @@ extension Inquiry {
       case let committed as CommandCommitted where committed.isInherited: break
       case is AsksFirst, is Complains, is MembersChange, is DiskChanges, is ReachesNoMajority: break
       case is TakesStep, is AskedAgain, is TakesEffectOnce:
-        guard draft.weight > Weight.Step.circumstance, facts.faults.count <= Self.mostInFull else { return nil }
+        guard draft.weight > Weight.Step.circumstance, facts.faults.contains(where: { $0.from <= draft.at }),
+          facts.faults.count <= Self.mostInFull
+        else { return nil }
       case is ClockGoesWrong where draft.weight == Weight.clock(isFirstGrave: true): break
       default: return nil
       }

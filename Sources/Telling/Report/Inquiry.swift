@@ -22,7 +22,7 @@ struct Inquiry {
       !facts.header.isOrder, LogEvidence(of: facts).silentNodes.isEmpty
     else { return nil }
     let interruptions = facts.interruptions
-    if interruptions.isEmpty, facts.handovers.isEmpty { return nil }
+    if interruptions.isEmpty, facts.handovers.isEmpty, facts.provenOverlaps.isEmpty { return nil }
     (self.story, self.interruptions) = (story, interruptions)
     longest = interruptions.max { $0.stretch.length < $1.stretch.length }
     lapses = hasWriters && story.majority.isKnown ? facts.lapsesOfMajority : []
@@ -30,13 +30,21 @@ struct Inquiry {
 
   /// Cause and cost; nil where the `usual` one tells of something graver, or no cost is known.
   func headline(inPlaceOf usual: any Headline) -> (any Headline)? {
-    guard let longest, !(usual is AuthorSays || usual is CommandsOverwritten || usual is OverwrittenOnMajority),
+    if longest == nil, let rival = usual as? RivalElected,
+      facts.provenOverlaps.map(\.leaders) == [[rival.old.node, rival.new.node]]
+    {
+      return CutMakesRivals(cut: rival.cut, overlap: facts.provenOverlaps[0])
+    }
+    // Stamps do not tell so short a time.
+    guard let longest, interruptions.contains(where: { $0.stretch.lengths.upperBound > facts.tolerance }),
+      !(usual is AuthorSays || usual is CommandsOverwritten || usual is OverwrittenOnMajority),
       !longest.stretch.isOpen, !longest.stretch.isEarlier, facts.leaderUnknown.allSatisfy({ $0.isOpen || $0.isStartUp })
     else { return nil }
     let (onset, others) = (onset(of: longest), interruptions.filter { $0 != longest && !isNegligible($0) })
     guard others.isEmpty || others.count == 1 && onset.returning != nil && longest == interruptions.last else {
       return TotalCost(
-        interruptions: interruptions, restarts: story.restartsInTurn(), outages: facts.outages, cuts: facts.cuts)
+        interruptions: interruptions, restarts: story.restartsInTurn(),
+        outages: facts.outages.filter { !$0.stretch.isEarlier }, cuts: facts.cuts)
     }
     let ties = failedCandidacies(in: longest).count <= Episodes.detailed ? contests(in: longest).filter(isTie) : []
     return CauseAndCost(onset: onset, ties: ties, earlier: others)
@@ -49,8 +57,8 @@ struct Inquiry {
     if own.reduce(Elapsed.zero, { $0 + $1.stretch.length }) * 2 > longest.stretch.length {
       return WaitsForMajority(interruption: longest, lapses: own)
     }
-    return facts.recovery(from: longest).flatMap {
-      Stretch(longest.stretch.start, Edge($0.firstAttempt)).lengths.upperBound > .zero ? TimeIsSpent(recovery: $0) : nil
+    return facts.failover(from: longest).flatMap {
+      Stretch(longest.stretch.start, Edge($0.firstAttempt)).lengths.upperBound > .zero ? TimeIsSpent(failover: $0) : nil
     }
   }
 
@@ -63,7 +71,7 @@ struct Inquiry {
   func onset(of gap: Interruption) -> Onset {
     let division = episodes.divisions.first { $0.cut == gap.trigger.cuts.first }
     let cutOff = division?.leader.flatMap { leader in
-      episodes.division(isolating: leader.node, at: gap.trigger.cuts[0].stretch.from) == division ? leader : nil
+      episodes.keepsMajority(leader.node, during: gap.trigger.cuts[0]) ? nil : leader
     }
     let (outages, fallen) = (gap.trigger.outages.first.map(companions) ?? [], gap.trigger.fallen)
     var election = gap.trigger.isFault ? nil : facts.desertion(before: gap)

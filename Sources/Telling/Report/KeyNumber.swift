@@ -135,19 +135,21 @@ extension RunFacts {
           ? KeyNumber("\(open)", "\(words.election.form(open)) still open")
           : KeyNumber(
             "\(lost) of \(all)",
-            "\(words.election.many) \(elections == self.elections ? "" : "after the start-up ")that nobody won\(rest)",
+            "\(words.election.many) that nobody won\(elections == self.elections ? "" : " (start-up aside)")\(rest)",
             isNone: lost + open == 0))
     }
     if !awaitedRequests.isEmpty { numbers.append(failedRequests) }
     return numbers
   }
 
-  /// The times with several leaders, where their lengths mean something. Without terms a log tells whom others name, as a Sentinel's
-  /// does, and not for how long the old one takes itself for the leader.
+  /// The times with several leaders, where their lengths mean something.
   package var provenOverlaps: [Overlap] {
-    let areKnown = !isImported || overlaps.allSatisfy { $0.terms.allSatisfy(\.isKnown) }
-    return needsLeader && areKnown && overlaps.contains { $0.stretch.length > tolerance } ? overlaps : []
+    let least = areOverlapsExact ? tolerance : .seconds(1)
+    return needsLeader && overlaps.contains { $0.stretch.lengths.lowerBound > least } ? overlaps : []
   }
+
+  /// Without terms a log tells whom others name, as a Sentinel's does, and the old leader may take itself for one much longer.
+  private var areOverlapsExact: Bool { !isImported || overlaps.allSatisfy { $0.terms.allSatisfy(\.isKnown) } }
 
   /// What an old leader may have answered or taken meanwhile is what a post-mortem has to follow up.
   private func damage(_ words: Wording) -> [KeyNumber] {
@@ -162,7 +164,7 @@ extension RunFacts {
     if !overlaps.isEmpty {
       let many = overlaps.allSatisfy { $0.leaders.count == 2 } ? "two" : "several"
       numbers.append(
-        KeyNumber(Wording.length(inAll: overlaps.map(\.stretch)), "with \(many) \(words.leader.many) at once"))
+        KeyNumber(words.length(of: overlaps), "with \(many) \(words.leader.many) at once"))
     }
     return numbers
   }
@@ -175,7 +177,9 @@ extension RunFacts {
     }
     var numbers: [KeyNumber] = []
     // Beyond the edge of a window, logs may tell that it was over long before.
-    func isMeasured(_ stretch: Stretch) -> Bool { !isImported || !stretch.isEarlier && !stretch.isLater }
+    func isMeasured(_ stretch: Stretch) -> Bool {
+      !isImported && faults.count == 1 || !stretch.isEarlier && !stretch.isLater
+    }
     if outages.count == 1, let only = outages.first, isMeasured(only.stretch) {
       let verb = only.provenance == .logged ? "was" : "appeared"
       numbers.append(

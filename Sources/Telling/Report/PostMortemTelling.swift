@@ -66,13 +66,25 @@ package struct PostMortemTelling: Sendable {
 
   /// What is known to help, and what a system is known to wait for.
   private static func principle(of step: any Remark, _ facts: RunFacts) -> String? {
-    if step is TakesOffice, facts.isImported { return facts.dialect.principles[.moment(.succession)] }
+    // Where logs tell of elections, the steps say enough.
+    if facts.isImported, facts.dialect.strip?.asks == .leader, let moment = moment(of: step) {
+      return facts.dialect.principles[.moment(moment)]
+    }
     guard step is DeposesOnReturn, facts.dialect.capabilities.votesOnce, facts.preCandidacies.isEmpty else {
       return nil
     }
     let words = facts.dialect.words
     return
       "No \(words[.preVote].one) is seen. With it, a node that is cut off keeps its \(words[.era].one)."
+  }
+
+  private static func moment(of step: any Remark) -> Occasion.Moment? {
+    switch step {
+    case let office as TakesOffice: office.overlap == nil ? .succession : .overlap
+    case let down as GoesDown where down.outage.ledTerm != nil: .fall
+    case is GivesUp: .resignation
+    default: nil
+    }
   }
 
   private static func refused(in step: any Remark) -> NodeID? {

@@ -39,6 +39,6 @@ package struct Quotation {
 
   private static func isTelling(_ field: Substring) -> Bool {
     let isEmpty = field.hasSuffix(":") || field.hasSuffix(": ") || field.hasSuffix("{}")
-    return !isEmpty && !field.hasPrefix("@") && field.count <= longest.field && !hasID(field)
+    return !isEmpty && !field.hasPrefix("@") && !field.contains("://") && field.count <= longest.field && !hasID(field)
   }
 }

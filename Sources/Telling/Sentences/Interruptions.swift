@@ -4,8 +4,15 @@ import Timelines
 
 // The sentences of a post-mortem about times without service: what they begin with, and how long they are.
 
+/// A headline whose cause is worth a long line.
+protocol CostHeadline: Headline {}
+
+extension CostHeadline {
+  func title(in words: Wording) -> String? { wordings(in: words).first { $0.count <= TitleLength.limit - 3 } }
+}
+
 /// "A crashes, then a split vote: writes stop for 350 ms", "C comes back and deposes A: writes stop again, for 3.4 s."
-struct CauseAndCost: Headline {
+struct CauseAndCost: CostHeadline {
   let onset: Onset
   /// The split votes in it.
   let ties: [Election]
@@ -19,13 +26,10 @@ struct CauseAndCost: Headline {
     }
     return (causes ?? []).map { "\($0): \(cost)" } + [Wording.capitalised(cost)]
   }
-
-  /// The cause is worth a long line.
-  func title(in words: Wording) -> String? { wordings(in: words).first { $0.count <= TitleLength.comfort + 7 } }
 }
 
 /// "Three restarts in turn: writes stop for 3.31 s in all", "Writes stop six times, for 974 ms in all."
-struct TotalCost: Headline {
+struct TotalCost: CostHeadline {
   let interruptions: [Interruption]
   /// Where they are all that is done to the cluster.
   let restarts: RestartsInTurn?
@@ -36,9 +40,24 @@ struct TotalCost: Headline {
     let lack = words.told(interruptions[0].lack)
     let total = "for \(Wording.length(inAll: interruptions.map(\.stretch))) in all"
     let planned = restarts.map { ["\(Wording.count($0.outages.count, "restart")) in turn: \(lack) \(total)"] } ?? []
-    let (plain, faults) = ("\(lack) \(Wording.times(interruptions.count)), \(total)", outages.count + cuts.count)
-    let amid = faults > 1 ? ["amid \(Wording.count(faults, "fault")), \(plain)"] : []
+    let plain = "\(lack) \(Wording.times(interruptions.count)), \(total)"
+    let faults = Wording.counts(of: outages, cuts: cuts.count).joined(separator: ", ")
+    let amid = faults.isEmpty ? [] : ["\(faults); \(plain)", "\(faults); \(lack) \(total)"]
     return (planned + amid + [plain]).map(Wording.capitalised)
+  }
+}
+
+/// "A appears cut off: two masters for at least 6 s."
+struct CutMakesRivals: Headline {
+  let cut: Cut
+  let overlap: Overlap
+
+  func wordings(in words: Wording) -> [String] {
+    let cost = "\(Wording.count(overlap.leaders.count, words.leader)) for \(words.length(of: [overlap]))"
+    return [
+      "\(words.name(overlap.leaders[0])) \(cut.provenance == .logged ? "is" : "appears") cut off: \(cost)",
+      Wording.capitalised(cost),
+    ]
   }
 }
 
@@ -102,14 +121,14 @@ protocol Breakdown: Sentence {
 
 /// "163 ms until E times out", "170 ms until D stands in t3", "17 ms until it leads".
 struct TimeIsSpent: Breakdown {
-  let recovery: Recovery
+  let failover: Failover
 
   func parts(in words: Wording) -> [Prose] {
-    let (gap, lead) = (recovery.interruption.stretch, recovery.lead)
-    let attempt = "\(words.name(recovery.first)) \(recovery.timedOut ? "times out" : "asks for \(words.vote.many)")"
-    var turns = [(at: recovery.firstAttempt, what: attempt)]
-    var winner = recovery.first == lead.node ? "it" : words.name(lead.node)
-    if let last = recovery.lastAttempt, recovery.firstAttempt < last, last < lead.stretch.from {
+    let (gap, lead) = (failover.interruption.stretch, failover.lead)
+    let attempt = "\(words.name(failover.first)) \(failover.timedOut ? "times out" : "asks for \(words.vote.many)")"
+    var turns = [(at: failover.firstAttempt, what: attempt)]
+    var winner = failover.first == lead.node ? "it" : words.name(lead.node)
+    if let last = failover.lastAttempt, (last - failover.firstAttempt) * 100 > gap.length, last < lead.stretch.from {
       turns.append((last, "\(winner) \(words.stand.one) \(words.term(lead.term))"))
       winner = "it"
     }
@@ -210,6 +229,15 @@ struct StepsDownAndStops: Remark {
   }
 }
 
+/// "A steps down by itself: it hears no majority."
+struct MissesMajority: Remark {
+  let leadership: Leadership
+
+  func told(in words: Wording) -> Prose {
+    say("", "\(words.name(leadership.node)) steps down", " by itself: it hears no \(words.majority).")
+  }
+}
+
 /// "28 ms after the cut has ended, C answers A’s heartbeat with t3: the higher term deposes A."
 struct DeposesOnReturn: Remark {
   let returning: Return
@@ -232,6 +260,13 @@ extension Wording {
     case .leader: "no \(leader.one)"
     case .ableLeader: "no \(leader.one) with a \(majority)"
     }
+  }
+
+  /// Logs without terms tell only a lower bound of it.
+  func length(of overlaps: [Overlap]) -> String {
+    let stretches = overlaps.map(\.stretch)
+    if !isOfLogs || overlaps.allSatisfy({ $0.terms.allSatisfy(\.isKnown) }) { return Self.length(inAll: stretches) }
+    return "at least \(stretches.reduce(Elapsed.zero) { $0 + $1.lengths.lowerBound })"
   }
 
   /// "A crashes", "A and B fall silent", of outages of one kind.

@@ -11,7 +11,7 @@ struct IsSetBack: Remark {
   func told(in words: Wording) -> Prose {
     let obstacles = setback.obstacles
     let losses = [
-      obstacles.isStopped ? "it is cut from a voter" : nil,
+      obstacles.isStopped ? "too many requests die at a cut" : nil,
       setback.lost == 0 ? nil : "\(Wording.count(setback.lost, "message")) \(words.fate(.loss, of: setback.lost))",
     ]
     let outdated = obstacles.isOutdated ? "a higher \(words.era.one) has begun" : nil
@@ -66,7 +66,10 @@ struct PreVotesFail: Remark {
 
   func told(in words: Wording) -> Prose {
     let nodes = Set(failed.candidacies.map(\.node)).sorted()
-    let why = words.refusal(by: Set(failed.refusals.map(\.source)).sorted(), failed.reason)
+    // Who refuses at first and asks a little later would seem to refuse itself.
+    let refusers = Set(failed.refusals.map(\.source))
+    let why = words.refusal(
+      by: (refusers.isSubset(of: nodes) ? refusers : refusers.subtracting(nodes)).sorted(), failed.reason)
     let deed = "\(nodes.count == 1 ? "asks" : "ask") for \(words.dialect.words[.preVote].withArticle) in vain"
     return say("", "\(words.opening(nodes)) \(deed)", ": \(why ?? "no \(words.majority) is in reach").")
   }
@@ -83,7 +86,10 @@ struct IsElected: Remark {
     let counted = votes.filter { $0.isGrant && $0.received ?? .never <= leadership.stretch.from }
     let voters = Set(counted.map(\.voter)).subtracting([leadership.node]).sorted()
     guard majority.isKnown, !voters.isEmpty, voters.count + 1 == majority.size else {
-      return say("", words.leads(leadership), ".")
+      return say(
+        "", words.leads(leadership),
+        words.isOfLogs && !votes.contains(where: \.isGrant) && majority.size > 1
+          ? "; who gave it their \(words.vote.many) is not seen." : ".")
     }
     let names = voters.map(words.name)
     let others = names.joined().count <= 40 && names.count <= 4 ? names : [Wording.count(names.count, "other")]

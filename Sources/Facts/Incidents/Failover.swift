@@ -1,7 +1,7 @@
 package import Timelines
 
 /// How an ``Interruption`` is spent that ends with an election.
-package struct Recovery: Hashable, Claimable {
+package struct Failover: Hashable, Claimable {
   package let interruption: Interruption
   /// Who first asks for votes or pre-votes in it, and when; of those whom no cut keeps from the later leader.
   package let first: NodeID
@@ -17,7 +17,7 @@ package struct Recovery: Hashable, Claimable {
 
 extension RunFacts {
   /// Nil where its beginning is not seen or its end is not exact, and where no node wins that has stood in it. O(events in it).
-  package func recovery(from interruption: Interruption) -> Recovery? {
+  package func failover(from interruption: Interruption) -> Failover? {
     let gap = interruption.stretch
     guard let lead = interruption.next, gap.ends == nil, !gap.isEarlier else { return nil }
     let attempts = events(from: interruption.earliestAttempt, to: lead.stretch.from).filter {
@@ -32,9 +32,11 @@ extension RunFacts {
     let isAtOnce =
       first.node == lead.node && own.count { $0.role == .candidate } == 1
       && last.time - first.time <= max(lead.stretch.from - last.time, tolerance) * 4
-    return Recovery(
+    return Failover(
       interruption: interruption, first: first.node, firstAttempt: first.time,
-      timedOut: events(from: first.time - tolerance, to: first.time).contains {
+      timedOut: events(from: first.time - tolerance, to: first.time).prefix {
+        $0.node != first.node || $0.kind != .state || $0.role != first.role
+      }.contains {
         $0.node == first.node && $0.kind == .timer
       },
       lead: lead, lastAttempt: isAtOnce ? nil : last.time)

@@ -1,0 +1,25 @@
+import Facts
+import Scenes
+import Timelines
+
+extension Panel {
+  /// In a post-mortem, words for a few handovers and new members: no line or sign shows them.
+  func plannedChanges(_ theme: Theme) -> [Happening] {
+    guard style.isOfPostMortem else { return [] }
+    var changes = story.seen.handovers.map { (at: $0.at, node: $0.node, words: "hands over") }
+    for change in story.seen.membershipChanges {
+      for (nodes, words) in [
+        (change.joined, "joins"), (change.joinedAsLearners, "joins as a learner"), (change.promoted, "becomes a voter"),
+      ] {
+        changes += nodes.map { (change.at, $0, words) }
+      }
+    }
+    let drawn = changes.filter { axes.lanes.contains($0.node) && !axes.time.isFolded($0.at) }
+    return (drawn.count > 4 ? [] : drawn).map { at, node, words in
+      Happening(
+        at: at, node: story.timeline.name(node),
+        rect: Rect(center: axes.point(at, node), width: 18, height: 2 * style.ribbon + 4),
+        words: [words], color: theme.ink)
+    }
+  }
+}

@@ -1,0 +1,54 @@
+import Facts
+import Telling
+import Timelines
+
+/// Chooses which time a post-mortem has to scale.
+enum PostMortemAxis {
+  /// From a little before the first thing that matters, where a leader is in office by then; all of a window that is asked for.
+  static func withoutStartUp(_ run: DrawnRun, before told: [Instant], _ options: FigureOptions) -> DrawnRun {
+    let seen = run.seen
+    guard seen.needsLeader, run.facts.troubled?.from ?? .zero == run.from,
+      seen.endOfUndisturbedStartUp != nil || run.from > .zero,
+      let first = (told + seen.faults.map(\.from) + seen.requests.map(\.at) + options.annotations.map(\.at)).min(),
+      let lead = seen.leaderships.last(where: { $0.stretch.from < first }), !lead.stretch.isEarlier
+    else { return run }
+    let margin = Elapsed(microseconds: (run.to - first).microseconds / 6)
+    let earliest = seen.faults.compactMap(\.begins?.lowerBound).reduce(first, min)
+    let from = max(lead.stretch.from + .microseconds(1), earliest - margin)
+    return (first - from) * 6 >= margin && from < first ? run.part(from: from, to: run.to) : run
+  }
+
+  /// Room behind the axis for the signs of what happens in its last moment, as when logs end with the recovery; in pixels.
+  static func overhang(of run: DrawnRun) -> Double {
+    (run.changes + run.caption.callouts.map(\.at)).contains { (run.to - $0) * 30 < run.to - run.from } ? 26 : 0
+  }
+
+  /// Torn only where standstills would be slivers, and no other run shares the axis: that has its own elsewhere.
+  static func time(of run: DrawnRun, _ options: FigureOptions, from start: Double, width: Double) -> TimeMap {
+    let width = width - overhang(of: run)
+    if options.compared == nil, let longest = run.longestStandstill, longest.length * 40 < run.to - run.from,
+      let torn = TimeMap(
+        incidentsOf: run, marked: options.annotations.map(\.at), start: start, length: width - Metrics.rightEnd - start)
+    {
+      return torn
+    }
+    if options.compared == nil, let wait = waitForReturn(in: run, marked: options.annotations.map(\.at)) {
+      return TimeMap(
+        run, without: [wait], foldWidth: Metrics.rightFold, start: start, length: width - Metrics.rightEnd - start)
+    }
+    return RightFrame(run, order: run.nodes, from: run.from, to: run.to, start: start, width: width, gap: 0).time
+  }
+
+  /// Most of the time in which all is well again and only a node is still away, where that would leave the standstill a sliver.
+  private static func waitForReturn(in run: DrawnRun, marked: [Instant]) -> (from: Instant, to: Instant)? {
+    let span = run.to - run.from
+    guard let longest = run.longestStandstill, longest.lengths.upperBound * 20 < span, run.seen.cuts.isEmpty else {
+      return nil
+    }
+    let anchors = run.changes + run.caption.callouts.map(\.at) + run.seen.requests.map(\.at) + marked
+    let pauses = TimeMap.pauses(from: longest.to, to: run.to, between: anchors.sorted(), flights: [])
+    guard let pause = pauses.first(where: { ($0.to - $0.from) * 2 > span }) else { return nil }
+    let context = Elapsed(microseconds: (span - (pause.to - pause.from)).microseconds / 10)
+    return (pause.from + context * 3, pause.to - context)
+  }
+}
