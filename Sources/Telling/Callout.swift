@@ -32,8 +32,8 @@ public struct Callout: Hashable, Sendable {
   var cause: EventKind?
   /// Whose attempt it says to be refused: the next refusal to that node tells why, and the line of its own instant does not.
   var refused: NodeID?
-  /// The kinds of event of which one is the fault, or the heal, that it tells of.
-  var faults: [EventKind] = []
+  /// The kinds of event of which one is that which it tells of, where logs may leave its instant open.
+  var roughKinds: [EventKind] = []
   /// Whether it tells that a leader makes way.
   package var tellsHandover: Bool { cause == .transfer }
   /// Whether it says no more than for how long a node is down or paused, and that this does no harm.
@@ -64,11 +64,12 @@ public struct Callout: Hashable, Sendable {
       case is Discards: .truncate
       default: nil
       }
-    faults =
+    roughKinds =
       switch draft.sentence {
       case is GoesDown, is GoesAndComesBack: [.crash, .stop, .pause]
       case is NetworkCut, is LeaderCut: [.partition]
       case is Healed: [.heal]
+      case is IsElected: [.state]
       default: []
       }
     tellsTally = draft.sentence is VotesSplit

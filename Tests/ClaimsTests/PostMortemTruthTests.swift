@@ -60,6 +60,10 @@ extension Told {
     }
   }
 
+  private func removed(at time: Int) -> [String] {
+    facts.nodeIDs.filter { facts.isRemoved($0, at: Instant(microseconds: Int64(time))) }.map(facts.name)
+  }
+
   private func reachesMajority(_ node: String, at time: Instant) -> Bool {
     run.isMajority(run.reach(of: node, at: time.number), for: node, at: time.number)
   }
@@ -68,6 +72,7 @@ extension Told {
     let (gap, winner) = (failover.interruption.stretch, facts.name(failover.lead.node))
     let attempts = run.events("state").filter { event in
       event.text("role")?.hasSuffix("candidate") == true && gap.from.number <= event.time && event.time <= gap.to.number
+        && (event.node == winner || !removed(at: event.time).contains(event.node ?? ""))
         && !run.cuts.contains { $0.holds(at: event.time) && $0.stops(event.node ?? "", winner) }
     }
     let stood = attempts.filter { $0.node == winner && $0.text("role") == "candidate" }.map(\.time)

@@ -49,7 +49,7 @@ extension Canvas {
   }
 
   /// The end of a name that is too long, behind an ellipsis.
-  private func clippedBefore(_ name: String, size: Double, weight: TextRun.Weight, width: Double) -> String {
+  func clippedBefore(_ name: String, size: Double, weight: TextRun.Weight, width: Double) -> String {
     guard self.width(name, size: size, weight: weight) > width else { return name }
     var kept = name.suffix(200)
     while !kept.isEmpty, self.width("…" + kept, size: size, weight: weight) > width { kept.removeFirst() }

@@ -121,7 +121,8 @@ struct CauseChain {
     let below = Point(start.x, draw(text, at: start, size: Metrics.noteSize, leading: Metrics.noteLeading, on: &canvas))
     var small = quote(of: row, width: width, canvas).map { [[TextRun($0, color: theme.muted)]] } ?? []
     if let place = row.place, small.isEmpty || canvas.width(place, size: size) > Self.widestPlace {
-      small.insert([TextRun(canvas.clipped(place, size: size, width: width), color: theme.append)], at: 0)
+      small.insert(
+        [TextRun(canvas.clippedBefore(place, size: size, weight: .regular, width: width), color: theme.append)], at: 0)
     } else if let place = row.place {
       drawAside(place, theme.append, before: below, on: &canvas)
     }

@@ -17,7 +17,7 @@ public struct ComparedRun: Sendable {
 /// The strip of another run under a plot, on the same axis: the first fault of both stands at one place.
 struct CounterStrip {
   private let name: String
-  private let strip: LeaderStrip
+  private var strip: LeaderStrip
 
   /// Nil where the other run has nothing to show in the time that is drawn.
   init?(_ other: ComparedRun, under run: DrawnRun, _ time: TimeMap) {
@@ -35,6 +35,7 @@ struct CounterStrip {
       width: time.position(to - shift) + Metrics.rightEnd, gap: 0)
     name = other.name
     strip = LeaderStrip(story: part, time: frame.time)
+    strip.isOfLanes = false
     if strip.rows == 0 { return nil }
   }
 

@@ -6,7 +6,13 @@ extension Panel {
   /// In a post-mortem, words for a few handovers and new members: no line or sign shows them.
   func plannedChanges(_ theme: Theme) -> [Happening] {
     guard style.isOfPostMortem else { return [] }
-    var changes = story.seen.handovers.map { (at: $0.at, node: $0.node, words: "hands over") }
+    var changes = story.seen.handovers.prefix(Episodes.detailed).map { handover in
+      let stops = story.seen.outages.contains {
+        $0.node == handover.node && $0.kind == .stop
+          && (0..<12).contains(axes.time.position($0.stretch.from) - axes.time.position(handover.at))
+      }
+      return (at: handover.at, node: handover.node, words: stops ? "hands over, stops" : "hands over")
+    }
     for change in story.seen.membershipChanges {
       for (nodes, words) in [
         (change.joined, "joins"), (change.joinedAsLearners, "joins as a learner"), (change.promoted, "becomes a voter"),

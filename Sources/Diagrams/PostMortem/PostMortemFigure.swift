@@ -14,7 +14,8 @@ enum PostMortemFigure {
   ) throws(DiagramError) -> Scene {
     var options = options
     if options.from == nil, options.to == nil,
-      let troubled = (options.annotations.isEmpty ? facts.aroundInterruptions : nil) ?? facts.troubled
+      let troubled = (options.annotations.isEmpty && options.compared == nil ? facts.aroundInterruptions : nil)
+        ?? facts.troubled
     {
       (options.from, options.to) = (troubled.from, troubled.to)
     }
@@ -197,11 +198,13 @@ private struct PostMortemPage {
 
   private var leftOut: Page.LegendEntry? {
     let count = Set(whole.arrows.map(\.message)).subtracting(arrows.map(\.message)).count
+    let faults = options.nodes.isEmpty ? whole.facts.faults.count - whole.seen.faults.count : 0
+    let startUp = run.from > whole.from ? ["the start-up"] : []
     let parts =
-      (run.from > whole.from ? ["the start-up"] : [])
-      + (count > 0 ? [Wording.count(count, "message", digits: true)] : [])
+      startUp
+      + [(faults, "other fault"), (count, "message")].filter { $0.0 > 0 }.map { Wording.count($0, $1, digits: true) }
     guard !parts.isEmpty else { return nil }
-    let words = "\(Wording.join(parts)) \(parts.count == 1 && count <= 1 ? "is" : "are") not drawn"
+    let words = "\(Wording.join(parts)) \(startUp.count + faults + count == 1 ? "is" : "are") not drawn"
     return Page.LegendEntry(words: words, swatchWidth: -7) { _, _ in }
   }
 }

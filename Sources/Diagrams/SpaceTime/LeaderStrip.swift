@@ -9,6 +9,8 @@ import Timelines
 struct LeaderStrip {
   @Boxed private(set) var story: DrawnRun
   let time: TimeMap
+  /// Whether its leaders are the nodes of the lanes, and not their namesakes in another run.
+  var isOfLanes = true
   let placed: [(block: Block, row: Int)]
   let crowds: [(crowd: Crowding<Block>.Crowd, row: Int)]
 
@@ -314,7 +316,7 @@ struct LeaderStrip {
     let isVacant = block.isNone && block.total == nil
     let fill = isVacant ? theme.failFill : block.isStale || block.isUnknown ? theme.panel : theme.appendFill
     let style = block.isNone ? "none" : block.isUnknown ? "unknown" : block.isUnproven ? "unproven" : "leader"
-    canvas.fill(area, fill, Tag(.strip, node: block.leader, style: style), in: .band)
+    canvas.fill(area, fill, Tag(.strip, node: isOfLanes ? block.leader : nil, style: style), in: .band)
     if block.isUnknown {
       canvas.stroke(area, theme.rule, width: 1, dash: [1, 3], Tag(.strip, style: "unknown"), in: .band)
     }

@@ -41,6 +41,11 @@ struct MemberRow {
     }
     let long =
       "\(voters) \(run.dialect.words[.cast].form(voters))\(learners == 0 ? "" : ", \(learners) learn\(learners == 1 ? "s" : "")")"
+    // The steps of a post-mortem say who comes and goes.
+    if run.showsDecisive {
+      let parts = [(voters, "voter"), (learners, "learner")].filter { $0.0 > 0 }
+      return [parts.map { Wording.count($0, $1, digits: true) }.joined(separator: ", "), count]
+    }
     return (index == 0 || news.isEmpty ? [] : ["\(long): \(news.joined(separator: " "))"]) + [long, count]
   }
 

@@ -372,6 +372,8 @@ extension Panel {
     where story.showsGist && !style.quotesNotes && story.caption.callouts.contains { $0.at == stretch.from }:
       return nil
     case .crashed: deed = ("crashes", theme.fail)
+    // The words on its handover stand there.
+    case .stopped where style.isOfPostMortem && story.seen.handovers.contains { $0.node == lane.node }: return nil
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
     case .up(.leader) where style.isOverview:

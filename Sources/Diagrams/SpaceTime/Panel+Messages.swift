@@ -106,7 +106,7 @@ extension Panel {
       (pen.color, pen.dash) = (theme.ink, pen.dash == Pen.dashOfOther ? [] : pen.dash)
     }
     if style.isOfPostMortem, deposing.contains(where: { $0.arrow == layout.arrow }) {
-      (pen.color, pen.width, pen.length) = (theme.ink, 2, 10)
+      (pen.width, pen.length) = (2.2, 10)
     }
     if isOverwriting(layout.arrow) { (pen.width, pen.length) = (2.4, 10) }
     if stressesVotes || stressesAcknowledgements && layout.arrow.messageClass == .ok {

@@ -383,8 +383,10 @@ extension Panel {
       ? ["inferred cut; it may end earlier"] : []) + wall.words
     {
       let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
-      // The part without hatching has words of its own.
-      let blocked = blocked + [wordedDoubt(of: wall)].compactMap(\.self)
+      // They hide neither where the hatching ends, nor the words behind that.
+      let proof = endOfProof(of: wall)
+      let isPartlyProven = style.isOfPostMortem && wall.along.lowerBound < proof && proof < wall.along.upperBound
+      let blocked = blocked + [wordedDoubt(of: wall) ?? (isPartlyProven ? proof...proof : nil)].compactMap(\.self)
       if let gap = Intervals.longestGap(in: wall.along, without: blocked), gap.upperBound - gap.lowerBound >= width + 16
       {
         return (words, (gap.lowerBound + gap.upperBound) / 2, width)

@@ -160,10 +160,7 @@ extension Episodes {
 
   /// Whether all its candidates have been removed, and only do not know it.
   package func isAmongRemoved(_ election: Election) -> Bool {
-    election.candidacies.allSatisfy { candidacy in
-      facts.voters(at: facts.begin).contains(candidacy.node)
-        && !facts.voters(at: candidacy.start).contains(candidacy.node)
-    }
+    election.candidacies.allSatisfy { facts.isRemoved($0.node, at: $0.start) }
   }
 
   /// Whether one of its candidates reaches a majority as it stands, without those whose answers a loss keeps from it: otherwise it would have

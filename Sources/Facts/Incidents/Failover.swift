@@ -3,7 +3,7 @@ package import Timelines
 /// How an ``Interruption`` is spent that ends with an election.
 package struct Failover: Hashable, Claimable {
   package let interruption: Interruption
-  /// Who first asks for votes or pre-votes in it, and when; of those whom no cut keeps from the later leader.
+  /// Who first asks for votes or pre-votes in it, and when; of the members whom no cut keeps from the later leader.
   package let first: NodeID
   package let firstAttempt: Instant
   /// Whether its timer has just run out.
@@ -16,6 +16,11 @@ package struct Failover: Hashable, Claimable {
 }
 
 extension RunFacts {
+  /// Whether it has had a vote and has none any more, though it may not know that.
+  package func isRemoved(_ node: NodeID, at time: Instant) -> Bool {
+    voters(at: begin).contains(node) && !voters(at: time).contains(node)
+  }
+
   /// Nil where its beginning is not seen or its end is not exact, and where no node wins that has stood in it. O(events in it).
   package func failover(from interruption: Interruption) -> Failover? {
     let gap = interruption.stretch
@@ -24,7 +29,8 @@ extension RunFacts {
       $0.kind == .state && ($0.role == .candidate || $0.role == .preCandidate)
     }
     let first = attempts.first { attempt in
-      !cuts.contains { $0.stretch.holds(at: attempt.time) && $0.separates(attempt.node, from: lead.node) }
+      (attempt.node == lead.node || !isRemoved(attempt.node, at: attempt.time))
+        && !cuts.contains { $0.stretch.holds(at: attempt.time) && $0.separates(attempt.node, from: lead.node) }
     }
     let own = attempts.filter { $0.node == lead.node }
     guard let first, let last = own.last, last.role == .candidate else { return nil }

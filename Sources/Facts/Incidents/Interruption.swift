@@ -34,7 +34,11 @@ extension RunFacts {
     let stale = timesOfStaleLeaders
     let lack: Interruption.Lack = dialect.strip?.asks == .writer ? .writes : stale == nil ? .leader : .ableLeader
     let gaps = (lack == .writes ? unwritable : stale ?? leaderless).filter { !$0.isStartUp }
-    return zip(gaps, triggers(of: gaps)).map { gap, trigger in
+    return zip(gaps, triggers(of: gaps)).compactMap { gap, trigger in
+      // Where a log begins late, the time before the first leader does not begin with the run.
+      guard gap.isEarlier || trigger.isFault || leaderships.first?.stretch.from ?? .never <= gap.from else {
+        return nil
+      }
       let begun = leaderships[leaderships.partitioningIndex { $0.stretch.from > gap.from }...]
         .prefix { $0.stretch.from <= gap.to }
       let writer = writable[writable.partitioningIndex { $0.stretch.from >= gap.to }...].first

@@ -210,7 +210,7 @@ extension Session {
   /// By when the last message had left of which a report of a broken link tells. Nil where its node has taken a role
   /// about then: a new leader counts from its election, whether it has heard the peer or not.
   private func lastContact(toldBy report: Draft) -> Int64? {
-    guard let silence = report[.after].flatMap({ DurationReader.read($0, bareUnit: 0.001) }) else { return nil }
+    guard let silence = report[.heard].flatMap({ DurationReader.read($0, bareUnit: 0.001) }) else { return nil }
     let (sent, own) = (report.time - silence - Self.slowestFlight, sequences[report.node])
     let since = own[own.partitioningIndex { drafts[$0].time >= sent }...].prefix {
       drafts[$0].time < min(report.time, sent + 2 * Self.slowestFlight)

@@ -203,7 +203,7 @@ final class Emit: Sendable {
 /// The attributes that events of a mapping can have.
 enum Attribute: String, CaseIterable, Sendable {
   case role, term, reason, change, leader, name, type, to, from, key, detail, verdict, merge, state, peer, text, spent
-  case ok, by, expected, index, value, cause, clean, stale, ahead, id, parent, kind, until, rule, after
+  case ok, by, expected, index, value, cause, clean, stale, ahead, id, parent, kind, until, rule, after, heard
 }
 
 /// The kinds of events that a mapping can emit.
@@ -225,7 +225,7 @@ enum EmitKind: String, CaseIterable, Sendable {
     case .send: ([.type, .to], [.term, .key, .detail, .verdict])
     case .receive: ([.type], [.from, .term, .key, .detail, .verdict, .merge, .cause])
     case .sendFailed: ([.to], [.type, .detail])
-    case .link: ([.state, .peer], [.name, .stale, .by, .after, .clean])
+    case .link: ([.state, .peer], [.name, .stale, .by, .heard, .clean])
     case .member: ([.state, .peer], [.reason])
     case .client: ([.text], [.spent, .ok])
     case .note: ([.text], [])

@@ -146,7 +146,7 @@ rules:
     emit: {link: {state: down, peer: '{peer}', name: heartbeat failed}}
   - name: contact lost
     match: '^failed to contact(?::.* time=(?<silence>\S+)|:|$)'
-    emit: {link: {state: down, peer: '{server-id}', name: no contact, after: '{silence, time}'}}
+    emit: {link: {state: down, peer: '{server-id}', name: no contact, heard: '{silence, time}'}}
   - name: replication
     match: '^pipelining replication'
     emit: {link: {state: up, peer: "{peer.ID, peer | find '^(?:\\W\\w+ )?(\\S+)'}"}}

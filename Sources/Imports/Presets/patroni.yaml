@@ -15,7 +15,7 @@ dialect:
   capabilities: {election: false}
   strip: {question: leader, nobody: nobody, asks: leader}
   principles:
-    succession: Replicas wait until the lock is released or runs out (ttl, default 30 s).
+    succession: Replicas wait until the leader’s lock is released or its ttl has run out.
 
 framings:
   - name: Patroni

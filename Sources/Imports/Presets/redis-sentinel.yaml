@@ -22,10 +22,10 @@ dialect:
   capabilities: {election: {answers: vote}, log: false}
   strip: {question: master, nobody: nobody}
   principles:
-    fall: Sentinels miss a master only after down-after-milliseconds (default 30 s).
+    fall: Sentinels miss a master only after down-after-milliseconds.
     succession: Sentinels first elect one of themselves, which then promotes a replica.
     overlap: Writes that the old master takes are lost when it becomes a replica.
-    resignation: So says its Sentinel. The server itself is made a replica seconds later.
+    resignation: Its Sentinel names the new master; the server itself follows later.
 
 framings:
   - name: text

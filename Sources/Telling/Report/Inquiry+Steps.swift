@@ -25,12 +25,17 @@ extension Inquiry {
       drafts[index].weight += Weight.Step.moreInLongest
     }
     let others = isFew ? [] : gaps.filter { $0 != longest }.sorted { $0.stretch.length > $1.stretch.length }
-    drafts += others.prefix(Self.mostSteps / 2).map { gap in
+    drafts += others.prefix(Self.mostSteps).map { gap in
       let node = gap.trigger.outages.first?.node ?? gap.trigger.fallen?.node
       return Draft(Interrupts(onset: onset(of: gap)), at: gap.stretch.from, node: node, Weight.Step.otherInterruption)
     }
     let kept = drafts.indices.sorted { (drafts[$1].weight, $0) < (drafts[$0].weight, $1) }.prefix(Self.mostSteps)
-    return story.inOrderOfEvents(kept.sorted().map { drafts[$0] } + story.noteRemarks())
+    let told = kept.compactMap { (drafts[$0].sentence as? Interrupts)?.onset.interruption }
+    let rest = others.filter { !told.contains($0) }
+    let count = rest.map(\.stretch.from).min().map {
+      [Draft(MoreInterruptions(interruptions: rest), at: $0, Weight.Step.otherInterruption)]
+    }
+    return story.inOrderOfEvents(kept.sorted().map { drafts[$0] } + (count ?? []) + story.noteRemarks())
   }
 
   // MARK: Faults
@@ -66,20 +71,22 @@ extension Inquiry {
 
   /// The ends of outages of which the `told` sentences say nothing.
   private func returns(in scope: Stretch, besides told: [any Remark]) -> [Draft] {
-    let known = told.flatMap {
-      ($0 as? PassInTurn)?.outages ?? [($0 as? GoesAndComesBack)?.down.outage].compactMap(\.self)
-    }
+    let known =
+      announcedStops(in: scope)
+      + told.flatMap {
+        ($0 as? PassInTurn)?.outages ?? [($0 as? GoesAndComesBack)?.down.outage].compactMap(\.self)
+      }
     var rest = facts.outages.filter { !$0.stretch.isOpen && scope.covers($0.stretch.to) }.prefix(Episodes.detailed)
       .filter { outage in
         let end = outage.stretch.to
         // A pause that a crash ends is not woken from.
         return !known.contains(outage) && !facts.reach(of: outage.node, at: end).isEmpty
-          && (facts.faults.count == 1 || interruptions.contains { $0.stretch.covers(end) })
+
       }.sorted { $0.stretch.to < $1.stretch.to }[...]
     var drafts: [Draft] = []
     while let first = rest.first {
       let together = rest.prefix {
-        $0.isDown && ($0.stretch.to - first.stretch.to) * 200 < min(first.stretch.length, $0.stretch.length)
+        $0.isDown && areAtOnce($0.stretch, first.stretch, by: \.to)
       }
       let sentence: (any Remark)? =
         together.count > 1 ? ComeBackTogether(outages: Array(together)) : story.remark(onReturnFrom: first)
@@ -90,14 +97,14 @@ extension Inquiry {
     return drafts
   }
 
+  /// Whether it is seen to begin, in the `scope` or before it and lasting into it.
   private func begins(_ fault: Stretch, in scope: Stretch) -> Bool {
-    !fault.isEarlier && scope.from - fault.from <= facts.tolerance && fault.from <= scope.to
+    !fault.isEarlier && fault.from <= scope.to && (scope.from <= fault.from || scope.from < fault.to)
   }
 
   private func outages(in scope: Stretch) -> [Draft] {
     var rest = Array(facts.outages.filter { begins($0.stretch, in: scope) }.prefix(Episodes.detailed))
-    let announced = leads { scope.covers($0.to) }.compactMap(stop(after:))
-    rest.removeAll(where: announced.contains)
+    rest.removeAll(where: announcedStops(in: scope).contains)
     var drafts: [Draft] = []
     while let first = rest.first {
       let (sentence, told) = remark(onFirstOf: rest)
@@ -135,6 +142,9 @@ extension Inquiry {
   private func leads(where isIncluded: (Stretch) -> Bool) -> ArraySlice<Leadership> {
     facts.leaderships.filter { isIncluded($0.stretch) }.prefix(Episodes.detailed)
   }
+
+  /// Those that are told with the end of a lead.
+  private func announcedStops(in scope: Stretch) -> [Outage] { leads { scope.covers($0.to) }.compactMap(stop(after:)) }
 
   /// The stop for which a leader has made way by itself: before its successor leads, or within a second of that.
   func stop(after lead: Leadership) -> Outage? {
@@ -270,7 +280,7 @@ extension Inquiry {
       default: return nil
       }
       draft.weight = Weight.Step.circumstance
-      return scope.covers(draft.at) ? draft : nil
+      return scope.covers(draft.at) || draft.sentence is MembersChange ? draft : nil
     }
   }
 }

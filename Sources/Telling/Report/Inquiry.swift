@@ -73,7 +73,9 @@ struct Inquiry {
     let cutOff = division?.leader.flatMap { leader in
       episodes.keepsMajority(leader.node, during: gap.trigger.cuts[0]) ? nil : leader
     }
-    let (outages, fallen) = (gap.trigger.outages.first.map(companions) ?? [], gap.trigger.fallen)
+    // Of faults at one instant, that which takes the leader is named.
+    let first = gap.trigger.outages.first { $0.ledTerm != nil } ?? (cutOff == nil ? gap.trigger.outages.first : nil)
+    let (outages, fallen) = (first.map(companions) ?? [], gap.trigger.fallen)
     var election = gap.trigger.isFault ? nil : facts.desertion(before: gap)
     if case .steppedDown(let term, let message)? = fallen?.ending {
       election = message == nil ? nil : facts.elections.first { $0.term == term }
@@ -96,14 +98,20 @@ struct Inquiry {
     episodes.returns.first { $0.deposed == lead && !episodes.keepsMajority($0.node, during: $0.cut) }
   }
 
-  /// The outages of its kind that begin as good as with it, for how long they last, itself among them.
+  /// The outages of its kind that begin as good as with it, itself among them.
   func companions(of outage: Outage) -> [Outage] {
     facts.outages.filter { other in
-      let (first, last) = (min(other.stretch.from, outage.stretch.from), max(other.stretch.from, outage.stretch.from))
-      return other == outage
+      other == outage
         || (other.kind, other.provenance) == (outage.kind, outage.provenance) && !other.stretch.isEarlier
-          && (last - first) * 200 < min(other.stretch.length, outage.stretch.length)
+          && areAtOnce(other.stretch, outage.stretch, by: \.from)
     }
+  }
+
+  /// Whether two faults have an `edge` within a tenth of a second and a small part of their lengths, and nobody is elected in between.
+  func areAtOnce(_ one: Stretch, _ other: Stretch, by edge: (Stretch) -> Instant) -> Bool {
+    let between = Stretch(from: min(edge(one), edge(other)), to: max(edge(one), edge(other)))
+    return between.length <= .milliseconds(100) && between.length * 200 < min(one.length, other.length)
+      && !facts.leaderships.contains { between.covers($0.stretch.from) }
   }
 
   /// The candidacies that begin in it and are over without a victory, in order of time; not those that begin after, or as good as
@@ -118,6 +126,7 @@ struct Inquiry {
     return facts.elections.filter(\.term.isKnown).flatMap { election in
       election.candidacies.filter { own in
         gap.earliestAttempt <= own.start && own.start < end && own.end != nil
+          && !facts.isRemoved(own.node, at: own.start)
           && leaders[election.term]?.contains { $0.node == own.node } != true
       }.map { (own: $0, election: election) }
     }.sorted { $0.own.start < $1.own.start }

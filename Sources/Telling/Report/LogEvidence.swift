@@ -59,13 +59,13 @@ package struct LogEvidence {
     }.flatMap(facts.timeline.sourceLine(ofEvent:))
   }
 
-  /// "Inferred: at some time between 1.3 s and 7.1 s.", of the fault that begins with a remark, or the cut that ends
-  /// with it; nil where a line tells the instant as exactly as a picture can.
+  /// "Inferred: at some time between 1.3 s and 7.1 s.", of the fault, heal or victory that a remark
+  /// tells of; nil where a line tells the instant as exactly as a picture can.
   package func inference(behind callout: Callout) -> String? {
     let (events, words) = (facts.timeline.events, Wording(facts))
     let fault = events[events.partitioningIndex { $0.time >= callout.at }...].prefix { $0.time == callout.at }.indices
       .first {
-        callout.faults.contains(events[$0].kind) && [callout.node, .network].contains(events[$0].node)
+        callout.roughKinds.contains(events[$0].kind) && [callout.node, .network].contains(events[$0].node)
       }
     guard let bounds = fault.flatMap(facts.timeline.bounds(ofEvent:)),
       (bounds.upperBound - bounds.lowerBound) * 100 > facts.end - facts.begin || line(for: callout) == nil

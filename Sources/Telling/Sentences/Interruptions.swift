@@ -39,6 +39,10 @@ struct TotalCost: CostHeadline {
   func wordings(in words: Wording) -> [String] {
     let lack = words.told(interruptions[0].lack)
     let total = "for \(Wording.length(inAll: interruptions.map(\.stretch))) in all"
+    if let last = interruptions.last?.stretch, last.isOpen, !last.isLater {
+      let opening = Wording.capitalised("\(lack) \(Wording.times(interruptions.count))")
+      return ["\(opening), \(total), the last time to the end", "\(opening), the last time to the end"]
+    }
     let planned = restarts.map { ["\(Wording.count($0.outages.count, "restart")) in turn: \(lack) \(total)"] } ?? []
     let plain = "\(lack) \(Wording.times(interruptions.count)), \(total)"
     let faults = Wording.counts(of: outages, cuts: cuts.count).joined(separator: ", ")
@@ -80,8 +84,11 @@ struct Onset: Sentence {
 
   /// Nil where nothing is seen.
   func told(in words: Wording) -> String? {
+    let link =
+      (laterOutages.map(\.stretch) + laterCuts.map(\.stretch)).contains { $0.from == interruption.stretch.from }
+      ? "with" : "then"
     let noun = interruption.trigger.isFault ? "more fault" : "fault"
-    return beginning(in: words).map { laterFaults == 0 ? $0 : "\($0), then \(Wording.count(laterFaults, noun))" }
+    return beginning(in: words).map { laterFaults == 0 ? $0 : "\($0), \(link) \(Wording.count(laterFaults, noun))" }
   }
 
   private func beginning(in words: Wording) -> String? {
@@ -110,6 +117,18 @@ struct Interrupts: Remark {
     let next = gap.next.flatMap { $0.stretch.from == gap.stretch.to ? ", until \(words.leads($0))" : nil }
     let end = (next ?? (gap.stretch.isOpen && !gap.stretch.isLater ? ", to the end" : "")) + "."
     return onset.told(in: words).map { say("", $0, ": \(cost)\(end)") } ?? say("", Wording.capitalised(cost), end)
+  }
+}
+
+/// "Four more gaps from here on: writes stop for 700 ms in all."
+struct MoreInterruptions: Remark {
+  let interruptions: [Interruption]
+
+  func told(in words: Wording) -> Prose {
+    let length = Wording.length(inAll: interruptions.map(\.stretch)) + (interruptions.count > 1 ? " in all" : "")
+    return say(
+      "", Wording.capitalised(Wording.count(interruptions.count, "more gap")),
+      " from here on: \(words.told(interruptions[0].lack)) for \(length).")
   }
 }
 
@@ -157,15 +176,12 @@ struct WaitsForMajority: Breakdown {
   }
 }
 
-/// "A crashes as leader of t1. It is back 300 ms later."
+/// "A crashes as leader of t1. It is away for 300 ms."
 struct GoesAndComesBack: Remark {
   let down: GoesDown
 
   func told(in words: Wording) -> Prose {
-    let outage = down.outage
-    let length = Wording.delay(outage.stretch)
-    return down.told(in: words)
-      + say(outage.kind == .pause ? " The pause lasts \(length)." : " It is back \(length) later.")
+    down.told(in: words) + say(words.end(of: down.outage))
   }
 }
 
@@ -201,7 +217,10 @@ struct GoDownTogether: Remark {
 
   func told(in words: Wording) -> Prose {
     let leader = outages.first { $0.ledTerm != nil }.map { ", \(words.name($0.node)) as \(words.leader.one)" }
-    return say("", words.fall(outages), (leader ?? "") + ".")
+    let lasting = outages.filter { $0.isDown && $0.stretch.isOpen && !$0.stretch.isLater }.map(\.node).sorted()
+    let fate =
+      lasting.isEmpty ? "" : " \(words.opening(lasting)) \(lasting.count == 1 ? "is" : "are") not back by the end."
+    return say("", words.fall(outages), (leader ?? "") + "." + fate)
   }
 }
 
@@ -225,7 +244,9 @@ struct StepsDownAndStops: Remark {
 
   func told(in words: Wording) -> Prose {
     let delay = Wording.length(leadership.stretch.finish, outage.stretch.start)
-    return say("", "\(words.name(outage.node)) steps down", ", and \(words.falls(outage)) \(delay) later.")
+    return say(
+      "", "\(words.name(outage.node)) steps down",
+      ", and \(words.falls(outage)) \(delay) later.\(words.end(of: outage))")
   }
 }
 
@@ -260,6 +281,12 @@ extension Wording {
     case .leader: "no \(leader.one)"
     case .ableLeader: "no \(leader.one) with a \(majority)"
     }
+  }
+
+  /// " It is away for 300 ms."; nothing where its end is not seen.
+  fileprivate func end(of outage: Outage) -> String {
+    outage.stretch.isOpen
+      ? "" : " \(outage.kind == .pause ? "The pause lasts" : "It is away for") \(Self.length(of: outage.stretch))."
   }
 
   /// Logs without terms tell only a lower bound of it.

@@ -9,7 +9,8 @@ struct IsSetBack: Remark {
   let setback: Setback
 
   func told(in words: Wording) -> Prose {
-    let obstacles = setback.obstacles
+    let (obstacles, terms) = (setback.obstacles, setback.elections.map(\.term))
+    let deed = terms.count > 3 ? "tries \(Wording.times(terms.count))" : "\(words.stand.one) \(words.terms(terms))"
     let losses = [
       obstacles.isStopped ? "too many requests die at a cut" : nil,
       setback.lost == 0 ? nil : "\(Wording.count(setback.lost, "message")) \(words.fate(.loss, of: setback.lost))",
@@ -21,12 +22,12 @@ struct IsSetBack: Remark {
       : [words.refusal(by: setback.refusers, obstacles.reason) ?? outdated] + losses)
       + [obstacles.outage.map { "it \(words.falls($0))" }]).compactMap(\.self)
     return say(
-      "", "\(words.name(setback.node)) \(words.stand.one) \(words.terms(setback.elections.map(\.term))) in vain",
+      "", "\(words.name(setback.node)) \(deed) in vain",
       reasons.isEmpty ? "." : ": \(reasons.joined(separator: "; ")).")
   }
 }
 
-/// "Five more attempts fail, in t7 to t9."
+/// "Five more attempts fail from here on."
 struct MoreFail: Remark {
   /// That of each candidacy.
   let elections: [Election]
@@ -35,7 +36,7 @@ struct MoreFail: Remark {
     let attempts = Wording.capitalised(Wording.count(elections.count, "more attempt"))
     return say(
       "", "\(attempts) \(elections.count == 1 ? "fails" : "fail")",
-      ", in \(words.terms(Set(elections.map(\.term)).sorted())).")
+      " from here on.")
   }
 }
 
@@ -89,7 +90,7 @@ struct IsElected: Remark {
       return say(
         "", words.leads(leadership),
         words.isOfLogs && !votes.contains(where: \.isGrant) && majority.size > 1
-          ? "; who gave it their \(words.vote.many) is not seen." : ".")
+          ? "; its voters are not known." : ".")
     }
     let names = voters.map(words.name)
     let others = names.joined().count <= 40 && names.count <= 4 ? names : [Wording.count(names.count, "other")]
