@@ -4,7 +4,7 @@ import Timelines
 
 /// Chooses which time a post-mortem has to scale.
 enum PostMortemAxis {
-  /// From a little before the first thing that matters, where a leader is in office by then; all of a window that is asked for.
+  /// From a little before the first thing that matters, where a leader is in office by then; all of a window that begins elsewhere than the usual one.
   static func withoutStartUp(_ run: DrawnRun, before told: [Instant], _ options: FigureOptions) -> DrawnRun {
     let seen = run.seen
     guard seen.needsLeader, run.facts.troubled?.from ?? .zero == run.from,

@@ -224,7 +224,7 @@ extension Inquiry {
     return [Draft(sentence, at: won.rivals[0].start, node: won.rivals[0].node, Weight.Step.sideFault)]
   }
 
-  /// The first few failed attempts, and a count of the elections after them.
+  /// The first few failed attempts, and a count of the rest.
   private func failures(in gap: Interruption) -> [Draft] {
     let (failed, contests) = (failedCandidacies(in: gap), contests(in: gap))
     var drafts: [Draft] = []

@@ -15,7 +15,7 @@ package struct PostMortemTelling: Sendable {
 
   /// Its remarks are the steps.
   package private(set) var caption: Caption
-  /// The longest interruption; nil where the run is told as any other.
+  /// The longest interruption; nil without any, and where the run is told as any other.
   package private(set) var subject: Stretch?
   /// Nil where the run has no answer.
   package private(set) var finding: Finding?
