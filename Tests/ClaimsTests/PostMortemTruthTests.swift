@@ -21,7 +21,7 @@ struct PostMortemTruthTests {
         kinds.insert("\(type(of: sentence))")
         #expect(told.bearsOut(sentence), "\(told.command): \(saying.text)")
       }
-      guard let gap = telling.subject, telling.caption.callouts.count < Inquiry.mostSteps else { continue }
+      guard let gap = telling.subject, telling.stepsLeftOut == 0 else { continue }
       let instants = Set(telling.sayings.filter { $0.at != nil }.flatMap(\.instants).map(\.number))
       for event in told.run.events where gap.from.number <= event.time && event.time <= gap.to.number {
         guard ["crash", "pause", "partition"].contains(event.kind) || event.text("role") == "leader" else { continue }

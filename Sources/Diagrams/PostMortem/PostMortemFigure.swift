@@ -200,11 +200,13 @@ private struct PostMortemPage {
     let count = Set(whole.arrows.map(\.message)).subtracting(arrows.map(\.message)).count
     let faults = options.nodes.isEmpty ? whole.facts.faults.count - whole.seen.faults.count : 0
     let startUp = run.from > whole.from ? ["the start-up"] : []
-    let parts =
-      startUp
-      + [(faults, "other fault"), (count, "message")].filter { $0.0 > 0 }.map { Wording.count($0, $1, digits: true) }
-    guard !parts.isEmpty else { return nil }
-    let words = "\(Wording.join(parts)) \(startUp.count + faults + count == 1 ? "is" : "are") not drawn"
+    let counts = [
+      (faults, "other fault"), (options.callouts ? telling.stepsLeftOut : 0, "lesser step"), (count, "message"),
+    ]
+    let total = counts.reduce(startUp.count) { $0 + $1.0 }
+    guard total > 0 else { return nil }
+    let parts = startUp + counts.filter { $0.0 > 0 }.map { Wording.count($0, $1, digits: true) }
+    let words = "\(Wording.join(parts)) \(total == 1 ? "is" : "are") not drawn"
     return Page.LegendEntry(words: words, swatchWidth: -7) { _, _ in }
   }
 }

@@ -78,7 +78,7 @@ struct ClientRow {
       else { continue }
       canvas.text(
         words, size: Metrics.labelSize, color: theme.fail, at: Point(start, middle + drop + Self.wordsHeight + 3),
-        Tag(.label))
+        halo: theme.paper, Tag(.label))
       taken = start + width
     }
     return y + Self.height + drop + (failures.isEmpty ? 0 : Self.wordsHeight) + LeaderStrip.air

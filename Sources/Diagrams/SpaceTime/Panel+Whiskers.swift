@@ -58,6 +58,12 @@ extension Panel {
     }
   }
 
+  /// Where along the axis its hatching begins: by then it has surely begun.
+  func startOfProof(of wall: Wall) -> Double {
+    let place = min(wall.latestStart.map(axes.time.position) ?? wall.along.lowerBound, endOfProof(of: wall))
+    return place - wall.along.lowerBound < Self.shortestWhisker ? wall.along.lowerBound : place
+  }
+
   /// Where along the axis its hatching ends.
   func endOfProof(of wall: Wall) -> Double {
     guard let end = wall.earliestEnd, end < story.to else { return wall.along.upperBound }

@@ -298,6 +298,7 @@ extension Panel {
           cut: cut.partition, lane: index, from: cut.stretch.from, to: cut.stretch.to, along: from...max(to, from + 1),
           across: (middle - half)...(middle + half), words: words(cut, story), isInferred: cut.provenance != .logged,
           earliestStart: story.showsDecisive ? cut.stretch.begins?.lowerBound : nil,
+          latestStart: story.showsDecisive ? cut.stretch.begins?.upperBound : nil,
           earliestEnd: story.showsDecisive ? cut.stretch.ends?.lowerBound : nil)
       }
     }
@@ -328,7 +329,7 @@ extension Panel {
     let area = Path.rect(axes.rect(of: wall))
     canvas.fill(area, theme.failFill, Tag(.wall, style: "cut \(wall.cut)"), in: .band)
     let proven = axes.rect(
-      along: wall.along.lowerBound, endOfProof(of: wall), across: wall.across.lowerBound, wall.across.upperBound)
+      along: startOfProof(of: wall), endOfProof(of: wall), across: wall.across.lowerBound, wall.across.upperBound)
     if proven.width > 0 {
       canvas.add(
         .hatch(.rect(proven), Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.wall, style: "hatch"), in: .band)
@@ -348,7 +349,7 @@ extension Panel {
     guard let place = freePlace(for: wall, without: taken, canvas) else { return nil }
     let angle: Double = axes.orientation == .down ? -90 : 0
     // A hatching that ends under the words would leave crumbs above and below them.
-    let rim = story.showsDecisive ? 0.0 : 3
+    let rim = story.showsDecisive && wordedDoubt(of: wall) == nil ? 0.0 : 3
     let patch = axes.rect(
       along: place.along - place.width / 2 - 6, place.along + place.width / 2 + 6, across: wall.across.lowerBound + rim,
       wall.across.upperBound - rim)

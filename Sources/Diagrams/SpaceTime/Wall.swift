@@ -15,6 +15,7 @@ struct Wall {
   let isInferred: Bool
   /// Since when it may have stood, and from when on it may have been gone; nil where that is known, or is not to be shown.
   var earliestStart: Instant?
+  var latestStart: Instant?
   var earliestEnd: Instant?
 
   /// Reaches over another one at the same place as well.

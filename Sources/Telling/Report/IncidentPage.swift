@@ -42,6 +42,7 @@ public struct IncidentPage {
       let titles = [timeTitle, "node", "event"] + (facts.isImported ? ["log"] : [])
       parts += ["## What happened", Self.table(titles, happenings.map { Array($0.prefix(titles.count)) })]
     }
+    if telling.stepsLeftOut > 0 { parts.append("Left out: \(Wording.count(telling.stepsLeftOut, "lesser step")).") }
     let conclusions = conclusions
     if !conclusions.isEmpty { parts += ["## What is concluded, and from what", list(conclusions)] }
     let unknown = unknown

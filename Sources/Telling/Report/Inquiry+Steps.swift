@@ -5,17 +5,25 @@ import Timelines
 extension Inquiry {
   /// With more interruptions or faults only the longest interruption is told step by step.
   private static let mostInFull = 3
-  static let mostSteps = 14
+  private static let mostSteps = 14
 
   /// What leads to the interruptions, draws them out and ends them, and what they leave behind; in the order of their events.
-  var steps: [Draft] {
+  var steps: (told: [Draft], leftOut: Int) {
     let gaps = interruptions.filter { !isNegligible($0) }
-    let isFew = gaps.count <= Self.mostInFull && facts.faults.count <= Self.mostInFull || story.restartsInTurn() != nil
-    let scope =
-      isFew ? Stretch(from: facts.begin, to: facts.end) : longest?.stretch ?? Stretch(from: facts.begin, to: facts.end)
+    let isFew = max(gaps.count, facts.faults.count) <= Self.mostInFull || story.restartsInTurn() != nil
+    guard !isFew, let longest else {
+      return weightiest(
+        of: steps(in: Stretch(from: facts.begin, to: facts.end), gaps, isOnly: gaps.count == 1), and: [])
+    }
+    return weightiest(
+      of: steps(in: longest.stretch, [longest], isOnly: gaps.count == 1), and: gaps.filter { $0 != longest })
+  }
+
+  /// All that can be told of `scope`, and of the `gaps` in it.
+  private func steps(in scope: Stretch, _ gaps: [Interruption], isOnly: Bool) -> [Draft] {
     var drafts = faults(in: scope) + leaders(in: scope) + circumstances(in: scope)
-    for gap in gaps.filter({ isFew || $0 == longest }).prefix(Episodes.detailed) {
-      drafts += attempts(in: gap, isOnly: gaps.count == 1)
+    for gap in gaps.prefix(Episodes.detailed) {
+      drafts += attempts(in: gap, isOnly: isOnly)
       // No other step stands at its beginning.
       if !gap.trigger.isFault, gap.trigger.fallen == nil, !gap.stretch.isEarlier {
         drafts.append(Draft(Interrupts(onset: onset(of: gap)), at: gap.stretch.from, Weight.Step.fault))
@@ -24,18 +32,25 @@ extension Inquiry {
     for index in drafts.indices where longest?.stretch.covers(drafts[index].at) == true {
       drafts[index].weight += Weight.Step.moreInLongest
     }
-    let others = isFew ? [] : gaps.filter { $0 != longest }.sorted { $0.stretch.length > $1.stretch.length }
-    drafts += others.prefix(Self.mostSteps).map { gap in
-      let node = gap.trigger.outages.first?.node ?? gap.trigger.fallen?.node
-      return Draft(Interrupts(onset: onset(of: gap)), at: gap.stretch.from, node: node, Weight.Step.otherInterruption)
+    return drafts
+  }
+
+  /// Each of the `others` has a line, or is counted in one.
+  private func weightiest(of steps: [Draft], and others: [Interruption]) -> (told: [Draft], leftOut: Int) {
+    let lines = others.sorted { $0.stretch.length > $1.stretch.length }.prefix(Self.mostSteps).map { gap in
+      let isTold = steps.contains { $0.at == gap.stretch.from && $0.weight == Weight.Step.fault }
+      return Draft(
+        Interrupts(onset: onset(of: gap), tellsOnset: !isTold), at: gap.stretch.from,
+        node: gap.trigger.outages.first?.node ?? gap.trigger.fallen?.node, Weight.Step.otherInterruption)
     }
-    let kept = drafts.indices.sorted { (drafts[$1].weight, $0) < (drafts[$0].weight, $1) }.prefix(Self.mostSteps)
-    let told = kept.compactMap { (drafts[$0].sentence as? Interrupts)?.onset.interruption }
-    let rest = others.filter { !told.contains($0) }
-    let count = rest.map(\.stretch.from).min().map {
-      [Draft(MoreInterruptions(interruptions: rest), at: $0, Weight.Step.otherInterruption)]
+    let all = steps + lines
+    let kept = all.indices.sorted { (all[$1].weight, $0) < (all[$0].weight, $1) }.prefix(Self.mostSteps).sorted()
+    var told = kept.map { all[$0] }
+    let named = told.compactMap { ($0.sentence as? Interrupts)?.onset.interruption }
+    if case let rest = others.filter({ !named.contains($0) }), let first = rest.first {
+      told.append(Draft(MoreInterruptions(interruptions: rest), at: first.stretch.from, Weight.Step.otherInterruption))
     }
-    return story.inOrderOfEvents(kept.sorted().map { drafts[$0] } + (count ?? []) + story.noteRemarks())
+    return (story.inOrderOfEvents(told + story.noteRemarks()), steps.indices.count { !kept.contains($0) })
   }
 
   // MARK: Faults

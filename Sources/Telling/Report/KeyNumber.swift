@@ -169,13 +169,14 @@ extension RunFacts {
     return numbers
   }
 
-  /// How long the only outage and the only cut lasted; of several, how many there were.
+  /// How long the only outage and the only cut lasted; of several, how many there were. Who was removed is not missed.
   private func extentOfFaults(_ words: Wording) -> [KeyNumber] {
     func length(_ stretch: Stretch, _ what: String) -> KeyNumber {
       KeyNumber(
         Wording.length(of: stretch), "in which \(what)\(stretch.isOpen && !stretch.isLater ? ", to the end" : "")")
     }
     var numbers: [KeyNumber] = []
+    let outages = outages.filter { !($0.stretch.isOpen && isRemoved($0.node, at: $0.stretch.from)) }
     // Beyond the edge of a window, logs may tell that it was over long before.
     func isMeasured(_ stretch: Stretch) -> Bool {
       !isImported && faults.count == 1 || !stretch.isEarlier && !stretch.isLater

@@ -70,7 +70,8 @@ package struct LogEvidence {
     guard let bounds = fault.flatMap(facts.timeline.bounds(ofEvent:)),
       (bounds.upperBound - bounds.lowerBound) * 100 > facts.end - facts.begin || line(for: callout) == nil
     else { return nil }
-    return "Inferred: at some time between \(words.instant(bounds.lowerBound)) and \(words.instant(bounds.upperBound))."
+    let why = fault.map { events[$0].provenance } == .logged ? "Its stamp is coarse" : "Inferred"
+    return "\(why): at some time between \(words.instant(bounds.lowerBound)) and \(words.instant(bounds.upperBound))."
   }
 
   /// The line right before the one in which a leader steps down, where that gives the reason: a message, or words of its own.

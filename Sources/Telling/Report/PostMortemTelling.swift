@@ -19,6 +19,8 @@ package struct PostMortemTelling: Sendable {
   package private(set) var subject: Stretch?
   /// Nil where the run has no answer.
   package private(set) var finding: Finding?
+  /// How many lesser steps have found no room.
+  package private(set) var stepsLeftOut = 0
   /// Those that stand in place of the usual ones, each with its words and its place.
   private var said: [(sentence: any Sentence, saying: Saying)] = []
 
@@ -44,7 +46,9 @@ package struct PostMortemTelling: Sendable {
     add(headline, as: caption.headline, in: words)
     add(inquiry.story.summary(), as: caption.subtitle, in: words)
     (subject, caption.focus, caption.callouts) = (inquiry.longest?.stretch, nil, [])
-    for step in inquiry.steps {
+    let steps = inquiry.steps
+    stepsLeftOut = steps.leftOut
+    for step in steps.told {
       var callout = Callout(step, in: words, limit: 2 * Callout.limit)
       let principle = Self.principle(of: step.sentence, inquiry.facts)
       if !caption.callouts.contains(where: { $0.principle == principle }) { callout.principle = principle }

@@ -110,13 +110,16 @@ struct Onset: Sentence {
 /// "E crashes: writes stop for 189 ms, until B leads t2", of one among many.
 struct Interrupts: Remark {
   let onset: Onset
+  /// False where the step before has.
+  var tellsOnset = true
 
   func told(in words: Wording) -> Prose {
     let gap = onset.interruption
     let cost = "\(words.told(gap.lack)) for \(Wording.length(of: gap.stretch))"
     let next = gap.next.flatMap { $0.stretch.from == gap.stretch.to ? ", until \(words.leads($0))" : nil }
     let end = (next ?? (gap.stretch.isOpen && !gap.stretch.isLater ? ", to the end" : "")) + "."
-    return onset.told(in: words).map { say("", $0, ": \(cost)\(end)") } ?? say("", Wording.capitalised(cost), end)
+    return (tellsOnset ? onset.told(in: words) : nil).map { say("", $0, ": \(cost)\(end)") }
+      ?? say("", Wording.capitalised(cost), end)
   }
 }
 
