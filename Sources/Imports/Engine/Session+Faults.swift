@@ -258,6 +258,7 @@ extension Session {
   /// Concludes pauses from silences that end with the report of a late heartbeat.
   mutating func inferPauses() {
     guard options.infersPauses, !hasFaultFile else { return }
+    lazy var victories = drafts(of: .role).filter { $0[.role] == Role.leader.word }.sorted { $0.time < $1.time }
     for node in sequences.indices {
       var last: Int64 = .min
       for index in indices(of: .late, on: node) {
@@ -268,13 +269,19 @@ extension Session {
         // The heartbeat was due half of what was expected between two, after the last one that was sent.
         let expected = draft[.expected].flatMap { DurationReader.read($0) } ?? 0
         let start = max(silence.start, min(draft.time - late - expected / 2, silence.end))
+        // A leader that ran would not have been replaced without a word.
+        let next = victories[victories.partitioningIndex { $0.time > start }...].first
+        let replaced = next.flatMap { $0.node != node && max($0.latest ?? .min, $0.time) < silence.end ? $0 : nil }
         faults.append(
           Fault(
-            kind: .pause, time: start, bounds: silence.start...silence.end, node: node,
+            kind: .pause, time: start,
+            bounds: silence.start...(replaced.map { max($0.latest ?? .min, $0.time) } ?? silence.end),
+            node: node,
             reason: "silent, then a late heartbeat", provenance: .inferred))
         faults.append(
           Fault(
-            kind: .resume, time: silence.end, bounds: start...silence.end, node: node, reason: "first line after",
+            kind: .resume, time: silence.end, bounds: (replaced?.time ?? start)...silence.end, node: node,
+            reason: "first line after",
             provenance: .inferred))
         last = silence.end
       }

@@ -249,6 +249,8 @@ extension Session {
     ]
     var last = lives[node].first
     var receipt: (peer: Int?, time: Int64)?
+    /// When its process started, until it has a role.
+    var start: Int64?
     let idle: Belief = mapping.tellsOfLeaders ? .nobody : .unseen
     /// What a line says of the time before it is true since the node spoke last, and of the time before its first line nothing is known.
     func conclude(_ belief: Belief) {
@@ -268,7 +270,7 @@ extension Session {
       if draft.kind == .receive { receipt = (draft.peer, draft.time) }
       var belief: Belief?
       switch draft.kind {
-      case .start: belief = idle
+      case .start: (belief, start) = (idle, draft.time)
       case .stop: belief = .nobody
       case .timeout:
         // Whoever waits for an election hears nobody.
@@ -279,11 +281,13 @@ extension Session {
         conclude(.notItself)
         belief = .nobody
       case .role:
+        defer { start = nil }
         let held = views[views.count - 1].belief
         switch draft[.role] {
         case Role.leader.word: belief = .leader(node, term: draft.term)
         case Role.candidate.word, Role.preCandidate.word:
-          conclude(.notItself)
+          // Who stands as soon as it has started has followed nobody.
+          conclude(start.map { draft.time - $0 < Self.minimumSilence } == true ? .nobody : .notItself)
           belief = .nobody
         default:
           // Whom it follows now is said in another line, if at all.

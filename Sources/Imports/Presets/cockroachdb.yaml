@@ -76,6 +76,10 @@ rules:
     emit:
       - {receive: {type: '{type}', from: '{from | from-hex}', term: '{term}', key: "{type | find 'PreVote'}", says: {last: ['{theirindex}', '{theirterm}']}}}
       - {send: {type: '{type}Resp', to: '{from | from-hex}', term: '{term}', key: "{type | find 'PreVote'}", verdict: no}}
+  # The term of an ignored request is its receiver's.
+  - name: vote ignored
+    match: '\] ignored (?<type>MsgVote|MsgPreVote) from (?<from>[0-9a-f]+) \[[^\]]*\] at term \d+: lease is not expired'
+    emit: {receive: {type: '{type}', from: '{from | from-hex}', key: "{type | find 'PreVote'}", detail: 'ignored: lease not expired'}}
   - name: refusal received
     match: ' received (?<type>MsgVoteResp|MsgPreVoteResp) rejection from (?<from>[0-9a-f]+) at term (?<term>\d+)$'
     emit: {receive: {type: '{type}', from: '{from | from-hex}', term: '{term}', key: "{type | find 'PreVote'}", verdict: no}}
