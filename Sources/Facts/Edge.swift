@@ -112,7 +112,7 @@ extension RunFacts {
   /// Nobody waits longer for a leader before it stands: the most that etcd allows.
   private static let longestTimeout = Elapsed.seconds(50)
 
-  /// A leader that still holds itself for one when another is elected had lost its majority before: logs do not say when, only that it was
+  /// A leader that still holds itself for one when another is elected, or whose log is missing, had lost its majority before: logs do not say when, only that it was
   /// after its last write, and no longer ago than nodes wait for a leader.
   mutating func boundReplacedWriters() {
     guard case .imported = header.source else { return }
@@ -127,7 +127,8 @@ extension RunFacts {
       let (writer, next) = (writable[index], writable[index + 1])
       let to = writer.stretch.to
       guard next.node != writer.node, next.term.isKnown, next.term > writer.term, next.stretch.from - to <= tolerance,
-        leads[writer.term]?.contains(where: { $0.node == writer.node && $0.stretch.to > to }) ?? false
+        leads[writer.term]?.contains(where: { $0.node == writer.node && ($0.stretch.to > to || $0.ending == .unseen) })
+          ?? false
       else { continue }
       while let write = writes.first, write.done <= to {
         lastWrite = max(lastWrite ?? .zero, write.asked)
@@ -164,6 +165,7 @@ struct UntoldBorders {
     }
     if let after = untold[untold.partitioningIndex { $0.from >= to }...].first, after.from == to {
       let next = starts[starts.partitioningIndex { $0 >= to }...].first ?? after.to
+      gap.mayGoOn = after.isOpen && next == after.to
       if next > to || gap.ends == nil { gap.ends = to...min(after.to, next) }
     }
   }

@@ -16,3 +16,28 @@ extension Handover: Fact {
     Claim("hands over", [.init("at", .time(at)), .init("node", .node(node)), .init("successor", .node(successor))])
   }
 }
+
+/// A handover that succeeds: its successor is the next to lead, and soon.
+package struct Succession: Hashable, Claimable {
+  package let handover: Handover
+  package let old: Leadership
+  package let new: Leadership
+
+  /// From the handover until the successor leads.
+  package var stretch: Stretch { Stretch(Edge(handover.at), new.stretch.start) }
+  package var claims: [Claim] { handover.claims + new.claims }
+}
+
+extension RunFacts {
+  /// In order of time. A leader gives a transfer up after an election timeout (Raft thesis §3.10), commonly a second; so none takes
+  /// longer. O(leaderships × log handovers).
+  package var successions: [Succession] {
+    zip(leaderships, handovers.isEmpty ? [] : leaderships.dropFirst()).compactMap { old, new in
+      guard let last = handovers[..<handovers.partitioningIndex(where: { $0.at > new.stretch.from })].last,
+        (last.node, last.successor) == (old.node, new.node), old.stretch.covers(last.at),
+        new.stretch.from - last.at <= .seconds(1)
+      else { return nil }
+      return Succession(handover: last, old: old, new: new)
+    }
+  }
+}

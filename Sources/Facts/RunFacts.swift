@@ -133,6 +133,8 @@ public struct Stretch: Hashable, Sendable {
   var hasBegunWithRun = false
   /// Went on when what is seen of the run ended, and the run did not: how it ended is not told.
   public var isLater = false
+  /// Whether nothing is known from its end to that of what is seen: then ``ends`` is no upper bound.
+  package var mayGoOn = false
   /// Between which instants it began; nil when ``from`` is exact.
   public var begins: ClosedRange<Instant>?
   /// Between which instants it was over; nil when ``to`` is exact. Of an open one: in which it may have been, unnoticed.

@@ -32,6 +32,8 @@ public struct Callout: Hashable, Sendable {
   var cause: EventKind?
   /// Whose attempt it says to be refused: the next refusal to that node tells why, and the line of its own instant does not.
   var refused: NodeID?
+  /// The index of an event that tells why it is so.
+  var explanation: Int?
   /// The kinds of event of which one is that which it tells of, where logs may leave its instant open.
   var roughKinds: [EventKind] = []
   /// Whether it tells that a leader makes way.
@@ -60,7 +62,7 @@ public struct Callout: Hashable, Sendable {
     cause =
       switch draft.sentence {
       case is Stands, is StandsAgain, is IsSetBack, is RivalsFail: .state
-      case is HandsOver: .transfer
+      case is HandsOver, is PassesLead: .transfer
       case is Discards: .truncate
       default: nil
       }
@@ -69,7 +71,8 @@ public struct Callout: Hashable, Sendable {
       case is GoesDown, is GoesAndComesBack: [.crash, .stop, .pause]
       case is NetworkCut, is LeaderCut: [.partition]
       case is Healed: [.heal]
-      case is IsElected: [.state]
+      case is WakesOutlived, is ComesBack: [.resume, .restart]
+      case is IsElected, is Stands: [.state]
       default: []
       }
     tellsTally = draft.sentence is VotesSplit

@@ -158,7 +158,7 @@ extension Wording {
     let told = stretches.reduce(Elapsed.zero) { $0 + $1.length }
     let least = stretches.reduce(Elapsed.zero) { $0 + $1.lengths.lowerBound }
     let most = stretches.reduce(Elapsed.zero) { $0 + $1.lengths.upperBound }
-    if stretches.contains(where: { $0.isEarlier || $0.isLater }) {
+    if stretches.contains(where: { $0.isEarlier || $0.isLater || $0.mayGoOn }) {
       return least == .zero && told > .zero ? "an unknown time" : "at least \(least)"
     }
     // What may have begun with the logs may have begun before them.
@@ -184,8 +184,7 @@ extension Wording {
     if least.description == most.description { return "\(told)" }
     if least == .zero { return "\(bound) \(most)" }
     if most.microseconds - least.microseconds <= least.microseconds / 10 { return "about \(told.rounded)" }
-    if most.microseconds <= least.microseconds * 4 { return Self.span(least...most) }
-    return most.microseconds > least.microseconds * 20 ? "\(bound) \(most)" : "at least \(least)"
+    return most.microseconds > least.microseconds * 20 ? "\(bound) \(most)" : Self.span(least...most)
   }
 
   /// The same before "after", where "up to 5 s" would be read as a delay that was seen: "at most 5 s".

@@ -95,11 +95,8 @@ package struct Wording {
   /// Whether a name would be read as a count, or as the one who speaks: "I decides".
   private static func needsNoun(_ name: String) -> Bool { name == "I" || name.allSatisfy(\.isNumber) }
 
-  /// A name before a verb that could be a noun: "node 3", since "3 crashes" would be a count.
+  /// A name before a verb that could be a noun: "node 3", since "3 crashes" would be a count, and "node I".
   package static func called(_ name: String) -> String { needsNoun(name) ? "node \(name)" : name }
-
-  /// A name as the subject of a few words in a picture: "node I", since "I leads" would be read as a slip.
-  package static func subject(_ name: String) -> String { name == "I" ? "node \(name)" : name }
 
   /// The same with shorter names, where they stand beside the marks of a figure.
   func abbreviated(to limit: Int) -> Wording {

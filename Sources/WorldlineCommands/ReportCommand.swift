@@ -35,10 +35,13 @@ struct ReportCommand: ParsableCommand {
     try Failure.reporting {
       try Files.requireWritable(output)
       let (whole, log) = try logs.read()
-      let part = try incident.map { try PictureArguments.window(ofIncident: $0, in: whole) } ?? whole.troubled
+      let part =
+        try incident.map { try PictureArguments.window(ofIncident: $0, in: whole) } ?? whole.aroundInterruptions
+        ?? whole.troubled
       let facts = part.map { whole.seen(from: $0.from, to: $0.to) } ?? whole
       if incident == nil, let part { PictureArguments.reportNotes(of: whole, outside: part) }
-      let page = IncidentPage(of: facts.withShortNames()) { log?[$0] }
+      var page = IncidentPage(of: facts.withShortNames()) { log?[$0] }
+      page.otherFaults = whole.faults.count - facts.faults.count
       let title = PictureArguments.authorsTitle(of: facts.header)
       guard output != "-" else { return try Console.output(page.text(title: title)) }
       let stem = output.hasSuffix(".md") ? String(output.dropLast(3)) : output
@@ -50,8 +53,9 @@ struct ReportCommand: ParsableCommand {
 
   private func drawing(of facts: RunFacts, from log: LogText?, to path: String) throws {
     var words = ["--figure", "post-mortem", "--theme", theme, "--clock", logs.clock, "--palette", "-o", path]
-    if facts.begin > .zero { words += ["--from", "\(facts.begin.microseconds)us"] }
-    if facts.end < facts.header.end { words += ["--to", "\(facts.end.microseconds)us"] }
+    // Without an incident the figure finds the same part by itself.
+    if incident != nil, facts.begin > .zero { words += ["--from", "\(facts.begin.microseconds)us"] }
+    if incident != nil, facts.end < facts.header.end { words += ["--to", "\(facts.end.microseconds)us"] }
     if let dialect = logs.spoken.dialect { words += ["--dialect", dialect] }
     let command = try DrawCommand.parse(logs.inputs + logs.importing.words() + words)
     let fonts = LoadingFonts.next(strict: command.picture.strictFonts)

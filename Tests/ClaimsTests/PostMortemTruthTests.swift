@@ -90,10 +90,15 @@ extension Told {
       $0.kind == "no" && $0.target == node && (reason.isEmpty || $0.fields["detail"].text == reason)
     }
     let own = later.filter { terms.contains($0.term ?? -1) && ($0.kind == "ask" ? $0.source : $0.target) == node }
+    let starts = setback.elections.flatMap(\.candidacies).filter { $0.node == setback.node }.map(\.start.number)
     let drops = own.flatMap(\.dropped).map(\.cause)
     return [
       !run.leads.contains { $0.node == node && terms.contains($0.term ?? -1) },
-      Set(refusals.map(\.source)).isSuperset(of: setback.refusers.map(facts.name)),
+      setback.refusers.map(facts.name).allSatisfy { refuser in
+        zip(starts, starts.dropFirst() + [.max]).allSatisfy { start, next in
+          refusals.contains { $0.source == refuser && start <= $0.sent && $0.sent <= next }
+        }
+      },
       setback.lost <= drops.count { $0 == "loss" }, !obstacles.isStopped || drops.contains("partition"),
       !obstacles.lacksMajority || !reachesMajority(node, at: setback.start),
     ].allSatisfy(\.self)

@@ -34,7 +34,11 @@ import Timelines
   {
     let scene = try scene(figure, facts(provenUntil: proof))
     let unknown = scene.items.filter { $0.tag.style == "unknown" }.map(\.tag)
-    #expect(unknown.contains { $0.kind == .lane && $0.node == "A" } == (proof != nil))
+    // In a post-mortem its ribbon goes on, dotted.
+    let (kind, style): (Scenes.Tag.Kind, String) =
+      figure == "post-mortem" ? (.decoration, "unproven") : (.lane, "unknown")
+    #expect(
+      scene.items.map(\.tag).contains { $0.kind == kind && $0.style == style && $0.node == "A" } == (proof != nil))
     #expect(unknown.contains { $0.kind == .strip } == (proof != nil))
   }
 

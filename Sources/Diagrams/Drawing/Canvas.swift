@@ -48,6 +48,18 @@ struct Canvas {
     add(.stroke(path, Stroke(color, width: width, dash: dash, roundCaps: roundCaps)), tag, in: layer, hint: hint)
   }
 
+  /// Tints the ground under what is drawn already, and with it the halos of the words that stand there.
+  mutating func shade(_ rect: Rect, _ tag: Tag) {
+    fill(.rect(rect), theme.panel, tag, in: .ground)
+    for (index, item) in layers[Layer.text.rawValue].enumerated() {
+      guard case .text(var text) = item.shape, text.halo?.color == theme.paper,
+        rect.contains(OrientedBox(text).bounds.center)
+      else { continue }
+      text.halo?.color = theme.panel
+      layers[Layer.text.rawValue][index].shape = .text(text)
+    }
+  }
+
   // MARK: Text
 
   func extent(_ runs: [TextRun], size: Double, tabular: Bool = false) -> TextExtent {

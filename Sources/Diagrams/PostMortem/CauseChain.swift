@@ -18,8 +18,9 @@ struct CauseChain {
     var place: String?
     /// What stands beside that, longest first.
     var quotes: [String] = []
-    /// What is inferred, and a principle.
-    var asides: [String]
+    /// Between which instants it lies, and why that is all that is known.
+    var inference: String?
+    var principle: String?
   }
 
   /// - Parameter quote: What a line of the logs says; nil for one that is not at hand.
@@ -36,11 +37,13 @@ struct CauseChain {
       })
     var cited: Set<SourceLine> = []
     entries = groups.map { group in
-      group.map { callout in
+      var said: Set<String> = []
+      return group.map { callout in
         let inference = evidence.inference(behind: callout)
-        let asides = [inference, callout.principle].compactMap(\.self)
         var row = Row(
-          time: (inference == nil ? "" : "≈ ") + words.instant(callout.at), text: callout.text, asides: asides)
+          time: (inference == nil ? "" : "≈ ") + words.instant(callout.at), text: callout.text, inference: inference,
+          principle: callout.principle)
+        if let inference, !said.insert(inference).inserted { row.inference = nil }
         // Of remarks that rest on one line, the weightiest cites it.
         guard let line = evidence.line(for: callout),
           !group.contains(where: { $0.weight > callout.weight && evidence.line(for: $0) == line }),
@@ -61,7 +64,7 @@ struct CauseChain {
       let group = (groups.last ?? []) + [callout]
       guard (2...4).contains(group.count), !group.contains(where: { $0.isAuthors || $0.tellsLoss }),
         group[0].tellsHandover || Set(group.compactMap(\.node)).count <= 1,
-        abs(time.position(callout.at) - time.position(group[0].at)) < 12
+        abs(time.position(callout.at) - time.position(group[0].at)) < 2 * Metrics.calloutRadius
       else { return groups.append([callout]) }
       groups[groups.count - 1] = group
     }
@@ -111,7 +114,12 @@ struct CauseChain {
       let next = draw(lines, at: place, size: Metrics.noteSize, leading: Metrics.noteLeading, on: &canvas)
       place = Point(place.x + width + 4, next - Metrics.noteLeading)
     }
-    return place.y + Metrics.noteLeading + 2 * Self.air
+    let below = place.y + Metrics.noteLeading + 2 * Self.air
+    guard !entries.isEmpty else { return below }
+    // The steps are no part of that answer.
+    canvas.text(
+      "What happened", size: size, weight: .semibold, color: canvas.theme.ink, at: Point(left, below), Tag(.note))
+    return below + Metrics.noteLeading + Self.air
   }
 
   /// All but its time; returns the next baseline.
@@ -126,7 +134,9 @@ struct CauseChain {
     } else if let place = row.place {
       drawAside(place, theme.append, before: below, on: &canvas)
     }
-    small += row.asides.flatMap { canvas.paragraph(Prose($0), size: size, width: width, color: theme.muted) }
+    for case (let words?, let color) in [(row.inference, theme.muted), (row.principle, theme.ink)] {
+      small += canvas.paragraph(Prose(words), size: size, width: width, color: color)
+    }
     return draw(small, at: below, size: size, leading: Self.leading, on: &canvas)
   }
 

@@ -12,12 +12,15 @@ struct OverlapRow {
 
   /// Leaves out those that are too short for their words.
   init(_ run: DrawnRun, _ time: TimeMap, _ canvas: Canvas) {
+    let wording = Wording(run.seen)
     brackets = run.seen.provenOverlaps.compactMap { overlap in
-      let words = "\(overlap.leaders.count == 2 ? "two" : "\(overlap.leaders.count)") \(run.dialect.noun(.leader).many)"
+      let who = "\(overlap.leaders.count == 2 ? "two" : "\(overlap.leaders.count)") \(run.dialect.noun(.leader).many)"
       let (from, to) = (time.position(overlap.stretch.from), time.position(overlap.stretch.to))
       let isTorn = time.folds.contains { $0.start < to && from < $0.end }
-      return !isTorn && to - from >= canvas.width(words, size: Metrics.smallSize, weight: .semibold) + 18
-        ? (from...to, words) : nil
+      let words = ["\(who) for \(wording.length(of: [overlap]))", who].first {
+        to - from >= canvas.width($0, size: Metrics.smallSize, weight: .semibold) + 18
+      }
+      return isTorn ? nil : words.map { (from...to, $0) }
     }
   }
 

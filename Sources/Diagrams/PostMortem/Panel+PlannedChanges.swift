@@ -3,10 +3,14 @@ import Scenes
 import Timelines
 
 extension Panel {
-  /// In a post-mortem, words for a few handovers and new members: no line or sign shows them.
+  /// In a post-mortem, words for a few handovers and new members that no line or sign shows.
   func plannedChanges(_ theme: Theme) -> [Happening] {
     guard style.isOfPostMortem else { return [] }
-    var changes = story.seen.handovers.prefix(Episodes.detailed).map { handover in
+    let lines = arrows.map(\.arrow).filter { decisive?.part(of: $0) == .handing }
+    let unshown = story.seen.handovers.prefix(Episodes.detailed).filter { handover in
+      !lines.contains { ($0.source, $0.target) == (handover.node, handover.successor) && handover.at <= $0.start }
+    }
+    var changes = unshown.map { handover in
       let stops = story.seen.outages.contains {
         $0.node == handover.node && $0.kind == .stop
           && (0..<12).contains(axes.time.position($0.stretch.from) - axes.time.position(handover.at))

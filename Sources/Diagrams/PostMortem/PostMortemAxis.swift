@@ -4,10 +4,12 @@ import Timelines
 
 /// Chooses which time a post-mortem has to scale.
 enum PostMortemAxis {
-  /// From a little before the first thing that matters, where a leader is in office by then; all of a window that begins elsewhere than the usual one.
-  static func withoutStartUp(_ run: DrawnRun, before told: [Instant], _ options: FigureOptions) -> DrawnRun {
+  /// From a little before the first thing that matters, where a leader is in office by then; all of a window that is asked for.
+  static func withoutStartUp(_ run: DrawnRun, before told: [Instant], isAskedFor: Bool, _ options: FigureOptions)
+    -> DrawnRun
+  {
     let seen = run.seen
-    guard seen.needsLeader, run.facts.troubled?.from ?? .zero == run.from,
+    guard seen.needsLeader, !isAskedFor, run.facts.troubled?.from ?? .zero == run.from,
       seen.endOfUndisturbedStartUp != nil || run.from > .zero,
       let first = (told + seen.faults.map(\.from) + seen.requests.map(\.at) + options.annotations.map(\.at)).min(),
       let lead = seen.leaderships.last(where: { $0.stretch.from < first }), !lead.stretch.isEarlier
@@ -16,6 +18,21 @@ enum PostMortemAxis {
     let earliest = seen.faults.compactMap(\.begins?.lowerBound).reduce(first, min)
     let from = max(lead.stretch.from + .microseconds(1), earliest - margin)
     return (first - from) * 6 >= margin && from < first ? run.part(from: from, to: run.to) : run
+  }
+
+  /// A simulated run until a little after the last thing that happens, where all is well from then on and that saves a sixth of the axis.
+  static func withoutQuietEnd(_ run: DrawnRun, _ options: FigureOptions) -> DrawnRun {
+    let seen = run.seen
+    guard !seen.isImported, options.compared == nil, !(seen.faults + seen.unwritable).contains(where: \.isOpen) else {
+      return run
+    }
+    let told = run.caption.callouts.map(\.at) + options.annotations.map(\.at)
+    let clients = seen.requests.map { $0.confirmed ?? run.to }
+    guard let last = (told + clients + run.changes + seen.faults.map(\.to)).filter(run.contains).max() else {
+      return run
+    }
+    let end = last + Elapsed(microseconds: (last - run.from).microseconds / 5)
+    return (run.to - end) * 6 > run.to - run.from ? run.part(from: run.from, to: end) : run
   }
 
   /// Room behind the axis for the signs of what happens in its last moment, as when logs end with the recovery; in pixels.

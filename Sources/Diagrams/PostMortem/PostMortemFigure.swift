@@ -12,8 +12,9 @@ enum PostMortemFigure {
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
+    let hasWindow = options.from != nil || options.to != nil
     var options = options
-    if options.from == nil, options.to == nil,
+    if !hasWindow,
       let troubled = (options.annotations.isEmpty && options.compared == nil ? facts.aroundInterruptions : nil)
         ?? facts.troubled
     {
@@ -28,7 +29,7 @@ enum PostMortemFigure {
     guard run.nodes.count <= mostLanes else { throw .tooManyLanes(run.nodes.count, limit: mostLanes) }
     guard options.width >= narrowest else { throw .tooNarrow(width: options.width, minimum: narrowest) }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
-    return PostMortemPage(run, telling, options, canvas).scene(canvas)
+    return PostMortemPage(run, telling, options, hasWindow: hasWindow, canvas).scene(canvas)
   }
 }
 
@@ -43,20 +44,24 @@ private struct PostMortemPage {
   private let time: TimeMap
   private let chain: CauseChain
   private let arrows: [Arrow]
+  private let dottedVotes: [Arrow]
   private let signs: SignRows
 
   /// From this width on the causes stand beside the plot.
   private static let wide = 1_000.0
+  private static let mostElections = 8
   private static let share = 0.58
   /// Between the notes of an author and the strip, in pixels.
   private static let roomOfLengths = 14.0
 
-  init(_ whole: DrawnRun, _ telling: PostMortemTelling, _ options: FigureOptions, _ canvas: Canvas) {
+  /// - Parameter hasWindow: whether the user has said which time is to be drawn.
+  init(_ whole: DrawnRun, _ telling: PostMortemTelling, _ options: FigureOptions, hasWindow: Bool, _ canvas: Canvas) {
     let prelude = whole.endOfStartUp
     let callouts = SpaceTimeFigure.callouts(whole, options).filter { callout in
       callout.isAuthors || prelude.map { callout.at > $0 } ?? true
     }
-    let run = PostMortemAxis.withoutStartUp(whole, before: callouts.map(\.at), options)
+    var run = PostMortemAxis.withoutStartUp(whole, before: callouts.map(\.at), isAskedFor: hasWindow, options)
+    if !hasWindow, telling.subject != nil { run = PostMortemAxis.withoutQuietEnd(run, options) }
     (self.whole, self.run, self.telling) = (whole, run, telling)
     self.options = options
     signs = SignRows(run, hasClients: false)
@@ -68,18 +73,30 @@ private struct PostMortemPage {
     let (decisive, given) = (DecisiveArrows(in: run), LaneOrder.arranged(run.nodes, cuts: run.facts.cuts.map(\.sides)))
     order = options.nodes.isEmpty ? decisive.lanes(given) : given
     let lines = time.withoutFolded(run.arrows).filter { arrow in
-      telling.subject.map { Self.addsToSteps(arrow, decisive.part(of: arrow), in: run, about: $0) } ?? true
+      telling.subject.map {
+        Self.addsToSteps(arrow, decisive.part(of: arrow), in: run, about: $0, among: telling.interruptions)
+      } ?? true
     }
     arrows = decisive.chosen(among: lines, on: order, time)
+    dottedVotes = time.withoutFolded(decisive.votes(beside: arrows))
   }
 
-  /// A line that ends nowhere, or a request that comes to nothing, says less than the step that tells of it.
-  private static func addsToSteps(_ arrow: Arrow, _ part: DecisiveArrows.Part, in run: DrawnRun, about subject: Stretch)
+  /// A line that ends nowhere, or a request that comes to nothing for no reason that is seen, says less than the step that tells of it.
+  private static func addsToSteps(
+    _ arrow: Arrow, _ part: DecisiveArrows.Part, in run: DrawnRun, about subject: Stretch, among gaps: [Interruption]
+  )
     -> Bool
   {
     guard arrow.fate != .unseen else { return false }
+    var isInterrupted: Bool {
+      gaps[gaps.partitioningIndex { $0.stretch.to >= arrow.start }...].first?.earliestAttempt ?? .never <= arrow.end
+    }
     switch part {
     case .request: return arrow.isLost
+    case .loss:
+      return !run.seen.leaderships.contains { $0.term == arrow.term && [arrow.source, arrow.target].contains($0.node) }
+    case .electing where run.hasManyFaults && !run.facts.isImported: return subject.covers(arrow.end)
+    case .rebuffed where !isInterrupted, .refusal where !isInterrupted: return false
     case .effective, .other: return subject.covers(arrow.start) && subject.covers(arrow.end)
     case .refusal:
       // The reason of one from an older term is about another election.
@@ -88,6 +105,18 @@ private struct PostMortemPage {
       return !arrow.term.isKnown || arrow.term >= term ?? arrow.term
     default: return true
     }
+  }
+
+  /// The pills of followers would crowd the signs of faults, or break the lines that pass their lanes; those of many elections would hide the ribbons.
+  private var terms: Panel.Style.Terms {
+    if telling.subject != nil, run.hasManyFaults, !run.facts.isImported {
+      return run.seen.elections.count > Self.mostElections || telling.interruptions.count > 1 ? .none : .ofCandidates
+    }
+    let isPassed = arrows.contains {
+      !$0.isLost && [.ask, .yes].contains($0.messageClass) && abs(order.way(of: $0)) > 1
+    }
+    let isCrowded = isPassed || !dottedVotes.isEmpty || !run.seen.handovers.isEmpty
+    return isCrowded && !telling.sayings.isEmpty ? .ofCandidates : .all
   }
 
   private var isWide: Bool { options.width >= Self.wide }
@@ -118,6 +147,7 @@ private struct PostMortemPage {
     var y = NumberRow(run.seen.keyNumbers).draw(from: max(plotEnd, bottom) + 12, page, on: &canvas)
     var legend =
       Legend.entries([panel], on: canvas) + ClientRow(run, time).legend(canvas.theme) + signs.legend(time, canvas.theme)
+    legend += panel.legendOfVotes + panel.legendOfQuickRestarts
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
     if let entry = leftOut { legend.append(entry) }
     y = page.drawLegend(legend, from: y + 10, on: &canvas)
@@ -160,7 +190,7 @@ private struct PostMortemPage {
       hasClients: false, tearsFrom: first - 4)
     style.isOfPostMortem = true
     style.overhang = PostMortemAxis.overhang(of: run)
-    if telling.subject != nil, run.seen.faults.count > 3, !run.facts.isImported { style.terms = .ofCandidates }
+    (style.terms, style.dottedVotes) = (terms, dottedVotes)
     let (panel, bottom) = frame.drawPanel(
       style, arrows, chain.discs, from: y, page, on: &canvas)
     annotations.draw(from: top, to: bottom - 26, on: &canvas)
@@ -177,11 +207,11 @@ private struct PostMortemPage {
 
   /// Carries what is proven of the longest interruption from the strip down through the lanes.
   private func shadeSubject(from top: Double, to bottom: Double, on canvas: inout Canvas) {
-    guard let subject = telling.subject, telling.finding != nil || run.seen.interruptions.count == 1 else { return }
+    guard let subject = telling.subject, telling.finding != nil || telling.interruptions.count == 1 else { return }
     let (from, to) = (subject.begins?.upperBound ?? subject.from, subject.ends?.lowerBound ?? subject.to)
     let rect = Rect(minX: time.position(from), minY: top, maxX: time.position(max(from, to)), maxY: bottom)
     guard rect.width >= 6 else { return }
-    canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "longest interruption"), in: .ground)
+    canvas.shade(rect, Tag(.panel, style: "longest interruption"))
   }
 
   /// Says why nothing follows the signs at the edge.
@@ -199,13 +229,12 @@ private struct PostMortemPage {
   private var leftOut: Page.LegendEntry? {
     let count = Set(whole.arrows.map(\.message)).subtracting(arrows.map(\.message)).count
     let faults = options.nodes.isEmpty ? whole.facts.faults.count - whole.seen.faults.count : 0
-    let startUp = run.from > whole.from ? ["the start-up"] : []
-    let counts = [
-      (faults, "other fault"), (options.callouts ? telling.stepsLeftOut : 0, "lesser step"), (count, "message"),
-    ]
-    let total = counts.reduce(startUp.count) { $0 + $1.0 }
-    guard total > 0 else { return nil }
-    let parts = startUp + counts.filter { $0.0 > 0 }.map { Wording.count($0, $1, digits: true) }
+    let ends = (run.from > whole.from ? ["the start-up"] : []) + (run.to < whole.to ? ["a quiet end"] : [])
+    let counts = [(faults, "other fault"), (count, "message")].filter { $0.0 > 0 }
+    let steps = options.callouts ? telling.leftOut : nil
+    let parts = ends + [steps].compactMap(\.self) + counts.map { Wording.count($0, $1, digits: true) }
+    guard !parts.isEmpty else { return nil }
+    let total = ends.count + faults + count + (steps == nil ? 0 : telling.stepsLeftOut)
     let words = "\(Wording.join(parts)) \(total == 1 ? "is" : "are") not drawn"
     return Page.LegendEntry(words: words, swatchWidth: -7) { _, _ in }
   }

@@ -395,7 +395,7 @@ extension DrawnRun {
   /// "mainly what B hears".
   func viewpoint(of witness: NodeID) -> String {
     let name = timeline.name(witness)
-    return "mainly what \(name.count <= 12 ? Wording.subject(name) : "the shaded node") hears"
+    return "mainly what \(name.count <= 12 ? Wording.called(name) : "the shaded node") hears"
   }
 
   var toldByWeight: [Callout] { told.sorted { weight(of: $0) > weight(of: $1) } }

@@ -10,11 +10,16 @@ import Timelines
 struct DecisiveArrows {
   /// What a message has to do with who leads; the first matters most.
   enum Part: Comparable {
-    case evidence, deposing, electing
+    case evidence, deposing
+    /// A leader asks its successor to stand.
+    case handing
+    case electing
     /// Another yes that its winner has counted.
     case counted
     /// Where no leader is elected: its receiver changes its role, commits or decides.
     case effective
+    /// A request that a log says to be turned down, where no answer could be drawn in its place.
+    case rebuffed
     case loss, consent, refusal, request, other, idle
   }
 
@@ -25,6 +30,10 @@ struct DecisiveArrows {
   private let elects: Bool
   /// The messages that end a lead which is not handed over.
   private let deposing: Set<Int>
+  /// The requests that rivals have ignored or refused before they stood themselves.
+  private let rebuffed: Set<Message>
+  /// By the leaders that make way, in order of time.
+  private let successions: [NodeID: [Succession]]
   /// By their winners, in order of time.
   private let victories: [NodeID: [Victory]]
 
@@ -42,6 +51,7 @@ struct DecisiveArrows {
     types = MessageTypes(story.timeline, story.dialect.capabilities)
     elects = story.dialect.capabilities.hasVotes && story.facts.needsLeader
     let handovers = Dictionary(grouping: story.facts.handovers, by: \.node).mapValues { $0.map(\.at) }
+    successions = Dictionary(grouping: story.facts.successions, by: \.old.node)
     deposing = Set(
       (story.facts.needsLeader ? story.facts.leaderships : []).compactMap { lead in
         let own = handovers[lead.node] ?? []
@@ -49,6 +59,8 @@ struct DecisiveArrows {
         guard case .steppedDown(_, let message?) = lead.ending, next > lead.stretch.to else { return nil }
         return Int(message.index)
       })
+    let split = story.seen.elections.filter { $0.outcome == .split }.prefix(Episodes.detailed)
+    rebuffed = Set(split.compactMap(story.facts.rebuff(betweenRivalsOf:)).map(\.request))
     let elections = story.facts.elections.filter { election in
       if case .won(_, let at) = election.outcome { story.contains(at) } else { false }
     }
@@ -65,6 +77,7 @@ struct DecisiveArrows {
     }
     if arrow.messageClass == .append || arrow.messageClass == .ok || arrow.fate == .lost(.down) { return .idle }
     if arrow.isLostByChance { return .loss }
+    if handsOver(arrow) { return .handing }
     let victory = victory(of: arrow)
     switch arrow.messageClass {
     case .yes where victory != nil:
@@ -73,6 +86,7 @@ struct DecisiveArrows {
         ? .electing : .counted
     case .yes: return isAtVictory(arrow) ? .idle : .consent
     case .no: return victory == nil && !isAtVictory(arrow) ? .refusal : .idle
+    case .ask where isRebuffed(arrow): return .rebuffed
     case .ask:
       return victory == nil && !isAtVictory(arrow) && (arrow.fate == .received || arrow.isLost) ? .request : .idle
     default: return .idle
@@ -85,7 +99,7 @@ struct DecisiveArrows {
     // Of other protocols nothing tells which messages go without saying.
     if !elects, all.count <= Self.most.withoutElections { return apart(all, on: lanes, time) }
     // The signs of many faults, and their words, need the room.
-    let least = !elects ? Part.effective : story.seen.faults.count > 3 && !victories.isEmpty ? .electing : .other
+    let least = !elects ? Part.effective : story.hasManyFaults && !victories.isEmpty ? .electing : .other
     let whole = all.filter { part(of: $0) <= least }
     let answers = Dictionary(grouping: whole.filter(\.isAnswer), by: \.target).mapValues { $0.map(\.start) }
     func isAnswered(_ request: Arrow) -> Bool {
@@ -99,6 +113,22 @@ struct DecisiveArrows {
       let alike = kept.count {
         ($0.source, $0.target, $0.type, $0.fate) == (arrow.source, arrow.target, arrow.type, arrow.fate)
       }
+      // That a chosen successor gets its votes goes without saying.
+      if part > .handing,
+        kept.contains(where: {
+          handsOver($0) && time.position(arrow.end) - time.position($0.start) < Self.room && $0.start <= arrow.end
+        })
+      {
+        continue
+      }
+      // One stands for all that come to the same end at about that time.
+      if part == .rebuffed,
+        kept.contains(where: {
+          $0.detail == arrow.detail && abs(time.position($0.end) - time.position(arrow.end)) < 4 * Self.room
+        })
+      {
+        continue
+      }
       if part > .counted, alike >= Self.most.alike { continue }
       if part > .counted, arrow.fate == .unseen, kept.contains(where: { $0.type == arrow.type }) { continue }
       // An answer says that there was a request, and one request that there were others.
@@ -106,6 +136,16 @@ struct DecisiveArrows {
       if !kept.contains(where: { Self.distance($0, arrow, on: lanes, time) < Self.room }) { kept.append(arrow) }
     }
     return kept.inOrderOfSending
+  }
+
+  /// All votes that the winners count whose deciding vote is `drawn`; none where each has a line.
+  func votes(beside drawn: [Arrow]) -> [Arrow] {
+    let electing = drawn.filter { part(of: $0) == .electing }
+    let votes = story.arrows.filter { arrow in
+      story.from <= arrow.start && electing.contains { ($0.target, $0.term) == (arrow.target, arrow.term) }
+        && [.electing, .counted].contains(part(of: arrow))
+    }
+    return votes.allSatisfy(drawn.contains) ? [] : votes
   }
 
   /// The `given` lanes, unless the lines that elect and depose pass far fewer in another order. A rolling restart is a staircase as it is.
@@ -135,18 +175,28 @@ struct DecisiveArrows {
   }
 
   /// For its label, before the usual words: "n1’s yes: 3 of 5". An upright line that passes lanes could be from any of them.
-  func words(of arrow: Arrow, on lanes: [NodeID]) -> [String] {
+  func words(of arrow: Arrow, on lanes: [NodeID], _ style: Panel.Style) -> [String] {
     if part(of: arrow) == .deposing, arrow.messageClass == .ok {
       return ["answer in \(story.dialect.short(arrow.term))", story.dialect.short(arrow.term)]
     }
+    if part(of: arrow) == .handing { return ["hands over"] }
     // Why a vote is refused matters more than who refuses it; of a request, a log may say why it gets no answer.
     if (1...Self.longestReason).contains(arrow.detail.count), !arrow.isLost {
       if arrow.messageClass == .no { return ["\(arrow.short): \(arrow.detail)", arrow.detail] }
+      if part(of: arrow) == .rebuffed {
+        let name = story.timeline.name(arrow.target).tamed(to: 12)
+        guard let reason = Rebuff.reason(forIgnoring: arrow.detail) else {
+          return ["\(name) refuses: \(arrow.detail)", "\(name) refuses", "refused"]
+        }
+        return ["\(name) ignores it: \(reason)", arrow.detail, "ignored"]
+      }
       if story.facts.isImported, part(of: arrow) == .request { return ["\(arrow.short) \(arrow.detail)"] }
     }
     guard elects, arrow.isAnswer, arrow.hasArrived else { return [] }
     let name = story.timeline.name(arrow.source)
-    let whose = abs(lanes.way(of: arrow)) > 1 && name.count <= 8 ? ["\(name)’s \(arrow.short)"] : []
+    let whose =
+      abs(lanes.way(of: arrow)) > 1 && name.count <= 8 && !style.dottedVotes.contains(arrow)
+      ? ["\(name)’s \(arrow.short)"] : []
     guard part(of: arrow) == .electing, story.facts.hasFixedVoters else { return whose }
     let majority = episodes.majority(of: arrow.target, at: arrow.end)
     return ["\(whose.first ?? arrow.short): \(majority.size) of \(majority.nodeCount)"] + whose
@@ -164,6 +214,34 @@ struct DecisiveArrows {
       $0.term == arrow.term && arrow.term.isKnown && (arrow.messageClass == .ask || isVote(arrow))
         || isSoon($0.at, after: arrow.start)
         || isSoon(arrow.start, after: $0.at)
+    }
+  }
+
+  /// Whether it is the request by which its sender, still the leader, lets its successor stand.
+  private func handsOver(_ arrow: Arrow) -> Bool {
+    guard arrow.messageClass == .ask, arrow.hasArrived, let own = successions[arrow.source],
+      let last = own[..<own.partitioningIndex(where: { $0.handover.at > arrow.start })].last
+    else { return false }
+    return last.new.node == arrow.target && arrow.start <= last.new.stretch.from
+  }
+
+  private func isRebuffed(_ request: Arrow) -> Bool {
+    guard story.facts.isImported, !request.detail.isEmpty, request.hasArrived else { return false }
+    // That a winner has not had every vote explains nothing.
+    let leads = story.facts.leaderships
+    if let next = leads[leads.partitioningIndex(where: { $0.stretch.from >= request.start })...].first,
+      next.node == request.source,
+      (next.stretch.from - request.start) * 100 < story.to - story.from
+    {
+      return false
+    }
+    if rebuffed.contains(story.timeline.messages[request.message]) { return true }
+    let next = story.arrows[story.arrows.partitioningIndex { $0.start >= request.end }...].prefix {
+      $0.start == request.end
+    }
+    return next.contains {
+      ($0.source, $0.target, $0.detail) == (request.target, request.source, request.detail) && $0.messageClass == .no
+        && $0.fate == .unseen
     }
   }
 
@@ -205,6 +283,8 @@ extension Arrow {
 }
 
 extension DrawnRun {
+  var hasManyFaults: Bool { seen.faults.count > 3 }
+
   /// Of the times without writes or without a leader that are seen to end, the start aside.
   var longestStandstill: Stretch? {
     (seen.unwritable + seen.leaderless).filter { !$0.isStartUp && !$0.isOpen }.max { $0.length < $1.length }

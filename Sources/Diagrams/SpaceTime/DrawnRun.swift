@@ -88,8 +88,8 @@ struct DrawnRun {
   let milestoneRanks: Set<Int>
   /// Nil where none is tossed.
   let coins: Coins?
-  /// What the dialect calls the nodes that have a part of their own.
-  let parts: [NodeID: String]
+  /// What stands under the names of nodes that have a part of their own, or no log.
+  let titles: [NodeID: String]
 
   init(
     _ timeline: Timeline, _ facts: RunFacts, seen: RunFacts? = nil, caption: Caption? = nil, options: FigureOptions
@@ -102,7 +102,7 @@ struct DrawnRun {
     flights = timeline.flights()
     firstSeen = Self.lateNodes(timeline)
     coins = Coins(of: facts)
-    parts = LaneTitle.parts(in: timeline, facts.dialect)
+    titles = LaneTitle.words(in: timeline, facts)
     milestoneRanks = Set(facts.milestones.lazy.map(\.rank))
     quietEvents = timeline.events.enumerated().compactMap {
       $1.isMessage || $1.kind == .note && timeline.isBookkeeping($0, in: facts.dialect) ? nil : ($0, $1)

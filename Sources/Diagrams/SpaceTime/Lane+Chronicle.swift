@@ -67,7 +67,15 @@ extension Lane {
     let gaps = story.timesOutOfPower(of: node, from: lead.from, to: lead.to).filter { gap in
       story.facts.faults.contains { $0.from == gap.from } && !commits.contains { gap.from < $0 && $0 < gap.to }
     }
-    return stretch.powerless(in: gaps)
+    // Logs tell when a fault began and ended only within bounds.
+    let proven = gaps.map { gap in
+      let begun = story.facts.faults.first { $0.from == gap.from }?.begins?.upperBound ?? gap.from
+      let over = story.facts.faults.first { $0.to == gap.to && gap.to < lead.to }?.ends?.lowerBound ?? gap.to
+      let from = max(begun, stretch.from)
+      return Facts.Stretch(from: from, to: max(from, min(over, stretch.to)))
+    }
+    // A leader may step down within a few lines of the first sign of a cut, or of its waking.
+    return stretch.powerless(in: proven.filter { $0.length > story.facts.tolerance * 25 })
   }
 }
 

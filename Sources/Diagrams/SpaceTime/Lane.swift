@@ -26,7 +26,7 @@ struct Lane {
     var provenance: Provenance
     /// Whether it has its role by what others say, and no line of its own tells it.
     var isConcluded = false
-    /// Of a crowded or a staged one: what happens in it, from the longest form to the shortest.
+    /// Of a crowded, a staged or an unproven one: what happens in it, from the longest form to the shortest.
     var words: [String] = []
     /// Of a staged one: the value or the era that it is about; may be empty.
     var detail = ""
@@ -34,9 +34,13 @@ struct Lane {
     var isOnAndOff = false
     /// Of a leader: whether no write can commit at it, or where that is not known, whether it has no majority.
     var isPowerless = false
+    /// Of a leader: whether logs leave open that it is not elected yet, or that a fault has struck already.
+    var isUnproven = false
 
     /// Whether its ribbon has the full colour, on which no line of that colour is seen.
-    var isSolid: Bool { condition == .staged(.ruling) || condition == .up(.leader) && !isConcluded && !isPowerless }
+    var isSolid: Bool {
+      condition == .staged(.ruling) || condition == .up(.leader) && !isConcluded && !isPowerless && !isUnproven
+    }
   }
 
   let node: NodeID
@@ -138,7 +142,8 @@ struct Lane {
     if isImported { endLeadAtLastProof(in: story) }
     // A node that is down when the window begins has no term to show until it is back.
     let isDown = stretches.first?.condition.isDown ?? false
-    if let startTerm,
+    // Who has no log may have left it long ago.
+    if let startTerm, stretches.first?.condition != .unknown,
       let at = isDown ? restarts.first.map({ firstWord(of: startTerm, from: $0, in: story) }) : story.from
     {
       terms.insert(Change(at: at, term: startTerm, isBefore: true), at: 0)
@@ -177,10 +182,14 @@ struct Lane {
     guard style.terms != .all else { return self }
     let elections = style.terms == .own ? story.facts.elections : []
     let stands = elections.flatMap(\.candidacies).filter { $0.node == node }
+    let successions = style.isOfPostMortem ? story.facts.successions : []
+    let handedOver = Set(successions.filter { $0.old.node == node }.map(\.old.stretch.to))
     var lane = self
     lane.terms = terms.filter { change in
       switch style.terms {
       case _ where !change.word.isEmpty: true
+      // Who hands over and stops has no room for the term in between, which its successor shows.
+      case .ofCandidates where handedOver.contains(change.at): false
       case .ofCandidates:
         // A leader that is deposed as it wakes has no ribbon there.
         stretches.contains { $0.condition.isRibbon && $0.from <= change.at && change.at <= $0.to }

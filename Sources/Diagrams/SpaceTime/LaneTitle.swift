@@ -1,9 +1,10 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
-/// What stands under the name of a lane: that its node lies, or what part it has in the protocol.
+/// What stands under the name of a lane: that its node lies or has no log, or what part it has in the protocol.
 struct LaneTitle {
   let word: String
   /// "liar", "manager" or "part", for its tag.
@@ -13,8 +14,13 @@ struct LaneTitle {
   /// Who has which part shows in so many first messages of a run.
   private static let mostMessages = 5_000
 
+  /// By node: that it has no log, or else its part.
+  static func words(in timeline: Timeline, _ facts: RunFacts) -> [NodeID: String] {
+    LogEvidence(of: facts).missingLogs.reduce(into: parts(in: timeline, facts.dialect)) { $0[$1] = "no log" }
+  }
+
   /// By node, the first word that the dialect has for the senders or receivers of a type; none where all are called the same.
-  static func parts(in timeline: Timeline, _ dialect: Dialect) -> [NodeID: String] {
+  private static func parts(in timeline: Timeline, _ dialect: Dialect) -> [NodeID: String] {
     var parts: [NodeID: String] = [:]
     for row in dialect.messages where row.sender != nil || row.receiver != nil {
       let honest = timeline.messages.prefix(mostMessages).filter { $0.lie == nil }
@@ -30,7 +36,7 @@ struct LaneTitle {
   /// Nil for a node like the others.
   init?(of node: NodeID, in story: DrawnRun) {
     let isManager = node == story.facts.transaction?.manager && (story.showsGist || story.hasTwoPhases)
-    let part = isManager ? story.dialect.words[.manager].one : story.parts[node]
+    let part = isManager ? story.dialect.words[.manager].one : story.titles[node]
     guard let word = story.isLiar(node) ? "liar" : part else { return nil }
     (self.word, kind) = (word, story.isLiar(node) ? "liar" : isManager ? "manager" : "part")
   }

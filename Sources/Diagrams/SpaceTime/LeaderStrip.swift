@@ -84,7 +84,9 @@ struct LeaderStrip {
       let name = story.timeline.name(node)
       guard term.isKnown else { return [name] }
       let era = story.dialect.short(term)
-      return (story.isChronicle ? ["\(Wording.subject(name)) in \(era)"] : []) + ["\(name) \(era)", name]
+      return (story.isChronicle ? ["\(Wording.called(name)) in \(era)"] : []) + [
+        "\(Wording.called(name)) \(era)", name,
+      ]
     }
     switch strip.asks {
     case .writer:
@@ -97,7 +99,7 @@ struct LeaderStrip {
       let writers = facts.writable.flatMap { writer -> [Block] in
         let (node, term) = (story.timeline.name(writer.node), story.dialect.short(writer.term))
         let sentence =
-          "\(Wording.subject(node)) can \(story.dialect.words[.commit].many)\(writer.term.isKnown ? " in \(term)" : "")"
+          "\(Wording.called(node)) can \(story.dialect.words[.commit].many)\(writer.term.isKnown ? " in \(term)" : "")"
         let words = [sentence] + name(writer.node, writer.term)
         return proven(writer.stretch).map {
           Block(from: $0.from, to: $0.to, words: words, leader: node, node: writer.node)

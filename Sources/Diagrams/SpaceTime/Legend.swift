@@ -90,7 +90,7 @@ enum Legend {
       entries.append(ribbonEntry(standing, solid: false, theme))
     }
     let leads = lanes.flatMap(\.stretches).filter { $0.condition == .up(.leader) }
-    if leads.contains(where: { !$0.isConcluded }), !written.contains(word(.leader)),
+    if leads.contains(where: { !$0.isConcluded && !$0.isUnproven }), !written.contains(word(.leader)),
       !((panels[0].story.isChronicle || panels[0].ribbonsSayWhoLeads)
         && written.contains { $0.contains(dialect.words[.lead].one) })
     {

@@ -30,6 +30,7 @@ extension Panel {
   func word(in stretch: Lane.Stretch, of node: NodeID, _ role: Role, room: Double, _ canvas: Canvas) -> String {
     func fits(_ words: String) -> Bool { canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room }
     if stretch.isPowerless { return words(ofPowerless: stretch, of: node).first(where: fits) ?? story.wordsOfPowerless }
+    if stretch.isUnproven { return stretch.words.first(where: fits) ?? stretch.words[0] }
     if stretch.isOnAndOff { return "\(story.dialect.ribbon(role)), on and off" }
     let telling =
       role == .candidate ? words(ofCandidate: stretch, of: node) : words(ofProposer: stretch, of: node, role)
@@ -40,7 +41,7 @@ extension Panel {
     let term = story.dialect.short(lead.term)
     let (name, deed) = (story.timeline.name(node), deed(of: lead))
     let words =
-      (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.subject(name)) \(deed)"] : [])
+      (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.called(name)) \(deed)"] : [])
       + (deed.hasPrefix("is ") ? [] : [deed])
       + (story.isChronicle ? ["\(story.dialect.ribbon(role)) \(term)"] : [])
     return words.first(where: fits) ?? (namesTermsInRibbons ? term : story.dialect.ribbon(role))
@@ -82,7 +83,7 @@ extension Panel {
   private func words(ofCandidate stretch: Lane.Stretch, of node: NodeID) -> [String] {
     let (role, tally) = (story.dialect.ribbon(.candidate), tally(of: stretch, of: node))
     if let winner = victor(over: stretch, of: node) {
-      let loses = "loses to \(Wording.subject(story.timeline.name(winner)))"
+      let loses = "loses to \(Wording.called(story.timeline.name(winner)))"
       return (tally.map { ["\(role), \(loses) with \($0)"] } ?? []) + ["\(role), \(loses)", loses]
     }
     let isSplit = story.facts.elections.contains { election in
@@ -132,7 +133,7 @@ extension Panel {
   func happenings(_ canvas: Canvas) -> [Happening] {
     let theme = canvas.theme
     // Among many faults the discs need the room, and their steps say the same.
-    if style.isOfPostMortem, style.terms == .ofCandidates { return [] }
+    if style.isOfPostMortem, style.terms != .all, story.hasManyFaults { return [] }
     let all = axes.lanes.compactMap { lanes[$0] }.flatMap { lane in
       lane.stretches.filter { $0.from > story.from && !axes.time.isFolded($0.from) }.compactMap {
         story.isChronicle ? chronicled($0, on: lane, canvas) : happening($0, on: lane, theme)
@@ -202,7 +203,7 @@ extension Panel {
         lanes[node]?.stretches.first?.condition == .paused ? ("paused", theme.ink) : ("down", theme.fail)
       return Happening(
         at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
-        words: name.count <= 8 ? ["\(Wording.subject(name)) is \(state)", state] : [state], color: color,
+        words: name.count <= 8 ? ["\(Wording.called(name)) is \(state)", state] : [state], color: color,
         standsAbove: true)
     }
   }
@@ -364,7 +365,7 @@ extension Panel {
 
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
     // What is only inferred has no instant for words to stand at.
-    guard stretch.provenance == .logged, !stretch.isConcluded else { return nil }
+    guard stretch.provenance == .logged, !stretch.isConcluded, !stretch.isUnproven else { return nil }
     let deed: (words: String, color: Color)
     switch stretch.condition {
     // A remark in the margin stands right beside it.
@@ -372,12 +373,15 @@ extension Panel {
     where story.showsGist && !style.quotesNotes && story.caption.callouts.contains { $0.at == stretch.from }:
       return nil
     case .crashed: deed = ("crashes", theme.fail)
-    // The words on its handover stand there.
-    case .stopped where style.isOfPostMortem && story.seen.handovers.contains { $0.node == lane.node }: return nil
+    // The words on its handover stand there, or the discs of many steps.
+    case .stopped where style.isOfPostMortem && story.seen.outages.count > 2,
+      .stopped where style.isOfPostMortem && story.seen.handovers.contains { $0.node == lane.node }:
+      return nil
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
     case .up(.leader) where style.isOverview:
       if namesTermsInRibbons || ribbonsSayWhoLeads, !needsWordsBeside(stretch) { return nil }
+      if lane.stretches.contains(where: { $0.isUnproven && $0.from == stretch.to }) { return nil }
       // One that goes on after a pause has led before.
       let leads = story.facts.leaderships
       let lead = leads[leads.partitioningIndex { $0.stretch.from >= stretch.from }...]

@@ -251,7 +251,7 @@ extension Panel {
       let isEvident = tellsLoss && axes.isEvident(arrow)
       let decides = completesQuorum(arrow) || tallies[arrow.message] != nil
       let decisiveWords =
-        (style.isOverview || arrows.count <= 8 ? decisive : nil)?.words(of: arrow, on: axes.lanes) ?? []
+        (style.isOverview || arrows.count <= 8 ? decisive : nil)?.words(of: arrow, on: axes.lanes, style) ?? []
       let tally = tallies[arrow.message].map { "\(arrow.type): \($0)" }
       let words = arrow.words(
         target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
@@ -430,7 +430,7 @@ extension Panel {
       let (across, half) = (axes.across(pill.node), style.ribbon + 1.3)
       return axes.rect(along: pill.changes.first ?? 0, pill.changes.last ?? 0, across: across - half, across + half)
     }
-    var bands = preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
+    var bands = dotsOfVotes + preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
     bands += whiskers.flatMap { [$0.line.bounds.inset(by: -0.6)] + [$0.room].compactMap(\.self) }
     return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + bands + boxesOfChurn
   }

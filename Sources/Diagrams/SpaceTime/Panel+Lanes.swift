@@ -63,6 +63,10 @@ extension Panel {
       let style = Tag(.ribbon, node: name, style: "leader")
       if stretch.isConcluded {
         canvas.fillConcluded(rect, style)
+      } else if stretch.isUnproven {
+        canvas.fill(area, theme.appendFill, Tag(.ribbon, node: name, style: "tint"), in: .band)
+        canvas.fillUnproven(rect, Tag(.decoration, node: name, style: "unproven"))
+        canvas.stroke(.rect(rect.inset(by: 0.6)), theme.append, width: 1.2, style, in: .lane)
       } else if stretch.isPowerless {
         canvas.fillPowerless(rect, style, isOpen: stretch.to >= story.to && axes.orientation == .right)
       } else {
@@ -109,7 +113,7 @@ extension Panel {
     drawLine(
       node, from, to, width: 1.2, dash: [1.5, 4], round: true, Tag(.lane, node: name, style: "down"), on: &canvas)
     // The ring of a quick restart would hide the cross, and so lies under it.
-    let isQuick = to - from < 2 * Self.restartRadius && stretch.condition == .crashed && stretch.provenance == .logged
+    let isQuick = Self.isQuick(stretch, length: to - from)
     if isQuick { drawRestart(after: stretch, node, to, on: &canvas) }
     if stretch.from > story.from, stretch.condition == .stopped {
       let square = Path.rect(Rect(center: axes.point(along: from, across: axes.across(node)), width: 10, height: 10))
@@ -127,6 +131,25 @@ extension Panel {
   }
 
   private static let restartRadius = 5.0
+
+  private static func isQuick(_ stretch: Lane.Stretch, length: Double) -> Bool {
+    length < 2 * restartRadius && stretch.condition == .crashed && stretch.provenance == .logged
+  }
+
+  /// What a cross on a ring means; nothing without any.
+  var legendOfQuickRestarts: [Page.LegendEntry] {
+    let entry = Page.LegendEntry(words: "crash and quick restart", swatchWidth: 12) { canvas, point in
+      let (centre, tag) = (point + Point(6, 0), Tag(.legend))
+      canvas.stroke(.circle(centre, radius: Self.restartRadius), canvas.theme.ink, width: 1.6, tag, in: .mark)
+      canvas.stroke(
+        .cross(in: Rect(center: centre, width: 12, height: 12)), canvas.theme.fail, width: 2.4, tag, in: .mark)
+    }
+    let occurs = lanes.values.flatMap(\.stretches).contains {
+      story.from < $0.from && $0.to < story.to
+        && Self.isQuick($0, length: axes.time.position($0.to) - axes.time.position($0.from))
+    }
+    return occurs ? [entry] : []
+  }
 
   private func drawRestart(after stretch: Lane.Stretch, _ node: NodeID, _ along: Double, on canvas: inout Canvas) {
     guard stretch.to < story.to else { return }
@@ -264,17 +287,18 @@ extension Panel {
     let theme = canvas.theme
     let across = axes.across(node)
     let isLeader = role == .leader
-    if !isLeader {
+    if !isLeader || stretch.isUnproven {
+      let rim = isLeader ? 1.2 : 0.6
       let patch = axes.rect(
-        along: along - width / 2 - 4, along + width / 2 + 4, across: across - style.ribbon + 0.6,
-        across + style.ribbon - 0.6)
-      canvas.fill(.rect(patch), theme.askFill, Tag(.knockout, node: name), in: .lane)
+        along: along - width / 2 - 4, along + width / 2 + 4, across: across - style.ribbon + rim,
+        across + style.ribbon - rim)
+      canvas.fill(.rect(patch), isLeader ? theme.appendFill : theme.askFill, Tag(.knockout, node: name), in: .lane)
     }
     let centre = axes.point(along: along, across: across)
     let position = axes.orientation == .down ? Point(centre.x + 4, centre.y) : Point(centre.x, centre.y + 4)
     canvas.text(
       word, size: Metrics.roleSize, weight: .semibold,
-      color: isLeader && !stretch.isConcluded && !stretch.isPowerless ? theme.onSolid : theme.ink,
+      color: stretch.isSolid ? theme.onSolid : theme.ink,
       at: position, anchor: .middle, angle: axes.orientation == .down ? -90 : 0,
       Tag(.roleWord, node: name, style: role.word))
   }

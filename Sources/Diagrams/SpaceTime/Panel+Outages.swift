@@ -1,8 +1,9 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
-// In a chronicle the line of an outage is its own dimension line: "down for 2.75 s".
+// In a chronicle and a post-mortem the line of an outage is its own dimension line: "down for 2.75 s".
 
 extension Panel {
   /// Words in the line of a node that is down or paused.
@@ -14,9 +15,11 @@ extension Panel {
     let rect: Rect
   }
 
-  /// Of the outages of a chronicle that begin and end on the axis, where their lines have room.
+  /// Of the outages that begin and end on the axis, where their lines have room.
   func lengthsOfOutages(_ canvas: Canvas) -> [OutageLength] {
-    let outages = story.isChronicle ? story.facts.outages.filter { !$0.stretch.isOpen } : []
+    let outages =
+      story.isChronicle || style.isOfPostMortem && story.seen.outages.count <= Episodes.detailed
+      ? story.facts.outages.filter { !$0.stretch.isOpen } : []
     let lines = arrows.flatMap(\.pieces).map(\.bounds)
     let boxes = story.enclosures(among: axes.lanes).flatMap { $0.boxes(on: axes, in: story) }
     return outages.compactMap { outage in
@@ -29,8 +32,9 @@ extension Panel {
       let sides = boxes.filter { $0.minY < y && y < $0.maxY }.flatMap { [$0.minX...$0.minX, $0.maxX...$0.maxX] }
       guard from < to, let room = Intervals.longestGap(in: from...to, without: taken(on: lane) + crossing + sides)
       else { return nil }
-      let (state, length) = (outage.kind == .pause ? "paused" : "down", outage.stretch.length)
-      return ["\(state) for \(length)", "\(state) \(length)", "\(length)"].lazy.map { words in
+      let state = (outage.provenance == .logged ? "" : "appears ") + (outage.kind == .pause ? "paused" : "down")
+      let length = Wording.length(of: outage.stretch)
+      return ["\(state) for \(length)", "\(state) \(length)", length].lazy.map { words in
         let width = canvas.width(words, size: Metrics.smallSize) + 8
         let rect = Rect(center: Point((room.lowerBound + room.upperBound) / 2, y), width: width, height: 11)
         return OutageLength(node: outage.node, from: outage.stretch.from, words: words, rect: rect)

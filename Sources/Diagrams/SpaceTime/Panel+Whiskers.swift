@@ -25,11 +25,10 @@ extension Panel {
       + ofOutages
   }
 
-  /// Under the ribbon of a leader, if it has room for words.
+  /// Under the lane of a leader, if it has room for words and the ribbon does not say it.
   private func whisker(of outage: Outage) -> Whisker? {
     guard let begins = outage.stretch.begins, outage.ledTerm != nil, outage.kind != .stop,
-      begins.lowerBound < outage.stretch.from,
-      axes.lanes.contains(outage.node)
+      let lane = lanes[outage.node], !lane.stretches.contains(where: { $0.isUnproven && $0.to == outage.stretch.from })
     else { return nil }
     let ends = [begins.lowerBound, begins.upperBound].map {
       axes.point(along: axes.time.position($0), across: axes.across(outage.node) + style.ribbon + 11)

@@ -49,6 +49,9 @@ struct Panel {
     /// Whether it has so few lines that doubts, handovers and members have words in place, and crashes and pauses whiskers.
     var isOfPostMortem = false
 
+    /// The votes that have a dot where they are cast.
+    var dottedVotes: [Arrow] = []
+
     /// How far behind the end of the axis signs and words may stand, in pixels.
     var overhang = 0.0
 
@@ -120,12 +123,17 @@ struct Panel {
     self.axes = axes
     self.style = style
     self.area = area
-    // Logs tell when a fault began only within bounds, and who is not voted for may need no majority.
-    let tellsPower = axes.orientation == .right && !story.facts.isImported && story.dialect.capabilities.hasVotes
+    // Who is not voted for may need no majority, and neither may a leader of logs that have no terms.
+    let tellsPower =
+      axes.orientation == .right && story.dialect.capabilities.hasVotes
+      && (!story.facts.isImported
+        || style.isOfPostMortem && story.facts.leaderships.count <= Episodes.detailed
+          && story.facts.leaderships.allSatisfy(\.term.isKnown))
     let lanes = Dictionary(
       uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time, tellsPower: tellsPower)) }
     )
     .mapValues { $0.keeping(style, beside: arrows, in: story).staged(stages, on: axes.time) }
+    .mapValues { style.isOfPostMortem && story.facts.isImported ? $0.withDoubts(in: story, on: axes.time) : $0 }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
     let terms = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
@@ -197,6 +205,7 @@ struct Panel {
     drawBackdrop(on: &canvas)
     drawStubs(on: &canvas)
     for arrow in arrows { draw(arrow, on: &canvas) }
+    drawDotsOfVotes(on: &canvas)
     drawBrackets(on: &canvas)
     if !style.hasBars {
       for message in story.selfMessages where !axes.time.isTornOut(message.at) { drawSelf(message, on: &canvas) }
@@ -339,7 +348,11 @@ extension Panel {
       let cap = Path.line(
         axes.point(along: along, across: wall.across.lowerBound - Metrics.wallEnd),
         axes.point(along: along, across: wall.across.upperBound + Metrics.wallEnd))
-      guard !isOpen else { continue }
+      // Two broken lines side by side would be one tangle, and the message says as much.
+      let isCrossed =
+        style.isOfPostMortem && wall.isInferred && instant == wall.to && story.from < wall.from
+        && deposing.contains { abs(axes.time.position($0.arrow.end) - along) < 7 }
+      guard !isOpen, !isCrossed else { continue }
       // In a chronicle the lines of an election run right along it.
       canvas.stroke(
         cap, theme.fail, width: 2, dash: wall.isInferred ? [3, 2.5] : [], Tag(.wall, style: "end"),

@@ -16,7 +16,7 @@ struct StoryEnds {
       let length = "the first \(story.from - whole.from)"
       let leads = whole.facts.leaderships.filter { $0.stretch.from < story.from }.map { lead in
         let term = lead.term.isKnown ? " " + whole.dialect.short(lead.term) : ""
-        let name = Wording.subject(whole.timeline.name(lead.node))
+        let name = Wording.called(whole.timeline.name(lead.node))
         return "\(name) \(whole.dialect.words[.lead].one)\(term) from \(lead.stretch.from) on"
       }
       let sent = Wording.count(whole.arrows.count { $0.start < story.from }, "message", digits: true)

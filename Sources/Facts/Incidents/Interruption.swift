@@ -63,15 +63,23 @@ extension RunFacts {
     return elections.first { $0.term == change?.term }
   }
 
-  /// The interruptions of a simulated run with many faults, and some time around them; nil where that is most of it anyway, or
+  /// The interruptions of a simulated run with many faults or none, and some time around them; nil where that is most of it anyway, or
   /// something outside them may matter.
   package var aroundInterruptions: Stretch? {
-    guard !isImported, !hasGroups, faults.count > 3, violations.isEmpty, overwritings.isEmpty, notes.isEmpty,
+    guard !isImported, !hasGroups, faults.count > 3 || faults.isEmpty && membershipChanges.isEmpty, violations.isEmpty,
+      overwritings.isEmpty, notes.isEmpty,
       case let gaps = interruptions, let first = gaps.first, let last = gaps.last, first.lack == .writes
     else { return nil }
     let span = last.stretch.to - first.stretch.from
+    // Faults have drawn the start-up out, and it costs more than all that follows.
+    if !faults.isEmpty, endOfUndisturbedStartUp == nil, unwritable.first(where: \.isStartUp)?.length ?? .zero > span {
+      return nil
+    }
     let margin = max(Elapsed(microseconds: span.microseconds / 5), .milliseconds(100))
-    let part = Stretch(from: max(begin, first.stretch.from - margin), to: min(end, last.stretch.to + margin))
+    // The faults that are in force by then are seen to begin, unless that is long ago.
+    let onsets = faults.filter { $0.covers(first.stretch.from) && first.stretch.from - $0.from < span }.map(\.from)
+    let part = Stretch(
+      from: max(begin, onsets.reduce(first.stretch.from, min) - margin), to: min(end, last.stretch.to + margin))
     return part.length * 4 < (troubled?.length ?? .zero) * 3 ? part : nil
   }
 

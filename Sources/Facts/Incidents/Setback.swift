@@ -22,20 +22,21 @@ package struct Setback: Hashable, Claimable {
   package let start: Instant
   package let obstacles: Obstacles
   package private(set) var elections: [Election]
-  /// Who says no in any of them, in node order.
-  package private(set) var refusers: [NodeID]
+  /// Who says no in each of them, in node order; nobody where it reaches no majority anyway.
+  package let refusers: [NodeID]
+  /// Of the first: the requests that are ignored for one reason, in node order. The same nodes do so in the others.
+  package let ignored: [Rebuff]
   /// Its requests, and answers that say yes, which are lost by chance.
   package private(set) var lost: Int
 
-  package var claims: [Claim] { elections.claims + obstacles.outage.claims }
+  package var claims: [Claim] { elections.claims + ignored.claims + obstacles.outage.claims }
 
-  /// O(elections + faults).
+  /// O(elections + faults), and in logs the events of the candidacy.
   package init(of own: Election.Candidacy, in election: Election, _ episodes: Episodes) {
     let (facts, end) = (episodes.facts, own.end ?? episodes.facts.end)
     let votes = own.votes.filter { $0.sent ?? $0.received ?? .never <= end }
     let refusals = votes.filter { !$0.isGrant }
     (node, start, elections) = (own.node, own.start, [election])
-    refusers = Set(refusals.map(\.voter)).sorted()
     lost = own.lostAsks.count + votes.count { $0.isGrant && $0.received == nil && $0.lost == .loss }
     obstacles = Obstacles(
       reason: Set(refusals.map(\.reason)).count > 1 ? .empty : refusals.first?.reason,
@@ -44,14 +45,19 @@ package struct Setback: Hashable, Claimable {
         && own.asks - own.asksStopped + 1 < episodes.majority(of: own.node, at: own.start).size,
       isOutdated: facts.elections.contains { $0.term > election.term && $0.start < own.start },
       outage: facts.outages.first { $0.node == own.node && own.start <= $0.stretch.from && $0.stretch.from <= end })
+    refusers = obstacles.lacksMajority ? [] : Set(refusals.map(\.voter)).sorted()
+    let unanswered =
+      obstacles.lacksMajority ? [] : facts.rebuffs(of: own, in: election.term, until: end).filter(\.isIgnored)
+    ignored = unanswered.filter { $0.reason == unanswered[0].reason }.sorted { $0.request.target < $1.request.target }
   }
 
   /// Both as one; nil unless the `next` is of the same node, and fails in the same way.
   package func followed(by next: Setback) -> Setback? {
-    guard node == next.node, obstacles == next.obstacles else { return nil }
+    guard node == next.node, obstacles == next.obstacles, refusers == next.refusers,
+      ignored.elementsEqual(next.ignored, by: { ($0.request.target, $0.reason) == ($1.request.target, $1.reason) })
+    else { return nil }
     var both = self
     both.elections += next.elections
-    both.refusers = Set(refusers + next.refusers).sorted()
     both.lost += next.lost
     return both
   }

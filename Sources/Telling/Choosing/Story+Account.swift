@@ -40,10 +40,14 @@ extension Story {
     ]
     if !facts.elections.isEmpty {
       let hopeless = facts.elections.filter { $0.outcome == .split && !episodes.couldBeWon($0) }
+      let won = Set(facts.elections.filter(\.isWon).map(\.term))
+      let unexplained = (shownLeaderships ?? []).filter {
+        facts.isImported && $0.term.isKnown && !$0.stretch.isFromStart && !won.contains($0.term)
+      }
       sentences.append(
         isDecree
           ? BallotsHeld(elections: facts.elections)
-          : ElectionsHeld(elections: facts.elections, hopeless: hopeless))
+          : ElectionsHeld(elections: facts.elections, hopeless: hopeless, unexplained: unexplained))
     }
     if !facts.liars.isEmpty || !accusations.first.isEmpty {
       sentences.append(

@@ -81,7 +81,7 @@ extension Story {
     }
   }
 
-  private func remark(onStartOf election: Election, after previous: Election?) -> Draft {
+  func remark(onStartOf election: Election, after previous: Election?) -> Draft {
     let first = election.candidacies[0]
     let isRetry = previous.map { !$0.isWon && episodes.isLeaderless(at: first.start) } ?? false
     let remark: any Remark
@@ -96,7 +96,10 @@ extension Story {
     {
       remark = MissesHeartbeats(election: election, leader: leader)
     } else if isRetry, first.timedOut, let previous,
-      words.votesAreSpent || previous.candidates.contains(first.node)
+      // Logs may lack a term in between, which has freed the votes already.
+      words.votesAreSpent
+        ? !facts.isImported || Int(election.term.number) - Int(previous.term.number) == 1
+        : previous.candidates.contains(first.node)
     {
       let down = facts.outages.filter { $0.stretch.holds(at: first.start) }
       remark = StandsAgain(election: election, previous: previous, down: down)

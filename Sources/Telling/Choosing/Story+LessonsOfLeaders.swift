@@ -113,12 +113,17 @@ extension Story {
 
   /// Leaders that change again and again without a crash or a cut.
   func manyLeaders() -> (any Headline)? {
+    // Who is paused for all that is seen of its lead leads nobody.
+    let asleep = facts.outages.filter { $0.kind == .pause && $0.stretch.isEarlier }
+    let awake = facts.leaderships.filter { lead in
+      !asleep.contains { $0.node == lead.node && lead.stretch.to <= $0.stretch.to }
+    }
     // A lead that logs lose sight of for a while is still one.
-    let leads = facts.leaderships.reduce(into: [Leadership]()) { leads, next in
+    let leads = awake.reduce(into: [Leadership]()) { leads, next in
       if let last = leads.last, last.ending == .unseen, (last.node, last.term) == (next.node, next.term) { return }
       leads.append(next)
     }
-    guard facts.leaderships.count > 2, leads.count > 1 else { return nil }
+    guard awake.count > 2, leads.count > 1 else { return nil }
     let deaf = facts.elections.filter { $0.isWon && ($0.candidacies.first?.missed ?? 0) > 0 }.count
     let partial =
       facts.cuts.count > Episodes.detailed ? [] : facts.cuts.filter { !$0.isComplete(among: facts.nodes.count) }

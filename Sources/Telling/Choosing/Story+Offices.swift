@@ -24,7 +24,8 @@ extension Story {
     if let gap {
       let fall = episodes.falls.first { $0.outage.stretch.from == gap.from && $0.next != nil }
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }
-      let empty = OfficeEmpty(vacancy: Vacancy(gap), isLongest: gaps.count > 1)
+      let isLongest = gaps.count > 1 && gaps.allSatisfy { $0 == gap || $0.lengths.upperBound <= gap.lengths.lowerBound }
+      let empty = OfficeEmpty(vacancy: Vacancy(gap), isLongest: isLongest)
       guard let fall, let next = fall.next else { return empty }
       let again = facts.leaderships.first { $0.node == fall.outage.node && $0.stretch.from > next.stretch.from }
       // Who led in between is told where the next leader keeps the lead until then.

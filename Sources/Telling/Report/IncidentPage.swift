@@ -10,6 +10,8 @@ public struct IncidentPage {
   private let telling: PostMortemTelling
   private var caption: Caption { telling.caption }
   private let evidence: LogEvidence
+  /// How many faults of the run lie outside the part that is told.
+  package var otherFaults = 0
   /// The text of a line of a log.
   private let quote: (SourceLine) -> String?
 
@@ -42,7 +44,9 @@ public struct IncidentPage {
       let titles = [timeTitle, "node", "event"] + (facts.isImported ? ["log"] : [])
       parts += ["## What happened", Self.table(titles, happenings.map { Array($0.prefix(titles.count)) })]
     }
-    if telling.stepsLeftOut > 0 { parts.append("Left out: \(Wording.count(telling.stepsLeftOut, "lesser step")).") }
+    let outside = otherFaults > 0 ? "\(Wording.count(otherFaults, "fault", digits: true)) outside this time" : nil
+    let leftOut = [telling.leftOut, outside].compactMap(\.self)
+    if !leftOut.isEmpty { parts.append("Left out: \(Wording.join(leftOut)).") }
     let conclusions = conclusions
     if !conclusions.isEmpty { parts += ["## What is concluded, and from what", list(conclusions)] }
     let unknown = unknown

@@ -21,9 +21,9 @@ extension Inquiry {
 
   /// All that can be told of `scope`, and of the `gaps` in it.
   private func steps(in scope: Stretch, _ gaps: [Interruption], isOnly: Bool) -> [Draft] {
-    var drafts = faults(in: scope) + leaders(in: scope) + circumstances(in: scope)
+    var drafts = startUp + faults(in: scope) + leaders(in: scope) + circumstances(in: scope)
     for gap in gaps.prefix(Episodes.detailed) {
-      drafts += attempts(in: gap, isOnly: isOnly)
+      drafts += suspicion(before: gap) + attempts(in: gap, isOnly: isOnly)
       // No other step stands at its beginning.
       if !gap.trigger.isFault, gap.trigger.fallen == nil, !gap.stretch.isEarlier {
         drafts.append(Draft(Interrupts(onset: onset(of: gap)), at: gap.stretch.from, Weight.Step.fault))
@@ -73,6 +73,13 @@ extension Inquiry {
       guard !cut.stretch.isOpen, scope.covers(cut.stretch.to),
         division.returning.flatMap({ returning(deposing: $0.deposed) }) == nil
       else { continue }
+      let together = facts.cuts.filter { !$0.stretch.isOpen && $0.stretch.to == cut.stretch.to }
+      if together.count > 1, cut.provenance == .logged {
+        if !drafts.contains(where: { ($0.sentence as? CutsEnd)?.cuts == together }) {
+          drafts.append(Draft(CutsEnd(cuts: together), at: cut.stretch.to, Weight.Step.endOfFault))
+        }
+        continue
+      }
       let isReplaced = facts.cuts.contains { $0 != cut && $0.stretch.from == cut.stretch.to }
       drafts.append(
         Draft(
@@ -96,7 +103,6 @@ extension Inquiry {
         let end = outage.stretch.to
         // A pause that a crash ends is not woken from.
         return !known.contains(outage) && !facts.reach(of: outage.node, at: end).isEmpty
-
       }.sorted { $0.stretch.to < $1.stretch.to }[...]
     var drafts: [Draft] = []
     while let first = rest.first {
@@ -177,18 +183,32 @@ extension Inquiry {
     return facts.handovers.last { $0.node == lead.node && lead.stretch.covers($0.at) && $0.successor == next?.node }
   }
 
+  /// A start-up with faults in it: it is no interruption, and may cost as much.
+  private var startUp: [Draft] {
+    guard !facts.isImported, let gap = facts.leaderless.first, gap.isStartUp, !gap.isEarlier,
+      let lead = facts.leaderships.first,
+      lead.stretch.from == gap.to, facts.faults.contains(where: { $0.from < gap.to })
+    else { return [] }
+    let sentence = StartsAmidFaults(
+      vacancy: Vacancy(gap), leadership: lead, outages: facts.outages.filter { $0.stretch.from < gap.to },
+      cuts: facts.cuts.filter { $0.stretch.from < gap.to })
+    return [Draft(sentence, at: gap.to, node: lead.node, Weight.Step.leader)]
+  }
+
   private func leaders(in scope: Stretch) -> [Draft] {
     let untold = interruptions.filter(isNegligible)
     let ends = leads { scope.covers($0.to) }.filter { lead in !untold.contains { $0.trigger.fallen == lead } }
     let first = facts.leaderless.first(where: \.isStartUp)?.to
     let begins = leads { scope.covers($0.from) && !$0.isFromStart && !$0.isEarlier && $0.from != first }
-      .filter { lead in !untold.contains { $0.next == lead } }
-    return ends.compactMap(remark(onEndOf:)) + begins.map(remark(onBeginningOf:))
+    let known = untold.map(\.next) + successions.filter { ends.contains($0.old) }.map(\.new)
+    return ends.compactMap(remark(onEndOf:)) + begins.filter { !known.contains($0) }.map(remark(onBeginningOf:))
   }
 
   private func remark(onEndOf lead: Leadership) -> Draft? {
     if let handover = handover(ending: lead) {
-      return Draft(HandsOver(handover: handover), at: handover.at, node: lead.node, Weight.Step.leader)
+      let sentence: any Remark =
+        successions.first { $0.old == lead }.map(PassesLead.init) ?? HandsOver(handover: handover)
+      return Draft(sentence, at: handover.at, node: lead.node, Weight.Step.leader)
     }
     guard case .steppedDown(_, let message) = lead.ending else { return nil }
     let sentence: any Remark =
@@ -219,6 +239,14 @@ extension Inquiry {
   }
 
   // MARK: Attempts
+
+  /// Why a node stands against a leader that runs, where that begins an interruption.
+  private func suspicion(before gap: Interruption) -> [Draft] {
+    guard !gap.trigger.isFault, let election = onset(of: gap).election, facts.begin <= election.start else { return [] }
+    var draft = story.remark(onStartOf: election, after: nil)
+    draft.weight = Weight.Step.setback
+    return draft.sentence is MissesHeartbeats || draft.sentence is LosesPatience ? [draft] : []
+  }
 
   /// Those that fail; where none does in the only interruption, the one that ends it.
   private func attempts(in gap: Interruption, isOnly: Bool) -> [Draft] {
@@ -251,12 +279,18 @@ extension Inquiry {
         let both = (drafts[last].sentence as? IsSetBack)?.setback.followed(by: setback)
       {
         drafts[last].sentence = IsSetBack(setback: both)
+      } else if isRival, isTie(election), let ties = drafts.last?.sentence as? MoreTies {
+        drafts[drafts.count - 1].sentence = MoreTies(elections: ties.elections + [election])
+      } else if isRival, isTie(election), contests.count > 2, (drafts.last?.sentence as? RivalsFail)?.isTie == true {
+        drafts.append(Draft(MoreTies(elections: [election]), at: own.start, node: own.node, Weight.Step.setback))
       } else if drafts.count > Self.mostInFull || index >= Episodes.detailed {
         let rest = MoreFail(elections: failed[index...].map(\.election))
         return drafts + [Draft(rest, at: own.start, node: own.node, Weight.Step.setback)]
       } else if isRival, let last = election.rivals.last {
         let majority = episodes.majority(of: election.rivals.map(\.node), at: last.start)
-        let sentence = RivalsFail(election: election, majority: majority, isTie: isTie(election))
+        let sentence = RivalsFail(
+          election: election, majority: majority, isTie: isTie(election),
+          rebuff: facts.rebuff(betweenRivalsOf: election))
         // Where logs date the fault by the first of them, that would be told before its cause.
         let one = own.start > gap.stretch.from ? own : last
         drafts.append(Draft(sentence, at: one.start, node: one.node, Weight.Step.setback))

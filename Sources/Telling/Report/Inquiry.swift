@@ -9,6 +9,8 @@ struct Inquiry {
   /// The one that is looked into, however many there are.
   let longest: Interruption?
   let lapses: [Standstill]
+  /// Of the first few, those in which nothing comes between the handover and the next lead.
+  let successions: [Succession]
 
   var facts: RunFacts { story.facts }
   var episodes: Episodes { story.episodes }
@@ -19,13 +21,17 @@ struct Inquiry {
     let hasWriters = facts.dialect.strip?.asks == .writer && facts.dialect.capabilities.hasVotes
     guard facts.needsLeader, hasWriters || facts.isImported && facts.dialect.strip?.asks == .leader,
       !facts.leaderships.isEmpty, facts.violations.isEmpty, facts.liars.isEmpty, facts.shown == nil, !facts.hasGroups,
-      !facts.header.isOrder, LogEvidence(of: facts).silentNodes.isEmpty
+      !facts.header.isOrder, case let interruptions = facts.interruptions,
+      LogEvidence(of: facts).suffices(for: interruptions)
     else { return nil }
-    let interruptions = facts.interruptions
     if interruptions.isEmpty, facts.handovers.isEmpty, facts.provenOverlaps.isEmpty { return nil }
     (self.story, self.interruptions) = (story, interruptions)
     longest = interruptions.max { $0.stretch.length < $1.stretch.length }
     lapses = hasWriters && story.majority.isKnown ? facts.lapsesOfMajority : []
+    successions = facts.successions.prefix(Episodes.detailed).filter { succession in
+      let others = facts.elections.flatMap(\.candidacies).filter { $0.node != succession.new.node || $0.timedOut }
+      return !(facts.faults.map(\.from) + others.map(\.start)).contains(where: succession.stretch.covers)
+    }
   }
 
   /// Cause and cost; nil where the `usual` one tells of something graver, or no cost is known.
@@ -36,11 +42,16 @@ struct Inquiry {
       return CutMakesRivals(cut: rival.cut, overlap: facts.provenOverlaps[0])
     }
     // Stamps do not tell so short a time.
-    guard let longest, interruptions.contains(where: { $0.stretch.lengths.upperBound > facts.tolerance }),
+    if interruptions.allSatisfy({ $0.stretch.lengths.upperBound <= facts.tolerance }) {
+      return (usual as? RestartsInTurn).flatMap(cost(of:))
+    }
+    guard let longest,
       !(usual is AuthorSays || usual is CommandsOverwritten || usual is OverwrittenOnMajority),
-      !longest.stretch.isOpen, !longest.stretch.isEarlier, facts.leaderUnknown.allSatisfy({ $0.isOpen || $0.isStartUp })
+      !longest.stretch.isEarlier, facts.leaderUnknown.allSatisfy({ $0.isOpen || $0.isStartUp })
     else { return nil }
     let (onset, others) = (onset(of: longest), interruptions.filter { $0 != longest && !isNegligible($0) })
+    // The usual one tells of a single fault from which the cluster does not recover.
+    if longest.stretch.isOpen, others.isEmpty, onset.laterFaults == 0 || answer is WaitsForMajority { return nil }
     guard others.isEmpty || others.count == 1 && onset.returning != nil && longest == interruptions.last else {
       return TotalCost(
         interruptions: interruptions, restarts: story.restartsInTurn(),
@@ -48,6 +59,16 @@ struct Inquiry {
     }
     let ties = failedCandidacies(in: longest).count <= Episodes.detailed ? contests(in: longest).filter(isTie) : []
     return CauseAndCost(onset: onset, ties: ties, earlier: others)
+  }
+
+  /// Nil unless every lead that ends is passed on.
+  private func cost(of restarts: RestartsInTurn) -> CostOfHandovers? {
+    guard successions.count == facts.leaderships.count(where: { !$0.stretch.isOpen }),
+      successions.count == restarts.handovers.count,
+      let slowest = successions.max(by: { $0.stretch.lengths.upperBound < $1.stretch.lengths.upperBound }),
+      slowest.stretch.lengths.upperBound > .zero
+    else { return nil }
+    return CostOfHandovers(restarts: restarts, slowest: slowest)
   }
 
   /// Where the time of the longest interruption goes; nil where nothing tells that, or stamps are too coarse for it.

@@ -21,8 +21,30 @@ package struct LogEvidence {
     for (index, event) in facts.timeline.events.enumerated()
     where !speaking.contains(event.node) && facts.timeline.sourceLine(ofEvent: index) != nil {
       speaking.insert(event.node)
+      if speaking.isSuperset(of: facts.nodeIDs) { break }
     }
     return facts.nodeIDs.filter { !speaking.contains($0) }
+  }
+
+  /// The ``silentNodes`` of a cluster in which others have logs.
+  package var missingLogs: [NodeID] {
+    guard facts.hasRoles, case let silent = silentNodes, silent.count < facts.nodes.count else { return [] }
+    guard case .imported(_, let files) = facts.header.source else { return [] }
+    // A log that bears its name may be a quiet one.
+    let stems = Set(files.flatMap { $0.split(separator: "/") }.map { String($0.prefix { $0 != "." }) })
+    return silent.filter { !stems.contains(facts.name($0)) }
+  }
+
+  /// Whether no log is missing, or only of nodes that are down through all `interruptions`, as when a leader takes its log with it.
+  func suffices(for interruptions: [Interruption]) -> Bool {
+    let silent = silentNodes
+    if silent.isEmpty { return true }
+    guard !interruptions.isEmpty, !facts.leaderships.contains(where: { $0.ending == .unseen }) else { return false }
+    let outages = facts.outages.filter { silent.contains($0.node) }
+    return interruptions.allSatisfy { gap in
+      let down = outages.filter { $0.stretch.covers(gap.stretch.from) && $0.stretch.covers(gap.stretch.to) }
+      return Set(down.map(\.node)).isSuperset(of: silent)
+    }
   }
 
   /// What lines tell of one instant, in the order of the timeline. O(log events).
@@ -41,6 +63,7 @@ package struct LogEvidence {
   /// The line that says most of what a remark tells; nil for what was concluded from others.
   package func line(for callout: Callout) -> SourceLine? {
     if let refusal = callout.refused.flatMap({ refusal(to: $0, from: callout.at) }) { return refusal }
+    if let line = callout.explanation.flatMap(facts.timeline.sourceLine(ofEvent:)) { return line }
     let all = entries(at: callout.at)
     let own = all.filter { callout.node == nil || $0.node == callout.node }
     if let cause = own.first(where: { $0.kind == callout.cause }) { return cause.line }
@@ -59,7 +82,7 @@ package struct LogEvidence {
     }.flatMap(facts.timeline.sourceLine(ofEvent:))
   }
 
-  /// "Inferred: at some time between 1.3 s and 7.1 s.", of the fault, heal or victory that a remark
+  /// "Inferred from its silence: between 1.3 s and 7.1 s.", of the fault, heal or victory that a remark
   /// tells of; nil where a line tells the instant as exactly as a picture can.
   package func inference(behind callout: Callout) -> String? {
     let (events, words) = (facts.timeline.events, Wording(facts))
@@ -67,11 +90,20 @@ package struct LogEvidence {
       .first {
         callout.roughKinds.contains(events[$0].kind) && [callout.node, .network].contains(events[$0].node)
       }
-    guard let bounds = fault.flatMap(facts.timeline.bounds(ofEvent:)),
+    guard let fault, let bounds = facts.timeline.bounds(ofEvent: fault),
       (bounds.upperBound - bounds.lowerBound) * 100 > facts.end - facts.begin || line(for: callout) == nil
     else { return nil }
-    let why = fault.map { events[$0].provenance } == .logged ? "Its stamp is coarse" : "Inferred"
-    return "\(why): at some time between \(words.instant(bounds.lowerBound)) and \(words.instant(bounds.upperBound))."
+    let why =
+      switch events[fault].kind {
+      case _ where events[fault].provenance == .logged: "Its stamp is coarse"
+      case _ where silentNodes.contains(events[fault].node): "Inferred from its peers’ logs"
+      case .crash, .pause: "Inferred from its silence"
+      case .partition: "Inferred from both sides’ logs"
+      case .resume: "Inferred from its next line"
+      case .heal: "Inferred from new contact"
+      default: "Inferred"
+      }
+    return "\(why): between \(words.instant(bounds.lowerBound)) and \(words.instant(bounds.upperBound))."
   }
 
   /// The line right before the one in which a leader steps down, where that gives the reason: a message, or words of its own.

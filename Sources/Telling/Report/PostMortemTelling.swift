@@ -7,7 +7,7 @@ package struct PostMortemTelling: Sendable {
   /// Where the time of the longest interruption went.
   package struct Finding: Sendable {
     package let question: String
-    /// Lengths that add up to it, each with what it was spent on.
+    /// Lengths that add up to it, each with what it was spent on; or else one general answer.
     package let parts: [Prose]
 
     var answer: Prose { parts.dropFirst().reduce(parts[0]) { $0 + ", and " + $1 } + "." }
@@ -15,6 +15,8 @@ package struct PostMortemTelling: Sendable {
 
   /// Its remarks are the steps.
   package private(set) var caption: Caption
+  /// None where the run is told as any other.
+  package private(set) var interruptions: [Interruption] = []
   /// The longest interruption; nil without any, and where the run is told as any other.
   package private(set) var subject: Stretch?
   /// Nil where the run has no answer.
@@ -23,6 +25,12 @@ package struct PostMortemTelling: Sendable {
   package private(set) var stepsLeftOut = 0
   /// Those that stand in place of the usual ones, each with its words and its place.
   private var said: [(sentence: any Sentence, saying: Saying)] = []
+
+  /// "3 lesser steps"; nil where all have found room. Of very many, not all are looked at.
+  package var leftOut: String? {
+    let bound = stepsLeftOut + caption.callouts.count >= Episodes.detailed ? "at least " : ""
+    return stepsLeftOut == 0 ? nil : bound + Wording.count(stepsLeftOut, "lesser step", digits: true)
+  }
 
   /// What they claim can be held against the run.
   package var sentences: [any Sentence] { said.map(\.sentence) }
@@ -47,21 +55,33 @@ package struct PostMortemTelling: Sendable {
     add(inquiry.story.summary(), as: caption.subtitle, in: words)
     (subject, caption.focus, caption.callouts) = (inquiry.longest?.stretch, nil, [])
     let steps = inquiry.steps
-    stepsLeftOut = steps.leftOut
+    (interruptions, stepsLeftOut) = (inquiry.interruptions, steps.leftOut)
     for step in steps.told {
       var callout = Callout(step, in: words, limit: 2 * Callout.limit)
       let principle = Self.principle(of: step.sentence, inquiry.facts)
       if !caption.callouts.contains(where: { $0.principle == principle }) { callout.principle = principle }
       callout.refused = Self.refused(in: step.sentence)
+      callout.explanation = Self.rebuff(in: step.sentence)?.receipt
       caption.callouts.append(callout)
       add(step.sentence, as: callout.text.plain, at: step.at, in: words)
     }
-    guard let answer = inquiry.answer, let subject else { return }
+    guard let subject else { return }
+    guard let answer = inquiry.answer else { return explainFailover(in: inquiry.facts.dialect) }
     let isOnly = inquiry.interruptions.count { !inquiry.isNegligible($0) } == 1
     let which = isOnly ? "" : " in the longest gap (\(Wording.length(of: subject)))"
     let found = Finding(question: "Where did the time go\(which)?", parts: answer.parts(in: words))
     finding = found
     add(answer, as: found.answer.plain, in: words)
+  }
+
+  /// Where logs do not tell what the time was spent on, what the system is known to wait for takes the place of that.
+  private mutating func explainFailover(in dialect: Dialect) {
+    let known = [Occasion.Moment.fall, .succession].compactMap { dialect.principles[.moment($0)] }
+    let places = caption.callouts.indices.filter { caption.callouts[$0].principle.map(known.contains) ?? false }
+    guard !places.isEmpty else { return }
+    let answer = places.compactMap { caption.callouts[$0].principle }.joined(separator: " ")
+    finding = Finding(question: "How does this system fail over?", parts: [Prose(answer)])
+    for place in places { caption.callouts[place].principle = nil }
   }
 
   private mutating func add(_ sentence: any Sentence, as text: String, at: Instant? = nil, in words: Wording) {
@@ -91,8 +111,12 @@ package struct PostMortemTelling: Sendable {
     }
   }
 
+  private static func rebuff(in step: any Remark) -> Rebuff? {
+    (step as? RivalsFail)?.rebuff ?? (step as? IsSetBack)?.setback.ignored.first
+  }
+
   private static func refused(in step: any Remark) -> NodeID? {
-    if let setback = (step as? IsSetBack)?.setback, !setback.refusers.isEmpty, !setback.obstacles.lacksMajority {
+    if let setback = (step as? IsSetBack)?.setback, !setback.refusers.isEmpty {
       return setback.node
     }
     return (step as? PreVotesFail)?.failed.refusals.first?.target

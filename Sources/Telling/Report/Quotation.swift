@@ -16,15 +16,20 @@ package struct Quotation {
     let words = Self.withoutSpeaker(whole).split(separator: " ").map { Self.hasID($0) ? Self.ellipsis : $0 }
     let kept = zip([Self.ellipsis] + words, words).filter { $0 != Self.ellipsis || $1 != Self.ellipsis }.map(\.1)
     sentence = kept.isEmpty ? String(whole) : kept.joined(separator: " ")
-    fields = parts.dropFirst().filter(Self.isTelling).map(String.init)
+    fields = parts.dropFirst().flatMap(Self.members).filter(Self.isTelling).map(String.init)
   }
 
   /// From the longest to the shortest, which is the sentence alone unless that is a mere heading of two words. Of many fields the last tells most, such as an error.
   package var forms: [String] {
     let isHeading = sentence.count { $0 == " " } < 2
-    return [fields.count, 1, isHeading ? 1 : 0].map { Array(fields.suffix($0)) }.map {
+    let whole = [fields.count, 1, isHeading ? 1 : 0].map { Array(fields.suffix($0)) }.map {
       ([sentence] + $0).joined(separator: " \(Self.ellipsis) ")
     }
+    // The reason stands behind the numbers: "ignored MsgVote from … [logterm: 2, index: 11] at term 2: lease is not expired".
+    guard let start = sentence.firstRange(of: "\(Self.ellipsis) ["),
+      let end = sentence[start.upperBound...].firstRange(of: "] ")
+    else { return whole }
+    return whole + ["\(sentence[..<start.lowerBound])\(Self.ellipsis) \(sentence[end.upperBound...])"]
   }
 
   /// Without the ids and brackets at its head, which say who prints it.
@@ -32,6 +37,15 @@ package struct Quotation {
     let head = sentence.hasPrefix("[") ? sentence.prefix { $0 != "]" } : sentence.prefix { $0 != " " }
     let rest = sentence.dropFirst(head.count + 1).drop { $0 == " " }
     return !rest.isEmpty && (head.hasPrefix("[") || hasID(head)) ? withoutSpeaker(rest) : sentence
+  }
+
+  /// Of `attr: {"term":2}` the field "term: 2"; any field that is no flat object as it is.
+  private static func members(of field: Substring) -> [Substring] {
+    let object = field.drop { $0 != "{" }
+    guard object.hasPrefix("{\""), object.hasSuffix("}"), case let inside = object.dropFirst(2).dropLast(),
+      !inside.contains(where: "{[\\".contains)
+    else { return [field] }
+    return inside.split(separator: ",\"").map { $0.replacing("\":", with: ": ").filter { $0 != "\"" }[...] }
   }
 
   /// Twelve hexadecimal digits in a row, as at the end of a UUID.

@@ -35,8 +35,10 @@ extension RunFacts {
         ?? words.instant(instant)
     }
     if !caption.callouts.isEmpty { text += "\n" + Self.align(caption.callouts.map { [when($0.at), $0.text.plain] }) }
-    if !header.remarks.isEmpty {
-      text += "\n" + header.remarks.map { Wording.tame($0, limit: 200) + "\n" }.joined()
+    let missing = LogEvidence(of: self).missingLogs
+    let remarks = (missing.isEmpty ? [] : ["no log of \(words.list(missing)) was read"]) + header.remarks
+    if !remarks.isEmpty {
+      text += "\n" + remarks.map { Wording.tame($0, limit: 200) + "\n" }.joined()
     }
     return text
   }
@@ -91,6 +93,7 @@ extension RunFacts {
       let outcome: String
       switch election.outcome {
       case .won(let winner, let at): outcome = "won by \(words.name(winner)) at \(words.instant(at))"
+      case _ where isImported && episodes.hasLeader(in: election.term): outcome = "has a \(words.leader.one) already"
       case .split where episodes.couldBeWon(election): outcome = "split"
       case .split, .failed: outcome = "no majority"
       case .open: outcome = "open \(words.atTheEnd)"
@@ -99,7 +102,9 @@ extension RunFacts {
       let candidates = election.candidacies.map { candidacy in
         let later =
           election.outcome == .split && candidacy.start >= over ? " (at \(words.instant(candidacy.start)))" : ""
-        return "\(words.name(candidacy.node)) \(candidacy.votesInTime)\(later)"
+        // "node 4 3" would be one number.
+        let name = words.name(candidacy.node)
+        return "\(name)\(name.contains(" ") ? " has" : "") \(candidacy.votesInTime)\(later)"
       }
       return [
         words.election.one, words.term(election.term), "at \(words.instant(election.start))", outcome,

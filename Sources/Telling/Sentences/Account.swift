@@ -50,6 +50,10 @@ struct WhoLed: Description {
     }
     guard let first = own.first else { return "" }
     if own.count > 1 { return " (but for \(Wording.count(own.count, "pause")))" }
+    if first.stretch.to >= lead.stretch.to {
+      return first.stretch.isEarlier
+        ? " (paused all that time)" : " (paused from \(words.instant(first.stretch.from)) on)"
+    }
     return " (but for a pause \(first.stretch.isEarlier ? "at first" : "from \(words.instant(first.stretch.from))"))"
   }
 }
@@ -80,10 +84,19 @@ struct ElectionsHeld: Description {
   let elections: [Election]
   /// Those in which rivals stand of whom none reaches a majority: these votes are not lost for being split, and are not called so.
   var hopeless: [Election] = []
+  /// Leads that were won in elections of which no log tells.
+  var unexplained: [Leadership] = []
 
   func told(in words: Wording) -> String {
+    guard !unexplained.isEmpty else { return outcomes(in: words) }
+    let which =
+      unexplained.count > 3 ? Wording.count(unexplained.count, words.era) : words.terms(unexplained.map(\.term))
+    return "\(outcomes(in: words)); no log tells how \(which) \(unexplained.count == 1 ? "is" : "are") won"
+  }
+
+  private func outcomes(in words: Wording) -> String {
     let split = elections.count { $0.outcome == .split } - hopeless.count
-    let count = Wording.count(elections.count, words.election)
+    let count = Wording.count(elections.count, words.election) + (unexplained.isEmpty ? "" : " seen")
     if elections.count > 3 {
       let outcomes: [(one: String, many: String, count: Int)] = [
         ("is won", "are won", elections.count(where: \.isWon)),

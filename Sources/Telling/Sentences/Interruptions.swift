@@ -1,5 +1,5 @@
 import Dialects
-import Facts
+package import Facts
 import Timelines
 
 // The sentences of a post-mortem about times without service: what they begin with, and how long they are.
@@ -20,7 +20,9 @@ struct CauseAndCost: CostHeadline {
 
   func wordings(in words: Wording) -> [String] {
     let gap = onset.interruption
-    let cost = "\(words.told(gap.lack))\(earlier.isEmpty ? "" : " again,") for \(Wording.length(of: gap.stretch))"
+    let cost =
+      "\(words.told(gap.lack))\(earlier.isEmpty ? "" : " again,") for \(Wording.length(of: gap.stretch))"
+      + (gap.stretch.isOpen && !gap.stretch.isLater ? ", to the end" : "")
     let causes = onset.told(in: words).map { cause in
       (ties.isEmpty || onset.laterFaults > 0 ? [] : ["\(cause), then \(Wording.some(ties.count, words.tie))"]) + [cause]
     }
@@ -48,6 +50,18 @@ struct TotalCost: CostHeadline {
     let faults = Wording.counts(of: outages, cuts: cuts.count).joined(separator: ", ")
     let amid = faults.isEmpty ? [] : ["\(faults); \(plain)", "\(faults); \(lack) \(total)"]
     return (planned + amid + [plain]).map(Wording.capitalised)
+  }
+}
+
+/// "Three restarts in turn: the slowest handover takes 2 ms."
+struct CostOfHandovers: CostHeadline {
+  let restarts: RestartsInTurn
+  let slowest: Succession
+
+  func wordings(in words: Wording) -> [String] {
+    let opening = Wording.capitalised("\(Wording.count(restarts.outages.count, "restart")) in turn")
+    let which = ["only", "slower", "slowest"][min(restarts.handovers.count, 3) - 1]
+    return ["\(opening): the \(which) handover takes \(Wording.length(of: slowest.stretch))"]
   }
 }
 
@@ -88,7 +102,12 @@ struct Onset: Sentence {
       (laterOutages.map(\.stretch) + laterCuts.map(\.stretch)).contains { $0.from == interruption.stretch.from }
       ? "with" : "then"
     let noun = interruption.trigger.isFault ? "more fault" : "fault"
-    return beginning(in: words).map { laterFaults == 0 ? $0 : "\($0), \(link) \(Wording.count(laterFaults, noun))" }
+    var later = Wording.count(laterFaults, noun)
+    if laterFaults == 1, link == "then" {
+      let cut = interruption.trigger.cuts.isEmpty ? "a cut" : "another cut"
+      later = laterOutages.first.map { "\(words.name($0.node)) \(words.falls($0))" } ?? cut
+    }
+    return beginning(in: words).map { laterFaults == 0 ? $0 : "\($0), \(link) \(later)" }
   }
 
   private func beginning(in words: Wording) -> String? {
@@ -148,9 +167,10 @@ struct TimeIsSpent: Breakdown {
   func parts(in words: Wording) -> [Prose] {
     let (gap, lead) = (failover.interruption.stretch, failover.lead)
     let attempt = "\(words.name(failover.first)) \(failover.timedOut ? "times out" : "asks for \(words.vote.many)")"
-    var turns = [(at: failover.firstAttempt, what: attempt)]
+    // What lies before the interruption is no part of it.
+    var turns = [(at: max(failover.firstAttempt, gap.from), what: attempt)]
     var winner = failover.first == lead.node ? "it" : words.name(lead.node)
-    if let last = failover.lastAttempt, (last - failover.firstAttempt) * 100 > gap.length, last < lead.stretch.from {
+    if let last = failover.lastAttempt, (last - turns[0].at) * 100 > gap.length, last < lead.stretch.from {
       turns.append((last, "\(winner) \(words.stand.one) \(words.term(lead.term))"))
       winner = "it"
     }
@@ -196,6 +216,44 @@ struct ComeBackTogether: Remark {
   func told(in words: Wording) -> Prose {
     let state = outages.allSatisfy { $0.provenance == .logged } ? "back" : "heard again"
     return say("", "\(words.opening(outages.map(\.node).sorted())) are \(state)", ".")
+  }
+}
+
+/// "The start-up takes 1.53 s, with two crashes and one cut. Then B leads t2."
+struct StartsAmidFaults: Remark {
+  let vacancy: Vacancy
+  let leadership: Leadership
+  /// Those that begin before it.
+  let outages: [Outage]
+  let cuts: [Cut]
+
+  func told(in words: Wording) -> Prose {
+    let faults = Wording.join(Wording.counts(of: outages, cuts: cuts.count))
+    return say(
+      "", "The start-up takes \(Wording.length(of: vacancy.stretch))",
+      ", with \(faults). Then \(words.leads(leadership)).")
+  }
+}
+
+/// "Three cuts end at once."
+struct CutsEnd: Remark {
+  let cuts: [Cut]
+
+  func told(in words: Wording) -> Prose {
+    say("", Wording.capitalised("\(Wording.count(cuts.count, "cut")) end"), " at once.")
+  }
+}
+
+/// "A hands over to B, which leads t3 after 2 ms."
+struct PassesLead: Remark {
+  let succession: Succession
+
+  func told(in words: Wording) -> Prose {
+    let (stretch, handover, next) = (succession.stretch, succession.handover, succession.new)
+    let when = stretch.lengths.upperBound == .zero ? "at once" : "after \(Wording.delay(stretch))"
+    return say(
+      "", "\(words.name(handover.node)) hands over to \(words.name(next.node))",
+      ", which \(words.lead.one)\(words.era("", next.term)) \(when).")
   }
 }
 
@@ -293,7 +351,7 @@ extension Wording {
   }
 
   /// Logs without terms tell only a lower bound of it.
-  func length(of overlaps: [Overlap]) -> String {
+  package func length(of overlaps: [Overlap]) -> String {
     let stretches = overlaps.map(\.stretch)
     if !isOfLogs || overlaps.allSatisfy({ $0.terms.allSatisfy(\.isKnown) }) { return Self.length(inAll: stretches) }
     return "at least \(stretches.reduce(Elapsed.zero) { $0 + $1.lengths.lowerBound })"

@@ -62,7 +62,9 @@ struct NothingCommits: Headline {
     let name = words.name(leader)
     let outage = standstill.outages.last { $0.node == leader && $0.stretch.from == stretch.from }
     let why = outage.map { "\(name) \(words.falls($0))" }
-    let cut = standstill.cuts.contains { $0.stretch.from == stretch.from } ? "\(name) is cut off" : nil
+    let cut = standstill.cuts.first { $0.stretch.from == stretch.from }.map {
+      "\(name) \($0.provenance == .logged ? "is" : "appears") cut off"
+    }
     return [(why ?? cut).map { "\($0), and \(open)" } ?? Wording.capitalised(open), Wording.capitalised(open)]
   }
 }

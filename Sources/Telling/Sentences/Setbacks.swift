@@ -15,11 +15,12 @@ struct IsSetBack: Remark {
       obstacles.isStopped ? "too many requests die at a cut" : nil,
       setback.lost == 0 ? nil : "\(Wording.count(setback.lost, "message")) \(words.fate(.loss, of: setback.lost))",
     ]
-    let outdated = obstacles.isOutdated ? "a higher \(words.era.one) has begun" : nil
+    let answers = [words.refusal(by: setback.refusers, obstacles.reason), words.disregard(setback.ignored, of: "it")]
+    let outdated = obstacles.isOutdated && answers == [nil, nil] ? "a higher \(words.era.one) has begun" : nil
     let reasons =
       ((obstacles.lacksMajority
       ? ["it reaches no \(words.majority)"]
-      : [words.refusal(by: setback.refusers, obstacles.reason) ?? outdated] + losses)
+      : answers + [outdated] + losses)
       + [obstacles.outage.map { "it \(words.falls($0))" }]).compactMap(\.self)
     return say(
       "", "\(words.name(setback.node)) \(deed) in vain",
@@ -46,6 +47,8 @@ struct RivalsFail: Remark {
   let majority: Majority
   /// Whether they have kept each other from a majority that was there to be had.
   let isTie: Bool
+  /// Of the first of two by the second.
+  let rebuff: Rebuff?
 
   func told(in words: Wording) -> Prose {
     let rivals = election.rivals
@@ -55,9 +58,22 @@ struct RivalsFail: Remark {
     let tally =
       majority.isKnown && !words.isOfLogs && most < majority.size
       ? "gets more than \(Wording.word(most)) of the \(words.votes(majority.size)) needed" : "wins"
+    let course = rebuff.flatMap { words.disregard([$0], of: "\(words.possessive(rivals[0].node)) request") }.map {
+      "\($0), and stands itself \(rivals[1].start - rivals[0].start) after \(words.name(rivals[0].node))"
+    }
     return say(
       "", outcome + words.era("in", election.term),
-      ": \(words.list(rivals.map(\.node))) \(words.standTogether(rivals)); \(nobody) \(tally).")
+      ": \(course ?? "\(words.list(rivals.map(\.node))) \(words.standTogether(rivals))"); \(nobody) \(tally).")
+  }
+}
+
+/// "Three split votes follow: t4, t5 and t6."
+struct MoreTies: Remark {
+  let elections: [Election]
+
+  func told(in words: Wording) -> Prose {
+    let ties = Wording.capitalised(Wording.count(elections.count, words.tie))
+    return say("", "\(ties) \(elections.count == 1 ? "follows" : "follow")", ": \(words.terms(elections.map(\.term))).")
   }
 }
 
@@ -103,9 +119,17 @@ struct IsElected: Remark {
 extension Wording {
   /// "A and B refuse (log behind)"; nil for nobody.
   fileprivate func refusal(by nodes: [NodeID], _ reason: LabelID?) -> String? {
-    guard let reason else { return nil }
+    guard let reason, !nodes.isEmpty else { return nil }
     let why = reason == .empty || !votesAreSpent ? "" : " (\(text(reason, limit: 48)))"
     return "\(list(nodes)) \(nodes.count == 1 ? "refuses" : "refuse")\(why)"
+  }
+
+  /// "A ignores it (lease not expired)", of rebuffs that are alike; nil for none.
+  fileprivate func disregard(_ rebuffs: [Rebuff], of request: String) -> String? {
+    guard let first = rebuffs.first else { return nil }
+    let nodes = Set(rebuffs.map(\.request.target)).sorted()
+    let verb = (first.isIgnored ? "ignore" : "refuse") + (nodes.count == 1 ? "s" : "")
+    return "\(list(nodes)) \(verb) \(request) (\(Self.tame(first.reason, limit: 48)))"
   }
 
   /// "time out 3 ms apart", "stand within 5 ms".

@@ -1,0 +1,38 @@
+import Dialects
+import Scenes
+import Timelines
+
+// Where the lines of votes would hide each other, every vote that a winner has counted is a dot on the lane of its voter.
+
+extension Panel {
+  var dotsOfVotes: [Rect] {
+    style.dottedVotes.map { vote in
+      var place = axes.point(vote.start, vote.source)
+      // On the rim of a pill, towards the winner.
+      if let pill = pills.compactMap(\.rect).first(where: { $0.inset(by: -2).contains(place) }) {
+        place.y = axes.across(vote.target) < place.y ? pill.minY - 3 : pill.maxY + 3
+      }
+      return Rect(center: place, width: 2 * Canvas.radiusOfVote, height: 2 * Canvas.radiusOfVote)
+    }
+  }
+
+  func drawDotsOfVotes(on canvas: inout Canvas) {
+    for dot in dotsOfVotes { canvas.drawVote(at: dot.center, Tag(.decoration, style: "vote")) }
+  }
+
+  var legendOfVotes: [Page.LegendEntry] {
+    let words = "\(story.dialect.words[.vote].one) that the winner counts"
+    let entry = Page.LegendEntry(words: words, swatchWidth: 2 * Canvas.radiusOfVote) { canvas, point in
+      canvas.drawVote(at: point + Point(Canvas.radiusOfVote, 0), Tag(.legend))
+    }
+    return style.dottedVotes.isEmpty ? [] : [entry]
+  }
+}
+
+extension Canvas {
+  fileprivate static let radiusOfVote = 4.0
+
+  fileprivate mutating func drawVote(at place: Point, _ tag: Tag) {
+    fill(.circle(place, radius: Self.radiusOfVote), theme.yes, tag, in: .head)
+  }
+}
