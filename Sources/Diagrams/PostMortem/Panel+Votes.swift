@@ -8,9 +8,12 @@ extension Panel {
   var dotsOfVotes: [Rect] {
     style.dottedVotes.map { vote in
       var place = axes.point(vote.start, vote.source)
-      // On the rim of a pill, towards the winner.
-      if let pill = pills.compactMap(\.rect).first(where: { $0.inset(by: -2).contains(place) }) {
-        place.y = axes.across(vote.target) < place.y ? pill.minY - 3 : pill.maxY + 3
+      let falls = (lanes[vote.source]?.outages ?? []).map {
+        Rect(center: axes.point($0.from, vote.source), width: 18, height: 18)
+      }
+      // On the rim of a pill or of the sign of a crash, towards the winner.
+      if let sign = (pills.compactMap(\.rect) + falls).first(where: { $0.inset(by: -2).contains(place) }) {
+        place.y = axes.across(vote.target) < place.y ? sign.minY - 3 : sign.maxY + 3
       }
       return Rect(center: place, width: 2 * Canvas.radiusOfVote, height: 2 * Canvas.radiusOfVote)
     }

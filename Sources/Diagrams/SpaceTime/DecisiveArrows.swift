@@ -100,7 +100,11 @@ struct DecisiveArrows {
     if !elects, all.count <= Self.most.withoutElections { return apart(all, on: lanes, time) }
     // The signs of many faults, and their words, need the room.
     let least = !elects ? Part.effective : story.hasManyFaults && !victories.isEmpty ? .electing : .other
-    let whole = all.filter { part(of: $0) <= least }
+    var whole = all.filter { part(of: $0) <= least }
+    // Where nobody wins among them, what becomes of the votes is enough.
+    if elects, story.hasManyFaults, victories.isEmpty, whole.contains(where: isVote) {
+      whole.removeAll { part(of: $0) > .counted && !isVote($0) }
+    }
     let answers = Dictionary(grouping: whole.filter(\.isAnswer), by: \.target).mapValues { $0.map(\.start) }
     func isAnswered(_ request: Arrow) -> Bool {
       let own = answers[request.source] ?? []
@@ -184,11 +188,9 @@ struct DecisiveArrows {
     if (1...Self.longestReason).contains(arrow.detail.count), !arrow.isLost {
       if arrow.messageClass == .no { return ["\(arrow.short): \(arrow.detail)", arrow.detail] }
       if part(of: arrow) == .rebuffed {
-        let name = story.timeline.name(arrow.target).tamed(to: 12)
-        guard let reason = Rebuff.reason(forIgnoring: arrow.detail) else {
-          return ["\(name) refuses: \(arrow.detail)", "\(name) refuses", "refused"]
-        }
-        return ["\(name) ignores it: \(reason)", arrow.detail, "ignored"]
+        let ignored = Rebuff.reason(forIgnoring: arrow.detail)
+        let (fate, reason) = (ignored == nil ? "refused" : "ignored", ignored ?? arrow.detail)
+        return ["request \(fate): \(reason)", "\(fate): \(reason)", fate]
       }
       if story.facts.isImported, part(of: arrow) == .request { return ["\(arrow.short) \(arrow.detail)"] }
     }

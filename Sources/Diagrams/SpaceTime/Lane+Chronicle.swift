@@ -74,8 +74,9 @@ extension Lane {
       let from = max(begun, stretch.from)
       return Facts.Stretch(from: from, to: max(from, min(over, stretch.to)))
     }
-    // A leader may step down within a few lines of the first sign of a cut, or of its waking.
-    return stretch.powerless(in: proven.filter { $0.length > story.facts.tolerance * 25 })
+    // A log may have a leader step down 50 ms after the first sign of a cut, or after its waking: that would be a sliver.
+    let least: Elapsed = story.facts.isImported ? .milliseconds(50) : .zero
+    return stretch.powerless(in: proven.filter { $0.length > least })
   }
 }
 

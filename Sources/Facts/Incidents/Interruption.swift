@@ -78,8 +78,11 @@ extension RunFacts {
     let margin = max(Elapsed(microseconds: span.microseconds / 5), .milliseconds(100))
     // The faults that are in force by then are seen to begin, unless that is long ago.
     let onsets = faults.filter { $0.covers(first.stretch.from) && first.stretch.from - $0.from < span }.map(\.from)
+    // A request would else be counted as failed only because its answer is cut off.
+    let answers = requests.filter { $0.at <= last.stretch.to + margin }.compactMap(\.confirmed)
     let part = Stretch(
-      from: max(begin, onsets.reduce(first.stretch.from, min) - margin), to: min(end, last.stretch.to + margin))
+      from: max(begin, onsets.reduce(first.stretch.from, min) - margin),
+      to: min(end, answers.reduce(last.stretch.to + margin, max)))
     return part.length * 4 < (troubled?.length ?? .zero) * 3 ? part : nil
   }
 

@@ -23,7 +23,7 @@ extension Inquiry {
   private func steps(in scope: Stretch, _ gaps: [Interruption], isOnly: Bool) -> [Draft] {
     var drafts = startUp + faults(in: scope) + leaders(in: scope) + circumstances(in: scope)
     for gap in gaps.prefix(Episodes.detailed) {
-      drafts += suspicion(before: gap) + attempts(in: gap, isOnly: isOnly)
+      drafts += suspicion(before: gap) + attempts(in: gap, isOnly: isOnly) + lowerBids(in: gap)
       // No other step stands at its beginning.
       if !gap.trigger.isFault, gap.trigger.fallen == nil, !gap.stretch.isEarlier {
         drafts.append(Draft(Interrupts(onset: onset(of: gap)), at: gap.stretch.from, Weight.Step.fault))
@@ -265,6 +265,19 @@ extension Inquiry {
     let sentence: any Remark =
       won.rivals.count > 1 ? SeveralStand(election: won) : Stands(election: won, asksVotersOnly: !facts.hasFixedVoters)
     return [Draft(sentence, at: won.rivals[0].start, node: won.rivals[0].node, Weight.Step.sideFault)]
+  }
+
+  /// The attempts in lower terms that begin as good as with the one that wins, or after it: they cost no time, and are on the lanes.
+  private func lowerBids(in gap: Interruption) -> [Draft] {
+    guard let next = gap.next, next.term.isKnown else { return [] }
+    let told = Set(failedCandidacies(in: gap).map(\.election.term))
+    let lower = facts.elections.filter { election in
+      election.term < next.term && [.failed, .split].contains(election.outcome) && gap.stretch.covers(election.start)
+        && !told.contains(election.term)
+        && !election.candidates.contains { $0 == next.node || facts.isRemoved($0, at: election.start) }
+    }
+    guard let last = lower.last?.candidacies.first else { return [] }
+    return [Draft(BidLower(elections: lower), at: last.start, node: last.node, Weight.Step.failedPreVote)]
   }
 
   /// The first few failed attempts, and a count of the rest.

@@ -105,7 +105,9 @@ struct Onset: Sentence {
     var later = Wording.count(laterFaults, noun)
     if laterFaults == 1, link == "then" {
       let cut = interruption.trigger.cuts.isEmpty ? "a cut" : "another cut"
-      later = laterOutages.first.map { "\(words.name($0.node)) \(words.falls($0))" } ?? cut
+      let deed = laterOutages.first.map { "\(words.name($0.node)) \(words.falls($0))" }
+      let isAgain = outages.map(\.node) == laterOutages.map(\.node) && outages.first?.kind == laterOutages.first?.kind
+      later = deed.map { isAgain ? "again" : $0 } ?? cut
     }
     return beginning(in: words).map { laterFaults == 0 ? $0 : "\($0), \(link) \(later)" }
   }

@@ -28,6 +28,17 @@ struct IsSetBack: Remark {
   }
 }
 
+/// "E and H try in vain, with ballots 5 and 8."
+struct BidLower: Remark {
+  let elections: [Election]
+
+  func told(in words: Wording) -> Prose {
+    let nodes = Set(elections.flatMap(\.candidates)).sorted()
+    let deed = "\(words.opening(nodes)) \(nodes.count == 1 ? "tries" : "try") in vain"
+    return say("", deed, ", with \(words.terms(elections.map(\.term).sorted())).")
+  }
+}
+
 /// "Five more attempts fail from here on."
 struct MoreFail: Remark {
   /// That of each candidacy.
