@@ -12,7 +12,7 @@ struct PhraseTests {
   @Test func `a length is told as exactly as its range allows`() {
     let cases: [(least: Int64, most: Int64, told: String)] = [
       (100, 100, "100 ms"), (0, 200, "up to 200 ms"), (100, 110, "about 100 ms"), (100, 111, "100 to 111 ms"),
-      (100, 400, "100 to 400 ms"), (10, 200, "10 to 200 ms"), (10, 201, "up to 201 ms"),
+      (100, 400, "100 to 400 ms"), (100, 401, "100 to 401 ms"), (10, 200, "10 to 200 ms"), (10, 201, "up to 201 ms"),
     ]
     for (least, most, told) in cases {
       #expect(Wording.length(.milliseconds(100), within: .milliseconds(least) ... .milliseconds(most)) == told)

@@ -99,7 +99,7 @@ struct CauseChain {
     return baseline - 2 * Self.air
   }
 
-  /// The question, and the parts of its answer as a sum; returns the baseline of the first row.
+  /// The question, the parts of its answer as a sum, and the heading of the steps; returns the baseline of the first row.
   private func drawFinding(from baseline: Double, left: Double, right: Double, _ page: Page, on canvas: inout Canvas)
     -> Double
   {

@@ -4,12 +4,10 @@ import Timelines
 
 /// Chooses which time a post-mortem has to scale.
 enum PostMortemAxis {
-  /// From a little before the first thing that matters, where a leader is in office by then; all of a window that is asked for.
-  static func withoutStartUp(_ run: DrawnRun, before told: [Instant], isAskedFor: Bool, _ options: FigureOptions)
-    -> DrawnRun
-  {
+  /// From a little before the first thing that matters, where a leader is in office by then; a part that is cut to its interruptions stays as it is.
+  static func withoutStartUp(_ run: DrawnRun, before told: [Instant], _ options: FigureOptions) -> DrawnRun {
     let seen = run.seen
-    guard seen.needsLeader, !isAskedFor, run.facts.troubled?.from ?? .zero == run.from,
+    guard seen.needsLeader, run.facts.troubled?.from ?? .zero == run.from,
       seen.endOfUndisturbedStartUp != nil || run.from > .zero,
       let first = (told + seen.faults.map(\.from) + seen.requests.map(\.at) + options.annotations.map(\.at)).min(),
       let lead = seen.leaderships.last(where: { $0.stretch.from < first }), !lead.stretch.isEarlier

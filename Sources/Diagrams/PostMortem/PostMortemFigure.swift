@@ -49,8 +49,9 @@ private struct PostMortemPage {
 
   /// From this width on the causes stand beside the plot.
   private static let wide = 1_000.0
-  private static let mostElections = 8
   private static let share = 0.58
+  /// Among many faults, more have no pills.
+  private static let mostElections = 8
   /// Between the notes of an author and the strip, in pixels.
   private static let roomOfLengths = 14.0
 
@@ -60,7 +61,7 @@ private struct PostMortemPage {
     let callouts = SpaceTimeFigure.callouts(whole, options).filter { callout in
       callout.isAuthors || prelude.map { callout.at > $0 } ?? true
     }
-    var run = PostMortemAxis.withoutStartUp(whole, before: callouts.map(\.at), isAskedFor: hasWindow, options)
+    var run = hasWindow ? whole : PostMortemAxis.withoutStartUp(whole, before: callouts.map(\.at), options)
     if !hasWindow, telling.subject != nil { run = PostMortemAxis.withoutQuietEnd(run, options) }
     (self.whole, self.run, self.telling) = (whole, run, telling)
     self.options = options
@@ -84,9 +85,7 @@ private struct PostMortemPage {
   /// A line that ends nowhere, or a request that comes to nothing for no reason that is seen, says less than the step that tells of it.
   private static func addsToSteps(
     _ arrow: Arrow, _ part: DecisiveArrows.Part, in run: DrawnRun, about subject: Stretch, among gaps: [Interruption]
-  )
-    -> Bool
-  {
+  ) -> Bool {
     guard arrow.fate != .unseen else { return false }
     var isInterrupted: Bool {
       gaps[gaps.partitioningIndex { $0.stretch.to >= arrow.start }...].first?.earliestAttempt ?? .never <= arrow.end

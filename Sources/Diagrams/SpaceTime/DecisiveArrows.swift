@@ -117,22 +117,7 @@ struct DecisiveArrows {
       let alike = kept.count {
         ($0.source, $0.target, $0.type, $0.fate) == (arrow.source, arrow.target, arrow.type, arrow.fate)
       }
-      // That a chosen successor gets its votes goes without saying.
-      if part > .handing,
-        kept.contains(where: {
-          handsOver($0) && time.position(arrow.end) - time.position($0.start) < Self.room && $0.start <= arrow.end
-        })
-      {
-        continue
-      }
-      // One stands for all that come to the same end at about that time.
-      if part == .rebuffed,
-        kept.contains(where: {
-          $0.detail == arrow.detail && abs(time.position($0.end) - time.position(arrow.end)) < 4 * Self.room
-        })
-      {
-        continue
-      }
+      if kept.contains(where: { implies($0, arrow, as: part, time) }) { continue }
       if part > .counted, alike >= Self.most.alike { continue }
       if part > .counted, arrow.fate == .unseen, kept.contains(where: { $0.type == arrow.type }) { continue }
       // An answer says that there was a request, and one request that there were others.
@@ -140,6 +125,16 @@ struct DecisiveArrows {
       if !kept.contains(where: { Self.distance($0, arrow, on: lanes, time) < Self.room }) { kept.append(arrow) }
     }
     return kept.inOrderOfSending
+  }
+
+  /// Whether a `drawn` line says enough of another near it: a handover of the votes that follow, a rebuff of those for the same reason.
+  private func implies(_ drawn: Arrow, _ arrow: Arrow, as part: Part, _ time: TimeMap) -> Bool {
+    let end = time.position(arrow.end)
+    if part == .rebuffed, drawn.detail == arrow.detail, abs(time.position(drawn.end) - end) < 4 * Self.room {
+      return true
+    }
+    return part > .handing && handsOver(drawn) && drawn.start <= arrow.end
+      && end - time.position(drawn.start) < Self.room
   }
 
   /// All votes that the winners count whose deciding vote is `drawn`; none where each has a line.
@@ -219,7 +214,7 @@ struct DecisiveArrows {
     }
   }
 
-  /// Whether it is the request by which its sender, still the leader, lets its successor stand.
+  /// Whether it is the request by which its sender lets its successor stand.
   private func handsOver(_ arrow: Arrow) -> Bool {
     guard arrow.messageClass == .ask, arrow.hasArrived, let own = successions[arrow.source],
       let last = own[..<own.partitioningIndex(where: { $0.handover.at > arrow.start })].last

@@ -17,13 +17,13 @@ package struct LogEvidence {
   /// Nodes of which no line of their own was read, in a run that came from logs.
   package var silentNodes: [NodeID] {
     guard case .imported = facts.header.source else { return [] }
-    var speaking: Set<NodeID> = []
+    var silent = Set(facts.nodeIDs)
     for (index, event) in facts.timeline.events.enumerated()
-    where !speaking.contains(event.node) && facts.timeline.sourceLine(ofEvent: index) != nil {
-      speaking.insert(event.node)
-      if speaking.isSuperset(of: facts.nodeIDs) { break }
+    where silent.contains(event.node) && facts.timeline.sourceLine(ofEvent: index) != nil {
+      silent.remove(event.node)
+      if silent.isEmpty { break }
     }
-    return facts.nodeIDs.filter { !speaking.contains($0) }
+    return facts.nodeIDs.filter(silent.contains)
   }
 
   /// The ``silentNodes`` of a cluster in which others have logs.
@@ -82,7 +82,7 @@ package struct LogEvidence {
     }.flatMap(facts.timeline.sourceLine(ofEvent:))
   }
 
-  /// "Inferred from its silence: between 1.3 s and 7.1 s.", of the fault, heal or victory that a remark
+  /// "Inferred from its silence: between 1.3 s and 7.1 s.", of the fault, its end or the change of role that a remark
   /// tells of; nil where a line tells the instant as exactly as a picture can.
   package func inference(behind callout: Callout) -> String? {
     let (events, words) = (facts.timeline.events, Wording(facts))

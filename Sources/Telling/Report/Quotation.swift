@@ -19,7 +19,7 @@ package struct Quotation {
     fields = parts.dropFirst().flatMap(Self.members).filter(Self.isTelling).map(String.init)
   }
 
-  /// From the longest to the shortest, which is the sentence alone unless that is a mere heading of two words. Of many fields the last tells most, such as an error.
+  /// From the longest to the shortest, which has no field unless the sentence is a mere heading of two words. Of many fields the last tells most, such as an error.
   package var forms: [String] {
     let isHeading = sentence.count { $0 == " " } < 2
     let whole = [fields.count, 1, isHeading ? 1 : 0].map { Array(fields.suffix($0)) }.map {

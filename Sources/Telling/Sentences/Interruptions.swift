@@ -131,7 +131,7 @@ struct Onset: Sentence {
 /// "E crashes: writes stop for 189 ms, until B leads t2", of one among many.
 struct Interrupts: Remark {
   let onset: Onset
-  /// False where the step before has.
+  /// False where the step before tells what it begins with.
   var tellsOnset = true
 
   func told(in words: Wording) -> Prose {
