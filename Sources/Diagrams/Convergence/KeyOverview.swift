@@ -20,7 +20,6 @@ struct KeyOverview {
   private static let most = (keys: 7, name: 110.0)
   /// From row to row.
   private static let pitch = Metrics.stripHeight + 7
-  private static let funnelHeight = 20.0
 
   init(
     _ story: DrawnRun, _ store: Replication, _ histories: [KeyHistory], enlarging part: ClosedRange<Instant>,
@@ -74,7 +73,7 @@ struct KeyOverview {
     }
     let axes = Axes(orientation: .right, time: time, lanes: [], positions: [])
     TimeAxis(story: story, axes: axes, numbersEveryWindow: false).draw(at: y, on: &canvas)
-    return drawFunnel(from: time, across: (top - 4)...y, to: detail, on: &canvas)
+    return Funnel(overview: time, detail: detail, remark: spared).draw(across: (top - 4)...y, on: &canvas)
   }
 
   // MARK: Rows
@@ -155,40 +154,5 @@ struct KeyOverview {
       marks.append((x - reach)...(x + reach))
     }
     return marks
-  }
-
-  // MARK: Funnel
-
-  /// `across` ends at the axis. Returns the y below the words.
-  private func drawFunnel(from time: TimeMap, across: ClosedRange<Double>, to detail: TimeMap, on canvas: inout Canvas)
-    -> Double
-  {
-    let theme = canvas.theme
-    let ends = [detail.windows.first?.from ?? story.from, detail.windows.last?.to ?? story.to].map(time.position)
-    let (neck, mouth) = (across.upperBound + 22, across.upperBound + 22 + Self.funnelHeight)
-    // Where most of it is skipped, a factor would seem to belie the funnel.
-    let words =
-      (detail.folds.isEmpty ? detail.enlargement(of: time) : "enlarged")
-      + (spared.map { "; \($0)" } ?? "")
-    let lines = canvas.lines(of: words, size: Metrics.smallSize, width: detail.end - detail.start - 8)
-    let bottom = mouth + 13 * Double(lines.count) + 2
-    let sides = zip(ends, [detail.start, detail.end]).map {
-      [Point($0, across.lowerBound), Point($0, neck), Point($1, mouth), Point($1, bottom)]
-    }
-    canvas.fill(
-      .polyline(sides[0] + sides[1].reversed(), closed: true), theme.panel, Tag(.panel, style: "funnel"), in: .ground)
-    for side in sides {
-      canvas.stroke(.polyline(Array(side.dropFirst())), theme.rule, width: 0.9, Tag(.connector), in: .ground)
-      canvas.stroke(
-        .line(side[0], Point(side[0].x, across.upperBound)), theme.rule, width: 0.9, Tag(.grid), in: .ground)
-    }
-    let bar = Rect(
-      minX: ends[0] - 0.5, minY: across.upperBound - 1.5, maxX: ends[1] + 0.5, maxY: across.upperBound + 1.5)
-    canvas.fill(.rect(bar), theme.ink, Tag(.connector, style: "enlarged below"), in: .message)
-    canvas.text(
-      lines: lines, size: Metrics.smallSize, leading: 13, color: theme.muted,
-      at: Point((detail.start + detail.end) / 2, mouth + 10),
-      anchor: .middle, Tag(.note))
-    return bottom + 7
   }
 }
