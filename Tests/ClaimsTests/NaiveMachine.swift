@@ -16,16 +16,23 @@ struct NaiveMachine {
     "reliable-broadcast": "waiting", "ben-or": "undecided", "three-phase-commit": "working", "plumtree": "ignorant",
     "crdt": "as at first", "pbft": "backup", "byzantine-generals": "waiting", "caspaxos": "idle", "fast-paxos": "free",
     "chandy-lamport": "running", "swim": "trusting", "total-order": "idle", "quorum-store": "idle",
-    "nakamoto": "following", "paxos-commit": "working",
+    "hyparview": "new", "nakamoto": "following", "paxos-commit": "working",
   ]
 
-  init(_ run: NaiveRun, of name: String) {
-    for node in run.nodes {
+  /// - Parameter hasItems: whether anybody learns anything in the whole run.
+  init(_ run: NaiveRun, of family: String, hasItems: Bool) {
+    let name = family == "plumtree" && !hasItems ? "hyparview" : family
+    for (node, group) in Self.replicas(in: run) {
       var state = Self.first[name]
       var hasDecided = false
       var held: [String: String] = [:]
       var past: [NaiveRun.Event] = []
       for event in run.events where event.node == node {
+        if let group, event.kind != "restart", event.text("group") != group { continue }
+        if event.kind == "state", event.text("role") == "unknown" {
+          state = nil
+          continue
+        }
         if event.kind == "restart" { past = [] }
         past.append(event)
         if event.kind == "request", past.contains(where: { ["crash", "stop"].contains($0.kind) }) { continue }
@@ -37,15 +44,26 @@ struct NaiveMachine {
         guard let next = Self.next(name, event, state, hasDecided, isOpen) ?? Self.next(name, after: past, state, run)
         else { continue }
         hasDecided = hasDecided || next == "decided"
-        if event.time >= run.begin { steps.append(Step(node: node, from: state, to: next)) }
+        if event.time >= run.begin { steps.append(Step(node: node + (group ?? ""), from: state, to: next)) }
         state = next
       }
     }
   }
 
+  /// Each node once for every group in which it has a role; without groups, once.
+  static func replicas(in run: NaiveRun) -> [(node: String, group: String?)] {
+    let hosted = run.nodes.flatMap { node in
+      Set(run.events.filter { $0.node == node && $0.kind == "state" }.compactMap { $0.text("group") }).map {
+        (node, Optional($0))
+      }
+    }
+    return hosted.isEmpty ? run.nodes.map { ($0, nil) } : hosted
+  }
+
   /// Where it takes all that a node has done since its start.
   private static func next(_ name: String, after past: [NaiveRun.Event], _ state: String?, _ run: NaiveRun) -> String? {
     let event = past[past.count - 1]
+    let type = event.number("message").flatMap { run.messages[$0]?.type }
     var next = state
     switch name {
     case "swim" where ["note", "detect", "restart"].contains(event.kind):
@@ -60,9 +78,19 @@ struct NaiveMachine {
       }
       let open = Set(lines.values.compactMap { $0.last?.text("function") })
       next = open.isEmpty ? "idle" : open == ["read"] ? "reading" : "writing"
+    case "plumtree":
+      let isTold = past.contains { $0.kind == "receive" && run.messages[$0.number("message") ?? -1]?.type == "IHAVE" }
+      let asks = past.contains { $0.text("code") == "grafts" }
+      next = past.contains { $0.kind == "learn" } ? "informed" : asks ? "grafting" : isTold ? "waiting" : "ignorant"
+    case "hyparview":
+      if event.kind == "restart" { next = "new" }
+      if event.kind == "send", type == "JOIN", state == "new" { next = "joining" }
+      if event.kind != "drop", type == "CONNECT", state != "repairing" { next = "joined" }
+      next = ["drops": "repairing", "replaces": "joined"][event.text("code")] ?? next
     case "total-order":
-      let type = event.kind == "receive" ? event.number("message").flatMap { run.messages[$0]?.type } : nil
-      if event.kind == "request" || type == "command" || event.text("code") == "holds-back" { next = "holding back" }
+      if event.kind == "request" || event.kind == "receive" && type == "command" || event.text("code") == "holds-back" {
+        next = "holding back"
+      }
       if event.kind == "restart" || ["delivers", "reorders"].contains(event.text("code")) { next = "idle" }
     case "nakamoto" where event.kind == "append":
       // A block is named after its miner.
@@ -111,9 +139,9 @@ struct NaiveMachine {
     _ name: String, _ event: NaiveRun.Event, _ state: String?, _ hasDecided: Bool, _ isOpen: Bool
   ) -> String? {
     switch (name, event.kind) {
-    case ("raft", "state"), ("multi-paxos", "state"): event.text("role")
+    case ("raft", "state"), ("multi-paxos", "state"), ("multi-raft", "state"), ("spanner", "state"): event.text("role")
     // Whoever asks for pre-votes again says nothing of its role.
-    case ("raft", "timer"): state == "pre-candidate" ? state : nil
+    case ("raft", "timer"), ("multi-raft", "timer"): state == "pre-candidate" ? state : nil
     case ("pbft", _): replica(event, state)
     case ("caspaxos", "restart"), ("byzantine-generals", "restart"), ("chandy-lamport", "restart"):
       state == first[name] ? nil : first[name]
@@ -171,7 +199,7 @@ struct NaiveMachine {
       default: nil
       }
     case ("three-phase-commit", "decide"): event.text("value") == "commit" ? "committed" : "aborted"
-    case ("gossip", "learn"), ("plumtree", "learn"): state == "infective" ? nil : "infective"
+    case ("gossip", "learn"): state == "infective" ? nil : "infective"
     case ("gossip", "retire"): "removed"
     case ("attested-gossip", "note"): state == "trusting" ? "warned" : nil
     case ("attested-gossip", "detect"): state == "convinced" ? nil : "convinced"

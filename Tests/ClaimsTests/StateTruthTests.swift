@@ -13,12 +13,14 @@ struct StateTruthTests {
     var judged = 0
     for (seed, isPart) in Self.seeds.flatMap({ [($0, false), ($0, true)] }) {
       let told = try Told("\(name)-swarm", seed: seed, isPart: isPart)
-      let (timeline, facts) = (told.facts.timeline, told.facts)
+      let facts = told.facts
+      let timeline = ReplicaRun(of: facts, on: facts.nodeIDs)?.timeline ?? facts.timeline
       guard let machine = facts.dialect.machine(of: timeline) else { continue }
       let window = Stretch(from: facts.begin, to: facts.end)
       let history = StateHistory(
         of: timeline, in: facts.dialect, machine: machine, nodes: timeline.nodeIDs, window: window)
-      let steps = NaiveMachine(told.run, of: told.run.family).steps
+      let steps = NaiveMachine(told.run, of: told.run.family, hasItems: timeline.events.contains { $0.kind == .learn })
+        .steps
       let claims = history.sentences.flatMap(\.claims)
       #expect(!claims.isEmpty, "\(told.command)")
       for claim in claims {
@@ -27,8 +29,7 @@ struct StateTruthTests {
         #expect(!holds(exaggerated(claim), steps, told.run), "\(told.command): a false \(claim.kind) passes")
       }
     }
-    // Their nodes have a state in each of their groups.
-    #expect(judged > 100 || ["multi-raft", "spanner"].contains(name))
+    #expect(judged > 100)
   }
 
   /// The claim with every number of it made false.
@@ -58,7 +59,9 @@ struct StateTruthTests {
         let event = run.events[place]
         return event.kind == word("how") && event.time >= run.begin && !run.isDown(event.node ?? "", before: place)
       }
-      return isSome(number("times"), of: falls.count)
+      let hosts = NaiveMachine.replicas(in: run).map(\.node)
+      return isSome(
+        number("times"), of: falls.reduce(0) { sum, fall in sum + hosts.count { $0 == run.events[fall].node } })
     case "counts":
       let isAboutNodes = word("what") == "nodes"
       return number("number") == (isAboutNodes ? run.nodes.count : steps.count { $0.from != nil && $0.from != $0.to })

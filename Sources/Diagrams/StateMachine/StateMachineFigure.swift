@@ -16,7 +16,9 @@ enum StateMachineFigure {
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
-    let timeline = facts.timeline
+    let hosts = options.nodes.isEmpty ? facts.timeline.nodeIDs : options.nodes
+    let replicas = ReplicaRun(of: facts, on: hosts)?.timeline
+    let timeline = replicas ?? facts.timeline
     guard !timeline.nodes.isEmpty else { throw .noNodes }
     guard options.width >= narrowest else { throw .tooNarrow(width: options.width, minimum: narrowest) }
     let end = timeline.header.end
@@ -28,9 +30,8 @@ enum StateMachineFigure {
         figure: "state-machine",
         reason: "the timeline has no state events; record them, or draw it with --figure space-time")
     }
-    let nodes = options.nodes.isEmpty ? timeline.nodeIDs : options.nodes
     let history = StateHistory(
-      of: timeline, in: facts.dialect, machine: machine, nodes: nodes, window: window)
+      of: timeline, in: facts.dialect, machine: machine, nodes: replicas?.nodeIDs ?? hosts, window: window)
     return StateMachinePicture(timeline: timeline, facts: facts, history: history, options: options)
       .scene(Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect]))
   }
@@ -58,15 +59,22 @@ struct StateMachinePicture {
     scene.items = canvas.items
     scene.title = headline
     scene.description = history.description
-    scene.messages.total = timeline.messages.count
-    scene.messages.outside = timeline.messages.count
+    scene.messages.total = facts.timeline.messages.count
+    scene.messages.outside = facts.timeline.messages.count
     return scene
   }
 
   private var subtitle: String {
-    Caption(of: options.seen(of: facts)).subtitle
+    Caption(of: options.seen(of: facts)).subtitle + wordsOnReplicas
       + " Ways that were taken often are thick, those that were not taken dashed."
       + (history.machine.subject.map { " A node is in the rightmost state that it has for any \($0.rawValue)." } ?? "")
+  }
+
+  private var wordsOnReplicas: String {
+    guard timeline.nodes != facts.timeline.nodes else { return "" }
+    let absence =
+      history.stays.contains { $0.unknown > .zero } ? "; it is “not known” also while it does not exist" : ""
+    return " Each replica of \(facts.dialect.words[.group].withArticle) counts by itself\(absence)."
   }
 
   /// First states and crashes: ways that begin or end outside the machine.

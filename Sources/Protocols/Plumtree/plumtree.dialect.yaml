@@ -13,6 +13,44 @@ milestones:
   drops: {word: drops, tells: headline}
   prunes: prunes
   mended: mended
+machine:
+  # How a node comes by its first item: along the tree, or by mending it.
+  - when: learning
+    tells: progress
+    stored: true
+    states:
+      - {state: ignorant, look: plain, enters: [{event: restart, from: [waiting, grafting, informed], cause: restarts}]}
+      - {state: waiting, look: probing, enters: [{event: receive, type: IHAVE, from: ignorant, cause: hears of an item}]}
+      - {state: grafting, look: trying, enters: [{event: note, code: grafts, from: waiting, cause: times out}]}
+      - state: informed
+        look: done
+        enters:
+          - {event: learn, from: informed, stays: true}
+          - {event: learn, after: receive, cause: gets an item}
+          - {event: learn, cause: has the news}
+    ways:
+      - {from: ignorant, to: informed, cause: gets an item}
+      - {from: ignorant, to: waiting, cause: hears of an item}
+      - {from: waiting, to: grafting, cause: times out}
+      - {from: grafting, to: informed, cause: gets an item}
+  # Where nothing is broadcast, HyParView is all there is.
+  - tells: progress
+    stored: true
+    states:
+      - {state: new, look: plain, enters: [{event: restart, from: [joining, joined, repairing], cause: restarts}]}
+      - {state: joining, look: probing, enters: [{event: send, type: JOIN, from: new, cause: asks the first node}]}
+      - state: joined
+        look: ruling
+        enters:
+          - {event: receive, type: CONNECT, from: [new, joining], cause: is taken in}
+          - {event: send, type: CONNECT, from: [new, joining], cause: takes one in}
+          - {event: note, code: replaces, from: repairing, cause: takes one in}
+      - {state: repairing, look: trying, enters: [{event: note, code: drops, from: joined, cause: one is silent}]}
+    ways:
+      - {from: new, to: joining, cause: asks the first node}
+      - {from: joining, to: joined, cause: is taken in}
+      - {from: joined, to: repairing, cause: one is silent}
+      - {from: repairing, to: joined, cause: takes one in}
 rules:
   - no receive before its send
   - every receive has a send
