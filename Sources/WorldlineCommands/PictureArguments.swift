@@ -307,6 +307,9 @@ extension PictureArguments {
       } else if figure == "post-mortem", options.from == nil, options.to == nil, let troubled = facts.troubled {
         Self.reportNotes(of: facts, outside: troubled)
       }
+      if case let hidden = facts.notes.count - facts.told(of: options.nodes).notes.count, hidden > 0 {
+        Console.note("note: on nodes that --nodes leaves out: \(hidden) of the run’s \(facts.notes.count) notes")
+      }
       return (scene, figure)
     } catch let error as DiagramError {
       throw Failure(.usage, error.description)

@@ -21,6 +21,15 @@ struct AuthorsWordsTests {
     return (texts.filter { $0.contains("| text ") }.joined(separator: "\n"), outcome)
   }
 
+  @Test func `a note on a node that is left out is counted`() throws {
+    let folder = try Scratch()
+    try folder.write(Self.scenario("raft").replacing("note: pager", with: "note: pager, node: C"), to: "s.yaml")
+    for (nodes, isHidden) in [("A,B", true), ("A,C", false)] {
+      let outcome = try Program.run(["run", "s.yaml", "--nodes", nodes, "-o", "a.txt"], in: folder.url)
+      #expect(outcome.errors.contains("--nodes leaves out: 1 of") == isHidden)
+    }
+  }
+
   @Test(arguments: [
     ("space-time", "raft"), ("log-grid", "raft"), ("state-machine", "raft"), ("quorums", "raft"), ("commands", "raft"),
     ("post-mortem", "raft"), ("convergence", "store"), ("merkle", "store"), ("spread", "store"),
