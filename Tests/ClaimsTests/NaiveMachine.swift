@@ -27,8 +27,8 @@ struct NaiveMachine {
       var hasDecided = false
       var held: [String: String] = [:]
       var past: [NaiveRun.Event] = []
-      for event in run.events where event.node == node {
-        if let group, event.kind != "restart", event.text("group") != group { continue }
+      let ofGroup = run.events.filter { $0.kind == "restart" } + run.grouped.filter { $0.text("group") == group }
+      for event in group == nil ? run.events : ofGroup.sorted(by: { $0.time < $1.time }) where event.node == node {
         if event.kind == "state", event.text("role") == "unknown" {
           state = nil
           continue
@@ -44,7 +44,9 @@ struct NaiveMachine {
         guard let next = Self.next(name, event, state, hasDecided, isOpen) ?? Self.next(name, after: past, state, run)
         else { continue }
         hasDecided = hasDecided || next == "decided"
-        if event.time >= run.begin { steps.append(Step(node: node + (group ?? ""), from: state, to: next)) }
+        if event.time >= run.begin {
+          steps.append(Step(node: node + (group ?? ""), from: event.kind == "restart" ? nil : state, to: next))
+        }
         state = next
       }
     }
@@ -53,7 +55,7 @@ struct NaiveMachine {
   /// Each node once for every group in which it has a role; without groups, once.
   static func replicas(in run: NaiveRun) -> [(node: String, group: String?)] {
     let hosted = run.nodes.flatMap { node in
-      Set(run.events.filter { $0.node == node && $0.kind == "state" }.compactMap { $0.text("group") }).map {
+      Set(run.grouped.filter { $0.node == node && $0.kind == "state" }.compactMap { $0.text("group") }).map {
         (node, Optional($0))
       }
     }
@@ -79,9 +81,9 @@ struct NaiveMachine {
       let open = Set(lines.values.compactMap { $0.last?.text("function") })
       next = open.isEmpty ? "idle" : open == ["read"] ? "reading" : "writing"
     case "plumtree":
-      let isTold = past.contains { $0.kind == "receive" && run.messages[$0.number("message") ?? -1]?.type == "IHAVE" }
-      let asks = past.contains { $0.text("code") == "grafts" }
-      next = past.contains { $0.kind == "learn" } ? "informed" : asks ? "grafting" : isTold ? "waiting" : "ignorant"
+      if event.text("code") == "grafts" { return "grafting" }
+      if event.kind == "timer", event.text("phase") == "set", state != "grafting" { next = "waiting" }
+      next = ["learn": "informed", "restart": "ignorant"][event.kind] ?? next
     case "hyparview":
       if event.kind == "restart" { next = "new" }
       if event.kind == "send", type == "JOIN", state == "new" { next = "joining" }

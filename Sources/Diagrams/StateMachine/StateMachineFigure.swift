@@ -25,10 +25,11 @@ enum StateMachineFigure {
     let window = Stretch(from: options.from ?? .zero, to: min(options.to ?? end, end))
     guard window.from < window.to else { throw .emptyWindow(from: window.from, to: options.to ?? end, end: end) }
     guard let machine = facts.dialect.machine(of: timeline) else {
-      try GroupsFigure.refuse("state-machine", of: facts, whoseGroupsHave: "states")
-      throw .nothingToShow(
-        figure: "state-machine",
-        reason: "the timeline has no state events; record them, or draw it with --figure space-time")
+      let reason =
+        facts.hasGroups
+        ? "none of these nodes has a role in \(facts.dialect.words[.group].withArticle); choose others"
+        : "the timeline has no state events; record them"
+      throw .nothingToShow(figure: "state-machine", reason: reason + ", or draw it with --figure space-time")
     }
     let history = StateHistory(
       of: timeline, in: facts.dialect, machine: machine, nodes: replicas?.nodeIDs ?? hosts, window: window)

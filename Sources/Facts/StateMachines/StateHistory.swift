@@ -5,7 +5,7 @@ public import Timelines
 public struct StateHistory: Hashable, Sendable {
   /// A change of state, or a `state` event that leaves it, by cause.
   public struct Transition: Hashable, Sendable {
-    /// Nil for the first state of a node, and for the one after a restart, unless nodes keep their state on stable
+    /// Nil for the first state of a node, and for the one after a restart, unless it has kept that on stable
     /// storage.
     public var from: Int?
     /// The state that is entered; both are places among the states of ``StateHistory/machine``.
@@ -115,7 +115,8 @@ public struct StateHistory: Hashable, Sendable {
       }
       if isInside {
         let isStart = machine.isStored && event.kind == .state && timeline.reasonCode(ofEvent: place) == "start"
-        counts.add(from: isStart ? nil : walkers[index].state, to: step.state, step.cause)
+        // It has left its last state by going down.
+        counts.add(from: isStart || event.kind == .restart ? nil : walkers[index].state, to: step.state, step.cause)
         visitors[step.state].insert(event.node)
       }
       walkers[index].enter(step.state, at: event.time)

@@ -14,23 +14,24 @@ milestones:
   prunes: prunes
   mended: mended
 machine:
-  # How a node comes by its first item: along the tree, or by mending it.
+  # A node is drawn by what it has done last, whichever item that was about.
   - when: learning
     tells: progress
     stored: true
     states:
-      - {state: ignorant, look: plain, enters: [{event: restart, from: [waiting, grafting, informed], cause: restarts}]}
-      - {state: waiting, look: probing, enters: [{event: receive, type: IHAVE, from: ignorant, cause: hears of an item}]}
-      - {state: grafting, look: trying, enters: [{event: note, code: grafts, from: waiting, cause: times out}]}
+      - {state: ignorant, look: plain, enters: [{event: restart, from: [informed, waiting, grafting], cause: restarts}]}
       - state: informed
-        look: done
+        look: ruling
         enters:
           - {event: learn, from: informed, stays: true}
           - {event: learn, after: receive, cause: gets an item}
           - {event: learn, cause: has the news}
+      - {state: waiting, look: probing, enters: [{event: timer, heard: IHAVE, from: [ignorant, informed], cause: hears of one it lacks}]}
+      - {state: grafting, look: trying, enters: [{event: note, code: grafts, cause: times out}]}
     ways:
       - {from: ignorant, to: informed, cause: gets an item}
-      - {from: ignorant, to: waiting, cause: hears of an item}
+      - {from: informed, to: waiting, cause: hears of one it lacks}
+      - {from: waiting, to: informed, cause: gets an item}
       - {from: waiting, to: grafting, cause: times out}
       - {from: grafting, to: informed, cause: gets an item}
   # Where nothing is broadcast, HyParView is all there is.

@@ -1,9 +1,14 @@
 # Spanner (Corbett et al. 2012). Its milestones have TrueTime's interval as their bounds.
 dialect: spanner
 title: Spanner
+words:
+  era: {one: ballot, many: ballots, short: b, prose: word}
+  vote: promise
 capabilities: {election: false, log: false}
 settings: {epsilon: "ε = {value}"}
 strip: none
+reasons:
+  higher-ballot: "higher {era}"
 messages:
   prepare to commit: {ask: "prepared?", sender: coordinator, deed: "asks another group to prepare: the write has a key there"}
   prepared: {sender: participant, deed: "votes yes: its group has logged that it is prepared"}

@@ -24,7 +24,7 @@ struct CandidaciesEnd: StateSentence {
     let tries = Wording.capitalised(Wording.count(stood.times, candidacy))
     if wins.times > stood.times { return "\(tries), \(Wording.count(led.times, leader))" }
     if wins.times < led.times {
-      let others = Wording.count(led.times - wins.times, "lead")
+      let others = Wording.count(led.times - wins.times, leader)
       return "\(tries), \(Wording.word(ofThem: wins.times)) won; \(others) without a known \(candidacy.one)"
     }
     if wins.times == stood.times {
