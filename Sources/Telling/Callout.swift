@@ -31,7 +31,7 @@ public struct Callout: Hashable, Sendable {
   /// The kind of the event of which it tells, where that is the first of its kind at its instant, and not what comes of it.
   var cause: EventKind?
   /// Whose attempt it says to be refused: the next refusal to that node tells why, and the line of its own instant does not.
-  var refused: NodeID?
+  package var refused: NodeID?
   /// The index of an event that tells why it is so.
   var explanation: Int?
   /// The kinds of event of which one is that which it tells of, where logs may leave its instant open.

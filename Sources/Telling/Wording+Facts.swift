@@ -98,6 +98,16 @@ extension Wording {
     return time.text(within: Elapsed(microseconds: length.microseconds / 200))
   }
 
+  /// "950 ms" and "1200 ms", or "0.950 s" and "1.200 s": of a short simulation, in the unit of an axis.
+  package func instant(_ time: Instant, inMilliseconds: Bool) -> String {
+    guard clock == nil, !isOfLogs, time >= (inMilliseconds ? .seconds(1) : .zero), time < .seconds(10) else {
+      return instant(time)
+    }
+    let milliseconds = (time.microseconds + 500) / 1_000
+    if inMilliseconds { return "\(milliseconds) ms" }
+    return "\(milliseconds / 1_000).\(String(1_000 + milliseconds % 1_000).dropFirst()) s"
+  }
+
   /// "from 20 ms to 60 ms", "up to 60 ms" where a part begins with the run.
   func extent(of run: Span) -> String {
     run.begin == .zero ? "up to \(instant(run.end))" : "from \(instant(run.begin)) to \(instant(run.end))"

@@ -304,7 +304,7 @@ extension PictureArguments {
       reportUndrawnNotes(options.annotations, in: scene)
       if !facts.notes.isEmpty, try !Figure.named(figure).showsNotes {
         Console.note("note: the figure \(figure) has no place for the notes of the run; --figure space-time draws them")
-      } else if figure == "post-mortem", options.from == nil, options.to == nil, let troubled = facts.troubled {
+      } else if figure == "post-mortem", options.from == nil, options.to == nil, let troubled = facts.underInquiry {
         Self.reportNotes(of: facts, outside: troubled)
       }
       if case let hidden = facts.notes.count - facts.told(of: options.nodes).notes.count, hidden > 0 {

@@ -36,8 +36,7 @@ struct ReportCommand: ParsableCommand {
       try Files.requireWritable(output)
       let (whole, log) = try logs.read()
       let part =
-        try incident.map { try PictureArguments.window(ofIncident: $0, in: whole) } ?? whole.aroundInterruptions
-        ?? whole.troubled
+        try incident.map { try PictureArguments.window(ofIncident: $0, in: whole) } ?? whole.underInquiry
       let facts = part.map { whole.seen(from: $0.from, to: $0.to) } ?? whole
       if incident == nil, let part { PictureArguments.reportNotes(of: whole, outside: part) }
       var page = IncidentPage(of: facts.withShortNames()) { log?[$0] }

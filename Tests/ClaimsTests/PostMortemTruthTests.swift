@@ -8,12 +8,12 @@ import Timelines
 struct PostMortemTruthTests {
   private static let scenarios = ["raft-swarm", "raft-storm", "multi-paxos-swarm", "raft-service-swarm"]
 
-  @Test(arguments: scenarios)
-  func `its causes are true, and it accounts for the longest interruption`(name: String) throws {
+  @Test(arguments: scenarios, [false, true])
+  func `its causes are true, and it accounts for the longest interruption`(name: String, maySurvey: Bool) throws {
     var kinds: Set<String> = []
     for (seed, isPart) in (0..<40 as Range<UInt64>).flatMap({ [($0, false), ($0, true)] }) {
       let told = try Told(name, seed: seed, isPart: isPart)
-      let telling = PostMortemTelling(of: told.facts)
+      let telling = PostMortemTelling(of: told.facts, maySurvey: maySurvey)
       for claim in NaiveClaim.all(in: try JSON.reading(told.facts.json(claimedBy: telling.sentences).utf8)) {
         #expect(NaiveChecks.byKind[claim.kind]?(told.run, claim) == true, "\(told.command): \(claim)")
       }
@@ -29,6 +29,7 @@ struct PostMortemTruthTests {
       }
     }
     #expect(kinds.isSuperset(of: ["CauseAndCost", "TotalCost", "TimeIsSpent", "IsSetBack", "IsElected"]), "\(kinds)")
+    #expect(kinds.contains("SurveysGap") == maySurvey)
   }
 }
 
@@ -41,6 +42,9 @@ extension Told {
   fileprivate func bearsOut(_ sentence: any Sentence) -> Bool {
     switch sentence {
     case let spent as TimeIsSpent: bearsOut(spent.failover)
+    case is NeverStarts: !run.events("state").contains { $0.text("role") == "leader" }
+    case let brief as IsBrieflyCutOff:
+      !reachesMajority(facts.name(brief.leader.node), at: brief.division.cut.stretch.from)
     case let failure as IsSetBack: bearsOut(failure.setback)
     case let failure as PreVotesFail:
       failure.failed.candidacies.allSatisfy { asker in
@@ -92,7 +96,15 @@ extension Told {
     let own = later.filter { terms.contains($0.term ?? -1) && ($0.kind == "ask" ? $0.source : $0.target) == node }
     let starts = setback.elections.flatMap(\.candidacies).filter { $0.node == setback.node }.map(\.start.number)
     let drops = own.flatMap(\.dropped).map(\.cause)
+    let late = run.events("receive").count { event in
+      guard event.node == node, let vote = run.messages[event.number("message") ?? -1], vote.kind == "yes",
+        terms.contains(vote.term ?? -1)
+      else { return false }
+      let state = run.events(on: node).last { $0.kind == "state" && $0.time < event.time }
+      return state?.text("role") != "candidate" || state?.number("term") != vote.term
+    }
     return [
+      setback.late <= late,
       !run.leads.contains { $0.node == node && terms.contains($0.term ?? -1) },
       setback.refusers.map(facts.name).allSatisfy { refuser in
         zip(starts, starts.dropFirst() + [.max]).allSatisfy { start, next in

@@ -30,6 +30,8 @@ import Timelines
   private func scene(_ figure: String, of facts: RunFacts, gist: Bool = true) throws -> Scene {
     var options = FigureOptions()
     (options.orientation, options.gist) = (.right, gist)
+    // An enlargement of a post-mortem has one change of leader only.
+    options.enlargements = figure != "post-mortem"
     return try Figure.named(figure).scene(facts, options, FixedTextMeasurer())
   }
 

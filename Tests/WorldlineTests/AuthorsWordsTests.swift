@@ -23,7 +23,7 @@ struct AuthorsWordsTests {
 
   @Test func `a note on a node that is left out is counted`() throws {
     let folder = try Scratch()
-    try folder.write(Self.scenario("raft").replacing("note: pager", with: "note: pager, node: C"), to: "s.yaml")
+    try folder.write(Self.scenario("raft").replacing("note: pager", with: "note: pager, of: C"), to: "s.yaml")
     for (nodes, isHidden) in [("A,B", true), ("A,C", false)] {
       let outcome = try Program.run(["run", "s.yaml", "--nodes", nodes, "-o", "a.txt"], in: folder.url)
       #expect(outcome.errors.contains("--nodes leaves out: 1 of") == isHidden)

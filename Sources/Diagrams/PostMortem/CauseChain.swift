@@ -8,7 +8,7 @@ struct CauseChain {
   private let finding: PostMortemTelling.Finding?
   /// The rows under each number.
   private let entries: [[Row]]
-  /// One for each entry.
+  /// One for each entry, but for the first ones if they lie before the axis.
   let discs: [Discs.Disc]
 
   private struct Row {
@@ -29,19 +29,22 @@ struct CauseChain {
     quoting quote: (SourceLine) -> String?
   ) {
     let (evidence, words) = (LogEvidence(of: facts), Wording(facts))
-    let groups = Self.groups(of: callouts, on: time)
+    let earlier = callouts.prefix { $0.at < time.windows.first?.from ?? .zero }
+    let groups = Self.groups(of: Array(callouts.dropFirst(earlier.count)), on: time)
     self.finding = finding
     discs = Discs.each(
       of: groups.map { group in
         group[0].tellsHandover ? group[0] : group.filter { $0.node != nil }.max { $0.weight < $1.weight } ?? group[0]
       })
+    let unit = TickStep.fitting(scale: time.scale, spacing: TimeAxis.spacing, upTo: time.windows.last?.to ?? .zero).unit
     var cited: Set<SourceLine> = []
-    entries = groups.map { group in
+    entries = (earlier.map { [$0] } + groups).map { group in
       var said: Set<String> = []
       return group.map { callout in
         let inference = evidence.inference(behind: callout)
         var row = Row(
-          time: (inference == nil ? "" : "≈ ") + words.instant(callout.at), text: callout.text, inference: inference,
+          time: (inference == nil ? "" : "≈ ") + words.instant(callout.at, inMilliseconds: unit != "s"),
+          text: callout.text, inference: inference,
           principle: callout.principle)
         if let inference, !said.insert(inference).inserted { row.inference = nil }
         // Of remarks that rest on one line, the weightiest cites it.
@@ -80,16 +83,38 @@ struct CauseChain {
   private static let longestQuote = 75
 
   /// Returns the y below it.
-  func draw(from y: Double, left: Double, right: Double, _ page: Page, on canvas: inout Canvas) -> Double {
+  func draw(
+    from y: Double, left: Double, right: Double, inTwoColumns: Bool = false, _ page: Page, on canvas: inout Canvas
+  ) -> Double {
     guard !entries.isEmpty || finding != nil else { return y }
-    var baseline = drawFinding(from: y + 8, left: left, right: right, page, on: &canvas)
+    let top = drawFinding(from: y + 8, left: left, right: right, page, on: &canvas)
+    guard inTwoColumns else { return draw(entries.indices, from: top, left: left, right: right, page, on: &canvas) }
+    let middle = (left + right) / 2
+    var trial = canvas
+    let heights = entries.indices.map {
+      draw($0..<$0 + 1, from: 2 * Self.air, left: left, right: middle - Self.gutter, page, on: &trial)
+    }
+    let split =
+      heights.indices.first { heights[..<$0].reduce(0, +) > heights[($0 + 1)...].reduce(0, +) } ?? heights.count
+    return max(
+      draw(0..<split, from: top, left: left, right: middle - Self.gutter, page, on: &canvas),
+      draw(split..<entries.count, from: top, left: middle + Self.gutter, right: right, page, on: &canvas))
+  }
+
+  /// Some of the entries in a column; returns the y below it.
+  private func draw(
+    _ part: Range<Int>, from top: Double, left: Double, right: Double, _ page: Page, on canvas: inout Canvas
+  ) -> Double {
+    var baseline = top
     let widths = entries.joined().map { row in
       let place = canvas.width(row.place ?? "", size: Metrics.labelSize)
       return max(canvas.width(row.time, size: Metrics.labelSize), place <= Self.widestPlace ? place : 0)
     }
     let start = left + Self.indent + (widths.max() ?? 0) + Self.gutter
-    for (index, rows) in entries.enumerated() {
-      page.drawDisc(index + 1, at: Point(left + Metrics.calloutRadius, baseline - 4), on: &canvas)
+    for (index, rows) in zip(part, entries[part]) {
+      if case let number = index + 1 - (entries.count - discs.count), number > 0 {
+        page.drawDisc(number, at: Point(left + Metrics.calloutRadius, baseline - 4), on: &canvas)
+      }
       for (row, before) in zip(rows, [nil] + rows.map(\.time)) {
         if row.time != before { drawAside(row.time, canvas.theme.muted, before: Point(start, baseline), on: &canvas) }
         baseline = draw(row, at: Point(start, baseline), width: right - start, page, on: &canvas) + 2

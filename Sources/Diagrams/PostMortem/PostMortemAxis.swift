@@ -18,6 +18,12 @@ enum PostMortemAxis {
     return (first - from) * 6 >= margin && from < first ? run.part(from: from, to: run.to) : run
   }
 
+  /// The part of a run above its enlargement: without the start-up, if that leaves enough to enlarge.
+  static func surveyed(_ run: DrawnRun, by survey: Survey, _ options: FigureOptions) -> DrawnRun {
+    let part = withoutStartUp(run, before: survey.lines.map(\.callout.at) + [survey.enlarged.lowerBound], options)
+    return (survey.enlarged.upperBound - survey.enlarged.lowerBound) * 4 < part.to - part.from ? part : run
+  }
+
   /// A simulated run until a little after the last thing that happens, where all is well from then on and that saves a sixth of the axis.
   static func withoutQuietEnd(_ run: DrawnRun, _ options: FigureOptions) -> DrawnRun {
     let seen = run.seen
@@ -35,7 +41,9 @@ enum PostMortemAxis {
 
   /// Room behind the axis for the signs of what happens in its last moment, as when logs end with the recovery; in pixels.
   static func overhang(of run: DrawnRun) -> Double {
-    (run.changes + run.caption.callouts.map(\.at)).contains { (run.to - $0) * 30 < run.to - run.from } ? 26 : 0
+    (run.changes + run.caption.callouts.map(\.at)).filter(run.contains).contains {
+      (run.to - $0) * 30 < run.to - run.from
+    } ? 26 : 0
   }
 
   /// Torn only where standstills would be slivers, and no other run shares the axis: that has its own elsewhere.

@@ -13,15 +13,16 @@ enum PostMortemFigure {
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
     let hasWindow = options.from != nil || options.to != nil
+    let hasAdditions = !options.annotations.isEmpty || options.compared != nil
     var options = options
     if !hasWindow,
-      let troubled = (options.annotations.isEmpty && options.compared == nil ? facts.aroundInterruptions : nil)
-        ?? facts.troubled
+      let troubled = hasAdditions ? facts.troubled : facts.underInquiry
     {
       (options.from, options.to) = (troubled.from, troubled.to)
     }
     let seen = options.seen(of: facts)
-    let telling = PostMortemTelling(of: seen)
+    let telling = PostMortemTelling(
+      of: seen, maySurvey: options.enlargements && options.callouts && !hasWindow && !hasAdditions)
     var run = try DrawnRun(facts.timeline, facts, seen: seen, caption: telling.caption, options: options)
     run.showsDecisive = true
     // The row of the clients has what is done.
@@ -33,25 +34,25 @@ enum PostMortemFigure {
   }
 }
 
-/// Lays the page out: beside the plot where it is wide, below it otherwise, stand the causes.
+/// Lays the page out: beside the plot where it is wide and they are few, below it otherwise, stand the causes.
 private struct PostMortemPage {
   @Boxed private var whole: DrawnRun
   /// The part of it that is on the axis.
   @Boxed private var run: DrawnRun
   private let telling: PostMortemTelling
   private let options: FigureOptions
-  private let order: [NodeID]
+  private let lanes: PostMortemLanes
   private let time: TimeMap
   private let chain: CauseChain
-  private let arrows: [Arrow]
-  private let dottedVotes: [Arrow]
+  private let waterfall: Waterfall?
   private let signs: SignRows
+  private let hasCausesBeside: Bool
 
-  /// From this width on the causes stand beside the plot.
+  /// More causes would be far higher than the plot, and their discs need its width.
+  private static let mostBeside = 6
+  /// From this width on the page has two columns.
   private static let wide = 1_000.0
   private static let share = 0.58
-  /// Among many faults, more have no pills.
-  private static let mostElections = 8
   /// Between the notes of an author and the strip, in pixels.
   private static let roomOfLengths = 14.0
 
@@ -61,64 +62,33 @@ private struct PostMortemPage {
     let callouts = SpaceTimeFigure.callouts(whole, options).filter { callout in
       callout.isAuthors || prelude.map { callout.at > $0 } ?? true
     }
-    var run = hasWindow ? whole : PostMortemAxis.withoutStartUp(whole, before: callouts.map(\.at), options)
-    if !hasWindow, telling.subject != nil { run = PostMortemAxis.withoutQuietEnd(run, options) }
+    var run = whole
+    if let enlarged = telling.survey?.enlarged {
+      run = whole.part(from: enlarged.lowerBound, to: enlarged.upperBound)
+    } else if !hasWindow {
+      run = PostMortemAxis.withoutStartUp(whole, before: callouts.map(\.at), options)
+      if telling.subject != nil { run = PostMortemAxis.withoutQuietEnd(run, options) }
+    }
     (self.whole, self.run, self.telling) = (whole, run, telling)
     self.options = options
     signs = SignRows(run, hasClients: false)
+    let start = RightFrame.plotStart(run, canvas, titles: signs.titles + [ClientRow.title])
+    waterfall = telling.survey.map {
+      Waterfall(
+        $0, of: PostMortemAxis.surveyed(whole, by: $0, options), from: start, to: options.width - Metrics.rightEnd)
+    }
+    let isEnlargedEnough = telling.survey == nil || (run.to - run.from) * 4 < whole.to - whole.from
+    hasCausesBeside = options.width >= Self.wide && callouts.count <= Self.mostBeside && isEnlargedEnough
     time = PostMortemAxis.time(
-      of: run, options, from: RightFrame.plotStart(run, canvas, titles: signs.titles + [ClientRow.title]),
-      width: options.width * (options.width >= Self.wide ? Self.share : 1))
+      of: run, options, from: start,
+      width: options.width * (hasCausesBeside ? Self.share : 1))
     chain = CauseChain(
       callouts, under: options.callouts ? telling.finding : nil, run.seen, time, quoting: options.quote)
-    let (decisive, given) = (DecisiveArrows(in: run), LaneOrder.arranged(run.nodes, cuts: run.facts.cuts.map(\.sides)))
-    order = options.nodes.isEmpty ? decisive.lanes(given) : given
-    let lines = time.withoutFolded(run.arrows).filter { arrow in
-      telling.subject.map {
-        Self.addsToSteps(arrow, decisive.part(of: arrow), in: run, about: $0, among: telling.interruptions)
-      } ?? true
-    }
-    arrows = decisive.chosen(among: lines, on: order, time)
-    dottedVotes = time.withoutFolded(decisive.votes(beside: arrows))
+    lanes = PostMortemLanes(of: run, telling, on: time, mayChoose: options.nodes.isEmpty)
   }
 
-  /// A line that ends nowhere, or a request that comes to nothing for no reason that is seen, says less than the step that tells of it.
-  private static func addsToSteps(
-    _ arrow: Arrow, _ part: DecisiveArrows.Part, in run: DrawnRun, about subject: Stretch, among gaps: [Interruption]
-  ) -> Bool {
-    guard arrow.fate != .unseen else { return false }
-    var isInterrupted: Bool {
-      gaps[gaps.partitioningIndex { $0.stretch.to >= arrow.start }...].first?.earliestAttempt ?? .never <= arrow.end
-    }
-    switch part {
-    case .request: return arrow.isLost
-    case .loss:
-      return !run.seen.leaderships.contains { $0.term == arrow.term && [arrow.source, arrow.target].contains($0.node) }
-    case .electing where run.hasManyFaults && !run.facts.isImported: return subject.covers(arrow.end)
-    case .rebuffed where !isInterrupted, .refusal where !isInterrupted: return false
-    case .effective, .other: return subject.covers(arrow.start) && subject.covers(arrow.end)
-    case .refusal:
-      // The reason of one from an older term is about another election.
-      let states = run.nodeEvents[arrow.target] ?? []
-      let term = states[..<states.partitioningIndex { $0.time > arrow.start }].last { $0.kind == .state }?.term
-      return !arrow.term.isKnown || arrow.term >= term ?? arrow.term
-    default: return true
-    }
-  }
-
-  /// The pills of followers would crowd the signs of faults, or break the lines that pass their lanes; those of many elections would hide the ribbons.
-  private var terms: Panel.Style.Terms {
-    if telling.subject != nil, run.hasManyFaults, !run.facts.isImported {
-      return run.seen.elections.count > Self.mostElections || telling.interruptions.count > 1 ? .none : .ofCandidates
-    }
-    let isPassed = arrows.contains {
-      !$0.isLost && [.ask, .yes].contains($0.messageClass) && abs(order.way(of: $0)) > 1
-    }
-    let isCrowded = isPassed || !dottedVotes.isEmpty || !run.seen.handovers.isEmpty
-    return isCrowded && !telling.sayings.isEmpty ? .ofCandidates : .all
-  }
-
-  private var isWide: Bool { options.width >= Self.wide }
+  private var order: [NodeID] { lanes.order }
+  private var arrows: [Arrow] { lanes.arrows }
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
@@ -127,10 +97,11 @@ private struct PostMortemPage {
       "Time runs right\(time.folds.isEmpty ? "" : ", and is torn \(run.seen.faults.count > 1 ? "between incidents" : "where nothing changes")")."
     let subtitle = SpaceTimeFigure.subtitle(run, options, direction: way)
     // Above the strip there is room for the lengths of short standstills.
-    let top = page.drawHeader(SpaceTimeFigure.headline(run, options), subtitle, on: &canvas) + 6
+    var top = page.drawHeader(SpaceTimeFigure.headline(run, options), subtitle, on: &canvas) + 6
+    top = waterfall?.draw(from: top, above: time, on: &canvas) ?? top
     var frame = frame(gap: RightFrame.overviewGap(order.count))
     var bottom = top
-    if isWide {
+    if hasCausesBeside {
       bottom = chain.draw(
         from: top, left: frame.time.end + 40 + PostMortemAxis.overhang(of: run), right: page.right, page, on: &canvas)
       frame = self.frame(gap: gap(of: frame, from: top, until: bottom, page, canvas))
@@ -139,15 +110,17 @@ private struct PostMortemPage {
     if let other = options.compared, let counter = CounterStrip(other, under: run, frame.time) {
       plotEnd = counter.draw(from: plotEnd + 10, page, on: &canvas)
     }
-    if !isWide {
+    if !hasCausesBeside {
       bottom = chain.draw(
-        from: plotEnd + 18, left: page.left, right: page.right, page, on: &canvas)
+        from: plotEnd + 18, left: page.left, right: page.right, inTwoColumns: options.width >= Self.wide, page,
+        on: &canvas)
     }
     var y = NumberRow(run.seen.keyNumbers).draw(from: max(plotEnd, bottom) + 12, page, on: &canvas)
     var legend =
-      Legend.entries([panel], on: canvas) + ClientRow(run, time).legend(canvas.theme) + signs.legend(time, canvas.theme)
-    legend += panel.legendOfVotes + panel.legendOfQuickRestarts
-    if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
+      Legend.entries([panel], on: canvas) + (waterfall?.clients ?? ClientRow(run, time)).legend(canvas.theme)
+      + signs.legend(time, canvas.theme)
+    legend += panel.legendOfBriefLeads + panel.legendOfVotes + panel.legendOfQuickRestarts
+    if let entry = (waterfall?.strip ?? strip).unprovenEntry(canvas.theme) { legend.append(entry) }
     if let entry = leftOut { legend.append(entry) }
     y = page.drawLegend(legend, from: y + 10, on: &canvas)
     return SpaceTimeFigure.finish(
@@ -157,6 +130,7 @@ private struct PostMortemPage {
 
   private func frame(gap: Double) -> RightFrame {
     var frame = RightFrame(run, order: order, time: time, gap: gap)
+    frame.bystanders = lanes.bystanders
     frame.hasDiscsBesideWalls = telling.subject != nil && run.seen.cuts.count == 1
     return frame
   }
@@ -178,9 +152,11 @@ private struct PostMortemPage {
     let strip = LeaderStrip(story: run, time: frame.time)
     let first = top + (annotations.height == 0 ? 0 : annotations.height + Self.roomOfLengths)
     strip.draw(from: first, on: &canvas)
-    strip.drawLengthsOfSlivers(above: first, on: &canvas)
-    var y = MemberRow(run, frame.time).draw(from: first + strip.height, on: &canvas)
-    y = ClientRow(run, frame.time).draw(from: y, on: &canvas)
+    if waterfall == nil { strip.drawLengthsOfSlivers(above: first, on: &canvas) }
+    let spent = options.callouts ? telling.finding?.times ?? [] : []
+    var y = DimensionRow(spent, time, canvas).draw(from: first + strip.height, on: &canvas)
+    y = MemberRow(run, frame.time).draw(from: y, on: &canvas)
+    if waterfall == nil { y = ClientRow(run, frame.time).draw(from: y, on: &canvas) }
     y = CutRow(story: run, order: order, time: frame.time).draw(from: y, isUnderStrip: false, on: &canvas)
     y = OverlapRow(run, time, canvas).draw(from: y, on: &canvas)
     y = signs.draw(from: y, frame.time, on: &canvas)
@@ -189,9 +165,10 @@ private struct PostMortemPage {
       hasClients: false, tearsFrom: first - 4)
     style.isOfPostMortem = true
     style.overhang = PostMortemAxis.overhang(of: run)
-    (style.terms, style.dottedVotes) = (terms, dottedVotes)
+    (style.terms, style.dottedVotes) = (lanes.terms, lanes.dottedVotes)
     let (panel, bottom) = frame.drawPanel(
       style, arrows, chain.discs, from: y, page, on: &canvas)
+    panel.drawBriefLeads(on: &canvas)
     annotations.draw(from: top, to: bottom - 26, on: &canvas)
     if style.overhang > 0 { drawEnd(from: first, to: bottom - 26, on: &canvas) }
     shadeSubject(from: first, to: bottom - 26, on: &canvas)
@@ -206,7 +183,9 @@ private struct PostMortemPage {
 
   /// Carries what is proven of the longest interruption from the strip down through the lanes.
   private func shadeSubject(from top: Double, to bottom: Double, on canvas: inout Canvas) {
-    guard let subject = telling.subject, telling.finding != nil || telling.interruptions.count == 1 else { return }
+    guard let subject = telling.subject, !subject.isStartUp, waterfall == nil,
+      telling.finding != nil || telling.interruptions.count == 1
+    else { return }
     let (from, to) = (subject.begins?.upperBound ?? subject.from, subject.ends?.lowerBound ?? subject.to)
     let rect = Rect(minX: time.position(from), minY: top, maxX: time.position(max(from, to)), maxY: bottom)
     guard rect.width >= 6 else { return }
@@ -227,8 +206,10 @@ private struct PostMortemPage {
 
   private var leftOut: Page.LegendEntry? {
     let count = Set(whole.arrows.map(\.message)).subtracting(arrows.map(\.message)).count
-    let faults = options.nodes.isEmpty ? whole.facts.faults.count - whole.seen.faults.count : 0
-    let ends = (run.from > whole.from ? ["the start-up"] : []) + (run.to < whole.to ? ["a quiet end"] : [])
+    let drawn = whole.seen.cuts.count + whole.seen.outages.count { waterfall == nil || $0.stretch.meets(run.window) }
+    let faults = options.nodes.isEmpty ? whole.facts.faults.count - drawn : 0
+    let shown = waterfall?.run ?? run
+    let ends = (shown.from > whole.from ? ["the start-up"] : []) + (shown.to < whole.to ? ["a quiet end"] : [])
     let counts = [(faults, "other fault"), (count, "message")].filter { $0.0 > 0 }
     let steps = options.callouts ? telling.leftOut : nil
     let parts = ends + [steps].compactMap(\.self) + counts.map { Wording.count($0, $1, digits: true) }

@@ -68,18 +68,17 @@ struct ClientRow {
     // On the line of another request, a tick would be read as its answer.
     let drop =
       failures.contains { failure in done.contains { failure.from - 3 < $0 && $0 < failure.to + 6 } } ? 13.0 : 0
-    var taken = -Double.infinity
-    for failure in failures {
-      draw(failure, middle + drop, on: &canvas)
+    for failure in failures { draw(failure, middle + drop, on: &canvas) }
+    var taken = time.folds.map { ($0.start - 4)...($0.end + 4) }
+    for failure in failures.sorted(by: { ($1.count, $0.from) < ($0.count, $1.from) }) {
       let words = words(for: failure)
       let width = canvas.width(words, size: Metrics.labelSize)
       let start = min(failure.from, time.end - width)
-      guard start > taken + 8, !time.folds.contains(where: { $0.start - 4 < start + width && start < $0.end + 4 })
-      else { continue }
+      guard !taken.contains(where: (start...start + width).overlaps) else { continue }
       canvas.text(
         words, size: Metrics.labelSize, color: theme.fail, at: Point(start, middle + drop + Self.wordsHeight + 3),
         halo: theme.paper, Tag(.label))
-      taken = start + width
+      taken.append((start - 8)...(start + width + 8))
     }
     return y + Self.height + drop + (failures.isEmpty ? 0 : Self.wordsHeight) + LeaderStrip.air
   }
@@ -96,7 +95,8 @@ struct ClientRow {
     let color = canvas.theme.fail
     let tag = Tag(.mark, style: "failed")
     canvas.stroke(.line(Point(failure.from, y), Point(failure.to, y)), color, width: 1.8, tag, in: .mark)
-    if failure.first.at >= run.from {
+    // Under the cross it would make a star.
+    if failure.first.at >= run.from, failure.isOpen || failure.to - failure.from > 6 {
       canvas.stroke(.line(Point(failure.from, y - 4), Point(failure.from, y + 4)), color, width: 1.8, tag, in: .mark)
     }
     if failure.isOpen { return }

@@ -91,7 +91,8 @@ struct CutRow {
       if !sizes.isEmpty { words = sizes + words.suffix(1) }
       // So short a hatch is not seen, and without lanes nothing else shows the cut.
       canvas.fill(
-        area, rect.width < 4 && !hasLanes ? theme.fail : theme.failFill, Tag(.strip, style: "cut"), in: .band,
+        area, rect.width < (story.showsDecisive ? 9 : hasLanes ? 0 : 4) ? theme.fail : theme.failFill,
+        Tag(.strip, style: "cut"), in: .band,
         hint: hint)
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.strip, style: "hatch"),

@@ -194,6 +194,7 @@ struct DecisiveArrows {
     let whose =
       abs(lanes.way(of: arrow)) > 1 && name.count <= 8 && !style.dottedVotes.contains(arrow)
       ? ["\(name)’s \(arrow.short)"] : []
+    if part(of: arrow) == .consent, isLate(arrow) { return ["\(arrow.short), too late", "too late"] }
     guard part(of: arrow) == .electing, story.facts.hasFixedVoters else { return whose }
     let majority = episodes.majority(of: arrow.target, at: arrow.end)
     return ["\(whose.first ?? arrow.short): \(majority.size) of \(majority.nodeCount)"] + whose
@@ -247,6 +248,14 @@ struct DecisiveArrows {
     victories.values.joined().contains { isSoon($0.at, after: arrow.start) || isSoon(arrow.start, after: $0.at) }
   }
 
+  /// Whether it is a vote that arrives when its candidate has given that term up. Stamps of logs do not tell that.
+  private func isLate(_ vote: Arrow) -> Bool {
+    guard !story.facts.isImported, isVote(vote),
+      let election = story.facts.elections.first(where: { $0.term == vote.term })
+    else { return false }
+    return election.candidacies.contains { $0.node == vote.target && $0.end ?? .never < vote.end }
+  }
+
   private func changesReceiver(_ arrow: Arrow) -> Bool {
     let events = story.nodeEvents[arrow.target] ?? []
     return arrow.hasArrived
@@ -259,7 +268,7 @@ struct DecisiveArrows {
     other <= instant && instant - other <= (story.usualLatency ?? story.facts.tolerance) * 5
   }
 
-  private func isVote(_ arrow: Arrow) -> Bool { types.contains(story.timeline.messages[arrow.message], as: .answers) }
+  func isVote(_ arrow: Arrow) -> Bool { types.contains(story.timeline.messages[arrow.message], as: .answers) }
 
   /// How far two lines are apart at most, in pixels along the axis, where both run between the same lanes; infinite where they nowhere do.
   private static func distance(_ one: Arrow, _ other: Arrow, on lanes: [NodeID], _ time: TimeMap) -> Double {
@@ -280,7 +289,7 @@ extension Arrow {
 }
 
 extension DrawnRun {
-  var hasManyFaults: Bool { seen.faults.count > 3 }
+  var hasManyFaults: Bool { seen.faults.lazy.filter { $0.meets(window) }.dropFirst(3).first != nil }
 
   /// Of the times without writes or without a leader that are seen to end, the start aside.
   var longestStandstill: Stretch? {

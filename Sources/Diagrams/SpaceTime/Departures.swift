@@ -17,13 +17,14 @@ struct Departures {
     }
   }
 
-  /// Nobody sends before it is there, nor in a term that it has not entered; nor does it answer a candidate that has not stood yet.
+  /// Nobody sends before it is there, nor in a term that it has not entered; nor is a vote asked for or given before its candidate stands.
   func earliest(of message: Message, before arrival: Instant) -> Instant {
     let restarts = restarts[message.source] ?? []
     let restart = restarts[..<restarts.partitioningIndex { $0 > arrival }].last
     let entry = entries[message.source]?[message.term].flatMap { $0 <= arrival ? $0 : nil }
     let isAnswer = message.messageClass == .yes || message.messageClass == .no
-    let tries = isAnswer ? candidacies[message.target] ?? [] : []
+    let tries =
+      (isAnswer ? candidacies[message.target] : message.messageClass == .ask ? candidacies[message.source] : nil) ?? []
     let stood = tries[..<tries.partitioningIndex { $0.time > arrival }].last {
       !message.term.isKnown || $0.term <= message.term
     }

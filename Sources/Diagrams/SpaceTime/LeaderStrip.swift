@@ -9,7 +9,7 @@ import Timelines
 struct LeaderStrip {
   @Boxed private(set) var story: DrawnRun
   let time: TimeMap
-  /// Whether its leaders are the nodes of the lanes, and not their namesakes in another run.
+  /// Whether its leaders are the nodes of the lanes, on their axis: not of another run, nor above an enlargement.
   var isOfLanes = true
   let placed: [(block: Block, row: Int)]
   let crowds: [(crowd: Crowding<Block>.Crowd, row: Int)]
@@ -90,7 +90,7 @@ struct LeaderStrip {
     }
     switch strip.asks {
     case .writer:
-      guard !facts.leaderships.isEmpty else { return [] }
+      guard !facts.leaderships.isEmpty || story.showsDecisive && facts.failedStartUp != nil else { return [] }
       let unproven = facts.writesUnproven
       func proven(_ stretch: Stretch) -> [Stretch] {
         let near = unproven[unproven.partitioningIndex { $0.to > stretch.from }...].prefix { $0.from < stretch.to }

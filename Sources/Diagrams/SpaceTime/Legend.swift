@@ -82,7 +82,9 @@ enum Legend {
         return text.string
       })
     if occurs(.up(.preCandidate)), !written.contains(word(.preCandidate)) {
-      entries.append(ribbonEntry(word(.preCandidate), solid: false, theme, gap: 9, angle: -45))
+      entries.append(
+        ribbonEntry(word(.preCandidate), solid: false, theme, gap: panels[0].style.isOfPostMortem ? nil : 9, angle: -45)
+      )
     }
     let isOnAndOff = lanes.contains { $0.stretches.contains(where: \.isOnAndOff) }
     let standing = word(.candidate) + (isOnAndOff ? ", on and off" : "")
@@ -276,12 +278,14 @@ enum Legend {
     }
   }
 
+  /// - Parameter gap: of its hatch; nil for a ribbon that is known by its dashed edges.
   private static func ribbonEntry(
-    _ words: String, solid: Bool, _ theme: Theme, gap: Double = 5.5, angle: Double = 45
+    _ words: String, solid: Bool, _ theme: Theme, gap: Double? = 5.5, angle: Double = 45
   ) -> Page.LegendEntry {
     Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
       let area = Path.rect(Rect(minX: point.x, minY: point.y - 7.5, maxX: point.x + 14, maxY: point.y + 7.5))
       canvas.fill(area, solid ? theme.append : theme.askFill, Tag(.legend, style: words), in: .mark)
+      guard let gap else { return canvas.stroke(area, theme.ask, width: 1.2, dash: [3, 2], Tag(.legend), in: .mark) }
       if !solid {
         let hatch = Hatch(theme.ask.opacity(0.55), width: 1, gap: gap, angle: angle)
         canvas.add(.hatch(area, hatch), Tag(.legend, style: "hatch"), in: .mark)

@@ -359,7 +359,8 @@ extension Panel {
 
   /// Whether the ribbon of a leader is too short to name it, where ribbons do that.
   private func needsWordsBeside(_ lead: Lane.Stretch) -> Bool {
-    axes.time.position(lead.to) - axes.time.position(lead.from) <= (ribbonsSayWhoLeads ? 62 : 70)
+    axes.time.position(lead.to) - axes.time.position(lead.from)
+      <= (style.isOfPostMortem ? 46 : ribbonsSayWhoLeads ? 62 : 70)
       && !story.hasFlappingLinks
   }
 

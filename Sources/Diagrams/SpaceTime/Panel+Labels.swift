@@ -430,7 +430,8 @@ extension Panel {
       let (across, half) = (axes.across(pill.node), style.ribbon + 1.3)
       return axes.rect(along: pill.changes.first ?? 0, pill.changes.last ?? 0, across: across - half, across + half)
     }
-    var bands = dotsOfVotes + preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
+    var bands =
+      briefLeads + dotsOfVotes + preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
     bands += whiskers.flatMap { [$0.line.bounds.inset(by: -0.6)] + [$0.room].compactMap(\.self) }
     return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + bands + boxesOfChurn
   }

@@ -81,14 +81,17 @@ extension Panel {
       return canvas.stroke(line, theme.ask, width: 3, Tag(.lane, node: name, style: role), in: .lane)
     }
     canvas.fill(area, theme.askFill, Tag(.ribbon, node: name, style: role), in: .lane)
+    // Where both follow each other again and again, the slant of a hatch is not enough to tell them apart.
+    let isFaint = style.isOfPostMortem && role != "candidate"
     let hatch = Hatch(
-      theme.ask.opacity(0.55), width: 1, gap: role == "candidate" ? 5.5 : 9, angle: role == "candidate" ? 45 : -45)
+      theme.ask.opacity(isFaint ? 0.15 : 0.55), width: 1, gap: role == "candidate" ? 5.5 : 9,
+      angle: role == "candidate" ? 45 : -45)
     canvas.add(.hatch(area, hatch), Tag(.ribbon, node: name, style: "hatch"), in: .lane)
     // Shorter edges would be specks, in part on the neighbouring ribbon.
     for edge in [-style.ribbon, style.ribbon] where to - from >= 4 {
       canvas.stroke(
         .line(axes.point(along: from, across: across + edge), axes.point(along: to, across: across + edge)), theme.ask,
-        width: 1.2, Tag(.ribbon, node: name, style: "edge"), in: .lane)
+        width: 1.2, dash: isFaint ? [3, 2] : [], Tag(.ribbon, node: name, style: "edge"), in: .lane)
     }
   }
 

@@ -127,7 +127,9 @@ struct RightFrame {
       return max(gap, bars[index].behind + wall + 8 + bars[index + 1].before)
     }
     // An enlargement has the gaps of its overview, whichever cuts it shows; crowds have no walls.
-    let cuts = story.facts.cuts.count > RowCapacity.alone / 2 ? story.cuts(on: time).singles : story.facts.cuts
+    let cuts =
+      story.facts.cuts.count > RowCapacity.alone / 2 || story.showsDecisive && !story.facts.isImported
+      ? story.cuts(on: time).singles : story.facts.cuts
     var positions: [Double] = []
     var y = firstLane
     for index in order.indices {

@@ -13,6 +13,9 @@ struct TimeAxis {
   /// Whether it has short windows, each of which should have a scale, in the unit of all that the picture covers.
   var isDense = false
 
+  /// The usual least distance of ticks where time runs right, in pixels.
+  static let spacing = 66.0
+
   /// Draws the axis with ticks on 1-2-5 steps, none inside folds.
   func draw(at across: Double, on canvas: inout Canvas) {
     let isDown = axes.orientation == .down
@@ -69,7 +72,8 @@ struct TimeAxis {
 
   private var tickStep: TickStep {
     let steps =
-      (axes.orientation == .down ? [38] : (story.isChronicle || isDense) && !axes.time.folds.isEmpty ? [40] : [66, 46])
+      (axes.orientation == .down
+      ? [38] : (story.isChronicle || isDense) && !axes.time.folds.isEmpty ? [40] : [Self.spacing, 46])
       .map(step(apart:))
     // Two numbers hardly make a scale.
     return steps.first { step in axes.time.windows.reduce(0) { $0 + step.ticks(from: $1.from, to: $1.to).count } > 2 }

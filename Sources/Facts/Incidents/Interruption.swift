@@ -63,9 +63,20 @@ extension RunFacts {
     return elections.first { $0.term == change?.term }
   }
 
+  /// All that is seen of a simulated run in which nodes stand and none is elected; nil of any other.
+  package var failedStartUp: Interruption? {
+    guard !isImported, needsLeader, leaderships.isEmpty, dialect.strip?.asks == .writer, begin == .zero,
+      !elections.isEmpty || !preCandidacies.isEmpty, let gap = unwritable.first
+    else { return nil }
+    return Interruption(stretch: gap, lack: .writes, trigger: Trigger(outages: [], cuts: []), next: nil)
+  }
+
+  /// The time that a post-mortem is about, unless its author chooses one; nil for the whole run.
+  package var underInquiry: Stretch? { failedStartUp == nil ? aroundInterruptions ?? troubled : nil }
+
   /// The interruptions of a simulated run with many faults or none, and some time around them; nil where that is most of it anyway, or
   /// something outside them may matter.
-  package var aroundInterruptions: Stretch? {
+  private var aroundInterruptions: Stretch? {
     guard !isImported, !hasGroups, faults.count > 3 || faults.isEmpty && membershipChanges.isEmpty, violations.isEmpty,
       overwritings.isEmpty, notes.isEmpty,
       case let gaps = interruptions, let first = gaps.first, let last = gaps.last, first.lack == .writes

@@ -28,6 +28,8 @@ package struct Setback: Hashable, Claimable {
   package let ignored: [Rebuff]
   /// Its requests, and answers that say yes, which are lost by chance.
   package private(set) var lost: Int
+  /// Answers that say yes and arrive when it stands no more; none where it goes down, and in logs.
+  package private(set) var late: Int
 
   package var claims: [Claim] { elections.claims + ignored.claims + obstacles.outage.claims }
 
@@ -45,6 +47,8 @@ package struct Setback: Hashable, Claimable {
         && own.asks - own.asksStopped + 1 < episodes.majority(of: own.node, at: own.start).size,
       isOutdated: facts.elections.contains { $0.term > election.term && $0.start < own.start },
       outage: facts.outages.first { $0.node == own.node && own.start <= $0.stretch.from && $0.stretch.from <= end })
+    let granted = Set(own.votes.filter { $0.isGrant && $0.received != nil }.map(\.voter) + [own.node])
+    late = facts.isImported || obstacles.outage != nil ? 0 : granted.count - own.votesInTime
     refusers = obstacles.lacksMajority ? [] : Set(refusals.map(\.voter)).sorted()
     let unanswered =
       obstacles.lacksMajority ? [] : facts.rebuffs(of: own, in: election.term, until: end).filter(\.isIgnored)
@@ -59,6 +63,7 @@ package struct Setback: Hashable, Claimable {
     var both = self
     both.elections += next.elections
     both.lost += next.lost
+    both.late += next.late
     return both
   }
 }

@@ -10,8 +10,7 @@ extension Inquiry {
   /// What leads to the interruptions, draws them out and ends them, and what they leave behind; in the order of their events.
   var steps: (told: [Draft], leftOut: Int) {
     let gaps = interruptions.filter { !isNegligible($0) }
-    let isFew = max(gaps.count, facts.faults.count) <= Self.mostInFull || story.restartsInTurn() != nil
-    guard !isFew, let longest else {
+    guard !isFew && story.restartsInTurn() == nil, let longest else {
       return weightiest(
         of: steps(in: Stretch(from: facts.begin, to: facts.end), gaps, isOnly: gaps.count == 1), and: [])
     }
@@ -19,13 +18,20 @@ extension Inquiry {
       of: steps(in: longest.stretch, [longest], isOnly: gaps.count == 1), and: gaps.filter { $0 != longest })
   }
 
+  /// The steps of the longest interruption, and what is told wherever it lies.
+  var stepsOfLongest: (told: [Draft], leftOut: Int) {
+    weightiest(of: longest.map { steps(in: $0.stretch, [$0], isOnly: true) } ?? [], and: [])
+  }
+
+  var isFew: Bool { max(interruptions.count { !isNegligible($0) }, facts.faults.count) <= Self.mostInFull }
+
   /// All that can be told of `scope`, and of the `gaps` in it.
   private func steps(in scope: Stretch, _ gaps: [Interruption], isOnly: Bool) -> [Draft] {
     var drafts = startUp + faults(in: scope) + leaders(in: scope) + circumstances(in: scope)
     for gap in gaps.prefix(Episodes.detailed) {
       drafts += suspicion(before: gap) + attempts(in: gap, isOnly: isOnly) + lowerBids(in: gap)
       // No other step stands at its beginning.
-      if !gap.trigger.isFault, gap.trigger.fallen == nil, !gap.stretch.isEarlier {
+      if !gap.trigger.isFault, gap.trigger.fallen == nil, !gap.stretch.isFromStart {
         drafts.append(Draft(Interrupts(onset: onset(of: gap)), at: gap.stretch.from, Weight.Step.fault))
       }
     }
@@ -62,8 +68,13 @@ extension Inquiry {
       Episodes.detailed)
     {
       let division = episodes.division(cut)
+      if begins(cut.stretch, in: scope), let brief = remark(onBrief: division) {
+        drafts.append(brief)
+        continue
+      }
       let place =
-        facts.cuts.count > 1 ? facts.cuts.firstIndex(of: cut).map { Count("cuts until this one", $0 + 1) } : nil
+        facts.cuts.count > 1 && facts.cuts.count <= Self.mostInFull && scope.from == facts.begin
+        ? facts.cuts.firstIndex(of: cut).map { Count("cuts until this one", $0 + 1) } : nil
       let isBrief =
         cut.stretch.length * 20 < longest?.stretch.length ?? .zero
         && !interruptions.contains { $0.trigger.cuts.contains(cut) }
@@ -87,8 +98,21 @@ extension Inquiry {
           isBrief ? Weight.Step.sideFault : Weight.Step.endOfFault))
     }
     let own = lapses.filter { scope.covers($0.stretch.from) && $0.stretch.from > facts.begin }
-    guard let lapse = own.max(by: { $0.stretch.length < $1.stretch.length }) else { return drafts }
+    guard let lapse = own.max(by: { $0.stretch.length < $1.stretch.length }),
+      lapse.stretch.length * 20 > longest?.stretch.length ?? .zero
+    else { return drafts }
     return drafts + [Draft(LosesMajority(lapse: lapse), at: lapse.stretch.from, Weight.Step.setback)]
+  }
+
+  /// Beginning and end in one step, where a leader is alone for a small part of the longest interruption.
+  private func remark(onBrief division: Division) -> Draft? {
+    let cut = division.cut
+    guard let lead = division.leader, cut.provenance == .logged, !cut.oneWay, !cut.stretch.isOpen,
+      cut.sides.contains([lead.node]), !division.reachesMajority,
+      cut.stretch.length * 6 < longest?.stretch.length ?? .zero
+    else { return nil }
+    return Draft(
+      IsBrieflyCutOff(division: division, leader: lead), at: cut.stretch.from, node: lead.node, Weight.Step.fault)
   }
 
   /// The ends of outages of which the `told` sentences say nothing.
@@ -245,6 +269,13 @@ extension Inquiry {
     guard !gap.trigger.isFault, let election = onset(of: gap).election, facts.begin <= election.start else { return [] }
     var draft = story.remark(onStartOf: election, after: nil)
     draft.weight = Weight.Step.setback
+    if draft.sentence is Stands, let own = election.candidacies.first, own.timedOut, !facts.isImported,
+      episodes.division(isolating: own.node, at: own.start) == nil, let leader = episodes.leader(at: own.start),
+      let cut = episodes.cut(parting: own.node, from: leader, at: own.start)
+    {
+      draft.sentence = StandsUnheard(election: election, leader: leader, cut: cut)
+      return [draft]
+    }
     return draft.sentence is MissesHeartbeats || draft.sentence is LosesPatience ? [draft] : []
   }
 
@@ -336,7 +367,7 @@ extension Inquiry {
       case is AsksFirst, is Complains, is MembersChange, is DiskChanges, is ReachesNoMajority: break
       case is TakesStep, is AskedAgain, is TakesEffectOnce:
         guard draft.weight > Weight.Step.circumstance, facts.faults.contains(where: { $0.from <= draft.at }),
-          facts.faults.count <= Self.mostInFull
+          facts.faults.count <= (draft.sentence is AskedAgain ? 1 : Self.mostInFull)
         else { return nil }
       case is ClockGoesWrong where draft.weight == Weight.clock(isFirstGrave: true): break
       default: return nil

@@ -20,8 +20,9 @@ struct Inquiry {
     let facts = story.facts
     let hasWriters = facts.dialect.strip?.asks == .writer && facts.dialect.capabilities.hasVotes
     guard facts.needsLeader, hasWriters || facts.isImported && facts.dialect.strip?.asks == .leader,
-      !facts.leaderships.isEmpty, facts.violations.isEmpty, facts.liars.isEmpty, facts.shown == nil, !facts.hasGroups,
-      !facts.header.isOrder, case let interruptions = facts.interruptions,
+      !facts.leaderships.isEmpty || facts.failedStartUp != nil, facts.violations.isEmpty, facts.liars.isEmpty,
+      facts.shown == nil, !facts.hasGroups,
+      !facts.header.isOrder, case let interruptions = facts.failedStartUp.map({ [$0] }) ?? facts.interruptions,
       LogEvidence(of: facts).suffices(for: interruptions)
     else { return nil }
     if interruptions.isEmpty, facts.handovers.isEmpty, facts.provenOverlaps.isEmpty { return nil }
@@ -36,6 +37,10 @@ struct Inquiry {
 
   /// Cause and cost; nil where the `usual` one tells of something graver, or no cost is known.
   func headline(inPlaceOf usual: any Headline) -> (any Headline)? {
+    if let gap = facts.failedStartUp, !(usual is AuthorSays) {
+      let failed = facts.elections.filter { [.split, .failed].contains($0.outcome) }
+      return NeverStarts(interruption: gap, failed: failed, outages: facts.outages, cuts: facts.cuts)
+    }
     if longest == nil, let rival = usual as? RivalElected,
       facts.provenOverlaps.map(\.leaders) == [[rival.old.node, rival.new.node]]
     {

@@ -9,6 +9,7 @@ package struct PostMortemTelling: Sendable {
     package let question: String
     /// Lengths that add up to it, each with what it was spent on; or else one general answer.
     package let parts: [Prose]
+    package var times: [SpentTime] = []
 
     var answer: Prose { parts.dropFirst().reduce(parts[0]) { $0 + ", and " + $1 } + "." }
   }
@@ -21,6 +22,8 @@ package struct PostMortemTelling: Sendable {
   package private(set) var subject: Stretch?
   /// Nil where the run has no answer.
   package private(set) var finding: Finding?
+  /// Nil where all interruptions are among the steps.
+  package private(set) var survey: Survey?
   /// How many lesser steps have found no room.
   package private(set) var stepsLeftOut = 0
   /// Those that stand in place of the usual ones, each with its words and its place.
@@ -37,13 +40,21 @@ package struct PostMortemTelling: Sendable {
   /// Empty where the run is told as any other.
   package var sayings: [Saying] { said.map(\.saying) }
 
-  package init(of facts: RunFacts) { self = facts.header.measured { Self(Story(facts)) } }
+  /// - Parameter maySurvey: whether the steps may leave all but the longest of many interruptions to a ``survey``.
+  package init(of facts: RunFacts, maySurvey: Bool = false) {
+    self = facts.header.measured { Self(Story(facts), maySurvey: maySurvey) }
+  }
 
-  private init(_ story: Story) {
+  private init(_ story: Story, maySurvey: Bool) {
     caption = Caption(story)
     // How a protocol works is not what is asked here.
     for index in caption.callouts.indices { caption.callouts[index].principle = nil }
-    if let inquiry = Inquiry(story) { tell(inquiry, in: story.words) } else { addDiscards(of: story) }
+    guard let inquiry = Inquiry(story) else {
+      addDiscards(of: story)
+      return
+    }
+    if maySurvey, let enlarged = inquiry.timeToEnlarge { survey = Survey(lines: [], enlarged: enlarged) }
+    tell(inquiry, in: story.words)
   }
 
   private mutating func tell(_ inquiry: Inquiry, in words: Wording) {
@@ -54,24 +65,42 @@ package struct PostMortemTelling: Sendable {
     add(headline, as: caption.headline, in: words)
     add(inquiry.story.summary(), as: caption.subtitle, in: words)
     (subject, caption.focus, caption.callouts) = (inquiry.longest?.stretch, nil, [])
-    let steps = inquiry.steps
+    let steps = survey == nil ? inquiry.steps : inquiry.stepsOfLongest
     (interruptions, stepsLeftOut) = (inquiry.interruptions, steps.leftOut)
-    for step in steps.told {
-      var callout = Callout(step, in: words, limit: 2 * Callout.limit)
-      let principle = Self.principle(of: step.sentence, inquiry.facts)
-      if !caption.callouts.contains(where: { $0.principle == principle }) { callout.principle = principle }
-      callout.refused = Self.refused(in: step.sentence)
-      callout.explanation = Self.rebuff(in: step.sentence)?.receipt
-      caption.callouts.append(callout)
-      add(step.sentence, as: callout.text.plain, at: step.at, in: words)
-    }
+    for step in steps.told { add(step, of: inquiry.facts, in: words) }
+    if survey != nil { addLines(of: inquiry, in: words) }
     guard let subject else { return }
     guard let answer = inquiry.answer else { return explainFailover(in: inquiry.facts.dialect) }
     let isOnly = inquiry.interruptions.count { !inquiry.isNegligible($0) } == 1
     let which = isOnly ? "" : " in the longest gap (\(Wording.length(of: subject)))"
-    let found = Finding(question: "Where did the time go\(which)?", parts: answer.parts(in: words))
+    let found = Finding(
+      question: "Where did the time go\(which)?", parts: answer.parts(in: words), times: answer.times(in: words))
     finding = found
     add(answer, as: found.answer.plain, in: words)
+  }
+
+  private mutating func add(_ step: Draft, of facts: RunFacts, in words: Wording) {
+    var callout = Callout(step, in: words, limit: 2 * Callout.limit)
+    let principle = Self.principle(of: step.sentence, facts)
+    if !caption.callouts.contains(where: { $0.principle == principle }) { callout.principle = principle }
+    callout.refused = Self.refused(in: step.sentence)
+    callout.explanation = Self.rebuff(in: step.sentence)?.receipt
+    add(step.sentence, as: callout.text.plain, at: step.at, in: words)
+    // An earlier fault that is still in force is one of the causes.
+    if survey?.enlarged.contains(step.at) == false, !step.isOfFault {
+      survey?.lines.append(Survey.Line(callout: callout, spans: []))
+    } else {
+      caption.callouts.append(callout)
+    }
+  }
+
+  private mutating func addLines(of inquiry: Inquiry, in words: Wording) {
+    for (draft, gaps) in inquiry.linesOfInterruptions {
+      let callout = Callout(draft, in: words, limit: 2 * Callout.limit)
+      survey?.lines.append(Survey.Line(callout: callout, spans: gaps.map { $0.stretch.from...$0.stretch.to }))
+      add(draft.sentence, as: callout.text.plain, at: draft.at, in: words)
+    }
+    survey?.lines.sort { $0.callout.at < $1.callout.at }
   }
 
   /// Where logs do not tell what the time was spent on, what the system is known to wait for takes the place of that.

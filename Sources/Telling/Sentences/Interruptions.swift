@@ -40,16 +40,48 @@ struct TotalCost: CostHeadline {
 
   func wordings(in words: Wording) -> [String] {
     let lack = words.told(interruptions[0].lack)
-    let total = "for \(Wording.length(inAll: interruptions.map(\.stretch))) in all"
-    if let last = interruptions.last?.stretch, last.isOpen, !last.isLater {
-      let opening = Wording.capitalised("\(lack) \(Wording.times(interruptions.count))")
-      return ["\(opening), \(total), the last time to the end", "\(opening), the last time to the end"]
-    }
+    let goesOn = interruptions.last.map { $0.stretch.isOpen && !$0.stretch.isLater } ?? false
+    let sum = "for \(Wording.length(inAll: interruptions.map(\.stretch))) in all"
+    let total = sum + (goesOn ? ", and counting" : "")
     let planned = restarts.map { ["\(Wording.count($0.outages.count, "restart")) in turn: \(lack) \(total)"] } ?? []
     let plain = "\(lack) \(Wording.times(interruptions.count)), \(total)"
     let faults = Wording.counts(of: outages, cuts: cuts.count).joined(separator: ", ")
     let amid = faults.isEmpty ? [] : ["\(faults); \(plain)", "\(faults); \(lack) \(total)"]
-    return (planned + amid + [plain]).map(Wording.capitalised)
+    let falls = fallsOfLeaders(in: words).map { "\($0); \(lack) \(total)" }
+    return (planned + falls + amid + [plain]).map(Wording.capitalised)
+  }
+
+  /// "Leaders crash six times", where most of the time is lost to that and other faults are few or short; else nothing.
+  private func fallsOfLeaders(in words: Wording) -> [String] {
+    func sum(_ stretches: [Stretch]) -> Elapsed { stretches.reduce(.zero) { $0 + $1.length } }
+    let (falls, gaps) = (outages.filter { $0.ledTerm != nil }, interruptions.map(\.stretch))
+    let caused = gaps.filter { gap in
+      let fall = falls[falls.partitioningIndex { $0.stretch.from >= gap.from }...].first
+      return fall.map { ($0.stretch.from - gap.from) * 4 < gap.length } ?? false
+    }
+    guard falls.count > 1, !falls.contains(where: { $0.kind == .stop }), falls.count * 3 >= outages.count * 2,
+      sum(caused) * 5 >= sum(gaps) * 4,
+      sum(cuts.map(\.stretch)) * 5 < sum(gaps)
+    else { return [] }
+    let deeds = Set(falls.map { words.falls($0, count: 2) }).count == 1 ? words.falls(falls[0], count: 2) : "fail"
+    return ["\(words.leader.many) \(deeds) \(Wording.times(falls.count))"]
+  }
+}
+
+/// "Four crashes; three elections fail: no leader in 2 s."
+struct NeverStarts: CostHeadline {
+  let interruption: Interruption
+  let failed: [Election]
+  let outages: [Outage]
+  let cuts: [Cut]
+
+  func wordings(in words: Wording) -> [String] {
+    let gap = interruption.stretch
+    let tries =
+      failed.isEmpty ? "" : "\(Wording.count(failed.count, words.election)) \(failed.count == 1 ? "fails" : "fail"): "
+    let cost = "\(tries)no \(words.leader.one) in \(gap.isLater ? "the first " : "")\(gap.length)"
+    let faults = Wording.counts(of: outages, cuts: cuts.count).joined(separator: ", ")
+    return ((faults.isEmpty ? [] : ["\(faults); \(cost)"]) + [cost]).map(Wording.capitalised)
   }
 }
 
@@ -105,7 +137,9 @@ struct Onset: Sentence {
     var later = Wording.count(laterFaults, noun)
     if laterFaults == 1, link == "then" {
       let cut = interruption.trigger.cuts.isEmpty ? "a cut" : "another cut"
-      let deed = laterOutages.first.map { "\(words.name($0.node)) \(words.falls($0))" }
+      let deed = laterOutages.first.map {
+        (outages.isEmpty && $0.node == cutOff?.node ? "" : words.name($0.node) + " ") + words.falls($0)
+      }
       let isAgain = outages.map(\.node) == laterOutages.map(\.node) && outages.first?.kind == laterOutages.first?.kind
       later = deed.map { isAgain ? "again" : $0 } ?? cut
     }
@@ -144,60 +178,30 @@ struct Interrupts: Remark {
   }
 }
 
-/// "Four more gaps from here on: writes stop for 700 ms in all."
+/// "189 ms: E crashes; B leads t2", beside the bar of an interruption.
+struct SurveysGap: Remark {
+  let onset: Onset
+  /// For which its leader has made way.
+  let stop: Outage?
+
+  func told(in words: Wording) -> Prose {
+    let gap = onset.interruption
+    let end = gap.next.map { words.leads($0) } ?? (gap.stretch.isOpen ? "not over by the end" : nil)
+    let reason = stop.flatMap { onset.laterFaults == 0 ? " and \(words.falls($0))" : nil } ?? ""
+    let parts = [onset.told(in: words).map { $0 + reason }, end].compactMap(\.self)
+    return say("", Wording.length(of: gap.stretch), parts.isEmpty ? "" : ": " + parts.joined(separator: "; "))
+  }
+}
+
+/// "Four shorter gaps from here on: writes stop for 700 ms in all."
 struct MoreInterruptions: Remark {
   let interruptions: [Interruption]
 
   func told(in words: Wording) -> Prose {
     let length = Wording.length(inAll: interruptions.map(\.stretch)) + (interruptions.count > 1 ? " in all" : "")
     return say(
-      "", Wording.capitalised(Wording.count(interruptions.count, "more gap")),
+      "", Wording.capitalised(Wording.count(interruptions.count, "shorter gap")),
       " from here on: \(words.told(interruptions[0].lack)) for \(length).")
-  }
-}
-
-/// An answer to where the time of an interruption went.
-protocol Breakdown: Sentence {
-  /// Each a length, and until what.
-  func parts(in words: Wording) -> [Prose]
-}
-
-/// "163 ms until E times out", "170 ms until D stands in t3", "17 ms until it leads".
-struct TimeIsSpent: Breakdown {
-  let failover: Failover
-
-  func parts(in words: Wording) -> [Prose] {
-    let (gap, lead) = (failover.interruption.stretch, failover.lead)
-    let attempt = "\(words.name(failover.first)) \(failover.timedOut ? "times out" : "asks for \(words.vote.many)")"
-    // What lies before the interruption is no part of it.
-    var turns = [(at: max(failover.firstAttempt, gap.from), what: attempt)]
-    var winner = failover.first == lead.node ? "it" : words.name(lead.node)
-    if let last = failover.lastAttempt, (last - turns[0].at) * 100 > gap.length, last < lead.stretch.from {
-      turns.append((last, "\(winner) \(words.stand.one) \(words.term(lead.term))"))
-      winner = "it"
-    }
-    turns.append((lead.stretch.from, "\(winner) \(words.lead.one)"))
-    if lead.stretch.from < gap.to { turns.append((gap.to, "it can \(words.commit.many)")) }
-    return zip([gap.start] + turns.map { Edge($0.at) }, turns).map {
-      say("", Wording.length($0, Edge($1.at)), " until \($1.what)")
-    }
-  }
-}
-
-/// "8.02 s in which no node reaches a majority", "553 ms in which one does".
-struct WaitsForMajority: Breakdown {
-  let interruption: Interruption
-  /// Within it.
-  let lapses: [Standstill]
-
-  func parts(in words: Wording) -> [Prose] {
-    let (gap, own) = (interruption.stretch, lapses.map(\.stretch))
-    let lacking = say(
-      "", (words.isOfLogs ? "about " : "") + Wording.length(inAll: own), " in which no node reaches a \(words.majority)"
-    )
-    let rest = own.reduce(gap.length) { $0 - $1.length }
-    guard rest > .zero, !gap.isEarlier, !gap.isLater else { return [lacking] }
-    return [lacking, say("", "\(rest)", " in which one does, and none can \(words.commit.many)")]
   }
 }
 
@@ -234,6 +238,19 @@ struct StartsAmidFaults: Remark {
     return say(
       "", "The start-up takes \(Wording.length(of: vacancy.stretch))",
       ", with \(faults). Then \(words.leads(leadership)).")
+  }
+}
+
+/// "A is cut off as leader of t2. The cut lasts 15 ms."
+struct IsBrieflyCutOff: Remark {
+  let division: Division
+  let leader: Leadership
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.name(leader.node)) is cut off",
+      " as \(words.leader.one)\(words.era("of", leader.term)). The cut lasts \(Wording.length(of: division.cut.stretch))."
+    )
   }
 }
 

@@ -14,6 +14,8 @@ struct IsSetBack: Remark {
     let losses = [
       obstacles.isStopped ? "too many requests die at a cut" : nil,
       setback.lost == 0 ? nil : "\(Wording.count(setback.lost, "message")) \(words.fate(.loss, of: setback.lost))",
+      setback.late == 0
+        ? nil : "\(Wording.count(setback.late, words.vote)) \(setback.late == 1 ? "comes" : "come") too late",
     ]
     let answers = [words.refusal(by: setback.refusers, obstacles.reason), words.disregard(setback.ignored, of: "it")]
     let outdated = obstacles.isOutdated && answers == [nil, nil] ? "a higher \(words.era.one) has begun" : nil
@@ -25,6 +27,19 @@ struct IsSetBack: Remark {
     return say(
       "", "\(words.name(setback.node)) \(deed) in vain",
       reasons.isEmpty ? "." : ": \(reasons.joined(separator: "; ")).")
+  }
+}
+
+/// "C, cut off from A, times out and stands in t2."
+struct StandsUnheard: Remark {
+  let election: Election
+  let leader: Leadership
+  let cut: Cut
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.name(election.candidacies[0].node)), cut off from \(words.name(leader.node)), times out",
+      " and \(words.stand.one) \(words.term(election.term)).")
   }
 }
 

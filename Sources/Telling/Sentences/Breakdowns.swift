@@ -1,0 +1,78 @@
+import Dialects
+import Facts
+package import Timelines
+
+/// A part of an interruption, for a picture to measure off.
+package struct SpentTime: Sendable {
+  package let span: ClosedRange<Instant>
+  /// Longest first.
+  package let wordings: [String]
+}
+
+/// An answer to where the time of an interruption went.
+protocol Breakdown: Sentence {
+  /// Each a length, and until what.
+  func parts(in words: Wording) -> [Prose]
+  /// Those that are known exactly, in order of time.
+  func times(in words: Wording) -> [SpentTime]
+}
+
+/// "163 ms until E times out", "170 ms until D stands in t3", "17 ms until it leads".
+struct TimeIsSpent: Breakdown {
+  let failover: Failover
+
+  func parts(in words: Wording) -> [Prose] {
+    legs(in: words).map { say("", Wording.length($0.start, Edge($0.end)), " until \($0.turn)") }
+  }
+
+  func times(in words: Wording) -> [SpentTime] {
+    guard failover.interruption.stretch.begins == nil else { return [] }
+    return legs(in: words).filter { $0.start.at < $0.end }.map { start, end, turn in
+      let length = Wording.length(start, Edge(end))
+      return SpentTime(span: start.at...end, wordings: ["\(length) until \(turn)", length])
+    }
+  }
+
+  private func legs(in words: Wording) -> [(start: Edge, end: Instant, turn: String)] {
+    let (gap, lead) = (failover.interruption.stretch, failover.lead)
+    let attempt = "\(words.name(failover.first)) \(failover.timedOut ? "times out" : "asks for \(words.vote.many)")"
+    // What lies before the interruption is no part of it.
+    var turns = [(at: max(failover.firstAttempt, gap.from), what: attempt)]
+    var winner = failover.first == lead.node ? "it" : words.name(lead.node)
+    if let last = failover.lastAttempt, (last - turns[0].at) * 100 > gap.length, last < lead.stretch.from {
+      turns.append((last, "\(winner) \(words.stand.one) \(words.term(lead.term))"))
+      winner = "it"
+    }
+    turns.append((lead.stretch.from, "\(winner) \(words.lead.one)"))
+    if lead.stretch.from < gap.to { turns.append((gap.to, "it can \(words.commit.many)")) }
+    return zip([gap.start] + turns.map { Edge($0.at) }, turns).map { ($0, $1.at, $1.what) }
+  }
+}
+
+/// "8.02 s in which no node reaches a majority", "553 ms with a majority in reach, …".
+struct WaitsForMajority: Breakdown {
+  let interruption: Interruption
+  /// Within it.
+  let lapses: [Standstill]
+
+  func parts(in words: Wording) -> [Prose] {
+    let (gap, own) = (interruption.stretch, lapses.map(\.stretch))
+    let lacking = say(
+      "", (words.isOfLogs ? "about " : "") + Wording.length(inAll: own), " in which no node reaches a \(words.majority)"
+    )
+    let rest = own.reduce(gap.length) { $0 - $1.length }
+    guard rest > .zero, !gap.isEarlier, !gap.isLater else { return [lacking] }
+    return [
+      lacking,
+      say(
+        "", "\(rest)", " with a \(words.majority) in reach, but no \(words.leader.one) that can \(words.commit.many)"),
+    ]
+  }
+
+  func times(in words: Wording) -> [SpentTime] {
+    let lack = "no \(words.majority)"
+    return (words.isOfLogs || lapses.count > 4 ? [] : lapses).map(\.stretch).map {
+      SpentTime(span: $0.from...$0.to, wordings: ["\(lack) for \(Wording.length(of: $0))", lack])
+    }
+  }
+}
