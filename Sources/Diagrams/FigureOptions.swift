@@ -44,7 +44,7 @@ public struct FigureOptions: Sendable {
   public var subtitle: String?
   /// Whether the generated remarks are printed; the notes of the run's author always are.
   public var callouts = true
-  /// Whether the parts of a long space-time diagram or convergence figure in which most happens are enlarged below it.
+  /// Whether the parts of a long space-time diagram, convergence figure or post-mortem in which most happens are enlarged below it.
   public var enlargements = true
   /// Whether a space-time diagram of a whole simulated run of four to twelve nodes draws only the messages that decide it, and counts the others.
   /// The same of a real cluster whose votes would stand upright on its axis.

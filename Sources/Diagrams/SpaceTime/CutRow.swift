@@ -89,7 +89,7 @@ struct CutRow {
       let sizes = hasLanes ? [] : cut.sizes(in: story.timeline)
       let hint = words[0]
       if !sizes.isEmpty { words = sizes + words.suffix(1) }
-      // So short a hatch is not seen, and without lanes nothing else shows the cut.
+      // So short a hatch is not seen, and without lanes, or with few messages, nothing else shows the cut.
       canvas.fill(
         area, rect.width < (story.showsDecisive ? 9 : hasLanes ? 0 : 4) ? theme.fail : theme.failFill,
         Tag(.strip, style: "cut"), in: .band,

@@ -126,7 +126,7 @@ struct RightFrame {
       let wall = hasWall ? Metrics.rightWall + 2 * Metrics.wallEnd : 0
       return max(gap, bars[index].behind + wall + 8 + bars[index + 1].before)
     }
-    // An enlargement has the gaps of its overview, whichever cuts it shows; crowds have no walls.
+    // An enlargement has the gaps of its overview, whichever cuts it shows, unless that is a waterfall without lanes; crowds have no walls.
     let cuts =
       story.facts.cuts.count > RowCapacity.alone / 2 || story.showsDecisive && !story.facts.isImported
       ? story.cuts(on: time).singles : story.facts.cuts

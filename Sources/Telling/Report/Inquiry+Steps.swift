@@ -23,6 +23,7 @@ extension Inquiry {
     weightiest(of: longest.map { steps(in: $0.stretch, [$0], isOnly: true) } ?? [], and: [])
   }
 
+  /// Whether faults and interruptions are few enough for all to be told step by step.
   var isFew: Bool { max(interruptions.count { !isNegligible($0) }, facts.faults.count) <= Self.mostInFull }
 
   /// All that can be told of `scope`, and of the `gaps` in it.
