@@ -23,6 +23,8 @@ public struct RunFacts: Hashable, Sendable {
   var earlierCuts: [Cut] = []
   /// What was taken off the names of all nodes; nil when they are whole. See ``withShortNames()``.
   public internal(set) var sharedName: SharedName?
+  /// For where a command, a key or a value has no room.
+  package internal(set) var longValues = LongValues.empty
   /// Every time a node led, in the order in which they began.
   public var leaderships: [Leadership] = []
   /// Every election, by start.

@@ -45,7 +45,7 @@ package struct ShortNames {
     shared = SharedName(prefix: String(letters[0].prefix(begin)), suffix: String(letters[0].suffix(end)))
   }
 
-  fileprivate static func isBreak(_ letter: Character) -> Bool { !letter.isLetter && !letter.isNumber }
+  static func isBreak(_ letter: Character) -> Bool { !letter.isLetter && !letter.isNumber }
 }
 
 /// How names that are too long are cut.

@@ -207,5 +207,6 @@ struct Trackers {
       (facts.detections, facts.notices, facts.quarantines) = (lies.detections, lies.notices, lies.quarantines)
     }
     facts.replication = replicas?.finish(at: end)
+    facts.findLongValues()
   }
 }

@@ -44,14 +44,14 @@ extension Wording {
       return "\(name(node)) names message \(message.index) at \(time), which has not reached it"
     case .fitsNoOrder(let operation):
       let who = operation.process.map { " of client \(Self.tame($0, limit: 24))" } ?? ""
-      return "\(Self.name(of: operation))\(who) fits no order of all that was done"
+      return "\(name(of: operation))\(who) fits no order of all that was done"
     }
   }
 
   /// "write 3", "read nothing", "cas 1 0".
-  package static func name(of operation: ClientOperation) -> String {
+  package func name(of operation: ClientOperation, limit: Int = 40) -> String {
     let value = operation.value ?? (operation.function == "read" && operation.outcome == .done ? "nothing" : "")
-    return tame("\(operation.function) \(value)", limit: 40)
+    return text("\(operation.function) \(value)", limit: limit)
   }
 
   /// "A’s RequestVote to B".

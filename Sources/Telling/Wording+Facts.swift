@@ -11,15 +11,18 @@ extension Wording {
   func text(_ label: LabelID) -> String { texts[Int(label.index)] }
 
   /// A text of the run, fit for a sentence.
-  func text(_ label: LabelID, limit: Int) -> String { Self.tame(text(label), limit: limit) }
+  func text(_ label: LabelID, limit: Int) -> String { text(text(label), limit: limit) }
+
+  /// The same of one that a fact has spelled out.
+  func text(_ text: String, limit: Int) -> String { longValues.tamed(text, to: limit) }
 
   /// "x=1", or "a value" where there is nothing to print; a value that would be read as part of the sentence is quoted.
   func value(_ label: LabelID) -> String {
-    let tamed = text(label, limit: 16)
+    let tamed = text(label, limit: 20)
     return tamed.isEmpty ? "a value" : Prose.quotedIfWord(tamed)
   }
 
-  func request(_ write: Replication.ClientWrite) -> String { Prose.quotedIfWord(text(write.text, limit: 20)) }
+  func request(_ write: Replication.ClientWrite) -> String { Prose.quotedIfWord(text(write.text, limit: 26)) }
 
   /// "Names begin with etcd-prod-eu-west- and end in -0."
   func told(_ shared: SharedName) -> String {

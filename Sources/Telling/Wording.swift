@@ -12,6 +12,7 @@ package struct Wording {
 
   /// Every text that facts point at, by label.
   let texts: [String]
+  private(set) var longValues = LongValues.empty
   /// What titles call the system; fit for a sentence, and empty when not known.
   let system: String
   /// How long what is told is, when it begins in the middle of a run, so that instants are no distances from its beginning.
@@ -69,7 +70,7 @@ package struct Wording {
     isLeaderUntold = !facts.leaderUnknown.isEmpty
     if facts.maySplitBrain || facts.supermajority != nil { majority = "quorum" }
     isOfLogs = facts.isImported
-    clock = facts.clock
+    (clock, longValues) = (facts.clock, facts.longValues)
     (cuts, outages) = (facts.cuts, facts.outages)
     requestsWait = facts.header.settings.contains { ["clients", "disk", "service"].contains($0.key) }
     slowDisks = facts.diskFaults.filter { $0.kind == .slow }

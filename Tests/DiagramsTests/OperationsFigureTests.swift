@@ -55,7 +55,8 @@ import Timelines
     let scene = try Self.scene(run)
     func initials(_ words: String) -> Substring { words.prefix(1) + words.drop { $0 != " " } }
     let named = Set(scene.texts(.label).map { initials($0.string) })
-    #expect(named == Set(RunFacts(of: run, in: library).operations.map { initials(Wording.name(of: $0)) }))
+    let facts = RunFacts(of: run, in: library)
+    #expect(named == Set(facts.operations.map { initials(Wording(facts).name(of: $0)) }))
     #expect(scene.lint().failures.map(\.check) == [])
     #expect(scene.lint()[.timeScale].verdict == .pass)
   }

@@ -163,7 +163,8 @@ struct LogsLayout {
       area, isDifferent ? theme.ask : theme.rule, width: isDifferent ? 1.6 : 0.8,
       Tag(.decoration, style: isDifferent ? "differs" : "same"), in: .lane)
     let value = sheet.data.rows[row].run.timeline.text(cell.value)
-    let words = canvas.clipped(value, size: Metrics.smallSize, width: rect.width - 3)
+    let words = canvas.clipped(
+      value, among: sheet.data.rows[row].facts.longValues, size: Metrics.smallSize, width: rect.width - 3)
     let isTall = !value.isEmpty && words != "…"
     canvas.text(
       sheet.data.rows[row].facts.dialect.short(cell.term), size: Metrics.smallSize, weight: .semibold,

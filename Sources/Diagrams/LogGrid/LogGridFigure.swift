@@ -178,7 +178,7 @@ struct LogGrid {
       Tag(.mark, node: name, style: conflicts ? "conflict" : "entry"), in: .lane)
     let centre = rect.center
     let value = timeline.text(cell.value)
-    let shown = canvas.clipped(value, size: Metrics.labelSize, width: rect.width - 6)
+    let shown = canvas.clipped(value, among: facts.longValues, size: Metrics.labelSize, width: rect.width - 6)
     // Blocks have no terms.
     let isBlock = dialect.capabilities.has(.chain)
     let isTall = !value.isEmpty && !isBlock

@@ -50,7 +50,7 @@ struct ClientLane {
           at: right, between: y, answer, in: panel, isDown: false, color, Tag(.mark, node: name, style: "answer"),
           on: &canvas)
       }
-      let what = story.timeline.text(request.text).tamed(to: 16)
+      let what = story.text(request.text, limit: 16)
       // At the end of the plot its outcome stands before a try.
       let width = canvas.width(outcome.words[0], size: Metrics.labelSize, weight: .semibold)
       let isLate = end == story.to && right + 16 + width > time.end && x - width - 20 > before
@@ -118,7 +118,7 @@ struct ClientLane {
     let name = Wording.called(story.timeline.name(attempt.node).tamed(to: 12))
     if story.timeline.foundNodeDown(atResponse: index) { return (["\(name) is down", "down"], nil, false) }
     let (answer, text) = (
-      ClientRequest.Attempt(at: event.time, node: event.node), story.timeline.text(event.label).tamed(to: 16)
+      ClientRequest.Attempt(at: event.time, node: event.node), story.text(event.label, limit: 16)
     )
     if event.succeeded { return (text.isEmpty ? ["done"] : ["done: \(text)", "done"], answer, true) }
     let leads = story.facts.leaderships.contains { $0.node == event.node && $0.stretch.covers(event.time) }

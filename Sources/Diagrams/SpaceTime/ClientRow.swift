@@ -111,7 +111,7 @@ struct ClientRow {
   private func words(for failure: Failure) -> String {
     guard failure.count == 1 else { return "\(failure.count.formattedWithSeparators) requests not done" }
     let request = failure.first
-    let text = Wording.tame(run.timeline.text(request.text), limit: 28)
+    let text = run.text(request.text, limit: 28)
     let refused = Wording.refused(isImported: run.facts.isImported)
     let fate =
       if let wait = request.wait, let end = wait.givenUp {

@@ -32,7 +32,7 @@ extension Legend {
     let (story, decisions) = (panel.story, marks.filter { $0.kind == .decision })
     func words(_ value: Spread?) -> String {
       story.dialect.words[.decide].done
-        + (value.map { " " + Wording.tame(story.timeline.text($0.what), limit: 16) } ?? "")
+        + (value.map { " " + story.text($0.what, limit: 16) } ?? "")
     }
     let usual = diamondEntry(words(story.dissent?.usual), 6.5, panel.color(of: .decision, theme))
     let other = Page.LegendEntry(words: words(story.dissent?.other), swatchWidth: 13) { canvas, point in

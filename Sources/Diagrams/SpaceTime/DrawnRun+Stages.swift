@@ -34,7 +34,7 @@ extension DrawnRun {
       !dialect.capabilities.has(.registers), facts.liars.isEmpty,
       let other = facts.decided.first(where: { $0.value != first.value }), other.at - first.at > typicalLatency * 3
     else { return [] }
-    let words = ["\(dialect.words[.decide].done) \(timeline.text(first.value).tamed(to: 16))"]
+    let words = ["\(dialect.words[.decide].done) \(text(first.value, limit: 16))"]
     return facts.decided.filter { $0.value == first.value }.map {
       Stage(of: $0.node, from: $0.at, to: to, .done, words)
     }

@@ -368,7 +368,8 @@ struct DrawnRun {
     return Arrow(
       message: Int(flight.message.index), source: message.source, target: message.target, start: start,
       end: ended?.time ?? expectedEnd(start, fate), fate: fate, messageClass: message.messageClass,
-      term: message.term, names: words, detail: timeline.text(message.detail),
+      term: message.term, names: words,
+      detail: simulated ? abridged(message.detail, toward: 16) : timeline.text(message.detail),
       provenance: max(sent?.provenance ?? .inferred, ended?.provenance ?? .logged),
       saysDetail: !facts.hasRoles && simulated && saysDetails)
   }

@@ -111,7 +111,7 @@ struct MarkLayout: Hashable {
           story.showsKeyMessages && sign.kind != .request && (axes.orientation == .down || style.labels == .all)
           && arrows.contains { $0.source == sign.node && $0.start == sign.at }
           && (story.showsChains || !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil })
-        let mark = outer(sign.kind, event, words, axes, rim(at: sign), isLevel: isLevel, after: marks)
+        let mark = outer(sign.kind, event, shortened(words, story), axes, rim(at: sign), isLevel: isLevel, after: marks)
         marks.append(story.mayRearrange && mark.isBetterOpposite(among: arrows, axes) ? mark.mirrored(axes) : mark)
       case .milestone where isToldByRefusal(sign): continue
       case .miss: marks.append(miss(sign, axes, edge(at: sign)))
@@ -137,7 +137,8 @@ struct MarkLayout: Hashable {
     let (point, size) = (axes.point(sign.at, sign.node), 2 * sign.kind.radius)
     var mark = MarkLayout(
       kind: sign.kind, at: sign.at, node: sign.node, point: point, rect: Rect(center: point, width: size, height: size),
-      words: words(ofFact: sign, story, style) ?? words(ofEvent: sign, story).map(shortened), outside: nil)
+      words: words(ofFact: sign, story, style) ?? words(ofEvent: sign, story).map { shortened($0, story) }, outside: nil
+    )
     if mark.isMilestone { mark.bounds = story.facts.milestones[sign.source].bounds }
     return mark
   }
@@ -153,10 +154,10 @@ struct MarkLayout: Hashable {
       return hindrance.count > 1 ? ["\(word) ×\(hindrance.count)", word] : [word]
     case .milestone(let rank):
       guard let word = story.dialect.milestones[rank].word else {
-        return [shortened(timeline.text(facts.milestones[sign.source].text))]
+        return [shortened(timeline.text(facts.milestones[sign.source].text), story)]
       }
       let objects = objects(of: word, at: sign, story)
-      if !objects.isEmpty { return [shortened("\(word) \(objects.joined(separator: ", "))"), word] }
+      if !objects.isEmpty { return [shortened("\(word) \(objects.joined(separator: ", "))", story), word] }
       // "declares D dead" says more than "declares dead".
       let milestone = facts.milestones[sign.source]
       let deed = timeline.text(milestone.text).prefix { !":,".contains($0) }
@@ -223,7 +224,7 @@ struct MarkLayout: Hashable {
     let far = axes.point(along: along + reach, across: across - ribbon - 20)
     return MarkLayout(
       kind: kind, at: event.time, node: event.node, point: edge, rect: Segment(edge, far).bounds.inset(by: -3),
-      words: text.isEmpty ? [] : [shortened(text)], outside: far)
+      words: text.isEmpty ? [] : [text], outside: far)
   }
 
   /// A cross at the tip of the request.
@@ -236,8 +237,8 @@ struct MarkLayout: Hashable {
       outside: point)
   }
 
-  private static func shortened(_ text: String) -> String {
-    text.count > 24 ? String(text.prefix(23)) + "…" : text
+  private static func shortened(_ text: String, _ story: DrawnRun) -> String {
+    story.facts.longValues.tamed(text, to: 24)
   }
 }
 

@@ -272,7 +272,7 @@ extension Panel {
     guard axes.orientation == .right, !style.isOverview, let lost = story.overwritingOfHeadline,
       axes.lanes.contains(lost.node), !axes.time.isFolded(lost.at)
     else { return [] }
-    let (old, new) = (story.timeline.text(lost.old).tamed(to: 16), story.timeline.text(lost.new).tamed(to: 16))
+    let (old, new) = (story.text(lost.old, limit: 16), story.text(lost.new, limit: 16))
     let rect = Rect(center: axes.point(lost.at, lost.node), width: 18, height: 2 * style.ribbon + 4)
     return [
       Happening(
@@ -354,7 +354,7 @@ extension Panel {
     let answered = story.facts.requests.filter { $0.answered?.at == mark.at && $0.answered?.node == mark.node }
     guard answered.count == 1, answered[0].at < story.from else { return [] }
     let request = story.timeline.text(answered[0].text)
-    return request == text ? [] : ["\(request.tamed(to: 16)): \(text)"]
+    return request == text ? [] : ["\(story.facts.longValues.tamed(request, to: 16)): \(text)"]
   }
 
   /// Whether the ribbon of a leader is too short to name it, where ribbons do that.

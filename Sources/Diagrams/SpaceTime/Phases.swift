@@ -20,7 +20,7 @@ struct Phases {
     else { return nil }
     isAborted = story.isAborted
     let end = story.facts.decided.last?.at ?? decision.at
-    let deeds = [story.dialect.words[.prepare].many, story.timeline.text(decision.value).tamed(to: 24)]
+    let deeds = [story.dialect.words[.prepare].many, story.text(decision.value, limit: 24)]
     phases = [(start, decision.at), (decision.at, end)].enumerated().compactMap { index, phase in
       let (from, to) = (max(phase.0, story.from), min(phase.1, story.to))
       let number = index + 1

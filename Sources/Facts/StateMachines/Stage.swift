@@ -43,7 +43,7 @@ package struct Stage: Hashable, Sendable {
       if state.detail == .value, committed[node].contains(timeline.said(by: event)) { continue }
       let words = state.word.count > state.key.count ? [state.word, state.key] : [state.word]
       var stage = Stage(of: event.node, from: event.time, to: timeline.header.end, state.look, words)
-      stage.detail = state.detail.map { timeline.words(for: $0, of: event, dialect) } ?? ""
+      stage.detail = state.detail.map { timeline.words(for: $0, of: event, facts) } ?? ""
       if let place {
         // Every message of a broadcast says it again.
         if next == before, stages[place].detail == stage.detail { continue }
@@ -58,14 +58,14 @@ package struct Stage: Hashable, Sendable {
 }
 
 extension Timeline {
-  fileprivate func words(for detail: StateMachine.Detail, of event: Event, _ dialect: Dialect) -> String {
+  fileprivate func words(for detail: StateMachine.Detail, of event: Event, _ facts: RunFacts) -> String {
     if detail == .value {
       let said = text(said(by: event))
       let number = said.split { " :,".contains($0) }.first { $0.contains(where: \.isNumber) }
-      return (event.kind == .note ? String(number ?? "") : said).tamed(to: 16)
+      return facts.longValues.tamed(event.kind == .note ? String(number ?? "") : said, to: 16)
     }
     let term = event.isMessage ? message(event.message).term : event.term
-    return term.isKnown ? dialect.short(term) : ""
+    return term.isKnown ? facts.dialect.short(term) : ""
   }
 }
 

@@ -216,9 +216,9 @@ private struct WriteIsLost: Remark {
 
   func told(in words: Wording) -> Prose {
     let winner =
-      loss.winner == "deleted" ? "a concurrent deletion" : "the concurrent \(Wording.tame(loss.winner, limit: 24))"
+      loss.winner == "deleted" ? "a concurrent deletion" : "the concurrent \(words.text(loss.winner, limit: 24))"
     return say(
-      "\(words.name(loss.node)) takes ", "\(Wording.tame(loss.text, limit: 24)), which is lost", " to \(winner).")
+      "\(words.name(loss.node)) takes ", "\(words.text(loss.text, limit: 24)), which is lost", " to \(winner).")
   }
 }
 
@@ -238,7 +238,7 @@ private struct AgreeOnSiblings: Headline {
   let longest: Replication.Divergence
 
   func wordings(in words: Wording) -> [String] {
-    [" to \(Wording.tame(conflict.key, limit: 160))", ""].map {
+    [" to \(words.text(conflict.key, limit: 160))", ""].map {
       "Concurrent writes\($0) are kept, and all agree within \(longest.stretch.length)"
     }
   }

@@ -47,7 +47,7 @@ package struct MerkleTelling {
 
   /// For readers who cannot see the picture.
   package var description: String {
-    let keys = exchange.keys.map { Wording.tame($0, limit: 16) }
+    let keys = exchange.keys.map { words.text($0, limit: 16) }
     let more = keys.count > 12 ? " and \(keys.count - 12) more." : "."
     let crossed = keys.isEmpty ? "" : " Keys that crossed: \(keys.prefix(12).joined(separator: ", "))\(more)"
     return

@@ -25,10 +25,10 @@ package struct OperationsTelling {
 
   /// "read 3", "cas 1 0"; among several keys "read x: 3".
   package func label(of operation: ClientOperation) -> String {
-    let name = Wording.name(of: operation)
+    let name = words.name(of: operation)
     guard hasSeveralKeys, let key = operation.key else { return name }
     let parts = name.split(separator: " ", maxSplits: 1)
-    return "\(parts.first ?? "") \(Wording.tame(key, limit: 12))" + parts.dropFirst().map { ": " + $0 }.joined()
+    return "\(parts.first ?? "") \(words.text(key, limit: 12))" + parts.dropFirst().map { ": " + $0 }.joined()
       + (stale.contains(operation.number) ? ", stale" : "")
   }
 
@@ -87,7 +87,7 @@ package struct OperationsTelling {
   }
 
   /// What stands before the row of the values that the register takes.
-  package var register: String { operations.first?.key.map { Wording.tame($0, limit: 12) } ?? "register" }
+  package var register: String { operations.first?.key.map { words.text($0, limit: 12) } ?? "register" }
 
   /// For the subtitle of a picture that has that row in so many lines.
   package func reading(lines: Int) -> String {
@@ -96,7 +96,7 @@ package struct OperationsTelling {
   }
 
   /// What the register holds after an operation.
-  package func value(after effect: Linearization.Effect) -> String { Wording.tame(effect.value ?? "–", limit: 12) }
+  package func value(after effect: Linearization.Effect) -> String { words.text(effect.value ?? "–", limit: 12) }
 
   /// What is worth a second look in `window` where one order explains all, each with the operation that it is said of.
   package func surprises(in window: ClosedRange<Instant>) -> [Surprise] {

@@ -15,9 +15,9 @@ extension RunFacts {
     }
     rows += store.conflicts.map { conflict in
       [
-        "concurrent", Wording.tame(conflict.key, limit: 32),
-        "\(Wording.tame(conflict.values, limit: 48)) on \(words.name(conflict.node)) at \(conflict.at), "
-          + Wording.tame(conflict.verdict, limit: 48),
+        "concurrent", words.text(conflict.key, limit: 32),
+        "\(words.text(conflict.values, limit: 48)) on \(words.name(conflict.node)) at \(conflict.at), "
+          + words.text(conflict.verdict, limit: 48),
       ]
     }
     let cut = store.exchanges.count { !$0.isComplete }

@@ -128,7 +128,7 @@ extension RunFacts {
 
   /// What was decided and committed, entries that were given up, and requests asked more than once or in vain.
   private func logLines(_ words: Wording) -> [[String]] {
-    func text(_ label: LabelID) -> String { Wording.tame(self.text(label), limit: 32) }
+    func text(_ label: LabelID) -> String { longValues.tamed(self.text(label), to: 32) }
     var rows = decisions.map { decision in
       [
         words.decide.done, text(decision.what),

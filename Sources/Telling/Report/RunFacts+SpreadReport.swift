@@ -14,7 +14,7 @@ extension RunFacts {
         let preposition = spread.round(of: spread.stretch.to) == nil ? "at" : "in"
         parts.append("last \(words.name(last)) \(preposition) \(at(spread.stretch.to))")
       }
-      return ["item", Wording.tame(text(spread.what), limit: 32), parts.joined(separator: ", ")]
+      return ["item", longValues.tamed(text(spread.what), to: 32), parts.joined(separator: ", ")]
     }
     guard let widest = widestSpread else { return lines }
     let coverage = widest.coverage

@@ -7,8 +7,8 @@ struct StaleRead: Headline, Remark {
 
   func wordings(in words: Wording) -> [String] {
     let (read, write) = (missed.read, missed.write)
-    let key = Wording.tame(read.key ?? "", limit: 16)
-    let (seen, missed) = (Wording.tame(read.value ?? "nothing", limit: 16), Wording.tame(write.value ?? "", limit: 16))
+    let key = words.text(read.key ?? "", limit: 16)
+    let (seen, missed) = (words.text(read.value ?? "nothing", limit: 16), words.text(write.value ?? "", limit: 16))
     let opening = "A client reads \(seen)"
     return [
       "\(opening) from \(key), though \(key)=\(missed) was acknowledged before",
@@ -16,13 +16,13 @@ struct StaleRead: Headline, Remark {
     ]
   }
 
-  func told(in words: Wording) -> Prose { say("", "A stale read:", " \(finding)") }
+  func told(in words: Wording) -> Prose { say("", "A stale read:", " \(finding(in: words))") }
 
   /// "1 for x, after x=2 was acknowledged."
-  var finding: String {
+  func finding(in words: Wording) -> String {
     let (read, write) = (missed.read, missed.write)
-    let (key, seen) = (Wording.tame(read.key ?? "", limit: 16), Wording.tame(read.value ?? "nothing", limit: 16))
-    return "\(seen) for \(key), after \(key)=\(Wording.tame(write.value ?? "", limit: 16)) was acknowledged."
+    let (key, seen) = (words.text(read.key ?? "", limit: 16), words.text(read.value ?? "nothing", limit: 16))
+    return "\(seen) for \(key), after \(key)=\(words.text(write.value ?? "", limit: 16)) was acknowledged."
   }
 }
 
@@ -36,7 +36,9 @@ struct ForbiddenRead: Headline, Remark {
   }
 
   func told(in words: Wording) -> Prose {
-    say("", "Broken: a stale read.", " \(words.name(violation.node)) answers \(StaleRead(missed: missed).finding)")
+    say(
+      "", "Broken: a stale read.",
+      " \(words.name(violation.node)) answers \(StaleRead(missed: missed).finding(in: words))")
   }
 }
 
@@ -98,7 +100,7 @@ struct ReadMeetsWrite: Headline {
 struct FitsNoOrder: Headline {
   let operation: ClientOperation
 
-  func wordings(in words: Wording) -> [String] { ["No order explains “\(Wording.name(of: operation))”"] }
+  func wordings(in words: Wording) -> [String] { ["No order explains “\(words.name(of: operation))”"] }
 }
 
 /// "Three requests done, two refused, no stale read": what a store gave up, availability or consistency.

@@ -28,6 +28,6 @@ struct MeetsConflict: Headline {
   let conflict: Replication.WriteConflict
 
   func wordings(in words: Wording) -> [String] {
-    ["\(words.name(conflict.node)) finds concurrent writes of \(Wording.tame(conflict.key, limit: 16))"]
+    ["\(words.name(conflict.node)) finds concurrent writes of \(words.text(conflict.key, limit: 16))"]
   }
 }

@@ -8,7 +8,8 @@ struct TakesStep: Headline, Remark {
   var alike: [Milestone] = []
 
   private func parts(_ words: Wording) -> (deed: String, rest: String) {
-    let (deed, rest) = Wording.parted(words.text(milestone.text, limit: 160))
+    let text = words.longValues.abridged(words.text(milestone.text), toward: 80)
+    let (deed, rest) = Wording.parted(Wording.tame(text, limit: 160))
     return ("\(words.name(milestone.node)) \(deed)", rest)
   }
 

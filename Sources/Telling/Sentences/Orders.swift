@@ -5,7 +5,9 @@ struct TakesEffectUnanswered: Remark {
   let seen: ReadsFrom
 
   func told(in words: Wording) -> Prose {
-    say("", seen.write.quoted, " gets no answer. It takes effect all the same, for \(seen.read.quoted) sees it.")
+    say(
+      "", words.quoted(seen.write),
+      " gets no answer. It takes effect all the same, for \(words.quoted(seen.read)) sees it.")
   }
 }
 
@@ -14,7 +16,9 @@ struct SeesUnfinishedWrite: Remark {
   let seen: ReadsFrom
 
   func told(in words: Wording) -> Prose {
-    say("", seen.read.quoted, " begins before \(seen.write.quoted) is over, but sees it and so comes after it.")
+    say(
+      "", words.quoted(seen.read),
+      " begins before \(words.quoted(seen.write)) is over, but sees it and so comes after it.")
   }
 }
 
@@ -23,7 +27,9 @@ struct ComesAfterLaterWrite: Remark {
   let overtaken: OvertakenWrite
 
   func told(in words: Wording) -> Prose {
-    let (write, other, read) = (overtaken.seen.write.quoted, overtaken.other.quoted, overtaken.seen.read.quoted)
+    let (write, other, read) = (
+      words.quoted(overtaken.seen.write), words.quoted(overtaken.other), words.quoted(overtaken.seen.read)
+    )
     return say("", write, " begins before \(other) and comes after it, so that \(read) is right.")
   }
 }
@@ -33,10 +39,12 @@ struct NeedsNoPlace: Remark {
   let unread: UnreadWrite
 
   func told(in words: Wording) -> Prose {
-    say("", unread.write.quoted, " gets no answer and is given up. No read sees it: it needs no place in the order.")
+    say(
+      "", words.quoted(unread.write),
+      " gets no answer and is given up. No read sees it: it needs no place in the order.")
   }
 }
 
-extension ClientOperation {
-  fileprivate var quoted: String { "“\(Wording.tame(Wording.name(of: self), limit: 20))”" }
+extension Wording {
+  fileprivate func quoted(_ operation: ClientOperation) -> String { "“\(name(of: operation, limit: 20))”" }
 }

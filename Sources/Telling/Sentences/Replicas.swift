@@ -11,7 +11,7 @@ struct WrittenOnBothSides: Remark {
   func told(in words: Wording) -> Prose {
     let (one, other) = (words.request(first), words.request(second))
     let takes =
-      one == other
+      first.text == second.text
       ? "\(words.name(first.node)) and \(words.name(second.node)) each take \(one)"
       : "\(words.name(first.node)) takes \(one), \(words.name(second.node)) \(other)"
     return say(
@@ -54,15 +54,15 @@ struct FindsConflict: Remark {
   let conflict: Replication.WriteConflict
 
   func told(in words: Wording) -> Prose {
-    let key = Wording.tame(conflict.key, limit: 16)
+    let key = words.text(conflict.key, limit: 16)
     let name = words.name(conflict.node)
-    let values = Wording.tame(conflict.values, limit: 40)
+    let values = words.text(conflict.values, limit: 40)
     return conflict.leavesSiblings
       ? say(
         "", "\(name) finds \(key) in conflict",
         ", \(values), and \(conflict.verdict.replacing("kept", with: "keeps", maxReplacements: 1)).")
       : say(
-        "", "\(name) finds \(key) written concurrently", ", \(values): \(Wording.tame(conflict.verdict, limit: 32)).")
+        "", "\(name) finds \(key) written concurrently", ", \(values): \(words.text(conflict.verdict, limit: 32)).")
   }
 }
 
@@ -74,7 +74,7 @@ struct ConflictDecided: Remark {
   func told(in words: Wording) -> Prose {
     say(
       "", "\(words.name(write.node)) takes \(words.request(write))",
-      ", having seen all values of \(Wording.tame(conflict.key, limit: 16)), and so replaces them.")
+      ", having seen all values of \(words.text(conflict.key, limit: 16)), and so replaces them.")
   }
 }
 
@@ -153,12 +153,12 @@ struct GivesUpWrite: Remark {
   func told(in words: Wording) -> Prose {
     let who = loss.loser == loss.node ? "which it had acknowledged" : "which \(words.name(loss.node)) had acknowledged"
     guard !loss.winner.isEmpty else {
-      let gone = "the last copy of \(Wording.tame(loss.text, limit: 24))"
+      let gone = "the last copy of \(words.text(loss.text, limit: 24))"
       return say("\(loss.isWiped ? "With its disk " : "")\(words.name(loss.loser)) loses ", gone, ", \(who).")
     }
     return say(
-      "\(words.name(loss.loser)) ", "discards \(Wording.tame(loss.text, limit: 24))",
-      ", \(who), and keeps \(Wording.tame(loss.winner, limit: 24)).")
+      "\(words.name(loss.loser)) ", "discards \(words.text(loss.text, limit: 24))",
+      ", \(who), and keeps \(words.text(loss.winner, limit: 24)).")
   }
 }
 
@@ -190,7 +190,7 @@ struct SidesReunite: Headline {
     guard let divergence = reunion.divergence else { return ["\(sides) take writes, and agree when the cut heals"] }
     let which = reunion.isOnlyHeal ? "" : " at \(words.instant(reunion.cut.stretch.to))"
     let after = "\(divergence.stretch.to - reunion.cut.stretch.to) after the heal\(which)"
-    let open = conflict.map { ", with \(Wording.tame($0.key, limit: 12)) in conflict" } ?? ""
+    let open = conflict.map { ", with \(words.text($0.key, limit: 12)) in conflict" } ?? ""
     return ["\(sides) take writes; \(after) all agree\(open)", "All agree \(after)\(open)", "All agree again \(after)"]
   }
 }

@@ -64,7 +64,7 @@ struct RecordsCrossed: Remark {
 
   func told(in words: Wording) -> Prose {
     let (records, keys) = (exchange.crossed.count, exchange.keys)
-    let few = isNamed || keys.count > 6 ? "" : ": \(Wording.join(keys.map { Wording.tame($0, limit: 16) }))"
+    let few = isNamed || keys.count > 6 ? "" : ": \(Wording.join(keys.map { words.text($0, limit: 16) }))"
     let share = exchange.news == records ? "all" : Wording.word(ofThem: exchange.news)
     let news = records == 1 ? "which was \(exchange.news == 1 ? "" : "no ")news" : "\(share) of them news"
     let cost = "\(Wording.count(exchange.messages.count, "message")), \(Wording.digits(exchange.bytes)) bytes"

@@ -1,0 +1,27 @@
+import Facts
+import Scenes
+import Timelines
+
+// Where a command has no room, it keeps what tells it from the others: see `LongValues`.
+
+extension Canvas {
+  /// As much of a command as `width` pixels hold.
+  func clipped(
+    _ command: String, among values: LongValues, size: Double, weight: TextRun.Weight = .regular, width: Double
+  ) -> String {
+    let limits = [Int.max] + stride(from: 40, through: 3, by: -1)
+    return limits.lazy.map { values.abridged(command, toward: $0) }.first {
+      self.width($0, size: size, weight: weight) <= width
+    } ?? clipped(command, size: size, weight: weight, width: width)
+  }
+}
+
+extension DrawnRun {
+  /// A text of the run in at most `limit` letters.
+  func text(_ label: LabelID, limit: Int) -> String { facts.longValues.tamed(timeline.text(label), to: limit) }
+
+  /// The same, but that only its keys and values are shortened.
+  func abridged(_ label: LabelID, toward limit: Int) -> String {
+    facts.longValues.abridged(timeline.text(label), toward: limit)
+  }
+}
