@@ -147,21 +147,24 @@ extension RunFacts {
 struct UntoldBorders {
   private let untold: [Stretch]
   private let starts: [Instant]
-  private let ends: [Instant]
+  private let ends: [Edge]
 
   /// - Parameter untold: in order, and apart from each other.
   init(_ untold: [Stretch], besides known: [Stretch]) {
     self.untold = untold
-    (starts, ends) = untold.isEmpty ? ([], []) : (known.map(\.from).sorted(), known.map(\.to).sorted())
+    (starts, ends) =
+      untold.isEmpty ? ([], []) : (known.map(\.from).sorted(), known.map(\.finish).sorted { $0.at < $1.at })
   }
 
   /// O(log stretches).
   func widen(_ gap: inout Stretch) {
     let (from, to) = (gap.from, gap.to)
     if let before = untold[untold.partitioningIndex { $0.to >= from }...].first, before.to == from {
-      let last = ends[..<ends.partitioningIndex { $0 > from }].last ?? before.from
+      let last = ends[..<ends.partitioningIndex { $0.at > from }].last ?? Edge(before.from)
       // A leader that ends at that very instant has bounds of its own.
-      if last < from || gap.begins == nil { gap.begins = max(before.from, last)...from }
+      if last.at < from || gap.begins == nil {
+        gap.begins = (last.at < before.from ? before.from : last.range.lowerBound)...from
+      }
     }
     if let after = untold[untold.partitioningIndex { $0.from >= to }...].first, after.from == to {
       let next = starts[starts.partitioningIndex { $0 >= to }...].first ?? after.to

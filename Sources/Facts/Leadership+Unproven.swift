@@ -1,7 +1,7 @@
 public import Timelines
 
 extension Leadership {
-  /// The last proof that its node lived, where it leads to the end only because nobody has missed it: a quiet leader and a dead one look
+  /// The last proof that its node lived, where it leads to the end only because nobody has missed it yet: a quiet leader and a dead one look
   /// the same in logs. Nil for every other lead.
   public var unprovenFrom: Instant? { stretch.isOpen ? stretch.ends?.lowerBound : nil }
 }

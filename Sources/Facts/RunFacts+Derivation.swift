@@ -67,7 +67,9 @@ extension RunFacts {
 
   private func unaccounted(_ stretches: [Stretch]) -> [Stretch] {
     if untold.isEmpty { return [] }
-    let gaps = Stretch.gaps(between: stretches.sorted { $0.from < $1.from }, from: begin, until: end)
+    var gaps = Stretch.gaps(between: stretches.sorted { $0.from < $1.from }, from: begin, until: end)
+    // The last line of the logs may tell it.
+    if let last = gaps.indices.last, stretches.contains(where: { $0.from == end }) { gaps[last].isOpen = false }
     return gaps.filter { $0.length > tolerance }
   }
 }

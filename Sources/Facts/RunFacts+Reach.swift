@@ -36,9 +36,10 @@ extension RunFacts {
     var gap = gap
     let before = writable[..<writable.partitioningIndex { $0.stretch.to > gap.from }].last?.stretch
     let after = writable[writable.partitioningIndex { $0.stretch.from >= gap.to }...].first?.stretch
-    // Since the zero of a comparison, the leader that fell then is not seen.
+    // Since the zero of a comparison or the beginning of a window, the leader that fell then is not seen.
     gap.begins =
-      before?.to == gap.from ? before?.ends : zero > .zero ? leaderless.first { $0.from == gap.from }?.begins : nil
+      before?.to == gap.from
+      ? before?.ends : max(zero, begin) > .zero ? leaderless.first { $0.from == gap.from }?.begins : nil
     gap.ends = after?.from == gap.to ? after?.begins : nil
     return gap
   }

@@ -17,6 +17,11 @@ public struct Saying: Hashable, Sendable {
     self.at = at
     self.text = text
     instants = [at].compactMap(\.self) + claims.flatMap(\.instants)
+    // What is said with a doubt does not rest on what removes it later.
+    if words.isOfLogs, text.contains(" may ") || text.contains("perhaps ") {
+      let proofs = words.outages.filter(\.stretch.mayBeginLater).compactMap(\.stretch.begins?.upperBound)
+      instants.removeAll(where: proofs.contains)
+    }
     // What goes on is so until the end of what is seen, whenever it began.
     if claims.contains(where: \.goesOn), let end = words.seenUntil { instants.append(end) }
     isForGood = words.isFinal && words.seenUntil == nil || claims.contains(where: \.isForGood)

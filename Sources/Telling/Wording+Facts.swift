@@ -144,11 +144,17 @@ extension Wording {
   func falls(_ outage: Outage, count: Int = 1) -> String {
     let ending = count == 1 ? "s" : ""
     return switch (outage.kind, outage.provenance) {
+    case _ where outage.stretch.mayBeginLater: "may \(outage.kind == .crash ? "fall silent" : outage.kind.rawValue)"
     case (.crash, .logged): count == 1 ? "crashes" : "crash"
     case (.crash, _): "fall\(ending) silent"
     case (_, .logged): outage.kind.rawValue + ending
     default: "appear\(ending) to \(outage.kind.rawValue)"
     }
+  }
+
+  /// "is down", of one that is dated before what is told; "may be paused" where logs leave that open.
+  func state(in outage: Outage) -> String {
+    "\(outage.stretch.begins == nil ? "is" : "may be") \(outage.kind == .pause ? "paused" : "down")"
   }
 
   /// "12 s to 12.3 s of 20 s": which part of a run is told.
@@ -159,7 +165,9 @@ extension Wording {
 
   /// "the start", "400 ms"; "before 12 s" of what began before what is told.
   func start(of stretch: Stretch) -> String {
-    stretch.isEarlier ? "before \(instant(stretch.from))" : stretch.from == .zero ? "the start" : instant(stretch.from)
+    let doubt = stretch.isEarlier && stretch.begins != nil || stretch.mayBeginLater ? "perhaps " : ""
+    if stretch.isEarlier { return "\(doubt)before \(instant(stretch.from))" }
+    return stretch.from == .zero ? "the start" : doubt + instant(stretch.from)
   }
 
   /// "400 ms"; "at least 400 ms" of what began before what is told or went on after it, "about 1.9 s" and "1.2 s to 2.1 s" of

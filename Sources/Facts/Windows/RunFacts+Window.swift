@@ -12,7 +12,7 @@ extension RunFacts {
     if from <= .zero, to >= header.end { return self }
     let window = Stretch(from: max(from, .zero), to: min(to, header.end))
     var seen = RunFacts(seeing: window, of: timeline, in: dialect).told(on: clock)
-    seen.source.grouped = source.grouped
+    (seen.source.grouped, seen.sharedName) = (source.grouped, sharedName)
     return seen
   }
 
@@ -48,7 +48,30 @@ extension RunFacts {
       trackers.absorb(event, index, in: timeline, into: &self)
     }
     trackers.finish(into: &self)
+    doubtWhatMayBeOver()
     leaveOut(before: window.from, goesOn: window.to < header.end)
+  }
+
+  /// Logs date an end that they only infer within bounds. What goes on when a window ends within those is not proven to. O(events).
+  private mutating func doubtWhatMayBeOver() {
+    let (timeline, end) = (source.timeline, end)
+    guard isImported, !timeline.boundedEvents.isEmpty else { return }
+    let later = timeline.events.indices.dropFirst(timeline.events.partitioningIndex { $0.time > end })
+    let doubts = later.compactMap { index in
+      timeline.bounds(ofEvent: index).map { (event: timeline.events[index], from: $0.lowerBound) }
+    }.filter { $0.from < end }
+    func doubt(_ stretch: inout Stretch, endedBy isEnd: (Event) -> Bool) {
+      guard stretch.isOpen, let from = doubts.filter({ isEnd($0.event) }).map(\.from).min() else { return }
+      stretch.ends = max(min(from, stretch.ends?.lowerBound ?? from), stretch.from)...stretch.to
+    }
+    for (index, lead) in leaderships.enumerated() {
+      doubt(&leaderships[index].stretch) { $0.node == lead.node && [.crash, .stop, .pause, .state].contains($0.kind) }
+    }
+    for (index, outage) in outages.enumerated() {
+      doubt(&outages[index].stretch) { $0.node == outage.node && [.restart, .resume].contains($0.kind) }
+    }
+    for index in cuts.indices { doubt(&cuts[index].stretch) { $0.kind == .heal } }
+    for index in leaderless.indices { doubt(&leaderless[index]) { $0.kind == .state && $0.role == .leader } }
   }
 
   /// Drops what was over before `begin`, and lets what went on begin there; the same for what went on at the end.
@@ -135,6 +158,9 @@ extension Stretch {
   /// Whether it began with the run, or before what is seen of it.
   public var isFromStart: Bool { from == .zero || isEarlier }
 
+  /// Whether logs leave open that it begins only after what is seen.
+  package var mayBeginLater: Bool { isLater && begins?.upperBound ?? to > to }
+
   /// What lasts of it from `begin` on; nil when it was over by then. `goesOn`: whether the run does after what is seen of it.
   func clipped(from begin: Instant, goesOn: Bool) -> Stretch? {
     guard from >= begin || to > begin || isOpen else { return nil }
@@ -142,7 +168,7 @@ extension Stretch {
     clipped.isLater = isOpen && goesOn
     if from < begin {
       (clipped.from, clipped.isEarlier, clipped.hasBegunWithRun) = (begin, true, isStartUp)
-      clipped.begins = nil
+      clipped.begins = begins.flatMap { $0.upperBound > begin ? begin...$0.upperBound : nil }
     }
     return clipped
   }

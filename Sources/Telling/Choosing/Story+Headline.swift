@@ -9,6 +9,7 @@ extension Story {
       let sentence = AuthorSays(lesson: lesson)
       return (sentence, sentence.wordings(in: words)[0])
     }
+    if let doubt = unsureFall, let title = doubt.title(in: words) { return (doubt, title) }
     let isOfDecree = words.dialect.capabilities.has(.decree)
     for lesson in Lesson.allCases where words.dialect.lessons.contains(lesson.rawValue) {
       if isOfDecree, !lesson.isOfDecrees { continue }
@@ -29,6 +30,12 @@ extension Story {
       return (part, part.wordings(in: words)[0])
     }
     return (messagesCounted, plainCount)
+  }
+
+  /// Where a window ends before the fall of its leader is proven: any other lesson would take that for granted.
+  var unsureFall: MayHaveFallen? {
+    guard facts.violations.isEmpty, let gap = facts.leaderless.last, gap.mayBeginLater else { return nil }
+    return facts.outages.first { $0.stretch.begins == gap.begins }.map(MayHaveFallen.init)
   }
 
   /// What can be said of any run.

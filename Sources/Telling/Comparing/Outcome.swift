@@ -82,7 +82,10 @@ extension AlignedRun {
     guard let leadership = successor ?? leads.first(where: { $0.stretch.from > Instant.zero }) else { return nil }
     let at = leadership.stretch.from - Instant.zero
     let tried = facts.elections.count { $0.start - zero <= at && $0.term <= leadership.term }
-    let end = EndsWithLeader(leadership: leadership, at: AxisInstant(at), elections: Count("elections so far", tried))
+    let zeros = facts.faults.flatMap { [$0.start, $0.finish] }.filter { $0.at == zero && zero > .zero }
+    let end = EndsWithLeader(
+      leadership: leadership, at: AxisInstant(at), elections: Count("elections so far", tried),
+      zero: zeros.first?.bounds.map { ($0.lowerBound - zero)...($0.upperBound - zero) })
     return Outcome(at: at, node: leadership.node, words: end.told(in: words))
   }
 }
@@ -92,9 +95,16 @@ private struct EndsWithLeader: Sentence {
   let leadership: Leadership
   let at: AxisInstant
   let elections: Count
+  /// Where on the axis the fault may lie from which it counts; nil where that is exact.
+  let zero: ClosedRange<Elapsed>?
 
   func told(in words: Wording) -> String {
     let election = elections.number > 0 ? ", \(words.election.one) \(elections.number)" : ""
+    if let zero, (zero.upperBound - zero.lowerBound) * 10 > at.at {
+      let (own, origin) = (leadership.stretch.start, Instant.zero)
+      let fault = Edge(origin, bounds: (origin + zero.lowerBound)...(origin + zero.upperBound))
+      return "\(words.lead.one) after \(Wording.delay(Stretch(fault, own)))\(election)"
+    }
     if let bounds = leadership.stretch.begins, (bounds.upperBound - leadership.stretch.from) * 10 > at.at {
       return "\(words.lead.one) between \(max(.zero, bounds.lowerBound)) and \(bounds.upperBound)\(election)"
     }

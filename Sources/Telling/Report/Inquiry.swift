@@ -21,7 +21,7 @@ struct Inquiry {
     let hasWriters = facts.dialect.strip?.asks == .writer && facts.dialect.capabilities.hasVotes
     guard facts.needsLeader, hasWriters || facts.isImported && facts.dialect.strip?.asks == .leader,
       !facts.leaderships.isEmpty || facts.failedStartUp != nil, facts.violations.isEmpty, facts.liars.isEmpty,
-      facts.shown == nil, !facts.hasGroups,
+      facts.shown == nil, !facts.hasGroups, story.unsureFall == nil,
       !facts.header.isOrder, case let interruptions = facts.failedStartUp.map({ [$0] }) ?? facts.interruptions,
       LogEvidence(of: facts).suffices(for: interruptions)
     else { return nil }

@@ -150,10 +150,12 @@ struct GoesDown: Remark {
     // Whoever proposes leads nobody.
     let office = words.dialect.capabilities.has(.decree) ? "" : " as \(words.leader.one)"
     let led = outage.ledTerm.map { office + words.era(office.isEmpty ? "in" : "of", $0) } ?? ""
-    let fate = outage.stretch.isOpen && !outage.stretch.isLater && !hasLeft ? " It is still down at the end." : ""
+    // Without its own log, nothing may tell that it is back.
+    let lasting = outage.provenance == .logged ? " It is still down at the end." : " No line shows it back."
+    let fate = outage.stretch.isOpen && !outage.stretch.isLater && !hasLeft ? lasting : ""
     switch (outage.kind, outage.provenance) {
     case _ where outage.stretch.isEarlier:
-      return say("", "\(name) is \(outage.kind == .pause ? "paused" : "down")", " already.")
+      return say("", "\(name) \(words.state(in: outage))", " already.")
     case _ where outage.isFromStart:
       return say("", "\(name) is down", fate.isEmpty ? " from the start." : " throughout.")
     case (.crash, .logged), (.stop, _):
@@ -161,7 +163,7 @@ struct GoesDown: Remark {
         "", "\(name) \(words.falls(outage))",
         "\(led)\(fullDisk == nil ? "" : ": its disk is full").\(tellsFate ? fate : "")")
     case (.crash, _):
-      if outage.stretch.isLater { return say("", "\(name) falls silent", "\(led).") }
+      if outage.stretch.isLater { return say("", "\(name) \(words.falls(outage))", "\(led).") }
       let after = outage.stretch.isOpen ? ": its log says no more" : ""
       return say("", "\(name) falls silent", "\(led)\(after).")
     case (.pause, _): return say("", "\(name) \(words.falls(outage))", "\(led).")

@@ -141,6 +141,7 @@ struct MessagesOfPart: Headline {
   func wordings(in words: Wording) -> [String] {
     let part = run.isWhole ? "" : " \(words.extent(of: run))"
     guard let messages else { return ["Some of the nodes\(part)"] }
-    return [messages.sent + messages.unsent + messages.received == 0 ? "No messages\(part)" : "Messages\(part)"]
+    let none = words.isOfLogs ? "No message is logged" : "No messages"
+    return [messages.sent + messages.unsent + messages.received == 0 ? none + part : "Messages\(part)"]
   }
 }

@@ -248,6 +248,10 @@ struct LeadsThroughout: Headline {
       let when = "between \(words.instant(begins.lowerBound)) and \(words.instant(begins.upperBound))"
       return [name, "A node"].map { "\($0) becomes \(words.leader.one) \(when)" }
     }
+    if !run.isWhole, let proof = leadership.unprovenFrom, (run.end - proof) * 10 > run.length {
+      let proven = "proven until \(words.instant(proof))"
+      return ["\(name) is the last known \(words.leader.one), \(proven)", "One \(words.leader.one), \(proven)"]
+    }
     // The lead itself is longer than the part.
     if !run.isWhole {
       let part = words.extent(of: run)

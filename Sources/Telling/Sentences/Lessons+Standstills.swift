@@ -41,6 +41,18 @@ struct LeaderUntold: Headline {
   }
 }
 
+/// "By 6 s the leader A may be down: the logs leave it open."
+struct MayHaveFallen: Headline {
+  /// Of the only leader; it may begin only after what is seen.
+  let outage: Outage
+
+  func wordings(in words: Wording) -> [String] {
+    let opening = "\(Wording.capitalised(words.byTheEnd)) the \(words.leader.one)"
+    let named = "\(opening) \(words.name(outage.node)) \(words.state(in: outage))"
+    return [named + ": the logs leave it open", named, "\(opening) \(words.state(in: outage))"]
+  }
+}
+
 /// "No write can commit from 650 ms to 1.1 s."
 struct NoWrites: Headline {
   /// All that is seen of the run.

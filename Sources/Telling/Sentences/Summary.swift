@@ -110,7 +110,8 @@ struct Troubles: Sentence {
 
   private var earlierCount: String {
     let state = earlier.contains { $0.kind == .pause } ? "out" : "down"
-    return Wording.count(earlier.count, "node") + " \(state) already"
+    let doubt = earlier.contains { $0.stretch.begins != nil } ? "perhaps " : ""
+    return Wording.count(earlier.count, "node") + " \(doubt)\(state) already"
   }
 
   private var clockCount: String {
@@ -130,6 +131,9 @@ struct Troubles: Sentence {
   }
 
   private func count(of outages: [Outage], _ kind: Outage.Kind) -> String {
+    if outages.contains(where: \.stretch.mayBeginLater) {
+      return "perhaps " + Wording.count(outages.count, kind == .crash ? "silence" : kind.rawValue)
+    }
     guard kind == .crash else { return Wording.count(outages.count, kind.rawValue) }
     if outages.allSatisfy({ $0.provenance != .logged }) {
       let nodes = Set(outages.map(\.node)).count
@@ -147,7 +151,7 @@ struct Troubles: Sentence {
     let length = Wording.length(of: outage.stretch)
     let isLogged = outage.provenance == .logged
     if outage.stretch.isEarlier {
-      let state = outage.kind == .pause ? "is paused" : "is down"
+      let state = words.state(in: outage)
       return "\(name) \(state) already" + (outage.stretch.isOpen ? "" : ", until \(words.instant(outage.stretch.to))")
     }
     // How it ended is not seen.
@@ -169,7 +173,7 @@ struct Troubles: Sentence {
           : " and \(outage.stretch.ends == nil ? "starts" : "is heard") again \(later)")
     case .stop:
       let opening = "\(name) \(words.falls(outage)) \(words.into(outage.stretch.from)) and "
-      return opening + (outage.stretch.isOpen ? "stays down" : "is back \(later)")
+      return opening + (!outage.stretch.isOpen ? "is back \(later)" : isLogged ? "stays down" : "is not seen again")
     case .pause:
       let verb = isLogged ? "is paused" : "appears to pause"
       if let begins = outage.stretch.begins, !outage.stretch.isOpen,
