@@ -54,7 +54,7 @@ extension NaiveChecks {
           && claim[name].number == own.reduce(0) { $0 + ($1.fields[field].number ?? $1.fields[field].list.count) }
       }
       guard let first = messages.min(by: { $0.id < $1.id }) else { return false }
-      let all = everything(before: first, in: run)
+      let all = everything(from: first, until: messages.compactMap { $0.received.min() }.max() ?? first.sent, in: run)
       return holds("hashes", "hashes") && holds("digests", "digests") && holds("records", "items")
         && claim["bytes"].number == bytes(messages) && claim["all_records"].number == all?.count
         && claim["all_records_bytes"].number == all?.reduce(0, +)
@@ -150,13 +150,18 @@ extension NaiveChecks {
   ]
 
   /// The size of each record that those hold who may send in the exchange which `first` begins.
-  private static func everything(before first: NaiveRun.Message, in run: NaiveRun) -> [Int]? {
+  private static func everything(from first: NaiveRun.Message, until end: Int, in run: NaiveRun) -> [Int]? {
     func size(_ line: NaiveRun.Event) -> Int { (line.number("bytes") ?? 0) + 2 + (line.text("item") ?? "").utf8.count }
     guard let smallest = run.events("learn").map(size).min() else { return nil }
     let settings = run.header["settings"]
     let senders = ["push": [first.source], "pull": [first.target]][settings["flow"].text ?? ""]
     return (senders ?? [first.source, first.target]).flatMap { node -> [Int] in
-      let learned = Dictionary(grouping: run.events("learn", on: node).filter { $0.time <= first.sent }) {
+      let events = run.events(on: node)
+      let own = events.indices.filter { events[$0].kind == "learn" && events[$0].time <= end }.filter { place in
+        let cause = events[..<place].last { $0.kind == "receive" && $0.time == events[place].time }?.number("message")
+        return run.messages[cause ?? -1]?.fields["exchange"] != first.fields["exchange"]
+      }
+      let learned = Dictionary(grouping: own.map { events[$0] }) {
         $0.text("item")
       }
       let untold = (Int(settings["preload"].text ?? "") ?? 0) - learned.count

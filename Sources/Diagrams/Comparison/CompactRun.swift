@@ -213,26 +213,24 @@ struct CompactRun {
           .ribbon, node: name, in: .lane, isDown: orientation == .down)
       }
     }
-    if let wait = wait(of: lane.node) { drawWait(wait, name, across, axes, on: &canvas) }
+    for wait in waits(of: lane.node) { drawWait(wait, name, across, axes, on: &canvas) }
     if ribbon >= 6.5 { drawRoleWords(lane, name, axes, on: &canvas) }
     drawEnd(lane.node, name, lane.stretches.last?.condition.isRibbon ?? false, axes, on: &canvas)
   }
 
-  /// From when a node says yes until it decides or goes down, as far as that is drawn; only in transactions, and where runs
+  /// From when a node says yes until it decides, while it is up and as far as that is drawn; only in transactions, and where runs
   /// without leaders decide differently. O(events).
-  func wait(of node: NodeID) -> Stretch? {
+  func waits(of node: NodeID) -> [Stretch] {
     guard let story, row.facts.leaderships.isEmpty, row.facts.transaction != nil || !row.signs.isEmpty else {
-      return nil
+      return []
     }
     let timeline = story.timeline
     let own = timeline.events.filter { $0.node == node }
     let decision = own.first { $0.kind == .decide }?.time
     guard let since = own.first(where: { $0.kind == .send && timeline.message($0.message).messageClass == .yes })?.time,
       decision != nil || row.facts.transaction?.prepared.contains(where: { $0.node == node }) == true
-    else { return nil }
-    let fall = row.facts.outages.first { $0.node == node && $0.stretch.from >= since }?.stretch.from
-    let (from, to) = (max(since, story.from), min(decision ?? story.to, fall ?? story.to, story.to))
-    return from < to ? Stretch(from: from, to: to) : nil
+    else { return [] }
+    return story.timesUndecided(of: node, since: since)
   }
 
   private func drawWait(_ wait: Stretch, _ name: String, _ across: Double, _ axes: Axes, on canvas: inout Canvas) {

@@ -41,7 +41,7 @@ enum ComparisonLegend {
   }
 
   private static func waits(_ runs: [CompactRun]) -> [Page.LegendEntry] {
-    guard runs.contains(where: { run in run.nodes.contains { run.wait(of: $0) != nil } }) else { return [] }
+    guard runs.contains(where: { run in run.nodes.contains { !run.waits(of: $0).isEmpty } }) else { return [] }
     let entry = Page.LegendEntry(words: "said yes, undecided", swatchWidth: 18) { canvas, point in
       CompactRun.drawWait(Rect(center: point + Point(9, 0), width: 18, height: 8), Tag(.legend), on: &canvas)
     }

@@ -110,6 +110,15 @@ extension RowsLayout {
     return "\(name(node, row)) \(outcome.words)"
   }
 
+  /// What lies behind the tears of rows that do not say so themselves; empty without any.
+  private var wordsOnTears: String {
+    let torn = data.rows.filter { axis.cuts($0) && $0.outcome.map { axis.holds($0.at) } == true }
+    guard let end = torn.map(\.run.end).max() else { return "" }
+    let faults = torn.flatMap { row in row.facts.faults.filter { ($0.from - row.run.zero).microseconds > axis.high } }
+    let more = faults.isEmpty ? "" : ", with \(Wording.count(faults.count, "more fault"))"
+    return "\(torn.count == 1 ? "A torn row goes on to" : "Torn rows go on, up to") \(end)\(more)."
+  }
+
   /// "A leads at 4.58 s, election 30: off this axis".
   private func beyond(_ row: ComparisonData.Row) -> String {
     guard let outcome = row.outcome else { return "goes on to \(row.run.end), off this axis" }
@@ -158,6 +167,7 @@ extension RowsLayout {
     } else if data.rows.contains(where: { !$0.facts.cuts.isEmpty }) {
       sentences.append("Hatched above a curve: the network is cut.")
     }
+    sentences.append(wordsOnTears)
     if let names = column?.leftOut, !names.isEmpty {
       sentences.append("Also different: \(names.joined(separator: ", ")).")
     }

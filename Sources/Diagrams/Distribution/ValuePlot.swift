@@ -146,9 +146,8 @@ struct ValuePlot {
   private func drawQuantiles(at y: Double, hasConfidence: Bool, on canvas: inout Canvas) {
     guard let median, let tail, let first = row.statistics.estimate(50), first.value != Statistics.never else { return }
     let theme = canvas.theme
-    for estimate in [median, tail] where hasConfidence {
-      guard let low = estimate.low, let high = estimate.high, low < high else { continue }
-      let band = Rect(minX: axis.position(low), minY: y - 3.5, maxX: axis.position(high), maxY: y + 3.5)
+    for along in bandsOfConfidence where hasConfidence {
+      let band = Rect(minX: along.lowerBound, minY: y - 3.5, maxX: along.upperBound, maxY: y + 3.5)
       canvas.fill(
         .roundedRect(band, radius: min(3.5, band.width / 2)), theme.append.opacity(0.22),
         Tag(.panel, style: "confidence"), in: .ground)
@@ -169,10 +168,18 @@ struct ValuePlot {
     canvas.stroke(dot, theme.ink, width: 1.2, Tag(.mark, style: "median"), in: .mark)
   }
 
+  /// Along the axis. Where censored runs leave that of the median without an upper end, it reaches as far as they are seen.
+  private var bandsOfConfidence: [ClosedRange<Double>] {
+    [(median, median?.relation == .atLeast ? nil : row.censored.last), (tail, nil)].compactMap { estimate, limit in
+      guard let low = estimate?.low, let high = estimate?.high ?? limit, low < high else { return nil }
+      return axis.position(low)...axis.position(high)
+    }
+  }
+
   /// How to read such plots.
   static func key(to plots: [ValuePlot], hasConfidence: Bool) -> [String] {
     guard let axis = plots.first?.axis, !axis.isOfShares, !axis.isEmpty else { return [] }
-    let hasBands = plots.flatMap { [$0.median, $0.tail] }.contains { $0?.low ?? .max < $0?.high ?? .min }
+    let hasBands = plots.contains { !$0.bandsOfConfidence.isEmpty }
     var sentences = ["Dot: median. Line: 5 % to 95 % of runs."]
     if hasConfidence, hasBands { sentences.append("Shaded: 95 % confidence.") }
     if plots.contains(where: { !$0.row.censored.isEmpty }) {

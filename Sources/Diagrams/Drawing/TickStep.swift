@@ -27,9 +27,12 @@ struct TickStep {
   }()
 
   /// The smallest step whose ticks stand at least `spacing` pixels apart at `scale` pixels a microsecond.
-  /// Runs of up to three seconds are told in milliseconds.
+  /// Runs of up to three seconds are told in milliseconds; none has six digits of them.
   static func fitting(scale: Double, spacing: Double, upTo end: Instant = .never) -> TickStep {
     let step = steps.first { Double($0) * scale >= spacing } ?? 365_000 * day
+    if (1_000..<second).contains(step), (.seconds(100)..<Instant.never).contains(end) {
+      return TickStep(inSeconds: step)
+    }
     return TickStep(microseconds: step, inMilliseconds: step >= 1_000 && end <= .seconds(3))
   }
 

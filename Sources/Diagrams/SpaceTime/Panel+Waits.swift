@@ -23,19 +23,15 @@ extension Panel {
     }
   }
 
-  /// Along the lanes of a story or a gist, from where a node is prepared to where it learns the decision or goes down.
+  /// Along the lanes of a story or a gist, from where a node is prepared to where it learns the decision, while it is up.
   var preparedBands: [Rect] {
     guard axes.orientation == .down || story.showsGist, story.hasTwoPhases, let transaction = story.facts.transaction
     else { return [] }
-    return transaction.prepared.filter { axes.lanes.contains($0.node) }.compactMap { prepared in
-      let end = story.nodeEvents[prepared.node]?.first {
-        $0.time >= prepared.at && [.decide, .crash, .stop].contains($0.kind)
+    return transaction.prepared.filter { axes.lanes.contains($0.node) }.flatMap { prepared in
+      let lane = axes.across(prepared.node)
+      return story.timesUndecided(of: prepared.node, since: prepared.at).map {
+        axes.rect(along: axes.time.position($0.from), axes.time.position($0.to), across: lane - 4, lane + 4)
       }
-      let (from, to, lane) = (
-        max(prepared.at, story.from), min(end?.time ?? .never, story.to), axes.across(prepared.node)
-      )
-      return from < to
-        ? axes.rect(along: axes.time.position(from), axes.time.position(to), across: lane - 4, lane + 4) : nil
     }
   }
 
@@ -101,6 +97,17 @@ extension Panel {
   fileprivate static func tintOfWait(_ theme: Theme) -> Color { theme.askFill.opacity(0.85).over(theme.paper) }
   fileprivate static func tintOfQueue(_ theme: Theme) -> Color { theme.clientFill.opacity(0.85).over(theme.paper) }
   fileprivate static let dashOfWait = [1.5, 2.5]
+}
+
+extension DrawnRun {
+  /// Until a node decides, as far as that is drawn and it is up: it comes back from a crash as undecided as it was.
+  func timesUndecided(of node: NodeID, since: Instant) -> [Stretch] {
+    let decision = facts.decided.first { $0.node == node }?.at ?? .never
+    let (first, last) = (max(since, from), min(decision, to))
+    let down = facts.outages.filter { $0.node == node && $0.isDown }.map(\.stretch)
+    guard first < last else { return [] }
+    return Stretch.gaps(between: down.filter { first < $0.to && $0.from < last }, from: first, until: last)
+  }
 }
 
 extension Legend {

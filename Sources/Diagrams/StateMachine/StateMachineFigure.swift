@@ -48,7 +48,7 @@ struct StateMachinePicture {
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
     let page = Page(options)
-    let headline = options.headline ?? history.headline
+    let headline = options.headline ?? history.headline + wordsOnChoice
     var y = page.drawHeader(headline, options.subtitle ?? subtitle, on: &canvas) - 10
     y = MachineDrawing(history: history, page: page, canvas: canvas).draw(from: y, on: &canvas)
     y = drawBeginnings(from: y, page, on: &canvas)
@@ -69,6 +69,11 @@ struct StateMachinePicture {
     Caption(of: options.seen(of: facts)).subtitle + wordsOnReplicas
       + " Ways that were taken often are thick, those that were not taken dashed."
       + (history.machine.subject.map { " A node is in the rightmost state that it has for any \($0.rawValue)." } ?? "")
+  }
+
+  /// What is counted of some nodes is not true of the run.
+  private var wordsOnChoice: String {
+    (1..<facts.nodes.count).contains(Set(options.nodes).count) ? " (of the nodes shown)" : ""
   }
 
   private var wordsOnReplicas: String {

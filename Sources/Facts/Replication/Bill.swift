@@ -19,7 +19,7 @@ package struct Bill: Hashable, Sendable {
   package private(set) var records = Item()
   /// Messages that carry none of these: they ask for records, or say that nothing differs.
   package private(set) var others = Item()
-  /// All records of those that may send, when the exchange began; nil where the run does not tell their sizes.
+  /// All records that those who may send hold during the exchange, without what it brings them; nil where the run does not tell their sizes.
   package private(set) var everything: Item?
   /// Whether ``everything`` has records that were there from the start. No event tells of those: each counts as the
   /// smallest that was written, and every key that was written as one of them.
@@ -51,15 +51,20 @@ package struct Bill: Hashable, Sendable {
     let senders = (flow == "pull" ? [] : [exchange.initiator]) + (flow == "push" ? [] : [exchange.peer])
     var held = senders.map { _ in [LabelID: Int]() }
     var smallest: Int?
+    var receipts = senders.map { _ in Instant?.none }
     for (index, event) in timeline.events.enumerated() {
-      let sender = event.time <= exchange.stretch.from ? senders.firstIndex(of: event.node) : nil
-      if let sender, timeline.isWipe(index) { held[sender] = [:] }
-      if let sender, let key = timeline.key(ofEvent: index, thatIs: .lost) { held[sender][key] = nil }
+      let sender = event.time <= exchange.stretch.to ? senders.firstIndex(of: event.node) : nil
+      if let sender, event.time <= exchange.stretch.from {
+        if timeline.isWipe(index) { held[sender] = [:] }
+        if let key = timeline.key(ofEvent: index, thatIs: .lost) { held[sender][key] = nil }
+      } else if let sender, event.kind == .receive {
+        receipts[sender] = exchange.messages.contains(event.message) ? event.time : nil
+      }
       guard event.kind == .learn else { continue }
       // A record travels with its key, which takes two bytes more than its letters.
       guard let size = timeline.bytes(ofEvent: index)?.adding(2 + timeline.text(event.label).utf8.count) else { return }
       smallest = min(smallest ?? size, size)
-      if let sender { held[sender][event.label] = size }
+      if let sender, receipts[sender] != event.time { held[sender][event.label] = size }
     }
     let preloaded = min(max(facts.setting("preload").flatMap { Int($0) } ?? 0, 0), 1 << 30)
     guard let smallest else { return }

@@ -10,12 +10,12 @@ extension RunFacts {
     let down = nodesDownAtEnd
     let running = nodeIDs.filter { !down.contains($0) }.map { last($0).contents }
     guard !down.isEmpty, running.count > 1, running.allSatisfy({ $0 == running[0] }) else { return nil }
-    let crashes = outages.filter { $0.isDown && $0.stretch.isOpen && last($0.node).contents != running[0] }
+    let crashes = openFalls.filter { last($0.node).contents != running[0] }
     return (nodeIDs.map(last).filter { $0.contents == running[0] }.map(\.at) + crashes.map(\.stretch.from)).max()
   }
 
   /// Of the replicas that stay down, or come back only in the last instant that is seen.
-  package var lastingFalls: [Outage] { outages.filter { $0.isDown && $0.stretch.to >= end } }
+  package var lastingFalls: [Outage] { (outages + untoldOutages).filter { $0.isDown && $0.stretch.to >= end } }
 
   /// When replicas differ under one key, in order. One that stays down counts only until it falls: nobody can tell it anything.
   package func differences(in history: KeyHistory) -> [Stretch] {

@@ -137,7 +137,8 @@ extension RunFacts {
   public var crashedNodes: Set<NodeID> { Set(outages.filter { $0.kind == .crash }.map(\.node)) }
 
   /// The nodes that were crashed or stopped when the observation ended.
-  public var nodesDownAtEnd: Set<NodeID> {
-    Set(outages.filter { $0.isDown && $0.stretch.isOpen }.map(\.node))
-  }
+  public var nodesDownAtEnd: Set<NodeID> { Set(openFalls.map(\.node)) }
+
+  /// Their crashes and stops, whether they are told of or not.
+  package var openFalls: [Outage] { lastingFalls.filter(\.stretch.isOpen) }
 }

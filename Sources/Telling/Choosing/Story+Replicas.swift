@@ -30,7 +30,7 @@ extension Story {
       let keys = Count("keys that differ", store.differing.last?.count ?? last.mostKeys)
       if facts.agreementOfRunning(in: store) != nil {
         return OnlyDownDiffer(
-          outages: facts.outages.filter { $0.isDown && $0.stretch.isOpen }, divergence: last,
+          outages: facts.openFalls, divergence: last,
           agreeing: Count("running replicas that agree", facts.nodes.count - facts.nodesDownAtEnd.count))
       }
       return StillDiffer(
