@@ -46,6 +46,8 @@ extension Told {
     case let brief as IsBrieflyCutOff:
       !reachesMajority(facts.name(brief.leader.node), at: brief.division.cut.stretch.from)
     case let failure as IsSetBack: bearsOut(failure.setback)
+    case let failure as RivalsFail: failure.setbacks.allSatisfy(bearsOut)
+    case let failure as MoreFail: failure.setbacks.allSatisfy(bearsOut)
     case let failure as PreVotesFail:
       failure.failed.candidacies.allSatisfy { asker in
         let node = facts.name(asker.node)
@@ -96,6 +98,7 @@ extension Told {
     let own = later.filter { terms.contains($0.term ?? -1) && ($0.kind == "ask" ? $0.source : $0.target) == node }
     let starts = setback.elections.flatMap(\.candidacies).filter { $0.node == setback.node }.map(\.start.number)
     let drops = own.flatMap(\.dropped).map(\.cause)
+    let lost = own.filter { $0.dropped.contains { $0.cause == "loss" } }
     let late = run.events("receive").count { event in
       guard event.node == node, let vote = run.messages[event.number("message") ?? -1], vote.kind == "yes",
         terms.contains(vote.term ?? -1)
@@ -111,7 +114,13 @@ extension Told {
           refusals.contains { $0.source == refuser && start <= $0.sent && $0.sent <= next }
         }
       },
-      setback.lost <= drops.count { $0 == "loss" }, !obstacles.isStopped || drops.contains("partition"),
+      setback.unasked.allSatisfy { voter in lost.contains { $0.kind == "ask" && $0.target == facts.name(voter) } },
+      setback.unheard.allSatisfy { voter in lost.contains { $0.kind == "yes" && $0.source == facts.name(voter) } },
+      setback.unasked.count + setback.unheard.count <= lost.count,
+      setback.absences.allSatisfy { outage in
+        starts.allSatisfy { run.reach(of: facts.name(outage.node), at: $0).isEmpty }
+      },
+      !obstacles.isStopped || drops.contains("partition"),
       !obstacles.lacksMajority || !reachesMajority(node, at: setback.start),
     ].allSatisfy(\.self)
   }

@@ -30,13 +30,10 @@ struct PostMortemLanes {
       lines.removeAll { askers.contains($0.target) && decisive.part(of: $0) == .rebuffed }
     }
     if telling.survey != nil {
-      let refused = Set(telling.caption.callouts.compactMap(\.refused))
-      lines.removeAll {
-        decisive.part(of: $0) > .rebuffed && !decisive.isVote($0) && ($0.isLost || !refused.contains($0.target))
-      }
+      lines = lines.filter { decisive.part(of: $0) <= .rebuffed || Self.isNamed($0, by: telling, decisive) }
     }
     var reasons: Set<String> = []
-    arrows = decisive.chosen(among: lines, on: order, time).filter {
+    arrows = decisive.chosen(among: lines, on: order, time, withLosses: telling.subject).filter {
       telling.survey == nil || $0.messageClass != .no || reasons.insert($0.detail).inserted
     }
     dottedVotes = time.withoutFolded(decisive.votes(beside: arrows))
@@ -53,6 +50,15 @@ struct PostMortemLanes {
     (order, bystanders) = (lanes, row)
   }
 
+  /// Whether it is a vote, or a refusal or lost request that a step gives as a reason.
+  private static func isNamed(
+    _ arrow: Arrow, by telling: PostMortemTelling, _ decisive: DecisiveArrows
+  ) -> Bool {
+    guard arrow.messageClass == .no else { return decisive.isVote(arrow) || decisive.makesRivals(arrow) }
+    let step = telling.caption.callouts.last { $0.node == arrow.target && $0.at <= arrow.start }
+    return !arrow.isLost && step?.refused == arrow.target
+  }
+
   /// A line that ends nowhere, or a request that comes to nothing for no reason that is seen, says less than the step that tells of it.
   private static func addsToSteps(
     _ arrow: Arrow, _ part: DecisiveArrows.Part, in run: DrawnRun, _ telling: PostMortemTelling
@@ -66,7 +72,6 @@ struct PostMortemLanes {
     }
     switch part {
     case .request: return arrow.isLost
-    case .loss where telling.survey != nil && arrow.messageClass != .yes: return false
     case .loss:
       return !run.seen.leaderships.contains { $0.term == arrow.term && [arrow.source, arrow.target].contains($0.node) }
     case .electing where run.hasManyFaults && !run.facts.isImported: return subject.covers(arrow.end)

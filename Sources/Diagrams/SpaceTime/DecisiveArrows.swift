@@ -94,13 +94,20 @@ struct DecisiveArrows {
   }
 
   /// The few lines that tell why leaders come and go, each with room for a word; in order of sending.
-  func chosen(among arrows: [Arrow], on lanes: [NodeID], _ time: TimeMap) -> [Arrow] {
+  ///
+  /// - Parameter subject: the time in which lost votes, and the requests that make rivals, are drawn even among many faults.
+  func chosen(among arrows: [Arrow], on lanes: [NodeID], _ time: TimeMap, withLosses subject: Stretch? = nil) -> [Arrow]
+  {
     let all = candidates(among: arrows, upTo: .other)
     // Of other protocols nothing tells which messages go without saying.
     if !elects, all.count <= Self.most.withoutElections { return apart(all, on: lanes, time) }
     // The signs of many faults, and their words, need the room.
     let least = !elects ? Part.effective : story.hasManyFaults && !victories.isEmpty ? .electing : .other
-    var whole = all.filter { part(of: $0) <= least }
+    var whole = all.filter {
+      part(of: $0) <= least
+        || part(of: $0) == .loss && subject?.covers($0.start) == true
+          && ($0.messageClass == .yes && isVote($0) || makesRivals($0))
+    }
     // Where nobody wins among them, what becomes of the votes is enough.
     if elects, story.hasManyFaults, victories.isEmpty, whole.contains(where: isVote) {
       whole.removeAll { part(of: $0) > .counted && !isVote($0) }
@@ -241,6 +248,13 @@ struct DecisiveArrows {
       ($0.source, $0.target, $0.detail) == (request.target, request.source, request.detail) && $0.messageClass == .no
         && $0.fate == .unseen
     }
+  }
+
+  /// Whether its target stands against its sender because it is lost.
+  func makesRivals(_ arrow: Arrow) -> Bool {
+    guard arrow.isLostByChance, let missed = story.seen.elections.first(where: { $0.term == arrow.term })?.missedRequest
+    else { return false }
+    return (missed.voter, missed.at) == (arrow.target, arrow.end)
   }
 
   /// Whether anybody wins at about that time: what a loser hears beside that changes nothing.

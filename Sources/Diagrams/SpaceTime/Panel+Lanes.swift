@@ -117,6 +117,10 @@ extension Panel {
       node, from, to, width: 1.2, dash: [1.5, 4], round: true, Tag(.lane, node: name, style: "down"), on: &canvas)
     // The ring of a quick restart would hide the cross, and so lies under it.
     let isQuick = Self.isQuick(stretch, length: to - from)
+    if isQuick, style.isOfPostMortem, story.from < stretch.from, stretch.to < story.to {
+      let tags = (Tag(.crash, node: name, style: stretch.provenance.word), Tag(.restart, node: name))
+      return Self.drawQuickRestart(at: axes.point(along: from, across: axes.across(node)), tags, on: &canvas)
+    }
     if isQuick { drawRestart(after: stretch, node, to, on: &canvas) }
     if stretch.from > story.from, stretch.condition == .stopped {
       let square = Path.rect(Rect(center: axes.point(along: from, across: axes.across(node)), width: 10, height: 10))
@@ -139,13 +143,18 @@ extension Panel {
     length < 2 * restartRadius && stretch.condition == .crashed && stretch.provenance == .logged
   }
 
-  /// What a cross on a ring means; nothing without any.
+  private static func drawQuickRestart(at centre: Point, _ tags: (cross: Tag, ring: Tag), on canvas: inout Canvas) {
+    let ring = Path.circle(centre, radius: 7.5)
+    canvas.fill(ring, canvas.theme.paper, tags.ring, in: .mark)
+    canvas.stroke(ring, canvas.theme.ink, width: 1.4, tags.ring, in: .mark)
+    canvas.stroke(
+      .cross(in: Rect(center: centre, width: 7, height: 7)), canvas.theme.fail, width: 2, tags.cross, in: .mark)
+  }
+
+  /// What a cross in a ring means; nothing without any.
   var legendOfQuickRestarts: [Page.LegendEntry] {
-    let entry = Page.LegendEntry(words: "crash and quick restart", swatchWidth: 12) { canvas, point in
-      let (centre, tag) = (point + Point(6, 0), Tag(.legend))
-      canvas.stroke(.circle(centre, radius: Self.restartRadius), canvas.theme.ink, width: 1.6, tag, in: .mark)
-      canvas.stroke(
-        .cross(in: Rect(center: centre, width: 12, height: 12)), canvas.theme.fail, width: 2.4, tag, in: .mark)
+    let entry = Page.LegendEntry(words: "crash and quick restart", swatchWidth: 15) { canvas, point in
+      Self.drawQuickRestart(at: point + Point(7.5, 0), (Tag(.legend), Tag(.legend)), on: &canvas)
     }
     let occurs = lanes.values.flatMap(\.stretches).contains {
       story.from < $0.from && $0.to < story.to

@@ -26,12 +26,16 @@ package struct Setback: Hashable, Claimable {
   package let refusers: [NodeID]
   /// Of the first: the requests that are ignored for one reason, in node order. The same nodes do so in the others.
   package let ignored: [Rebuff]
-  /// Its requests, and answers that say yes, which are lost by chance.
-  package private(set) var lost: Int
+  /// Who runs and does not answer, since the request is lost by chance; once for each election.
+  package private(set) var unasked: [NodeID]
+  /// Whose yes is lost by chance, and no other arrives; once for each election.
+  package private(set) var unheard: [NodeID]
+  /// Of the voters who are down or paused as it stands, each time, and do not answer; none in logs.
+  package private(set) var absences: [Outage]
   /// Answers that say yes and arrive when it stands no more; none where it goes down, and in logs.
   package private(set) var late: Int
 
-  package var claims: [Claim] { elections.claims + ignored.claims + obstacles.outage.claims }
+  package var claims: [Claim] { elections.claims + ignored.claims + obstacles.outage.claims + absences.claims }
 
   /// O(elections + faults), and in logs the events of the candidacy.
   package init(of own: Election.Candidacy, in election: Election, _ episodes: Episodes) {
@@ -39,7 +43,6 @@ package struct Setback: Hashable, Claimable {
     let votes = own.votes.filter { $0.sent ?? $0.received ?? .never <= end }
     let refusals = votes.filter { !$0.isGrant }
     (node, start, elections) = (own.node, own.start, [election])
-    lost = own.lostAsks.count + votes.count { $0.isGrant && $0.received == nil && $0.lost == .loss }
     obstacles = Obstacles(
       reason: Set(refusals.map(\.reason)).count > 1 ? .empty : refusals.first?.reason,
       lacksMajority: episodes.lacksMajority(own.node, at: own.start, with: votes.map(\.voter)),
@@ -48,6 +51,10 @@ package struct Setback: Hashable, Claimable {
       isOutdated: facts.elections.contains { $0.term > election.term && $0.start < own.start },
       outage: facts.outages.first { $0.node == own.node && own.start <= $0.stretch.from && $0.stretch.from <= end })
     let granted = Set(own.votes.filter { $0.isGrant && $0.received != nil }.map(\.voter) + [own.node])
+    let silent = Set(facts.voters(at: own.start)).subtracting(votes.map(\.voter) + [own.node])
+    absences = facts.outages.filter { !facts.isImported && silent.contains($0.node) && $0.stretch.holds(at: own.start) }
+    unasked = silent.intersection(own.lostAsks.map(\.voter)).subtracting(absences.map(\.node)).sorted()
+    unheard = Set(votes.filter { $0.isGrant && $0.lost == .loss }.map(\.voter)).subtracting(granted).sorted()
     late = facts.isImported || obstacles.outage != nil ? 0 : granted.count - own.votesInTime
     refusers = obstacles.lacksMajority ? [] : Set(refusals.map(\.voter)).sorted()
     let unanswered =
@@ -62,7 +69,9 @@ package struct Setback: Hashable, Claimable {
     else { return nil }
     var both = self
     both.elections += next.elections
-    both.lost += next.lost
+    both.unasked += next.unasked
+    both.unheard += next.unheard
+    both.absences.removeAll { !next.absences.contains($0) }
     both.late += next.late
     return both
   }

@@ -328,14 +328,17 @@ extension Inquiry {
         drafts[drafts.count - 1].sentence = MoreTies(elections: ties.elections + [election])
       } else if isRival, isTie(election), contests.count > 2, (drafts.last?.sentence as? RivalsFail)?.isTie == true {
         drafts.append(Draft(MoreTies(elections: [election]), at: own.start, node: own.node, Weight.Step.setback))
-      } else if drafts.count > Self.mostInFull || index >= Episodes.detailed {
-        let rest = MoreFail(elections: failed[index...].map(\.election))
+      } else if drafts.count > Self.mostInFull && index + 1 < failed.count || index >= Episodes.detailed {
+        let looked = failed.count <= Episodes.detailed ? failed[index...] : []
+        let rest = MoreFail(
+          elections: failed[index...].map(\.election), setbacks: looked.map { Setback(of: $0, in: $1, episodes) })
         return drafts + [Draft(rest, at: own.start, node: own.node, Weight.Step.setback)]
       } else if isRival, let last = election.rivals.last {
         let majority = episodes.majority(of: election.rivals.map(\.node), at: last.start)
         let sentence = RivalsFail(
           election: election, majority: majority, isTie: isTie(election),
-          rebuff: facts.rebuff(betweenRivalsOf: election))
+          rebuff: facts.rebuff(betweenRivalsOf: election),
+          setbacks: election.rivals.map { Setback(of: $0, in: election, episodes) })
         // Where logs date the fault by the first of them, that would be told before its cause.
         let one = own.start > gap.stretch.from ? own : last
         drafts.append(Draft(sentence, at: one.start, node: one.node, Weight.Step.setback))

@@ -36,7 +36,7 @@ extension RunFacts {
     guard let gap = leaderless.first, gap.isStartUp, !gap.isOpen, hasStartedUp, endOfUndisturbedStartUp == nil
     else { return times }
     return [KeyNumber(Wording.length(of: gap), "until the first \(words.leader.one)")]
-      + times.map { KeyNumber($0.value, "after that " + $0.meaning, isNone: $0.isNone) }
+      + times.map { KeyNumber($0.value, $0.meaning + ", after that", isNone: $0.isNone) }
   }
 
   private func times(_ words: Wording, isComplete: Bool) -> [KeyNumber] {
@@ -71,8 +71,10 @@ extension RunFacts {
       vacancies.isEmpty ? none(isKnown: isKnown) : Wording.length(inAll: vacancies),
       "without any \(words.leader.one)\(isOfFollowed ? " that others followed" : "")",
       isNone: vacancies.isEmpty && isKnown)
-    // The same number twice would say nothing more.
-    if numbers.map(\.value) != [vacant.value] || vacancies.isEmpty { numbers.append(vacant) }
+    // The same number twice, or nearly, would say nothing more.
+    let sums = [vacancies, counted(unwritable)].map { $0.reduce(Elapsed.zero) { $0 + $1.length } }
+    let isNear = !isImported && dialect.strip?.asks == .writer && (sums[1] - sums[0]) * 20 < sums[1]
+    if numbers.map(\.value) != [vacant.value] && !isNear || vacancies.isEmpty { numbers.append(vacant) }
     if !leaderUnknown.isEmpty {
       numbers.append(KeyNumber(Wording.length(inAll: leaderUnknown), "for which no log tells who led"))
     }
@@ -111,7 +113,7 @@ extension RunFacts {
     return KeyNumber(
       "\(open.count - young) of \(requests.count - young)",
       "requests refused, or not answered in time"
-        + (young == 0 ? "" : "; \(Wording.word(young)) more under way"))
+        + (young == 0 ? "" : "; \(Wording.word(young)) more under way"), isNone: open.isEmpty)
   }
 
   private func counts(_ words: Wording, isComplete: Bool) -> [KeyNumber] {

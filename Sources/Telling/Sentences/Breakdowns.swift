@@ -22,15 +22,24 @@ struct TimeIsSpent: Breakdown {
   let failover: Failover
 
   func parts(in words: Wording) -> [Prose] {
-    legs(in: words).map { say("", Wording.length($0.start, Edge($0.end)), " until \($0.turn)") }
+    legs(in: words).map { say("", length(from: $0.start, to: $0.end), " until \($0.turn)") }
   }
 
   func times(in words: Wording) -> [SpentTime] {
     guard failover.interruption.stretch.begins == nil else { return [] }
     return legs(in: words).filter { $0.start.at < $0.end }.map { start, end, turn in
-      let length = Wording.length(start, Edge(end))
+      let length = length(from: start, to: end)
       return SpentTime(span: start.at...end, wordings: ["\(length) until \(turn)", length])
     }
+  }
+
+  /// Where their sum is told in whole milliseconds, the parts are too, and so that they add up to it.
+  private func length(from start: Edge, to end: Instant) -> String {
+    let gap = failover.interruption.stretch
+    func rounded(_ time: Instant) -> Int64 { ((time - gap.from).microseconds + 500) / 1_000 }
+    let whole = rounded(end) - rounded(start.at)
+    return gap.begins == nil && (100..<1_000).contains(rounded(gap.to)) && whole > 0
+      ? "\(Elapsed.milliseconds(whole))" : Wording.length(start, Edge(end))
   }
 
   private func legs(in words: Wording) -> [(start: Edge, end: Instant, turn: String)] {

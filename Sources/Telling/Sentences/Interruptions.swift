@@ -133,8 +133,11 @@ struct Onset: Sentence {
     let link =
       (laterOutages.map(\.stretch) + laterCuts.map(\.stretch)).contains { $0.from == interruption.stretch.from }
       ? "with" : "then"
-    let noun = interruption.trigger.isFault ? "more fault" : "fault"
-    var later = Wording.count(laterFaults, noun)
+    var later = Wording.count(laterFaults, interruption.trigger.isFault ? "more fault" : "fault")
+    if laterCuts.isEmpty, laterOutages.allSatisfy({ $0.kind == .crash && $0.provenance == .logged }) {
+      let more = outages.first?.kind == .crash ? "more " : ""
+      later = Wording.count(laterFaults, more + "crash", plural: more + "crashes")
+    }
     if laterFaults == 1, link == "then" {
       let cut = interruption.trigger.cuts.isEmpty ? "a cut" : "another cut"
       let deed = laterOutages.first.map {

@@ -13,7 +13,7 @@ struct IsSetBack: Remark {
     let deed = terms.count > 3 ? "tries \(Wording.times(terms.count))" : "\(words.stand.one) \(words.terms(terms))"
     let losses = [
       obstacles.isStopped ? "too many requests die at a cut" : nil,
-      setback.lost == 0 ? nil : "\(Wording.count(setback.lost, "message")) \(words.fate(.loss, of: setback.lost))",
+      words.losses(in: [setback]),
       setback.late == 0
         ? nil : "\(Wording.count(setback.late, words.vote)) \(setback.late == 1 ? "comes" : "come") too late",
     ]
@@ -22,7 +22,7 @@ struct IsSetBack: Remark {
     let reasons =
       ((obstacles.lacksMajority
       ? ["it reaches no \(words.majority)"]
-      : answers + [outdated] + losses)
+      : answers + [outdated] + losses + [words.absence(setback.absences)])
       + [obstacles.outage.map { "it \(words.falls($0))" }]).compactMap(\.self)
     return say(
       "", "\(words.name(setback.node)) \(deed) in vain",
@@ -54,16 +54,18 @@ struct BidLower: Remark {
   }
 }
 
-/// "Five more attempts fail from here on."
+/// "Five more attempts fail; in them, three requests and one vote are lost."
 struct MoreFail: Remark {
   /// That of each candidacy.
   let elections: [Election]
+  /// One for each; none of very many.
+  let setbacks: [Setback]
 
   func told(in words: Wording) -> Prose {
     let attempts = Wording.capitalised(Wording.count(elections.count, "more attempt"))
     return say(
       "", "\(attempts) \(elections.count == 1 ? "fails" : "fail")",
-      " from here on.")
+      words.losses(in: setbacks).map { "; in them, \($0)." } ?? ".")
   }
 }
 
@@ -75,6 +77,8 @@ struct RivalsFail: Remark {
   let isTie: Bool
   /// Of the first of two by the second.
   let rebuff: Rebuff?
+  /// Of each rival.
+  let setbacks: [Setback]
 
   func told(in words: Wording) -> Prose {
     let rivals = election.rivals
@@ -84,12 +88,24 @@ struct RivalsFail: Remark {
     let tally =
       majority.isKnown && !words.isOfLogs && most < majority.size
       ? "gets more than \(Wording.word(most)) of the \(words.votes(majority.size)) needed" : "wins"
-    let course = rebuff.flatMap { words.disregard([$0], of: "\(words.possessive(rivals[0].node)) request") }.map {
-      "\($0), and stands itself \(rivals[1].start - rivals[0].start) after \(words.name(rivals[0].node))"
+    let absences = setbacks[0].absences.filter { outage in
+      !election.candidates.contains(outage.node) && setbacks.allSatisfy { $0.absences.contains(outage) }
     }
-    return say(
-      "", outcome + words.era("in", election.term),
-      ": \(course ?? "\(words.list(rivals.map(\.node))) \(words.standTogether(rivals))"); \(nobody) \(tally).")
+    let causes = [isUnaware ? nil : words.losses(in: setbacks), words.absence(absences)].compactMap(\.self)
+    let parts = [course(in: words)] + (causes.isEmpty ? ["\(nobody) \(tally)"] : causes)
+    return say("", outcome + words.era("in", election.term), ": \(parts.joined(separator: "; ")).")
+  }
+
+  private var isUnaware: Bool { election.missedRequest != nil }
+
+  /// How they come to stand against each other.
+  private func course(in words: Wording) -> String {
+    let rivals = election.rivals
+    let (request, later) = ("\(words.possessive(rivals[0].node)) request", rivals[1].start - rivals[0].start)
+    let sequel = "stands itself \(later) after \(words.name(rivals[0].node))"
+    if isUnaware { return "\(request) is lost, and \(words.name(rivals[1].node)) \(sequel)" }
+    return rebuff.flatMap { words.disregard([$0], of: request) }.map { "\($0), and \(sequel)" }
+      ?? "\(words.list(rivals.map(\.node))) \(words.standTogether(rivals))"
   }
 }
 
@@ -148,6 +164,25 @@ extension Wording {
     guard let reason, !nodes.isEmpty else { return nil }
     let why = reason == .empty || !votesAreSpent ? "" : " (\(text(reason, limit: 48)))"
     return "\(list(nodes)) \(nodes.count == 1 ? "refuses" : "refuse")\(why)"
+  }
+
+  /// "C’s vote and the request to B are lost", of several attempts "three requests are lost"; nil for none.
+  fileprivate func losses(in setbacks: [Setback]) -> String? {
+    let (unasked, unheard) = (setbacks.flatMap(\.unasked), setbacks.flatMap(\.unheard))
+    let isOne = setbacks.flatMap(\.elections).count == 1
+    let parts = [
+      unheard.first.map { unheard.count == 1 ? "\(possessive($0)) \(vote.one)" : votes(unheard.count) },
+      unasked.first.map {
+        unasked.count == 1 ? "\(isOne ? "the" : "a") request to \(name($0))" : Self.count(unasked.count, "request")
+      },
+    ].compactMap(\.self)
+    return parts.isEmpty ? nil : "\(Self.join(parts)) \(fate(.loss, of: unasked.count + unheard.count))"
+  }
+
+  /// "B is down", "B and C are out"; nil for none.
+  fileprivate func absence(_ outages: [Outage]) -> String? {
+    let state = outages.allSatisfy(\.isDown) ? "down" : outages.contains(where: \.isDown) ? "out" : "paused"
+    return outages.isEmpty ? nil : "\(list(outages.map(\.node).sorted())) \(outages.count == 1 ? "is" : "are") \(state)"
   }
 
   /// "A ignores it (lease not expired)", of rebuffs that are alike; nil for none.
