@@ -24,6 +24,7 @@ package final class LongValues: Hashable, Sendable {
   fileprivate static let lengths = 9...1_000
   /// In letters: of an operand that is shortened, and of one in a text that is too long anyway.
   private static let (widest, usual) = (40, 12)
+  private static let many = 2_000
 
   package init(_ commands: [String]) { self.commands = Set(commands).sorted() }
 
@@ -45,6 +46,9 @@ package final class LongValues: Hashable, Sendable {
     }
   }
 
+  /// The text with each key and value in a form that it has in any other, too.
+  package func evenlyAbridged(_ text: String) -> String { abridged(text, toward: 0) }
+
   private func abridged(_ text: String, toward limit: Int, _ cache: inout Cache) -> String {
     let operands = cache.operands ?? Set(commands.flatMap(Self.operands).map(String.init)).sorted()
     cache.operands = operands
@@ -60,10 +64,13 @@ package final class LongValues: Hashable, Sendable {
       }
       return form + text[next...]
     }
-    for width in stride(from: min(limit, Self.widest), through: 2, by: -1) {
+    // Each length costs a table of all, so that of many commands few lengths are tried.
+    let step = commands.count > Self.many ? Self.usual : 1
+    for width in stride(from: min(limit, Self.widest) / step * step, through: 2, by: -step) {
       if case let form = form(width), form.count <= limit { return form }
     }
     guard limit >= Self.usual, Self.has(commands, text) else { return form(Self.usual) }
+    let limit = limit / step * step
     let short =
       cache.shortCommands[limit]
       ?? Dictionary(uniqueKeysWithValues: zip(commands, NameCut.fitting(commands, to: limit)))
@@ -93,11 +100,14 @@ package final class LongValues: Hashable, Sendable {
     return short
   }
 
-  /// The most telling first: the last words of a path, the beginning of a word or a hash, its end.
+  /// The most telling first: the last words of a path, the beginning of a word or a hash, its end, a word in its middle.
   private static func parts(of operand: String, within width: Int) -> [String] {
     let end = operand.suffix(width)
     let words = end.indices.dropLast().filter { ShortNames.isBreak(end[$0]) }.map { "…\(end[$0...].dropFirst())" }
-    return words + ["\(operand.prefix(width - 1))…", "…\(operand.suffix(width - 1))"]
+    let middle: [Substring] = operand.split(whereSeparator: ShortNames.isBreak).dropFirst().dropLast().filter {
+      $0.count + 2 <= width
+    }
+    return words + ["\(operand.prefix(width - 1))…", "…\(operand.suffix(width - 1))"] + middle.map { "…\($0)…" }
   }
 }
 

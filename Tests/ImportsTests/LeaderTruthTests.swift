@@ -97,6 +97,26 @@ import Timelines
     }
   }
 
+  @Test(arguments: OutageTruth.folders + systems)
+  func `a window is certain of nothing that the whole logs leave open`(folder: String) throws {
+    let whole = try Told(try Self.logs(folder))
+    func columns(_ facts: RunFacts) -> [[Stretch]] {
+      [facts.leaderships.map(\.stretch), facts.outages.map(\.stretch), facts.cuts.map(\.stretch), facts.leaderless]
+    }
+    for doubt in columns(whole.facts).joined().flatMap({ [$0.begins, $0.ends] }).compactMap(\.self) {
+      let fifth = Elapsed(microseconds: (doubt.upperBound - doubt.lowerBound).microseconds / 5)
+      let edges = [.zero, doubt.lowerBound + fifth, doubt.upperBound - fifth, whole.facts.end]
+      for (from, to) in zip(edges, edges.dropFirst()) where fifth.microseconds > Self.moment {
+        for (seen, all) in zip(columns(whole.facts.seen(from: from, to: to)), columns(whole.facts)) {
+          let unproven = seen.filter { stretch in
+            whole.core(stretch).map { core in !all.contains { whole.core($0)?.clamped(to: core) == core } } ?? false
+          }
+          #expect(unproven == [], "from \(from) to \(to)")
+        }
+      }
+    }
+  }
+
   @Test func `a follower whose log ends early is only concluded to follow from there on`() throws {
     var logs = try Samples.logs("3n-leader-kill")
     let kept = logs[1].bytes.split(separator: 0x0A).prefix(100)

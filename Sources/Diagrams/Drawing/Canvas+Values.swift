@@ -18,10 +18,11 @@ extension Canvas {
 
 extension DrawnRun {
   /// A text of the run in at most `limit` letters.
-  func text(_ label: LabelID, limit: Int) -> String { facts.longValues.tamed(timeline.text(label), to: limit) }
+  func text(_ label: LabelID, limit: Int) -> String { seen.longValues.tamed(timeline.text(label), to: limit) }
 
-  /// The same, but that only its keys and values are shortened.
-  func abridged(_ label: LabelID, toward limit: Int) -> String {
-    facts.longValues.abridged(timeline.text(label), toward: limit)
+  /// What a message carries, with keys and values that have room on its line. Where nodes quote a liar, a value has to be known again.
+  func carried(by message: Message) -> String {
+    let (text, values) = (timeline.text(message.detail), seen.longValues)
+    return facts.liars.isEmpty ? values.abridged(text, toward: 16) : values.evenlyAbridged(text)
   }
 }

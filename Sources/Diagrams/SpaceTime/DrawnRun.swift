@@ -369,7 +369,7 @@ struct DrawnRun {
       message: Int(flight.message.index), source: message.source, target: message.target, start: start,
       end: ended?.time ?? expectedEnd(start, fate), fate: fate, messageClass: message.messageClass,
       term: message.term, names: words,
-      detail: simulated ? abridged(message.detail, toward: 16) : timeline.text(message.detail),
+      detail: simulated ? carried(by: message) : timeline.text(message.detail),
       provenance: max(sent?.provenance ?? .inferred, ended?.provenance ?? .logged),
       saysDetail: !facts.hasRoles && simulated && saysDetails)
   }

@@ -102,7 +102,7 @@ struct LogExcerpt {
     ]
     for line in lines where !line.words.isEmpty {
       canvas.text(
-        canvas.clipped(line.words, among: story.facts.longValues, size: size, width: box.width - 2), size: size,
+        canvas.clipped(line.words, among: story.seen.longValues, size: size, width: box.width - 2), size: size,
         weight: line.weight,
         color: line.color,
         at: Point(box.center.x, line.y), anchor: .middle, Tag(.barText, style: "entry"))

@@ -238,7 +238,7 @@ struct MarkLayout: Hashable {
   }
 
   private static func shortened(_ text: String, _ story: DrawnRun) -> String {
-    story.facts.longValues.tamed(text, to: 24)
+    story.seen.longValues.tamed(text, to: 24)
   }
 }
 

@@ -354,7 +354,7 @@ extension Panel {
     let answered = story.facts.requests.filter { $0.answered?.at == mark.at && $0.answered?.node == mark.node }
     guard answered.count == 1, answered[0].at < story.from else { return [] }
     let request = story.timeline.text(answered[0].text)
-    return request == text ? [] : ["\(story.facts.longValues.tamed(request, to: 16)): \(text)"]
+    return request == text ? [] : ["\(story.seen.longValues.tamed(request, to: 16)): \(text)"]
   }
 
   /// Whether the ribbon of a leader is too short to name it, where ribbons do that.

@@ -76,7 +76,9 @@ extension Episodes {
 extension Election {
   /// Of the first of two rivals: the request that is lost, and would have reached the second before that stood.
   package var missedRequest: LostAsk? {
-    guard case let rivals = rivals, rivals.count == 2 else { return nil }
+    guard case let rivals = rivals, rivals.count == 2,
+      !rivals[0].votes.contains(where: { $0.voter == rivals[1].node && $0.sent ?? .zero < rivals[1].start })
+    else { return nil }
     return rivals[0].lostAsks.first { $0.voter == rivals[1].node && $0.at < rivals[1].start }
   }
 }

@@ -26,9 +26,9 @@ package struct Setback: Hashable, Claimable {
   package let refusers: [NodeID]
   /// Of the first: the requests that are ignored for one reason, in node order. The same nodes do so in the others.
   package let ignored: [Rebuff]
-  /// Who runs and does not answer, since the request is lost by chance; once for each election.
+  /// The target of each request that is lost by chance, if that is neither down nor paused then.
   package private(set) var unasked: [NodeID]
-  /// Whose yes is lost by chance, and no other arrives; once for each election.
+  /// The voter of each yes that is lost by chance.
   package private(set) var unheard: [NodeID]
   /// Of the voters who are down or paused as it stands, each time, and do not answer; none in logs.
   package private(set) var absences: [Outage]
@@ -51,10 +51,10 @@ package struct Setback: Hashable, Claimable {
       isOutdated: facts.elections.contains { $0.term > election.term && $0.start < own.start },
       outage: facts.outages.first { $0.node == own.node && own.start <= $0.stretch.from && $0.stretch.from <= end })
     let granted = Set(own.votes.filter { $0.isGrant && $0.received != nil }.map(\.voter) + [own.node])
-    let silent = Set(facts.voters(at: own.start)).subtracting(votes.map(\.voter) + [own.node])
+    unasked = own.lostAsks.filter { !facts.reach(of: $0.voter, at: $0.at).isEmpty }.map(\.voter)
+    unheard = votes.filter { $0.isGrant && $0.received == nil && $0.lost == .loss }.map(\.voter)
+    let silent = Set(facts.voters(at: own.start)).subtracting(votes.map(\.voter) + unasked + [own.node])
     absences = facts.outages.filter { !facts.isImported && silent.contains($0.node) && $0.stretch.holds(at: own.start) }
-    unasked = silent.intersection(own.lostAsks.map(\.voter)).subtracting(absences.map(\.node)).sorted()
-    unheard = Set(votes.filter { $0.isGrant && $0.lost == .loss }.map(\.voter)).subtracting(granted).sorted()
     late = facts.isImported || obstacles.outage != nil ? 0 : granted.count - own.votesInTime
     refusers = obstacles.lacksMajority ? [] : Set(refusals.map(\.voter)).sorted()
     let unanswered =

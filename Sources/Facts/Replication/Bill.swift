@@ -51,6 +51,7 @@ package struct Bill: Hashable, Sendable {
     let senders = (flow == "pull" ? [] : [exchange.initiator]) + (flow == "push" ? [] : [exchange.peer])
     var held = senders.map { _ in [LabelID: Int]() }
     var smallest: Int?
+    let own = Set(exchange.messages)
     var receipts = senders.map { _ in Instant?.none }
     for (index, event) in timeline.events.enumerated() {
       let sender = event.time <= exchange.stretch.to ? senders.firstIndex(of: event.node) : nil
@@ -58,7 +59,7 @@ package struct Bill: Hashable, Sendable {
         if timeline.isWipe(index) { held[sender] = [:] }
         if let key = timeline.key(ofEvent: index, thatIs: .lost) { held[sender][key] = nil }
       } else if let sender, event.kind == .receive {
-        receipts[sender] = exchange.messages.contains(event.message) ? event.time : nil
+        receipts[sender] = own.contains(event.message) ? event.time : nil
       }
       guard event.kind == .learn else { continue }
       // A record travels with its key, which takes two bytes more than its letters.

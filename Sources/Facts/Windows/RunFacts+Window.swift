@@ -64,8 +64,12 @@ extension RunFacts {
       guard stretch.isOpen, let from = doubts.filter({ isEnd($0.event) }).map(\.from).min() else { return }
       stretch.ends = max(min(from, stretch.ends?.lowerBound ?? from), stretch.from)...stretch.to
     }
+    func endsLead(_ event: Event) -> Bool { [.crash, .stop, .pause, .state].contains(event.kind) }
     for (index, lead) in leaderships.enumerated() {
-      doubt(&leaderships[index].stretch) { $0.node == lead.node && [.crash, .stop, .pause, .state].contains($0.kind) }
+      doubt(&leaderships[index].stretch) { $0.node == lead.node && endsLead($0) }
+    }
+    for (index, overlap) in overlaps.enumerated() {
+      doubt(&overlaps[index].stretch) { overlap.leaders.contains($0.node) && endsLead($0) }
     }
     for (index, outage) in outages.enumerated() {
       doubt(&outages[index].stretch) { $0.node == outage.node && [.restart, .resume].contains($0.kind) }

@@ -35,7 +35,11 @@ extension Story {
   /// Where a window ends before the fall of its leader is proven: any other lesson would take that for granted.
   var unsureFall: MayHaveFallen? {
     guard facts.violations.isEmpty, let gap = facts.leaderless.last, gap.mayBeginLater else { return nil }
-    return facts.outages.first { $0.stretch.begins == gap.begins }.map(MayHaveFallen.init)
+    let leaders = facts.leaderships.filter { $0.stretch.covers(gap.from) }.map(\.node)
+    let falls = facts.outages.filter { $0.stretch.begins == gap.begins }
+    // A lead that a crash has ended before the window is not seen.
+    let fall = falls.first { leaders.contains($0.node) } ?? (falls.count == 1 ? falls[0] : nil)
+    return fall.map(MayHaveFallen.init)
   }
 
   /// What can be said of any run.

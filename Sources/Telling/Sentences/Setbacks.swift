@@ -96,7 +96,7 @@ struct RivalsFail: Remark {
     return say("", outcome + words.era("in", election.term), ": \(parts.joined(separator: "; ")).")
   }
 
-  private var isUnaware: Bool { election.missedRequest != nil }
+  private var isUnaware: Bool { election.missedRequest.map { setbacks[0].unasked.contains($0.voter) } ?? false }
 
   /// How they come to stand against each other.
   private func course(in words: Wording) -> String {
@@ -166,14 +166,15 @@ extension Wording {
     return "\(list(nodes)) \(nodes.count == 1 ? "refuses" : "refuse")\(why)"
   }
 
-  /// "C’s vote and the request to B are lost", of several attempts "three requests are lost"; nil for none.
+  /// "C’s vote and a request to B are lost", of several attempts "three requests are lost"; nil for none.
   fileprivate func losses(in setbacks: [Setback]) -> String? {
     let (unasked, unheard) = (setbacks.flatMap(\.unasked), setbacks.flatMap(\.unheard))
-    let isOne = setbacks.flatMap(\.elections).count == 1
+    let candidacies = setbacks.flatMap { own in own.elections.flatMap(\.candidacies).filter { $0.node == own.node } }
+    let whom = candidacies.flatMap(\.lostAsks).count > unasked.count ? " to running nodes" : ""
     let parts = [
       unheard.first.map { unheard.count == 1 ? "\(possessive($0)) \(vote.one)" : votes(unheard.count) },
       unasked.first.map {
-        unasked.count == 1 ? "\(isOne ? "the" : "a") request to \(name($0))" : Self.count(unasked.count, "request")
+        unasked.count == 1 ? "a request to \(name($0))" : Self.count(unasked.count, "request") + whom
       },
     ].compactMap(\.self)
     return parts.isEmpty ? nil : "\(Self.join(parts)) \(fate(.loss, of: unasked.count + unheard.count))"

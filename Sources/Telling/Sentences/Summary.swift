@@ -132,7 +132,10 @@ struct Troubles: Sentence {
 
   private func count(of outages: [Outage], _ kind: Outage.Kind) -> String {
     if outages.contains(where: \.stretch.mayBeginLater) {
-      return "perhaps " + Wording.count(outages.count, kind == .crash ? "silence" : kind.rawValue)
+      let all =
+        kind == .crash
+        ? Wording.count(outages.count, "crash", plural: "crashes") : Wording.count(outages.count, kind.rawValue)
+      return outages.count == 1 ? "perhaps \(all)" : "\(all), perhaps fewer"
     }
     guard kind == .crash else { return Wording.count(outages.count, kind.rawValue) }
     if outages.allSatisfy({ $0.provenance != .logged }) {
@@ -194,9 +197,10 @@ struct Troubles: Sentence {
     let way = cut.oneWay ? " one way" : ""
     // Logs show a cut only once something fails to cross it.
     let since = cut.provenance == .logged || cut.stretch.from == .zero ? "on" : "at the latest"
+    let throughout = cut.stretch.begins ?? cut.stretch.ends == nil ? "throughout" : "perhaps throughout"
     let length =
       cut.stretch.isEarlier
-      ? (cut.stretch.isOpen ? "throughout" : "until \(words.instant(cut.stretch.to))")
+      ? (cut.stretch.isOpen ? throughout : "until \(words.instant(cut.stretch.to))")
       : cut.stretch.isOpen ? "from \(words.start(of: cut.stretch)) \(since)" : "for \(Wording.length(of: cut.stretch))"
     guard words.leavesOutNodes(cut.sides) else {
       return "the network \(verb)\(way) \(words.sides(cut.sides)) \(length)"
