@@ -41,6 +41,9 @@ public struct Figure: Sendable {
   /// Whether its pictures have the notes that an author has written into a run.
   package var showsNotes: Bool { ["space-time", "convergence", "groups", "post-mortem"].contains(name) }
 
+  /// Whether it draws blocks or clients, and so has no nodes to leave out.
+  package var ignoresNodes: Bool { ["chain", "commands", "operations"].contains(name) }
+
   /// The figures, in the order in which they are listed.
   public static var catalog: [Figure] { builtIn + added.withLock { $0 } }
 

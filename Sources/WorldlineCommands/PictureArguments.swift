@@ -307,7 +307,9 @@ extension PictureArguments {
       } else if figure == "post-mortem", options.from == nil, options.to == nil, let troubled = facts.underInquiry {
         Self.reportNotes(of: facts, outside: troubled)
       }
-      if case let hidden = facts.notes.count - facts.told(of: options.nodes).notes.count, hidden > 0 {
+      if !options.nodes.isEmpty, try Figure.named(figure).ignoresNodes {
+        Console.note("note: the figure \(figure) has no lanes of nodes, and --nodes leaves nothing out")
+      } else if case let hidden = facts.notes.count - facts.told(of: options.nodes).notes.count, hidden > 0 {
         Console.note("note: on nodes that --nodes leaves out: \(hidden) of the run’s \(facts.notes.count) notes")
       }
       return (scene, figure)

@@ -89,7 +89,10 @@ extension NaiveChecks {
     "requests": { run in
       let asked = Set(run.events("request").compactMap { $0.number("number") })
       return asked.count { number in
-        run.events("response").last { $0.number("number") == number }.map { $0.time >= run.begin } ?? true
+        let step = run.events("operation").last { $0.number("number") == number }
+        let waits = step.map { $0.text("phase") == "invoke" || $0.time >= run.begin } ?? false
+        return waits
+          || run.events("response").last { $0.number("number") == number }.map { $0.time >= run.begin } ?? true
       }
     },
     "elections": { run in

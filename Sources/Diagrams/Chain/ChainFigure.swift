@@ -15,7 +15,7 @@ enum ChainFigure {
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
     guard options.width >= narrowest else { throw .tooNarrow(width: options.width, minimum: narrowest) }
-    let seen = options.seen(of: facts)
+    let seen = options.window(of: facts)
     guard seen.begin < seen.end else { throw .emptyWindow(from: seen.begin, to: seen.end, end: facts.end) }
     guard let tree = seen.blockTree, tree.blocks.contains(where: { $0.found >= seen.begin }) else {
       throw .nothingToShow(figure: "chain", reason: "no block is found; only runs of a protocol with chains have some")
@@ -208,7 +208,11 @@ private struct ChainPicture {
     let label = telling.label(of: tree.blocks[place]) + (more > 0 ? " +\(more)" : "")
     let width = canvas.width(label, size: Metrics.smallSize)
     let middle = Point(centre.x, rows[place] == 0 ? centre.y - 16 : centre.y + 16)
-    let spots = (rows[place] == 0 ? [0] : [0, width / 2 + 4]).map { middle + Point($0, 0) }
+    // Beside its own block, it would be read as the name of the next.
+    let isFollowed = tree.blocks.indices.contains {
+      $0 > place && rows[$0] == rows[place] && point($0, top).x - centre.x < width + 8
+    }
+    let spots = (rows[place] == 0 || isFollowed ? [0] : [0, width / 2 + 4]).map { middle + Point($0, 0) }
     let before = ends[rows[place]]
     let free = spots.first { spot in
       spot.x - width / 2 > before + 3 && spot.x + width / 2 < options.width - 8

@@ -14,14 +14,16 @@ enum CommandsFigure {
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
     guard options.width >= narrowest else { throw .tooNarrow(width: options.width, minimum: narrowest) }
-    let seen = options.seen(of: facts)
+    let seen = options.window(of: facts)
     guard seen.begin < seen.end else { throw .emptyWindow(from: seen.begin, to: seen.end, end: facts.end) }
     let fates = Episodes(of: seen).commandFates()
     guard !fates.isEmpty else {
       let reason =
-        facts.isImported
-        ? "no line was read as a client's request; a mapping has 'client' for that"
-        : "no client asks for anything; a scenario has 'propose' for that"
+        !facts.requests.isEmpty
+        ? "no client waits for anything in this window; widen it"
+        : facts.isImported
+          ? "no line was read as a client's request; a mapping has 'client' for that"
+          : "no client asks for anything; a scenario has 'propose' for that"
       throw .nothingToShow(figure: "commands", reason: reason)
     }
     guard fates.count <= mostRows else { throw .tooManyRows(fates.count, limit: mostRows) }

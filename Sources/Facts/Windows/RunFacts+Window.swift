@@ -135,8 +135,11 @@ extension RunFacts {
     violations.removeAll { $0.at < begin }
     decided.removeAll { $0.at < begin }
     commitments.removeAll { $0.at < begin }
-    // One that was refused may be asked for again.
-    requests.removeAll { ($0.succeeded || $0.isRefused) && $0.answered?.at ?? .never < begin }
+    // One that was refused may be asked for again, and a client waits on for an answer that is lost.
+    requests.removeAll {
+      ($0.succeeded || $0.isRefused) && $0.answered?.at ?? .never < begin
+        && $0.wait.map { $0.until ?? $0.givenUp ?? .never < begin } ?? true
+    }
     overwritings.removeAll { $0.at < begin }
     uncommitted.removeAll { $0.at < begin }
     detections.removeAll { $0.at < begin }

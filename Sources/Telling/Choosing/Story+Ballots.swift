@@ -16,6 +16,7 @@ extension Story {
         ballots: ballots, isDuel: episodes.isDuel(ballots), decision: nil, adversary: facts.adversary,
         chosen: facts.chosen)
     }
+    if let first = facts.decisions.first, first.stretch.from < facts.begin { return DecidedAlready(decision: first) }
     // What began after the decision did not lead to it, and the ballot that decides may have begun before what is told.
     let begun = ballots.filter { $0.start <= decision.at }
     guard begun.contains(where: { $0.term == decision.term }) else { return nil }
@@ -63,8 +64,9 @@ extension Story {
     } else {
       drafts = ballots.prefix(3).map(remark(onPreparing:))
       if ballots.count > 3 {
-        drafts.append(
-          Draft(MoreBallots(ballots: Array(ballots.dropFirst(3))), at: ballots[3].start, Weight.moreBallots))
+        let more = MoreBallots(
+          ballots: Array(ballots.dropFirst(3)), areFollowed: facts.elections.last?.term != ballots.last?.term)
+        drafts.append(Draft(more, at: ballots[3].start, Weight.moreBallots))
       }
     }
     let deciding = decision.flatMap { decision in ballots.first { $0.term == decision.term } }

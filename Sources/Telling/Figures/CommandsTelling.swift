@@ -22,8 +22,10 @@ package struct CommandsTelling {
   /// What the row is called: "x=1".
   package func label(of fate: CommandFate) -> String {
     guard fate.request.text == .empty else { return words.value(fate.request.text) }
-    return [fate.request.function, fate.request.key, fate.request.value].compactMap { $0.map { words.value($0) } }
-      .joined(separator: " ")
+    return [fate.request.function, fate.request.key, fate.request.value].compactMap {
+      $0.map { words.text($0, limit: 16) }
+    }
+    .joined(separator: " ")
   }
 
   /// "52 ms, asked twice", "no answer".

@@ -45,13 +45,27 @@ struct OutbidEachOther: Remark {
   }
 }
 
+/// "“x” is decided already, since 1.13 s": no ballot of a later part of the run is the one that decides.
+struct DecidedAlready: Headline {
+  let decision: Spread
+
+  func wordings(in words: Wording) -> [String] {
+    [
+      "“\(words.text(decision.what, limit: 20))” is \(words.decide.done) already, since \(words.instant(decision.stretch.from))"
+    ]
+  }
+}
+
 /// "Four more ballots from here on, up to ballot 7."
 struct MoreBallots: Remark {
   let ballots: [Ballot]
+  /// Whether others follow the decision, which are not counted.
+  let areFollowed: Bool
 
   func told(in words: Wording) -> Prose {
     let more = Wording.capitalised(Wording.count(ballots.count, words.era, kind: "more"))
-    return say("", more, " from here on, up to \(words.term(ballots.map(\.term).max() ?? .unknown)).")
+    let when = areFollowed ? "before the decision" : "from here on"
+    return say("", more, " \(when), up to \(words.term(ballots.map(\.term).max() ?? .unknown)).")
   }
 }
 

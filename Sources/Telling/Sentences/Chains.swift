@@ -78,7 +78,8 @@ struct Reorganisations: Remark {
   let begin: Instant?
 
   func told(in words: Wording) -> Prose {
-    let when = begin.map { "From \(words.instant($0)) on" } ?? "In all"
+    let until = words.seenUntil.map { "to \(words.instant($0))" }
+    let when = begin.map { "From \(words.instant($0)) \(until ?? "on")" } ?? until.map { "Up \($0)" } ?? "In all"
     return say("\(when), nodes abandon \(words.dialect.words[.entry].many) \(Wording.times(changes.count)).")
   }
 }
