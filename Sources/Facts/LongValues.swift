@@ -22,8 +22,8 @@ package final class LongValues: Hashable, Sendable {
   package static let empty = LongValues([])
   /// In bytes: what is shorter has room anywhere, and what is longer is no value that anybody reads.
   fileprivate static let lengths = 9...1_000
-  /// In letters: of an operand that is shortened, and of one in a text that is too long anyway.
-  private static let (widest, usual) = (40, 12)
+  /// In letters: of an operand that is shortened, wherever there is room for so many, so that it is known again.
+  private static let usual = 12
   private static let many = 2_000
 
   package init(_ commands: [String]) { self.commands = Set(commands).sorted() }
@@ -35,7 +35,7 @@ package final class LongValues: Hashable, Sendable {
   /// Any text of the run, fit for a sentence and of at most `limit` letters.
   package func tamed(_ text: String, to limit: Int) -> String { abridged(text, toward: limit).tamed(to: limit) }
 
-  /// The text with the keys and values in it as long as `limit` letters allow. Its other words stay, and may take more.
+  /// The text with the keys and values in it shortened, if it has more than `limit` letters. Its other words stay, and may take more.
   /// O(commands) for the first text that is too long for a limit.
   package func abridged(_ text: String, toward limit: Int) -> String {
     guard !commands.isEmpty, Self.lengths.contains(text.utf8.count), text.count > limit else { return text }
@@ -66,7 +66,7 @@ package final class LongValues: Hashable, Sendable {
     }
     // Each length costs a table of all, so that of many commands few lengths are tried.
     let step = commands.count > Self.many ? Self.usual : 1
-    for width in stride(from: min(limit, Self.widest) / step * step, through: 2, by: -step) {
+    for width in Array(stride(from: Self.usual, through: 2, by: -step)) + [2 * Self.usual] where width <= limit {
       if case let form = form(width), form.count <= limit { return form }
     }
     guard limit >= Self.usual, Self.has(commands, text) else { return form(Self.usual) }
@@ -84,7 +84,7 @@ package final class LongValues: Hashable, Sendable {
 
   /// The long ones, without the punctuation of a sentence around them.
   private static func operands(in text: String) -> [Substring] {
-    text.split(whereSeparator: " =+,;|{}()\"“”".contains).map { ":.".contains($0.last ?? " ") ? $0.dropLast() : $0 }
+    text.split(whereSeparator: " =+,;'|{}()\"“”".contains).map { ":.".contains($0.last ?? " ") ? $0.dropLast() : $0 }
       .filter { $0.count >= lengths.lowerBound }
   }
 

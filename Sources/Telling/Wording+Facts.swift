@@ -17,8 +17,8 @@ extension Wording {
   func text(_ text: String, limit: Int) -> String { longValues.tamed(text, to: limit) }
 
   /// "x=1", or "a value" where there is nothing to print; a value that would be read as part of the sentence is quoted.
-  func value(_ label: LabelID) -> String {
-    let tamed = text(label, limit: 20)
+  func value(_ label: LabelID, limit: Int = 20) -> String {
+    let tamed = text(label, limit: limit)
     return tamed.isEmpty ? "a value" : Prose.quotedIfWord(tamed)
   }
 

@@ -86,7 +86,10 @@ private struct CommandsPicture {
 
   private func draw(_ fate: CommandFate, y: Double, on canvas: inout Canvas) {
     let theme = canvas.theme
-    let label = canvas.clipped(telling.label(of: fate), size: Metrics.labelSize, width: Self.labels - 14)
+    let (forms, room) = ([20, 16, 12].map { telling.label(of: fate, limit: $0) }, Self.labels - 14)
+    let label =
+      forms.first { canvas.width($0, size: Metrics.labelSize) <= room }
+      ?? canvas.clipped(forms[2], size: Metrics.labelSize, width: room)
     canvas.text(
       label, size: Metrics.labelSize, color: theme.ink, at: Point(plot.start - Self.gap, y + 4), anchor: .end,
       Tag(.label))

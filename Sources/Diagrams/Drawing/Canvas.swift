@@ -97,7 +97,7 @@ struct Canvas {
 
   // MARK: Paragraphs
 
-  /// Breaks prose into lines no wider than `width`; a single word that is wider stands alone on its line.
+  /// Breaks prose into lines no wider than `width`; a word that is wider stands alone on its line, and a path or an address is broken.
   ///
   /// Where the last line would be a word or two, the lines before it give some of theirs, if that costs no line more.
   func wrap(
@@ -107,7 +107,7 @@ struct Canvas {
       word.map {
         TextRun($0.text, weight: $0.isStrong ? .semibold : weight, color: $0.isStrong ? theme.ink : color)
       }
-    }
+    }.flatMap { pieces(of: $0, size: size, width: width) }
     let space = TextRun(" ", weight: weight, color: color)
     let widest = broken(words, space, size: size, width: width)
     /// One word that is short for the line, or two that are very short.
@@ -129,6 +129,21 @@ struct Canvas {
     let lines = wrap(prose, size: size, width: width, color: color)
     if width < 240 || lines.allSatisfy({ $0.reduce(0) { $0 + $1.string.count } <= 75 }) { return lines }
     return paragraph(prose, size: size, width: width * 0.92, color: color)
+  }
+
+  /// In bytes; shorter words are not measured one by one.
+  private static let longestWord = 20
+
+  /// A long word in pieces that fit, with room for the punctuation at its ends; any other as it is.
+  private func pieces(of word: [TextRun], size: Double, width: Double) -> [[TextRun]] {
+    guard word.contains(where: { $0.string.utf8.count > Self.longestWord }), extent(word, size: size).width > width
+    else { return [word] }
+    return word.reduce(into: [[]]) { pieces, run in
+      let parts = lines(of: run.string, size: size, weight: run.weight, width: width - size / 2)
+        .map { TextRun($0, weight: run.weight, color: run.color) }
+      pieces[pieces.count - 1] += parts.prefix(1)
+      pieces += parts.dropFirst().map { [$0] }
+    }
   }
 
   /// Lines of words, each as full as `width` allows.

@@ -19,6 +19,27 @@ extension Panel {
     }
   }
 
+  /// The votes and requests of a post-mortem that are lost by chance: their lines are too short for words.
+  var lostCanvass: [ArrowLayout] {
+    guard style.isOfPostMortem, let decisive else { return [] }
+    return arrows.filter { layout in
+      let arrow = layout.arrow
+      return layout.cross != nil && arrow.isLostByChance
+        && (arrow.messageClass == .yes && decisive.isVote(arrow) || decisive.makesRivals(arrow))
+    }
+  }
+
+  /// "vote lost" at each of their crosses.
+  func wordsOfLostCanvass(_ theme: Theme) -> [Happening] {
+    lostCanvass.compactMap { layout in
+      guard let cross = layout.cross else { return nil }
+      let what = layout.arrow.isAnswer ? story.dialect.words[.vote].one : "request"
+      return Happening(
+        at: layout.arrow.start, node: story.timeline.name(layout.arrow.source),
+        rect: Rect(center: cross.at, width: 10, height: 10), words: ["\(what) lost", "lost"], color: theme.fail)
+    }
+  }
+
   func drawDotsOfVotes(on canvas: inout Canvas) {
     for dot in dotsOfVotes { canvas.drawVote(at: dot.center, Tag(.decoration, style: "vote")) }
   }

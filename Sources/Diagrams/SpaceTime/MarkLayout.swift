@@ -111,7 +111,11 @@ struct MarkLayout: Hashable {
           story.showsKeyMessages && sign.kind != .request && (axes.orientation == .down || style.labels == .all)
           && arrows.contains { $0.source == sign.node && $0.start == sign.at }
           && (story.showsChains || !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil })
-        let mark = outer(sign.kind, event, shortened(words, story), axes, rim(at: sign), isLevel: isLevel, after: marks)
+        var mark = outer(sign.kind, event, shortened(words, story), axes, rim(at: sign), isLevel: isLevel, after: marks)
+        // What is shortened anyway may as well be short enough to find a place.
+        if mark.words.first ?? words != words {
+          mark.words += [12, 8].map { story.seen.longValues.abridged(words, toward: $0) }
+        }
         marks.append(story.mayRearrange && mark.isBetterOpposite(among: arrows, axes) ? mark.mirrored(axes) : mark)
       case .milestone where isToldByRefusal(sign): continue
       case .miss: marks.append(miss(sign, axes, edge(at: sign)))

@@ -133,7 +133,7 @@ extension Panel {
   func happenings(_ canvas: Canvas) -> [Happening] {
     let theme = canvas.theme
     // Among many faults the discs need the room, and their steps say the same.
-    if style.isOfPostMortem, style.terms != .all, story.hasManyFaults { return [] }
+    if style.isOfPostMortem, style.terms != .all, story.hasManyFaults { return wordsOfLostCanvass(theme) }
     let all = axes.lanes.compactMap { lanes[$0] }.flatMap { lane in
       lane.stretches.filter { $0.from > story.from && !axes.time.isFolded($0.from) }.compactMap {
         story.isChronicle ? chronicled($0, on: lane, canvas) : happening($0, on: lane, theme)
@@ -141,6 +141,7 @@ extension Panel {
     }
     return overwriting(theme) + absences(theme) + resignation(theme)
       + leaseStart(theme) + reasons(theme) + strays(theme) + limits(theme) + plannedChanges(theme)
+      + wordsOfLostCanvass(theme)
       + Array(all.sorted { ($0.at, $0.node) < ($1.at, $1.node) }.prefix(Self.mostHappenings))
   }
 

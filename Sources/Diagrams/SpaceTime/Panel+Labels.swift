@@ -224,7 +224,7 @@ extension Panel {
     // In an enlargement much routine traffic of one kind is named once.
     let isBusy = axes.orientation == .right && !story.showsKeyMessages && arrows.count(where: \.arrow.isRoutine) > 16
     var named: Set<String> = []
-    let explained = explainedRefusals
+    let (explained, lost) = (explainedRefusals, lostCanvass.map(\.arrow))
     let wanted = arrows.filter { layout in
       switch style.labels {
       case .all where style.abdication != nil: return layout.arrow == arrows.last { !$0.arrow.isLost }?.arrow
@@ -232,7 +232,7 @@ extension Panel {
       where isBusy && layout.arrow.isRoutine || isLabelledGist && layout.arrow.isDoomed && !layout.arrow.isAnswer:
         return layout.visible.length > 16 && named.insert(layout.arrow.type).inserted
       case .all: return layout.visible.length > 16 && !explained.contains(layout.arrow)
-      case .rare where decisive != nil: return layout.visible.length > 16
+      case .rare where decisive != nil: return layout.visible.length > 16 && !lost.contains(layout.arrow)
       case .rare: return !layout.arrow.isRoutine && layout.arrow.messageClass != .ok && layout.visible.length > 16
       case .none: return false
       }

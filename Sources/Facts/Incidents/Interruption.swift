@@ -72,7 +72,12 @@ extension RunFacts {
   }
 
   /// The time that a post-mortem is about, unless its author chooses one; nil for the whole run.
-  package var underInquiry: Stretch? { failedStartUp == nil ? aroundInterruptions ?? troubled : nil }
+  package var underInquiry: Stretch? {
+    guard failedStartUp == nil, var part = aroundInterruptions ?? troubled else { return nil }
+    // To leave out a sliver would cost more words than it gains room.
+    if !isImported, (part.from - begin) * 50 < part.length { part.from = begin }
+    return part
+  }
 
   /// The interruptions of a simulated run with many faults or none, and some time around them; nil where that is most of it anyway, or
   /// something outside them may matter.

@@ -20,10 +20,10 @@ package struct CommandsTelling {
   package var headline: String { lesson.wordings(in: words)[0] }
 
   /// What the row is called: "x=1".
-  package func label(of fate: CommandFate) -> String {
-    guard fate.request.text == .empty else { return words.value(fate.request.text) }
+  package func label(of fate: CommandFate, limit: Int = 20) -> String {
+    guard fate.request.text == .empty else { return words.value(fate.request.text, limit: limit) }
     return [fate.request.function, fate.request.key, fate.request.value].compactMap {
-      $0.map { words.text($0, limit: 16) }
+      $0.map { words.text($0, limit: limit) }
     }
     .joined(separator: " ")
   }

@@ -134,7 +134,7 @@ struct Onset: Sentence {
       (laterOutages.map(\.stretch) + laterCuts.map(\.stretch)).contains { $0.from == interruption.stretch.from }
       ? "with" : "then"
     var later = Wording.count(laterFaults, interruption.trigger.isFault ? "more fault" : "fault")
-    if laterCuts.isEmpty, laterOutages.allSatisfy({ $0.kind == .crash && $0.provenance == .logged }) {
+    if laterFaults > 1, laterCuts.isEmpty, laterOutages.allSatisfy({ $0.kind == .crash && $0.provenance == .logged }) {
       let more = outages.first?.kind == .crash ? "more " : ""
       later = Wording.count(laterFaults, more + "crash", plural: more + "crashes")
     }

@@ -8,7 +8,7 @@ struct TakesStep: Headline, Remark {
   var alike: [Milestone] = []
 
   private func parts(_ words: Wording) -> (deed: String, rest: String) {
-    let text = words.longValues.abridged(words.text(milestone.text), toward: 80)
+    let text = words.longValues.evenlyAbridged(words.text(milestone.text))
     let (deed, rest) = Wording.parted(Wording.tame(text, limit: 160))
     return ("\(words.name(milestone.node)) \(deed)", rest)
   }

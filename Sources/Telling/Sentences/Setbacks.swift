@@ -91,8 +91,8 @@ struct RivalsFail: Remark {
     let absences = setbacks[0].absences.filter { outage in
       !election.candidates.contains(outage.node) && setbacks.allSatisfy { $0.absences.contains(outage) }
     }
-    let causes = [isUnaware ? nil : words.losses(in: setbacks), words.absence(absences)].compactMap(\.self)
-    let parts = [course(in: words)] + (causes.isEmpty ? ["\(nobody) \(tally)"] : causes)
+    let causes = [words.losses(in: setbacks, withRequests: !isUnaware), words.absence(absences)].compactMap(\.self)
+    let parts = [course(in: words)] + (causes.isEmpty && !isUnaware ? ["\(nobody) \(tally)"] : causes)
     return say("", outcome + words.era("in", election.term), ": \(parts.joined(separator: "; ")).")
   }
 
@@ -103,7 +103,8 @@ struct RivalsFail: Remark {
     let rivals = election.rivals
     let (request, later) = ("\(words.possessive(rivals[0].node)) request", rivals[1].start - rivals[0].start)
     let sequel = "stands itself \(later) after \(words.name(rivals[0].node))"
-    if isUnaware { return "\(request) is lost, and \(words.name(rivals[1].node)) \(sequel)" }
+    let second = words.name(rivals[1].node)
+    if isUnaware { return "\(request) to \(second) is lost, and \(second) stands too" }
     return rebuff.flatMap { words.disregard([$0], of: request) }.map { "\($0), and \(sequel)" }
       ?? "\(words.list(rivals.map(\.node))) \(words.standTogether(rivals))"
   }
@@ -167,8 +168,8 @@ extension Wording {
   }
 
   /// "C’s vote and a request to B are lost", of several attempts "three requests are lost"; nil for none.
-  fileprivate func losses(in setbacks: [Setback]) -> String? {
-    let (unasked, unheard) = (setbacks.flatMap(\.unasked), setbacks.flatMap(\.unheard))
+  fileprivate func losses(in setbacks: [Setback], withRequests: Bool = true) -> String? {
+    let (unasked, unheard) = (withRequests ? setbacks.flatMap(\.unasked) : [], setbacks.flatMap(\.unheard))
     let candidacies = setbacks.flatMap { own in own.elections.flatMap(\.candidacies).filter { $0.node == own.node } }
     let whom = candidacies.flatMap(\.lostAsks).count > unasked.count ? " to running nodes" : ""
     let parts = [
