@@ -37,7 +37,7 @@ struct LongValuesTests {
 
   @Test func `in a longer text only keys and values are shortened`() {
     let values = LongValues(["config/feature/checkout=on"])
-    #expect(values.abridged("acknowledges config/feature/checkout=on", toward: 20) == "acknowledges con…=on")
+    #expect(values.abridged("acknowledges config/feature/checkout=on", toward: 20) == "acknowledges …out=on")
     #expect(values.abridged("config/feature/checkout=on", toward: 16) == "…checkout=on")
     #expect(values.abridged("config/feature/checkout=on", toward: 26) == "config/feature/checkout=on")
   }

@@ -36,7 +36,8 @@ extension Panel {
       let what = layout.arrow.isAnswer ? story.dialect.words[.vote].one : "request"
       return Happening(
         at: layout.arrow.start, node: story.timeline.name(layout.arrow.source),
-        rect: Rect(center: cross.at, width: 10, height: 10), words: ["\(what) lost", "lost"], color: theme.fail)
+        rect: Rect(center: cross.at, width: 10, height: 10), words: ["\(what) lost", "lost"],
+        color: pen(for: layout, theme).color)
     }
   }
 

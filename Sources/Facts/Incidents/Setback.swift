@@ -28,7 +28,7 @@ package struct Setback: Hashable, Claimable {
   package let ignored: [Rebuff]
   /// The target of each request that is lost by chance, if that is neither down nor paused then.
   package private(set) var unasked: [NodeID]
-  /// The voter of each yes that is lost by chance.
+  /// Whose yes is lost by chance, however often it is given; once for each election.
   package private(set) var unheard: [NodeID]
   /// Of the voters who are down or paused as it stands, each time, and do not answer; none in logs.
   package private(set) var absences: [Outage]
@@ -52,7 +52,7 @@ package struct Setback: Hashable, Claimable {
       outage: facts.outages.first { $0.node == own.node && own.start <= $0.stretch.from && $0.stretch.from <= end })
     let granted = Set(own.votes.filter { $0.isGrant && $0.received != nil }.map(\.voter) + [own.node])
     unasked = own.lostAsks.filter { !facts.reach(of: $0.voter, at: $0.at).isEmpty }.map(\.voter)
-    unheard = votes.filter { $0.isGrant && $0.received == nil && $0.lost == .loss }.map(\.voter)
+    unheard = Set(votes.filter { $0.isGrant && $0.lost == .loss }.map(\.voter)).subtracting(granted).sorted()
     let silent = Set(facts.voters(at: own.start)).subtracting(votes.map(\.voter) + unasked + [own.node])
     absences = facts.outages.filter { !facts.isImported && silent.contains($0.node) && $0.stretch.holds(at: own.start) }
     late = facts.isImported || obstacles.outage != nil ? 0 : granted.count - own.votesInTime

@@ -63,7 +63,16 @@ struct Inquiry {
         outages: facts.outages.filter { !$0.stretch.isEarlier }, cuts: facts.cuts)
     }
     let ties = failedCandidacies(in: longest).count <= Episodes.detailed ? contests(in: longest).filter(isTie) : []
-    return CauseAndCost(onset: onset, ties: ties, earlier: others)
+    return CauseAndCost(onset: onset, ties: ties, earlier: others, lossy: lossyElections(in: longest))
+  }
+
+  /// Those that nobody wins in it; none unless they are three or more, most of them lose a vote or a request, and a majority is mostly in reach.
+  private func lossyElections(in gap: Interruption) -> [Election] {
+    let failed = facts.elections.filter { gap.stretch.covers($0.start) && [.split, .failed].contains($0.outcome) }
+    let hit = failed.count { election in
+      election.candidacies.contains { !$0.lostAsks.isEmpty || $0.votes.contains { $0.isGrant && $0.lost == .loss } }
+    }
+    return failed.count >= 3 && hit * 3 >= failed.count * 2 && !(answer is WaitsForMajority) ? failed : []
   }
 
   /// Nil unless every lead that ends is passed on.

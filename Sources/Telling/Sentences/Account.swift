@@ -36,8 +36,10 @@ struct WhoLed: Description {
     }
     let parts = leaderships.map { leadership in
       let from = "from \(words.start(of: leadership.stretch))"
+      let doubt = leadership.stretch.ends?.upperBound ?? .zero > words.seenUntil ?? .never ? "perhaps " : ""
       let to =
-        leadership.stretch.isOpen ? words.end(of: leadership.stretch) : "to \(words.instant(leadership.stretch.to))"
+        leadership.stretch.isOpen
+        ? words.end(of: leadership.stretch) : "to \(doubt)\(words.instant(leadership.stretch.to))"
       let led = "\(words.name(leadership.node)) \(words.lead.one)\(words.era("", leadership.term))"
       return "\(led) \(from) \(to)\(pause(in: leadership, words))"
     }
@@ -49,6 +51,7 @@ struct WhoLed: Description {
       $0.node == lead.node && $0.stretch.from < lead.stretch.to && $0.stretch.to > lead.stretch.from
     }
     guard let first = own.first else { return "" }
+    if own.count == 1, first.stretch.mayBeginLater { return " (but may be paused)" }
     if own.count > 1 { return " (but for \(Wording.count(own.count, "pause")))" }
     if first.stretch.to >= lead.stretch.to {
       return first.stretch.isEarlier

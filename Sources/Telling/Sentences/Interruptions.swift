@@ -17,6 +17,8 @@ struct CauseAndCost: CostHeadline {
   /// The split votes in it.
   let ties: [Election]
   let earlier: [Interruption]
+  /// The elections that fail in it, where they are several and most of them lose messages: that draws it out more than its onset.
+  let lossy: [Election]
 
   func wordings(in words: Wording) -> [String] {
     let gap = onset.interruption
@@ -26,7 +28,10 @@ struct CauseAndCost: CostHeadline {
     let causes = onset.told(in: words).map { cause in
       (ties.isEmpty || onset.laterFaults > 0 ? [] : ["\(cause), then \(Wording.some(ties.count, words.tie))"]) + [cause]
     }
-    return (causes ?? []).map { "\($0): \(cost)" } + [Wording.capitalised(cost)]
+    let losses =
+      lossy.isEmpty
+      ? [] : [Wording.capitalised("\(Wording.count(lossy.count, words.election)) fail amid lost messages")]
+    return (losses + (causes ?? [])).map { "\($0): \(cost)" } + [Wording.capitalised(cost)]
   }
 }
 

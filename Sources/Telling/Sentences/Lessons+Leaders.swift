@@ -295,7 +295,8 @@ struct LeadsOn: Headline {
     let verb = kinds.map(\.rawValue).joined(separator: " or ")
     let failing = Wording.capitalised(Wording.count(nodes.count, "node"))
     if outages.contains(where: { $0.provenance != .logged }) {
-      return ["\(failing) fall silent; \(name) goes on leading"]
+      let doubt = outages.contains(where: \.stretch.mayBeginLater) ? " may" : ""
+      return ["\(failing)\(doubt) fall silent; \(name) goes on leading"]
     }
     return [
       "\(failing) \(verb)\(order); \(name) goes on leading", "\(failing) \(verb); the \(words.leader.one) goes on",

@@ -15,7 +15,9 @@ struct TakesStep: Headline, Remark {
 
   func wordings(in words: Wording) -> [String] {
     let (deed, rest) = parts(words)
-    return [deed + rest, deed]
+    let (name, whole) = (words.name(milestone.node), Wording.parted(words.text(milestone.text)).0)
+    let tight = words.longValues.abridged(whole, toward: TitleLength.comfort - name.count)
+    return [deed + rest, deed] + (tight == whole ? [] : ["\(name) \(Wording.tame(tight, limit: 160))"])
   }
 
   func title(in words: Wording) -> String? { Self.longest(of: wordings(in: words)) }
