@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 public import Timelines
 
@@ -16,12 +17,10 @@ public struct Saying: Hashable, Sendable {
     let claims = sentence.claims
     self.at = at
     self.text = text
-    instants = [at].compactMap(\.self) + claims.flatMap(\.instants)
     // What is said with a doubt does not rest on what removes it later.
-    if words.isOfLogs, text.contains(" may ") || text.contains("perhaps ") {
-      let proofs = words.outages.filter(\.stretch.mayBeginLater).compactMap(\.stretch.begins?.upperBound)
-      instants.removeAll(where: proofs.contains)
-    }
+    let isHedged =
+      words.isOfLogs && [" may ", "perhaps ", "\(words.leader.one) between "].contains { text.contains($0) }
+    instants = [at].compactMap(\.self) + claims.flatMap { $0.instants(withLatest: !isHedged) }
     // What goes on is so until the end of what is seen, whenever it began.
     if claims.contains(where: \.goesOn), let end = words.seenUntil { instants.append(end) }
     isForGood = words.isFinal && words.seenUntil == nil || claims.contains(where: \.isForGood)
@@ -30,11 +29,15 @@ public struct Saying: Hashable, Sendable {
 
 extension Claim {
   /// Every instant that it names; the end of a run of which a part is told is none of them.
-  var instants: [Instant] {
+  var instants: [Instant] { instants(withLatest: true) }
+
+  /// - Parameter withLatest: whether the upper bounds of what is only roughly dated are among them.
+  fileprivate func instants(withLatest: Bool) -> [Instant] {
     arguments.flatMap { argument -> [Instant] in
       switch argument.value {
+      case .time where !withLatest && argument.name.hasSuffix("_latest"): []
       case .time(let instant?): kind == "is observed" && argument.name == "of" ? [] : [instant]
-      case .parts(let claims): claims.flatMap(\.instants)
+      case .parts(let claims): claims.flatMap { $0.instants(withLatest: withLatest) }
       default: []
       }
     }

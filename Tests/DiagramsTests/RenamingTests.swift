@@ -144,10 +144,15 @@ struct RenamingTests {
 
   /// What can be read of a text or of a scene's text: tags are no words.
   private static func words(of text: String) -> [String] {
-    text.split(separator: "\n").map { line in
+    let lines = text.split(separator: "\n").map { line in
       guard let bar = line.firstRange(of: " | ") else { return String(line) }
       return line[bar.upperBound...].split(separator: "\"", omittingEmptySubsequences: false).enumerated()
         .filter { !$0.offset.isMultiple(of: 2) }.map { String($0.element) }.joined()
+    }
+    // What is quoted from the run in brackets is known for that only as a whole.
+    return lines.reduce(into: []) { joined, line in
+      let isOpen = joined.last?.last { "()".contains($0) } == "(" && line.contains(")")
+      joined.append(isOpen ? joined.removeLast() + " " + line : line)
     }
   }
 

@@ -163,7 +163,7 @@ import Timelines
   @Test func `a stop that nobody printed only appears`() {
     let found = others([("B", .stop, .inferred)])
     #expect(found.headline == "B appears to stop; A goes on leading")
-    #expect(found.subtitle == "Raft, seven nodes; B appears to stop 100 ms in and stays down.")
+    #expect(found.subtitle == "Raft, seven nodes; B appears to stop 100 ms in and is not seen again.")
     #expect(found.alt.contains("B appears stopped from 100 ms to the end"))
   }
 

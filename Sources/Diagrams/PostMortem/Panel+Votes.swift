@@ -36,7 +36,7 @@ extension Panel {
       let what = layout.arrow.isAnswer ? story.dialect.words[.vote].one : "request"
       return Happening(
         at: layout.arrow.start, node: story.timeline.name(layout.arrow.source),
-        rect: Rect(center: cross.at, width: 10, height: 10), words: ["\(what) lost", "lost"],
+        rect: Rect(center: cross.at, width: 2 * cross.radius + 5, height: 10), words: ["\(what) lost", "lost"],
         color: pen(for: layout, theme).color)
     }
   }

@@ -64,7 +64,7 @@ extension RunFacts {
       guard stretch.isOpen, let from = doubts.filter({ isEnd($0.event) }).map(\.from).min() else { return }
       stretch.ends = max(min(from, stretch.ends?.lowerBound ?? from), stretch.from)...stretch.to
     }
-    func endsLead(_ event: Event) -> Bool { [.crash, .stop, .pause, .state].contains(event.kind) }
+    func endsLead(_ event: Event) -> Bool { [.crash, .stop, .pause, .resume, .state].contains(event.kind) }
     for (index, lead) in leaderships.enumerated() {
       doubt(&leaderships[index].stretch) { $0.node == lead.node && endsLead($0) }
     }

@@ -30,7 +30,7 @@ struct CauseAndCost: CostHeadline {
     }
     let losses =
       lossy.isEmpty
-      ? [] : [Wording.capitalised("\(Wording.count(lossy.count, words.election)) fail amid lost messages")]
+      ? [] : [Wording.capitalised("\(Wording.count(lossy.count, words.election)) fail amid message loss")]
     return (losses + (causes ?? [])).map { "\($0): \(cost)" } + [Wording.capitalised(cost)]
   }
 }
