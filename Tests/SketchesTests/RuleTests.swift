@@ -178,6 +178,13 @@ struct RuleTests {
     #expect(stages[0].layer.shapes.isEmpty == (limit == .darkFirst))
   }
 
+  @Test(arguments: [Limit.litPaper, .uncrossed, .upright, .short])
+  func `the accents add enough ink to be seen`(limit: Limit) throws {
+    let stages = InkStage.all(FinishedInk(try study(limit)), limit)
+    let lengths = stages.map { $0.layer.strokes.reduce(0) { $0 + Polyline.length($1.points) } }
+    #expect(lengths[3] > 1.05 * lengths[2])
+  }
+
   @Test func `sheets say whether the drawing follows the rule`() throws {
     func words(_ limit: Limit) throws -> [String] {
       let prompt = try Prompt(StudySeed(parsing: "2026-11-23"), Prompt.Choices(limit: limit))

@@ -28,6 +28,7 @@ struct YearTests {
     try expectRay(study)
     expectVanishingEdges(study.life)
     expectNoHiddenLines(study.view)
+    expectOutlinesReachWhatHidesThem(study.view)
   }
 
   @Test(arguments: Array(stride(from: 0, to: choices.count, by: days < 365 ? 173 : 1)))
@@ -104,6 +105,18 @@ struct YearTests {
       abs(($0[1] - $0[0]).cross(edges.meeting - $0[0])) < 1e-9
     }
     #expect(edges.starts.count == 2 && aimed == 2)
+  }
+
+  /// Within a twentieth of the table's unit behind the last point of an outline that is drawn, it is hidden.
+  private func expectOutlinesReachWhatHidesThem(_ view: View) {
+    let inker = Inker(view, width: 436)
+    for line in view.life.objects.flatMap({ Contours.lines($0.patches[0], from: view.camera.position) }) {
+      let points = inker.reaching(line, slack: 0.045)
+      for (last, next) in zip(points, points.dropFirst()) where last.isSeen && !next.isSeen {
+        let (way, steps) = (next.point - last.point, stride(from: 0.0, through: 0.05, by: 0.001))
+        #expect(way.length < 0.05 || steps.contains { !view.isSeen(last.point + way.unit * $0) })
+      }
+    }
   }
 
   /// No point of an edge of a book or a box is drawn whose line of sight meets one of its faces.

@@ -120,12 +120,13 @@ struct CompositionCheck {
 
   /// How many wishes are open that no rule demands: that the group fills 70 % of the frame's height, and even 77 %; that
   /// the round object's shadow ends inside the frame; that a fifth of the tall and of the round object's foot shows. What
-  /// has no foot seems to stand on the thing that hides it.
+  /// has no foot seems to stand on the thing that hides it. And that no side of a book or a box is seen on edge.
   var wishes: Int {
     let (shapes, share) = (Silhouettes(life), life.groupBox.height / Camera.aspect)
     return [
       share > 0.7, share > 0.77, Rect.panel(0, 0, width: 1).holds(life.shadowBox(life.round)),
       shapes.seenOfFoot(0) > 0.2, shapes.seenOfFoot(2) > 0.2,
+      life.flat.blocks.isEmpty || !VanishingEdges(life).isOnEdge,
     ].count { !$0 }
   }
 

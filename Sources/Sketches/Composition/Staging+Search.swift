@@ -24,7 +24,8 @@ extension Staging {
         last = life.findFrame(under: otherLights) ?? life.placeTableEdge(under: otherLights)
         guard last == nil else { continue }
         // How it looks counts double, and is quicker to tell than what it teaches.
-        let looks = 2 * CompositionCheck(life).wishes
+        let looks =
+          2 * CompositionCheck(life).wishes
         guard looks < best?.wishes ?? .max else { continue }
         let lessons = ([life] + otherLights.map(life.lit)).map(Lesson.init)
         last = lessons.flatMap(\.faults).first

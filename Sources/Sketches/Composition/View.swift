@@ -63,6 +63,16 @@ struct View: Sendable {
     buffer.surface(Int(point.x * Double(width)), Int(point.y * Double(width))).map { surfaces[$0].object }
   }
 
+  /// Whether a nearer object comes within the width of a dot of a point of `object`.
+  func isGrazed(_ point: Vector3, of object: Int) -> Bool {
+    [Point(1, 0), Point(-1, 0), Point(0, 1), Point(0, -1)].contains { way in
+      let place = camera.frame(point) + way * 0.008
+      guard let other = self.object(at: place), other != object else { return false }
+      let pixel = Int(place.y * Double(width)) * width + Int(place.x * Double(width))
+      return Double(buffer.depths[pixel]) < camera.depth(point)
+    }
+  }
+
   func isCovered(_ point: Point) -> Bool { object(at: point) != nil }
 
   /// The shadow on the table of the triangles that `isWanted`, painted over `mask`.

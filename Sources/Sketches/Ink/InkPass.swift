@@ -5,6 +5,7 @@ enum InkPass: CaseIterable, Sendable {
   case first
   /// What makes the middle tones.
   case second
+  /// The core of the shade, and where things touch the table.
   case accents
   /// Those on the table.
   case shadows

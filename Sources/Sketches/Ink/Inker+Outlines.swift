@@ -25,9 +25,34 @@ extension Inker {
         }
       }
       for line in object.details { trace(line, weight * 0.62, foot: foot, &stream, as: outline, slack: 0.03) }
-      // The dark seam between foot and table: without it, what is lit from the front floats.
-      let seam = (object.base + object.base.prefix(1)).map { $0 + ($0 - object.foot).unit * 0.012 }
-      trace(object.blocks.isEmpty ? seam : StillObject.dense(seam), weight * 1.15, foot: foot, &stream, as: outline)
+      for seam in seams(of: object) { trace(seam, weight * 1.15, foot: foot, &stream, as: outline) }
+    }
+  }
+
+  /// The dark lines between foot and table: without them, what is lit from the front floats. Beside a side that is seen on edge,
+  /// one would stand up like a wire.
+  func seams(of object: StillObject) -> [[Vector3]] {
+    let round = (object.base + object.base.prefix(1)).map { $0 + ($0 - object.foot).unit * 0.012 }
+    guard !object.blocks.isEmpty else { return [round] }
+    return zip(round, round.dropFirst()).filter { start, end in
+      let middle = start.toward(end, by: 0.5)
+      return (middle - object.foot).unit.dot((view.camera.position - middle).unit) > 0.15
+    }.map { StillObject.dense([$0, $1]) }
+  }
+
+  /// The points of a line, and between one that is seen and one that is not the last that is: an outline runs up to what hides it.
+  func reaching(_ line: [Vector3], slack: Double) -> [(point: Vector3, isSeen: Bool)] {
+    line.reduce(into: []) { points, point in
+      let isSeen = view.isSeen(point, slack: slack)
+      if let last = points.last, last.isSeen != isSeen {
+        var (seen, hidden) = isSeen ? (point, last.point) : (last.point, point)
+        for _ in 0..<4 {
+          let middle = seen.toward(hidden, by: 0.5)
+          if view.isSeen(middle, slack: slack) { seen = middle } else { hidden = middle }
+        }
+        if seen != point, seen != last.point { points.append((seen, true)) }
+      }
+      points.append((point, isSeen))
     }
   }
 
@@ -43,14 +68,12 @@ extension Inker {
       guard run.count > 1, Polyline.length(run.map(\.at)) > 2.5 else { return }
       if outline == .dotted { inker.dot(run, &stream) } else { inker.swellShortened(run, &stream) }
     }
-    for (index, point) in line.enumerated() {
-      guard view.isSeen(point, slack: slack) else {
+    for (point, isSeen) in reaching(line, slack: slack) {
+      guard isSeen else {
         finish(&self)
         continue
       }
-      // Which side of the object the line lies on, seen from the light.
-      let middle = line[index == 0 ? 0 : index]
-      let low = 1 - (middle.z - foot).clamped(0, 0.25) / 0.25
+      let low = 1 - (point.z - foot).clamped(0, 0.25) / 0.25
       let shadowed = lightness(point, light)
       if outline == .onDarkSide, shadowed < 0.25 {
         finish(&self)

@@ -5,9 +5,9 @@ extension Inker {
   ///
   /// Shadows have no outline: their edge is where strokes end.
   mutating func drawCastShadows(where isWanted: (Int) -> Bool = { _ in true }) {
-    layer.pass = .shadows
     var drawn = Mask(width: view.buffer.width, height: view.buffer.height)
     for index in view.life.order where isWanted(index) {
+      layer.pass = .shadows
       let object = view.life.objects[index]
       let mask = view.groundShadows[index].intersection(view.castOnTable).subtracting(drawn)
       drawn.formUnion(mask)
@@ -22,8 +22,10 @@ extension Inker {
         hatch(mask, angle: angle + 52, spacing: 2.3 / density.shadow, hand, &stream, ragged: 2)
         continue
       }
+      layer.pass = .accents
       let contact = contact(index, reach: 0.42).intersection(mask)
       hatch(contact, angle: angle + 52 * turn, spacing: 2.1, hand, &stream, ragged: 2)
+      layer.pass = .shadows
       let foot = near(index, pixels: 4.5).intersection(mask)
       hatch(
         foot, angle: angle - 38 * turn, spacing: 1.5, Pen(sway: 0.2, width: 0.9 * pen), &stream, ragged: 1, least: 1.5)
@@ -37,11 +39,12 @@ extension Inker {
     return pageAngle(ahead)
   }
 
-  /// The shadow of the lowest part of an object: where it meets the table.
+  /// The shadow of the lowest part of an object: where it meets the table, which a handle does not.
   private func contact(_ index: Int, reach: Double) -> Mask {
     let object = view.life.objects[index]
     return View.shadow(
-      of: object.patches, view.life, Mask(width: view.buffer.width, height: view.buffer.height)
+      of: object.patches.filter { $0.name != "handle" }, view.life,
+      Mask(width: view.buffer.width, height: view.buffer.height)
     ) { $0 < reach * min(object.top.z, 0.9) }
   }
 

@@ -63,7 +63,9 @@ extension Inker {
 
   /// When a hand draws the layer with this number.
   func pass(of layer: HatchLayer, _ number: Int) -> InkPass {
-    number == 0 ? .first : marks.hasThreeValues || number == 1 && layer.threshold < 0.8 ? .second : .accents
+    // Strokes of one direction have none between them that would make the middle tones.
+    let core = marks.direction == nil ? 0.75 : 0.8
+    return number == 0 ? .first : marks.hasThreeValues || number == 1 && layer.threshold < core ? .second : .accents
   }
 
   private func visiblePixels() -> [Int] {

@@ -20,11 +20,11 @@ struct Landmark {
   /// An edge has a side but no height: a bottle is as wide all the way up.
   var isEdge: Bool { kind == .left || kind == .right }
 
-  /// Those that can be seen.
+  /// Those that can be seen, and not just past the outline of another object.
   static func all(in view: View) -> [Landmark] {
     view.life.objects.enumerated().flatMap { index, object in
       let found = object.kind.role == .flat ? ofFlat(object) : ofTurned(object, view.camera)
-      return found.filter { view.isSeen($0.point) }.map {
+      return found.filter { view.isSeen($0.point) && !view.isGrazed($0.point, of: index) }.map {
         Landmark(object: index, owner: $0.owner, kind: $0.kind, place: view.camera.frame($0.point))
       }
     }

@@ -86,8 +86,11 @@ struct RelationFinder {
     }
     var gaps: [(ends: [Point], other: Point, words: String)] = []
     for edge in landmarks where edge.isEdge || [.corner, .toe, .heel].contains(edge.kind) {
+      // An eye measures from the handle.
+      let hasHandle = edges.contains { ($0.object, $0.kind, $0.owner) == (edge.object, edge.kind, "handle") }
+      if hasHandle, edge.owner != "handle" { continue }
       let facing = edges.filter { edge.isEdge && $0.object != edge.object && $0.kind != edge.kind }
-      let sides = [0, 1].map { (Point($0, edge.place.y), "frame") }
+      let sides = [0, 1].map { (Point($0, edge.place.y), "the frame on your paper") }
       for (other, name) in sides + facing.filter({ $0.place.y > edge.place.y }).map({ ($0.place, $0.owner) }) {
         let end = Point(other.x, edge.place.y)
         let isBare = !stride(from: 0.06, to: 0.95, by: 0.02).contains { view.isCovered(edge.place.toward(end, by: $0)) }
@@ -102,22 +105,23 @@ struct RelationFinder {
           words: "\(gap.words), as wide as the \(left.owner)")
       }
     }
-    return best(pairs) { -(($0[0].x - $0[1].x).magnitude - ($0[3].x - $0[2].x)).magnitude }
+    func exactness(_ points: [Point]) -> Double { -abs(abs(points[0].x - points[1].x) - (points[3].x - points[2].x)) }
+    // The table has no frame.
+    return best(pairs.filter { ![0, 1].contains($0.points[1].x) }, worth: exactness) ?? best(pairs, worth: exactness)
   }
 }
 
 extension Relation {
-  /// A triangle and a line through points of the same names would contradict each other: then those that differ say which they are, as in
-  /// "cup’s left rim".
+  /// Different points of a triangle and a line that have one name say which they are, as in "cup’s left rim".
   fileprivate func told(apartFrom other: Relation?, _ landmarks: [Landmark]) -> Relation {
     func marks(_ relation: Relation?) -> [Landmark] {
       (relation?.points ?? []).compactMap { point in landmarks.first { $0.place == point && !$0.isEdge } }
     }
     let (own, others) = (marks(self), marks(other))
-    guard own.map(\.name).sorted() == others.map(\.name).sorted() else { return self }
+    guard Set(own.map(\.name)).count == points.count else { return self }
     var relation = self
     relation.words = own.map { mark in
-      let way = mark.place - (others.first { $0.name == mark.name } ?? mark).place
+      let way = mark.place - (others.first { $0.name == mark.name && $0.place != mark.place } ?? mark).place
       let side = abs(way.x) > abs(way.y) ? (way.x < 0 ? "left" : "right") : way.y < 0 ? "upper" : "lower"
       return way.length == 0 ? mark.name : "\(mark.owner)’s \(side) \(mark.kind.rawValue)"
     }.joined(separator: ", ")

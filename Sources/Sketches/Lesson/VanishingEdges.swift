@@ -6,6 +6,9 @@ struct VanishingEdges {
   var starts: [Point]
   var meeting: Point
 
+  /// Whether one of them is nearly upright on the page: its side is seen on edge, and the solid looks flat.
+  var isOnEdge: Bool { starts.contains { abs($0.x - meeting.x) < 0.12 * abs($0.y - meeting.y) } }
+
   init(_ life: StillLife) {
     let edges = life.flat.topEdges.map { $0.sorted { $0.y < $1.y } }.filter { ($0[1] - $0[0]).unit.y > 0.7 }
     starts = edges.map { life.camera.frame($0[0]) }

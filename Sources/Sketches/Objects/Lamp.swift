@@ -4,8 +4,10 @@ extension StillObject {
     let (low, high, wide, narrow) = (1.36, 2.14, 0.7, 0.42)
     let foot = Curve.profile([(0.33, 0), (0.33, 0.06), (0.26, 0.1), (0.22, 0.14)], steps: 4)
     let belly = Curve.profile([(0.22, 0.14), (0.37, 0.34), (0.43, 0.58), (0.34, 0.84), (0.14, 1.02), (0.1, 1.12)])
-    // In short steps: the shade hides most of it, and a line ends at the last point that is seen.
-    let stem: [(radius: Double, height: Double)] = [(0.1, 1.12)] + (0...18).map { (0.052, 1.14 + 0.02 * Double($0)) }
+    // The neck runs on into the shade: a step just below it would part the two for an eye from above.
+    let stem: [(radius: Double, height: Double)] = (0...19).map { (step: Int) in
+      (max(0.1 - 0.005 * Double(step), 0.07), 1.12 + 0.02 * Double(step))
+    }
     let shade: [(radius: Double, height: Double)] = (0...12).map { step in
       let part = Double(step) / 12
       return (mix(wide, narrow, part) - 0.05 * sine(.pi * part), mix(low, high, part))
@@ -17,7 +19,7 @@ extension StillObject {
     return StillObject(
       kind: .lamp,
       patches: [
-        .turned("foot", .metal, foot, edges: [.first]), .turned("belly", .metal, belly, edges: [.first, .last]),
+        .turned("foot", .metal, foot, edges: [.first]), .turned("belly", .metal, belly, edges: [.first]),
         .turned("stem", .metal, stem),
       ].inMass("foot")
         + [

@@ -30,7 +30,7 @@ struct InkStage {
     case .outline: ("Outline", limit == .darkFirst ? "last, to hold the tones" : "heavier away from the light")
     case .first: ("Layer 1", limit == .darkFirst ? "the largest dark first" : "all but the lights")
     case .second: ("Layer 2", "only where it is darker")
-    case .accents, .shadows: ("Accents", "the core of the shade")
+    case .accents, .shadows: ("Accents", "contact, core of the shade")
     }
   }
 }

@@ -41,7 +41,7 @@ struct LabelRoom {
 }
 
 extension Page {
-  /// Puts words near `target`, where they cover the least.
+  /// Puts words near `target`, where they cover the least. With a `rival` they name that very point, and are tied to it from afar.
   mutating func label(
     _ words: String, near target: Point, rival: Point? = nil, color: Color = Palette.amber, _ room: inout LabelRoom
   ) {
@@ -49,6 +49,10 @@ extension Page {
     let box = room.best(
       width: width(words, size: size, weight: .medium) + 4, height: size * 1.25, near: target, rival: rival)
     room.taken.append(box)
+    if rival != nil, box.distance(to: target) > size * 0.8 {
+      let end = Point(target.x.clamped(box.minX, box.maxX), target.y.clamped(box.minY, box.maxY))
+      stroke(.line(target, end), color, width: 0.6, Tag(.decoration, style: "tie"))
+    }
     if room.crowding(box.inset(by: -1)) > 0 {
       fill(.roundedRect(box.inset(by: 0.5), radius: 2), Palette.paper, Tag(.knockout))
     }

@@ -11,6 +11,8 @@ extension Limit {
     case (.dots, .flat): "Dots alone, closer where it is darker."
     case (.sixty, .round): "Few strokes, long, and along the form."
     case (.short, .flat): "A long line is many short ones, end to end."
+    case (.short, .round): "Short curves in rows; together they go round."
+    case (.short, .tall): "Short strokes along the form, closer in the shade."
     case (.minute, .flat): "Forty long strokes. No time for grain."
     case (.litEdge, .round): "Outline the dark side; the eye closes the rest."
     case (.noOutline, .tall): "Let the strokes end where the form does."
