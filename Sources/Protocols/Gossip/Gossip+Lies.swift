@@ -64,6 +64,7 @@ struct GossipBelieving: Invariant {
     guard !liars.contains(node), let claim = programs[Int(node.index)].claim, claim != .truth,
       reported.insert(node).inserted
     else { return nil }
-    return GossipAudit.disbelief(claim, of: Int(node.index), source: Int(source.index), names: names)
+    return GossipAudit.disbelief(
+      claim, of: Int(node.index), source: (Int(source.index), liars.contains(source)), names: names)
   }
 }

@@ -8,9 +8,12 @@ struct GossipAudit {
   static let remembering = "Nobody forgets"
   static let believing = "Nobody believes what was never said"
 
-  /// What is reported of `node` when it believes `claim`.
-  static func disbelief(_ claim: Gossip.Claim, of node: Int, source: Int, names: [String]) -> String {
-    "\(names[node]) believes \(claim.text), which \(names[source]) never said"
+  /// What is reported of `node` when it believes `claim`. A source that lies may have said just that.
+  static func disbelief(_ claim: Gossip.Claim, of node: Int, source: (node: Int, lies: Bool), names: [String]) -> String
+  {
+    let name = names[source.node]
+    let truth = source.lies ? "while \(name) began with \(Gossip.Claim.truth.text)" : "which \(name) never said"
+    return "\(names[node]) believes \(claim.text), \(truth)"
   }
 
   private var informed: [Bool]

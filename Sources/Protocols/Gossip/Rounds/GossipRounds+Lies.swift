@@ -76,7 +76,7 @@ extension GossipRounds {
   /// Records what a node now believes, and that it is untrue.
   mutating func recordLearn(_ claim: Gossip.Claim, _ node: Int, at time: Instant) {
     let isHonest = lying?.isHonest(node) ?? true
-    let (names, source) = (plan.names, plan.source)
+    let (names, source) = (plan.names, (node: plan.source, lies: lying?.isHonest(plan.source) == false))
     recorder.record { timeline in
       let label = timeline.intern(claim.value)
       timeline.recordLearn(
