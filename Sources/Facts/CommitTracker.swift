@@ -405,3 +405,14 @@ extension Timeline {
     !events[index].succeeded && code(ofEvent: index).map(text) == "down"
   }
 }
+
+extension RunFacts {
+  /// The requests with several attempts, but for those of which one has lain at a paused node: their order is not known.
+  package var retriedRequests: [ClientRequest] {
+    let wakings = Dictionary(grouping: outages.filter { $0.kind == .pause }, by: \.stretch.to)
+    return requests.filter { request in
+      request.attempts.count > 1
+        && !request.attempts.dropFirst().contains { one in wakings[one.at]?.contains { $0.node == one.node } == true }
+    }
+  }
+}

@@ -23,6 +23,10 @@ public struct RunFacts: Hashable, Sendable {
   var earlierCuts: [Cut] = []
   /// What was taken off the names of all nodes; nil when they are whole. See ``withShortNames()``.
   public internal(set) var sharedName: SharedName?
+  /// What the lanes of a picture are called where names have no room; sentences that cannot give a name whole use the same.
+  package var laneNames: [NodeID: String] = [:]
+  /// In the order of their beginnings.
+  package internal(set) var diskStalls: [DiskStall] = []
   /// For where a command, a key or a value has no room.
   package internal(set) var longValues = LongValues.empty
   /// Every time a node led, in the order in which they began.

@@ -64,7 +64,8 @@ package enum NameCut {
     guard names.contains(where: { $0.count > limit }) else { return names }
     let orders = keepsEnd(names) ? [true, false] : [false, true]
     for keepsEnd in orders {
-      let cut = names.map { $0.count <= limit ? $0 : self.cut($0, to: limit, keepsEnd: keepsEnd) }
+      // Tamed anew: of a name that runs right to left, the ellipsis has to be isolated with the rest.
+      let cut = names.map { $0.count <= limit ? $0 : self.cut($0, to: limit, keepsEnd: keepsEnd).tamed(to: limit) }
       if Set(cut).count == Set(names).count { return cut }
     }
     // The number is the place of the node in its run.

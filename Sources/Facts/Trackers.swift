@@ -25,6 +25,10 @@ struct Trackers {
   private var transactions: TransactionTracker
   private var members: MembershipTracker
   private var hindrances: HindranceTracker
+  /// Only its end tells of a write, so that these are found beforehand.
+  private let stalls: [DiskStall]
+  /// By the place of an event: whether a stall of its node begins after it, or else ends.
+  private var turnsOfStalls: [Int: Bool] = [:]
 
   init(_ timeline: Timeline, _ dialect: Dialect, _ asked: FactKinds, seeing window: Stretch? = nil) {
     begin = window?.from ?? .zero
@@ -49,6 +53,10 @@ struct Trackers {
     if asked.contains(.lies), hasLies || has(.detect, .note) { lies = LieTracker(timeline) }
     if asked.contains(.replication) { replicas = ReplicationTracker(timeline, dialect, types, from: begin) }
     transactions = TransactionTracker(timeline, dialect, types)
+    stalls = DiskStall.all(in: timeline, dialect)
+    for stall in stalls {
+      (turnsOfStalls[stall.events.lowerBound], turnsOfStalls[stall.events.upperBound]) = (true, false)
+    }
   }
 
   mutating func absorb(_ event: Event, _ index: Int, in timeline: Timeline, into facts: inout RunFacts) {
@@ -113,6 +121,7 @@ struct Trackers {
     case .operation: commits?.absorb(event, index)
     case .retire: break
     }
+    if !stalls.isEmpty, let begins = turnsOfStalls[index] { leaders.setRefusal(begins, of: event.node, at: event.time) }
   }
 
   private mutating func absorbNote(
@@ -176,6 +185,11 @@ struct Trackers {
     facts.hasRoles = leaders.hasRoles
     facts.lostFollowers = leaders.lostFollowers.filter { $0.at >= begin }
     (facts.memberships, facts.ownMemberships) = (members.changes, members.own)
+    facts.diskStalls = stalls.filter { $0.stretch.from <= end }.map { stall in
+      var stall = stall
+      if stall.stretch.to > end { (stall.stretch.to, stall.stretch.isOpen) = (end, true) }
+      return stall
+    }
     facts.hindrances = hindrances.finish(at: end)
     (facts.outages, facts.cuts, facts.clocks) = faults.finish(at: end)
     // Who has won once and for all does not lose that by pausing.

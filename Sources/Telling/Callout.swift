@@ -36,6 +36,8 @@ public struct Callout: Hashable, Sendable {
   var explanation: Int?
   /// The kinds of event of which one is that which it tells of, where logs may leave its instant open.
   var roughKinds: [EventKind] = []
+  /// Whether it tells that a leader becomes a follower.
+  var tellsStepDown = false
   /// Whether it tells that a leader makes way.
   package var tellsHandover: Bool { cause == .transfer }
   /// Whether it says no more than for how long a node is down or paused, and that this does no harm.
@@ -75,6 +77,7 @@ public struct Callout: Hashable, Sendable {
       case is IsElected, is Stands: [.state]
       default: []
       }
+    tellsStepDown = draft.sentence is GivesUp || draft.sentence is StepsDownOnMessage
     tellsTally = draft.sentence is VotesSplit
     tellsOnlyOutage = ((draft.sentence as? DoesNoHarm)?.fault ?? draft.sentence) is OutagePasses
     brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }

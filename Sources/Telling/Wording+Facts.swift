@@ -25,7 +25,7 @@ extension Wording {
   func request(_ write: Replication.ClientWrite) -> String { Prose.quotedIfWord(text(write.text, limit: 26)) }
 
   /// "Names begin with etcd-prod-eu-west- and end in -0."
-  func told(_ shared: SharedName) -> String {
+  package func told(_ shared: SharedName) -> String {
     let (prefix, suffix) = (Self.tame(shared.prefix, limit: 48), Self.tame(shared.suffix, limit: 32))
     let parts = [prefix.isEmpty ? "" : "begin with \(prefix)", suffix.isEmpty ? "" : "end in \(suffix)"]
     return "Names of nodes \(parts.filter { !$0.isEmpty }.joined(separator: " and "))."
@@ -220,6 +220,12 @@ extension Wording {
   /// "until 400 ms", "to the end"; "on" of what went on after what is told.
   func end(of stretch: Stretch) -> String {
     stretch.isLater ? "on" : stretch.isOpen ? "to the end" : "until \(instant(stretch.to))"
+  }
+
+  /// " That may be after 6.05 s.", of what logs date within `bounds` that reach beyond what is seen; otherwise nothing.
+  func doubt(within bounds: ClosedRange<Instant>?) -> String {
+    guard let seenUntil, let bounds, bounds.upperBound > seenUntil else { return "" }
+    return " That may be after \(instant(seenUntil))."
   }
 
   /// Whether a part of a run is told: what lay before or comes after it is not known.

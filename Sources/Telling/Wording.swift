@@ -7,6 +7,7 @@ package struct Wording {
   private var names: [String]
   /// Some names are bare numbers or "I", told as "node 2".
   private let countsNodes: Bool
+  private var laneNames: [NodeID: String] = [:]
   /// What the run's protocol calls things.
   @Boxed private(set) var dialect: Dialect
 
@@ -28,6 +29,8 @@ package struct Wording {
   private(set) var majority = "majority"
   /// Whether the run comes from logs, which begin anywhere and do not tell all.
   private(set) var isOfLogs = false
+  /// Whether every node has a vote throughout.
+  private(set) var areAllVoters = true
   /// Tells instants as the time of day.
   private(set) var clock: WallClock?
   /// Whether time passes between a client's asking and the `request` of a node: on the network, or in a queue.
@@ -70,10 +73,18 @@ package struct Wording {
     isLeaderUntold = !facts.leaderUnknown.isEmpty
     if facts.maySplitBrain || facts.supermajority != nil { majority = "quorum" }
     isOfLogs = facts.isImported
+    areAllVoters = facts.memberships.allSatisfy { $0.voters.count == facts.nodes.count }
     (clock, longValues) = (facts.clock, facts.longValues)
     (cuts, outages) = (facts.cuts, facts.outages)
     requestsWait = facts.header.settings.contains { ["clients", "disk", "service"].contains($0.key) }
     slowDisks = facts.diskFaults.filter { $0.kind == .slow }
+    laneNames = facts.laneNames
+    adoptLaneNames()
+  }
+
+  /// A node has one short name in a picture.
+  private mutating func adoptLaneNames() {
+    for (node, label) in laneNames where name(node).contains("…") { names[Int(node.index)] = Self.called(label) }
   }
 
   package init(
@@ -103,6 +114,7 @@ package struct Wording {
   func abbreviated(to limit: Int) -> Wording {
     var short = self
     short.names = NameCut.fitting(names, to: limit)
+    short.adoptLaneNames()
     return short
   }
 

@@ -75,6 +75,9 @@ extension NaiveChecks {
         && cited.map { $0.fields["detail"].text ?? "" } == claim["details"].texts
         && (claim["next"].text.map(sent.map(\.type).contains) ?? !ends.isEmpty)
     },
+    "stalls on its disk": { run, claim in
+      run.diskStalls.contains { $0.node == claim["node"].text && $0.from == claim["at_us"].number }
+    },
     "waits for its disk": { run, claim in
       let step = run.events.filter { $0.node == claim["node"].text && $0.time == claim["at_us"].number }
       return step.contains { $0.text("code") == "synced" }

@@ -4,7 +4,10 @@ extension NaiveChecks {
   static let groups: [String: Check] = [
     "stalls": { run, claim in
       guard let group = claim["group"].text, let from = claim["from_us"].number, let to = claim["to_us"].number,
-        claim["before"] != .null, run.writer(of: group, at: from - 1) == claim["before"].text
+        claim["before"] != .null,
+        // That of a window may have begun before it.
+        (from == run.begin ? run.momentsOfGroups.filter { $0 < from }.sorted(by: >) : [from - 1]).lazy
+          .compactMap({ run.writer(of: group, at: $0) }).first == claim["before"].text
       else { return false }
       let moments = [from] + run.momentsOfGroups.filter { from < $0 && $0 < to }
       guard moments.allSatisfy({ run.lives(group, at: $0) && run.writer(of: group, at: $0) == nil }) else {
@@ -24,7 +27,6 @@ extension NaiveChecks {
       let stalled = living.count { run.writer(of: $0, at: at - 1) != nil && run.writer(of: $0, at: at) == nil }
       let others = living.count { group in
         run.writer(of: group, at: at - 1) == nil && run.writer(of: group, at: at) == nil
-          && run.momentsOfGroups.contains { $0 < at && run.writer(of: group, at: $0) != nil }
       }
       return [stalled, living.count, others] == ["stalled", "groups", "others"].map { claim[$0].number }
     },
@@ -33,6 +35,19 @@ extension NaiveChecks {
 
 extension NaiveRun {
   func ofAllGroups(_ kind: String) -> [Event] { events(kind) + grouped.filter { $0.kind == kind } }
+
+  /// Nil without groups.
+  var longestStall: Int? {
+    let moments = Set(momentsOfGroups + [end]).sorted()
+    return Set(grouped.compactMap { $0.text("group") }).map { group in
+      var (longest, since) = (0, Int?.none)
+      for moment in moments {
+        longest = max(longest, moment - (since ?? moment))
+        since = writer(of: group, at: moment) == nil && lives(group, at: moment) ? since ?? moment : nil
+      }
+      return longest
+    }.max()
+  }
 
   fileprivate var momentsOfGroups: [Int] {
     turns(from: 0, to: end + 1) + grouped.filter { $0.kind == "state" }.map(\.time)

@@ -140,7 +140,7 @@ extension NaiveChecks {
         $0.kind == "send" && $0.number("t") ?? 0 <= run.events[place].number("t") ?? 0
           && own.contains($0.number("message") ?? -1)
       }
-    let members = Set(heard.map(\.source) + (countsItself ? [claim["node"].text ?? ""] : []))
+    let members = Set(heard.map(\.source) + (countsItself ? [claim["node"].text ?? ""] : [])).intersection(voters)
     let highest = run.events[..<place].filter { $0.kind == "commit" }.compactMap { $0.number("index") }.max() ?? 0
     let before = !run.hasSlots ? max(0, (index ?? 0) - highest - 1) : 0
     return (members, Set(answers.map(\.source)).subtracting(members), before)

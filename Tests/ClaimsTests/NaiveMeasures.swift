@@ -2,7 +2,14 @@
 enum NaiveMeasures {
   typealias Count = @Sendable (NaiveRun) -> Int?
 
-  static let byName: [String: Count] = elections.merging(messages) { $1 }.merging(agreement) { $1 }.merging(news) { $1 }
+  static let byName: [String: Count] = ofOneGroup.reduce(into: ["longest-stall": { $0.longestStall }]) { all, one in
+    let isVoid = ["elections", "split-votes", "failed-elections", "max-term", "commits"].contains(one.key)
+    all[one.key] = { run in isVoid && !run.grouped.isEmpty ? nil : one.value(run) }
+  }
+
+  private static let ofOneGroup: [String: Count] = elections.merging(messages) { $1 }.merging(agreement) { $1 }.merging(
+    news
+  ) { $1 }
 
   /// Has a test of its own: values tell writes apart only where none is written twice.
   static let unjudged: Set<String> = ["lost-writes"]
@@ -209,7 +216,10 @@ enum NaiveMeasures {
         ?? run.header["settings"].list.first { $0.texts.first == "acceptors" }?.texts.last
       let untold = stride(from: 1, through: Int(acceptors ?? "") ?? 0, by: 2).filter { $0 < run.nodes.count }.max() ?? 0
       let firsts = run.nodes.dropLast(untold).compactMap { run.events("decide", on: $0).first?.time }
-      return firsts.count == run.nodes.count - untold ? firsts.max() : nil
+      let waits = run.nodes.dropLast(untold).contains {
+        running(in: run).contains($0) && run.events("decide", on: $0).isEmpty
+      }
+      return waits ? nil : firsts.max()
     },
     "undone-requests": { run in
       let done = run.events("response").filter(\.fields["succeeded"].flag).map { $0.number("number") }

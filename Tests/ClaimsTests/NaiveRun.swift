@@ -71,9 +71,48 @@ final class NaiveRun {
     }
     events = all.filter { $0.time <= last && !isGrouped($0) }
     grouped = all.filter { $0.time <= last && isGrouped($0) }
+    diskStalls = Self.diskStalls(among: isSimulated ? all.filter { !isGrouped($0) } : [], end: wholeEnd)
     self.begin = begin
     end = min(last, wholeEnd)
     for event in events { read(event) }
+  }
+
+  /// Of the whole run: only the end of a write tells of it.
+  let diskStalls: [(node: String?, from: Int, to: Int)]
+
+  /// The silences of leaders with slow disks in which somebody times out and is elected, and has waited for less than twice as long.
+  private static func diskStalls(among events: [Event], end: Int) -> [(node: String?, from: Int, to: Int)] {
+    let slowed = Set(events.filter { $0.text("code") == "disk-slow" }.map(\.node))
+    let hasTimers = events.contains { $0.kind == "timer" }
+    return slowed.flatMap { node -> [(node: String?, from: Int, to: Int)] in
+      let own = events.indices.filter { events[$0].node == node }
+      let slowing = own.first { events[$0].text("code") == "disk-slow" } ?? 0
+      let sent = Set(own.filter { events[$0].kind == "send" }.map { events[$0].number("message") })
+      let deeds = own.filter {
+        $0 == slowing || events[$0].text("code") == "synced"
+          || ["send", "receive", "state", "crash", "stop", "pause", "resume"].contains(events[$0].kind)
+      }
+      return events.indices.filter { events[$0].text("role") == "leader" && events[$0].node != node }.compactMap {
+        won in
+        let (before, next) = (deeds.filter { $0 < won }, deeds.first { $0 > won }.map { events[$0] })
+        guard let last = before.last, last >= slowing,
+          before.last(where: { $0 != slowing }).map({ events[$0].kind }) != "pause",
+          before.map({ events[$0] }).last(where: { ["state", "crash", "stop"].contains($0.kind) })?.text("role")
+            == "leader",
+          events[last..<won].contains(where: {
+            (hasTimers ? $0.kind == "timer" : $0.text("role") == "candidate") && $0.node == events[won].node
+          })
+        else { return nil }
+        let heard = events[..<won].last {
+          $0.kind == "receive" && $0.node == events[won].node && sent.contains($0.number("message"))
+        }
+        let (from, at, to) = (events[last].time, events[won].time, next?.time ?? end)
+        guard 2 * (at - from) > at - (heard?.time ?? 0), next?.text("code") == "synced" || to - at > at - from else {
+          return nil
+        }
+        return (node, from, next?.time ?? .max)
+      }
+    }
   }
 
   /// From when on something is seen that began at `time`.
@@ -156,7 +195,8 @@ final class NaiveRun {
   func turns(from: Int, to: Int) -> [Int] {
     let kinds = Self.faultKinds + ["partition", "heal", "state", "membership"]
     let turns = events.filter { kinds.contains($0.kind) || $0.text("code") == "established" }
-    return [from] + (turns.map(\.time) + losses.flatMap(\.oks).map(\.sent)).filter { from < $0 && $0 < to }
+    let stalls: [Int] = diskStalls.flatMap { [$0.from, $0.to] }
+    return [from] + (turns.map(\.time) + stalls + losses.flatMap(\.oks).map(\.sent)).filter { from < $0 && $0 < to }
   }
 
   // MARK: Who leads
@@ -266,6 +306,11 @@ final class NaiveRun {
         !events("note", on: lead.node).contains(where: {
           $0.text("code") == "established" && lead.from <= $0.time && $0.time <= time
         })
+      {
+        return false
+      }
+      if hasVotes, family != "paxos",
+        diskStalls.contains(where: { $0.node == lead.node && $0.from <= time && time < $0.to })
       {
         return false
       }

@@ -87,6 +87,22 @@ struct ScenarioLessonTests {
       """)
   }
 
+  @Test(arguments: 5...9)
+  func `a leader that stalls on its disk until another is elected cannot commit meanwhile`(nodes: Int) throws {
+    let told = try told(
+      """
+      protocol: raft-service
+      nodes: \(nodes)
+      duration: 2s
+      settings: {firstTimeouts: {A: 50ms}}
+      events: [{at: 200ms, disk: slow by \(nodes + 2)00ms, of: A}, {at: 2\(nodes)0ms, propose: x=1, to: A}]
+      """)
+    #expect(told.facts.unwritable.contains { $0.holds(at: Instant(microseconds: 300_000)) })
+    #expect(told.facts.incidents.count == 1)
+    #expect(remarks(told).contains { $0.contains("A stalls on its disk") })
+    expectTruth(told)
+  }
+
   private static let bothLost = "drop the first RequestVote from A to C, drop the first RequestVote from B to C"
 
   @Test func `a lost request that would have made a majority is the cause of a split vote`() throws {

@@ -30,8 +30,8 @@ struct AccountTests {
       let doubts = nodes.map { Notice(at: .zero, node: NodeID($0), text: LabelID(0), evidence: [], isRefusal: false) }
       return LiesAndAccusers(liars: [], detections: [], doubts: doubts).told(in: words)
     }
-    #expect(told(0, 0).hasSuffix("one node notices it and nobody can tell who lies"))
-    #expect(told(0, 1).hasSuffix("two nodes notice it and nobody can tell who lies"))
+    #expect(told(0, 0).hasSuffix("one honest node notices it and nobody can tell who lies"))
+    #expect(told(0, 1).hasSuffix("two honest nodes notice it and nobody can tell who lies"))
   }
 
   @Test func `two outages or cuts are listed, and more are counted`() {

@@ -94,7 +94,7 @@ extension SpreadFacts: Claimable {
           .init("lost", .number(traffic.lostInAll)),
         ])
     ]
-    claims += misled.claims
+    claims += (misled + misnumbered).claims
     if let barrier { claims += barrier.cut.claims }
     return claims
   }

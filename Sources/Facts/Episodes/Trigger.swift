@@ -7,11 +7,13 @@ package struct Trigger: Hashable, Claimable {
   package var cuts: [Cut]
   /// The leader that stepped down, where neither happened.
   package var fallen: Leadership?
+  /// That of the leader, where nothing else happened.
+  package var stall: DiskStall?
 
   /// Whether something was done to the nodes or the network.
   package var isFault: Bool { !outages.isEmpty || !cuts.isEmpty }
 
-  package var claims: [Claim] { outages.claims + cuts.claims + fallen.claims }
+  package var claims: [Claim] { outages.claims + cuts.claims + fallen.claims + stall.claims }
 }
 
 extension RunFacts {
@@ -26,6 +28,9 @@ extension RunFacts {
       }
       var trigger = Trigger(outages: beginning(outages, \.stretch), cuts: beginning(cuts, \.stretch))
       if !trigger.isFault { trigger.fallen = falls[gap.from] }
+      if !trigger.isFault, trigger.fallen == nil {
+        trigger.stall = diskStalls.first { $0.stretch.from == gap.from && !$0.stretch.isEarlier }
+      }
       return trigger
     }
   }

@@ -58,11 +58,22 @@ package struct GroupHistory: Sendable {
   /// By group: from its freeze until it is taken in.
   package var freezes: [LabelID: Stretch] = [:]
 
-  /// In a whole run: that of the groups which last through it that waits the longest.
-  package var latestStart: LateStart? {
+  /// In a whole run: whenever nobody can commit for a group that is there, its start included.
+  var gaps: [Stretch] {
+    let reigns = Dictionary(grouping: reigns, by: \.group)
+    return groups.flatMap { group in
+      lives[group].map { Stretch.gaps(between: (reigns[group] ?? []).map(\.stretch), from: $0.from, until: $0.to) }
+        ?? []
+    }
+  }
+
+  /// In a whole run: those of the groups which last through it that wait the longest.
+  package var latestStarts: [LateStart] {
     let firsts = Dictionary(reigns.map { ($0.group, $0.stretch.from) }, uniquingKeysWith: min)
-    return groups.filter { lives[$0]?.from == .zero && lives[$0]?.isOpen == true }
-      .map { LateStart(group: $0, at: firsts[$0]) }.max { $0.at ?? .never < $1.at ?? .never }
+    let starts = groups.filter { lives[$0]?.from == .zero && lives[$0]?.isOpen == true }
+      .map { LateStart(group: $0, at: firsts[$0]) }
+    let latest = starts.map { $0.at ?? .never }.max()
+    return starts.filter { $0.at ?? .never == latest }
   }
 }
 
@@ -73,7 +84,7 @@ package struct Blow: Hashable, Sendable {
   package var cut: Cut?
   /// How many groups there are then.
   package let groups: Int
-  /// How many others cannot commit then either, since earlier.
+  /// How many others cannot commit then either: since earlier, or not yet at all.
   package var others = 0
 
   package var at: Instant { stalls[0].stretch.from }
@@ -109,21 +120,14 @@ extension RunFacts {
       tracker.absorb(event, index)
     }
     var history = tracker.finish(at: end)
-    func seen<Part>(_ parts: [Part], _ stretch: WritableKeyPath<Part, Stretch>) -> [Part] {
-      parts.compactMap { part in
-        guard let clipped = part[keyPath: stretch].clipped(from: begin, goesOn: end < header.end) else { return nil }
-        var part = part
-        part[keyPath: stretch] = clipped
-        return part
-      }
-    }
-    history.spells = seen(history.spells, \.stretch)
-    history.reigns = seen(history.reigns, \.stretch)
-    history.stalls = seen(history.stalls, \.stretch)
+    let goesOn = end < header.end
+    history.spells = history.spells.clipped(\.stretch, from: begin, goesOn: goesOn)
+    history.reigns = history.reigns.clipped(\.stretch, from: begin, goesOn: goesOn)
+    history.stalls = history.stalls.clipped(\.stretch, from: begin, goesOn: goesOn)
     for freeze in history.changes where freeze.kind == .freeze {
       let merge = history.changes.first { $0.kind == .merge && $0.other == freeze.other }
       let stretch = Stretch(from: freeze.at, to: merge?.at ?? end, isOpen: merge == nil)
-      history.freezes[freeze.other] = stretch.clipped(from: begin, goesOn: end < header.end)
+      history.freezes[freeze.other] = stretch.clipped(from: begin, goesOn: goesOn)
     }
     history.changes.removeAll { $0.kind == .freeze || $0.at < begin }
     let present = Set(history.spells.map(\.group))
@@ -136,7 +140,7 @@ extension RunFacts {
     let begun = Dictionary(grouping: history.stalls.filter { !$0.stretch.isEarlier }, by: \.stretch.from)
     return begun.sorted { $0.key < $1.key }.map { at, stalls in
       var blow = Blow(stalls: stalls, groups: history.lives.values.count { $0.holds(at: at) })
-      blow.others = history.stalls.count { $0.stretch.holds(at: at) && !stalls.contains($0) }
+      blow.others = blow.groups - stalls.count - history.reigns.count { $0.stretch.holds(at: at) }
       let (fallen, parted) = (outages.filter { $0.stretch.from == at }, cuts.filter { $0.stretch.from == at })
       guard fallen.count + parted.count == 1, shown == nil else { return blow }
       (blow.outage, blow.cut) = (fallen.first { !$0.stretch.isEarlier }, parted.first { !$0.stretch.isEarlier })

@@ -17,15 +17,19 @@ public struct Incident: Hashable, Sendable {
   public var failed: [ClientRequest] = []
   /// What clients waited for in it at all.
   public var requests = 0
+  /// Leaders that began to stall on their disks in it.
+  package var stalls: [DiskStall] = []
+  /// As it began.
+  var voters: [NodeID] = []
 
-  /// Who fell, or stood on the smallest side of a cut, in node order; all that a cut parted where no side was the smallest.
+  /// Who fell, or stood on another side of a cut than that with most voters, in node order; all that a cut parted where no side had most.
   public var nodes: [NodeID] {
     let cutOff = cuts.flatMap { cut in
-      let least = cut.sides.map(\.count).min() ?? 0
-      let smallest = cut.sides.filter { $0.count == least }
-      return smallest.count == 1 ? smallest[0] : cut.sides.flatMap(\.self)
+      let sizes = cut.sides.map { $0.count(where: voters.contains) }
+      let lesser = zip(cut.sides, sizes).filter { $1 != sizes.max() }.map(\.0)
+      return (lesser.count + 1 == sizes.count ? lesser : cut.sides).joined()
     }
-    return Set(outages.map(\.node) + cutOff).sorted()
+    return Set(outages.map(\.node) + stalls.map(\.node) + cutOff).sorted()
   }
 }
 
@@ -47,7 +51,9 @@ extension RunFacts {
     // Who was removed is not missed.
     let leavers = Set(membershipChanges.flatMap(\.left))
     let outages = outages.filter { !($0.kind == .stop && $0.stretch.isOpen && leavers.contains($0.node)) }
-    let troubles = (outages.map(\.stretch) + cuts.map(\.stretch) + vacancies).sorted { $0.from < $1.from }
+    let troubles = [outages.map(\.stretch), cuts.map(\.stretch), vacancies, diskStalls.map(\.stretch)].joined().sorted {
+      $0.from < $1.from
+    }
     var spans: [Stretch] = []
     for trouble in troubles {
       if let last = spans.last, trouble.from <= last.to || trouble.from - last.to < Self.calm {
@@ -65,6 +71,7 @@ extension RunFacts {
       var incident = Incident(stretch: span)
       incident.outages = outages.filter { begins($0.stretch) }
       incident.cuts = cuts.filter { begins($0.stretch) }
+      (incident.stalls, incident.voters) = (diskStalls.filter { begins($0.stretch) }, voters(at: span.from))
       incident.leaderless = vacancies.filter(begins)
       incident.unknown = leaderUnknown.filter { $0.from < span.to && span.from < $0.to }
       // Who was waiting when it began waited for its end.

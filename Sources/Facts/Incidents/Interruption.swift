@@ -76,6 +76,7 @@ extension RunFacts {
     guard failedStartUp == nil, var part = aroundInterruptions ?? troubled else { return nil }
     // To leave out a sliver would cost more words than it gains room.
     if !isImported, (part.from - begin) * 50 < part.length { part.from = begin }
+    if !isImported, (end - part.to) * 50 < part.length { part.to = end }
     return part
   }
 

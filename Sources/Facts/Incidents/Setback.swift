@@ -83,10 +83,12 @@ package struct FailedPreVotes: Hashable, Claimable {
   package var candidacies: [PreCandidacy]
   /// The answers that say no to them; none where they reach no majority.
   package var refusals: [Message]
+  /// The last no to a later round where one node asks, if it gives a reason that none of those has.
+  package var last: Message?
 
   /// Empty where the refusals differ in it, nil without any.
   package var reason: LabelID? { Set(refusals.map(\.detail)).count > 1 ? .empty : refusals.first?.detail }
-  package var claims: [Claim] { candidacies.claims + refusals.claims }
+  package var claims: [Claim] { candidacies.claims + refusals.claims + last.claims }
 }
 
 extension Episodes {
@@ -101,6 +103,7 @@ extension Episodes {
     return askers.compactMap { failure(of: $0, until: stretch.to) }.reduce(into: []) { groups, failure in
       guard let alike = groups.firstIndex(where: { $0.reason == failure.reason }) else { return groups.append(failure) }
       groups[alike].candidacies += failure.candidacies
+      if failure.candidacies[0].node != groups[alike].candidacies[0].node { groups[alike].last = nil }
       groups[alike].refusals += failure.refusals
     }
   }
@@ -122,6 +125,13 @@ extension Episodes {
       return FailedPreVotes(candidacies: [asker], refusals: [])
     }
     let refusals = answers.filter { $0.messageClass == .no }
-    return refusals.isEmpty ? nil : FailedPreVotes(candidacies: [asker], refusals: refusals)
+    let rounds = later.prefix {
+      $0.time < end && ($0.node != asker.node || $0.kind != .state || $0.role == .preCandidate)
+    }
+    let last = rounds.lazy.filter { $0.kind == .send }.map { facts.message($0.message) }.last {
+      $0.target == asker.node && $0.messageClass == .no && $0.type == refusals.first?.type
+    }
+    let isNew = last?.detail != .empty && !refusals.contains { $0.detail == last?.detail }
+    return refusals.isEmpty ? nil : FailedPreVotes(candidacies: [asker], refusals: refusals, last: isNew ? last : nil)
   }
 }

@@ -23,7 +23,9 @@ extension MeasureCatalog {
       .decisions),
     .waiting("time-to-decide", "when the last node decides, if all do that have to") { facts in
       let times = Dictionary(facts.decided.map { ($0.node, $0.at) }, uniquingKeysWith: min)
-      let awaited = facts.deciders.map { times[$0] }
+      // Termination is promised to correct nodes only.
+      let down = facts.nodesDownAtEnd
+      let awaited = facts.deciders.filter { times[$0] != nil || !down.contains($0) }.map { times[$0] }
       return awaited.contains(nil) ? nil : awaited.compactMap(\.self).max().flatMap(facts.sinceZero)
     }.about(.decisions),
     .counting("detections", "nodes that hold another to be faulty, each counted once for each suspect") {

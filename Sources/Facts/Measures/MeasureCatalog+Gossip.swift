@@ -64,7 +64,10 @@ private struct Spreading {
     }
     self.first = first
     arrivals = first.compactMap { $0.map(facts.sinceZero) }
-    updates = timeline.messages.count { $0.messageClass == .gossip }
+    let earlier = timeline.events.prefix { $0.time < facts.zero }.count {
+      $0.kind == .send && timeline.message($0.message).messageClass == .gossip
+    }
+    updates = timeline.messages.count { $0.messageClass == .gossip } - earlier
   }
 
   /// Nil when nobody but the source hears.

@@ -33,8 +33,11 @@ extension MeasureCatalog {
     switch gravest.first(where: differs) ?? own ?? ofClients ?? "messages-sent" {
     // Replicas that agree about as soon differ in what it costs them.
     case "time-apart" where !areFarApart("time-apart") && areFarApart("bytes-sent"): return named("bytes-sent")
-    // News that mostly die out are measured by their residue.
-    case "time-to-all" where rows("time-to-all").contains { $0.missing > $0.count }: return named("nodes-left-out")
+    // News that mostly die out are measured by their residue, unless that is mostly one and the same, as a node that is down makes it.
+    case "time-to-all" where rows("time-to-all").contains { $0.missing > $0.count }:
+      let residues = rows("nodes-left-out")
+      let isFixed = Set(residues.flatMap { [$0.median, $0.max] }).count == 1
+      return named(isFixed && differs("last-arrival") ? "last-arrival" : "nodes-left-out")
     case "time-to-all" where hasValues("rounds") && rows("time-to-all").allSatisfy { $0.missing == 0 }:
       return named("rounds")
     case let name: return named(name)

@@ -39,7 +39,7 @@ public enum MeasureCatalog {
     },
     .counting("failed-elections", "all other elections without a winner") { $0.lostElections?.failed },
     .counting("max-term", "the highest term that any node entered") {
-      $0.highestTerm.isKnown ? Int($0.highestTerm.number) : 0
+      $0.hasGroups ? nil : $0.highestTerm.isKnown ? Int($0.highestTerm.number) : 0
     },
   ]
 
@@ -49,15 +49,23 @@ public enum MeasureCatalog {
   ]
 
   private static let others: [Measure] = [
-    .counting("commits", "log entries that any node holds to be committed") { $0.highestCommit }.about(.log),
+    .counting("commits", "log entries that any node holds to be committed") { $0.commitsSinceZero }.about(.log),
     .counting("violations", "broken rules") { $0.violations.count },
     .timing("end", "when the observation ended") { $0.end.microseconds },
   ]
 }
 
 extension RunFacts {
-  /// Nil where nodes come to lead without votes, so that nothing says which tries are one election.
-  fileprivate var votedElections: [Election]? { hasRoles && !dialect.capabilities.hasVotes ? nil : elections }
+  /// Nil where nodes come to lead without votes, so that nothing says which tries are one election, and where groups elect.
+  fileprivate var votedElections: [Election]? {
+    hasGroups || hasRoles && !dialect.capabilities.hasVotes ? nil : elections
+  }
+
+  /// Nil where each group has a log of its own.
+  fileprivate var commitsSinceZero: Int? {
+    let earlier = timeline.events.prefix { $0.time < zero }.filter { $0.kind == .commit }
+    return hasGroups ? nil : highestCommit - (earlier.map { timeline.entries[$0.entry].index }.max() ?? 0)
+  }
 
   /// Those that nobody won. Rivals who would each have failed alone have split nothing.
   fileprivate var lostElections: (split: Int, failed: Int)? {

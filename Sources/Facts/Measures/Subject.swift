@@ -51,7 +51,7 @@ extension RunFacts {
   }
 
   /// What `decide` events call the bad end of a transaction.
-  static let abort = "abort"
+  package static let abort = "abort"
 
   /// Whether nodes of the run may convict others, so that "nobody" says something of it.
   package var tellsOfAccusations: Bool { dialect.capabilities.has(.accusation) }

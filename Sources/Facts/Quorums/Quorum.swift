@@ -33,8 +33,8 @@ public struct Quorum: Hashable, Sendable {
   public var count = 1
   /// The term or ballot in which it was decided, which an old entry's own term may precede.
   public var term: Term
-  /// Who counted: the winner, leader or proposer; one of ``members``, but for a read or write that it only coordinates, and a value that it learns
-  /// without having vouched for it.
+  /// Who counted: the winner, leader or proposer; one of ``members``, but for a read or write that it only coordinates, a value that it learns
+  /// without having vouched for it, and where it is no voter any more.
   public var decider: NodeID
   /// In node order, each once.
   public var members: [NodeID]
@@ -47,7 +47,7 @@ public struct Quorum: Hashable, Sendable {
   /// How many entries before it were committed with it for the first time (Raft §5.3).
   public var before = 0
   /// Of whom the decider needed a majority, each, by its own configuration; empty where all nodes vote. Nobody else is among
-  /// ``members`` or ``late``, but the decider.
+  /// ``members`` or ``late``, not even the decider.
   public var voters: [[NodeID]] = []
 
   /// What a read or a write is about; nil for other decisions.

@@ -197,9 +197,10 @@ struct QuorumTracker {
       untold += 1
       return
     }
-    let counted = voters[event.node].map { heard.intersection($0.joined()) } ?? heard
+    // A leader that is being removed does not count itself (Raft thesis §4.2.2).
+    let counted = heard.union([event.node]).filter { voters[event.node]?.joined().contains($0) ?? true }
     var quorum = Quorum(
-      kind, at: event.time, term: term, decider: event.node, members: counted.union([event.node]).sorted())
+      kind, at: event.time, term: term, decider: event.node, members: counted.sorted())
     quorum.voters = voters[event.node] ?? []
     change(&quorum)
     quorums.append(quorum)

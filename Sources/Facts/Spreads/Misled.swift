@@ -48,6 +48,23 @@ extension RunFacts {
     }
   }
 
+  /// The nodes that first heard the item of `spread` under a false number, each with the first lie that gave it that number; in order
+  /// of hearing. O(messages).
+  package func misnumbered(in spread: Spread) -> [Misled] {
+    var firstLies: [Int: MessageID] = [:]
+    var lies: [MessageID: MessageID] = [:]
+    for id in misnumberedTellings(of: spread) {
+      guard case .item(_, let version?) = timeline.item(in: id, message(id)) else { continue }
+      if message(id).lie == .version, firstLies[version] == nil { firstLies[version] = id }
+      lies[id] = message(id).lie == .version ? id : firstLies[version]
+    }
+    return (lies.isEmpty ? 0..<0 : spread.nodes.indices).compactMap { place in
+      spread.tellings[place].flatMap { lies[$0] }.map {
+        Misled(node: spread.nodes[place], version: spread.what, at: spread.hearings[place], lie: $0)
+      }
+    }
+  }
+
   /// The item of which `spread` is another version; itself where no lie began it.
   package func original(of spread: Spread) -> Spread {
     let truth = falsification(of: spread).flatMap { self.truth(behind: $0, spread) }

@@ -7,7 +7,7 @@ extension RunFacts {
     var wasted = 0
     /// By node: what has arrived last, and is not known to have told anything.
     var pending = [(message: MessageID, count: Int)?](repeating: nil, count: timeline.nodes.count)
-    for event in timeline.events where event.node != .network && event.kind != .note {
+    for event in timeline.events where event.node != .network && event.kind != .note && event.time >= zero {
       let node = Int(event.node.index)
       let last = pending[node]
       if event.kind == .receive, message(event.message).messageClass == .gossip {

@@ -11,6 +11,8 @@ package struct SpreadFacts: Hashable, Sendable {
   /// Nodes that heard another version of it, and who began those, by lying.
   package let misled: [Misled]
   package let liars: [NodeID]
+  /// Of those that it has reached: who first heard it under a false number.
+  package let misnumbered: [Misled]
   /// Whether the run is seen from its start on: otherwise messages before that count, too.
   package let isSeenFromStart: Bool
   /// Until when the run is seen, where it goes on after that: nobody is known never to hear.
@@ -32,7 +34,8 @@ package struct SpreadFacts: Hashable, Sendable {
     nodeCount = facts.nodes.count
     sources = spread.sources
     misled = facts.misled(about: spread)
-    liars = misled.reduce(into: []) { liars, one in
+    misnumbered = facts.misnumbered(in: spread)
+    liars = (misled + misnumbered).reduce(into: []) { liars, one in
       let liar = facts.message(one.lie).source
       if !liars.contains(liar) { liars.append(liar) }
     }

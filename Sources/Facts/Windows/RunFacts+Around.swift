@@ -10,7 +10,7 @@ public enum Landmark: String, CaseIterable, Sendable {
   case cut
   /// From the moment at which nobody led any more to the next leader.
   case leaderLoss = "leader-loss"
-  /// The first commit of an entry.
+  /// The first commit of an entry; where there is no log, the first decision for anything but an abort.
   case commit
 }
 
@@ -22,8 +22,13 @@ extension RunFacts {
   /// - Parameter number: Which one, in order of time from 1; nil is ``windowAroundElection``, and the first of all else.
   /// - Returns: Nil when the run has none of that number.
   public func window(around landmark: Landmark, number: Int? = nil) -> Stretch? {
-    if landmark == .election, number == nil { return windowAroundElection }
-    let places = places(of: landmark)
+    if landmark == .election, number == nil, let window = windowAroundElection { return window }
+    var places = places(of: landmark)
+    if landmark == .election, number == nil, let stall = groupHistory?.stalls.first,
+      let failover = places.first(where: { $0.from >= stall.stretch.from })
+    {
+      places = [failover]
+    }
     let index = (number ?? 1) - 1
     guard places.indices.contains(index) else { return nil }
     return neighbourhood(of: places[index])
@@ -34,7 +39,7 @@ extension RunFacts {
 
   private func places(of landmark: Landmark) -> [Stretch] {
     switch landmark {
-    case .election: elections.map(stretch)
+    case .election: groupHistory?.spells.filter { $0.role == .candidate }.map(\.stretch) ?? elections.map(stretch)
     case .crash:
       outages.map { outage in
         let at = outage.stretch.from
@@ -42,9 +47,23 @@ extension RunFacts {
         return Stretch(from: at, to: next?.stretch.from ?? at)
       }
     case .cut: cuts.map(\.stretch)
-    case .leaderLoss: leaderless.filter { !$0.isStartUp }
-    case .commit: commitments.map { Stretch(from: $0.at, to: $0.at) }
+    case .leaderLoss: groupHistory?.stalls.map(\.stretch) ?? leaderless.filter { !$0.isStartUp }
+    case .commit: firstCommits.map { Stretch(from: $0, to: $0) }
     }
+  }
+
+  private var firstCommits: [Instant] {
+    guard commitments.isEmpty else { return commitments.map(\.at) }
+    guard let run = source.grouped else { return decisions.filter { text($0.what) != Self.abort }.map(\.stretch.from) }
+    var highest: [LabelID?: Int] = [:]
+    return run.events.enumerated().filter { place, event in
+      guard event.kind == .commit,
+        case (let group, let index) = (run.group(ofEvent: place), run.entries[event.entry].index),
+        index > highest[group] ?? 0
+      else { return false }
+      highest[group] = index
+      return true
+    }.map(\.element.time)
   }
 
   /// The neighbourhood of the first election by which the lead went to another node; without one, of the one with the most candidates, of

@@ -12,7 +12,7 @@ extension RunFacts {
     if from <= .zero, to >= header.end { return self }
     let window = Stretch(from: max(from, .zero), to: min(to, header.end))
     var seen = RunFacts(seeing: window, of: timeline, in: dialect).told(on: clock)
-    (seen.source.grouped, seen.sharedName) = (source.grouped, sharedName)
+    (seen.source.grouped, seen.sharedName, seen.laneNames) = (source.grouped, sharedName, laneNames)
     return seen
   }
 
@@ -27,6 +27,7 @@ extension RunFacts {
     facts.outages.removeAll { !shown.contains($0.node) }
     facts.untoldOutages += outages.filter { !shown.contains($0.node) }
     facts.diskFaults.removeAll { !shown.contains($0.node) }
+    facts.diskStalls.removeAll { !shown.contains($0.node) }
     facts.lostFollowers.removeAll { !shown.isSuperset(of: [$0.node, $0.leader]) }
     facts.milestones.removeAll { !shown.contains($0.node) }
     facts.notes.removeAll { !($0.node.map(shown.contains) ?? true) }
@@ -108,27 +109,10 @@ extension RunFacts {
         return outage
       }
     }
-    cuts = cuts.compactMap { cut in
-      seen(cut.stretch).map { stretch in
-        var cut = cut
-        cut.stretch = stretch
-        return cut
-      }
-    }
-    clocks = clocks.compactMap { fault in
-      seen(fault.stretch).map { stretch in
-        var fault = fault
-        fault.stretch = stretch
-        return fault
-      }
-    }
-    hindrances = hindrances.compactMap { hindrance in
-      seen(hindrance.stretch).map { stretch in
-        var hindrance = hindrance
-        hindrance.stretch = stretch
-        return hindrance
-      }
-    }
+    cuts = cuts.clipped(\.stretch, from: begin, goesOn: goesOn)
+    clocks = clocks.clipped(\.stretch, from: begin, goesOn: goesOn)
+    hindrances = hindrances.clipped(\.stretch, from: begin, goesOn: goesOn)
+    diskStalls = diskStalls.clipped(\.stretch, from: begin, goesOn: goesOn)
     handovers.removeAll { $0.at < begin }
     // The last before it is what it begins with.
     memberships.removeFirst(max(0, memberships.prefix { $0.at <= begin }.count - 1))
@@ -178,6 +162,18 @@ extension Stretch {
       clipped.begins = begins.flatMap { $0.upperBound > begin ? begin...$0.upperBound : nil }
     }
     return clipped
+  }
+}
+
+extension Array {
+  /// Those whose `stretch` lasts until `begin` or longer, with what is left of it.
+  func clipped(_ stretch: WritableKeyPath<Element, Stretch>, from begin: Instant, goesOn: Bool) -> [Element] {
+    compactMap { part in
+      guard let clipped = part[keyPath: stretch].clipped(from: begin, goesOn: goesOn) else { return nil }
+      var part = part
+      part[keyPath: stretch] = clipped
+      return part
+    }
   }
 }
 

@@ -30,6 +30,8 @@ public struct ComparedCase: Sendable {
 public struct CaseReport: Sendable {
   /// Of the measure over all seeds; runs that failed count among those without a value.
   public let statistics: Statistics
+  /// The same without the runs that failed: they say nothing of the system.
+  public let withoutFailures: Statistics
   /// The run whose value is the median, censored runs counted as the slowest; of several the one with the first seed. The first
   /// seed of all where no run has a value.
   public let medianSeed: UInt64
@@ -41,7 +43,9 @@ public struct CaseReport: Sendable {
     let ends = outcomes.map { if case .censored(let end) = $0 { end } else { Int64?.none } }
     let statistics = Statistics(values, censored: ends.compactMap(\.self))
     self.statistics = statistics
-    failures = outcomes.count { if case .failed = $0 { true } else { false } }
+    let made = zip(outcomes, values).filter { if case .failed = $0.0 { false } else { true } }
+    withoutFailures = Statistics(made.map(\.1), censored: ends.compactMap(\.self))
+    failures = outcomes.count - made.count
     let place = statistics.estimate(500).flatMap { median in
       median.relation == .atLeast ? ends.firstIndex { $0 != nil } : values.firstIndex(of: median.value)
     }

@@ -26,6 +26,7 @@ extension Story {
     }
     var lesson = BallotsDecide(
       ballots: begun, isDuel: episodes.isDuel(ballots), decision: decision, adversary: facts.adversary)
+    lesson.isFollowed = begun.count < ballots.count
     lesson.earlier = facts.leaderships.filter { lead in
       lead.stretch.isEarlier && !begun.contains { $0.term == lead.term }
     }

@@ -107,7 +107,7 @@ extension Story {
   // MARK: Commands asked for again
 
   private func retryRemarks() -> [Draft] {
-    let retried = facts.requests.filter { $0.attempts.count > 1 }
+    let retried = facts.retriedRequests
     let less = retried.count > 2 ? Weight.lessForCommonRetry : 0
     let again = retried.prefix(2).map { request in
       let last = request.attempts[request.attempts.count - 1]

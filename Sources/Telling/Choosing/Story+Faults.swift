@@ -127,9 +127,13 @@ extension Story {
     let stalls = facts.lostFollowers.prefix(1).map {
       Draft(LacksLostEntries(follower: $0), at: $0.at, node: $0.node, Weight.disk(losesPromises: true))
     }
-    return told.map {
-      Draft(DiskChanges(fault: $0), at: $0.at, node: $0.node, Weight.disk(losesPromises: $0.kind.losesWrites))
-    } + stalls
+    let waits = facts.diskStalls.filter { !$0.stretch.isEarlier }.prefix(2).map {
+      Draft(StallsOnDisk(stall: $0), at: $0.stretch.from, node: $0.node, Weight.disk(losesPromises: true))
+    }
+    return waits
+      + told.map {
+        Draft(DiskChanges(fault: $0), at: $0.at, node: $0.node, Weight.disk(losesPromises: $0.kind.losesWrites))
+      } + stalls
   }
 
   /// Leaders that make way.

@@ -14,23 +14,30 @@ extension Story {
   /// Without any fault, a short stall is what a transfer costs, and no lesson.
   func stalledGroups() -> (any Headline)? {
     let worst = blows.first
-    if let late = lateStart(longerThan: worst.map(cost) ?? .zero) { return GroupStartsLate(start: late) }
-    guard let worst else { return nil }
+    if let late = lateStarts(longerThan: worst.map(cost) ?? .zero) { return GroupsStartLate(starts: late) }
+    guard let worst else { return earlierStalls }
     let isGrave = worst.outage != nil || worst.cut != nil || worst.longest.microseconds * 10 > run.length.microseconds
     // A crash costs an election however short it is; a cut that is soon over does not account for what another fault prolongs.
     let half = worst.at + Elapsed(microseconds: worst.longest.microseconds / 2)
     let isProlonged =
       worst.cut?.stretch.to ?? .never < half
       && facts.faults.contains { worst.at < $0.from && $0.from < half }
-    return isGrave ? GroupsStall(blow: worst, namesCause: !isProlonged) : nil
+    return isGrave ? GroupsStall(blow: worst, namesCause: !isProlonged) : earlierStalls
+  }
+
+  /// Those that reach farthest into a window.
+  private var earlierStalls: GroupsStillStall? {
+    let earlier = facts.groupHistory?.stalls.filter(\.stretch.isEarlier) ?? []
+    guard let last = earlier.map(\.stretch).max(by: { $0.to < $1.to }) else { return nil }
+    return GroupsStillStall(stalls: earlier.filter { ($0.stretch.to, $0.stretch.isOpen) == (last.to, last.isOpen) })
   }
 
   /// Every group begins with an election: it is news only where it takes a third of a run, and something has gone wrong.
-  private func lateStart(longerThan stall: Elapsed) -> LateStart? {
-    guard run.isWhole, let start = facts.groupHistory?.latestStart else { return nil }
+  private func lateStarts(longerThan stall: Elapsed) -> [LateStart]? {
+    guard run.isWhole, let starts = facts.groupHistory?.latestStarts, let start = starts.first else { return nil }
     let end = start.at ?? facts.end
     let isHindered = facts.faults.contains { $0.from < end } || facts.messages.lost(to: .loss) > 0
-    return isHindered && end - .zero > stall && (end - .zero) * 3 > run.length ? start : nil
+    return isHindered && end - .zero > stall && (end - .zero) * 3 > run.length ? starts : nil
   }
 
   func groupRemarks() -> [Draft] {

@@ -10,6 +10,12 @@ extension Story {
       return (sentence, sentence.wordings(in: words)[0])
     }
     if let doubt = unsureFall, let title = doubt.title(in: words) { return (doubt, title) }
+    if facts.violations.isEmpty, let lead = facts.leaderships.last, lead.stretch.mayBeginLater,
+      case let doubt = LeadsThroughout(leadership: lead, run: run, begins: lead.stretch.begins), isOfShown(doubt),
+      !lead.stretch.isEarlier, let title = doubt.title(in: words)
+    {
+      return (doubt, title)
+    }
     let isOfDecree = words.dialect.capabilities.has(.decree)
     for lesson in Lesson.allCases where words.dialect.lessons.contains(lesson.rawValue) {
       if isOfDecree, !lesson.isOfDecrees { continue }
@@ -89,7 +95,7 @@ extension Story {
     case .noLeader: noLeader()
     case .suspicion: suspicion()
     case .spread: spread()
-    case .steadyLeader: steadyLeader()
+    case .steadyLeader: steadyLeader() ?? passingLead()
     }
   }
 

@@ -198,6 +198,14 @@ extension Story {
     return LeadsThroughout(leadership: leader, run: run, begins: unsureBeginning(of: leader))
   }
 
+  func passingLead() -> (any Headline)? {
+    let leads = facts.leaderships
+    guard leads.count == 2, leads[0].node != leads[1].node, !leads[0].stretch.isOpen, !leads[1].stretch.isEarlier,
+      !leads[1].stretch.mayBeginLater
+    else { return nil }
+    return LeadPasses(old: leads[0], new: leads[1])
+  }
+
   /// Between when a lead began that is stamped before what is told, if that may have been later. O(events).
   private func unsureBeginning(of lead: Leadership) -> ClosedRange<Instant>? {
     guard facts.isImported, lead.stretch.isEarlier else { return nil }

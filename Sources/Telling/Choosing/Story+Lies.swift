@@ -19,7 +19,8 @@ extension Story {
       return LiarAccused(
         conviction: Conviction(of: suspect, in: caught),
         tales: tales.flatMap { $0.messages.allSatisfy { isShown($0.target) } ? $0 : nil },
-        liar: facts.liars.first { $0.node == suspect })
+        liar: facts.liars.first { $0.node == suspect },
+        sparesLiars: facts.detections.contains { $0.suspect == suspect && !accusations.isHonest($0.node) })
     }
     if let equivocation = facts.equivocations.first(where: \.isHeard) {
       return LiarUnaccused(
@@ -156,8 +157,8 @@ extension Story {
     let quarantines = facts.quarantines.filter { accusations.isHonest($0.node) }
     guard let first = quarantines.first else { return refused }
     let isOnly = facts.detections.allSatisfy { !accusations.isHonest($0.node) || $0.suspect == first.suspect }
-    return refused + [
-      Draft(Quarantined(quarantines: quarantines, isOnlyLiar: isOnly), at: first.first, Weight.quarantine)
-    ]
+    let sentence = Quarantined(
+      quarantines: quarantines, isOnlyLiar: isOnly, sparesLiars: quarantines.count < facts.quarantines.count)
+    return refused + [Draft(sentence, at: first.first, Weight.quarantine)]
   }
 }

@@ -16,3 +16,15 @@ extension Story {
     toldNotes.map(NoteListed.init) + (moreNotes.isEmpty ? [] : [MoreNotes(notes: moreNotes)])
   }
 }
+
+extension RunFacts {
+  /// For text, which has no lack of room: the remarks of a picture with every note of the author, and each whole.
+  func withWholeNotes(_ callouts: [Callout]) -> [Callout] {
+    guard !notes.isEmpty else { return callouts }
+    let words = Wording(self)
+    let whole = notes.map {
+      Callout(at: $0.at, node: $0.node, text: $0.told(in: words, limit: 10_000), weight: Weight.note)
+    }
+    return (callouts.filter { !$0.isAuthors } + whole).sorted { $0.at < $1.at }
+  }
+}

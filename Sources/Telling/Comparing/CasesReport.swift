@@ -67,13 +67,14 @@ public struct CasesReport: Sendable {
   ///   - medians: the run that is drawn for each row.
   ///   - seeds: how many runs each row has.
   ///   - zero: what the axis calls zero: "the first leader"; nil for the start.
-  public func subtitle(of medians: [RunFacts], seeds: Int, zero: String?) -> String {
+  ///   - hasFailures: whether some of these runs could not be made or aligned.
+  public func subtitle(of medians: [RunFacts], seeds: Int, zero: String?, hasFailures: Bool = false) -> String {
     let stories = medians.map { Story($0) }
     let about = RunsAbout(summaries: stories.map { $0.summary() }, source: nil)
     // What befalls the median runs need not befall the others.
     var sentences = [about.systemsAndSizes(in: stories.map(\.words), called: labels) + "."]
     if let zero { sentences.append(Wording.origin(zero)) }
-    sentences.append(RowsShowMedians(runs: Count("runs of a row", seeds)).title)
+    sentences.append(RowsShowMedians(runs: Count("runs of a row", seeds), hasFailures: hasFailures).title)
     return sentences.joined(separator: " ")
   }
 

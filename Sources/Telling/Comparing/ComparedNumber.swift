@@ -60,15 +60,26 @@ public struct ComparedNumber: Sendable {
     let imports = facts.count { if case .imported = $0.header.source { true } else { false } }
     let areOfOneOrigin = imports == 0 || imports == facts.count
     let vacancies = ComparedNumber(MeasureCatalog.withoutLeader, facts, labels).digits
+    let reachAll = facts.map { run in run.spreads.first.map { run.nodesDownAtEnd.isSuperset(of: run.unreached(by: $0)) }
+    }
+    // Beside a leader that steps down behind a cut, one that does not would look better, unless the time without writes says otherwise.
+    let flattersStale =
+      !areOfOneSystem && !facts.allSatisfy(\.dialect.capabilities.hasVotes)
+      && facts.contains { !$0.cuts.isEmpty && !$0.overlaps.isEmpty }
     for measure in measures {
+      if flattersStale, measure.name.hasSuffix("without-leader") { continue }
+      // Whether a node has heard just before it went down for good says nothing of how news spread.
+      if reachAll.allSatisfy({ $0 == true }), facts.contains(where: { !$0.nodesDownAtEnd.isEmpty }),
+        ["coverage", "nodes-left-out"].contains(measure.name)
+      {
+        continue
+      }
       if !areOfOneLength || !areOfOneOrigin, growing.contains(measure.name) { continue }
       if !areOfOneSystem, measure.name == "max-term" { continue }
       // How many nodes something reached says nothing where there are more of them.
       if !isOfOneSize, ["coverage", "nodes-that-decide"].contains(measure.name) { continue }
       // News that die out early are not fast.
-      if measure.name == "rounds", Set(facts.map { $0.spreads.first?.nodes.count == $0.nodes.count }).count > 1 {
-        continue
-      }
+      if measure.name == "rounds", Set(reachAll).count > 1 { continue }
       // Who is elected by nobody has no such time.
       if measure.name == "time-without-writes", !facts.allSatisfy(\.dialect.capabilities.hasVotes) { continue }
       guard facts.allSatisfy({ $0.dialect.measures.contains(measure.name) }) else { continue }
@@ -131,7 +142,8 @@ public struct ComparedNumber: Sendable {
 
   private static let grave = ["violations", "terms-led-twice", "lost-writes", "stale-reads", "detections", "refused"]
   private static let marked = [
-    "elections", "split-votes", "ballots", "time-without-writes", "time-without-leader", "refused-requests",
+    "elections", "split-votes", "ballots", "time-without-writes", "time-without-leader", "longest-stall",
+    "refused-requests",
     "commits", "decisions", "nodes-that-decide", "coverage", "rounds", "last-node", "bytes-sent", "time-apart",
     "hashes-compared", "time-to-decide", "deepest-reorganisation", "lost-blocks", "time-to-suspect", "time-to-answer",
   ]

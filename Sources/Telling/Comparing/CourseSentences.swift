@@ -24,16 +24,17 @@ struct FirstDifference: CourseSentence {
   func told(in words: Wording, besides others: Wording, called label: String) -> String {
     let when = divergence.at == .zero ? "from the start" : "at \(divergence.at)"
     let at = "first difference \(when)\(isShifted ? ", timing aside" : "")"
+    let unlike = !divergence.isLater ? "but not" : isShifted ? "in another order than" : "sooner than"
     switch (here?.told(in: words), there?.told(in: others)) {
     case (let here?, let there?) where here != there && here == there.replacing(" sends ", with: " sends a falsified "):
       return "\(at): \(here); \(label): an honest one"
     case (let here?, let there?) where here == there: return "\(at): \(here), in another way than in \(label)"
     case (let here?, let there?) where isFirstHere && isFirstThere: return "\(at): \(here); \(label): \(there)"
     case (let here?, _) where isFirstHere:
-      return "\(at): \(here), \(divergence.isLater ? "sooner than" : "but not") in the first run"
+      return "\(at): \(here), \(unlike) in the first run"
     case (_, let there?):
       return
-        "\(at): in the first run \(there), \(divergence.isLater ? "sooner than" : "but not") in this one"
+        "\(at): in the first run \(there), \(unlike) in this one"
     default: return at
     }
   }

@@ -19,7 +19,7 @@ package struct ChainTelling {
   }
 
   /// Blocks count from the start of the run, which a part of it has to say.
-  package var headline: String { lesson.wordings(in: words)[0] + (begin > .zero ? ", from 0 to \(end)" : "") }
+  package var headline: String { lesson.wordings(in: words)[0] + (begin > .zero ? " (counted from 0 to \(end))" : "") }
 
   /// "B3".
   package func label(of block: ChainBlock) -> String { words.block(block.name, of: block.miner) }

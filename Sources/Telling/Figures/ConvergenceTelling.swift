@@ -189,11 +189,13 @@ package struct ConvergenceTelling {
       toldLosses == 0
       ? 0
       : toldLosses + others.count { $0.weight >= Weight.lostWrite && !reserve.map(\.callout.text).contains($0.text) }
-    let room = max(least, Self.mostRemarks - grave.count - (needsCourse ? 1 : 0))
+    // What the author has written displaces nothing.
+    let most = Self.mostRemarks + grave.count(where: \.isAuthors)
+    let room = max(least, most - grave.count - (needsCourse ? 1 : 0))
     let kept = (others + spare).sorted { $0.weight > $1.weight }.prefix(room)
     let told = (callouts + spare).filter { grave.contains($0) || kept.contains($0) }
     let further = course.map(\.callout).filter { one in !told.contains { $0.at == one.at } }
-    return (told + further.prefix(max(0, Self.mostRemarks - told.count))).sorted { $0.at < $1.at }
+    return (told + further.prefix(max(0, most - told.count))).sorted { $0.at < $1.at }
   }
 
   /// What is said here and not of the run.

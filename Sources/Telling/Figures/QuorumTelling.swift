@@ -84,8 +84,11 @@ package struct QuorumTelling {
     let (first, second) = (rows[pair.first], rows[pair.second])
     if overlap.shared.isEmpty { return QuorumsShareNobody(first: first, second: second, nodes: nodes) }
     if overlap.distinct == 1 { return OneQuorumForAll(quorums: rows) }
-    // Only who is asked before anything is proposed remembers.
-    if facts.violations.isEmpty, first.term < second.term, [.election, .promises].contains(second.kind) {
+    // Only who is asked before anything is proposed remembers, and only as long as its disk does.
+    let forgets = facts.diskFaults.contains {
+      $0.kind.losesWrites && overlap.shared.contains($0.node) && $0.at <= second.at
+    }
+    if facts.violations.isEmpty, !forgets, first.term < second.term, [.election, .promises].contains(second.kind) {
       return WitnessRemembers(first: first, second: second, overlap: overlap)
     }
     return AllQuorumsShare(overlap: overlap, violations: facts.violations)

@@ -39,6 +39,7 @@ public struct IncidentList {
     if !incident.cuts.isEmpty {
       parts.append(incident.cuts.count == 1 ? "cut" : Wording.count(incident.cuts.count, "cut"))
     }
+    if !incident.stalls.isEmpty { parts.append("slow disk") }
     return parts.isEmpty ? words.noLeader : parts.joined(separator: ", ")
   }
 }

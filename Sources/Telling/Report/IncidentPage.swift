@@ -32,7 +32,7 @@ public struct IncidentPage {
   public func text(picture: String? = nil, title: String = "") -> String {
     let headings =
       title.isEmpty
-      ? ["# \(caption.headline)"] : ["# \(Self.escaped(title.tamed(to: 240)))", "**\(caption.headline)**"]
+      ? ["# \(caption.headline)"] : ["# \(Self.escaped(title.tamed(to: 1_000)))", "**\(caption.headline)**"]
     var parts = headings + [subtitle] + nameKey
     if let picture { parts.append("![\(caption.alt)](\(picture))") }
     parts.append(Self.table(["", ""], facts.keyNumbers.map { [$0.value, $0.meaning] }))
@@ -72,7 +72,7 @@ public struct IncidentPage {
 
   /// The remarks of the picture, and between them what it has no room for and a post-mortem is asked: the first requests that failed.
   private var happenings: [[String]] {
-    var rows = caption.callouts.map {
+    var rows = facts.withWholeNotes(caption.callouts).map {
       row($0.at, $0.node, strong($0.text + Prose($0.principle.map { " " + $0 } ?? "")), evidence.line(for: $0))
     }
     func line(_ kind: EventKind, at time: Instant, on node: NodeID) -> SourceLine? {

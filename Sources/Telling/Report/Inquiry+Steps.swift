@@ -33,7 +33,9 @@ extension Inquiry {
       drafts += suspicion(before: gap) + attempts(in: gap, isOnly: isOnly) + lowerBids(in: gap)
       // No other step stands at its beginning.
       if !gap.trigger.isFault, gap.trigger.fallen == nil, !gap.stretch.isFromStart {
-        drafts.append(Draft(Interrupts(onset: onset(of: gap)), at: gap.stretch.from, Weight.Step.fault))
+        drafts.append(
+          Draft(
+            Interrupts(onset: onset(of: gap)), at: gap.stretch.from, node: gap.trigger.stall?.node, Weight.Step.fault))
       }
     }
     for index in drafts.indices where longest?.stretch.covers(drafts[index].at) == true {
@@ -226,7 +228,13 @@ extension Inquiry {
     let first = facts.leaderless.first(where: \.isStartUp)?.to
     let begins = leads { scope.covers($0.from) && !$0.isFromStart && !$0.isEarlier && $0.from != first }
     let known = untold.map(\.next) + successions.filter { ends.contains($0.old) }.map(\.new)
-    return ends.compactMap(remark(onEndOf:)) + begins.filter { !known.contains($0) }.map(remark(onBeginningOf:))
+    let ending = facts.leaderships.compactMap(handover(ending:))
+    let futile = facts.handovers.filter { scope.covers($0.at) && !facts.isImported && !ending.contains($0) }.prefix(3)
+      .map {
+        Draft(HandsOverInVain(handover: $0), at: $0.at, node: $0.node, Weight.Step.leader)
+      }
+    return futile + ends.compactMap(remark(onEndOf:))
+      + begins.filter { !known.contains($0) }.map(remark(onBeginningOf:))
   }
 
   private func remark(onEndOf lead: Leadership) -> Draft? {

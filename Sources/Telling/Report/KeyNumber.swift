@@ -110,9 +110,12 @@ extension RunFacts {
       waits.isEmpty ? .zero : min(waits[waits.count * 3 / 4], Elapsed(microseconds: (end - begin).microseconds / 20))
     let open = requests.filter { $0.confirmed == nil }
     let young = open.count { !$0.isRefused && $0.wait?.givenUp == nil && end - $0.at < usual }
+    // Beyond a window they may yet be answered in good time.
+    let waiting = open.count { !$0.isRefused && $0.wait?.givenUp ?? .never > end }
+    let deadline = end < header.end && waiting > young ? "by \(Wording(self).instant(end))" : "in time"
     return KeyNumber(
       "\(open.count - young) of \(requests.count - young)",
-      "requests refused, or not answered in time"
+      "requests refused, or not answered \(deadline)"
         + (young == 0 ? "" : "; \(Wording.word(young)) more under way"), isNone: open.isEmpty)
   }
 
@@ -178,7 +181,9 @@ extension RunFacts {
         Wording.length(of: stretch), "in which \(what)\(stretch.isOpen && !stretch.isLater ? ", to the end" : "")")
     }
     var numbers: [KeyNumber] = []
-    let outages = outages.filter { !($0.stretch.isOpen && isRemoved($0.node, at: $0.stretch.from)) }
+    let outages = outages.filter {
+      !($0.stretch.isOpen && (isImported || $0.kind == .stop) && isRemoved($0.node, at: $0.stretch.from))
+    }
     // Beyond the edge of a window, logs may tell that it was over long before.
     func isMeasured(_ stretch: Stretch) -> Bool {
       !isImported && faults.count == 1 || !stretch.isEarlier && !stretch.isLater

@@ -8,6 +8,8 @@ package struct LogEvidence {
     package var node: NodeID
     package var kind: EventKind
     package var line: SourceLine
+    /// Of a `state`.
+    var role: Role?
   }
 
   @Boxed private var facts: RunFacts
@@ -55,7 +57,9 @@ package struct LogEvidence {
       // The line of a crash that was concluded is the last one before it, and tells of something else.
       if events[index].kind == .crash, events[index].provenance == .inferred { return nil }
       return facts.timeline.sourceLine(ofEvent: index).map {
-        Entry(node: events[index].node, kind: events[index].kind, line: $0)
+        Entry(
+          node: events[index].node, kind: events[index].kind, line: $0,
+          role: events[index].kind == .state ? events[index].role : nil)
       }
     }
   }
@@ -66,8 +70,10 @@ package struct LogEvidence {
     if let line = callout.explanation.flatMap(facts.timeline.sourceLine(ofEvent:)) { return line }
     let all = entries(at: callout.at)
     let own = all.filter { callout.node == nil || $0.node == callout.node }
-    if let cause = own.first(where: { $0.kind == callout.cause }) { return cause.line }
+    // Under one stamp a node may step down and stand again.
+    if let cause = own.first(where: { $0.kind == callout.cause && $0.role != .follower }) { return cause.line }
     if let reason = callout.node.flatMap({ reason(forWhich: $0, stepsDownAt: callout.at) }) { return reason }
+    if callout.tellsStepDown, let fall = own.first(where: { $0.role == .follower }) { return fall.line }
     // What a node has become says more than what it did on the way there, and the last of it most.
     let candidates = own.isEmpty ? all : own
     let change = candidates.last { [.state, .stop, .restart].contains($0.kind) }

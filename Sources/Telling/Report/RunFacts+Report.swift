@@ -34,7 +34,8 @@ extension RunFacts {
       return doubt.map { instant.text(within: Elapsed(microseconds: $0.microseconds / 10 + 1)) }
         ?? words.instant(instant)
     }
-    if !caption.callouts.isEmpty { text += "\n" + Self.align(caption.callouts.map { [when($0.at), $0.text.plain] }) }
+    let callouts = withWholeNotes(caption.callouts)
+    if !callouts.isEmpty { text += "\n" + Self.align(callouts.map { [when($0.at), $0.text.plain] }) }
     let missing = LogEvidence(of: self).missingLogs
     let remarks = (missing.isEmpty ? [] : ["no log of \(words.list(missing)) was read"]) + header.remarks
     if !remarks.isEmpty {

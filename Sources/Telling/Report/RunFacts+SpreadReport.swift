@@ -18,6 +18,7 @@ extension RunFacts {
     }
     guard let widest = widestSpread else { return lines }
     let coverage = widest.coverage
+    if spreads.count > 1, !widest.rounds.isEmpty { lines.append(["rounds of", words.text(widest.what, limit: 32)]) }
     for (index, round) in widest.rounds.enumerated() where round.ended > 0 {
       let known = coverage[min(index + 1, coverage.count - 1)]
       var parts = ["\(Wording.digits(round.useful)) told someone new"]

@@ -144,10 +144,10 @@ struct LiesAndAccusers: Description {
   let doubts: [Notice]
 
   func told(in words: Wording) -> String {
-    let phrase = words.lies(of: liars) ?? ""
+    let phrase = words.lies(of: liars).map { liars.count > 1 ? Wording.capitalised($0) : $0 } ?? ""
     if detections.isEmpty {
       let doubters = Set(doubts.map(\.node)).count
-      let who = "\(Wording.count(doubters, "node")) \(doubters == 1 ? "notices" : "notice")"
+      let who = "\(Wording.count(doubters, "honest node")) \(doubters == 1 ? "notices" : "notice")"
       return doubts.isEmpty
         ? "\(phrase); \(Wording.fate(of: liars))" : "\(phrase); \(who) it and nobody can tell who lies"
     }
@@ -168,7 +168,10 @@ struct FaultsListed: Description {
   func told(in words: Wording) -> String {
     var parts: [String] = []
     if violations.number > 0 { parts.append("rules are broken \(Wording.times(violations.number))") }
-    parts += outages.count > 2 ? [Wording.count(outages.count, "outage")] : outages.map { phrase(for: $0, words) }
+    let unsure = outages.count(where: \.stretch.mayBeginLater)
+    let doubt = unsure == 0 ? "" : ", of which \(Wording.word(unsure)) may begin only later"
+    parts +=
+      outages.count > 2 ? [Wording.count(outages.count, "outage") + doubt] : outages.map { phrase(for: $0, words) }
     parts += cuts.count > 2 ? [Wording.count(cuts.count, "network cut")] : cuts.map { phrase(for: $0, words) }
     // A sentence that opens with a node's name keeps the name as it is spelt.
     let opensWithName = violations.number == 0 && (1...2).contains(outages.count)
@@ -227,7 +230,7 @@ struct MessagesSummed: Description {
     let refused = messages.lost(to: .refused)
     let lost = places.filter { messages.lost(to: $0.0) > 0 }
     if messages.lostInAll > refused {
-      sentence += ", \(Wording.word(messages.lostInAll - refused)) lost"
+      sentence += ", \(Wording.word(messages.lostInAll - refused))\(lost.map(\.0) == [.byzantine] ? "" : " lost")"
       let parts = lost.map { "\(Wording.word(messages.lost(to: $0.0))) \($0.1)" }
       sentence += lost.count == 1 ? " \(lost[0].1)" : ": \(Wording.join(parts))"
     }

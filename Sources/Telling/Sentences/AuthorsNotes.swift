@@ -7,15 +7,18 @@ extension AuthorsNote {
 
   /// "Note on A", "Note".
   fileprivate func heading(in words: Wording) -> String { node.map { "Note on \(words.name($0))" } ?? "Note" }
+
+  /// With at most `limit` of its letters.
+  func told(in words: Wording, limit: Int) -> Prose {
+    say("", heading(in: words) + ":", " " + words.text(text, limit: limit))
+  }
 }
 
 /// "Note on A: snapshot taken"
 struct AuthorNotes: Remark {
   let note: AuthorsNote
 
-  func told(in words: Wording) -> Prose {
-    say("", note.heading(in: words) + ":", " " + words.text(note.text, limit: 240))
-  }
+  func told(in words: Wording) -> Prose { note.told(in: words, limit: 240) }
 }
 
 /// "Twelve more notes from here on."

@@ -196,6 +196,8 @@ struct BallotsDecide: Headline {
   var rivals: [ClientRequest] = []
   /// Those of other ballots, which are under way where what is told begins.
   var earlier: [Leadership] = []
+  /// Whether more ballots begin after the decision.
+  var isFollowed = false
   /// Where there is no decision.
   var chosen: Chosen?
 
@@ -229,7 +231,7 @@ struct BallotsDecide: Headline {
     let one = "One \(words.era.one) \(words.decide.one)"
     let length = decision.at - (ballots.first?.start ?? .zero)
     if ballots.count == 1 { return ["\(one) \(what) in \(length)", "\(one) in \(length)"] }
-    let which = ballots.last?.term == decision.term ? "the last" : words.term(decision.term)
+    let which = ballots.last?.term == decision.term && !isFollowed ? "the last" : words.term(decision.term)
     let link =
       isDuel ? "duel, and \(which) \(words.decide.one)" : "until \(words.name(decision.node)) \(words.decide.one)"
     return ["\(what)", "a value"].map { "\(count) \(link) \($0)" }

@@ -42,8 +42,10 @@ struct CommandCommitted: RemarkOnMessage {
   private func holding(_ holders: [NodeID], _ words: Wording) -> String {
     if holders.isEmpty { return "" }
     let hold = holders.count == 1 ? "holds" : "hold"
-    guard holders.count == nodes.number, holders.count > 2 else { return ": \(words.list(holders)) \(hold) it" }
-    // After a colon it would be read as the reason, and fewer are enough.
+    // After a colon it would be read as the reason, also where some of them do not count or fewer are enough.
+    guard holders.count == nodes.number, holders.count > 2 else {
+      return "\(words.areAllVoters ? ":" : "; by then") \(words.list(holders)) \(hold) it"
+    }
     return "; by then \(Wording.all(nodes.number, "node")) hold it"
   }
 }

@@ -136,7 +136,7 @@ struct EndsUnfinished: TableSentence {
     if open.count == all { return ["\(all == 2 ? "Both" : "All \(Wording.word(all))") runs \(plain)"] }
     let counted = "\(Wording.capitalised(Wording.word(open.count))) of \(Wording.word(all)) runs \(ending)"
     guard hasNames, open.count <= 2 else { return ["\(by.opening): \(Wording.word(open.count)) \(ending)", counted] }
-    let which = Wording.capitalised(Wording.with(Wording.join(open.map { number.labels[$0] })))
+    let which = Wording.capitalised(Wording.with(Wording.join(labels: open.map { number.labels[$0] })))
     return ["\(which), the run\(open.count == 1 ? "" : "s") \(plain)", counted]
   }
 }
@@ -161,7 +161,8 @@ struct NumberRanges: TableSentence {
     let whose = known.count == number.values.count ? by.opening : Wording.capitalised(share)
     let range = "\(whose): \(low == 0 ? "up" : number.told(low)) to \(number.brief(high))"
     // One run against all others.
-    if hasNames, known.count == number.values.count, known.count > 3, Set(known).count == 2,
+    if hasNames, known.count == number.values.count, known.count > 3 || known.count(where: { $0 == 0 }) == 2,
+      Set(known).count == 2,
       let odd = [high, low].first(where: { value in known.count { $0 == value } == 1 }), let name = names(with: odd)
     {
       let usual = odd == high ? low : high
@@ -180,7 +181,7 @@ struct NumberRanges: TableSentence {
   /// Nil where they are too many.
   private func names(with value: Int64) -> String? {
     let names = zip(number.labels, number.values).filter { $0.1 == value }.map(\.0)
-    return names.count <= 2 ? Wording.join(names) : nil
+    return names.count <= 2 ? Wording.join(labels: names) : nil
   }
 }
 

@@ -59,3 +59,14 @@ extension Wording {
     }
   }
 }
+
+/// "A stalls on its disk: it sends nothing while it waits for a write."
+struct StallsOnDisk: Remark {
+  let stall: DiskStall
+
+  func told(in words: Wording) -> Prose { say("", words.told(stall), ": it sends nothing while it waits for a write.") }
+}
+
+extension Wording {
+  func told(_ stall: DiskStall) -> String { "\(name(stall.node)) stalls on its disk" }
+}

@@ -77,7 +77,9 @@ struct Stands: Remark {
     let first = election.candidacies[0]
     let name = words.name(first.node)
     guard first.timedOut else { return say("\(name) \(words.stand.one) ", "\(words.term(election.term))", ".") }
-    let needsNobody = first.asks == 0 && first.votes.isEmpty && election.isWon && first.end == first.start
+    // Logs may not tell that a winner is the only voter.
+    let needsNobody =
+      first.asks == 0 && first.votes.isEmpty && election.isWon && (first.end == first.start || words.isOfLogs)
     if words.isAboutOneNode || needsNobody {
       return say("\(name) times out and enters ", words.term(election.term), ".")
     }
@@ -207,7 +209,9 @@ struct Wins: RemarkOnMessage {
         "\(words.possessive($0)) \(words.answer.one) gives \(name) \(words.share(majority)). "
       } ?? ""
     if let gap = victory.gap {
-      return say(opening, "\(name) \(words.lead.one)\(words.era("", victory.term))", price(of: gap, words))
+      return say(
+        opening, "\(name) \(words.lead.one)\(words.era("", victory.term))",
+        price(of: gap, words) + words.doubt(within: gap.ends))
     }
     let ending = victory.lateVoter.map { ", before \(words.possessive($0)) \(words.vote.one) lands." } ?? "."
     // A time of day is long, and stands beside the remark or on the axis.

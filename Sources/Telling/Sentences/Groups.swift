@@ -36,7 +36,8 @@ struct GroupsStall: Headline, Remark {
   func told(in words: Wording) -> Prose {
     let names = blow.stalls.map { words.text($0.group, limit: 24) }
     let which = (2...4).contains(names.count) && names.count < blow.groups ? ": \(Wording.join(names))" : ""
-    return say("", Wording.capitalised("\(subject(words)) cannot \(words.commit.many)"), "\(which).")
+    let all = blow.others == 0 ? "" : "; that makes \(Wording.share(names.count + blow.others, of: blow.groups))"
+    return say("", Wording.capitalised("\(subject(words)) cannot \(words.commit.many)"), "\(which)\(all).")
   }
 }
 
@@ -62,11 +63,32 @@ struct GroupsRecover: Remark {
 }
 
 /// "Range r1 cannot commit for the first 1.54 s".
-struct GroupStartsLate: Headline {
-  let start: LateStart
+struct GroupsStartLate: Headline {
+  /// At one instant; one at least.
+  let starts: [LateStart]
 
   func wordings(in words: Wording) -> [String] {
-    let group = Wording.capitalised("\(words.dialect.words[.group].one) \(words.text(start.group, limit: 24))")
-    return ["\(group) cannot \(words.commit.many) \(start.at.map { "for the first \($0)" } ?? "from start to end")"]
+    let when = starts[0].at.map { "for the first \($0)" } ?? "from start to end"
+    return words.subjects(ofGroups: starts.map(\.group)).map { "\($0) cannot \(words.commit.many) \(when)" }
+  }
+}
+
+/// "Ranges r1 and r2 cannot commit from before 800 ms to the end".
+struct GroupsStillStall: Headline {
+  /// They have begun before what is told, and end together; one at least.
+  let stalls: [Stall]
+
+  func wordings(in words: Wording) -> [String] {
+    let when = "from \(words.start(of: stalls[0].stretch)) \(words.end(of: stalls[0].stretch))"
+    return words.subjects(ofGroups: stalls.map(\.group)).map { "\($0) cannot \(words.commit.many) \(when)" }
+  }
+}
+
+extension Wording {
+  /// "Ranges r1 and r2", then "Two ranges".
+  fileprivate func subjects(ofGroups groups: [LabelID]) -> [String] {
+    let (noun, names) = (dialect.words[.group], groups.map { text($0, limit: 24) })
+    let named = names.count <= 3 ? ["\(noun.form(names.count)) \(Self.join(names))"] : []
+    return (named + [Self.count(names.count, noun)]).map(Self.capitalised)
   }
 }

@@ -160,6 +160,7 @@ struct Onset: Sentence {
       let verb = cut.provenance == .logged ? "is" : "appears"
       return cutOff.map { "\(words.name($0.node)) \(verb) cut off" } ?? "The network \(verb) cut"
     }
+    if let stall = interruption.trigger.stall { return words.told(stall) }
     let higher = election.map { "\(words.possessive($0.candidacies[0].node)) higher \(words.era.one)" }
     guard let name = interruption.trigger.fallen.map({ words.name($0.node) }) else {
       return higher.map { "\($0) costs the \(words.leader.one) its \(words.majority)" }

@@ -26,6 +26,7 @@ struct LongestVacancy: Remark {
     if let cut = trigger.cuts.first {
       return " after the network \(cut.provenance == .logged ? "is" : "appears") cut"
     }
+    if let stall = trigger.stall { return " after \(words.told(stall))" }
     return trigger.fallen.map { " after \(words.name($0.node)) steps down" } ?? ""
   }
 }
@@ -161,5 +162,16 @@ struct AllStart: Remark {
     return words.votesAreSpent
       ? start.term.isKnown ? say("\(opening) in ", "\(words.term(start.term))", ".") : say("\(opening).")
       : say("\(opening) and have ", "\(words.grant.done) no \(words.era.one)", ".")
+  }
+}
+
+/// "A tries to hand over to E, and takes no new write while it does."
+struct HandsOverInVain: Remark {
+  let handover: Handover
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.name(handover.node)) tries to hand over to \(words.name(handover.successor))",
+      ", and takes no new write while it does.")
   }
 }

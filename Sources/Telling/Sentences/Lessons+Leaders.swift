@@ -256,7 +256,7 @@ struct LeadsThroughout: Headline {
     if !run.isWhole {
       let part = words.extent(of: run)
       return [
-        leads ? "\(name) leads all the time \(part)" : "\(name) is the \(words.leader.one) \(part)",
+        leads ? "\(name) leads all the time \(part)" : "\(name) is the \(words.leader.one) all the time \(part)",
         "One \(words.leader.one) \(part)",
       ]
     }
@@ -333,5 +333,15 @@ struct SeveralTroubles: Headline {
     }
     let short = split > 0 ? "\(span), \(tried), \(Wording.word(split)) split" : "\(span), \(tried)"
     return ["\(span): \(parts.joined(separator: ", "))", short, "\(span), \(Wording.count(won, words.leader))"]
+  }
+}
+
+/// "n2 takes over from n1 as the leader", where nothing tells why.
+struct LeadPasses: Headline {
+  let old: Leadership
+  let new: Leadership
+
+  func wordings(in words: Wording) -> [String] {
+    ["\(words.name(new.node)) takes over from \(words.name(old.node)) as the \(words.leader.one)"]
   }
 }

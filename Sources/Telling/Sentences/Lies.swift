@@ -105,6 +105,8 @@ struct Quarantined: Remark {
   let quarantines: [Quarantine]
   /// Whether honest nodes have detected nobody else.
   let isOnlyLiar: Bool
+  /// Whether liars refuse messages too, which are not counted.
+  let sparesLiars: Bool
 
   func told(in words: Wording) -> Prose {
     let count = quarantines.reduce(0) { $0 + $1.count }
@@ -113,7 +115,7 @@ struct Quarantined: Remark {
       count == 1
       ? "a message from \(suspect) is refused"
       : "\(Wording.word(count)) messages from \(isOnlyLiar ? suspect : "liars") are refused, the first of them here"
-    return say("", "Quarantine:", " \(whose).")
+    return say("", sparesLiars ? "Quarantine among the honest:" : "Quarantine:", " \(whose).")
   }
 }
 
@@ -134,18 +136,22 @@ struct LiarAccused: Headline {
   let tales: TwoTales?
   /// Its first lie, where nobody saw two tales.
   let liar: LiarCount?
+  /// Whether another liar accuses it too, and is not counted.
+  var sparesLiars = false
 
   func wordings(in words: Wording) -> [String] {
     let nodes = conviction.nodes
     // From which of several lies it was found out is not known.
     let start = tales?.equivocation.at ?? (liar?.total == 1 ? liar?.first : nil)
-    let who = nodes.count == 2 ? "both" : nodes.count > 3 ? Wording.count(nodes.count, "node") : words.list(nodes)
+    let counted = Wording.count(nodes.count, sparesLiars ? "honest node" : "node")
+    let who = nodes.count == 2 ? "both" : nodes.count > 3 ? counted : words.list(nodes)
     let verb = words.accuse.form(nodes.count)
     let within = start.map { " within \(conviction.at - $0)" } ?? ""
     let tally = tales.map { ["\(words.told($0)); \(who) \(verb) it\(within)"] } ?? []
     let name = words.name(conviction.suspect)
     return tally + [
-      "\(name) lies; \(words.list(nodes)) \(verb) it\(within)", "\(name) lies and is \(words.accuse.done)\(within)",
+      "\(name) lies; \(sparesLiars ? counted : words.list(nodes)) \(verb) it\(within)",
+      "\(name) lies and is \(words.accuse.done)\(within)",
       "A liar is \(words.accuse.done)",
     ]
   }

@@ -234,16 +234,16 @@ extension Wording {
   /// "A and B elect A in t2", "C alone commits x=1".
   fileprivate func deed(_ quorum: Quorum, of nodes: Count) -> String {
     let (members, decider) = (quorum.members, name(quorum.decider))
-    let isOne = members.count == 1 && (quorum.kind != .witness || members == [quorum.decider])
+    let isOne = members.count == 1 && (quorum.access != nil || members == [quorum.decider])
     let who =
       isOne
       ? "\(decider) alone"
       : members.count <= 3
         ? names(members)
         : quorum.voters.isEmpty ? Self.share(members.count, of: nodes.number) : Self.count(members.count, "node")
-    let (s, form, term) = (isOne ? "s" : "", isOne ? 1 : 2, dialect.short(quorum.term))
+    let (s, form, term) = (members.count == 1 ? "s" : "", members.count, dialect.short(quorum.term))
     switch quorum.kind {
-    case .election: return isOne ? "\(decider) elects itself in \(term)" : "\(who) elect \(decider) in \(term)"
+    case .election: return isOne ? "\(decider) elects itself in \(term)" : "\(who) elect\(s) \(decider) in \(term)"
     case .promises: return "\(who) \(grant.form(form)) \(term)"
     case .commit:
       let what = quorum.count > 1 ? "\(quorum.count) \(dialect.words[.entry].many)" : committed(quorum)
@@ -251,7 +251,7 @@ extension Wording {
     case .acceptance: return "\(who) accept\(s) \(text(quorum.value, limit: 24))"
     case .witness:
       let value = text(quorum.value, limit: 24)
-      return isOne ? "\(decider) \(decide.one) \(value) by itself" : "\(who) let \(decider) \(decide.many) \(value)"
+      return isOne ? "\(decider) \(decide.one) \(value) by itself" : "\(who) let\(s) \(decider) \(decide.many) \(value)"
     case .transaction: return "\(decider) \(decide.one) \(text(quorum.value, limit: 24))"
     case .read, .write: return "\(who) answer\(s) \(access(quorum))"
     }

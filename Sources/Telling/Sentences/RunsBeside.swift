@@ -145,9 +145,12 @@ struct MedianOfRow: TableSentence {
 /// "Each row shows the median of 500 runs; the bars show all."
 struct RowsShowMedians: TableSentence {
   let runs: Count
+  var hasFailures = false
 
   var wordings: [String] {
-    ["Each row shows the median of \(Wording.digits(runs.number)) runs; the bars show all."]
+    [
+      "Each row shows the median of \(hasFailures ? "up to " : "")\(Wording.digits(runs.number)) runs; the bars show all."
+    ]
   }
 }
 

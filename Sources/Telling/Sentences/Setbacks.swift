@@ -131,7 +131,8 @@ struct PreVotesFail: Remark {
     let why = words.refusal(
       by: (refusers.isSubset(of: nodes) ? refusers : refusers.subtracting(nodes)).sorted(), failed.reason)
     let deed = "\(nodes.count == 1 ? "asks" : "ask") for \(words.dialect.words[.preVote].withArticle) in vain"
-    return say("", "\(words.opening(nodes)) \(deed)", ": \(why ?? "no \(words.majority) is in reach").")
+    let later = failed.last.flatMap { words.refusal(by: [$0.source], $0.detail) }.map { "; later \($0)" } ?? ""
+    return say("", "\(words.opening(nodes)) \(deed)", ": \(why ?? "no \(words.majority) is in reach")\(later).")
   }
 }
 
@@ -142,6 +143,7 @@ struct IsElected: Remark {
   let majority: Majority
 
   func told(in words: Wording) -> Prose {
+    let doubt = words.doubt(within: leadership.stretch.begins)
     let votes = election.candidacies.filter { $0.node == leadership.node }.flatMap(\.votes)
     let counted = votes.filter { $0.isGrant && $0.received ?? .never <= leadership.stretch.from }
     let voters = Set(counted.map(\.voter)).subtracting([leadership.node]).sorted()
@@ -149,13 +151,13 @@ struct IsElected: Remark {
       return say(
         "", words.leads(leadership),
         words.isOfLogs && !votes.contains(where: \.isGrant) && majority.size > 1
-          ? "; its voters are not known." : ".")
+          ? "; its voters are not known.\(doubt)" : ".\(doubt)")
     }
     let names = voters.map(words.name)
     let others = names.joined().count <= 40 && names.count <= 4 ? names : [Wording.count(names.count, "other")]
     return say(
       "", words.leads(leadership),
-      ", with the \(words.vote.many) of \(Wording.join(others + ["itself"])): \(words.share(majority)).")
+      ", with the \(words.vote.many) of \(Wording.join(others + ["itself"])): \(words.share(majority)).\(doubt)")
   }
 }
 

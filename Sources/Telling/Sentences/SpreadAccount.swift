@@ -27,6 +27,7 @@ struct SpreadAccount: Description {
       opening += (opening.isEmpty ? "" : "; ") + parts.joined(separator: " and ")
     }
     if !opening.isEmpty { sentences.append(Wording.capitalised(opening)) }
+    if let misnumbering = spread.misnumbering { sentences.append(misnumbering) }
     if !spread.misled.isEmpty {
       let count = spread.misled.count
       sentences.append(
@@ -58,11 +59,21 @@ struct SpreadAccount: Description {
         parts.append("\(Wording.word(traffic.unheeded)) \(reach)")
       }
       if traffic.lostInAll > 0 {
-        parts.append("\(Wording.word(traffic.lostInAll)) \(traffic.lostInAll == 1 ? "is" : "are") lost")
+        let fate = traffic.lost[Int(DropCause.refused.rawValue)] > 0 ? "lost or refused" : "lost"
+        parts.append("\(Wording.word(traffic.lostInAll)) \(traffic.lostInAll == 1 ? "is" : "are") \(fate)")
       }
       let count = Wording.capitalised(Wording.count(traffic.ended, "message"))
       sentences.append("\(count) \(traffic.ended == 1 ? "carries" : "carry") it: \(Wording.join(parts))")
     }
     return sentences.joined(separator: ". ")
+  }
+}
+
+extension SpreadFacts {
+  /// "Three of those who know get it with a false version number"; nil where nobody does.
+  var misnumbering: String? {
+    guard case let count = misnumbered.count, count > 0 else { return nil }
+    let who = Wording.capitalised(Wording.word(count))
+    return "\(who) of those who know \(count == 1 ? "gets" : "get") it with a false version number"
   }
 }

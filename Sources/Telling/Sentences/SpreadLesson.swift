@@ -44,10 +44,11 @@ struct SpreadLesson: Headline {
 
   /// "Two of eight nodes believe another version: A lies".
   private func misledHeadlines(_ words: Wording) -> [String]? {
-    let count = spread.misled.count
+    let count = spread.misled.count + spread.misnumbered.count
     guard count > 0 else { return nil }
-    let plain = Wording.capitalised(
-      "\(Wording.share(count, of: nodeCount)) nodes \(count == 1 ? "believes" : "believe") another version")
+    // A higher number may later win over others too.
+    let verb = (spread.misnumbered.isEmpty ? "believe" : "first hear") + (count == 1 ? "s" : "")
+    let plain = Wording.capitalised("\(Wording.share(count, of: nodeCount)) nodes \(verb) another version")
     return ["\(plain): \(words.list(spread.liars)) \(spread.liars.count == 1 ? "lies" : "lie")", plain]
   }
 

@@ -16,10 +16,13 @@ struct SpreadRemarks: Sentence {
     if nodeCount <= 6, let misled = misledRemark(words) {
       return [misled] + [unreachedRemark(words)].compactMap(\.self)
     }
-    return [coverageRemark, misledRemark(words), costRemark(words), unreachedRemark(words), lastRemark(words)]
-      .compactMap {
-        $0
-      }
+    let misnumbered = spread.misnumbering.map { say("", $0, ".") }
+    return [
+      coverageRemark, misnumbered, misledRemark(words), costRemark(words), unreachedRemark(words), lastRemark(words),
+    ]
+    .compactMap {
+      $0
+    }
   }
 
   /// "Half know by round 4. Before that, 20 of 26 messages land on someone new."
@@ -93,11 +96,11 @@ struct SpreadRemarks: Sentence {
       (.loss, "on the way"), (.partition, "at a cut"),
       (.down, traffic.lost[Int(DropCause.down.rawValue)] == 1 ? "at a node that was down" : "at nodes that were down"),
       (.byzantine, "withheld"),
-      (.overflow, "at full queues"),
+      (.overflow, "at full queues"), (.refused, "refused"),
     ]
     let found = places.filter { traffic.lost[Int($0.0.rawValue)] > 0 }
-    if found.count == 1 { return found[0].0 == .byzantine ? "withheld" : "lost \(found[0].1)" }
-    return "lost: "
+    if found.count == 1 { return [.byzantine, .refused].contains(found[0].0) ? found[0].1 : "lost \(found[0].1)" }
+    return (found.last?.0 == .refused ? "not taken in: " : "lost: ")
       + found.map { "\(Wording.digits(traffic.lost[Int($0.0.rawValue)])) \($0.1)" }.joined(separator: ", ")
   }
 

@@ -113,6 +113,9 @@ struct MeasureWords: Sendable {
     "time-without-writes": time(
       "can commit nothing for at most", "can commit nothing for", brief: "without writes",
       less: "shortens the time without writes", more: "lengthens the time without writes"),
+    "longest-stall": time(
+      "have no group that stalls for more than", "have a group that stalls for", brief: "for the longest stall",
+      less: "shortens the longest stall", more: "lengthens the longest stall"),
     "elections": count("election", "elections"),
     "ballots": count("ballot", "ballots"),
     "split-votes": count("split vote", "split votes"),

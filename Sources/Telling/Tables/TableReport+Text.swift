@@ -44,7 +44,11 @@ extension TableReport {
 
   private var notes: String {
     rows.map { row in
-      let note = note(on: row)
+      var note = note(on: row)
+      // The columns are of the lucky ones; a picture counts all.
+      if row.statistics.isCensored, row.statistics.count > 0, let all = row.statistics.estimate(500) {
+        note += "; with them, \(all.asMedian { measure.text($0) })"
+      }
       return note.isEmpty ? "" : "  " + (row.label.isEmpty ? "" : "\(row.label): ") + note + "\n"
     }.joined()
   }

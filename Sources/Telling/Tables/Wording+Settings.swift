@@ -124,10 +124,15 @@ extension Wording {
   /// "with push-pull"; a label that is a sentence stands in quotes: "with “A lies”".
   static func with(_ label: String) -> String { isClause(label) ? "with “\(label)”" : "with \(label)" }
 
+  /// "push and pull"; sentences stand in quotes, each in its own.
+  static func join(labels: [String]) -> String {
+    join(labels.count > 1 && labels.contains(where: isClause) ? labels.map { "“\($0)”" } : labels)
+  }
+
   /// Whether a label says what somebody does: "A crashes", "nobody lies".
   private static func isClause(_ label: String) -> Bool {
     let words = label.split(separator: " ")
-    guard words.count > 1 else { return false }
+    guard words.count > 1, !label.hasPrefix("“") else { return false }
     return label == "as it is" || words[1] == "lies" || words[0].count == 1 && words[0].allSatisfy(\.isUppercase)
   }
 
