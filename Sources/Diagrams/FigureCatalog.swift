@@ -34,7 +34,22 @@ public struct Figure: Sendable {
     if options.headline == nil, !facts.header.lesson.isEmpty, options.isOfWhole(facts) {
       options.headline = Caption(of: facts).headline
     }
-    return try facts.header.measured { () throws(DiagramError) in try layout(facts.withShortNames(), options, measurer)
+    return try facts.header.measured { () throws(DiagramError) in
+      var facts = facts.withShortNames()
+      var scene = try layout(facts, options, measurer)
+      // How much room a name has is known only once it is drawn.
+      facts.laneNames = scene.cutLaneNames(of: facts)
+      if !facts.laneNames.isEmpty, var second = try? layout(facts, options, measurer),
+        second.cutLaneNames(of: facts) == facts.laneNames
+      {
+        // Who cannot see the picture has no key.
+        second.description = scene.description
+        scene = second
+      }
+      if options.subtitle != nil, let shared = facts.sharedName {
+        scene.addFootnote(Wording(facts).told(shared), options, measurer)
+      }
+      return scene
     }
   }
 

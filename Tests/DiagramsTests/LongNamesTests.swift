@@ -40,6 +40,13 @@ struct LongNamesTests: SpaceTimeCases {
       let scene = try Figure.named(picture.figure).scene(facts, FigureOptions(), FixedTextMeasurer())
       let lanes = texts(in: scene) { $0.kind == .laneName && $0.node != nil }
       #expect(lanes.count > 1)
+      // Sentences cut a name as its lane does.
+      let sentences = texts(in: scene) { $0.kind == .title || $0.kind == .note }.map(\.text.string)
+      let labels = lanes.map(\.text.string).sorted { $0.count > $1.count }
+      if Set(lanes.map(\.tag.node)).count == count, lanes.allSatisfy({ $0.text.string != $0.tag.node }) {
+        let others = sentences.filter { labels.reduce($0) { $0.replacing($1, with: "") }.dropLast().contains("…") }
+        #expect(others == [], "\(count) nodes")
+      }
       for (shown, alike) in Dictionary(grouping: lanes, by: \.text.string) {
         let names = Set(alike.compactMap(\.tag.node))
         #expect(names.count == 1, "\(count) nodes: \(shown)")
@@ -64,6 +71,23 @@ struct LongNamesTests: SpaceTimeCases {
       #expect(short.count <= limit && owners.contains(name), "\(short)")
       // A digit alone is also found within other words.
       #expect(owners.count == 1 || limit < 16, "\(short)")
+    }
+  }
+
+  @Test func `the ellipsis of a name that runs right to left is isolated with it`() throws {
+    let names = (1...4).map { "الخادم-الرئيسي-في-مدينة-القاهرة\($0)" }
+    let facts = try facts(of: "multi-raft", names + ["E"], "duration: 1s", seed: 1)
+    let scene = try Figure.named("groups").scene(facts, FigureOptions(), FixedTextMeasurer())
+    let cut = texts(in: scene) { $0.kind == .laneName }.map(\.text.string).prefix(4) + NameCut.fitting(names, to: 16)
+    #expect(cut.allSatisfy { $0.hasPrefix("\u{2068}…") && $0.hasSuffix("\u{2069}") }, "\(cut)")
+  }
+
+  @Test func `without a subtitle a picture still says what all names share`() throws {
+    var options = FigureOptions()
+    options.subtitle = ""
+    let facts = try facts(of: "raft", Self.families[0].prefix(3), "duration: 500ms", seed: 1)
+    for figure in ["space-time", "state-machine"] {
+      #expect(try Figure.named(figure).scene(facts, options, FixedTextMeasurer()).saysWhole(".svc.local"))
     }
   }
 

@@ -55,6 +55,8 @@ struct BillsLayout {
     let key =
       "Sums over \(sheet.data.hasValues ? "the median run" : "the whole run"): bytes that were sent, and of the others what arrived. "
       + "Each column has a scale of its own."
+      + (sheet.data.rows.contains { $0.run.zero > .zero } && !sheet.data.numbers.isEmpty
+        ? " The table counts from zero." : "")
     y = page.drawSmallPrint(key, from: y + 2, on: &canvas)
     return sheet.finish(canvas, height: y + 6, [])
   }

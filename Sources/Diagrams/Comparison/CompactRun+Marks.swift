@@ -122,8 +122,9 @@ extension CompactRun {
     canvas.stroke(square, canvas.theme.ink, width: 1.4, Tag(.mark, node: name, style: "stop"), in: .mark)
   }
 
-  func drawCrash(at point: Point, _ provenance: Provenance, _ name: String, on canvas: inout Canvas) {
-    let radius = min(5, max(2.6, gap * 0.24))
+  /// - Parameter isCovered: whether the sign of a decision stands on it, beyond which its arms have to reach.
+  func drawCrash(at point: Point, _ provenance: Provenance, _ name: String, isCovered: Bool, on canvas: inout Canvas) {
+    let radius = min(5, max(2.6, gap * 0.24)) + (isCovered ? 2.5 : 0)
     canvas.fill(.circle(point, radius: radius + 1.6), canvas.theme.paper, Tag(.halo), in: .mark)
     let arms = [(-1.0, 1.0), (1.0, -1.0)].flatMap { arm in
       [

@@ -62,7 +62,8 @@ struct CompactRun {
     (options.from, options.to, options.nodes) = (window.from, window.to, nodes)
     time = window.time
     do throws(DiagramError) {
-      story = try DrawnRun(row.run.timeline, row.facts, caption: Caption(), options: options)
+      // That of the facts has no roles in groups, of which one lane could show only the last.
+      story = try DrawnRun(row.facts.timeline, row.facts, caption: Caption(), options: options)
     } catch {
       story = nil
     }
@@ -203,7 +204,10 @@ struct CompactRun {
           if stretch.condition == .stopped {
             drawStop(at: point, name, on: &canvas)
           } else {
-            drawCrash(at: point, stretch.provenance, name, on: &canvas)
+            let isCovered = row.facts.decided.contains {
+              $0.node == lane.node && abs(axes.time.position($0.at) - from) < 4
+            }
+            drawCrash(at: point, stretch.provenance, name, isCovered: isCovered, on: &canvas)
           }
         }
       case .paused: line(1.1, [6, 4], "paused")

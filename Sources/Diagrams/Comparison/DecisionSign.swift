@@ -6,10 +6,11 @@ import Scenes
 enum DecisionSign: CaseIterable {
   case diamond, square, triangle
 
-  /// By what is decided: a commit first, since green would make an abort look like a success, and else the most frequent; empty where that is one thing, or more than there are shapes.
+  /// By what is decided: a commit first, since green would make an abort look like a success, and else the most frequent; empty where that is one thing and no abort, or more than there are shapes.
   static func signs(for data: ComparisonData) -> [(value: String, sign: DecisionSign)] {
     let decided = data.rows.flatMap { row in row.facts.decisions.map { row.facts.text($0.what) } }
     let counts = Dictionary(grouping: decided) { $0 }.mapValues(\.count)
+    if Array(counts.keys) == [RunFacts.abort] { return [(RunFacts.abort, .square)] }
     guard (2...allCases.count).contains(counts.count) else { return [] }
     // Of equally many, what the first run decides is the usual one.
     let values = counts.keys.sorted {

@@ -71,9 +71,10 @@ extension ComparisonData.Row {
     return last.flatMap { $0.time > run.zero ? $0.time - run.zero : nil }
   }
 
-  /// The last event of a run that has done all that it was asked and is silent for most of its time; otherwise the silence may be the point.
+  /// The last event of a run that has done all that it was asked, or decided its one value, and is silent for most of its time; otherwise the silence may be the point.
   private var lastOfService: Elapsed? {
-    guard !facts.requests.isEmpty, facts.requests.allSatisfy(\.succeeded), facts.outages.isEmpty, facts.cuts.isEmpty,
+    let isServed = !facts.requests.isEmpty && facts.requests.allSatisfy(\.succeeded) && facts.faults.isEmpty
+    guard isServed || facts.dialect.capabilities.has(.decree) && !facts.decided.isEmpty,
       let last = run.timeline.events.last(where: { $0.kind != .timer })?.time, last > run.zero
     else { return nil }
     return 2 * (last - run.zero).microseconds < run.end.microseconds ? last - run.zero : nil

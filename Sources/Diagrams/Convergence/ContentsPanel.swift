@@ -139,12 +139,17 @@ struct ContentsPanel {
     -> Double
   {
     let half = rows.height / 2
-    let bars = frame.order.indices.map { (before: half + (discs[$0] == nil ? 2 : 24), behind: half + 2) }
+    // Discs that push each other aside need room for the ties to their instants.
+    let reaches = discs.mapValues { own in
+      let places = own.map { frame.time.position($0.at) }
+      return zip(places, places.dropFirst(2)).contains { $1 - $0 < 38 } ? 26.0 : 12
+    }
+    let bars = frame.order.indices.map { (before: half + (reaches[$0].map { $0 + 12 } ?? 2), behind: half + 2) }
     let axes = frame.axes(firstLane: top + 14 + bars[0].before, bars: bars)
     for (lane, middle) in axes.positions.enumerated() {
-      guard let own = discs[lane] else { continue }
-      _ = frame.drawDiscs(own, y: middle - half - 12, reach: 12, page, on: &canvas)
-      drawn.headings.append((middle - half - 23)...(middle - half - 2))
+      guard let own = discs[lane], let reach = reaches[lane] else { continue }
+      _ = frame.drawDiscs(own, y: middle - half - reach, reach: reach, page, on: &canvas)
+      drawn.headings.append((middle - half - reach - 11)...(middle - half - 2))
     }
     let y = (axes.positions.last ?? top) + half + 10
     let style = Panel.Style(

@@ -6,12 +6,16 @@ extension Canvas {
   /// The names of the lanes of `nodes`, cut as by ``clipped(apart:size:weight:width:)``. Where that does not tell them apart they are numbers, which
   /// ``nameKey`` explains: the place of each node in its run, and so the same in every plot.
   func names(of nodes: [NodeID], in timeline: Timeline, size: Double, width: Double) -> [String] {
-    let names = nodes.map(timeline.name)
+    labels(for: nodes.map(timeline.name), numbers: nodes.map { Int($0.index) + 1 }, size: size, width: width)
+  }
+
+  /// The same for any `names`, each with the number that may have to stand for it.
+  func labels(for names: [String], numbers: [Int], size: Double, width: Double) -> [String] {
     let cut = cut(apart: names, size: size, weight: .semibold, width: width)
     guard cut.contains(nil) else { return cut.compactMap(\.self) }
     // One excerpt among numbers would be read as another kind of thing, and a name that looks like a number as that.
-    return nodes.indices.map {
-      cut[$0] == names[$0] && !names[$0].hasPrefix("#") ? names[$0] : "#\(nodes[$0].index + 1)"
+    return names.indices.map {
+      cut[$0] == names[$0] && !names[$0].hasPrefix("#") ? names[$0] : "#\(numbers[$0])"
     }
   }
 
@@ -27,7 +31,7 @@ extension Canvas {
   var nameKey: [Page.LegendEntry] {
     var told: Set<[String]> = []
     let cut = items.compactMap { item -> (shown: String, name: String)? in
-      guard case .text(let text) = item.shape, let name = item.tag.node, text.string != name,
+      guard case .text(let text) = item.shape, let name = item.tag.node, !name.isEmpty, text.string != name,
         item.tag.kind == .laneName || item.tag.kind == .barText && text.string.hasPrefix("#"),
         told.insert(text.string.hasPrefix("#") ? [name, text.string] : [name]).inserted
       else { return nil }
@@ -37,7 +41,12 @@ extension Canvas {
     return cut.filter { areFew || $0.shown.hasPrefix("#") }.map { .note("\($0.shown) is \($0.name.tamed(to: 120))") }
   }
 
+  /// What runs right to left is isolated with its ellipsis, which would else stand at the end that was kept.
   private func cut(apart names: [String], size: Double, weight: TextRun.Weight, width: Double) -> [String?] {
+    zip(names, parts(of: names, size: size, weight: weight, width: width)).map { $1 == $0 ? $0 : $1?.tamed(to: 240) }
+  }
+
+  private func parts(of names: [String], size: Double, weight: TextRun.Weight, width: Double) -> [String?] {
     let ends = names.map { clippedBefore($0, size: size, weight: weight, width: width) }
     // As in sentences, those that begin alike keep their ends.
     if ends != names, NameCut.keepsEnd(names), Set(ends).count == Set(names).count { return ends }
@@ -54,5 +63,34 @@ extension Canvas {
     var kept = name.suffix(200)
     while !kept.isEmpty, self.width("…" + kept, size: size, weight: weight) > width { kept.removeFirst() }
     return "…" + NameCut.wholeWords(ending: kept)
+  }
+}
+
+extension Scene {
+  /// In letters: no sentence cuts a shorter name.
+  private static let longestWholeName = 16
+
+  /// What the first lane of each node with a long name is called, where that is a part of the name or a number. O(items).
+  func cutLaneNames(of facts: RunFacts) -> [NodeID: String] {
+    let long = facts.nodeIDs.filter { facts.name($0).count > Self.longestWholeName }
+    guard !long.isEmpty else { return [:] }
+    let nodes = Dictionary(long.map { (facts.name($0), $0) }) { first, _ in first }
+    var labels: [NodeID: String] = [:]
+    for item in items where item.tag.kind == .laneName {
+      guard case .text(let text) = item.shape, let name = item.tag.node, let node = nodes[name] else { continue }
+      if labels[node] == nil, text.string.contains("…") || text.string.hasPrefix("#") { labels[node] = text.string }
+    }
+    return Set(labels.values).count == labels.count ? labels : [:]
+  }
+
+  /// Makes the page longer by quiet words at its foot.
+  mutating func addFootnote(_ words: String, _ options: FigureOptions, _ measurer: any TextMeasurer) {
+    var canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [])
+    let lines = canvas.lines(of: words, size: Metrics.labelSize, width: width - 2 * Metrics.margin)
+    canvas.text(
+      lines: lines, size: Metrics.labelSize, leading: 16, color: options.theme.muted,
+      at: Point(Metrics.margin, height + 6), Tag(.legendText))
+    items += canvas.items
+    height += 8 + 16 * Double(lines.count)
   }
 }

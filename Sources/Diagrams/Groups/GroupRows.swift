@@ -51,8 +51,9 @@ struct GroupRows {
   /// A lead is solid only while its node can commit.
   private static func pieces(of spell: Spell, _ reigns: [GroupReign]) -> [Piece] {
     guard spell.role == .leader else {
-      let stands = spell.role == .candidate || spell.role == .preCandidate
-      return [Piece(look: stands ? .candidate : .follower, stretch: spell.stretch, term: spell.term)]
+      let look: GroupLook =
+        spell.role == .candidate ? .candidate : spell.role == .preCandidate ? .preCandidate : .follower
+      return [Piece(look: look, stretch: spell.stretch, term: spell.term)]
     }
     let (from, to) = (spell.stretch.from, spell.stretch.to)
     let later = reigns[reigns.partitioningIndex { $0.stretch.to > from }...]
@@ -179,9 +180,19 @@ struct GroupRows {
         look.draw(in: box, Tag(.bar, node: name, style: "\(look)"), on: &canvas)
         if look == .down { draw(look.words(in: facts.dialect), in: box, on: &canvas) }
       }
+      drawFlags(on: lane.node, y: top + 7, on: &canvas)
       top += height + 7
     }
     return top + 10
+  }
+
+  /// One for each note on `node`, but for those that would hide an earlier one.
+  private func drawFlags(on node: NodeID, y: Double, on canvas: inout Canvas) {
+    var free = -Double.infinity
+    for note in facts.notes where note.node == node && x(note.at) >= free {
+      canvas.drawFlag(at: Point(x(note.at) + 3, y), paper: canvas.theme.paper, Tag(.decoration, style: "flag"))
+      free = x(note.at) + 5
+    }
   }
 
   // MARK: By group
@@ -269,6 +280,12 @@ struct GroupRows {
       entries.append(
         Page.LegendEntry(words: "keys go over, by a split or a merge", swatchWidth: 8) { canvas, point in
           Self.drawLineage(from: Point(point.x + 4, point.y - 6), to: point.y + 6, Tag(.legend), on: &canvas)
+        })
+    }
+    if styles.contains("flag") {
+      entries.append(
+        Page.LegendEntry(words: "note", swatchWidth: 10) { canvas, point in
+          canvas.drawFlag(at: point + Point(4, 0), paper: canvas.theme.paper, Tag(.legend))
         })
     }
     let words = "no room for the lanes of the nodes; choose some with --nodes"

@@ -26,7 +26,7 @@ enum GroupsFigure {
     let (page, caption) = (Page(options), Caption(of: seen))
     let rows = GroupRows(history, seen, width: options.width, canvas)
     let headline = options.headline ?? caption.headline
-    let callouts = options.printed(caption.callouts).withoutEchoes.joinedByInstant
+    let callouts = options.printed(caption.callouts.filter { !$0.tellsLoss }).withoutEchoes.joinedByInstant
     var y = page.drawHeader(headline, options.subtitle ?? caption.subtitle, on: &canvas) - 8
     y = rows.drawDiscs(callouts, page, from: y, on: &canvas)
     y = rows.drawCuts(from: y, on: &canvas)
@@ -46,7 +46,7 @@ enum GroupsFigure {
 
 /// How a stretch of a sub-lane or of the grid looks, there and in the legend.
 enum GroupLook: CaseIterable {
-  case leader, stale, candidate, follower, down, paused, writer, stall, frozen
+  case leader, stale, candidate, preCandidate, follower, down, paused, writer, stall, frozen
 
   func words(in dialect: Dialect) -> String {
     let (leader, commit) = (dialect.noun(.leader).one, dialect.words[.commit].many)
@@ -54,6 +54,7 @@ enum GroupLook: CaseIterable {
     case .leader: leader
     case .stale: "\(leader) that cannot \(commit)"
     case .candidate: dialect.noun(.candidate).one
+    case .preCandidate: dialect.noun(.preCandidate).one
     case .follower: dialect.noun(.follower).one
     case .writer: "who can \(commit)"
     case .stall: "nobody can"
@@ -72,6 +73,7 @@ enum GroupLook: CaseIterable {
     case .candidate:
       canvas.fill(box, theme.askFill, tint, in: .lane)
       canvas.stroke(box, theme.ask, width: 1, tag, in: .lane, hint: hint)
+    case .preCandidate: canvas.stroke(box, theme.ask, width: 1, dash: [3, 2], tag, in: .lane, hint: hint)
     case .follower:
       let y = (area.minY + area.maxY) / 2
       canvas.stroke(.line(Point(area.minX, y), Point(area.maxX, y)), theme.rule, width: 1, tag, in: .lane, hint: hint)

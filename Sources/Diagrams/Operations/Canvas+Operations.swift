@@ -72,10 +72,11 @@ extension Canvas {
   }
 
   /// The line of a row, and its client before it: quietly where the row above is his as well.
-  mutating func drawRow(of client: String, isFurther: Bool, across plot: ClosedRange<Double>, y: Double) {
-    let room = plot.lowerBound - Metrics.margin - 12
+  mutating func drawRow(
+    of client: String, in history: ClientHistory, isFurther: Bool, across plot: ClosedRange<Double>, y: Double
+  ) {
     text(
-      clipped(client.isEmpty ? "client" : client, size: Metrics.labelSize, weight: .semibold, width: room),
+      client.isEmpty ? "client" : history.labels[client] ?? client,
       size: Metrics.labelSize, weight: isFurther ? .regular : .semibold, color: isFurther ? theme.muted : theme.ink,
       at: Point(plot.lowerBound - 12, y + 4), anchor: .end,
       isFurther ? Tag(.roleWord, node: client) : Tag(.laneName, node: client))

@@ -8,6 +8,8 @@ struct ClientHistory {
   let window: ClosedRange<Instant>
   /// Those that reach into the window, as they were invoked.
   let operations: [ClientOperation]
+  /// What stands before the rows of each client.
+  var labels: [String: String] = [:]
   let telling: OperationsTelling
   /// Of the whole run. None where there are several registers: each has an order of its own.
   let effects: [Linearization.Effect]

@@ -19,12 +19,16 @@ enum OperationsFigure {
     let count = facts.operations.count { $0.reaches(into: from...max(from, to), end: facts.end) }
     guard count > 0 else { throw .nothingToShow(figure: "operations", reason: "no client's operations are told") }
     guard count <= mostOperations else { throw .tooManyRows(count, limit: mostOperations) }
-    let (history, page) = (ClientHistory(facts, in: from...max(from, to)), Page(options))
+    var history = ClientHistory(facts, in: from...max(from, to))
+    let (page, clients) = (Page(options), history.clients)
     var canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
-    let widest = (history.clients + [history.telling.register]).map {
+    let widest = (clients + [history.telling.register]).map {
       canvas.width($0, size: Metrics.labelSize, weight: .semibold) + 13
     }
     let start = page.left + min(max(widest.max() ?? 0, names.lowerBound), names.upperBound)
+    let labels = canvas.labels(
+      for: clients, numbers: clients.indices.map { $0 + 1 }, size: Metrics.labelSize, width: start - page.left - 12)
+    history.labels = Dictionary(uniqueKeysWithValues: zip(clients, labels))
     let plot = start...max(start + 1, page.right - 8)
     let overview = OperationsOverview(history, across: plot, page)
     guard overview.rows.count <= mostRows else { throw .tooManyRows(overview.rows.count, limit: mostRows) }

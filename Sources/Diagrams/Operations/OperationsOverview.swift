@@ -45,14 +45,16 @@ struct OperationsOverview {
     for (place, labels) in labels(canvas).enumerated() {
       let (row, y) = (rows[place], bottom + 0.7 * Self.rowHeight)
       bottom += Self.rowHeight + (labels.values.contains(where: \.isBelow) ? Self.secondLine : 0)
-      canvas.drawRow(of: row.client, isFurther: place > 0 && rows[place - 1].client == row.client, across: plot, y: y)
+      canvas.drawRow(
+        of: row.client, in: history, isFurther: place > 0 && rows[place - 1].client == row.client, across: plot, y: y)
       draw(row, labels, y: y, on: &canvas)
     }
     let step = TickStep.fitting(scale: scale, spacing: 64, upTo: window.upperBound)
     canvas.drawTimeAxis(
       step.counted(history.facts.header.isOrder), window, from: plot.lowerBound, to: plot.upperBound, y: bottom + 10,
       at: x)
-    return page.drawLegend(canvas.outcomeEntries + canvas.instantEntries(history), from: bottom + 46, on: &canvas)
+    return page.drawLegend(
+      canvas.outcomeEntries + canvas.instantEntries(history) + canvas.nameKey, from: bottom + 46, on: &canvas)
   }
 
   // MARK: Labels

@@ -217,7 +217,8 @@ struct OperationsScore {
         Self.drawStep(isRead: isRead, at: point + Point(4, 0), Tag(.legend), on: &canvas)
       }
     }
-    return page.drawLegend(canvas.outcomeEntries + entries + canvas.instantEntries(history), from: y, on: &canvas)
+    return page.drawLegend(
+      canvas.outcomeEntries + entries + canvas.instantEntries(history) + canvas.nameKey, from: y, on: &canvas)
   }
 
   private func draw(_ line: ClosedRange<Instant>, from top: Double, _ page: Page, on canvas: inout Canvas) -> Double {
@@ -228,7 +229,7 @@ struct OperationsScore {
     for (place, row) in rows.enumerated() {
       let middle = y + Self.rowHeight / 2
       let isFurther = place > 0 && rows[place - 1].client == row.client
-      canvas.drawRow(of: row.client, isFurther: isFurther, across: across, y: middle)
+      canvas.drawRow(of: row.client, in: history, isFurther: isFurther, across: across, y: middle)
       for operation in row.operations {
         feet[operation.number] = draw(operation, in: row, line, y: middle, on: &canvas)
       }

@@ -22,11 +22,7 @@ extension Panel {
   /// The votes and requests of a post-mortem that are lost by chance: their lines are too short for words.
   var lostCanvass: [ArrowLayout] {
     guard style.isOfPostMortem, let decisive else { return [] }
-    return arrows.filter { layout in
-      let arrow = layout.arrow
-      return layout.cross != nil && arrow.isLostByChance
-        && (arrow.messageClass == .yes && decisive.isVote(arrow) || decisive.makesRivals(arrow))
-    }
+    return arrows.filter { $0.cross != nil && decisive.isLostCanvass($0.arrow) }
   }
 
   /// "vote lost" at each of their crosses.

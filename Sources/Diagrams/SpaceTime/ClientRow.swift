@@ -28,7 +28,7 @@ struct ClientRow {
   init(_ run: DrawnRun, _ time: TimeMap) {
     self.run = run
     self.time = time
-    let asked = run.facts.requests.filter { $0.at <= run.to && run.from <= $0.end ?? run.to }
+    let asked = run.facts.requests.filter { $0.start <= run.to && run.from <= $0.end ?? run.to }
     var places: [Double] = []
     for at in asked.filter(\.isDoneInTime).compactMap(\.answered?.at).filter(run.contains).sorted() {
       let place = time.position(at)
@@ -37,9 +37,9 @@ struct ClientRow {
     }
     done = places
     var failures: [Failure] = []
-    for request in asked.filter({ !$0.isDoneInTime }).sorted(by: { $0.at < $1.at }) {
+    for request in asked.filter({ !$0.isDoneInTime }).sorted(by: { $0.start < $1.start }) {
       let end = min(request.end ?? run.to, run.to)
-      let (from, to) = (time.position(max(request.at, run.from)), time.position(end))
+      let (from, to) = (time.position(max(request.start, run.from)), time.position(end))
       let isOpen = request.end.map { $0 > run.to } ?? true
       if let last = failures.last, from <= last.to + 6 {
         failures[failures.count - 1].to = max(last.to, to)
@@ -96,7 +96,7 @@ struct ClientRow {
     let tag = Tag(.mark, style: "failed")
     canvas.stroke(.line(Point(failure.from, y), Point(failure.to, y)), color, width: 1.8, tag, in: .mark)
     // Under the cross it would make a star.
-    if failure.first.at >= run.from, failure.isOpen || failure.to - failure.from > 6 {
+    if failure.first.start >= run.from, failure.isOpen || failure.to - failure.from > 6 {
       canvas.stroke(.line(Point(failure.from, y - 4), Point(failure.from, y + 4)), color, width: 1.8, tag, in: .mark)
     }
     if failure.isOpen { return }
@@ -127,6 +127,8 @@ struct ClientRow {
 extension ClientRequest {
   /// A node may say that it is done after its client has given up.
   fileprivate var isDoneInTime: Bool { succeeded && wait?.givenUp == nil }
+  /// A node may take it up only when its client has given up.
+  fileprivate var start: Instant { wait.flatMap { $0.givenUp ?? .never < at ? $0.from : nil } ?? at }
   /// For its client; nil while that waits.
   fileprivate var end: Instant? { wait?.givenUp ?? answered?.at }
 }

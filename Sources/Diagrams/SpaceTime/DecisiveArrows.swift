@@ -10,6 +10,8 @@ import Timelines
 struct DecisiveArrows {
   /// What a message has to do with who leads; the first matters most.
   enum Part: Comparable {
+    /// One of the two messages by which one of the first equivocations is told.
+    case tale
     case evidence, deposing
     /// A leader asks its successor to stand.
     case handing
@@ -30,6 +32,7 @@ struct DecisiveArrows {
   private let elects: Bool
   /// The messages that end a lead which is not handed over.
   private let deposing: Set<Int>
+  private let tales: Set<MessageID>
   /// The requests that rivals have ignored or refused before they stood themselves.
   private let rebuffed: Set<Message>
   /// By the leaders that make way, in order of time.
@@ -50,6 +53,7 @@ struct DecisiveArrows {
     (self.story, self.episodes) = (story, episodes)
     types = MessageTypes(story.timeline, story.dialect.capabilities)
     elects = story.dialect.capabilities.hasVotes && story.facts.needsLeader
+    tales = Set(story.facts.equivocations.filter(\.isHeard).prefix(2).flatMap(\.pair))
     let handovers = Dictionary(grouping: story.facts.handovers, by: \.node).mapValues { $0.map(\.at) }
     successions = Dictionary(grouping: story.facts.successions, by: \.old.node)
     deposing = Set(
@@ -69,7 +73,7 @@ struct DecisiveArrows {
   }
 
   func part(of arrow: Arrow) -> Part {
-    if arrow.isTelling { return .evidence }
+    if arrow.isTelling { return tales.contains(MessageID(arrow.message)) ? .tale : .evidence }
     if arrow.isDuplicate || arrow.fate == .onItsWay { return .idle }
     if deposing.contains(arrow.message) { return .deposing }
     guard elects else {
@@ -105,8 +109,7 @@ struct DecisiveArrows {
     let least = !elects ? Part.effective : story.hasManyFaults && !victories.isEmpty ? .electing : .other
     var whole = all.filter {
       part(of: $0) <= least
-        || part(of: $0) == .loss && subject?.covers($0.start) == true
-          && ($0.messageClass == .yes && isVote($0) || makesRivals($0))
+        || part(of: $0) == .loss && subject?.covers($0.start) == true && isLostCanvass($0)
     }
     // Where nobody wins among them, what becomes of the votes is enough.
     if elects, story.hasManyFaults, victories.isEmpty, whole.contains(where: isVote) {
@@ -248,6 +251,11 @@ struct DecisiveArrows {
       ($0.source, $0.target, $0.detail) == (request.target, request.source, request.detail) && $0.messageClass == .no
         && $0.fate == .unseen
     }
+  }
+
+  /// Whether it is lost by chance, and a vote or a request for want of which there is a rival.
+  func isLostCanvass(_ arrow: Arrow) -> Bool {
+    arrow.isLostByChance && (arrow.messageClass == .yes && isVote(arrow) || makesRivals(arrow))
   }
 
   /// Whether its target stands against its sender because it is lost.

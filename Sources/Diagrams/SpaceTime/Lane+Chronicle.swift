@@ -57,8 +57,8 @@ extension Lane {
     return stretch.powerless(in: gaps.filter { time.position($0.to) - time.position($0.from) >= Self.leastPart })
   }
 
-  /// A lead of a log with those parts set off in which a cut, a crash or a pause has left it unable to commit, and in a post-mortem
-  /// its followers; any other stretch as it is.
+  /// A lead, parted where a cut, a crash, a pause or its disk leaves it unable to commit; in a post-mortem also where its followers do. Any other
+  /// stretch as it is.
   func partedByFaults(_ stretch: Stretch, in story: DrawnRun) -> [Stretch] {
     guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree), !story.hasFlappingLinks,
       let lead = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from })?.stretch
@@ -67,7 +67,8 @@ extension Lane {
     let commits = (story.nodeEvents[node] ?? []).filter { $0.kind == .commit }.map(\.time)
     let gaps = story.timesOutOfPower(of: node, from: lead.from, to: lead.to).filter { gap in
       let isDeserted = story.showsDecisive && !story.facts.isImported && lead.from < gap.from && gap.to == lead.to
-      return (isDeserted || story.facts.faults.contains { $0.from == gap.from })
+      let isStalled = story.facts.diskStalls.contains { $0.node == node && $0.stretch.from == gap.from }
+      return (isDeserted || isStalled || story.facts.faults.contains { $0.from == gap.from })
         && !commits.contains { gap.from < $0 && $0 < gap.to }
     }
     // Logs tell when a fault began and ended only within bounds.

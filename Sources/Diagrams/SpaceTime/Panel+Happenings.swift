@@ -301,7 +301,7 @@ extension Panel {
     }
     switch mark.kind {
     case .request:
-      let attempt = story.facts.requests.lazy.filter { $0.attempts.count > 1 }.compactMap { request in
+      let attempt = story.facts.retriedRequests.lazy.compactMap { request in
         request.attempts.firstIndex { $0.at == mark.at && $0.node == mark.node }
       }.first
       return (attempt.map { ["try \($0 + 1): \(first)", "try \($0 + 1)"] } ?? []) + mark.words

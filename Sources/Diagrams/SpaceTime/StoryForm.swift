@@ -166,7 +166,11 @@ struct StoryForm {
     let order = plan.order
     let time = TimeMap(column.time, scale: plan.scale, start: start)
     // Long numbers on the axis push the lanes aside.
-    let shift = max(0, Panel.tickWidth(time, run, canvas) - (Metrics.downAxis - 8 - 12))
+    let shifts = plan.columns.map {
+      let numbers = Panel.tickWidth(TimeMap($0.time, scale: plan.scale, start: start), $0.run, canvas)
+      return max(0, numbers - (Metrics.downAxis - 8 - 12))
+    }
+    let shift = shifts[index]
     let left = shift + Double(index) * (width - 10)
     // Where two lanes leave room, what clients ask for gets it.
     let hasClients = story.localEvents.contains { $0.event.kind == .request && $0.event.node == order.first }
@@ -194,7 +198,9 @@ struct StoryForm {
       style.terms = .ofCandidates
       panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
     }
-    drawNames(of: run, axes, top, on: &canvas)
+    // Names are cut alike in all columns: for the one whose lanes are closest.
+    let slack = grid.hasMargin ? 0 : (shifts.reduce(0, max) - shift) / Double(max(order.count - 1, 1))
+    drawNames(of: run, axes, top, slack: slack, on: &canvas)
     let own = Discs.each(of: grid.hasMargin ? [] : callouts).filter {
       $0.at >= run.from && ($0.at < run.to || run.to == story.to)
     }
@@ -242,11 +248,14 @@ struct StoryForm {
     return gaps.reduce(into: [first]) { $0.append($0[$0.count - 1] + $1) }
   }
 
-  private func drawNames(of run: DrawnRun, _ axes: Axes, _ top: Double, on canvas: inout Canvas) {
+  private func drawNames(of run: DrawnRun, _ axes: Axes, _ top: Double, slack: Double, on canvas: inout Canvas) {
     let names = axes.lanes.map { story.timeline.name($0) }
-    let edge = min(axes.positions[0], options.width - axes.positions[axes.positions.count - 1])
+    // From the last lane of the last column to the edge of the page.
+    let further =
+      Double(plan.columns.count { $0.run.from > run.from }) * (options.width / Double(plan.grid.columns) - 10)
+    let edge = min(axes.positions[0], options.width - further - axes.positions[axes.positions.count - 1])
     let closest = zip(axes.positions, axes.positions.dropFirst()).map { $1 - $0 }.min()
-    let room = min(closest.map { $0 - 12 } ?? 200, 2 * (edge - 8))
+    let room = min(closest.map { $0 - slack - 12 } ?? 200, 2 * (edge - 8))
     let shown = canvas.names(of: axes.lanes, in: story.timeline, size: Metrics.laneNameSize, width: room)
     for (index, (node, x)) in zip(axes.lanes, axes.positions).enumerated() {
       let name = names[index]

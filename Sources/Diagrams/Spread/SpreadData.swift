@@ -89,7 +89,15 @@ struct SpreadData {
       let message = rival?.nodes.firstIndex(of: one.node).flatMap { rival?.tellings[$0] }
       return Hearer(node: one.node, time: one.at, message: message, isMisled: true)
     }
-    told = (hearers + others).sorted { $0.time < $1.time }
+    // Who hears it under a false number may have heard other words for it before.
+    let versions = falsified.isEmpty ? [] : facts.spreads.filter { facts.original(of: $0).what == what }
+    let firsts = hearers.map { hearer in
+      (hearer.isMisled ? versions : []).reduce(into: hearer) { first, rival in
+        guard let place = rival.nodes.firstIndex(of: hearer.node), rival.hearings[place] < first.time else { return }
+        (first.time, first.message) = (rival.hearings[place], rival.tellings[place])
+      }
+    }
+    told = (firsts + others).sorted { $0.time < $1.time }
     for one in misled { row[Int(one.node.index)] = 0 }
     unreached = nodes.filter { row[Int($0.index)] < 0 }
     crashed = facts.crashedNodes
