@@ -103,10 +103,11 @@ extension ComparisonData {
         censored: pair.1.statistics.censored,
         remark: cases.remark(measure, pair.1.statistics, failures: pair.1.failures))
     }
-    let statistics = reports.map(\.statistics)
+    let statistics = reports.map(\.withoutFailures)
     self.init(
       title: cases.headline(measure, statistics),
-      subtitle: cases.subtitle(of: rows.map(\.facts), seeds: seeds, zero: zero),
+      subtitle: cases.subtitle(
+        of: rows.map(\.facts), seeds: seeds, zero: zero, hasFailures: reports.contains { $0.failures > 0 }),
       parameter: cases.parameter,
       measure: measure.title, unit: measure.unit == .time ? .time : .count, rows: rows,
       matching: LaneMatching(of: medians.map(\.timeline)), description: cases.description(measure, statistics))

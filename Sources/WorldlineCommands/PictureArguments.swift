@@ -44,7 +44,7 @@ struct PictureArguments: ParsableArguments {
 
   @Option(
     help:
-      "Cut to the neighbourhood of an election, crash, cut, leader-loss or commit; crash#2 is the second one."
+      "Cut to the neighbourhood of an election, crash, cut, leader-loss or commit; crash#2 is the second one. Without a number: the first, of elections the first failover."
   )
   var around: String?
 
@@ -107,6 +107,9 @@ extension PictureArguments {
     var options = try frame()
     options.orientation = orientation.map { $0 == .down ? .down : .right }
     if let around {
+      guard incident == nil else {
+        throw Failure(.usage, "--around and --incident both choose a time; give one of them")
+      }
       let window = try Self.window(around, of: facts)
       (options.from, options.to) = (window.from, window.to)
     }

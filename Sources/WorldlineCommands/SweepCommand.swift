@@ -3,6 +3,7 @@ import Diagrams
 import Facts
 import Notes
 import Scenarios
+import Simulator
 import Sweeps
 import Telling
 import Timelines
@@ -99,6 +100,9 @@ struct SweepCommand: ParsableCommand {
     if let report = reports.first, !pictures.isEmpty {
       let drawn = try SweepPicture.illustration(of: DistributionData(report), from: sweep.scenario, picture)
       try signed(drawn).write(to: pictures)
+      if sweep.scenario.events.contains(where: { if case .note = $0.action { true } else { false } }) {
+        Console.note("note: a sweep has no place for the notes of its runs; 'worldline run' draws them")
+      }
     }
     if !printsRows { try SweepTables.print(reports, asJSON: json) }
     guard let failure = tables.brokenRules(scenario: scenario, settings: sweep.settings) else { return }
