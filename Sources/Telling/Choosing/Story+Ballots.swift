@@ -26,7 +26,7 @@ extension Story {
     }
     var lesson = BallotsDecide(
       ballots: begun, isDuel: episodes.isDuel(ballots), decision: decision, adversary: facts.adversary)
-    lesson.isFollowed = begun.count < ballots.count
+    lesson.isFollowed = facts.elections.contains { $0.start > decision.at }
     lesson.earlier = facts.leaderships.filter { lead in
       lead.stretch.isEarlier && !begun.contains { $0.term == lead.term }
     }
