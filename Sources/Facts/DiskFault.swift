@@ -6,7 +6,7 @@ public struct DiskFault: Hashable, Sendable {
   public var node: NodeID
   /// When it happened; of a damaged write, when that was found.
   public var at: Instant
-  /// Never `synced`.
+  /// Never `writing` or `synced`.
   public var kind: DiskNote
 }
 

@@ -29,6 +29,13 @@ package struct Succession: Hashable, Claimable {
 }
 
 extension RunFacts {
+  /// Whether its leader gives it up, so that a ``LeaderStall`` tells of it.
+  package func isAbandoned(_ handover: Handover) -> Bool {
+    leaderStalls.contains { stall in
+      stall.cause != .disk && handovers.last { $0.node == stall.node && $0.at <= stall.stretch.from } == handover
+    }
+  }
+
   /// In order of time. A leader gives a transfer up after an election timeout (Raft thesis §3.10), commonly a second; so none takes
   /// longer. O(leaderships × log handovers).
   package var successions: [Succession] {

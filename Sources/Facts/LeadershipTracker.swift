@@ -24,6 +24,7 @@ struct LeadershipTracker {
   private var isDown: [Bool]
   /// Nodes that take no writes, whoever would commit them.
   private var isRefusing: Set<NodeID> = []
+  private var isStalled: Set<NodeID> = []
   /// Whether a new leader takes no writes until it says that it is established, and those that have not said so yet.
   private let needsEstablishing: Bool
   private var isProspective: Set<NodeID> = []
@@ -67,6 +68,12 @@ struct LeadershipTracker {
   /// From `time` on a node takes no writes, or takes them again.
   mutating func setRefusal(_ refuses: Bool, of node: NodeID, at time: Instant) {
     if refuses { isRefusing.insert(node) } else { isRefusing.remove(node) }
+    refreshWriter(at: time)
+  }
+
+  /// From `time` on these nodes commit nothing (``LeaderStall``), and no others.
+  mutating func setStalled(_ nodes: Set<NodeID>, at time: Instant) {
+    isStalled = nodes
     refreshWriter(at: time)
   }
 
@@ -226,7 +233,7 @@ struct LeadershipTracker {
   }
 
   private func canCommit(_ leader: Leadership, without lost: [NodeID]) -> Bool {
-    !isRefusing.contains(leader.node) && !isProspective.contains(leader.node)
+    !isRefusing.contains(leader.node) && !isStalled.contains(leader.node) && !isProspective.contains(leader.node)
       && halves[Int(leader.node.index)].allSatisfy { voters in
         reach(of: leader, among: voters) {
           terms[$0].isKnown && leader.term.isKnown && terms[$0] > leader.term || lost.contains(NodeID($0))

@@ -18,7 +18,7 @@ extension RunFacts {
     source = FactSource(dialect.spoken(timeline))
     let timeline = source.timeline
     FactPasses.note()
-    var trackers = Trackers(timeline, dialect, kinds)
+    var trackers = Trackers(source, dialect, kinds)
     for (index, event) in timeline.events.enumerated() { trackers.absorb(event, index, in: timeline, into: &self) }
     trackers.finish(into: &self)
   }

@@ -26,7 +26,7 @@ public struct RunFacts: Hashable, Sendable {
   /// What the lanes of a picture are called where names have no room; sentences that cannot give a name whole use the same.
   package var laneNames: [NodeID: String] = [:]
   /// In the order of their beginnings.
-  package internal(set) var diskStalls: [DiskStall] = []
+  package internal(set) var leaderStalls: [LeaderStall] = []
   /// For where a command, a key or a value has no room.
   package internal(set) var longValues = LongValues.empty
   /// Every time a node led, in the order in which they began.

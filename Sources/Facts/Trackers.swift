@@ -25,12 +25,10 @@ struct Trackers {
   private var transactions: TransactionTracker
   private var members: MembershipTracker
   private var hindrances: HindranceTracker
-  /// Only its end tells of a write, so that these are found beforehand.
-  private let stalls: [DiskStall]
-  /// By the place of an event: whether a stall of its node begins after it, or else ends.
-  private var turnsOfStalls: [Int: Bool] = [:]
+  private let stalls: StallTracker
 
-  init(_ timeline: Timeline, _ dialect: Dialect, _ asked: FactKinds, seeing window: Stretch? = nil) {
+  init(_ source: FactSource, _ dialect: Dialect, _ asked: FactKinds, seeing window: Stretch? = nil) {
+    let timeline = source.timeline
     begin = window?.from ?? .zero
     end = window?.to ?? timeline.header.end
     let present = timeline.events.reduce(0 as UInt64) { $0 | 1 << UInt64($1.kind.rawValue) }
@@ -53,10 +51,7 @@ struct Trackers {
     if asked.contains(.lies), hasLies || has(.detect, .note) { lies = LieTracker(timeline) }
     if asked.contains(.replication) { replicas = ReplicationTracker(timeline, dialect, types, from: begin) }
     transactions = TransactionTracker(timeline, dialect, types)
-    stalls = DiskStall.all(in: timeline, dialect)
-    for stall in stalls {
-      (turnsOfStalls[stall.events.lowerBound], turnsOfStalls[stall.events.upperBound]) = (true, false)
-    }
+    stalls = StallTracker(source.grouped ?? timeline, dialect)
   }
 
   mutating func absorb(_ event: Event, _ index: Int, in timeline: Timeline, into facts: inout RunFacts) {
@@ -121,7 +116,7 @@ struct Trackers {
     case .operation: commits?.absorb(event, index)
     case .retire: break
     }
-    if !stalls.isEmpty, let begins = turnsOfStalls[index] { leaders.setRefusal(begins, of: event.node, at: event.time) }
+    if let nodes = stalls.nodes(stallingAfter: index) { leaders.setStalled(nodes, at: event.time) }
   }
 
   private mutating func absorbNote(
@@ -134,7 +129,7 @@ struct Trackers {
     let rank = facts.dialect.milestones.firstIndex { $0.code == code }
     if let rank, facts.dialect.milestones[rank].establishes { leaders.establish(event.node, at: event.time) }
     guard event.time >= begin else { return }
-    if let kind = DiskNote(rawValue: code), kind != .synced {
+    if let kind = DiskNote(rawValue: code), kind.isFault {
       facts.diskFaults.append(DiskFault(node: event.node, at: event.time, kind: kind))
     }
     if let rank {
@@ -185,11 +180,7 @@ struct Trackers {
     facts.hasRoles = leaders.hasRoles
     facts.lostFollowers = leaders.lostFollowers.filter { $0.at >= begin }
     (facts.memberships, facts.ownMemberships) = (members.changes, members.own)
-    facts.diskStalls = stalls.filter { $0.stretch.from <= end }.map { stall in
-      var stall = stall
-      if stall.stretch.to > end { (stall.stretch.to, stall.stretch.isOpen) = (end, true) }
-      return stall
-    }
+    facts.leaderStalls = stalls.finish(at: end)
     facts.hindrances = hindrances.finish(at: end)
     (facts.outages, facts.cuts, facts.clocks) = faults.finish(at: end)
     // Who has won once and for all does not lose that by pausing.

@@ -75,9 +75,8 @@ extension NaiveChecks {
         && cited.map { $0.fields["detail"].text ?? "" } == claim["details"].texts
         && (claim["next"].text.map(sent.map(\.type).contains) ?? !ends.isEmpty)
     },
-    "stalls on its disk": { run, claim in
-      run.diskStalls.contains { $0.node == claim["node"].text && $0.from == claim["at_us"].number }
-    },
+    "stalls on its disk": { run, claim in run.hasStall(claim) },
+    "hands over in vain": { run, claim in claim["successor"] != .null && run.hasStall(claim) },
     "waits for its disk": { run, claim in
       let step = run.events.filter { $0.node == claim["node"].text && $0.time == claim["at_us"].number }
       return step.contains { $0.text("code") == "synced" }
@@ -113,4 +112,16 @@ extension NaiveChecks {
 
 extension NaiveRun {
   var tosses: [Event] { events("state").filter { $0.text("code") == "tosses" && $0.time >= begin } }
+}
+
+extension NaiveRun {
+  /// Whatever rule has found it, its node commits nothing in it; and where it waits for its disk, it sends nothing.
+  fileprivate func hasStall(_ claim: NaiveClaim) -> Bool {
+    leaderStalls.contains { stall in
+      let deeds = ofAllGroups("commit") + (stall.successor == nil ? ofAllGroups("send") : [])
+      return (stall.node, stall.successor) == (claim["node"].text, claim["successor"].text)
+        && seen(stall.from) == claim["at_us"].number && begin <= stall.to
+        && !deeds.contains { $0.node == stall.node && stall.from < $0.time && $0.time < stall.to }
+    }
+  }
 }

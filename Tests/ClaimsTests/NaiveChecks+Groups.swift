@@ -37,16 +37,22 @@ extension NaiveRun {
   func ofAllGroups(_ kind: String) -> [Event] { events(kind) + grouped.filter { $0.kind == kind } }
 
   /// Nil without groups.
-  var longestStall: Int? {
+  var longestStall: Int? { stallsOfGroups.map(\.longest).max() }
+
+  var endsInLongestStall: Bool { stallsOfGroups.map(\.last).max().map { $0 > 0 && $0 == longestStall } ?? false }
+
+  /// The lengths of the longest of each group, and of that in which the run ends.
+  private var stallsOfGroups: [(longest: Int, last: Int)] {
     let moments = Set(momentsOfGroups + [end]).sorted()
     return Set(grouped.compactMap { $0.text("group") }).map { group in
-      var (longest, since) = (0, Int?.none)
+      var (longest, last, since) = (0, 0, Int?.none)
       for moment in moments {
-        longest = max(longest, moment - (since ?? moment))
+        last = moment - (since ?? moment)
+        longest = max(longest, last)
         since = writer(of: group, at: moment) == nil && lives(group, at: moment) ? since ?? moment : nil
       }
-      return longest
-    }.max()
+      return (longest, last)
+    }
   }
 
   fileprivate var momentsOfGroups: [Int] {
@@ -87,10 +93,11 @@ extension NaiveRun {
           && !own.contains { $0.kind == "append" && $0.time > loss.time }
       }
     }
-    let leads = nodes.compactMap(state).filter { $0.text("role") == "leader" }
+    let leads = nodes.compactMap(state).filter { $0.text("role") == "leader" && !stalls($0.node, at: time) }
     return leads.sorted { $0.number("term") ?? 0 > $1.number("term") ?? 0 }.first { lead in
       let following = reach(of: lead.node ?? "", at: time).filter { node in
-        voters.contains(node) && state(node) != nil && !lacksLostEntries(node, since: lead.time)
+        voters.contains(node) && state(node) != nil && !stalls(node, at: time)
+          && !lacksLostEntries(node, since: lead.time)
           && states.allSatisfy { $0.node != node || $0.number("term") ?? 0 <= lead.number("term") ?? 0 }
       }
       return 2 * following.count > voters.count

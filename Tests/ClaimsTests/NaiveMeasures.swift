@@ -243,7 +243,7 @@ enum NaiveMeasures {
     "time-apart": { run in
       isStore(run) ? run.divergences.reduce(0) { $0 + $1.to - $1.from } : nil
     },
-    "unfinished": { run in isUnfinished(run) ? 1 : 0 },
+    "unfinished": { run in run.endsInLongestStall || isUnfinished(run) ? 1 : 0 },
     "still-spreading": { run in isStillSpreading(run) ? 1 : 0 },
     "at-rest": { run in run.header["quiet"].flag ? 1 : 0 },
     "aborts": { run in run.events("decide").contains { $0.text("value") == "abort" } ? 1 : 0 },

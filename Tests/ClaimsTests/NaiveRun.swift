@@ -71,48 +71,47 @@ final class NaiveRun {
     }
     events = all.filter { $0.time <= last && !isGrouped($0) }
     grouped = all.filter { $0.time <= last && isGrouped($0) }
-    diskStalls = Self.diskStalls(among: isSimulated ? all.filter { !isGrouped($0) } : [], end: wholeEnd)
+    leaderStalls = Self.leaderStalls(among: isSimulated ? all : [], end: wholeEnd)
     self.begin = begin
     end = min(last, wholeEnd)
     for event in events { read(event) }
   }
 
-  /// Of the whole run: only the end of a write tells of it.
-  let diskStalls: [(node: String?, from: Int, to: Int)]
+  typealias Stall = (node: String?, from: Int, to: Int, successor: String?)
 
-  /// The silences of leaders with slow disks in which somebody times out and is elected, and has waited for less than twice as long.
-  private static func diskStalls(among events: [Event], end: Int) -> [(node: String?, from: Int, to: Int)] {
-    let slowed = Set(events.filter { $0.text("code") == "disk-slow" }.map(\.node))
-    let hasTimers = events.contains { $0.kind == "timer" }
-    return slowed.flatMap { node -> [(node: String?, from: Int, to: Int)] in
-      let own = events.indices.filter { events[$0].node == node }
-      let slowing = own.first { events[$0].text("code") == "disk-slow" } ?? 0
-      let sent = Set(own.filter { events[$0].kind == "send" }.map { events[$0].number("message") })
-      let deeds = own.filter {
-        $0 == slowing || events[$0].text("code") == "synced"
-          || ["send", "receive", "state", "crash", "stop", "pause", "resume"].contains(events[$0].kind)
-      }
-      return events.indices.filter { events[$0].text("role") == "leader" && events[$0].node != node }.compactMap {
-        won in
-        let (before, next) = (deeds.filter { $0 < won }, deeds.first { $0 > won }.map { events[$0] })
-        guard let last = before.last, last >= slowing,
-          before.last(where: { $0 != slowing }).map({ events[$0].kind }) != "pause",
-          before.map({ events[$0] }).last(where: { ["state", "crash", "stop"].contains($0.kind) })?.text("role")
-            == "leader",
-          events[last..<won].contains(where: {
-            (hasTimers ? $0.kind == "timer" : $0.text("role") == "candidate") && $0.node == events[won].node
-          })
-        else { return nil }
-        let heard = events[..<won].last {
-          $0.kind == "receive" && $0.node == events[won].node && sent.contains($0.number("message"))
-        }
-        let (from, at, to) = (events[last].time, events[won].time, next?.time ?? end)
-        guard 2 * (at - from) > at - (heard?.time ?? 0), next?.text("code") == "synced" || to - at > at - from else {
-          return nil
-        }
-        return (node, from, next?.time ?? .max)
-      }
+  /// Of the whole run: only its end tells a stall from a short wait.
+  let leaderStalls: [Stall]
+
+  /// Long writes of leaders during which a follower rises, and handovers that are given up, from their last commits on.
+  private static func leaderStalls(among events: [Event], end: Int) -> [Stall] {
+    func role(of node: String?, in group: String?, before place: Int) -> String? {
+      events[..<place].last {
+        $0.node == node && ($0.kind == "state" && $0.text("group") == group || ["crash", "stop"].contains($0.kind))
+      }?.text("role")
     }
+    return events.enumerated().filter { $1.kind == "note" }.compactMap { place, note -> Stall? in
+      if note.text("code") == "transfer-abandoned", note.text("group") == nil {
+        let own = events[..<place].filter { $0.node == note.node && ["transfer", "commit"].contains($0.kind) }
+        return own.last.map { (note.node, $0.time, note.time, own.last { $0.kind == "transfer" }?.text("to")) }
+      }
+      guard note.text("code") == "slow-write" else { return nil }
+      let done = events[place...].firstIndex {
+        $0.node == note.node && ($0.text("code") == "synced" || ["crash", "stop", "pause"].contains($0.kind))
+      }
+      let to = done.map { events[$0].time }
+      guard (to ?? end) - note.time >= 50_000 else { return nil }
+      let isMissed = (place..<(done ?? events.count)).contains { other in
+        let (event, group) = (events[other], events[other].text("group"))
+        return ["pre-candidate", "candidate", "leader"].contains(event.text("role"))
+          && role(of: event.node, in: group, before: other) == "follower"
+          && role(of: note.node, in: group, before: other) == "leader"
+      }
+      return isMissed ? (note.node, note.time, to ?? .max, nil) : nil
+    }
+  }
+
+  func stalls(_ node: String?, at time: Int) -> Bool {
+    leaderStalls.contains { $0.node == node && $0.from <= time && time < $0.to } && family != "paxos"
   }
 
   /// From when on something is seen that began at `time`.
@@ -195,7 +194,7 @@ final class NaiveRun {
   func turns(from: Int, to: Int) -> [Int] {
     let kinds = Self.faultKinds + ["partition", "heal", "state", "membership"]
     let turns = events.filter { kinds.contains($0.kind) || $0.text("code") == "established" }
-    let stalls: [Int] = diskStalls.flatMap { [$0.from, $0.to] }
+    let stalls: [Int] = leaderStalls.flatMap { [$0.from, $0.to] }
     return [from] + (turns.map(\.time) + stalls + losses.flatMap(\.oks).map(\.sent)).filter { from < $0 && $0 < to }
   }
 
@@ -309,11 +308,7 @@ final class NaiveRun {
       {
         return false
       }
-      if hasVotes, family != "paxos",
-        diskStalls.contains(where: { $0.node == lead.node && $0.from <= time && time < $0.to })
-      {
-        return false
-      }
+      if stalls(lead.node, at: time) { return false }
       return isMajority(
         reach(of: lead.node, at: time).filter {
           term(of: $0, at: time) <= own && !lacksLostEntries($0, under: lead, at: time)

@@ -103,6 +103,37 @@ struct ScenarioLessonTests {
     expectTruth(told)
   }
 
+  @Test(arguments: 5...9)
+  func `a handover that is given up costs writes for as long as it is tried`(nodes: Int) throws {
+    let told = try told(
+      """
+      protocol: raft-service
+      nodes: \(nodes)
+      duration: 1s
+      settings: {firstTimeouts: {A: 50ms}}
+      events: [{at: 200ms, crash: E}, {at: 3\(nodes)0ms, propose: transfer E, to: A}]
+      """)
+    #expect(told.facts.unwritable.last?.length == .milliseconds(300))
+    #expect(remarks(told).contains { $0.contains("A waits in vain for E") })
+    expectTruth(told)
+  }
+
+  @Test(arguments: ["raft", "raft-service", "multi-raft", "zab-ensemble", "pbft"], ["", ", {at: 1600ms, crash: A}"])
+  func `a stall on a disk is found in every protocol with a leader, though the write never ends`(
+    name: String, more: String
+  ) throws {
+    let told = try told(
+      """
+      protocol: \(name)
+      nodes: 5
+      duration: 2s
+      clients: [{name: c1, asks: ["x={n}"], after: 100ms, start: 620ms}]
+      events: [{at: 1s, disk: slow by 1500ms, of: leader}\(more)]
+      """)
+    #expect(told.facts.leaderStalls.count == 1)
+    expectTruth(told)
+  }
+
   private static let bothLost = "drop the first RequestVote from A to C, drop the first RequestVote from B to C"
 
   @Test func `a lost request that would have made a majority is the cause of a split vote`() throws {

@@ -141,7 +141,7 @@ struct MachineTests {
     let simulation = run(
       Machines(), at([0: .setDisk(keeper, .slow(by: .milliseconds(50))), 9: .setDisk(keeper, .sound)]))
     #expect(times(.send, 1, in: simulation) == [51_000, 51_000, 51_000])
-    #expect(notes(in: simulation) == [.slow, .sound, .synced])
+    #expect(notes(in: simulation) == [.slow, .writing, .sound, .synced])
   }
 
   @Test func `a full disk stops its node at the next write, and one that writes nothing not at all`() {

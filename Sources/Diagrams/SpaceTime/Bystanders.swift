@@ -133,7 +133,8 @@ extension DrawnRun {
       || facts.milestones.contains { $0.node == node && contains($0.at) && isMarked($0) }
       || facts.overwritings.contains { $0.node == node && contains($0.at) }
       || localEvents.contains { index, event in
-        event.node == node && (event.kind != .note || !isChronicle && timeline.diskNote(ofEvent: index) != .synced)
+        event.node == node
+          && (event.kind != .note || !isChronicle && timeline.diskNote(ofEvent: index)?.isFault != false)
           && ((hasClients ? [.request, .response] : []) + [.commit, .decide, .detect, .note]).contains(event.kind)
       }
   }

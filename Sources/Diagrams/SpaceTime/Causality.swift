@@ -90,9 +90,10 @@ extension Callout {
 }
 
 extension Timeline {
-  /// Whether a note only keeps count of what its node makes of another one, and is neither told nor marked: such news ride on any
+  /// Whether a note only tells that a write begins, or keeps count of what its node makes of another one, and is neither told nor marked: such news ride on any
   /// message, and make none of them a cause.
   func isBookkeeping(_ index: Int, in dialect: Dialect) -> Bool {
+    if diskNote(ofEvent: index) == .writing { return true }
     guard key(ofEvent: index) != nil, let code = code(ofEvent: index).map(text) else { return false }
     return dialect.milestones.contains { $0.code == code && $0.tells == .never && !$0.isMarked }
   }

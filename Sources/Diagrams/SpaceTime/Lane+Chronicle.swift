@@ -67,7 +67,7 @@ extension Lane {
     let commits = (story.nodeEvents[node] ?? []).filter { $0.kind == .commit }.map(\.time)
     let gaps = story.timesOutOfPower(of: node, from: lead.from, to: lead.to).filter { gap in
       let isDeserted = story.showsDecisive && !story.facts.isImported && lead.from < gap.from && gap.to == lead.to
-      let isStalled = story.facts.diskStalls.contains { $0.node == node && $0.stretch.from == gap.from }
+      let isStalled = story.facts.leaderStalls.contains { $0.node == node && $0.stretch.from == gap.from }
       return (isDeserted || isStalled || story.facts.faults.contains { $0.from == gap.from })
         && !commits.contains { gap.from < $0 && $0 < gap.to }
     }

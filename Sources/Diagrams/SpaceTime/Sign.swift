@@ -120,7 +120,7 @@ struct Signs {
       case .note where timeline.evidence(ofEvent: index).count > 1: return sign(.doubt)
       case .note:
         guard let note = timeline.diskNote(ofEvent: index) else { return nil }
-        return note != .synced ? sign(.diskFault) : isOverview ? nil : sign(.sync)
+        return note.isFault ? sign(.diskFault) : isOverview || note == .writing ? nil : sign(.sync)
       default: return nil
       }
     }

@@ -251,7 +251,7 @@ extension DrawnRun {
     switch event.kind {
     case .request, .response, .commit, .decide, .detect: true
     case .note:
-      timeline.diskNote(ofEvent: number).map { $0 != .synced } ?? (timeline.evidence(ofEvent: number).count > 1)
+      timeline.diskNote(ofEvent: number)?.isFault ?? (timeline.evidence(ofEvent: number).count > 1)
     case .learn: showsHoldings
     case .clock: caption.callouts.contains { $0.at == event.time }
     default: false

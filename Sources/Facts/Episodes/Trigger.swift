@@ -8,7 +8,7 @@ package struct Trigger: Hashable, Claimable {
   /// The leader that stepped down, where neither happened.
   package var fallen: Leadership?
   /// That of the leader, where nothing else happened.
-  package var stall: DiskStall?
+  package var stall: LeaderStall?
 
   /// Whether something was done to the nodes or the network.
   package var isFault: Bool { !outages.isEmpty || !cuts.isEmpty }
@@ -29,7 +29,7 @@ extension RunFacts {
       var trigger = Trigger(outages: beginning(outages, \.stretch), cuts: beginning(cuts, \.stretch))
       if !trigger.isFault { trigger.fallen = falls[gap.from] }
       if !trigger.isFault, trigger.fallen == nil {
-        trigger.stall = diskStalls.first { $0.stretch.from == gap.from && !$0.stretch.isEarlier }
+        trigger.stall = leaderStalls.first { $0.stretch.from == gap.from && !$0.stretch.isEarlier }
       }
       return trigger
     }

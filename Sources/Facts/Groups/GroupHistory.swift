@@ -82,6 +82,7 @@ package struct Blow: Hashable, Sendable {
   package let stalls: [Stall]
   package var outage: Outage?
   package var cut: Cut?
+  package var disk: LeaderStall?
   /// How many groups there are then.
   package let groups: Int
   /// How many others cannot commit then either: since earlier, or not yet at all.
@@ -106,7 +107,7 @@ extension Blow: Claimable {
       .init("at", .time(at)), .init("stalled", .number(stalls.count)), .init("groups", .number(groups)),
       .init("others", .number(others)),
     ]
-    return [Claim("groups stall", arguments)] + stalls.claims + outage.claims + cut.claims
+    return [Claim("groups stall", arguments)] + stalls.claims + outage.claims + cut.claims + disk.claims
   }
 }
 
@@ -114,7 +115,7 @@ extension RunFacts {
   /// What is seen of the groups; nil in a run without any. O(events + faults × groups × voters).
   package var groupHistory: GroupHistory? {
     guard let run = source.grouped else { return nil }
-    var tracker = GroupTracker(run)
+    var tracker = GroupTracker(run, dialect)
     for (index, event) in run.events.enumerated() {
       if event.time > end { break }
       tracker.absorb(event, index)
@@ -142,7 +143,9 @@ extension RunFacts {
       var blow = Blow(stalls: stalls, groups: history.lives.values.count { $0.holds(at: at) })
       blow.others = blow.groups - stalls.count - history.reigns.count { $0.stretch.holds(at: at) }
       let (fallen, parted) = (outages.filter { $0.stretch.from == at }, cuts.filter { $0.stretch.from == at })
-      guard fallen.count + parted.count == 1, shown == nil else { return blow }
+      let waits = leaderStalls.filter { $0.stretch.from == at }
+      guard fallen.count + parted.count + waits.count == 1, shown == nil else { return blow }
+      blow.disk = waits.first { !$0.stretch.isEarlier }
       (blow.outage, blow.cut) = (fallen.first { !$0.stretch.isEarlier }, parted.first { !$0.stretch.isEarlier })
       return blow
     }

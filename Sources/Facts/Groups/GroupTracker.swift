@@ -1,3 +1,4 @@
+import Dialects
 import Timelines
 
 /// Follows the roles in all groups. Who can commit is judged when an instant is over, for the groups that it has touched.
@@ -19,14 +20,17 @@ struct GroupTracker {
   private var groups: [LabelID: Group] = [:]
   private var touched: Set<LabelID> = []
   private var silent: Set<NodeID> = []
+  private let stalls: StallTracker
+  private var stalled: Set<NodeID> = []
   private var cuts = ActiveCuts()
   private var now = Instant.zero
 
-  init(_ run: Timeline) { self.run = run }
+  init(_ run: Timeline, _ dialect: Dialect) { (self.run, stalls) = (run, StallTracker(run, dialect)) }
 
   mutating func absorb(_ event: Event, _ index: Int) {
     if event.time > now { judge() }
     now = event.time
+    if let nodes = stalls.nodes(stallingAfter: index) { (stalled, touched) = (nodes, Set(history.groups)) }
     switch event.kind {
     case .crash, .stop, .pause, .restart, .resume:
       if event.kind == .restart || event.kind == .resume {
@@ -88,6 +92,7 @@ struct GroupTracker {
   }
 
   private func writer(of group: Group) -> NodeID? {
+    let silent = silent.union(stalled)
     let leads = group.spells.values.sorted().map { history.spells[$0] }.filter {
       $0.role == .leader && !silent.contains($0.node)
     }

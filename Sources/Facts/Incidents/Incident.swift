@@ -17,8 +17,8 @@ public struct Incident: Hashable, Sendable {
   public var failed: [ClientRequest] = []
   /// What clients waited for in it at all.
   public var requests = 0
-  /// Leaders that began to stall on their disks in it.
-  package var stalls: [DiskStall] = []
+  /// Leaders that began to stall in it.
+  package var stalls: [LeaderStall] = []
   /// As it began.
   var voters: [NodeID] = []
 
@@ -51,7 +51,8 @@ extension RunFacts {
     // Who was removed is not missed.
     let leavers = Set(membershipChanges.flatMap(\.left))
     let outages = outages.filter { !($0.kind == .stop && $0.stretch.isOpen && leavers.contains($0.node)) }
-    let troubles = [outages.map(\.stretch), cuts.map(\.stretch), vacancies, diskStalls.map(\.stretch)].joined().sorted {
+    let troubles = [outages.map(\.stretch), cuts.map(\.stretch), vacancies, leaderStalls.map(\.stretch)].joined().sorted
+    {
       $0.from < $1.from
     }
     var spans: [Stretch] = []
@@ -71,7 +72,7 @@ extension RunFacts {
       var incident = Incident(stretch: span)
       incident.outages = outages.filter { begins($0.stretch) }
       incident.cuts = cuts.filter { begins($0.stretch) }
-      (incident.stalls, incident.voters) = (diskStalls.filter { begins($0.stretch) }, voters(at: span.from))
+      (incident.stalls, incident.voters) = (leaderStalls.filter { begins($0.stretch) }, voters(at: span.from))
       incident.leaderless = vacancies.filter(begins)
       incident.unknown = leaderUnknown.filter { $0.from < span.to && span.from < $0.to }
       // Who was waiting when it began waited for its end.

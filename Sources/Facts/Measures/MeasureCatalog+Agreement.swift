@@ -61,6 +61,10 @@ extension MeasureCatalog {
     .counting("hashes-compared", "hashes that replicas get to compare: of the nodes of trees, and of single keys") {
       $0.replication.map { $0.hashesCompared.adding($0.digestsCompared) }
     }.cutShort(by: .unfinished),
+    .timing("longest-stall", "the longest that one of several groups could not commit, as far as the run was observed")
+    { facts in
+      facts.groupHistory?.gaps.reduce(0) { max($0, facts.sinceZero($1.to) - facts.sinceZero($1.from)) }
+    }.cutShort(by: .unfinished),
   ]
 }
 

@@ -9,12 +9,6 @@ extension MeasureCatalog {
       guard facts.hasRoles, facts.dialect.capabilities.hasVotes else { return nil }
       return facts.withoutWrites.reduce(0) { $0 + $1.length.microseconds }
     }.about(.leaders),
-    .timing("longest-stall", "the longest that one of several groups could not commit, as far as the run was observed")
-    { facts in
-      facts.groupHistory?.gaps.reduce(0) {
-        max($0, facts.sinceZero($1.to) - facts.sinceZero($1.from))
-      }
-    },
     .counting("refused-requests", "requests to which a node said no, and none yes") { $0.refusedRequests }.about(
       .registers),
     .counting("ballots", "ballots that anybody prepared") {

@@ -5,7 +5,7 @@ extension MeasureCatalog {
   /// Each kind of system has its own: the first of these of which any run has a value.
   private static let usual = [
     "time-to-decide", "time-apart", "time-without-leader", "time-to-all", "nodes-left-out", "lost-blocks",
-    "time-to-suspect",
+    "time-to-suspect", "longest-stall",
   ]
 
   /// What runs are measured by when nobody says: the gravest in which their cases differ, or what such systems are measured by.

@@ -3,7 +3,7 @@ import Timelines
 
 /// A way in which a run ends too soon for some measures, so that their values are only lower bounds.
 package enum OpenEnd: CaseIterable, Sendable {
-  /// In the longest time in which the running replicas of a store differ, or in the longest without a leader.
+  /// In the longest time in which the running replicas of a store differ, nobody leads, or one of several groups cannot commit.
   ///
   /// A shorter one does not count: in a run with many of them, some end falls into one by chance.
   case unfinished
@@ -33,6 +33,9 @@ extension RunFacts {
     }
     if let replication {
       return endsInLongest(replication.divergences.map(\.stretch)) && agreementOfRunning(in: replication) == nil
+    }
+    if let gaps = groupHistory?.gaps {
+      return gaps.contains { gap in gap.to == end && gaps.allSatisfy { $0.length <= gap.length } }
     }
     // Once a single value is decided, nobody needs to lead.
     if dialect.capabilities.has(.decree), !decided.isEmpty { return false }

@@ -11,8 +11,8 @@ extension RunFacts {
   public func seen(from: Instant, to: Instant) -> RunFacts {
     if from <= .zero, to >= header.end { return self }
     let window = Stretch(from: max(from, .zero), to: min(to, header.end))
-    var seen = RunFacts(seeing: window, of: timeline, in: dialect).told(on: clock)
-    (seen.source.grouped, seen.sharedName, seen.laneNames) = (source.grouped, sharedName, laneNames)
+    var seen = RunFacts(seeing: window, of: source, in: dialect).told(on: clock)
+    (seen.sharedName, seen.laneNames) = (sharedName, laneNames)
     return seen
   }
 
@@ -27,7 +27,7 @@ extension RunFacts {
     facts.outages.removeAll { !shown.contains($0.node) }
     facts.untoldOutages += outages.filter { !shown.contains($0.node) }
     facts.diskFaults.removeAll { !shown.contains($0.node) }
-    facts.diskStalls.removeAll { !shown.contains($0.node) }
+    facts.leaderStalls.removeAll { !shown.contains($0.node) }
     facts.lostFollowers.removeAll { !shown.isSuperset(of: [$0.node, $0.leader]) }
     facts.milestones.removeAll { !shown.contains($0.node) }
     facts.notes.removeAll { !($0.node.map(shown.contains) ?? true) }
@@ -37,13 +37,14 @@ extension RunFacts {
     return facts
   }
 
-  init(seeing window: Stretch, of timeline: Timeline, in dialect: Dialect) {
+  init(seeing window: Stretch, of source: FactSource, in dialect: Dialect) {
     self.init()
     self.dialect = dialect
-    source.timeline = timeline
+    self.source = source
+    let timeline = source.timeline
     self.window = window
     FactPasses.note()
-    var trackers = Trackers(timeline, dialect, .all, seeing: window)
+    var trackers = Trackers(source, dialect, .all, seeing: window)
     for (index, event) in timeline.events.enumerated() {
       if event.time > window.to { break }
       trackers.absorb(event, index, in: timeline, into: &self)
@@ -112,7 +113,7 @@ extension RunFacts {
     cuts = cuts.clipped(\.stretch, from: begin, goesOn: goesOn)
     clocks = clocks.clipped(\.stretch, from: begin, goesOn: goesOn)
     hindrances = hindrances.clipped(\.stretch, from: begin, goesOn: goesOn)
-    diskStalls = diskStalls.clipped(\.stretch, from: begin, goesOn: goesOn)
+    leaderStalls = leaderStalls.clipped(\.stretch, from: begin, goesOn: goesOn)
     handovers.removeAll { $0.at < begin }
     // The last before it is what it begins with.
     memberships.removeFirst(max(0, memberships.prefix { $0.at <= begin }.count - 1))

@@ -151,7 +151,7 @@ public struct Raft: NodeProgram {
       if settings.preVote { startPreVote(&turn) } else { startElection(&turn) }
     case .heartbeat: broadcastHeartbeat(&turn)
     case .quorum: checkQuorum(&turn)
-    case .transfer: duties.successor = nil
+    case .transfer: abandonTransfer(&turn)
     }
   }
 

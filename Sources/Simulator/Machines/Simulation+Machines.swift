@@ -32,6 +32,7 @@ extension Simulation {
         for pending in batch { handle(pending) }
         continue
       }
+      if writes, disks[node].lag > .zero { note(.writing, "begins to write to its slow disk", at: node) }
       desks[node].batch = batch
       desks[node].due = sequence
       (desks[node].writing, desks[node].end) = (writing, now + length)

@@ -127,8 +127,8 @@ extension Story {
     let stalls = facts.lostFollowers.prefix(1).map {
       Draft(LacksLostEntries(follower: $0), at: $0.at, node: $0.node, Weight.disk(losesPromises: true))
     }
-    let waits = facts.diskStalls.filter { !$0.stretch.isEarlier }.prefix(2).map {
-      Draft(StallsOnDisk(stall: $0), at: $0.stretch.from, node: $0.node, Weight.disk(losesPromises: true))
+    let waits = facts.leaderStalls.prefix(2).map {
+      Draft(LeaderStalls(stall: $0), at: $0.stretch.from, node: $0.node, Weight.disk(losesPromises: true))
     }
     return waits
       + told.map {
@@ -136,9 +136,16 @@ extension Story {
       } + stalls
   }
 
+  /// Where nothing else goes wrong, and only once.
+  func costOfStall() -> (any Headline)? {
+    guard !facts.leaderStalls.isEmpty, facts.faults.isEmpty, facts.shown == nil else { return nil }
+    let gaps = facts.interruptions
+    return gaps.count == 1 && gaps[0].trigger.stall != nil ? StallCosts(interruption: gaps[0]) : nil
+  }
+
   /// Leaders that make way.
   func handoverRemarks() -> [Draft] {
-    facts.handovers.prefix(4).enumerated().map { index, handover in
+    facts.handovers.filter { !facts.isAbandoned($0) }.prefix(4).enumerated().map { index, handover in
       Draft(
         HandsOver(handover: handover), at: handover.at, node: handover.node,
         Weight.handover(index))

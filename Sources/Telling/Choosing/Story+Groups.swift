@@ -16,7 +16,9 @@ extension Story {
     let worst = blows.first
     if let late = lateStarts(longerThan: worst.map(cost) ?? .zero) { return GroupsStartLate(starts: late) }
     guard let worst else { return earlierStalls }
-    let isGrave = worst.outage != nil || worst.cut != nil || worst.longest.microseconds * 10 > run.length.microseconds
+    let isGrave =
+      worst.outage != nil || worst.cut != nil || worst.disk != nil
+      || worst.longest.microseconds * 10 > run.length.microseconds
     // A crash costs an election however short it is; a cut that is soon over does not account for what another fault prolongs.
     let half = worst.at + Elapsed(microseconds: worst.longest.microseconds / 2)
     let isProlonged =

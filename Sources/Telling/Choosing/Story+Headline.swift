@@ -58,7 +58,7 @@ extension Story {
     switch lesson {
     case .brokenRule: brokenRule()
     case .lies: lies()
-    case .costOfFaults: costOfFaults()
+    case .costOfFaults: costOfStall() ?? costOfFaults()
     case .office: office()
     case .reconciliation: reconciliation()
     case .groups: stalledGroups()

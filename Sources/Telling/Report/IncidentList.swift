@@ -39,7 +39,8 @@ public struct IncidentList {
     if !incident.cuts.isEmpty {
       parts.append(incident.cuts.count == 1 ? "cut" : Wording.count(incident.cuts.count, "cut"))
     }
-    if !incident.stalls.isEmpty { parts.append("slow disk") }
+    if incident.stalls.contains(where: { $0.cause == .disk }) { parts.append("slow disk") }
+    if incident.stalls.contains(where: { $0.cause != .disk }) { parts.append("failed handover") }
     return parts.isEmpty ? words.noLeader : parts.joined(separator: ", ")
   }
 }

@@ -229,7 +229,9 @@ extension Inquiry {
     let begins = leads { scope.covers($0.from) && !$0.isFromStart && !$0.isEarlier && $0.from != first }
     let known = untold.map(\.next) + successions.filter { ends.contains($0.old) }.map(\.new)
     let ending = facts.leaderships.compactMap(handover(ending:))
-    let futile = facts.handovers.filter { scope.covers($0.at) && !facts.isImported && !ending.contains($0) }.prefix(3)
+    let futile = facts.handovers.filter {
+      scope.covers($0.at) && !facts.isImported && !ending.contains($0) && !facts.isAbandoned($0)
+    }.prefix(3)
       .map {
         Draft(HandsOverInVain(handover: $0), at: $0.at, node: $0.node, Weight.Step.leader)
       }
@@ -376,6 +378,7 @@ extension Inquiry {
       case let several as SeveralLead:
         guard story.isLasting(several.overlap), several.overlap.stretch.length > facts.tolerance else { return nil }
       case let committed as CommandCommitted where committed.isInherited: break
+      case let stalls as LeaderStalls where !interruptions.contains { $0.trigger.stall == stalls.stall }: break
       case is AsksFirst, is Complains, is MembersChange, is DiskChanges, is ReachesNoMajority: break
       case is TakesStep, is AskedAgain, is TakesEffectOnce:
         guard draft.weight > Weight.Step.circumstance, facts.faults.contains(where: { $0.from <= draft.at }),

@@ -9,6 +9,7 @@ struct DiskChanges: Remark {
   func told(in words: Wording) -> Prose {
     let (name, disk) = (words.name(fault.node), "\(words.possessive(fault.node)) disk")
     return switch fault.kind {
+    case .writing: say("", "\(name) begins a write", ".")
     case .synced: say("", "\(name) has synced a write", ".")
     case .slow: say("", "\(disk) slows down", ".")
     case .full: say("", "\(disk) is full", ".")
@@ -48,6 +49,7 @@ extension Wording {
   /// In two words, for a place beside a mark.
   package static func short(_ note: DiskNote) -> String {
     switch note {
+    case .writing: "writing"
     case .synced: "synced"
     case .slow: "disk slow"
     case .full: "disk full"
@@ -58,15 +60,4 @@ extension Wording {
     case .corrupt, .dropped: "corrupt write"
     }
   }
-}
-
-/// "A stalls on its disk: it sends nothing while it waits for a write."
-struct StallsOnDisk: Remark {
-  let stall: DiskStall
-
-  func told(in words: Wording) -> Prose { say("", words.told(stall), ": it sends nothing while it waits for a write.") }
-}
-
-extension Wording {
-  func told(_ stall: DiskStall) -> String { "\(name(stall.node)) stalls on its disk" }
 }

@@ -26,6 +26,7 @@ struct GroupsStall: Headline, Remark {
         : ", \(Wording.word(open)) not even \(words.atTheEnd)"
     let cause =
       blow.outage.map { "\(words.name($0.node)) \(words.falls($0)): " } ?? blow.cut.map { _ in "The network is cut: " }
+      ?? blow.disk.map { words.told($0) + ": " }
     let plain = "\(subject(words)) cannot \(words.commit.many)\(length)"
     return [namesCause ? cause.map { $0 + plain } : nil, Wording.capitalised(plain)].compactMap { $0 }
   }

@@ -196,6 +196,7 @@ struct MeasureWords: Sendable {
     "updates-sent": "fewer updates", "time-to-all": "all know sooner", "last-arrival": "the last hears sooner",
     "last-node": "the last hears sooner", "mean-arrival": "nodes hear sooner",
     "mean-arrival-of-updates": "updates come sooner", "time-to-answer": "faster answers",
+    "longest-stall": "shorter stalls",
     "time-to-suspect": "a crash noticed sooner", "deepest-reorganisation": "fewer blocks undone at once",
   ]
 
@@ -204,7 +205,7 @@ struct MeasureWords: Sendable {
     "time-without-leader": "end in the longest time without a leader",
     "longest-without-leader": "end in the longest time without a leader",
     "time-apart": "end with replicas apart", "bytes-sent": "end with replicas apart",
-    "hashes-compared": "end with replicas apart",
+    "hashes-compared": "end with replicas apart", "longest-stall": "end in the longest stall",
   ]
 
   /// Those that have words of their own.

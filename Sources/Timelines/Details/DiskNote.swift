@@ -1,6 +1,8 @@
 /// What a `note` says of the disk of its node; raw values are the codes.
 public enum DiskNote: String, CaseIterable, Sendable {
-  /// A write is on disk, and what had to wait for it is answered now. All other cases are faults, or their end.
+  /// A write to a slow disk begins: the node does nothing else until it is synced.
+  case writing = "slow-write"
+  /// A write is on disk, and what had to wait for it is answered now.
   case synced
   /// Writes take longer from here on.
   case slow = "disk-slow"
@@ -18,4 +20,7 @@ public enum DiskNote: String, CaseIterable, Sendable {
   case corrupt = "corrupt-write"
   /// The same, but the node drops the write and starts.
   case dropped = "corrupt-dropped"
+
+  /// Whether it tells of a fault or its end, and not of one write.
+  package var isFault: Bool { self != .writing && self != .synced }
 }

@@ -55,3 +55,8 @@ extension Timeline {
     if !rule.isEmpty { details.codes.set(intern(rule), ofEvent: recordedEvents.count - 1) }
   }
 }
+
+extension Timeline {
+  /// The code of the `note` with which a leader gives up its `transfer`, and takes writes again.
+  package static let abandonedTransfer = "transfer-abandoned"
+}

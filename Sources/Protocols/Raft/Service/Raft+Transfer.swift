@@ -20,6 +20,12 @@ extension Raft {
     handOverIfCaughtUp(&turn)
   }
 
+  mutating func abandonTransfer(_ turn: inout Turn<Message, Timer>) {
+    guard let successor = duties.successor else { return }
+    turn.recordNote("gives up handing over to \(turn.name(successor))", code: Timeline.abandonedTransfer)
+    duties.successor = nil
+  }
+
   mutating func handOverIfCaughtUp(_ turn: inout Turn<Message, Timer>) {
     guard let successor = duties.successor, !duties.hasToldSuccessor,
       matchIndex[Int(successor.index)] == lastIndex

@@ -1,0 +1,115 @@
+import Dialects
+package import Timelines
+
+/// A leader of a simulated run commits nothing, though it runs and whomever it reaches.
+package struct LeaderStall: Hashable, Fact {
+  package enum Cause: Hashable, Sendable {
+    /// It waits for one write to its slow disk, and meanwhile a follower sets out to replace it. Any other wait only delays a commit.
+    case disk
+    /// It takes no writes while it hands over to this node, and gives that up.
+    case handover(NodeID)
+  }
+
+  package let node: NodeID
+  package let cause: Cause
+  /// Until the write is done, the handover given up, or the node falls or pauses.
+  package var stretch: Stretch
+  /// The places of the events with which it begins and ends.
+  let events: Range<Int>
+
+  package var claim: Claim {
+    let arguments: [Claim.Argument] = [.init("node", .node(node)), .init("at", .time(stretch.from))]
+    return switch cause {
+    case .disk: Claim("stalls on its disk", arguments)
+    case .handover(let successor): Claim("hands over in vain", arguments + [.init("successor", .node(successor))])
+    }
+  }
+
+  /// A common time between heartbeats: whoever stands during a shorter wait has most likely another reason.
+  private static let shortestWait = Elapsed.milliseconds(50)
+
+  /// In the order of their beginnings; with groups, of a node that leads any. O(events) where a disk slows down or a handover fails.
+  static func all(in timeline: Timeline, _ dialect: Dialect) -> [LeaderStall] {
+    guard case .simulated = timeline.header.source, !dialect.capabilities.has(.decree) else { return [] }
+    return (waits(in: timeline) + handovers(in: timeline)).sorted { $0.events.lowerBound < $1.events.lowerBound }
+  }
+
+  private init(_ cause: Cause, over events: Range<Int>, in timeline: Timeline) {
+    let (first, last) = (timeline.events[events.lowerBound], timeline.events[events.upperBound...].first)
+    (node, self.cause, self.events) = (first.node, cause, events)
+    stretch = Stretch(from: first.time, to: last?.time ?? timeline.header.end, isOpen: last == nil)
+  }
+
+  private static func waits(in timeline: Timeline) -> [LeaderStall] {
+    guard timeline.label(of: DiskNote.writing.rawValue) != nil else { return [] }
+    var stalls: [LeaderStall] = []
+    // All by node; its roles by group.
+    var roles: [NodeID: [LabelID?: Role]] = [:]
+    var writes: [NodeID: (index: Int, isMissed: Bool)] = [:]
+    func endWrite(of node: NodeID, at index: Int) {
+      guard let write = writes.removeValue(forKey: node), write.isMissed else { return }
+      stalls.append(LeaderStall(.disk, over: write.index..<index, in: timeline))
+    }
+    for (index, event) in timeline.events.enumerated() {
+      switch event.kind {
+      case .note where timeline.diskNote(ofEvent: index) == .writing: writes[event.node] = (index, false)
+      case .note where timeline.diskNote(ofEvent: index) == .synced, .pause: endWrite(of: event.node, at: index)
+      case .crash, .stop:
+        endWrite(of: event.node, at: index)
+        roles[event.node] = nil
+      case .state:
+        let group = timeline.group(ofEvent: index)
+        let before = roles[event.node, default: [:]].updateValue(event.role, forKey: group)
+        guard before == .follower, [.preCandidate, .candidate, .leader].contains(event.role) else { continue }
+        for node in writes.keys where roles[node]?[group] == .leader { writes[node]?.isMissed = true }
+      default: break
+      }
+    }
+    for node in writes.keys { endWrite(of: node, at: timeline.events.endIndex) }
+    return stalls.filter { $0.stretch.length >= shortestWait }
+  }
+
+  /// Each from its beginning, or from the last commit of what had been taken before. Those of a group hold up no other, and are left out.
+  private static func handovers(in timeline: Timeline) -> [LeaderStall] {
+    guard let code = timeline.label(of: Timeline.abandonedTransfer) else { return [] }
+    var begun: [NodeID: (index: Int, successor: NodeID)] = [:]
+    return timeline.events.enumerated().compactMap { index, event in
+      switch event.kind {
+      case .transfer where timeline.group(ofEvent: index) == nil: begun[event.node] = (index, event.successor)
+      case .commit: begun[event.node]?.index = index
+      case .state: begun[event.node] = nil
+      case .note where timeline.code(ofEvent: index) == code:
+        return begun.removeValue(forKey: event.node).map {
+          LeaderStall(.handover($0.successor), over: $0.index..<index, in: timeline)
+        }
+      default: break
+      }
+      return nil
+    }
+  }
+}
+
+/// Which nodes stall at each point of a pass over the events. Only their ends tell stalls from short waits, so they are found beforehand.
+struct StallTracker {
+  private let stalls: [LeaderStall]
+  private let turns: Set<Int>
+
+  init(_ timeline: Timeline, _ dialect: Dialect) {
+    stalls = LeaderStall.all(in: timeline, dialect)
+    turns = Set(stalls.flatMap { [$0.events.lowerBound, $0.events.upperBound] })
+  }
+
+  /// Nil where the event changes nothing about that.
+  func nodes(stallingAfter index: Int) -> Set<NodeID>? {
+    guard !stalls.isEmpty, turns.contains(index) else { return nil }
+    return Set(stalls.lazy.filter { $0.events.contains(index) }.map(\.node))
+  }
+
+  func finish(at end: Instant) -> [LeaderStall] {
+    stalls.filter { $0.stretch.from <= end }.map { stall in
+      var stall = stall
+      if stall.stretch.to > end { (stall.stretch.to, stall.stretch.isOpen) = (end, true) }
+      return stall
+    }
+  }
+}

@@ -1,0 +1,33 @@
+import Facts
+import Timelines
+
+/// "A stalls on its disk: it sends nothing while it waits for a write."
+struct LeaderStalls: Remark {
+  let stall: LeaderStall
+
+  func told(in words: Wording) -> Prose {
+    let effect = stall.cause == .disk ? "sends nothing while it waits for a write" : "takes no write until it gives up"
+    return say("", words.told(stall), ": it \(effect).")
+  }
+}
+
+/// "A stalls on its disk: writes stop for 205 ms".
+struct StallCosts: Headline {
+  /// Which a stall begins.
+  let interruption: Interruption
+
+  func wordings(in words: Wording) -> [String] {
+    guard let stall = interruption.trigger.stall else { return [] }
+    return ["\(words.told(stall)): \(words.told(interruption.lack)) for \(Wording.length(of: interruption.stretch))"]
+  }
+}
+
+extension Wording {
+  func told(_ stall: LeaderStall) -> String {
+    let subject = name(stall.node) + (stall.stretch.isEarlier ? " still" : "")
+    return switch stall.cause {
+    case .disk: "\(subject) stalls on its disk"
+    case .handover(let successor): "\(subject) waits in vain for \(name(successor)) to take over"
+    }
+  }
+}
