@@ -407,12 +407,12 @@ extension Timeline {
 }
 
 extension RunFacts {
-  /// The requests with several attempts, but for those of which one has lain at a paused node: their order is not known.
+  /// The requests with several attempts, but for those of which one has lain at a paused node, or may have at a slow disk: their order is not known.
   package var retriedRequests: [ClientRequest] {
-    let wakings = Dictionary(grouping: outages.filter { $0.kind == .pause }, by: \.stretch.to)
+    let delays = Delays(outages, diskFaults)
     return requests.filter { request in
       request.attempts.count > 1
-        && !request.attempts.dropFirst().contains { one in wakings[one.at]?.contains { $0.node == one.node } == true }
+        && !request.attempts.dropFirst().contains { delays.mayPrecede($0.at, on: $0.node) }
     }
   }
 }

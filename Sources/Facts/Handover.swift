@@ -29,11 +29,12 @@ package struct Succession: Hashable, Claimable {
 }
 
 extension RunFacts {
-  /// Whether its leader gives it up, so that a ``LeaderStall`` tells of it.
-  package func isAbandoned(_ handover: Handover) -> Bool {
-    leaderStalls.contains { stall in
-      stall.cause != .disk && handovers.last { $0.node == stall.node && $0.at <= stall.stretch.from } == handover
+  /// All but those that are given up, of which a ``LeaderStall`` tells.
+  package var handoversWithoutStalls: [Handover] {
+    let abandoned = leaderStalls.filter { $0.cause != .disk }.compactMap { stall in
+      handovers[..<handovers.partitioningIndex { $0.at > stall.stretch.from }].last { $0.node == stall.node }
     }
+    return handovers.filter { [abandoned = Set(abandoned)] in !abandoned.contains($0) }
   }
 
   /// In order of time. A leader gives a transfer up after an election timeout (Raft thesis §3.10), commonly a second; so none takes

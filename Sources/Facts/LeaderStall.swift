@@ -12,7 +12,7 @@ package struct LeaderStall: Hashable, Fact {
 
   package let node: NodeID
   package let cause: Cause
-  /// Until the write is done, the handover given up, or the node falls or pauses.
+  /// Until the write is done, with those that follow at once before any commit; the handover given up, or the node falls or pauses.
   package var stretch: Stretch
   /// The places of the events with which it begins and ends.
   let events: Range<Int>
@@ -42,17 +42,26 @@ package struct LeaderStall: Hashable, Fact {
 
   private static func waits(in timeline: Timeline) -> [LeaderStall] {
     guard timeline.label(of: DiskNote.writing.rawValue) != nil else { return [] }
-    var stalls: [LeaderStall] = []
+    // By the places of their beginnings.
+    var stalls: [Int: LeaderStall] = [:]
     // All by node; its roles by group.
     var roles: [NodeID: [LabelID?: Role]] = [:]
     var writes: [NodeID: (index: Int, isMissed: Bool)] = [:]
+    // The stall that its last write has ended, while it has neither committed nor changed since.
+    var ended: [NodeID: LeaderStall] = [:]
     func endWrite(of node: NodeID, at index: Int) {
       guard let write = writes.removeValue(forKey: node), write.isMissed else { return }
-      stalls.append(LeaderStall(.disk, over: write.index..<index, in: timeline))
+      let stall = LeaderStall(.disk, over: write.index..<index, in: timeline)
+      if stall.stretch.length >= shortestWait { (stalls[write.index], ended[node]) = (stall, stall) }
     }
     for (index, event) in timeline.events.enumerated() {
+      defer { if [.commit, .state, .crash, .stop, .pause].contains(event.kind) { ended[event.node] = nil } }
       switch event.kind {
-      case .note where timeline.diskNote(ofEvent: index) == .writing: writes[event.node] = (index, false)
+      case .note where timeline.diskNote(ofEvent: index) == .writing:
+        let last = ended.removeValue(forKey: event.node).flatMap {
+          event.time - $0.stretch.to < shortestWait ? $0 : nil
+        }
+        writes[event.node] = (last?.events.lowerBound ?? index, last != nil)
       case .note where timeline.diskNote(ofEvent: index) == .synced, .pause: endWrite(of: event.node, at: index)
       case .crash, .stop:
         endWrite(of: event.node, at: index)
@@ -66,10 +75,11 @@ package struct LeaderStall: Hashable, Fact {
       }
     }
     for node in writes.keys { endWrite(of: node, at: timeline.events.endIndex) }
-    return stalls.filter { $0.stretch.length >= shortestWait }
+    return Array(stalls.values)
   }
 
-  /// Each from its beginning, or from the last commit of what had been taken before. Those of a group hold up no other, and are left out.
+  /// Each from its beginning, or from the last commit of what had been taken before. Left out are those of a group, which hold up no
+  /// other, and those during which the leader pauses or another is elected.
   private static func handovers(in timeline: Timeline) -> [LeaderStall] {
     guard let code = timeline.label(of: Timeline.abandonedTransfer) else { return [] }
     var begun: [NodeID: (index: Int, successor: NodeID)] = [:]
@@ -77,7 +87,8 @@ package struct LeaderStall: Hashable, Fact {
       switch event.kind {
       case .transfer where timeline.group(ofEvent: index) == nil: begun[event.node] = (index, event.successor)
       case .commit: begun[event.node]?.index = index
-      case .state: begun[event.node] = nil
+      case .state where event.role == .leader: begun = [:]
+      case .state, .pause: begun[event.node] = nil
       case .note where timeline.code(ofEvent: index) == code:
         return begun.removeValue(forKey: event.node).map {
           LeaderStall(.handover($0.successor), over: $0.index..<index, in: timeline)
@@ -92,17 +103,22 @@ package struct LeaderStall: Hashable, Fact {
 /// Which nodes stall at each point of a pass over the events. Only their ends tell stalls from short waits, so they are found beforehand.
 struct StallTracker {
   private let stalls: [LeaderStall]
-  private let turns: Set<Int>
+  /// By the place of each event with which one begins or ends: who stalls after it.
+  private var turns: [Int: Set<NodeID>] = [:]
 
   init(_ timeline: Timeline, _ dialect: Dialect) {
     stalls = LeaderStall.all(in: timeline, dialect)
-    turns = Set(stalls.flatMap { [$0.events.lowerBound, $0.events.upperBound] })
+    var (coming, running) = (stalls[...], [LeaderStall]())
+    for index in stalls.flatMap({ [$0.events.lowerBound, $0.events.upperBound] }).sorted() {
+      while coming.first?.events.lowerBound == index { running.append(coming.removeFirst()) }
+      running.removeAll { !$0.events.contains(index) }
+      turns[index] = Set(running.map(\.node))
+    }
   }
 
   /// Nil where the event changes nothing about that.
   func nodes(stallingAfter index: Int) -> Set<NodeID>? {
-    guard !stalls.isEmpty, turns.contains(index) else { return nil }
-    return Set(stalls.lazy.filter { $0.events.contains(index) }.map(\.node))
+    stalls.isEmpty ? nil : turns[index]
   }
 
   func finish(at end: Instant) -> [LeaderStall] {

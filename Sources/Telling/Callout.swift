@@ -44,6 +44,8 @@ public struct Callout: Hashable, Sendable {
   package var tellsOnlyOutage = false
   /// Whether it is a note that the author has written into the run, or counts such notes: it stays where remarks are switched off.
   public var isAuthors = false
+  /// Whether other nodes do the same, which its strong words do not say.
+  package private(set) var standsForOthers = false
 
   /// `text` stands beside a picture: more than about 120 letters are a paragraph there.
   public init(at: Instant, node: NodeID? = nil, text: Prose, weight: Int) {
@@ -60,6 +62,7 @@ public struct Callout: Hashable, Sendable {
     let text = words.opened(draft.sentence.told(in: words)).clipped(to: limit)
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
     (backsHeadline, tellsSending) = (draft.backsHeadline, draft.sentence is Sends)
+    standsForOthers = (draft.sentence as? TakesStep)?.alike.isEmpty == false
     isAuthors = draft.sentence is AuthorNotes || draft.sentence is MoreNotes
     cause =
       switch draft.sentence {

@@ -55,11 +55,8 @@ package struct Wording {
   /// that has slowed down, or at a paused node. O(faults + requests).
   func mayHaveWaited(_ requests: [ClientRequest]) -> Bool {
     if requestsWait { return true }
-    let wakings = Dictionary(grouping: outages.filter { $0.kind == .pause }, by: \.stretch.to)
-    let slowSince = Dictionary(slowDisks.map { ($0.node, $0.at) }, uniquingKeysWith: min)
-    return requests.compactMap(\.attempts.first).contains { first in
-      slowSince[first.node] ?? .never < first.at || wakings[first.at]?.contains { $0.node == first.node } == true
-    }
+    let delays = Delays(outages, slowDisks)
+    return requests.compactMap(\.attempts.first).contains { delays.mayPrecede($0.at, on: $0.node) }
   }
 
   /// What has happened to commands at the instant of their `request`.

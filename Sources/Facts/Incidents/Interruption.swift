@@ -109,6 +109,20 @@ extension RunFacts {
     return faults.allSatisfy { gap.to < $0.from } ? gap.to : nil
   }
 
+  /// When nobody leads, or in a simulated run only nodes after whom another has been elected. O(leaderships × log leaderships).
+  package var withoutCurrentLeader: [Stretch] {
+    guard !isImported, !overlaps.isEmpty, dialect.capabilities.hasVotes else { return leaderless }
+    var newest = Array(leaderships.prefix(1))
+    for lead in leaderships where newest[newest.count - 1].term < lead.term { newest.append(lead) }
+    let current = leadershipsAwake.compactMap { lead -> Stretch? in
+      let end = min(
+        lead.stretch.to, newest[newest.partitioningIndex { $0.term > lead.term }...].first?.stretch.from ?? .never)
+      return lead.stretch.from < end ? Stretch(from: lead.stretch.from, to: end) : nil
+    }
+    let gaps = Stretch.gaps(between: current, from: begin, until: end)
+    return gaps.map(\.length) == leaderless.map(\.length) ? leaderless : gaps
+  }
+
   /// In logs that tell who leads and not who can write: when nobody led, or only one that was cut from its majority. Nil where that
   /// never was so, and among several cuts: a lead does not tell of those that it has outlasted.
   package var timesOfStaleLeaders: [Stretch]? {

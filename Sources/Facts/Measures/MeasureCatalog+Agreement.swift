@@ -56,10 +56,10 @@ extension MeasureCatalog {
     .counting("aborts", "transactions that a node aborts") { facts in
       facts.decisions.contains { facts.text($0.what) == RunFacts.abort } ? 1 : 0
     }.about(.transactions),
-    .counting("bytes-sent", "bytes that the replicas of a store send each other") { $0.replication?.bytes }
+    .counting("bytes-sent", "bytes that the replicas of a store send each other") { $0.storeSinceZero?.bytes }
       .cutShort(by: .unfinished),
     .counting("hashes-compared", "hashes that replicas get to compare: of the nodes of trees, and of single keys") {
-      $0.replication.map { $0.hashesCompared.adding($0.digestsCompared) }
+      $0.storeSinceZero.map { $0.hashesCompared.adding($0.digestsCompared) }
     }.cutShort(by: .unfinished),
     .timing("longest-stall", "the longest that one of several groups could not commit, as far as the run was observed")
     { facts in
@@ -73,6 +73,13 @@ extension RunFacts {
   fileprivate var deciders: ArraySlice<NodeID> {
     let most = min(setting("acceptors").flatMap { Int($0) } ?? 0, nodes.count - 1)
     return nodeIDs.dropLast(max(most.isMultiple(of: 2) && most > 0 ? most - 1 : most, 0))
+  }
+
+  /// With the exchanges that begin at the zero of the run or later.
+  fileprivate var storeSinceZero: Replication? {
+    var store = replication
+    if zero > .zero { store?.exchanges.removeAll { $0.stretch.from < zero } }
+    return store
   }
 
   /// Nil where the dialect has no chains, and 0 before the first block.

@@ -67,11 +67,11 @@ package struct Bill: Hashable, Sendable {
       smallest = min(smallest ?? size, size)
       if let sender, receipts[sender] != event.time { held[sender][event.label] = size }
     }
-    let preloaded = min(max(facts.setting("preload").flatMap { Int($0) } ?? 0, 0), 1 << 30)
+    let preloaded = facts.preloadedKeys
     guard let smallest else { return }
     var all = Item()
     for sizes in held {
-      let untold = max(0, preloaded - sizes.count)
+      let untold = max(0, preloaded - sizes.keys.count { facts.isPreloaded(timeline.text($0)) })
       all.add(sizes.count + untold, bytes: sizes.values.reduce(untold * min(smallest, 1 << 30)) { $0.adding($1) })
     }
     (everything, isEstimate) = (all, preloaded > 0)
@@ -85,5 +85,17 @@ extension Bill: Fact {
       "costs",
       [.init("number", .number(number)), .init("bytes", .number(bytes)), .init("estimate", .flag(isEstimate))]
         + items.flatMap { [.init($0, .number($1?.count)), .init($0 + "_bytes", .number($1?.bytes))] })
+  }
+}
+
+extension RunFacts {
+  /// How many keys all replicas of a store hold from the start; no event tells of them.
+  fileprivate var preloadedKeys: Int { min(max(setting("preload").flatMap { Int($0) } ?? 0, 0), 1 << 30) }
+
+  /// Whether it is one of those: "k001" … with as many digits as the last needs.
+  package func isPreloaded(_ key: String) -> Bool {
+    let digits = key.dropFirst()
+    return key.first == "k" && digits.count == String(preloadedKeys).count && digits.allSatisfy(\.isNumber)
+      && Int(digits).map { 0 < $0 && $0 <= preloadedKeys } ?? false
   }
 }

@@ -13,6 +13,8 @@ package struct SpreadFacts: Hashable, Sendable {
   package let liars: [NodeID]
   /// Of those that it has reached: who first heard it under a false number.
   package let misnumbered: [Misled]
+  /// Whether it is a key of a store: who has heard of it may hold any value, and only the messages that changed one are known to carry it.
+  package let isKey: Bool
   /// Whether the run is seen from its start on: otherwise messages before that count, too.
   package let isSeenFromStart: Bool
   /// Until when the run is seen, where it goes on after that: nobody is known never to hear.
@@ -43,12 +45,13 @@ package struct SpreadFacts: Hashable, Sendable {
     unreached = facts.unreached(by: spread).filter { !misled.contains($0) }
     let down = facts.nodesDownAtEnd
     unreachedAlive = unreached.filter { !down.contains($0) }
+    isKey = facts.replication != nil
     isSeenFromStart = facts.begin == .zero
     seenUntil = facts.end < facts.header.end ? facts.end : nil
     isFinal = facts.header.isQuiet && seenUntil == nil
     coverage = spread.coverage
     lastTeller = spread.tellings.last?.map { facts.message($0).source }
-    residue = unreached.isEmpty ? nil : residue(facts)
+    residue = unreached.isEmpty || isKey ? nil : residue(facts)
     barrier = barrier(facts)
     if !isFinal, !unreachedAlive.isEmpty, let ground = Ground(of: spread, facts), ground.hasAllLinks {
       let (neighbours, unheard) = (ground.neighbours(among: nodeCount), Set(unreached))

@@ -65,7 +65,7 @@ struct LeaseLock: NodeProgram {
 
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
     guard timer == .retry else {
-      turn.recordTimerFired("renew deadline")
+      turn.recordTimerFired("retry + renew deadline")
       return giveUp(Cause("could not renew"), &turn)
     }
     mustRead = mustRead || tenure == nil
@@ -109,7 +109,7 @@ struct LeaseLock: NodeProgram {
       if tenure == nil { turn.setTimer(.retry, after: settings.retryPeriod) }
       tenure = record.transitions
       turn.setTimer(.deadline, after: settings.retryPeriod + settings.renewDeadline)
-      turn.recordTimerSet("renew deadline")
+      turn.recordTimerSet("retry + renew deadline")
     }
   }
 

@@ -176,7 +176,7 @@ struct PaxosCommit: Deciding {
       after: persistent.promised, for: NodeID(acceptors.firstIndex(of: me) ?? 0), of: acceptors.count)
     attempt = Attempt(ballot: ballot, heard: managers.map { _ in nil })
     turn.recordMilestone(
-      "takes-over", "takes over: a prepared node has asked how it ended")
+      "takes-over", "begins a ballot of its own: a prepared node has asked how it ended")
     send(.phase1a(ballot), to: acceptors, &turn)
   }
 

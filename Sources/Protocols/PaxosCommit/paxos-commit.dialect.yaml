@@ -4,7 +4,7 @@ title: Paxos Commit
 words:
   era: {one: ballot, many: ballots, short: b, prose: word}
 messages:
-  prepare: {sender: leader, deed: "asks the other participants to vote: it has the first vote"}
+  prepare: {sender: leader, receiver: participant, deed: "asks the other participants to vote: it has the first vote"}
   prepared: {sender: participant, receiver: acceptor, deed: sends its vote to a majority of the acceptors}
   inquiry: {receiver: acceptor, deed: "asks an acceptor how it has ended: it has waited too long"}
   phase 1a: {receiver: acceptor}

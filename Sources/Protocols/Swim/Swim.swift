@@ -106,7 +106,7 @@ struct Swim: NodeProgram {
       let name = turn.name(member)
       turn.recordTimerFired("suspicion of \(name)")
       turn.recordMilestone(
-        "declares-dead", "declares \(name) dead: the suspicion was not refuted in time", peer: member)
+        "declares-dead", "declares \(name) dead: no refutation has come in time", peer: member)
       hold(member, as: .dead, &turn)
     }
   }

@@ -2,7 +2,7 @@
 dialect: two-phase-commit
 title: Two-phase commit
 messages:
-  inquiry: {deed: "asks the others how it has ended: those that are only prepared cannot tell"}
+  inquiry: {deed: "asks the others how it has ended: it may not decide by itself"}
 capabilities:
   transaction: {asks: prepare, ready: prepared, refuses: refused, commits: commit, aborts: abort, good-end: commit}
 # A resource manager (figure 1); the transaction manager goes straight to an end.

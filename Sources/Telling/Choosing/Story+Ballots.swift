@@ -24,6 +24,13 @@ extension Story {
       let lesson = LaterBallotAdopts(decision: decision, proposal: adoption)
       if isOfShown(lesson), lesson.title(in: words) != nil { return lesson }
     }
+    if facts.adversary == nil, facts.detections.isEmpty, !episodes.isDuel(ballots),
+      let proposal = begun.first(where: { $0.term == decision.term }).flatMap(episodes.proposal),
+      proposal.node == decision.node
+    {
+      let lesson = DecidesAnotherValue(decision: decision, proposal: proposal)
+      if isOfShown(lesson), lesson.title(in: words) != nil { return lesson }
+    }
     var lesson = BallotsDecide(
       ballots: begun, isDuel: episodes.isDuel(ballots), decision: decision, adversary: facts.adversary)
     lesson.isFollowed = facts.elections.contains { $0.start > decision.at }

@@ -12,6 +12,10 @@ extension Story {
     if let weakness = chronicle.weakness {
       return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
     }
+    // Where the one cut costs nothing and its heal does, that is the lesson.
+    if facts.faults.count == 1, !episodes.returns.isEmpty, chronicle.standstills(of: .end) == chronicle.standstills {
+      return nil
+    }
     guard chronicle.standstills.isEmpty else {
       return FaultsCost(outages: facts.outages, cuts: facts.cuts, standstills: chronicle.standstills)
     }

@@ -114,8 +114,12 @@ extension Story {
       let outage = facts.outages.first {
         $0.node == last.node && $0.isDown && $0.stretch.from < last.at && $0.stretch.holds(at: last.at)
       }
+      let areAllUp = request.attempts.dropFirst().allSatisfy { one in
+        !facts.outages.contains { $0.node == one.node && $0.isDown && $0.stretch.holds(at: one.at) }
+      }
       return Draft(
-        AskedAgain(request: request, retries: request.attempts.dropFirst().map(Retry.init), outage: outage),
+        AskedAgain(
+          request: request, retries: request.attempts.dropFirst().map(Retry.init), outage: outage, areAllUp: areAllUp),
         at: last.at,
         node: last.node, Weight.askedAgain - less)
     }
@@ -139,7 +143,10 @@ extension Story {
     let asked = Set(facts.requests.map(\.text))
     // A command that stands in two places is told once, and not at all where others append it in the second.
     let copies = Dictionary(grouping: facts.uncommitted, by: \.value)
+    let writer = facts.writable.last.flatMap { $0.stretch.isOpen ? $0.node : nil }
     let stranded = facts.uncommitted.filter { entry in
+      // What a working leader takes in the last moment is merely under way.
+      if writer.map(entry.holders.contains) == true, (facts.end - entry.lastHeld) * 50 < run.length { return false }
       let all = copies[entry.value] ?? []
       return asked.contains(entry.value) && entry.holders.count < majority.size && all.first == entry
         && all.allSatisfy { $0.holders.allSatisfy(entry.holders.contains) }

@@ -102,7 +102,10 @@ extension Story {
         : previous.candidates.contains(first.node)
     {
       let down = facts.outages.filter { $0.stretch.holds(at: first.start) }
-      remark = StandsAgain(election: election, previous: previous, down: down)
+      let isFirst = !facts.elections.lazy.filter { $0.term != previous.term }.flatMap(\.candidacies).contains {
+        previous.start < $0.start && $0.start < first.start
+      }
+      remark = StandsAgain(election: election, previous: previous, down: down, isFirst: isFirst)
     } else {
       let voters = facts.membership(of: first.node, at: first.start).electors.count
       remark = Stands(election: election, asksVotersOnly: voters < facts.nodes.count && !facts.isImported)

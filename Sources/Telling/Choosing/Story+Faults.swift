@@ -84,7 +84,8 @@ extension Story {
       var falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
       // The subtitle says it, and room beside many lanes is better spent on a principle.
       falls.tellsFate = outage.kind != .crash || !needsExplaining || facts.isImported || facts.faults.count > 1
-      drafts.append(Draft(falls, at: outage.stretch.from, node: outage.node, weight))
+      let sentence = onlyLapse(begunBy: outage).map { TakesMajority(fault: falls, lapse: $0) as any Remark } ?? falls
+      drafts.append(Draft(sentence, at: outage.stretch.from, node: outage.node, weight))
       // A pause that a crash ends is not woken from.
       let isCutShort =
         outage.kind == .pause
@@ -98,6 +99,15 @@ extension Story {
       drafts.append(Draft(MoreOutages(outages: rest), at: rest[0].stretch.from, Weight.moreFaults))
     }
     return drafts
+  }
+
+  /// The one time without a majority, where a follower that falls is one too many. Several such times have a remark of their own.
+  private func onlyLapse(begunBy outage: Outage) -> Standstill? {
+    guard outage.ledTerm == nil, !outage.stretch.isFromStart, !facts.isImported, facts.shown == nil,
+      facts.dialect.strip?.asks == .writer, facts.cuts.isEmpty, facts.unwritable.count(where: { !$0.isStartUp }) == 1,
+      facts.outages.count(where: { $0.stretch.from == outage.stretch.from }) == 1
+    else { return nil }
+    return facts.lapsesOfMajority.first { $0.stretch.from == outage.stretch.from && !$0.stretch.isOpen }
   }
 
   /// The first four, with that of which the headline speaks among them.
@@ -136,18 +146,26 @@ extension Story {
       } + stalls
   }
 
-  /// Where nothing else goes wrong, and only once.
+  /// Where it begins the longest interruption by far, and no fault prolongs that.
   func costOfStall() -> (any Headline)? {
-    guard !facts.leaderStalls.isEmpty, facts.faults.isEmpty, facts.shown == nil else { return nil }
+    guard !facts.leaderStalls.isEmpty, facts.shown == nil else { return nil }
     let gaps = facts.interruptions
-    return gaps.count == 1 && gaps[0].trigger.stall != nil ? StallCosts(interruption: gaps[0]) : nil
+    guard let gap = gaps.max(by: { $0.stretch.length < $1.stretch.length }), gap.trigger.stall != nil,
+      gaps.allSatisfy({ $0 == gap || $0.stretch.length * 2 < gap.stretch.length }),
+      !facts.faults.contains(where: { gap.stretch.holds(at: $0.from) })
+    else { return nil }
+    return StallCosts(interruption: gap)
   }
 
   /// Leaders that make way.
   func handoverRemarks() -> [Draft] {
-    facts.handovers.filter { !facts.isAbandoned($0) }.prefix(4).enumerated().map { index, handover in
-      Draft(
-        HandsOver(handover: handover), at: handover.at, node: handover.node,
+    facts.handoversWithoutStalls.prefix(4).enumerated().map { index, handover in
+      let isAway =
+        !facts.isImported
+        && facts.outages.contains { $0.node == handover.successor && $0.stretch.holds(at: handover.at) }
+      let sentence: any Remark = isAway ? HandsOverInVain(handover: handover) : HandsOver(handover: handover)
+      return Draft(
+        sentence, at: handover.at, node: handover.node,
         Weight.handover(index))
     }
   }

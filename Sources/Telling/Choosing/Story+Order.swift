@@ -23,6 +23,7 @@ extension Moment {
   fileprivate init?(of remark: any Remark) {
     switch remark {
     case let harmless as DoesNoHarm: self.init(of: harmless.fault)
+    case let lapse as TakesMajority where lapse.fault is GoesDown: fallthrough
     case is GoesDown, is IsSucceeded, is OutagePasses, is OutageStopsWrites, is GoDownTogether, is GoesAndComesBack:
       self.init(.crash, .stop, .pause)
     case is LosesMajority: self.init(.crash, .stop, .pause, .partition, isAfter: true)

@@ -24,7 +24,8 @@ extension Story {
     let loss = facts.firstLosses.first.flatMap { $0.at < decision.stretch.from ? $0 : nil }
     return TransactionEnds(
       transaction: transaction, decision: decision,
-      lost: loss.map { MessageLost(message: facts.message($0.message), loss: $0) })
+      lost: loss.map { MessageLost(message: facts.message($0.message), loss: $0) },
+      absence: facts.outages.first { $0.node == decision.nodes.last && $0.stretch.holds(at: decision.stretch.from) })
   }
 
   /// The steps of a transaction that goes by the book: all get ready, and then the manager decides for all. Nil for any other run.

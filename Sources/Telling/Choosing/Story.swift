@@ -76,12 +76,14 @@ struct Story {
   /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, attack, lie or broken rule that it is about.
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
     let step = (headline as? TakesStep)?.milestone ?? (headline as? TakesStepCutOff)?.milestone
+    let succession = (headline as? StallCosts)?.interruption.next?.stretch.from
     return remarks.first { remark in
       type(of: remark.sentence) == type(of: headline) && remark.sentence.claims == headline.claims
         || step != nil && step == (remark.sentence as? TakesStep)?.milestone
         || headline is CommandsOverwritten && remark.sentence is EntryOverwritten
         || (remark.sentence as? TakesOffice)?.isSuccession(of: headline) == true
         || (remark.sentence as? LeavesBlocks)?.isAttack(of: headline) == true
+        || remark.sentence is Wins && remark.at == succession
         || headline is ClientAsksAgain && remark.sentence is TakesEffectOnce
         || headline is AnotherFinishes && (remark.sentence as? CommandCommitted)?.isInherited == true
         || [Weight.brokenRule, Weight.secondLeader].contains(remark.weight)
@@ -150,7 +152,7 @@ struct Story {
 
   /// How many more outages there are depends on which of them are told.
   private func withRest(_ drafts: [Draft]) -> [Draft] {
-    let told = Set(drafts.compactMap { ($0.sentence as? GoesDown)?.outage })
+    let told = Set(drafts.compactMap { ((($0.sentence as? TakesMajority)?.fault ?? $0.sentence) as? GoesDown)?.outage })
     return drafts.map { draft in
       guard draft.sentence is MoreOutages else { return draft }
       let rest = facts.outages.filter { !$0.stretch.isEarlier && !told.contains($0) }

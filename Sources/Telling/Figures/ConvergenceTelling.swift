@@ -40,6 +40,7 @@ package struct ConvergenceTelling {
         case let told as ConflictDecided: told.conflict.key
         case let told as WrittenOnBothSides: story.facts.text(told.second.key)
         case let told as WriteParts: story.facts.text(told.write.key)
+        case let told as TakesWriteAlong: story.facts.text(told.write.key)
         case let told as WriteIsMissed: story.facts.text(told.write.key)
         case let told as CatchesUpLast: story.facts.text(told.catchUp.key)
         default: nil
@@ -66,7 +67,7 @@ package struct ConvergenceTelling {
     let after = chief.flatMap(facts.reconvergence)
     let own =
       story.lastingDifference(in: store, insteadOf: usual) ?? Self.headline(of: store, insteadOf: usual, after: after)
-    (lesson, headline) = (own, own?.title(in: story.words) ?? caption.headline)
+    (lesson, headline) = (own, own?.title(in: story.words).map { story.words.opened($0) } ?? caption.headline)
     // Beside lost writes the headline has it only where there is one heal.
     recovery =
       usual is WritesLost && reunion == nil ? nil : after.map { ($0.stretch, story.words.since($0)) }
@@ -106,7 +107,9 @@ package struct ConvergenceTelling {
     reserve = isWhole ? contents : []
     let isAside = own is AgreeAfterWrites || own is LostToRivals || usual is OnlyDownDiffer
     let whole = (isAside ? nil : chief).map { Self.course(of: $0, store, after: after, in: story) } ?? []
-    let missed = (own as? MissesWrites)?.remark(in: part).map { [Told($0, in: story)] } ?? []
+    let missed =
+      ((own as? MissesWrites)?.remark(in: part) ?? (own as? TakesWriteAlong)?.remark).map { [Told($0, in: story)] }
+      ?? []
     course = missed + whole.filter(isSeen)
     needsCourse = !course.isEmpty && !(usual is WritesLost || own is SidesReunite && part == nil)
   }

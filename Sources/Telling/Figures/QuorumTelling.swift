@@ -18,6 +18,8 @@ package struct QuorumTelling {
   package let isBreach: Bool
   /// Who lies: a quorum counts their answers like any other.
   package let liars: [NodeID]
+  /// Who has said no to a transaction.
+  package let refuser: NodeID?
   private let nodes: Count
   private let lesson: any Headline
   private let notes: [any Remark]
@@ -28,6 +30,7 @@ package struct QuorumTelling {
     summary = Caption(of: facts).subtitle
     self.rows = rows
     liars = Set(facts.liars.map(\.node)).sorted()
+    refuser = facts.veto?.refuser
     let accesses = ReadsAndWrites(rows)
     self.accesses = accesses
     let overlap = QuorumOverlap(accesses == nil ? rows : [])
@@ -54,7 +57,7 @@ package struct QuorumTelling {
     isBreach = overlap.pair != nil && overlap.shared.isEmpty && (apart == nil || !facts.violations.isEmpty)
     lesson = (isBreach ? nil : apart) ?? Self.lesson(rows, overlap, nodes, facts)
     let least: any Remark = apart ?? LeastOverlap(overlap: overlap)
-    let veto: [any Remark] = facts.transaction.flatMap { $0.isVetoed ? [Vetoed(transaction: $0)] : nil } ?? []
+    let veto: [any Remark] = facts.veto.map { [Vetoed(transaction: $0)] } ?? []
     notes =
       veto + (overlap.pair != nil && (overlap.least == 0 || overlap.distinct > 1) ? [least] : [])
       + [CountedInQuorums(quorums: rows)]
@@ -79,7 +82,7 @@ package struct QuorumTelling {
     guard let pair = overlap.pair else {
       let outage = facts.outages.first { $0.node == rows[0].decider && $0.isDown && $0.stretch.to == rows[0].at }
       return rows[0].count == 1
-        ? OneDecision(quorum: rows[0], nodes: nodes, outage: outage) : OneQuorumForAll(quorums: rows)
+        ? OneDecision(quorum: rows[0], nodes: nodes, outage: outage, veto: facts.veto) : OneQuorumForAll(quorums: rows)
     }
     let (first, second) = (rows[pair.first], rows[pair.second])
     if overlap.shared.isEmpty { return QuorumsShareNobody(first: first, second: second, nodes: nodes) }
@@ -169,4 +172,8 @@ package struct QuorumTelling {
 
   /// All that is said beside the table.
   package var sentences: [any Sentence] { [lesson] + notes + rows.map(row) }
+}
+
+extension RunFacts {
+  fileprivate var veto: Transaction? { transaction.flatMap { $0.isVetoed ? $0 : nil } }
 }

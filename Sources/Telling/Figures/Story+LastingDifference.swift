@@ -11,6 +11,11 @@ extension Story {
     if let down = usual as? OnlyDownDiffer, down.outages.count == 1, let outage = down.outages.first,
       !outage.stretch.isEarlier
     {
+      if let write = store.writes.last(where: { $0.node == outage.node }),
+        let unheard = facts.unheard(write.node, from: write.at)
+      {
+        return TakesWriteAlong(outage: outage, write: write, unheard: unheard)
+      }
       let missed = store.writes.filter { $0.at >= outage.stretch.from && $0.node != outage.node }
       return missed.isEmpty ? nil : MissesWrites(outage: outage, writes: missed, agreeing: down.agreeing)
     }
@@ -53,6 +58,25 @@ struct MissesWrites: Headline {
     writes.first { part?.contains($0.at) ?? true }.map {
       Draft(WriteIsMissed(write: $0, outage: outage), at: $0.at, node: $0.node, Weight.agreeAgain)
     }
+  }
+}
+
+/// "C takes z=1, and crashes before anybody hears of it".
+struct TakesWriteAlong: Headline, Remark {
+  let outage: Outage
+  let write: Replication.ClientWrite
+  let unheard: UnheardNode
+
+  var remark: Draft { Draft(self, at: write.at, node: write.node, Weight.agreeAgain) }
+
+  func wordings(in words: Wording) -> [String] {
+    [words.request(write), "a write"].map {
+      "\(words.name(write.node)) takes \($0), and \(words.falls(outage)) before anybody hears of it"
+    }
+  }
+
+  func told(in words: Wording) -> Prose {
+    say("", "\(words.name(write.node)) takes \(words.request(write))", ". From then on, no message of its own arrives.")
   }
 }
 

@@ -229,8 +229,8 @@ extension Inquiry {
     let begins = leads { scope.covers($0.from) && !$0.isFromStart && !$0.isEarlier && $0.from != first }
     let known = untold.map(\.next) + successions.filter { ends.contains($0.old) }.map(\.new)
     let ending = facts.leaderships.compactMap(handover(ending:))
-    let futile = facts.handovers.filter {
-      scope.covers($0.at) && !facts.isImported && !ending.contains($0) && !facts.isAbandoned($0)
+    let futile = facts.handoversWithoutStalls.filter {
+      scope.covers($0.at) && !facts.isImported && !ending.contains($0)
     }.prefix(3)
       .map {
         Draft(HandsOverInVain(handover: $0), at: $0.at, node: $0.node, Weight.Step.leader)

@@ -182,6 +182,20 @@ struct LaterBallotAdopts: Headline {
   }
 }
 
+/// "E is asked for y, but decides x, from C’s promise".
+struct DecidesAnotherValue: Headline {
+  let decision: Decision
+  let proposal: Proposal
+
+  func wordings(in words: Wording) -> [String] {
+    guard let own = proposal.own, let reporter = proposal.reporter, own != decision.value else { return [] }
+    let asked = "\(words.name(decision.node)) is asked for \(words.value(own))"
+    return [
+      "\(asked), but \(words.decide.one) \(words.value(decision.value)), from \(words.possessive(reporter)) \(words.answer.one)"
+    ]
+  }
+}
+
 /// "One ballot decides x in 40 ms", "Four ballots duel, and the last decides x", "Two ballots, and nothing is decided."
 ///
 /// A majority may have accepted the value earlier: a node decides when it knows that.
@@ -231,9 +245,9 @@ struct BallotsDecide: Headline {
     let one = "One \(words.era.one) \(words.decide.one)"
     let length = decision.at - (ballots.first?.start ?? .zero)
     if ballots.count == 1 { return ["\(one) \(what) in \(length)", "\(one) in \(length)"] }
-    let which = ballots.last?.term == decision.term && !isFollowed ? "the last" : words.term(decision.term)
-    let link =
-      isDuel ? "duel, and \(which) \(words.decide.one)" : "until \(words.name(decision.node)) \(words.decide.one)"
+    let until = "until \(words.name(decision.node)) \(words.decide.one)"
+    let isLast = ballots.last?.term == decision.term && !isFollowed
+    let link = !isDuel ? until : isLast ? "duel, and the last \(words.decide.one)" : "duel \(until)"
     return ["\(what)", "a value"].map { "\(count) \(link) \($0)" }
   }
 }

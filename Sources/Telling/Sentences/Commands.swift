@@ -101,6 +101,8 @@ struct AskedAgain: Remark {
   let retries: [Retry]
   /// Of the node that is asked last, if that is down.
   var outage: Outage?
+  /// False where any of them is down.
+  var areAllUp = true
 
   func told(in words: Wording) -> Prose {
     let asked = retries.map(\.node)
@@ -115,7 +117,7 @@ struct AskedAgain: Remark {
       }
     let end = outage == nil ? "." : ", but \(last) is down."
     guard request.hasCrossedNetwork else { return say("", "The client retries", " \(what)\(place)\(end)") }
-    return say("", "The request for \(what) \(outage == nil ? "arrives" : "comes") again", place + end)
+    return say("", "The request for \(what) \(outage == nil && areAllUp ? "arrives" : "comes") again", place + end)
   }
 }
 

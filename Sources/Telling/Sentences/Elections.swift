@@ -50,6 +50,8 @@ struct StandsAgain: Remark {
   let previous: Election
   /// Who is down or paused by then, and votes for nobody.
   let down: [Outage]
+  /// False where somebody has stood for a lower term since the previous election.
+  var isFirst = true
 
   func told(in words: Wording) -> Prose {
     let node = election.candidacies[0].node
@@ -62,7 +64,8 @@ struct StandsAgain: Remark {
     if freed.isEmpty { return say("", "\(words.name(node)) asks again", ",\(words.era("in", election.term)).") }
     // A log that is missing may have an earlier one.
     return say(
-      "\(words.possessive(node)) timer runs out\(words.isOfLogs ? "" : " first"). ", "\(words.term(election.term))",
+      "\(words.possessive(node)) timer runs out\(words.isOfLogs || !isFirst ? "" : " first"). ",
+      "\(words.term(election.term))",
       " frees \(words.list(freed)) to \(words.cast.many) again.")
   }
 }

@@ -94,6 +94,11 @@ struct TakesOffice: Remark {
     let others = overlap?.leaders.filter { $0 != leadership.node } ?? []
     if let step {
       let own = TakesStep(milestone: step).told(in: words)
+      if case .steppedDown(let term, _) = leadership.ending, leadership.stretch.length == .zero, term.isKnown,
+        term > leadership.term
+      {
+        return own + say(" It steps down at once: others are\(words.era("in", term)) by now.")
+      }
       if others.isEmpty { return own }
       return own + say(" \(words.list(others)) \(others.count == 1 ? words.lead.one : words.lead.many) too.")
     }

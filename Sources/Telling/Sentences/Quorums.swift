@@ -8,6 +8,8 @@ struct OneDecision: Headline {
   let nodes: Count
   /// Of the decider, if it decides as it comes back: then it has forgotten whom it had heard.
   var outage: Outage?
+  /// Where a node has said no.
+  var veto: Transaction?
 
   func wordings(in words: Wording) -> [String] {
     let deed = words.deed(quorum, of: nodes)
@@ -16,6 +18,9 @@ struct OneDecision: Headline {
     if outage != nil { return ["\(deed) as it restarts; it had counted \(share.lowercased())", deed] }
     if quorum.members.count == nodes.number { return ["The quorum is everybody: \(deed)", deed] }
     let isGood = words.text(quorum.value, limit: 24) == words.dialect.capabilities.goodEnd
+    if !isGood, let refuser = veto?.refuser {
+      return ["One no is enough: \(words.name(refuser)) refuses, and \(deed)", deed]
+    }
     return [isGood ? "\(share) are no quorum, and yet \(deed)" : "\(share) are no quorum: \(deed)", deed]
   }
 }

@@ -15,6 +15,12 @@ struct SpreadLesson: Headline {
   func wordings(in words: Wording) -> [String] {
     if nodeCount == 1 { return ["One node, and nobody to tell"] }
     if let misled = misledHeadlines(words) { return misled }
+    if spread.isKey, spread.isComplete {
+      let all = Wording.capitalised(Wording.all(nodeCount, "replica"))
+      return [words.text(spread.spread.what, limit: 24), "the key"].map {
+        "\(all) have heard of some write to \($0) \(lasting)"
+      }
+    }
     if spread.reached == spread.sources.count, spread.showsTelling || spread.reached < nodeCount {
       let source = words.list(spread.sources)
       return [
@@ -64,7 +70,11 @@ struct SpreadLesson: Headline {
       default: "reaches all"
       }
     let plain = "The news \(way) in \(Wording.count(rounds, "round", digits: true))"
-    return [plain + (rounds == best ? ", as fast as it can" : "; at best it takes \(Wording.digits(best))"), plain]
+    // Where some have many neighbours, as a hub does, telling them one by one may take far longer than that.
+    let bound =
+      ground.shape == .given
+      ? "the farthest is \(Wording.count(best, "link", digits: true)) away" : "at best it takes \(Wording.digits(best))"
+    return [plain + (rounds == best ? ", as fast as it can" : "; \(bound)"), plain]
   }
 
   /// "Four shortcuts carry the news ahead; all know after 14 rounds".
@@ -123,6 +133,9 @@ struct SpreadLesson: Headline {
     let verb =
       spread.isFinal
       ? missed == 1 ? "never hears" : "never hear" : "\(missed == 1 ? "does" : "do") not know when the run ends"
+    if spread.residue?.lostTo[Int(DropCause.down.rawValue)] == missed {
+      return ["\(plain) \(verb): the news finds \(missed == 1 ? "it" : "them") down", "\(plain) \(verb)"]
+    }
     if spread.residue?.lostTo[Int(DropCause.loss.rawValue)] == missed {
       return ["\(plain) \(verb): all sent to \(missed == 1 ? "it" : "them") was lost", "\(plain) \(verb)"]
     }

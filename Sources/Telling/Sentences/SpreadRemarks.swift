@@ -58,7 +58,7 @@ struct SpreadRemarks: Sentence {
   /// the first.
   private func costRemark(_ words: Wording) -> Prose? {
     let traffic = spread.traffic
-    guard traffic.ended > 0 else { return nil }
+    guard traffic.ended > 0, !spread.isKey else { return nil }
     let first = spread.reached - spread.sources.count
     if traffic.ended == traffic.lostInAll, traffic.ended == 1 { return say("", "The only \(message) is lost", ".") }
     let count = Wording.count(traffic.ended - traffic.updates, message, digits: true)
@@ -128,7 +128,10 @@ struct SpreadRemarks: Sentence {
     let unsent =
       neverSent > 0 && spread.showsTelling && alive == missed
       ? neverSent == missed ? "; nobody told \(missed == 1 ? "it" : "them")" : "" : ""
-    return say("", who, "\(named.map { ": \($0)" } ?? "")\(down)\(unsent).")
+    let isCutOff =
+      spread.barrier == nil && alive == missed && spread.residue?.lostTo[Int(DropCause.partition.rawValue)] == missed
+    let cut = isCutOff ? "; a cut has stopped the news on its way there" : ""
+    return say("", who, "\(named.map { ": \($0)" } ?? "")\(down)\(unsent)\(cut).")
   }
 
   private func lastRemark(_ words: Wording) -> Prose? {

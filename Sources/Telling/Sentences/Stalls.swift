@@ -18,7 +18,9 @@ struct StallCosts: Headline {
 
   func wordings(in words: Wording) -> [String] {
     guard let stall = interruption.trigger.stall else { return [] }
-    return ["\(words.told(stall)): \(words.told(interruption.lack)) for \(Wording.length(of: interruption.stretch))"]
+    let gap = interruption.stretch
+    let length = gap.isOpen && !gap.isLater ? "for \(gap.length), to the end" : "for \(Wording.length(of: gap))"
+    return ["\(words.told(stall)): \(words.told(interruption.lack)) \(length)"]
   }
 }
 

@@ -135,6 +135,8 @@ struct TransactionEnds: Headline {
   let decision: Spread
   /// The first message that was lost, where that was before anybody decided.
   var lost: MessageLost?
+  /// That of the last to decide, where it is away as the first does.
+  var absence: Outage?
 
   func wordings(in words: Wording) -> [String] {
     let all = "\(Wording.all(decision.nodes.count, "node")) \(words.text(decision.what))"
@@ -154,6 +156,13 @@ struct TransactionEnds: Headline {
     }
     if outcome != words.dialect.capabilities.goodEnd { return ["Nobody refuses, and \(all)"] }
     let first = transaction.prepared.first?.at ?? .zero
-    return ["Two phases: \(all) in \(decision.stretch.to - first)", "Two phases: \(all)"]
+    let late = absence.map {
+      let away = "\(words.name($0.node)) is \($0.isDown ? "down" : "paused") as \(words.name(decision.nodes[0]))"
+      return [
+        "\(away) \(words.decide.one) \(outcome), and follows \(decision.stretch.length) later",
+        "A node is away, and \(all)",
+      ]
+    }
+    return late ?? ["Two phases: \(all) in \(decision.stretch.to - first)", "Two phases: \(all)"]
   }
 }
