@@ -130,7 +130,7 @@ private struct CommandsPicture {
   // MARK: Time
 
   /// Whoever proposes a single value leads nobody.
-  private var vacancies: [Stretch] { facts.dialect.capabilities.has(.decree) ? [] : facts.leaderless }
+  private var vacancies: [Stretch] { facts.dialect.capabilities.has(.decree) ? [] : facts.withoutCurrentLeader }
 
   private func drawVacancies(from top: Double, to bottom: Double, on canvas: inout Canvas) {
     func area(_ stretch: Stretch) -> Rect {
@@ -174,7 +174,10 @@ private struct CommandsPicture {
           isHatched: true))
     }
     if !vacancies.isEmpty {
-      entries.append(swatch("no \(facts.dialect.word(.leader))", theme.panel, theme.panel))
+      entries.append(
+        swatch(
+          "no \(vacancies == facts.leaderless ? "" : "current ")\(facts.dialect.word(.leader))", theme.panel,
+          theme.panel))
     }
     return entries
   }

@@ -9,6 +9,8 @@ struct ContentRow {
     var hasSiblings = false
     /// What stands for the words where they have no room: "12 items"; empty where nothing does.
     var short = ""
+    /// Where nothing does: "carol@exa…", the longest first.
+    var cuts: [String] = []
     /// How many a set holds; nil for other values.
     var items: Int?
     /// Tells it from those that read the same and are held at the same time: 0 for the first of them, 1 for the next.
@@ -44,6 +46,7 @@ struct ContentRow {
       return value
     }
     numberTwins(history.contents)
+    cutLongValues()
   }
 
   /// What differs only in its clock is mostly drawn as its original, which is seen for so much longer.
@@ -102,7 +105,25 @@ struct ContentRow {
     let value = value(number)
     guard !value.words.isEmpty else { return ["#\(number)"] }
     let sign = isAlone ? "" : value.twin < Self.primes.count ? Self.primes[value.twin] : " #\(number)"
-    return [value.words + sign, value.short].filter { !$0.isEmpty }
+    return [value.words + sign] + (value.short.isEmpty ? value.cuts.map { $0 + sign } : [value.short])
+  }
+
+  /// Gives long values the beginnings, or else the ends, that no other value of the key has.
+  private mutating func cutLongValues() {
+    let all = Set(values.map(\.words))
+    for length in [14, 9, 5] {
+      let heads = Dictionary(grouping: all) { $0.prefix(length) }
+      let tails = Dictionary(grouping: all) { $0.suffix(length) }
+      // What runs right to left stands between two marks, and must keep both.
+      for (number, value) in values.enumerated()
+      where value.words.count > length + 3 && value.words.unicodeScalars.first != "\u{2068}" {
+        if heads[value.words.prefix(length)]?.count == 1 {
+          values[number].cuts.append(value.words.prefix(length) + "…")
+        } else if tails[value.words.suffix(length)]?.count == 1 {
+          values[number].cuts.append("…" + value.words.suffix(length))
+        }
+      }
+    }
   }
 
   static let primes = ["", "′", "″", "‴"]

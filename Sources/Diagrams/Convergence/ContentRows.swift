@@ -64,7 +64,8 @@ struct ContentRows {
     let width = page.right - page.left
     let replicas = ShownNames(order.map(story.timeline.name), size: nameSize, width: width * 0.2, sign: "no. ", canvas)
     let keys = ShownNames(
-      rows.map(\.title), size: Metrics.labelSize, weight: .regular, width: width * 0.15, sign: "key ", canvas)
+      rows.map(\.title), size: Metrics.labelSize, weight: .regular, width: width * 0.15, sign: "key ",
+      short: story.seen.longValues.evenlyAbridged, canvas)
     names = (replicas, keys, replicas.key + keys.key)
   }
 

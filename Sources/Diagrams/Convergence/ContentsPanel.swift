@@ -108,9 +108,9 @@ struct ContentsPanel {
     let y = DivergenceStrip(story: story, facts: facts, keys: onlyKeys, time: time, recovery: words.recovery).draw(
       from: top, on: &canvas)
     Slits(time: frame.time).drawNotches(from: y - Metrics.stripHeight, to: y, on: &canvas)
-    // Without lanes there are no walls, so that every cut has its words here.
-    let cuts = CutRow(
-      story: story, order: isByReplica ? frame.order : [], time: time)
+    // A row with only some of the cuts would seem to have them all.
+    let unwalled = CutRow(story: story, order: isByReplica ? frame.order : [], time: time)
+    let cuts = unwalled.isEmpty ? unwalled : CutRow(story: story, order: [], time: time)
     return cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
   }
 
@@ -196,9 +196,7 @@ extension DrawnRun {
   /// Whether it is only a part of what its picture tells of.
   var isEnlargement: Bool { from > seen.begin || to < seen.end }
   /// For what a replica holds before it learns anything: no event tells the value of a key that is preloaded.
-  var wordsOfBlank: String {
-    facts.header.settings.contains { $0.key == "preload" && $0.value != "0" } ? "as at first" : "no value"
-  }
+  func wordsOfBlank(in row: ContentRow) -> String { facts.isPreloaded(row.title) ? "as at first" : "no value" }
   var cutsInWindow: [Cut] { facts.cuts.filter { $0.stretch.meets(window) } }
   var outagesInWindow: [Outage] { facts.outages.filter { $0.stretch.meets(window) } }
 }

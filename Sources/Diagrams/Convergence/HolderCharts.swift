@@ -31,7 +31,8 @@ struct HolderCharts {
       })
     else { return nil }
     let names = ShownNames(
-      rows.map(\.title), size: KeyBlocks.keySize, width: (page.right - page.left) * 0.14, sign: "no. ", canvas)
+      rows.map(\.title), size: KeyBlocks.keySize, width: (page.right - page.left) * 0.14, sign: "no. ",
+      short: story.seen.longValues.evenlyAbridged, canvas)
     self.story = story
     (self.rows, self.page, self.names, keysLeftOut) = (rows, page, names, histories.count - rows.count)
     start = max((page.left + names.width + 12).rounded(.up), CountChart.start)

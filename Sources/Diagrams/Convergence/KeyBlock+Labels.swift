@@ -48,7 +48,7 @@ extension KeyBlock {
 
   /// Says once what a blank is, where one is large.
   func labelBlank(_ cells: [[Cell]], without marks: [[ClosedRange<Double>]], on canvas: inout Canvas) {
-    let words = story.wordsOfBlank
+    let words = story.wordsOfBlank(in: row)
     let width = canvas.width(words, size: Metrics.smallSize)
     let rooms = rooms(in: cells.joined().filter { $0.holding == .nothing }, without: marks)
     guard let room = rooms.filter({ $0.width >= width + 20 }).max(by: { $0.size < $1.size }) else { return }

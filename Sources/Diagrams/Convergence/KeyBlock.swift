@@ -140,8 +140,11 @@ struct KeyBlock {
     let merges = zip(changes(lane), changes(lane).dropFirst()).filter {
       row.original(of: $0.contents) == row.original(of: $1.contents) && story.contains($1.at)
     }
+    let falls = story.seen.lastingFalls
     func isOneValue(at instant: Instant) -> Bool {
-      Set(order.indices.map { row.original(of: changes($0).last { $0.at <= instant }?.contents ?? 0) }).count == 1
+      let down = falls.filter { $0.stretch.from <= instant }.map(\.node)
+      return Set(order.filter { !down.contains($0) }.map { row.original(of: row.contents(of: $0, at: instant)) }).count
+        == 1
     }
     return merges.map(\.1.at).filter(isOneValue).map(x).map { along in
       drawn.hasMergedClocks = true

@@ -53,7 +53,9 @@ struct KeyBlocks {
     names = (
       ShownNames(
         order.map(story.timeline.name), size: Metrics.smallSize, weight: .regular, width: width, sign: "no. ", canvas),
-      ShownNames(rows.map(\.title), size: Self.keySize, width: width, sign: "no. ", canvas)
+      ShownNames(
+        rows.map(\.title), size: Self.keySize, width: width, sign: "no. ", short: story.seen.longValues.evenlyAbridged,
+        canvas)
     )
     let words =
       rows.flatMap { row in
@@ -204,7 +206,7 @@ struct KeyBlocks {
   }
 
   private func endWords(_ contents: Int, _ row: ContentRow, _ canvas: Canvas) -> String {
-    guard contents > 0 else { return story.wordsOfBlank }
+    guard contents > 0 else { return story.wordsOfBlank(in: row) }
     let hasTwin = lasts(in: row).contains {
       $0.contents != contents && row.value($0.contents).words == row.value(contents).words
     }

@@ -10,17 +10,22 @@ struct ShownNames {
   /// Of the widest label.
   let width: Double
 
-  /// `sign` stands before a number.
+  /// `sign` stands before a number. Where the `short` forms of all names fit and differ, they stand in place of numbers.
   init(
     _ names: [String], size: Double, weight: TextRun.Weight = .semibold, width: Double, sign: String = "#",
+    short: ((String) -> String)? = nil,
     _ canvas: Canvas
   ) {
     let tamed = names.map { $0.tamed(to: 120) }
     let twins = Dictionary(grouping: tamed) { $0 }
+    let forms = names.compactMap { short?($0).tamed(to: 120) }
+    let areShort =
+      Set(forms).count == names.count
+      && forms.allSatisfy { !$0.isEmpty && canvas.width($0, size: size, weight: weight) <= width }
     entries = tamed.enumerated().map { index, name in
       let isPlain = !name.isEmpty && twins[name]?.count == 1 && !name.hasPrefix(sign)
       let fits = isPlain && canvas.width(name, size: size, weight: weight) <= width
-      return fits ? nil : KeyEntry(label: "\(sign)\(index + 1)", words: names[index])
+      return fits ? nil : KeyEntry(label: areShort ? forms[index] : "\(sign)\(index + 1)", words: names[index])
     }
     labels = zip(entries, tamed).map { $0?.label ?? $1 }
     self.width = labels.map { canvas.width($0, size: size, weight: weight) }.max() ?? 0

@@ -4,10 +4,12 @@ import Timelines
 /// every number on an axis is exact in its unit.
 struct TickStep {
   let microseconds: Int64
-  let unit: String
+  private(set) var unit: String
   private let unitLength: Int64
   /// The clock whose full seconds and minutes have the ticks; nil counts from the start of the run.
   private var clock: WallClock?
+  /// Into how many places of sixty its seconds are carried: none, minutes, or hours too.
+  private var carries = 0
 
   private static let second: Int64 = 1_000_000
   private static let minute = 60 * second
@@ -65,6 +67,14 @@ struct TickStep {
 
   private init(steps: Int64) { (microseconds, unit, unitLength) = (steps, "step", 1) }
 
+  /// The same steps as a stopwatch has them, "1:10:14", where seconds would have four digits by `end`.
+  func onStopwatch(upTo end: Instant) -> TickStep {
+    guard unit == "s", clock == nil, end >= .seconds(1_000) else { return self }
+    var step = self
+    (step.unit, step.carries) = end.microseconds < Self.hour ? ("m:s", 1) : ("h:m:s", 2)
+    return step
+  }
+
   /// The same steps on a clock.
   func on(_ clock: WallClock?) -> TickStep {
     var step = self
@@ -96,7 +106,7 @@ struct TickStep {
   func label(_ instant: Instant) -> String {
     if instant == .zero { return "0" }
     let (whole, rest) = instant.microseconds.quotientAndRemainder(dividingBy: unitLength)
-    guard unitLength > microseconds else { return grouped(whole) }
+    guard unitLength > microseconds else { return digits(whole) }
     var decimals = 0
     var unit = unitLength
     while unit > 1, microseconds % unit != 0 {
@@ -104,7 +114,13 @@ struct TickStep {
       decimals += 1
     }
     let fraction = String(abs(rest) / max(unit, 1))
-    return grouped(whole) + "." + String(repeating: "0", count: max(0, decimals - fraction.count)) + fraction
+    return digits(whole) + "." + String(repeating: "0", count: max(0, decimals - fraction.count)) + fraction
+  }
+
+  private func digits(_ whole: Int64) -> String {
+    var (rest, tail) = (whole, "")
+    for _ in 0..<carries { (rest, tail) = (rest / 60, ":\(rest % 60 / 10)\(rest % 10)" + tail) }
+    return grouped(rest) + tail
   }
 
   /// Four digits stand together on an axis: "1000".

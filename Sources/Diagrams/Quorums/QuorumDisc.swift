@@ -9,12 +9,19 @@ enum QuorumDisc: CaseIterable {
   case late
   /// Was asked by a client, and only passed on what others said.
   case coordinator
+  /// Was counted in place of a replica of the key.
+  case standIn
+  /// Has said no to a transaction.
+  case refuser
   case outside
 
   static let radius = 8.0
 
-  static func of(_ node: NodeID, in quorum: Quorum) -> QuorumDisc {
-    if quorum.members.contains(node) { return node == quorum.decider ? .decider : .member }
+  static func of(_ node: NodeID, in quorum: Quorum, refuser: NodeID?) -> QuorumDisc {
+    if quorum.members.contains(node) {
+      return node == quorum.decider ? .decider : quorum.access?.holders.contains(node) == false ? .standIn : .member
+    }
+    if node == refuser { return .refuser }
     if node == quorum.decider { return .coordinator }
     return (quorum.access?.holders ?? quorum.late).contains(node) ? .late : .outside
   }
@@ -26,6 +33,8 @@ enum QuorumDisc: CaseIterable {
       case .decider: (22, canvas.theme.ink)
       case .member: (15, canvas.theme.append)
       case .coordinator: (10, canvas.theme.ink)
+      case .standIn: (18.5, canvas.theme.append)
+      case .refuser: (26, canvas.theme.fail)
       case .late: (5.5, canvas.theme.rule)
       case .outside: (1.2, canvas.theme.rule)
       }
@@ -45,6 +54,12 @@ enum QuorumDisc: CaseIterable {
       canvas.fill(circle, theme.append, tag, in: .mark)
       canvas.fill(.circle(centre, radius: radius * 0.375), theme.onSolid, Tag(.knockout), in: .mark)
     case .member: canvas.fill(circle, theme.append, tag, in: .mark)
+    case .standIn:
+      canvas.fill(.rect(Rect(center: centre, width: radius * 1.7, height: radius * 1.7)), theme.append, tag, in: .mark)
+    case .refuser:
+      for arm in [Point(0.7, 0.7) * radius, Point(0.7, -0.7) * radius] {
+        canvas.stroke(.line(centre - arm, centre + arm), theme.fail, width: max(radius * 0.3, 1), tag, in: .mark)
+      }
     case .late:
       canvas.fill(circle, theme.appendFill, Tag(.knockout), in: .mark)
       canvas.stroke(circle, theme.append, width: isSmall ? 0.8 : 1.2, dash: isSmall ? [] : [2, 2.4], tag, in: .mark)

@@ -2,13 +2,14 @@ import Facts
 import Scenes
 
 /// The names over the columns of a table of quorums: upright where they, or what tells them apart, fit; otherwise tilted, or
-/// numbered. Over columns that are narrower than a number, one in so many stands.
+/// numbered. Over columns that are narrower than a number they stand in two rows by turns, or one in so many does.
 struct QuorumHeads {
   private let names: [String]
   private let shown: KeyedNames
   private let size: Double
   private let isTilted: Bool
   private let step: Int
+  private let isStaggered: Bool
 
   init(_ names: [String], gap: Double, mayTilt: Bool, _ canvas: Canvas) {
     self.names = names
@@ -18,7 +19,8 @@ struct QuorumHeads {
     let tilted = KeyedNames(names, size: 12, weight: .semibold, width: 140, canvas)
     isTilted = mayTilt && gap >= 28 && upright.isNumbered && !tilted.isNumbered
     (shown, self.size) = isTilted ? (tilted, 12) : (upright, size)
-    step = isTilted ? 1 : [1, 2, 5, 10, 20, 50].first { upright.width + 3 <= gap * Double($0) } ?? 100
+    let needed = isTilted ? 1 : [1, 2, 5, 10, 20, 50].first { upright.width + 3 <= gap * Double($0) } ?? 100
+    (step, isStaggered) = (needed == 2 ? 1 : needed, needed == 2)
   }
 
   /// What the heads leave open; may be empty.
@@ -28,12 +30,13 @@ struct QuorumHeads {
 
   /// Returns the y of the first row.
   func draw(at columns: [Double], from top: Double, liars: Set<String>, on canvas: inout Canvas) -> Double {
-    let y = top + (isTilted ? shown.width / 2 + 8 : 6)
+    let y = top + (isTilted ? shown.width / 2 + 8 : isStaggered ? 19 : 6)
     for column in stride(from: 0, to: names.count, by: step) {
       canvas.text(
         shown[names[column]], size: size, weight: .semibold,
         color: liars.contains(names[column]) ? canvas.theme.fail : canvas.theme.ink,
-        at: Point(columns[column] - (isTilted ? 2 : 0), y), anchor: isTilted ? .start : .middle,
+        at: Point(columns[column] - (isTilted ? 2 : 0), y - (isStaggered ? 13 * Double(column % 2) : 0)),
+        anchor: isTilted ? .start : .middle,
         angle: isTilted ? -30 : 0, Tag(.laneName, node: names[column]))
     }
     return y + 28

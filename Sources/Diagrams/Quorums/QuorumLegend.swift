@@ -44,7 +44,9 @@ enum QuorumLegend {
   /// Nil where no table has such a disc.
   private static func disc(_ kind: QuorumDisc, in tables: [QuorumTable]) -> Page.LegendEntry? {
     let having = tables.filter { table in
-      table.words.rows.contains { row in table.nodes.contains { QuorumDisc.of($0, in: row) == kind } }
+      table.words.rows.contains { row in
+        table.nodes.contains { QuorumDisc.of($0, in: row, refuser: table.words.refuser) == kind }
+      }
     }
     guard let radius = having.map(\.radius).max() else { return nil }
     let nouns = Set(having.map(\.words.deciderNoun))
@@ -56,6 +58,8 @@ enum QuorumLegend {
       case .late where stores == 0: "yes not heard in time"
       case .late: stores == having.count ? "a replica of the key too" : "could have counted, not heard in time"
       case .coordinator: stores > 0 ? "asked by the client, not counted" : "decides by the others alone"
+      case .standIn: "counted, in place of a replica"
+      case .refuser: "said no"
       case .outside: "not in it"
       }
     // Tables beside each other may have the one and the other.

@@ -79,16 +79,35 @@ struct QuorumTable {
         y += Self.foldHeight
       }
     }
-    for (row, partner) in words.partners.enumerated() {
-      guard let partner, let above = middles[partner], let middle = middles[row] else { continue }
-      for (column, node) in self.columns(of: words.rows[row].shared(with: words.rows[partner])) {
-        canvas.stroke(
-          .line(Point(column, above), Point(column, middle)), canvas.theme.append, width: max(radius * 0.4, 0.3),
-          Tag(.connector, node: node, style: "shared"), in: .lane)
-      }
-    }
+    drawShared(middles, on: &canvas)
     drawPair(middles, on: &canvas)
     return y - 21
+  }
+
+  /// A line for each node that a row shares with its partner. It passes beside the rows that have no part in that.
+  private func drawShared(_ middles: [Int: Double], on canvas: inout Canvas) {
+    // By column: the partner and the last row of each line so far that passes on the right.
+    var passing: [NodeID: [(partner: Int, row: Int)]] = [:]
+    for (row, partner) in words.partners.enumerated() {
+      guard let partner, let top = middles[partner], let bottom = middles[row] else { continue }
+      let shared = words.rows[row].shared(with: words.rows[partner])
+      for (x, node) in zip(columns, nodes) where shared.contains(node) {
+        let isStraight = (partner + 1..<row).allSatisfy {
+          middles[$0] == nil || words.partners[$0] == partner && words.rows[$0].members.contains(node)
+        }
+        var bends: [Point] = []
+        if !isStraight, barWidth == nil {
+          let isTaken = passing[node]?.contains { $0.partner != partner && $0.row > partner } ?? false
+          if !isTaken { passing[node, default: []].append((partner, row)) }
+          let reach = min(radius * 2, columns.count > 1 ? (columns[1] - columns[0]) / 2 : .infinity)
+          bends = [top + reach * 1.5, bottom - reach * 1.5].map { Point(x + (isTaken ? -reach : reach), $0) }
+        }
+        canvas.stroke(
+          .polyline([Point(x, top)] + bends + [Point(x, bottom)]), canvas.theme.append,
+          width: max(radius * (bends.isEmpty ? 0.4 : 0.25), 0.3),
+          Tag(.connector, node: timeline.name(node), style: "shared"), in: .lane)
+      }
+    }
   }
 
   private func columns(of some: [NodeID]) -> [(x: Double, name: String)] {
@@ -106,7 +125,9 @@ struct QuorumTable {
   private func draw(_ row: Int, y: Double, on canvas: inout Canvas) -> Double {
     let (quorum, theme) = (words.rows[row], canvas.theme)
     for (x, node) in zip(columns, nodes) {
-      draw(QuorumDisc.of(node, in: quorum), at: Point(x, y), name: timeline.name(node), on: &canvas)
+      draw(
+        QuorumDisc.of(node, in: quorum, refuser: words.refuser), at: Point(x, y), name: timeline.name(node), on: &canvas
+      )
     }
     let (x, size) = right == nil ? (left, Metrics.labelSize) : (left + 24, 13)
     let room = columns[0] - radius - 9 - x
@@ -132,7 +153,8 @@ struct QuorumTable {
     let shared = quorum.shared(with: words.rows[partner])
     let weight: TextRun.Weight = shared.isEmpty ? .semibold : .regular
     let sharing = canvas.lines(
-      of: words.sharing(shared, with: partner + 1), size: Metrics.smallSize, weight: weight, width: end + 8 - right)
+      of: words.sharing(shared, with: partner + 1).replacing("with row ", with: "with\u{A0}row\u{A0}"),
+      size: Metrics.smallSize, weight: weight, width: end + 8 - right)
     canvas.text(
       lines: sharing, size: Metrics.smallSize, leading: 14, weight: weight,
       color: shared.isEmpty && words.isBreach ? theme.fail : theme.muted, at: Point(right, y + 15), Tag(.label))

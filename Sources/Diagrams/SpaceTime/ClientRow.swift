@@ -30,7 +30,8 @@ struct ClientRow {
     self.time = time
     let asked = run.facts.requests.filter { $0.start <= run.to && run.from <= $0.end ?? run.to }
     var places: [Double] = []
-    for at in asked.filter(\.isDoneInTime).compactMap(\.answered?.at).filter(run.contains).sorted() {
+    for at in asked.filter(\.isDoneInTime).compactMap(\.answered?.at).filter(run.contains).sorted()
+    where !time.isTornOut(at) {
       let place = time.position(at)
       // Ticks on top of each other are one.
       if places.last.map({ place - $0 >= 2.5 }) ?? true { places.append(place) }

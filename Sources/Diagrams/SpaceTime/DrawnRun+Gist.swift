@@ -21,6 +21,17 @@ extension DrawnRun {
         || arrows.count(where: \.isLostByChance) > 5)
   }
 
+  /// When a message is over for its exchange, which does not wait for a target that is paused or stalled.
+  func close(of arrow: Arrow) -> Instant { arrow.wait > typicalLatency * 8 ? arrow.landing : arrow.end }
+
+  /// Whether its sender enters a later term in the instant in which it leaves, so that it comes out of the pill of that.
+  func leavesLaterTerm(_ arrow: Arrow) -> Bool {
+    guard arrow.messageClass == .append, arrow.term.isKnown, let events = nodeEvents[arrow.source] else { return false }
+    return events[events.partitioningIndex { $0.time >= arrow.start }...].prefix { $0.time == arrow.start }.contains {
+      $0.kind == .state && $0.term.isKnown && $0.term > arrow.term
+    }
+  }
+
   /// Whether the signs and words of its crashes and pauses need the room beside the lanes.
   var hasManyOutages: Bool { facts.outages.count > 2 }
 

@@ -11,6 +11,7 @@ import Timelines
 /// - the answers to a broadcast up to the one that brings something about, and all answers to a candidate that fails alone;
 /// - of a candidate that loses beside a rival only the votes that it counts, or else one answer;
 /// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry;
+/// - the votes and acceptances that are lost while they are still needed, and all votes that die at a cut;
 /// - what a round of a transaction fails to bring to a participant;
 /// - the answers that grant the lease which the headline is about;
 /// - whatever set one of these off.
@@ -70,7 +71,7 @@ struct Gist {
     let last = story.bounds.count > 1 ? story.to : .never
     arrows = story.arrows.filter { kept.contains($0.message) && $0.start >= story.from && $0.end <= last }
     exchanges = Dictionary(grouping: arrows, by: links.origin).map { origin, arrows in
-      Exchange(arrows: arrows, from: origin.at, to: min(arrows.map(\.end).max() ?? origin.at, story.to))
+      Exchange(arrows: arrows, from: origin.at, to: min(arrows.map(story.close).max() ?? origin.at, story.to))
     }.sorted { ($0.from, $0.arrows[0].message) < ($1.from, $1.arrows[0].message) }
   }
 }
@@ -152,7 +153,11 @@ private struct Links {
   }
 
   func speaksForItself(_ arrow: Arrow) -> Bool {
-    if arrow.isDoomed { return arrow.messageClass == .yes || story.leavesOutParticipant(arrow) }
+    if arrow.isDoomed {
+      let isNeeded = arrow.fate != .lost(.down) || !winning.contains(origin(of: arrow))
+      return arrow.messageClass == .yes && isNeeded || choosesUnheard(arrow)
+        || story.leavesOutParticipant(arrow)
+    }
     // A request of a rival that loses matters where it ends a ribbon.
     if arrow.messageClass == .ask, !arrow.isLost, contested.contains(origin(of: arrow)),
       !winning.contains(origin(of: arrow))
@@ -165,6 +170,15 @@ private struct Links {
     return isPrompted && arrow.fate != .onItsWay && !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass)
       && !isOldNews(arrow)
       && !isChatter(arrow)
+  }
+
+  /// Whether it is among the first acceptances of a proposal, before any decision: they choose a value though its proposer is gone.
+  private func choosesUnheard(_ arrow: Arrow) -> Bool {
+    guard arrow.messageClass == .ok, arrow.fate == .lost(.down), story.dialect.capabilities.has(.decree),
+      arrow.end < story.facts.decided.first?.at ?? .never
+    else { return false }
+    return story.arrows.lazy.filter { $0.messageClass == .ok && $0.term == arrow.term }
+      .prefix(story.timeline.nodes.count / 2).contains(arrow)
   }
 
   /// Whether it is of a broadcast that changes nobody, and leaves beside a request for votes or comes from a node that never leads.

@@ -37,7 +37,8 @@ extension Overview {
     passage.absent = Set(story.nodes).subtracting(lines.flatMap { [$0.source, $0.target] })
     var zoom = inDetail.onLanes(of: passage, like: order).enlargement(of: passage)
     let name = story.timeline.name(lead.node).tamed(to: 16)
-    zoom?.subject = "\(Wording.called(name)) takes over"
+    let isBack = facts.leaderships.last { $0.stretch.from < victory }?.node == lead.node
+    zoom?.subject = "\(Wording.called(name)) \(isBack ? "once more" : "takes over")"
     return zoom
   }
 }

@@ -23,28 +23,55 @@ extension Panel {
         && $0.end != story.overwritingOfHeadline?.at && !story.deposes($0)
     }.compactMap { arrow in story.commands(storedAt: arrow.arrival).map { (arrow: arrow, commands: $0) } }
     var cells: [PillLayout] = []
+    func width(_ words: String) -> Double {
+      canvas.width(words, size: Metrics.smallSize, weight: .medium) + 2 * Metrics.pillPadding
+    }
+    func place(_ words: String, on node: NodeID, at center: Point) -> Bool {
+      let rect = Rect(center: center, width: width(words), height: 2 * style.ribbon - 2)
+      guard axes.time.windows.contains(where: { $0.start <= rect.minX && rect.maxX <= $0.end }),
+        !(pills + cells).contains(where: { $0.rect?.inset(by: -3).touches(rect) ?? false })
+      else { return false }
+      cells.append(
+        PillLayout(
+          node: node, words: words, rect: rect, changes: [], isBracket: false, text: words, value: nil,
+          isTossed: false, isEntry: true))
+      return true
+    }
     for (arrow, commands) in laden {
       // A witness stores an entry without its command.
       if commands.isEmpty, laden.allSatisfy({ $0.arrow.departure != arrow.departure || $0.commands.isEmpty }) {
         continue
       }
-      guard let command = commands.first, commands.count == 1 else { return [] }
-      let width = canvas.width(command, size: Metrics.smallSize, weight: .medium) + 2 * Metrics.pillPadding
-      let rect = Rect(center: axes.point(arrow.end, arrow.target), width: width, height: 2 * style.ribbon - 2)
-      let isFree =
-        axes.time.windows.contains { $0.start <= rect.minX && rect.maxX <= $0.end }
-        && !(pills + cells).contains { $0.rect?.inset(by: -3).touches(rect) ?? false }
-      guard isFree, command.count <= longestEntry, arrow.wait == .zero else { return [] }
-      cells.append(
-        PillLayout(
-          node: arrow.target, words: command, rect: rect, changes: [], isBracket: false, text: command, value: nil,
-          isTossed: false, isEntry: true))
+      guard let command = commands.first, commands.count == 1, command.count <= longestEntry, arrow.wait == .zero,
+        place(command, on: arrow.target, at: axes.point(arrow.end, arrow.target))
+      else { return [] }
+    }
+    // A follower that has it from before counts for the majority, and may have no line at all.
+    guard let first = cells.first, let bringer = laden.first(where: { !$0.commands.isEmpty })?.arrow else { return [] }
+    let words = "has \(first.text)"
+    for node in axes.lanes
+    where story.holdsThroughout(node, whatIsStoredAt: bringer.arrival)
+      && !arrows.contains(where: { $0.source == node || $0.target == node })
+    {
+      _ = place(words, on: node, at: Point(axes.time.start + 24 + width(words) / 2, axes.across(node)))
     }
     return cells
   }
 }
 
 extension DrawnRun {
+  /// Whether the last entry of a step is the last that a node has stored before this part, and nothing has befallen the node or its log since.
+  fileprivate func holdsThroughout(_ node: NodeID, whatIsStoredAt step: NodeStep) -> Bool {
+    let last = nodeEvents[node]?.last {
+      $0.time <= to && [.append, .truncate, .crash, .stop, .pause, .state].contains($0.kind)
+    }
+    guard let last, last.kind == .append, last.time < from,
+      let new = nodeEvents[step.node]?.last(where: { $0.time == step.at && $0.kind == .append })
+    else { return false }
+    let (held, brought) = (timeline.entries[last.entry], timeline.entries[new.entry])
+    return (held.index, held.term) == (brought.index, brought.term)
+  }
+
   /// The commands that a node adds to its log in a step; nil where it adds no entry at all.
   fileprivate func commands(storedAt step: NodeStep) -> [String]? {
     let events = nodeEvents[step.node] ?? []

@@ -262,7 +262,7 @@ extension Panel {
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: (arrow.type == held && arrow.landing - arrow.start > story.typicalLatency * 4
           ? ["\(words[0]), held back"] : [])
-          + (decides && !(story.isDuel && !cargo.isEmpty)
+          + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
             ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
           + decisiveWords + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
@@ -282,6 +282,9 @@ extension Panel {
 
   /// Among key messages a value is the story: a label has it or is left out.
   private func withValue(_ words: [String], of arrow: Arrow) -> [String] {
+    if story.leavesLaterTerm(arrow), !arrow.isLost, arrow.lie == nil {
+      return ["\(arrow.type) of ", "\(arrow.short) ", "stale: "].map { $0 + story.dialect.short(arrow.term) }
+    }
     // Without pills for them, nothing else on its line would say which of several ballots is the higher.
     if story.showsChains || story.mayRearrange && !story.facts.hasRoles, pills.isEmpty || story.showsHoldings,
       arrow.messageClass == .ask,
@@ -334,7 +337,8 @@ extension Panel {
     {
       return arrow.detail.count <= 8 ? arrow.detail : ""
     }
-    if story.showsGist, style.labels == .all, story.isDuel, arrow.messageClass == .yes, !arrow.isLost,
+    if story.showsGist, style.labels == .all, story.dialect.capabilities.has(.decree), arrow.messageClass == .yes,
+      !arrow.isLost,
       (1...6).contains(arrow.detail.count)
     {
       return "reports \(arrow.detail)"

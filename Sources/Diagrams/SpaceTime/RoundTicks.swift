@@ -40,7 +40,10 @@ struct RoundTicks {
     let (story, time) = (overview.story, overview.time)
     hasCrosses = true
     let pills = (terms == .all ? story.nodeEvents : [:]).mapValues { events in
-      [time.start] + events.filter { $0.kind == .state && story.contains($0.time) }.map { time.position($0.time) }
+      // Without terms, who only follows another node than before has no pill for that.
+      let states = events.filter { $0.kind == .state }
+      let changes = zip([nil] + states, states).filter { $0?.role != $1.role || $1.term.isKnown }.map(\.1.time)
+      return [time.start] + changes.filter(story.contains).map(time.position)
     }
     self.arrows = arrows.filter { arrow in
       let place = time.position(arrow.landing)

@@ -242,7 +242,8 @@ extension DrawnRun {
     let steps = facts.milestones.filter { step in
       nodes.contains(step.node) && (isMarked(step) || caption.callouts.contains { $0.at == step.at })
     }
-    return bounds + changes + steps.map(\.at) + facts.notes.map(\.at) + doubts.flatMap { [$0.from, $0.to] }
+    let stalls = facts.leaderStalls.map(\.stretch.from).filter(contains)
+    return stalls + bounds + changes + steps.map(\.at) + facts.notes.map(\.at) + doubts.flatMap { [$0.from, $0.to] }
       + localEvents.filter { isShown($1, number: $0) }.map(\.event.time)
   }
 

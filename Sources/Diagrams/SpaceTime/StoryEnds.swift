@@ -39,7 +39,9 @@ struct StoryEnds {
     let commits = commands > 1 ? "\(Wording.word(commands)) more commands are" : "another command is"
     return whole.caption.callouts.filter { $0.at > end }.map { callout in
       whole.facts.commitments.contains { $0.at == callout.at }
-        ? "\(commits) committed" : callout.text.spans.filter(\.isStrong).map(\.text).joined()
+        ? "\(commits) committed"
+        : callout.text.spans.filter(\.isStrong).map(\.text).joined()
+          + (callout.standsForOthers ? ", and is not the last" : "")
     }.filter { known.insert($0).inserted }
   }
 

@@ -64,10 +64,12 @@ struct TimeAxis {
 
   /// The finest whose ticks are so many pixels apart.
   private func step(apart spacing: Double) -> TickStep {
-    TickStep.fitting(scale: axes.time.scale, spacing: spacing, upTo: story.to).shortened(
+    let step = TickStep.fitting(scale: axes.time.scale, spacing: spacing, upTo: story.to).shortened(
       upTo: isDense ? story.seen.end : .zero
     ).counted(story.facts.header.isOrder)
       .on(story.facts.clock)
+    // The steps of a post-mortem have their instants in seconds.
+    return axes.orientation == .right && !story.showsDecisive ? step.onStopwatch(upTo: story.to) : step
   }
 
   private var tickStep: TickStep {

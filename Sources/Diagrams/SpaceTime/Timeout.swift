@@ -32,6 +32,8 @@ extension DrawnRun {
     let ofStep = events[events.partitioningIndex { $0.time >= step.at }...].prefix { $0.time == step.at }
     guard let expiry = ofStep.firstIndex(where: { $0.kind == .timer && $0.phase == .fired }) else { return nil }
     let name = events[expiry].label
+    // One that is seen to as its node wakes has run out some time before.
+    if ofStep.contains(where: { $0.kind == .resume }) { return nil }
     // No timer outlives a crash.
     guard let last = events[..<expiry].last(where: { $0.kind == .timer && $0.label == name || $0.kind == .restart }),
       last.kind == .timer, last.phase == .set, last.time < step.at
@@ -96,11 +98,12 @@ extension Panel {
     let (color, serif) = (canvas.theme.muted, axes.point(along: 0, across: Self.serif))
     for timeout in measuredTimeouts {
       let wordings = [
-        "\(Wording.tame(timeout.name, limit: 24)): \(timeout.length)", "waits \(timeout.length)", "\(timeout.length)",
+        "\(Wording.tame(timeout.name, limit: 24)): \(timeout.length)", "waits \(timeout.length)",
       ]
       let name = story.timeline.name(timeout.expiry.node)
-      let trials: [(String, Double, Double)] = Self.removes.flatMap { remove in
-        wordings.flatMap { [($0, 1.0, remove), ($0, -1.0, remove)] }
+      // A bare length could be that of anything.
+      let trials: [(String, Double, Double)] = [wordings, ["\(timeout.length)"]].flatMap { wordings in
+        Self.removes.flatMap { remove in wordings.flatMap { [($0, 1.0, remove), ($0, -1.0, remove)] } }
       }
       for (words, side, remove) in trials {
         guard let line = dimensionLine(of: timeout, side: side, remove: remove) else { continue }

@@ -100,7 +100,7 @@ struct SpreadData {
     told = (firsts + others).sorted { $0.time < $1.time }
     for one in misled { row[Int(one.node.index)] = 0 }
     unreached = nodes.filter { row[Int($0.index)] < 0 }
-    crashed = facts.crashedNodes
+    crashed = seen.crashedNodes
     nodesPerRow = (nodes.count + mostRows - 1) / mostRows
     for (place, node) in (hearers.map(\.node) + misled.map(\.node) + unreached).enumerated() {
       row[Int(node.index)] = Int32(place / nodesPerRow)
@@ -228,10 +228,12 @@ struct SpreadData {
   /// Those that heard, but would have done so sooner had a message to them not been lost. O(events).
   var delayed: Set<NodeID> {
     let hearings = Dictionary(hearers.map { ($0.node, axis.place($0.time)) }) { first, _ in first }
+    let pauses = Dictionary(grouping: facts.outages.filter { $0.kind == .pause }, by: \.node)
     var delayed: Set<NodeID> = []
     spread.forEachArrival(in: timeline, isOnly: facts.spreads.count == 1) { arrival in
       guard case .lost = arrival.fate, let heard = hearings[arrival.node] else { return }
-      if axis.place(arrival.time) < heard { delayed.insert(arrival.node) }
+      let waking = pauses[arrival.node]?.first { $0.stretch.holds(at: arrival.time) }?.stretch.to
+      if axis.place(waking ?? arrival.time) < heard { delayed.insert(arrival.node) }
     }
     return delayed
   }

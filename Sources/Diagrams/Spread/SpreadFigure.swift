@@ -280,6 +280,7 @@ struct SpreadPage {
     {
       parts.append("who told whom, since the tree is too deep for the page")
     }
+    if data.facts.replication != nil { parts.append("messages that bring no replica a new value") }
     if data.asks > 0 { parts.append("\(Wording.count(data.asks, "request", digits: true)) for news") }
     // The first tellings of a lie are drawn.
     let others = data.facts.spreads.reduce(-data.misled.count) {
@@ -294,8 +295,14 @@ struct SpreadPage {
     }
     if data.after.ended > 0 {
       let new = data.after.useful + data.after.updates > 0 ? "" : ", which brought nobody the news"
+      // The axis goes on for a little after the last hearing, and a map may stand without it.
+      let (isSeen, axis) = (map == nil || mapHasPlots, data.axis)
+      let last =
+        isSeen
+        ? "the last \(axis.isInRounds ? "round" : "moment") shown"
+        : axis.isInRounds ? "round \(Int(axis.high))" : "\(axis.end)"
       parts.append(
-        "\(Wording.count(data.after.ended, data.asks > 0 ? "other message" : "message", digits: true)) after the last \(data.axis.isInRounds ? "round" : "moment") shown\(new)"
+        "\(Wording.count(data.after.ended, data.asks > 0 ? "other message" : "message", digits: true)) after \(last)\(new)"
       )
     }
     if data.spread.traffic.unreceived > 0 {

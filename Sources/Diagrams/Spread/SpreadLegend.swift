@@ -1,3 +1,4 @@
+import Facts
 import Scenes
 import Timelines
 
@@ -19,7 +20,9 @@ enum SpreadLegend {
       // Nodes that never heard have dashed outlines.
       let hasHeard = data.told.contains { data.crashed.contains($0.node) }
       entries.append(
-        entry("crashed at some time", theme.fail, isDashed: !hasHeard) { NodeDisc.outline($0, 6, crashed: true) })
+        entry(
+          data.seen.begin > .zero ? "crashed in this part" : "crashed at some time", theme.fail, isDashed: !hasHeard
+        ) { NodeDisc.outline($0, 6, crashed: true) })
     }
     return entries
   }

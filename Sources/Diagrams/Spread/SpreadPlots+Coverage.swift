@@ -137,6 +137,8 @@ extension SpreadPlots {
   private struct Band {
     var from: Double
     var to: Double
+    /// Whether another cut stands during a part of it.
+    var overlaps: Bool
   }
 
   /// Shades the stretches in which the network was cut; returns where they lie.
@@ -147,7 +149,8 @@ extension SpreadPlots {
       let from = max(data.axis.exactPlace(cut.stretch.from), data.axis.low)
       let to = cut.stretch.isOpen ? data.axis.high : min(data.axis.exactPlace(cut.stretch.to), data.axis.high)
       guard from < to else { continue }
-      let band = Band(from: x(from), to: max(x(to), x(from) + 1))
+      let overlaps = data.seen.cuts.count { $0.stretch.from < cut.stretch.to && cut.stretch.from < $0.stretch.to } > 1
+      let band = Band(from: x(from), to: max(x(to), x(from) + 1), overlaps: overlaps)
       let area = Path.rect(Rect(minX: band.from, minY: top, maxX: band.to, maxY: bottom))
       canvas.fill(area, theme.failFill, Tag(.wall, style: "area"), in: .ground)
       canvas.add(
@@ -164,7 +167,7 @@ extension SpreadPlots {
   private func name(
     _ band: Band, from top: Double, to bottom: Double, _ labels: inout PlotLabels, on canvas: inout Canvas
   ) {
-    let words = "network cut"
+    let words = band.overlaps ? "cuts, overlapping" : "network cut"
     let width = canvas.width(words, size: Metrics.smallSize)
     let middle = (band.from + band.to) / 2
     var places: [Point] = []

@@ -61,8 +61,11 @@ extension InspectedScene {
 
   /// The axes by where they lie and their style; the windows of one axis are strokes of one line.
   private func timeAxes() -> [TimeAxis] {
-    let numbers = labels.filter { $0.tag.kind == .tick }.compactMap { label in
-      Self.number(label.text.string).map { (label: label, value: $0) }
+    let texts = labels.filter { $0.tag.kind == .tick }
+    // Times of the day have colons too, but leave out what repeats.
+    let read = texts.contains { $0.text.string.hasSuffix("m:s") } ? Self.seconds : Self.number
+    let numbers = texts.compactMap { label in
+      read(label.text.string).map { (label: label, value: $0) }
     }
     var marks: [(at: Point, index: Int)] = []
     var windows: [(across: Double, style: String?, from: Double, to: Double)] = []
@@ -95,6 +98,13 @@ extension InspectedScene {
       }
     }
     return axes
+  }
+
+  /// "1:10:14.5" is 4214.5.
+  private static func seconds(_ text: String) -> Double? {
+    text.split(separator: ":").reduce(0) { sum, place in
+      sum.flatMap { sum in number(String(place)).map { 60 * sum + $0 } }
+    }
   }
 
   /// "1,200" is 1200, "−3.5" is −3.5; other words are no number.
