@@ -191,8 +191,8 @@ struct ChronicleTruthTests {
 
   @Test func `what lost messages bring about is no cost of a fault`() throws {
     let cut = "{at: 1s, partition: [[follower 1], [others]]}, {at: 9s, heal: all}"
-    #expect(try caption("raft", cut).headline.hasPrefix("One cut: "))
-    #expect(try !caption("raft", cut, more: "network: {loss: 25%}").headline.hasPrefix("One cut: "))
+    #expect(try caption("raft", cut).isChronicle)
+    #expect(try !caption("raft", cut, more: "network: {loss: 25%}").isChronicle)
   }
 
   @Test(arguments: [("first", "earlier"), ("2nd", "later")])

@@ -75,6 +75,10 @@ extension NaiveChecks {
         && cited.map { $0.fields["detail"].text ?? "" } == claim["details"].texts
         && (claim["next"].text.map(sent.map(\.type).contains) ?? !ends.isEmpty)
     },
+    "goes unheard": { run, claim in
+      guard let node = claim["node"].text, let at = claim["at_us"].number else { return false }
+      return run.messages.values.allSatisfy { $0.source != node || $0.sent < at || $0.received.isEmpty }
+    },
     "stalls on its disk": { run, claim in run.hasStall(claim) },
     "hands over in vain": { run, claim in claim["successor"] != .null && run.hasStall(claim) },
     "waits for its disk": { run, claim in
@@ -115,10 +119,12 @@ extension NaiveRun {
 }
 
 extension NaiveRun {
-  /// Whatever rule has found it, its node commits nothing in it; and where it waits for its disk, it sends nothing.
+  /// Whatever rule has found it, its node commits nothing in it; and it sends nothing until its write is done.
   fileprivate func hasStall(_ claim: NaiveClaim) -> Bool {
     leaderStalls.contains { stall in
-      let deeds = ofAllGroups("commit") + (stall.successor == nil ? ofAllGroups("send") : [])
+      let synced =
+        events("note", on: stall.node).first { $0.text("code") == "synced" && $0.time > stall.from }?.time ?? .max
+      let deeds = ofAllGroups("commit") + ofAllGroups("send").filter { stall.successor == nil && $0.time < synced }
       return (stall.node, stall.successor) == (claim["node"].text, claim["successor"].text)
         && seen(stall.from) == claim["at_us"].number && begin <= stall.to
         && !deeds.contains { $0.node == stall.node && stall.from < $0.time && $0.time < stall.to }

@@ -39,7 +39,10 @@ extension NaiveRun {
   /// Nil without groups.
   var longestStall: Int? { stallsOfGroups.map(\.longest).max() }
 
-  var endsInLongestStall: Bool { stallsOfGroups.map(\.last).max().map { $0 > 0 && $0 == longestStall } ?? false }
+  var endsInLongestStall: Bool {
+    let last: Int = stallsOfGroups.map { $0.last }.max() ?? 0
+    return last > 0 && last == longestStall
+  }
 
   /// The lengths of the longest of each group, and of that in which the run ends.
   private var stallsOfGroups: [(longest: Int, last: Int)] {

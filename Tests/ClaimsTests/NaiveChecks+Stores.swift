@@ -164,7 +164,8 @@ extension NaiveChecks {
       let learned = Dictionary(grouping: own.map { events[$0] }) {
         $0.text("item")
       }
-      let untold = (Int(settings["preload"].text ?? "") ?? 0) - learned.count
+      let last = settings["preload"].text ?? "0"
+      let untold = (0..<(Int(last) ?? 0)).count { learned["k" + "0000000\($0 + 1)".suffix(last.count)] == nil }
       return learned.values.compactMap { $0.last.map(size) } + Array(repeating: smallest, count: max(0, untold))
     }
   }

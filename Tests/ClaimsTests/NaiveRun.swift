@@ -89,15 +89,34 @@ final class NaiveRun {
         $0.node == node && ($0.kind == "state" && $0.text("group") == group || ["crash", "stop"].contains($0.kind))
       }?.text("role")
     }
+    let falls = ["crash", "stop", "pause"]
+    func finish(ofWrite place: Int) -> Int? {
+      events[place...].firstIndex {
+        $0.node == events[place].node && ($0.text("code") == "synced" || falls.contains($0.kind))
+      }
+    }
+    func finishOfWrites(from place: Int) -> Int {
+      guard let done = finish(ofWrite: place) else { return .max }
+      let turns = falls + ["commit", "state"]
+      let next = events[done...].firstIndex {
+        $0.node == events[place].node && ($0.text("code") == "slow-write" || turns.contains($0.kind))
+      }
+      guard let next, events[next].kind == "note", events[next].time - events[done].time < 50_000 else {
+        return events[done].time
+      }
+      return finishOfWrites(from: next)
+    }
     return events.enumerated().filter { $1.kind == "note" }.compactMap { place, note -> Stall? in
       if note.text("code") == "transfer-abandoned", note.text("group") == nil {
         let own = events[..<place].filter { $0.node == note.node && ["transfer", "commit"].contains($0.kind) }
+        let since = events[..<place].reversed().prefix { $0.node != note.node || $0.kind != "transfer" }
+        if since.contains(where: { $0.text("role") == "leader" || $0.node == note.node && $0.kind == "pause" }) {
+          return nil
+        }
         return own.last.map { (note.node, $0.time, note.time, own.last { $0.kind == "transfer" }?.text("to")) }
       }
       guard note.text("code") == "slow-write" else { return nil }
-      let done = events[place...].firstIndex {
-        $0.node == note.node && ($0.text("code") == "synced" || ["crash", "stop", "pause"].contains($0.kind))
-      }
+      let done = finish(ofWrite: place)
       let to = done.map { events[$0].time }
       guard (to ?? end) - note.time >= 50_000 else { return nil }
       let isMissed = (place..<(done ?? events.count)).contains { other in
@@ -106,7 +125,7 @@ final class NaiveRun {
           && role(of: event.node, in: group, before: other) == "follower"
           && role(of: note.node, in: group, before: other) == "leader"
       }
-      return isMissed ? (note.node, note.time, to ?? .max, nil) : nil
+      return isMissed ? (note.node, note.time, finishOfWrites(from: place), nil) : nil
     }
   }
 
@@ -195,7 +214,8 @@ final class NaiveRun {
     let kinds = Self.faultKinds + ["partition", "heal", "state", "membership"]
     let turns = events.filter { kinds.contains($0.kind) || $0.text("code") == "established" }
     let stalls: [Int] = leaderStalls.flatMap { [$0.from, $0.to] }
-    return [from] + (turns.map(\.time) + stalls + losses.flatMap(\.oks).map(\.sent)).filter { from < $0 && $0 < to }
+    return [from]
+      + (turns.map(\.time) + stalls + losses.flatMap(\.oks).map(\.sent)).filter { from < $0 && $0 < to }.sorted()
   }
 
   // MARK: Who leads

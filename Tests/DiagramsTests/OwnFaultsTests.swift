@@ -25,6 +25,43 @@ struct OwnFaultsTests: SpaceTimeCases {
 
   private func hollow(in scene: Scene) -> Bool { scene.saysWhole("cannot commit") }
 
+  @Test(arguments: ["raft", "multi-paxos"])
+  func `the election after a pause is enlarged, though the paused node reads its request much later`(system: String)
+    throws
+  {
+    for seed in Self.seeds {
+      let run = try run(of: system, seed: seed, "at: 700ms, pause: leader", "at: 1500ms, resume: stopped")
+      let scene = try scene(run) { $0.orientation = .right }
+      #expect(scene.saysWhole("enlarged"), "seed \(seed)")
+      expectTruth(of: scene, "seed \(seed)")
+    }
+  }
+
+  @Test(arguments: [9, 10, 120])
+  func `keys that a store holds from the start are told from new ones, and bytes count from zero`(preload: Int) throws {
+    let run = try run(of: "store", seed: 1, settings: "preload: \(preload)", "at: 10ms, propose: k\(preload)=1, to: A")
+    let facts = RunFacts(of: run, in: library)
+    #expect(["k\(preload)", "k\(preload + 1)", "k0", "x"].map(facts.isPreloaded) == [true, false, false, false])
+    let measure = try MeasureCatalog.measure(named: "bytes-sent")
+    let bytes = [facts, facts.since(.seconds(1))].compactMap { measure.value($0) }
+    #expect(bytes.count == 2 && 0 < bytes[1] && bytes[1] < bytes[0])
+  }
+
+  @Test(arguments: [(20, "20:00"), (70, "1:10:00"), (185, "3:05:00")])
+  func `late in a run the axis reads as a stopwatch does`(minutes: Int, tick: String) throws {
+    let run = try run(
+      written: """
+        protocol: raft
+        nodes: 5
+        duration: \(minutes + 10)min
+        settings: {electionTimeout: 10s..20s, heartbeat: 3s}
+        events: [{at: \(minutes)min, partition: [[leader], [others]]}, {at: \(minutes + 1)min, heal: all}]
+        """)
+    let scene = try scene(run)
+    #expect(words(in: scene) { $0.kind == .tick }.contains(tick))
+    expectTruth(of: scene, tick)
+  }
+
   @Test(arguments: [("raft", "halfQuorum"), ("multi-paxos", "halfIsEnough"), ("zab-ensemble", "commitsAlone")])
   func `a flawed leader that needs no majority commits nothing while the writes row says nobody`(
     system: String, flaw: String

@@ -153,7 +153,8 @@ struct QuorumsTests {
   @Test func `the quorum of a transaction is everybody`() throws {
     #expect(try scene(run("two-phase-commit")).title == "The quorum is everybody: TM decides commit")
     #expect(
-      try scene(run("two-phase-commit", [Override("unwilling", "C")])).title.hasSuffix("no quorum: TM decides abort"))
+      try scene(run("two-phase-commit", [Override("unwilling", "C")])).title.hasSuffix(
+        "C refuses, and TM decides abort"))
   }
 
   @Test(arguments: [5, 9, 13, 26, 40, 59], ["", "etcd-production-", "東京のデータセンターの第"])

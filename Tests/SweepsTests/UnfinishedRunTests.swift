@@ -33,6 +33,11 @@ struct UnfinishedRunTests {
     #expect(early.relation == .atLeast)
   }
 
+  @Test func `a group that still stalls at the end may stall for longer`() throws {
+    #expect(try statistics("ranges-crash", "longest-stall", [Override("loss", "95%")]).isCensored)
+    #expect(try !statistics("ranges-crash", "longest-stall", [Override("duration", "4s")]).isCensored)
+  }
+
   @Test func `a rumour that has died is finished, though it leaves nodes out`() throws {
     #expect(try statistics("gossip-rumor", "nodes-left-out", [Override("k", "1")]).aboveZero > 0)
     #expect(try !statistics("gossip-rumor", "rounds", [Override("k", "1")]).isCensored)

@@ -24,7 +24,7 @@ import Timelines
 
   @Test func `proposers that outbid each other are told together`() {
     let found = Told(CommandStories.duel())
-    #expect(found.headline == "Four ballots duel, and ballot 5 decides x")
+    #expect(found.headline == "Four ballots duel until B decides x")
     #expect(
       found.story == [
         "10 ms: A is asked for x and **prepares ballot 1**.",

@@ -1,3 +1,4 @@
+import Dialects
 import Testing
 import Timelines
 
@@ -170,7 +171,7 @@ struct SmallFactsTests {
       timeline.recordState(.leader, term: Term(1), at: .milliseconds(1), node: a)
       timeline.setGroupOfLastEvent(group)
     }
-    var tracker = GroupTracker(timeline)
+    var tracker = GroupTracker(timeline, .plain)
     for (index, event) in timeline.events.enumerated() { tracker.absorb(event, index) }
     let groups = tracker.finish(at: .milliseconds(2)).groups
     #expect(groups.map { timeline.text($0) } == ["r2", "s2", "r9", "r10"])

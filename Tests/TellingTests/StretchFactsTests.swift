@@ -1,3 +1,4 @@
+import Dialects
 import Testing
 import Timelines
 
@@ -108,7 +109,7 @@ struct StretchFactsTests {
     timeline.recordFault(.resume, at: .milliseconds(30), node: NodeID(1))
     timeline.recordState(.candidate, term: Term(2), at: .milliseconds(40), node: NodeID(3))
     timeline.setGroupOfLastEvent(group)
-    var tracker = GroupTracker(timeline)
+    var tracker = GroupTracker(timeline, .plain)
     for (index, event) in timeline.events.enumerated() { tracker.absorb(event, index) }
     let history = tracker.finish(at: .milliseconds(50))
     #expect(ends(history.reigns.map(\.stretch)) == [[0, 20], [30, 40]])

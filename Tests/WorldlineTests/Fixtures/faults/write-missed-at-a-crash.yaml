@@ -1,0 +1,1 @@
+{protocol: store, nodes: [A,B,C], seed: 1, duration: 2s, figure: convergence, settings: {}, events: [{at: 20ms, propose: x=1, to: A},{at: 500ms, crash: C},{at: 500ms, propose: z=2, to: A},{at: 1200ms, propose: x=3, to: A}]}
