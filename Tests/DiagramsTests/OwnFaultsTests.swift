@@ -42,7 +42,7 @@ struct OwnFaultsTests: SpaceTimeCases {
     let run = try run(of: "store", seed: 1, settings: "preload: \(preload)", "at: 10ms, propose: k\(preload)=1, to: A")
     let facts = RunFacts(of: run, in: library)
     #expect(["k\(preload)", "k\(preload + 1)", "k0", "x"].map(facts.isPreloaded) == [true, false, false, false])
-    let measure = try MeasureCatalog.measure(named: "bytes-sent")
+    let measure = try #require(MeasureCatalog.measures.first { $0.name == "bytes-sent" })
     let bytes = [facts, facts.since(.seconds(1))].compactMap { measure.value($0) }
     #expect(bytes.count == 2 && 0 < bytes[1] && bytes[1] < bytes[0])
   }
