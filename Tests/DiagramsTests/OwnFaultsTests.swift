@@ -37,7 +37,7 @@ struct OwnFaultsTests: SpaceTimeCases {
     }
   }
 
-  @Test(arguments: [9, 10, 120])
+  @Test(arguments: [10, 100, 1000])
   func `keys that a store holds from the start are told from new ones, and bytes count from zero`(preload: Int) throws {
     let run = try run(of: "store", seed: 1, settings: "preload: \(preload)", "at: 10ms, propose: k\(preload)=1, to: A")
     let facts = RunFacts(of: run, in: library)
