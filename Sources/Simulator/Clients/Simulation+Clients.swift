@@ -15,6 +15,7 @@ extension Simulation {
 
   /// The request reaches its node, waits for it to resume, or finds it down.
   mutating func call(_ call: ClientCall) {
+    let call = ClientCall(request: call.request, node: call.node, arrival: call.arrival ?? now)
     let node = Int(call.node.index)
     let request = requests[call.request]
     switch conditions[node] {
@@ -47,7 +48,7 @@ extension Simulation {
     let command = Program.reading(text)
     turn.timeline.recordRequest(
       text, number: call.request + 1, function: command?.function ?? "", key: command?.key, value: command?.value,
-      at: now, node: call.node)
+      at: now, after: now - (call.arrival ?? now), node: call.node)
   }
 
   @usableFromInline
@@ -127,6 +128,8 @@ struct ClientCall: Sendable {
   /// Index in the run's requests; the number is one more.
   let request: Int
   let node: NodeID
+  /// Nil until it has reached the node, which may take it up later.
+  var arrival: Instant?
 }
 
 /// What a client has been told.

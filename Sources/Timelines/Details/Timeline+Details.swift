@@ -102,11 +102,11 @@ extension Timeline {
   /// On whose word a `response` was given.
   public func countedAnswers(ofEvent index: Int) -> CountedAnswers? { details.answers[index] }
 
-  /// How long the message of a `receive` had lain at its target, which was paused, busy or writing to its disk: it has arrived so much
-  /// earlier. More than zero.
+  /// How long a `request`, or the message of a `receive`, had lain at its node, which was paused, busy or writing to its disk: it has
+  /// arrived so much earlier. More than zero.
   public func wait(ofEvent index: Int) -> Elapsed? { details.waits[index] }
 
-  /// Whether any message has waited at its target.
+  /// Whether any message or request has waited at its node.
   package var hasWaits: Bool { !details.waits.isEmpty }
 
   /// What a `clock` event says.

@@ -58,7 +58,7 @@ extension EventKind {
     case .learn: return always.union(FieldKeys(.value, .bytes))
     case .decide: return always.union(FieldKeys(.index, .because))
     case .detect, .crash, .restart, .pause, .resume: return always.union(FieldKeys(.code))
-    case .request: return always.union(FieldKeys(.function, .key, .value))
+    case .request: return always.union(FieldKeys(.function, .key, .value, .waited))
     case .response: return always.union(FieldKeys(.code, .key, .value, .counted, .voters))
     case .note: return always.union(.writes).union(FieldKeys(.code, .key))
     case .violation: return always.union(FieldKeys(.rule))

@@ -57,15 +57,16 @@ extension Timeline {
   }
 
   /// Records a client's request at `node`; `number` pairs it with its response. `function`, `key` and `value` say what the
-  /// text says, so that nobody has to read it.
+  /// text says, so that nobody has to read it. The node takes it up at `time`, after it has lain there for `wait`.
   public mutating func recordRequest(
     _ text: String, number: Int, function: String = "", key: String? = nil, value: String? = nil, at time: Instant,
-    node: NodeID, provenance: Provenance = .logged
+    after wait: Elapsed = .zero, node: NodeID, provenance: Provenance = .logged
   ) {
     let label = intern(text)
     append(
       Event(.request, at: time, node: node, first: UInt32(number), second: label.index, provenance: provenance))
     setSubjectOfLastEvent(function: function, key: key, value: value)
+    if wait > .zero { details.waits.set(wait, ofEvent: recordedEvents.count - 1) }
   }
 
   /// Records the answer to the client's request of this `number`. `code` says why it did not succeed, `key` and `value` what

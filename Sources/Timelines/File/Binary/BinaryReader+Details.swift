@@ -46,7 +46,9 @@ extension BinaryReader {
     timeline.details.answers = try table("counted answers", of: [.response])
     // The last table is left out where it has no rows.
     if tables.isAtEnd { return }
-    timeline.details.waits = try table("a wait") { _, wait, event, _ in event.kind == .receive && wait > .zero }
+    timeline.details.waits = try table("a wait") { _, wait, event, _ in
+      [.receive, .request].contains(event.kind) && wait > .zero
+    }
     guard !timeline.details.waits.isEmpty else {
       throw tables.error(found: "more bytes", expected: "the end of the tables")
     }
