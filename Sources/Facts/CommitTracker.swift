@@ -49,6 +49,8 @@ public struct ClientRequest: Hashable, Sendable {
     public var node: NodeID
     /// Where the node that was asked put it in its log at once; nil when it did not, or when nothing says so.
     public var entry: Position?
+    /// How long it had lain at the node by ``at``, because that was paused, busy or writing to its disk.
+    public var waited = Elapsed.zero
 
     /// An attempt of which no entry is known.
     public init(at: Instant, node: NodeID) {
@@ -105,6 +107,12 @@ public struct ClientRequest: Hashable, Sendable {
 
   /// When a node was asked for the first time; where none ever was, when the client began to want it.
   public var at: Instant { attempts.first?.at ?? wait?.from ?? .zero }
+
+  /// When it first reached a node, which may have taken it up later. O(attempts).
+  package var arrival: Instant { attempts.lazy.map { $0.at - $0.waited }.min() ?? at }
+
+  /// Since when its client has waited.
+  package var begun: Instant { wait?.from ?? arrival }
 
   /// Whether its client is told of apart from the nodes: ``attempts`` are then arrivals, which may be more or fewer than were sent.
   package var hasCrossedNetwork: Bool { wait != nil }
@@ -374,7 +382,8 @@ struct CommitTracker {
   }
 
   private mutating func request(_ event: Event, _ index: Int) {
-    let attempt = ClientRequest.Attempt(at: event.time, node: event.node)
+    var attempt = ClientRequest.Attempt(at: event.time, node: event.node)
+    attempt.waited = event.time - timeline.arrival(ofRequest: index)
     if let known = requestOfNumber[event.number], requests[known].text == event.label {
       requests[known].attempts.append(attempt)
       pending[Int(event.node.index)] = known
@@ -400,6 +409,11 @@ struct CommitTracker {
 }
 
 extension Timeline {
+  /// When the request among its events reached its node; not before the run.
+  func arrival(ofRequest index: Int) -> Instant {
+    events[index].time - min(wait(ofEvent: index) ?? .zero, events[index].time - .zero)
+  }
+
   /// Whether the response among its events only says that the node was down, and so is no answer of that node.
   package func foundNodeDown(atResponse index: Int) -> Bool {
     !events[index].succeeded && code(ofEvent: index).map(text) == "down"

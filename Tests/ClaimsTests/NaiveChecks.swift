@@ -275,7 +275,7 @@ enum NaiveChecks {
       // What was lost on its way to every node.
       if asked.isEmpty { return claim["attempts"].number == 0 && answers.isEmpty && !steps.isEmpty }
       return asked.first?.time == claim["at_us"].number && asked.count == claim["attempts"].number
-        && isDone == claim["succeeded"].flag
+        && isDone == claim["succeeded"].flag && asked.map(\.arrival).min() == claim["arrived_us"].number
         && (answers.contains { $0.time == claim["answered_us"].number }
           || answers.isEmpty && claim["answered_us"] == .null)
     },

@@ -200,7 +200,7 @@ enum NaiveMeasures {
     "time-to-answer": { run in
       let done = run.events("response").filter(\.fields["succeeded"].flag)
       let waits = Dictionary(grouping: run.events("request")) { $0.number("number") }.map { number, asked in
-        done.first { $0.number("number") == number }.map { $0.time - asked[0].time }
+        done.first { $0.number("number") == number }.map { $0.time - (asked.map(\.arrival).min() ?? 0) }
       }
       return waits.contains(nil) ? nil : waits.compactMap(\.self).max()
     },

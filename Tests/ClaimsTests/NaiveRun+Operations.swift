@@ -19,10 +19,12 @@ extension NaiveRun {
       : (steps.filter { $0.text("phase") == "invoke" }, steps.filter { $0.text("phase") != "invoke" })
     return begins.map { begin in
       let end = ends.first { $0.number("number") == begin.number("number") }
+      let tries = begins.filter { $0.number("number") == begin.number("number") }
       let isDone = end?.text("phase") == "ok" || end?.fields["succeeded"].flag == true
       return Operation(
         number: begin.number("number"), function: begin.text("function"), key: begin.text("key"),
-        value: begin.text("value") ?? (isDone ? end?.text("value") : nil), invoked: begin.time,
+        value: begin.text("value") ?? (isDone ? end?.text("value") : nil),
+        invoked: tries.map(\.arrival).min() ?? begin.time,
         done: isDone ? end?.time : nil,
         hasFailed: end?.text("phase") == "fail")
     }
@@ -51,4 +53,9 @@ extension NaiveRun {
       !$0.contains { $0.fields["succeeded"].flag }
     }
   }
+}
+
+extension NaiveRun.Event {
+  /// Of what may have lain at its node.
+  var arrival: Int { time - (number("waited") ?? 0) }
 }

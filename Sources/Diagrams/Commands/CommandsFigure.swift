@@ -40,6 +40,7 @@ private struct CommandsPicture {
   private let telling: CommandsTelling
   /// Of the widest note, so that none runs out of the page.
   private let notes: Double
+  private let vacancies: [Stretch]
 
   private static let rowHeight = 26.0
   private static let barHeight = 9.0
@@ -50,6 +51,8 @@ private struct CommandsPicture {
     let telling = CommandsTelling(fates, facts)
     (self.fates, self.facts, self.options, self.telling) = (fates, facts, options, telling)
     notes = fates.map { canvas.width(telling.note(on: $0), size: Metrics.labelSize) }.max() ?? 0
+    // Whoever proposes a single value leads nobody.
+    vacancies = facts.dialect.capabilities.has(.decree) ? [] : facts.withoutCurrentLeader
   }
 
   private var plot: (start: Double, end: Double) {
@@ -104,7 +107,8 @@ private struct CommandsPicture {
     }
     canvas.stroke(bar, fate.done == nil ? theme.fail : theme.client, width: 1, Tag(.bar, style: "edge"), in: .lane)
     let attempts = Crowding(
-      fate.request.attempts.filter { (facts.begin...facts.end).contains($0.at) },
+      fate.request.attempts.map { ClientRequest.Attempt(at: $0.at - $0.waited, node: $0.node) }.sorted { $0.at < $1.at }
+        .filter { (facts.begin...facts.end).contains($0.at) },
       most: RowCapacity.each(of: fates.count), in: facts.begin...facts.end, place: x
     ) { Stretch(from: $0.at, to: $0.at) }
     for crowd in attempts.crowds {
@@ -128,9 +132,6 @@ private struct CommandsPicture {
   }
 
   // MARK: Time
-
-  /// Whoever proposes a single value leads nobody.
-  private var vacancies: [Stretch] { facts.dialect.capabilities.has(.decree) ? [] : facts.withoutCurrentLeader }
 
   private func drawVacancies(from top: Double, to bottom: Double, on canvas: inout Canvas) {
     func area(_ stretch: Stretch) -> Rect {

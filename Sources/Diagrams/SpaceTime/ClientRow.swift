@@ -15,7 +15,7 @@ struct ClientRow {
   private let done: [Double]
   private let failures: [Failure]
 
-  /// Requests that were open at once, and of which none was done.
+  /// Requests that were open at once, and of which none was confirmed: one that its client gives up may still take effect.
   private struct Failure {
     var from: Double
     var to: Double
@@ -28,7 +28,7 @@ struct ClientRow {
   init(_ run: DrawnRun, _ time: TimeMap) {
     self.run = run
     self.time = time
-    let asked = run.facts.requests.filter { $0.start <= run.to && run.from <= $0.end ?? run.to }
+    let asked = run.facts.requests.filter { $0.begun <= run.to && run.from <= $0.end ?? run.to }
     var places: [Double] = []
     for at in asked.filter(\.isDoneInTime).compactMap(\.answered?.at).filter(run.contains).sorted()
     where !time.isTornOut(at) {
@@ -38,9 +38,9 @@ struct ClientRow {
     }
     done = places
     var failures: [Failure] = []
-    for request in asked.filter({ !$0.isDoneInTime }).sorted(by: { $0.start < $1.start }) {
+    for request in asked.filter({ !$0.isDoneInTime }).sorted(by: { $0.begun < $1.begun }) {
       let end = min(request.end ?? run.to, run.to)
-      let (from, to) = (time.position(max(request.start, run.from)), time.position(end))
+      let (from, to) = (time.position(max(request.begun, run.from)), time.position(end))
       let isOpen = request.end.map { $0 > run.to } ?? true
       if let last = failures.last, from <= last.to + 6 {
         failures[failures.count - 1].to = max(last.to, to)
@@ -97,7 +97,7 @@ struct ClientRow {
     let tag = Tag(.mark, style: "failed")
     canvas.stroke(.line(Point(failure.from, y), Point(failure.to, y)), color, width: 1.8, tag, in: .mark)
     // Under the cross it would make a star.
-    if failure.first.start >= run.from, failure.isOpen || failure.to - failure.from > 6 {
+    if failure.first.begun >= run.from, failure.isOpen || failure.to - failure.from > 6 {
       canvas.stroke(.line(Point(failure.from, y - 4), Point(failure.from, y + 4)), color, width: 1.8, tag, in: .mark)
     }
     if failure.isOpen { return }
@@ -108,9 +108,9 @@ struct ClientRow {
     }
   }
 
-  /// "Put minority: failed after 2 s", "12 requests not done".
+  /// "Put minority: failed after 2 s", "12 requests unconfirmed".
   private func words(for failure: Failure) -> String {
-    guard failure.count == 1 else { return "\(failure.count.formattedWithSeparators) requests not done" }
+    guard failure.count == 1 else { return "\(failure.count.formattedWithSeparators) requests unconfirmed" }
     let request = failure.first
     let text = run.text(request.text, limit: 28)
     let refused = Wording.refused(isImported: run.facts.isImported)
@@ -118,7 +118,7 @@ struct ClientRow {
       if let wait = request.wait, let end = wait.givenUp {
         "\(wait.hasFailed ? refused : "given up") after \(end - wait.from)"
       } else {
-        request.answered.map { $0.at == request.at ? refused : "\(refused) after \($0.at - request.at)" }
+        request.answered.map { $0.at == request.begun ? refused : "\(refused) after \($0.at - request.begun)" }
           ?? "no answer seen"
       }
     return text.isEmpty ? fate : "\(text): \(fate)"
@@ -128,8 +128,6 @@ struct ClientRow {
 extension ClientRequest {
   /// A node may say that it is done after its client has given up.
   fileprivate var isDoneInTime: Bool { succeeded && wait?.givenUp == nil }
-  /// A node may take it up only when its client has given up.
-  fileprivate var start: Instant { wait.flatMap { $0.givenUp ?? .never < at ? $0.from : nil } ?? at }
   /// For its client; nil while that waits.
   fileprivate var end: Instant? { wait?.givenUp ?? answered?.at }
 }

@@ -293,6 +293,7 @@ extension Panel {
     guard let first = mark.words.first, !stageSays(mark) else { return [] }
     if let defeat = words(ofDefeat: mark, saying: first) { return defeat }
     if isStale(mark) { return ["\(first): stale"] + mark.words }
+    if let wait = longWait(before: mark) { return ["\(first), waited \(wait)", "\(first), waited"] + mark.words }
     guard story.showsGist else { return words(ofAnswer: mark, saying: first) + mark.words }
     // Between the close lanes of a story one word is better than none.
     let isLong = axes.orientation == .down && first.contains(" ")

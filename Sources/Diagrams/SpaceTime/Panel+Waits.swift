@@ -48,6 +48,16 @@ extension Panel {
     }
   }
 
+  /// How long a request had lain at its node before the mark of its being taken up, if for more than two round trips and among few.
+  func longWait(before mark: MarkLayout) -> Elapsed? {
+    guard mark.kind == .request, story.timeline.hasWaits, story.facts.requests.count <= Episodes.detailed else {
+      return nil
+    }
+    let own = story.facts.requests.flatMap(\.attempts).filter { $0.at == mark.at && $0.node == mark.node }
+    // Nothing tells the marks of one step apart.
+    return own.count == 1 && own[0].waited > story.typicalLatency * 4 ? own[0].waited : nil
+  }
+
   /// In pixels: less would be a speck under the head of its message.
   private static let shortestQueue = 6.0
 

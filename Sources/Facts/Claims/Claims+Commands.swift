@@ -15,7 +15,7 @@ extension Commitment: Fact {
 
 extension ClientRequest: Fact {
   /// The claim `is asked for`: `answered` is null without an answer, `attempts` counts how often a node was asked; `since` and `told`
-  /// are what the client saw, and null where the run does not tell that.
+  /// are what the client saw, and null where the run does not tell that. `arrived` is before `at` where it has lain at a node.
   public var claim: Claim {
     Claim(
       "is asked for",
@@ -23,7 +23,7 @@ extension ClientRequest: Fact {
         .init("number", .number(number)), .init("text", .text(text)), .init("at", .time(at)),
         .init("answered", .time(answered?.at)), .init("succeeded", .flag(succeeded)),
         .init("attempts", .number(attempts.count)), .init("since", .time(wait?.from)),
-        .init("told", .time(wait?.until)),
+        .init("told", .time(wait?.until)), .init("arrived", .time(arrival)),
       ])
   }
 }

@@ -10,7 +10,7 @@ package struct CommandFate: Hashable, Sendable {
   package var isTakenOnWaking = false
 
   /// Since when the client waited.
-  package var begun: Instant { request.wait?.from ?? request.at }
+  package var begun: Instant { request.begun }
   /// Until when it waited; nil when it was never told that it is done.
   package var done: Instant? { request.confirmed }
   /// When the wait was over, either way; nil where it goes on.
@@ -30,7 +30,8 @@ extension Episodes {
       grouping: facts.outages.filter { $0.kind == .pause && !$0.stretch.isOpen }, by: \.stretch.to)
     let fates = (facts.requests + facts.unheardRequests).map { request in
       let wakes = wakings[request.at]?.contains { $0.node == request.attempts.first?.node } ?? false
-      return CommandFate(request: request, committed: commits[request], isTakenOnWaking: wakes && request.wait == nil)
+      return CommandFate(
+        request: request, committed: commits[request], isTakenOnWaking: wakes && request.begun == request.at)
     }
     return fates.enumerated().sorted { ($0.element.begun, $0.offset) < ($1.element.begun, $1.offset) }.map(\.element)
   }

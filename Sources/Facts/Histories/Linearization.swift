@@ -1,3 +1,5 @@
+import Timelines
+
 /// Whether operations on registers seem to have happened one after the other, each at an instant between its invocation and its
 /// completion (Herlihy and Wing, 1990).
 public enum Linearization: Hashable, Sendable {
@@ -107,13 +109,17 @@ private struct LinearizationSearch {
   init(_ operations: [ClientOperation], _ steps: [Register.Step]) {
     (self.operations, self.steps) = (operations, steps)
     // What is not known to have ended may take effect at any later time.
-    var ends: [(event: Int, operation: Int, isInvocation: Bool)] = []
+    var ends: [(at: Instant, event: Int, operation: Int, isInvocation: Bool)] = []
     for (place, operation) in operations.enumerated() {
-      ends.append((operation.events[0], place, true))
-      let isOver = operation.outcome == .done && operation.events.count > 1
-      ends.append((isOver ? operation.events[1] : .max - operations.count + place, place, false))
+      ends.append((operation.invoked, operation.events[0], place, true))
+      if operation.outcome == .done, operation.events.count > 1, let completed = operation.completed {
+        ends.append((completed, operation.events[1], place, false))
+      } else {
+        ends.append((.never, place, place, false))
+      }
     }
-    ends.sort { $0.event < $1.event }
+    // What has lain at a node was invoked before its event.
+    ends.sort { ($0.at, $0.event) < ($1.at, $1.event) }
     var invocations = [Int](repeating: 0, count: operations.count)
     entries.append(Entry(operation: -1, isInvocation: false, partner: 0, before: 0, after: 1))
     for (place, end) in ends.enumerated() {

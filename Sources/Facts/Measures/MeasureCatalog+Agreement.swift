@@ -11,9 +11,12 @@ extension MeasureCatalog {
     .counting("undone-requests", "requests that a node has taken up, and that are not done by the end") {
       $0.requests.count { !$0.succeeded }
     }.about(.clients),
-    .timing("time-to-answer", "the longest from a node's taking up a request to its being done, if all are") { facts in
+    .timing("time-to-answer", "the longest from a request's reaching a node to its being done, if all are") { facts in
       guard facts.requests.allSatisfy(\.succeeded) else { return nil }
-      return facts.requests.compactMap { request in request.answered.map { ($0.at - request.at).microseconds } }.max()
+      return facts.requests.compactMap { request in
+        request.answered.map { ($0.at - max(request.arrival, facts.zero)).microseconds }
+      }
+      .max()
     }.about(.clients),
     .counting("stale-reads", "reads that miss a write which was acknowledged before they began") {
       $0.dialect.capabilities.has(.registers) ? $0.staleReads.count : nil
