@@ -139,7 +139,9 @@ struct LeaderStrip {
         return stale > lead.stretch.from ? [before, after] : [after]
       }
       // Where the headline counts the time in which no leader has a majority, the row shows that time.
-      if let weak = (story.isChronicle ? Episodes(of: facts).chronicle?.weakness : story.seen.weakness)?.stretches {
+      let weakness = story.isChronicle ? Episodes(of: facts).chronicle?.weakness : story.seen.weakness
+      let stale = story.showsDecisive ? story.seen.timesOfStaleLeaders : nil
+      if let weak = weakness?.stretches ?? (facts.isImported ? nil : stale) {
         let able = facts.leadershipsAwake.flatMap { lead in
           story.timesInPower(of: lead.node).compactMap { time -> Block? in
             let (from, to) = (max(time.from, lead.stretch.from), min(time.to, lead.stretch.to))
@@ -149,10 +151,10 @@ struct LeaderStrip {
         return able.sorted { $0.from < $1.from } + nobody(facts.leaderless.filter(\.isStartUp))
           + nobody(weak, called: story.wordsOfPowerless)
       }
-      if story.showsDecisive, let times = story.seen.timesOfStaleLeaders {
+      if let stale {
         return leads.filter { !$0.isStale } + nobody(facts.leaderless.filter(\.isStartUp))
           + unknown(facts.leaderUnknown)
-          + nobody(times, called: "none with a majority")
+          + nobody(stale, called: "none with a majority")
       }
       let told =
         leads.filter { !$0.isStale }.map { Stretch(from: $0.from, to: $0.to) } + facts.leaderless + facts.leaderUnknown

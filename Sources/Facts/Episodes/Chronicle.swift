@@ -104,12 +104,27 @@ extension RunFacts {
   /// When nodes are down or paused, and then when the network is cut.
   package var faults: [Stretch] { outages.map(\.stretch) + cuts.map(\.stretch) }
 
+  /// Whether it is of a simulated log whose leaders take turns without votes, with faults that are few enough to be looked at one by one.
+  package var hasFaultsAmongPrimaries: Bool {
+    !dialect.capabilities.hasVotes && hasOneLog && (1...Episodes.detailed).contains(faults.count)
+  }
+
+  /// The stretches of a ``Weakness`` however short; nil where nobody is in office during any of them.
+  var timesOfWeakLeaders: [Stretch]? {
+    guard hasFaultsAmongPrimaries, !leaderships.isEmpty else { return nil }
+    let weakness = Weakness(of: self, from: leaderless.first(where: \.isStartUp)?.to ?? begin)
+    guard weakness.inOffice > .zero else { return nil }
+    return weakness.stretches.map { gap in
+      var gap = gap
+      (gap.isEarlier, gap.isLater) = (begin > .zero && gap.from == begin, gap.isOpen && end < header.end)
+      return gap
+    }
+  }
+
   /// Where nobody votes, a leader stays in office without a quorum. Nil unless that takes a tenth of what is seen, and more than the
   /// time without any leader or with several; and where a window cuts it off.
   package var weakness: Weakness? {
-    guard !dialect.capabilities.hasVotes, hasOneLog, (1...Episodes.detailed).contains(faults.count),
-      let first = leaderships.first
-    else { return nil }
+    guard hasFaultsAmongPrimaries, let first = leaderships.first else { return nil }
     let weakness = Weakness(of: self, from: first.stretch.from)
     let isSeen =
       (begin == .zero || first.stretch.from == begin && weakness.stretches.first?.from != begin)
@@ -126,13 +141,13 @@ extension RunFacts {
     return size > nodes.count / 2 + 1 ? size : nil
   }
 
-  /// When a node runs and can exchange messages with a majority, or the ``supermajority``, in order; who never recovers does not count.
+  /// When a node runs and can exchange messages with a majority, or the ``supermajority``, in order; who is recovering does not count.
   /// O(faults² × nodes + restarts × events).
   package func timesWithQuorum(of node: NodeID) -> [Stretch] {
-    let edges = Set(faults.flatMap { [$0.from, $0.to] } + [begin, end]).sorted()
-    let (unrecovered, needed) = (outages.filter(isNeverRecoveredFrom), supermajority ?? nodes.count / 2 + 1)
+    let (recoveries, needed) = ((earlierOutages + outages).compactMap(recovery), supermajority ?? nodes.count / 2 + 1)
+    let edges = Set(faults.flatMap { [$0.from, $0.to] } + recoveries.map(\.stretch.to) + [begin, end]).sorted()
     return zip(edges, edges.dropFirst()).reduce(into: []) { times, part in
-      let absent = unrecovered.filter { $0.stretch.from <= part.0 }.map(\.node)
+      let absent = recoveries.filter { $0.stretch.holds(at: part.0) }.map(\.node)
       guard reach(of: node, at: part.0).count(where: { !absent.contains($0) }) >= needed else { return }
       if times.last?.to == part.0 {
         times[times.count - 1].to = part.1
@@ -143,11 +158,13 @@ extension RunFacts {
   }
 
   /// Where nobody votes, a node that comes back as a pre-candidate asks the others for what it has forgotten, and counts for nothing until then.
-  private func isNeverRecoveredFrom(_ outage: Outage) -> Bool {
-    guard !dialect.capabilities.hasVotes, outage.isDown, !outage.stretch.isOpen else { return false }
-    let later = timeline.events[timeline.events.partitioningIndex { $0.time >= outage.stretch.to }...]
-    let states = later.lazy.filter { $0.kind == .state && $0.node == outage.node && $0.time <= end }
-    return !states.isEmpty && states.allSatisfy { $0.role == .preCandidate }
+  /// Nil where it does not, or is done before what is seen.
+  private func recovery(from outage: Outage) -> (node: NodeID, stretch: Stretch)? {
+    guard !dialect.capabilities.hasVotes, outage.isDown, !outage.stretch.isOpen else { return nil }
+    let states = events(from: outage.stretch.to, to: end).lazy.filter { $0.kind == .state && $0.node == outage.node }
+    guard states.first?.role == .preCandidate else { return nil }
+    let done = states.first { $0.role != .preCandidate }?.time ?? end
+    return done > begin ? (outage.node, Stretch(from: outage.stretch.to, to: done)) : nil
   }
 
   /// Whether it is of a simulated run in which the same nodes keep one log under a leader.

@@ -1,3 +1,4 @@
+import Dialects
 package import Timelines
 
 /// How an ``Interruption`` is spent that ends with an election.
@@ -8,6 +9,8 @@ package struct Failover: Hashable, Claimable {
   package let firstAttempt: Instant
   /// Whether its timer has just run out.
   package let timedOut: Bool
+  /// False where it only begins to look for a leader, or nobody votes.
+  package let asksForVotes: Bool
   package let lead: Leadership
   /// When its leader has stood for that lead; nil where the first attempt is that one, or its pre-vote.
   package let lastAttempt: Instant?
@@ -25,8 +28,10 @@ extension RunFacts {
   package func failover(from interruption: Interruption) -> Failover? {
     let gap = interruption.stretch
     guard let lead = interruption.next, gap.ends == nil, !gap.isEarlier else { return nil }
+    // Among primaries that is what a pre-candidate does.
+    let recovers = hasFaultsAmongPrimaries
     let attempts = events(from: interruption.earliestAttempt, to: lead.stretch.from).filter {
-      $0.kind == .state && ($0.role == .candidate || $0.role == .preCandidate)
+      $0.kind == .state && ($0.role == .candidate || $0.role == .preCandidate && !recovers)
     }
     let first = attempts.first { attempt in
       (attempt.node == lead.node || !isRemoved(attempt.node, at: attempt.time))
@@ -45,6 +50,7 @@ extension RunFacts {
       }.contains {
         $0.node == first.node && $0.kind == .timer
       },
+      asksForVotes: dialect.capabilities.hasVotes && (first.role == .candidate || dialect.capabilities.hasPreVotes),
       lead: lead, lastAttempt: isAtOnce ? nil : last.time)
   }
 }

@@ -123,10 +123,11 @@ extension RunFacts {
     return gaps.map(\.length) == leaderless.map(\.length) ? leaderless : gaps
   }
 
-  /// In logs that tell who leads and not who can write: when nobody led, or only one that was cut from its majority. Nil where that
-  /// never was so, and among several cuts: a lead does not tell of those that it has outlasted.
+  /// Where a run tells who leads and not who can write: when nobody led, or only one that was cut from its majority. Nil where that
+  /// never was so, and in logs with several cuts: a lead does not tell of those that it has outlasted.
   package var timesOfStaleLeaders: [Stretch]? {
-    guard isImported, dialect.strip?.asks == .leader, cuts.count == 1, outages.isEmpty, let cut = cuts.first?.stretch,
+    guard isImported else { return timesOfWeakLeaders }
+    guard dialect.strip?.asks == .leader, cuts.count == 1, outages.isEmpty, let cut = cuts.first?.stretch,
       !cut.isEarlier, !cut.isLater, leaderships.contains(where: { $0.staleFrom == cut.from })
     else { return nil }
     let able = leaderships.map {

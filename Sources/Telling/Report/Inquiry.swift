@@ -19,7 +19,8 @@ struct Inquiry {
   init?(_ story: Story) {
     let facts = story.facts
     let hasWriters = facts.dialect.strip?.asks == .writer && facts.dialect.capabilities.hasVotes
-    guard facts.needsLeader, hasWriters || facts.isImported && facts.dialect.strip?.asks == .leader,
+    let hasLeaders = facts.dialect.strip?.asks == .leader && (facts.isImported || facts.hasFaultsAmongPrimaries)
+    guard facts.needsLeader, hasWriters || hasLeaders,
       !facts.leaderships.isEmpty || facts.failedStartUp != nil, facts.violations.isEmpty, facts.liars.isEmpty,
       facts.shown == nil, !facts.hasGroups, story.unsureFall == nil,
       !facts.header.isOrder, case let interruptions = facts.failedStartUp.map({ [$0] }) ?? facts.interruptions,
@@ -28,7 +29,7 @@ struct Inquiry {
     if interruptions.isEmpty, facts.handovers.isEmpty, facts.provenOverlaps.isEmpty { return nil }
     (self.story, self.interruptions) = (story, interruptions)
     longest = interruptions.max { $0.stretch.length < $1.stretch.length }
-    lapses = hasWriters && story.majority.isKnown ? facts.lapsesOfMajority : []
+    lapses = hasWriters && story.majority.isKnown || facts.hasFaultsAmongPrimaries ? facts.lapsesOfMajority : []
     successions = facts.successions.prefix(Episodes.detailed).filter { succession in
       let others = facts.elections.flatMap(\.candidacies).filter { $0.node != succession.new.node || $0.timedOut }
       return !(facts.faults.map(\.from) + others.map(\.start)).contains(where: succession.stretch.covers)

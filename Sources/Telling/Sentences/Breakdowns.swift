@@ -44,12 +44,14 @@ struct TimeIsSpent: Breakdown {
 
   private func legs(in words: Wording) -> [(start: Edge, end: Instant, turn: String)] {
     let (gap, lead) = (failover.interruption.stretch, failover.lead)
-    let attempt = "\(words.name(failover.first)) \(failover.timedOut ? "times out" : "asks for \(words.vote.many)")"
+    let deed = failover.asksForVotes ? "asks for \(words.vote.many)" : "looks for \(words.leader.withArticle)"
+    let attempt = "\(words.name(failover.first)) \(failover.timedOut ? "times out" : deed)"
     // What lies before the interruption is no part of it.
     var turns = [(at: max(failover.firstAttempt, gap.from), what: attempt)]
     var winner = failover.first == lead.node ? "it" : words.name(lead.node)
     if let last = failover.lastAttempt, (last - turns[0].at) * 100 > gap.length, last < lead.stretch.from {
-      turns.append((last, "\(winner) \(words.stand.one) \(words.term(lead.term))"))
+      let verb = words.dialect.capabilities.hasVotes ? words.stand.one : "enters"
+      turns.append((last, "\(winner) \(verb) \(words.term(lead.term))"))
       winner = "it"
     }
     turns.append((lead.stretch.from, "\(winner) \(words.lead.one)"))
