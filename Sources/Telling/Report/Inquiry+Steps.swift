@@ -41,7 +41,23 @@ extension Inquiry {
     for index in drafts.indices where longest?.stretch.covers(drafts[index].at) == true {
       drafts[index].weight += Weight.Step.moreInLongest
     }
-    return drafts
+    return drafts.indices.filter { !isRepeated($0, among: drafts) }.map { drafts[$0] }
+  }
+
+  /// Whether another step says the same: of the same node with no fault in between, or of pre-votes on the same side of a cut.
+  private func isRepeated(_ index: Int, among drafts: [Draft]) -> Bool {
+    let earlier = drafts[..<index].map(\.sentence)
+    if let own = (drafts[index].sentence as? TakesStep)?.milestone {
+      return earlier.compactMap { ($0 as? TakesStep)?.milestone }.contains { other in
+        (other.node, other.text) == (own.node, own.text)
+          && !facts.faults.contains { (other.at < $0.from) != (own.at < $0.from) }
+      }
+    }
+    guard let own = drafts[index].sentence as? AsksFirst else { return false }
+    return drafts.contains { ($0.sentence as? PreVotesFail)?.failed.candidacies.contains(own.candidacy) == true }
+      || earlier.compactMap { $0 as? AsksFirst }.contains {
+        $0.cut == own.cut && !own.cut.separates($0.candidacy.node, from: own.candidacy.node)
+      }
   }
 
   /// Each of the `others` has a line, or is counted in one.

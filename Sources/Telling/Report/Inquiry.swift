@@ -64,7 +64,12 @@ struct Inquiry {
         outages: facts.outages.filter { !$0.stretch.isEarlier }, cuts: facts.cuts)
     }
     let ties = failedCandidacies(in: longest).count <= Episodes.detailed ? contests(in: longest).filter(isTie) : []
-    return CauseAndCost(onset: onset, ties: ties, earlier: others, lossy: lossyElections(in: longest))
+    let lapse = lapses.first {
+      $0.stretch.from == longest.stretch.from && $0.stretch.length * 2 > longest.stretch.length
+    }
+    return CauseAndCost(
+      onset: onset, ties: ties, earlier: others, lossy: lossyElections(in: longest),
+      lapse: facts.isImported ? nil : lapse)
   }
 
   /// Those that nobody wins in it; none unless they are three or more, most of them lose a vote or a request, and a majority is mostly in reach.

@@ -19,6 +19,8 @@ struct CauseAndCost: CostHeadline {
   let earlier: [Interruption]
   /// The elections that fail in it, where they are several and most of them lose messages: that draws it out more than its onset.
   let lossy: [Election]
+  /// The loss of every majority that it begins with and mostly consists of.
+  let lapse: Standstill?
 
   func wordings(in words: Wording) -> [String] {
     let gap = onset.interruption
@@ -31,7 +33,22 @@ struct CauseAndCost: CostHeadline {
     let losses =
       lossy.isEmpty
       ? [] : [Wording.capitalised("\(Wording.count(lossy.count, words.election)) fail amid message loss")]
-    return (losses + (causes ?? [])).map { "\($0): \(cost)" } + [Wording.capitalised(cost)]
+    return (losses + (jointCauses(in: words) ?? causes ?? [])).map { "\($0): \(cost)" } + [Wording.capitalised(cost)]
+  }
+
+  /// "C crashes with A and B out": the last fault is not blamed alone for the loss of a majority. Nil where it is the only one, or more follow.
+  private func jointCauses(in words: Wording) -> [String]? {
+    guard let lapse, onset.laterFaults == 0, onset.interruption.trigger.isFault else { return nil }
+    let last = onset.outages.isEmpty ? "A cut" : words.fall(onset.outages)
+    let others = lapse.outages.filter { !onset.outages.contains($0) }
+    let isAmidCut = lapse.cuts.count > (onset.outages.isEmpty ? 1 : 0)
+    let all = Wording.capitalised(Wording.count(lapse.outages.count + lapse.cuts.count, "fault")) + " overlap"
+    if isAmidCut { return (others.isEmpty && lapse.cuts.count == 1 ? ["\(last) during a cut"] : []) + [all] }
+    guard !others.isEmpty else { return nil }
+    let absent = [
+      words.list(others.map(\.node).sorted()), Wording.count(others.count, onset.outages.isEmpty ? "node" : "other"),
+    ]
+    return absent.map { "\(last) with \($0) \(others.allSatisfy(\.isDown) ? "down" : "out")" } + [all]
   }
 }
 

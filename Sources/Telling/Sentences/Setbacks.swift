@@ -84,9 +84,14 @@ struct RivalsFail: Remark {
     let rivals = election.rivals
     let outcome = isTie ? Wording.capitalised(words.tie.withArticle) : "No winner"
     let (most, nobody) = (rivals.map(\.votesInTime).max() ?? 1, rivals.count == 2 ? "neither" : "none")
+    // How close to each other they stand has then nothing to do with it.
+    if !words.isOfLogs, setbacks.allSatisfy(\.obstacles.lacksMajority) {
+      let reason = "\(words.list(rivals.map(\.node))) try, and \(nobody) reaches a \(words.majority)"
+      return say("", outcome + words.era("in", election.term), ": \(reason).")
+    }
     // Logs need not tell of every vote.
     let tally =
-      majority.isKnown && !words.isOfLogs && most < majority.size
+      majority.isKnown && !words.isOfLogs && most > 0 && most < majority.size
       ? "gets more than \(Wording.word(most)) of the \(words.votes(majority.size)) needed" : "wins"
     let absences = setbacks[0].absences.filter { outage in
       !election.candidates.contains(outage.node) && setbacks.allSatisfy { $0.absences.contains(outage) }
