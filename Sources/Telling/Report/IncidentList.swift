@@ -3,31 +3,55 @@ import Timelines
 
 /// The incidents of a run as rows: when each began, how long it lasted, what it was, who was hit, and what it cost.
 public struct IncidentList {
-  private static let titles = [
-    "#", "began", "lasted", "what", "nodes", "no leader", "not known", "failed requests",
-  ]
+  private let titles: [String]
   private let rows: [[String]]
 
   /// Lists the incidents of `facts` in order of time, numbered from 1.
   public init(of facts: RunFacts) {
     let words = Wording(facts)
-    rows = facts.incidents.enumerated().map { index, incident in
-      [
+    let incidents = facts.incidents
+    let standstills = Self.standstills(in: incidents, of: facts, words)
+    titles =
+      ["#", "began", "lasted", "what", "nodes", "no leader", standstills?.title, "not known", "failed requests"]
+      .compactMap(\.self)
+    rows = incidents.enumerated().map { index, incident in
+      let cells: [String?] = [
         "\(index + 1)", words.instant(incident.stretch.from),
         incident.stretch.isOpen ? "to the end" : Wording.length(of: incident.stretch), Self.kinds(of: incident, words),
         Wording.join(incident.nodes.map(words.name)),
-        incident.leaderless.isEmpty ? "" : Wording.length(inAll: incident.leaderless),
-        incident.unknown.isEmpty ? "" : Wording.length(inAll: incident.unknown),
+        Self.length(of: incident.leaderless), standstills?.cells[index], Self.length(of: incident.unknown),
         incident.requests == 0 ? "" : "\(incident.failed.count) of \(incident.requests)",
       ]
+      return cells.compactMap(\.self)
     }
   }
 
+  private static func length(of stretches: [Stretch]) -> String {
+    stretches.isEmpty ? "" : Wording.length(inAll: stretches)
+  }
+
+  /// A leader may be in office and of no use. Nil where that adds nothing to the times without any, or logs are missing.
+  private static func standstills(
+    in incidents: [Incident], of facts: RunFacts, _ words: Wording
+  ) -> (title: String, cells: [String])? {
+    let gaps = facts.needsLeader ? facts.interruptions : []
+    guard let lack = gaps.first?.lack, lack != .leader, LogEvidence(of: facts).suffices(for: gaps) else { return nil }
+    // One that lasts into the next incident is counted once.
+    var rest = gaps.map(\.stretch)[...]
+    let cells = incidents.map { incident in
+      let begun = rest.prefix { $0.from <= incident.stretch.to }
+      rest.removeFirst(begun.count)
+      return length(of: begun.filter { $0.to > incident.stretch.from })
+    }
+    guard cells != incidents.map({ length(of: $0.leaderless) }) else { return nil }
+    return (lack == .writes ? "no writes" : "none with a \(words.majority)", cells)
+  }
+
   /// Aligned columns, or a line that says that there is none.
-  public var text: String { rows.isEmpty ? "no incident\n" : RunFacts.align([Self.titles] + rows) }
+  public var text: String { rows.isEmpty ? "no incident\n" : RunFacts.align([titles] + rows) }
 
   /// A table in Markdown.
-  var markdown: String { IncidentPage.table(Self.titles, rows.map { $0.map(IncidentPage.escaped) }) }
+  var markdown: String { IncidentPage.table(titles, rows.map { $0.map(IncidentPage.escaped) }) }
 
   /// "crash", "two stops, cut", "no leader".
   private static func kinds(of incident: Incident, _ words: Wording) -> String {
