@@ -33,6 +33,17 @@ extension Election {
 }
 
 extension RunFacts {
+  /// By the members that each candidate of a simulated run has itself.
+  mutating func findCandidatesWithoutVotes() {
+    guard !isImported, !ownMemberships.isEmpty else { return }
+    for index in elections.indices {
+      for (place, own) in elections[index].candidacies.enumerated() {
+        elections[index].candidacies[place].hasVote = membership(of: own.node, at: own.start).electors.contains(
+          own.node)
+      }
+    }
+  }
+
   /// Messages that were lost by `time` and never arrived: between running nodes, and all of them. O(events).
   package func losses(until time: Instant) -> (betweenRunning: Int, all: Int) {
     var lost: [MessageID: DropCause] = [:]
@@ -43,8 +54,8 @@ extension RunFacts {
 }
 
 extension Election.Candidacy {
-  /// The candidate's own vote and every yes that arrived while it stood.
-  package var votesInTime: Int { Set(answersInTime.filter(\.isGrant).map(\.voter)).count + 1 }
+  /// The candidate's own vote, if it has one, and every yes that arrived while it stood.
+  package var votesInTime: Int { Set(answersInTime.filter(\.isGrant).map(\.voter)).count + (hasVote ? 1 : 0) }
   /// Every no that arrived while it stood.
   package var refusalsInTime: [Election.Vote] { answersInTime.filter { !$0.isGrant } }
 

@@ -39,6 +39,8 @@ public struct Election: Hashable, Sendable {
     public var asksStopped = 0
     /// When the last of them was.
     public var lastStopped: Instant?
+    /// False for a node that is being removed, and may still stand (Raft thesis §4.2.2).
+    package var hasVote = true
     /// Its requests that were lost at random, in order.
     package var lostAsks: [LostAsk] = []
     /// Messages of the leader lost on their way to it since it last heard from one.

@@ -6,7 +6,7 @@ package struct LeaderStall: Hashable, Fact {
   package enum Cause: Hashable, Sendable {
     /// It waits for one write to its slow disk, and meanwhile a follower sets out to replace it. Any other wait only delays a commit.
     case disk
-    /// It takes no writes while it hands over to this node, and gives that up.
+    /// It takes no writes while it hands over to this node, and gives that up or goes down.
     case handover(NodeID)
   }
 
@@ -28,7 +28,7 @@ package struct LeaderStall: Hashable, Fact {
   /// A common time between heartbeats: whoever stands during a shorter wait has most likely another reason.
   private static let shortestWait = Elapsed.milliseconds(50)
 
-  /// In the order of their beginnings; with groups, of a node that leads any. O(events) where a disk slows down or a handover fails.
+  /// In the order of their beginnings; with groups, of a node that leads any. O(events).
   static func all(in timeline: Timeline, _ dialect: Dialect) -> [LeaderStall] {
     guard case .simulated = timeline.header.source, !dialect.capabilities.has(.decree) else { return [] }
     return (waits(in: timeline) + handovers(in: timeline)).sorted { $0.events.lowerBound < $1.events.lowerBound }
@@ -81,7 +81,8 @@ package struct LeaderStall: Hashable, Fact {
   /// Each from its beginning, or from the last commit of what had been taken before. Left out are those of a group, which hold up no
   /// other, and those during which the leader pauses or another is elected.
   private static func handovers(in timeline: Timeline) -> [LeaderStall] {
-    guard let code = timeline.label(of: Timeline.abandonedTransfer) else { return [] }
+    guard timeline.events.contains(where: { $0.kind == .transfer }) else { return [] }
+    let code = timeline.label(of: Timeline.abandonedTransfer)
     var begun: [NodeID: (index: Int, successor: NodeID)] = [:]
     return timeline.events.enumerated().compactMap { index, event in
       switch event.kind {
@@ -89,10 +90,13 @@ package struct LeaderStall: Hashable, Fact {
       case .commit: begun[event.node]?.index = index
       case .state where event.role == .leader: begun = [:]
       case .state, .pause: begun[event.node] = nil
-      case .note where timeline.code(ofEvent: index) == code:
-        return begun.removeValue(forKey: event.node).map {
-          LeaderStall(.handover($0.successor), over: $0.index..<index, in: timeline)
-        }
+      case .note where code != nil && timeline.code(ofEvent: index) == code, .crash, .stop:
+        guard let (start, successor) = begun.removeValue(forKey: event.node) else { return nil }
+        // What it has set off may succeed without it.
+        let next =
+          event.kind == .note ? nil : timeline.events[index...].first { $0.kind == .state && $0.role == .leader }
+        let isVoid = next?.node == successor || event.kind != .note && timeline.events[start].time == event.time
+        return isVoid ? nil : LeaderStall(.handover(successor), over: start..<index, in: timeline)
       default: break
       }
       return nil

@@ -193,6 +193,7 @@ struct Trackers {
     facts.overlaps = Overlap.all(among: awake.filter { $0.ending != .unseen })
     facts.findBounds()
     (facts.elections, facts.preCandidacies) = elections.finish(leaderships: facts.leaderships)
+    facts.findCandidatesWithoutVotes()
     // Logs leave out what is routine, heartbeats first.
     if !facts.isImported { facts.longestSilence = silences.finish(at: end) }
     facts.messages = tally.counts()

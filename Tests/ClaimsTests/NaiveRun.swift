@@ -106,8 +106,18 @@ final class NaiveRun {
       }
       return finishOfWrites(from: next)
     }
-    return events.enumerated().filter { $1.kind == "note" }.compactMap { place, note -> Stall? in
-      if note.text("code") == "transfer-abandoned", note.text("group") == nil {
+    func endsHandover(_ place: Int) -> Bool {
+      guard events[place].kind != "note" else { return events[place].text("code") == "transfer-abandoned" }
+      let last = events[..<place].last {
+        $0.node == events[place].node
+          && (["transfer", "state", "crash", "stop"].contains($0.kind) || $0.text("code") == "transfer-abandoned")
+      }
+      return last?.kind == "transfer" && last?.text("group") == nil
+        && events[place...].first { $0.text("role") == "leader" }?.node != last?.text("to")
+    }
+    return events.enumerated().filter { ["note", "crash", "stop"].contains($1.kind) }.compactMap {
+      place, note -> Stall? in
+      if endsHandover(place), note.text("group") == nil {
         let own = events[..<place].filter { $0.node == note.node && ["transfer", "commit"].contains($0.kind) }
         let since = events[..<place].reversed().prefix { $0.node != note.node || $0.kind != "transfer" }
         if since.contains(where: { $0.text("role") == "leader" || $0.node == note.node && $0.kind == "pause" }) {

@@ -33,7 +33,7 @@ extension RunFacts {
     result.writable = writable.compactMap { part in
       moved(part.stretch).map { Writable(node: part.node, term: part.term, stretch: $0) }
     }
-    result.elections = elections.filter { $0.start >= zero }
+    result.elections = elections.compactMap { $0.since(zero) }
     result.preCandidacies = preCandidacies.filter { $0.start >= zero }
     result.violations = violations.filter { $0.at >= zero }
     result.commitments = commitments.filter { $0.at >= zero }
@@ -57,5 +57,20 @@ extension RunFacts {
       if isEarlier[Int(event.message.index)] == false { _ = tally.absorb(event) }
     }
     return tally.counts()
+  }
+}
+
+extension Election {
+  /// With the candidacies from `zero` on, which may be in a term that others have stood in before; nil without any, or if it was won by then.
+  fileprivate func since(_ zero: Instant) -> Election? {
+    guard start < zero else { return self }
+    var later = self
+    later.candidacies.removeAll { $0.start < zero }
+    switch outcome {
+    case .won(_, let at) where at < zero: return nil
+    case .split where later.rivals.count < 2: later.outcome = .failed
+    default: break
+    }
+    return later.candidacies.isEmpty ? nil : later
   }
 }

@@ -47,10 +47,11 @@ package struct Setback: Hashable, Claimable {
       reason: Set(refusals.map(\.reason)).count > 1 ? .empty : refusals.first?.reason,
       lacksMajority: episodes.lacksMajority(own.node, at: own.start, with: votes.map(\.voter)),
       isStopped: own.asksStopped > 0
-        && own.asks - own.asksStopped + 1 < episodes.majority(of: own.node, at: own.start).size,
+        && own.asks - own.asksStopped + (own.hasVote ? 1 : 0) < episodes.majority(of: own.node, at: own.start).size,
       isOutdated: facts.elections.contains { $0.term > election.term && $0.start < own.start },
       outage: facts.outages.first { $0.node == own.node && own.start <= $0.stretch.from && $0.stretch.from <= end })
-    let granted = Set(own.votes.filter { $0.isGrant && $0.received != nil }.map(\.voter) + [own.node])
+    let granted = Set(
+      own.votes.filter { $0.isGrant && $0.received != nil }.map(\.voter) + (own.hasVote ? [own.node] : []))
     unasked = own.lostAsks.filter { !facts.reach(of: $0.voter, at: $0.at).isEmpty }.map(\.voter)
     unheard = Set(votes.filter { $0.isGrant && $0.lost == .loss }.map(\.voter)).subtracting(granted).sorted()
     let silent = Set(facts.voters(at: own.start)).subtracting(votes.map(\.voter) + unasked + [own.node])

@@ -45,7 +45,8 @@ extension Story {
     if let last = rest.last {
       drafts.append(
         Draft(
-          MoreCommitted(commands: rest), at: last.commitment.at, node: last.commitment.node,
+          MoreCommitted(commands: rest, omitsRetried: episodes.commands.contains { $0.request.attempts.count > 1 }),
+          at: last.commitment.at, node: last.commitment.node,
           Weight.moreCommitments(isNews: isNews)))
     }
     return drafts

@@ -105,10 +105,7 @@ extension RunFacts {
           election.outcome == .split && candidacy.start >= over ? " (at \(words.instant(candidacy.start)))" : ""
         // "node 4 3" would be one number.
         let name = words.name(candidacy.node)
-        // Who is being removed may still stand, and has no vote.
-        let hasVote =
-          isImported || membership(of: candidacy.node, at: candidacy.start).electors.contains(candidacy.node)
-        return "\(name)\(name.contains(" ") ? " has" : "") \(candidacy.votesInTime - (hasVote ? 0 : 1))\(later)"
+        return "\(name)\(name.contains(" ") ? " has" : "") \(candidacy.votesInTime)\(later)"
       }
       return [
         words.election.one, words.term(election.term), "at \(words.instant(election.start))", outcome,

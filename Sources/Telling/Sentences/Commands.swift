@@ -80,6 +80,8 @@ struct ReportsCommand: Remark {
 /// "Four more commands are committed, each 40 ms to 52 ms after it arrived."
 struct MoreCommitted: Remark {
   let commands: [Command]
+  /// Whether others are committed that were asked for more than once.
+  let omitsRetried: Bool
 
   func told(in words: Wording) -> Prose {
     let lengths = commands.map(\.length)
@@ -89,7 +91,8 @@ struct MoreCommitted: Remark {
     let isAtOnce = lengths.allSatisfy { $0 == .zero }
     return say(
       "", "\(count) are \(words.commit.done)",
-      isAtOnce ? ", each at once." : ", each \(later) after it \(words.arrived(commands.map(\.request))).")
+      (omitsRetried ? " at the first try" : "")
+        + (isAtOnce ? ", each at once." : ", each \(later) after it \(words.arrived(commands.map(\.request)))."))
   }
 }
 

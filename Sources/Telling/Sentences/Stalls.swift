@@ -6,7 +6,7 @@ struct LeaderStalls: Remark {
   let stall: LeaderStall
 
   func told(in words: Wording) -> Prose {
-    let effect = stall.cause == .disk ? "sends nothing while it waits for a write" : "takes no write until it gives up"
+    let effect = stall.cause == .disk ? "sends nothing while it waits for a write" : "takes no write meanwhile"
     return say("", words.told(stall), ": it \(effect).")
   }
 }
