@@ -54,6 +54,8 @@ struct StateTruthTests {
       let times = steps.count { $0.from == word("from") && $0.to == word("to") }
       // One cause of several.
       return word("cause") == nil ? number("times") == times : isSome(number("times"), of: times)
+    case "comes back in a state":
+      return isSome(number("times"), of: run.events("restart").count { $0.time >= run.begin })
     case "goes down in a state":
       let falls = run.events.indices.filter { place in
         let event = run.events[place]

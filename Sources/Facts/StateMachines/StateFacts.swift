@@ -60,7 +60,24 @@ public struct StateFall: Hashable, Fact {
   }
 }
 
+/// How often nodes came back in a state that they had kept on stable storage.
+package struct StateReturn: Hashable, Fact {
+  package let state: String
+  package let times: Int
+
+  package var claim: Claim {
+    Claim("comes back in a state", [.init("state", .word(state)), .init("times", .number(times))])
+  }
+}
+
 extension StateHistory {
+  /// In the order of the states. All other returns are among the ``changes``.
+  package var resumptions: [StateReturn] {
+    machine.states.indices.compactMap { state in
+      resumed[state].map { StateReturn(state: machine.states[state].word, times: $0) }
+    }
+  }
+
   /// How often a state was entered; `state` is its place among those of the machine.
   public func entries(_ state: Int) -> StateEntries {
     StateEntries(

@@ -68,6 +68,10 @@ public struct StateHistory: Hashable, Sendable {
   private(set) var fallen: [Fall: Int] = [:]
   /// By state: how often a node that had been down came back into it.
   public private(set) var returns: [Int]
+  /// By state: how many of the ``returns`` are no transition, since the node had stored that state. Only looked up.
+  private(set) var resumed: [Int: Int] = [:]
+  /// The states that nodes were in before the window, and have left in it.
+  package private(set) var inherited: Set<Int> = []
   /// Whether there are crashes and no log says so of any.
   public private(set) var crashesAreInferred = false
   /// How nodes went down, until the end of the window: by crashes, stops or both.
@@ -107,7 +111,12 @@ public struct StateHistory: Hashable, Sendable {
       case .state where event.role == .unknown: walkers[index].vanish(at: event.time)
       default: break
       }
-      guard let step = reader.read(event, place, state: walkers[index].state) else { continue }
+      guard let step = reader.read(event, place, state: walkers[index].state) else {
+        if isInside, event.kind == .restart, machine.isStored, let state = walkers[index].state {
+          resumed[state, default: 0] += 1
+        }
+        continue
+      }
       // What others say of a node may only confirm what it is.
       if event.provenance != .logged, step.state == walkers[index].state, event.kind == .state, event.role == .follower
       {
@@ -117,6 +126,9 @@ public struct StateHistory: Hashable, Sendable {
         let isStart = machine.isStored && event.kind == .state && timeline.reasonCode(ofEvent: place) == "start"
         // It has left its last state by going down.
         counts.add(from: isStart || event.kind == .restart ? nil : walkers[index].state, to: step.state, step.cause)
+        if window.from > .zero, let old = walkers[index].state, !visitors[old].contains(event.node) {
+          inherited.insert(old)
+        }
         visitors[step.state].insert(event.node)
       }
       walkers[index].enter(step.state, at: event.time)

@@ -27,7 +27,8 @@ extension StateHistory {
     case .candidacies:
       let trying = machine.states.firstIndex { $0.look == .trying } ?? 1
       return CandidaciesEnd(
-        stood: entries(trying), led: entries(trying + 1), wins: change(from: trying, to: trying + 1))
+        stood: entries(trying), led: entries(trying + 1), wins: change(from: trying, to: trying + 1),
+        hasEarlier: inherited.contains(trying))
     case .ballots: return BallotsEnd(prepared: entries(1), proposed: entries(2), decided: entries(3), nodes: nodes)
     case .transaction:
       let looks = machine.states.map(\.look)
@@ -38,7 +39,7 @@ extension StateHistory {
     case .progress where !furthest.isEmpty: return NodesReach(states: furthest, nodes: nodes)
     case .progress, nil:
       let changes = transitions.filter { $0.from != nil && $0.from != $0.to }.reduce(0) { $0 + $1.count }
-      return StatesChange(changes: Count("changes of state", changes), most: mostTaken)
+      return StatesChange(changes: Count("changes of state", changes), most: mostTaken, hasFalls: !falls.isEmpty)
     }
   }
 
@@ -55,8 +56,8 @@ extension StateHistory {
 
   private var beginningsAndEnds: ComingsAndGoings? {
     let starts = changes.filter { $0.from == nil }
-    if starts.isEmpty && falls.isEmpty { return nil }
-    return ComingsAndGoings(starts: starts, falls: falls, wordsAreNouns: machine.wordsAreNouns)
+    if starts.isEmpty && falls.isEmpty && resumptions.isEmpty { return nil }
+    return ComingsAndGoings(starts: starts, falls: falls, returns: resumptions, wordsAreNouns: machine.wordsAreNouns)
   }
 
   /// What nodes were that were in no state and yet known: "crashed", "silent", "stopped", or "down" for several of these.

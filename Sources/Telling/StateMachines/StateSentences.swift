@@ -13,9 +13,17 @@ struct CandidaciesEnd: StateSentence {
   let led: StateEntries
   /// Of a node without a log, only the lead is known.
   let wins: StateChange
+  /// Whether a candidacy from before the window ends in it: a victory may then be of none that is counted.
+  let hasEarlier: Bool
 
   func told(in dialect: Dialect) -> String {
     let (candidacy, leader) = (dialect.words[.candidacy], dialect.noun(.leader))
+    if hasEarlier {
+      let counts = [(stood.times, candidacy), (led.times, leader)].map { times, noun in
+        times == 0 ? "no new \(noun.one)" : Wording.count(times, "new \(noun.one)", plural: "new \(noun.many)")
+      }
+      return Wording.capitalised(counts.joined(separator: ", "))
+    }
     if stood.times == 0 {
       return led.times == 0
         ? "Nobody stands for \(dialect.words[.election].one)"
@@ -110,9 +118,12 @@ struct NodesReach: StateSentence {
 struct StatesChange: StateSentence {
   let changes: Count
   let most: StateChange?
+  let hasFalls: Bool
 
   func told(in dialect: Dialect) -> String {
-    guard let most, let from = most.from else { return "No node changes its state" }
+    guard let most, let from = most.from else {
+      return "No node changes its state" + (hasFalls ? " while it runs" : "")
+    }
     let opening = Wording.capitalised(Wording.count(changes.number, "change")) + " of state"
     let way = "from “\(from)” to “\(most.to)”"
     if changes.number == 1 { return "\(opening), \(way)" }
@@ -124,6 +135,7 @@ struct StatesChange: StateSentence {
 struct ComingsAndGoings: StateSentence {
   let starts: [StateChange]
   let falls: [StateFall]
+  let returns: [StateReturn]
   let wordsAreNouns: Bool
 
   func told(in dialect: Dialect) -> String {
@@ -134,7 +146,8 @@ struct ComingsAndGoings: StateSentence {
       let place = fall.state.map { "\(wordsAreNouns ? "as" : "while") \($0)" } ?? "in a state not known"
       return "\(fall.verb) \(place)\(Self.times(fall.times))"
     }
-    return "Into and out of the machine: \((began + ended).joined(separator: ", "))."
+    let back = returns.map { "comes back \(wordsAreNouns ? "as " : "")\($0.state)\(Self.times($0.times))" }
+    return "Into and out of the machine: \((began + ended + back).joined(separator: ", "))."
   }
 
   /// " 3×", on one line with the word before it.
