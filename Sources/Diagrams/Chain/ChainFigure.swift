@@ -41,11 +41,13 @@ private struct ChainPicture {
 
   init(_ tree: BlockTree, _ facts: RunFacts, _ options: FigureOptions) {
     (self.tree, self.facts, self.options, telling) = (tree, facts, options, ChainTelling(tree, facts))
-    rows = Self.rows(of: tree)
+    rows = Self.rows(of: tree, apart: Elapsed(microseconds: (facts.end - facts.begin).microseconds / 25))
   }
 
   /// A lost block follows the one below it; where that is kept, or has another one behind it, it begins the first row that is free.
-  private static func rows(of tree: BlockTree) -> [Int] {
+  ///
+  /// - Parameter apart: the least time between two branches in one row, which would else be seen as one.
+  private static func rows(of tree: BlockTree, apart: Elapsed) -> [Int] {
     var rows: [Int] = []
     // By row: the last block in it, and when a branch that left it last was found.
     var last: [Int] = [-1]
@@ -59,7 +61,9 @@ private struct ChainPicture {
       } else {
         // A row is free when its branch has ended before this block's parent.
         let start = block.parent.map { tree.blocks[$0].found } ?? .zero
-        let free = last.indices.dropFirst().first { row in tree.blocks[last[row]].found < start }
+        let free = last.indices.dropFirst().first { row in
+          tree.blocks[last[row]].found < min(start, block.found - apart)
+        }
         rows.append(free ?? last.count)
         if free == nil { last.append(place) }
       }
@@ -103,17 +107,21 @@ private struct ChainPicture {
       let way = way(from: start, to: point(place, top), top)
       return Segment(way[0], way[1])
     }
-    var ends = [Double](repeating: plot.start - 20, count: count)
-    if forksAtGenesis { ends[0] = genesis(top).x + canvas.width("genesis", size: Metrics.smallSize) / 2 }
-    var unnamed = 0
-    for place in tree.blocks.indices where tree.blocks[place].found >= facts.begin {
-      draw(place, from: top, on: &canvas)
-      if !drawName(of: place, from: top, beside: passing, ends: &ends, on: &canvas) { unnamed += 1 }
+    let seen = tree.blocks.indices.filter { tree.blocks[$0].found >= facts.begin }
+    for place in seen { draw(place, from: top, on: &canvas) }
+    var taken = [[ClosedRange<Double>]](repeating: [0...plot.start - 20], count: count)
+    if forksAtGenesis { taken[0] = [0...genesis(top).x + canvas.width("genesis", size: Metrics.smallSize) / 2] }
+    // Nothing else tells of the blocks that others hide.
+    let piles = seen.filter { rows[$0] == 0 && covering($0) > 0 }
+    let named = (piles + seen.filter { !piles.contains($0) }).filter {
+      drawName(of: $0, from: top, beside: passing, taken: &taken, on: &canvas)
     }
     let step = TickStep.fitting(scale: scale, spacing: 64, upTo: facts.end)
     canvas.drawTimeAxis(step, facts.begin...facts.end, from: plot.start, to: plot.end, y: bottom + 34, at: x)
     let y = drawRemarks(page, from: bottom + 80, on: &canvas)
-    let end = page.drawLegend(legend(canvas.theme) + leftOut(unnamed), from: y, on: &canvas)
+    let end = page.drawLegend(
+      legend(canvas.theme) + leftOut(seen.count - named.count, isPiled: named.contains(where: piles.contains)), from: y,
+      on: &canvas)
     var scene = Scene(width: options.width, height: end.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline
@@ -198,10 +206,11 @@ private struct ChainPicture {
     }
   }
 
-  /// A name stands at its block where the one before leaves room, over the chain and under its forks, whose lines come from above.
+  /// A name stands at its block where those `taken` in its row leave room, over the chain and under its forks, whose lines come from above.
   /// It makes way for `passing`, the lines from one row to another. Returns whether there was room.
   private func drawName(
-    of place: Int, from top: Double, beside passing: [Segment], ends: inout [Double], on canvas: inout Canvas
+    of place: Int, from top: Double, beside passing: [Segment], taken: inout [[ClosedRange<Double>]],
+    on canvas: inout Canvas
   ) -> Bool {
     // Remarks name the blocks of forks, which must not lose their room to a count.
     let (centre, more) = (point(place, top), rows[place] == 0 ? covering(place) : 0)
@@ -213,22 +222,19 @@ private struct ChainPicture {
       $0 > place && rows[$0] == rows[place] && point($0, top).x - centre.x < width + 8
     }
     let spots = (rows[place] == 0 || isFollowed ? [0] : [0, width / 2 + 4]).map { middle + Point($0, 0) }
-    let before = ends[rows[place]]
     let free = spots.first { spot in
-      spot.x - width / 2 > before + 3 && spot.x + width / 2 < options.width - 8
+      !taken[rows[place]].contains(where: (spot.x - width / 2 - 3...spot.x + width / 2 + 3).overlaps)
+        && spot.x + width / 2 < options.width - 8
         && (rows[place] == 0 || !passing.contains { $0.distance(to: spot) < width / 2 + 4 })
     }
     guard let free else { return false }
-    ends[rows[place]] = free.x + width / 2
+    taken[rows[place]].append(free.x - width / 2...free.x + width / 2)
     canvas.text(
       label, size: Metrics.smallSize, color: canvas.theme.ink, at: free + Point(0, 4), anchor: .middle, Tag(.label))
     return true
   }
 
-  private func leftOut(_ unnamed: Int) -> [Page.LegendEntry] {
-    let isPiled = tree.blocks.indices.contains {
-      rows[$0] == 0 && tree.blocks[$0].found >= facts.begin && covering($0) > 0
-    }
+  private func leftOut(_ unnamed: Int, isPiled: Bool) -> [Page.LegendEntry] {
     let words =
       "no room for the \(unnamed == 1 ? "name of 1 block" : "names of \(unnamed) blocks")"
       + (isPiled ? "; + counts kept ones on one spot" : "")

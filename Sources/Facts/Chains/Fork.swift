@@ -25,9 +25,11 @@ extension BlockTree {
     }
   }
 
-  /// Of each branch the first time from `begin` on that a node leaves it; the deepest first.
+  /// Of each branch the first time from `begin` on that a node leaves as much of it as any does; the deepest first.
   package func deepestReorganisations(from begin: Instant) -> [Reorganisation] {
     var left: Set<LabelID> = []
-    return reorganisations.filter { $0.at >= begin && left.insert($0.block).inserted }.sorted { $0.depth > $1.depth }
+    return reorganisations.filter { $0.at >= begin }.sorted { $0.depth > $1.depth }.filter {
+      left.insert($0.block).inserted
+    }
   }
 }

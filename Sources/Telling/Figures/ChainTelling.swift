@@ -24,7 +24,7 @@ package struct ChainTelling {
   /// "B3".
   package func label(of block: ChainBlock) -> String { words.block(block.name, of: block.miner) }
 
-  /// "C abandons two blocks at 612 ms"; of each fork the first node to leave it, and of those the `count` deepest.
+  /// "C abandons two blocks at 612 ms"; of each fork the node that leaves most of it, and of those the `count` deepest.
   package func remarks(_ count: Int) -> [Prose] {
     let told = tree.deepestReorganisations(from: begin).prefix(count).sorted { $0.at < $1.at }.map {
       LeavesBlocks(change: $0).told(in: words)
