@@ -91,7 +91,8 @@ struct ValuePlot {
     if let bound = row.censored.first { drawCensored(from: bound, y: baseline - height - 9, on: &canvas) }
     guard row.endless > 0 else { return }
     canvas.text(
-      "never in \(share(row.endless)) \(row.runs == 1 ? "run" : "runs")", size: Metrics.smallSize, weight: .medium,
+      "never in \(share(row.endless)) \(row.runs == 1 ? "run" : "runs") (no bar)", size: Metrics.smallSize,
+      weight: .medium,
       color: theme.ink,
       at: Point(axis.end + Self.gutter, baseline - height - 5 - roomOfCensored), anchor: .end, halo: theme.paper,
       Tag(.barText, style: "endless"))

@@ -282,16 +282,17 @@ extension ArrowLayouter {
     return middles.min { abs($0 - own) < abs($1 - own) }.map { fraction(of: flight, across: $0) } ?? 0.5
   }
 
-  /// The fraction of the way in the middle between the last lane of the sender's side of a cut and the next one.
+  /// The fraction of the way in the middle before the first lane from which a cut keeps the sender.
   private func betweenSides(_ arrow: Arrow, _ flight: Segment) -> Double? {
     guard arrow.fate == .lost(.partition) else { return nil }
     let cut = cuts.first { cut in
       cut.stretch.from <= arrow.end && arrow.start <= cut.stretch.to
-        && !cut.sides.contains { $0.contains(arrow.source) && $0.contains(arrow.target) }
+        && cut.separates(arrow.source, from: arrow.target)
     }
-    guard let side = cut?.sides.first(where: { $0.contains(arrow.source) }) else { return nil }
+    guard let cut else { return nil }
     let way = lanesPassed(by: arrow)
-    guard let place = way.indices.dropLast().first(where: { !side.contains(way[$0 + 1].node) }) else { return nil }
+    guard let place = way.indices.dropLast().first(where: { cut.separates(arrow.source, from: way[$0 + 1].node) })
+    else { return nil }
     return fraction(of: flight, across: (way[place].at + way[place + 1].at) / 2)
   }
 

@@ -6,6 +6,19 @@ import Timelines
 // Which messages share a label, and which get theirs first.
 
 extension Panel {
+  /// Whether it is the only line of a request that went to all: nobody else would seem to be asked.
+  func standsForBroadcast(_ arrow: Arrow) -> Bool {
+    guard story.showsKeyMessages, arrow.messageClass == .ask, arrow.fate == .received, story.facts.liars.isEmpty,
+      story.timeline.nodes.count > 3
+    else { return false }
+    func isAlike(_ other: Arrow) -> Bool {
+      other.departure == arrow.departure && other.type == arrow.type && other.detail == arrow.detail
+    }
+    return arrows.count { isAlike($0.arrow) } == 1
+      && !(backdrop.map(\.arrow) + stubs.map(\.arrow)).contains(where: isAlike)
+      && Set(story.arrows.filter(isAlike).map(\.target) + [arrow.source]).count == story.timeline.nodes.count
+  }
+
   func fan(_ arrow: Arrow) -> Fan {
     Fan(
       source: arrow.source, start: arrow.start, messageClass: arrow.messageClass,

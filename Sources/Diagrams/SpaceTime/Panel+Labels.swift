@@ -258,18 +258,20 @@ extension Panel {
         withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect)
       // Among the requests of an enlargement a bare "x1" would not be known for an answer.
       let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
+      let toAll = standsForBroadcast(arrow) ? whole.prefix(2).map { $0 + " to all" } : []
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: (arrow.type == held && arrow.landing - arrow.start > story.typicalLatency * 4
           ? ["\(words[0]), held back"] : [])
           + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
             ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
-          + decisiveWords + (whole.isEmpty ? words : whole),
+          + decisiveWords + toAll + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,
           traits: [
             tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides || !decisiveWords.isEmpty, qualifies(arrow),
+            toAll.isEmpty,
           ],
           fan: cargo.isEmpty ? nil : fan(arrow)),
         name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,

@@ -101,6 +101,8 @@ extension Panel {
   /// The pen of its kind, as broad as the message matters among the others.
   func pen(for layout: ArrowLayout, _ theme: Theme) -> Pen {
     var pen = Pen(layout.arrow, penWeight, theme: theme)
+    // A pale head would be lost on the tint of its wait.
+    if penWeight == .overview, layout.arrow.wait > .zero { pen.color = Pen(layout.arrow, .full, theme: theme).color }
     // Dashed and grey, it would be taken for a refusal.
     if penWeight != .overview, tellsDecision(layout.arrow) {
       (pen.color, pen.dash) = (theme.ink, pen.dash == Pen.dashOfOther ? [] : pen.dash)
