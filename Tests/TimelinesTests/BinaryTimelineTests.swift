@@ -52,9 +52,10 @@ import Timelines
       #"{"worldline":2,"unit":"ms","nodes":["A","B"]}"#, #"{"t":1,"node":"A","event":"send","message":0,"to":"B"}"#,
       #"{"t":9,"node":"B","event":"receive","message":0,"waited":2.5}"#,
       #"{"t":9,"node":"B","event":"receive","message":0}"#,
+      #"{"t":9,"node":"B","event":"request","number":1,"waited":4}"#,
     ]
     let timeline = try Timeline(reading: Array(lines.joined(separator: "\n").utf8))
-    #expect([0, 1, 2].map(timeline.wait) == [nil, .microseconds(2_500), nil])
+    #expect([0, 1, 2, 3].map(timeline.wait) == [nil, .microseconds(2_500), nil, .milliseconds(4)])
     #expect(try Timeline(reading: timeline.written(as: .binary)) == timeline)
     #expect(try Timeline(reading: timeline.written()) == timeline)
     for wrong in [lines[2].replacing("2.5", with: "-1"), lines[1].replacing("}", with: #","waited":1}"#)] {

@@ -25,7 +25,7 @@ extension RunFacts {
   /// In the order in which they began. O(n log n) in the operations.
   package var staleReads: [MissedWrite] {
     histories.flatMap(MissedWrite.all).filter { $0.read.invoked >= zero }.sorted {
-      $0.read.events[0] < $1.read.events[0]
+      ($0.read.invoked, $0.read.events[0]) < ($1.read.invoked, $1.read.events[0])
     }
   }
 

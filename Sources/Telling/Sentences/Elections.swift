@@ -181,9 +181,10 @@ struct NoMajority: Remark {
     let candidacy = election.candidacies[place]
     let (name, count) = (words.name(candidacy.node), candidacy.votesInTime)
     let refusals = candidacy.refusalsInTime
-    guard count == 1, !refusals.isEmpty else {
+    let isAlone = count == 1 && candidacy.hasVote
+    guard isAlone, !refusals.isEmpty else {
       let end = "\(words.era("in", election.term))."
-      let whose = count == 1 ? ", its own" : ""
+      let whose = isAlone ? ", its own" : ""
       return say("\(name) counts \(words.votes(count))\(whose).\(words.needed(majority))", "no majority", end)
     }
     let refused = Set(refusals.map(\.voter)).sorted()

@@ -1,0 +1,86 @@
+import Facts
+import Protocols
+import Scenarios
+import Testing
+import Timelines
+
+@testable import Telling
+
+/// What is said of waits and of overlapping faults among five to nine nodes, held against what the scenario does and the nodes commit.
+struct WaitsAndStandstillsTests {
+  private static let seeds: Range<UInt64> = 0..<10
+  private static let client = "clients: [{name: c, asks: ['x={n}'], after: 30ms, patience: 150ms}]"
+
+  private func facts(of system: String, seed: UInt64, _ more: String = "", events: [String]) throws -> RunFacts {
+    let text = """
+      protocol: \(system)
+      nodes: \(5 + seed % 5)
+      duration: 4s
+      events: [\(events.map { "{\($0)}" }.joined(separator: ", "))]
+      \(more)
+      """
+    return RunFacts(
+      of: try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed), in: ProtocolCatalog.dialects)
+  }
+
+  /// One follower pauses from 0.9 s to 3 s; from 1 s on so many crash, until 2 s, that no majority is left.
+  private func overlappingFaults(seed: UInt64) -> [String] {
+    ["at: 900ms, pause: follower 1"] + (0..<(4 + seed % 5) / 2).map { "at: \(1000 + 50 * $0)ms, crash: follower 1" }
+      + ["at: 2s, restart: stopped", "at: 3s, resume: stopped"]
+  }
+
+  @Test(arguments: ["quorum-store", "raft-service"], seeds)
+  func `a request to a paused node is timed from its arrival`(system: String, seed: UInt64) throws {
+    let asked = 600 + 17 * Int64(seed)
+    let facts = try facts(
+      of: system, seed: seed,
+      events: ["at: 500ms, pause: C", "at: \(asked)ms, propose: x=1, to: C", "at: 1s, resume: C"])
+    #expect(Episodes(of: facts).commandFates().map(\.begun) == [.milliseconds(asked)])
+    #expect(facts.operations.map(\.invoked) == [.milliseconds(asked)])
+    let written = try NaiveRun(file: facts.timeline.written()).events("request")
+    #expect(written.map(\.arrival) == [Int(asked) * 1000] && written.map(\.time) == [1_000_000])
+  }
+
+  @Test(arguments: [false, true])
+  func `a read that has lain at its node since before a write may miss that`(hasLain: Bool) throws {
+    var run = Timeline(nodes: ["A", "B"])
+    (run.header.system, run.header.end) = ("quorum-store", .milliseconds(100))
+    run.recordRequest("x=1", number: 1, function: "write", key: "x", value: "1", at: .milliseconds(20), node: NodeID(0))
+    run.recordResponse("ok", number: 1, succeeded: true, at: .milliseconds(30), node: NodeID(0))
+    run.recordRequest(
+      "get x", number: 2, function: "read", key: "x", at: .milliseconds(50), after: .milliseconds(hasLain ? 40 : 0),
+      node: NodeID(1))
+    run.recordResponse("nothing", number: 2, succeeded: true, at: .milliseconds(60), node: NodeID(1))
+    let facts = RunFacts(of: run, in: ProtocolCatalog.dialects)
+    #expect(facts.staleReads.isEmpty == hasLain && (facts.unexplainedOperation == nil) == hasLain)
+  }
+
+  @Test func `no write that is said to have failed is in any log`() throws {
+    var failed = 0
+    for seed in 0..<40 as Range<UInt64> {
+      let told = try Told("raft-service-swarm", seed: seed)
+      let refused = told.facts.operations.filter { $0.function == "write" && $0.outcome == .failed }.map(\.number)
+      for request in told.facts.requests where refused.contains(request.number) && request.isOnly {
+        failed += 1
+        #expect(
+          !told.run.events("append").contains { $0.text("value") == told.facts.text(request.text) }, "\(told.command)")
+      }
+    }
+    #expect(failed > 10)
+  }
+
+  @Test(arguments: ["viewstamped", "pbft", "raft", "multi-paxos"], seeds)
+  func `an outage is as long as commits stay out, and all faults behind it are told`(system: String, seed: UInt64)
+    throws
+  {
+    let facts = try facts(of: system, seed: seed, Self.client, events: overlappingFaults(seed: seed))
+    let telling = PostMortemTelling(of: facts)
+    let gap = try #require(telling.subject)
+    // Answers that are on their way still count, and a client may take a while to ask again.
+    let next = try #require(facts.commitments.first { $0.at > gap.from + .milliseconds(50) })
+    #expect(gap.to <= next.at && next.at - gap.to < .milliseconds(system == "pbft" ? 1100 : 500), "\(gap), \(next.at)")
+    let told = Set(telling.sayings.filter { $0.at != nil }.flatMap(\.instants))
+    #expect(told.isSuperset(of: facts.outages.map(\.stretch.from)))
+    #expect(!telling.caption.headline.contains("crashes:"), "\(telling.caption.headline)")
+  }
+}
