@@ -116,6 +116,7 @@ enum Weight {
   static let finishedCommand = 81
   static let reportsCommand = 75
   static let arrival = 45
+  static let servesAgain = 67
   static let askedAgain = 75
   static let stranded = 75
   static let repeatedCommitment = 72

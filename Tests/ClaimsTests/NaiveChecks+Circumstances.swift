@@ -79,6 +79,14 @@ extension NaiveChecks {
       guard let node = claim["node"].text, let at = claim["at_us"].number else { return false }
       return run.messages.values.allSatisfy { $0.source != node || $0.sent < at || $0.received.isEmpty }
     },
+    "no request succeeds": { run, claim in
+      let operations = run.events("operation")
+      let direct = run.events("response").filter { answer in
+        answer.fields["succeeded"].flag && !operations.contains { $0.number("number") == answer.number("number") }
+      }
+      let answers = (operations.filter { $0.text("phase") == "ok" } + direct).map(\.time).sorted()
+      return zip(answers, answers.dropFirst()).contains { $0 == claim["from_us"].number && $1 == claim["to_us"].number }
+    },
     "stalls on its disk": { run, claim in run.hasStall(claim) },
     "hands over in vain": { run, claim in claim["successor"] != .null && run.hasStall(claim) },
     "waits for its disk": { run, claim in

@@ -55,6 +55,23 @@ struct WaitsAndStandstillsTests {
     #expect(facts.staleReads.isEmpty == hasLain && (facts.unexplainedOperation == nil) == hasLain)
   }
 
+  @Test(arguments: ["raft", "raft-service", "multi-paxos"], seeds)
+  func `with a steady client a run is told by its fault, and by the longest wait`(system: String, seed: UInt64) throws {
+    let fault = ["crash: leader", "pause: leader"][Int(seed % 2)]
+    let whole = try facts(of: system, seed: seed, Self.client, events: ["at: 2s, \(fault)"])
+    let run = try NaiveRun(file: whole.timeline.written())
+    for facts in [whole, whole.seen(from: .milliseconds(1500), to: .milliseconds(3800))] {
+      let story = Story(facts)
+      let headline = story.headline()
+      #expect(headline.sentence is LeaderFalls, "\(headline.text)")
+      let remarks = story.remarks(under: headline.sentence).map(\.sentence)
+      #expect(!remarks.contains { $0 is AskedAgain || $0 is TakesEffectOnce || $0 is CommandCommitted })
+      let wait = try #require(remarks.first { $0 is ServesAgain })
+      let claims = NaiveClaim.all(in: try JSON.reading(facts.json(claimedBy: [wait]).utf8))
+      #expect(claims.map { NaiveChecks.byKind[$0.kind]?(run, $0) } == [true])
+    }
+  }
+
   @Test func `no write that is said to have failed is in any log`() throws {
     var failed = 0
     for seed in 0..<40 as Range<UInt64> {

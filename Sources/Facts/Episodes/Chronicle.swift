@@ -34,7 +34,11 @@ package struct Chronicle: Hashable, Sendable {
     // One crash alone is told by the messages that follow it.
     guard faults.count <= Self.mostFaults, faults.count > 1 || !facts.cuts.isEmpty,
       facts.messages.sent >= Self.leastMessages * facts.nodes.count,
-      facts.hasOneLog, Span(of: facts).isWhole, facts.hasOnlyOutagesAndCuts, episodes.overwrittenCommands().isEmpty,
+      facts.hasOneLog, Span(of: facts).isWhole, facts.hasOnlyOutagesAndCuts,
+      // Among several faults, what a leader takes in vain from steady clients is one cost of many.
+      episodes.overwrittenCommands().allSatisfy({
+        facts.hasSteadyClients && faults.count > 1 && $0.holders.count < episodes.majority.size
+      }),
       let first = facts.leaderships.first, faults.allSatisfy({ first.stretch.from < $0.from })
     else { return nil }
     let isOfWrites = facts.dialect.capabilities.hasVotes
@@ -178,7 +182,9 @@ extension RunFacts {
   /// Whether nothing else goes wrong, and clients ask for nothing, or for so much that it is routine. A cut that only comes again and again is a story of its own.
   fileprivate var hasOnlyOutagesAndCuts: Bool {
     violations.isEmpty && liars.isEmpty && clocks.isEmpty && diskFaults.isEmpty && hindrances.isEmpty
-      && handovers.isEmpty && (requests.isEmpty || requests.count > 24) && timeline.operations.isEmpty
+      && handovers.isEmpty
+      && (hasSteadyClients
+        ? staleReads.isEmpty : (requests.isEmpty || requests.count > 24) && timeline.operations.isEmpty)
       && cuts.allSatisfy { $0.isComplete(among: nodes.count) }
       && !(outages.isEmpty && cuts.count > 1 && cuts.allSatisfy { $0.sides == cuts[0].sides })
   }

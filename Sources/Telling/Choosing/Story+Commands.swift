@@ -5,8 +5,19 @@ import Timelines
 extension Story {
   /// What became of the commands that clients asked for.
   func commandRemarks() -> [Draft] {
-    commitmentRemarks() + retryRemarks() + strandedRemarks() + overwritingRemarks() + logRemarks()
+    let isRoutine = facts.hasSteadyClients && facts.violations.isEmpty && facts.liars.isEmpty
+    let own =
+      isRoutine
+      ? remarksOnSteadyClients() + strandedRemarks().prefix(1)
+      : commitmentRemarks() + retryRemarks() + strandedRemarks() + overwritingRemarks()
+    return own + logRemarks()
       + facts.discards.prefix(2).map { Draft(Discards(discard: $0), at: $0.at, node: $0.node, Weight.discard) }
+  }
+
+  /// What faults cost them: the first commands that are overwritten, and their longest wait.
+  func remarksOnSteadyClients() -> [Draft] {
+    let wait = facts.longestServiceGap.map { Draft(ServesAgain(gap: $0), at: $0.to, Weight.servesAgain) }
+    return overwritingRemarks().prefix(1) + [wait].compactMap(\.self)
   }
 
   /// An entry that a majority held and that was overwritten all the same, and logs that a new leader found to differ.

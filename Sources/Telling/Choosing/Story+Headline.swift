@@ -75,8 +75,8 @@ extension Story {
     case .severalLessons: severalLessons()
     case .overwrittenEntry: overwrittenEntry()
     case .repairedLogs: episodes.repairedLogs().map(RepairsLogs.init)
-    case .repeatedRequest: repeatedRequest()
-    case .finishedCommand: episodes.inheritedCommands().first.map(AnotherFinishes.init)
+    case .repeatedRequest: facts.hasSteadyClients ? nil : repeatedRequest()
+    case .finishedCommand: facts.hasSteadyClients ? nil : episodes.inheritedCommands().first.map(AnotherFinishes.init)
     case .fallOfLeader: fallOfLeader()
     case .returningNode: returningNode()
     case .rivalLeaders: rivalLeaders()
@@ -130,7 +130,7 @@ extension Story {
       return NothingCommitted(requests: Count("requests", facts.requests.count))
     }
     let standstills = facts.unwritable.filter { !$0.isStartUp }
-    if majority.isKnown, crashes.number + stops.number > 0, !standstills.isEmpty {
+    if majority.isKnown, !begun.isEmpty, !standstills.isEmpty {
       return timeWithoutWrites(standstills, facts.triggers(of: standstills))
     }
     return SeveralTroubles(

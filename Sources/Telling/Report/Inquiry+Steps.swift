@@ -395,7 +395,7 @@ extension Inquiry {
         guard story.isLasting(several.overlap), several.overlap.stretch.length > facts.tolerance else { return nil }
       case let committed as CommandCommitted where committed.isInherited: break
       case let stalls as LeaderStalls where !interruptions.contains { $0.trigger.stall == stalls.stall }: break
-      case is AsksFirst, is Complains, is MembersChange, is DiskChanges, is ReachesNoMajority: break
+      case is AsksFirst, is Complains, is MembersChange, is DiskChanges, is ReachesNoMajority, is ServesAgain: break
       case is TakesStep, is AskedAgain, is TakesEffectOnce:
         guard draft.weight > Weight.Step.circumstance, facts.faults.contains(where: { $0.from <= draft.at }),
           facts.faults.count <= (draft.sentence is AskedAgain ? 1 : Self.mostInFull)

@@ -96,6 +96,13 @@ struct MoreCommitted: Remark {
   }
 }
 
+/// "A request succeeds again, the first for 412 ms."
+struct ServesAgain: Remark {
+  let gap: ServiceGap
+
+  func told(in words: Wording) -> Prose { say("", "A request succeeds again", ", the first for \(gap.length).") }
+}
+
 /// "The client retries x+=1, this time at B", "The client retries x+=1 at B, then at C", "The client retries x+=1 five times, the
 /// last time at C"; where the network may have doubled it, "The request for x+=1 arrives again."
 struct AskedAgain: Remark {
