@@ -30,7 +30,7 @@ struct ClientRow {
     self.time = time
     let asked = run.facts.requests.filter { $0.begun <= run.to && run.from <= $0.end ?? run.to }
     var places: [Double] = []
-    for at in asked.filter(\.isDoneInTime).compactMap(\.answered?.at).filter(run.contains).sorted()
+    for at in asked.compactMap(\.confirmed).filter(run.contains).sorted()
     where !time.isTornOut(at) {
       let place = time.position(at)
       // Ticks on top of each other are one.
@@ -38,7 +38,11 @@ struct ClientRow {
     }
     done = places
     var failures: [Failure] = []
-    for request in asked.filter({ !$0.isDoneInTime }).sorted(by: { $0.begun < $1.begun }) {
+    // What is asked in the last moment of a simulation is merely under way.
+    let lastMoment = run.facts.isImported ? .never : run.facts.header.end - run.typicalLatency * 8
+    for request in asked.filter({ $0.confirmed == nil && ($0.end != nil || $0.begun < lastMoment) }).sorted(by: {
+      $0.begun < $1.begun
+    }) {
       let end = min(request.end ?? run.to, run.to)
       let (from, to) = (time.position(max(request.begun, run.from)), time.position(end))
       let isOpen = request.end.map { $0 > run.to } ?? true
@@ -117,6 +121,8 @@ struct ClientRow {
     let fate =
       if let wait = request.wait, let end = wait.givenUp {
         "\(wait.hasFailed ? refused : "given up") after \(end - wait.from)"
+      } else if request.hasCrossedNetwork {
+        "still waiting"
       } else {
         request.answered.map { $0.at == request.begun ? refused : "\(refused) after \($0.at - request.begun)" }
           ?? "no answer seen"
@@ -126,8 +132,6 @@ struct ClientRow {
 }
 
 extension ClientRequest {
-  /// A node may say that it is done after its client has given up.
-  fileprivate var isDoneInTime: Bool { succeeded && wait?.givenUp == nil }
   /// For its client; nil while that waits.
-  fileprivate var end: Instant? { wait?.givenUp ?? answered?.at }
+  fileprivate var end: Instant? { wait.map { $0.until ?? $0.givenUp } ?? answered?.at }
 }

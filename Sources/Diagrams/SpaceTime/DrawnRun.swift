@@ -257,11 +257,11 @@ struct DrawnRun {
     return step.last { $0.kind == .commit }.map { timeline.entries[$0.entry].index }
   }
 
-  /// Whether clients ask too often for each request to have an arrow; half as often will do beside many outages, and far less where an
+  /// Whether clients ask too often for each request to have an arrow; half as often will do of steady clients or beside many outages, and far less where an
   /// answer would stand on its request.
   var hasBurstOfRequests: Bool {
-    quietEventsOfWindow.count { $0.event.kind == .request }
-      > (showsDecisive && facts.isImported ? 2 : showsGist && hasManyOutages ? 12 : 24)
+    let most = facts.hasSteadyClients || showsGist && hasManyOutages ? 12 : 24
+    return quietEventsOfWindow.count { $0.event.kind == .request } > (showsDecisive && facts.isImported ? 2 : most)
   }
 
   private mutating func collectArrows() {

@@ -32,13 +32,21 @@ struct LogExcerpt {
 
   private static func overwriting(at instant: Instant, _ story: DrawnRun) -> [(title: String, cells: [Cell])]? {
     guard let lost = story.seen.overwritings.first(where: { $0.at == instant }) else { return nil }
-    let indices = max(lost.index - 1, 1)...lost.index
+    // With its neighbour: the next one if that goes with it.
+    let isPair = story.seen.overwritings.contains { ($0.at, $0.node, $0.index) == (instant, lost.node, lost.index + 1) }
+    let indices = isPair ? lost.index...lost.index + 1 : max(lost.index - 1, 1)...lost.index
     var before = cells(indices, of: lost.node, at: instant - .microseconds(1), story)
     var after = cells(indices, of: lost.node, at: instant, story)
     // The old entry may have been removed earlier.
-    guard before.last?.entry.value == lost.old, after.last?.entry.value == lost.new else { return nil }
-    (before[before.count - 1].isVain, before[before.count - 1].words) = (true, "overwritten")
-    (after[after.count - 1].isVain, after[after.count - 1].words) = (false, "in its place")
+    guard before.first(where: { $0.index == lost.index })?.entry.value == lost.old,
+      after.first(where: { $0.index == lost.index })?.entry.value == lost.new
+    else { return nil }
+    for place in before.indices where before[place].index >= lost.index {
+      (before[place].isVain, before[place].words) = (true, "overwritten")
+    }
+    for place in after.indices where after[place].index >= lost.index {
+      (after[place].isVain, after[place].words) = (false, "in its place")
+    }
     let name = story.timeline.name(lost.node).tamed(to: 16)
     return [("\(name)’s log before", before), ("and after", after)]
   }

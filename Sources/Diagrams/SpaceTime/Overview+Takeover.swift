@@ -3,7 +3,7 @@ import Facts
 import Telling
 import Timelines
 
-// On the scale of a chronicle an election is one upright line. One of them is enlarged until its votes can be counted.
+// On the scale of a texture an election is one upright line. One of them is enlarged until its votes can be counted.
 
 extension Overview {
   /// In usual latencies: how long before a victory the deposition may lie that has led to it.
@@ -13,7 +13,7 @@ extension Overview {
   /// make its majority, what sets them off, and the message that deposes. Nil where no leader takes over.
   var takeover: ZoomPanel? {
     let (facts, reach) = (story.facts, story.typicalLatency * Self.reachOfTakeover)
-    let standstills = Episodes(of: facts).chronicle?.standstills.map(\.stretch) ?? []
+    let standstills = Episodes(of: facts).chronicle?.standstills.map(\.stretch) ?? facts.unwritable
     func deposed(before lead: Leadership) -> [Leadership] {
       facts.leaderships.filter { old in
         guard case .steppedDown = old.ending else { return false }

@@ -65,7 +65,8 @@ struct TextureForm {
     rare = (election == nil ? Self.rare(in: overview) : []).filter { [lanes = frame.order] in
       lanes.contains($0.source) && lanes.contains($0.target) && turmoil?.part.contains($0.start) != true
     }
-    let detail = turmoil ?? (story.isChronicle ? overview.takeover : nil)
+    let hasRoom = mayEnlarge && !isEnlarged && election == nil && (1...3).contains(story.facts.faults.count)
+    let detail = turmoil ?? (story.isChronicle || hasRoom ? overview.takeover : nil)
     bars = TrafficBars(overview.story, on: frame.order, overview.time, besides: rare + (detail?.arrows ?? []))
     let windows = isEnlarged && election == nil ? chained.map { [$0] } ?? ZoomWindow.busiestInLongRun(overview) : []
     let zooms =
