@@ -1,3 +1,4 @@
+import Dialects
 import Timelines
 
 /// Something of which a run may have several, and whose neighbourhood can be shown.
@@ -81,8 +82,17 @@ extension RunFacts {
   }
 
   private func stretch(_ election: Election) -> Stretch {
-    if case .won(_, let at) = election.outcome { return Stretch(from: election.start, to: at) }
+    if case .won(let winner, let at) = election.outcome {
+      return Stretch(from: search(of: winner, before: election) ?? election.start, to: at)
+    }
     return Stretch(from: election.start, to: elections.first { $0.start > election.start }?.start ?? end)
+  }
+
+  /// Since when a simulated node has looked for a leader, where that is how a candidate is chosen (Zab); else nil.
+  private func search(of node: NodeID, before election: Election) -> Instant? {
+    guard !isImported, !dialect.capabilities.hasPreVotes else { return nil }
+    let states = events(from: .zero, to: election.start).reversed().lazy.filter { $0.kind == .state && $0.node == node }
+    return states.first { $0.role != .candidate }.flatMap { $0.role == .preCandidate ? $0.time : nil }
   }
 
   private func neighbourhood(of stretch: Stretch) -> Stretch {
