@@ -200,7 +200,11 @@ extension DrawnRun {
     flights += troubles.filter { $0.length.microseconds < span.microseconds / (isChronicle ? 2 : 4) }.map {
       ($0.from, $0.to)
     }
-    flights += doubts
+    // Among steady requests, the few that are given up.
+    let failures = (facts.hasSteadyClients ? facts.requests : []).compactMap { request in
+      request.wait?.givenUp.map { (from: request.begun, to: $0) }
+    }
+    flights += doubts + (failures.count <= 4 ? failures : [])
     anchors += flights.flatMap { [$0.from, $0.to] }.filter(contains)
     return TimeMap.pauses(from: from, to: to, between: anchors.sorted(), flights: flights).sorted(
       by: TimeMap.Pause.isLonger)

@@ -37,7 +37,7 @@ package struct Chronicle: Hashable, Sendable {
       facts.hasOneLog, Span(of: facts).isWhole, facts.hasOnlyOutagesAndCuts,
       // Among several faults, what a leader takes in vain from steady clients is one cost of many.
       episodes.overwrittenCommands().allSatisfy({
-        facts.hasSteadyClients && faults.count > 1 && $0.holders.count < episodes.majority.size
+        facts.servesThroughFaults && faults.count > 1 && $0.holders.count < episodes.majority.size
       }),
       let first = facts.leaderships.first, faults.allSatisfy({ first.stretch.from < $0.from })
     else { return nil }
@@ -183,7 +183,7 @@ extension RunFacts {
   fileprivate var hasOnlyOutagesAndCuts: Bool {
     violations.isEmpty && liars.isEmpty && clocks.isEmpty && diskFaults.isEmpty && hindrances.isEmpty
       && handovers.isEmpty
-      && (hasSteadyClients
+      && (servesThroughFaults
         ? staleReads.isEmpty : (requests.isEmpty || requests.count > 24) && timeline.operations.isEmpty)
       && cuts.allSatisfy { $0.isComplete(among: nodes.count) }
       && !(outages.isEmpty && cuts.count > 1 && cuts.allSatisfy { $0.sides == cuts[0].sides })

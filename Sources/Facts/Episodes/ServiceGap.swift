@@ -15,23 +15,30 @@ package struct ServiceGap: Hashable, Fact {
 
 extension RunFacts {
   /// Up to so many requests may each be what a run is about.
-  package static let fewRequests = 8
+  private static let fewRequests = 8
 
-  /// Whether clients keep asking a simulated cluster that has faults: the run is about these, and no single request is news. O(1).
+  /// Whether clients on the network keep asking a simulated cluster, so that no single request is news. O(1).
   package var hasSteadyClients: Bool {
-    !isImported && needsLeader && requests.count > Self.fewRequests
+    !isImported && requests.count > Self.fewRequests
       && requests.suffix(Self.fewRequests).contains(where: \.hasCrossedNetwork)
-      && !(outages.isEmpty && cuts.isEmpty && leaderStalls.isEmpty)
   }
 
-  /// The longest that meets an interruption; nil unless it is twice as long as three quarters of all are at most. O(n log n) in the requests.
+  /// Whether they do while it has a leader and faults: the run is about these.
+  package var servesThroughFaults: Bool {
+    hasSteadyClients && needsLeader && !(outages.isEmpty && cuts.isEmpty && leaderStalls.isEmpty)
+  }
+
+  /// The longest that meets an interruption, or without any, in whose middle a client waits. Nil unless it is more than twice as long as
+  /// three quarters of all. O(n log n) in the requests.
   package var longestServiceGap: ServiceGap? {
     guard hasSteadyClients else { return nil }
     let answers = requests.compactMap(\.confirmed).filter { begin <= $0 && $0 <= end }.sorted()
     let gaps = zip(answers, answers.dropFirst()).map(ServiceGap.init).sorted { $0.length > $1.length }
-    let stretches = interruptions.map(\.stretch)
-    return gaps.prefix { $0.length > gaps[gaps.count / 4].length * 2 }.first { gap in
-      stretches[stretches.partitioningIndex { $0.to > gap.from }...].first?.from ?? .never < gap.to
+    let stretches = needsLeader ? interruptions.map(\.stretch) : []
+    return gaps.prefix(Episodes.detailed).prefix { $0.length > gaps[gaps.count / 4].length * 2 }.first { gap in
+      guard stretches.isEmpty else { return stretches.contains { $0.from < gap.to && gap.from < $0.to } }
+      let middle = gap.from + Elapsed(microseconds: gap.length.microseconds / 2)
+      return requests.contains { $0.begun <= middle && middle < $0.confirmed ?? $0.wait?.givenUp ?? .zero }
     }
   }
 }

@@ -46,7 +46,8 @@ extension Story {
     let (returns, elections) = (
       recoveries.filter { $0.sentence is MajorityIsBack }, recoveries.filter { $0.sentence is LeadsAfterHeal }
     )
-    let turns = disruptions + heals + others + elections + rivalries + remarksOnSteadyClients() + returns
+    let costs = serviceRemarks() + overwritingRemarks().prefix(1)
+    let turns = disruptions + heals + others + elections + rivalries + costs + returns
     let told = Array((withLapses(faults) + turns).prefix(Self.mostInChronicle.all))
     let attempts = facts.cuts.compactMap(remark(onIsolationBy:)).prefix(
       max(Self.mostInChronicle.atEase - told.count, 0))

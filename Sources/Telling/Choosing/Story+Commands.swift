@@ -5,19 +5,20 @@ import Timelines
 extension Story {
   /// What became of the commands that clients asked for.
   func commandRemarks() -> [Draft] {
-    let isRoutine = facts.hasSteadyClients && facts.violations.isEmpty && facts.liars.isEmpty
     let own =
-      isRoutine
-      ? remarksOnSteadyClients() + strandedRemarks().prefix(1)
-      : commitmentRemarks() + retryRemarks() + strandedRemarks() + overwritingRemarks()
-    return own + logRemarks()
+      if facts.hasSteadyClients, facts.needsLeader, facts.violations.isEmpty, facts.liars.isEmpty {
+        (facts.servesThroughFaults ? [] : commitmentRemarks()) + strandedRemarks().prefix(1)
+          + overwritingRemarks().prefix(1)
+      } else {
+        commitmentRemarks() + retryRemarks() + strandedRemarks() + overwritingRemarks()
+      }
+    return own + serviceRemarks() + logRemarks()
       + facts.discards.prefix(2).map { Draft(Discards(discard: $0), at: $0.at, node: $0.node, Weight.discard) }
   }
 
-  /// What faults cost them: the first commands that are overwritten, and their longest wait.
-  func remarksOnSteadyClients() -> [Draft] {
-    let wait = facts.longestServiceGap.map { Draft(ServesAgain(gap: $0), at: $0.to, Weight.servesAgain) }
-    return overwritingRemarks().prefix(1) + [wait].compactMap(\.self)
+  /// The longest wait of steady clients.
+  func serviceRemarks() -> [Draft] {
+    facts.longestServiceGap.map { [Draft(ServesAgain(gap: $0), at: $0.to, Weight.servesAgain)] } ?? []
   }
 
   /// An entry that a majority held and that was overwritten all the same, and logs that a new leader found to differ.
@@ -173,7 +174,7 @@ extension Story {
   }
 
   /// Those that a node gives up at one instant are told together.
-  private func overwritingRemarks() -> [Draft] {
+  func overwritingRemarks() -> [Draft] {
     Self.grouped(episodes.overwrittenCommands()) { $0.node == $1.node && $0.at == $1.at }.prefix(2).map { group in
       let lost = group[0]
       // The one that had kept the new entry from it, if any.

@@ -25,6 +25,7 @@ extension Story {
         return (sentence, title)
       }
     }
+    if let served = clientsServed(), let title = served.title(in: words) { return (served, title) }
     let operations = facts.timeline.operations
     if !operations.isEmpty, run.isWhole || facts.isImported, facts.messages.sent + facts.messages.unsent == 0 {
       let done = OperationsCounted(operations: Count("operations", operations.count))
@@ -165,12 +166,21 @@ extension Story {
     return ClientAsksAgain(command: repeated[0])
   }
 
+  /// What steady clients see of a whole run; nil without any, or where nothing succeeds.
+  func clientsServed() -> ClientsServed? {
+    guard facts.hasSteadyClients, run.isWhole, facts.shown == nil,
+      facts.requests.contains(where: { $0.confirmed != nil })
+    else { return nil }
+    return ClientsServed(fates: episodes.commandFates())
+  }
+
   /// Nothing happened but that commands were committed.
   func replication() -> (any Headline)? {
     let commands = episodes.commands
     guard !commands.isEmpty, facts.elections.count <= 1, facts.leaderships.count == 1, facts.outages.isEmpty,
       facts.cuts.isEmpty
     else { return nil }
+    if let served = clientsServed() { return served }
     let isRoundTrip =
       commands.count <= Episodes.detailed && commands.allSatisfy { facts.isOneRoundTrip($0.request, $0.commitment) }
     return CommandsCommitted(

@@ -13,6 +13,7 @@ extension Story {
     if facts.promisesOneOrder, let operation = facts.unexplainedOperation {
       return FitsNoOrder(operation: operation)
     }
+    if let served = clientsServed() { return served }
     return readMeetsWrite() ?? RequestsServed.of(facts)
   }
 

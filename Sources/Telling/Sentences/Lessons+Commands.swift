@@ -72,6 +72,24 @@ struct AnotherFinishes: Headline {
   }
 }
 
+/// "31 requests succeed, each within 325 ms; one is given up": as their clients see it.
+struct ClientsServed: Headline {
+  /// At least one is done.
+  let fates: [CommandFate]
+
+  func wordings(in words: Wording) -> [String] {
+    let waits = fates.compactMap { fate in fate.done.map { $0 - fate.begun } }
+    let open = fates.count { $0.over == nil }
+    let young = fates.count(where: \.isUnderWay)
+    let rest = [(fates.count - waits.count - open, "given up"), (open - young, "not answered"), (young, "under way")]
+      .filter { $0.0 > 0 }
+      .map { "; \(Wording.word($0)) \($0 == 1 ? "is" : "are") \($1)" }
+    let done = Wording.capitalised(Wording.count(waits.count, "request succeeds", plural: "requests succeed"))
+    let timed = "\(done), \(waits.count == 1 ? "" : "each ")within \(waits.max() ?? .zero)"
+    return [timed + rest.joined(), done + rest.joined()]
+  }
+}
+
 /// "Two commands committed, each one round trip after it arrived", "One ballot serves five commands, each in one round trip."
 struct CommandsCommitted: Headline {
   let commands: [Command]
@@ -97,11 +115,13 @@ struct CommandsCommitted: Headline {
       ]
     }
     let longest = commands.map(\.length).max() ?? .zero
+    // A request may have been lost, or have lain at its node.
+    let bound = commands.map { $0.commitment.at - $0.request.begun }.max() ?? .zero
     if longest == .zero { return ["\(opening) at once", opening] }
     return [
       done == 1
         ? "\(opening), \(longest) after it \(words.arrival(of: commands.map(\.request)))"
-        : "\(opening), each within \(longest)", opening,
+        : "\(opening), each within \(bound)", opening,
     ]
   }
 }
