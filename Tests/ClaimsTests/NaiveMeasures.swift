@@ -204,6 +204,8 @@ enum NaiveMeasures {
       }
       return waits.contains(nil) ? nil : waits.compactMap(\.self).max()
     },
+    "longest-without-service": { longestWithoutService($0)?.length },
+    "unserved": { longestWithoutService($0)?.isOpen == true ? 1 : 0 },
     "stale-reads": { run in
       run.hasRegisters ? run.staleReads.count : nil
     },
@@ -256,6 +258,18 @@ enum NaiveMeasures {
       isStore(run) ? run.messages.values.reduce(0) { $0 + ($1.fields["bytes"].number ?? 0) } : nil
     },
   ]
+
+  private static func longestWithoutService(_ run: NaiveRun) -> (length: Int, isOpen: Bool)? {
+    let steps = run.events("operation")
+    let asked = steps.count { $0.text("phase") == "invoke" }
+    guard asked > 8 else { return nil }
+    var (longest, last) = (0, Int?.none)
+    for step in steps where step.text("phase") == "ok" {
+      (longest, last) = (max(longest, step.time - (last ?? step.time)), step.time)
+    }
+    let rest = (steps.count < 2 * asked ? run.end : steps[steps.count - 1].time) - (last ?? steps[0].time)
+    return max(longest, rest) > 0 ? (max(longest, rest), rest > longest) : nil
+  }
 
   private static func isStore(_ run: NaiveRun) -> Bool { ["store", "crdt"].contains(run.header["system"].text) }
 

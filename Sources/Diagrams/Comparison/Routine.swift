@@ -80,14 +80,17 @@ extension ComparisonData.Row {
     return 2 * (last - run.zero).microseconds < run.end.microseconds ? last - run.zero : nil
   }
 
-  /// When the last thing happens that bears on who leads and who can commit.
+  /// When the last thing happens that bears on who leads, who can commit, and when steady clients are served again.
   fileprivate var lastOfLeading: Elapsed? {
     let stretches = facts.cuts.map(\.stretch) + facts.withoutWrites + facts.leaderless
     let instants =
       stretches.map { $0.isOpen && facts.cuts.map(\.stretch).contains($0) ? $0.from : $0.to }
       + facts.elections.map(\.start) + facts.preCandidacies.map(\.start) + facts.violations.map(\.at)
       + (facts.leaderships.map(\.stretch) + facts.outages.map(\.stretch)).map(\.from)
-    guard let last = (instants + [run.zero + (outcome?.at ?? .zero)]).max(), last > run.zero else { return nil }
+    let served = ServiceRecord(of: facts.since(run.zero))?.longestGap.to ?? .zero
+    guard let last = (instants + [run.zero + max(outcome?.at ?? .zero, served - .zero)]).max(), last > run.zero else {
+      return nil
+    }
     return last - run.zero
   }
 }

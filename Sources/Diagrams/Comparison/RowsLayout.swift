@@ -104,7 +104,8 @@ struct RowsLayout {
     // A little lower, so that nobody, and no program, takes the two for one axis.
     if let values = plots.first?.axis { canvas.draw(values, at: y + 5.2, limit: page.right + 10) }
     y = column == nil && !data.numbers.isEmpty ? NumbersTable(sheet).draw(from: y + 46, on: &canvas) : y + 34
-    y = page.drawLegend(ComparisonLegend.entries(runs, canvas.theme), from: y, on: &canvas)
+    let ticks = yardstick == .withoutService ? [ClientRow.legendOfTick] : []
+    y = page.drawLegend(ComparisonLegend.entries(runs, canvas.theme) + ticks, from: y, on: &canvas)
     y = page.drawSmallPrint(key(runs), from: y + (runs.isEmpty ? 12 : 3), on: &canvas)
     return sheet.finish(canvas, height: y + 6, runs)
   }

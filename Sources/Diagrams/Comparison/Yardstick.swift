@@ -8,6 +8,7 @@ import Timelines
 enum Yardstick: String {
   case withoutLeader = "time without leader"
   case withoutWrites = "time without writes"
+  case withoutService = "longest without service"
   case elections
   case ballots
 
@@ -31,8 +32,19 @@ enum Yardstick: String {
     switch self {
     case .withoutLeader: return facts.leaderless
     case .withoutWrites: return facts.withoutWrites
+    case .withoutService: return ServiceRecord(of: facts).map { [$0.longestGap] } ?? []
     case .elections, .ballots:
       return facts.elections.map { Instant.zero + ($0.start - row.run.zero) }.sorted().map { Stretch(from: $0, to: $0) }
+    }
+  }
+
+  /// What is lacking during a stretch; nil for things that are counted.
+  private var lack: String? {
+    switch self {
+    case .withoutLeader: "no leader"
+    case .withoutWrites: "no writes"
+    case .withoutService: "no service"
+    case .elections, .ballots: nil
     }
   }
 
@@ -40,6 +52,7 @@ enum Yardstick: String {
   func draw(_ row: ComparisonData.Row, _ axis: SharedAxis, lanes: ClosedRange<Double>, on canvas: inout Canvas) {
     let stretches = stretches(of: row)
     let places = stretches.map { [$0.from, $0.to].map { axis.position($0 - .zero) } }
+    if self == .withoutService { drawSuccesses(row, axis, y: lanes.lowerBound - 8, on: &canvas) }
     var taken = -Double.infinity
     // What the numbers are is said once in a row.
     var isNamed = false
@@ -47,12 +60,12 @@ enum Yardstick: String {
     {
       let along = max(places[index][0], axis.start)...min(places[index][1], axis.end)
       let next = index + 1 < places.count ? min(places[index + 1][0], axis.end) : axis.end
-      let isTime = self == .withoutLeader || self == .withoutWrites
+      let isTime = lack != nil
       let length = Wording.roughLength(inAll: [stretch]) ?? "\(stretch.length)"
       let wordings =
-        isTime
-        ? ["\(self == .withoutLeader ? "no leader" : "no writes") for \(length)", length]
-        : (index == 0 ? ["\(rawValue.dropLast()) 1"] : []) + ["\(index + 1)"]
+        lack.map { ["\($0) for \(length)", length] } ?? (index == 0 ? ["\(rawValue.dropLast()) 1"] : []) + [
+          "\(index + 1)"
+        ]
       mark(along, lanes, on: &canvas)
       for words in wordings.suffix(isNamed ? 1 : 2) {
         let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
@@ -66,6 +79,13 @@ enum Yardstick: String {
         (taken, isNamed) = (x + width, isNamed || words != wordings.last)
         break
       }
+    }
+  }
+
+  private func drawSuccesses(_ row: ComparisonData.Row, _ axis: SharedAxis, y: Double, on canvas: inout Canvas) {
+    let times = ServiceRecord(of: row.facts.since(row.run.zero))?.successes.map { $0 - Instant.zero } ?? []
+    for x in ClientRow.apart(times.filter { axis.holds($0) && $0 <= row.end }.map(axis.position)) {
+      ClientRow.drawTick(at: Point(x, y + 2.5), height: 6, Tag(.mark, style: "served"), on: &canvas)
     }
   }
 

@@ -117,7 +117,7 @@ private struct PostMortemPage {
     }
     var y = NumberRow(run.seen.keyNumbers).draw(from: max(plotEnd, bottom) + 12, page, on: &canvas)
     var legend =
-      Legend.entries([panel], on: canvas) + (waterfall?.clients ?? ClientRow(run, time)).legend(canvas.theme)
+      Legend.entries([panel], on: canvas) + (waterfall?.clients ?? ClientRow(run, time)).legend
       + signs.legend(time, canvas.theme)
     legend += panel.legendOfBriefLeads + panel.legendOfVotes + panel.legendOfQuickRestarts
     if let entry = (waterfall?.strip ?? strip).unprovenEntry(canvas.theme) { legend.append(entry) }

@@ -29,14 +29,8 @@ struct ClientRow {
     self.run = run
     self.time = time
     let asked = run.facts.requests.filter { $0.begun <= run.to && run.from <= $0.end ?? run.to }
-    var places: [Double] = []
-    for at in asked.compactMap(\.confirmed).filter(run.contains).sorted()
-    where !time.isTornOut(at) {
-      let place = time.position(at)
-      // Ticks on top of each other are one.
-      if places.last.map({ place - $0 >= 2.5 }) ?? true { places.append(place) }
-    }
-    done = places
+    done = Self.apart(
+      asked.compactMap(\.confirmed).filter { run.contains($0) && !time.isTornOut($0) }.sorted().map(time.position))
     var failures: [Failure] = []
     // What is asked in the last moment of a simulation is merely under way.
     let lastMoment = run.facts.isImported ? .never : run.facts.header.end - run.typicalLatency * 8
@@ -65,11 +59,7 @@ struct ClientRow {
     canvas.text(
       Self.title, size: Metrics.smallSize, color: theme.muted, at: Point(time.start - 8, middle + 4), anchor: .end,
       Tag(.tick))
-    for place in done {
-      canvas.stroke(
-        .line(Point(place, middle - 6), Point(place, middle + 6)), theme.yes, width: 2, Tag(.mark, style: "served"),
-        in: .mark)
-    }
+    for place in done { Self.drawTick(at: Point(place, middle), Tag(.mark, style: "served"), on: &canvas) }
     // On the line of another request, a tick would be read as its answer.
     let drop =
       failures.contains { failure in done.contains { failure.from - 3 < $0 && $0 < failure.to + 6 } } ? 13.0 : 0
@@ -89,11 +79,22 @@ struct ClientRow {
   }
 
   /// What its signs mean.
-  func legend(_ theme: Theme) -> [Page.LegendEntry] {
-    let served = Page.LegendEntry(words: "request done", swatchWidth: 2) { canvas, point in
-      canvas.stroke(.line(point + Point(1, -6), point + Point(1, 6)), theme.yes, width: 2, Tag(.legend), in: .mark)
+  var legend: [Page.LegendEntry] { done.isEmpty ? [] : [Self.legendOfTick] }
+
+  static var legendOfTick: Page.LegendEntry {
+    Page.LegendEntry(words: "request done", swatchWidth: 2) { canvas, point in
+      drawTick(at: point + Point(1, 0), Tag(.legend), on: &canvas)
     }
-    return done.isEmpty ? [] : [served]
+  }
+
+  /// Of ascending places: ticks on top of each other are one.
+  static func apart(_ places: [Double]) -> [Double] {
+    places.reduce(into: []) { kept, place in if place - (kept.last ?? -.infinity) >= 2.5 { kept.append(place) } }
+  }
+
+  static func drawTick(at middle: Point, height: Double = 12, _ tag: Tag, on canvas: inout Canvas) {
+    let half = Point(0, height / 2)
+    canvas.stroke(.line(middle - half, middle + half), canvas.theme.yes, width: 2, tag, in: .mark)
   }
 
   private func draw(_ failure: Failure, _ y: Double, on canvas: inout Canvas) {

@@ -380,7 +380,7 @@ struct Overview {
     y = LogExcerpt(of: story, width: options.width)?.draw(from: y + 4, page, on: &canvas) ?? y
     y = story.severance.map { LinkMap($0, of: story).draw(from: y + 8, page, on: &canvas) } ?? y
     y = page.drawNotes(remarks.map(\.text), principles: remarks.principles(), from: y + 14, on: &canvas)
-    var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend(canvas.theme) ?? [])
+    var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend ?? [])
     legend += signs.legend(time, canvas.theme)
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
     return page.drawLegend(legend + own.after + Legend.entry(ofIdleNodesIn: story), from: y + 10, on: &canvas)

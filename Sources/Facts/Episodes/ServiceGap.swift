@@ -15,7 +15,7 @@ package struct ServiceGap: Hashable, Fact {
 
 extension RunFacts {
   /// Up to so many requests may each be what a run is about.
-  private static let fewRequests = 8
+  static let fewRequests = 8
 
   /// Whether clients on the network keep asking a simulated cluster, so that no single request is news. O(1).
   package var hasSteadyClients: Bool {

@@ -30,7 +30,11 @@ extension MeasureCatalog {
     let answers = rows("time-to-answer")
     let isTimed = answers.allSatisfy { 10 * $0.missing <= $0.count } && answers.contains { $0.aboveZero > 0 }
     let ofClients = isTimed ? "time-to-answer" : ["undone-requests"].first(where: differs)
-    switch gravest.first(where: differs) ?? own ?? ofClients ?? "messages-sent" {
+    // What steady clients see has no cold start in it, and is the same thing in every protocol.
+    let isOfService = hasValues("longest-without-service") && (own.map { $0 == "time-without-leader" } ?? !isTimed)
+    switch gravest.first(where: differs) ?? (isOfService ? "longest-without-service" : own) ?? ofClients
+      ?? "messages-sent"
+    {
     // Replicas that agree about as soon differ in what it costs them.
     case "time-apart" where !areFarApart("time-apart") && areFarApart("bytes-sent"): return named("bytes-sent")
     // News that mostly die out are measured by their residue, unless that is mostly one and the same, as a node that is down makes it.

@@ -9,6 +9,8 @@ package enum OpenEnd: CaseIterable, Sendable {
   case unfinished
   /// While news may still reach a node that runs.
   case stillSpreading
+  /// In the longest time in which no request of steady clients succeeds.
+  case unserved
 
   /// 1 for a run that ends so, else 0: a row of a sweep has it beside what it may cut short.
   package var measure: Measure {
@@ -20,6 +22,10 @@ package enum OpenEnd: CaseIterable, Sendable {
     case .stillSpreading:
       .counting("still-spreading", "1 if the run ends while news may still reach a node that runs") {
         $0.isStillSpreading ? 1 : 0
+      }
+    case .unserved:
+      .counting("unserved", "1 if no request of steady clients succeeds after their longest time without service") {
+        ServiceRecord(of: $0)?.longestGap.isOpen == true ? 1 : 0
       }
     }
   }

@@ -26,7 +26,7 @@ extension Story {
       }
       return WritesLost(losses: losses, reunion: hasAll && !isProlonged ? reunion : nil)
     }
-    if last.stretch.isOpen {
+    if last.stretch.isOpen, !isLastWriteUnderWay(in: store) {
       let keys = Count("keys that differ", store.differing.last?.count ?? last.mostKeys)
       if facts.agreementOfRunning(in: store) != nil {
         return OnlyDownDiffer(
@@ -37,8 +37,17 @@ extension Story {
         divergence: last, keys: keys, isCut: facts.cuts.contains { $0.stretch.isOpen && $0.lost > 0 })
     }
     if let reunion { return SidesReunite(reunion: reunion, conflict: openConflict(after: reunion, store)) }
+    if last.stretch.isOpen { return nil }
     if let exchange = store.busiestTreeExchange, exchange.isComplete { return HashesFind(exchange: exchange) }
     return milestone() ?? AgreeWithin(divergences: store.divergences)
+  }
+
+  /// Whether replicas differ at the end only because steady clients write to the end: no fault is left, and they have differed for longer without one.
+  private func isLastWriteUnderWay(in store: Replication) -> Bool {
+    guard facts.hasSteadyClients, let last = store.divergences.last?.stretch else { return false }
+    func isCalm(_ time: Stretch) -> Bool { facts.faults.allSatisfy { $0.to <= time.from || time.to < $0.from } }
+    return isCalm(last)
+      && store.divergences.contains { $0.stretch.length > last.length && isCalm($0.stretch) }
   }
 
   /// The first conflict of a key that nobody has written since, until all agreed: such a write may have settled it.

@@ -142,8 +142,8 @@ public struct ComparedNumber: Sendable {
 
   private static let grave = ["violations", "terms-led-twice", "lost-writes", "stale-reads", "detections", "refused"]
   private static let marked = [
-    "elections", "split-votes", "ballots", "time-without-writes", "time-without-leader", "longest-stall",
-    "refused-requests",
+    "longest-without-service", "elections", "split-votes", "ballots", "time-without-writes", "time-without-leader",
+    "longest-stall", "refused-requests",
     "commits", "decisions", "nodes-that-decide", "coverage", "rounds", "last-node", "bytes-sent", "time-apart",
     "hashes-compared", "time-to-decide", "deepest-reorganisation", "lost-blocks", "time-to-suspect", "time-to-answer",
   ]
@@ -153,7 +153,8 @@ public struct ComparedNumber: Sendable {
     let order = grave + marked
     // A mean over updates belongs to the experiments that print it, an abort is told as what was decided, requests by those that are done, and an early end as a bound.
     let left: Set = [
-      "end", "mean-arrival-of-updates", "aborts", "unfinished", "still-spreading", "at-rest", "undone-requests",
+      "end", "mean-arrival-of-updates", "aborts", "unfinished", "still-spreading", "unserved", "at-rest",
+      "undone-requests",
     ]
     let all = (MeasureCatalog.measures + MeasureCatalog.ofComparisons).filter { !left.contains($0.name) }
     let first = order.compactMap { name in all.first { $0.name == name } }

@@ -113,6 +113,11 @@ struct MeasureWords: Sendable {
     "time-without-writes": time(
       "can commit nothing for at most", "can commit nothing for", brief: "without writes",
       less: "shortens the time without writes", more: "lengthens the time without writes"),
+    "longest-without-service": time(
+      "are at no time without service for more than", "are without service for up to",
+      brief: "without service", less: "shortens the longest time without service",
+      more: "lengthens the longest time without service", missing: "have no request after a fault"),
+    "unserved": count("unserved run", "unserved runs", deed: ("ends without service", "end without service")),
     "longest-stall": time(
       "have no group that stalls for more than", "have a group that stalls for", brief: "for the longest stall",
       less: "shortens the longest stall", more: "lengthens the longest stall"),
@@ -196,7 +201,7 @@ struct MeasureWords: Sendable {
     "updates-sent": "fewer updates", "time-to-all": "all know sooner", "last-arrival": "the last hears sooner",
     "last-node": "the last hears sooner", "mean-arrival": "nodes hear sooner",
     "mean-arrival-of-updates": "updates come sooner", "time-to-answer": "faster answers",
-    "longest-stall": "shorter stalls",
+    "longest-stall": "shorter stalls", "longest-without-service": "a shorter outage",
     "time-to-suspect": "a crash noticed sooner", "deepest-reorganisation": "fewer blocks undone at once",
   ]
 
@@ -206,6 +211,7 @@ struct MeasureWords: Sendable {
     "longest-without-leader": "end in the longest time without a leader",
     "time-apart": "end with replicas apart", "bytes-sent": "end with replicas apart",
     "hashes-compared": "end with replicas apart", "longest-stall": "end in the longest stall",
+    "longest-without-service": "end without service",
   ]
 
   /// Those that have words of their own.
