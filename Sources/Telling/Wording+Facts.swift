@@ -40,10 +40,8 @@ extension Wording {
   func carrying(_ message: Message, to node: NodeID, at time: Instant) -> String {
     let (source, term) = (name(message.source), term(message.term))
     // What has waited for a node that slept, or outlived its sender, is no deed of that instant.
-    let isOld = outages.contains { outage in
-      outage.node == message.source && outage.stretch.holds(at: time)
-        || outage.node == node && outage.kind == .pause && outage.stretch.to == time
-    }
+    let wakes = outages.contains { $0.node == node && $0.kind == .pause && $0.stretch.to == time }
+    let isOld = wakes || outages.contains { $0.node == message.source && $0.stretch.holds(at: time) }
     // Without votes, a consent may go to all, and unasked.
     let answers: [MessageClass] = dialect.capabilities.hasVotes ? [.ok, .no, .yes] : [.no]
     switch message.messageClass {
@@ -53,7 +51,8 @@ extension Wording {
       return "\(source) asks \(name(node)) for its \(vote.one) in \(term)"
     default:
       let type = type(of: message, limit: 20)
-      return "\(possessive(message.source)) \(type.isEmpty ? "message" : type) of \(term) reaches \(name(node))"
+      return
+        "\(possessive(message.source)) \(type.isEmpty ? "message" : type) of \(term) \(wakes ? "has waited for" : "reaches") \(name(node))"
     }
   }
 
@@ -356,8 +355,8 @@ extension Wording {
   // MARK: Numbers of things
 
   /// " and three more commands" where a sentence names the first of several.
-  func more<Element>(than group: [Element]) -> String {
-    group.count == 1 ? "" : " and \(Self.count(group.count - 1, "more command"))"
+  func more<Element>(than group: [Element], of noun: String = "command") -> String {
+    group.count == 1 ? "" : " and \(Self.count(group.count - 1, "more " + noun))"
   }
 
   /// "once", "twice", "three times".

@@ -79,6 +79,14 @@ extension NaiveChecks {
       guard let node = claim["node"].text, let at = claim["at_us"].number else { return false }
       return run.messages.values.allSatisfy { $0.source != node || $0.sent < at || $0.received.isEmpty }
     },
+    "recovers": { run, claim in
+      guard let node = claim["node"].text, let from = claim["from_us"].number, let to = claim["to_us"].number else {
+        return false
+      }
+      let roles = run.events("state", on: node).filter { from <= $0.time && $0.time < to }.map { $0.text("role") }
+      return run.events("restart", on: node).contains { $0.time == from } && !roles.isEmpty
+        && !roles.contains { ["follower", "candidate", "leader"].contains($0) }
+    },
     "no request succeeds": { run, claim in
       let operations = run.events("operation")
       let direct = run.events("response").filter { answer in

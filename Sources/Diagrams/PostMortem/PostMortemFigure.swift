@@ -205,7 +205,10 @@ private struct PostMortemPage {
   }
 
   private var leftOut: Page.LegendEntry? {
-    let count = Set(whole.arrows.map(\.message)).subtracting(arrows.map(\.message)).count
+    // As the subtitle counts them.
+    let count = Set(whole.arrows.filter { $0.start >= whole.from || $0.fate == .unsent }.map(\.message)).subtracting(
+      arrows.map(\.message)
+    ).count
     let drawn = whole.seen.cuts.count + whole.seen.outages.count { waterfall == nil || $0.stretch.meets(run.window) }
     let faults = options.nodes.isEmpty ? whole.facts.faults.count - drawn : 0
     let shown = waterfall?.run ?? run

@@ -63,19 +63,20 @@ extension Lane {
     guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree), !story.hasFlappingLinks,
       let lead = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from })?.stretch
     else { return [stretch] }
-    // Answers may still get through a one-way cut.
+    // Answers may still get through a one-way cut; those that are on their way as a fault strikes only put its effect off.
+    let flight = story.facts.isImported || story.facts.cuts.contains(where: \.oneWay) ? .zero : story.typicalLatency * 6
     let commits = (story.nodeEvents[node] ?? []).filter { $0.kind == .commit }.map(\.time)
     let gaps = story.timesOutOfPower(of: node, from: lead.from, to: lead.to).filter { gap in
       let isDeserted = story.showsDecisive && !story.facts.isImported && lead.from < gap.from && gap.to == lead.to
       let isStalled = story.facts.leaderStalls.contains { $0.node == node && $0.stretch.from == gap.from }
       return (isDeserted || isStalled || story.facts.faults.contains { $0.from == gap.from })
-        && !commits.contains { gap.from < $0 && $0 < gap.to }
+        && !commits.contains { gap.from + flight < $0 && $0 < gap.to }
     }
     // Logs tell when a fault began and ended only within bounds.
     let proven = gaps.map { gap in
       let begun = story.facts.faults.first { $0.from == gap.from }?.begins?.upperBound ?? gap.from
       let over = story.facts.faults.first { $0.to == gap.to && gap.to < lead.to }?.ends?.lowerBound ?? gap.to
-      let from = max(begun, stretch.from)
+      let from = max(begun, stretch.from, commits.last { $0 < gap.to } ?? .zero)
       return Facts.Stretch(from: from, to: max(from, min(over, stretch.to)))
     }
     // A log may have a leader step down 50 ms after the first sign of a cut, or after its waking: that would be a sliver.
@@ -111,6 +112,20 @@ extension DrawnRun {
   func timesInPower(of node: NodeID) -> [Stretch] {
     guard dialect.capabilities.hasVotes else { return facts.timesWithQuorum(of: node) }
     return facts.writable.filter { $0.node == node }.map(\.stretch)
+  }
+
+  /// The parts of leads within ``timesInPower(of:)``, in order; of two at once only that of the later term.
+  var leadsInPower: [(lead: Leadership, stretch: Stretch)] {
+    let times = facts.nodeIDs.map(timesInPower)
+    let all = facts.leadershipsAwake.flatMap { lead in
+      times[Int(lead.node.index)].filter { $0.from < lead.stretch.to && lead.stretch.from < $0.to }.map {
+        (lead: lead, stretch: Stretch(from: max($0.from, lead.stretch.from), to: min($0.to, lead.stretch.to)))
+      }
+    }.sorted { $0.stretch.from < $1.stretch.from }
+    return all.flatMap { lead, own in
+      let newer = all.filter { $0.lead.term > lead.term && $0.stretch.from < own.to && own.from < $0.stretch.to }
+      return Stretch.gaps(between: newer.map(\.stretch), from: own.from, until: own.to).map { (lead, $0) }
+    }
   }
 
   /// The gaps between ``timesInPower(of:)``. Where a flaw lets two leaders commit at once, the facts follow only the newer one: then as

@@ -140,16 +140,14 @@ struct LeaderStrip {
       }
       // Where the headline counts the time in which no leader has a majority, the row shows that time.
       let weakness = story.isChronicle ? Episodes(of: facts).chronicle?.weakness : story.seen.weakness
-      let stale = story.showsDecisive ? story.seen.timesOfStaleLeaders : nil
+      let isWindow = !facts.isImported && (story.seen.begin > .zero || story.seen.end < facts.header.end)
+      let stale = story.showsDecisive || isWindow ? story.seen.timesOfStaleLeaders : nil
       if let weak = weakness?.stretches ?? (facts.isImported ? nil : stale) {
-        let able = facts.leadershipsAwake.flatMap { lead in
-          story.timesInPower(of: lead.node).compactMap { time -> Block? in
-            let (from, to) = (max(time.from, lead.stretch.from), min(time.to, lead.stretch.to))
-            return from < to ? Block(from: from, to: to, words: name(lead.node, lead.term), node: lead.node) : nil
-          }
-        }
-        return able.sorted { $0.from < $1.from } + nobody(facts.leaderless.filter(\.isStartUp))
-          + nobody(weak, called: story.wordsOfPowerless)
+        let vacancies = weak.filter { gap in facts.leaderless.contains { $0.from <= gap.from && gap.to <= $0.to } }
+        let lack = "none with a \(facts.supermajority == nil ? "majority" : "quorum")"
+        return story.leadsInPower.map { Block(from: $1.from, to: $1.to, words: name($0.node, $0.term), node: $0.node) }
+          + nobody(facts.leaderless.filter(\.isStartUp) + vacancies)
+          + nobody(weak.filter { !vacancies.contains($0) }, called: lack)
       }
       if let stale {
         return leads.filter { !$0.isStale } + nobody(facts.leaderless.filter(\.isStartUp))

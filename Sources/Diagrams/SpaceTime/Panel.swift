@@ -123,9 +123,11 @@ struct Panel {
     self.axes = axes
     self.style = style
     self.area = area
-    // Who is not voted for may need no majority, and neither may a leader of logs that have no terms.
+    // Who is not voted for and keeps no log may need no majority, and neither may a leader of logs that have no terms.
     let tellsPower =
-      axes.orientation == .right && story.dialect.capabilities.hasVotes
+      axes.orientation == .right
+      && (story.dialect.capabilities.hasVotes
+        || story.facts.hasFaultsAmongPrimaries && story.facts.leaderships.count <= Episodes.detailed)
       && (!story.facts.isImported
         || style.isOfPostMortem && story.facts.leaderships.count <= Episodes.detailed
           && story.facts.leaderships.allSatisfy(\.term.isKnown))

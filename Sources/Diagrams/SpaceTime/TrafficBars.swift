@@ -65,7 +65,7 @@ struct TrafficBars {
         continue
       }
       let isByChance = sparesChance && arrow.isLostByChance
-      let isSpared = isByChance || sparesReplies && !story.hasBar(for: arrow)
+      let isSpared = isByChance || story.isLostInOutage(arrow) || sparesReplies && !story.hasBar(for: arrow)
       let node = story.laneOfBar(for: arrow)
       guard !isSpared, isCovered?(node, arrow.end) != true, let row = rows[Int(node.index)] else {
         spared.all += once
@@ -215,15 +215,17 @@ extension DrawnRun {
     }
   }
 
+  /// In a chronicle, where the line of an outage has words in it.
+  fileprivate func isLostInOutage(_ arrow: Arrow) -> Bool {
+    guard arrow.isLost, isChronicle else { return false }
+    let node = laneOfBar(for: arrow)
+    return facts.outages.contains { $0.node == node && $0.stretch.holds(at: arrow.end) }
+  }
+
   /// In a gist.
   fileprivate func hasBar(for arrow: Arrow) -> Bool {
-    if isChronicle, arrow.isLost {
-      // The line of an outage has words in it.
-      let node = laneOfBar(for: arrow)
-      if facts.outages.contains(where: { $0.node == node && $0.stretch.holds(at: arrow.end) }) { return false }
-      // A cut of one direction may stop nothing but replies.
-      if oneWayCut(stopping: arrow) != nil { return true }
-    }
+    // A cut of one direction may stop nothing but replies.
+    if isChronicle, oneWayCut(stopping: arrow) != nil { return true }
     // What has waited for a paused node comes all at once, and would dwarf every other bar.
     // So would the bursts in which nodes look for a leader.
     if isKeptWaiting(arrow) || isChronicle && arrow.messageClass != .append { return false }

@@ -148,7 +148,7 @@ extension RunFacts {
   /// When a node runs and can exchange messages with a majority, or the ``supermajority``, in order; who is recovering does not count.
   /// O(faults² × nodes + restarts × events).
   package func timesWithQuorum(of node: NodeID) -> [Stretch] {
-    let (recoveries, needed) = ((earlierOutages + outages).compactMap(recovery), supermajority ?? nodes.count / 2 + 1)
+    let (recoveries, needed) = (recoveries, supermajority ?? nodes.count / 2 + 1)
     let edges = Set(faults.flatMap { [$0.from, $0.to] } + recoveries.map(\.stretch.to) + [begin, end]).sorted()
     return zip(edges, edges.dropFirst()).reduce(into: []) { times, part in
       let absent = recoveries.filter { $0.stretch.holds(at: part.0) }.map(\.node)
@@ -159,16 +159,6 @@ extension RunFacts {
         times.append(Stretch(from: part.0, to: part.1))
       }
     }
-  }
-
-  /// Where nobody votes, a node that comes back as a pre-candidate asks the others for what it has forgotten, and counts for nothing until then.
-  /// Nil where it does not, or is done before what is seen.
-  private func recovery(from outage: Outage) -> (node: NodeID, stretch: Stretch)? {
-    guard !dialect.capabilities.hasVotes, outage.isDown, !outage.stretch.isOpen else { return nil }
-    let states = events(from: outage.stretch.to, to: end).lazy.filter { $0.kind == .state && $0.node == outage.node }
-    guard states.first?.role == .preCandidate else { return nil }
-    let done = states.first { $0.role != .preCandidate }?.time ?? end
-    return done > begin ? (outage.node, Stretch(from: outage.stretch.to, to: done)) : nil
   }
 
   /// Whether it is of a simulated run in which the same nodes keep one log under a leader.

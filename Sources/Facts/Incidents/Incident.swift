@@ -51,10 +51,8 @@ extension RunFacts {
     // Who was removed is not missed.
     let leavers = Set(membershipChanges.flatMap(\.left))
     let outages = outages.filter { !($0.kind == .stop && $0.stretch.isOpen && leavers.contains($0.node)) }
-    let troubles = [outages.map(\.stretch), cuts.map(\.stretch), vacancies, leaderStalls.map(\.stretch)].joined().sorted
-    {
-      $0.from < $1.from
-    }
+    let standstills = vacancies + leaderStalls.map(\.stretch) + (timesOfWeakLeaders ?? [])
+    let troubles = (outages.map(\.stretch) + cuts.map(\.stretch) + standstills).sorted { $0.from < $1.from }
     var spans: [Stretch] = []
     for trouble in troubles {
       if let last = spans.last, trouble.from <= last.to || trouble.from - last.to < Self.calm {

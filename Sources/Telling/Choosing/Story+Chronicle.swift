@@ -23,6 +23,14 @@ extension Story {
     return FaultsCostNothing(outages: facts.outages, cuts: facts.cuts, leadership: leader)
   }
 
+  /// Why restarts do not end a standstill.
+  func recoveryRemarks() -> [Draft] {
+    let all = facts.slowRecoveries
+    guard let last = all.max(by: { $0.stretch.from < $1.stretch.from }) else { return [] }
+    let alike = all.filter { $0.stretch.isOpen == last.stretch.isOpen && $0.stretch.to > last.stretch.from }
+    return [Draft(BackButRecovering(recoveries: alike), at: last.stretch.from, node: last.node, Weight.Step.fault)]
+  }
+
   /// Every fault, and as far as there is room what else comes of them.
   func remarks(in chronicle: Chronicle) -> [Draft] {
     let heals = episodes.awakenings(in: chronicle).map {
@@ -46,7 +54,7 @@ extension Story {
     let (returns, elections) = (
       recoveries.filter { $0.sentence is MajorityIsBack }, recoveries.filter { $0.sentence is LeadsAfterHeal }
     )
-    let costs = serviceRemarks() + overwritingRemarks().prefix(1)
+    let costs = recoveryRemarks() + serviceRemarks() + overwritingRemarks().prefix(1)
     let turns = disruptions + heals + others + elections + rivalries + costs + returns
     let told = Array((withLapses(faults) + turns).prefix(Self.mostInChronicle.all))
     let attempts = facts.cuts.compactMap(remark(onIsolationBy:)).prefix(

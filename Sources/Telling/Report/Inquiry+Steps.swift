@@ -28,7 +28,7 @@ extension Inquiry {
 
   /// All that can be told of `scope`, and of the `gaps` in it.
   private func steps(in scope: Stretch, _ gaps: [Interruption], isOnly: Bool) -> [Draft] {
-    var drafts = startUp + faults(in: scope) + leaders(in: scope) + circumstances(in: scope)
+    var drafts = startUp + faults(in: scope) + leaders(in: scope) + circumstances(in: scope) + story.recoveryRemarks()
     for gap in gaps.prefix(Episodes.detailed) {
       drafts += suspicion(before: gap) + attempts(in: gap, isOnly: isOnly) + lowerBids(in: gap)
       // No other step stands at its beginning.

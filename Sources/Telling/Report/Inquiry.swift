@@ -64,9 +64,7 @@ struct Inquiry {
         outages: facts.outages.filter { !$0.stretch.isEarlier }, cuts: facts.cuts)
     }
     let ties = failedCandidacies(in: longest).count <= Episodes.detailed ? contests(in: longest).filter(isTie) : []
-    let lapse = lapses.first {
-      $0.stretch.from == longest.stretch.from && $0.stretch.length * 2 > longest.stretch.length
-    }
+    let lapse = lapses.first { $0.stretch.from == longest.stretch.from }
     return CauseAndCost(
       onset: onset, ties: ties, earlier: others, lossy: lossyElections(in: longest),
       lapse: facts.isImported ? nil : lapse)

@@ -37,14 +37,32 @@ struct FaultsCostNothing: Headline {
 }
 
 /// "One crash, one cut: no primary has a majority for 3.8 s."
-struct FaultsWeakenLeaders: Headline {
+struct FaultsWeakenLeaders: CostHeadline {
   let outages: [Outage]
   let cuts: [Cut]
   let weakness: Weakness
 
   func wordings(in words: Wording) -> [String] {
     let faults = Wording.opening(counting: outages, cuts)
-    return ["\(faults): no \(words.leader.one) has a \(words.majority) \(Wording.duration(of: weakness.stretches))"]
+    let cost = "no \(words.leader.one) has a \(words.majority) \(Wording.duration(of: weakness.stretches))"
+    let whole = cost + (weakness.stretches.last?.isOpen == true ? ", and counting" : "")
+    return ["\(faults): \(whole)", Wording.capitalised(whole)]
+  }
+}
+
+/// "B and D are back, but recovering for up to 507 ms. Meanwhile they count for no majority."
+struct BackButRecovering: Remark {
+  /// All open, or none.
+  let recoveries: [Recovery]
+
+  func told(in words: Wording) -> Prose {
+    let (isOne, longest) = (recoveries.count == 1, recoveries.map(\.stretch.length).max() ?? .zero)
+    let state = words.dialect.ribbon(.preCandidate)
+    return say(
+      "\(words.opening(recoveries.map(\.node).sorted())) \(isOne ? "is" : "are") back, but ",
+      recoveries[0].stretch.isOpen
+        ? "still \(state) \(words.byTheEnd)" : "\(state) for \(isOne ? "" : "up to ")\(longest)",
+      ". Meanwhile \(isOne ? "it counts" : "they count") for no \(words.majority).")
   }
 }
 

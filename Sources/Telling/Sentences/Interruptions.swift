@@ -19,7 +19,7 @@ struct CauseAndCost: CostHeadline {
   let earlier: [Interruption]
   /// The elections that fail in it, where they are several and most of them lose messages: that draws it out more than its onset.
   let lossy: [Election]
-  /// The loss of every majority that it begins with and mostly consists of.
+  /// The loss of every majority that it begins with.
   let lapse: Standstill?
 
   func wordings(in words: Wording) -> [String] {
@@ -36,13 +36,22 @@ struct CauseAndCost: CostHeadline {
     return (losses + (jointCauses(in: words) ?? causes ?? [])).map { "\($0): \(cost)" } + [Wording.capitalised(cost)]
   }
 
-  /// "C crashes with A and B out": the last fault is not blamed alone for the loss of a majority. Nil where it is the only one, or more follow.
+  /// "C crashes with A and B out": the last fault is not blamed alone for the loss of a majority. Nil where it is the only one.
   private func jointCauses(in words: Wording) -> [String]? {
-    guard let lapse, onset.laterFaults == 0, onset.interruption.trigger.isFault else { return nil }
+    guard let lapse, onset.interruption.trigger.isFault else { return nil }
     let last = onset.outages.isEmpty ? "A cut" : words.fall(onset.outages)
     let others = lapse.outages.filter { !onset.outages.contains($0) }
     let isAmidCut = lapse.cuts.count > (onset.outages.isEmpty ? 1 : 0)
     let all = Wording.capitalised(Wording.count(lapse.outages.count + lapse.cuts.count, "fault")) + " overlap"
+    if onset.laterFaults > 0 {
+      let begun = lapse.outages.map(\.stretch) + lapse.cuts.map(\.stretch)
+      guard begun.contains(where: { $0.from < lapse.stretch.from }) else { return nil }
+      let later = (onset.laterOutages.map(\.stretch) + onset.laterCuts.map(\.stretch)).count {
+        $0.from > lapse.stretch.from
+      }
+      let sum = Wording.capitalised(Wording.count(begun.count + later, "fault"))
+      return later == 0 ? [all] : ["\(all), then \(Wording.word(later)) more", sum]
+    }
     if isAmidCut { return (others.isEmpty && lapse.cuts.count == 1 ? ["\(last) during a cut"] : []) + [all] }
     guard !others.isEmpty else { return nil }
     let absent = [
