@@ -138,8 +138,10 @@ public enum DiagramError: Error, Hashable, CustomStringConvertible {
   case tooManyLanes(Int, limit: Int)
   /// The run has nothing of what the figure is about, such as a log; the reason completes a sentence.
   case nothingToShow(figure: String, reason: String)
-  /// More settings of a sweep, or more requests of clients, than fit one page.
+  /// More settings of a sweep than fit one page.
   case tooManyRows(Int, limit: Int)
+  /// A run has more of something than fit one page; the remedy is an instruction.
+  case tooMany(Int, of: String, limit: Int, remedy: String)
   /// In no run of the sweep there was anything to measure.
   case noValues(measure: String)
   /// A form of a comparison takes another number of runs.
@@ -161,6 +163,8 @@ public enum DiagramError: Error, Hashable, CustomStringConvertible {
       "\(count) lanes do not fit one picture; choose at most \(limit) with --nodes"
     case .tooManyRows(let count, let limit):
       "\(count) rows do not fit one picture; vary fewer values, at most \(limit)"
+    case .tooMany(let count, let things, let limit, let remedy):
+      "\(count) \(things) do not fit one picture, which takes \(limit); \(remedy)"
     case .wrongRunCount(let count, let limits, let form):
       "the form \(form) compares "
         + (limits.count == 1 ? "\(limits.lowerBound)" : "\(limits.lowerBound) to \(limits.upperBound)")

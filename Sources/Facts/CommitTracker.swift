@@ -105,6 +105,9 @@ public struct ClientRequest: Hashable, Sendable {
     self.attempts = attempts
   }
 
+  /// The index of the entry with its text that a node commits as it answers; the one that was asked may have passed it on.
+  var answeredFrom: Int?
+
   /// When a node was asked for the first time; where none ever was, when the client began to want it.
   public var at: Instant { attempts.first?.at ?? wait?.from ?? .zero }
 
@@ -402,31 +405,9 @@ struct CommitTracker {
     guard let known = requestOfNumber[event.number], !requests[known].succeeded else { return }
     requests[known].answered = ClientRequest.Attempt(at: event.time, node: event.node)
     requests[known].succeeded = event.succeeded
+    requests[known].answeredFrom = timeline.entry(of: requests[known].text, committedForResponse: index)
     requests[known].answer = event.label
     requests[known].foundNodeDown = timeline.foundNodeDown(atResponse: index)
     requests[known].answerValue = timeline.value(ofEvent: index)
-  }
-}
-
-extension Timeline {
-  /// When the request among its events reached its node; not before the run.
-  func arrival(ofRequest index: Int) -> Instant {
-    events[index].time - min(wait(ofEvent: index) ?? .zero, events[index].time - .zero)
-  }
-
-  /// Whether the response among its events only says that the node was down, and so is no answer of that node.
-  package func foundNodeDown(atResponse index: Int) -> Bool {
-    !events[index].succeeded && code(ofEvent: index).map(text) == "down"
-  }
-}
-
-extension RunFacts {
-  /// The requests with several attempts, but for those of which one has lain at a paused node, or may have at a slow disk: their order is not known.
-  package var retriedRequests: [ClientRequest] {
-    let delays = Delays(outages, diskFaults)
-    return requests.filter { request in
-      request.attempts.count > 1
-        && !request.attempts.dropFirst().contains { delays.mayPrecede($0.at, on: $0.node) }
-    }
   }
 }

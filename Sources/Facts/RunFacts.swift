@@ -25,6 +25,8 @@ public struct RunFacts: Hashable, Sendable {
   public internal(set) var sharedName: SharedName?
   /// What the lanes of a picture are called where names have no room; sentences that cannot give a name whole use the same.
   package var laneNames: [NodeID: String] = [:]
+  /// Of a window: whether the whole run has steady clients.
+  var isOfSteadyRun = false
   /// In the order of their beginnings.
   package internal(set) var leaderStalls: [LeaderStall] = []
   /// For where a command, a key or a value has no room.

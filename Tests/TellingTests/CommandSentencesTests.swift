@@ -112,7 +112,7 @@ import Timelines
       story.contains(
         "10 ms: **x=1 and two more commands reach no majority:** only A appends them, and they are not committed by the end."
       ))
-    #expect(story.contains("90 ms: **x=1 and one more command are overwritten** on A."))
+    #expect(story.contains("90 ms: **x=1 and one more write are overwritten** on A."))
   }
 
   @Test func `what a second node of Raft commits along with a later entry is not called uncommitted`() {

@@ -20,7 +20,9 @@ enum ChainFigure {
     guard let tree = seen.blockTree, tree.blocks.contains(where: { $0.found >= seen.begin }) else {
       throw .nothingToShow(figure: "chain", reason: "no block is found; only runs of a protocol with chains have some")
     }
-    guard tree.blocks.count <= mostBlocks else { throw .tooManyRows(tree.blocks.count, limit: mostBlocks) }
+    guard tree.blocks.count <= mostBlocks else {
+      throw .tooMany(tree.blocks.count, of: "blocks", limit: mostBlocks, remedy: "end sooner with --to")
+    }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     return try ChainPicture(tree, seen, options).scene(canvas)
   }
@@ -96,7 +98,9 @@ private struct ChainPicture {
     let page = Page(options)
     let headline = options.headline ?? telling.headline
     let count = (rows.max() ?? 0) + 1
-    guard count <= ChainFigure.mostRows else { throw .tooManyRows(count, limit: ChainFigure.mostRows) }
+    guard count <= ChainFigure.mostRows else {
+      throw .tooMany(count, of: "rows of forks", limit: ChainFigure.mostRows, remedy: "end sooner with --to")
+    }
     let top = page.drawHeader(headline, options.subtitle ?? telling.subtitle, on: &canvas) + 14
     let bottom = top + Double(count - 1) * Self.rowHeight
     drawRowNames(count, from: top, on: &canvas)

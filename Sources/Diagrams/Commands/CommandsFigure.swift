@@ -7,6 +7,7 @@ import Timelines
 /// How long clients waited: a row for everything that was asked for, from the first request to the answer, over the times in
 /// which nobody led.
 enum CommandsFigure {
+  /// Of more commands, half as many have a row: those that fail, and then the slowest.
   static let mostRows = 40
   static let narrowest = 480.0
 
@@ -26,7 +27,6 @@ enum CommandsFigure {
           : "no client asks for anything; a scenario has 'propose' for that"
       throw .nothingToShow(figure: "commands", reason: reason)
     }
-    guard fates.count <= mostRows else { throw .tooManyRows(fates.count, limit: mostRows) }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     return CommandsPicture(fates, seen, options, canvas).scene(canvas)
   }
@@ -40,6 +40,7 @@ private struct CommandsPicture {
   private let telling: CommandsTelling
   /// Of the widest note, so that none runs out of the page.
   private let notes: Double
+  private let undrawn: [CommandFate]
   private let vacancies: [Stretch]
 
   private static let rowHeight = 26.0
@@ -49,8 +50,13 @@ private struct CommandsPicture {
 
   init(_ fates: [CommandFate], _ facts: RunFacts, _ options: FigureOptions, _ canvas: Canvas) {
     let telling = CommandsTelling(fates, facts)
-    (self.fates, self.facts, self.options, self.telling) = (fates, facts, options, telling)
-    notes = fates.map { canvas.width(telling.note(on: $0), size: Metrics.labelSize) }.max() ?? 0
+    func rank(_ fate: CommandFate) -> (Int, Elapsed) { (fate.isAmiss ? 1 : 0, (fate.over ?? facts.end) - fate.begun) }
+    let most = CommandsFigure.mostRows / (fates.count > CommandsFigure.mostRows ? 2 : 1)
+    let ranked = fates.indices.sorted { rank(fates[$0]) > rank(fates[$1]) }
+    undrawn = ranked.dropFirst(most).map { fates[$0] }
+    let drawn = ranked.prefix(most).sorted().map { fates[$0] }
+    (self.fates, self.facts, self.options, self.telling) = (drawn, facts, options, telling)
+    notes = drawn.map { canvas.width(telling.note(on: $0), size: Metrics.labelSize) }.max() ?? 0
     // Whoever proposes a single value leads nobody.
     vacancies = facts.dialect.capabilities.has(.decree) ? [] : facts.withoutCurrentLeader
   }
@@ -100,12 +106,12 @@ private struct CommandsPicture {
     let end = max(x(fate.over ?? facts.end), start + 2)
     let bar = Path.rect(Rect(minX: start, minY: y - Self.barHeight / 2, maxX: end, maxY: y + Self.barHeight / 2))
     canvas.fill(
-      bar, fate.done == nil ? theme.failFill : theme.clientFill, Tag(.panel, style: fate.done == nil ? "open" : "done"),
+      bar, fate.isAmiss ? theme.failFill : theme.clientFill, Tag(.panel, style: fate.isAmiss ? "open" : "done"),
       in: .band)
-    if fate.done == nil {
+    if fate.isAmiss {
       canvas.add(.hatch(bar, Hatch(theme.fail.opacity(0.5), width: 1, gap: 6)), Tag(.mark, style: "open"), in: .band)
     }
-    canvas.stroke(bar, fate.done == nil ? theme.fail : theme.client, width: 1, Tag(.bar, style: "edge"), in: .lane)
+    canvas.stroke(bar, fate.isAmiss ? theme.fail : theme.client, width: 1, Tag(.bar, style: "edge"), in: .lane)
     let attempts = Crowding(
       fate.request.attempts.map { ClientRequest.Attempt(at: $0.at - $0.waited, node: $0.node) }.sorted { $0.at < $1.at }
         .filter { (facts.begin...facts.end).contains($0.at) },
@@ -127,7 +133,7 @@ private struct CommandsPicture {
         in: .mark, hint: "\(facts.dialect.words[.commit].done) at \(committed)")
     }
     canvas.text(
-      telling.note(on: fate), size: Metrics.labelSize, color: fate.done == nil ? theme.fail : theme.muted,
+      telling.note(on: fate), size: Metrics.labelSize, color: fate.isAmiss ? theme.fail : theme.muted,
       at: Point(plot.end + Self.gap, y + 4), Tag(.note))
   }
 
@@ -168,7 +174,7 @@ private struct CommandsPicture {
     if fates.contains(where: { $0.done != nil }) {
       entries.append(swatch("until the answer", theme.clientFill, theme.client))
     }
-    if fates.contains(where: { $0.done == nil }) {
+    if fates.contains(where: \.isAmiss) {
       entries.append(
         swatch(
           "\(Wording.refused(isImported: facts.isImported)) or not answered", theme.failFill, theme.fail,
@@ -180,7 +186,7 @@ private struct CommandsPicture {
           "no \(vacancies == facts.leaderless ? "" : "current ")\(facts.dialect.word(.leader))", theme.panel,
           theme.panel))
     }
-    return entries
+    return entries + (undrawn.isEmpty ? [] : [.note(telling.note(onUndrawn: undrawn))])
   }
 
   private func swatch(

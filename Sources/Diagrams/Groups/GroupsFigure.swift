@@ -21,7 +21,9 @@ enum GroupsFigure {
     guard let history = seen.groupHistory, !history.groups.isEmpty else {
       throw .nothingToShow(figure: "groups", reason: "no node has a role in a group in what is drawn")
     }
-    guard history.groups.count <= mostGroups else { throw .tooManyRows(history.groups.count, limit: mostGroups) }
+    guard history.groups.count <= mostGroups else {
+      throw .tooMany(history.groups.count, of: "groups", limit: mostGroups, remedy: "draw one with --group")
+    }
     var canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     let (page, caption) = (Page(options), Caption(of: seen))
     let rows = GroupRows(history, seen, width: options.width, canvas)

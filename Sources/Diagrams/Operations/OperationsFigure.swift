@@ -8,6 +8,7 @@ import Timelines
 enum OperationsFigure {
   static let mostRows = 150
   static let mostOperations = 4_000
+  private static let remedy = "choose a part with --from and --to"
   /// The width of the column of clients, at least and at most.
   private static let names = 48.0...120.0
 
@@ -18,7 +19,9 @@ enum OperationsFigure {
     guard from < to || facts.end == .zero else { throw .emptyWindow(from: from, to: to, end: facts.end) }
     let count = facts.operations.count { $0.reaches(into: from...max(from, to), end: facts.end) }
     guard count > 0 else { throw .nothingToShow(figure: "operations", reason: "no client's operations are told") }
-    guard count <= mostOperations else { throw .tooManyRows(count, limit: mostOperations) }
+    guard count <= mostOperations else {
+      throw .tooMany(count, of: "operations", limit: mostOperations, remedy: remedy)
+    }
     var history = ClientHistory(facts, in: from...max(from, to))
     let (page, clients) = (Page(options), history.clients)
     var canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
@@ -31,7 +34,9 @@ enum OperationsFigure {
     history.labels = Dictionary(uniqueKeysWithValues: zip(clients, labels))
     let plot = start...max(start + 1, page.right - 8)
     let overview = OperationsOverview(history, across: plot, page)
-    guard overview.rows.count <= mostRows else { throw .tooManyRows(overview.rows.count, limit: mostRows) }
+    guard overview.rows.count <= mostRows else {
+      throw .tooMany(overview.rows.count, of: "rows", limit: mostRows, remedy: remedy)
+    }
 
     let headline = options.headline ?? history.telling.headline
     let score = OperationsScore(history, across: plot, options, canvas)

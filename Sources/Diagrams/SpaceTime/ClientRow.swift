@@ -23,6 +23,8 @@ struct ClientRow {
     var count = 1
     /// Whether one of them was still open at the end of what is drawn.
     var isOpen: Bool
+    /// Whether it stands for several lines.
+    var isJoined = false
   }
 
   init(_ run: DrawnRun, _ time: TimeMap) {
@@ -32,8 +34,8 @@ struct ClientRow {
     done = Self.apart(
       asked.compactMap(\.confirmed).filter { run.contains($0) && !time.isTornOut($0) }.sorted().map(time.position))
     var failures: [Failure] = []
-    // What is asked in the last moment of a simulation is merely under way.
-    let lastMoment = run.facts.isImported ? .never : run.facts.header.end - run.typicalLatency * 8
+    // What steady clients ask in the last moment is merely under way.
+    let lastMoment = run.facts.lastDue
     for request in asked.filter({ $0.confirmed == nil && ($0.end != nil || $0.begun < lastMoment) }).sorted(by: {
       $0.begun < $1.begun
     }) {
@@ -65,10 +67,11 @@ struct ClientRow {
       failures.contains { failure in done.contains { failure.from - 3 < $0 && $0 < failure.to + 6 } } ? 13.0 : 0
     for failure in failures { draw(failure, middle + drop, on: &canvas) }
     var taken = time.folds.map { ($0.start - 4)...($0.end + 4) }
-    for failure in failures.sorted(by: { ($1.count, $0.from) < ($0.count, $1.from) }) {
+    for failure in labelled(canvas).sorted(by: { ($1.count, $0.from) < ($0.count, $1.from) }) {
       let words = words(for: failure)
       let width = canvas.width(words, size: Metrics.labelSize)
-      let start = min(failure.from, time.end - width)
+      let start = min(
+        max(failure.from, failure.isJoined ? (failure.from + failure.to - width) / 2 : 0), time.end - width)
       guard !taken.contains(where: (start...start + width).overlaps) else { continue }
       canvas.text(
         words, size: Metrics.labelSize, color: theme.fail, at: Point(start, middle + drop + Self.wordsHeight + 3),
@@ -76,6 +79,23 @@ struct ClientRow {
       taken.append((start - 8)...(start + width + 8))
     }
     return y + Self.height + drop + (failures.isEmpty ? 0 : Self.wordsHeight) + LeaderStrip.air
+  }
+
+  /// Lines under which the words of the one before would run are counted with it.
+  private func labelled(_ canvas: Canvas) -> [Failure] {
+    var reach = -Double.infinity
+    return failures.reduce(into: []) { all, failure in
+      let start = min(failure.from, time.end - canvas.width(words(for: failure), size: Metrics.labelSize))
+      if var last = all.last, start < reach,
+        !time.folds.contains(where: { last.from < $0.end && $0.start < failure.to })
+      {
+        (last.to, last.count, last.isJoined) = (failure.to, last.count + failure.count, true)
+        all[all.count - 1] = last
+      } else {
+        all.append(failure)
+      }
+      reach = failure.from + canvas.width(words(for: all[all.count - 1]), size: Metrics.labelSize) + 8
+    }
   }
 
   /// What its signs mean.
@@ -121,7 +141,7 @@ struct ClientRow {
     let refused = Wording.refused(isImported: run.facts.isImported)
     let fate =
       if let wait = request.wait, let end = wait.givenUp {
-        "\(wait.hasFailed ? refused : "given up") after \(end - wait.from)"
+        "\(wait.hasFailed && (run.facts.isImported || request.isRefused) ? refused : "given up") after \(end - wait.from)"
       } else if request.hasCrossedNetwork {
         "still waiting"
       } else {

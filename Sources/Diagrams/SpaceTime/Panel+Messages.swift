@@ -101,8 +101,6 @@ extension Panel {
   /// The pen of its kind, as broad as the message matters among the others.
   func pen(for layout: ArrowLayout, _ theme: Theme) -> Pen {
     var pen = Pen(layout.arrow, penWeight, theme: theme)
-    // A pale head would be lost on the tint of its wait.
-    if penWeight == .overview, layout.arrow.wait > .zero { pen.color = Pen(layout.arrow, .full, theme: theme).color }
     // Dashed and grey, it would be taken for a refusal.
     if penWeight != .overview, tellsDecision(layout.arrow) {
       (pen.color, pen.dash) = (theme.ink, pen.dash == Pen.dashOfOther ? [] : pen.dash)
@@ -262,12 +260,13 @@ extension Panel {
     }
   }
 
-  /// Whether it is an empty round that may be pale: on the tint of a wall or of evidence that would not be seen.
+  /// Whether it is an empty round that may be pale: on the tint of a wall, a wait or of evidence that would not be seen.
   private func isBackground(_ layout: ArrowLayout) -> Bool {
     let arrow = layout.arrow
     guard hasBackground, evidence.isEmpty, lies.isEmpty, arrow.messageClass == .append, arrow.detail.isEmpty,
       arrow.isRoutine || arrow.isDoomed
     else { return false }
+    if arrow.wait > .zero || !story.facts.leaderStalls.isEmpty { return false }
     return !walls.contains { wall in
       let tint = axes.rect(of: wall).inset(by: -3)
       return layout.pieces.contains { $0.length(inside: tint) > 0 }

@@ -21,7 +21,7 @@ package struct InheritedCommand: Hashable, Sendable {
 
 extension Episodes {
   /// Commands that were committed, each known by the entry that the node which was asked made of it. Where no entry is on
-  /// record, a command is known by its text; two requests for the same are then not told apart.
+  /// record, a command is known by the commit that it is answered with, or by its text; two requests for the same are then not told apart.
   func committedCommands() -> [Command] {
     if facts.commitments.isEmpty || facts.requests.isEmpty { return [] }
     let requests = RequestIndex(facts.requests)
@@ -77,12 +77,16 @@ extension Episodes {
 /// Which request an entry of the log comes from.
 private struct RequestIndex {
   private var ofPosition: [ClientRequest.Position: (index: Int, text: LabelID)] = [:]
+  private var ofAnswer: [Int: (index: Int, text: LabelID)] = [:]
   private var ofText: [LabelID: Int] = [:]
 
   init(_ requests: [ClientRequest]) {
     var ambiguous: Set<LabelID> = [.empty]
     for (index, request) in requests.enumerated() {
       for attempt in request.attempts { if let entry = attempt.entry { ofPosition[entry] = (index, request.text) } }
+      if let entry = request.answeredFrom, request.attempts.allSatisfy({ $0.entry == nil }) {
+        ofAnswer[entry] = (index, request.text)
+      }
       if ofText.updateValue(index, forKey: request.text) != nil { ambiguous.insert(request.text) }
     }
     for text in ambiguous { ofText[text] = nil }
@@ -90,7 +94,7 @@ private struct RequestIndex {
 
   func index(of commitment: Commitment) -> Int? {
     // A liar gives one position to two commands.
-    guard let known = ofPosition[.init(index: commitment.index, term: commitment.term)],
+    guard let known = ofPosition[.init(index: commitment.index, term: commitment.term)] ?? ofAnswer[commitment.index],
       commitment.value == known.text || commitment.value == .empty
     else { return ofText[commitment.value] }
     return known.index

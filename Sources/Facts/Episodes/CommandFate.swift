@@ -9,6 +9,9 @@ package struct CommandFate: Hashable, Sendable {
   /// Whether a paused node has taken it as it woke, and nothing tells since when it had lain there.
   package var isTakenOnWaking = false
 
+  /// Whether a steady client has asked for it so shortly before the end that no answer is due yet.
+  package var isUnderWay = false
+
   /// Since when the client waited.
   package var begun: Instant { request.begun }
   /// Until when it waited; nil when it was never told that it is done.
@@ -18,6 +21,8 @@ package struct CommandFate: Hashable, Sendable {
     if let wait = request.wait { return wait.until ?? wait.givenUp }
     return request.succeeded || request.isRefused ? request.answered?.at : nil
   }
+  /// Whether it is not done, and should be by now.
+  package var isAmiss: Bool { done == nil && !isUnderWay }
   /// Whether the client was told no for good. One that asks again, or gives up in doubt, was not.
   package var isRefused: Bool { request.isRefused && request.wait?.hasFailed ?? true }
 }
@@ -28,10 +33,13 @@ extension Episodes {
     let commits = Dictionary(commands.map { ($0.request, $0.commitment.at) }, uniquingKeysWith: min)
     let wakings = Dictionary(
       grouping: facts.outages.filter { $0.kind == .pause && !$0.stretch.isOpen }, by: \.stretch.to)
+    let due = facts.lastDue
     let fates = (facts.requests + facts.unheardRequests).map { request in
       let wakes = wakings[request.at]?.contains { $0.node == request.attempts.first?.node } ?? false
-      return CommandFate(
+      var fate = CommandFate(
         request: request, committed: commits[request], isTakenOnWaking: wakes && request.begun == request.at)
+      fate.isUnderWay = fate.over == nil && fate.begun > due
+      return fate
     }
     return fates.enumerated().sorted { ($0.element.begun, $0.offset) < ($1.element.begun, $1.offset) }.map(\.element)
   }

@@ -15,11 +15,11 @@ package struct ServiceGap: Hashable, Fact {
 
 extension RunFacts {
   /// Up to so many requests may each be what a run is about.
-  static let fewRequests = 8
+  private static let fewRequests = 8
 
-  /// Whether clients on the network keep asking a simulated cluster, so that no single request is news. O(1).
+  /// Whether clients on the network keep asking a simulated cluster, so that no single request is news, unless a window is cut to it. O(1).
   package var hasSteadyClients: Bool {
-    !isImported && requests.count > Self.fewRequests
+    !isImported && requests.count > (isOfSteadyRun ? 2 : Self.fewRequests)
       && requests.suffix(Self.fewRequests).contains(where: \.hasCrossedNetwork)
   }
 
@@ -27,6 +27,16 @@ extension RunFacts {
   package var servesThroughFaults: Bool {
     hasSteadyClients && needsLeader && !(outages.isEmpty && cuts.isEmpty && leaderStalls.isEmpty)
   }
+
+  /// Within which three quarters of all confirmations come, and a twentieth of what is seen at most; zero without any.
+  package var usualWait: Elapsed {
+    let waits = requests.compactMap { request in request.confirmed.map { $0 - request.at } }.sorted()
+    return waits.isEmpty
+      ? .zero : min(waits[waits.count * 3 / 4], Elapsed(microseconds: (end - begin).microseconds / 20))
+  }
+
+  /// What steady clients ask after it need not be answered by the end; never for other clients.
+  package var lastDue: Instant { hasSteadyClients ? end - usualWait * 2 : .never }
 
   /// The longest that meets an interruption, or without any, in whose middle a client waits. Nil unless it is more than twice as long as
   /// three quarters of all. O(n log n) in the requests.

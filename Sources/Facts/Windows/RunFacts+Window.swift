@@ -12,7 +12,7 @@ extension RunFacts {
     if from <= .zero, to >= header.end { return self }
     let window = Stretch(from: max(from, .zero), to: min(to, header.end))
     var seen = RunFacts(seeing: window, of: source, in: dialect).told(on: clock)
-    (seen.sharedName, seen.laneNames) = (sharedName, laneNames)
+    (seen.sharedName, seen.laneNames, seen.isOfSteadyRun) = (sharedName, laneNames, hasSteadyClients)
     return seen
   }
 

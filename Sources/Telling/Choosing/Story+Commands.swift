@@ -128,7 +128,7 @@ extension Story {
         $0.node == last.node && $0.isDown && $0.stretch.from < last.at && $0.stretch.holds(at: last.at)
       }
       let areAllUp = request.attempts.dropFirst().allSatisfy { one in
-        !facts.outages.contains { $0.node == one.node && $0.isDown && $0.stretch.holds(at: one.at) }
+        !facts.outages.contains { $0.node == one.node && $0.isDown && $0.stretch.holds(at: max(one.at, facts.begin)) }
       }
       return Draft(
         AskedAgain(
@@ -173,9 +173,13 @@ extension Story {
     }
   }
 
-  /// Those that a node gives up at one instant are told together.
+  /// Those that a node gives up at one instant are told together; among several faults only of the first that does, unless a majority held them.
   func overwritingRemarks() -> [Draft] {
-    Self.grouped(episodes.overwrittenCommands()) { $0.node == $1.node && $0.at == $1.at }.prefix(2).map { group in
+    var told: Set<LabelID> = []
+    let groups = Self.grouped(episodes.overwrittenCommands()) { $0.node == $1.node && $0.at == $1.at }
+    return groups.filter {
+      told.insert($0[0].old).inserted || facts.faults.count < 2 || groups[0][0].holders.count >= majority.size
+    }.prefix(2).map { group in
       let lost = group[0]
       // The one that had kept the new entry from it, if any.
       let leader = episodes.leader(at: lost.at)?.node

@@ -13,7 +13,7 @@ package struct CommandsTelling {
     words = Wording(facts)
     self.fates = fates
     isImported = facts.isImported
-    lesson = CommandsAnswered(fates: fates)
+    lesson = CommandsAnswered(fates: fates.filter { !$0.isUnderWay })
     subtitle = Caption(of: facts).subtitle
   }
 
@@ -32,6 +32,17 @@ package struct CommandsTelling {
   package func note(on fate: CommandFate) -> String { wait(fate).told(in: words) }
 
   private func wait(_ fate: CommandFate) -> WaitOfClient { WaitOfClient(fate: fate, isImported: isImported) }
+
+  /// "not drawn: 22 more answered within 21 ms".
+  package func note(onUndrawn rest: [CommandFate]) -> String {
+    let waits = rest.compactMap { fate in fate.done.map { $0 - fate.begun } }
+    let (young, lost) = (rest.count(where: \.isUnderWay), rest.count(where: \.isAmiss))
+    let bound = rest.contains(where: \.isTakenOnWaking) ? "" : " within \(waits.max() ?? .zero)"
+    let parts = [
+      (waits.count, "answered" + bound), (lost, "not confirmed"), (young, "under way"),
+    ]
+    return "not drawn: " + parts.filter { $0.0 > 0 }.map { "\(Wording.digits($0)) more \($1)" }.joined(separator: ", ")
+  }
 
   /// For readers who cannot see the picture.
   package var description: String {

@@ -105,11 +105,9 @@ extension RunFacts {
 
   /// One that is younger at the end than most answers took, and than a twentieth of the run, is not late yet.
   private var failedRequests: KeyNumber {
-    let waits = requests.compactMap { request in request.confirmed.map { $0 - request.at } }.sorted()
-    let usual =
-      waits.isEmpty ? .zero : min(waits[waits.count * 3 / 4], Elapsed(microseconds: (end - begin).microseconds / 20))
+    let due = min(end - usualWait, lastDue)
     let open = requests.filter { $0.confirmed == nil }
-    let young = open.count { !$0.isRefused && $0.wait?.givenUp == nil && end - $0.at < usual }
+    let young = open.count { !$0.isRefused && $0.wait?.givenUp == nil && $0.at > due }
     // Beyond a window they may yet be answered in good time.
     let waiting = open.count { !$0.isRefused && $0.wait?.givenUp ?? .never > end }
     let deadline = end < header.end && waiting > young ? "by \(Wording(self).instant(end))" : "in time"

@@ -201,7 +201,7 @@ struct EntryOverwritten: Remark {
     let lost = entries[0]
     let after = cut.map { ", \(lost.at - $0.stretch.to) after the heal" } ?? ""
     let what =
-      "\(words.value(lost.old))\(words.more(than: entries)) \(entries.count == 1 ? "is" : "are") overwritten"
+      "\(words.value(lost.old))\(words.more(than: entries, of: "write")) \(entries.count == 1 ? "is" : "are") overwritten"
     let by = entries.count == 1 ? " by \(words.value(lost.new))" : ""
     return say("", what, "\(by) on \(words.name(lost.node))\(after).")
   }
@@ -258,6 +258,7 @@ struct WaitOfClient: Sentence {
       (fate.isTakenOnWaking ? " since its node woke" : "")
       + (attempts > 1 ? ", \(Wording.repeats(of: fate.request))" : "")
     if let done = fate.done { return "\(done - fate.begun)\(again)" }
+    if fate.isUnderWay { return "under way" }
     if attempts == 0 { return "reached no node" }
     if fate.isRefused { return Wording.refused(isImported: isImported) + again }
     guard fate.request.isRefused else { return "no answer" + again }

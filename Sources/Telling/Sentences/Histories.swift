@@ -58,9 +58,17 @@ struct Answers: Remark {
     if request.foundNodeDown { return say("", "“\(what)” finds \(name) down", ".") }
     guard request.succeeded else { return say("", "\(name) refuses “\(what)”", said.isEmpty ? "." : ": \(said).") }
     guard request.function.map(words.text) == "read" else {
-      return say("", "\(name) acknowledges \(what)", "\(grounds(isRead: false, words)).")
+      return say("", "\(name) acknowledges \(what)", "\(grounds(isRead: false, words)).\(delay)")
     }
-    return say("", "\(name) answers “\(said)”", " to “\(what)”\(grounds(isRead: true, words)).\(overlap(words))")
+    return say(
+      "", "\(name) answers “\(said)”", " to “\(what)”\(grounds(isRead: true, words)).\(delay)\(overlap(words))")
+  }
+
+  /// " The request had lain there for 140 ms", where that is most of its time.
+  private var delay: String {
+    let waited = request.at - request.arrival
+    return request.attempts.count == 1 && waited > answer.at - request.at
+      ? " The request had lain there for \(waited)." : ""
   }
 
   /// ", from the copies of B and E".
