@@ -347,13 +347,14 @@ func say(_ pieces: String...) -> Prose {
 }
 
 extension Prose {
-  /// As many whole sentences as `limit` characters hold, and at least the first.
+  /// As many whole sentences as `limit` characters hold, and at least those up to its first strong words, which are its point.
   func clipped(to limit: Int) -> Prose {
     let text = plain
     guard text.count > limit else { return self }
+    let point = spans.firstIndex(where: \.isStrong).map { spans[..<$0].map(\.text.count).reduce(0, +) } ?? 0
     let ends = text.indices.filter { text[$0...].hasPrefix(". ") }.map {
       text.distance(from: text.startIndex, to: $0) + 1
-    }
+    }.filter { $0 > point }
     guard var room = ends.last(where: { $0 <= limit }) ?? ends.first else { return self }
     var kept: [Span] = []
     for span in spans where room > 0 {

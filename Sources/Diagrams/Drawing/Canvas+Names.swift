@@ -49,12 +49,25 @@ extension Canvas {
   private func parts(of names: [String], size: Double, weight: TextRun.Weight, width: Double) -> [String?] {
     let ends = names.map { clippedBefore($0, size: size, weight: weight, width: width) }
     // As in sentences, those that begin alike keep their ends.
-    if ends != names, NameCut.keepsEnd(names), Set(ends).count == Set(names).count { return ends }
+    if ends != names, NameCut.keepsEnd(names), Set(ends).count == Set(names).count {
+      return Self.cutAlike(names, ends)
+    }
     let beginnings = names.map { clipped($0, size: size, weight: weight, width: width) }
     let count = Set(names).count
     if Set(beginnings).count == count, count > 1 || beginnings == names { return beginnings }
     if Set(ends).count == count { return ends }
     return NameCut.excerpts(of: names) { self.width($0, size: size, weight: weight) <= width }
+  }
+
+  /// The `ends` of names, of which those that only just fit lose the beginning that their siblings have lost.
+  private static func cutAlike(_ names: [String], _ ends: [String]) -> [String] {
+    let lost = zip(names, ends).filter { $0 != $1 }.map { $0.dropLast($1.count - 1) }.filter { $0.count > 3 }
+    let alike = zip(names, ends).map { name, end in
+      lost.first { name == end && name.hasPrefix($0) && name.count > $0.count + 8 }.map {
+        "…" + name.dropFirst($0.count)
+      } ?? end
+    }
+    return Set(alike).count == Set(ends).count ? alike : ends
   }
 
   /// The end of a name that is too long, behind an ellipsis.
@@ -63,6 +76,15 @@ extension Canvas {
     var kept = name.suffix(200)
     while !kept.isEmpty, self.width("…" + kept, size: size, weight: weight) > width { kept.removeFirst() }
     return "…" + NameCut.wholeWords(ending: kept)
+  }
+}
+
+extension DrawnRun {
+  /// For a label of about `limit` letters: cut, if need be, to what tells the node from all others.
+  func name(of node: NodeID, within limit: Int) -> String {
+    let whole = timeline.name(node)
+    guard whole.count > limit, node != .network else { return whole.tamed(to: limit) }
+    return NameCut.fitting(timeline.nodes.map { $0.tamed(to: 120) }, to: limit)[Int(node.index)]
   }
 }
 

@@ -115,7 +115,7 @@ struct ClientLane {
       event.kind == .response && event.node == attempt.node && attempt.at <= event.time && event.time < end
     }
     guard let (index, event) = response else { return (["no answer"], nil, false) }
-    let name = Wording.called(story.timeline.name(attempt.node).tamed(to: 12))
+    let name = Wording.called(story.name(of: attempt.node, within: 12))
     if story.timeline.foundNodeDown(atResponse: index) { return (["\(name) is down", "down"], nil, false) }
     let (answer, text) = (
       ClientRequest.Attempt(at: event.time, node: event.node), story.text(event.label, limit: 16)

@@ -15,8 +15,8 @@ extension LeaderStrip {
         || !saysEnough(block, in: time.unfolded(time.block(block.from, block.to, below: y)), canvas)
     }.sorted { $0.from < $1.from }
     guard slivers.count <= 4 || story.isChronicle else { return }
-    // A chronicle has the length of each, if need be without its name.
-    var named = Set(story.isChronicle || story.showsDecisive ? [] : slivers.map(\.from))
+    // Each has its length, if need be without its name.
+    var named = Set<Instant>()
     func labels(naming named: Set<Instant>) -> [Length] {
       places(of: slivers, canvas) { length(of: $0, isNamed: named.contains($0.from), canvas) }
     }

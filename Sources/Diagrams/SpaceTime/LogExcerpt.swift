@@ -47,7 +47,7 @@ struct LogExcerpt {
     for place in after.indices where after[place].index >= lost.index {
       (after[place].isVain, after[place].words) = (false, "in its place")
     }
-    let name = story.timeline.name(lost.node).tamed(to: 16)
+    let name = story.name(of: lost.node, within: 16)
     return [("\(name)’s log before", before), ("and after", after)]
   }
 
@@ -66,7 +66,7 @@ struct LogExcerpt {
       return Cell(
         index: cell.index, entry: cell.entry, isVain: isCopy, words: isCopy ? "repeat, skipped" : "takes effect")
     }
-    return [("\(story.timeline.name(node).tamed(to: 16))’s log when it answers", cells)]
+    return [("\(story.name(of: node, within: 16))’s log when it answers", cells)]
   }
 
   private static func cells(_ indices: ClosedRange<Int>, of node: NodeID, at: Instant, _ story: DrawnRun) -> [Cell] {

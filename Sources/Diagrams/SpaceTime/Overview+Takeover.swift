@@ -36,7 +36,7 @@ extension Overview {
     var passage = Passage(window: ZoomWindow(from: first, to: victory), arrows: lines)
     passage.absent = Set(story.nodes).subtracting(lines.flatMap { [$0.source, $0.target] })
     var zoom = inDetail.onLanes(of: passage, like: order).enlargement(of: passage)
-    let name = story.timeline.name(lead.node).tamed(to: 16)
+    let name = story.name(of: lead.node, within: 24)
     let isBack = facts.leaderships.last { $0.stretch.from < victory }?.node == lead.node
     zoom?.subject = "\(Wording.called(name)) \(isBack ? "once more" : "takes over")"
     return zoom
@@ -50,7 +50,7 @@ extension DrawnRun {
     let stand = nodeEvents[lead.node]?.first { $0.kind == .state && $0.term == lead.term }?.time ?? from
     let consents = arrows.filter {
       $0.messageClass == .yes && $0.fate == .received && $0.target == lead.node && $0.term == lead.term
-        && stand <= $0.end && $0.end <= lead.stretch.from
+        && (stand <= $0.end || !dialect.capabilities.hasVotes) && $0.end <= lead.stretch.from
     }
     guard stand > from, !consents.isEmpty else { return [] }
     let deposing = messages(ending: deposed)

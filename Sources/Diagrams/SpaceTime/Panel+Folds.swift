@@ -96,7 +96,7 @@ extension Panel {
         axes.along(Point($0.minX, $0.minY)) < fold.start && fold.end < axes.along(Point($0.maxX, $0.maxY))
       })
     {
-      let (length, name) = (fold.to - fold.from, Wording.called(story.timeline.name(manager).tamed(to: 16)))
+      let (length, name) = (fold.to - fold.from, Wording.called(story.name(of: manager, within: 16)))
       return ["\(length) of waiting for \(name)", "\(length)"]
     }
     let undrawn = undrawn(in: fold)

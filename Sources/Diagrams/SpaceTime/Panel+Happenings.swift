@@ -242,7 +242,7 @@ extension Panel {
     guard isLabelledGist, walls.isEmpty else { return [] }
     return arrows.filter { $0.arrow.fate == .lost(.partition) }.prefix(1).compactMap { layout in
       guard let cross = layout.cross else { return nil }
-      let target = "to \(story.timeline.name(layout.arrow.target).tamed(to: 12))"
+      let target = "to \(story.name(of: layout.arrow.target, within: 12))"
       return Happening(
         at: layout.arrow.start, node: story.timeline.name(layout.arrow.source),
         rect: Rect(center: cross.at, width: 10, height: 10), words: ["\(target): cut", target], color: theme.fail)

@@ -308,7 +308,7 @@ extension Panel {
       arrow.lie == nil, !arrow.isDuplicate, !arrow.isUnread,
       arrows.contains(where: { $0.arrow.type == arrow.type && $0.arrow.detail != value })
     {
-      let target = story.timeline.name(arrow.target).tamed(to: 10)
+      let target = story.name(of: arrow.target, within: 10)
       return arrow.isLost ? ["\(value) to \(target)", value] : words.filter { $0.hasSuffix(" " + value) } + [value]
     }
     // Behind several words, which of two values it is would be buried.

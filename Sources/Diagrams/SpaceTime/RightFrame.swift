@@ -261,7 +261,13 @@ struct RightFrame {
     let isBunched = story.showsGist && zip(discs, discs.dropFirst(2)).contains { distance($0, $1) < 38 }
     let ranges = Discs.joined(discs) { distance($0, $1) < (isBunched ? 14 : 7) }
     let discs = story.showsGist && !isBunched && ranges.count + 1 >= discs.count ? discs : ranges
-    let widths = discs.map { $0.first == $0.last ? 18.0 : 32.0 }
+    // A note on no node has no lane for its flag.
+    let flags = discs.map { disc in
+      disc.first == disc.last && disc.node == nil
+        && story.caption.callouts.allSatisfy { $0.at != disc.at || $0.isAuthors }
+        && story.facts.notes.contains { $0.at == disc.at }
+    }
+    let widths = zip(discs, flags).map { $1 ? 46.0 : $0.first == $0.last ? 18 : 32 }
     let instants = discs.map { min(max(time.position($0.at), time.start), time.end) }
     var places = zip(instants, widths).map { min($0, time.end - $1 / 2) }
     for index in places.indices.dropFirst() {
@@ -277,13 +283,16 @@ struct RightFrame {
     for (index, disc) in discs.enumerated() {
       // In a gist the second of two leans on the first: its tie would seem to point at the first lane.
       let leans = story.showsGist && index > 0 && abs(places[index - 1] - instants[index - 1]) <= 3
-      if abs(places[index] - instants[index]) > 3, !leans {
+      if abs(places[index] - instants[index]) > 3 && !leans || flags[index] {
         boxes.append(Segment(Point(places[index], y + 11), Point(instants[index], y + reach)).bounds.inset(by: -0.5))
         canvas.stroke(
           .polyline([Point(places[index], y), Point(places[index], y + 11), Point(instants[index], y + reach)]),
           canvas.theme.rule, width: 1, Tag(.connector), in: .band)
       }
       page.drawRange(disc.first, disc.last, at: Point(places[index], y), on: &canvas)
+      if flags[index] {
+        canvas.drawFlag(at: Point(places[index] + 17, y), paper: canvas.theme.paper, Tag(.decoration, style: "flag"))
+      }
     }
     return boxes
   }

@@ -77,7 +77,7 @@ struct SignRows {
       let bins = TimeBins(story, time)
       let (counts, nodes) = (counts(of: row, bins), Set(row.signs.map(\.node)).sorted())
       let torn = row.signs.count - counts.reduce(0, +)
-      let names = nodes.map { story.timeline.name($0).tamed(to: 16) }.joined(separator: ", ")
+      let names = nodes.prefix(5).map { story.name(of: $0, within: 16) }.joined(separator: ", ")
       let words =
         "\(row.title): \(row.signs.count.formattedWithSeparators) \(row.kind == .commit ? "times" : "in all"), at \(nodes.count > 5 ? "\(nodes.count) nodes" : names)"
         + (torn > 0 ? ", \(torn.formattedWithSeparators) of them in tears" : "")

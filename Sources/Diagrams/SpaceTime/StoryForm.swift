@@ -143,9 +143,9 @@ struct StoryForm {
 
   /// The nodes and the signs that the story of a ``LongChain`` leaves out.
   private func leftOut(besideChainIn panels: [Panel]) -> [String] {
-    let absent = whole.nodes.filter { !story.nodes.contains($0) }.map { story.timeline.name($0).tamed(to: 12) }
+    let absent = whole.nodes.filter { !story.nodes.contains($0) }
     let signs = Signs(whole, isOverview: false, hasClients: true).marked.count - panels.flatMap(\.marks).count
-    let names = absent.joined(separator: ", ")
+    let names = absent.prefix(12).map { story.name(of: $0, within: 12) }.joined(separator: ", ")
     let lanes = Wording.count(absent.count, "lane", digits: true) + (names.count > 24 ? "" : " (\(names))")
     return (absent.isEmpty ? [] : [lanes]) + (signs > 0 ? [Wording.count(signs, "event", digits: true)] : [])
   }
