@@ -74,6 +74,12 @@ struct ComparisonInput {
   }
 
   private func compared(_ runs: [AlignedRun], _ labels: [String], parameter: String) throws -> ComparisonData {
+    // A short title says more than the name of a file, unless it runs into the next one in a list.
+    let titles = runs.map { PictureArguments.authorsTitle(of: $0.timeline.header) }
+    let areTitled =
+      command.label.isEmpty && Set(titles).count == runs.count
+      && titles.allSatisfy { (1...32).contains($0.count) && !$0.contains(" and ") }
+    let labels = areTitled ? titles : labels
     let compared = ComparedRuns(
       runs, labels: labels, zero: alignment?.words, parameter: parameter, by: try askedMeasure(), in: library)
     return ComparisonData(compared, parameter: parameter)

@@ -37,8 +37,12 @@ enum ComparisonPicture {
       throw Failure(.usage, "\(option) is for one run; a comparison has --form, --from and --to")
     }
     var options = try picture.frame()
-    let titles = Set(data.rows.map { PictureArguments.authorsTitle(of: $0.run.timeline.header) })
-    if picture.title == nil, titles.count == 1 { options.title = titles.first ?? "" }
+    let titles = data.rows.map { PictureArguments.authorsTitle(of: $0.run.timeline.header) }
+    if picture.title == nil, Set(titles).count == 1 { options.title = titles[0] }
+    if picture.title == nil, !picture.output.isEmpty, Set(titles).count > 1, titles != data.rows.map(\.label) {
+      Console.note(
+        "note: the runs have different titles, which are not drawn; --label names each run, --title the sheet")
+    }
     if !picture.output.isEmpty, data.rows.contains(where: { !$0.facts.notes.isEmpty }) {
       Console.note("note: a comparison has no place for the notes of its runs; 'worldline draw' draws them")
     }

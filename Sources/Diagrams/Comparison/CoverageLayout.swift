@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// How fast the same news spreads in several runs: a curve for each in one plot, named where it arrives.
@@ -22,6 +23,8 @@ struct CoverageLayout {
     let nodes: Int
     /// Whether its run ends while more might hear.
     let isStillRising: Bool
+    /// Whether all have heard that are not down at its end.
+    let hasAllRunning: Bool
 
     var isWhole: Bool { reached == nodes }
 
@@ -32,6 +35,7 @@ struct CoverageLayout {
       label = row.label
       end = run.end
       isStillRising = OpenEnd.stillSpreading.measure.value(row.facts) == 1
+      hasAllRunning = row.facts.nodesDownAtEnd.isSuperset(of: row.facts.unreached(by: spread))
       var known: Set<NodeID> = []
       var steps: [(at: Elapsed, share: Double)] = []
       for event in run.timeline.events where event.kind == .learn && event.label == spread.what {
@@ -98,12 +102,16 @@ struct CoverageLayout {
   }
 
   private var key: String {
-    let short = curves.filter { !$0.isWhole }
-    let missing = short.map { curve in
-      let some = "\(curve.nodes - curve.reached) of \(curve.nodes) nodes"
-      return curve.isStillRising
-        ? "\(curve.label) has yet to reach \(some) when its run ends" : "\(curve.label) leaves \(some) without it"
-    }
+    let short = curves.filter { !$0.isWhole && !$0.hasAllRunning }
+    let down = curves.filter { !$0.isWhole && $0.hasAllRunning }.map(\.label)
+    let whose = down.count == curves.count ? "In every run" : "With \(Wording.join(down))"
+    let missing =
+      (down.isEmpty ? [] : ["\(whose), all hear but those that are down"])
+      + short.map { curve in
+        let some = "\(curve.nodes - curve.reached) of \(curve.nodes) nodes"
+        return curve.isStillRising
+          ? "\(curve.label) has yet to reach \(some) when its run ends" : "\(curve.label) leaves \(some) without it"
+      }
     let cuts =
       rowOfCuts != nil
       ? "Hatched above the curves: the network is cut. "

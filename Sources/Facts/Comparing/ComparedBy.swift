@@ -34,7 +34,7 @@ public struct SharedSource: Hashable, Fact {
   }
 }
 
-/// A setting in which runs of one system beside each other differ, though nobody asked for that.
+/// A setting in which runs of one system beside each other differ, though nobody asked for that, or that explains all of them.
 public struct ComparedSetting: Hashable, Fact {
   /// What the setting is called: `fanout`.
   public var key: String
@@ -72,6 +72,16 @@ public struct RunSources: Sendable {
       // A limit that most runs never come to.
       guard setting.key != "duration", values.count == settings.count, Set(values).count > 1 else { return nil }
       return ComparedSetting(key: setting.key, values: values)
+    }
+  }
+
+  /// What bounds the speed of news and is the same in all runs: their topology unless it is complete, and their loss.
+  package var sharedNetwork: [ComparedSetting] {
+    guard settings[0].contains(where: { $0.key == "topology" }) else { return [] }
+    return ["topology", "loss"].compactMap { key in
+      let values = settings.map { run in run.first { $0.key == key }?.value ?? "" }
+      let isTold = Set(values).count == 1 && !["", "complete", "0", "0%"].contains(values[0])
+      return isTold ? ComparedSetting(key: key, values: values) : nil
     }
   }
 

@@ -31,7 +31,10 @@ extension MeasureCatalog {
     let isTimed = answers.allSatisfy { 10 * $0.missing <= $0.count } && answers.contains { $0.aboveZero > 0 }
     let ofClients = isTimed ? "time-to-answer" : ["undone-requests"].first(where: differs)
     // What steady clients see has no cold start in it, and is the same thing in every protocol.
-    let isOfService = hasValues("longest-without-service") && (own.map { $0 == "time-without-leader" } ?? !isTimed)
+    let service = rows("longest-without-service")
+    let isOfService =
+      !service.isEmpty && service.allSatisfy { $0.count > 0 || $0.isCensored }
+      && (own.map { $0 == "time-without-leader" } ?? !isTimed)
     switch gravest.first(where: differs) ?? (isOfService ? "longest-without-service" : own) ?? ofClients
       ?? "messages-sent"
     {
@@ -39,6 +42,11 @@ extension MeasureCatalog {
     case "time-apart" where !areFarApart("time-apart") && areFarApart("bytes-sent"): return named("bytes-sent")
     // News that mostly die out are measured by their residue, unless that is mostly one and the same, as a node that is down makes it.
     case "time-to-all" where rows("time-to-all").contains { $0.missing > $0.count }:
+      // Who has not heard when a run is cut off is no residue.
+      if zip(rows("time-to-all"), rows("still-spreading")).contains(where: { 2 * $1.aboveZero > $0.missing + $0.count })
+      {
+        return named("time-to-all")
+      }
       let residues = rows("nodes-left-out")
       let isFixed = Set(residues.flatMap { [$0.median, $0.max] }).count == 1
       return named(isFixed && differs("last-arrival") ? "last-arrival" : "nodes-left-out")

@@ -165,11 +165,12 @@ public struct ComparedRuns: Sendable {
       && (runs.count == 2 || sources.shared?.seed != nil)
   }
 
-  /// What else differs than the names of the scenarios say.
+  /// The network of all, and what else differs than the names of the scenarios say.
   private var settings: [SettingOfEachRun] {
-    sources.differingSettings.filter { setting in
+    let differing = sources.differingSettings.filter { setting in
       !zip(setting.values, labels).allSatisfy { !$0.isEmpty && $1.lowercased().contains($0.lowercased()) }
-    }.prefix(3).map { SettingOfEachRun(setting: $0) }
+    }
+    return (sources.sharedNetwork + differing.prefix(3)).map { SettingOfEachRun(setting: $0) }
   }
 
   private var about: RunsAbout { RunsAbout(summaries: stories.map { $0.summary() }, source: sources.shared) }

@@ -73,6 +73,9 @@ struct ConvictionsDiffer: TableSentence {
       names.isEmpty ? "nobody" : Wording.join(names.map { Wording.tame($0, limit: 40) })
     }
     let told = zip(who, convictions.suspects).map { "\($0) \($1.count > 1 ? "are" : "is") convicted" }
+    if who.count == 3, Set(who).count == 3, told.joined().count > 50, who.joined().count < 45 {
+      return ["Convicted, run by run: \(who.joined(separator: "; "))"]
+    }
     guard isChange, who.count == 2 else { return by.grouped(told, convictions.labels) }
     return ["\(by.opening): \(told[1])\(convictions.suspects[0].isEmpty ? "" : " instead of \(who[0])")"]
   }

@@ -91,6 +91,7 @@ struct SettingOfEachRun: TableSentence {
   var wordings: [String] {
     let name = Wording.settingName(setting.key)
     let values = setting.values.map(words)
+    if Set(setting.values).count == 1 { return ["\(Wording.capitalised(name)): \(values[0])."] }
     // Long values are not read here, a part of one would be false, and lists would run into each other.
     if values.contains(where: { $0.count > 24 || $0.contains(":") }) { return ["They differ in \(name)."] }
     return [
