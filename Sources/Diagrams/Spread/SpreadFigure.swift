@@ -288,7 +288,9 @@ struct SpreadPage {
     }
     if others > 0, !data.isPart {
       let what = data.facts.misled(about: data.spread).isEmpty ? "other items" : "other versions or items"
-      parts.append("\(Wording.count(others, "telling", digits: true)) of \(what)")
+      // Messages that state a lie in its author's name are counted for no item.
+      let isCounted = data.facts.liars.isEmpty || data.spread.value == nil
+      parts.append("\(isCounted ? Wording.count(others, "telling", digits: true) : "the tellings") of \(what)")
     }
     if data.misnumbered > 0, !data.isPart {
       parts.append("\(Wording.count(data.misnumbered, "telling", digits: true)) with a false version number")

@@ -26,6 +26,7 @@ struct SpreadMap {
   /// More shortcuts are a web however they are laid.
   private static let mostChords = 16
   private static let widestName = 110.0
+  private static let placesOfDial = 12
 
   /// Nil where no node is the source, and where no map fits.
   init?(_ data: SpreadData, _ ground: Ground, left: Double, right: Double, canvas: Canvas) {
@@ -162,7 +163,33 @@ struct SpreadMap {
     }
     for disc in discs { disc.draw(on: &canvas) }
     names?.draw(movedBy: offset, on: &canvas)
+    drawDial(movedBy: offset, on: &canvas)
     return offset.y + layout.height + 4
+  }
+
+  /// Inside a ring whose discs are too small for numbers: the source, and when the news passes some places on either way from it.
+  private func drawDial(movedBy offset: Point, on canvas: inout Canvas) {
+    guard ground.shape == .ring, !hasNumbers, let middle = layout.middle, let source = data.told.first else { return }
+    var taken = names?.boxes(movedBy: offset) ?? []
+    for step in 0..<Self.placesOfDial {
+      let index =
+        (Int(source.node.index) + (step * layout.points.count + Self.placesOfDial / 2) / Self.placesOfDial)
+        % layout.points.count
+      guard let hearer = data.told.first(where: { $0.node == NodeID(index) }) else { continue }
+      let (spoke, number) = (layout.points[index] - middle, data.number(of: hearer.time))
+      let words =
+        hearer.message == nil
+        ? "source" : data.axis.isInRounds ? "round \(number)" : "\(number) \(data.numberUnit.word)"
+      let (way, width) = (spoke * (1 / spoke.length), canvas.width(words, size: Metrics.smallSize))
+      let foot = middle + offset + way * ((layout.radii?.lowerBound ?? spoke.length) - size - 3)
+      let box = Rect(center: foot - way * 12 - Point(way.x * width / 2, way.y * 6), width: width, height: 11)
+      guard !taken.contains(where: box.inset(by: -12).touches) else { continue }
+      taken.append(box)
+      canvas.stroke(.line(foot, foot - way * 6), canvas.theme.rule, width: 1, Tag(.connector), in: .lane)
+      canvas.text(
+        words, size: Metrics.smallSize, color: canvas.theme.ink, at: box.center + Point(0, 4), anchor: .middle,
+        Tag(.label, style: "dial"))
+    }
   }
 
   /// Inside the ring, a shortcut passes over those before it.

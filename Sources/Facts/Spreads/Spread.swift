@@ -112,11 +112,13 @@ extension RunFacts {
   var hasSeveralItems: Bool { spreads.count > 1 && liars.isEmpty && replication == nil }
 
   /// The item to show when none is asked for. Of several that have left their sources, the one that reaches the fewest nodes, or else takes the longest.
-  /// A lie that gets farther than the truth is still a version of it.
+  /// A lie that gets farther than the truth is still a version of it, and one that misleads anybody is the gravest trouble.
   package var chiefSpread: Spread? {
     let passed = hasSeveralItems ? spreads.filter { $0.nodes.count > 1 } : []
-    return passed.min { ($0.nodes.count, $1.stretch.length) < ($1.nodes.count, $0.stretch.length) }
-      ?? widestSpread.map(original)
+    let (widest, few) = (widestSpread.map(original), liars.isEmpty || spreads.count > Episodes.detailed ? [] : spreads)
+    let contested = ([widest].compactMap(\.self) + few.map(original)).first { !misled(about: $0).isEmpty }
+    return contested ?? passed.min { ($0.nodes.count, $1.stretch.length) < ($1.nodes.count, $0.stretch.length) }
+      ?? widest
   }
 
   /// The item that reached most nodes, of equals the first.
