@@ -100,4 +100,24 @@ struct WaitsAndStandstillsTests {
     #expect(told.isSuperset(of: facts.outages.map(\.stretch.from)))
     #expect(!telling.caption.headline.contains("crashes:"), "\(telling.caption.headline)")
   }
+
+  @Test(arguments: seeds)
+  func `nodes are said to count for nothing where their restart brings no commit`(seed: UInt64) throws {
+    let facts = try facts(of: "viewstamped", seed: seed, Self.client, events: overlappingFaults(seed: seed).dropLast())
+    let run = try NaiveRun(file: facts.timeline.written())
+    let remarks = Story(facts).recoveryRemarks().map(\.sentence)
+    let claims = NaiveClaim.all(in: try JSON.reading(facts.json(claimedBy: remarks).utf8))
+    #expect(claims.isEmpty == facts.commitments.contains { $0.at > Instant.zero + .seconds(2) })
+    #expect(claims.allSatisfy { NaiveChecks.byKind[$0.kind]?(run, $0) == true })
+  }
+
+  @Test(arguments: seeds)
+  func `a read that a backup passes on is known by the commit that answers it`(seed: UInt64) throws {
+    let clients = "clients: [{name: [c, d], asks: ['x={n}', get x], after: 90ms, patience: 300ms}]"
+    let facts = try facts(
+      of: "pbft", seed: seed, clients, events: ["at: 1s, pause: leader", "at: 2s, resume: stopped"])
+    let late = Episodes(of: facts).commandFates().filter { $0.begun > Instant.zero + .seconds(3) && $0.done != nil }
+    #expect(!late.isEmpty)
+    for fate in late { #expect(fate.committed.map((fate.begun...(fate.done ?? .never)).contains) == true) }
+  }
 }
