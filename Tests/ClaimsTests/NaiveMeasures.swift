@@ -263,11 +263,16 @@ enum NaiveMeasures {
     let steps = run.events("operation")
     let asked = steps.count { $0.text("phase") == "invoke" }
     guard asked > 8 else { return nil }
-    var (longest, last) = (0, Int?.none)
-    for step in steps where step.text("phase") == "ok" {
-      (longest, last) = (max(longest, step.time - (last ?? step.time)), step.time)
+    let fault = run.events.first { ["crash", "stop", "pause", "partition"].contains($0.kind) }?.time ?? .max
+    var (longest, open, hasServed, since) = (0, 0, false, Int?.none)
+    for step in steps {
+      open += step.text("phase") == "invoke" ? 1 : -1
+      since = since ?? step.time
+      guard step.text("phase") == "ok" else { continue }
+      if hasServed || fault < step.time { longest = max(longest, step.time - (since ?? 0)) }
+      (hasServed, since) = (true, open > 0 ? step.time : nil)
     }
-    let rest = (steps.count < 2 * asked ? run.end : steps[steps.count - 1].time) - (last ?? steps[0].time)
+    let rest = since.map { (open > 0 ? run.end : steps[steps.count - 1].time) - $0 } ?? 0
     return max(longest, rest) > 0 ? (max(longest, rest), rest > longest) : nil
   }
 

@@ -111,6 +111,18 @@ struct WaitsAndStandstillsTests {
     #expect(claims.allSatisfy { NaiveChecks.byKind[$0.kind]?(run, $0) == true })
   }
 
+  @Test(arguments: ["raft", "viewstamped", "quorum-store"], seeds)
+  func `the time without service is that in which clients ask in vain`(system: String, seed: UInt64) throws {
+    let faults = overlappingFaults(seed: seed)
+    for events in [[], faults, faults.dropLast(2), ["at: 1ms, pause: A", "at: 1s, resume: A"]] as [[String]] {
+      guard system != "quorum-store" || !events.joined().contains("follower") else { continue }
+      let facts = try facts(of: system, seed: seed, Self.client, events: events)
+      let (run, gap) = (try NaiveRun(file: facts.timeline.written()), try #require(ServiceRecord(of: facts)).longestGap)
+      #expect(Int(gap.length.microseconds) == NaiveMeasures.byName["longest-without-service"]?(run))
+      #expect((gap.isOpen ? 1 : 0) == NaiveMeasures.byName["unserved"]?(run))
+    }
+  }
+
   @Test(arguments: seeds)
   func `a read that a backup passes on is known by the commit that answers it`(seed: UInt64) throws {
     let clients = "clients: [{name: [c, d], asks: ['x={n}', get x], after: 90ms, patience: 300ms}]"
