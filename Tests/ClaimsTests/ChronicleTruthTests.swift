@@ -214,7 +214,8 @@ struct ChronicleTruthTests {
   @Test func `a primary without a majority is not said to be well, nor is a harmless cut blamed for it`() throws {
     let crashes = try caption("viewstamped", "{at: 2s, crash: B}, {at: 3s, crash: C}, {at: 4s, crash: D}")
     #expect(
-      crashes.headline == "Three crashes: no primary has a majority for 6 s" && count("stays primary", in: crashes) == 0
+      crashes.headline == "Three crashes: no primary has a majority for 6 s, and counting"
+        && count("stays primary", in: crashes) == 0
     )
     let pauses = "{at: 1.9s, pause: B}, {at: 1.9s, pause: C}, {at: 2.1s, resume: stopped}"
     let cut = "{at: 2s, partition: [[E], [others]]}, {at: 8s, heal: all}"

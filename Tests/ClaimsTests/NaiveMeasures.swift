@@ -261,18 +261,17 @@ enum NaiveMeasures {
 
   private static func longestWithoutService(_ run: NaiveRun) -> (length: Int, isOpen: Bool)? {
     let steps = run.events("operation")
-    let asked = steps.count { $0.text("phase") == "invoke" }
-    guard asked > 8 else { return nil }
     let fault = run.events.first { ["crash", "stop", "pause", "partition"].contains($0.kind) }?.time ?? .max
-    var (longest, open, hasServed, since) = (0, 0, false, Int?.none)
+    var (longest, open, since) = (0, 0, Int?.none)
     for step in steps {
       open += step.text("phase") == "invoke" ? 1 : -1
       since = since ?? step.time
       guard step.text("phase") == "ok" else { continue }
-      if hasServed || fault < step.time { longest = max(longest, step.time - (since ?? 0)) }
-      (hasServed, since) = (true, open > 0 ? step.time : nil)
+      if fault < step.time { longest = max(longest, step.time - (since ?? 0)) }
+      since = open > 0 ? step.time : nil
     }
-    let rest = since.map { (open > 0 ? run.end : steps[steps.count - 1].time) - $0 } ?? 0
+    let end = open > 0 ? run.end : steps.last?.time ?? 0
+    let rest = end > fault ? end - (since ?? end) : 0
     return max(longest, rest) > 0 ? (max(longest, rest), rest > longest) : nil
   }
 

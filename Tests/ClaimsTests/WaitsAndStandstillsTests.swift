@@ -117,9 +117,10 @@ struct WaitsAndStandstillsTests {
     for events in [[], faults, faults.dropLast(2), ["at: 1ms, pause: A", "at: 1s, resume: A"]] as [[String]] {
       guard system != "quorum-store" || !events.joined().contains("follower") else { continue }
       let facts = try facts(of: system, seed: seed, Self.client, events: events)
-      let (run, gap) = (try NaiveRun(file: facts.timeline.written()), try #require(ServiceRecord(of: facts)).longestGap)
-      #expect(Int(gap.length.microseconds) == NaiveMeasures.byName["longest-without-service"]?(run))
-      #expect((gap.isOpen ? 1 : 0) == NaiveMeasures.byName["unserved"]?(run))
+      let (run, gap) = (try NaiveRun(file: facts.timeline.written()), ServiceRecord(of: facts)?.longestGap)
+      #expect((gap == nil) == events.isEmpty)
+      #expect(gap.map { Int($0.length.microseconds) } == NaiveMeasures.byName["longest-without-service"]?(run))
+      #expect((gap?.isOpen == true ? 1 : 0) == NaiveMeasures.byName["unserved"]?(run))
     }
   }
 

@@ -29,7 +29,7 @@ struct CommandsFigureTests {
           request.answered.flatMap { answer in
             request.succeeded || request.attempts.allSatisfy { $0.at <= answer.at } ? answer.at : nil
           } ?? facts.end
-        let wait = Double((end - request.at).microseconds) / Double(facts.end.microseconds)
+        let wait = Double((end - request.arrival).microseconds) / Double(facts.end.microseconds)
         #expect(abs(bar.width - max(2, wait * axis.width)) < 0.6, "\(name), seed \(seed)")
       }
     }

@@ -64,8 +64,9 @@ struct OtherFiguresTruthTests: SpaceTimeCases {
         "protocol: viewstamped, nodes: \(4 + seed), duration: 4s, clients: [{name: c, asks: ['x={n}'], start: 500ms, after: 150ms}]",
       seed: seed, "at: 1s, partition: [[others], [leader]], oneWay: true", "at: 2.5s, heal: all")
     let scene = try scene(figure, of: run)
-    #expect(scene.title.hasSuffix("no primary has a majority for 1.5 s") && scene.lintFailures == [])
-    #expect(words(in: scene) { $0.kind == .stripText }.contains { $0.hasPrefix("no majority") })
+    let cost = "no primary \(figure == "post-mortem" ? "with" : "has") a majority for 1.5 s"
+    #expect(scene.title.hasSuffix(cost) && scene.lintFailures == [])
+    #expect(words(in: scene) { $0.kind == .stripText }.contains { $0.hasPrefix("none with a majority") })
     if figure == "post-mortem" { #expect(scene.items.contains { $0.tag.style == "failed" }) }
   }
 

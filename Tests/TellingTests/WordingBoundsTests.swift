@@ -77,11 +77,12 @@ struct WordingBoundsTests {
     #expect(cases.map { words.terms($0.map { Term($0) }) } == ["t2, t3 and t4", "t2 to t5", "between t2 and t6"])
   }
 
-  @Test func `prose is clipped to whole sentences, and keeps its first`() {
+  @Test func `prose is clipped to whole sentences, and keeps its point`() {
+    #expect(say("", "One", ". Two.").clipped(to: 1).marked == "**One**.")
     let prose = say("One. ", "Two", ". Three.")
     #expect(
-      [1, 8, 9, 15, 16].map { prose.clipped(to: $0).marked } == [
-        "One.", "One.", "One. **Two**.", "One. **Two**.", "One. **Two**. Three.",
+      [1, 15, 16].map { prose.clipped(to: $0).marked } == [
+        "One. **Two**.", "One. **Two**.", "One. **Two**. Three.",
       ])
   }
 
