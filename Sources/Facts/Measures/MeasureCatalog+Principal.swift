@@ -33,7 +33,7 @@ extension MeasureCatalog {
     // What steady clients see has no cold start in it, and is the same thing in every protocol.
     let service = rows("longest-without-service")
     let isOfService =
-      !service.isEmpty && service.allSatisfy { $0.count > 0 || $0.isCensored }
+      !service.isEmpty && service.allSatisfy { ($0.count > 0 || $0.isCensored) && $0.missing == $0.bounds.count }
       && (own.map { $0 == "time-without-leader" } ?? !isTimed)
     switch gravest.first(where: differs) ?? (isOfService ? "longest-without-service" : own) ?? ofClients
       ?? "messages-sent"

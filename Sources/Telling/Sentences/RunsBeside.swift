@@ -163,10 +163,8 @@ struct RunsWithoutValue: TableSentence {
 
   var wordings: [String] {
     let missing = row.statistics.missing - failures.number
-    var parts: [String] = []
-    if missing > 0 {
-      let words = MeasureWords(row.measure, isCensored: row.statistics.isCensored)
-      parts.append("\(Wording.count(missing, "run", digits: true)) \(words.missing(in: missing))")
+    var parts = MeasureWords.absences(missing, in: row.statistics, of: row.measure).map {
+      "\(Wording.count($0, "run", digits: true)) \($1)"
     }
     if failures.number > 0 {
       parts.append("\(Wording.count(failures.number, "run", digits: true)) could not be made or aligned")

@@ -56,6 +56,12 @@ struct HalfOfRuns: TableSentence {
     let (measure, statistics) = (runs.measure, runs.statistics)
     let words = MeasureWords(measure, isCensored: statistics.isCensored)
     let all = Wording.digits(statistics.count + statistics.missing)
+    // Said of all runs, a quantile holds only when runs without a value count as beyond every number.
+    if let (count, why) = MeasureWords.absences(statistics.missing, in: statistics, of: measure).first,
+      count < statistics.count + statistics.missing
+    {
+      return ["\(Wording.digits(count)) of \(all) runs \(why)"]
+    }
     guard let median = statistics.median, let most = statistics.max else {
       return [
         all == "1"
@@ -64,10 +70,6 @@ struct HalfOfRuns: TableSentence {
       ]
     }
     if all == "1" { return ["One run: \(words.brief(measure.text(median)))"] }
-    // Said of all runs, a quantile holds only when runs without a value count as beyond every number.
-    if statistics.missing > 0 {
-      return ["\(Wording.digits(statistics.missing)) of \(all) runs \(words.missing(in: statistics.missing))"]
-    }
     let (number, some) = (measure.text(median), statistics.aboveZero)
     if median == 0, some > 0, let having = words.having(some) {
       let share = some > 12 ? Wording.percent(some, of: statistics.count) : Wording.capitalised(Wording.word(some))

@@ -214,6 +214,14 @@ struct MeasureWords: Sendable {
     "longest-without-service": "end without service",
   ]
 
+  /// Of `count` runs without a value: those that end too soon, and apart from them those that have nothing to be measured.
+  static func absences(_ count: Int, in statistics: Statistics, of measure: Measure) -> [(runs: Int, why: String)] {
+    let censored = measure.mayBeCutShort ? statistics.censored.count : 0
+    return [(censored, true), (count - censored, false)].filter { $0.0 > 0 }.map {
+      ($0, MeasureWords(measure, isCensored: $1).missing(in: $0))
+    }
+  }
+
   /// Those that have words of their own.
   static var names: Set<String> { Set(known.keys) }
 

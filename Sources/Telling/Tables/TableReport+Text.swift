@@ -33,10 +33,8 @@ extension TableReport {
   /// What the numbers of a row leave out: "3 runs have no leader to the end"; empty when nothing.
   public func note(on row: Row) -> String {
     let missing = row.statistics.missing - row.failures
-    var parts: [String] = []
-    if missing > 0 {
-      let words = MeasureWords(measure, isCensored: row.statistics.isCensored)
-      parts.append("\(Wording.count(missing, "run", digits: true)) \(words.missing(in: missing))")
+    var parts = MeasureWords.absences(missing, in: row.statistics, of: measure).map {
+      "\(Wording.count($0, "run", digits: true)) \($1)"
     }
     if row.failures > 0 { parts.append("\(Wording.count(row.failures, "run", digits: true)) could not be made") }
     return parts.joined(separator: "; ")
