@@ -23,7 +23,7 @@ struct CommandsFigureTests {
       let bars = scene.items.filter { $0.tag.kind == .panel && ["open", "done"].contains($0.tag.style) }.compactMap(
         \.pathBounds)
       #expect(bars.count == facts.requests.count)
-      for (bar, request) in zip(bars, facts.requests) {
+      for (bar, request) in zip(bars, facts.requests.sorted { $0.arrival < $1.arrival }) {
         // Who asks again after a refusal goes on waiting.
         let end =
           request.answered.flatMap { answer in

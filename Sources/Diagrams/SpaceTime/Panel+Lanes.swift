@@ -223,8 +223,9 @@ extension Panel {
         axes.orientation == .down ? (mark.rect.minY, mark.rect.maxY) : (mark.rect.minX, mark.rect.maxX)
       blocked.append((near - 3)...(far + (mark.kind == .equivocation ? Self.largestBracket - 4 : 3)))
     }
-    // The dot at which a line of a chronicle sets out.
-    for arrow in story.isChronicle ? arrows.map(\.arrow) : [] where arrow.source == lane.node {
+    // The dot at which a request of a texture sets out, or any line of a chronicle.
+    for arrow in story.isChronicle || style.hasBars ? arrows.map(\.arrow) : []
+    where arrow.source == lane.node && (story.isChronicle || arrow.messageClass == .ask) {
       let along = axes.time.position(arrow.start)
       blocked.append((along - 5)...(along + 1))
     }
