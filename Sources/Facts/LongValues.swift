@@ -33,7 +33,9 @@ package final class LongValues: Hashable, Sendable {
   package func hash(into hasher: inout Hasher) { hasher.combine(commands) }
 
   /// Any text of the run, fit for a sentence and of at most `limit` letters.
-  package func tamed(_ text: String, to limit: Int) -> String { abridged(text, toward: limit).tamed(to: limit) }
+  package func tamed(_ text: String, to limit: Int) -> String {
+    abridged(text, toward: limit).isolatedInParts.tamed(to: limit)
+  }
 
   /// The text with the keys and values in it shortened, if it has more than `limit` letters. Its other words stay, and may take more.
   /// O(commands) for the first text that is too long for a limit.

@@ -1,7 +1,8 @@
 /// A name as a row of words, of which some may be left out: "etcd-0.prod-eu-west-1" as "…0…eu…1".
 struct NameWords {
   private let name: String
-  /// Runs of letters or digits; in scripts without blanks between their words, and among emoji, every sign is one.
+  /// Runs of letters or digits; in scripts without blanks between their words, and among emoji, every sign is one. Katakana spell
+  /// words as letters do.
   private var ranges: [Range<String.Index>] = []
   private let words: [Substring]
 
@@ -59,12 +60,15 @@ struct NameWords {
   }
 
   private enum Kind {
-    case letter, digit, sign
+    case letter, digit, katakana, sign
 
     /// Nil for what stands between words.
     init?(_ character: Character) {
-      // The scripts of East Asia begin there.
-      if character.unicodeScalars.contains(where: { $0.value >= 0x2E80 }) {
+      if character == "・" { return nil }
+      if character.unicodeScalars.allSatisfy({ (0x30A1...0x30FF).contains($0.value) }) {
+        self = .katakana
+      } else if character.unicodeScalars.contains(where: { $0.value >= 0x2E80 }) {
+        // The scripts of East Asia begin there.
         self = .sign
       } else if character.isLetter || character.isNumber {
         self = character.isLetter ? .letter : .digit

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Facts
 import Synchronization
 import Timelines
 
@@ -101,11 +102,11 @@ enum Console {
 
 extension String {
   /// Without what steers a terminal or turns the letters round it, so that text out of a file commands nothing; tabs and line
-  /// ends stay.
+  /// ends stay. The isolates that sentences put round names leave no trace.
   var printable: String {
     if utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F || $0 == 0x0A || $0 == 0x09 }) { return self }
     var result = String.UnicodeScalarView()
-    for scalar in unicodeScalars {
+    for scalar in unicodeScalars where !scalar.isIsolate {
       result.append(scalar.isSteering && scalar != "\n" && scalar != "\t" ? "\u{FFFD}" : scalar)
     }
     return String(result)

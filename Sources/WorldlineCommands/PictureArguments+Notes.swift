@@ -50,7 +50,7 @@ extension PictureArguments {
   /// An instant and a few words for every note: "03:25:14 pager" or "03:25:14: pager".
   func annotations(on clock: WallClock?) throws -> [Annotation] {
     try noteLines().map { place, line in
-      let parts = line.split(separator: " ", maxSplits: 1)
+      let parts = line.split(maxSplits: 1, whereSeparator: \.isWhitespace)
       guard parts.count == 2 else {
         throw Failure(.usage, "\(place): '\(line.prefix(60))' is not an instant and words, such as '03:25:14 pager'")
       }

@@ -190,8 +190,8 @@ extension PictureArguments {
       throw Failure(.usage, "--width and --scale must be positive numbers, and --width at most \(Int(Self.widest))")
     }
     options.width = width
-    options.headline = title
-    options.subtitle = subtitle
+    options.headline = title?.isolated
+    options.subtitle = subtitle?.isolated
     return options
   }
 

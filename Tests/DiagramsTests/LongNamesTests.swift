@@ -79,7 +79,7 @@ struct LongNamesTests: SpaceTimeCases {
     let facts = try facts(of: "multi-raft", names + ["E"], "duration: 1s", seed: 1)
     let scene = try Figure.named("groups").scene(facts, FigureOptions(), FixedTextMeasurer())
     let cut = texts(in: scene) { $0.kind == .laneName }.map(\.text.string).prefix(4) + NameCut.fitting(names, to: 16)
-    #expect(cut.allSatisfy { $0.hasPrefix("\u{2068}…") && $0.hasSuffix("\u{2069}") }, "\(cut)")
+    #expect(cut.allSatisfy { $0.hasPrefix("\u{2067}…") && $0.hasSuffix("\u{2069}") }, "\(cut)")
   }
 
   @Test func `without a subtitle a picture still says what all names share`() throws {

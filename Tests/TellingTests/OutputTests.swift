@@ -68,7 +68,7 @@ import Timelines
     #expect(
       story == [
         "**\(String(repeating: "x", count: 23))… crashes**. It is still down at the end.",
-        "**\u{2068}עברית\u{2069} crashes**. It is still down at the end.",
+        "**\u{2067}עברית\u{2069} crashes**. It is still down at the end.",
         "**Node 3 crashes**. It is still down at the end.",
       ])
   }

@@ -116,7 +116,7 @@ struct ContentRow {
       let tails = Dictionary(grouping: all) { $0.suffix(length) }
       // What runs right to left stands between two marks, and must keep both.
       for (number, value) in values.enumerated()
-      where value.words.count > length + 3 && value.words.unicodeScalars.first != "\u{2068}" {
+      where value.words.count > length + 3 && !value.words.isIsolated {
         if heads[value.words.prefix(length)]?.count == 1 {
           values[number].cuts.append(value.words.prefix(length) + "…")
         } else if tails[value.words.suffix(length)]?.count == 1 {

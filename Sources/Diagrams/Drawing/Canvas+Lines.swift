@@ -28,7 +28,12 @@ extension Canvas {
         }
       }
     }
-    return lines
+    var isolates = OpenIsolates()
+    return lines.map { line in
+      let opening = isolates.opening
+      isolates.pass(line)
+      return opening + line + isolates.closing
+    }
   }
 
   /// Numbers and their units stay on one line: "2.29 s" with a blank that does not break.

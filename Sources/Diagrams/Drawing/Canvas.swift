@@ -118,10 +118,22 @@ struct Canvas {
       for share in stride(from: 0.96, through: 0.6, by: -0.04) {
         let narrower = broken(words, space, size: size, width: width * share)
         guard narrower.count == widest.count else { break }
-        if !isOrphan(narrower[narrower.count - 1]) { return narrower.map { merged($0.joined(by: space)) } }
+        if !isOrphan(narrower[narrower.count - 1]) { return set(narrower, space) }
       }
     }
-    return widest.map { merged($0.joined(by: space)) }
+    return set(widest, space)
+  }
+
+  /// The runs of lines of words; each line runs in the direction in which the one before it ends.
+  private func set(_ lines: [[[TextRun]]], _ space: TextRun) -> [[TextRun]] {
+    var isolates = OpenIsolates()
+    return lines.map { words in
+      var runs = merged(words.joined(by: space))
+      let opening = isolates.opening
+      for run in runs { isolates.pass(run.string) }
+      if !runs.isEmpty { runs[0].string = opening + runs[0].string }
+      return runs
+    }
   }
 
   /// The same in lines of at most 75 letters: from the end of longer ones the eye does not find back.

@@ -28,7 +28,8 @@ struct Page {
     }
     let (small, leading) = (Metrics.subtitleSize, Metrics.subtitleLeading)
     draw(
-      title == headline ? "" : Wording.tame(title, limit: 300), size: small, .semibold, theme.muted, distance: 0,
+      title.isolated == headline.isolated ? "" : Wording.tame(title, limit: 300), size: small, .semibold, theme.muted,
+      distance: 0,
       leading: leading, Tag(.subtitle, style: "title"))
     draw(
       headline, size: Metrics.titleSize, .semibold, theme.ink, distance: Metrics.titleLeading,

@@ -10,7 +10,7 @@ extension AuthorsNote {
 
   /// With at most `limit` of its letters.
   func told(in words: Wording, limit: Int) -> Prose {
-    say("", heading(in: words) + ":", " " + words.text(text, limit: limit))
+    say("", heading(in: words) + ":", " " + words.text(text).tamed(to: limit))
   }
 }
 
@@ -36,6 +36,6 @@ struct NoteListed: Description {
   let note: AuthorsNote
 
   func told(in words: Wording) -> String {
-    "\(note.heading(in: words)) at \(words.instant(note.at)): “\(words.text(note.text, limit: 400))”"
+    "\(note.heading(in: words)) at \(words.instant(note.at)): “\(words.text(note.text).tamed(to: 400))”"
   }
 }
