@@ -54,12 +54,12 @@ extension RunFacts {
     for row in shown {
       for (column, cell) in row.enumerated() {
         if column == widths.count { widths.append(0) }
-        if column < row.count - 1 { widths[column] = max(widths[column], cell.count) }
+        if column < row.count - 1 { widths[column] = max(widths[column], cell.cells) }
       }
     }
     return shown.map { row in
       row.enumerated().map { column, cell in
-        column == row.count - 1 ? cell : cell + String(repeating: " ", count: widths[column] - cell.count)
+        column == row.count - 1 ? cell : cell + cell.blanks(to: widths[column])
       }.joined(separator: "  ") + "\n"
     }.joined()
   }

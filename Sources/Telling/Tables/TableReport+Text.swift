@@ -16,11 +16,11 @@ extension TableReport {
       ]
       lines.append([row.label, Wording.digits(statistics.count)] + numbers.map { $0 ?? "–" })
     }
-    let widths = lines[0].indices.map { column in lines.map { $0[column].count }.max() ?? 0 }
+    let widths = lines[0].indices.map { column in lines.map { $0[column].cells }.max() ?? 0 }
     var text = "\(measure.name): \(measure.summary)\n"
     for line in lines {
       let cells = line.enumerated().map { column, cell in
-        let blanks = String(repeating: " ", count: widths[column] - cell.count)
+        let blanks = cell.blanks(to: widths[column])
         return column == 0 ? cell + blanks : blanks + cell
       }
       var padded = cells.dropFirst(parameter.isEmpty ? 1 : 0).joined(separator: "  ")
