@@ -25,18 +25,21 @@ struct LogColumns {
   let columns: [Column]
   let cellWidth: Double
 
-  private static let widest = 56.0
+  /// Where there is room, cells grow with their commands within this.
+  private static let roomy = 56.0...150
   /// With room for a short command.
   private static let narrowest = 42.0
   /// With room for the term alone.
   private static let narrowestOfTerms = 30.0
 
-  init(logs: ReplicatedLogs, nodes: [NodeID], room: Double) {
+  /// - Parameter needed: the width of a cell that holds a command whole.
+  init(logs: ReplicatedLogs, nodes: [NodeID], room: Double, needed: (LabelID) -> Double) {
     let length = max(logs.length, 1)
     let narrowest = logs.hasCommands ? Self.narrowest : Self.narrowestOfTerms
     if Double(length) * narrowest <= room {
       columns = (1...length).map { .entry($0) }
-      cellWidth = min(Self.widest, room / Double(length))
+      let widest = logs.logs.joined().compactMap { $0?.value }.map(needed).reduce(Self.roomy.lowerBound, max)
+      cellWidth = min(widest, Self.roomy.upperBound, room / Double(length))
       return
     }
     let capacity = max(4, Int(room / narrowest))

@@ -87,7 +87,8 @@ struct LogGrid {
     let page = Page(options)
     let top = page.drawHeader(options.headline ?? words.headline, options.subtitle ?? words.subtitle, on: &canvas)
     let columns = LogColumns(
-      logs: logs, nodes: nodes, room: options.width - Metrics.margin - Self.notesWidth - 14 - firstColumn)
+      logs: logs, nodes: nodes, room: options.width - Metrics.margin - Self.notesWidth - 14 - firstColumn
+    ) { canvas.width(timeline.text($0).tamed(to: 40), size: Metrics.labelSize) + 12 }
     let x = { (place: Int) in firstColumn + Double(place) * columns.cellWidth }
     drawIndices(columns, x, y: top + 4, on: &canvas)
     let firstRow = top + 16
