@@ -30,8 +30,7 @@ struct ColumnsLayout {
     let step = nameStep(gap)
     let names = sheet.names(size: Metrics.labelSize, weight: .semibold, width: min(gap * Double(step) - 4, 38), canvas)
     y += Double((heads.map(\.count).max() ?? 1) - 1) * Own.labelLeading + 40
-    let span = sheet.span
-    let axis = SharedAxis(low: span.low, high: span.high, start: y, end: y + Self.height)
+    let axis = sheet.axis(from: y, to: y + Self.height)
     drawAxis(axis, x: left - 6)
     let sieve = sheet.commonSieve(.down, axis)
     var runs: [CompactRun] = []
@@ -67,7 +66,10 @@ struct ColumnsLayout {
 
   private mutating func drawAxis(_ axis: SharedAxis, x: Double) {
     let theme = canvas.theme
-    canvas.stroke(.line(Point(x, axis.start), Point(x, axis.end)), theme.rule, width: 1, Tag(.axis), in: .lane)
+    for piece in axis.pieces {
+      canvas.stroke(
+        .line(Point(x, piece.lowerBound), Point(x, piece.upperBound)), theme.rule, width: 1, Tag(.axis), in: .lane)
+    }
     for (y, words) in axis.ticks {
       canvas.stroke(.line(Point(x - 4, y), Point(x, y)), theme.rule, width: 1, Tag(.axis, style: "tick"), in: .lane)
       canvas.text(

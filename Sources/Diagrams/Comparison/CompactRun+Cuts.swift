@@ -46,7 +46,10 @@ extension CompactRun {
       .hatch(.rect(rect), Hatch(theme.fail.opacity(0.45), width: 1, gap: 5)), Tag(.wall, style: "hatch"), in: .band)
     guard walls.count(where: { $0.lane == wall.lane && $0.along.overlaps(wall.along) }) == 1 else { return }
     let near = layouts.map(\.visible).filter { $0.length(inside: rect.inset(by: -8)) > 0 }.map(\.bounds)
-    guard let room = Intervals.longestGap(in: wall.along, without: near.map { ($0.minX - 5)...($0.maxX + 5) }) else {
+    guard
+      let room = Intervals.longestGap(
+        in: wall.along, without: near.map { ($0.minX - 5)...($0.maxX + 5) } + axes.time.torn)
+    else {
       return
     }
     let centre = Point((room.lowerBound + room.upperBound) / 2, rect.center.y)

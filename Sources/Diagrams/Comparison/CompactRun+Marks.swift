@@ -174,7 +174,9 @@ extension CompactRun {
   private var marks: [(node: NodeID, events: Crowding<(index: Int, event: Event)>)] {
     guard let story, let time else { return [] }
     let kinds: [EventKind] = [.decide, .violation, .detect, .restart]
-    let events = Dictionary(grouping: story.localEvents.filter { kinds.contains($0.event.kind) }, by: \.event.node)
+    let events = Dictionary(
+      grouping: story.localEvents.filter { kinds.contains($0.event.kind) && !time.isTornOut($0.event.time) },
+      by: \.event.node)
     return nodes.map { node in
       let bands = lanes[node]?.stretches.filter { $0.condition == .crowded } ?? []
       // The band of a lane speaks for the restarts in it.
@@ -233,7 +235,7 @@ extension CompactRun {
       guard let part = longest[role] else { continue }
       let word = row.facts.dialect.ribbon(role)
       let width = canvas.width(word, size: Metrics.smallSize, weight: .semibold)
-      let rooms = Intervals.gaps(in: part.from...max(part.from, part.to), without: marks)
+      let rooms = Intervals.gaps(in: part.from...max(part.from, part.to), without: marks + axes.time.torn)
       guard let room = rooms.first(where: { $0.upperBound - $0.lowerBound >= width + 14 }) else { continue }
       let along = room.lowerBound + 8 + width / 2
       let across = axes.across(lane.node)

@@ -63,7 +63,8 @@ struct CompactRun {
     time = window.time
     do throws(DiagramError) {
       // That of the facts has no roles in groups, of which one lane could show only the last.
-      story = try DrawnRun(row.facts.timeline, row.facts, caption: Caption(), options: options)
+      let whole = try DrawnRun(row.facts.timeline, row.facts, caption: Caption(), options: options)
+      story = whole.with(only: window.time.withoutFolded(whole.arrows))
     } catch {
       story = nil
     }
@@ -91,9 +92,22 @@ struct CompactRun {
       arrows = arrows.filter(Traceability(arrows, of: story, effects, advance: advance).canFollow)
     }
     if isPlain { arrows.removeAll { $0.fate == .lost(.down) } }
+    if hasUpkeep, !(time?.folds.isEmpty ?? true) { thinStoppedRounds() }
     untraced = before - arrows.count
     guard isCrowded(1) else { return }
     for place in Self.sieves.indices.dropFirst() where isCrowded(place) { sift(with: place) }
+  }
+
+  /// Of the rounds that a long cut stops, leaves those whose crosses stand apart.
+  private mutating func thinStoppedRounds() {
+    let least = Elapsed(microseconds: Int64(min(20 / axis.scale, 1e18)))
+    var last: [[NodeID]: Instant] = [:]
+    arrows = arrows.filter { arrow in
+      guard arrow.messageClass == .append, arrow.fate == .lost(.partition) else { return true }
+      if let before = last[[arrow.source, arrow.target]], arrow.start - before < least { return false }
+      last[[arrow.source, arrow.target]] = arrow.start
+      return true
+    }
   }
 
   /// Beside runs of other systems that decide otherwise, kinds of messages cannot be compared: all have one pen, and those to a node that
@@ -160,20 +174,36 @@ struct CompactRun {
     let layouts = layouter.layouts(of: arrows)
     for layout in layouts { draw(layout, story, on: &canvas) }
     for wall in walls { draw(wall, axes, beside: layouts, on: &canvas) }
+    for fold in time.folds { draw(fold, axes, on: &canvas) }
     drawMarks(story, axes, on: &canvas)
+  }
+
+  /// With its length where the lanes are broad enough for that; the small print tells it in any case.
+  private func draw(_ fold: TimeMap.Fold, _ axes: Axes, on canvas: inout Canvas) {
+    guard case .routine(let words) = fold.tear, let first = positions.min(), let last = positions.max() else { return }
+    let band = FoldBand(fold: fold, axes: axes, near: first - ribbon - 2, far: last + ribbon + 2)
+    let isStill =
+      row.hasElections && row.hasUpkeep && row.facts.unwritable.contains { $0.from <= fold.from && fold.to <= $0.to }
+    let fitting = (isStill ? ["\(fold.to - fold.from), no writes", "no writes"] : words).filter {
+      canvas.width($0, size: Metrics.smallSize) < band.far - band.near
+    }
+    band.draw(fill: isStill ? canvas.theme.failFill : canvas.theme.panel, words: fitting, on: &canvas)
   }
 
   private func draw(_ lane: Lane, _ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {
     let theme = canvas.theme
     let name = story.timeline.name(lane.node)
     let across = axes.across(lane.node)
+    // A ribbon is a pixel long at least, and no line lies on it.
+    var covered = -Double.infinity
     for stretch in lane.stretches {
       let (from, to) = (axes.time.position(stretch.from), axes.time.position(stretch.to))
+      if stretch.condition.isRibbon { covered = from + 1 }
+      let start = max(from, covered)
       func line(_ width: Double, _ dash: [Double], _ style: String?, round: Bool = false) {
-        // It would lie on the ribbon before it, which is a pixel long at least.
-        if to - from < 1 { return }
+        if to - start < 1 { return }
         canvas.stroke(
-          .line(axes.point(along: from, across: across), axes.point(along: to, across: across)), theme.rule,
+          .line(axes.point(along: start, across: across), axes.point(along: to, across: across)), theme.rule,
           width: width, dash: dash, roundCaps: round, Tag(.lane, node: name, style: style), in: .lane)
       }
       switch stretch.condition {

@@ -94,6 +94,10 @@ public struct ComparisonData: Sendable {
   public var method = ""
   /// Whether rows show where they first differ, and in grey what they share.
   public var showsCourses = true
+  /// What is torn out of the shared axis, in order.
+  var tears: [(from: Instant, to: Instant)] = []
+  /// Nil without any.
+  var endOfTornAxis: Instant?
 
   /// ``ComparisonFigure`` takes 2 to 12 rows, and needs ``matching`` to have a lane.
   public init(

@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 public import Scenes
+import Timelines
 
 /// Runs beside each other on one time axis.
 public enum ComparisonFigure {
@@ -100,6 +101,8 @@ public enum ComparisonFigure {
       return layout.scene()
     case (.spaceTime, _): break
     }
+    let untorn = form == .rows ? data.withoutQuietEnds(after: (options.from ?? .zero) - .zero) : data
+    data = data.torn(options, insteadOf: options.to?.microseconds ?? SharedAxis.reach(of: untorn.rows))
     switch form {
     case .rows:
       var layout = RowsLayout(data, options, canvas)

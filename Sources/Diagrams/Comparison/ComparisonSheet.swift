@@ -36,11 +36,19 @@ struct ComparisonSheet {
 
   /// From where to where the shared axis goes, in microseconds from the zero of each run.
   var span: (low: Int64, high: Int64) {
-    let reach = options.to?.microseconds ?? reach
+    let reach = (data.endOfTornAxis ?? options.to)?.microseconds ?? reach
     // Without a wish the axis begins at zero: an aligned run has its past before it.
     let low = options.from?.microseconds ?? 0
     return (min(low, reach - 1), max(reach, low + 1))
   }
+
+  /// Over its ``span``, between two places on the page.
+  func axis(from start: Double, to end: Double) -> SharedAxis {
+    SharedAxis(low: span.low, high: span.high, without: data.tears, start: start, end: end)
+  }
+
+  /// Where an axis that runs right may end: after a tear, its last number and the unit must have room.
+  var rightmost: Double { page.right - (data.tears.isEmpty ? 0 : 22) }
 
   /// The end of most runs; what a run that is torn there comes to is shown all the same unless it is far off.
   private var reach: Int64 {
@@ -85,7 +93,7 @@ struct ComparisonSheet {
 
   /// Draws the ticks of an axis that runs right, with its words to the left of `limit`.
   func drawTicks(_ axis: SharedAxis, at y: Double, upTo limit: Double? = nil, on canvas: inout Canvas) {
-    canvas.drawAxis(axis.ticks, unit: axis.unit, from: axis.start, to: axis.end, y: y, limit: limit ?? page.right + 10)
+    canvas.drawAxis(axis.ticks, unit: axis.unit, along: axis.pieces, y: y, limit: limit ?? page.right + 10)
   }
 
   // MARK: Words
@@ -149,7 +157,7 @@ struct ComparisonSheet {
     let untraced = runs.reduce(0) { $0 + $1.untraced }
     let why = runs.contains(where: \.isPlain) ? "to a node that is down, or too close to follow" : "too close to follow"
     let others = untraced > 0 ? "\(Wording.count(untraced, "message", digits: true)) \(why)" : nil
-    let parts = hiddenLanes + [messages, others].compactMap(\.self) + more
+    let parts = hiddenLanes + data.wordsOnSkips + [messages, others].compactMap(\.self) + more
     return parts.isEmpty ? "" : "Not drawn: \(parts.joined(separator: "; "))."
   }
 

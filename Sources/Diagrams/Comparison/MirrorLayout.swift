@@ -21,8 +21,7 @@ struct MirrorLayout {
     self.canvas = canvas
     laneNames = sheet.names(size: Metrics.labelSize, weight: .semibold, width: Own.widestName, canvas)
     names = sheet.page.left + laneNames.width
-    let span = sheet.span
-    axis = SharedAxis(low: span.low, high: span.high, start: names + 10, end: sheet.page.right - 8)
+    axis = sheet.axis(from: names + 10, to: sheet.rightmost - 8)
     gap = max(6, min(40, 240 / Double(max(sheet.shownLanes.count, 1))))
   }
 

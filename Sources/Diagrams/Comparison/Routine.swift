@@ -47,7 +47,7 @@ extension MessageClass {
 }
 
 extension Event {
-  fileprivate var isHappening: Bool { !isMessage && kind != .timer && kind != .note }
+  var isHappening: Bool { !isMessage && kind != .timer && kind != .note }
 }
 
 extension ComparisonData.Row {
@@ -103,7 +103,7 @@ extension ComparisonData {
   func withoutQuietEnds(after start: Elapsed) -> ComparisonData {
     let lasts = isOfLeading ? rows.map(\.lastOfLeading) : rows.map(\.lastHappening)
     let known = lasts.compactMap(\.self).sorted()
-    guard !known.isEmpty else { return self }
+    guard !known.isEmpty, tears.isEmpty else { return self }
     // Enough to see what has become of every node, and the same in all rows.
     let margin = Elapsed(microseconds: known[(known.count - 1) / 2].microseconds / 5)
     var data = self

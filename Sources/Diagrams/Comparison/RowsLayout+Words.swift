@@ -126,7 +126,8 @@ extension RowsLayout {
   }
 
   private func name(_ node: NodeID, _ row: ComparisonData.Row) -> String {
-    row.run.timeline.name(node).tamed(to: 120)
+    let name = row.run.timeline.name(node)
+    return name.tamed(to: 120) + (laneNames.isNumbered && laneNames[name].hasPrefix("#") ? " (\(laneNames[name]))" : "")
   }
 
   /// Words begin at `x`, or as far before it as they need.
@@ -194,7 +195,8 @@ extension CompactRun {
     let parting = row.divergence.map { row.run.zero + $0 }
     let isMarked = row.divergingNode == nodes[lane + 1] && parting.map { isInTheWay($0, $0) } ?? false
     let next = lanes[nodes[lane + 1]]?.stretches ?? []
-    return !isMarked && !arrows.contains { passes($0) && isInTheWay($0.start, $0.end) }
+    return !isMarked && !time.torn.contains(where: along.overlaps)
+      && !arrows.contains { passes($0) && isInTheWay($0.start, $0.end) }
       && next.allSatisfy { $0.condition == .up(.follower) || !isInTheWay($0.from, $0.to) }
   }
 }

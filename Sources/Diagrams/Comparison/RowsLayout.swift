@@ -55,7 +55,7 @@ struct RowsLayout {
     column =
       data.hasValues || options.width < Metrics.leastWithColumn ? nil : NumbersColumn(data.numbers, upTo: right, canvas)
     let beyond = data.hasValues ? right - Metrics.columnWidth : column?.left
-    let end = beyond.map { $0 - Metrics.columnGap } ?? right - 4
+    let end = beyond.map { $0 - Metrics.columnGap } ?? sheet.rightmost - 4
     axis = Self.axis(sheet, canvas, start: names + 9, end: end)
     yardstick = curves.isEmpty ? Yardstick(data, on: axis) : nil
   }
@@ -69,8 +69,8 @@ struct RowsLayout {
       return row.end.microseconds > high
         || row.stop != nil && row.facts.cuts.isEmpty && 3 * (at - low) > 2 * (row.end.microseconds - low)
     }
-    guard sheet.options.to == nil, sheet.data.hasValues || endWithOutcomes else {
-      return SharedAxis(low: low, high: high, start: start, end: end)
+    guard sheet.options.to == nil, sheet.data.tears.isEmpty, sheet.data.hasValues || endWithOutcomes else {
+      return sheet.axis(from: start, to: end)
     }
     let reach = high
     for row in sheet.data.rows where row.end.microseconds <= reach {

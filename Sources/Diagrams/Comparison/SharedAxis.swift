@@ -9,27 +9,40 @@ struct SharedAxis {
   /// Where the axis begins and ends on the page, along it.
   let start: Double
   let end: Double
+  /// Of distances as instants.
+  private let time: TimeMap
   private let step: TickStep
 
-  init(low: Int64, high: Int64, start: Double, end: Double) {
+  /// Enough for the length of what it hides, in pixels.
+  private static let tearWidth = 21.0
+
+  init(low: Int64, high: Int64, without tears: [(from: Instant, to: Instant)] = [], start: Double, end: Double) {
     self.low = low
     self.high = max(high, low + 1)
     self.start = start
     self.end = end
-    let scale = (end - start) / Double(self.high - low)
-    step = TickStep.fitting(
-      scale: scale, spacing: 60, upTo: Instant(microseconds: max(abs(low), abs(self.high))))
+    time = TimeMap(
+      Instant(microseconds: low)...Instant(microseconds: self.high), without: tears,
+      foldWidth: min(Self.tearWidth, (end - start) / Double(2 * tears.count + 1)),
+      start: start, length: end - start
+    ) { ["\($1 - $0) skipped", "+\($1 - $0)"] }
+    let farthest = Instant(microseconds: max(abs(low), abs(self.high)))
+    let step = TickStep.fitting(scale: time.scale, spacing: tears.isEmpty ? 60 : 40, upTo: farthest)
+    self.step = tears.isEmpty ? step : step.shortened(upTo: farthest)
   }
 
   /// Pixels per microsecond.
-  var scale: Double { (end - start) / Double(high - low) }
+  var scale: Double { time.scale }
 
-  func position(_ distance: Elapsed) -> Double { start + Double(distance.microseconds - low) * scale }
+  /// The parts that are to scale, in pixels.
+  var pieces: [ClosedRange<Double>] { time.windows.map { $0.start...max($0.start, $0.end) } }
 
-  func holds(_ distance: Elapsed) -> Bool { low <= distance.microseconds && distance.microseconds <= high }
+  func position(_ distance: Elapsed) -> Double { time.extrapolated(.zero + distance) }
+
+  func holds(_ distance: Elapsed) -> Bool { !time.isFolded(.zero + distance) }
 
   var ticks: [(along: Double, words: String)] {
-    step.ticks(from: Instant(microseconds: low), to: Instant(microseconds: high)).map { tick in
+    time.windows.flatMap { step.ticks(from: $0.from, to: $0.to) }.map { tick in
       let words = tick < .zero ? "−" + step.label(Instant(microseconds: -tick.microseconds)) : step.label(tick)
       return (position(tick - .zero), words)
     }
@@ -44,8 +57,18 @@ struct SharedAxis {
     let from = max(first, run.zero + Elapsed(microseconds: low))
     let to = run.zero + min(row.end, Elapsed(microseconds: high))
     guard from < to else { return nil }
-    let window = TimeMap.Window(from: from, to: to, start: position(from - run.zero), end: position(to - run.zero))
-    return (from, to, TimeMap(windows: [window], folds: [], scale: scale))
+    func own(_ distance: Instant) -> Instant { min(max(run.zero + (distance - .zero), from), to) }
+    func place(_ distance: Instant) -> Double { position(own(distance) - run.zero) }
+    let windows = time.windows.map {
+      TimeMap.Window(from: own($0.from), to: own($0.to), start: place($0.from), end: place($0.to))
+    }
+    let folds = time.folds.map {
+      TimeMap.Fold(from: own($0.from), to: own($0.to), start: $0.start, end: $0.end, tear: $0.tear)
+    }
+    return (
+      from, to,
+      TimeMap(windows: windows.filter { $0.from < $0.to }, folds: folds.filter { $0.from < $0.to }, scale: scale)
+    )
   }
 
   /// Whether a run goes on beyond the end of the axis.

@@ -196,6 +196,8 @@ extension Canvas {
   mutating func draw(_ axis: ValueAxis, at y: Double, limit: Double) {
     if axis.isEmpty { return }
     let (ticks, unit) = axis.ticks
-    drawAxis(ticks, unit: unit, from: axis.start, to: axis.end, y: y, limit: limit, isToScale: !axis.isLogarithmic)
+    drawAxis(
+      ticks, unit: unit, along: [axis.start...max(axis.start, axis.end)], y: y, limit: limit,
+      isToScale: !axis.isLogarithmic)
   }
 }

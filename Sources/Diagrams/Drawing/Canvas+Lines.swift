@@ -67,10 +67,12 @@ extension Canvas {
   ///
   /// - Parameter isToScale: whether equal steps are equal lengths, which the lint then checks.
   mutating func drawAxis(
-    _ ticks: [(along: Double, words: String)], unit: String, from start: Double, to end: Double, y: Double,
+    _ ticks: [(along: Double, words: String)], unit: String, along pieces: [ClosedRange<Double>], y: Double,
     limit: Double, isToScale: Bool = true
   ) {
-    stroke(.line(Point(start, y), Point(end, y)), theme.rule, width: 1, Tag(.axis), in: .lane)
+    for piece in pieces {
+      stroke(.line(Point(piece.lowerBound, y), Point(piece.upperBound, y)), theme.rule, width: 1, Tag(.axis), in: .lane)
+    }
     var shown: [(words: String, x: Double, right: Double)] = []
     let behind = unit.isEmpty ? 0 : width(unit, size: Metrics.smallSize) + 4
     for (x, words) in ticks {

@@ -15,6 +15,9 @@ extension TimeMap {
   /// The width of one of many tears, and of the routine before and after it, in pixels. Who leads when a fault comes is seen after it.
   private static let narrow = (fold: 26.0, before: 7.0, after: 19.0)
 
+  /// Between the disc of a note and the tear after it, in pixels.
+  private static let roomOfDisc = 16.0
+
   /// Whether its tears are so many that each has only a sliver of routine beside it.
   var isTornOften: Bool { folds.contains { $0.end - $0.start < Metrics.rightFold - 1 } }
 
@@ -33,13 +36,23 @@ extension TimeMap {
       let many = TimeMap(story, tearingManyOf: pauses, start: start, length: length)
       for case let other? in [few, many] where isCramped && other.scale > 3 * scale { torn = other }
     }
+    // A note in quiet time needs room for its flag, and no routine round it.
+    let chosen = Array(pauses.prefix(torn?.folds.count ?? 0))
+    if story.facts.notes.contains(where: { chosen.map(\.to).contains($0.at) && chosen.map(\.from).contains($0.at) }),
+      let narrow = TimeMap(story, tearingManyOf: chosen, before: Self.roomOfDisc, start: start, length: length),
+      narrow.scale > 1.15 * scale
+    {
+      torn = narrow
+    }
     guard let torn else { return nil }
     self = torn
   }
 
   /// With as many tears as give the largest scale, and little routine beside each; `pauses` come longest first.
-  private init?(_ story: DrawnRun, tearingManyOf pauses: [Pause], start: Double, length: Double) {
-    let (fold, before, after) = Self.narrow
+  private init?(
+    _ story: DrawnRun, tearingManyOf pauses: [Pause], before: Double = narrow.before, start: Double, length: Double
+  ) {
+    let (fold, _, after) = Self.narrow
     func room(_ count: Int) -> Double { length - Double(count) * (fold + before + after) }
     func scale(_ count: Int) -> Double { room(count) / Double(story.rest(without: pauses.prefix(count))) }
     let counts = (0...pauses.count).prefix { room($0) >= length / 5 }
@@ -127,9 +140,17 @@ extension TimeMap {
     _ story: DrawnRun, without hidden: [(from: Instant, to: Instant)], within: ClosedRange<Instant>? = nil,
     foldWidth: Double, start: Double, length: Double
   ) {
+    self.init(
+      within ?? story.window, without: hidden, foldWidth: foldWidth, start: start, length: length, words: story.routine)
+  }
+
+  /// The same of any `span`, with the `words` for what lies between two instants.
+  init(
+    _ span: ClosedRange<Instant>, without hidden: [(from: Instant, to: Instant)], foldWidth: Double, start: Double,
+    length: Double, words: (Instant, Instant) -> [String]
+  ) {
     let hidden = hidden.sorted { $0.from < $1.from }
-    let shown = zip(
-      [within?.lowerBound ?? story.from] + hidden.map(\.to), hidden.map(\.from) + [within?.upperBound ?? story.to])
+    let shown = zip([span.lowerBound] + hidden.map(\.to), hidden.map(\.from) + [span.upperBound])
     let time = shown.reduce(Elapsed.zero) { $0 + ($1.1 - $1.0) }
     let scale = (length - Double(hidden.count) * foldWidth) / Double(time.microseconds)
     var windows: [Window] = []
@@ -138,8 +159,9 @@ extension TimeMap {
       windows.append(Window(from: from, to: to, start: begin, end: begin + Double((to - from).microseconds) * scale))
     }
     let folds = zip(windows, windows.dropFirst()).map { before, after in
-      let words = story.routine(from: before.to, to: after.from)
-      return Fold(from: before.to, to: after.from, start: before.end, end: after.start, tear: .routine(words))
+      Fold(
+        from: before.to, to: after.from, start: before.end, end: after.start,
+        tear: .routine(words(before.to, after.from)))
     }
     self.init(windows: windows, folds: folds, scale: scale)
   }

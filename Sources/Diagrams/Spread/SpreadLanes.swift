@@ -133,7 +133,7 @@ struct SpreadLanes {
     for (flight, line) in zip(flights, lines) { label(flight, line, &labels, on: &canvas) }
     let step = TickStep.fitting(scale: scale, spacing: 70, upTo: window.upperBound)
     let ticks = step.ticks(from: window.lowerBound, to: window.upperBound).map { (x($0), step.label($0)) }
-    canvas.drawAxis(ticks, unit: step.unit, from: start, to: page.right, y: bottom, limit: page.right + 10)
+    canvas.drawAxis(ticks, unit: step.unit, along: [start...max(start, page.right)], y: bottom, limit: page.right + 10)
     return bottom + 32
   }
 
