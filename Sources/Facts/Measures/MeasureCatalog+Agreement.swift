@@ -22,7 +22,7 @@ extension MeasureCatalog {
       "longest-without-service", "the longest that steady clients ask and nothing succeeds, once there is a fault"
     ) {
       ServiceRecord(of: $0)?.longestGap.length.microseconds
-    }.about(.steadyClients).cutShort(by: .unserved),
+    }.about(.clientsUnderFaults).cutShort(by: .unserved),
     .counting("stale-reads", "reads that miss a write which was acknowledged before they began") {
       $0.dialect.capabilities.has(.registers) ? $0.staleReads.count : nil
     }.about(.registers),

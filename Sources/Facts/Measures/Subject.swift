@@ -11,7 +11,7 @@ enum Subject {
   case transactions
   case registers
   case clients
-  case steadyClients
+  case clientsUnderFaults
   case news
   case oneItem
   case accusations
@@ -44,7 +44,7 @@ extension RunFacts {
     case .chains: capabilities.has(.chain)
     case .suspicions: !detections.isEmpty
     case .clients: !requests.isEmpty
-    case .steadyClients: ServiceRecord(of: self) != nil
+    case .clientsUnderFaults: ServiceRecord(of: self) != nil
     case .news: !spreads.isEmpty && replication == nil
     // What is heard first says little where there are several items.
     case .oneItem: spreads.count == 1 && replication == nil

@@ -111,7 +111,9 @@ public struct ComparedRuns: Sendable {
       let unfinished = ComparedValues(end, names, facts.map(end.value))
       return EndsUnfinished(
         by: by, number: number, unfinished: unfinished, hasNames: !sources.seedsDiffer,
-        leader: chosen.isVacancy ? leader : nil)
+        leader: chosen.isVacancy ? leader : nil,
+        areOthersApart: number.measure.openEnd == .unfinished
+          && zip(facts, chosen.isCutShort).contains { !$1 && $0.replication?.divergences.last?.stretch.isOpen == true })
     }
     if chosen.isRough { return TimesUnsure(by: by, number: number, times: chosen.words) }
     if runs.count == 2, number.values.allSatisfy({ $0 != nil }) {

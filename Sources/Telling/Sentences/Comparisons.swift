@@ -73,7 +73,7 @@ struct ConvictionsDiffer: TableSentence {
       names.isEmpty ? "nobody" : Wording.join(names.map { Wording.tame($0, limit: 40) })
     }
     let told = zip(who, convictions.suspects).map { "\($0) \($1.count > 1 ? "are" : "is") convicted" }
-    if who.count == 3, Set(who).count == 3, told.joined().count > 50, who.joined().count < 45 {
+    if who.count > 2, Set(who).count == who.count, told.joined().count > 50, who.joined().count < 45 {
       return ["Convicted, run by run: \(who.joined(separator: "; "))"]
     }
     guard isChange, who.count == 2 else { return by.grouped(told, convictions.labels) }
@@ -129,11 +129,14 @@ struct EndsUnfinished: TableSentence {
   let hasNames: Bool
   /// "a primary", where the number is a time without one.
   var leader: String?
+  /// Whether replicas are apart at the end of another run too, if only for a short time.
+  var areOthersApart = false
 
   var wordings: [String] {
     let words = MeasureWords(number.measure, isCensored: true)
     let open = number.labels.indices.filter { unfinished.values[$0] == 1 && number.values[$0] != nil }
-    let (all, ending) = (number.labels.count, words.missing(in: open.count))
+    let longest = "\(open.count == 1 ? "ends in its" : "end in their") longest time with replicas apart"
+    let (all, ending) = (number.labels.count, areOthersApart ? longest : words.missing(in: open.count))
     // This cannot be counted: other runs may end in a short time without one.
     let plain = leader.map { "\(open.count == 1 ? "ends" : "end") without \($0)" } ?? ending
     if open.count == all { return ["\(all == 2 ? "Both" : "All \(Wording.word(all))") runs \(plain)"] }
