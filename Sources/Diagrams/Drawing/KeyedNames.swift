@@ -19,7 +19,8 @@ struct KeyedNames {
       let rests = ShownNames(short.names, size: size, weight: weight, width: room, canvas)
       if rests.key.isEmpty {
         fitted = rests
-        key = "Names are \("\(short.shared.prefix)…\(short.shared.suffix)".tamed(to: 240))."
+        key =
+          "Names are \("\(short.shared.prefix)…\(short.shared.suffix)".tamed(to: 240))\(short.shared.suffix.isEmpty ? "" : ".")"
       }
     }
     isNumbered = !fitted.key.isEmpty

@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// One node in one quorum.
@@ -13,16 +14,21 @@ enum QuorumDisc: CaseIterable {
   case standIn
   /// Has said no to a transaction.
   case refuser
+  /// Could have been counted, were it not down.
+  case down
   case outside
 
   static let radius = 8.0
 
-  static func of(_ node: NodeID, in quorum: Quorum, refuser: NodeID?) -> QuorumDisc {
+  static func of(_ node: NodeID, in quorum: Quorum, _ words: QuorumTelling) -> QuorumDisc {
     if quorum.members.contains(node) {
       return node == quorum.decider ? .decider : quorum.access?.holders.contains(node) == false ? .standIn : .member
     }
-    if node == refuser { return .refuser }
+    if node == words.refuser { return .refuser }
     if node == quorum.decider { return .coordinator }
+    if quorum.access?.holders.contains(node) ?? !quorum.late.contains(node), words.isDown(node, for: quorum) {
+      return .down
+    }
     return (quorum.access?.holders ?? quorum.late).contains(node) ? .late : .outside
   }
 
@@ -36,6 +42,7 @@ enum QuorumDisc: CaseIterable {
       case .standIn: (18.5, canvas.theme.append)
       case .refuser: (26, canvas.theme.fail)
       case .late: (5.5, canvas.theme.rule)
+      case .down: (3, canvas.theme.fail)
       case .outside: (1.2, canvas.theme.rule)
       }
     canvas.fill(
@@ -63,6 +70,10 @@ enum QuorumDisc: CaseIterable {
     case .late:
       canvas.fill(circle, theme.appendFill, Tag(.knockout), in: .mark)
       canvas.stroke(circle, theme.append, width: isSmall ? 0.8 : 1.2, dash: isSmall ? [] : [2, 2.4], tag, in: .mark)
+    case .down:
+      let arm = Point(0.75, -0.75) * radius
+      if !isSmall { canvas.stroke(.circle(centre, radius: radius * 0.75), theme.fail, width: 1.1, tag, in: .mark) }
+      canvas.stroke(.line(centre - arm, centre + arm), theme.fail, width: 1.1, tag, in: .mark)
     case .outside where isSmall: canvas.fill(.circle(centre, radius: 1), theme.rule, tag, in: .mark)
     case .outside, .coordinator:
       let ring = Path.circle(centre, radius: radius * 0.75)

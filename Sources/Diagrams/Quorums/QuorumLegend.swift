@@ -30,9 +30,10 @@ enum QuorumLegend {
           canvas.add(.hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.legend), in: .mark)
         })
     }
-    if tables.contains(where: \.hasThreads) {
+    if tables.contains(where: { !$0.threads.isEmpty }) {
+      let which = tables.contains { !$0.threads.isEmpty && $0.threads != $0.words.pair?.shared } ? "one of those " : ""
       entries.append(
-        Page.LegendEntry(words: "in both of the two that share least", swatchWidth: 18) { canvas, point in
+        Page.LegendEntry(words: "\(which)in both of the two that share least", swatchWidth: 18) { canvas, point in
           let centre = Point(point.x + 9, point.y)
           canvas.fill(.circle(centre, radius: 5), theme.append, Tag(.legend), in: .mark)
           canvas.stroke(.circle(centre, radius: 8), theme.ink, width: 1.8, Tag(.legend), in: .front)
@@ -44,8 +45,8 @@ enum QuorumLegend {
   /// Nil where no table has such a disc.
   private static func disc(_ kind: QuorumDisc, in tables: [QuorumTable]) -> Page.LegendEntry? {
     let having = tables.filter { table in
-      table.words.rows.contains { row in
-        table.nodes.contains { QuorumDisc.of($0, in: row, refuser: table.words.refuser) == kind }
+      table.drawnRows.contains { row in
+        table.nodes.contains { QuorumDisc.of($0, in: row, table.words) == kind }
       }
     }
     guard let radius = having.map(\.radius).max() else { return nil }
@@ -60,6 +61,7 @@ enum QuorumLegend {
       case .coordinator: stores > 0 ? "asked by the client, not counted" : "decides by the others alone"
       case .standIn: "counted, in place of a replica"
       case .refuser: "said no"
+      case .down: stores == having.count ? "a replica that is down" : "down"
       case .outside: "not in it"
       }
     // Tables beside each other may have the one and the other.

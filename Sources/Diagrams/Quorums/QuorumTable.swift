@@ -9,6 +9,9 @@ struct QuorumTable {
   let words: QuorumTelling
   let nodes: [NodeID]
   let heads: QuorumHeads
+  /// The nodes whose thread joins the two rows that tell most. Among small discs many would hide all else: there only that of the headline has one.
+  let threads: [NodeID]
+  private let places: [QuorumRows.Place]
   /// The middles of the columns, parallel to `nodes`.
   private let columns: [Double]
   /// Of a disc.
@@ -55,8 +58,16 @@ struct QuorumTable {
     columns = nodes.indices.map { start + gap * (Double($0) + 0.5) }
     radius = min(QuorumDisc.radius, gap > 14 ? gap * 0.36 : gap * 0.41)
     barWidth = gap < Self.leastGap.discs ? gap * (gap > 2 ? 0.75 : 1) : nil
-    heads = QuorumHeads(nodes.map { timeline.name($0) }, gap: gap, mayTilt: !isNarrow, canvas)
+    let shared = words.pair?.shared ?? []
+    threads = radius >= 5 || shared.count <= 3 ? shared : [words.witness].compactMap(\.self)
+    let notable = (threads + (involved.count <= 12 ? involved : [])).compactMap(nodes.firstIndex)
+    heads = QuorumHeads(nodes.map { timeline.name($0) }, first: notable, gap: gap, mayTilt: !isNarrow, canvas)
+    places = QuorumRows.arranged(
+      words.rows.count, keeping: words.pairPlaces + words.rowsAfterFaults,
+      partners: words.isOfReadsAndWrites ? words.partners : [], most: QuorumsFigure.mostRows)
   }
+
+  var drawnRows: [Quorum] { places.compactMap { if case .row(let row) = $0 { words.rows[row] } else { nil } } }
 
   /// What the heads of the columns leave open; may be empty.
   var key: String {
@@ -69,7 +80,7 @@ struct QuorumTable {
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
     var y = heads.draw(at: columns, from: top, liars: Set(words.liars.map { timeline.name($0) }), on: &canvas)
     var middles: [Int: Double] = [:]
-    for place in QuorumRows.arranged(words.rows.count, keeping: words.pairPlaces, most: QuorumsFigure.mostRows) {
+    for place in places {
       switch place {
       case .row(let row):
         middles[row] = y
@@ -126,7 +137,7 @@ struct QuorumTable {
     let (quorum, theme) = (words.rows[row], canvas.theme)
     for (x, node) in zip(columns, nodes) {
       draw(
-        QuorumDisc.of(node, in: quorum, refuser: words.refuser), at: Point(x, y), name: timeline.name(node), on: &canvas
+        QuorumDisc.of(node, in: quorum, words), at: Point(x, y), name: timeline.name(node), on: &canvas
       )
     }
     let (x, size) = right == nil ? (left, Metrics.labelSize) : (left + 24, 13)
@@ -149,16 +160,27 @@ struct QuorumTable {
       tabular: true, Tag(.tick))
     canvas.text(
       words.size(of: quorum), size: 13, weight: .semibold, color: theme.ink, at: Point(right, y + 1), Tag(.label))
-    guard let partner = words.partners[row] else { return bottom }
-    let shared = quorum.shared(with: words.rows[partner])
-    let weight: TextRun.Weight = shared.isEmpty ? .semibold : .regular
-    let sharing = canvas.lines(
-      of: words.sharing(shared, with: partner + 1).replacing("with row ", with: "with\u{A0}row\u{A0}"),
-      size: Metrics.smallSize, weight: weight, width: end + 8 - right)
-    canvas.text(
-      lines: sharing, size: Metrics.smallSize, leading: 14, weight: weight,
-      color: shared.isEmpty && words.isBreach ? theme.fail : theme.muted, at: Point(right, y + 15), Tag(.label))
-    return max(bottom, y + 1 + 14 * Double(sharing.count))
+    return max(bottom, drawSharing(of: row, below: Point(right, y + 1), on: &canvas))
+  }
+
+  /// What a row has to do with earlier ones; returns the last baseline.
+  private func drawSharing(of row: Int, below place: Point, on canvas: inout Canvas) -> Double {
+    var last = place
+    func say(_ text: String, _ weight: TextRun.Weight, _ color: Color) {
+      for line in canvas.lines(of: text, size: Metrics.smallSize, weight: weight, width: end + 8 - place.x) {
+        last.y += 14
+        canvas.text(line, size: Metrics.smallSize, weight: weight, color: color, at: last, Tag(.label))
+      }
+    }
+    if let partner = words.partners[row] {
+      let shared = words.rows[row].shared(with: words.rows[partner])
+      say(
+        words.sharing(shared, with: partner + 1).replacing("with row ", with: "with\u{A0}row\u{A0}"),
+        shared.isEmpty ? .semibold : .regular, shared.isEmpty && words.isBreach ? canvas.theme.fail : canvas.theme.muted
+      )
+    }
+    if let concurrency = words.concurrency(ofRow: row) { say(concurrency, .regular, canvas.theme.muted) }
+    return last.y
   }
 
   private func drawFold(_ rows: Range<Int>, y: Double, on canvas: inout Canvas) {
@@ -175,17 +197,13 @@ struct QuorumTable {
 
   // MARK: The pair that tells most
 
-  /// Among small discs many threads would hide all else.
-  var hasThreads: Bool { (1...(radius < 5 ? 3 : Int.max)).contains(words.pair?.shared.count ?? 0) }
-
   /// Rings round what the two share, and between them each such node's thread through time.
   private func drawPair(_ middles: [Int: Double], on canvas: inout Canvas) {
     guard let pair = words.pair, let first = middles[pair.first], let second = middles[pair.second] else { return }
     if words.isBreach { return drawBreach(first, second, on: &canvas) }
-    guard hasThreads else { return }
     let theme = canvas.theme
     let ring = max(radius * 1.45, 3.5)
-    for (x, name) in columns(of: pair.shared) {
+    for (x, name) in columns(of: threads) {
       let thread = Path.roundedRect(
         Rect(minX: x - ring, minY: first - ring, maxX: x + ring, maxY: second + ring), radius: ring)
       canvas.fill(thread, theme.panel, Tag(.panel, node: name, style: "thread"), in: .ground)
@@ -209,12 +227,13 @@ struct QuorumTable {
         .hatch(band, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.mark, style: "breach"), in: .ground)
     }
     let x = to + (right == nil ? 5 : 9)
-    for (end, middle) in [(first, (first + second) / 2 - 9), (second, (first + second) / 2 + 9)] {
+    // Beside a row between them the cross would seem to be of that.
+    let centre = Point(x, second - 21)
+    for (end, middle) in [(first, centre.y - 9), (second, centre.y + 9)] {
       canvas.stroke(
         .polyline([Point(to + 1, end), Point(x, end), Point(x, middle)]), theme.fail, width: 1.6,
         Tag(.mark, style: "breach"), in: .mark)
     }
-    let centre = Point(x, (first + second) / 2)
     for slope in [-1.0, 1] {
       canvas.stroke(
         .line(centre - Point(4.5, 4.5 * slope), centre + Point(4.5, 4.5 * slope)), theme.fail, width: 2.2,

@@ -20,6 +20,10 @@ package struct QuorumTelling {
   package let liars: [NodeID]
   /// Who has said no to a transaction.
   package let refuser: NodeID?
+  /// The first row after each of the first few faults.
+  package let rowsAfterFaults: [Int]
+  /// By node: when it is known to be down. Only looked up.
+  private let outages: [NodeID: [Outage]]
   private let nodes: Count
   private let lesson: any Headline
   private let notes: [any Remark]
@@ -31,6 +35,10 @@ package struct QuorumTelling {
     self.rows = rows
     liars = Set(facts.liars.map(\.node)).sorted()
     refuser = facts.veto?.refuser
+    rowsAfterFaults = facts.faults.map(\.from).sorted().prefix(3).compactMap { fault in
+      rows.firstIndex { $0.at > fault }
+    }
+    outages = Dictionary(grouping: facts.outages.filter { $0.isDown && $0.provenance == .logged }, by: \.node)
     let accesses = ReadsAndWrites(rows)
     self.accesses = accesses
     let overlap = QuorumOverlap(accesses == nil ? rows : [])
@@ -48,7 +56,7 @@ package struct QuorumTelling {
         "failed requests", facts.requests.count { !$0.succeeded && $0.answered.map { $0.at >= facts.begin } == true })
       notes =
         (meeting.map { [$0 as any Remark] } ?? []) + [CountedInQuorums(quorums: rows)]
-        + (failed.number > 0 ? [RequestsWithoutQuorum(requests: failed)] : [])
+        + (failed.number > 0 ? [RequestsWithoutQuorum(requests: failed, goesOn: facts.end < facts.header.end)] : [])
       return
     }
     partners = rows.indices.map { $0 > 0 ? $0 - 1 : nil }
@@ -102,7 +110,24 @@ package struct QuorumTelling {
   /// The rows that must be seen.
   package var pairPlaces: [Int] { pair.map { [$0.first, $0.second] } ?? [] }
 
+  /// The one of the nodes that the ``pair`` shares which the headline names.
+  package var witness: NodeID? { (lesson as? WitnessRemembers)?.witness }
+
   // MARK: Rows
+
+  /// Whether a node is down when a quorum is complete; never of a row that stands for several.
+  package func isDown(_ node: NodeID, for quorum: Quorum) -> Bool {
+    quorum.count == 1
+      && outages[node]?.contains { $0.stretch.from < quorum.at && (quorum.at < $0.stretch.to || $0.stretch.isOpen) }
+        == true
+  }
+
+  /// "began before 9 ended", of a read that need not meet that write of its key.
+  package func concurrency(ofRow row: Int) -> String? {
+    guard rows[row].kind == .read, let read = rows[row].access else { return nil }
+    return rows[..<row].lastIndex { $0.kind == .write && $0.access?.key == read.key && $0.at >= read.since }
+      .map { "began before \($0 + 1) ended" }
+  }
 
   private func row(_ quorum: Quorum) -> QuorumRow { QuorumRow(quorum: quorum, nodes: nodes) }
 

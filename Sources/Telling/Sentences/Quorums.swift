@@ -81,9 +81,10 @@ struct WitnessRemembers: Headline {
   let second: Quorum
   let overlap: QuorumOverlap
 
+  /// One that did not count is the better one.
+  var witness: NodeID? { overlap.shared.first { $0 != first.decider && $0 != second.decider } ?? overlap.shared.first }
+
   func wordings(in words: Wording) -> [String] {
-    // One that did not count is the better witness.
-    let witness = overlap.shared.first { $0 != first.decider && $0 != second.decider } ?? overlap.shared.first
     let (then, now) = (words.dialect.short(first.term), words.dialect.short(second.term))
     let all = "\(words.dialect.hasQuorumsByPhase ? "In this run any" : "Any") two quorums share a node"
     let name = witness.map(words.name) ?? ""
@@ -289,10 +290,14 @@ struct TermsWithoutQuorum: Remark {
 /// "Two more requests failed, and have no row."
 struct RequestsWithoutQuorum: Remark {
   let requests: Count
+  /// Whether the run goes on, so that a client may yet succeed by asking again.
+  let goesOn: Bool
 
   func told(in words: Wording) -> Prose {
     let count = Wording.capitalised(Wording.count(requests.number, "more request"))
-    return say("", count, " failed, and \(requests.number == 1 ? "has" : "have") no row.")
+    let has = requests.number == 1 ? "has" : "have"
+    let fate = goesOn ? "\(has) met only refusals \(words.byTheEnd)" : "failed"
+    return say("", count, " \(fate), and \(has) no row.")
   }
 }
 
