@@ -13,7 +13,7 @@ struct ContentRow {
     var cuts: [String] = []
     /// How many a set holds; nil for other values.
     var items: Int?
-    /// Tells it from those that read the same and are held at the same time: 0 for the first of them, 1 for the next.
+    /// Tells it from those that read the same and are held at the same time: 0 for the one that is held last, 1 for the one before.
     var twin = 0
     /// The number of the value from which it differs only in its clock.
     var original: Int?
@@ -56,8 +56,9 @@ struct ContentRow {
       if let original = one.original { ends[original] = max(ends[original], one.held.to) }
     }
     var alike: [String: [Int]] = [:]
-    for number in contents.indices where !values[number].words.isEmpty {
-      let others = alike[values[number].words, default: []].filter { ends[$0] > contents[number].held.from }
+    func rank(_ number: Int) -> (Instant, Int) { (ends[number], contents[number].original == nil ? number : -number) }
+    for number in contents.indices.sorted(by: { rank($0) > rank($1) }) where !values[number].words.isEmpty {
+      let others = alike[values[number].words, default: []].filter { contents[$0].held.from < ends[number] }
       let taken = Set(others.map { values[$0].twin })
       while taken.contains(values[number].twin) { values[number].twin += 1 }
       alike[values[number].words] = others + [number]
@@ -100,7 +101,7 @@ struct ContentRow {
   /// The number by which a block knows a value: one for all that differ only in their clocks.
   func original(of number: Int) -> Int { value(number).original ?? number }
 
-  /// What may stand for a value, the best first. Twins have primes, and from the fifth on their numbers, except where no twin stands beside them.
+  /// What may stand for a value, the best first. Twins have primes, and from the fifth on their numbers, except in words about all of them.
   func wordings(of number: Int, isAlone: Bool = false) -> [String] {
     let value = value(number)
     guard !value.words.isEmpty else { return ["#\(number)"] }

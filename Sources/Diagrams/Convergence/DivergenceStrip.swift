@@ -66,7 +66,7 @@ struct DivergenceStrip {
       bracket.draw(above: y, on: &canvas)
     }
     canvas.text(
-      "all", size: Metrics.smallSize, color: canvas.theme.muted,
+      keys == nil ? "all" : "below", size: Metrics.smallSize, color: canvas.theme.muted,
       at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
     let agreements = Stretch.gaps(
       between: (divergences.singles + divergences.crowds.map(\.stretch)).sorted { $0.from < $1.from },

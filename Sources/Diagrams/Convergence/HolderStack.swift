@@ -130,7 +130,7 @@ struct HolderStack {
     on canvas: inout Canvas
   ) {
     let gaps = Intervals.gaps(in: band.steps[0].minX...band.steps[band.steps.count - 1].maxX, without: time.torn)
-    for words in row.wordings(of: band.number, isAlone: !band.isApart) {
+    for words in row.wordings(of: band.number) {
       let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold) + 6
       let rooms = gaps.flatMap { stride(from: $0.lowerBound, through: $0.upperBound - width, by: 3) }.map { left in
         let steps = band.steps.filter { $0.maxX > left && $0.minX < left + width }

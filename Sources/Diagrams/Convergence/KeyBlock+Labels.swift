@@ -141,7 +141,7 @@ extension KeyBlock {
     }
     if case .value(let number) = holding {
       (wordings, style, isHatched) = (
-        row.wordings(of: number, isAlone: !cell.isApart), "\(title) #\(number)", row.value(number).hasSiblings
+        row.wordings(of: number), "\(title) #\(number)", row.value(number).hasSiblings
       )
     }
     for words in wordings {

@@ -207,10 +207,7 @@ struct KeyBlocks {
 
   private func endWords(_ contents: Int, _ row: ContentRow, _ canvas: Canvas) -> String {
     guard contents > 0 else { return story.wordsOfBlank(in: row) }
-    let hasTwin = lasts(in: row).contains {
-      $0.contents != contents && row.value($0.contents).words == row.value(contents).words
-    }
-    return row.wordings(of: contents, isAlone: !hasTwin).first {
+    return row.wordings(of: contents).first {
       canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= Self.widestEnd
     }
       ?? "#\(contents)"

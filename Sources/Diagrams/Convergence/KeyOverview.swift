@@ -129,12 +129,14 @@ struct KeyOverview {
     let down = story.seen.lastingFalls.map(\.node)
     let contents = (held.first { !down.contains($0.node) } ?? held[0]).contents
     let values = contents > 0 && !row.values.isEmpty ? row.wordings(of: contents, isAlone: true) : []
+    // "Agree on nothing" would say the opposite.
+    func upon(_ value: String) -> String { ["nothing", "deleted"].contains(value) ? ": \(value)" : " on \(value)" }
     guard held.allSatisfy({ $0.contents == contents }) else {
-      return values.flatMap { ["all that run agree on \($0)", "the rest agree on \($0)"] } + [
+      return values.flatMap { ["all that run agree\(upon($0))", "the rest agree\(upon($0))"] } + [
         "all that run agree", "the rest agree",
       ]
     }
-    return values.isEmpty ? ["agree"] : values.flatMap { ["agree on \($0)", $0] }
+    return values.isEmpty ? ["agree"] : values.flatMap { ["agree\(upon($0))", $0] }
   }
 
   /// Writes that would hide each other have one mark, that of a lost one if there is any. Returns the room that the marks take.

@@ -17,6 +17,8 @@ extension Story {
       return NoneDecides(decisions: Count("decisions", 0), messages: facts.messages)
     }
     guard let item = facts.spreads.first, !facts.hasRoles else { return nil }
+    // That every replica has heard of a key does not mean that they hold the same.
+    if facts.replication?.divergences.isEmpty == false { return nil }
     if facts.spreads.count > 1 { return itemsEverywhere }
     // Only what the mail missed is no count of the spread itself.
     let method = SpreadMethod(of: item, in: facts.timeline, told: facts.dialect)

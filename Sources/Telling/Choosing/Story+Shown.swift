@@ -16,6 +16,8 @@ extension Story {
     if let conflict = facts.replication?.conflicts.first(where: { isShown($0.node) }) {
       return MeetsConflict(conflict: conflict)
     }
-    return nil
+    guard let divergences = facts.replication?.divergences, let last = divergences.last else { return nil }
+    guard last.stretch.isOpen else { return AgreeWithin(divergences: divergences) }
+    return NotAllAgree(divergence: last, replicas: Count("replicas", facts.nodes.count))
   }
 }

@@ -31,3 +31,13 @@ struct MeetsConflict: Headline {
     ["\(words.name(conflict.node)) finds concurrent writes of \(words.text(conflict.key, limit: 16))"]
   }
 }
+
+/// "Not all five replicas agree at the end": those that are drawn may.
+struct NotAllAgree: Headline {
+  let divergence: Replication.Divergence
+  let replicas: Count
+
+  func wordings(in words: Wording) -> [String] {
+    ["Not all of the \(Wording.count(replicas.number, "replica")) agree \(words.atTheEnd)"]
+  }
+}
