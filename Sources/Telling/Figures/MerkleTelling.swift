@@ -30,7 +30,8 @@ package struct MerkleTelling {
   }
 
   /// What stands over the bill.
-  package var price: Prose { ExchangeCosts(bill: bill).told(in: words) }
+  package var price: Prose { cost.told(in: words) }
+  private var cost: ExchangeCosts { ExchangeCosts(bill: bill, isComplete: exchange.isComplete) }
 
   private func remarks(isNamed: Bool) -> [any Remark] {
     var remarks: [any Remark] = [HashesCompared(exchange: exchange)]
@@ -56,6 +57,6 @@ package struct MerkleTelling {
 
   /// All that is said beside the trees.
   package var sentences: [any Sentence] {
-    [lesson, TreesCompared(exchange: exchange), ExchangeCosts(bill: bill)] + remarks(isNamed: false)
+    [lesson, TreesCompared(exchange: exchange), cost] + remarks(isNamed: false)
   }
 }

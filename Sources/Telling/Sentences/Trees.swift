@@ -76,9 +76,12 @@ struct RecordsCrossed: Remark {
 /// "**The bill: 1,332 bytes**, about 19 % of what sending everything takes."
 struct ExchangeCosts: Remark {
   let bill: Bill
+  /// One that is cut short has saved nothing.
+  let isComplete: Bool
 
   func told(in words: Wording) -> Prose {
     let price = "The bill: \(Wording.count(bill.bytes, "byte", digits: true))"
+    guard isComplete else { return say("", price, " for all that was sent, whether or not it arrived.") }
     // Sizes that no run has would overflow in a ratio.
     guard let all = bill.everything?.bytes, max(all, bill.bytes) < 1 << 48 else { return say("", price, ".") }
     if all == 0 { return say("", price, ", where there is no record to send yet.") }
@@ -109,12 +112,12 @@ struct ExchangeFalsified: Remark {
   }
 }
 
-/// "**Two more comparisons** are not drawn."
+/// "**Two more exchanges** are not drawn."
 struct OtherComparisons: Remark {
   let others: Count
 
   func told(in words: Wording) -> Prose {
-    let which = Wording.capitalised(Wording.count(others.number, "more comparison"))
+    let which = Wording.capitalised(Wording.count(others.number, "more exchange"))
     return say("", which, " \(others.number == 1 ? "is" : "are") not drawn.")
   }
 }
