@@ -2,6 +2,7 @@ import Dialects
 import Facts
 import Scenes
 import Telling
+import Timelines
 
 /// Ways between states that are no neighbours run under the row, the short ones first, each on a level of its own. Those to
 /// and from being down run straight through these levels.
@@ -37,10 +38,11 @@ extension MachineDrawing {
   }
 
   /// Being down is one box under all states from which nodes fell or into which they came back. The words of these ways
-  /// stand in it, under their arrows. Returns the y below.
+  /// stand in it, under their arrows; it has none where a node is down throughout. Returns the y below.
   private func drawDown(_ falls: [Bracket], at top: Double, _ row: MachineGeometry, on canvas: inout Canvas) -> Double {
     let states = Set(falls.map { max($0.way.from, $0.way.to) }).sorted()
-    guard let first = states.first, let last = states.last else { return top - 20 }
+    guard !states.isEmpty || history.stays.contains(where: { $0.crashed > .zero }) else { return top - 20 }
+    let (first, last) = (states.first ?? 0, states.last ?? 0)
     var bottom = top
     for state in states {
       let own = falls.filter { max($0.way.from, $0.way.to) == state }.sorted { $0.index < $1.index }

@@ -106,7 +106,15 @@ public struct StateHistory: Hashable, Sendable {
         walkers[index].goDown(at: event.time)
       case .note where timeline.isWipe(place): walkers[index].forget(at: event.time)
       case .request where walkers[index].isDown: continue
-      case .restart: walkers[index].restart(at: event.time)
+      case .restart:
+        walkers[index].restart(at: event.time)
+        if timeline.retiresByRestart(place + 1),
+          let step = reader.read(timeline.events[place + 1], place + 1, state: walkers[index].state)
+        {
+          walkers[index].enter(step.state, at: event.time)
+          if isInside { visitors[step.state].insert(event.node) }
+        }
+      case .retire where timeline.retiresByRestart(place): continue
       case .pause, .resume: walkers[index].pause(event.kind == .pause, at: event.time)
       case .state where event.role == .unknown: walkers[index].vanish(at: event.time)
       default: break
@@ -146,6 +154,15 @@ public struct StateHistory: Hashable, Sendable {
   /// How often the way was taken, whatever the cause.
   public func count(from: Int?, to: Int) -> Int {
     transitions.filter { $0.from == from && $0.to == to }.reduce(0) { $0 + $1.count }
+  }
+}
+
+extension Timeline {
+  /// Whether that event says that a node no longer tells others as it comes back: then it never is back in its old state.
+  fileprivate func retiresByRestart(_ index: Int) -> Bool {
+    guard index > 0, index < events.count else { return false }
+    let (before, event) = (events[index - 1], events[index])
+    return event.kind == .retire && (before.kind, before.node, before.time) == (.restart, event.node, event.time)
   }
 }
 
