@@ -158,7 +158,7 @@ struct UsualCaseTests: SpaceTimeCases {
       }
       #expect(
         cells.count { $0.wholeMatch(of: /(late )?yes( [0-9].*)?/) != nil } == count(.receive, .yes), "seed \(seed)")
-      #expect(cells.count { $0 == "yes lost" } == count(.drop, .yes), "seed \(seed)")
+      #expect(cells.count { $0 == "“yes” lost" } == count(.drop, .yes), "seed \(seed)")
       expectTruth(of: scene, "seed \(seed)")
     }
     #expect(tables >= 6)

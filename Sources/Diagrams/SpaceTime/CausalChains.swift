@@ -273,7 +273,7 @@ struct CausalChains {
       if !answers.contains(where: choice.kept.contains) { choice.offer(answers, knotsEach: 3, upTo: 2 * Self.crowd) }
     }
     // A broadcast that lacks only a few of its lines would seem to pass those nodes over.
-    for first in choice.kept where !first.isAnswer && round(of: first).isEmpty {
+    for first in choice.kept where round(of: first).isEmpty {
       let fan = sequel(of: first.departure).filter { $0.type == first.type && !$0.isDoomed }
       let missing = fan.filter(choice.left.contains)
       if missing.count * 4 <= fan.count { choice.offer(missing, knotsEach: 4) }

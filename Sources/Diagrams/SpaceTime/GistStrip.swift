@@ -29,6 +29,11 @@ struct GistStrip {
     let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
     let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zooms)
     var losses = zooms.isEmpty ? [] : Self.commonLosses(among: wanted, in: overview)
+    // Where losses are ticks, those that are enlarged have theirs too.
+    let enlargedArrows = losses.isEmpty ? [] : zooms.flatMap(\.arrows)
+    losses += between.filter { [story = overview.story] in
+      $0.isLostByChance && story.contains($0.end) && enlargedArrows.contains($0) && !story.piercesWall($0, among: lanes)
+    }
     let others = wanted.filter { !losses.contains($0) }
     let key = zooms.isEmpty ? others.filter { isSteep || fewer.contains($0) } : Self.withoutBlots(others, in: overview)
     // Where no wall stands, a node that misses its leader has crosses in place of its ticks.

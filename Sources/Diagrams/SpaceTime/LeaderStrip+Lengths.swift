@@ -7,14 +7,21 @@ extension LeaderStrip {
   /// "nobody for 181 ms" above the blocks that are too narrow to say so, where these are few and their ends are known.
   func drawLengthsOfSlivers(above y: Double, on canvas: inout Canvas) {
     guard !story.facts.isImported || story.showsDecisive, !story.facts.header.isOrder, crowds.isEmpty else { return }
-    let slivers = placed.map(\.block).filter { block -> Bool in
-      guard block.isNone || block.length != nil, story.from < block.from, block.to < story.to, block.from < block.to,
-        block.length != nil || !story.facts.isImported
-      else { return false }
-      return block.total != nil
-        || !saysEnough(block, in: time.unfolded(time.block(block.from, block.to, below: y)), canvas)
+    func room(_ block: Block) -> Rect { time.unfolded(time.block(block.from, block.to, below: y)) }
+    let standstills = placed.map(\.block).filter { block -> Bool in
+      guard story.from < block.from, block.to < story.to, block.from < block.to else { return false }
+      return block.length != nil || block.isNone && !story.facts.isImported
     }.sorted { $0.from < $1.from }
-    guard slivers.count <= 4 || story.isChronicle else { return }
+    let narrow = standstills.filter { $0.total != nil || !saysEnough($0, in: room($0), canvas) }
+    guard !narrow.isEmpty, narrow.count <= 4 || story.isChronicle else { return }
+    // The shortest must not be the only one with a number.
+    let slivers =
+      standstills.count > 4
+      ? narrow
+      : standstills.filter { block in
+        narrow.contains { $0.from == block.from }
+          || words(for: block, in: room(block), canvas)?.contains(where: \.isNumber) == false
+      }
     // Each has its length, if need be without its name.
     var named = Set<Instant>()
     func labels(naming named: Set<Instant>) -> [Length] {
@@ -66,6 +73,7 @@ extension LeaderStrip {
       } ?? ""
     let inside = words(for: block, in: time.unfolded(time.block(block.from, block.to, below: 0)), canvas)
     if inside == name, block.earliest == nil, let length = block.length { return length }
+    if inside == name, block.length == nil, block.total == nil { return "\(block.to - block.from)" }
     let isBare = block.total != nil && inside == nil
     return (isNamed ? (isBare ? "on and off: " : "") + "\(name) for " : "")
       + (block.total.map { "\($0.length) in all" } ?? block.length ?? "\(block.to - block.from)")

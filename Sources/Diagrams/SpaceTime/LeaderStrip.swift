@@ -182,7 +182,9 @@ struct LeaderStrip {
   private static func standstill(_ proven: Stretch, of gap: Stretch, called word: String, in story: DrawnRun) -> Block {
     var block = Block(from: proven.from, to: proven.to, words: [word], isNone: true)
     // No total counts it. Where a fault draws it out, it is a standstill all the same.
-    if story.showsDecisive, gap.isStartUp, !gap.isOpen, let fault = story.firstFault, story.facts.hasRoles {
+    if story.showsDecisive || story.facts.isImported, gap.isStartUp, !gap.isOpen, let fault = story.firstFault,
+      story.facts.hasRoles
+    {
       block.isStartUp = gap.to < fault
       block.words = block.isStartUp ? ["start-up", "start"] : ["\(word) yet", word]
       return block

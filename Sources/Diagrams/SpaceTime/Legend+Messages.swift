@@ -79,18 +79,19 @@ extension Legend {
   /// Counts messages that a plot leaves out, by what they are: "not drawn: 46 answers, 4 requests, 6 to a node that is down".
   static func entries(counting arrows: [Arrow], opening: String, width: Double) -> [Page.LegendEntry] {
     let doomed = arrows.contains { $0.fate == .lost(.partition) } ? "that cannot arrive" : "to a node that is down"
-    let kinds = [
-      ("routine message", "routine messages"), ("request", "requests"), ("answer", "answers"),
-      (doomed, doomed), ("lost", "lost"),
-    ]
-    var messages = kinds.map { _ in Set<Int>() }
-    var seen: Set<Int> = []
-    for arrow in arrows where seen.insert(arrow.message).inserted {
-      let kind = arrow.isDoomed ? 3 : arrow.isLost ? 4 : arrow.isAnswer ? 2 : arrow.messageClass == .ask ? 1 : 0
-      messages[kind].insert(arrow.message)
+    func kind(_ arrow: Arrow) -> Int {
+      arrow.isDoomed ? 3 : arrow.isLost ? 4 : arrow.isAnswer ? 2 : arrow.messageClass == .ask ? 1 : 0
     }
-    let parts = zip(kinds, messages.map(\.count)).filter { $1 > 0 }.map { words, count in
-      "\(count.formattedWithSeparators) \(count == 1 ? words.0 : words.1)"
+    var seen: Set<Int> = []
+    let messages = Dictionary(grouping: arrows.filter { seen.insert($0.message).inserted }, by: kind)
+    // A proposal, or a step of an election, is no routine.
+    let isRoutine = messages[0, default: []].allSatisfy { $0.messageClass == .append && $0.detail.isEmpty }
+    let rest = isRoutine ? "routine message" : messages.count > 1 ? "other message" : "message"
+    let kinds = [
+      (rest, rest + "s"), ("request", "requests"), ("answer", "answers"), (doomed, doomed), ("lost", "lost"),
+    ]
+    let parts = (isRoutine ? [0, 1, 2, 3, 4] : [1, 2, 3, 4, 0]).compactMap { kind in
+      messages[kind].map { "\($0.count.formattedWithSeparators) \($0.count == 1 ? kinds[kind].0 : kinds[kind].1)" }
     }
     let lines = width < 660 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
     return lines.map { Page.LegendEntry(words: "\(opening): \($0)", swatchWidth: -7) { _, _ in } }

@@ -120,10 +120,17 @@ extension Panel {
     return "\(votes) of \(story.timeline.nodes.count) \(story.dialect.words[.vote].many)"
   }
 
+  /// Whether an overview says at both ends of an outage what happens there.
+  private var namesOutages: Bool {
+    (story.facts.isImported || axes.lanes.count > 4) && style.isOverview && !style.isOfPostMortem
+      && story.facts.outages.count <= 2
+  }
+
   /// Whether restarts are few enough to have words beside their rings; in a story, one of which no remark tells.
   private func saysReturn(at instant: Instant) -> Bool {
-    story.showsKeyMessages && story.facts.outages.count <= 2
-      && (axes.orientation == .right || !story.caption.callouts.contains { $0.at == instant })
+    namesOutages
+      || story.showsKeyMessages && story.facts.outages.count <= 2
+        && (axes.orientation == .right || !story.caption.callouts.contains { $0.at == instant })
   }
 
   /// More words than these crowd a plot.
@@ -367,22 +374,23 @@ extension Panel {
   }
 
   private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
-    // What is only inferred has no instant for words to stand at.
-    guard stretch.provenance == .logged, !stretch.isConcluded, !stretch.isUnproven else { return nil }
+    // What is only inferred has no instant for words to stand at, but for the ringed cross of a node.
+    let isSilence = stretch.provenance != .logged && stretch.condition == .crashed && namesOutages
+    guard stretch.provenance == .logged || isSilence, !stretch.isConcluded, !stretch.isUnproven else { return nil }
     let deed: (words: String, color: Color)
     switch stretch.condition {
     // A remark in the margin stands right beside it.
     case .crashed
     where story.showsGist && !style.quotesNotes && story.caption.callouts.contains { $0.at == stretch.from }:
       return nil
-    case .crashed: deed = ("crashes", theme.fail)
+    case .crashed: deed = (isSilence ? "falls silent" : "crashes", theme.fail)
     // The words on its handover stand there, or the discs of many steps.
     case .stopped where style.isOfPostMortem && story.seen.outages.count > 2,
       .stopped where style.isOfPostMortem && story.seen.handovers.contains { $0.node == lane.node }:
       return nil
     case .stopped: deed = ("stops", theme.ink)
     case .paused: deed = ("pauses", theme.ink)
-    case .up(.leader) where style.isOverview:
+    case .up(.leader) where style.isOverview && !lane.restarts.contains(stretch.from):
       if namesTermsInRibbons || ribbonsSayWhoLeads, !needsWordsBeside(stretch) { return nil }
       if lane.stretches.contains(where: { $0.isUnproven && $0.from == stretch.to }) { return nil }
       // One that goes on after a pause has led before.

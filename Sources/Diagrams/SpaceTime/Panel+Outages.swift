@@ -30,7 +30,10 @@ extension Panel {
       let y = axes.across(outage.node)
       let crossing = lines.filter { $0.minY - 9 < y && y < $0.maxY + 9 }.map { $0.minX...$0.maxX }
       let sides = boxes.filter { $0.minY < y && y < $0.maxY }.flatMap { [$0.minX...$0.minX, $0.maxX...$0.maxX] }
-      guard from < to, let room = Intervals.longestGap(in: from...to, without: taken(on: lane) + crossing + sides)
+      let requests = marks.filter { $0.node == outage.node && $0.kind == .request }.map { axes.time.position($0.at) }
+        .map { ($0 - 8)...($0 + 8) }
+      guard from < to,
+        let room = Intervals.longestGap(in: from...to, without: taken(on: lane) + crossing + sides + requests)
       else { return nil }
       let state = (outage.provenance == .logged ? "" : "appears ") + (outage.kind == .pause ? "paused" : "down")
       let length = Wording.length(of: outage.stretch)

@@ -17,7 +17,7 @@ struct TrafficBars {
   /// that a gist spares.
   private var binned = 0
   private var folded = 0
-  private var spared = (all: 0, byChance: 0)
+  private var spared = (all: 0, byChance: 0, offLanes: 0)
   /// Whether any is known to be lost.
   private var hasLosses = false
   /// The largest counts.
@@ -69,6 +69,7 @@ struct TrafficBars {
       let node = story.laneOfBar(for: arrow)
       guard !isSpared, isCovered?(node, arrow.end) != true, let row = rows[Int(node.index)] else {
         spared.all += once
+        if rows[Int(node.index)] == nil { spared.offLanes += once }
         if isByChance { spared.byChance += once }
         continue
       }
@@ -191,7 +192,9 @@ struct TrafficBars {
   var leftOut: [Page.LegendEntry] {
     guard spared.all > 0 else { return [] }
     let chance = spared.byChance > 0 ? ", \(spared.byChance.formattedWithSeparators) of them lost by chance" : ""
-    let what = spared.all == 1 ? "message" : "replies and others"
+    let what =
+      spared.all == 1
+      ? "message" : spared.offLanes == spared.all ? "to or from nodes without a lane" : "replies and others"
     return [
       Page.LegendEntry(words: "not in bars: \(spared.all.formattedWithSeparators) \(what)\(chance)", swatchWidth: -7) {
         _, _ in

@@ -34,6 +34,8 @@ struct VoteMatrix {
 
   /// Up to this many votes and requests for them are read from their arrows.
   private static let mostArrows = 30
+  /// Of more candidates than these, key messages do not show who has voted for whom.
+  private static let mostRivals = 4
   private static let mostRows = 8
   private static let rowsBelowEnlargement = 3...5
   private static let lanes = 4...9
@@ -55,7 +57,7 @@ struct VoteMatrix {
       enlarged.contains { $0.from <= election.start && election.start <= $0.to }
     }
     // Nor is there where the headline is about one moment.
-    if story.showsGist, overview.options.enlargements,
+    if story.showsGist, overview.options.enlargements, split.allSatisfy({ $0.candidacies.count <= Self.mostRivals }),
       isShown || Self.count(votesOf: split) <= Self.mostArrows || story.caption.focus != nil
     {
       return nil
@@ -127,7 +129,7 @@ struct VoteMatrix {
     }
     if let vote = votes.first(where: \.isGrant) ?? votes.first {
       let word = word(for: vote, among: isPlain ? [] : row.arrows)
-      return vote.lost == nil ? Cell(words: "\(word) sent", look: .idle) : Cell(words: "\(word) lost", look: .lost)
+      return vote.lost == nil ? Cell(words: "“\(word)” sent", look: .idle) : Cell(words: "“\(word)” lost", look: .lost)
     }
     let asks = row.arrows.filter { $0.messageClass == .ask && $0.target == voter }
     guard let last = asks.last, asks.allSatisfy({ $0.isLost && $0.end <= story.to }) else {

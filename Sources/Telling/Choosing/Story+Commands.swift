@@ -18,7 +18,9 @@ extension Story {
 
   /// The longest wait of steady clients.
   func serviceRemarks() -> [Draft] {
-    facts.longestServiceGap.map { [Draft(ServesAgain(gap: $0), at: $0.to, Weight.servesAgain)] } ?? []
+    guard let gap = facts.longestServiceGap else { return [] }
+    let server = facts.requests.first { $0.confirmed == gap.to }?.answered?.node
+    return [Draft(ServesAgain(gap: gap), at: gap.to, node: server, Weight.servesAgain)]
   }
 
   /// An entry that a majority held and that was overwritten all the same, and logs that a new leader found to differ.
