@@ -20,8 +20,9 @@ extension Overview {
     let (plain, facts) = (Overview(whole, options, canvas), whole.facts)
     let marked = whole.caption.callouts.map(\.at) + options.annotations.map(\.at) + facts.faults.map(\.from)
     let changes = whole.localEvents.filter { $0.event.kind == .state }.map(\.event.time)
+    let troubles = facts.faults + facts.unwritable + (facts.weakness?.stretches ?? [])
     guard let first = marked.min(), let victory = facts.leaderships.first?.stretch.from,
-      let last = (marked + changes + (facts.faults + facts.unwritable).map(\.to)).max(), first < last
+      let last = (marked + changes + troubles.map(\.to)).max(), first < last
     else { return plain }
     let time = Overview(whole.part(from: first, to: last), options, canvas).time
     func span(_ pixels: Double) -> Elapsed {

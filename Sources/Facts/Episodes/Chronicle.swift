@@ -109,8 +109,10 @@ extension RunFacts {
   package var faults: [Stretch] { outages.map(\.stretch) + cuts.map(\.stretch) }
 
   /// Whether it is of a simulated log whose leaders take turns without votes, with faults that are few enough to be looked at one by one.
+  /// A recovery from an earlier one counts.
   package var hasFaultsAmongPrimaries: Bool {
-    !dialect.capabilities.hasVotes && hasOneLog && (1...Episodes.detailed).contains(faults.count)
+    !dialect.capabilities.hasVotes && hasOneLog && faults.count <= Episodes.detailed
+      && (!faults.isEmpty || earlierOutages.count <= Episodes.detailed && !recoveries.isEmpty)
   }
 
   /// The stretches of a ``Weakness`` however short; nil where nobody is in office during any of them.

@@ -26,6 +26,12 @@ extension RunFacts {
     }
   }
 
+  /// Those that last through all of a window without faults, if they leave `leader` no quorum at any time of it.
+  package func recoveries(stalling leader: NodeID) -> [Recovery] {
+    guard faults.isEmpty, hasFaultsAmongPrimaries, timesWithQuorum(of: leader).isEmpty else { return [] }
+    return recoveries.filter(\.stretch.isOpen)
+  }
+
   /// Those that begin in the longest time in which no leader has a quorum, and take a fifth of it each without a further fault of their nodes.
   package var slowRecoveries: [Recovery] {
     guard let gap = timesOfWeakLeaders?.max(by: { $0.length < $1.length }) else { return [] }

@@ -195,7 +195,13 @@ extension Story {
     guard let leader = facts.leaderships.first, facts.leaderships.count == 1, leader.stretch.isOpen,
       leader.stretch.isFromStart, facts.leaderless.isEmpty
     else { return nil }
-    return LeadsThroughout(leadership: leader, run: run, begins: unsureBeginning(of: leader))
+    return stall(of: leader) ?? LeadsThroughout(leadership: leader, run: run, begins: unsureBeginning(of: leader))
+  }
+
+  /// Nil unless nodes that recover leave it no quorum.
+  func stall(of leader: Leadership) -> (any Headline)? {
+    let recoveries = facts.recoveries(stalling: leader.node)
+    return recoveries.isEmpty ? nil : LeadsTheRecovering(leadership: leader, recoveries: recoveries)
   }
 
   func passingLead() -> (any Headline)? {

@@ -48,7 +48,7 @@ extension Story {
     guard first.stretch.isFromStart, facts.leaderships.count == 1 else {
       return OfficeTaken(leadership: first, highest: HighestTerm(first.term, in: facts))
     }
-    return first.stretch.to == facts.end ? LeadsThroughout(leadership: first, run: run) : nil
+    return first.stretch.to == facts.end ? stall(of: first) ?? LeadsThroughout(leadership: first, run: run) : nil
   }
 
   /// Where the only two leaders follow each other, and the dialect has words for how the second begins.

@@ -111,3 +111,18 @@ struct TakesOffice: Remark {
       "", "\(words.name(leadership.node)) becomes \(others.isEmpty ? "the " : "")\(words.leader.one)", also + ".")
   }
 }
+
+/// "A is the primary, but has no majority: B and C still recover".
+struct LeadsTheRecovering: Headline {
+  let leadership: Leadership
+  let recoveries: [Recovery]
+
+  func wordings(in words: Wording) -> [String] {
+    let nodes = Set(recoveries.map(\.node)).sorted()
+    let (lack, verb) = ("has no \(words.majority)", nodes.count == 1 ? "still recovers" : "still recover")
+    return [
+      "\(words.name(leadership.node)) is the \(words.leader.one), but \(lack): \(words.list(nodes)) \(verb)",
+      "The \(words.leader.one) \(lack): \(Wording.count(nodes.count, "node")) \(verb)",
+    ]
+  }
+}
