@@ -8,7 +8,9 @@ struct RoundsPanel: TellingPanel {
   let left: Double
   let right: Double
   private let tree: RoundTree
-  private let size: Double
+  private var size: Double
+  /// In place of numbers, where names fit no disc and most have room beside small ones.
+  private var beside: NamesBeside?
   private let delayed: Set<NodeID>
 
   /// Nil without rounds, and where not all nodes have room with their names.
@@ -26,11 +28,44 @@ struct RoundsPanel: TellingPanel {
     guard let found = trees.first else { return nil }
     (self.data, self.names, self.left, self.right) = (data, names, left, right)
     (tree, size, delayed) = (found.tree, found.size, data.delayed)
+    guard names.isNumbered, data.unreached.isEmpty else { return }
+    size = Self.discBesideName
+    beside = namesBeside(canvas)
+    if beside == nil { size = found.size }
   }
+
+  private static let discBesideName = 5.0
+
+  private func namesBeside(_ canvas: Canvas) -> NamesBeside? {
+    let origin = Point(0, 0)
+    let discs = discs(movedBy: origin)
+    let crosses = discs.filter { delayed.contains($0.node) }.map(cross).map {
+      [$0 - Point(3, 3), $0 + Point(3, -3), $0 + Point(3, 3)]
+    }
+    // A little above as well: the halo of a descender would cut a line.
+    let lines = [origin, Point(0, -2.5)].flatMap { offset in
+      tree.groups.compactMap { tree.edge(to: $0, movedBy: offset)?.waypoints }
+    }
+    let placed = NamesBeside(
+      discs, data, widest: 130, in: Rect(minX: -8, minY: -6, maxX: right - left + 6, maxY: tree.height + 6),
+      avoiding: lines + crosses,
+      side: { _ in Point(1, 0) }, canvas)
+    let hasBlocks = tree.groups.contains { $0.members.count > 1 }
+    return placed.isWhole && !hasBlocks && 4 * placed.key.count <= discs.count ? placed : nil
+  }
+
+  private func discs(movedBy offset: Point) -> [NodeDisc] {
+    zip(data.told, tree.points).map { hearer, point in
+      NodeDisc(hearer.node, hearer, data, at: point + offset, size: hearer.isMisled ? size * NodeDisc.diamond : size)
+    }
+  }
+
+  /// Where a node is marked that a message has missed.
+  private func cross(at disc: NodeDisc) -> Point { disc.centre + Point(1, -1) * (0.71 * size + 3) }
 
   /// A block has one line.
   var messages: Int { tree.groups.count { $0.parent != nil } }
-  var key: [KeyEntry] { key(to: data.told.map(\.node)) }
+  var key: [KeyEntry] { beside?.key ?? key(to: data.told.map(\.node)) }
   var unnamed: Int { 0 }
 
   func legend(_ theme: Theme) -> [Page.LegendEntry] {
@@ -55,17 +90,13 @@ struct RoundsPanel: TellingPanel {
         .roundedRect(Rect(center: frame.center + offset, width: frame.width, height: frame.height), radius: size + 3),
         canvas.theme.append, width: 1.3, Tag(.connector, style: "block"), in: .message)
     }
-    for (hearer, point) in zip(data.told, tree.points) {
-      var disc = NodeDisc(
-        hearer.node, hearer, data, at: point + offset, size: hearer.isMisled ? size * NodeDisc.diamond : size)
-      disc.words = names.words(for: hearer.node)
+    for var disc in discs(movedBy: offset) {
+      if beside == nil { disc.words = names.words(for: disc.node) }
       disc.draw(on: &canvas)
-      guard delayed.contains(hearer.node) else { continue }
-      canvas.drawLossCross(
-        at: disc.centre + Point(1, -1) * (0.71 * size + 3),
-        Tag(.mark, node: data.timeline.name(hearer.node), style: "delayed")
-      )
+      guard delayed.contains(disc.node) else { continue }
+      canvas.drawLossCross(at: cross(at: disc), Tag(.mark, node: data.timeline.name(disc.node), style: "delayed"))
     }
+    beside?.draw(movedBy: offset, on: &canvas)
     return drawUnreached(from: bottom + 6, on: &canvas)
   }
 
