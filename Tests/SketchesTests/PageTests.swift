@@ -146,6 +146,6 @@ struct PageTests {
     let (scene, plan) = (page.scene(height: 300), TablePlan(study.life, in: rect))
     let outlines = [study.life.flat, study.life.round, study.life.tall].flatMap(plan.outlines)
     #expect(isNear(sides(scene.boxes("plan")), sides(outlines.map { Rect(around: $0) }), within: 0.5))
-    #expect(scene.texts.map(\.string).suffix(5) == ["book", "plant", "cup", "you", "90 cm away"])
+    #expect(scene.texts.map(\.string).suffix(5) == ["book", "plant", "cup", "you", "90 cm away, 33 cm up"])
   }
 }

@@ -42,7 +42,7 @@ struct YearTests {
     let relations = try Study(Prompt(StudySeed(parsing: "2027-05-03"))).lesson.relations.prefix(2).map(\.words)
     #expect(
       relations == [
-        "plant’s top, box’s right corner, cup’s left rim", "box’s left corner, cup’s right rim, plant’s top",
+        "plant’s top, box’s right corner, cup’s rim", "cup’s foot, box’s left corner, plant’s top",
       ])
   }
 

@@ -32,7 +32,9 @@ extension Inker {
   /// The dark lines between foot and table: without them, what is lit from the front floats. Beside a side that is seen on edge,
   /// one would stand up like a wire.
   func seams(of object: StillObject) -> [[Vector3]] {
-    let round = (object.base + object.base.prefix(1)).map { $0 + ($0 - object.foot).unit * 0.012 }
+    // A lid reaches beyond what stands on the table.
+    let sole = object.blocks.first?.sole ?? object.base
+    let round = (sole + sole.prefix(1)).map { $0 + ($0 - object.foot).unit * 0.012 }
     guard !object.blocks.isEmpty else { return [round] }
     return zip(round, round.dropFirst()).filter { start, end in
       let middle = start.toward(end, by: 0.5)

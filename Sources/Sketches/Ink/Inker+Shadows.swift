@@ -5,12 +5,9 @@ extension Inker {
   ///
   /// Shadows have no outline: their edge is where strokes end.
   mutating func drawCastShadows(where isWanted: (Int) -> Bool = { _ in true }) {
-    var drawn = Mask(width: view.buffer.width, height: view.buffer.height)
-    for index in view.life.order where isWanted(index) {
+    for (objects, mask) in joinedShadows(of: view.life.order.filter(isWanted)) {
       layer.pass = .shadows
-      let object = view.life.objects[index]
-      let mask = view.groundShadows[index].intersection(view.castOnTable).subtracting(drawn)
-      drawn.formUnion(mask)
+      let object = view.life.objects[objects[0]]
       let angle = marks.direction ?? shadowAngle(object)
       let turn = marks.direction == nil ? 1.0 : 0
       var stream = stream("\(object.kind.rawValue) shadow")
@@ -22,13 +19,29 @@ extension Inker {
         hatch(mask, angle: angle + 52, spacing: 2.3 / density.shadow, hand, &stream, ragged: 2)
         continue
       }
+      func part(_ area: (Int) -> Mask) -> Mask {
+        objects.reduce(into: Mask(width: mask.width, height: mask.height)) {
+          $0.formUnion(area($1).intersection(view.groundShadows[$1]))
+        }.intersection(mask)
+      }
+      let (contact, foot) = (part { self.contact($0, reach: 0.42) }, part { near($0, pixels: 4.5) })
       layer.pass = .accents
-      let contact = contact(index, reach: 0.42).intersection(mask)
       hatch(contact, angle: angle + 52 * turn, spacing: 2.1, hand, &stream, ragged: 2)
       layer.pass = .shadows
-      let foot = near(index, pixels: 4.5).intersection(mask)
       hatch(
         foot, angle: angle - 38 * turn, spacing: 1.5, Pen(sway: 0.2, width: 0.9 * pen), &stream, ragged: 1, least: 1.5)
+    }
+  }
+
+  /// Shadows that run into each other are one shape: the ends of strokes would draw a white seam through it.
+  private func joinedShadows(of objects: [Int]) -> [(objects: [Int], mask: Mask)] {
+    objects.reduce(into: []) { shapes, index in
+      var shape = (objects: [index], mask: view.groundShadows[index].intersection(view.castOnTable))
+      while let other = shapes.firstIndex(where: { $0.mask.intersection(shape.mask).bounds != nil }) {
+        shape.objects += shapes[other].objects
+        shape.mask.formUnion(shapes.remove(at: other).mask)
+      }
+      shapes.append(shape)
     }
   }
 

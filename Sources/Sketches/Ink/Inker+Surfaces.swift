@@ -43,9 +43,10 @@ extension Inker {
       }
     }
     if asked.layers == 1, var only = layers.first {
-      // What a second layer would darken, closer and wider strokes of the first one do.
-      only.spacing *= 0.86
-      only.width += 0.2
+      // What a second layer would darken, closer and wider strokes of the first one do; but a thing between hatched gaps stays paler
+      // than these even where all of it is in the shade.
+      only.spacing *= marks.drawsGaps ? 2 : 0.86
+      only.width += marks.drawsGaps ? -0.15 : 0.2
       layers = [only]
     }
     if asked.outline == .none, !layers.isEmpty {
@@ -87,7 +88,7 @@ extension Inker {
       let narrowest = fullest * [0, 0.7, 0.3, 0.55][number % 4]
       let threshold = number % 2 == 1 ? layer.alternate ?? layer.threshold : layer.threshold
       // The strokes between the first ones are a darker tone already.
-      self.layer.pass = pass == .first && threshold > layer.threshold ? .second : pass
+      self.layer.pass = pass == .first && threshold > layer.threshold && !marks.drawsGaps ? .second : pass
       let bias = stream.around(isEven ? 0 : 0.045)
       let shake = stream.around(0.4)
       var broken = 0.0
@@ -281,8 +282,8 @@ extension Inker {
         (shade > 0.85 || isBare && isDarker ? 2.1 : isBare || isDarker ? 2.9 : shade > 0.5 ? 4.2 : 6.5)
         / density.surface
       let count = max(Int(tip.length / gap), 3)
-      layer.pass = isDarker ? .first : .second
       for step in 0..<count {
+        layer.pass = isDarker && step % 2 == 1 && !marks.drawsGaps ? .second : .first
         let start = (Double(step) + stream.between(0.2, 0.8)) / Double(count) * 0.92
         let reach = isBare ? 1 : isDarker ? stream.between(0.75, 1.0) : stream.between(0.35, 0.75)
         leafStroke(patch, index, from: start, side: side, reach: reach, slant: 0.16, hand, &stream)

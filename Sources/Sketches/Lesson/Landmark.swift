@@ -35,9 +35,7 @@ struct Landmark {
   private static func ofFlat(_ object: StillObject) -> [Found] {
     let name = object.kind.rawValue
     guard object.blocks.isEmpty else {
-      let lower = object.blocks[0]
-      let feet = [.zero, lower.edges[0], lower.edges[1], lower.edges[0] + lower.edges[1]].map { lower.corner + $0 }
-      return (object.topEdges.map { $0[0] } + feet).map { (name, .corner, $0) }
+      return (object.topEdges.map { $0[0] } + object.blocks[0].sole).map { (name, .corner, $0) }
     }
     // The outline of a sole begins at the heel and is at the toe halfway round; the collar is at the heel halfway.
     let sole = Vector3(0, 0, 0.1)
@@ -55,8 +53,10 @@ struct Landmark {
     }
     let name = object.kind.rawValue
     let body = object.kind == .plant ? "pot" : name
+    let top = outermost(object.patches.flatMap(\.points), 0, -1)
+    let isLeaf = object.patches.contains { $0.material == .leaf && $0.points.contains(top) }
     var found: [Found] = [
-      (name, .top, outermost(object.patches.flatMap(\.points), 0, -1)),
+      (object.kind != .apple ? name : isLeaf ? "apple leaf" : "apple stalk", .top, top),
       (body, .foot, outermost(object.patches[0].points, 0, 1)),
     ]
     if let ring = object.rims.first {

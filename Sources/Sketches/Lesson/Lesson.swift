@@ -11,10 +11,11 @@ struct Lesson: Sendable {
     ray = RayTriangle(bestIn: view)
   }
 
-  /// How many of three wishes are open: a line through all three objects, a ray that nothing hides, a gap.
+  /// How many wishes are open: a line through all three objects, a ray that nothing hides, a gap, one between two objects, and a plumb line along edges.
   var wishes: Int {
     let isTied = relations.contains { $0.kind == .line && $0.objects == 3 }
-    return [isTied, ray?.isClear == true, relations.contains { $0.kind == .gap }].count { !$0 }
+    let areSure = [Relation.Kind.gap, .plumb].map { kind in relations.contains { $0.kind == kind && !$0.isMakeshift } }
+    return ([isTied, ray?.isClear == true, relations.contains { $0.kind == .gap }] + areSure).count { !$0 }
   }
 
   /// What is not there to be taught. A gap that equals a width is shown where there is one, and not asked for.

@@ -21,6 +21,8 @@ struct Relation: Hashable, Sendable {
   var words: String
   /// How many objects it ties together.
   var objects = 2
+  /// Whether it is hard to check on the table: a plumb line through a rounded top or foot, a gap to the frame.
+  var isMakeshift = false
 
   /// By how much it misses being perfect, as a part of what is allowed.
   var miss: Double {

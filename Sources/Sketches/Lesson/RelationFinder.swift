@@ -21,9 +21,11 @@ struct RelationFinder {
       .compactMap { $0 }
   }
 
-  /// Of those that hold, the one whose points are worth the most.
+  /// Of those that hold, the one whose points are worth the most; a makeshift only where there is no other.
   private func best(_ relations: [Relation], worth: ([Point]) -> Double) -> Relation? {
-    relations.filter(\.holds).max { worth($0.points) < worth($1.points) }
+    relations.filter(\.holds).max {
+      ($0.isMakeshift ? 0 : 1, worth($0.points)) < ($1.isMakeshift ? 0 : 1, worth($1.points))
+    }
   }
 
   private func relation(_ kind: Relation.Kind, _ marks: [Landmark]) -> Relation {
@@ -71,7 +73,9 @@ struct RelationFinder {
     let marks = landmarks.filter { ![.rim, .shoulder, .side].contains($0.kind) }
     let pairs = marks.flatMap { upper in
       marks.filter { $0.object != upper.object && $0.place.y > upper.place.y + 0.06 }.map { lower in
-        Relation(kind: .plumb, points: [upper.place, lower.place], words: "\(upper.name) above \(lower.name)")
+        Relation(
+          kind: .plumb, points: [upper.place, lower.place], words: "\(upper.name) above \(lower.name)",
+          isMakeshift: [upper, lower].contains { [.top, .foot].contains($0.kind) })
       }
     }
     return best(pairs) { $0[1].y - $0[0].y }
@@ -102,12 +106,11 @@ struct RelationFinder {
         let y = (left.place.y + right.place.y) / 2
         return Relation(
           kind: .gap, points: gap.ends + [Point(left.place.x, y), Point(right.place.x, y), gap.other],
-          words: "\(gap.words), as wide as the \(left.owner)")
+          words: "\(gap.words), as wide as the \(left.owner)", isMakeshift: [0, 1].contains(gap.ends[1].x))
       }
     }
     func exactness(_ points: [Point]) -> Double { -abs(abs(points[0].x - points[1].x) - (points[3].x - points[2].x)) }
-    // The table has no frame.
-    return best(pairs.filter { ![0, 1].contains($0.points[1].x) }, worth: exactness) ?? best(pairs, worth: exactness)
+    return best(pairs, worth: exactness)
   }
 }
 

@@ -28,6 +28,8 @@ struct InkStage {
     switch passes[0] {
     case .outline where limit == .gaps: ("The gaps", "outlines, then the ground")
     case .outline: ("Outline", limit == .darkFirst ? "last, to hold the tones" : "heavier away from the light")
+    case .first where limit == .noOutline: ("Layer 1", "up to edges that have no line")
+    case .first where limit == .gaps: ("Layer 1", "only the shade, lightly")
     case .first: ("Layer 1", limit == .darkFirst ? "the largest dark first" : "all but the lights")
     case .second: ("Layer 2", "only where it is darker")
     case .accents, .shadows: ("Accents", "contact, core of the shade")

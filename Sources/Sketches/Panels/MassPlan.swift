@@ -4,6 +4,8 @@ import Scenes
 struct MassPlan: Sendable {
   /// The least difference of neighbouring masses in L*.
   static let step = 12.0
+  /// A difference of tones that is seen between masses which do not touch.
+  static let clearly = 0.1
 
   struct Mass: Sendable {
     var object: Int
@@ -52,7 +54,7 @@ struct MassPlan: Sendable {
 
   func isShadow(_ x: Int, _ y: Int) -> Bool { shadow[x, y] > 127 }
 
-  /// From the lightest mass to the darkest: as light as its lighter neighbours allow.
+  /// From the lightest mass to the darkest: as light as its lighter neighbours allow, and no lighter than any mass that is clearly so.
   private mutating func assign() {
     let order = masses.indices.sorted { (masses[$0].tone, $0) < (masses[$1].tone, $1) }
     var done: [Int: Double] = [:]
@@ -60,7 +62,10 @@ struct MassPlan: Sendable {
       let beside = neighbours.compactMap { pair -> Double? in
         pair.0 == index ? done[pair.1] : pair.1 == index ? done[pair.0] : nil
       }
-      let start = index == -1 ? 48.0 : 87.0
+      let start =
+        index == -1
+        ? 48
+        : order.filter { masses[$0].tone + Self.clearly < masses[index].tone }.compactMap { done[$0] }.reduce(87, min)
       done[index] = min(start, (beside.min() ?? 100) - Self.step - 0.8)
     }
     for index in masses.indices { masses[index].lightness = done[index] ?? 50 }

@@ -34,9 +34,12 @@ extension Page {
     let table = [Point(rect.minX, y), Point(rect.maxX, y)]
     stroke(.polyline(table), Palette.hair)
     room.lines.append(table)
-    let group = Rect(around: study.life.groupBox.corners.map(whole.place))
-    let side = group.center.x < rect.center.x ? rect.maxX : rect.minX
-    label("table edge", near: Point(side, y - 8), color: Palette.muted, &room)
+    // On its line, where the objects leave most room.
+    let places = stride(from: rect.minX + 38, through: rect.maxX - 38, by: 6).map {
+      Rect(center: Point($0, y - 9), width: 72, height: 14)
+    }
+    let freest = places.min { study.crowding($0, in: whole, shadow: 0) < study.crowding($1, in: whole, shadow: 0) }
+    label("table edge", near: freest?.center ?? table[0], color: Palette.muted, &room)
   }
 
   /// The simple forms of an object, where the whole frame lies at `rect`.

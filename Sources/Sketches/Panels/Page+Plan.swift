@@ -28,12 +28,12 @@ extension Page {
         life.objects[index].kind.rawValue, near: plan.place(life.objects[index].foot.onPlan), color: Palette.ink, &own)
       room.taken = own.taken
     }
-    seat(x: plan.place(life.camera.position.onPlan).x, in: rect)
+    seat(x: plan.place(life.camera.position.onPlan).x, height: study.life.camera.position.z, in: rect)
     frame(rect)
   }
 
   /// An eye below the table, between "you" and how far away it is.
-  private mutating func seat(x: Double, in rect: Rect) {
+  private mutating func seat(x: Double, height: Double, in rect: Rect) {
     let eye = Point(x, rect.maxY - TablePlan.seat / 2)
     let (left, right) = (eye - Point(8, 0), eye + Point(8, 0))
     let lids = Path([
@@ -43,7 +43,9 @@ extension Page {
     stroke(lids, Palette.ink, Tag(.decoration, style: "eye"))
     fill(.circle(eye, radius: 2.3), Palette.ink, Tag(.decoration, style: "eye"))
     text("you", size: 11.2, weight: .medium, at: left + Point(-4, 3.6), anchor: .end)
-    let far = "\(Int(EyeLevel.distance * 10)) cm" + (rect.isLarge ? " away" : "")
+    let far =
+      "\(Int(EyeLevel.distance * 10)) cm"
+      + (rect.isLarge ? " away, \(Int((height * 10).rounded())) cm up" : "")
     text(far, size: 11.2, Palette.muted, at: right + Point(4, 3.6))
   }
 }

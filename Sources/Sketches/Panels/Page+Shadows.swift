@@ -7,7 +7,7 @@ extension Page {
     let ray = study.lesson.ray
     let corners = ray?.corners(study.life.camera) ?? []
     // With room for a word below the end of the ray.
-    let shown = Rect(around: study.life.groupBox.corners + corners + corners.suffix(1).map { $0 + Point(0, 0.05) })
+    let shown = Rect(around: study.life.groupBox.corners + corners + corners.suffix(1).map { $0 + Point(0, 0.09) })
     let whole = rect.isLarge ? rect : rect.showing(shown.inset(by: -0.045).window(for: rect))
     flat(ShadeShapes(study.view), study, in: rect, whole: whole)
     if let ray { draw(ray, study, in: rect, whole: whole) }
@@ -45,8 +45,12 @@ extension Page {
     }
     arrow(from: corners[0], to: corners[2])
     fill(.circle(corners[0], radius: 2.6), Palette.amber, tag)
-    var room = LabelRoom(rect, lines: [[corners[0], corners[2]], corners]) { study.crowding($0, in: whole) * 0.5 }
+    var room = LabelRoom(rect, lines: [[corners[0], corners[2]], corners]) {
+      // Here the shadows are what is to be seen.
+      study.crowding($0, in: whole, shadow: 0.3)
+    }
     room.taken = [corners[0], corners[2]].map { Rect(center: $0, width: 8, height: 8) }
+    room.taken += (1..<8).map { Rect(center: corners[0].toward(corners[2], by: Double($0) / 8), width: 3, height: 3) }
     label("shadow", near: corners[2], rival: corners[0], &room)
     label(ray.name, near: corners[0], rival: corners[2], &room)
   }

@@ -43,10 +43,9 @@ struct Study: Sendable {
     return count > 0 ? full / Double(count) : 0
   }
 
-  /// The same for a box on the page, where the frame lies at `frame`.
-  func crowding(_ box: Rect, in frame: Rect) -> Double {
-    // Words may lie on a shadow sooner than on a thing.
-    crowding(Rect(around: box.corners.map(frame.framePoint)), shadow: 0.05)
+  /// The same for a box on the page, where the frame lies at `frame`. Words may lie on a shadow sooner than on a thing.
+  func crowding(_ box: Rect, in frame: Rect, shadow: Double = 0.05) -> Double {
+    crowding(Rect(around: box.corners.map(frame.framePoint)), shadow: shadow)
   }
 
   /// Every rule that the still life, its lesson, its panels or its finished ink break.

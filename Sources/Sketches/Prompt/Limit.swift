@@ -38,7 +38,7 @@ public enum Limit: String, CaseIterable, Sendable {
     case .threeValues: "three values: paper, one layer, two layers."
     case .dots: "dots only on the {flat}, strokes on all the rest."
     case .darkFirst: "the largest dark comes first, outlines last."
-    case .otherHand: "draw step 1 with your other hand."
+    case .otherHand: "draw the thumbnails with your other hand."
     case .sixty: "sixty strokes for the {round}. Count them."
     case .noOutline: "no outline for the {tall}, only hatching."
     case .short: "no stroke longer than your thumbnail."

@@ -52,7 +52,9 @@ public enum PlateSheet {
     page.heading(1, "From above", "arrange it like this", at: Point(plan.minX, plan.minY - 10))
     page.plan(study, in: plan)
     page.heading(
-      2, "As you see it", "the \(study.prompt.flat.rawValue)’s edges run to the eye level",
+      2, "As you see it",
+      study.prompt.flat == .shoe
+        ? "edges of a box round the shoe meet" : "the \(study.prompt.flat.rawValue)’s edges run to the eye level",
       at: Point(solids.minX, solids.minY - 10))
     page.construction(study, in: solids)
     page.heading(3, "Relations", "hold the pen at arm’s length and check them", at: Point(left, lower.minY - 10))

@@ -28,3 +28,8 @@ struct Block: Hashable, Sendable {
     return enters < leaves
   }
 }
+
+extension Block {
+  /// The corners of its lower side, in turn.
+  var sole: [Vector3] { [.zero, edges[0], edges[0] + edges[1], edges[1]].map { corner + $0 } }
+}
