@@ -146,6 +146,16 @@ struct PageTests {
     let (scene, plan) = (page.scene(height: 300), TablePlan(study.life, in: rect))
     let outlines = [study.life.flat, study.life.round, study.life.tall].flatMap(plan.outlines)
     #expect(isNear(sides(scene.boxes("plan")), sides(outlines.map { Rect(around: $0) }), within: 0.5))
-    #expect(scene.texts.map(\.string).suffix(5) == ["book", "plant", "cup", "you", "90 cm away, 33 cm up"])
+    #expect(scene.texts.map(\.string).suffix(5).dropLast() == ["book", "plant", "cup", "you"])
+  }
+
+  @Test(arguments: [225.0, 450])
+  func `the plan says inside its frame where the eye is`(height: Double) throws {
+    let rect = Rect(minX: 0, minY: 0, maxX: 300, maxY: height)
+    var page = Page(measurer)
+    page.plan(try Study.taught.get(), in: rect)
+    let words = try #require(page.scene(height: height).texts.last)
+    #expect(words.string.hasPrefix("90 cm away, 33 cm up"))
+    #expect(words.corners.allSatisfy { rect.minX < $0.x && $0.x < rect.maxX })
   }
 }

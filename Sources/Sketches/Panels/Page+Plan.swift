@@ -42,10 +42,14 @@ extension Page {
     ])
     stroke(lids, Palette.ink, Tag(.decoration, style: "eye"))
     fill(.circle(eye, radius: 2.3), Palette.ink, Tag(.decoration, style: "eye"))
-    text("you", size: 11.2, weight: .medium, at: left + Point(-4, 3.6), anchor: .end)
+    let you = text("you", size: 11.2, weight: .medium, at: left + Point(-4, 3.6), anchor: .end)
     let far =
       "\(Int(EyeLevel.distance * 10)) cm"
       + (rect.isLarge ? " away, \(Int((height * 10).rounded())) cm up" : "")
-    text(far, size: 11.2, Palette.muted, at: right + Point(4, 3.6))
+    if right.x + width(far, size: 11.2) + 6 <= rect.maxX {
+      text(far, size: 11.2, Palette.muted, at: right + Point(4, 3.6))
+    } else {
+      text(far + ":", size: 11.2, Palette.muted, at: left + Point(-8 - you.extent.width, 3.6), anchor: .end)
+    }
   }
 }
