@@ -63,15 +63,10 @@ extension ComparisonData {
 }
 
 extension ComparisonData.Row {
-  /// Of more requests than these, none is an incident, nor is what comes of it.
-  private static let fewRequests = 24
-
   /// All that happens but steady work, with the messages round it; each time without a leader or without writes that has an end; and the
   /// faults that are not far longer than those.
   fileprivate func incidents(latency: Elapsed) -> [Stretch] {
-    let work: [EventKind] =
-      facts.requests.count > Self.fewRequests
-      ? [.request, .response, .operation, .append, .commit, .learn, .decide] : []
+    let work = facts.requests.count > DrawnRun.mostIncidental.events ? DrawnRun.workOfClients : []
     let instants =
       run.timeline.events.filter { $0.isHappening && !work.contains($0.kind) }.map(\.time) + facts.milestones.map(\.at)
     let gaps = (facts.leaderless + facts.unwritable).filter { !$0.isOpen }

@@ -102,10 +102,10 @@ struct ContentRow {
   func original(of number: Int) -> Int { value(number).original ?? number }
 
   /// What may stand for a value, the best first. Twins have primes, and from the fifth on their numbers, except in words about all of them.
-  func wordings(of number: Int, isAlone: Bool = false) -> [String] {
+  func wordings(of number: Int, marksTwins: Bool = true) -> [String] {
     let value = value(number)
     guard !value.words.isEmpty else { return ["#\(number)"] }
-    let sign = isAlone ? "" : value.twin < Self.primes.count ? Self.primes[value.twin] : " #\(number)"
+    let sign = !marksTwins ? "" : value.twin < Self.primes.count ? Self.primes[value.twin] : " #\(number)"
     return [value.words + sign] + (value.short.isEmpty ? value.cuts.map { $0 + sign } : [value.short])
   }
 

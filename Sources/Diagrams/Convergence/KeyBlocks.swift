@@ -217,7 +217,7 @@ struct KeyBlocks {
   private func clockWords(of row: ContentRow) -> [String]? {
     let held = lasts(in: row).map { row.original(of: $0.contents) }
     guard held.count > 1, Set(held).count == 1 else { return nil }
-    let value = row.wordings(of: held[0], isAlone: true).first { $0.count <= 8 }
+    let value = row.wordings(of: held[0], marksTwins: false).first { $0.count <= 8 }
     return ["\(value ?? "one value"), but", "clocks differ"]
   }
 

@@ -128,7 +128,7 @@ struct KeyOverview {
     }
     let down = story.seen.lastingFalls.map(\.node)
     let contents = (held.first { !down.contains($0.node) } ?? held[0]).contents
-    let values = contents > 0 && !row.values.isEmpty ? row.wordings(of: contents, isAlone: true) : []
+    let values = contents > 0 && !row.values.isEmpty ? row.wordings(of: contents, marksTwins: false) : []
     // "Agree on nothing" would say the opposite.
     func upon(_ value: String) -> String { ["nothing", "deleted"].contains(value) ? ": \(value)" : " on \(value)" }
     guard held.allSatisfy({ $0.contents == contents }) else {

@@ -47,7 +47,7 @@ struct CounterStrip {
     let lines = page.lines(of: heading, width: page.right - page.left, canvas: canvas)
     page.draw(note: lines, at: Point(page.left, y + 12), on: &canvas)
     let top = y + Double(lines.count) * Metrics.noteLeading + 20
-    strip.drawLengthsOfSlivers(above: top, on: &canvas)
+    strip.drawLengths(above: top, on: &canvas)
     strip.draw(from: top, on: &canvas)
     return top + strip.height
   }

@@ -152,7 +152,7 @@ private struct PostMortemPage {
     let strip = LeaderStrip(story: run, time: frame.time)
     let first = top + (annotations.height == 0 ? 0 : annotations.height + Self.roomOfLengths)
     strip.draw(from: first, on: &canvas)
-    if waterfall == nil { strip.drawLengthsOfSlivers(above: first, on: &canvas) }
+    if waterfall == nil { strip.drawLengths(above: first, on: &canvas) }
     let spent = options.callouts ? telling.finding?.times ?? [] : []
     var y = DimensionRow(spent, time, canvas).draw(from: first + strip.height, on: &canvas)
     y = MemberRow(run, frame.time).draw(from: y, on: &canvas)

@@ -5,7 +5,7 @@ import Timelines
 
 extension LeaderStrip {
   /// "nobody for 181 ms" above the blocks that are too narrow to say so, where these are few and their ends are known.
-  func drawLengthsOfSlivers(above y: Double, on canvas: inout Canvas) {
+  func drawLengths(above y: Double, on canvas: inout Canvas) {
     guard !story.facts.isImported || story.showsDecisive, !story.facts.header.isOrder, crowds.isEmpty else { return }
     func room(_ block: Block) -> Rect { time.unfolded(time.block(block.from, block.to, below: y)) }
     let standstills = placed.map(\.block).filter { block -> Bool in

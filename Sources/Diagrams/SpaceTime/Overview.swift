@@ -345,7 +345,7 @@ struct Overview {
   /// Draws the rows above the lanes, and returns the y below the last.
   func drawRows(from top: Double, on canvas: inout Canvas) -> Double {
     strip.draw(from: top + annotations.height, on: &canvas)
-    if annotations.height == 0, !story.hasFlappingLinks { strip.drawLengthsOfSlivers(above: top, on: &canvas) }
+    if annotations.height == 0, !story.hasFlappingLinks { strip.drawLengths(above: top, on: &canvas) }
     var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
     y = CutRow(story: story, order: order, time: time).draw(
       from: y, isUnderStrip: strip.rows > 0, on: &canvas)

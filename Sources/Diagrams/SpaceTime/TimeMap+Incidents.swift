@@ -169,7 +169,9 @@ extension TimeMap {
 
 extension DrawnRun {
   /// What there is more of than this is the routine of a run.
-  private static let mostIncidental = (events: 24, messages: 2_000)
+  static let mostIncidental = (events: 24, messages: 2_000)
+  /// Requests, and what comes of them.
+  static let workOfClients: Set<EventKind> = [.request, .response, .operation, .append, .commit, .learn, .decide]
   /// For so long after the last event, messages may still be what it has set off.
   private static let latenciesOfAftermath: Int64 = 6
 
@@ -194,7 +196,7 @@ extension DrawnRun {
   ///
   /// - Parameter isWorkRoutine: whether requests and what comes of them are steady even where they are few.
   fileprivate func pausesBetweenIncidents(and marked: [Instant], isWorkRoutine: Bool = false) -> [TimeMap.Pause]? {
-    let steady: Set<EventKind> = [.request, .response, .operation, .append, .commit, .learn, .decide, .note]
+    let steady = Self.workOfClients.union([.note])
     let events = Dictionary(grouping: localEvents.map(\.event), by: \.kind).filter { kind, events in
       kind != .timer
         && (!steady.contains(kind) || !isWorkRoutine && events.count <= Self.mostIncidental.events)

@@ -300,7 +300,7 @@ struct ZoomPanel {
       ? row.draw(from: y + 3, isUnderStrip: false, on: &canvas) : y
     if part.isChronicle {
       let strip = LeaderStrip(story: part, time: frame.time)
-      strip.drawLengthsOfSlivers(above: end + 20, on: &canvas)
+      strip.drawLengths(above: end + 20, on: &canvas)
       strip.draw(from: end + 20, on: &canvas)
       end += 20 + strip.height
     }

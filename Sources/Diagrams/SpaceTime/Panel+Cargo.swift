@@ -1,0 +1,79 @@
+import Dialects
+import Facts
+import Timelines
+
+// What a message carries, as far as its label says so.
+
+extension Panel {
+  /// Among key messages a value is the story: a label has it or is left out.
+  func withValue(_ words: [String], of arrow: Arrow) -> [String] {
+    if story.leavesLaterTerm(arrow), !arrow.isLost, arrow.lie == nil {
+      return ["\(arrow.type) of ", "\(arrow.short) ", "stale: "].map { $0 + story.dialect.short(arrow.term) }
+    }
+    // Without pills for them, nothing else on its line would say which of several ballots is the higher.
+    if story.showsChains || story.mayRearrange && !story.facts.hasRoles, pills.isEmpty || story.showsHoldings,
+      arrow.messageClass == .ask,
+      arrow.term.isKnown, !arrow.isLost,
+      arrow.detail.isEmpty,
+      arrows.contains(where: { $0.arrow.messageClass == .ask && $0.arrow.term != arrow.term })
+    {
+      return words.filter { $0 != arrow.type && $0 != arrow.short } + [story.dialect.short(arrow.term)]
+    }
+    // So it is with the numbers that go round a ring.
+    if style.labelsWithTerm, axes.orientation == .down, !arrow.isLost, !arrow.isDuplicate, arrow.term.isKnown,
+      story.isRing
+    {
+      return words.prefix(1) + [story.dialect.short(arrow.term)]
+    }
+    let value = arrow.detail
+    // Of several items of news, which it is matters more than that it is one.
+    if arrow.messageClass == .gossip, arrow.saysDetail, (2...16).contains(value.count), !arrow.isTelling,
+      arrow.lie == nil, !arrow.isDuplicate, !arrow.isUnread,
+      arrows.contains(where: { $0.arrow.type == arrow.type && $0.arrow.detail != value })
+    {
+      let target = story.name(of: arrow.target, within: 10)
+      return arrow.isLost ? ["\(value) to \(target)", value] : words.filter { $0.hasSuffix(" " + value) } + [value]
+    }
+    // Behind several words, which of two values it is would be buried.
+    if !oddOnes.isEmpty, arrow.type.contains(" "), value.count > 2, !arrow.isLost { return [value] }
+    if qualifies(arrow) { return [arrow.short + " " + value] + (arrow.isAnswer ? [value] : []) + words }
+    guard arrow.saysDetail, !arrow.isTelling, !arrow.isLost, !value.isEmpty else { return words }
+    guard story.showsChains else {
+      // Where somebody lies, what an honest node passes on is the story too.
+      let isDisputed = !story.facts.equivocations.isEmpty && arrow.lie == nil
+      // So it is, among many lanes, with what a node answers when it is asked what it holds.
+      let isRead = story.sparesCrowds && axes.hasManyLanes && arrow.messageClass == .yes && !arrow.term.isKnown
+      return (isDisputed || isRead) && !arrow.isDuplicate && value.count > 2 && words[0].hasSuffix(" " + value)
+        ? [words[0], value] + (isRead ? [] : words.dropFirst()) : words
+    }
+    // That it is false, its tint says too.
+    if lies.contains(where: { $0.arrow == arrow }) { return words.filter { $0.contains(value) } + [value] }
+    // One that all of them carry says less than what they are called.
+    let isCommon = arrows.allSatisfy { $0.arrow.detail == value }
+    guard arrow.lie == nil, !isCommon else { return words }
+    let telling = words.filter { $0.hasSuffix(" " + value) }
+    return telling.isEmpty ? words : telling + (value.count > 2 && arrow.messageClass != .yes ? [value] : [])
+  }
+
+  /// What a leader's message brings, or a promise reports, where its words do not say so anyway: "x=1", "commit 1"; empty for nothing.
+  func cargo(of arrow: Arrow) -> String {
+    if arrow.messageClass == .yes, !style.isOverview, story.dialect.capabilities.has(.slots), story.facts.liars.isEmpty,
+      story.dialect.capabilities.hasVotes, !arrow.isLost
+    {
+      return arrow.detail.count <= 8 ? arrow.detail : ""
+    }
+    if story.showsGist, style.labels == .all, story.dialect.capabilities.has(.decree), arrow.messageClass == .yes,
+      !arrow.isLost,
+      (1...6).contains(arrow.detail.count)
+    {
+      return "reports \(arrow.detail)"
+    }
+    let isOfDecree = isLabelledGist && story.dialect.capabilities.has(.decree)
+    if isOfDecree, arrow.messageClass == .other, arrow.detail.count <= 8 { return arrow.detail }
+    guard arrow.messageClass == .append, !arrow.saysDetail, !style.isOverview || isOfDecree else { return "" }
+    // "4 want it" does not say what a message is.
+    if story.showsChains || arrow.detail.first?.isNumber == true, arrow.detail.contains(" ") { return "" }
+    if !arrow.detail.isEmpty { return arrow.detail.count <= 16 ? arrow.detail : "" }
+    return story.commitment(broughtBy: arrow).map { "\(story.dialect.words[.commit].many) \($0)" } ?? ""
+  }
+}
