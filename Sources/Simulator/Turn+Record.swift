@@ -54,10 +54,13 @@ extension Turn {
   }
 
   /// Records that this node first heard of gossip `item`, what it says and how many bytes that is.
-  public mutating func recordLearn(_ item: String, version: Int = 0, value: String? = nil, bytes: Int? = nil) {
+  /// `keepers` are the nodes that should hold a key which does not lie on all.
+  public mutating func recordLearn(
+    _ item: String, version: Int = 0, value: String? = nil, bytes: Int? = nil, keepers: [NodeID] = []
+  ) {
     let label = timeline.intern(item)
     let value = value.map { timeline.intern($0) }
-    timeline.recordLearn(label, version: version, value: value, bytes: bytes, at: time, node: node)
+    timeline.recordLearn(label, version: version, value: value, bytes: bytes, keepers: keepers, at: time, node: node)
   }
 
   /// Records that this node loses interest in `item` and spreads it no more.

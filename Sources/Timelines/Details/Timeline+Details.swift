@@ -100,7 +100,14 @@ extension Timeline {
   public func concurrentWrites(ofEvent index: Int) -> ConcurrentWrites? { details.concurrences[index] }
 
   /// On whose word a `response` was given.
-  public func countedAnswers(ofEvent index: Int) -> CountedAnswers? { details.answers[index] }
+  public func countedAnswers(ofEvent index: Int) -> CountedAnswers? {
+    details.answers[index].flatMap { events[index].kind == .response ? $0 : nil }
+  }
+
+  /// The nodes that should hold the key of a `learn`; nil where the event does not name them.
+  public func keepers(ofEvent index: Int) -> [NodeID]? {
+    details.answers[index].flatMap { events[index].kind == .learn && !$0.voters.isEmpty ? $0.voters : nil }
+  }
 
   /// How long a `request`, or the message of a `receive`, had lain at its node, which was paused, busy or writing to its disk: it has
   /// arrived so much earlier. More than zero.

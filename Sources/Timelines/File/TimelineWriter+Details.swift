@@ -22,7 +22,7 @@ extension TimelineWriter {
     put(",\"bytes\":", number: timeline.details.sizes[index])
     put(",\"waited\":", number: timeline.details.waits[index].map { Int($0.microseconds) })
     if let answers = timeline.details.answers[index] {
-      put(",\"counted\":", nodes: answers.counted)
+      if timeline.events[index].kind == .response { put(",\"counted\":", nodes: answers.counted) }
       if !answers.voters.isEmpty { put(",\"voters\":", nodes: answers.voters) }
     }
     if let writes = timeline.details.concurrences[index] {

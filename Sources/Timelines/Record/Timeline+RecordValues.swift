@@ -13,8 +13,10 @@ extension Timeline {
   }
 
   /// Records that `node` first heard of gossip `item` in `version`: `value` is what it says, `bytes` its size.
+  /// `keepers` are the nodes that should hold a key which does not lie on all.
   public mutating func recordLearn(
-    _ item: LabelID, version: Int = 0, value: LabelID? = nil, bytes: Int? = nil, at time: Instant, node: NodeID,
+    _ item: LabelID, version: Int = 0, value: LabelID? = nil, bytes: Int? = nil, keepers: [NodeID] = [],
+    at time: Instant, node: NodeID,
     provenance: Provenance = .logged
   ) {
     append(
@@ -25,6 +27,7 @@ extension Timeline {
       subject.value.value = value
       setSubjectOfLastEvent(subject)
     }
+    if !keepers.isEmpty { details.answers.set(CountedAnswers([], of: keepers), ofEvent: recordedEvents.count - 1) }
     if let bytes {
       precondition(bytes >= 0, "an item of \(bytes) bytes")
       details.sizes.set(bytes, ofEvent: recordedEvents.count - 1)

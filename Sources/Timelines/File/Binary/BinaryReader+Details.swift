@@ -43,7 +43,7 @@ extension BinaryReader {
     timeline.details.concurrences = try table("concurrent writes") { reader, _, event, index in
       event.kind == .note && reader.timeline.key(ofEvent: index) != nil
     }
-    timeline.details.answers = try table("counted answers", of: [.response])
+    timeline.details.answers = try table("counted answers", of: [.response, .learn])
     // The last table is left out where it has no rows.
     if tables.isAtEnd { return }
     timeline.details.waits = try table("a wait") { _, wait, event, _ in
