@@ -58,7 +58,10 @@ extension QuorumStore {
     let before = Self.find(held.key, in: stored.records)
     Self.merge(held.record, under: held.key, into: &stored.records)
     let now = Self.find(held.key, in: stored.records)
-    if now != before { turn.recordLearn(held.key, value: now.text) }
+    guard now != before else { return }
+    let namesOwners = before == Record() && settings.copies <= turn.peers.count
+    turn.recordLearn(held.key, version: now.version, value: now.text, keepers: namesOwners ? owners(of: held.key) : [])
+    if now.siblings.count > 1 { turn.recordConflict(held.key, here: before, arrived: held.record, now: now) }
   }
 
   static func find(_ key: String, in records: [Held]) -> Record { records.first { $0.key == key }?.record ?? Record() }

@@ -125,7 +125,7 @@ struct QuorumStore: NodeProgram {
       let left = find(held.key, in: kept.records)
       guard left != held.record else { continue }
       turn.record(left == Record() ? .lost : .reverted, key: held.key)
-      if left != Record() { turn.recordLearn(held.key, value: left.text) }
+      if left != Record() { turn.recordLearn(held.key, version: left.version, value: left.text) }
     }
   }
 

@@ -6,6 +6,7 @@ messages:
   read: {deed: asks for the copies of the key}
   repair: {deed: repairs a copy that a read has found to be old}
   handoff: {deed: hands over what it has taken for another node}
+  records: {deed: sends records in which hash trees differ}
 capabilities:
   election: false
   log: false

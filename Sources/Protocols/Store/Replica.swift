@@ -39,7 +39,7 @@ public struct Replica: Hashable, Sendable {
   public subscript(key: String) -> Record { records[key] ?? Record() }
 
   /// The first bits of the record's hash: two replicas hold the same under `key` exactly when these are equal.
-  public func version(of key: String) -> Int { Int(self[key].hash.prefix) }
+  public func version(of key: String) -> Int { self[key].version }
 
   func isAsAtFirst(_ key: String) -> Bool { records[key] == preloaded[key] }
 

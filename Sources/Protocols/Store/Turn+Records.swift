@@ -29,3 +29,8 @@ extension Turn {
       arrived: arrived.values, kept: code == "siblings" ? now.siblings : [now.text])
   }
 }
+
+extension Record {
+  /// What a timeline knows it by: the first bits of its hash.
+  var version: Int { Int(hash.prefix) }
+}
