@@ -54,13 +54,16 @@ extension Turn {
   }
 
   /// Records that this node first heard of gossip `item`, what it says and how many bytes that is.
-  /// `keepers` are the nodes that should hold a key which does not lie on all.
+  /// `keepers` are the nodes that should hold a key which does not lie on all, `siblings` the concurrent values in `value`.
   public mutating func recordLearn(
-    _ item: String, version: Int = 0, value: String? = nil, bytes: Int? = nil, keepers: [NodeID] = []
+    _ item: String, version: Int = 0, value: String? = nil, bytes: Int? = nil, keepers: [NodeID] = [],
+    siblings: [String] = []
   ) {
     let label = timeline.intern(item)
     let value = value.map { timeline.intern($0) }
-    timeline.recordLearn(label, version: version, value: value, bytes: bytes, keepers: keepers, at: time, node: node)
+    let siblings = siblings.map { timeline.intern($0) }
+    timeline.recordLearn(
+      label, version: version, value: value, bytes: bytes, keepers: keepers, siblings: siblings, at: time, node: node)
   }
 
   /// Records that this node loses interest in `item` and spreads it no more.
@@ -92,6 +95,11 @@ extension Turn {
   public mutating func record(_ loss: RecordNote, key: String) {
     let text = loss == .lost ? "forgets \(key)" : "forgets the latest of \(key)"
     timeline.recordNote(text, code: loss.rawValue, key: key, at: time, node: node)
+  }
+
+  /// Records that this node begins or ceases to hold `value` under `key` for another node.
+  public mutating func record(_ hint: HintNote, key: String, value: String) {
+    timeline.recordNote("\(key)=\(value)", code: hint.rawValue, key: key, at: time, node: node)
   }
 
   /// Records a step that the protocol's dialect names under `milestones` by `code`. `text` says what this node does, without its name:

@@ -28,7 +28,10 @@ extension QuorumStore {
     case .handoff(let held):
       store(held, &turn)
       turn.send(.taken(held), to: source)
-    case .taken(let held): stored.hints.removeAll { $0.owner == source && $0.held == held }
+    case .taken(let held):
+      let taken = Hint(owner: source, held: held)
+      for hint in stored.hints where hint == taken { Self.record(.dropped, hint.held, &turn) }
+      stored.hints.removeAll { $0 == taken }
     }
   }
 
@@ -44,6 +47,11 @@ extension QuorumStore {
   mutating func keep(_ held: Held, for owner: NodeID, _ turn: inout Turn<Message, Timer>) {
     if stored.hints.isEmpty { turn.setTimer(.handoff, after: settings.handoff) }
     stored.hints.append(Hint(owner: owner, held: held))
+    Self.record(.kept, held, &turn)
+  }
+
+  static func record(_ note: HintNote, _ held: Held, _ turn: inout Turn<Message, Timer>) {
+    turn.record(note, key: held.key, value: held.record.text)
   }
 
   mutating func handOver(_ turn: inout Turn<Message, Timer>) {
@@ -60,8 +68,13 @@ extension QuorumStore {
     let now = Self.find(held.key, in: stored.records)
     guard now != before else { return }
     let namesOwners = before == Record() && settings.copies <= turn.peers.count
-    turn.recordLearn(held.key, version: now.version, value: now.text, keepers: namesOwners ? owners(of: held.key) : [])
-    if now.siblings.count > 1 { turn.recordConflict(held.key, here: before, arrived: held.record, now: now) }
+    Self.recordCopy(now, of: held.key, keepers: namesOwners ? owners(of: held.key) : [], &turn)
+  }
+
+  static func recordCopy(_ record: Record, of key: String, keepers: [NodeID] = [], _ turn: inout Turn<Message, Timer>) {
+    let siblings = record.siblings
+    turn.recordLearn(
+      key, version: record.version, value: record.text, keepers: keepers, siblings: siblings.count > 1 ? siblings : [])
   }
 
   static func find(_ key: String, in records: [Held]) -> Record { records.first { $0.key == key }?.record ?? Record() }

@@ -121,11 +121,17 @@ struct QuorumStore: NodeProgram {
   }
 
   static func recordLoss(of lost: Persistent, keeping kept: Persistent, _ turn: inout Turn<Message, Timer>) {
+    for change in kept.hints.difference(from: lost.hints) {
+      switch change {
+      case .remove(_, let hint, _): record(.dropped, hint.held, &turn)
+      case .insert(_, let hint, _): record(.kept, hint.held, &turn)
+      }
+    }
     for held in lost.records {
       let left = find(held.key, in: kept.records)
       guard left != held.record else { continue }
       turn.record(left == Record() ? .lost : .reverted, key: held.key)
-      if left != Record() { turn.recordLearn(held.key, version: left.version, value: left.text) }
+      if left != Record() { recordCopy(left, of: held.key, &turn) }
     }
   }
 

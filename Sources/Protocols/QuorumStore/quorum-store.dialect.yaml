@@ -5,7 +5,7 @@ messages:
   write: {deed: sends the write to nodes that are to keep it}
   read: {deed: asks for the copies of the key}
   repair: {deed: repairs a copy that a read has found to be old}
-  handoff: {deed: hands over what it has taken for another node}
+  handoff: {deed: hands over what it has taken as a stand-in}
   records: {deed: sends records in which hash trees differ}
 capabilities:
   election: false

@@ -33,7 +33,8 @@ extension Timeline {
   /// The first node that has not learned the last version of the item by `limit`, or has learned another since.
   func lateness(of learning: Learning, after limit: Elapsed) -> Evidence? {
     let what = "learned \(text(learning.item))" + (learning.version == 0 ? "" : " version \(learning.version)")
-    for node in nodeIDs {
+    let first = events.firstIndex { $0.kind == .learn && $0.label == learning.item }
+    for node in first.flatMap(keepers) ?? nodeIDs {
       let last = learning.last[node]
       guard last?.version == learning.version else {
         return (min(.zero + limit, header.end), "\(name(node)) has not \(what)")

@@ -97,7 +97,14 @@ extension Timeline {
   public func bytes(ofEvent index: Int) -> Int? { details.sizes[index] }
 
   /// The writes that a `note` found not to have known of each other.
-  public func concurrentWrites(ofEvent index: Int) -> ConcurrentWrites? { details.concurrences[index] }
+  public func concurrentWrites(ofEvent index: Int) -> ConcurrentWrites? {
+    details.concurrences[index].flatMap { events[index].kind == .note ? $0 : nil }
+  }
+
+  /// The values that stand side by side in what a `learn` tells; nil where the event does not name them.
+  public func siblings(ofEvent index: Int) -> [LabelID]? {
+    details.concurrences[index].flatMap { events[index].kind == .learn && !$0.kept.isEmpty ? $0.kept : nil }
+  }
 
   /// On whose word a `response` was given.
   public func countedAnswers(ofEvent index: Int) -> CountedAnswers? {

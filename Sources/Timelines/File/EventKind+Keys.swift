@@ -55,7 +55,7 @@ extension EventKind {
     case .send, .drop: return always.union(.content).union(FieldKeys(.like))
     case .receive: return always.union(.content).union(FieldKeys(.like, .waited))
     case .state: return always.union(FieldKeys(.code, .peer, .because))
-    case .learn: return always.union(FieldKeys(.value, .bytes, .voters))
+    case .learn: return always.union(FieldKeys(.value, .bytes, .voters, .kept))
     case .decide: return always.union(FieldKeys(.index, .because))
     case .detect, .crash, .restart, .pause, .resume: return always.union(FieldKeys(.code))
     case .request: return always.union(FieldKeys(.function, .key, .value, .waited))

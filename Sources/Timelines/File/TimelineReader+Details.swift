@@ -71,7 +71,9 @@ extension TimelineReader {
       return own.isEmpty ? nil : own
     }
     switch draft.kind {
-    case .learn, .request, .response: if draft.keys.contains(.value) { details.subject.value.value = draft.value }
+    case .learn, .request, .response:
+      if draft.keys.contains(.value) { details.subject.value.value = draft.value }
+      details.hasWrites = draft.keys.contains(.kept)
     case .operation:
       if draft.keys.contains(.value) { details.subject.value.value = draft.value }
       draft.label = details.subject.function.value ?? .empty

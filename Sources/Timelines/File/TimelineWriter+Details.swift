@@ -22,12 +22,14 @@ extension TimelineWriter {
     put(",\"bytes\":", number: timeline.details.sizes[index])
     put(",\"waited\":", number: timeline.details.waits[index].map { Int($0.microseconds) })
     if let answers = timeline.details.answers[index] {
-      if timeline.events[index].kind == .response { put(",\"counted\":", nodes: answers.counted) }
+      if event.kind == .response { put(",\"counted\":", nodes: answers.counted) }
       if !answers.voters.isEmpty { put(",\"voters\":", nodes: answers.voters) }
     }
     if let writes = timeline.details.concurrences[index] {
-      put(",\"here\":", texts: writes.here)
-      put(",\"arrived\":", texts: writes.arrived)
+      if event.kind == .note {
+        put(",\"here\":", texts: writes.here)
+        put(",\"arrived\":", texts: writes.arrived)
+      }
       put(",\"kept\":", texts: writes.kept)
     }
   }

@@ -13,9 +13,10 @@ extension Timeline {
   }
 
   /// Records that `node` first heard of gossip `item` in `version`: `value` is what it says, `bytes` its size.
-  /// `keepers` are the nodes that should hold a key which does not lie on all.
+  /// `keepers` are the nodes that should hold a key which does not lie on all, `siblings` the concurrent values in `value`.
   public mutating func recordLearn(
     _ item: LabelID, version: Int = 0, value: LabelID? = nil, bytes: Int? = nil, keepers: [NodeID] = [],
+    siblings: [LabelID] = [],
     at time: Instant, node: NodeID,
     provenance: Provenance = .logged
   ) {
@@ -26,6 +27,10 @@ extension Timeline {
       var subject = EventSubject()
       subject.value.value = value
       setSubjectOfLastEvent(subject)
+    }
+    if !siblings.isEmpty {
+      details.concurrences.set(
+        ConcurrentWrites(here: [], arrived: [], kept: siblings), ofEvent: recordedEvents.count - 1)
     }
     if !keepers.isEmpty { details.answers.set(CountedAnswers([], of: keepers), ofEvent: recordedEvents.count - 1) }
     if let bytes {

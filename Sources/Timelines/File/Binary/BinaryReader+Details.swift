@@ -40,10 +40,13 @@ extension BinaryReader {
     timeline.details.subjects = try table("a subject") { _, subject, event, _ in subject.fits(event.kind) }
     timeline.details.sizes = try table("a size", of: [.learn])
     timeline.details.processes = try table("a process", of: [.operation])
-    timeline.details.concurrences = try table("concurrent writes") { reader, _, event, index in
+    timeline.details.concurrences = try table("concurrent writes") { reader, writes, event, index in
       event.kind == .note && reader.timeline.key(ofEvent: index) != nil
+        || event.kind == .learn && writes.here.isEmpty && writes.arrived.isEmpty
     }
-    timeline.details.answers = try table("counted answers", of: [.response, .learn])
+    timeline.details.answers = try table("counted answers") { _, answers, event, _ in
+      event.kind == .response || event.kind == .learn && answers.counted.isEmpty
+    }
     // The last table is left out where it has no rows.
     if tables.isAtEnd { return }
     timeline.details.waits = try table("a wait") { _, wait, event, _ in
