@@ -30,6 +30,8 @@ public struct Renderer {
     }
     if case .png(let scale, _) = format, !(scale.isFinite && scale > 0) { throw RenderError.badScale(scale) }
     try requireDrawable(scene, reach: min(Self.farthestReach, Self.cairoReach / format.unitsPerPixel))
+    measurer.hanLanguage = HanLanguage(of: scene)
+    defer { measurer.hanLanguage = nil }
     switch format {
     case .png(let scale, let hasPalette): return try renderPNG(scene, scale: scale, hasPalette: hasPalette)
     case .svg: return try renderSVG(scene)

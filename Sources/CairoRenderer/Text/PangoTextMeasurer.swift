@@ -15,6 +15,10 @@ public final class PangoTextMeasurer: TextMeasurer {
   /// as boxes with a number in them.
   public private(set) var textsWithoutGlyphs: [String] = []
   private static let cacheLimit = 8192
+  /// Whose forms ideographs take while a scene is drawn. They are as wide in any, so that a layout need not know it.
+  var hanLanguage: HanLanguage? {
+    didSet { if hanLanguage != oldValue { lines.removeAll() } }
+  }
 
   /// The family that text is set in. A picture made with another family than its golden has other widths.
   public var resolvedFamily: String { fonts.resolvedFamily }
@@ -61,7 +65,8 @@ public final class PangoTextMeasurer: TextMeasurer {
     pango_font_description_set_absolute_size(description, size * Double(PANGO_SCALE))
     pango_font_description_set_weight(description, (runs.first?.weight ?? .regular).pango)
     pango_layout_set_font_description(layout, description)
-    if runs.count == 1, !colored {
+    let language = hanLanguage.flatMap { runs.contains(where: \.string.hasIdeographs) ? $0 : nil }
+    if runs.count == 1, !colored, language == nil {
       setText(of: layout, to: sanitized(runs[0].string))
       if tabular { setAttributes(of: layout, tabular: true, []) }
     } else {
@@ -73,7 +78,7 @@ public final class PangoTextMeasurer: TextMeasurer {
         spans.append((start..<start + string.utf8.count, run))
         start += string.utf8.count
       }
-      setAttributes(of: layout, tabular: tabular, spans, colored: colored)
+      setAttributes(of: layout, tabular: tabular, spans, colored: colored, language: language)
     }
     return ShapedLine(layout)
   }
@@ -88,10 +93,14 @@ public final class PangoTextMeasurer: TextMeasurer {
   }
 
   private func setAttributes(
-    of layout: OpaquePointer, tabular: Bool, _ spans: [(Range<Int>, TextRun)], colored: Bool = false
+    of layout: OpaquePointer, tabular: Bool, _ spans: [(Range<Int>, TextRun)], colored: Bool = false,
+    language: HanLanguage? = nil
   ) {
     let list = pango_attr_list_new()
     if tabular { pango_attr_list_insert(list, pango_attr_font_features_new("tnum=1")) }
+    if let language {
+      pango_attr_list_insert(list, pango_attr_language_new(pango_language_from_string(language.rawValue)))
+    }
     func insert(_ attribute: UnsafeMutablePointer<PangoAttribute>?, _ range: Range<Int>) {
       guard let attribute else { return }
       attribute.pointee.start_index = guint(range.lowerBound)
