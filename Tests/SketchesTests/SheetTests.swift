@@ -101,6 +101,12 @@ struct SheetTests {
       return Rect(around: try #require(texts.first { $0.string == word }).corners).distance(to: rim)
     }
     #expect(try distance(of: ray.name) < distance(of: "shadow"))
+    // A line of words has room below the end of the ray.
+    let lowest = scene.items.compactMap { item -> Double? in
+      if case .stroke(let path, _) = item.shape, item.tag.style == "ray" { path.bounds?.maxY } else { nil }
+    }
+    let panel = Rect.panel(0, 0, width: 208)
+    #expect(lowest.allSatisfy { $0 + 1.25 * panel.labelSize + 4 < panel.maxY })
   }
 
   @Test func `24 following days make 24 drawings, no two alike`() throws {

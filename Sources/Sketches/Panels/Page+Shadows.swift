@@ -8,8 +8,15 @@ extension Page {
     let corners = ray?.corners(study.life.camera) ?? []
     // With room for a word below the end of the ray.
     let shown = Rect(around: study.life.groupBox.corners + corners + corners.suffix(1).map { $0 + Point(0, 0.09) })
-    let whole = rect.isLarge ? rect : rect.showing(shown.inset(by: -0.045).window(for: rect))
-    flat(ShadeShapes(study.view), study, in: rect, whole: whole)
+    var whole = rect.isLarge ? rect : rect.showing(shown.inset(by: -0.045).window(for: rect))
+    let shapes = ShadeShapes(study.view)
+    // Where the shadows end above the foot of the frame, the bare table may go on below it.
+    if !rect.isLarge, let lowest = shapes.onTable.joined().map({ whole.place($0).y }).max(), lowest < whole.maxY - 2 {
+      let top = max(whole.place(Point(0, shown.minY)).y, rect.minY)
+      let side = study.life.light.side.isFromLeft ? rect.maxX : rect.minX
+      whole = rect.withLineFree(below: top...max(top + 1, min(lowest, rect.maxY)), of: whole, keeping: side)
+    }
+    flat(shapes, study, in: rect, whole: whole)
     if let ray { draw(ray, study, in: rect, whole: whole) }
     frame(rect)
   }
@@ -20,7 +27,8 @@ extension Page {
       Path(shapes: outlines.map { Clip.shape($0.map { whole.place($0 * scale) }, rect) }.filter { $0.count > 2 })
     }
     let edge = study.life.tableEdge
-    let open = stride(from: 0, to: 1, by: 0.002).map { Point($0, edge) }.split(whereSeparator: study.view.isCovered)
+    let open = stride(from: -0.2, to: 1.2, by: 0.002).map { Point($0, edge) }.split(
+      whereSeparator: study.view.isCovered)
     for piece in open.flatMap({ Clip.line($0.map(whole.place), rect) }) {
       stroke(.polyline(Polyline.simplified(piece, tolerance: 0.1)), Palette.hair)
     }
@@ -53,5 +61,16 @@ extension Page {
     room.taken += (1..<8).map { Rect(center: corners[0].toward(corners[2], by: Double($0) / 8), width: 3, height: 3) }
     label("shadow", near: corners[2], rival: corners[0], &room)
     label(ray.name, near: corners[0], rival: corners[2], &room)
+  }
+}
+
+extension Rect {
+  /// Where a `frame` has to lie for a line of words to fit in this panel below the heights that are `drawn`: higher and, where that is
+  /// not enough, smaller. What is at the x of `side` stays there, so that shadows still leave the panel.
+  fileprivate func withLineFree(below drawn: ClosedRange<Double>, of frame: Rect, keeping side: Double) -> Rect {
+    let foot = maxY - 1.25 * labelSize - 9
+    guard drawn.upperBound > foot else { return frame }
+    let scale = Swift.min((foot - minY - 5) / (drawn.upperBound - drawn.lowerBound), 1)
+    return Rect(around: frame.corners.map { Point(side, foot) + ($0 - Point(side, drawn.upperBound)) * scale })
   }
 }
