@@ -79,7 +79,7 @@ struct LabelPlacer {
   }
 
   /// When a label is placed at the least bad place rather than dropped.
-  enum Need { case always, onceInFan }
+  enum Need { case always, onceInFan, never }
 
   struct Placement {
     var message: Int
@@ -173,7 +173,7 @@ struct LabelPlacer {
       // Among few lines an answer that looks like one with words is not worth a bad place.
       let isKnown =
         manner == .sparse && [.yes, .ok].contains(request.group.messageClass) && worded.contains(request.group)
-      let isRequired = request.need == .always || named[request.fan] == nil && !isKnown
+      let isRequired = request.need == .always || request.need == .onceInFan && named[request.fan] == nil && !isKnown
       if let text = best(
         for: request, isRequired: isRequired, limit: isKnown && !isRequired ? Self.limit / 2 : Self.limit, on: canvas)
       {

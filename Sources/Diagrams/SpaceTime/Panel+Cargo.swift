@@ -1,5 +1,6 @@
 import Dialects
 import Facts
+import Scenes
 import Timelines
 
 // What a message carries, as far as its label says so.
@@ -55,6 +56,42 @@ extension Panel {
     return telling.isEmpty ? words : telling + (value.count > 2 && arrow.messageClass != .yes ? [value] : [])
   }
 
+  /// "commit 1" on one line of each round whose entries are `placed` as words, where all other words have left room for it.
+  func drawCommits(
+    beside placed: [LabelPlacer.Placement], of requests: [LabelPlacer.Request], with placer: inout LabelPlacer,
+    on canvas: inout Canvas
+  ) {
+    guard !story.facts.isImported, !style.isOverview else { return }
+    var told: Set<NodeStep> = []
+    for label in placed {
+      guard let arrow = arrows.first(where: { $0.arrow.message == label.message })?.arrow,
+        !told.contains(arrow.departure),
+        !arrow.detail.isEmpty, label.text.string.hasSuffix(arrow.detail), let index = newCommit(in: arrow),
+        var request = requests.first(where: { $0.message == label.message })
+      else { continue }
+      (request.words, request.need) = ([words(ofCommit: index)], .never)
+      guard let text = placer.place([request], on: canvas).placed.first?.text else { continue }
+      told.insert(arrow.departure)
+      canvas.add(.text(legible(text, canvas.theme)), Tag(.label, message: arrow.message, style: "cargo"), in: .text)
+    }
+  }
+
+  /// How far a leader's message says the log to be committed, where the plot shows that commit and no earlier line with the news of it.
+  private func newCommit(in arrow: Arrow) -> Int? {
+    func commit(_ arrow: Arrow) -> Int { story.timeline.content(of: MessageID(arrow.message))?.commit ?? 0 }
+    guard arrow.messageClass == .append, !arrow.isLost, arrow.lie == nil else { return nil }
+    let index = commit(arrow)
+    let isKnown = arrows.lazy.map(\.arrow).contains {
+      $0.source == arrow.source && $0.start < arrow.start && $0.fate == .received && commit($0) >= index
+    }
+    let isSeen = story.nodeEvents[arrow.source]?.contains {
+      $0.kind == .commit && story.contains($0.time) && story.timeline.entries[$0.entry].index == index
+    }
+    return isSeen == true && !isKnown ? index : nil
+  }
+
+  private func words(ofCommit index: Int) -> String { "\(story.dialect.words[.commit].many) \(index)" }
+
   /// What a leader's message brings, or a promise reports, where its words do not say so anyway: "x=1", "commit 1"; empty for nothing.
   func cargo(of arrow: Arrow) -> String {
     if arrow.messageClass == .yes, !style.isOverview, story.dialect.capabilities.has(.slots), story.facts.liars.isEmpty,
@@ -74,6 +111,6 @@ extension Panel {
     // "4 want it" does not say what a message is.
     if story.showsChains || arrow.detail.first?.isNumber == true, arrow.detail.contains(" ") { return "" }
     if !arrow.detail.isEmpty { return arrow.detail.count <= 16 ? arrow.detail : "" }
-    return story.commitment(broughtBy: arrow).map { "\(story.dialect.words[.commit].many) \($0)" } ?? ""
+    return story.commitment(broughtBy: arrow).map(words(ofCommit:)) ?? ""
   }
 }

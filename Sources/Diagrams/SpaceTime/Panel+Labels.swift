@@ -87,7 +87,8 @@ extension Panel {
     // In a story every message has the first claim to its words.
     if !isStory { drawTimeouts(with: &placer, on: &canvas) }
     if style.labels == .none { return [] }
-    let result = placer.place(requests(canvas.theme), on: canvas)
+    let requests = requests(canvas.theme)
+    let result = placer.place(requests, on: canvas)
     if isStory { drawTimeouts(with: &placer, on: &canvas) }
     for placement in result.placed {
       // What it brings does not say what a message is called.
@@ -100,6 +101,7 @@ extension Panel {
       let tag = Tag(.label, message: placement.message, style: isCargo ? "cargo" : nil)
       canvas.add(.text(legible(placement.text, canvas.theme)), tag, in: .text)
     }
+    drawCommits(beside: result.placed, of: requests, with: &placer, on: &canvas)
     return result.dropped
   }
 
@@ -189,7 +191,7 @@ extension Panel {
   }
 
   /// The text in ink where it stands on the tint of a message.
-  private func legible(_ text: Text, _ theme: Theme) -> Text {
+  func legible(_ text: Text, _ theme: Theme) -> Text {
     let box = OrientedBox(text)
     guard
       (causesOfViolations + evidence + lies + rivals + deposing).flatMap(\.pieces).contains(where: {
