@@ -20,6 +20,8 @@ struct VoteMatrix {
     var outcome: Election.Outcome
     /// Its requests and their answers.
     var arrows: [Arrow] = []
+
+    var wins: Bool { if case .won(candidacy.node, _) = outcome { true } else { false } }
   }
 
   /// What became of one vote.
@@ -28,7 +30,7 @@ struct VoteMatrix {
 
     var words: String
     var look: Look
-    /// How long after the candidate stood it came.
+    /// How long after the candidate stood it came or, if it is lost, left.
     var after: Elapsed?
   }
 
@@ -77,14 +79,18 @@ struct VoteMatrix {
       all.count { rank($0) == 0 }, min(all.count { rank($0) <= 1 }, Self.rowsBelowEnlargement.upperBound))
     let most = enlarged.isEmpty ? Self.mostRows : min(max(needed, Self.rowsBelowEnlargement.lowerBound), Self.mostRows)
     let way = enlarged.isEmpty ? 1 : -1
-    let chosen = all.indices.sorted { (rank(all[$0]), way * $0) < (rank(all[$1]), way * $1) }.prefix(most)
-    guard !chosen.isEmpty else { return nil }
+    var chosen = all.indices.sorted { (rank(all[$0]), way * $0) < (rank(all[$1]), way * $1) }.prefix(most)
+    guard let latest = chosen.map({ all[$0].term }).max() else { return nil }
+    // A table of failures alone would seem to say that nobody is elected.
+    if let victory = all.firstIndex(where: { $0.wins && $0.term >= latest }), !chosen.contains(victory) {
+      chosen.append(victory)
+    }
     rows = chosen.sorted { (all[$0].candidacy.start, $0) < (all[$1].candidacy.start, $1) }.map { index in
       var row = all[index]
       row.arrows = Self.arrows(of: row, in: story)
       return row
     }
-    isContested = all.contains { if case .won($0.candidacy.node, _) = $0.outcome { false } else { true } }
+    isContested = all.contains { !$0.wins }
     (self.story, voters, total) = (story, overview.order, all.count)
   }
 
@@ -129,7 +135,9 @@ struct VoteMatrix {
     }
     if let vote = votes.first(where: \.isGrant) ?? votes.first {
       let word = word(for: vote, among: isPlain ? [] : row.arrows)
-      return vote.lost == nil ? Cell(words: "“\(word)” sent", look: .idle) : Cell(words: "“\(word)” lost", look: .lost)
+      return vote.lost == nil
+        ? Cell(words: "“\(word)” sent", look: .idle)
+        : Cell(words: "“\(word)” lost", look: .lost, after: vote.sent.map { $0 - candidacy.start })
     }
     let asks = row.arrows.filter { $0.messageClass == .ask && $0.target == voter }
     guard let last = asks.last, asks.allSatisfy({ $0.isLost && $0.end <= story.to }) else {
@@ -167,9 +175,14 @@ struct VoteMatrix {
     let which =
       rows.count == total
       ? "each \(candidacy.one)" : "\(rows.count) of \(total.formattedWithSeparators) \(candidacy.many)"
+    let hasLoss = rows.contains { row in
+      voters.map { cell(of: $0, in: row, isPlain: true) }.contains { $0.look == .lost && $0.after != nil }
+    }
     let caption = [
       TextRun(Wording.capitalised(votes), weight: .semibold, color: theme.ink),
-      TextRun("  for \(which), and how long after its beginning they came", color: theme.muted),
+      TextRun(
+        "  for \(which), and how long after its beginning they came\(hasLoss ? " or, if lost, left" : "")",
+        color: theme.muted),
     ]
     canvas.add(.text(canvas.line(caption, size: size, at: Point(page.left, y + 8))), Tag(.legendText), in: .text)
     let candidates = canvas.names(of: voters, in: story.timeline, size: size, width: 64)
