@@ -116,3 +116,12 @@ extension Scene {
     height += 8 + 16 * Double(lines.count)
   }
 }
+
+extension Canvas {
+  /// The word beside the `name` of a node that lies.
+  mutating func markLiar(_ name: String, at place: Point, anchor: Text.Anchor = .start) {
+    text(
+      "liar", size: Metrics.smallSize, weight: .semibold, color: theme.fail, at: place, anchor: anchor,
+      Tag(.roleWord, node: name, style: "liar"))
+  }
+}

@@ -21,17 +21,18 @@ struct ShareRows {
   struct Row {
     var name: String
     var shares: StateShares
+    var isLiar = false
   }
 
-  init(_ timeline: Timeline, _ history: StateHistory, _ page: Page, _ canvas: Canvas) {
+  init(_ timeline: Timeline, _ history: StateHistory, liars: Set<NodeID>, _ page: Page, _ canvas: Canvas) {
     self.history = history
     self.page = page
-    rows = Self.rows(of: history.stays, timeline)
+    rows = Self.rows(of: history.stays, liars: liars, timeline)
     names = ShownNames(rows.map(\.name), size: Self.nameSize, width: Self.widestName, canvas)
   }
 
   /// Where bars begin, right of the names.
-  var barLeft: Double { page.left + max(names.width, 34) + 12 }
+  var barLeft: Double { page.left + max(names.width + (rows.contains(where: \.isLiar) ? 24 : 0), 34) + 12 }
 
   /// Draws heading and rows; returns the y below.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
@@ -64,14 +65,16 @@ struct ShareRows {
 
   // MARK: Rows
 
-  /// The nodes, or of many those that were most away from the first state, and the others together.
-  private static func rows(of stays: [StateHistory.Stay], _ timeline: Timeline) -> [Row] {
+  /// The nodes, or of many the liars and those that were most away from the first state, and the others together.
+  private static func rows(of stays: [StateHistory.Stay], liars: Set<NodeID>, _ timeline: Timeline) -> [Row] {
     func row(_ stay: StateHistory.Stay) -> Row? {
-      StateShares(of: [stay]).map { Row(name: timeline.name(stay.node), shares: $0) }
+      StateShares(of: [stay]).map { Row(name: timeline.name(stay.node), shares: $0, isLiar: liars.contains(stay.node)) }
     }
     guard stays.count > StateMachineFigure.mostRows else { return stays.compactMap(row) }
     func away(_ stay: StateHistory.Stay) -> Elapsed { stay.lengths.dropFirst().reduce(stay.crashed + stay.paused, +) }
     let ranked = stays.enumerated().sorted { left, right in
+      let lies = liars.contains(left.element.node)
+      if lies != liars.contains(right.element.node) { return lies }
       let (a, b) = (away(left.element), away(right.element))
       return a != b ? a > b : left.offset < right.offset
     }
@@ -93,6 +96,7 @@ struct ShareRows {
     canvas.text(
       names.labels[row], size: Self.nameSize, weight: .semibold, color: canvas.theme.ink, at: Point(page.left, y),
       Tag(.laneName, node: rows[row].name))
+    if rows[row].isLiar { canvas.markLiar(rows[row].name, at: Point(page.left + names.width + 6, y)) }
   }
 
   /// A rule, and what stands under it.

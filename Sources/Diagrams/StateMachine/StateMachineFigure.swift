@@ -52,7 +52,8 @@ struct StateMachinePicture {
     var y = page.drawHeader(headline, options.subtitle ?? subtitle, on: &canvas) - 10
     y = MachineDrawing(history: history, page: page, canvas: canvas).draw(from: y, on: &canvas)
     y = drawBeginnings(from: y, page, on: &canvas)
-    let shares = ShareRows(timeline, history, page, canvas)
+    let liars = timeline.nodes == facts.timeline.nodes ? Set(facts.liars.map(\.node)) : []
+    let shares = ShareRows(timeline, history, liars: liars, page, canvas)
     y = StateStrip(shares: shares, isOrder: timeline.header.isOrder).draw(from: y + 12, on: &canvas)
     y = shares.draw(from: y + 22, on: &canvas)
     y = page.drawKey(shares.names.key, from: y, on: &canvas)
