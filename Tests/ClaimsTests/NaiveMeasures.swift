@@ -243,7 +243,7 @@ enum NaiveMeasures {
     },
     "detections": { run in Set(run.events("detect").map { [$0.node, $0.text("suspect")] }).count },
     "time-apart": { run in
-      isStore(run) ? run.divergences.reduce(0) { $0 + $1.to - $1.from } : nil
+      tellsContents(run) ? run.divergences.reduce(0) { $0 + $1.to - $1.from } : nil
     },
     "unfinished": { run in run.endsInLongestStall || isUnfinished(run) ? 1 : 0 },
     "still-spreading": { run in isStillSpreading(run) ? 1 : 0 },
@@ -277,13 +277,18 @@ enum NaiveMeasures {
 
   private static func isStore(_ run: NaiveRun) -> Bool { ["store", "crdt"].contains(run.header["system"].text) }
 
+  private static func tellsContents(_ run: NaiveRun) -> Bool {
+    isStore(run) || run.header["system"].text == "quorum-store" && !run.events("learn").isEmpty
+  }
+
   private static func isUnfinished(_ run: NaiveRun) -> Bool {
-    if isStore(run) {
+    if tellsContents(run) {
       let lengths = run.divergences.map { $0.to - $0.from }
-      let held = running(in: run).map { node in
-        Dictionary(run.events("learn", on: node).map { ($0.text("item"), $0.number("version")) }) { _, last in last }
+      let isOfDown = Set(run.events("learn").compactMap { $0.text("item") }).allSatisfy { key in
+        let (all, up) = (run.keepers(of: key), run.keepers(of: key).filter(running(in: run).contains))
+        return Set((up.count > 1 ? up : all).map { run.copy(of: key, on: $0, at: run.end)?.number("version") }).count
+          == 1
       }
-      let isOfDown = (2..<max(2, run.nodes.count)).contains(held.count) && Set(held).count == 1
       return run.divergences.last?.to == run.end && lengths.last == lengths.max() && !isOfDown
     }
     guard hasRoles(run), run.family != "paxos" || run.events("decide").isEmpty else { return false }

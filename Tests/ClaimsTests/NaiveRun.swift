@@ -385,7 +385,7 @@ final class NaiveRun {
     var current: (from: Int, to: Int, most: Int, keys: Set<String>)?
     var isSeen = begin == 0
     func differing() -> Set<String> {
-      Set(held.values.flatMap(\.keys)).filter { key in Set(nodes.map { held[$0]?[key] }).count > 1 }
+      Set(held.values.flatMap(\.keys)).filter { key in Set(keepers(of: key).map { held[$0]?[key] }).count > 1 }
     }
     let changes = events.filter { $0.kind == "learn" || $0.text("code") == "record-lost" }
     for time in Set(changes.map(\.time) + [begin]).sorted() {
@@ -413,4 +413,19 @@ final class NaiveRun {
     }
     return found + [current].compactMap { $0 }
   }()
+
+  private lazy var placements = events("learn").filter { $0.fields["voters"] != .null }
+
+  func keepers(of key: String) -> [String] {
+    nodes.filter((placements.first { $0.text("item") == key }?.fields["voters"].texts ?? nodes).contains)
+  }
+
+  /// The `learn` of what a node holds under a key; nil for nothing.
+  func copy(of key: String, on node: String, at time: Int) -> Event? {
+    let last = events.last {
+      $0.time <= time && $0.node == node
+        && ($0.text("item") == key || $0.text("code") == "record-lost" && $0.text("key") == key)
+    }
+    return last?.kind == "learn" ? last : nil
+  }
 }

@@ -52,7 +52,7 @@ extension MeasureCatalog {
       facts.countOfChain { $0.reorganisations.filter { $0.at >= facts.zero }.map(\.depth).max() ?? 0 }
     }.about(.chains),
     .timing("time-apart", "how long the replicas of a store held different things, in all") { facts in
-      facts.replication.map { store in
+      facts.contentsOfReplicas().map { store in
         store.divergences.reduce(0) { sum, divergence in
           sum + max(0, (divergence.stretch.to - max(divergence.stretch.from, facts.zero)).microseconds)
         }

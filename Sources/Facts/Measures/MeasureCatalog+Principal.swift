@@ -25,7 +25,10 @@ extension MeasureCatalog {
       return Set(rows.map(\.median)).count > 1 || Set(rows.map(\.aboveZero)).count > 1
     }
     let isAlwaysLed = rows("time-without-leader").allSatisfy { $0.aboveZero == 0 }
-    let own = usual.first { hasValues($0) && !($0 == "time-without-leader" && isAlwaysLed) }
+    // A store with quorums is there to serve its clients while copies differ.
+    let hasQuorums = hasValues("stale-reads") && !hasValues("lost-writes")
+    let idle = (isAlwaysLed ? ["time-without-leader"] : []) + (hasQuorums ? ["time-apart"] : [])
+    let own = usual.first { hasValues($0) && !idle.contains($0) }
     // Where many runs leave requests undone, the others are the lucky ones; and what a node answers by itself takes no time.
     let answers = rows("time-to-answer")
     let isTimed = answers.allSatisfy { 10 * $0.missing <= $0.count } && answers.contains { $0.aboveZero > 0 }

@@ -37,7 +37,7 @@ extension RunFacts {
       guard let last = stretches.last, last.isOpen else { return false }
       return stretches.allSatisfy { $0.length <= last.length }
     }
-    if let replication {
+    if let replication = contentsOfReplicas() {
       return endsInLongest(replication.divergences.map(\.stretch)) && agreementOfRunning(in: replication) == nil
     }
     if let gaps = groupHistory?.gaps {

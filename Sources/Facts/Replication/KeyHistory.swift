@@ -20,6 +20,8 @@ package struct KeyHistory: Hashable, Sendable {
     /// A place in ``KeyHistory/contents``.
     package var contents: Int
     package var cause: Cause
+    /// What a client has asked for, where that is the cause: "x=1".
+    package var request: LabelID?
 
     package init(at: Instant, contents: Int, cause: Cause = .heard) {
       (self.at, self.contents, self.cause) = (at, contents, cause)
@@ -36,6 +38,8 @@ package struct KeyHistory: Hashable, Sendable {
   }
 
   package let key: LabelID
+  /// The nodes that should hold it, in their order.
+  package let keepers: [NodeID]
   /// In the order in which they first appeared; the first is what all hold at the start.
   package private(set) var contents: [Contents]
   /// By node, in order.
@@ -52,47 +56,55 @@ package struct KeyHistory: Hashable, Sendable {
     let timeline = facts.timeline
     var histories: [KeyHistory] = []
     var places: [LabelID: Int] = [:]
-    let lost = Dictionary(grouping: facts.lostWrites, by: \.at)
+    // Writes are followed through exchanges of records, which a store with quorums does not tell.
+    let lost = Dictionary(grouping: facts.replication == nil ? [] : facts.lostWrites, by: \.at)
+    let placement = Placement(timeline)
+    var arrivals = WriteArrivals()
     for (index, event) in timeline.events.enumerated() where event.time <= facts.end {
+      if event.kind == .learn, !placement.changesCopy(event) { continue }
+      let request = arrivals.absorb(event, index, in: timeline)
       if timeline.isWipe(index) {
-        for place in histories.indices { histories[place].change(event, to: 0, .heard, in: timeline, until: facts.end) }
+        for place in histories.indices {
+          histories[place].apply(Change(at: event.time, contents: 0), at: event.node, until: facts.end)
+        }
       } else if let key = timeline.key(ofEvent: index, thatIs: .lost), let place = places[key] {
-        histories[place].change(event, to: 0, .heard, in: timeline, until: facts.end)
+        histories[place].apply(Change(at: event.time, contents: 0), at: event.node, until: facts.end)
       }
       guard event.kind == .learn else { continue }
       let place = places[event.label] ?? histories.count
       if place == histories.count {
         places[event.label] = place
-        histories.append(KeyHistory(event.label, nodes: timeline.nodes.count, until: facts.end))
+        histories.append(KeyHistory(event.label, keepers: placement.keepers(of: event.label), until: facts.end))
       }
-      var cause = cause(ofLearning: index, in: timeline)
+      var cause = request.map { Self.cause(ofRequest: $0, in: timeline) } ?? .heard
       let isLost = lost[event.time]?.contains { $0.node == event.node && $0.key == timeline.text(event.label) }
       if cause != .heard, isLost == true { cause = .lostWrite }
-      histories[place].learn(event, index, cause, in: timeline, until: facts.end)
+      let contents = histories[place].enter(learned: index, in: timeline, until: facts.end)
+      var change = Change(at: event.time, contents: contents, cause: cause)
+      change.request = request.map { timeline.events[$0].label }
+      histories[place].apply(change, at: event.node, until: facts.end)
     }
     return histories
   }
 
-  private init(_ key: LabelID, nodes: Int, until end: Instant) {
-    self.key = key
+  private init(_ key: LabelID, keepers: [NodeID], until end: Instant) {
+    (self.key, self.keepers) = (key, keepers)
     contents = [Contents(held: Stretch(from: .zero, to: end))]
-    holders = [nodes]
+    holders = [keepers.count]
   }
 
-  /// A client's request stands right before what its replica learns by it.
-  private static func cause(ofLearning index: Int, in timeline: Timeline) -> Cause {
-    guard index > 0 else { return .heard }
-    let (before, event) = (timeline.events[index - 1], timeline.events[index])
-    guard before.kind == .request, before.node == event.node, before.time == event.time else { return .heard }
-    let function = timeline.function(ofEvent: index - 1).map(timeline.text)
+  private static func cause(ofRequest index: Int, in timeline: Timeline) -> Cause {
+    let function = timeline.function(ofEvent: index).map(timeline.text)
     return function == "delete" || function == "remove" ? .deletion : .write
   }
 
-  private mutating func learn(_ event: Event, _ index: Int, _ cause: Cause, in timeline: Timeline, until end: Instant) {
+  /// Returns the place among the ``contents`` of what an event has learned.
+  private mutating func enter(learned index: Int, in timeline: Timeline, until end: Instant) -> Int {
+    let event = timeline.events[index]
     let place = places[event.number] ?? contents.count
     if place == contents.count {
       places[event.number] = place
-      let values = [timeline.value(ofEvent: index)].compactMap { $0 }
+      let values = timeline.siblings(ofEvent: index) ?? [timeline.value(ofEvent: index)].compactMap { $0 }
       let original = original(of: values, learned: index, in: timeline)
       contents.append(Contents(values: values, held: Stretch(from: event.time, to: end), original: original))
       holders.append(0)
@@ -103,7 +115,7 @@ package struct KeyHistory: Hashable, Sendable {
     {
       contents[place].values = kept
     }
-    change(event, to: place, cause, in: timeline, until: end)
+    return place
   }
 
   /// The winner is what the replica held, or what the one held that has told it. Nil where both read the same, and are different writes.
@@ -123,19 +135,21 @@ package struct KeyHistory: Hashable, Sendable {
     return originals.count == 1 ? originals.first : nil
   }
 
-  private mutating func change(_ event: Event, to place: Int, _ cause: Cause, in timeline: Timeline, until end: Instant)
-  {
-    let (node, time) = (Int(event.node.index), event.time)
+  private mutating func apply(_ change: Change, at replica: NodeID, until end: Instant) {
+    let (node, time, place) = (Int(replica.index), change.at, change.contents)
     let old = changes[node]?.last?.contents ?? 0
     guard old != place else { return }
-    changes[node, default: []].append(Change(at: time, contents: place, cause: cause))
+    changes[node, default: []].append(change)
     holders[old] -= 1
     holders[place] += 1
     if holders[old] == 0 { contents[old].held.to = time }
     contents[place].held.to = end
     let isApart = apart.last?.isOpen == true
-    if holders[place] < timeline.nodes.count {
-      if !isApart { apart.append(Stretch(from: time, to: end, isOpen: true)) }
+    if holders[place] < keepers.count {
+      if isApart { return }
+      // Replicas that agree and at once differ again have not agreed.
+      let from = apart.last?.to == time ? apart.removeLast().from : time
+      apart.append(Stretch(from: from, to: end, isOpen: true))
     } else if isApart {
       apart[apart.count - 1] = Stretch(from: apart[apart.count - 1].from, to: time)
     }

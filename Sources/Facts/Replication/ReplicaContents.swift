@@ -16,10 +16,10 @@ struct ReplicaContents {
   /// By node: a sum over its keys and versions, equal for equal contents.
   private var sums: [UInt64]
   private var stateOfSum: [UInt64: Int] = [0: 0]
-  private let nodeCount: Int
+  let placement: Placement
 
-  init(nodes: Int) {
-    nodeCount = nodes
+  init(nodes: Int, _ placement: Placement) {
+    self.placement = placement
     versions = Array(repeating: [:], count: nodes)
     sums = Array(repeating: 0, count: nodes)
     states = Array(repeating: [Replication.ReplicaState(at: .zero, state: 0)], count: nodes)
@@ -58,7 +58,7 @@ struct ReplicaContents {
   }
 
   private mutating func move(_ key: LabelID, from old: Int, to new: Int, at time: Instant) {
-    var counts = holders[key] ?? [-1: nodeCount]
+    var counts = holders[key] ?? [-1: placement.keepers(of: key).count]
     let wasDiffering = counts.count > 1
     counts[old, default: 1] -= 1
     if counts[old] == 0 { counts[old] = nil }

@@ -14,6 +14,9 @@ public struct Replication: Hashable, Sendable {
   public var conflicts: [WriteConflict] = []
   /// By the first message, in order.
   public var exchanges: [Exchange] = []
+  /// Whether some key does not lie on all nodes. Only those that keep a key then differ in it, and replicas that agree may have
+  /// different ``states``.
+  public var isPartial = false
 
   /// A store in which nothing was written or exchanged.
   public init() {}

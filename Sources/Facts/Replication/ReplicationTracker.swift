@@ -6,8 +6,7 @@ struct ReplicationTracker {
   private var facts = Replication()
   private var contents: ReplicaContents
   private var exchanges: ExchangeTracker
-  /// The request just before, at the same instant on the same node.
-  private var request: Event?
+  private var arrivals = WriteArrivals()
   /// Where what is told begins.
   private let begin: Instant
   private var hasBegun: Bool
@@ -15,10 +14,16 @@ struct ReplicationTracker {
   /// Nil for a run that is not of a store.
   init?(_ timeline: Timeline, _ dialect: Dialect, _ types: MessageTypes, from begin: Instant) {
     guard Self.tells(timeline, of: dialect) else { return nil }
+    self.init(timeline, types, from: begin)
+  }
+
+  init(_ timeline: Timeline, _ types: MessageTypes, from begin: Instant) {
+    let placement = Placement(timeline)
     self.begin = begin
     hasBegun = begin <= .zero
-    contents = ReplicaContents(nodes: timeline.nodes.count)
+    contents = ReplicaContents(nodes: timeline.nodes.count, placement)
     exchanges = ExchangeTracker(types)
+    facts.isPartial = placement.isPartial
   }
 
   private static func tells(_ timeline: Timeline, of dialect: Dialect) -> Bool {
@@ -32,10 +37,12 @@ struct ReplicationTracker {
   mutating func absorb(_ event: Event, _ index: Int, in timeline: Timeline) {
     guard event.node != .network else { return }
     if !hasBegun, event.time >= begin { beginTelling() }
+    if event.kind == .learn, !contents.placement.changesCopy(event) { return }
+    let request = arrivals.absorb(event, index, in: timeline).map { timeline.events[$0] }
     switch event.kind {
     case .send, .receive, .drop: exchanges.absorb(event, in: timeline)
     case .learn:
-      if let request, request.node == event.node, request.time == event.time {
+      if let request {
         facts.writes.append(
           Replication.ClientWrite(at: event.time, node: event.node, key: event.label, text: request.label))
       }
@@ -47,7 +54,6 @@ struct ReplicationTracker {
       if let conflict = Replication.WriteConflict(event, index, in: timeline) { facts.conflicts.append(conflict) }
     default: break
     }
-    request = event.kind == .request ? event : nil
   }
 
   private mutating func beginTelling() {

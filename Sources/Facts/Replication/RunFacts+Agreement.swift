@@ -8,6 +8,10 @@ extension RunFacts {
       store.states[Int(node.index)].last { $0.at <= end }.map { ($0.at, $0.state) } ?? (.zero, 0)
     }
     let down = nodesDownAtEnd
+    if store.isPartial, !down.isEmpty {
+      let last = differences(in: store).last
+      return last?.isOpen == true ? nil : last?.to ?? begin
+    }
     let running = nodeIDs.filter { !down.contains($0) }.map { last($0).contents }
     guard !down.isEmpty, running.count > 1, running.allSatisfy({ $0 == running[0] }) else { return nil }
     let crashes = openFalls.filter { last($0.node).contents != running[0] }
@@ -19,20 +23,40 @@ extension RunFacts {
 
   /// When replicas differ under one key, in order. One that stays down counts only until it falls: nobody can tell it anything.
   package func differences(in history: KeyHistory) -> [Stretch] {
-    withoutFallen(history.apart) { history.changes[Int($0.index)]?.map { ($0.at, $0.contents) } ?? [] }
+    withoutFallen(history.apart, among: history.keepers) {
+      history.changes[Int($0.index)]?.map { ($0.at, $0.contents) } ?? []
+    }
   }
 
   /// The same of all keys together.
   package func differences(in store: Replication) -> [Stretch] {
-    withoutFallen(store.divergences.map(\.stretch)) { store.states[Int($0.index)].map { ($0.at, $0.state) } }
+    if store.isPartial, !lastingFalls.isEmpty {
+      return differences(inAnyOf: KeyHistory.all(in: self)).compactMap(seenPart)
+    }
+    return withoutFallen(store.divergences.map(\.stretch), among: nodeIDs) {
+      store.states[Int($0.index)].map { ($0.at, $0.state) }
+    }
   }
 
+  /// The same of some keys.
+  package func differences(inAnyOf keys: [KeyHistory]) -> [Stretch] {
+    keys.flatMap(differences(in:)).sorted { $0.from < $1.from }.reduce(into: []) { joined, next in
+      guard let last = joined.last, next.from <= last.to else { return joined.append(next) }
+      if next.to > last.to { joined[joined.count - 1] = Stretch(from: last.from, to: next.to, isOpen: next.isOpen) }
+    }
+  }
+
+  /// Nil for what is over before anything is seen.
+  func seenPart(of stretch: Stretch) -> Stretch? { stretch.clipped(from: begin, goesOn: end < header.end) }
+
   /// `apart` with its last stretch in pieces, if that has no end and two replicas at least are left. O(changes · log changes).
-  private func withoutFallen(_ apart: [Stretch], changes: (NodeID) -> [(at: Instant, contents: Int)]) -> [Stretch] {
-    let falls = lastingFalls
+  private func withoutFallen(
+    _ apart: [Stretch], among nodes: [NodeID], changes: (NodeID) -> [(at: Instant, contents: Int)]
+  ) -> [Stretch] {
+    let falls = lastingFalls.filter { nodes.contains($0.node) }
     guard let last = apart.last, last.isOpen, !falls.isEmpty, nodes.count - falls.count > 1 else { return apart }
     var moves: [Instant: [(old: Int, new: Int?)]] = [last.from: []]
-    for node in nodeIDs {
+    for node in nodes {
       let fall = falls.first { $0.node == node }?.stretch.from
       var held = 0
       for (at, contents) in changes(node) where at <= fall ?? end {

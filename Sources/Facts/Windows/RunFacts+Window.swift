@@ -136,7 +136,7 @@ extension RunFacts {
 
 extension Replication {
   /// What is held stays: it is what the replicas begin with.
-  fileprivate mutating func leaveOut(before begin: Instant, _ seen: (Stretch) -> Stretch?) {
+  mutating func leaveOut(before begin: Instant, _ seen: (Stretch) -> Stretch?) {
     divergences = divergences.compactMap { divergence in
       seen(divergence.stretch).map { Divergence(stretch: $0, mostKeys: divergence.mostKeys, keys: divergence.keys) }
     }

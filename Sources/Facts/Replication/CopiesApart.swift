@@ -1,0 +1,98 @@
+import Dialects
+package import Timelines
+
+/// A stretch in which the copies of one key differ, and what ends it.
+package struct CopiesApart: Hashable, Fact {
+  /// The last copy comes to hold what the others do.
+  package struct Mending: Hashable {
+    package let node: NodeID
+    /// Of the message that brings it; nil where none has just arrived.
+    package let source: NodeID?
+    package let type: LabelID?
+  }
+
+  package let key: LabelID
+  package let stretch: Stretch
+  /// Nil where they still differ, or agree because one has lost its record.
+  package let mending: Mending?
+  /// Where they still differ: of the nodes that keep the key and are down then.
+  package let falls: [Outage]
+  /// The longest part in which copies differ on nodes that do not stay down; nil without any.
+  package let amongRunning: Stretch?
+
+  package var claim: Claim {
+    Claim(
+      "copies differ",
+      [.init("key", .text(key))] + stretch.arguments() + [
+        .init("last", .node(mending?.node)),
+        .init("source", .node(mending?.source)), .init("type", .text(mending?.type)),
+      ])
+  }
+}
+
+extension RunFacts {
+  /// What the nodes hold over time: the ``replication``, or the same of a store with quorums of reads and writes. The story of such
+  /// a store is that of its clients, so that this is found only when it is asked for. Nil where nodes tell no versions. O(events).
+  package func contentsOfReplicas() -> Replication? {
+    if let replication { return replication }
+    guard dialect.quorums[.read] != nil, timeline.events.contains(where: { $0.kind == .learn && $0.number != 0 })
+    else { return nil }
+    var tracker = ReplicationTracker(timeline, MessageTypes(timeline, dialect.capabilities), from: begin)
+    for (index, event) in timeline.events.enumerated() where event.time <= end {
+      tracker.absorb(event, index, in: timeline)
+    }
+    var store = tracker.finish(at: end)
+    store.leaveOut(before: begin, seenPart)
+    return store
+  }
+
+  /// The reads and writes that are answered without any node that keeps their key, in order. O(events).
+  package func quorumsOfStandIns() -> [Quorum] {
+    Quorums(of: timeline, in: dialect, window: Stretch(from: begin, to: end)).all.filter {
+      $0.access?.holders.contains(where: $0.members.contains) == false
+    }
+  }
+
+  /// Whether a node that keeps its key holds the value of a write at some time. O(events).
+  package func reachesCopy(_ write: Quorum) -> Bool {
+    KeyHistory.all(in: self).contains {
+      $0.key == write.access?.key && $0.contents.contains { $0.values.contains(write.value) }
+    }
+  }
+
+  /// Of all keys that a node keeps which is told of, the longest first. O(events + differences · log events).
+  package func copiesApart() -> [CopiesApart] {
+    let told = KeyHistory.all(in: self).filter { shown?.isDisjoint(with: $0.keepers) != true }
+    return told.flatMap(copiesApart).sorted {
+      ($1.stretch.length, $0.stretch.from, $0.key.index) < ($0.stretch.length, $1.stretch.from, $1.key.index)
+    }
+  }
+
+  private func copiesApart(in history: KeyHistory) -> [CopiesApart] {
+    history.apart.compactMap(seenPart).filter { $0.from < $0.to || $0.isOpen }.map { stretch in
+      let key = history.key
+      guard stretch.isOpen else {
+        return CopiesApart(
+          key: key, stretch: stretch, mending: mending(of: key, at: stretch.to), falls: [], amongRunning: stretch)
+      }
+      let pieces = differences(in: history).compactMap(seenPart).filter { $0.from >= stretch.from }
+      return CopiesApart(
+        key: key, stretch: stretch, mending: nil, falls: openFalls.filter { history.keepers.contains($0.node) },
+        amongRunning: pieces.max { $0.length < $1.length })
+    }
+  }
+
+  /// Nil unless just one copy changes then, and not by a fault of its disk.
+  private func mending(of key: LabelID, at instant: Instant) -> CopiesApart.Mending? {
+    let events = timeline.events
+    let then = events.partitioningIndex { $0.time >= instant }..<events.partitioningIndex { $0.time > instant }
+    let learned = then.filter { events[$0].kind == .learn && events[$0].label == key }
+    guard learned.count == 1, !then.contains(where: { timeline.key(ofEvent: $0, thatIs: .reverted) == key }) else {
+      return nil
+    }
+    let node = events[learned[0]].node
+    let cause = events[then.lowerBound..<learned[0]].last { $0.node == node && [.receive, .request].contains($0.kind) }
+    let message = cause.flatMap { $0.kind == .receive ? timeline.message($0.message) : nil }
+    return .init(node: node, source: message?.source, type: message?.type)
+  }
+}

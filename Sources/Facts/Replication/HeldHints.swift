@@ -1,0 +1,55 @@
+package import Timelines
+
+/// For a while a stand-in holds the same writes of one key, to hand them to nodes that keep it.
+package struct HeldHints: Hashable {
+  package let node: NodeID
+  package let key: LabelID
+  /// The newest of them: "x=2".
+  package let newest: LabelID
+  /// How many different ones there are.
+  package let count: Int
+  package var stretch: Stretch
+
+  /// Up to the end of what is seen, by their beginnings. O(events + hints²).
+  package static func all(in facts: RunFacts) -> [HeldHints] {
+    struct Shelf {
+      var writes: [LabelID] = []
+      /// The place in the result of what it holds now.
+      var place: Int?
+    }
+    let timeline = facts.timeline
+    var (all, shelves) = ([HeldHints](), [NodeID: [LabelID: Shelf]]())
+    func close(_ shelf: Shelf, at time: Instant) {
+      if let place = shelf.place { all[place].stretch = Stretch(from: all[place].stretch.from, to: time) }
+    }
+    for (index, event) in timeline.events.enumerated() where event.kind == .note && event.time <= facts.end {
+      if timeline.isWipe(index) {
+        for (_, shelf) in shelves.removeValue(forKey: event.node) ?? [:] { close(shelf, at: event.time) }
+      }
+      guard let note = timeline.hintNote(ofEvent: index), let key = timeline.key(ofEvent: index) else { continue }
+      var shelf = shelves[event.node]?[key] ?? Shelf()
+      defer { shelves[event.node, default: [:]][key] = shelf }
+      if note == .kept {
+        shelf.writes.append(event.label)
+      } else if let place = shelf.writes.firstIndex(of: event.label) {
+        shelf.writes.remove(at: place)
+      }
+      let count = Set(shelf.writes).count
+      if let place = shelf.place, all[place].count == count { continue }
+      close(shelf, at: event.time)
+      shelf.place = count == 0 ? nil : all.count
+      guard let newest = shelf.writes.last else { continue }
+      let stretch = Stretch(from: event.time, to: facts.end, isOpen: true)
+      all.append(HeldHints(node: event.node, key: key, newest: newest, count: count, stretch: stretch))
+    }
+    return all
+  }
+}
+
+extension Timeline {
+  /// Nil for an event that says nothing of hints.
+  package func hintNote(ofEvent index: Int) -> HintNote? {
+    guard events[index].kind == .note, events[index].node != .network else { return nil }
+    return code(ofEvent: index).flatMap { HintNote(rawValue: text($0)) }
+  }
+}
