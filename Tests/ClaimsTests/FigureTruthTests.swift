@@ -26,7 +26,7 @@ struct FigureTruthTests {
         try add(QuorumTelling(rows, untold: quorums.untold, told.facts).sentences, told, "quorums")
       }
       try add(CommandsTelling(Episodes(of: told.facts).commandFates(), told.facts).sentences, told, "commands")
-      if let store = told.facts.replication {
+      if let store = told.facts.contentsOfReplicas() {
         try add(ConvergenceTelling(store, of: told.facts, Caption(of: told.facts)).sentences, told, "convergence")
         for apart in store.divergences.suffix(1).map(\.stretch) {
           let words = ConvergenceTelling(
@@ -76,7 +76,8 @@ struct FigureTruthTests {
       ],
       "multi-paxos": ["is followed", "decides with a quorum", "is asked for"], "paxos": ["decides with a quorum"],
       "store": ["is compared", "costs", "is asked for"],
-      "quorum-store": ["answers with a quorum", "reads meet writes"], "two-phase-commit": ["decides with a quorum"],
+      "quorum-store": ["answers with a quorum", "reads meet writes", "copies differ"],
+      "two-phase-commit": ["decides with a quorum"],
     ]
     for kind in expected[name] ?? [] { #expect(judged[kind, default: 0] > 10, "\(kind)") }
     for (argument, count) in missed.sorted(by: { $0.key < $1.key }) {

@@ -377,10 +377,27 @@ enum NaiveChecks {
         && then.allSatisfy { $0.node == claim["node"].text }
         && then.last?.text("item") == claim["key"].text
     },
-    "replicas hold": { run, claim in
-      let learned = run.nodes.map { node in
-        (node, run.events("learn", on: node).last { $0.text("item") == claim["key"].text && $0.time <= run.end })
+    "copies differ": { run, claim in
+      guard let key = claim["key"].text, let from = claim["from_us"].number, let to = claim["to_us"].number,
+        run.begin <= from, from <= to, to <= run.end
+      else { return false }
+      func differ(at time: Int) -> Bool {
+        Set(run.keepers(of: key).map { run.copy(of: key, on: $0, at: time)?.number("version") }).count > 1
       }
+      let between = run.events("learn").map(\.time).filter { from < $0 && $0 < to }
+      guard ([from] + between).allSatisfy(differ), differ(at: from - 1) == (claim["earlier"] != .null),
+        claim["earlier"] == .null || claim["earlier"].flag && from == run.begin,
+        differ(at: to) == claim["open"].flag, differ(at: max(from, to - 1)), !differ(at: to) || to == run.end
+      else { return false }
+      guard let last = claim["last"].text else { return claim["source"] == .null && claim["type"] == .null }
+      let heard = run.messages.values.filter { $0.target == last && $0.received.contains(to) }
+      return run.copy(of: key, on: last, at: to)?.time == to
+        && (claim["source"] == .null && claim["type"] == .null
+          || heard.contains { $0.source == claim["source"].text && $0.type == claim["type"].text })
+    },
+    "replicas hold": { run, claim in
+      let key = claim["key"].text ?? ""
+      let learned = run.keepers(of: key).map { ($0, run.copy(of: key, on: $0, at: run.end)) }
       let holders = learned.filter { $0.1?.text("value") == claim["value"].text }
       return !holders.isEmpty && holders.map(\.0) == claim["nodes"].texts
         && holders.compactMap(\.1?.time).max() == claim["since_us"].number

@@ -67,10 +67,10 @@ struct StepCurve {
 extension ComparisonData {
   /// By row, what its replicas did.
   func stores(for subject: ComparisonFigure.Subject) throws(DiagramError) -> [Replication] {
-    guard let other = rows.first(where: { $0.facts.replication == nil }) else {
-      return rows.compactMap(\.facts.replication)
+    try rows.map { row throws(DiagramError) in
+      if let store = subject == .convergence ? row.facts.contentsOfReplicas() : row.facts.replication { return store }
+      throw .nothingToShow(figure: subject.rawValue, reason: "\(row.label) is not of replicas that tell what they hold")
     }
-    throw .nothingToShow(figure: subject.rawValue, reason: "\(other.label) is not of replicas that tell what they hold")
   }
 }
 

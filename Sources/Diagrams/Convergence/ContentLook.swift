@@ -64,7 +64,7 @@ extension KeyHistory.Cause {
   }
 
   /// From the middle of its mark to either side.
-  var reach: Double { self == .lostWrite ? 7 : 4 }
+  var reach: Double { self == .lostWrite ? 7 : self == .deletion ? 5 : 4 }
 
   func hue(_ theme: Theme) -> Color { self == .lostWrite ? theme.fail : theme.client }
 

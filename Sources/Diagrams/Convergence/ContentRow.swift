@@ -20,6 +20,8 @@ struct ContentRow {
   }
 
   let title: String
+  /// The nodes that should hold the same in this row; none in the row of all keys, where those lie on different nodes.
+  let keepers: [NodeID]
   /// By number; 0 is what all hold at the start. Empty in the row of all keys.
   private(set) var values: [Value] = []
   /// By node, in order.
@@ -30,7 +32,7 @@ struct ContentRow {
   init(_ history: KeyHistory, _ seen: RunFacts) {
     let timeline = seen.timeline
     title = timeline.text(history.key)
-    changes = history.changes
+    (changes, keepers) = (history.changes, history.keepers)
     apart = seen.differences(in: history)
     values = history.contents.map { contents in
       let texts = contents.values.map(timeline.text)
@@ -67,7 +69,7 @@ struct ContentRow {
 
   /// The row of all keys together; `histories` tell which changes were writes.
   init(_ facts: Replication, _ histories: [KeyHistory], _ seen: RunFacts) {
-    title = "all keys"
+    (title, keepers) = ("all keys", facts.isPartial ? [] : seen.timeline.nodeIDs)
     apart = seen.differences(in: facts)
     changes = Dictionary(
       uniqueKeysWithValues: facts.states.enumerated().map { node, states in
@@ -91,11 +93,8 @@ struct ContentRow {
 
   /// "x=2"; nil where the replica takes several at that instant.
   func request(of write: KeyHistory.Change, to node: NodeID, in story: DrawnRun) -> String? {
-    let requests =
-      story.seen.replication?.writes.filter {
-        $0.at == write.at && $0.node == node && story.timeline.text($0.key) == title
-      } ?? []
-    return requests.count == 1 ? story.timeline.text(requests[0].text).tamed(to: 160) : nil
+    guard writes(of: node, in: story).count(where: { $0.at == write.at }) == 1 else { return nil }
+    return write.request.map { story.timeline.text($0).tamed(to: 160) }
   }
 
   /// The number by which a block knows a value: one for all that differ only in their clocks.
@@ -140,14 +139,17 @@ struct ContentRow {
     return (rows + [ContentRow(facts, histories, story.seen)], histories.count - rows.count)
   }
 
-  /// The rows of up to `count` keys, in their order: those that have siblings or lose a write, then those in which the replicas
+  /// The rows of up to `count` keys, in their order: the `chief` one, those that have siblings or lose a write, then those in which the replicas
   /// differ the longest.
-  static func mostTelling(_ count: Int, of histories: [KeyHistory], _ story: DrawnRun) -> [ContentRow] {
+  static func mostTelling(_ count: Int, of histories: [KeyHistory], chief: LabelID? = nil, _ story: DrawnRun)
+    -> [ContentRow]
+  {
     let lengths = histories.map { history in
       history.apart.reduce(Elapsed.zero) { $0 + max(.zero, min($1.to, story.to) - max($1.from, story.from)) }
     }
     let conflicts = histories.map { history in
-      history.contents.contains { $0.values.count > 1 && $0.held.meets(story.window) }
+      if history.key == chief { return 2 }
+      return history.contents.contains { $0.values.count > 1 && $0.held.meets(story.window) }
         || history.changes.values.joined().contains { $0.cause == .lostWrite && story.contains($0.at) } ? 1 : 0
     }
     return histories.indices.sorted { (conflicts[$1], lengths[$1], $0) < (conflicts[$0], lengths[$0], $1) }

@@ -31,6 +31,7 @@ struct ContentRows {
     /// Whether one mark of an overview stands for several writes.
     var hasSharedMarks = false
     var hasWalls = false
+    var hasHints = false
     var hasMergedClocks = false
     /// When values are marked that differ at the edge of the plot: "at the end".
     var endsApart: String?
@@ -105,10 +106,7 @@ struct ContentRows {
     let place = Point(page.left, middle + nameSize * 0.36 - (story.isLiar(node) ? 5 : 0))
     canvas.text(
       label, size: nameSize, weight: .semibold, color: canvas.theme.ink, at: place, Tag(.laneName, node: name))
-    guard story.isLiar(node) else { return }
-    canvas.text(
-      "liar", size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail, at: place + Point(0, 12),
-      Tag(.roleWord, node: name, style: "liar"))
+    if story.isLiar(node) { canvas.markLiar(name, at: place + Point(0, 12)) }
   }
 
   // MARK: Outages

@@ -15,13 +15,15 @@ extension ContentsPanel {
 
   /// The difference of which the headline tells, with a little of the time around it; nil where all has room as it is, or that would gain little.
   func partToEnlarge(among histories: [KeyHistory]) -> ClosedRange<Instant>? {
+    if let part = partOfOverfullBlocks { return part }
     let (time, writes) = (frame.time, facts.writes.map(\.at).filter(story.contains))
     let isCrowded =
       writes.count >= Self.crowd.writes
       && time.scale * Double(story.typicalLatency.microseconds) < Self.crowd.pixelsOfMessage
     // Rows that are sorted by one difference make a comb of all others.
-    let isSorted = frame.order.count > KeyBlocks.mostInOneOrder
-    let isTorn = time.folds.count > (story.seen.differences(in: facts).count > 2 ? 0 : Self.mostFolds)
+    let isSorted = blocks?.depth ?? frame.order.count > KeyBlocks.mostInOneOrder
+    let isTorn =
+      time.folds.count > (!facts.isPartial && story.seen.differences(in: facts).count > 2 ? 0 : Self.mostFolds)
     let isMotley = story.nodes.count > 4 && Set(facts.conflicts.map(\.values)).count > Self.mostConflicts
     let isLossAmongMany = !words.losses.isEmpty && histories.count * story.nodes.count > 12
     guard isTorn || isMotley || isLossAmongMany || isCrowded || isSorted, !showsGrowth, !story.facts.header.isOrder,
@@ -32,6 +34,19 @@ extension ContentsPanel {
     guard writes.contains(where: part.contains), !writes.allSatisfy(part.contains) else { return nil }
     let own = map(of: part)
     return own.scale >= Self.leastGain * time.scale || own.folds.count + Self.mostFolds <= time.folds.count ? part : nil
+  }
+
+  /// Where blocks have more changes than room for their words: as many as have that, up to the end of the chief difference.
+  private var partOfOverfullBlocks: ClosedRange<Instant>? {
+    guard let blocks, blocks.changesOfBusiest > KeyBlocks.mostChanges, let focus = words.focus else { return nil }
+    let around = surroundings(of: focus.stretch)
+    var (from, to) = (around.lowerBound, around.upperBound)
+    for changes in blocks.changes {
+      let last = changes.partitioningIndex { $0 > focus.at } + 3
+      if last < changes.count { to = min(to, changes[last]) }
+      if last >= KeyBlocks.mostChanges { from = max(from, changes[last - KeyBlocks.mostChanges]) }
+    }
+    return from < to ? from...to : nil
   }
 
   /// From when replicas part in the first key that loses a write during `apart` until they agree in the last; where that takes long, only while any of them holds such a write.

@@ -16,7 +16,7 @@ struct ContentsPanel {
   private let rows: ContentRows?
   /// At most one of them takes the place of the rows.
   private let growth: GrowthChart?
-  private let blocks: KeyBlocks?
+  let blocks: KeyBlocks?
   private let holders: HolderCharts?
   /// Those of an enlargement of lost writes, beside which others may differ too; otherwise nil.
   private let onlyKeys: [KeyHistory]?
@@ -35,11 +35,14 @@ struct ContentsPanel {
     self.words = words
     onlyKeys = part == nil || words.losses.isEmpty ? nil : histories
     let page = Page(options)
-    let isCounted = story.nodes.count > Self.mostReplicas
+    let isCounted = !facts.isPartial && story.nodes.count > Self.mostReplicas
     let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.cutsInWindow.map(\.sides))
     let rows = isCounted ? nil : ContentRows(story, facts, histories, order: order, page: page, canvas)
-    let growth = part == nil ? rows.flatMap { GrowthChart($0, order: order) } : nil
-    let blocks = growth == nil ? KeyBlocks(story, histories, order: order, page: page, canvas) : nil
+    let growth = part == nil && !facts.isPartial ? rows.flatMap { GrowthChart($0, order: order) } : nil
+    let blocks =
+      growth == nil
+      ? KeyBlocks(story, histories, order: order, isPartial: facts.isPartial, chief: words.chiefKey, page: page, canvas)
+      : nil
     let holders = growth == nil && blocks == nil ? HolderCharts(story, histories, page: page, canvas) : nil
     (self.page, self.growth, self.blocks, self.holders) = (page, growth, blocks, holders)
     self.rows = holders == nil ? rows : nil
@@ -50,7 +53,8 @@ struct ContentsPanel {
       story, order: order, from: story.from, to: story.to,
       start: growth?.start(on: page) ?? blocks?.start ?? holders?.start ?? max(rows?.start ?? 0, CountChart.start),
       width: options.width - (blocks?.endWidth ?? 0), gap: (rows?.height ?? 0) + (order.count <= 9 ? 18 : 12))
-    let time = whole.time.folded(aroundChangesOf: facts, in: story, marked: callouts.map(\.at))
+    let time = whole.time.folded(
+      aroundChangesOf: facts, in: story, marked: callouts.map(\.at) + (blocks?.changesOfHints ?? []))
     frame = RightFrame(story, order: order, time: time, gap: whole.gap)
   }
 
@@ -77,6 +81,9 @@ struct ContentsPanel {
 
   /// The names for which numbers stand.
   var key: [KeyEntry] { [growth?.key, blocks?.key, holders?.key, rows?.names.key].compactMap(\.self).first ?? [] }
+
+  /// Whether it can be drawn: keys that lie on some nodes have no form but blocks, in which a change needs a pixel or two.
+  var fits: Bool { blocks?.changesOfBusiest ?? 0 <= Int(frame.time.end - frame.time.start) / 2 }
 
   private var isByReplica: Bool { rows != nil && growth == nil && blocks == nil }
   /// Whether it counts the items of a set, which takes no room for each write.

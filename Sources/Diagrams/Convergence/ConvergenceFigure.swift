@@ -16,16 +16,26 @@ enum ConvergenceFigure {
     guard !timeline.nodes.isEmpty else { throw .noNodes }
     guard options.width >= 420 else { throw .tooNarrow(width: options.width, minimum: 420) }
     let story = try DrawnRun(timeline, facts, options: options)
-    guard let replication = story.seen.replication else {
+    guard let replication = story.seen.contentsOfReplicas() else {
       throw .nothingToShow(
         figure: "convergence",
-        reason: "the run is not of replicas that tell what they hold (Sources/Protocols/Store/README.md)")
+        reason:
+          "no replica tells what it holds; take a run of a store in which a write arrives"
+      )
     }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     let words = ConvergenceTelling(replication, of: story.seen, story.caption)
     let histories = KeyHistory.all(in: story.seen)
+    if replication.isPartial, !histories.contains(where: { $0.keepers.contains(where: story.nodes.contains) }) {
+      throw .nothingToShow(
+        figure: "convergence", reason: "none of these nodes keeps a key by then; choose other --nodes or a later --to")
+    }
     let whole = ContentsPanel(story, replication, histories, words, options, canvas)
     guard options.enlargements, let part = whole.partToEnlarge(among: histories) else {
+      guard whole.fits else {
+        throw .nothingToShow(
+          figure: "convergence", reason: "the copies change too often for one plot; choose a part with --from and --to")
+      }
       return scene(of: whole, below: nil, options, canvas)
     }
     let overview = KeyOverview(

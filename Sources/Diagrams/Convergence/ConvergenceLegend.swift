@@ -56,6 +56,12 @@ enum ConvergenceLegend {
           canvas.stroke(.line(centre - half, centre + half), theme.fail, width: 2.4, Tag(.legend), in: .mark)
         })
     }
+    if drawn.hasHints {
+      entries.append(
+        Page.LegendEntry(words: "held for another node", swatchWidth: 22) { canvas, point in
+          canvas.drawHint(Rect(center: point + Point(11, 0), width: 22, height: 13), Tag(.legend))
+        })
+    }
     if drawn.hasMergedClocks {
       entries.append(
         Page.LegendEntry(words: "value stays, clocks merge", swatchWidth: 2) { canvas, point in

@@ -37,11 +37,7 @@ struct DivergenceStrip {
   }
 
   private var differences: [Stretch] {
-    guard let keys else { return story.seen.differences(in: facts) }
-    return keys.flatMap(story.seen.differences(in:)).sorted { $0.from < $1.from }.reduce(into: []) { joined, next in
-      guard let last = joined.last, next.from <= last.to else { return joined.append(next) }
-      if next.to > last.to { joined[joined.count - 1] = Stretch(from: last.from, to: next.to, isOpen: next.isOpen) }
-    }
+    keys.map(story.seen.differences(inAnyOf:)) ?? story.seen.differences(in: facts)
   }
 
   /// Returns the y below. The longest difference always has its length: above the row where its block is too short for it.

@@ -8,9 +8,17 @@ import Timelines
 struct KeyBlocks {
   @Boxed private var story: DrawnRun
   private let rows: [ContentRow]
+  /// By row.
+  private let standIns: [StandInRows]
+  /// When a stand-in takes or gives up a write.
+  let changesOfHints: [Instant]
   private let order: [NodeID]
   private let page: Page
   private let names: (replicas: ShownNames, keys: ShownNames)
+  /// Whether a block may lack the rows of nodes that do not keep its key.
+  private let isPartial: Bool
+  /// How many rows the largest block has.
+  let depth: Int
   /// Keys without a block.
   let keysLeftOut: Int
   /// Of the column of what is held at the end; 0 without one.
@@ -27,28 +35,29 @@ struct KeyBlocks {
   /// In all blocks together: with room for words in each, and without.
   private static let mostRows = (full: 72, thin: 240)
   /// In one row; more are drawn as crowds, which a block does not have.
-  private static let mostChanges = 24
+  static let mostChanges = 24
   static let keySize = 14.0
   private static let widestEnd = 84.0
 
-  /// Nil where rows by replica show it better.
-  init?(_ story: DrawnRun, _ histories: [KeyHistory], order: [NodeID], page: Page, _ canvas: Canvas) {
-    guard order.count > 1, !histories.isEmpty, page.width >= 560 else { return nil }
+  /// Nil where rows by replica show it better, which they never do where the placement of keys `isPartial`.
+  init?(
+    _ story: DrawnRun, _ histories: [KeyHistory], order: [NodeID], isPartial: Bool, chief: LabelID?, page: Page,
+    _ canvas: Canvas
+  ) {
+    guard isPartial || order.count > 1 && !histories.isEmpty && page.width >= 560 else { return nil }
+    let shown = Set(order)
+    let kept = histories.filter { $0.keepers.contains(where: shown.contains) }
     self.story = story
-    let room = (order.count > Self.mostInFull ? Self.mostRows.thin : Self.mostRows.full) / order.count
-    rows = ContentRow.mostTelling(min(room, 12), of: histories, story)
+    (self.order, self.page, self.isPartial) = (order, page, isPartial)
+    depth = kept.map { $0.keepers.count(where: shown.contains) }.max() ?? 1
+    let room = (depth > Self.mostInFull ? Self.mostRows.thin : Self.mostRows.full) / depth
+    rows = ContentRow.mostTelling(min(room, 12), of: kept, chief: chief, story)
     keysLeftOut = histories.count - rows.count
-    let faults = story.outagesInWindow.count + story.cutsInWindow.count
-    guard keysLeftOut == 0 || order.count > Self.mostWithAllKeys,
-      rows.count * order.count > Self.mostByReplica || order.count > 4 || !story.facts.outages.isEmpty
-        || !story.seen.lostWrites.isEmpty || story.isEnlargement
-        || rows.contains(where: { $0.apart.last?.isOpen == true }),
-      faults <= Self.mostChanges,
-      rows.allSatisfy({
-        !$0.values.isEmpty && $0.changes.values.allSatisfy { $0.count { story.contains($0.at) } <= Self.mostChanges }
-      })
-    else { return nil }
-    (self.order, self.page) = (order, page)
+    let hints = (isPartial ? HeldHints.all(in: story.seen) : []).filter {
+      shown.contains($0.node) && $0.stretch.meets(story.window)
+    }
+    standIns = rows.map { row in StandInRows(hints.filter { story.timeline.text($0.key) == row.title }) }
+    changesOfHints = hints.flatMap { [$0.stretch.from, $0.stretch.to] }
     let width = (page.right - page.left) * 0.14
     names = (
       ShownNames(
@@ -57,6 +66,7 @@ struct KeyBlocks {
         rows.map(\.title), size: Self.keySize, width: width, sign: "no. ", short: story.seen.longValues.evenlyAbridged,
         canvas)
     )
+    guard isPartial || isBetterThanRows else { return nil }
     let words =
       rows.flatMap { row in
         clockWords(of: row) ?? (tally(of: row, canvas) ?? [])
@@ -68,6 +78,24 @@ struct KeyBlocks {
     endWidth = isSaid ? 0 : 16 + (widths.max() ?? 0)
   }
 
+  private var isBetterThanRows: Bool {
+    let isWanted =
+      rows.count * depth > Self.mostByReplica || depth > 4 || !story.facts.outages.isEmpty
+      || story.seen.replication != nil && !story.seen.lostWrites.isEmpty || story.isEnlargement
+      || rows.contains { $0.apart.last?.isOpen == true }
+    let faults = story.outagesInWindow.count + story.cutsInWindow.count
+    return isWanted && (keysLeftOut == 0 || depth > Self.mostWithAllKeys)
+      && max(faults, changesOfBusiest) <= Self.mostChanges
+  }
+
+  /// When each row changes.
+  var changes: [[Instant]] {
+    rows.flatMap { row in row.keepers.map { row.changes[Int($0.index)]?.map(\.at).filter(story.contains) ?? [] } }
+  }
+
+  /// How often the row changes that does so most often.
+  var changesOfBusiest: Int { changes.map(\.count).max() ?? 0 }
+
   /// Where the plot may begin, right of the names.
   var start: Double {
     let liars = order.contains(where: story.isLiar) ? 22.0 : 0
@@ -78,16 +106,21 @@ struct KeyBlocks {
 
   /// What a legend has to say to be left out.
   var omissions: [String] {
-    (order.count > Self.mostInOneOrder
-      ? ["\(order.count) rows, sorted by what they hold\(isThin ? ", not all named" : "")"] : [])
+    let further = standIns.reduce(0) { $0 + $1.leftOut }
+    return
+      (depth > Self.mostInOneOrder
+      ? ["\(depth) rows, sorted by what they hold\(isThin ? ", not all named" : "")"] : [])
+      + (isPartial ? ["a block has the nodes that keep its key; a write is marked at its first copy"] : [])
+      + (further > 0 ? ["\(Wording.count(further, "more row")) of stand-ins left out"] : [])
       + (keysLeftOut > 0 ? ["\(Wording.count(keysLeftOut, "more key")) only counted"] : [])
   }
 
-  private var isThin: Bool { order.count > Self.mostInFull && rows.count * order.count > Self.mostRows.full / 2 }
+  private var isThin: Bool { depth > Self.mostInFull && rows.count * depth > Self.mostRows.full / 2 }
 
   /// Many rows on the same sides of all cuts stand by the values that they go through in the longest difference, or the last, and then
   /// by when they begin to: each value then spreads as few fronts, and not as a comb.
   private func order(in row: ContentRow) -> [NodeID] {
+    let order = isPartial ? order.filter(row.keepers.contains) : order
     let seen = row.apart.filter { $0.meets(story.window) }
     // A block that stands alone need not keep to the order of others.
     guard order.count > Self.mostInOneOrder || order.count > 6 && rows.count == 1 && seen.count == 1,
@@ -159,7 +192,13 @@ struct KeyBlocks {
       block.draw(pointingAt: discs[index] ?? [], &drawn, on: &canvas)
       drawNames(of: block, on: &canvas)
       if endWidth > 0 { drawEnd(of: block, isFirst: index == 0, &drawn, on: &canvas) }
-      y = block.bottom
+      for (place, node) in standIns[index].nodes.enumerated() {
+        drawn.hasHints = true
+        drawName(
+          of: node, before: Point(block.time.start, standIns[index].middle(place, below: block)), style: "stand-in",
+          on: &canvas)
+      }
+      y = standIns[index].draw(below: block, on: &canvas)
     }
     return y + 12
   }
@@ -168,25 +207,25 @@ struct KeyBlocks {
     let theme = canvas.theme
     page.drawName(ofKey: block.title, at: (block.top + block.bottom) / 2, on: &canvas)
     // Full rows first; of the thin ones, those beside which there is still room.
-    var named = order.indices.filter { block.takesWords($0..<$0 + 1) }
-    for lane in [order.count - 1] + order.indices
+    var named = block.order.indices.filter { block.takesWords($0..<$0 + 1) }
+    for lane in [block.order.count - 1] + block.order.indices
     where named.allSatisfy({ abs(block.middle($0) - block.middle(lane)) >= 1.5 * KeyBlock.lineHeight }) {
       named.append(lane)
     }
     for lane in named.sorted() {
       let edge = Point(block.time.start, block.middle(lane))
       if story.isLiar(block.order[lane]) {
-        canvas.text(
-          "liar", size: Metrics.smallSize, weight: .semibold, color: theme.fail,
-          at: edge + Point(-13 - names.replicas.width, 4),
-          anchor: .end, Tag(.roleWord, node: block.name(lane), style: "liar"))
+        canvas.markLiar(block.name(lane), at: edge + Point(-13 - names.replicas.width, 4), anchor: .end)
       }
-      canvas.text(
-        names.replicas.labels[order.firstIndex(of: block.order[lane]) ?? lane], size: Metrics.smallSize,
-        color: theme.ink, at: edge + Point(-9, 4), anchor: .end,
-        Tag(.laneName, node: block.name(lane)))
+      drawName(of: block.order[lane], before: edge, on: &canvas)
       if isThin { canvas.stroke(.line(edge - Point(5, 0), edge), theme.rule, width: 0.9, Tag(.connector), in: .lane) }
     }
+  }
+
+  private func drawName(of node: NodeID, before edge: Point, style: String? = nil, on canvas: inout Canvas) {
+    canvas.text(
+      names.replicas.labels[order.firstIndex(of: node) ?? 0], size: Metrics.smallSize, color: canvas.theme.ink,
+      at: edge + Point(-9, 4), anchor: .end, Tag(.laneName, node: story.timeline.name(node), style: style))
   }
 
   // MARK: At the end
@@ -233,7 +272,7 @@ struct KeyBlocks {
 
   /// "31 nodes: tea"; the bare value where rows can be counted, or all hold it.
   private func words(for count: Int, holding contents: Int, _ row: ContentRow, _ canvas: Canvas) -> String {
-    (isThin && count < order.count ? "\(Wording.count(count, "node", digits: true)): " : "")
+    (isThin && count < depth ? "\(Wording.count(count, "node", digits: true)): " : "")
       + endWords(contents, row, canvas)
   }
 
@@ -248,7 +287,7 @@ struct KeyBlocks {
     let hasRoom = runs.allSatisfy { block.y($0.lanes.upperBound) - block.y($0.lanes.lowerBound) >= 15 }
     let tally = clockWords(of: block.row) ?? (hasRoom ? nil : tally(of: block.row, canvas))
     let parts =
-      tally.map { [(order.indices, $0)] }
+      tally.map { [(block.order.indices, $0)] }
       ?? runs.map { ($0.lanes, [words(for: $0.lanes.count, holding: $0.contents, block.row, canvas)]) }
     for (lanes, lines) in parts {
       let (top, bottom) = (block.y(lanes.lowerBound), block.y(lanes.upperBound))

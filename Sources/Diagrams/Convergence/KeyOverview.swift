@@ -123,10 +123,11 @@ struct KeyOverview {
 
   /// "agree on 4", and its shorter forms. Replicas that stay down may hold something else.
   private func agreement(in row: ContentRow, during same: Stretch) -> [String] {
-    let held = story.timeline.nodeIDs.map { node in
+    let held = row.keepers.map { node in
       (node: node, contents: row.contents(of: node, at: max(same.from, same.to - Elapsed(microseconds: 1))))
     }
     let down = story.seen.lastingFalls.map(\.node)
+    if held.isEmpty { return down.isEmpty ? ["agree"] : ["all that run agree", "the rest agree"] }
     let contents = (held.first { !down.contains($0.node) } ?? held[0]).contents
     let values = contents > 0 && !row.values.isEmpty ? row.wordings(of: contents, marksTwins: false) : []
     // "Agree on nothing" would say the opposite.

@@ -6,8 +6,9 @@ import Timelines
 extension TimeMap {
   /// By how much each tear has to enlarge the rest.
   private static let leastGain = 1.15
-  /// Where a message takes so many pixels, the steps of news are seen, and no tear is needed.
-  private static let enoughForMessage = 1.5
+  /// Where a message takes so many pixels, the steps of news are seen, and no tear is needed. Between the few copies of a key a
+  /// step takes one message, and not a round.
+  private static let enoughForMessage = (inRounds: 1.5, betweenCopies: 6.0)
   /// In pixels: less is not worth a word.
   private static let leastLeftOut = 24.0
 
@@ -22,7 +23,8 @@ extension TimeMap {
     let isHalfIdle = lulls.all.contains {
       $0.from > story.from && $0.to < story.to && ($0.to - $0.from) * 2 > story.to - story.from
     }
-    let enough = Self.enoughForMessage / Double(max(story.typicalLatency.microseconds, 1))
+    let pixels = store.isPartial ? Self.enoughForMessage.betweenCopies : Self.enoughForMessage.inRounds
+    let enough = pixels / Double(max(story.typicalLatency.microseconds, 1))
     func room(_ tears: Int) -> Double {
       lulls.all.prefix(tears).reduce(length) { $0 - lulls.width(of: $1, among: tears) }
     }

@@ -21,7 +21,7 @@ extension ContentRow {
     let reds = places(of: held.filter { lost.contains($0.number) }, among: theme.lostTints.count)
     let away = story.outagesInWindow.filter { $0.stretch.from <= story.from && story.to <= $0.stretch.to }.map(\.node)
     let first = Set(
-      story.timeline.nodeIDs.filter { !away.contains($0) }.map { original(of: contents(of: $0, at: story.from)) })
+      keepers.filter { !away.contains($0) }.map { original(of: contents(of: $0, at: story.from)) })
     let old = held.first { first == [$0.number] && reds[$0.number] == nil && !theme.isGrey && held.count > 1 }?.number
     let others = places(of: held.filter { reds[$0.number] == nil && $0.number != old }, among: theme.valueTints.count)
     drawn.hasReds = drawn.hasReds || !reds.isEmpty

@@ -133,7 +133,7 @@ extension DrawnRun {
       || facts.milestones.contains { $0.node == node && contains($0.at) && isMarked($0) }
       || facts.overwritings.contains { $0.node == node && contains($0.at) }
       || localEvents.contains { index, event in
-        event.node == node
+        event.node == node && timeline.hintNote(ofEvent: index) == nil
           && (event.kind != .note || !isChronicle && timeline.diskNote(ofEvent: index)?.isFault != false)
           && ((hasClients ? [.request, .response] : []) + [.commit, .decide, .detect, .note]).contains(event.kind)
       }

@@ -7,10 +7,13 @@ package struct ConvergenceTelling {
   package let subtitle: String
   /// Nil where the lesson of the run will do.
   private let lesson: (any Sentence)?
-  /// From the end of a fault until all agree, in the difference that matters most, and "192 ms after the heal".
+  /// From the end of a fault until all agree, in the difference that matters most, and "192 ms after the heal". Of copies, the
+  /// difference of the headline where other keys prolong it: "y: 350 ms".
   package let recovery: (stretch: Stretch, words: String)?
   /// The difference that matters most, and the instant of it that does; nil where the headline is about all writes alike, or a broken rule.
   package let focus: (stretch: Stretch, at: Instant)?
+  /// The key that the headline is about, where it is of the copies of one.
+  package private(set) var chiefKey: LabelID?
   /// The writes that the headline counts, where it is about nothing else.
   package let losses: [LostWrite]
   /// How many lost writes have a remark whatever else is told: all or none.
@@ -43,6 +46,11 @@ package struct ConvergenceTelling {
         case let told as TakesWriteAlong: story.facts.text(told.write.key)
         case let told as WriteIsMissed: story.facts.text(told.write.key)
         case let told as CatchesUpLast: story.facts.text(told.catchUp.key)
+        case let told as CopiesDiffer: story.facts.text(told.apart.key)
+        case let told as HeldApart: story.facts.text(told.holdings[0].key)
+        case let told as StaleRead: told.missed.read.key
+        case let told as ReadOfStandIns: told.missed.read.key
+        case let told as StandInsAcknowledge: told.write.access.map { story.facts.text($0.key) }
         default: nil
         }
     }
@@ -57,7 +65,35 @@ package struct ConvergenceTelling {
   package init(
     _ store: Replication, of facts: RunFacts, _ caption: Caption, enlarging part: ClosedRange<Instant>? = nil
   ) {
-    let story = Story(facts)
+    if facts.replication == nil {
+      self.init(ofCopies: store, Story(facts), caption, enlarging: part)
+    } else {
+      self.init(ofExchanges: store, Story(facts), caption, enlarging: part)
+    }
+  }
+
+  /// Of a store with quorums: the longest differences between the copies of a key, what mends them, and what a client reads meanwhile.
+  private init(ofCopies store: Replication, _ story: Story, _ caption: Caption, enlarging part: ClosedRange<Instant>?) {
+    let all = story.facts.copiesApart()
+    let own = story.headline(on: all, in: store)
+    (lesson, headline) = (own, own?.title(in: story.words) ?? caption.headline)
+    subtitle = caption.subtitle
+    focus = all.lazy.compactMap(\.amongRunning).first.map { ($0, $0.to) }
+    chiefKey = (own as? StandInsAcknowledge)?.write.access?.key ?? all.first?.key
+    course = story.remarks(on: all, in: part).map { Told($0, in: story) }
+    recovery = (own as? CopiesDiffer).flatMap { chief in
+      let stretch = chief.apart.stretch
+      let isSeen =
+        stretch.isOpen || store.divergences.contains { ($0.stretch.from, $0.stretch.to) == (stretch.from, stretch.to) }
+      return isSeen ? nil : (stretch, "\(story.words.text(chief.apart.key, limit: 16)): \(Wording.length(of: stretch))")
+    }
+    (losses, toldLosses, contents, reserve, needsCourse) = ([], 0, [], [], !all.isEmpty)
+  }
+
+  private init(
+    ofExchanges store: Replication, _ story: Story, _ caption: Caption, enlarging part: ClosedRange<Instant>?
+  ) {
+    let facts = story.facts
     let usual = story.headline().sentence
     let reunion = (usual as? SidesReunite)?.reunion ?? (usual as? WritesLost)?.reunion
     let losses = (usual as? WritesLost)?.losses ?? []
@@ -181,6 +217,9 @@ package struct ConvergenceTelling {
   /// Those that the rows do not say by themselves, in their order: all of the author and of broken rules, and the weightiest
   /// about contents and liars; where these leave room, how the chief difference comes and goes.
   package func remarks(among callouts: [Callout]) -> [Callout] {
+    // Of copies, more is said here than the run does at the same instant.
+    let retold = chiefKey == nil || lesson == nil ? [] : course.map(\.callout.at)
+    let callouts = callouts.filter { $0.isAuthors || !retold.contains($0.at) }
     let grave = callouts.filter { $0.weight >= Weight.moreBrokenRules }
     let others = callouts.filter {
       !grave.contains($0) && (contents.map(\.callout.text).contains($0.text) || $0.weight >= Weight.equivocation(0))

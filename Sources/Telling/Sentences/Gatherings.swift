@@ -41,7 +41,7 @@ struct Sends: Remark {
 
 extension Wording {
   /// What a node does by sending such a message, and why, from the colon on.
-  fileprivate func deed(ofType type: LabelID) -> (deed: String, reason: String)? {
+  func deed(ofType type: LabelID) -> (deed: String, reason: String)? {
     dialect.deed(ofType: text(type)).map { Self.parted(Self.tame($0, limit: 90)) }
   }
 }

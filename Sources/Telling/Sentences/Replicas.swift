@@ -94,8 +94,13 @@ struct HeldApart: Remark {
 
   func told(in words: Wording) -> Prose {
     let parts = holdings.enumerated().map { place, holding in
-      let verb = place > 0 ? "" : holding.nodes.count == 1 ? "holds " : "hold "
-      return "\(words.list(holding.nodes)) \(verb)\(holding.value.map { words.text($0, limit: 24) } ?? "nothing")"
+      let verb = place > 0 && holding.value == nil ? "" : holding.nodes.count == 1 ? "holds " : "hold "
+      let siblings = holding.siblings.map { values in
+        values.count == 2
+          ? "both " + Wording.join(values.map { words.text($0, limit: 12) }) : Wording.count(values.count, "value")
+      }
+      let held = siblings ?? holding.value.map { words.text($0, limit: 24) }
+      return "\(words.list(holding.nodes)) \(verb)\(held ?? "nothing")"
     }
     let key = words.text(holdings[0].key, limit: 16)
     return say("The key ", "\(key) differs \(words.atTheEnd)", ": \(parts.joined(separator: "; ")).")

@@ -1,0 +1,61 @@
+import Facts
+import Timelines
+
+// What a picture of the copies in a store with quorums says. Their `differences` come longest first.
+
+extension Story {
+  /// An acknowledged write that reaches no copy, or else the longest difference; nil where a rule is broken.
+  func headline(on differences: [CopiesApart], in store: Replication) -> (any Headline)? {
+    guard facts.violations.isEmpty else { return nil }
+    if let write = strandedWrite { return StandInsAcknowledge(write: write) }
+    if let longest = differences.first { return CopiesDiffer(apart: longest) }
+    return store.divergences.isEmpty ? CopiesAgree(divergences: Count("divergences", 0)) : nil
+  }
+
+  /// The weightiest first: what the headline says, what clients see in the `part` of the run, and how further differences end.
+  func remarks(on differences: [CopiesApart], in part: ClosedRange<Instant>?) -> [Draft] {
+    let (endings, stranded) = (endings(of: differences), strandedWrite)
+    let sloppy = facts.quorumsOfStandIns().filter { part?.contains($0.at) ?? true }
+    let write = (stranded ?? sloppy.first { $0.kind == .write }).map {
+      Draft(StandInsAcknowledge(write: $0), at: $0.at, Weight.agreeAgain)
+    }
+    let firsts = stranded == nil ? [endings.first, write] : [write, endings.first]
+    return (firsts + [staleRead(in: part, among: sloppy)]).compactMap(\.self) + endings.dropFirst()
+  }
+
+  /// The last write that stand-ins alone acknowledge, if no copy ever has its value.
+  private var strandedWrite: Quorum? {
+    facts.quorumsOfStandIns().last { $0.kind == .write && $0.value != .empty }.flatMap {
+      facts.reachesCopy($0) ? nil : $0
+    }
+  }
+
+  private func staleRead(in part: ClosedRange<Instant>?, among sloppy: [Quorum]) -> Draft? {
+    for missed in facts.staleReads {
+      guard let end = missed.read.completed, part?.contains(end) ?? true else { continue }
+      let answer = facts.requests.first { $0.number == missed.read.number }?.answered
+      let quorum = sloppy.first { $0.kind == .read && $0.at == answer?.at && $0.decider == answer?.node }
+      let sentence: any Remark = quorum.map { ReadOfStandIns(missed: missed, read: $0) } ?? StaleRead(missed: missed)
+      return Draft(sentence, at: end, Weight.agreeAgain)
+    }
+    return nil
+  }
+
+  /// Of the longest, of one that lasts, and of those that are not far shorter and end in another way.
+  private func endings(of differences: [CopiesApart]) -> [Draft] {
+    let long = differences.prefix { $0.stretch.length * 4 >= differences[0].stretch.length }
+    // Of clients that keep asking, some write is always under way.
+    let lasting = (facts.hasSteadyClients ? long : differences[...]).filter(\.stretch.isOpen)
+    var said: Set<[LabelID?]> = []
+    let told = (long.prefix(1) + lasting.prefix(1) + long).filter {
+      said.insert([$0.stretch.isOpen ? $0.key : nil, $0.mending?.type]).inserted
+    }
+    return told.prefix(3).map { apart in
+      let holdings = apart.stretch.isOpen ? facts.holdingsApart(under: apart.key) : []
+      let sentence: any Remark =
+        (2...3).contains(holdings.count) ? HeldApart(holdings: holdings) : CopiesDiffer(apart: apart)
+      let node = apart.mending.flatMap { facts.shown?.contains($0.node) == false ? nil : $0.node }
+      return Draft(sentence, at: apart.stretch.to, node: node, Weight.agreeAgain)
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import Dialects
+import Facts
+import Timelines
+
+// What is said of the copies of a key, where reads and writes wait for a quorum.
+
+/// "Copies of x differ for 430 ms, until C catches up", and as a remark by whose message.
+struct CopiesDiffer: Headline, Remark {
+  let apart: CopiesApart
+  private let falls: [Outage]
+
+  init(apart: CopiesApart) { (self.apart, falls) = (apart, apart.falls) }
+
+  func wordings(in words: Wording) -> [String] {
+    let (key, length) = (words.text(apart.key, limit: 24), Wording.length(of: apart.stretch))
+    if apart.stretch.isOpen {
+      let lasting = "Copies of \(key) still differ \(words.atTheEnd)"
+      let down = ", when \(words.list(falls.map(\.node).sorted())) \(falls.count == 1 ? "is" : "are") down"
+      let since = apart.stretch.isEarlier || apart.stretch.length == .zero ? "" : ", after \(apart.stretch.length)"
+      let counted =
+        "Copies of \(key) differ \(words.atTheEnd), with \(Wording.count(falls.count, "node")) of theirs down"
+      return falls.isEmpty ? [lasting + since, lasting] : [lasting + down, counted]
+    }
+    let plain = "Copies of \(key) differ for \(length)"
+    guard let last = apart.mending else { return [plain] }
+    return ["\(plain), until \(words.name(last.node)) catches up", plain]
+  }
+
+  func told(in words: Wording) -> Prose {
+    let (key, length) = (words.text(apart.key, limit: 16), Wording.length(of: apart.stretch))
+    if apart.stretch.isOpen { return say("The copies of ", "\(key) still differ", " \(words.atTheEnd).") }
+    guard let last = apart.mending else { return say("The copies of ", "\(key) agree again", " after \(length).") }
+    let deed = last.type.flatMap { words.deed(ofType: $0)?.deed } ?? type(in: words).map { "has just sent it \($0)" }
+    let cause = last.source.flatMap { source in deed.map { ": \(words.name(source)) \($0)" } } ?? ""
+    return say("", "\(words.name(last.node)) is the last to catch up", " on \(key)\(cause).")
+  }
+
+  private func type(in words: Wording) -> String? {
+    apart.mending?.type.map { "“\(words.type(words.text($0), limit: 20))”" }
+  }
+}
+
+/// "No two copies of a key differ".
+struct CopiesAgree: Headline {
+  let divergences: Count
+
+  func wordings(in words: Wording) -> [String] { ["No two copies of a key differ"] }
+}
+
+/// "Stand-ins alone acknowledge x=2": the rows of its key may show the write late, or never.
+struct StandInsAcknowledge: Headline, Remark {
+  let write: Quorum
+
+  func wordings(in words: Wording) -> [String] {
+    let key = words.text(write.access?.key ?? .empty, limit: 24)
+    let what = write.value == .empty ? "a write of \(key)" : "\(key)=\(words.text(write.value, limit: 16))"
+    return ["Stand-ins alone acknowledge \(what)"]
+  }
+
+  func told(in words: Wording) -> Prose {
+    say("", wordings(in: words)[0], ": \(words.list(write.members)), in place of the nodes that keep the key.")
+  }
+}
+
+/// "A stale read, of stand-ins alone: nothing for x, after x=1 was acknowledged."
+struct ReadOfStandIns: Remark {
+  let missed: MissedWrite
+  let read: Quorum
+
+  func told(in words: Wording) -> Prose {
+    say("", "A stale read", ", of stand-ins alone: \(StaleRead(missed: missed).finding(in: words))")
+  }
+}

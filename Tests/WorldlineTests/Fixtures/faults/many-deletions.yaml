@@ -1,0 +1,6 @@
+protocol: "quorum-store"
+nodes: ["n1", "n2", "n3"]
+seed: 67
+duration: "4000ms"
+clients: [{"name": "c0", "asks": ["cart2={n}", "user:profile:session:0123456789:1={n}", "delete user:profile:session:0123456789:1", "cart5={n}", "cart3={n}", "get user:profile:session:0123456789:1", "delete cart5", "cart3={n}", "user:profile:session:0123456789:1={n}", "get user:profile:session:0123456789:4", "cart5={n}", "delete cart5", "cart5={n}"], "after": "100ms"}, {"name": "c1", "asks": ["delete cart0", "get user:profile:session:0123456789:1", "delete user:profile:session:0123456789:4", "user:profile:session:0123456789:4={n}", "delete cart2", "cart0={n}", "user:profile:session:0123456789:4={n}", "user:profile:session:0123456789:1={n}", "cart5={n}", "delete cart0", "delete cart0", "get user:profile:session:0123456789:4", "delete user:profile:session:0123456789:1"], "after": "100ms"}, {"name": "c2", "asks": ["user:profile:session:0123456789:4={n}", "cart5={n}", "delete cart2", "cart5={n}", "delete cart0", "get cart3", "delete user:profile:session:0123456789:1", "user:profile:session:0123456789:1={n}", "delete cart3", "cart2={n}", "cart3={n}", "get cart2", "delete cart5"], "after": "100ms"}]
+events: []
