@@ -58,7 +58,7 @@ enum ConvergenceLegend {
     }
     if drawn.hasHints {
       entries.append(
-        Page.LegendEntry(words: "held for another node", swatchWidth: 22) { canvas, point in
+        Page.LegendEntry(words: "held by a stand-in", swatchWidth: 22) { canvas, point in
           canvas.drawHint(Rect(center: point + Point(11, 0), width: 22, height: 13), Tag(.legend))
         })
     }

@@ -51,9 +51,8 @@ struct StandInRows {
     _ held: HeldHints, in place: ClosedRange<Double>, y: Double, below block: KeyBlock, on canvas: inout Canvas
   ) {
     let write = block.story.text(held.newest, limit: 32)
-    let wordings =
-      held.count == 1
-      ? ["stands in: \(write)", write] : ["\(write) and \(held.count - 1) more", "\(held.count) writes"]
+    let (value, more) = (String(write.trimmingPrefix(block.row.title + "=")), "and \(held.count - 1) more")
+    let wordings = held.count == 1 ? [write, value] : ["\(write) \(more)", "\(value) \(more)", "\(held.count) writes"]
     guard let room = Intervals.longestGap(in: place, without: block.time.torn),
       let words = wordings.first(where: {
         canvas.width($0, size: Metrics.smallSize) + 8 <= room.upperBound - room.lowerBound

@@ -8,7 +8,7 @@ extension TimeMap {
   private static let leastGain = 1.15
   /// Where a message takes so many pixels, the steps of news are seen, and no tear is needed. Between the few copies of a key a
   /// step takes one message, and not a round.
-  private static let enoughForMessage = (inRounds: 1.5, betweenCopies: 6.0)
+  private static let enoughForMessage = (inRounds: 1.5, betweenCopies: 3.0)
   /// In pixels: less is not worth a word.
   private static let leastLeftOut = 24.0
 

@@ -14,6 +14,8 @@ package struct HeldHints: Hashable {
   package static func all(in facts: RunFacts) -> [HeldHints] {
     struct Shelf {
       var writes: [LabelID] = []
+      /// How often each of them is there, once for each node that it is meant for.
+      var times: [LabelID: Int] = [:]
       /// The place in the result of what it holds now.
       var place: Int?
     }
@@ -27,14 +29,16 @@ package struct HeldHints: Hashable {
         for (_, shelf) in shelves.removeValue(forKey: event.node) ?? [:] { close(shelf, at: event.time) }
       }
       guard let note = timeline.hintNote(ofEvent: index), let key = timeline.key(ofEvent: index) else { continue }
-      var shelf = shelves[event.node]?[key] ?? Shelf()
+      var shelf = shelves[event.node]?.removeValue(forKey: key) ?? Shelf()
       defer { shelves[event.node, default: [:]][key] = shelf }
       if note == .kept {
         shelf.writes.append(event.label)
+        shelf.times[event.label, default: 0] += 1
       } else if let place = shelf.writes.firstIndex(of: event.label) {
         shelf.writes.remove(at: place)
+        shelf.times[event.label] = shelf.times[event.label].flatMap { $0 > 1 ? $0 - 1 : nil }
       }
-      let count = Set(shelf.writes).count
+      let count = shelf.times.count
       if let place = shelf.place, all[place].count == count { continue }
       close(shelf, at: event.time)
       shelf.place = count == 0 ? nil : all.count

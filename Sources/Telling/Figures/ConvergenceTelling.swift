@@ -78,7 +78,13 @@ package struct ConvergenceTelling {
     let own = story.headline(on: all, in: store)
     (lesson, headline) = (own, own?.title(in: story.words) ?? caption.headline)
     subtitle = caption.subtitle
-    focus = all.lazy.compactMap(\.amongRunning).first.map { ($0, $0.to) }
+    focus = all.lazy.compactMap(\.amongRunning).first.map { apart in
+      // Where other keys are settled soon after, that is seen too.
+      let whole = store.divergences.map(\.stretch).first {
+        $0.from <= apart.from && apart.to <= $0.to && $0.length * 2 < apart.length * 3
+      }
+      return (whole ?? apart, apart.to)
+    }
     chiefKey = (own as? StandInsAcknowledge)?.write.access?.key ?? all.first?.key
     course = story.remarks(on: all, in: part).map { Told($0, in: story) }
     recovery = (own as? CopiesDiffer).flatMap { chief in
