@@ -139,7 +139,7 @@ struct ContentRow {
     return (rows + [ContentRow(facts, histories, story.seen)], histories.count - rows.count)
   }
 
-  /// The rows of up to `count` keys, in their order: the `chief` one, those that have siblings or lose a write, then those in which the replicas
+  /// The rows of up to `count` keys, the `chief` one first and the others in their order: those that have siblings or lose a write, then those in which the replicas
   /// differ the longest.
   static func mostTelling(_ count: Int, of histories: [KeyHistory], chief: LabelID? = nil, _ story: DrawnRun)
     -> [ContentRow]
@@ -153,6 +153,8 @@ struct ContentRow {
         || history.changes.values.joined().contains { $0.cause == .lostWrite && story.contains($0.at) } ? 1 : 0
     }
     return histories.indices.sorted { (conflicts[$1], lengths[$1], $0) < (conflicts[$0], lengths[$0], $1) }
-      .prefix(count).sorted().map { ContentRow(histories[$0], story.seen) }
+      .prefix(count).sorted { (histories[$0].key == chief ? -1 : $0) < (histories[$1].key == chief ? -1 : $1) }.map {
+        ContentRow(histories[$0], story.seen)
+      }
   }
 }

@@ -85,6 +85,12 @@ struct DivergenceStrip {
   /// All but the last say how long. Below the bracket of the recovery, the bare length spares a second one.
   private func wordings(for stretch: Stretch) -> [String] {
     if stretch.isOpen && !stretch.isLater { return ["differ to the end", "differ"] }
+    // Beside the length of one key, that of all keys has to say what it is.
+    if let part = recovery?.stretch, story.seen.replication == nil, stretch.from <= part.from, part.to <= stretch.to,
+      part.length < stretch.length
+    {
+      return ["some key differs for \(Wording.length(of: stretch))", "differ"]
+    }
     let isCropped = stretch.from < story.from || stretch.to > story.to
     return ["differ for \(Wording.length(of: stretch))\(isCropped ? " in all" : "")"]
       + (stretch.to == recovery?.stretch.to ? [Wording.length(of: stretch)] : []) + ["differ"]

@@ -166,7 +166,14 @@ struct KeyBlock {
       canvas.fill(.circle(tip, radius: 3), canvas.theme.paper, Tag(.halo), in: .ghost)
       canvas.fill(.circle(tip, radius: 2.2), canvas.theme.ink, tag, in: .ghost)
     }
-    return pointers
+    // What stand-ins do is below the block.
+    let isPartial = row.keepers.count < story.timeline.nodes.count
+    let passing = discs.filter { isPartial && $0.node == nil && $0.at < story.to }.map { x($0.at) }
+    for along in passing {
+      let line = Path.line(Point(along, top - 4), Point(along, bottom + 7))
+      canvas.stroke(line, canvas.theme.ink, width: 0.9, dash: [2, 1.6], Tag(.connector, style: "pointer"), in: .lane)
+    }
+    return pointers + passing.map { ($0, order.count) }
   }
 
   private func tints(of cells: [Cell], _ theme: Theme, _ drawn: inout ContentRows.Drawn) -> [Holding: Color] {

@@ -110,7 +110,7 @@ struct KeyBlocks {
     return
       (depth > Self.mostInOneOrder
       ? ["\(depth) rows, sorted by what they hold\(isThin ? ", not all named" : "")"] : [])
-      + (isPartial ? ["a block has the nodes that keep its key; a write is marked at its first copy"] : [])
+      + (isPartial ? ["a block has the nodes that keep its key; a write is marked as it first reaches one"] : [])
       + (further > 0 ? ["\(Wording.count(further, "more row")) of stand-ins left out"] : [])
       + (keysLeftOut > 0 ? ["\(Wording.count(keysLeftOut, "more key")) only counted"] : [])
   }
