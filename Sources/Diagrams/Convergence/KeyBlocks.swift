@@ -81,7 +81,7 @@ struct KeyBlocks {
   private var isBetterThanRows: Bool {
     let isWanted =
       rows.count * depth > Self.mostByReplica || depth > 4 || !story.facts.outages.isEmpty
-      || story.seen.replication != nil && !story.seen.lostWrites.isEmpty || story.isEnlargement
+      || !story.seen.hasQuorumsOfCopies && !story.seen.lostWrites.isEmpty || story.isEnlargement
       || rows.contains { $0.apart.last?.isOpen == true }
     let faults = story.outagesInWindow.count + story.cutsInWindow.count
     return isWanted && (keysLeftOut == 0 || depth > Self.mostWithAllKeys)

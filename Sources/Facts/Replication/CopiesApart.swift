@@ -30,12 +30,40 @@ package struct CopiesApart: Hashable, Fact {
   }
 }
 
+/// What happens to the copies of all keys in a store with quorums of reads and writes.
+package struct Copies {
+  /// Of all keys that a node keeps which is told of, the longest first.
+  package let differences: [CopiesApart]
+  /// The reads and writes that are answered without any node that keeps their key, in order.
+  package let quorumsOfStandIns: [Quorum]
+  /// The last write among those, if no copy ever has its value.
+  package let strandedWrite: Quorum?
+
+  /// O(events + differences · log events).
+  package init(of facts: RunFacts) {
+    let histories = KeyHistory.all(in: facts)
+    let told = histories.filter { facts.shown?.isDisjoint(with: $0.keepers) != true }
+    differences = told.flatMap(facts.copiesApart).sorted {
+      ($1.stretch.length, $0.stretch.from, $0.key.index) < ($0.stretch.length, $1.stretch.from, $1.key.index)
+    }
+    let quorums = Quorums(of: facts.timeline, in: facts.dialect, window: Stretch(from: facts.begin, to: facts.end))
+    quorumsOfStandIns = quorums.all.filter { $0.access?.holders.contains(where: $0.members.contains) == false }
+    strandedWrite = quorumsOfStandIns.last { $0.kind == .write && $0.value != .empty }.flatMap { write in
+      let held = histories.first { $0.key == write.access?.key }?.contents ?? []
+      return held.contains { $0.values.contains(write.value) } ? nil : write
+    }
+  }
+}
+
 extension RunFacts {
+  /// Whether it is of a store whose reads and writes wait for quorums of copies, and not of one whose replicas exchange records.
+  package var hasQuorumsOfCopies: Bool { replication == nil && dialect.quorums[.read] != nil }
+
   /// What the nodes hold over time: the ``replication``, or the same of a store with quorums of reads and writes. The story of such
   /// a store is that of its clients, so that this is found only when it is asked for. Nil where nodes tell no versions. O(events).
   package func contentsOfReplicas() -> Replication? {
     if let replication { return replication }
-    guard dialect.quorums[.read] != nil, timeline.events.contains(where: { $0.kind == .learn && $0.number != 0 })
+    guard hasQuorumsOfCopies, timeline.events.contains(where: { $0.kind == .learn && $0.number != 0 })
     else { return nil }
     var tracker = ReplicationTracker(timeline, MessageTypes(timeline, dialect.capabilities), from: begin)
     for (index, event) in timeline.events.enumerated() where event.time <= end {
@@ -46,29 +74,7 @@ extension RunFacts {
     return store
   }
 
-  /// The reads and writes that are answered without any node that keeps their key, in order. O(events).
-  package func quorumsOfStandIns() -> [Quorum] {
-    Quorums(of: timeline, in: dialect, window: Stretch(from: begin, to: end)).all.filter {
-      $0.access?.holders.contains(where: $0.members.contains) == false
-    }
-  }
-
-  /// Whether a node that keeps its key holds the value of a write at some time. O(events).
-  package func reachesCopy(_ write: Quorum) -> Bool {
-    KeyHistory.all(in: self).contains {
-      $0.key == write.access?.key && $0.contents.contains { $0.values.contains(write.value) }
-    }
-  }
-
-  /// Of all keys that a node keeps which is told of, the longest first. O(events + differences · log events).
-  package func copiesApart() -> [CopiesApart] {
-    let told = KeyHistory.all(in: self).filter { shown?.isDisjoint(with: $0.keepers) != true }
-    return told.flatMap(copiesApart).sorted {
-      ($1.stretch.length, $0.stretch.from, $0.key.index) < ($0.stretch.length, $1.stretch.from, $1.key.index)
-    }
-  }
-
-  private func copiesApart(in history: KeyHistory) -> [CopiesApart] {
+  fileprivate func copiesApart(in history: KeyHistory) -> [CopiesApart] {
     history.apart.compactMap(seenPart).filter { $0.from < $0.to || $0.isOpen }.map { stretch in
       let key = history.key
       guard stretch.isOpen else {

@@ -57,7 +57,7 @@ package struct KeyHistory: Hashable, Sendable {
     var histories: [KeyHistory] = []
     var places: [LabelID: Int] = [:]
     // Writes are followed through exchanges of records, which a store with quorums does not tell.
-    let lost = Dictionary(grouping: facts.replication == nil ? [] : facts.lostWrites, by: \.at)
+    let lost = Dictionary(grouping: facts.hasQuorumsOfCopies ? [] : facts.lostWrites, by: \.at)
     let placement = Placement(timeline)
     var arrivals = WriteArrivals()
     for (index, event) in timeline.events.enumerated() where event.time <= facts.end {

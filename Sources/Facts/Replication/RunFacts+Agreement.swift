@@ -46,9 +46,6 @@ extension RunFacts {
     }
   }
 
-  /// Nil for what is over before anything is seen.
-  func seenPart(of stretch: Stretch) -> Stretch? { stretch.clipped(from: begin, goesOn: end < header.end) }
-
   /// `apart` with its last stretch in pieces, if that has no end and two replicas at least are left. O(changes · log changes).
   private func withoutFallen(
     _ apart: [Stretch], among nodes: [NodeID], changes: (NodeID) -> [(at: Instant, contents: Int)]

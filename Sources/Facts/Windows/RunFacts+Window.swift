@@ -51,7 +51,7 @@ extension RunFacts {
     }
     trackers.finish(into: &self)
     doubtWhatMayBeOver()
-    leaveOut(before: window.from, goesOn: window.to < header.end)
+    leaveOutWhatIsUnseen()
   }
 
   /// Logs date an end that they only infer within bounds. What goes on when a window ends within those is not proven to. O(events).
@@ -80,9 +80,14 @@ extension RunFacts {
     for index in leaderless.indices { doubt(&leaderless[index]) { $0.kind == .state && $0.role == .leader } }
   }
 
+  /// Of a stretch; nil for one that is over before anything is seen.
+  var seenPart: (Stretch) -> Stretch? {
+    { [begin, goesOn = end < header.end] in $0.clipped(from: begin, goesOn: goesOn) }
+  }
+
   /// Drops what was over before `begin`, and lets what went on begin there; the same for what went on at the end.
-  private mutating func leaveOut(before begin: Instant, goesOn: Bool) {
-    func seen(_ stretch: Stretch) -> Stretch? { stretch.clipped(from: begin, goesOn: goesOn) }
+  private mutating func leaveOutWhatIsUnseen() {
+    let (begin, goesOn, seen) = (begin, end < header.end, seenPart)
     leaderships = leaderships.compactMap { leadership in seen(leadership.stretch).map(leadership.during) }
     leaderless = leaderless.compactMap(seen)
     untold = untold.compactMap(seen)

@@ -1,33 +1,26 @@
 import Facts
 import Timelines
 
-// What a picture of the copies in a store with quorums says. Their `differences` come longest first.
+// What a picture of the copies in a store with quorums says.
 
 extension Story {
   /// An acknowledged write that reaches no copy, or else the longest difference; nil where a rule is broken.
-  func headline(on differences: [CopiesApart], in store: Replication) -> (any Headline)? {
+  func headline(on copies: Copies, in store: Replication) -> (any Headline)? {
     guard facts.violations.isEmpty else { return nil }
-    if let write = strandedWrite { return StandInsAcknowledge(write: write) }
-    if let longest = differences.first { return CopiesDiffer(apart: longest) }
+    if let write = copies.strandedWrite { return StandInsAcknowledge(write: write) }
+    if let longest = copies.differences.first { return CopiesDiffer(apart: longest) }
     return store.divergences.isEmpty ? CopiesAgree(divergences: Count("divergences", 0)) : nil
   }
 
   /// The weightiest first: what the headline says, what clients see in the `part` of the run, and how further differences end.
-  func remarks(on differences: [CopiesApart], in part: ClosedRange<Instant>?) -> [Draft] {
-    let (endings, stranded) = (endings(of: differences), strandedWrite)
-    let sloppy = facts.quorumsOfStandIns().filter { part?.contains($0.at) ?? true }
+  func remarks(on copies: Copies, in part: ClosedRange<Instant>?) -> [Draft] {
+    let (endings, stranded) = (endings(of: copies.differences), copies.strandedWrite)
+    let sloppy = copies.quorumsOfStandIns.filter { part?.contains($0.at) ?? true }
     let write = (stranded ?? sloppy.first { $0.kind == .write }).map {
       Draft(StandInsAcknowledge(write: $0), at: $0.at, Weight.agreeAgain)
     }
     let firsts = stranded == nil ? [endings.first, write] : [write, endings.first]
     return (firsts + [staleRead(in: part, among: sloppy)]).compactMap(\.self) + endings.dropFirst()
-  }
-
-  /// The last write that stand-ins alone acknowledge, if no copy ever has its value.
-  private var strandedWrite: Quorum? {
-    facts.quorumsOfStandIns().last { $0.kind == .write && $0.value != .empty }.flatMap {
-      facts.reachesCopy($0) ? nil : $0
-    }
   }
 
   private func staleRead(in part: ClosedRange<Instant>?, among sloppy: [Quorum]) -> Draft? {

@@ -81,7 +81,7 @@ public struct ComparedNumber: Sendable {
       // News that die out early are not fast.
       if measure.name == "rounds", Set(reachAll).count > 1 { continue }
       // Single runs of a store with quorums are told by what their clients see.
-      if measure.name == "time-apart", facts.allSatisfy({ $0.replication == nil }) { continue }
+      if measure.name == "time-apart", facts.allSatisfy(\.hasQuorumsOfCopies) { continue }
       // Who is elected by nobody has no such time.
       if measure.name == "time-without-writes", !facts.allSatisfy(\.dialect.capabilities.hasVotes) { continue }
       guard facts.allSatisfy({ $0.dialect.measures.contains(measure.name) }) else { continue }

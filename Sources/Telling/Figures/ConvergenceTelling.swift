@@ -65,7 +65,7 @@ package struct ConvergenceTelling {
   package init(
     _ store: Replication, of facts: RunFacts, _ caption: Caption, enlarging part: ClosedRange<Instant>? = nil
   ) {
-    if facts.replication == nil {
+    if facts.hasQuorumsOfCopies {
       self.init(ofCopies: store, Story(facts), caption, enlarging: part)
     } else {
       self.init(ofExchanges: store, Story(facts), caption, enlarging: part)
@@ -74,8 +74,9 @@ package struct ConvergenceTelling {
 
   /// Of a store with quorums: the longest differences between the copies of a key, what mends them, and what a client reads meanwhile.
   private init(ofCopies store: Replication, _ story: Story, _ caption: Caption, enlarging part: ClosedRange<Instant>?) {
-    let all = story.facts.copiesApart()
-    let own = story.headline(on: all, in: store)
+    let copies = Copies(of: story.facts)
+    let all = copies.differences
+    let own = story.headline(on: copies, in: store)
     (lesson, headline) = (own, own?.title(in: story.words) ?? caption.headline)
     subtitle = caption.subtitle
     focus = all.lazy.compactMap(\.amongRunning).first.map { apart in
@@ -86,7 +87,7 @@ package struct ConvergenceTelling {
       return (whole ?? apart, apart.to)
     }
     chiefKey = (own as? StandInsAcknowledge)?.write.access?.key ?? all.first?.key
-    course = story.remarks(on: all, in: part).map { Told($0, in: story) }
+    course = story.remarks(on: copies, in: part).map { Told($0, in: story) }
     recovery = (own as? CopiesDiffer).flatMap { chief in
       let stretch = chief.apart.stretch
       let isSeen =
