@@ -56,6 +56,16 @@ struct ExpectationTests {
     #expect(try check(wild, "decide w on C") == nil)
   }
 
+  @Test func `only the nodes that keep a key have to converge, whatever a stand-in is left with`() throws {
+    var run = Timeline(nodes: ["A", "B", "C"])
+    let key = run.intern("x")
+    run.recordLearn(key, version: 2, keepers: [NodeID(0), NodeID(1)], at: .milliseconds(10), node: NodeID(0))
+    run.recordLearn(key, version: 2, at: .milliseconds(20), node: NodeID(1))
+    run.recordLearn(key, version: 1, at: .milliseconds(30), node: NodeID(2))
+    #expect(try check(run, "converged within 20ms") == nil)
+    #expect(try check(run, "converged within 15ms")?.contains("B has not learned x version 2") == true)
+  }
+
   @Test func `convergence is met when every node has everything`() throws {
     var run = Timeline(nodes: ["A", "B"])
     let rumor = run.intern("rumor")

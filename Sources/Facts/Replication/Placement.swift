@@ -1,13 +1,13 @@
-import Timelines
+package import Timelines
 
 /// On which nodes the keys of a store lie.
-struct Placement: Hashable, Sendable {
+package struct Placement: Hashable, Sendable {
   private let all: [NodeID]
   /// Of the keys that do not lie on all. Only looked up.
   private var some: [LabelID: [NodeID]] = [:]
 
   /// O(events).
-  init(_ timeline: Timeline) {
+  package init(_ timeline: Timeline) {
     all = timeline.nodeIDs
     var named: [LabelID: Set<NodeID>] = [:]
     for (index, event) in timeline.events.enumerated() where event.kind == .learn {
@@ -19,8 +19,10 @@ struct Placement: Hashable, Sendable {
   var isPartial: Bool { !some.isEmpty }
 
   /// In the order of the nodes.
-  func keepers(of key: LabelID) -> [NodeID] { some[key] ?? all }
+  package func keepers(of key: LabelID) -> [NodeID] { some[key] ?? all }
 
   /// Whether it is a `learn` of a node that should hold the key. What a stand-in is left with is no copy that anybody keeps up to date.
-  func changesCopy(_ event: Event) -> Bool { event.kind == .learn && some[event.label]?.contains(event.node) ?? true }
+  package func changesCopy(_ event: Event) -> Bool {
+    event.kind == .learn && some[event.label]?.contains(event.node) ?? true
+  }
 }
