@@ -125,7 +125,7 @@ extension Wording {
 
   /// "{A, B, C}"; nil for none, and for more than are written out.
   func configuration(_ voters: [NodeID]) -> String? {
-    let names = voters.map(name).joined(separator: ", ")
+    let names = members(voters)
     return (1...5).contains(voters.count) && names.count <= 24 ? "{\(names)}" : nil
   }
 
@@ -294,7 +294,9 @@ extension Wording {
 
   /// "skips commit wait" of skipsCommitWait.
   private static func words(ofCode code: String) -> String {
-    zip(" " + code, code).map { $0.isLowercase && $1.isUppercase ? " " + $1.lowercased() : String($1) }.joined()
+    zip(" " + code, code).map {
+      $0.isLowercase && $1.isUppercase || $0 == "," && $1.isLetter ? " " + $1.lowercased() : String($1)
+    }.joined()
   }
 
   /// "an adversary holds back 30 “accept” messages until the next “prepare”".

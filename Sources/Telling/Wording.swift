@@ -153,13 +153,19 @@ package struct Wording {
   func sides(_ sides: [[NodeID]]) -> String {
     if sides.count > 3 { return "into \(Self.count(sides.count, "side"))" }
     let lists = sides.map { side -> String? in
-      let joined = side.map(name).joined(separator: ", ")
+      let joined = members(side.sorted())
       return joined.count <= 24 && side.count <= 5 ? joined : nil
     }
     if sides.count == 2, let first = lists[0], lists[1] == nil, sides[1].count > 1, !leavesOutNodes(sides) {
       return "{\(first)} | {the other \(Self.word(sides[1].count))}"
     }
-    return zip(sides, lists).map { "{\($1 ?? Self.count($0.count, "node"))}" }.joined(separator: " | ")
+    let digits = sides.contains { Self.word($0.count).first?.isNumber == true }
+    return zip(sides, lists).map { "{\($1 ?? Self.count($0.count, "node", digits: digits))}" }.joined(separator: " | ")
+  }
+
+  /// What stands between braces, where nobody takes I for the one who speaks.
+  func members(_ nodes: [NodeID]) -> String {
+    nodes.map(name).map { countsNodes && $0 == Self.called("I") ? "I" : $0 }.joined(separator: ", ")
   }
 
   /// Whether some node is on no side of a cut, and so reaches all.
