@@ -76,7 +76,7 @@ struct FigureTruthTests {
       ],
       "multi-paxos": ["is followed", "decides with a quorum", "is asked for"], "paxos": ["decides with a quorum"],
       "store": ["is compared", "costs", "is asked for"],
-      "quorum-store": ["answers with a quorum", "reads meet writes", "copies differ"],
+      "quorum-store": ["answers with a quorum", "reads meet writes", "copies differ", "copy is missed"],
       "two-phase-commit": ["decides with a quorum"],
     ]
     for kind in expected[name] ?? [] { #expect(judged[kind, default: 0] > 10, "\(kind)") }

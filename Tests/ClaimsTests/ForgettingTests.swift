@@ -1,5 +1,6 @@
 import Facts
 import Scenarios
+import Telling
 import Testing
 import Timelines
 
@@ -45,6 +46,28 @@ struct ForgettingTests {
     #expect(!asked.isEmpty)
     for group in asked.map({ $0.text("group") }) {
       #expect(stalls.contains { told.facts.text($0.group) == group } != done.contains { $0.text("group") == group })
+    }
+  }
+
+  @Test(arguments: 0..<20 as Range<UInt64>)
+  func `a write is said to be lost with its last copy exactly when a read of all copies finds nothing`(seed: UInt64)
+    throws
+  {
+    let names = "ABCDEFGHI".prefix(5 + Int(seed % 5))
+    let wipes = names.enumerated().dropFirst(Int(seed % 4)).flatMap { place, name in
+      zip(0..., ["crash", "wipe", "restart"]).map { "at: \(500 + 100 * place + 10 * $0)ms, \($1): \(name)" }
+    }
+    let events = ["at: 100ms, propose: x=1, to: A", "at: 3s, propose: get x, to: A"] + wipes
+    // Stand-ins turn off the rule that reads see writes, whose breach would be the headline.
+    let told = try told(
+      "protocol: quorum-store\nnodes: \(names.count)\nsettings: {reads: 3, sloppy: on}", events, seed: seed)
+    let words = ConvergenceTelling(
+      try #require(told.facts.contentsOfReplicas()), of: told.facts, Caption(of: told.facts))
+    let isLost = told.run.events("response").last?.text("value") == nil
+    #expect((words.headline == "The acknowledged x=1 is lost with its last copy") == isLost)
+    #expect(KeyHistory.all(in: told.facts)[0].changes.values.joined().contains { $0.cause == .lostWrite } == isLost)
+    for claim in NaiveClaim.all(in: try JSON.reading(told.facts.json(claimedBy: words.sentences).utf8)) {
+      #expect(NaiveChecks.byKind[claim.kind]?(told.run, claim) == true, "\(claim)")
     }
   }
 

@@ -395,6 +395,32 @@ enum NaiveChecks {
         && (claim["source"] == .null && claim["type"] == .null
           || heard.contains { $0.source == claim["source"].text && $0.type == claim["type"].text })
     },
+    "copy is missed": { run, claim in
+      guard let key = claim["key"].text, let node = claim["node"].text, let at = claim["at_us"].number,
+        run.keepers(of: key).contains(node), run.begin <= at, at <= run.end
+      else { return false }
+      let requests = run.events("request").filter { $0.text("key") == key && $0.time <= run.end }
+      let asked = requests.filter { $0.text("text") == claim["text"].text }
+      return claim["read_later"].flag == requests.contains { $0.text("function") == "read" && $0.time >= at }
+        && run.messages.values.contains { message in
+          message.target == node && message.dropped.contains { $0.time == at && $0.cause == claim["cause"].text }
+            && asked.contains { $0.node == message.source && $0.time == message.sent }
+        }
+    },
+    "last copy is lost": { run, claim in
+      guard let key = claim["key"].text, let node = claim["node"].text, let at = claim["at_us"].number,
+        let request = run.events.first(where: { $0.kind == "request" && $0.text("text") == claim["text"].text })
+      else { return false }
+      func holders(at time: Int) -> [String] {
+        run.keepers(of: key).filter {
+          let values = run.copy(of: key, on: $0, at: time)?.text("value")?.split(separator: " or ") ?? []
+          return values.contains { String($0) == request.text("value") }
+        }
+      }
+      let later = run.events("learn").map(\.time).filter { at < $0 && $0 <= run.end }
+      return holders(at: at - 1).contains(node) && ([at] + later).allSatisfy { holders(at: $0).isEmpty }
+        && run.events.contains { $0.number("number") == request.number("number") && $0.fields["succeeded"].flag }
+    },
     "replicas hold": { run, claim in
       let key = claim["key"].text ?? ""
       let learned = run.keepers(of: key).map { ($0, run.copy(of: key, on: $0, at: run.end)) }

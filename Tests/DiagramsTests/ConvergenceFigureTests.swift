@@ -109,10 +109,10 @@ struct ConvergenceFigureTests {
     let scene = try scene(timeline, options)
     #expect(scene.lintFailures == [])
     #expect(try self.scene(timeline).lintFailures == [])
-    guard texts(scene).contains("at the end") else {
-      return #expect(keys.count * timeline.nodes.count <= 9 || keys.count > 6)
-    }
     let agreed = keys.count { Set(held($0, at: timeline.header.end, in: timeline).map { $0?.version }).count == 1 }
+    guard texts(scene).contains("at the end") else {
+      return #expect(agreed == keys.count || keys.count * timeline.nodes.count <= 9 || keys.count > 6)
+    }
     #expect(scene.items.count { $0.tag.style == "at the end" } == agreed)
     #expect(scene.items.count { $0.tag.style == "differs at the end" } >= 2 * (keys.count - agreed))
     #expect(scene.items.count { $0.tag.kind == .laneName } == keys.count * timeline.nodes.count)

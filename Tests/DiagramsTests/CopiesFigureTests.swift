@@ -70,7 +70,14 @@ struct CopiesFigureTests {
     }
     for offer in offers { #expect(hints.contains { $0.node == offer.node && $0.stretch.holds(at: offer.time) }) }
     #expect(!hints.contains { $0.stretch.isOpen })
-    let rows = try scene(timeline, enlarges: false).items.filter { $0.tag.style == "stand-in" }
+    let items = try scene(timeline, enlarges: false).items
+    let changed = zip(timeline.events, timeline.events.dropFirst()).filter {
+      $0.kind == .receive && $1.kind == .learn && timeline.text(timeline.message($0.message).type) == "handoff"
+    }
+    #expect(
+      Set(items.filter { $0.tag.style == "handoff" }.compactMap(\.tag.node))
+        == Set(changed.map { timeline.name($1.node) }))
+    let rows = items.filter { $0.tag.style == "stand-in" }
     #expect(Set(rows.compactMap(\.tag.node)) == Set(offers.map { timeline.name($0.node) }))
   }
 

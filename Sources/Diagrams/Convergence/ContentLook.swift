@@ -36,10 +36,21 @@ enum ContentLook: String, CaseIterable {
 }
 
 extension Theme {
-  var siblingsHatch: Hatch { Hatch(ask.opacity(0.42), width: 0.9, gap: 7, angle: -45) }
+  var siblingsHatch: Hatch { Hatch(ask.opacity(0.36), width: 0.9, gap: 7, angle: -45) }
 }
 
 extension Canvas {
+  /// A halo alone would leave scraps of the hatch between the signs.
+  mutating func clearHatch(behind words: Rect, to ground: Color) {
+    let plate = Rect(center: words.center, width: words.width + 4, height: words.height + 2)
+    fill(.rect(plate), ground, Tag(.knockout), in: .band)
+  }
+
+  /// Where a write fails to arrive.
+  mutating func drawMiss(at centre: Point, _ tag: Tag) {
+    stroke(.cross(in: Rect(center: centre, width: 6.5, height: 6.5)), theme.fail, width: 1.6, tag, in: .mark)
+  }
+
   /// Where a value stays, and only its clock changes.
   mutating func drawMergedClock(at centre: Point, height: Double = 6, _ tag: Tag) {
     stroke(.line(centre - Point(0, height / 2), centre + Point(0, height / 2)), theme.muted, width: 0.9, tag, in: .lane)

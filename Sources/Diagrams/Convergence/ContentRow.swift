@@ -28,9 +28,12 @@ struct ContentRow {
   let changes: [Int: [KeyHistory.Change]]
   /// When not all replicas hold the same in this row; those that stay down do not count.
   let apart: [Stretch]
+  /// Nil in the row of all keys.
+  private(set) var history: KeyHistory?
 
   init(_ history: KeyHistory, _ seen: RunFacts) {
     let timeline = seen.timeline
+    self.history = history
     title = timeline.text(history.key)
     (changes, keepers) = (history.changes, history.keepers)
     apart = seen.differences(in: history)

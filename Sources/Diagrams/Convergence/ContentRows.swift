@@ -32,6 +32,9 @@ struct ContentRows {
     var hasSharedMarks = false
     var hasWalls = false
     var hasHints = false
+    var hasMisses = false
+    /// Whether a write is marked at its first copy, which need not be on the node that is asked.
+    var hasCopies = false
     var hasMergedClocks = false
     /// When values are marked that differ at the edge of the plot: "at the end".
     var endsApart: String?

@@ -18,6 +18,7 @@ struct ContentsPanel {
   private let growth: GrowthChart?
   let blocks: KeyBlocks?
   private let holders: HolderCharts?
+  private let annotations: AnnotationRow
   /// Those of an enlargement of lost writes, beside which others may differ too; otherwise nil.
   private let onlyKeys: [KeyHistory]?
 
@@ -54,7 +55,9 @@ struct ContentsPanel {
       start: growth?.start(on: page) ?? blocks?.start ?? holders?.start ?? max(rows?.start ?? 0, CountChart.start),
       width: options.width - (blocks?.endWidth ?? 0), gap: (rows?.height ?? 0) + (order.count <= 9 ? 18 : 12))
     let time = whole.time.folded(
-      aroundChangesOf: facts, in: story, marked: callouts.map(\.at) + (blocks?.changesOfHints ?? []))
+      aroundChangesOf: facts, in: story,
+      marked: callouts.map(\.at) + options.annotations.map(\.at) + (blocks?.marked ?? []))
+    annotations = AnnotationRow(options.annotations, story, time, canvas)
     frame = RightFrame(story, order: order, time: time, gap: whole.gap)
   }
 
@@ -67,7 +70,7 @@ struct ContentsPanel {
       return blocks?.row(of: callout, key: words.key(of: callout))
         ?? words.key(of: callout).flatMap { holders?.row(of: $0) }
     }
-    var y = drawStrips(from: start, on: &canvas)
+    var y = drawStrips(from: start + annotations.height, on: &canvas)
     if let above = discs[nil] {
       _ = frame.drawDiscs(above, y: y + 17, reach: 15, page, on: &canvas)
       y += 20
@@ -76,6 +79,7 @@ struct ContentsPanel {
     y = drawContents(discs, from: y, &drawn, on: &canvas)
     // Where every key has its rows, they show how many differ.
     if keysLeftOut > 0 { y = differingKeys.draw(from: y, on: &canvas) + 8 }
+    annotations.draw(from: start, to: y, on: &canvas)
     return drawTime(from: top, to: y, sparing: drawn.headings, on: &canvas)
   }
 
@@ -97,14 +101,14 @@ struct ContentsPanel {
   ) -> Double {
     if let growth { return growth.draw(frame.time, page, from: top, &drawn, on: &canvas) }
     guard
-      let bottom = blocks?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
+      let bottom = blocks?.draw(frame, of: facts, discs: discs, from: top, &drawn, on: &canvas)
         ?? holders?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
     else { return rows.map { draw($0, discs, from: top, &drawn, on: &canvas) } ?? drawCounts(from: top, on: &canvas) }
     // A cut lies behind all keys, so that it is seen what happened meanwhile.
     for cut in story.cuts(on: frame.time).singles {
       let ends = [max(cut.stretch.from, story.from), min(cut.stretch.to, story.to)].map(frame.time.position)
       let band = Rect(minX: ends[0], minY: top - LeaderStrip.air - 3, maxX: ends[1], maxY: bottom - 4)
-      canvas.fill(.rect(band), canvas.theme.failFill.opacity(0.55), Tag(.panel, style: "cut"), in: .ground)
+      canvas.fill(.rect(band), canvas.theme.failFill.opacity(0.4), Tag(.panel, style: "cut"), in: .ground)
     }
     return bottom
   }
@@ -112,9 +116,14 @@ struct ContentsPanel {
   /// When all agree, and the cuts; returns the y below.
   private func drawStrips(from top: Double, on canvas: inout Canvas) -> Double {
     let time = frame.time.seamless
-    let y = DivergenceStrip(story: story, facts: facts, keys: onlyKeys, time: time, recovery: words.recovery).draw(
-      from: top, on: &canvas)
-    Slits(time: frame.time).drawNotches(from: y - Metrics.stripHeight, to: y, on: &canvas)
+    var y = top
+    if blocks?.haveOwnStrips != true {
+      let strip = DivergenceStrip(
+        story: story, facts: facts, keys: onlyKeys, time: time, recovery: words.recovery,
+        title: onlyKeys == nil ? "all" : "below")
+      y = strip.draw(from: top, on: &canvas)
+      Slits(time: frame.time).drawNotches(from: y - Metrics.stripHeight, to: y, on: &canvas)
+    }
     // A row with only some of the cuts would seem to have them all.
     let unwalled = CutRow(story: story, order: isByReplica ? frame.order : [], time: time)
     let cuts = unwalled.isEmpty ? unwalled : CutRow(story: story, order: [], time: time)

@@ -63,7 +63,7 @@ enum ConvergenceFigure {
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline
-    scene.description = panel.story.caption.alt
+    scene.description = panel.story.alt(with: options.annotations)
     scene.messages.total = panel.story.total
     scene.messages.outside = panel.story.total
     return scene

@@ -25,7 +25,8 @@ enum ConvergenceLegend {
       }
     }
     entries += [KeyHistory.Cause.write, .deletion, .lostWrite].filter(drawn.causes.contains).map { cause in
-      let words = cause == .write && drawn.hasSharedMarks ? "one or more writes" : cause.words
+      let write = drawn.hasSharedMarks ? "one or more writes" : drawn.hasCopies ? "a write first arrives" : cause.words
+      let words = cause == .write ? write : cause.words
       let red = cause == .lostWrite && drawn.hasReds ? theme.lostTints.first : nil
       return Page.LegendEntry(
         words: words + (red == nil ? "" : ", and its copies"), swatchWidth: red == nil ? 10 : 28
@@ -35,6 +36,11 @@ enum ConvergenceLegend {
         }
         cause.draw(at: point + Point(5, 0), kind: .legend, node: nil, on: &canvas)
       }
+    }
+    if drawn.hasMisses {
+      entries.append(
+        Page.LegendEntry(words: "a write is missed", swatchWidth: 8) { $0.drawMiss(at: $1 + Point(4, 0), Tag(.legend)) }
+      )
     }
     let absences = [("down", [1.5, 4.0], drawn.hasOutages), ("paused", [7, 4], drawn.hasPauses)]
     for (words, dash, isDrawn) in absences where isDrawn {
@@ -69,7 +75,7 @@ enum ConvergenceLegend {
         })
     }
     let notes = [
-      (drawn.hasPrimes, "a prime (′): reads the same, but comes of other writes"),
+      (drawn.hasPrimes, "a prime (′): the same value, from different writes"),
       (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
       // A few narrow cells are seen for what they are.
       (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),

@@ -12,6 +12,12 @@ struct DivergenceStrip {
   let time: TimeMap
   /// What is measured above the row: from the end of a fault until all agree.
   let recovery: (stretch: Stretch, words: String)?
+  /// Left of the row.
+  let title: String
+  /// Whether the longest difference always has its length: above the row where its block is too short for it.
+  var measuresLongest = true
+  /// Where lines pass through the row, which its words keep off.
+  var pointers: [Double] = []
 
   /// Words over a stretch of the row.
   private struct Bracket {
@@ -40,7 +46,7 @@ struct DivergenceStrip {
     keys.map(story.seen.differences(inAnyOf:)) ?? story.seen.differences(in: facts)
   }
 
-  /// Returns the y below. The longest difference always has its length: above the row where its block is too short for it.
+  /// Returns the y below.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
     let lasting =
       (keys?.flatMap(\.apart) ?? facts.divergences.map(\.stretch)).filter(\.isOpen).map(\.from).min() ?? .never
@@ -49,7 +55,8 @@ struct DivergenceStrip {
       seen, most: RowCapacity.alone / 2, in: story.window, place: time.position, stretch: \.self)
     let longest = divergences.singles.max { $0.length < $1.length }
     var brackets: [Bracket] = []
-    if let longest, wording(among: wordings(for: longest).dropLast(), from: longest.from, to: longest.to, canvas) == nil
+    if measuresLongest, let longest,
+      wording(among: wordings(for: longest).dropLast(), from: longest.from, to: longest.to, canvas) == nil
     {
       brackets.append(bracket(over: longest, wordings(for: longest)[0], style: "longest", canvas))
     }
@@ -62,7 +69,7 @@ struct DivergenceStrip {
       bracket.draw(above: y, on: &canvas)
     }
     canvas.text(
-      keys == nil ? "all" : "below", size: Metrics.smallSize, color: canvas.theme.muted,
+      title, size: Metrics.smallSize, color: canvas.theme.muted,
       at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
     let agreements = Stretch.gaps(
       between: (divergences.singles + divergences.crowds.map(\.stretch)).sorted { $0.from < $1.from },
@@ -85,27 +92,32 @@ struct DivergenceStrip {
   /// All but the last say how long. Below the bracket of the recovery, the bare length spares a second one.
   private func wordings(for stretch: Stretch) -> [String] {
     if stretch.isOpen && !stretch.isLater { return ["differ to the end", "differ"] }
-    // Beside the length of one key, that of all keys has to say what it is.
-    if let part = recovery?.stretch, story.seen.replication == nil, stretch.from <= part.from, part.to <= stretch.to,
-      part.length < stretch.length
-    {
-      return ["some key differs for \(Wording.length(of: stretch))", "differ"]
-    }
     let isCropped = stretch.from < story.from || stretch.to > story.to
     return ["differ for \(Wording.length(of: stretch))\(isCropped ? " in all" : "")"]
       + (stretch.to == recovery?.stretch.to ? [Wording.length(of: stretch)] : []) + ["differ"]
   }
 
+  private func room(in block: Rect) -> ClosedRange<Double> {
+    Intervals.longestGap(in: block.minX...block.maxX, without: pointers.map { ($0 - 1)...($0 + 1) }) ?? block
+      .minX...block.minX
+  }
+
   /// The first that a block takes.
   private func wording(among wordings: [String], from: Instant, to: Instant, _ canvas: Canvas) -> String? {
-    let room = time.block(max(from, story.from), min(to, story.to), below: 0).width - 6
+    let free = self.room(in: time.block(max(from, story.from), min(to, story.to), below: 0))
+    let room = free.upperBound - free.lowerBound - 6
     return wordings.first { canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= room }
   }
 
   private func bracket(over stretch: Stretch, _ words: String, style: String, _ canvas: Canvas) -> Bracket {
     let block = time.block(max(stretch.from, story.from), min(stretch.to, story.to), below: 0)
     let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
-    let left = max(min(block.center.x - width / 2, time.end - width), time.start)
+    let centred = max(min(block.center.x - width / 2, time.end - width), time.start)
+    let gaps = Intervals.gaps(in: time.start...time.end, without: pointers.map { ($0 - 4)...($0 + 4) })
+    let lefts = gaps.filter { $0.upperBound - $0.lowerBound >= width }.map {
+      min(max(centred, $0.lowerBound), $0.upperBound - width)
+    }
+    let left = lefts.min { abs($0 - centred) < abs($1 - centred) } ?? centred
     return Bracket(words: words, style: style, along: block.minX...block.maxX, room: left...(left + width))
   }
 
@@ -125,8 +137,9 @@ struct DivergenceStrip {
       canvas.fill(.rect(bar), theme.ask, Tag(.strip, style: "edge"), in: .band)
     }
     guard let words = wording(among: wordings, from: from, to: to, canvas) else { return }
+    let room = room(in: rect)
     canvas.text(
       words, size: Metrics.labelSize, weight: .semibold, color: theme.ink,
-      at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.stripText))
+      at: Point((room.lowerBound + room.upperBound) / 2, rect.center.y + 4), anchor: .middle, Tag(.stripText))
   }
 }

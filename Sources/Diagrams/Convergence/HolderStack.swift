@@ -95,16 +95,16 @@ struct HolderStack {
 
   func draw(_ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, bands) = (canvas.theme, bands)
-    let held = Dictionary(grouping: bands, by: \.number).map {
+    let held = Dictionary(grouping: bands.filter(\.isApart), by: \.number).map {
       (from: $1[0].steps[0].minX, number: $0, to: $1.last?.steps.last?.maxX ?? 0)
     }
-    let tints = row.tints(of: held, in: story, theme, &drawn)
+    let tints = row.tints(of: held, theme, &drawn)
     let frame = Path.rect(Rect(minX: time.start, minY: across.lowerBound, maxX: time.end, maxY: across.upperBound))
     canvas.fill(frame, theme.paper, Tag(.knockout), in: .band)
     canvas.stroke(frame, theme.rule, width: 0.9, Tag(.strip, style: "border"), in: .lane)
     for band in bands {
       let (tint, value) = (tints[band.number] ?? theme.hair, row.value(band.number))
-      let (look, fill) = band.isApart ? (ContentLook.apart, tint) : (.same, theme.agreed(tint))
+      let (look, fill) = band.isApart ? (ContentLook.apart, tint) : (.same, theme.panel)
       drawn.note(look, in: fill)
       if value.hasSiblings { drawn.looks.insert(.siblings) }
       canvas.fill(band.outline, fill, Tag(.strip, style: look.rawValue), in: .band, hint: value.words)

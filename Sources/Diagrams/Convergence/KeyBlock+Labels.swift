@@ -25,7 +25,7 @@ extension KeyBlock {
 
   /// `marks` are by lane. No value stands in the row in which its request does, among the `requests`.
   func drawLabels(
-    _ cells: [[Cell]], without marks: [[ClosedRange<Double>]], beside requests: [Holding: Int],
+    _ cells: [[Cell]], without marks: [[ClosedRange<Double>]], beside requests: [Holding: Int], ground: (Cell) -> Color,
     _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
   ) -> [Label] {
     var labels: [Label] = []
@@ -36,7 +36,7 @@ extension KeyBlock {
       let width = (area.map(\.along.upperBound).max() ?? 0) - (area.map(\.along.lowerBound).min() ?? 0)
       if isApart, width < Self.shortestNamedTwice, named.contains(holding) { continue }
       let rooms = rooms(in: area, without: marks).filter { requests[holding].map($0.lanes.contains) != true }
-      if let box = label(area[0], in: rooms, &drawn, on: &canvas) {
+      if let box = label(area[0], in: rooms, ground: ground(area[0]), &drawn, on: &canvas) {
         labels.append(Label(holding: holding, box: box))
         if !isApart { named.insert(holding) }
       } else if case .value = holding, !named.contains(holding), takesWords(area[0].lane..<area[0].lane + 1) {
@@ -44,6 +44,26 @@ extension KeyBlock {
       }
     }
     return labels
+  }
+
+  /// "misses x=2" behind each cross, where the cell has room and no hatch.
+  func labelMisses(
+    _ cells: [[Cell]], taking marks: inout [[ClosedRange<Double>]], ground: (Cell) -> Color, on canvas: inout Canvas
+  ) {
+    for miss in misses {
+      let (words, start) = ("misses \(story.text(miss.request, limit: 24))", x(miss.at) + 7)
+      let place = start...(start + canvas.width(words, size: Metrics.smallSize) + 3)
+      guard let lane = order.firstIndex(of: miss.node), takesWords(lane..<lane + 1),
+        !marks[lane].contains(where: place.overlaps),
+        let cell = cells[lane].first(where: { $0.along.shared(with: place) == place }),
+        cell.holding == .nothing || cell.isApart && !row.value(row.contents(of: miss.node, at: miss.at)).hasSiblings
+      else { continue }
+      marks[lane].append(place)
+      let color = ground(cell).contrast(with: canvas.theme.fail) >= 4.6 ? canvas.theme.fail : canvas.theme.ink
+      canvas.text(
+        words, size: Metrics.smallSize, color: color, at: Point(start, middle(lane) + 3.7), halo: ground(cell),
+        Tag(.stripText, node: name(lane), style: "missed"))
+    }
   }
 
   /// Says once what a blank is, where one is large.
@@ -60,7 +80,7 @@ extension KeyBlock {
       halo: canvas.theme.paper, Tag(.label, style: "nothing"))
   }
 
-  /// "x=2" behind the mark of a write where its value lasts so long, or else before it, unless the value stands right behind it.
+  /// "x=2" behind the mark of a write where its value lasts so long, or else on the blank before it, unless the value stands close behind it.
   ///
   /// - Parameter grounds: the colours of a part of a lane.
   /// - Returns: by value, the lane in which its request stands.
@@ -75,16 +95,22 @@ extension KeyBlock {
       marks[lane] += near.map { ($0.box.minX - 3)...($0.box.maxX + 3) }
       for write in writes(lane) where causes.contains(write.cause) {
         let along = x(write.at)
-        guard !near.contains(where: { $0.holding == .value(write.contents) && (0...60).contains($0.box.minX - along) }),
+        // Among siblings, the value does not say which of them is written.
+        let close =
+          row.value(write.contents).hasSiblings || write.cause != .write
+          ? near : labels.filter { abs($0.box.center.y - middle(lane)) < 32 }
+        guard
+          !close.contains(where: { $0.holding == .value(write.contents) && (0...60).contains($0.box.minX - along) }),
           let words = row.request(of: write, to: order[lane], in: story)
         else { continue }
         let width = canvas.width(words, size: size, weight: .semibold)
         let sides = write.cause.places(ofWords: width, at: along, in: time)
         let next = changes(lane).first { $0.at > write.at && row.original(of: $0.contents) != write.contents }
         let own = sides.filter { $0.lowerBound > along && $0.upperBound <= x(next?.at ?? story.to) }
-        // Only what is lost is worth hiding a whole cell, or standing on a later value.
+        // Only what is lost is worth hiding a whole cell, or standing on another value.
         let places =
-          own + sides.filter { write.cause == .lostWrite || $0.upperBound < along && grounds(lane, $0).count <= 2 }
+          own
+          + sides.filter { write.cause == .lostWrite || $0.upperBound < along && grounds(lane, $0) == [theme.paper] }
         guard let place = places.first(where: { !marks[lane].contains(where: $0.overlaps) }) else { continue }
         marks[lane].append((place.lowerBound - 4)...(place.upperBound + 4))
         let (hue, centre) = (write.cause.hue(theme), (place.lowerBound + place.upperBound) / 2)
@@ -131,7 +157,9 @@ extension KeyBlock {
   }
 
   /// At the left of the largest room that takes the words, or else what stands for them; returns where, if one did.
-  private func label(_ cell: Cell, in rooms: [Room], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas)
+  private func label(
+    _ cell: Cell, in rooms: [Room], ground: Color, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
+  )
     -> Rect?
   {
     let (theme, holding) = (canvas.theme, cell.holding)
@@ -155,13 +183,15 @@ extension KeyBlock {
       let size = isTall && room.width >= width * 1.2 + 12 ? Metrics.noteSize : Metrics.smallSize
       let middle = (y(room.lanes.lowerBound) + y(room.lanes.upperBound + 1)) / 2
       let left = room.along.lowerBound + min(5, (room.width - width) / 2)
+      let box = Rect(
+        minX: left, minY: middle - size / 2, maxX: left + width * size / Metrics.smallSize, maxY: middle + size / 2)
+      if isHatched { canvas.clearHatch(behind: box, to: ground) }
       canvas.text(
         words, size: size, weight: weight, color: color,
         at: Point(left, middle + size * 0.35),
-        halo: isHatched ? theme.paper : nil, Tag(.stripText, node: name(room.lanes.lowerBound), style: style))
+        halo: isHatched ? ground : nil, Tag(.stripText, node: name(room.lanes.lowerBound), style: style))
       if case .value = holding { drawn.note(words) }
-      return Rect(
-        minX: left, minY: middle - size / 2, maxX: left + width * size / Metrics.smallSize, maxY: middle + size / 2)
+      return box
     }
     return nil
   }

@@ -3,7 +3,7 @@ import Scenes
 import Timelines
 
 /// What all replicas hold under one key, in rows without gaps. Neighbours that hold the same are one area with one label and one
-/// tint, so that agreement is a pale block and news run down it as steps.
+/// tint, so that agreement is a plain block and news run down it as steps.
 struct KeyBlock {
   /// What a row shows for a while.
   enum Holding: Hashable {
@@ -19,6 +19,8 @@ struct KeyBlock {
     let along: ClosedRange<Double>
     let holding: Holding
     let isApart: Bool
+
+    func lies(in places: [ClosedRange<Double>]) -> Bool { places.contains { $0.shared(with: along) != nil } }
   }
 
   @Boxed private(set) var story: DrawnRun
@@ -29,9 +31,17 @@ struct KeyBlock {
   let time: TimeMap
   /// The y above each row, and that below the last.
   let edges: [Double]
+  /// The writes that are marked where they fail to arrive.
+  let misses: [MissedCopy]
+  /// Where an arrow from a stand-in comes up to a lane.
+  let handoffs: [(x: Double, lane: Int)]
+  /// Of what stands between the block and its discs.
+  let headHeight: Double
 
   /// What a line of words needs.
   static let lineHeight = 13.0
+  /// In a difference of fewer pixels, tints would tell no values apart, and only flicker.
+  private static let narrowestTinted = 12.0
 
   var top: Double { y(0) }
   var bottom: Double { y(order.count) }
@@ -92,10 +102,16 @@ struct KeyBlock {
   func draw(pointingAt discs: [Discs.Disc], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, cells) = (canvas.theme, cells)
     let tints = tints(of: Array(cells.joined()), theme, &drawn)
-    for cell in cells.joined() { fill(cell, tints[cell.holding], &drawn, on: &canvas) }
+    let tinted = tinted
+    func color(of cell: Cell) -> Color {
+      guard case .value = cell.holding else { return theme.paper }
+      guard cell.isApart else { return theme.panel }
+      return cell.lies(in: tinted) ? tints[cell.holding] ?? theme.hair : theme.askFill
+    }
+    for cell in cells.joined() { fill(cell, color(of: cell), &drawn, on: &canvas) }
     let needsHalos = tints.values.contains { $0.contrast(with: theme.client) < 4 }
     let pointers = drawPointers(from: discs, on: &canvas)
-    for along in row.apart.map(places) { canvas.drawBar(ofDifference: along, below: bottom) }
+    for along in row.apart.map(places) where headHeight == 0 { canvas.drawBar(ofDifference: along, below: bottom) }
     canvas.stroke(
       borders(cells), theme.rule, width: order.indices.allSatisfy { takesWords($0..<$0 + 1) } ? 0.9 : 0.5,
       Tag(.strip, style: "border"), in: .lane)
@@ -116,19 +132,24 @@ struct KeyBlock {
         }
         write.cause.draw(at: centre, kind: .mark, node: name(lane), on: &canvas)
       }
-      let passing = pointers.filter { $0.lane >= lane }.map { ($0.x - 2)...($0.x + 2) }
+      let crosses = misses.filter { $0.node == order[lane] }.map { x($0.at) }
+      for along in crosses {
+        drawn.hasMisses = true
+        canvas.drawMiss(at: Point(along, middle(lane)), Tag(.mark, node: name(lane), style: "missed"))
+      }
+      let lines = pointers.filter { $0.lane >= lane } + handoffs.filter { $0.lane <= lane }
+      let passing = lines.map { ($0.x - 2)...($0.x + 2) } + crosses.map { ($0 - 4)...($0 + 4) }
       marks.append(
         passing + merges + writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) } + time.torn)
     }
     func grounds(_ lane: Int, _ along: ClosedRange<Double>) -> [Color] {
-      cells[lane].filter { $0.along.overlaps(along) }.map {
-        Self.color(of: $0, tints[$0.holding], theme)
-      }
+      cells[lane].filter { $0.along.overlaps(along) }.map(color)
     }
     // What is lost comes before all other words.
     let lost = drawRequests(of: [.lostWrite], beside: [], taking: &marks, grounds: grounds, on: &canvas)
-    let labels = drawLabels(cells, without: marks, beside: lost, &drawn, on: &canvas)
+    let labels = drawLabels(cells, without: marks, beside: lost, ground: color, &drawn, on: &canvas)
     _ = drawRequests(of: [.write, .deletion], beside: labels, taking: &marks, grounds: grounds, on: &canvas)
+    labelMisses(cells, taking: &marks, ground: color, on: &canvas)
     labelBlank(cells, without: marks, on: &canvas)
   }
 
@@ -160,9 +181,11 @@ struct KeyBlock {
     let pointers = discs.compactMap { disc in disc.node.flatMap(order.firstIndex).map { (x: x(disc.at), lane: $0) } }
     for (along, lane) in pointers {
       let (tip, tag) = (Point(along, middle(lane)), Tag(.connector, node: name(lane), style: "pointer"))
-      canvas.stroke(.line(Point(along, top - 4), tip), canvas.theme.ink, width: 0.9, dash: [2, 1.6], tag, in: .lane)
+      canvas.stroke(
+        .line(Point(along, top - headHeight - 4), tip), canvas.theme.ink, width: 0.9, dash: [2, 1.6], tag, in: .lane)
       // The mark of a write is end enough.
       if changes(lane).contains(where: { $0.cause != .heard && abs(x($0.at) - along) < 7 }) { continue }
+      if misses.contains(where: { x($0.at) == along }) { continue }
       canvas.fill(.circle(tip, radius: 3), canvas.theme.paper, Tag(.halo), in: .ghost)
       canvas.fill(.circle(tip, radius: 2.2), canvas.theme.ink, tag, in: .ghost)
     }
@@ -170,26 +193,27 @@ struct KeyBlock {
     let isPartial = row.keepers.count < story.timeline.nodes.count
     let passing = discs.filter { isPartial && $0.node == nil && $0.at < story.to }.map { x($0.at) }
     for along in passing {
-      let line = Path.line(Point(along, top - 4), Point(along, bottom + 7))
+      let line = Path.line(Point(along, top - headHeight - 4), Point(along, bottom + 7))
       canvas.stroke(line, canvas.theme.ink, width: 0.9, dash: [2, 1.6], Tag(.connector, style: "pointer"), in: .lane)
     }
     return pointers + passing.map { ($0, order.count) }
   }
 
+  /// The differences in which values have tints of their own.
+  private var tinted: [ClosedRange<Double>] {
+    row.apart.map(places).filter { $0.upperBound - $0.lowerBound >= Self.narrowestTinted }
+  }
+
   private func tints(of cells: [Cell], _ theme: Theme, _ drawn: inout ContentRows.Drawn) -> [Holding: Color] {
+    let cells = cells.filter { [tinted] in $0.lies(in: tinted) }
     let held = Dictionary(grouping: cells) { $0.holding }.compactMap { holding, cells -> (Double, Int, Double)? in
       guard case .value(let number) = holding else { return nil }
       return (cells.map(\.along.lowerBound).min() ?? 0, number, cells.map(\.along.upperBound).max() ?? 0)
     }
-    return Dictionary(uniqueKeysWithValues: row.tints(of: held, in: story, theme, &drawn).map { (.value($0), $1) })
+    return Dictionary(uniqueKeysWithValues: row.tints(of: held, theme, &drawn).map { (.value($0), $1) })
   }
 
-  private static func color(of cell: Cell, _ tint: Color?, _ theme: Theme) -> Color {
-    guard case .value = cell.holding else { return theme.paper }
-    return cell.isApart ? tint ?? theme.hair : theme.agreed(tint ?? theme.hair)
-  }
-
-  private func fill(_ cell: Cell, _ tint: Color?, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
+  private func fill(_ cell: Cell, _ color: Color, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, name) = (canvas.theme, name(cell.lane))
     let rect = Rect(
       minX: cell.along.lowerBound, minY: y(cell.lane), maxX: cell.along.upperBound, maxY: y(cell.lane + 1))
@@ -205,9 +229,9 @@ struct KeyBlock {
       return ContentLook.absent.draw(rect, Tag(.strip, node: name, style: "absent"), on: &canvas)
     }
     let look = cell.isApart ? ContentLook.apart : .same
-    drawn.note(look, in: Self.color(of: cell, tint, theme))
+    drawn.note(look, in: color)
     canvas.fill(
-      .rect(rect), Self.color(of: cell, tint, theme),
+      .rect(rect), color,
       Tag(.strip, node: name, style: look.rawValue), in: .band,
       hint: "\(title) #\(number) \(row.value(number).words)")
     guard row.value(number).hasSiblings else { return }

@@ -10,8 +10,10 @@ struct KeyBlocks {
   private let rows: [ContentRow]
   /// By row.
   private let standIns: [StandInRows]
-  /// When a stand-in takes or gives up a write.
-  let changesOfHints: [Instant]
+  /// By row; none at all where some row has too many.
+  private let misses: [[MissedCopy]]
+  /// When a stand-in takes or gives up a write, or a copy misses one.
+  let marked: [Instant]
   private let order: [NodeID]
   private let page: Page
   private let names: (replicas: ShownNames, keys: ShownNames)
@@ -36,6 +38,8 @@ struct KeyBlocks {
   private static let mostRows = (full: 72, thin: 240)
   /// In one row; more are drawn as crowds, which a block does not have.
   static let mostChanges = 24
+  /// In one block; more crosses would leave its values no room.
+  private static let mostMisses = 10
   static let keySize = 14.0
   private static let widestEnd = 84.0
 
@@ -57,7 +61,9 @@ struct KeyBlocks {
       shown.contains($0.node) && $0.stretch.meets(story.window)
     }
     standIns = rows.map { row in StandInRows(hints.filter { story.timeline.text($0.key) == row.title }) }
-    changesOfHints = hints.flatMap { [$0.stretch.from, $0.stretch.to] }
+    let missed = rows.map { $0.history?.misses.filter { shown.contains($0.node) && story.contains($0.at) } ?? [] }
+    misses = missed.allSatisfy { $0.count <= Self.mostMisses } ? missed : rows.map { _ in [] }
+    marked = hints.flatMap { [$0.stretch.from, $0.stretch.to] } + misses.joined().map(\.at)
     let width = (page.right - page.left) * 0.14
     names = (
       ShownNames(
@@ -73,15 +79,26 @@ struct KeyBlocks {
           + lasts(in: row).map { self.words(for: $0.lanes.count, holding: $0.contents, row, canvas) }
       }
     let widths = (words + [endHeading]).map { canvas.width($0, size: Metrics.labelSize, weight: .semibold) }
-    // An enlargement that ends in agreement has room for short values in its blocks.
-    let isSaid = story.to < story.seen.end && words.count == rows.count && widths.dropLast().allSatisfy { $0 < 30 }
+    // What ends in agreement has room for short values in its blocks.
+    let widest = story.to < story.seen.end ? 30.0 : endsAtRest ? 44 : 0
+    let isSaid = words.count == rows.count && widths.dropLast().allSatisfy { $0 < widest }
     endWidth = isSaid ? 0 : 16 + (widths.max() ?? 0)
   }
+
+  /// Whether all differences and faults are over before the last eighth.
+  private var endsAtRest: Bool {
+    let troubles = rows.flatMap(\.apart) + story.outagesInWindow.map(\.stretch) + story.cutsInWindow.map(\.stretch)
+    return keysLeftOut == 0
+      && (troubles.map(\.to) + changes.joined()).allSatisfy { (story.to - $0) * 8 > story.to - story.from }
+  }
+
+  /// Whether each block says when its copies differ, as the headline does of one, and no strip does of all keys.
+  var haveOwnStrips: Bool { story.seen.hasQuorumsOfCopies }
 
   private var isBetterThanRows: Bool {
     let isWanted =
       rows.count * depth > Self.mostByReplica || depth > 4 || !story.facts.outages.isEmpty
-      || !story.seen.hasQuorumsOfCopies && !story.seen.lostWrites.isEmpty || story.isEnlargement
+      || story.seen.hasQuorumsOfCopies || !story.seen.lostWrites.isEmpty || story.isEnlargement
       || rows.contains { $0.apart.last?.isOpen == true }
     let faults = story.outagesInWindow.count + story.cutsInWindow.count
     return isWanted && (keysLeftOut == 0 || depth > Self.mostWithAllKeys)
@@ -110,7 +127,7 @@ struct KeyBlocks {
     return
       (depth > Self.mostInOneOrder
       ? ["\(depth) rows, sorted by what they hold\(isThin ? ", not all named" : "")"] : [])
-      + (isPartial ? ["a block has the nodes that keep its key; a write is marked as it first reaches one"] : [])
+      + (isPartial ? ["rows: the nodes that keep the key"] : [])
       + (further > 0 ? ["\(Wording.count(further, "more row")) of stand-ins left out"] : [])
       + (keysLeftOut > 0 ? ["\(Wording.count(keysLeftOut, "more key")) only counted"] : [])
   }
@@ -177,7 +194,8 @@ struct KeyBlocks {
 
   /// Draws from `top` on, each block below its `discs`; returns the y below.
   func draw(
-    _ frame: RightFrame, discs: [Int?: [Discs.Disc]], from top: Double, _ drawn: inout ContentRows.Drawn,
+    _ frame: RightFrame, of store: Replication, discs: [Int?: [Discs.Disc]], from top: Double,
+    _ drawn: inout ContentRows.Drawn,
     on canvas: inout Canvas
   ) -> Double {
     var y = top.rounded(.up)
@@ -186,9 +204,22 @@ struct KeyBlocks {
       drawn.headings.append((y + 4)...(y + gap - 2))
       y += gap
       if let discs = discs[index] { _ = frame.drawDiscs(discs, y: y - 13, reach: 13, page, on: &canvas) }
+      let head = y
+      if haveOwnStrips, let history = row.history {
+        drawn.hasCopies = true
+        let strip = DivergenceStrip(
+          story: story, facts: store, keys: [history], time: frame.time.seamless, recovery: nil, title: "copies",
+          measuresLongest: index == 0,
+          pointers: discs[index]?.map { frame.time.position($0.at) } ?? [])
+        y = strip.draw(from: y, on: &canvas) + 4
+        Slits(time: frame.time).drawNotches(from: y - 4 - Metrics.stripHeight, to: y - 4, on: &canvas)
+        drawn.headings.append((head - 2)...(y - 2))
+      }
+      let handoffs = standIns[index].handoffs(to: order, in: row, story)
       let block = KeyBlock(
         story: story, row: row, title: names.keys.labels[index], order: order, time: frame.time,
-        edges: edges(of: row, in: order, told: discs[index]?.compactMap(\.node) ?? [], from: y))
+        edges: edges(of: row, in: order, told: discs[index]?.compactMap(\.node) ?? [], from: y), misses: misses[index],
+        handoffs: handoffs.map { (frame.time.position($0.at), $0.lane) }, headHeight: y - head)
       block.draw(pointingAt: discs[index] ?? [], &drawn, on: &canvas)
       drawNames(of: block, on: &canvas)
       if endWidth > 0 { drawEnd(of: block, isFirst: index == 0, &drawn, on: &canvas) }
@@ -198,7 +229,7 @@ struct KeyBlocks {
           of: node, before: Point(block.time.start, standIns[index].middle(place, below: block)), style: "stand-in",
           on: &canvas)
       }
-      y = standIns[index].draw(below: block, on: &canvas)
+      y = standIns[index].draw(below: block, with: handoffs, on: &canvas)
     }
     return y + 12
   }

@@ -2,8 +2,12 @@ import Facts
 import Scenes
 import Timelines
 
-/// Below the block of a key: a row for each node that holds writes of it for others, with a dashed box while it does.
+/// Below the block of a key: a row for each node that holds writes of it for others, with a dashed box while it does, and an arrow up
+/// to each copy that it changes.
 struct StandInRows {
+  /// A message of the stand-in in a `row` changes the copy in a `lane` of the block.
+  typealias Handoff = (row: Int, lane: Int, at: Instant)
+
   /// Those that begin first.
   let nodes: [NodeID]
   /// Stand-ins without a row.
@@ -23,14 +27,41 @@ struct StandInRows {
 
   func middle(_ row: Int, below block: KeyBlock) -> Double { block.bottom + 6 + (Double(row) + 0.5) * Self.pitch }
 
+  func handoffs(to order: [NodeID], in contents: ContentRow, _ story: DrawnRun) -> [Handoff] {
+    order.enumerated().flatMap { lane, keeper in
+      contents.changes[Int(keeper.index), default: []].compactMap { change -> Handoff? in
+        guard story.contains(change.at), let row = change.source.flatMap(nodes.firstIndex),
+          hints.contains(where: { $0.node == change.source && $0.stretch.covers(change.at) })
+        else { return nil }
+        return (row, lane, change.at)
+      }
+    }
+  }
+
+  /// One for all that come close together from one stand-in to one copy.
+  private func drawArrows(_ handoffs: [Handoff], into block: KeyBlock, on canvas: inout Canvas) {
+    for (place, handoff) in handoffs.enumerated() {
+      let tip = Point(block.x(handoff.at), block.middle(handoff.lane) + 4)
+      if let next = handoffs.dropFirst(place + 1).first, (next.row, next.lane) == (handoff.row, handoff.lane),
+        block.x(next.at) - tip.x < 8
+      {
+        continue
+      }
+      let (tag, color) = (Tag(.connector, node: block.name(handoff.lane), style: "handoff"), canvas.theme.client)
+      canvas.stroke(
+        .line(Point(tip.x, middle(handoff.row, below: block) - 8), tip + Point(0, 1)), color, width: 1.2, tag,
+        in: .message)
+      canvas.stroke(.polyline([tip + Point(-3, 5), tip, tip + Point(3, 5)]), color, width: 1.2, tag, in: .message)
+    }
+  }
+
   /// Returns the y below.
-  func draw(below block: KeyBlock, on canvas: inout Canvas) -> Double {
+  func draw(below block: KeyBlock, with handoffs: [Handoff], on canvas: inout Canvas) -> Double {
+    drawArrows(handoffs, into: block, on: &canvas)
     for (row, node) in nodes.enumerated() {
       let (y, name, own) = (
         middle(row, below: block), block.story.timeline.name(node), hints.filter { $0.node == node }
       )
-      let line = Path.line(Point(block.time.start, y), Point(block.time.end, y))
-      canvas.stroke(line, canvas.theme.hair, width: 0.8, Tag(.grid), in: .band)
       let places = own.map { block.x($0.stretch.from)...block.x($0.stretch.to) }
       // What is held too briefly for a box of its own lengthens the one before.
       let boxes = places.reduce(into: [ClosedRange<Double>]()) { boxes, next in
@@ -42,18 +73,34 @@ struct StandInRows {
         let area = Rect(minX: box.lowerBound, minY: y - 8, maxX: max(box.upperBound, box.lowerBound + 2), maxY: y + 8)
         canvas.drawHint(area, Tag(.strip, node: name, style: "hint"))
       }
-      for (held, place) in zip(own, places) { label(held, in: place, y: y, below: block, on: &canvas) }
+      let taken = block.time.torn + handoffs.filter { $0.row > row }.map { (block.x($0.at) - 1)...(block.x($0.at) + 1) }
+      for (held, place) in zip(own, places) {
+        if let room = Intervals.longestGap(in: place, without: taken) {
+          label(held, in: room, y: y, below: block, on: &canvas)
+        }
+      }
+      let end = block.time.start + canvas.width("stands in", size: Metrics.smallSize) + 6
+      let isNamed = (taken + boxes).allSatisfy { $0.lowerBound > end }
+      let line = Path.line(Point(isNamed ? end : block.time.start, y), Point(block.time.end, y))
+      canvas.stroke(line, canvas.theme.hair, width: 0.8, Tag(.grid), in: .ground)
+      guard isNamed else { continue }
+      canvas.text(
+        "stands in", size: Metrics.smallSize, color: canvas.theme.muted, at: Point(block.time.start, y + 4), Tag(.label)
+      )
     }
     return nodes.isEmpty ? block.bottom : middle(nodes.count - 1, below: block) + Self.pitch / 2
   }
 
   private func label(
-    _ held: HeldHints, in place: ClosedRange<Double>, y: Double, below block: KeyBlock, on canvas: inout Canvas
+    _ held: HeldHints, in room: ClosedRange<Double>, y: Double, below block: KeyBlock, on canvas: inout Canvas
   ) {
-    let write = block.story.text(held.newest, limit: 32)
-    let (value, more) = (String(write.trimmingPrefix(block.row.title + "=")), "and \(held.count - 1) more")
-    let wordings = held.count == 1 ? [write, value] : ["\(write) \(more)", "\(value) \(more)", "\(held.count) writes"]
-    guard let room = Intervals.longestGap(in: place, without: block.time.torn),
+    let writes = held.newest.map { block.story.text($0, limit: 32) }
+    let values = writes.map { String($0.trimmingPrefix(block.row.title + "=")) }
+    let lists = held.count == writes.count ? [writes, values].map { $0.joined(separator: ", ") } : []
+    let counts =
+      held.count == 1 ? [] : [", the last \(writes[writes.count - 1])", ""].map { "\(held.count) writes\($0)" }
+    let wordings = lists + counts
+    guard
       let words = wordings.first(where: {
         canvas.width($0, size: Metrics.smallSize) + 8 <= room.upperBound - room.lowerBound
       })

@@ -4,8 +4,8 @@ import Timelines
 // Long runs of a store: what changes to scale, and the time in which nothing does folded.
 
 extension TimeMap {
-  /// By how much each tear has to enlarge the rest.
-  private static let leastGain = 1.15
+  /// By how much each tear has to enlarge the rest. Between a few copies there are hardly any steps that it would bring out.
+  private static let leastGain = (inRounds: 1.15, betweenCopies: 1.45)
   /// Where a message takes so many pixels, the steps of news are seen, and no tear is needed. Between the few copies of a key a
   /// step takes one message, and not a round.
   private static let enoughForMessage = (inRounds: 1.5, betweenCopies: 3.0)
@@ -24,6 +24,7 @@ extension TimeMap {
       $0.from > story.from && $0.to < story.to && ($0.to - $0.from) * 2 > story.to - story.from
     }
     let pixels = store.isPartial ? Self.enoughForMessage.betweenCopies : Self.enoughForMessage.inRounds
+    let gain = store.isPartial ? Self.leastGain.betweenCopies : Self.leastGain.inRounds
     let enough = pixels / Double(max(story.typicalLatency.microseconds, 1))
     func room(_ tears: Int) -> Double {
       lulls.all.prefix(tears).reduce(length) { $0 - lulls.width(of: $1, among: tears) }
@@ -33,7 +34,7 @@ extension TimeMap {
     // Beyond twice what is enough, nothing is gained.
     func worth(_ tears: Int) -> Double {
       lulls.all.prefix(tears).reduce(min(tornScale(tears), 2 * enough)) {
-        lulls.opens($1) || lulls.closes($1) ? $0 : $0 / Self.leastGain
+        lulls.opens($1) || lulls.closes($1) ? $0 : $0 / gain
       }
     }
     let tears =
@@ -52,6 +53,8 @@ extension TimeMap {
       guard to - from > span(Self.leastLeftOut) else { continue }
       if lulls.opens(lull) { first = to } else if lulls.closes(lull) { last = from } else { hidden.append((from, to)) }
     }
+    // An axis that begins with the run needs no explanation.
+    if (first - story.from) * 5 < hidden.reduce(last - first, { $0 - ($1.to - $1.from) }) { first = story.from }
     // Without a tear, the ends go only where they are a quarter of all.
     if hidden.isEmpty, 4 * (last - first).microseconds > 3 * (story.to - story.from).microseconds { return self }
     return TimeMap(story, without: hidden, within: first...last, foldWidth: Slits.width, start: start, length: length)

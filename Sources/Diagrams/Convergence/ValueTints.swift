@@ -1,37 +1,33 @@
 import Facts
 import Scenes
-import Timelines
 
 // What tells the values of one key apart, beside their words and borders.
 
 extension ContentRow {
   /// For each value, from that which is seen the longest on, the first tint that is not used yet, or else
   /// the one that is used farthest from it. Values that are held at once never have the same: where all are in use, it has none.
-  /// What is lost is red, as far as there are reds, and what all hold as the plot begins is grey: the news stand out from it.
+  /// What is lost is red, as far as there are reds.
   ///
-  /// - Parameter held: from where to where on the page each value is seen.
+  /// - Parameter held: from where to where on the page each value is seen while replicas differ.
   /// - Returns: by the numbers of values.
   func tints(
-    of held: [(from: Double, number: Int, to: Double)], in story: DrawnRun, _ theme: Theme,
+    of held: [(from: Double, number: Int, to: Double)], _ theme: Theme,
     _ drawn: inout ContentRows.Drawn
   )
     -> [Int: Color]
   {
     let lost = Set(changes.values.joined().filter { $0.cause == .lostWrite }.map(\.contents))
     let reds = places(of: held.filter { lost.contains($0.number) }, among: theme.lostTints.count)
-    let away = story.outagesInWindow.filter { $0.stretch.from <= story.from && story.to <= $0.stretch.to }.map(\.node)
-    let first = Set(
-      keepers.filter { !away.contains($0) }.map { original(of: contents(of: $0, at: story.from)) })
-    let old = held.first { first == [$0.number] && reds[$0.number] == nil && !theme.isGrey && held.count > 1 }?.number
-    let others = places(of: held.filter { reds[$0.number] == nil && $0.number != old }, among: theme.valueTints.count)
+    let others = places(of: held.filter { reds[$0.number] == nil }, among: theme.valueTints.count)
     drawn.hasReds = drawn.hasReds || !reds.isEmpty
-    drawn.lacksTints = drawn.lacksTints || reds.count + others.count < held.count(where: { $0.number != old })
-    // Beside reds, mauve gives way to violet.
+    drawn.lacksTints = drawn.lacksTints || reds.count + others.count < held.count
+    // Beside reds, mauve gives way to violet, and peach to tan.
     var tints = theme.valueTints
-    if !reds.isEmpty { tints[2] = theme.appendFill.mixed(with: theme.client, by: 0.16) }
-    var colors = others.mapValues { tints[$0] }.merging(reds.mapValues { theme.lostTints[$0] }) { $1 }
-    if let old { colors[old] = theme.paper.mixed(with: theme.ink, by: 0.07) }
-    return colors
+    if !reds.isEmpty {
+      tints[2] = theme.appendFill.mixed(with: theme.client, by: 0.16)
+      tints.swapAt(4, 7)
+    }
+    return others.mapValues { tints[$0] }.merging(reds.mapValues { theme.lostTints[$0] }) { $1 }
   }
 
   private func places(of held: [(from: Double, number: Int, to: Double)], among count: Int) -> [Int: Int] {
@@ -52,21 +48,18 @@ extension Theme {
   /// So many of the ``valueTints`` are enough for most pictures.
   static let usualTints = 4
 
-  /// What tells values apart: pale ones, then the same hues deeper. Green also says that all
-  /// agree, and comes last.
+  /// What tells values apart: pale ones first. None is the green that says that all agree.
   var valueTints: [Color] {
     if isGrey { return [0.12, 0.22, 0.32, 0.42, 0.17, 0.27, 0.37, 0.085].map { paper.mixed(with: ink, by: $0) } }
-    let deep = [(appendFill, append), (clientFill, client), (askFill, ask), (yesFill, yes)].map {
-      $0.mixed(with: $1, by: 0.23)
-    }
-    return [askFill, appendFill, clientFill] + deep.dropLast() + [yesFill, deep[3]]
+    let mixtures = [
+      (appendFill, append, 0.2), (askFill, fail, 0.11), (clientFill, client, 0.15), (askFill, yes, 0.14),
+      (askFill, ask, 0.23),
+    ]
+    return [askFill, appendFill, clientFill] + mixtures.map { $0.mixed(with: $1, by: $2) }
   }
 
   /// Of values that are lost; none without hues, where their marks alone say so.
   var lostTints: [Color] { isGrey ? [] : [0.16, 0.32, 0.06, 0.24, 0.4].map { failFill.mixed(with: fail, by: $0) } }
-
-  /// What becomes of the tint of a value once all hold it.
-  func agreed(_ tint: Color) -> Color { isGrey ? panel : paper.mixed(with: tint, by: 0.3) }
 
   fileprivate var isGrey: Bool {
     [askFill, appendFill, clientFill].allSatisfy { $0.red == $0.green && $0.green == $0.blue }

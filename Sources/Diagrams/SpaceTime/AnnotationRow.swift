@@ -63,3 +63,12 @@ struct AnnotationRow {
     }
   }
 }
+
+extension DrawnRun {
+  /// What the picture says to those who cannot see it.
+  func alt(with annotations: [Annotation]) -> String {
+    annotations.filter { contains($0.at) }.sorted { $0.at < $1.at }.reduce(caption.alt) {
+      $0 + " Note at \(facts.clock?.time($1.at) ?? "\($1.at)"): “\($1.text.tamed(to: 400))”."
+    }
+  }
+}

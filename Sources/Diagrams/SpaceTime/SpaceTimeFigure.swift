@@ -163,10 +163,7 @@ enum SpaceTimeFigure {
     var scene = Scene(width: options.width, height: height.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline(story, options)
-    let notes = options.annotations.filter { story.contains($0.at) }.sorted { $0.at < $1.at }.map {
-      " Note at \(story.facts.clock?.time($0.at) ?? "\($0.at)"): “\($0.text.tamed(to: 400))”."
-    }
-    scene.description = story.caption.alt + notes.joined()
+    scene.description = story.alt(with: options.annotations)
     scene.messages = account.counting(panels)
     scene.truth = panels.map(\.truth).reduce(SceneTruth(), +)
     scene.truth.window = window.lowerBound.microseconds...window.upperBound.microseconds

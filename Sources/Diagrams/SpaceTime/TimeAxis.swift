@@ -43,7 +43,7 @@ struct TimeAxis {
         }
         let excess = isDown ? 0 : max(along + width / 2 - (axes.time.end + Metrics.rightEnd - 9), 0)
         // The last window of a torn axis may have no other number.
-        if excess > (axes.time.folds.isEmpty ? 0 : width / 3) { continue }
+        if excess > (axes.time.folds.isEmpty && !isDense ? 0 : width / 3) { continue }
         draw(tick: text, along, across, back: excess, on: &canvas)
         last = (instant, along, width)
       }

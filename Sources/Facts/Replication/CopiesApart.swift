@@ -38,6 +38,11 @@ package struct Copies {
   package let quorumsOfStandIns: [Quorum]
   /// The last write among those, if no copy ever has its value.
   package let strandedWrite: Quorum?
+  /// In order.
+  package let losses: [LastCopyLost]
+  /// What the longest difference comes of: the first write in it that is missed by the last to catch up, or where it has no end, that
+  /// one copy has then and another still lacks.
+  package let chiefMiss: MissedCopy?
 
   /// O(events + differences · log events).
   package init(of facts: RunFacts) {
@@ -46,11 +51,27 @@ package struct Copies {
     differences = told.flatMap(facts.copiesApart).sorted {
       ($1.stretch.length, $0.stretch.from, $0.key.index) < ($0.stretch.length, $1.stretch.from, $1.key.index)
     }
+    losses = told.flatMap(\.losses).filter { $0.at >= facts.begin }.sorted { $0.at < $1.at }
+    chiefMiss = differences.first.flatMap { apart in
+      told.first { $0.key == apart.key }?.miss(behind: apart, from: facts.begin)
+    }
     let quorums = Quorums(of: facts.timeline, in: facts.dialect, window: Stretch(from: facts.begin, to: facts.end))
     quorumsOfStandIns = quorums.all.filter { $0.access?.holders.contains(where: $0.members.contains) == false }
     strandedWrite = quorumsOfStandIns.last { $0.kind == .write && $0.value != .empty }.flatMap { write in
       let held = histories.first { $0.key == write.access?.key }?.contents ?? []
       return held.contains { $0.values.contains(write.value) } ? nil : write
+    }
+  }
+}
+
+extension KeyHistory {
+  fileprivate func miss(behind apart: CopiesApart, from begin: Instant) -> MissedCopy? {
+    let written = Set(changes.values.joined().filter { apart.stretch.covers($0.at) }.compactMap(\.request))
+    let end = apart.stretch.to
+    return misses.first { miss in
+      guard begin <= miss.at, miss.at <= end, written.contains(miss.request) else { return false }
+      guard apart.stretch.isOpen else { return miss.node == apart.mending?.node }
+      return !holds(miss.value, on: miss.node, at: end) && keepers.contains { holds(miss.value, on: $0, at: end) }
     }
   }
 }

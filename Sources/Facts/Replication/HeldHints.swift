@@ -4,8 +4,8 @@ package import Timelines
 package struct HeldHints: Hashable {
   package let node: NodeID
   package let key: LabelID
-  /// The newest of them: "x=2".
-  package let newest: LabelID
+  /// The newest two of them at most, the older first: "x=2".
+  package let newest: [LabelID]
   /// How many different ones there are.
   package let count: Int
   package var stretch: Stretch
@@ -42,7 +42,8 @@ package struct HeldHints: Hashable {
       if let place = shelf.place, all[place].count == count { continue }
       close(shelf, at: event.time)
       shelf.place = count == 0 ? nil : all.count
-      guard let newest = shelf.writes.last else { continue }
+      guard let last = shelf.writes.last else { continue }
+      let newest = [shelf.writes.last { $0 != last }, last].compactMap(\.self)
       let stretch = Stretch(from: event.time, to: facts.end, isOpen: true)
       all.append(HeldHints(node: event.node, key: key, newest: newest, count: count, stretch: stretch))
     }

@@ -22,6 +22,8 @@ package struct KeyHistory: Hashable, Sendable {
     package var cause: Cause
     /// What a client has asked for, where that is the cause: "x=1".
     package var request: LabelID?
+    /// Whose message brings it, in a store with quorums, unless that is a write on its way from the node that was asked.
+    package var source: NodeID?
 
     package init(at: Instant, contents: Int, cause: Cause = .heard) {
       (self.at, self.contents, self.cause) = (at, contents, cause)
@@ -33,7 +35,7 @@ package struct KeyHistory: Hashable, Sendable {
     case heard
     case write
     case deletion
-    /// A write or deletion that is a ``LostWrite`` in the end.
+    /// A write or deletion that is a ``LostWrite`` in the end, or whose last copy is lost.
     case lostWrite
   }
 
@@ -46,6 +48,9 @@ package struct KeyHistory: Hashable, Sendable {
   package private(set) var changes: [Int: [Change]] = [:]
   /// When not all replicas held the same under the key, in order.
   package private(set) var apart: [Stretch] = []
+  /// Both in order, and only in a store with quorums.
+  package private(set) var misses: [MissedCopy] = []
+  package private(set) var losses: [LastCopyLost] = []
 
   /// Places in `contents` by version, and by place how many replicas hold it now.
   private var places: [Int: Int] = [:]
@@ -60,9 +65,11 @@ package struct KeyHistory: Hashable, Sendable {
     let lost = Dictionary(grouping: facts.hasQuorumsOfCopies ? [] : facts.lostWrites, by: \.at)
     let placement = Placement(timeline)
     var arrivals = WriteArrivals()
+    var mishaps = facts.hasQuorumsOfCopies ? WriteMishaps() : nil
     for (index, event) in timeline.events.enumerated() where event.time <= facts.end {
       if event.kind == .learn, !placement.changesCopy(event) { continue }
       let request = arrivals.absorb(event, index, in: timeline)
+      mishaps?.absorb(event, index, arrivals, in: timeline)
       if timeline.isWipe(index) {
         for place in histories.indices {
           histories[place].apply(Change(at: event.time, contents: 0), at: event.node, until: facts.end)
@@ -82,9 +89,39 @@ package struct KeyHistory: Hashable, Sendable {
       let contents = histories[place].enter(learned: index, in: timeline, until: facts.end)
       var change = Change(at: event.time, contents: contents, cause: cause)
       change.request = request.map { timeline.events[$0].label }
+      if mishaps != nil { change.source = Self.source(ofLearned: index, in: timeline) }
       histories[place].apply(change, at: event.node, until: facts.end)
     }
+    guard let mishaps else { return histories }
+    let hints = HeldHints.all(in: facts)
+    for place in histories.indices { histories[place].enter(mishaps, beside: hints, in: timeline) }
     return histories
+  }
+
+  /// When all has happened that does at the instant. O(log changes).
+  func holds(_ value: LabelID?, on node: NodeID, at instant: Instant) -> Bool {
+    let own = changes[Int(node.index)] ?? []
+    let last = own[..<own.partitioningIndex { $0.at > instant }].last
+    return contents[last?.contents ?? 0].values.contains { $0 == value }
+  }
+
+  private mutating func enter(_ mishaps: WriteMishaps, beside hints: [HeldHints], in timeline: Timeline) {
+    misses = mishaps.misses(in: self, of: timeline)
+    losses = mishaps.losses(in: self, beside: hints, of: timeline)
+    let lost = Set(losses.map(\.request))
+    for (node, own) in changes {
+      for place in own.indices where own[place].request.map(lost.contains) == true {
+        changes[node]?[place].cause = .lostWrite
+      }
+    }
+  }
+
+  private static func source(ofLearned index: Int, in timeline: Timeline) -> NodeID? {
+    let event = timeline.events[index]
+    guard let arrival = timeline.events[..<index].last, arrival.kind == .receive, arrival.node == event.node,
+      arrival.time == event.time, case let message = timeline.message(arrival.message), message.messageClass != .append
+    else { return nil }
+    return message.source
   }
 
   private init(_ key: LabelID, keepers: [NodeID], until end: Instant) {

@@ -6,7 +6,7 @@ struct WriteArrivals {
   /// The index of the request that a node is taking up, or has just been sent.
   private var current: (request: Int, node: NodeID, at: Instant)?
   /// The requests that messages carry. Only looked up.
-  private var carried: [MessageID: Int] = [:]
+  private(set) var carried: [MessageID: Int] = [:]
   /// By key and value: the first request to write it; nil once a second write has the same. Only looked up.
   private var writers: [[LabelID?]: Int?] = [:]
   private var arrived: Set<Int> = []

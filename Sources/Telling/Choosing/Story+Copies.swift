@@ -4,15 +4,16 @@ import Timelines
 // What a picture of the copies in a store with quorums says.
 
 extension Story {
-  /// An acknowledged write that reaches no copy, or else the longest difference; nil where a rule is broken.
+  /// An acknowledged write that is lost or reaches no copy, or else the longest difference; nil where a rule is broken.
   func headline(on copies: Copies, in store: Replication) -> (any Headline)? {
     guard facts.violations.isEmpty else { return nil }
+    if let loss = copies.losses.first { return LosesLastCopy(loss: loss) }
     if let write = copies.strandedWrite { return StandInsAcknowledge(write: write) }
     if let longest = copies.differences.first { return CopiesDiffer(apart: longest) }
     return store.divergences.isEmpty ? CopiesAgree(divergences: Count("divergences", 0)) : nil
   }
 
-  /// The weightiest first: what the headline says, what clients see in the `part` of the run, and how further differences end.
+  /// The weightiest first: what the headline says, what clients see in the `part` of the run, what the longest difference comes of, and how further ones end.
   func remarks(on copies: Copies, in part: ClosedRange<Instant>?) -> [Draft] {
     let (endings, stranded) = (endings(of: copies.differences), copies.strandedWrite)
     let sloppy = copies.quorumsOfStandIns.filter { part?.contains($0.at) ?? true }
@@ -20,8 +21,17 @@ extension Story {
       Draft(StandInsAcknowledge(write: $0), at: $0.at, Weight.agreeAgain)
     }
     let firsts = stranded == nil ? [endings.first, write] : [write, endings.first]
-    return (firsts + [staleRead(in: part, among: sloppy)]).compactMap(\.self) + endings.dropFirst()
+    let losses = copies.losses.map {
+      Draft(LosesLastCopy(loss: $0), at: $0.at, node: ifShown($0.node), Weight.agreeAgain)
+    }
+    let isForGood = copies.differences.first.map { $0.stretch.isOpen && !$0.stretch.isLater } ?? false
+    let miss = copies.chiefMiss.map {
+      Draft(MissesCopy(miss: $0, isForGood: isForGood), at: $0.at, node: ifShown($0.node), Weight.agreeAgain)
+    }
+    return losses + (firsts + [staleRead(in: part, among: sloppy), miss]).compactMap(\.self) + endings.dropFirst()
   }
+
+  private func ifShown(_ node: NodeID) -> NodeID? { facts.shown?.contains(node) == false ? nil : node }
 
   private func staleRead(in part: ClosedRange<Instant>?, among sloppy: [Quorum]) -> Draft? {
     for missed in facts.staleReads {
@@ -47,7 +57,7 @@ extension Story {
       let holdings = apart.stretch.isOpen ? facts.holdingsApart(under: apart.key) : []
       let sentence: any Remark =
         (2...3).contains(holdings.count) ? HeldApart(holdings: holdings) : CopiesDiffer(apart: apart)
-      let node = apart.mending.flatMap { facts.shown?.contains($0.node) == false ? nil : $0.node }
+      let node = apart.mending.flatMap { ifShown($0.node) }
       return Draft(sentence, at: apart.stretch.to, node: node, Weight.agreeAgain)
     }
   }

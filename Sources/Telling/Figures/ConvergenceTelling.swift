@@ -7,8 +7,7 @@ package struct ConvergenceTelling {
   package let subtitle: String
   /// Nil where the lesson of the run will do.
   private let lesson: (any Sentence)?
-  /// From the end of a fault until all agree, in the difference that matters most, and "192 ms after the heal". Of copies, the
-  /// difference of the headline where other keys prolong it: "y: 350 ms".
+  /// From the end of a fault until all agree, in the difference that matters most, and "192 ms after the heal".
   package let recovery: (stretch: Stretch, words: String)?
   /// The difference that matters most, and the instant of it that does; nil where the headline is about all writes alike, or a broken rule.
   package let focus: (stretch: Stretch, at: Instant)?
@@ -47,6 +46,8 @@ package struct ConvergenceTelling {
         case let told as WriteIsMissed: story.facts.text(told.write.key)
         case let told as CatchesUpLast: story.facts.text(told.catchUp.key)
         case let told as CopiesDiffer: story.facts.text(told.apart.key)
+        case let told as MissesCopy: story.facts.text(told.miss.key)
+        case let told as LosesLastCopy: story.facts.text(told.loss.key)
         case let told as HeldApart: story.facts.text(told.holdings[0].key)
         case let told as StaleRead: told.missed.read.key
         case let told as ReadOfStandIns: told.missed.read.key
@@ -79,21 +80,18 @@ package struct ConvergenceTelling {
     let own = story.headline(on: copies, in: store)
     (lesson, headline) = (own, own?.title(in: story.words) ?? caption.headline)
     subtitle = caption.subtitle
-    focus = all.lazy.compactMap(\.amongRunning).first.map { apart in
+    let loss = (own as? LosesLastCopy)?.loss
+    let fatal = loss.flatMap { loss in all.first { $0.key == loss.key && $0.stretch.covers(loss.at) } }
+    focus = (fatal.map { [$0] } ?? all).lazy.compactMap(\.amongRunning).first.map { apart in
       // Where other keys are settled soon after, that is seen too.
       let whole = store.divergences.map(\.stretch).first {
         $0.from <= apart.from && apart.to <= $0.to && $0.length * 2 < apart.length * 3
       }
       return (whole ?? apart, apart.to)
     }
-    chiefKey = (own as? StandInsAcknowledge)?.write.access?.key ?? all.first?.key
+    chiefKey = loss?.key ?? (own as? StandInsAcknowledge)?.write.access?.key ?? all.first?.key
     course = story.remarks(on: copies, in: part).map { Told($0, in: story) }
-    recovery = (own as? CopiesDiffer).flatMap { chief in
-      let stretch = chief.apart.stretch
-      let isSeen =
-        stretch.isOpen || store.divergences.contains { ($0.stretch.from, $0.stretch.to) == (stretch.from, stretch.to) }
-      return isSeen ? nil : (stretch, "\(story.words.text(chief.apart.key, limit: 16)): \(Wording.length(of: stretch))")
-    }
+    recovery = nil
     (losses, toldLosses, contents, reserve, needsCourse) = ([], 0, [], [], !all.isEmpty)
   }
 

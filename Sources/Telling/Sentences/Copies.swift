@@ -71,3 +71,41 @@ struct ReadOfStandIns: Remark {
     say("", "A stale read", ", of stand-ins alone: \(StaleRead(missed: missed).finding(in: words))")
   }
 }
+
+/// "B misses x=4, which the cut stops. No read of x follows that could repair its copy."
+struct MissesCopy: Remark {
+  let miss: MissedCopy
+  /// Whether the difference lasts until the run is over.
+  let isForGood: Bool
+
+  func told(in words: Wording) -> Prose {
+    let why =
+      switch miss.cause {
+      case .partition: ", which the cut stops"
+      case .down: " while it is down"
+      case .loss, .overflow: ", which is lost on the way"
+      case .byzantine, .refused: ""
+      }
+    let rest =
+      isForGood && !miss.isReadLater
+      ? " No read of \(words.text(miss.key, limit: 16)) follows that could repair its copy." : ""
+    return say("", "\(words.name(miss.node)) misses \(words.text(miss.request, limit: 24))", "\(why).\(rest)")
+  }
+}
+
+/// "The acknowledged x=2 is lost with its last copy", and as a remark on which node.
+struct LosesLastCopy: Headline, Remark {
+  let loss: LastCopyLost
+
+  func wordings(in words: Wording) -> [String] {
+    ["The acknowledged \(words.text(loss.request, limit: 24))", "An acknowledged write"].map {
+      "\($0) is lost with its last copy"
+    }
+  }
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.name(loss.node)) loses the last copy",
+      " of \(words.text(loss.request, limit: 24)), which was acknowledged.")
+  }
+}
