@@ -2,7 +2,7 @@ import Dialects
 import Timelines
 
 extension SpreadMethod.Stop {
-  /// Reads off the tellings of a run in rounds when nodes stop. Nil where nobody who knew is silent while others still
+  /// Reads off the tellings of a run in rounds when nodes stop. Nil where nobody who knew retires, or is silent while others still
   /// tell, and where a run does not go in rounds.
   ///
   /// A telling was in vain when its target knew before the round began; what was lost is heard by nobody and counts for
@@ -48,6 +48,7 @@ private struct StopCensus {
   private var mostBefore: [Int]
   /// Nodes that were down or paused at any time: their silence is no loss of interest.
   private var wasAway: [Bool]
+  private var retired: Set<Int> = []
   private let lastRound: Int
 
   init?(_ spread: Spread, _ timeline: Timeline, _ types: MessageTypes) {
@@ -63,6 +64,7 @@ private struct StopCensus {
       wasAway[Int(event.node.index)] = true
     }
     for (node, time) in zip(spread.nodes, spread.hearings) { heard[Int(node.index)] = length.roundOfArrival(at: time) }
+    for event in timeline.events where event.kind == .retire { retired.insert(Int(event.node.index)) }
     var isLost = [Bool](repeating: false, count: timeline.messages.count)
     for event in timeline.events where event.kind == .drop { isLost[Int(event.message.index)] = true }
     var final = 0
@@ -80,8 +82,10 @@ private struct StopCensus {
     lastRound = final
   }
 
-  /// Nodes that knew in time to tell in the last round in which anybody told, and did not.
-  private var stopped: [Int] { told.indices.filter { told[$0] > 0 && last[$0] < lastRound && !wasAway[$0] } }
+  /// Nodes that retire, or knew in time to tell in the last round in which anybody told, and did not.
+  private var stopped: [Int] {
+    told.indices.filter { told[$0] > 0 && (last[$0] < lastRound || retired.contains($0)) && !wasAway[$0] }
+  }
   private var tellers: [Int] { told.indices.filter { told[$0] > 0 && !wasAway[$0] } }
 
   var isLeft: Bool { !stopped.isEmpty }

@@ -68,7 +68,9 @@ extension SpreadMethod {
       let mailed = spread.tellings.count { $0.map { types.isNamed(timeline.message($0).type, .mails) } ?? false }
       missedByMail = timeline.nodes.count - spread.sources.count - mailed
     }
-    if census.fanout == nil, kind == .push || kind == .pushPull, !mailsFirst {
+    if census.fanout == nil || timeline.events.contains(where: { $0.kind == .retire }),
+      kind == .push || kind == .pushPull, !mailsFirst
+    {
       stop = Stop(of: spread, in: timeline, types)
       if stop != nil { self.fanout = census.contactsPerNode }
     } else if kind == .pull, !mailsFirst, census.everyoneAsks, Stop.leavesUnanswered(spread, in: timeline) {
