@@ -21,7 +21,7 @@ extension RunFacts {
     let facts = SpreadFacts(spread, self)
     let alt = SpreadAccount(spread: facts).told(in: words)
     let ground = Ground(of: spread, self)
-    let lesson = SpreadLesson(spread: facts, method: method, ground: ground)
+    let lesson = SpreadLesson(spread: facts, method: method, ground: ground, hasAccusers: !detections.isEmpty)
     var telling = SpreadTelling()
     telling.headline = words.opened(lesson.title(in: words) ?? story.plainCount)
     telling.subtitle = words.opened(story.summary(of: facts, by: method, on: ground).told(in: words))

@@ -22,7 +22,9 @@ extension Story {
     if facts.spreads.count > 1 { return itemsEverywhere }
     // Only what the mail missed is no count of the spread itself.
     let method = SpreadMethod(of: item, in: facts.timeline, told: facts.dialect)
-    return SpreadLesson(spread: SpreadFacts(item, facts), method: method?.mailsFirst == true ? method : nil)
+    return SpreadLesson(
+      spread: SpreadFacts(item, facts), method: method?.mailsFirst == true ? method : nil,
+      hasAccusers: !facts.detections.isEmpty)
   }
 
   var itemsEverywhere: ItemsReach {

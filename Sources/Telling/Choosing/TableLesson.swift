@@ -35,7 +35,7 @@ enum TableLesson {
     Statistics.falls([high, low]) == true || isBelow(low, high, at: 500)
   }
 
-  /// The setting at one end is worse than every other one, beyond chance. Told of times alone, of which less is better.
+  /// The setting at one end is worse than every other one, beyond chance, and far worse than the other end. Told of times alone, of which less is better.
   private static func worstEnd(_ rows: [Distribution], _ variation: Variation) -> OneEndIsWorst? {
     guard variation.order == .wider || variation.order == .longer, rows.count > 2, rows[0].measure.unit == .time else {
       return nil
@@ -43,7 +43,9 @@ enum TableLesson {
     let statistics = rows.map(\.statistics)
     let isFirst = statistics.dropFirst().allSatisfy { isBelow($0, statistics[0]) }
     let isLast = statistics.dropLast().allSatisfy { isBelow($0, statistics[rows.count - 1]) }
-    guard isFirst || isLast, !areClose(rows, at: 500, percent: 10), let best = least(rows, by: \.median) else {
+    guard isFirst || isLast, !areClose([rows[0], rows[rows.count - 1]], at: 500, percent: 10),
+      let best = least(rows, by: \.median)
+    else {
       return nil
     }
     return OneEndIsWorst(

@@ -71,15 +71,24 @@ struct RunsAbout: Sentence {
   /// "Three nodes; one crash in each run."
   private func outline(in words: [Wording], called labels: [String]) -> String {
     let shared = sharedTroubles
+    let others = zip(labels, troubles).map { ($0, $1.filter { !shared.contains($0) }) }.filter { !$1.isEmpty }
+    let each = others.map { "\(Wording.join($1)) in \($0)" }.joined(separator: ", ")
+    // Who reads only what they share takes it for all.
+    let rest = others.isEmpty ? "" : each.count <= Self.line / 2 ? ", \(each)" : ", and other faults in some"
     return systemsAndSizes(in: words, called: labels)
-      + (shared.isEmpty ? "." : "; \(Wording.join(shared)) in each run.")
+      + (shared.isEmpty ? "." : "; \(Wording.join(shared)) in each run\(rest).")
   }
 
-  /// "one crash", "two liars": what every run has.
-  private var sharedTroubles: [String] {
-    let troubles = summaries.map(\.troubles).map { troubles in
+  /// "one crash", "two liars", by run.
+  private var troubles: [[String]] {
+    summaries.map(\.troubles).map { troubles in
       (troubles.liars.isEmpty ? [] : [Wording.count(troubles.liars.count, "liar")]) + troubles.faultCounts
     }
+  }
+
+  /// What every run has.
+  private var sharedTroubles: [String] {
+    let troubles = troubles
     return (troubles.first ?? []).filter { trouble in troubles.allSatisfy { $0.contains(trouble) } }
   }
 }

@@ -9,6 +9,8 @@ struct SpreadLesson: Headline {
   let method: SpreadMethod?
   /// Nil where everybody may tell everybody.
   var ground: Ground?
+  /// Whether some node convicts another, and so may not believe what it has heard.
+  var hasAccusers = false
 
   private var nodeCount: Int { spread.nodeCount }
 
@@ -53,7 +55,7 @@ struct SpreadLesson: Headline {
     let count = spread.misled.count + spread.misnumbered.count
     guard count > 0 else { return nil }
     // A higher number may later win over others too.
-    let verb = (spread.misnumbered.isEmpty ? "believe" : "first hear") + (count == 1 ? "s" : "")
+    let verb = (spread.misnumbered.isEmpty && !hasAccusers ? "believe" : "first hear") + (count == 1 ? "s" : "")
     let plain = Wording.capitalised("\(Wording.share(count, of: nodeCount)) nodes \(verb) another version")
     return ["\(plain): \(words.list(spread.liars)) \(spread.liars.count == 1 ? "lies" : "lie")", plain]
   }

@@ -169,7 +169,7 @@ struct MeasureWords: Sendable {
     "time-to-all": time(
       "reach all within", "reach all after", brief: "to reach all", less: "reaches all sooner",
       more: "reaches all later",
-      missing: "leave nodes out"),
+      missing: "end before all have heard"),
     "last-arrival": time(
       "reach the last within", "reach the last after", less: "ends spreading sooner", more: "ends spreading later"),
     "mean-arrival": time(
