@@ -295,14 +295,12 @@ struct SpreadPage {
     if data.misnumbered > 0, !data.isPart {
       parts.append("\(Wording.count(data.misnumbered, "telling", digits: true)) with a false version number")
     }
-    if data.after.ended > 0 {
+    if map != nil, !mapHasPlots {
+      if data.spread.traffic.sent > data.told.count { parts.append("messages that told nobody first") }
+    } else if data.after.ended > 0 {
       let new = data.after.useful + data.after.updates > 0 ? "" : ", which brought nobody the news"
-      // The axis goes on for a little after the last hearing, and a map may stand without it.
-      let (isSeen, axis) = (map == nil || mapHasPlots, data.axis)
-      let last =
-        isSeen
-        ? "the last \(axis.isInRounds ? "round" : "moment") shown"
-        : axis.isInRounds ? "round \(Int(axis.high))" : "\(axis.end)"
+      // The axis goes on for a little after the last hearing.
+      let last = "the last \(data.axis.isInRounds ? "round" : "moment") shown"
       parts.append(
         "\(Wording.count(data.after.ended, data.asks > 0 ? "other message" : "message", digits: true)) after \(last)\(new)"
       )

@@ -21,7 +21,7 @@ enum SpreadLegend {
       let hasHeard = data.told.contains { data.crashed.contains($0.node) }
       entries.append(
         entry(
-          data.seen.begin > .zero ? "crashed in this part" : "crashed at some time", theme.fail, isDashed: !hasHeard
+          data.seen.begin > .zero ? "down in this part" : "crashed at some time", theme.fail, isDashed: !hasHeard
         ) { NodeDisc.outline($0, 6, crashed: true) })
     }
     return entries

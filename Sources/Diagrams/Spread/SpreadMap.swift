@@ -84,6 +84,7 @@ struct SpreadMap {
       idle.remove(Ground.Link(teller, node))
       tellings.append((hearer, seen))
     }
+    if !ground.hasAllLinks { leftOut.append("any link that carried no message") }
     if idle.count > Self.mostLinks * data.nodes.count {
       return leftOut.append("\(Wording.count(idle.count, "link", digits: true)) that told nobody first")
     }
