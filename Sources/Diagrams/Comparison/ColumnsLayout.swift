@@ -115,6 +115,7 @@ struct ColumnsLayout {
     var y = top
     for (row, run) in zip(sheet.data.rows, runs) {
       var words = row.remark.isEmpty ? "" : "\(row.label): \(row.remark)."
+      if !run.wordsOnCut.isEmpty { words += " " + run.wordsOnCut }
       if axis.cuts(row) { words += " \(row.label) goes on to \(row.run.end), off this axis." }
       if run.story == nil { words += " Nothing of \(row.label) lies on the axis." }
       for runs in sheet.wrapped(

@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 // A cut is a wall between its sides where a row has left room for that. Sheets in other forms have a bar before the first lane.
@@ -29,6 +30,12 @@ extension CompactRun {
           across: (middle - 6.5)...(middle + 6.5), words: ["network cut", "cut"], isInferred: false)
       }
     }
+  }
+
+  /// "Cut in seed 1: {A, B} | {C}.": what a bar does not show. Empty unless there is just one.
+  var wordsOnCut: String {
+    guard let story, case let cuts = story.cutsInWindow, cuts.count == 1 else { return "" }
+    return "Cut in \(row.label): \(GroupsTelling(row.facts.withShortNames()).label(of: cuts[0]))."
   }
 
   func drawCutBars(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {

@@ -69,8 +69,8 @@ extension CompactRun {
         anchor: .middle, halo: canvas.theme.paper, Tag(.unseen, message: firstMessage + message))
     }
     if let cross = layout.cross {
-      if layout.arrow.fate == .lost(.refused), hasHeads {
-        let ring = Path.circle(cross.at, radius: 6)
+      if layout.arrow.fate == .lost(.refused) {
+        let ring = Path.circle(cross.at, radius: hasHeads ? 6 : 4.6)
         canvas.fill(ring, canvas.theme.paper, Tag(.halo), in: .head)
         canvas.stroke(ring, canvas.theme.fail, width: 1.2, Tag(.decoration, style: "refused"), in: .mark)
       }

@@ -92,15 +92,15 @@ struct CompactRun {
       arrows = arrows.filter(Traceability(arrows, of: story, effects, advance: advance).canFollow)
     }
     if isPlain { arrows.removeAll { $0.fate == .lost(.down) } }
-    if hasUpkeep, !(time?.folds.isEmpty ?? true) { thinStoppedRounds() }
+    if hasUpkeep, walled == nil || !(time?.folds.isEmpty ?? true) { thinStoppedRounds() }
     untraced = before - arrows.count
     guard isCrowded(1) else { return }
     for place in Self.sieves.indices.dropFirst() where isCrowded(place) { sift(with: place) }
   }
 
-  /// Of the rounds that a long cut stops, leaves those whose crosses stand apart.
+  /// Of the rounds that a long cut stops, leaves those whose crosses stand apart; far apart where no wall gathers them.
   private mutating func thinStoppedRounds() {
-    let least = Elapsed(microseconds: Int64(min(20 / axis.scale, 1e18)))
+    let least = Elapsed(microseconds: Int64(min((walled == nil ? 150 : 20) / axis.scale, 1e18)))
     var last: [[NodeID]: Instant] = [:]
     arrows = arrows.filter { arrow in
       guard arrow.messageClass == .append, arrow.fate == .lost(.partition) else { return true }

@@ -71,8 +71,9 @@ public enum ComparisonFigure {
     }
     guard options.width >= 480 else { throw .tooNarrow(width: options.width, minimum: 480) }
     var data = data
+    let isPart = options.from ?? .zero > .zero || options.to != nil
     data.title = options.headline ?? data.title
-    data.subtitle = options.subtitle ?? data.subtitle
+    data.subtitle = options.subtitle ?? data.subtitle + (isPart ? " Numbers are of the whole runs." : "")
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: data.rows.map(\.facts.dialect))
     switch (subject, form) {
     case (.spread, .sideBySide), (.spread, .mirror):

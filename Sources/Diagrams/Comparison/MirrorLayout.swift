@@ -91,6 +91,7 @@ struct MirrorLayout {
     let ends = sheet.data.rows.filter { axis.cuts($0) }.map {
       "\($0.label) goes on to \($0.run.end), off this axis."
     }
-    return ([laneNames.key] + ends + [sheet.data.method, sheet.leftOut(runs)]).joined(separator: " ")
+    return ([laneNames.key] + runs.map(\.wordsOnCut) + ends + [sheet.data.method, sheet.leftOut(runs)]).joined(
+      separator: " ")
   }
 }

@@ -25,7 +25,7 @@ extension RowsLayout {
     }
     let ceiling = top + Metrics.above + Metrics.numberLeading + 8 + plot.above
     let height = min(max(last - ceiling, Metrics.barHeight), 2 * Metrics.barHeight)
-    plot.draw(baseline: ceiling + height, height: height, full: plot.tallest, hasConfidence: false, on: &canvas)
+    plot.draw(baseline: ceiling + height, height: height, full: plot.tallest, on: &canvas)
     return ceiling + height + ValuePlot.below + 3
   }
 }

@@ -149,7 +149,7 @@ extension RowsLayout {
 
   /// How to read the sheet, and what it leaves out.
   func key(_ runs: [CompactRun]) -> String {
-    var sentences = ValuePlot.key(to: plots, hasConfidence: false)
+    var sentences = ValuePlot.key(to: plots)
     for row in data.rows {
       let labels = labels(sharing: row.remark)
       guard labels.count > 1, labels[0] == row.label else { continue }

@@ -9,7 +9,7 @@ extension DistributionLayout {
   /// How to read the marks.
   var key: String {
     let heights = sharedHeight == nil && !axis.isOfShares ? ["The tallest bar fills its row."] : []
-    return (ValuePlot.key(to: plots, hasConfidence: true) + heights).joined(separator: " ")
+    return (ValuePlot.key(to: plots) + heights).joined(separator: " ")
   }
 
   /// For readers who cannot see the picture.

@@ -74,7 +74,7 @@ struct DistributionLayout {
         .line(Point(tick.along, baseline - height), Point(tick.along, baseline)), theme.hair, width: 1, Tag(.grid),
         in: .ground)
     }
-    plot.draw(baseline: baseline, height: height, full: sharedHeight ?? plot.tallest, hasConfidence: true, on: &canvas)
+    plot.draw(baseline: baseline, height: height, full: sharedHeight ?? plot.tallest, on: &canvas)
     let middle = baseline - (height - ValuePlot.below) / 2
     canvas.text(
       lines: labels[index], size: Metrics.parameterSize, leading: Metrics.parameterLeading, weight: .semibold,

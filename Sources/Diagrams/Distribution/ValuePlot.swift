@@ -60,7 +60,7 @@ struct ValuePlot {
   }
 
   /// - Parameter full: the share of the runs that a bar of the whole height holds.
-  func draw(baseline: Double, height: Double, full: Double, hasConfidence: Bool, on canvas: inout Canvas) {
+  func draw(baseline: Double, height: Double, full: Double, on canvas: inout Canvas) {
     guard !axis.isOfShares else { return drawShare(at: baseline - (height - Self.below) / 2, on: &canvas) }
     let theme = canvas.theme
     let foot = baseline - Self.foot
@@ -87,7 +87,7 @@ struct ValuePlot {
       canvas.stroke(
         .line(Point(from, baseline), Point(to, baseline)), theme.rule, width: 1, Tag(.axis, style: "base"), in: .lane)
     }
-    drawQuantiles(at: baseline + 7.5, hasConfidence: hasConfidence, on: &canvas)
+    drawQuantiles(at: baseline + 7.5, on: &canvas)
     if let bound = row.censored.first { drawCensored(from: bound, y: baseline - height - 9, on: &canvas) }
     guard row.endless > 0 else { return }
     canvas.text(
@@ -144,10 +144,10 @@ struct ValuePlot {
 
   /// A line from 5 % to 95 % of the runs with a dot at the median, and under both their confidence. What is only a lower bound is
   /// open: a ring, a head.
-  private func drawQuantiles(at y: Double, hasConfidence: Bool, on canvas: inout Canvas) {
+  private func drawQuantiles(at y: Double, on canvas: inout Canvas) {
     guard let median, let tail, let first = row.statistics.estimate(50), first.value != Statistics.never else { return }
     let theme = canvas.theme
-    for along in bandsOfConfidence where hasConfidence {
+    for along in bandsOfConfidence {
       let band = Rect(minX: along.lowerBound, minY: y - 3.5, maxX: along.upperBound, maxY: y + 3.5)
       canvas.fill(
         .roundedRect(band, radius: min(3.5, band.width / 2)), theme.append.opacity(0.22),
@@ -178,11 +178,11 @@ struct ValuePlot {
   }
 
   /// How to read such plots.
-  static func key(to plots: [ValuePlot], hasConfidence: Bool) -> [String] {
+  static func key(to plots: [ValuePlot]) -> [String] {
     guard let axis = plots.first?.axis, !axis.isOfShares, !axis.isEmpty else { return [] }
     let hasBands = plots.contains { !$0.bandsOfConfidence.isEmpty }
     var sentences = ["Dot: median. Line: 5 % to 95 % of runs."]
-    if hasConfidence, hasBands { sentences.append("Shaded: 95 % confidence.") }
+    if hasBands { sentences.append("Shaded: 95 % confidence.") }
     if plots.contains(where: { !$0.row.censored.isEmpty }) {
       sentences.append("Hatched: only a lower bound, from where the run ended.")
     }
