@@ -309,6 +309,10 @@ extension PictureArguments {
         Console.note("note: the figure \(figure) has no place for the notes of the run; --figure space-time draws them")
       } else if figure == "post-mortem", options.from == nil, options.to == nil, let troubled = facts.underInquiry {
         Self.reportNotes(of: facts, outside: troubled)
+      } else if case let unseen = facts.notes.count(where: {
+        $0.at < options.from ?? .zero || $0.at > options.to ?? .never
+      }), unseen > 0 {
+        Console.note("note: outside the window: \(unseen) of the run’s \(facts.notes.count) notes")
       }
       if !options.nodes.isEmpty, try Figure.named(figure).ignoresNodes {
         Console.note("note: the figure \(figure) has no lanes of nodes, and --nodes leaves nothing out")
