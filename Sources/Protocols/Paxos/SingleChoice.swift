@@ -7,15 +7,9 @@ public import Timelines
 public struct SingleChoice<Program: Deciding>: Invariant {
   public let name = "P2"
 
-  /// Who has ever accepted `value` in `ballot`, each once.
-  private struct Tally {
-    let ballot: Ballot
-    let value: String
-    var nodes: [NodeID]
-  }
-
   private let quorum: Int?
-  private var tallies: [[Tally]] = []
+  /// By slot: who has ever accepted a value in a ballot, each once. Only looked up.
+  private var tallies: [[Paxos.Acceptance: [NodeID]]] = []
   /// The first acceptance by a majority in each slot.
   private var chosen: [Paxos.Acceptance?] = []
   /// How many slots of each node were decided at its last check: they no longer change.
@@ -53,16 +47,12 @@ public struct SingleChoice<Program: Deciding>: Invariant {
   /// Adds an acceptance. How many have accepted the same, or 0 if `node` was counted before.
   private mutating func count(_ accepted: Paxos.Acceptance, in slot: Int, by node: NodeID) -> Int {
     while tallies.count <= slot {
-      tallies.append([])
+      tallies.append([:])
       chosen.append(nil)
     }
-    let index = tallies[slot].lastIndex { $0.ballot == accepted.ballot && $0.value == accepted.value }
-    guard let index else {
-      tallies[slot].append(Tally(ballot: accepted.ballot, value: accepted.value, nodes: [node]))
-      return 1
-    }
-    if tallies[slot][index].nodes.contains(node) { return 0 }
-    tallies[slot][index].nodes.append(node)
-    return tallies[slot][index].nodes.count
+    let before = tallies[slot][accepted, default: []]
+    if before.contains(node) { return 0 }
+    tallies[slot][accepted] = before + [node]
+    return before.count + 1
   }
 }
