@@ -40,8 +40,8 @@ package struct Copies {
   package let strandedWrite: Quorum?
   /// In order.
   package let losses: [LastCopyLost]
-  /// What the longest difference comes of: the first write in it that is missed by the last to catch up, or where it has no end, that
-  /// one copy has then and another still lacks.
+  /// What the longest difference comes of: the first write in it that is missed by the last to catch up, or where it has no end, by
+  /// a node that still lacks it.
   package let chiefMiss: MissedCopy?
 
   /// O(events + differences · log events).
@@ -71,7 +71,8 @@ extension KeyHistory {
     return misses.first { miss in
       guard begin <= miss.at, miss.at <= end, written.contains(miss.request) else { return false }
       guard apart.stretch.isOpen else { return miss.node == apart.mending?.node }
-      return !holds(miss.value, on: miss.node, at: end) && keepers.contains { holds(miss.value, on: $0, at: end) }
+      return change(of: miss.node, by: end)?.at ?? .zero < miss.at
+        || !holds(miss.value, on: miss.node, at: end) && keepers.contains { holds(miss.value, on: $0, at: end) }
     }
   }
 }

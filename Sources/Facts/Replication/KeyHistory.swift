@@ -69,7 +69,7 @@ package struct KeyHistory: Hashable, Sendable {
     for (index, event) in timeline.events.enumerated() where event.time <= facts.end {
       if event.kind == .learn, !placement.changesCopy(event) { continue }
       let request = arrivals.absorb(event, index, in: timeline)
-      mishaps?.absorb(event, index, arrivals, in: timeline)
+      mishaps?.absorb(event, index, in: timeline)
       if timeline.isWipe(index) {
         for place in histories.indices {
           histories[place].apply(Change(at: event.time, contents: 0), at: event.node, until: facts.end)
@@ -89,6 +89,7 @@ package struct KeyHistory: Hashable, Sendable {
       let contents = histories[place].enter(learned: index, in: timeline, until: facts.end)
       var change = Change(at: event.time, contents: contents, cause: cause)
       change.request = request.map { timeline.events[$0].label }
+      if let request { mishaps?.results[request] = contents }
       if mishaps != nil { change.source = Self.source(ofLearned: index, in: timeline) }
       histories[place].apply(change, at: event.node, until: facts.end)
     }
@@ -98,11 +99,14 @@ package struct KeyHistory: Hashable, Sendable {
     return histories
   }
 
-  /// When all has happened that does at the instant. O(log changes).
-  func holds(_ value: LabelID?, on node: NodeID, at instant: Instant) -> Bool {
+  /// The last, up to and at the instant. O(log changes).
+  func change(of node: NodeID, by instant: Instant) -> Change? {
     let own = changes[Int(node.index)] ?? []
-    let last = own[..<own.partitioningIndex { $0.at > instant }].last
-    return contents[last?.contents ?? 0].values.contains { $0 == value }
+    return own[..<own.partitioningIndex { $0.at > instant }].last
+  }
+
+  func holds(_ value: LabelID?, on node: NodeID, at instant: Instant) -> Bool {
+    contents[change(of: node, by: instant)?.contents ?? 0].values.contains { $0 == value }
   }
 
   private mutating func enter(_ mishaps: WriteMishaps, beside hints: [HeldHints], in timeline: Timeline) {
@@ -141,7 +145,7 @@ package struct KeyHistory: Hashable, Sendable {
     let place = places[event.number] ?? contents.count
     if place == contents.count {
       places[event.number] = place
-      let values = timeline.siblings(ofEvent: index) ?? [timeline.value(ofEvent: index)].compactMap { $0 }
+      let values = timeline.values(learnedBy: index)
       let original = original(of: values, learned: index, in: timeline)
       contents.append(Contents(values: values, held: Stretch(from: event.time, to: end), original: original))
       holders.append(0)

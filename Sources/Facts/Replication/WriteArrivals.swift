@@ -6,7 +6,7 @@ struct WriteArrivals {
   /// The index of the request that a node is taking up, or has just been sent.
   private var current: (request: Int, node: NodeID, at: Instant)?
   /// The requests that messages carry. Only looked up.
-  private(set) var carried: [MessageID: Int] = [:]
+  private var carried: [MessageID: Int] = [:]
   /// By key and value: the first request to write it; nil once a second write has the same. Only looked up.
   private var writers: [[LabelID?]: Int?] = [:]
   private var arrived: Set<Int> = []
@@ -28,7 +28,7 @@ struct WriteArrivals {
     default: current = nil
     }
     guard event.kind == .learn else { return nil }
-    let values = timeline.siblings(ofEvent: index) ?? [timeline.value(ofEvent: index)].compactMap(\.self)
+    let values = timeline.values(learnedBy: index)
     let known = [request].compactMap(\.self) + values.compactMap { writers[[event.label, $0]].flatMap(\.self) }
     defer { arrived.formUnion(known) }
     return known.first { !arrived.contains($0) }

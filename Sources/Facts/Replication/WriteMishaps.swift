@@ -48,11 +48,18 @@ struct WriteMishaps {
   private var writes: [LabelID: [Int]] = [:]
   /// The numbers of requests.
   private var acknowledged: Set<Int> = []
+  /// The index of the last request: what its node sends in that instant carries it.
+  private var asked: Int?
+  /// By message, the request that it carries.
+  private var underWay: [MessageID: Int] = [:]
+  /// By the index of a request, the place in ``KeyHistory/contents`` of what it makes of its first copy.
+  var results: [Int: Int] = [:]
 
-  /// To be told every event in order, as the `arrivals` are.
-  mutating func absorb(_ event: Event, _ index: Int, _ arrivals: WriteArrivals, in timeline: Timeline) {
+  /// To be told every event in order.
+  mutating func absorb(_ event: Event, _ index: Int, in timeline: Timeline) {
     switch event.kind {
     case .request:
+      asked = index
       guard let key = timeline.key(ofEvent: index) else { return }
       if timeline.function(ofEvent: index).map(timeline.text) == "read" {
         lastReads[key] = event.time
@@ -60,8 +67,16 @@ struct WriteMishaps {
         writes[key, default: []].append(index)
       }
     case .response where event.succeeded: acknowledged.insert(event.number)
+    case .send where timeline.message(event.message).messageClass == .append:
+      guard let asked, (timeline.events[asked].node, timeline.events[asked].time) == (event.node, event.time) else {
+        return
+      }
+      underWay[event.message] = asked
+    case .receive: underWay[event.message] = nil
     case .drop:
-      guard let request = arrivals.carried[event.message], let key = timeline.key(ofEvent: request) else { return }
+      guard let request = underWay.removeValue(forKey: event.message), let key = timeline.key(ofEvent: request) else {
+        return
+      }
       drops[key, default: []].append((index, request))
     default: break
     }
@@ -72,15 +87,18 @@ struct WriteMishaps {
     drops[history.key, default: []].compactMap { index, request in
       let (drop, value) = (timeline.events[index], timeline.value(ofEvent: request))
       let node = timeline.message(drop.message).target
-      guard history.keepers.contains(node), !history.holds(value, on: node, at: drop.time) else { return nil }
+      let hasIt =
+        results[request].map { $0 == history.change(of: node, by: drop.time)?.contents }
+        ?? history.holds(value, on: node, at: drop.time)
+      guard history.keepers.contains(node), !hasIt else { return nil }
       return MissedCopy(
         key: history.key, request: timeline.events[request].label, value: value, node: node, at: drop.time,
         cause: drop.cause, isReadLater: lastReads[history.key].map { $0 >= drop.time } ?? false)
     }
   }
 
-  /// In order, and only what is certain: the newest write of the key by then, with a value of its own, while no stand-in holds any.
-  /// O(lost records · (writes + hints)).
+  /// In order, and only what is certain: the newest write of the key by then, with a value of its own, which is no longer under way, while no
+  /// stand-in holds any from then on. O(lost records · events).
   func losses(in history: KeyHistory, beside hints: [HeldHints], of timeline: Timeline) -> [LastCopyLost] {
     let writes = writes[history.key, default: []]
     var found: [LabelID: LastCopyLost] = [:]
@@ -94,12 +112,26 @@ struct WriteMishaps {
             timeline.value(ofEvent: $0) == value && timeline.events[$0].number != request.number
           }),
           !history.keepers.contains(where: { history.holds(value, on: $0, at: loss.at) }),
-          !history.contents.contains(where: { $0.values.contains(value) && $0.held.to > loss.at }),
-          !hints.contains(where: { $0.key == history.key && $0.stretch.holds(at: loss.at) })
+          !underWay.values.contains(index), !timeline.isLearned(value, of: history.key, after: loss.at),
+          !hints.contains(where: { $0.key == history.key && $0.stretch.to > loss.at })
         else { continue }
         found[value] = LastCopyLost(key: history.key, request: request.label, node: node, at: loss.at)
       }
     }
     return found.values.sorted { $0.at < $1.at }
+  }
+}
+
+extension Timeline {
+  /// Beyond the end of a window too.
+  fileprivate func isLearned(_ value: LabelID, of key: LabelID, after instant: Instant) -> Bool {
+    (events.partitioningIndex { $0.time > instant }..<events.count).contains {
+      events[$0].kind == .learn && events[$0].label == key && values(learnedBy: $0).contains(value)
+    }
+  }
+
+  /// The one value of a `learn`, or its siblings; none where it tells none.
+  func values(learnedBy index: Int) -> [LabelID] {
+    siblings(ofEvent: index) ?? [value(ofEvent: index)].compactMap(\.self)
   }
 }
