@@ -46,7 +46,7 @@ public struct Figure: Sendable {
         second.description = scene.description
         scene = second
       }
-      if !options.title.isEmpty { scene.description = "“\(options.title.tamed(to: 400))”. " + scene.description }
+      scene.description = options.titled(scene.description)
       if options.subtitle != nil, let shared = facts.sharedName {
         scene.addFootnote(Wording(facts).told(shared), options, measurer)
       }

@@ -62,6 +62,11 @@ public struct FigureOptions: Sendable {
   /// Leaves every choice to the figure and the run, on a white page of 700 px.
   public init() {}
 
+  /// The description of a picture, behind its ``title``.
+  func titled(_ description: String) -> String {
+    title.isEmpty ? description : "“\(title.tamed(to: 400))”. " + description
+  }
+
   /// The facts of what the picture covers: all that is said beside it comes from them.
   func seen(of facts: RunFacts) -> RunFacts { window(of: facts).told(of: nodes) }
 

@@ -81,6 +81,17 @@ struct CopiesFigureTests {
     #expect(Set(rows.compactMap(\.tag.node)) == Set(offers.map { timeline.name($0.node) }))
   }
 
+  @Test(arguments: 5...9, [1, 3] as [UInt64])
+  func `every write that is dropped has a cross or is counted, whoever was asked`(nodes: Int, seed: UInt64) throws {
+    let timeline = try run(nodes: nodes, seed: seed)
+    let drops = timeline.events.count {
+      $0.kind == .drop && timeline.text(timeline.message($0.message).type) == "write"
+    }
+    let scene = try scene(timeline, enlarges: false)
+    let crosses = scene.items.count { $0.tag.kind == .mark && $0.tag.style == "missed" }
+    #expect(crosses == drops || scene.dump().contains("\(drops) missed writes not marked"))
+  }
+
   @Test func `of thousands of writes the longest difference is enlarged, and one plot for all is refused`() throws {
     let timeline = try run(nodes: 7, seconds: 400, seed: 1)
     let scene = try scene(timeline, enlarges: true)

@@ -70,16 +70,15 @@ public enum ComparisonFigure {
       throw .tooManyLanes(data.matching.lanes.count, limit: ComparisonMetrics.mostLanes)
     }
     guard options.width >= 480 else { throw .tooNarrow(width: options.width, minimum: 480) }
+    let subject = subject == .spread && form == .rows && data.rows.count > mostCurves ? .coverage : subject
     var data = data
-    let isPart = options.from ?? .zero > .zero || options.to != nil
+    let isPart = subject != .quorums && (options.from ?? .zero > .zero || options.to != nil)
     data.title = options.headline ?? data.title
     data.subtitle = options.subtitle ?? data.subtitle + (isPart ? " Numbers are of the whole runs." : "")
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: data.rows.map(\.facts.dialect))
     switch (subject, form) {
     case (.spread, .sideBySide), (.spread, .mirror):
       throw .nothingToShow(figure: "spread", reason: "its curves share one plot: no --form")
-    case (.spread, _) where data.rows.count > mostCurves:
-      return try scene(data, form, of: .coverage, options, measurer)
     case (.spread, _):
       var layout = try CoverageLayout(data, options, canvas)
       return layout.scene()

@@ -167,7 +167,7 @@ struct ComparisonSheet {
     var scene = Scene(width: options.width, height: height.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = data.title
-    scene.description = data.description
+    scene.description = options.titled(data.description)
     scene.messages = account(scene, runs)
     return scene
   }

@@ -37,6 +37,8 @@ enum ContentLook: String, CaseIterable {
 
 extension Theme {
   var siblingsHatch: Hatch { Hatch(ask.opacity(0.36), width: 0.9, gap: 7, angle: -45) }
+  /// Of siblings that all hold, which would otherwise outshine the differences.
+  var settledHatch: Hatch { Hatch(ask.opacity(0.16), width: 0.9, gap: 7, angle: -45) }
 }
 
 extension Canvas {
@@ -44,6 +46,15 @@ extension Canvas {
   mutating func clearHatch(behind words: Rect, to ground: Color) {
     let plate = Rect(center: words.center, width: words.width + 4, height: words.height + 2)
     fill(.rect(plate), ground, Tag(.knockout), in: .band)
+  }
+
+  /// An upright arrow, from a node that has something to a copy that lacked it.
+  mutating func drawDelivery(from start: Point, to end: Double, _ tag: Tag) {
+    let (tip, back, color) = (
+      Point(start.x, end), start.y > end ? 5.0 : -5, theme.client.mixed(with: theme.ink, by: 0.4)
+    )
+    let head = Path.polyline([tip + Point(-3, back), tip, tip + Point(3, back)])
+    stroke(Path(Path.line(start, tip).elements + head.elements), color, width: 1.3, tag, in: .lane)
   }
 
   /// Where a write fails to arrive.

@@ -32,6 +32,7 @@ struct ContentRows {
     var hasSharedMarks = false
     var hasWalls = false
     var hasHints = false
+    var hasDeliveries = false
     var hasMisses = false
     /// Whether a write is marked at its first copy, which need not be on the node that is asked.
     var hasCopies = false

@@ -52,7 +52,7 @@ enum ConvergenceFigure {
     var (canvas, drawn) = (canvas, ContentRows.Drawn())
     let (page, headline) = (Page(options), options.headline ?? panel.words.headline)
     var y = page.drawHeader(headline, options.subtitle ?? panel.words.subtitle, on: &canvas)
-    y = overview?.draw(above: panel, from: y, &drawn, on: &canvas) ?? y
+    y = overview?.draw(above: panel, notes: options.annotations, from: y, &drawn, on: &canvas) ?? y
     y = panel.draw(from: y, &drawn, on: &canvas)
     let legend =
       ConvergenceLegend.entries(drawn, canvas.theme) + Slits(time: panel.frame.time).legend
@@ -63,7 +63,7 @@ enum ConvergenceFigure {
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = headline
-    scene.description = panel.story.alt(with: options.annotations)
+    scene.description = (overview?.story ?? panel.story).alt(with: options.annotations)
     scene.messages.total = panel.story.total
     scene.messages.outside = panel.story.total
     return scene

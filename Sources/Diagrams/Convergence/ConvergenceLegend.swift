@@ -64,8 +64,15 @@ enum ConvergenceLegend {
     }
     if drawn.hasHints {
       entries.append(
-        Page.LegendEntry(words: "held by a stand-in", swatchWidth: 22) { canvas, point in
+        Page.LegendEntry(words: "held by a stand-in", swatchWidth: 22) {
+          canvas, point in
           canvas.drawHint(Rect(center: point + Point(11, 0), width: 22, height: 13), Tag(.legend))
+        })
+    }
+    if drawn.hasDeliveries {
+      entries.append(
+        Page.LegendEntry(words: "passed on later", swatchWidth: 6) {
+          $0.drawDelivery(from: $1 + Point(3, 6), to: $1.y - 6, Tag(.legend))
         })
     }
     if drawn.hasMergedClocks {

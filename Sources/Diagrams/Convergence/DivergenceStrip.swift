@@ -65,7 +65,7 @@ struct DivergenceStrip {
     }
     var y = top
     for (index, bracket) in brackets.enumerated() {
-      if index == 0 || brackets[0].reach.overlaps(bracket.reach) { y += index == 0 ? 20 : 25 }
+      if index == 0 || brackets[0].reach.overlaps(bracket.reach) { y += index == 0 && pointers.isEmpty ? 20 : 25 }
       bracket.draw(above: y, on: &canvas)
     }
     canvas.text(

@@ -21,7 +21,7 @@ extension KeyBlock {
   }
 
   /// What comes or goes within so many pixels is named only where all hold it.
-  private static let shortestNamedTwice = 70.0
+  private static let shortestNamedTwice = 40.0
 
   /// `marks` are by lane. No value stands in the row in which its request does, among the `requests`.
   func drawLabels(
@@ -46,7 +46,7 @@ extension KeyBlock {
     return labels
   }
 
-  /// "misses x=2" behind each cross, where the cell has room and no hatch.
+  /// "misses x=2" behind each cross, where the cell has room.
   func labelMisses(
     _ cells: [[Cell]], taking marks: inout [[ClosedRange<Double>]], ground: (Cell) -> Color, on canvas: inout Canvas
   ) {
@@ -55,10 +55,12 @@ extension KeyBlock {
       let place = start...(start + canvas.width(words, size: Metrics.smallSize) + 3)
       guard let lane = order.firstIndex(of: miss.node), takesWords(lane..<lane + 1),
         !marks[lane].contains(where: place.overlaps),
-        let cell = cells[lane].first(where: { $0.along.shared(with: place) == place }),
-        cell.holding == .nothing || cell.isApart && !row.value(row.contents(of: miss.node, at: miss.at)).hasSiblings
+        let cell = cells[lane].first(where: { $0.along.shared(with: place) == place })
       else { continue }
       marks[lane].append(place)
+      canvas.clearHatch(
+        behind: Rect(minX: start, minY: middle(lane) - 5, maxX: place.upperBound - 3, maxY: middle(lane) + 5),
+        to: ground(cell))
       let color = ground(cell).contrast(with: canvas.theme.fail) >= 4.6 ? canvas.theme.fail : canvas.theme.ink
       canvas.text(
         words, size: Metrics.smallSize, color: color, at: Point(start, middle(lane) + 3.7), halo: ground(cell),
@@ -110,7 +112,9 @@ extension KeyBlock {
         // Only what is lost is worth hiding a whole cell, or standing on another value.
         let places =
           own
-          + sides.filter { write.cause == .lostWrite || $0.upperBound < along && grounds(lane, $0) == [theme.paper] }
+          + sides.filter {
+            write.cause == .lostWrite || $0.upperBound < along && misses.isEmpty && grounds(lane, $0) == [theme.paper]
+          }
         guard let place = places.first(where: { !marks[lane].contains(where: $0.overlaps) }) else { continue }
         marks[lane].append((place.lowerBound - 4)...(place.upperBound + 4))
         let (hue, centre) = (write.cause.hue(theme), (place.lowerBound + place.upperBound) / 2)
@@ -176,7 +180,9 @@ extension KeyBlock {
       let weight: TextRun.Weight = words == wordings[0] ? .semibold : .regular
       let width = canvas.width(words, size: Metrics.smallSize, weight: weight)
       let fitting = rooms.filter { $0.width >= width + 4 }
-      guard let room = fitting.max(by: { $0.size < $1.size }) else {
+      // Behind the cross of a missed write, "down" would be read as a crash.
+      let first = style == "absent" && !misses.isEmpty ? fitting.first : nil
+      guard let room = first ?? fitting.max(by: { $0.size < $1.size }) else {
         continue
       }
       let isTall = y(room.lanes.upperBound + 1) - y(room.lanes.lowerBound) >= 2 * Self.lineHeight

@@ -106,7 +106,7 @@ struct KeyBlock {
     func color(of cell: Cell) -> Color {
       guard case .value = cell.holding else { return theme.paper }
       guard cell.isApart else { return theme.panel }
-      return cell.lies(in: tinted) ? tints[cell.holding] ?? theme.hair : theme.askFill
+      return cell.lies(in: tinted) ? tints[cell.holding] ?? theme.hair : theme.panel.mixed(with: theme.askFill, by: 0.5)
     }
     for cell in cells.joined() { fill(cell, color(of: cell), &drawn, on: &canvas) }
     let needsHalos = tints.values.contains { $0.contrast(with: theme.client) < 4 }
@@ -115,6 +115,8 @@ struct KeyBlock {
     canvas.stroke(
       borders(cells), theme.rule, width: order.indices.allSatisfy { takesWords($0..<$0 + 1) } ? 0.9 : 0.5,
       Tag(.strip, style: "border"), in: .lane)
+    let repairs = drawRepairs(on: &canvas)
+    drawn.hasDeliveries = drawn.hasDeliveries || !repairs.isEmpty || !handoffs.isEmpty
     var marks: [[ClosedRange<Double>]] = []
     for lane in order.indices {
       for wall in walls(after: lane) {
@@ -137,7 +139,8 @@ struct KeyBlock {
         drawn.hasMisses = true
         canvas.drawMiss(at: Point(along, middle(lane)), Tag(.mark, node: name(lane), style: "missed"))
       }
-      let lines = pointers.filter { $0.lane >= lane } + handoffs.filter { $0.lane <= lane }
+      let lines =
+        pointers.filter { $0.lane >= lane } + handoffs.filter { $0.lane <= lane } + repairs.filter { $0.lane == lane }
       let passing = lines.map { ($0.x - 2)...($0.x + 2) } + crosses.map { ($0 - 4)...($0 + 4) }
       marks.append(
         passing + merges + writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) } + time.torn)
@@ -176,6 +179,21 @@ struct KeyBlock {
     }
   }
 
+  /// An arrow wherever one copy brings another up to date; returns where they pass each lane.
+  private func drawRepairs(on canvas: inout Canvas) -> [(x: Double, lane: Int)] {
+    var passed: [(x: Double, lane: Int)] = []
+    for lane in order.indices where takesWords(lane..<lane + 1) {
+      for change in changes(lane) where story.contains(change.at) {
+        guard let source = change.source.flatMap(order.firstIndex), source != lane else { continue }
+        canvas.drawDelivery(
+          from: Point(x(change.at), middle(source)), to: middle(lane) + (source > lane ? 4 : -4),
+          Tag(.connector, node: name(lane), style: "repair"))
+        passed += (min(source, lane)...max(source, lane)).map { (x(change.at), $0) }
+      }
+    }
+    return passed
+  }
+
   /// Returns where they end.
   private func drawPointers(from discs: [Discs.Disc], on canvas: inout Canvas) -> [(x: Double, lane: Int)] {
     let pointers = discs.compactMap { disc in disc.node.flatMap(order.firstIndex).map { (x: x(disc.at), lane: $0) } }
@@ -201,7 +219,8 @@ struct KeyBlock {
 
   /// The differences in which values have tints of their own.
   private var tinted: [ClosedRange<Double>] {
-    row.apart.map(places).filter { $0.upperBound - $0.lowerBound >= Self.narrowestTinted }
+    let hasLosses = row.changes.values.joined().contains { $0.cause == .lostWrite }
+    return row.apart.map(places).filter { hasLosses || $0.upperBound - $0.lowerBound >= Self.narrowestTinted }
   }
 
   private func tints(of cells: [Cell], _ theme: Theme, _ drawn: inout ContentRows.Drawn) -> [Holding: Color] {
@@ -236,7 +255,9 @@ struct KeyBlock {
       hint: "\(title) #\(number) \(row.value(number).words)")
     guard row.value(number).hasSiblings else { return }
     drawn.looks.insert(.siblings)
-    ContentLook.siblings.draw(rect, Tag(.strip, node: name, style: "siblings"), on: &canvas)
+    canvas.add(
+      .hatch(.rect(rect), cell.isApart ? theme.siblingsHatch : theme.settledHatch),
+      Tag(.strip, node: name, style: "siblings"), in: .band)
   }
 
   /// Round the block, and wherever two cells that touch hold different things.

@@ -12,6 +12,7 @@ struct KeyBlocks {
   private let standIns: [StandInRows]
   /// By row; none at all where some row has too many.
   private let misses: [[MissedCopy]]
+  private let missesLeftOut: Int
   /// When a stand-in takes or gives up a write, or a copy misses one.
   let marked: [Instant]
   private let order: [NodeID]
@@ -63,6 +64,7 @@ struct KeyBlocks {
     standIns = rows.map { row in StandInRows(hints.filter { story.timeline.text($0.key) == row.title }) }
     let missed = rows.map { $0.history?.misses.filter { shown.contains($0.node) && story.contains($0.at) } ?? [] }
     misses = missed.allSatisfy { $0.count <= Self.mostMisses } ? missed : rows.map { _ in [] }
+    missesLeftOut = missed.joined().count - misses.joined().count
     marked = hints.flatMap { [$0.stretch.from, $0.stretch.to] } + misses.joined().map(\.at)
     let width = (page.right - page.left) * 0.14
     names = (
@@ -128,6 +130,7 @@ struct KeyBlocks {
       (depth > Self.mostInOneOrder
       ? ["\(depth) rows, sorted by what they hold\(isThin ? ", not all named" : "")"] : [])
       + (isPartial ? ["rows: the nodes that keep the key"] : [])
+      + (missesLeftOut > 0 ? ["\(Wording.count(missesLeftOut, "missed write", digits: true)) not marked"] : [])
       + (further > 0 ? ["\(Wording.count(further, "more row")) of stand-ins left out"] : [])
       + (keysLeftOut > 0 ? ["\(Wording.count(keysLeftOut, "more key")) only counted"] : [])
   }
@@ -166,6 +169,8 @@ struct KeyBlocks {
 
   /// The edges of the rows of a block. Among thin rows, a replica that takes a write, is `told` of, lies, is ever away, or is one of few that change or are cut off has room for words.
   private func edges(of row: ContentRow, in order: [NodeID], told: [NodeID], from top: Double) -> [Double] {
+    // Copies of which nothing is said stand back behind the first block.
+    let isAside = haveOwnStrips && told.isEmpty && row.title != rows[0].title
     let count = rows.count * order.count
     let (full, thin) = (
       count <= 6 ? 30.0 : count <= 12 ? 23 : count <= 21 ? 18 : 15, Double(min(max(480 / count, 3), 7))
@@ -178,7 +183,7 @@ struct KeyBlocks {
       let isFull =
         !isThin || writes || isMostlyStill && moved.contains(node) || told.contains(node) || story.isLiar(node)
         || isolated.contains(node) || story.outagesInWindow.contains { $0.node == node }
-      edges.append(edges[edges.count - 1] + (isFull ? full : isMostlyStill ? 3 : thin))
+      edges.append(edges[edges.count - 1] + (isFull ? min(full, isAside ? 18 : full) : isMostlyStill ? 3 : thin))
     }
   }
 

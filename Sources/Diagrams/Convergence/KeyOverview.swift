@@ -6,7 +6,7 @@ import Timelines
 /// All of a run to scale, above the enlargement of one incident: its faults, and for each key one row with its writes, when the replicas
 /// differ in it, and on what they agree in between.
 struct KeyOverview {
-  @Boxed private var story: DrawnRun
+  @Boxed private(set) var story: DrawnRun
   private let page: Page
   private let rows: [ContentRow]
   /// Where the plot may begin, right of the titles.
@@ -49,8 +49,11 @@ struct KeyOverview {
     row.values.isEmpty ? row.title : "key \(row.title.tamed(to: 160))"
   }
 
-  /// Draws itself, the discs that the `panel` has no place for, and the funnel to it; returns the y at which the panel begins.
-  func draw(above panel: ContentsPanel, from top: Double, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas)
+  /// Draws itself, the discs and `notes` that the `panel` has no place for, and the funnel to it; returns the y at which the panel begins.
+  func draw(
+    above panel: ContentsPanel, notes: [Annotation], from head: Double, _ drawn: inout ContentRows.Drawn,
+    on canvas: inout Canvas
+  )
     -> Double
   {
     let detail = panel.frame.time
@@ -60,6 +63,8 @@ struct KeyOverview {
     let discs = Dictionary(grouping: Discs.each(of: panel.callouts).filter { !panel.story.contains($0.at) }) { disc in
       rows.firstIndex { $0.title == panel.words.key(of: panel.callouts[disc.first - 1]) } ?? 0
     }
+    let annotations = AnnotationRow(notes.filter { !panel.story.contains($0.at) }, story, time, canvas)
+    let top = head + annotations.height
     let cuts = CutRow(story: story, order: [], time: time)
     var y = cuts.isEmpty ? top - 4 : cuts.draw(from: top, isUnderStrip: false, on: &canvas) - LeaderStrip.air - 2
     y = AbsenceStrip(story: story, time: time).draw(from: y, &drawn, on: &canvas) + 9
@@ -71,6 +76,7 @@ struct KeyOverview {
       draw(row, time, from: y, &drawn, on: &canvas)
       y += Self.pitch
     }
+    annotations.draw(from: head, to: y, on: &canvas)
     let axes = Axes(orientation: .right, time: time, lanes: [], positions: [])
     TimeAxis(story: story, axes: axes, numbersEveryWindow: false).draw(at: y, on: &canvas)
     return Funnel(overview: time, detail: detail, remark: spared).draw(across: (top - 4)...y, on: &canvas)

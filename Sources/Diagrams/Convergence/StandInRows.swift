@@ -30,8 +30,14 @@ struct StandInRows {
   func handoffs(to order: [NodeID], in contents: ContentRow, _ story: DrawnRun) -> [Handoff] {
     order.enumerated().flatMap { lane, keeper in
       contents.changes[Int(keeper.index), default: []].compactMap { change -> Handoff? in
+        let values = contents.history?.contents[change.contents].values.map(story.timeline.text) ?? []
+        // One that repairs a copy after a read may bring something else than it holds.
+        func brings(_ held: HeldHints) -> Bool {
+          held.count > held.newest.count
+            || held.newest.map(story.timeline.text).contains { write in values.contains { write.hasSuffix($0) } }
+        }
         guard story.contains(change.at), let row = change.source.flatMap(nodes.firstIndex),
-          hints.contains(where: { $0.node == change.source && $0.stretch.covers(change.at) })
+          hints.contains(where: { $0.node == change.source && $0.stretch.covers(change.at) && brings($0) })
         else { return nil }
         return (row, lane, change.at)
       }
@@ -47,11 +53,9 @@ struct StandInRows {
       {
         continue
       }
-      let (tag, color) = (Tag(.connector, node: block.name(handoff.lane), style: "handoff"), canvas.theme.client)
-      canvas.stroke(
-        .line(Point(tip.x, middle(handoff.row, below: block) - 8), tip + Point(0, 1)), color, width: 1.2, tag,
-        in: .message)
-      canvas.stroke(.polyline([tip + Point(-3, 5), tip, tip + Point(3, 5)]), color, width: 1.2, tag, in: .message)
+      canvas.drawDelivery(
+        from: Point(tip.x, middle(handoff.row, below: block) - 8), to: tip.y,
+        Tag(.connector, node: block.name(handoff.lane), style: "handoff"))
     }
   }
 

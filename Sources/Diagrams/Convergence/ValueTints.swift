@@ -52,8 +52,8 @@ extension Theme {
   var valueTints: [Color] {
     if isGrey { return [0.12, 0.22, 0.32, 0.42, 0.17, 0.27, 0.37, 0.085].map { paper.mixed(with: ink, by: $0) } }
     let mixtures = [
-      (appendFill, append, 0.2), (askFill, fail, 0.11), (clientFill, client, 0.15), (askFill, yes, 0.14),
-      (askFill, ask, 0.23),
+      (appendFill, append, 0.15), (askFill, failFill, 0.55), (askFill, yesFill, 0.5), (clientFill, client, 0.11),
+      (askFill, ask, 0.16),
     ]
     return [askFill, appendFill, clientFill] + mixtures.map { $0.mixed(with: $1, by: $2) }
   }

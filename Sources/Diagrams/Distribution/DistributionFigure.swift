@@ -29,7 +29,7 @@ public enum DistributionFigure {
     var scene = Scene(width: options.width, height: height.rounded(.up), background: options.theme.paper)
     scene.items = layout.canvas.items
     scene.title = options.headline ?? data.title
-    scene.description = layout.description
+    scene.description = options.titled(layout.description)
     return scene
   }
 }

@@ -128,8 +128,9 @@ extension Cut {
     else { return [] }
     let (names, share) = (fewer.sorted().map(timeline.name), "\(fewer.count) of \(timeline.nodes.count)")
     // A name that is a number would be read as a count.
-    return (Int(names.first ?? "0") == nil ? ["\(names.joined(separator: ", ")) cut off"] : []) + [
-      "\(share) cut off", Wording.count(fewer.count, "node", digits: true),
+    let listed = Int(names.first ?? "0") == nil ? [names.joined(separator: ", ")] : []
+    return listed.map { "\($0) cut off" } + ["\(share) cut off"] + listed + [
+      Wording.count(fewer.count, "node", digits: true)
     ]
   }
 

@@ -42,7 +42,8 @@ public enum TradeOffFigure {
     var scene = Scene(width: options.width, height: height.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = options.headline ?? data.title
-    scene.description = (["The \(data.errors) against the \(data.time)."] + data.curves.map(\.description))
+    scene.description =
+      ([options.titled("The \(data.errors) against the \(data.time).")] + data.curves.map(\.description))
       .joined(separator: " ")
     return scene
   }

@@ -44,14 +44,14 @@ extension Story {
     return nil
   }
 
-  /// Of the longest, of one that lasts, and of those that are not far shorter and end in another way.
+  /// Of the longest, of one that lasts, and of those that are not far shorter and are of another key or end in another way.
   private func endings(of differences: [CopiesApart]) -> [Draft] {
     let long = differences.prefix { $0.stretch.length * 4 >= differences[0].stretch.length }
     // Of clients that keep asking, some write is always under way.
     let lasting = (facts.hasSteadyClients ? long : differences[...]).filter(\.stretch.isOpen)
     var said: Set<[LabelID?]> = []
     let told = (long.prefix(1) + lasting.prefix(1) + long).filter {
-      said.insert([$0.stretch.isOpen ? $0.key : nil, $0.mending?.type]).inserted
+      said.insert([$0.key, $0.mending?.type]).inserted
     }
     return told.prefix(3).map { apart in
       let holdings = apart.stretch.isOpen ? facts.holdingsApart(under: apart.key) : []

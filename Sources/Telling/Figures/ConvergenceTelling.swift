@@ -122,8 +122,11 @@ package struct ConvergenceTelling {
         ?? whole
       return (apart, (reunion == nil ? losses : []).map(\.givenUp).filter(apart.covers).max() ?? apart.to)
     }
-    // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point.
-    let drafts = story.replicationRemarks(in: part).filter {
+    // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point, as one conflict does.
+    let all = story.replicationRemarks(in: part)
+    let conflict = all.first { $0.sentence is FindsConflict }?.sentence as? FindsConflict
+    let drafts = all.filter { ($0.sentence as? FindsConflict).map { $0.conflict == conflict?.conflict } ?? true }.filter
+    {
       !($0.sentence is AgreeAgain || $0.sentence is AgreeAfterHeal || $0.sentence is CompareTrees
         || $0.sentence is HeldApart || $0.sentence is GivesUpWrite && !losses.isEmpty)
         && !($0.sentence is WrittenOnBothSides && $0.weight < Weight.contest(0))

@@ -72,7 +72,7 @@ struct ReadOfStandIns: Remark {
   }
 }
 
-/// "B misses x=4, which the cut stops. No read of x follows that could repair its copy."
+/// "B misses x=4: the message dies at the cut. No read of x follows that could repair its copy."
 struct MissesCopy: Remark {
   let miss: MissedCopy
   /// Whether the difference lasts until the run is over.
@@ -81,9 +81,9 @@ struct MissesCopy: Remark {
   func told(in words: Wording) -> Prose {
     let why =
       switch miss.cause {
-      case .partition: ", which the cut stops"
+      case .partition: ": the message dies at the cut"
       case .down: " while it is down"
-      case .loss, .overflow: ", which is lost on the way"
+      case .loss, .overflow: ": the message is lost"
       case .byzantine, .refused: ""
       }
     let rest =
