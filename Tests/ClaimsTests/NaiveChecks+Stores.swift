@@ -126,7 +126,7 @@ extension NaiveChecks {
       // A run may be over before anybody has had to ask.
       return [method, run.header["settings"]["strategy"].text].contains(claim["method"].text)
         && claim["mails_first"].flag == (!mailed.isEmpty && (types.count > 1 || claim["method"].text != "mail"))
-        && !(claim["stops"].flag && claim["mails_first"].flag)
+        && !(claim["stops"].flag && run.header["settings"]["stop"].text == "never")
     },
     "messages take": { run, claim in
       let ends = (run.header["settings"]["latency"].text ?? "").split(separator: ".").compactMap {

@@ -23,12 +23,11 @@ struct SpreadSubtitleTests {
     (["k=3"], "and stops after three in a row that knew."),
     (["feedback=blind", "k=2"], "and stops after two tellings."),
     (["feedback=blind", "k=4"], "and stops after four tellings."),
+    (["stop=coin", "k=2"], "and stops with a chance of one in two at each telling in vain."),
   ])
   func `how nodes stop is read off the run as it was set`(settings: [String], expected: String) throws {
     for seed in 0..<25 as Range<UInt64> {
-      let (subtitle, spread) = try run("gossip-rumor", seed: seed, settings + ["nodes=200"])
-      // A rumor that dies at once shows nothing of its rule.
-      guard spread.nodes.count > 20 else { continue }
+      let (subtitle, _) = try run("gossip-rumor", seed: seed, settings + ["nodes=\(5 + seed * seed / 3)"])
       #expect(
         subtitle.hasPrefix("Rumor mongering by push: each round, a node that knows tells one other node, " + expected))
     }
@@ -43,7 +42,7 @@ struct SpreadSubtitleTests {
       #expect(subtitle.contains(missed == 0 ? "All know, " : " \(missed) % are left out, "), "\(subtitle)")
       let sent = spread.traffic.sent
       let rate = "\(sent / 100).\(sent % 100 < 10 ? "0" : "")\(sent % 100)"
-      #expect(subtitle.contains(", at \(rate) messages a node."), "\(subtitle)")
+      #expect(subtitle.contains(", at \(rate) tellings a node."), "\(subtitle)")
     }
   }
 

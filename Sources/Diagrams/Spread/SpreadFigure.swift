@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -282,6 +283,12 @@ struct SpreadPage {
     }
     if data.facts.replication != nil { parts.append("messages that bring no replica a new value") }
     if data.asks > 0 { parts.append("\(Wording.count(data.asks, "request", digits: true)) for news") }
+    if data.facts.dialect.capabilities.has(.rumors), !data.isPart,
+      case let answers = data.timeline.messages.count(where: { $0.messageClass == .ok || $0.messageClass == .no }),
+      answers > 0
+    {
+      parts.append(Wording.count(answers, "answer", digits: true))
+    }
     // The first tellings of a lie are drawn.
     let others = data.facts.spreads.reduce(-data.misled.count) {
       $0 + ($1.what == data.spread.what ? 0 : $1.traffic.sent)

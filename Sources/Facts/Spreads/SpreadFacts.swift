@@ -21,6 +21,8 @@ package struct SpreadFacts: Hashable, Sendable {
   package let seenUntil: Instant?
   /// Whether nothing was left to happen at the end, so that whoever had not heard never will.
   package let isFinal: Bool
+  /// Whether all that have heard have retired and run, with no telling under way, whatever else goes on.
+  package let hasDiedOut: Bool
   /// How many knew after each round, from round 0 on; empty without rounds.
   package let coverage: [Int]
   /// Who told the node that heard last; nil where nobody is seen to.
@@ -49,6 +51,8 @@ package struct SpreadFacts: Hashable, Sendable {
     isSeenFromStart = facts.begin == .zero
     seenUntil = facts.end < facts.header.end ? facts.end : nil
     isFinal = facts.header.isQuiet && seenUntil == nil
+    hasDiedOut =
+      !unreachedAlive.isEmpty && spread.traffic.unreceived == 0 && down.isEmpty && facts.haveAllRetired(from: spread)
     coverage = spread.coverage
     lastTeller = spread.tellings.last?.map { facts.message($0).source }
     residue = unreached.isEmpty || isKey ? nil : residue(facts)
@@ -162,5 +166,17 @@ extension SpreadFacts {
       if !waiting.isEmpty, others { return Barrier(cut: cut, waiting: waiting.flatMap { $0 }) }
     }
     return nil
+  }
+}
+
+extension RunFacts {
+  /// O(events).
+  fileprivate func haveAllRetired(from spread: Spread) -> Bool {
+    var tellers: Set<NodeID> = []
+    for event in timeline.events
+    where event.time <= end && (event.kind == .learn || event.kind == .retire) && event.label == spread.what {
+      if event.kind == .learn { tellers.insert(event.node) } else { tellers.remove(event.node) }
+    }
+    return tellers.isEmpty && timeline.events.contains { $0.kind == .retire }
   }
 }

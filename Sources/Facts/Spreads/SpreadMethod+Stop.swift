@@ -2,7 +2,19 @@ import Dialects
 import Timelines
 
 extension SpreadMethod.Stop {
-  /// Reads off the tellings of a run in rounds when nodes stop. Nil where nobody who knew retires, or is silent while others still
+  /// The rule that the settings `stop`, `feedback` and `k` name; nil without one, and where no node retires. The few nodes of a
+  /// small run would not tell a coin from a counter.
+  init?(setIn timeline: Timeline) {
+    func setting(_ key: String) -> String? { timeline.header.settings.first { $0.key == key }?.value }
+    guard let rule = setting("stop"), ["counter", "coin"].contains(rule), let k = setting("k").flatMap({ Int($0) }),
+      k > 0,
+      timeline.events.contains(where: { $0.kind == .retire })
+    else { return nil }
+    let isBlind = setting("feedback") == "blind"
+    self = rule == "coin" && k > 1 ? .chance(oneIn: k, isBlind: isBlind) : isBlind ? .tellings(k) : .inVain(k)
+  }
+
+  /// Reads off the tellings of a run in rounds when nodes stop. Nil where nobody who knew is silent while others still
   /// tell, and where a run does not go in rounds.
   ///
   /// A telling was in vain when its target knew before the round began; what was lost is heard by nobody and counts for
@@ -48,7 +60,6 @@ private struct StopCensus {
   private var mostBefore: [Int]
   /// Nodes that were down or paused at any time: their silence is no loss of interest.
   private var wasAway: [Bool]
-  private var retired: Set<Int> = []
   private let lastRound: Int
 
   init?(_ spread: Spread, _ timeline: Timeline, _ types: MessageTypes) {
@@ -64,7 +75,6 @@ private struct StopCensus {
       wasAway[Int(event.node.index)] = true
     }
     for (node, time) in zip(spread.nodes, spread.hearings) { heard[Int(node.index)] = length.roundOfArrival(at: time) }
-    for event in timeline.events where event.kind == .retire { retired.insert(Int(event.node.index)) }
     var isLost = [Bool](repeating: false, count: timeline.messages.count)
     for event in timeline.events where event.kind == .drop { isLost[Int(event.message.index)] = true }
     var final = 0
@@ -82,10 +92,8 @@ private struct StopCensus {
     lastRound = final
   }
 
-  /// Nodes that retire, or knew in time to tell in the last round in which anybody told, and did not.
-  private var stopped: [Int] {
-    told.indices.filter { told[$0] > 0 && (last[$0] < lastRound || retired.contains($0)) && !wasAway[$0] }
-  }
+  /// Nodes that knew in time to tell in the last round in which anybody told, and did not.
+  private var stopped: [Int] { told.indices.filter { told[$0] > 0 && last[$0] < lastRound && !wasAway[$0] } }
   private var tellers: [Int] { told.indices.filter { told[$0] > 0 && !wasAway[$0] } }
 
   var isLeft: Bool { !stopped.isEmpty }

@@ -43,6 +43,8 @@ public struct SpreadMethod: Hashable, Sendable {
     case inVain(Int)
     /// After so many tellings, whatever became of them.
     case tellings(Int)
+    /// By the toss of a coin after each telling in vain, or after each at all where it `isBlind`.
+    case chance(oneIn: Int, isBlind: Bool)
     /// After some tellings, no fewer and no more than these.
     case between(Int, Int)
     /// Some that know no longer answer when they are asked.
@@ -68,9 +70,10 @@ extension SpreadMethod {
       let mailed = spread.tellings.count { $0.map { types.isNamed(timeline.message($0).type, .mails) } ?? false }
       missedByMail = timeline.nodes.count - spread.sources.count - mailed
     }
-    if census.fanout == nil || timeline.events.contains(where: { $0.kind == .retire }),
-      kind == .push || kind == .pushPull, !mailsFirst
-    {
+    if kind != .other, kind != .directMail, let rule = Stop(setIn: timeline) {
+      stop = kind == .pull ? .unanswered : rule
+      if spread.roundLength != nil { self.fanout = census.contactsPerNode }
+    } else if census.fanout == nil, kind == .push || kind == .pushPull, !mailsFirst {
       stop = Stop(of: spread, in: timeline, types)
       if stop != nil { self.fanout = census.contactsPerNode }
     } else if kind == .pull, !mailsFirst, census.everyoneAsks, Stop.leavesUnanswered(spread, in: timeline) {

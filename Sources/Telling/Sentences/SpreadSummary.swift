@@ -30,7 +30,8 @@ struct SpreadSummary: Sentence {
     if run.isWhole, !spread.isFinal, !spread.unreachedAlive.isEmpty, spread.barrier?.cut.stretch.isOpen != true {
       sentences.append(
         spread.isWalledIn
-          ? "No way over running nodes leads to the others." : "The run ends while more might still hear.")
+          ? "No way over running nodes leads to the others."
+          : spread.hasDiedOut ? "All that know have stopped telling." : "The run ends while more might still hear.")
     }
     if !run.isWhole { sentences.append("\(Wording.capitalised(words.part(run))).") }
     if let seed { sentences.append("Seed \(seed.number).") }
@@ -63,14 +64,17 @@ struct SpreadSummary: Sentence {
   /// The same in any case.
   private var anyContacts: String { contacts ?? (ground == nil ? "others" : "neighbours") }
 
+  private var each: String { spread.spread.roundLength == nil ? "again and again" : "each round" }
+
   /// What came of a rumor, which the method alone does not tell: residue and traffic (s and m of Demers et al. 1987). Empty
   /// for other spreads, whose headline says it.
   private var outcome: String {
     // Of a part of the run other numbers are told below the picture.
     guard method?.stop != nil, spread.traffic.sent > 0, run.isWhole else { return "" }
     let missed = spread.unreached.count
-    let reach = missed == 0 ? "All know" : "\(Wording.percent(missed, of: nodeCount)) are left out"
-    return "\(reach), at \(Wording.decimal(spread.traffic.sent, by: nodeCount)) messages a node."
+    let fate = spread.isFinal || spread.hasDiedOut ? "are left out" : "have not heard"
+    let reach = missed == 0 ? "All know" : "\(Wording.percent(missed, of: nodeCount)) \(fate)"
+    return "\(reach), at \(Wording.decimal(spread.traffic.sent, by: nodeCount)) tellings a node."
   }
 
   /// How a rumor ends: "stops after one telling in vain".
@@ -79,9 +83,10 @@ struct SpreadSummary: Sentence {
     case .inVain(1): "stops when it tells one that knew"
     case .inVain(let count): "stops after \(Wording.word(count)) in a row that knew"
     case .tellings(let count): "stops after \(Wording.count(count, "telling"))"
+    case .chance(let odds, let isBlind):
+      "stops with a chance of one in \(Wording.word(odds)) at each telling\(isBlind ? "" : " in vain")"
     case .unanswered: "some that know no longer answer"
     // What was seen of a few is not the rule that they follow.
-    case .between(let fewest, let most) where fewest == most: "stops after \(Wording.count(most, "telling"))"
     case .between: "stops after a while"
     }
   }
@@ -89,13 +94,14 @@ struct SpreadSummary: Sentence {
   private func methodSentence(_ words: Wording) -> String {
     if let method, let stop = method.stop {
       let others = anyContacts
+      let name = method.mailsFirst ? "Mail to all, then rumor mongering" : "Rumor mongering"
       if method.kind == .pull {
-        return "Rumor mongering by pull: each round, every node asks \(others), and \(stopPhrase(stop))."
+        return "\(name) by pull: \(each), every node asks \(others), and \(stopPhrase(stop))."
       }
       if method.kind == .pushPull {
-        return "Rumor mongering by push-pull: each round, nodes tell or ask \(others); a teller \(stopPhrase(stop))."
+        return "\(name) by push-pull: \(each), nodes tell or ask \(others); a teller \(stopPhrase(stop))."
       }
-      return "Rumor mongering by push: each round, a node that knows tells \(others), and \(stopPhrase(stop))."
+      return "\(name) by push: \(each), a node that knows tells \(others), and \(stopPhrase(stop))."
     }
     if let method, method.mailsFirst { return mendingSentence(method) }
     let others = contacts
@@ -132,7 +138,6 @@ struct SpreadSummary: Sentence {
       case .pull: "nodes\(spread.spread.roundLength == nil ? "" : " that do not know") ask \(others)"
       default: "nodes tell or ask \(others)"
       }
-    let each = spread.spread.roundLength == nil ? "again and again" : "each round"
     return "Mail to all, and anti-entropy: \(each), \(deed)."
   }
 }
