@@ -8,7 +8,7 @@ struct TickStep {
   private let unitLength: Int64
   /// The clock whose full seconds and minutes have the ticks; nil counts from the start of the run.
   private var clock: WallClock?
-  /// Into how many places of sixty its seconds are carried: none, minutes, or hours too.
+  /// Into how many places of sixty its seconds or minutes are carried.
   private var carries = 0
 
   private static let second: Int64 = 1_000_000
@@ -67,10 +67,11 @@ struct TickStep {
 
   private init(steps: Int64) { (microseconds, unit, unitLength) = (steps, "step", 1) }
 
-  /// The same steps as a stopwatch has them, "1:10:14", where seconds would have four digits by `end`.
+  /// The same steps as a stopwatch has them, "1:10:14", where seconds would have four digits by `end`, or minutes fill two hours.
   func onStopwatch(upTo end: Instant) -> TickStep {
-    guard unit == "s", clock == nil, end >= .seconds(1_000) else { return self }
     var step = self
+    if unit == "min", clock == nil, end.microseconds >= 2 * Self.hour { (step.unit, step.carries) = ("h:m", 1) }
+    guard unit == "s", clock == nil, end >= .seconds(1_000) else { return step }
     (step.unit, step.carries) = end.microseconds < Self.hour ? ("m:s", 1) : ("h:m:s", 2)
     return step
   }

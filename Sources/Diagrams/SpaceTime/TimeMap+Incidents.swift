@@ -48,7 +48,7 @@ extension TimeMap {
     self = torn
   }
 
-  /// With as many tears as give the largest scale, and little routine beside each; `pauses` come longest first.
+  /// With as many tears as gain a twentieth each, and little routine beside each; `pauses` come longest first.
   private init?(
     _ story: DrawnRun, tearingManyOf pauses: [Pause], before: Double = narrow.before, start: Double, length: Double
   ) {
@@ -56,7 +56,8 @@ extension TimeMap {
     func room(_ count: Int) -> Double { length - Double(count) * (fold + before + after) }
     func scale(_ count: Int) -> Double { room(count) / Double(story.rest(without: pauses.prefix(count))) }
     let counts = (0...pauses.count).prefix { room($0) >= length / 5 }
-    guard let count = counts.max(by: { scale($0) < scale($1) }), count > 0 else { return nil }
+    func worth(_ count: Int) -> Double { (0..<count).reduce(scale(count)) { worth, _ in worth * 0.95 } }
+    guard let count = counts.max(by: { worth($0) < worth($1) }), count > 0 else { return nil }
     let most = (pauses[count - 1].to - pauses[count - 1].from).microseconds / 3
     func span(_ pixels: Double) -> Elapsed { Elapsed(microseconds: max(min(Int64(pixels / scale(count)), most), 1)) }
     let hidden = pauses.prefix(count).map { (from: $0.from + span(before), to: $0.to - span(after)) }
