@@ -9,6 +9,8 @@ package struct CopiesApart: Hashable, Fact {
     /// Of the message that brings it; nil where none has just arrived.
     package let source: NodeID?
     package let type: LabelID?
+    /// Whether that is a write on its usual way.
+    package let isWrite: Bool
   }
 
   package let key: LabelID
@@ -121,6 +123,6 @@ extension RunFacts {
     let node = events[learned[0]].node
     let cause = events[then.lowerBound..<learned[0]].last { $0.node == node && [.receive, .request].contains($0.kind) }
     let message = cause.flatMap { $0.kind == .receive ? timeline.message($0.message) : nil }
-    return .init(node: node, source: message?.source, type: message?.type)
+    return .init(node: node, source: message?.source, type: message?.type, isWrite: message?.messageClass == .append)
   }
 }

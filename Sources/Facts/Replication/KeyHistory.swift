@@ -95,7 +95,7 @@ package struct KeyHistory: Hashable, Sendable {
     }
     guard let mishaps else { return histories }
     let hints = HeldHints.all(in: facts)
-    for place in histories.indices { histories[place].enter(mishaps, beside: hints, in: timeline) }
+    for place in histories.indices { histories[place].enter(mishaps, beside: hints, in: facts) }
     return histories
   }
 
@@ -109,9 +109,9 @@ package struct KeyHistory: Hashable, Sendable {
     contents[change(of: node, by: instant)?.contents ?? 0].values.contains { $0 == value }
   }
 
-  private mutating func enter(_ mishaps: WriteMishaps, beside hints: [HeldHints], in timeline: Timeline) {
-    misses = mishaps.misses(in: self, of: timeline)
-    losses = mishaps.losses(in: self, beside: hints, of: timeline)
+  private mutating func enter(_ mishaps: WriteMishaps, beside hints: [HeldHints], in facts: RunFacts) {
+    misses = mishaps.misses(in: self, at: facts.cuts, of: facts.timeline)
+    losses = mishaps.losses(in: self, beside: hints, of: facts.timeline)
     let lost = Set(losses.map(\.request))
     for (node, own) in changes {
       for place in own.indices where own[place].request.map(lost.contains) == true {

@@ -9,6 +9,8 @@ package struct MissedCopy: Hashable, Sendable, Fact {
   let value: LabelID?
   package let node: NodeID
   /// When it would have arrived.
+  let due: Instant
+  /// The same, or the end of the cut that stops it, if that is sooner.
   package let at: Instant
   package let cause: DropCause
   /// Whether a client asks to read the key from then on, as far as the run is seen.
@@ -18,7 +20,7 @@ package struct MissedCopy: Hashable, Sendable, Fact {
     Claim(
       "copy is missed",
       [
-        .init("key", .text(key)), .init("text", .text(request)), .init("node", .node(node)), .init("at", .time(at)),
+        .init("key", .text(key)), .init("text", .text(request)), .init("node", .node(node)), .init("at", .time(due)),
         .init("cause", .word("\(cause)")), .init("read_later", .flag(isReadLater)),
       ])
   }
@@ -82,8 +84,8 @@ struct WriteMishaps {
     }
   }
 
-  /// In order. A node misses nothing that it holds already. O(drops · log changes).
-  func misses(in history: KeyHistory, of timeline: Timeline) -> [MissedCopy] {
+  /// In order. A node misses nothing that it holds already. O(drops · (cuts + log changes)).
+  func misses(in history: KeyHistory, at cuts: [Cut], of timeline: Timeline) -> [MissedCopy] {
     drops[history.key, default: []].compactMap { index, request in
       let (drop, value) = (timeline.events[index], timeline.value(ofEvent: request))
       let node = timeline.message(drop.message).target
@@ -91,8 +93,13 @@ struct WriteMishaps {
         results[request].map { $0 == history.change(of: node, by: drop.time)?.contents }
         ?? history.holds(value, on: node, at: drop.time)
       guard history.keepers.contains(node), !hasIt else { return nil }
+      let asked = timeline.events[request]
+      let ends = cuts.filter {
+        $0.stretch.from <= drop.time && asked.time <= $0.stretch.to && $0.separates(asked.node, from: node)
+      }.map(\.stretch.to)
+      let stopped = drop.cause == .partition ? min(ends.max() ?? .never, drop.time) : drop.time
       return MissedCopy(
-        key: history.key, request: timeline.events[request].label, value: value, node: node, at: drop.time,
+        key: history.key, request: asked.label, value: value, node: node, due: drop.time, at: stopped,
         cause: drop.cause, isReadLater: lastReads[history.key].map { $0 >= drop.time } ?? false)
     }
   }

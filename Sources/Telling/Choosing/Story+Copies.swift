@@ -9,6 +9,10 @@ extension Story {
     guard facts.violations.isEmpty else { return nil }
     if let loss = copies.losses.first { return LosesLastCopy(loss: loss) }
     if let write = copies.strandedWrite { return StandInsAcknowledge(write: write) }
+    let lasting = copies.differences.filter(\.stretch.isOpen)
+    if lasting.count > 1, lasting.first == copies.differences.first, lasting[0].falls.isEmpty, !facts.hasSteadyClients {
+      return CopiesOfKeysDiffer(lasting: lasting)
+    }
     if let longest = copies.differences.first { return CopiesDiffer(apart: longest) }
     return store.divergences.isEmpty ? CopiesAgree(divergences: Count("divergences", 0)) : nil
   }

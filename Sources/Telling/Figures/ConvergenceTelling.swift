@@ -105,7 +105,7 @@ package struct ConvergenceTelling {
     let chief =
       reunion?.divergence ?? store.divergence(withMostOf: losses) ?? store.divergences.first(where: \.stretch.isOpen)
       ?? store.divergences.max { $0.stretch.length < $1.stretch.length }
-    let after = chief.flatMap(facts.reconvergence)
+    let after = chief.flatMap(facts.reconvergence).flatMap { reunion != nil || store.isHeldUp(by: $0) ? $0 : nil }
     let own =
       story.lastingDifference(in: store, insteadOf: usual) ?? Self.headline(of: store, insteadOf: usual, after: after)
     (lesson, headline) = (own, own?.title(in: story.words).map { story.words.opened($0) } ?? caption.headline)
@@ -124,7 +124,7 @@ package struct ConvergenceTelling {
     }
     // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point, as one conflict does.
     let all = story.replicationRemarks(in: part)
-    let conflict = all.first { $0.sentence is FindsConflict }?.sentence as? FindsConflict
+    let conflict = all.filter { $0.sentence is FindsConflict }.max { $0.weight < $1.weight }?.sentence as? FindsConflict
     let drafts = all.filter { ($0.sentence as? FindsConflict).map { $0.conflict == conflict?.conflict } ?? true }.filter
     {
       !($0.sentence is AgreeAgain || $0.sentence is AgreeAfterHeal || $0.sentence is CompareTrees
@@ -253,6 +253,12 @@ package struct ConvergenceTelling {
 }
 
 extension Replication {
+  /// False of a replica that is back, but neither the last to catch up nor a writer of what that one lacked.
+  fileprivate func isHeldUp(by after: Reconvergence) -> Bool {
+    guard case .outage(let outage) = after.obstacle, outage.node != after.catchUp.node else { return true }
+    return writes.contains { $0.node == outage.node && $0.key == after.catchUp.key && $0.at <= outage.stretch.to }
+  }
+
   /// That in which most of them are given up, the longest of equals; nil without any.
   fileprivate func divergence(withMostOf losses: [LostWrite]) -> Divergence? {
     let counted = divergences.map { one in (count: losses.count { one.stretch.covers($0.givenUp) }, divergence: one) }

@@ -30,13 +30,28 @@ struct CopiesDiffer: Headline, Remark {
     let (key, length) = (words.text(apart.key, limit: 16), Wording.length(of: apart.stretch))
     if apart.stretch.isOpen { return say("The copies of ", "\(key) still differ", " \(words.atTheEnd).") }
     guard let last = apart.mending else { return say("The copies of ", "\(key) agree again", " after \(length).") }
-    let deed = last.type.flatMap { words.deed(ofType: $0)?.deed } ?? type(in: words).map { "has just sent it \($0)" }
+    let deed =
+      last.isWrite
+      ? "has just sent it a write"
+      : last.type.flatMap { words.deed(ofType: $0)?.deed } ?? type(in: words).map { "has just sent it \($0)" }
     let cause = last.source.flatMap { source in deed.map { ": \(words.name(source)) \($0)" } } ?? ""
     return say("", "\(words.name(last.node)) is the last to catch up", " on \(key)\(cause).")
   }
 
   private func type(in words: Wording) -> String? {
     apart.mending?.type.map { "“\(words.type(words.text($0), limit: 20))”" }
+  }
+}
+
+/// "Copies of x and y still differ at the end".
+struct CopiesOfKeysDiffer: Headline {
+  /// Of different keys, none with an end.
+  let lasting: [CopiesApart]
+
+  func wordings(in words: Wording) -> [String] {
+    [Wording.join(lasting.map { words.text($0.key, limit: 24) }), Wording.count(lasting.count, "key")].map {
+      "Copies of \($0) still differ \(words.atTheEnd)"
+    }
   }
 }
 
