@@ -71,12 +71,16 @@ struct CopiesFigureTests {
     for offer in offers { #expect(hints.contains { $0.node == offer.node && $0.stretch.holds(at: offer.time) }) }
     #expect(!hints.contains { $0.stretch.isOpen })
     let items = try scene(timeline, enlarges: false).items
-    let changed = zip(timeline.events, timeline.events.dropFirst()).filter {
-      $0.kind == .receive && $1.kind == .learn && timeline.text(timeline.message($0.message).type) == "handoff"
+    func changed(by types: String...) -> Set<String> {
+      let steps = zip(timeline.events, timeline.events.dropFirst()).filter { $0.kind == .receive && $1.kind == .learn }
+      return Set(
+        steps.filter { types.contains(timeline.text(timeline.message($0.0.message).type)) }.map {
+          timeline.name($1.node)
+        })
     }
-    #expect(
-      Set(items.filter { $0.tag.style == "handoff" }.compactMap(\.tag.node))
-        == Set(changed.map { timeline.name($1.node) }))
+    // A stand-in that is asked to read may repair a copy with what it holds.
+    let arrows = Set(items.filter { $0.tag.style == "handoff" }.compactMap(\.tag.node))
+    #expect(arrows.isSuperset(of: changed(by: "handoff")) && arrows.isSubset(of: changed(by: "handoff", "repair")))
     let rows = items.filter { $0.tag.style == "stand-in" }
     #expect(Set(rows.compactMap(\.tag.node)) == Set(offers.map { timeline.name($0.node) }))
   }

@@ -18,6 +18,10 @@ struct ContentRows {
 
   /// What a picture has, for its legend.
   struct Drawn {
+    enum Sign { case miss, absence }
+
+    /// Those beside which the plot itself says what they are.
+    var named: Set<Sign> = []
     var looks: Set<ContentLook> = []
     var causes: Set<KeyHistory.Cause> = []
     /// The tints of values, each once; none in rows by replica.

@@ -8,7 +8,8 @@ enum ConvergenceLegend {
   private static let mostUnremarked = 20
 
   static func entries(_ drawn: ContentRows.Drawn, _ theme: Theme) -> [Page.LegendEntry] {
-    var entries = [ContentLook.apart, .same, .siblings, .absent].filter(drawn.looks.contains).map { look in
+    let looks = [ContentLook.apart, .same, .siblings] + (drawn.named.contains(.absence) ? [] : [.absent])
+    var entries = looks.filter(drawn.looks.contains).map { look in
       let tints = drawn.tints[look, default: []].filter { !theme.lostTints.contains($0) }.prefix(Theme.usualTints)
       let isOfRunning = look == .same && drawn.endsApart != nil && drawn.looks.contains(.absent)
       let words =
@@ -37,7 +38,7 @@ enum ConvergenceLegend {
         cause.draw(at: point + Point(5, 0), kind: .legend, node: nil, on: &canvas)
       }
     }
-    if drawn.hasMisses {
+    if drawn.hasMisses, !drawn.named.contains(.miss) {
       entries.append(
         Page.LegendEntry(words: "a write is missed", swatchWidth: 8) { $0.drawMiss(at: $1 + Point(4, 0), Tag(.legend)) }
       )

@@ -46,18 +46,21 @@ extension KeyBlock {
     return labels
   }
 
-  /// "misses x=2" behind each cross, where the cell has room.
+  /// "misses x=2" behind each cross, where the cell has room for that and for its value.
   func labelMisses(
-    _ cells: [[Cell]], taking marks: inout [[ClosedRange<Double>]], ground: (Cell) -> Color, on canvas: inout Canvas
+    _ cells: [[Cell]], taking marks: inout [[ClosedRange<Double>]], ground: (Cell) -> Color,
+    _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
   ) {
     for miss in misses {
       let (words, start) = ("misses \(story.text(miss.request, limit: 24))", x(miss.at) + 7)
       let place = start...(start + canvas.width(words, size: Metrics.smallSize) + 3)
       guard let lane = order.firstIndex(of: miss.node), takesWords(lane..<lane + 1),
         !marks[lane].contains(where: place.overlaps),
-        let cell = cells[lane].first(where: { $0.along.shared(with: place) == place })
+        let cell = cells[lane].first(where: { $0.along.shared(with: place) == place }),
+        cell.along.upperBound - cell.along.lowerBound > place.upperBound - start + room(for: cell.holding, canvas)
       else { continue }
       marks[lane].append(place)
+      drawn.named.insert(.miss)
       canvas.clearHatch(
         behind: Rect(minX: start, minY: middle(lane) - 5, maxX: place.upperBound - 3, maxY: middle(lane) + 5),
         to: ground(cell))
@@ -66,6 +69,12 @@ extension KeyBlock {
         words, size: Metrics.smallSize, color: color, at: Point(start, middle(lane) + 3.7), halo: ground(cell),
         Tag(.stripText, node: name(lane), style: "missed"))
     }
+  }
+
+  /// For its words, and a cross.
+  private func room(for holding: Holding, _ canvas: Canvas) -> Double {
+    guard case .value(let number) = holding else { return holding == .nothing ? 0 : 56 }
+    return canvas.width(row.wordings(of: number)[0], size: Metrics.noteSize, weight: .semibold) + 18
   }
 
   /// Says once what a blank is, where one is large.
@@ -160,7 +169,7 @@ extension KeyBlock {
     return rooms.filter { takesWords(Range($0.lanes)) }
   }
 
-  /// At the left of the largest room that takes the words, or else what stands for them; returns where, if one did.
+  /// At the left of the largest room that takes the words (where all agree, of the first large one), or else what stands for them; returns where, if one did.
   private func label(
     _ cell: Cell, in rooms: [Room], ground: Color, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
   )
@@ -180,15 +189,20 @@ extension KeyBlock {
       let weight: TextRun.Weight = words == wordings[0] ? .semibold : .regular
       let width = canvas.width(words, size: Metrics.smallSize, weight: weight)
       let fitting = rooms.filter { $0.width >= width + 4 }
-      // Behind the cross of a missed write, "down" would be read as a crash.
-      let first = style == "absent" && !misses.isEmpty ? fitting.first : nil
-      guard let room = first ?? fitting.max(by: { $0.size < $1.size }) else {
-        continue
-      }
+      let least = (fitting.map(\.size).max() ?? 0) / (cell.isApart ? 1 : 3)
+      guard
+        let room = fitting.filter({ $0.size >= least }).min(by: {
+          ($0.along.lowerBound, $1.size) < ($1.along.lowerBound, $0.size)
+        })
+      else { continue }
       let isTall = y(room.lanes.upperBound + 1) - y(room.lanes.lowerBound) >= 2 * Self.lineHeight
       let size = isTall && room.width >= width * 1.2 + 12 ? Metrics.noteSize : Metrics.smallSize
       let middle = (y(room.lanes.lowerBound) + y(room.lanes.upperBound + 1)) / 2
-      let left = room.along.lowerBound + min(5, (room.width - width) / 2)
+      // Right behind a cross or its words, a value would be read as what is missed, and "down" as a crash.
+      let followsMiss = misses.contains {
+        order[room.lanes].contains($0.node) && (0...90).contains(room.along.lowerBound - x($0.at))
+      }
+      let left = room.along.lowerBound + min(followsMiss ? 40 : 5, (room.width - width) / 2)
       let box = Rect(
         minX: left, minY: middle - size / 2, maxX: left + width * size / Metrics.smallSize, maxY: middle + size / 2)
       if isHatched { canvas.clearHatch(behind: box, to: ground) }
@@ -196,7 +210,11 @@ extension KeyBlock {
         words, size: size, weight: weight, color: color,
         at: Point(left, middle + size * 0.35),
         halo: isHatched ? ground : nil, Tag(.stripText, node: name(room.lanes.lowerBound), style: style))
-      if case .value = holding { drawn.note(words) }
+      if case .value = holding {
+        drawn.note(words)
+      } else if story.outagesInWindow.allSatisfy(\.isDown) {
+        drawn.named.insert(.absence)
+      }
       return box
     }
     return nil

@@ -150,9 +150,9 @@ struct KeyBlock {
     }
     // What is lost comes before all other words.
     let lost = drawRequests(of: [.lostWrite], beside: [], taking: &marks, grounds: grounds, on: &canvas)
+    labelMisses(cells, taking: &marks, ground: color, &drawn, on: &canvas)
     let labels = drawLabels(cells, without: marks, beside: lost, ground: color, &drawn, on: &canvas)
     _ = drawRequests(of: [.write, .deletion], beside: labels, taking: &marks, grounds: grounds, on: &canvas)
-    labelMisses(cells, taking: &marks, ground: color, on: &canvas)
     labelBlank(cells, without: marks, on: &canvas)
   }
 

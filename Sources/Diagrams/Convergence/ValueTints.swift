@@ -25,7 +25,7 @@ extension ContentRow {
     var tints = theme.valueTints
     if !reds.isEmpty {
       tints[2] = theme.appendFill.mixed(with: theme.client, by: 0.16)
-      tints.swapAt(4, 7)
+      tints.swapAt(3, 7)
     }
     return others.mapValues { tints[$0] }.merging(reds.mapValues { theme.lostTints[$0] }) { $1 }
   }
@@ -52,7 +52,7 @@ extension Theme {
   var valueTints: [Color] {
     if isGrey { return [0.12, 0.22, 0.32, 0.42, 0.17, 0.27, 0.37, 0.085].map { paper.mixed(with: ink, by: $0) } }
     let mixtures = [
-      (appendFill, append, 0.15), (askFill, failFill, 0.55), (askFill, yesFill, 0.5), (clientFill, client, 0.11),
+      (askFill, failFill, 0.55), (askFill, yesFill, 0.5), (appendFill, append, 0.2), (clientFill, client, 0.11),
       (askFill, ask, 0.16),
     ]
     return [askFill, appendFill, clientFill] + mixtures.map { $0.mixed(with: $1, by: $2) }
