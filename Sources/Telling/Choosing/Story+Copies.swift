@@ -19,7 +19,9 @@ extension Story {
 
   /// The weightiest first: what the headline says, what clients see in the `part` of the run, what the longest difference comes of, and how further ones end.
   func remarks(on copies: Copies, in part: ClosedRange<Instant>?) -> [Draft] {
-    let (endings, stranded) = (endings(of: copies.differences), copies.strandedWrite)
+    let endings = endings(
+      of: copies.differences.filter { apart in !copies.losses.contains { $0.at == apart.stretch.to } })
+    let stranded = copies.strandedWrite
     let sloppy = copies.quorumsOfStandIns.filter { part?.contains($0.at) ?? true }
     let write = (stranded ?? sloppy.first { $0.kind == .write }).map {
       Draft(StandInsAcknowledge(write: $0), at: $0.at, Weight.agreeAgain)

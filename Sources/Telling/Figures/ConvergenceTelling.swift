@@ -183,7 +183,9 @@ package struct ConvergenceTelling {
     if let after { return AgreeAfterFault(after: after) }
     if let longest = store.divergences.max(by: { $0.stretch.length < $1.stretch.length }),
       !store.divergences[0].stretch.isEarlier,
-      let conflict = store.conflicts.first(where: { $0.leavesSiblings && longest.stretch.covers($0.at) })
+      let conflict = store.conflicts.last(where: { $0.leavesSiblings && longest.stretch.covers($0.at) }),
+      // A later write may replace them.
+      !store.writes.contains(where: { $0.at > conflict.at })
     {
       return AgreeOnSiblings(conflict: conflict, longest: longest)
     }
