@@ -115,8 +115,8 @@ struct ColumnsLayout {
     var y = top
     for (row, run) in zip(sheet.data.rows, runs) {
       var words = row.remark.isEmpty ? "" : "\(row.label): \(row.remark)."
-      if !run.wordsOnCut.isEmpty { words += " " + run.wordsOnCut }
       if axis.cuts(row) { words += " \(row.label) goes on to \(row.run.end), off this axis." }
+      if case let cut = run.wordsOnCut(below: sheet.data.subtitle), !cut.isEmpty { words += " " + cut }
       if run.story == nil { words += " Nothing of \(row.label) lies on the axis." }
       for runs in sheet.wrapped(
         words, size: Own.remarkSize, width: Own.remarkWidth, color: canvas.theme.ink, on: canvas)

@@ -32,10 +32,11 @@ extension CompactRun {
     }
   }
 
-  /// "Cut in seed 1: {A, B} | {C}.": what a bar does not show. Empty unless there is just one.
-  var wordsOnCut: String {
+  /// "Cut in seed 1: {A, B} | {C}.": what a bar does not show. Empty unless there is just one, of which the `subtitle` does not say it.
+  func wordsOnCut(below subtitle: String) -> String {
     guard let story, case let cuts = story.cutsInWindow, cuts.count == 1 else { return "" }
-    return "Cut in \(row.label): \(GroupsTelling(row.facts.withShortNames()).label(of: cuts[0]))."
+    let sides = GroupsTelling(row.facts.withShortNames()).label(of: cuts[0])
+    return subtitle.contains(sides) ? "" : "Cut in \(row.label): \(sides)."
   }
 
   func drawCutBars(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {

@@ -36,6 +36,8 @@ struct CompactRun {
   /// Up to this many messages are drawn in one run, and up to this many with routine replies.
   static let mostArrows = 320
   static let mostWithReplies = 60
+  /// More crosses hide the lanes, where no wall gathers them.
+  private static let mostStopped = 24
   /// Of more than these, the sieves leave little anyway.
   private static let mostTraced = 20_000
   /// Routine messages need this many pixels each.
@@ -92,15 +94,16 @@ struct CompactRun {
       arrows = arrows.filter(Traceability(arrows, of: story, effects, advance: advance).canFollow)
     }
     if isPlain { arrows.removeAll { $0.fate == .lost(.down) } }
-    if hasUpkeep, walled == nil || !(time?.folds.isEmpty ?? true) { thinStoppedRounds() }
+    let isThicket = walled == nil && arrows.count { $0.fate == .lost(.partition) } > Self.mostStopped
+    if hasUpkeep, isThicket || !(time?.folds.isEmpty ?? true) { thinStoppedRounds(to: isThicket ? 150 : 20) }
     untraced = before - arrows.count
     guard isCrowded(1) else { return }
     for place in Self.sieves.indices.dropFirst() where isCrowded(place) { sift(with: place) }
   }
 
-  /// Of the rounds that a long cut stops, leaves those whose crosses stand apart; far apart where no wall gathers them.
-  private mutating func thinStoppedRounds() {
-    let least = Elapsed(microseconds: Int64(min((walled == nil ? 150 : 20) / axis.scale, 1e18)))
+  /// Of the rounds that a long cut stops, leaves those whose crosses stand so many `pixels` apart.
+  private mutating func thinStoppedRounds(to pixels: Double) {
+    let least = Elapsed(microseconds: Int64(min(pixels / axis.scale, 1e18)))
     var last: [[NodeID]: Instant] = [:]
     arrows = arrows.filter { arrow in
       guard arrow.messageClass == .append, arrow.fate == .lost(.partition) else { return true }

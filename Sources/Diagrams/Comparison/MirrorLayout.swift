@@ -91,7 +91,8 @@ struct MirrorLayout {
     let ends = sheet.data.rows.filter { axis.cuts($0) }.map {
       "\($0.label) goes on to \($0.run.end), off this axis."
     }
-    return ([laneNames.key] + runs.map(\.wordsOnCut) + ends + [sheet.data.method, sheet.leftOut(runs)]).joined(
+    let cuts = runs.map { $0.wordsOnCut(below: sheet.data.subtitle) }
+    return ([laneNames.key] + cuts + ends + [sheet.data.method, sheet.leftOut(runs)]).joined(
       separator: " ")
   }
 }
