@@ -50,11 +50,9 @@ extension Canvas {
 
   /// An upright arrow, from a node that has something to a copy that lacked it.
   mutating func drawDelivery(from start: Point, to end: Double, _ tag: Tag) {
-    let (tip, back, color) = (
-      Point(start.x, end), start.y > end ? 5.0 : -5, theme.client.mixed(with: theme.ink, by: 0.4)
-    )
+    let (tip, back) = (Point(start.x, end), start.y > end ? 5.0 : -5)
     let head = Path.polyline([tip + Point(-3, back), tip, tip + Point(3, back)])
-    stroke(Path(Path.line(start, tip).elements + head.elements), color, width: 1.3, tag, in: .lane)
+    stroke(Path(Path.line(start, tip).elements + head.elements), theme.ink, width: 1.3, tag, in: .lane)
   }
 
   /// Where a write fails to arrive.

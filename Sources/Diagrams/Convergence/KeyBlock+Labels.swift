@@ -117,7 +117,9 @@ extension KeyBlock {
         let width = canvas.width(words, size: size, weight: .semibold)
         let sides = write.cause.places(ofWords: width, at: along, in: time)
         let next = changes(lane).first { $0.at > write.at && row.original(of: $0.contents) != write.contents }
-        let own = sides.filter { $0.lowerBound > along && $0.upperBound <= x(next?.at ?? story.to) }
+        // Right before a cross, it would be read as what is missed.
+        let cross = misses.first { $0.node == order[lane] && $0.at > write.at }.map { x($0.at) } ?? .infinity
+        let own = sides.filter { $0.lowerBound > along && $0.upperBound <= min(x(next?.at ?? story.to), cross - 16) }
         // Only what is lost is worth hiding a whole cell, or standing on another value.
         let places =
           own

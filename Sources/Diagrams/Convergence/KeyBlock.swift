@@ -194,13 +194,20 @@ struct KeyBlock {
     return passed
   }
 
+  /// It skips the bar below a strip, on which it would not be seen.
+  private func drawPointer(to tip: Point, _ tag: Tag, on canvas: inout Canvas) {
+    for (from, to) in headHeight == 0 ? [(top - 4, tip.y)] : [(top - headHeight - 4, top - 6), (top - 3, tip.y)] {
+      canvas.stroke(
+        .line(Point(tip.x, from), Point(tip.x, to)), canvas.theme.ink, width: 0.9, dash: [2, 1.6], tag, in: .lane)
+    }
+  }
+
   /// Returns where they end.
   private func drawPointers(from discs: [Discs.Disc], on canvas: inout Canvas) -> [(x: Double, lane: Int)] {
     let pointers = discs.compactMap { disc in disc.node.flatMap(order.firstIndex).map { (x: x(disc.at), lane: $0) } }
     for (along, lane) in pointers {
       let (tip, tag) = (Point(along, middle(lane)), Tag(.connector, node: name(lane), style: "pointer"))
-      canvas.stroke(
-        .line(Point(along, top - headHeight - 4), tip), canvas.theme.ink, width: 0.9, dash: [2, 1.6], tag, in: .lane)
+      drawPointer(to: tip, tag, on: &canvas)
       // The mark of a write is end enough.
       if changes(lane).contains(where: { $0.cause != .heard && abs(x($0.at) - along) < 7 }) { continue }
       if misses.contains(where: { x($0.at) == along }) { continue }
@@ -211,8 +218,7 @@ struct KeyBlock {
     let isPartial = row.keepers.count < story.timeline.nodes.count
     let passing = discs.filter { isPartial && $0.node == nil && $0.at < story.to }.map { x($0.at) }
     for along in passing {
-      let line = Path.line(Point(along, top - headHeight - 4), Point(along, bottom + 7))
-      canvas.stroke(line, canvas.theme.ink, width: 0.9, dash: [2, 1.6], Tag(.connector, style: "pointer"), in: .lane)
+      drawPointer(to: Point(along, bottom + 7), Tag(.connector, style: "pointer"), on: &canvas)
     }
     return pointers + passing.map { ($0, order.count) }
   }

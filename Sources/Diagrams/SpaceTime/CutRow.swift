@@ -82,6 +82,8 @@ struct CutRow {
     canvas.text(
       cuts.count == 1 && crowds.isEmpty ? "cut" : "cuts", size: Metrics.smallSize, color: theme.muted,
       at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
+    // In the last row, cuts may lie on each other.
+    var plates: [Rect] = []
     for (cut, row) in cuts {
       let rect = time.block(max(cut.stretch.from, story.from), min(cut.stretch.to, story.to), row: row, below: y)
       let area = Path.roundedRect(rect, radius: 2)
@@ -104,10 +106,10 @@ struct CutRow {
         })
       else { continue }
       let width = canvas.width(text, size: Metrics.labelSize, weight: .semibold)
-      canvas.fill(
-        .rect(Rect(center: room.center, width: min(width + 8, room.width), height: rect.height)), theme.failFill,
-        Tag(.knockout),
-        in: .band)
+      let plate = Rect(center: room.center, width: min(width + 8, room.width), height: rect.height)
+      if plates.contains(where: { $0.minY == plate.minY && $0.minX < plate.maxX && plate.minX < $0.maxX }) { continue }
+      plates.append(plate)
+      canvas.fill(.rect(plate), theme.failFill, Tag(.knockout), in: .band)
       canvas.text(
         text, size: Metrics.labelSize, weight: .semibold, color: theme.fail,
         at: Point(room.center.x, room.center.y + 4), anchor: .middle, Tag(.stripText))
