@@ -16,9 +16,9 @@ extension RunFacts {
   package func lease(of node: NodeID, at time: Instant) -> Lease? {
     let majority = Episodes(of: self).majority(of: node, at: time)
     guard dialect.capabilities.has(.leases), clocks.isEmpty, majority.isKnown, majority.voters.isEmpty,
-      let granted = setting("lease").flatMap({ Elapsed(parsing: $0) })
+      let granted = header.setting("lease").flatMap({ Elapsed(parsing: $0) })
     else { return nil }
-    let length = granted - (setting("margin").flatMap { Elapsed(parsing: $0) } ?? .zero)
+    let length = granted - (header.setting("margin").flatMap { Elapsed(parsing: $0) } ?? .zero)
     // Where a lease has a message of its own, no other answer grants it.
     let types = MessageTypes(timeline, dialect.capabilities)
     let grants = Set(timeline.messages.lazy.filter { $0.messageClass == .other }.map(\.type))

@@ -8,7 +8,7 @@ package struct Pace: Hashable, Fact {
 
   package init?(of header: Header) {
     func setting(_ key: String) -> ClosedRange<Elapsed>? {
-      header.settings.first { $0.key == key }.flatMap { elapsedRange($0.value) }
+      header.setting(key).flatMap(elapsedRange)
     }
     guard let heartbeat = setting("heartbeat"), let timeout = setting("electionTimeout"),
       let latency = setting("latency")

@@ -98,7 +98,7 @@ extension RunFacts {
   /// Where reads and writes have quorums: who may answer for each key, and how many have to for the smaller of the two. O(events).
   private var copies: (sets: Set<[NodeID]>, needed: Int) {
     let holders = Set(Quorums(of: timeline, in: dialect).all.compactMap(\.access?.holders))
-    let hasStandIns = setting("sloppy") == "on"
+    let hasStandIns = header.setting("sloppy") == "on"
     let sizes = [QuorumPhase.read, .write].map { dialect.quorums($0, of: timeline)[nodes.count] }
     return (hasStandIns || holders.isEmpty ? [nodeIDs] : holders, min(sizes[0], sizes[1]))
   }

@@ -18,7 +18,7 @@ extension RunFacts {
   }
 }
 
-extension RunFacts {
-  /// What the header says of a setting; nil where it does not have it.
-  func setting(_ key: String) -> String? { header.settings.first { $0.key == key }?.value }
+extension Header {
+  /// What it says of a setting; nil where it does not have it.
+  func setting(_ key: String) -> String? { settings.first { $0.key == key }?.value }
 }

@@ -5,7 +5,7 @@ import Telling
 import Testing
 import Timelines
 
-/// The line under the headline of a rumor and of anti-entropy: the rule by which nodes stop is read off the run, and the
+/// The line under the headline of a rumor and of anti-entropy: the rule by which nodes stop is the one that was set, and the
 /// numbers are those of the run.
 struct SpreadSubtitleTests {
   private func run(_ name: String, seed: UInt64, _ overrides: [String]) throws -> (subtitle: String, spread: Spread) {

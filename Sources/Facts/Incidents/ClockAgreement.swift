@@ -32,7 +32,7 @@ package struct ClockAgreement {
     let rounds = nodes.indices.flatMap { row in nodes.indices.map { least[row][$0] + least[$0][row] } }
     let longest = rounds.max() ?? 0
     // An import knows of lines that bound clocks and are no messages.
-    let told = facts.setting("clocks-within-us").flatMap { UInt32($0) }.map { Int64($0) }
+    let told = facts.header.setting("clocks-within-us").flatMap { UInt32($0) }.map { Int64($0) }
     error = [longest < unknown ? longest / 2 : nil, told].compactMap(\.self).min().map { Elapsed(microseconds: $0) }
   }
 }

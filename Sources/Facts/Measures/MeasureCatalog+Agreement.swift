@@ -79,7 +79,7 @@ extension MeasureCatalog {
 extension RunFacts {
   /// Those that wait for a decision: all, but for the last 2F + 1 where the settings make these mere `acceptors`, whom nobody tells.
   fileprivate var deciders: ArraySlice<NodeID> {
-    let most = min(setting("acceptors").flatMap { Int($0) } ?? 0, nodes.count - 1)
+    let most = min(header.setting("acceptors").flatMap { Int($0) } ?? 0, nodes.count - 1)
     return nodeIDs.dropLast(max(most.isMultiple(of: 2) && most > 0 ? most - 1 : most, 0))
   }
 

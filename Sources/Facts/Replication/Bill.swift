@@ -47,7 +47,7 @@ package struct Bill: Hashable, Sendable {
   }
 
   private mutating func weighEverything(_ exchange: Exchange, _ facts: RunFacts) {
-    let (timeline, flow) = (facts.timeline, facts.setting("flow"))
+    let (timeline, flow) = (facts.timeline, facts.header.setting("flow"))
     let senders = (flow == "pull" ? [] : [exchange.initiator]) + (flow == "push" ? [] : [exchange.peer])
     var held = senders.map { _ in [LabelID: Int]() }
     var smallest: Int?
@@ -90,7 +90,7 @@ extension Bill: Fact {
 
 extension RunFacts {
   /// How many keys all replicas of a store hold from the start; no event tells of them.
-  fileprivate var preloadedKeys: Int { min(max(setting("preload").flatMap { Int($0) } ?? 0, 0), 1 << 30) }
+  fileprivate var preloadedKeys: Int { min(max(header.setting("preload").flatMap { Int($0) } ?? 0, 0), 1 << 30) }
 
   /// Whether it is one of those: "k001" … with as many digits as the last needs.
   package func isPreloaded(_ key: String) -> Bool {

@@ -63,7 +63,7 @@ package struct Ground: Hashable, Sendable {
       guard let round = spread.round(of: time), let distance = distances[Int(node.index)] else { return false }
       return distance == 0 ? round == 0 : round >= distance
     }
-    guard shape == .smallWorld, let degree = facts.setting("degree").flatMap({ Int($0) }) else { return }
+    guard shape == .smallWorld, let degree = facts.header.setting("degree").flatMap({ Int($0) }) else { return }
     shortcuts = all.filter { min($0.second - $0.first, count - $0.second + $0.first) > max(degree / 2, 1) }
     let tellings = spread.tellings.compactMap { $0.map(facts.timeline.message) }
     jumps = tellings.count { shortcuts.contains(Link(Int($0.source.index), Int($0.target.index))) }
@@ -84,8 +84,8 @@ package struct Ground: Hashable, Sendable {
   }
 
   private static func shape(_ facts: RunFacts) -> Shape? {
-    if facts.setting("edges")?.isEmpty == false { return .given }
-    switch facts.setting("topology") {
+    if facts.header.setting("edges")?.isEmpty == false { return .given }
+    switch facts.header.setting("topology") {
     case "grid": return .grid(columns: Int(Double(facts.nodes.count).squareRoot().rounded(.up)))
     case "ring": return .ring
     case "small-world": return .smallWorld
@@ -107,7 +107,7 @@ package struct Ground: Hashable, Sendable {
       // The header has the names whole.
       let (prefix, suffix) = (facts.sharedName?.prefix ?? "", facts.sharedName?.suffix ?? "")
       let places = Dictionary(nodes.map { (prefix + facts.nodes[$0] + suffix, $0) }) { first, _ in first }
-      let pairs = (facts.setting("edges") ?? "").split(separator: ",").map { pair in
+      let pairs = (facts.header.setting("edges") ?? "").split(separator: ",").map { pair in
         pair.split(separator: "--").compactMap { places[String($0)] }
       }
       return Set(pairs.filter { $0.count == 2 && $0[0] != $0[1] }.map { Link($0[0], $0[1]) })

@@ -5,7 +5,7 @@ extension SpreadMethod.Stop {
   /// The rule that the settings `stop`, `feedback` and `k` name; nil without one, and where no node retires. The few nodes of a
   /// small run would not tell a coin from a counter.
   init?(setIn timeline: Timeline) {
-    func setting(_ key: String) -> String? { timeline.header.settings.first { $0.key == key }?.value }
+    let setting = timeline.header.setting
     guard let rule = setting("stop"), ["counter", "coin"].contains(rule), let k = setting("k").flatMap({ Int($0) }),
       k > 0,
       timeline.events.contains(where: { $0.kind == .retire })

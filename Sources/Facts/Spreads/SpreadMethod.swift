@@ -37,7 +37,7 @@ public struct SpreadMethod: Hashable, Sendable {
   /// When nodes that know stop telling; nil where none is seen to stop.
   public var stop: Stop?
 
-  /// How nodes lose interest, as far as the run shows: rumor mongering.
+  /// How nodes lose interest, as the header says or else as far as the run shows: rumor mongering.
   public enum Stop: Hashable, Sendable {
     /// After so many tellings in a row that were in vain.
     case inVain(Int)
@@ -56,7 +56,7 @@ public struct SpreadMethod: Hashable, Sendable {
 }
 
 extension SpreadMethod {
-  /// Reads the method off the messages. One pass over the events; nil for a dialect that does not say which of them
+  /// Reads the method off the messages, and the rule for stopping off the header where that has one. One pass over the events; nil for a dialect that does not say which of them
   /// tell and which ask.
   public init?(of spread: Spread, in timeline: Timeline, told dialect: Dialect) {
     guard dialect.capabilities.has(.rumors) else { return nil }
