@@ -122,20 +122,40 @@ struct ConvergenceFigureTests {
         || scene.items.contains { $0.tag.kind == .stripText && texts(of: $0)?.contains(/^[0-9.]+.m?s$/) == true })
   }
 
-  @Test func `what seven replicas all hold is written once`() throws {
-    let scene = try scene(heal("nodes=7"))
+  @Test func `what ten replicas all hold is written once`() throws {
+    let scene = try scene(heal("nodes=10"))
     #expect(scene.items.count { $0.tag.kind == .stripText && texts(of: $0) == "tea" } < 4)
     #expect(scene.items.count { $0.tag.kind == .calloutDigit } == 2 * 3 && scene.lintFailures == [])
   }
 
-  @Test(arguments: 6...9)
-  func `values that are held at once have different tints, and each has one`(nodes: Int) throws {
-    let cells = try scene(heal("nodes=\(nodes)")).items.compactMap { item -> (value: String, box: Rect, tint: Color)? in
+  /// Those of x, while the replicas differ.
+  private func cells(_ scene: Scene) -> [(value: String, box: Rect, tint: Color)] {
+    scene.items.compactMap { item in
       guard item.tag.style == "apart", let value = item.hint, value.hasPrefix("x "),
         case .fill(let path, let tint) = item.shape, let box = path.bounds
       else { return nil }
       return (value, box, tint)
     }
+  }
+
+  @Test(arguments: 5...9, 1...3)
+  func `in bars, just the value that all hold next has the second tint`(nodes: Int, seed: Int) throws {
+    let scene = try scene(heal("nodes=\(nodes)", "seed=\(seed)"))
+    let agreed = scene.items.compactMap { item -> (from: Double, value: String)? in
+      guard item.tag.style == "same", let value = item.hint, value.hasPrefix("x "), case .fill(let path, _) = item.shape
+      else { return nil }
+      return path.bounds.map { ($0.minX, value) }
+    }
+    #expect(Set(cells(scene).map(\.tint)).count == 2 && scene.lintFailures == [])
+    for cell in cells(scene) {
+      let next = agreed.filter { $0.from > cell.box.center.x }.min { $0.from < $1.from }
+      #expect((cell.tint == Theme.light.outcomeTint) == (cell.value == next?.value))
+    }
+  }
+
+  @Test(arguments: 10...12)
+  func `in areas, values that are held at once have different tints, and each has one`(nodes: Int) throws {
+    let cells = try cells(scene(heal("nodes=\(nodes)")))
     #expect(Set(cells.map(\.value)).count > 3)
     for one in cells {
       let others = cells.filter { $0.value == one.value || $0.box.minX < one.box.maxX && one.box.minX < $0.box.maxX }

@@ -93,7 +93,43 @@ struct CopiesFigureTests {
     }
     let scene = try scene(timeline, enlarges: false)
     let crosses = scene.items.count { $0.tag.kind == .mark && $0.tag.style == "missed" }
-    #expect(crosses == drops || scene.dump().contains("\(drops) missed writes not marked"))
+    // One in a band stands for the messages to one or two copies.
+    let stopped = scene.items.count { $0.tag.kind == .mark && $0.tag.style == "stopped" }
+    #expect(
+      (stopped...2 * stopped).contains(drops - crosses) || scene.dump().contains("\(drops) missed writes not marked"))
+  }
+
+  @Test(arguments: 5...9, 0..<4 as Range<UInt64>)
+  func `a band lies between two rows exactly if the cut parts their nodes, stand-ins too`(nodes: Int, seed: UInt64)
+    throws
+  {
+    var random = SplitMix(state: seed)
+    var far = "ABCDEFGHI".prefix(nodes).map(String.init)
+    let near = (0..<nodes / 2).map { _ in far.remove(at: random.below(far.count)) }
+    let text = """
+      protocol: quorum-store
+      nodes: \(nodes)
+      duration: 1s
+      events:
+        - {at: 100ms, partition: [\(near), [others]]}
+        - {at: 150ms, propose: x=1, to: \(near[0])}
+        - {at: 350ms, propose: x=2, to: \(far[0])}
+        - {at: 600ms, heal: all}
+      """
+    let timeline = try Scenario(reading: text, file: "s.yaml", name: "s").run(
+      seed: seed, overrides: [Override("sloppy", "on")])
+    let scene = try scene(timeline, enlarges: false)
+    let bands = scene.items.compactMap { item -> Double? in
+      guard item.tag.style == "band", case .fill(let path, _) = item.shape else { return nil }
+      return path.bounds?.center.y
+    }
+    try #require(bands.count == 1)
+    let sides = scene.items.compactMap { item -> Bool? in
+      guard item.tag.kind == .laneName, case .text(let name) = item.shape else { return nil }
+      return near.contains(name.string) == (name.position.y < bands[0])
+    }
+    #expect(sides.count > 3 && Set(sides).count == 1 && scene.lintFailures == [])
+    #expect(scene.items.count { $0.tag.style == "request" } == 2)
   }
 
   @Test func `of thousands of writes the longest difference is enlarged, and one plot for all is refused`() throws {

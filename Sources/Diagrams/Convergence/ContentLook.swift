@@ -13,7 +13,7 @@ enum ContentLook: String, CaseIterable {
     switch self {
     case .same: "all agree"
     case .apart: "replicas differ"
-    case .siblings: "concurrent values, all kept"
+    case .siblings: "all kept: written unaware of each other"
     case .absent: "down or paused"
     }
   }

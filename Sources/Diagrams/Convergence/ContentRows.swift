@@ -35,6 +35,10 @@ struct ContentRows {
     /// Whether one mark of an overview stands for several writes.
     var hasSharedMarks = false
     var hasWalls = false
+    /// Whether the band of a cut has no room for words.
+    var hasBareBands = false
+    /// Whether what all will agree on has a tint of its own.
+    var hasOutcomes = false
     var hasHints = false
     var hasDeliveries = false
     var hasMisses = false

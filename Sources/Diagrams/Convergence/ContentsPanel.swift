@@ -56,7 +56,8 @@ struct ContentsPanel {
       width: options.width - (blocks?.endWidth ?? 0), gap: (rows?.height ?? 0) + (order.count <= 9 ? 18 : 12))
     let time = whole.time.folded(
       aroundChangesOf: facts, in: story,
-      marked: callouts.map(\.at) + options.annotations.map(\.at) + (blocks?.marked ?? []))
+      marked: callouts.map(\.at) + options.annotations.map(\.at) + (blocks?.marked ?? []),
+      lastWidth: blocks?.lastWidth ?? 0)
     annotations = AnnotationRow(options.annotations, story, time, canvas)
     frame = RightFrame(story, order: order, time: time, gap: whole.gap)
   }
@@ -104,6 +105,7 @@ struct ContentsPanel {
       let bottom = blocks?.draw(frame, of: facts, discs: discs, from: top, &drawn, on: &canvas)
         ?? holders?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
     else { return rows.map { draw($0, discs, from: top, &drawn, on: &canvas) } ?? drawCounts(from: top, on: &canvas) }
+    if blocks?.bandsSuffice == true { return bottom }
     // A cut lies behind all keys, so that it is seen what happened meanwhile.
     for cut in story.cuts(on: frame.time).singles {
       let ends = [max(cut.stretch.from, story.from), min(cut.stretch.to, story.to)].map(frame.time.position)
@@ -113,7 +115,7 @@ struct ContentsPanel {
     return bottom
   }
 
-  /// When all agree, and the cuts; returns the y below.
+  /// When all agree, and the cuts that the rows do not show; returns the y below.
   private func drawStrips(from top: Double, on canvas: inout Canvas) -> Double {
     let time = frame.time.seamless
     var y = top
@@ -124,6 +126,7 @@ struct ContentsPanel {
       y = strip.draw(from: top, on: &canvas)
       Slits(time: frame.time).drawNotches(from: y - Metrics.stripHeight, to: y, on: &canvas)
     }
+    if blocks?.bandsSuffice == true { return y }
     // A row with only some of the cuts would seem to have them all.
     let unwalled = CutRow(story: story, order: isByReplica ? frame.order : [], time: time)
     let cuts = unwalled.isEmpty ? unwalled : CutRow(story: story, order: [], time: time)

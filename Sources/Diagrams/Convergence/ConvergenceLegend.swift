@@ -25,6 +25,14 @@ enum ConvergenceLegend {
         canvas.stroke(.rect(area), theme.rule, width: 0.9, Tag(.legend), in: .lane)
       }
     }
+    if drawn.hasOutcomes {
+      let entry = Page.LegendEntry(words: "what all will agree on", swatchWidth: 22) { canvas, point in
+        let area = Path.rect(Rect(center: point + Point(11, 0), width: 22, height: 13))
+        canvas.fill(area, theme.outcomeTint, Tag(.legend), in: .band)
+        canvas.stroke(area, theme.rule, width: 0.9, Tag(.legend), in: .lane)
+      }
+      entries.insert(entry, at: drawn.looks.contains(.apart) ? 1 : 0)
+    }
     entries += [KeyHistory.Cause.write, .deletion, .lostWrite].filter(drawn.causes.contains).map { cause in
       let write = drawn.hasSharedMarks ? "one or more writes" : drawn.hasCopies ? "a write first arrives" : cause.words
       let words = cause == .write ? write : cause.words
@@ -40,7 +48,9 @@ enum ConvergenceLegend {
     }
     if drawn.hasMisses, !drawn.named.contains(.miss) {
       entries.append(
-        Page.LegendEntry(words: "a write is missed", swatchWidth: 8) { $0.drawMiss(at: $1 + Point(4, 0), Tag(.legend)) }
+        Page.LegendEntry(words: "a write does not get through", swatchWidth: 8) {
+          $0.drawMiss(at: $1 + Point(4, 0), Tag(.legend))
+        }
       )
     }
     let absences = [("down", [1.5, 4.0], drawn.hasOutages), ("paused", [7, 4], drawn.hasPauses)]
@@ -61,6 +71,12 @@ enum ConvergenceLegend {
         Page.LegendEntry(words: words, swatchWidth: 2 * half.x + 2) { canvas, point in
           let centre = point + Point(half.x + 1, 0)
           canvas.stroke(.line(centre - half, centre + half), theme.fail, width: 2.4, Tag(.legend), in: .mark)
+        })
+    }
+    if drawn.hasBareBands {
+      entries.append(
+        Page.LegendEntry(words: "network cut", swatchWidth: 22) {
+          $0.drawWall(Rect(center: $1 + Point(11, 0), width: 22, height: 13), Tag(.legend))
         })
     }
     if drawn.hasHints {

@@ -23,19 +23,26 @@ extension KeyBlock {
   /// What comes or goes within so many pixels is named only where all hold it.
   private static let shortestNamedTwice = 40.0
 
-  /// `marks` are by lane. No value stands in the row in which its request does, among the `requests`.
+  /// `marks` are by lane. No value stands in the cell in which its request does, among the `requests`.
   func drawLabels(
-    _ cells: [[Cell]], without marks: [[ClosedRange<Double>]], beside requests: [Holding: Int], ground: (Cell) -> Color,
+    _ cells: [[Cell]], without marks: [[ClosedRange<Double>]], beside requests: [Label], ground: (Cell) -> Color,
     _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
   ) -> [Label] {
     var labels: [Label] = []
     var named: Set<Holding> = []
-    let areas = Self.areas(cells).filter { $0[0].holding != .nothing }
+    let areas = areas(cells).filter { $0[0].holding != .nothing }
     for area in areas.filter({ !$0[0].isApart }) + areas.filter({ $0[0].isApart }) {
       let (holding, isApart) = (area[0].holding, area[0].isApart)
       let width = (area.map(\.along.upperBound).max() ?? 0) - (area.map(\.along.lowerBound).min() ?? 0)
-      if isApart, width < Self.shortestNamedTwice, named.contains(holding) { continue }
-      let rooms = rooms(in: area, without: marks).filter { requests[holding].map($0.lanes.contains) != true }
+      if isApart, !style.hasBars, width < Self.shortestNamedTwice, named.contains(holding) { continue }
+      let bare = area.filter { cell in
+        !requests.contains {
+          $0.holding == holding && stack[order[cell.lane]].contains($0.box.center.y)
+            && cell.lies(in: [$0.box.minX...$0.box.maxX])
+        }
+      }
+      if bare.isEmpty { continue }
+      let rooms = rooms(in: bare, without: marks)
       if let box = label(area[0], in: rooms, ground: ground(area[0]), &drawn, on: &canvas) {
         labels.append(Label(holding: holding, box: box))
         if !isApart { named.insert(holding) }
@@ -51,7 +58,7 @@ extension KeyBlock {
     _ cells: [[Cell]], taking marks: inout [[ClosedRange<Double>]], ground: (Cell) -> Color,
     _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
   ) {
-    for miss in misses {
+    for miss in missesInRows {
       let (words, start) = ("misses \(story.text(miss.request, limit: 24))", x(miss.at) + 7)
       let place = start...(start + canvas.width(words, size: Metrics.smallSize) + 3)
       guard let lane = order.firstIndex(of: miss.node), takesWords(lane..<lane + 1),
@@ -60,7 +67,7 @@ extension KeyBlock {
         cell.along.upperBound - cell.along.lowerBound > place.upperBound - start + room(for: cell.holding, canvas)
       else { continue }
       marks[lane].append(place)
-      drawn.named.insert(.miss)
+      if !style.hasFlags { drawn.named.insert(.miss) }
       canvas.clearHatch(
         behind: Rect(minX: start, minY: middle(lane) - 5, maxX: place.upperBound - 3, maxY: middle(lane) + 5),
         to: ground(cell))
@@ -85,26 +92,32 @@ extension KeyBlock {
     guard let room = rooms.filter({ $0.width >= width + 20 }).max(by: { $0.size < $1.size }) else { return }
     let lane = (room.lanes.lowerBound + room.lanes.upperBound) / 2
     let middle =
-      takesWords(lane..<lane + 1) ? middle(lane) : (y(room.lanes.lowerBound) + y(room.lanes.upperBound + 1)) / 2
+      takesWords(lane..<lane + 1) ? middle(lane) : (y(room.lanes.lowerBound) + foot(room.lanes.upperBound)) / 2
     canvas.text(
       words, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(room.along.lowerBound + 5, middle + 3.7),
       halo: canvas.theme.paper, Tag(.label, style: "nothing"))
   }
 
+  /// Whether "x=2" says all that a bar holds from then on.
+  func standsForItsValue(_ write: KeyHistory.Change) -> Bool {
+    style.hasBars && write.cause == .write
+      && write.request.map(story.timeline.text) == "\(row.title)=\(row.wordings(of: write.contents)[0])"
+  }
+
   /// "x=2" behind the mark of a write where its value lasts so long, or else on the blank before it, unless the value stands close behind it.
   ///
   /// - Parameter grounds: the colours of a part of a lane.
-  /// - Returns: by value, the lane in which its request stands.
+  /// - Returns: those that tell the whole value.
   func drawRequests(
-    of causes: [KeyHistory.Cause], beside labels: [Label], taking marks: inout [[ClosedRange<Double>]],
+    where isMeant: (KeyHistory.Change) -> Bool, beside labels: [Label], taking marks: inout [[ClosedRange<Double>]],
     grounds: (Int, ClosedRange<Double>) -> [Color], on canvas: inout Canvas
-  ) -> [Holding: Int] {
-    var lanes: [Holding: Int] = [:]
+  ) -> [Label] {
+    var requests: [Label] = []
     let (theme, size) = (canvas.theme, Metrics.smallSize)
-    for lane in order.indices where takesWords(lane..<lane + 1) {
+    for lane in order.indices where !style.hasFlags && takesWords(lane..<lane + 1) {
       let near = labels.filter { abs($0.box.center.y - middle(lane)) < Self.lineHeight }
       marks[lane] += near.map { ($0.box.minX - 3)...($0.box.maxX + 3) }
-      for write in writes(lane) where causes.contains(write.cause) {
+      for write in writes(lane) where isMeant(write) {
         let along = x(write.at)
         // Among siblings, the value does not say which of them is written.
         let close =
@@ -136,17 +149,21 @@ extension KeyBlock {
           at: Point(place.lowerBound, middle(lane) + size * 0.35),
           halo: grounds(lane, place).count > 2 ? theme.paper : grounds(lane, centre...centre).first,
           Tag(.stripText, node: name(lane), style: "request"))
-        lanes[.value(write.contents)] = lane
+        if row.value(write.contents).hasSiblings || row.value(write.contents).items != nil { continue }
+        requests.append(
+          Label(
+            holding: .value(write.contents), box: Rect(center: Point(centre, middle(lane)), width: width, height: size))
+        )
       }
     }
-    return lanes
+    return requests
   }
 
   /// Cells that look alike and touch, from lane to lane.
-  private static func areas(_ cells: [[Cell]]) -> [[Cell]] {
+  private func areas(_ cells: [[Cell]]) -> [[Cell]] {
     cells.joined().reduce(into: []) { areas, cell in
       func touches(_ area: [Cell]) -> Bool {
-        area[0].holding == cell.holding && area[0].isApart == cell.isApart
+        adjoins(cell.lane) && area[0].holding == cell.holding && area[0].isApart == cell.isApart
           && area.contains { $0.lane == cell.lane - 1 && $0.along.shared(with: cell.along) != nil }
       }
       let joined = areas.filter(touches).flatMap(\.self) + [cell]
@@ -160,7 +177,7 @@ extension KeyBlock {
     for lane in order.indices {
       let free = area.filter { $0.lane == lane }.flatMap { Intervals.gaps(in: $0.along, without: marks[lane]) }
       let walls = open.isEmpty ? [] : walls(after: lane - 1)
-      let grown = open.flatMap { room in
+      let grown = (adjoins(lane) ? open : []).flatMap { room in
         free.compactMap(room.along.shared).flatMap { Intervals.gaps(in: $0, without: walls) }.map {
           Room(lanes: room.lanes.lowerBound...lane, along: $0)
         }
@@ -191,17 +208,18 @@ extension KeyBlock {
       let weight: TextRun.Weight = words == wordings[0] ? .semibold : .regular
       let width = canvas.width(words, size: Metrics.smallSize, weight: weight)
       let fitting = rooms.filter { $0.width >= width + 4 }
-      let least = (fitting.map(\.size).max() ?? 0) / (cell.isApart ? 1 : 3)
+      let least = self.style.hasBars ? 0 : (fitting.map(\.size).max() ?? 0) / (cell.isApart ? 1 : 3)
       guard
         let room = fitting.filter({ $0.size >= least }).min(by: {
           ($0.along.lowerBound, $1.size) < ($1.along.lowerBound, $0.size)
         })
       else { continue }
-      let isTall = y(room.lanes.upperBound + 1) - y(room.lanes.lowerBound) >= 2 * Self.lineHeight
+      let isTall =
+        foot(room.lanes.upperBound) - y(room.lanes.lowerBound) >= (self.style.hasBars ? 20 : 2 * Self.lineHeight)
       let size = isTall && room.width >= width * 1.2 + 12 ? Metrics.noteSize : Metrics.smallSize
-      let middle = (y(room.lanes.lowerBound) + y(room.lanes.upperBound + 1)) / 2
+      let middle = (y(room.lanes.lowerBound) + foot(room.lanes.upperBound)) / 2
       // Right behind a cross or its words, a value would be read as what is missed, and "down" as a crash.
-      let followsMiss = misses.contains {
+      let followsMiss = missesInRows.contains {
         order[room.lanes].contains($0.node) && (0...90).contains(room.along.lowerBound - x($0.at))
       }
       let left = room.along.lowerBound + min(followsMiss ? 40 : 5, (room.width - width) / 2)

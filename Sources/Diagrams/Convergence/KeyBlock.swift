@@ -2,8 +2,8 @@ import Facts
 import Scenes
 import Timelines
 
-/// What all replicas hold under one key, in rows without gaps. Neighbours that hold the same are one area with one label and one
-/// tint, so that agreement is a plain block and news run down it as steps.
+/// What all replicas hold under one key. Few rows with few changes are bars, each with its own words. Others have no gaps: neighbours
+/// that hold the same are then one area with one label and one tint, so that agreement is a plain block and news run down it as steps.
 struct KeyBlock {
   /// What a row shows for a while.
   enum Holding: Hashable {
@@ -23,18 +23,28 @@ struct KeyBlock {
     func lies(in places: [ClosedRange<Double>]) -> Bool { places.contains { $0.shared(with: along) != nil } }
   }
 
+  /// What all blocks of a figure have in common.
+  struct Style {
+    /// Whether rows are bars with gaps between them.
+    let hasBars: Bool
+    /// Whether writes stand above the bars, and not in them.
+    let hasFlags: Bool
+    /// Whether tints tell what all will agree on from the rest, and not each value from the others.
+    let tintsOutcomes: Bool
+  }
+
   @Boxed private(set) var story: DrawnRun
   let row: ContentRow
   /// What the key is called in the picture.
   let title: String
   let order: [NodeID]
   let time: TimeMap
-  /// The y above each row, and that below the last.
-  let edges: [Double]
+  let stack: BlockStack
+  let style: Style
   /// The writes that are marked where they fail to arrive.
   let misses: [MissedCopy]
-  /// Where an arrow from a stand-in comes up to a lane.
-  let handoffs: [(x: Double, lane: Int)]
+  /// The arrows from stand-ins.
+  let handoffs: [Upright]
   /// Of what stands between the block and its discs.
   let headHeight: Double
 
@@ -44,15 +54,18 @@ struct KeyBlock {
   private static let narrowestTinted = 12.0
 
   var top: Double { y(0) }
-  var bottom: Double { y(order.count) }
+  var bottom: Double { foot(order.count - 1) }
 
-  func y(_ lane: Int) -> Double { edges[lane] }
-  func middle(_ lane: Int) -> Double { (y(lane) + y(lane + 1)) / 2 }
-  func takesWords(_ lanes: Range<Int>) -> Bool { y(lanes.upperBound) - y(lanes.lowerBound) >= Self.lineHeight }
+  func y(_ lane: Int) -> Double { stack[order[lane]].lowerBound }
+  func foot(_ lane: Int) -> Double { stack[order[lane]].upperBound }
+  /// Whether no gap lies above a lane.
+  func adjoins(_ lane: Int) -> Bool { lane > 0 && foot(lane - 1) == y(lane) }
+  func middle(_ lane: Int) -> Double { (y(lane) + foot(lane)) / 2 }
+  func takesWords(_ lanes: Range<Int>) -> Bool { foot(lanes.upperBound - 1) - y(lanes.lowerBound) >= Self.lineHeight }
   func name(_ lane: Int) -> String { story.timeline.name(order[lane]) }
 
   func x(_ instant: Instant) -> Double { time.position(min(max(instant, story.from), story.to)) }
-  private func places(_ stretch: Stretch) -> ClosedRange<Double> {
+  func places(_ stretch: Stretch) -> ClosedRange<Double> {
     x(stretch.from)...x(stretch.isOpen ? story.to : max(stretch.to, stretch.from))
   }
 
@@ -84,75 +97,72 @@ struct KeyBlock {
     }
   }
 
-  /// Where a cut lies between a lane and the next one.
-  func walls(after lane: Int) -> [ClosedRange<Double>] {
-    guard lane + 1 < order.count else { return [] }
-    // Between thin rows that alternate, walls would hide all else.
-    let parted = story.cutsInWindow.filter {
-      $0.parts(order, after: lane)
-        || takesWords(lane..<lane + 1) && takesWords(lane + 1..<lane + 2)
-          && $0.parts([order[lane], order[lane + 1]], after: 0)
-    }
-    return parted.map { places($0.stretch) }.filter { $0.lowerBound < $0.upperBound }
-  }
-
   // MARK: Drawing
 
-  /// A line leads from each of the `discs` above the block to the row of which its remark tells.
-  func draw(pointingAt discs: [Discs.Disc], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
+  /// A line leads from each of the `discs` above the block to the row of which its remark tells. Returns all upright lines.
+  func draw(pointingAt discs: [Discs.Disc], _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) -> [Upright] {
     let (theme, cells) = (canvas.theme, cells)
-    let tints = tints(of: Array(cells.joined()), theme, &drawn)
-    let tinted = tinted
-    func color(of cell: Cell) -> Color {
-      guard case .value = cell.holding else { return theme.paper }
-      guard cell.isApart else { return theme.panel }
-      return cell.lies(in: tinted) ? tints[cell.holding] ?? theme.hair : theme.panel.mixed(with: theme.askFill, by: 0.5)
-    }
-    for cell in cells.joined() { fill(cell, color(of: cell), &drawn, on: &canvas) }
-    let needsHalos = tints.values.contains { $0.contrast(with: theme.client) < 4 }
+    let color = colors(of: Array(cells.joined()), theme, &drawn)
+    for cell in cells.joined() { fill(cell, color(cell), &drawn, on: &canvas) }
+    let needsHalos = cells.joined().contains { color($0).contrast(with: theme.client) < 4 }
     let pointers = drawPointers(from: discs, on: &canvas)
-    for along in row.apart.map(places) where headHeight == 0 { canvas.drawBar(ofDifference: along, below: bottom) }
+    for along in row.apart.map(places) where headHeight == 0 {
+      canvas.drawBar(ofDifference: along, below: bottom + (style.hasBars ? 2.5 : 0))
+    }
     canvas.stroke(
       borders(cells), theme.rule, width: order.indices.allSatisfy { takesWords($0..<$0 + 1) } ? 0.9 : 0.5,
       Tag(.strip, style: "border"), in: .lane)
-    let repairs = drawRepairs(on: &canvas)
-    drawn.hasDeliveries = drawn.hasDeliveries || !repairs.isEmpty || !handoffs.isEmpty
-    var marks: [[ClosedRange<Double>]] = []
-    for lane in order.indices {
-      for wall in walls(after: lane) {
-        drawn.hasWalls = true
-        let line = Path.line(Point(wall.lowerBound, y(lane + 1)), Point(wall.upperBound, y(lane + 1)))
-        canvas.stroke(line, theme.paper, width: 3.8, Tag(.halo), in: .message)
-        canvas.stroke(line, theme.fail, width: 2.6, Tag(.wall, style: "line"), in: .message)
-      }
-      let (writes, merges) = (writes(lane), drawMergedClocks(lane, &drawn, on: &canvas))
-      for write in writes {
-        drawn.causes.insert(write.cause)
-        let centre = Point(x(write.at), middle(lane) + 0.5)
-        if needsHalos {
-          canvas.fill(.circle(centre + Point(0, -0.8), radius: 6), theme.paper, Tag(.halo), in: .ghost)
-        }
-        write.cause.draw(at: centre, kind: .mark, node: name(lane), on: &canvas)
-      }
-      let crosses = misses.filter { $0.node == order[lane] }.map { x($0.at) }
-      for along in crosses {
-        drawn.hasMisses = true
-        canvas.drawMiss(at: Point(along, middle(lane)), Tag(.mark, node: name(lane), style: "missed"))
-      }
-      let lines =
-        pointers.filter { $0.lane >= lane } + handoffs.filter { $0.lane <= lane } + repairs.filter { $0.lane == lane }
-      let passing = lines.map { ($0.x - 2)...($0.x + 2) } + crosses.map { ($0 - 4)...($0 + 4) }
-      marks.append(
-        passing + merges + writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) } + time.torn)
+    let deliveries = drawRepairs(on: &canvas) + handoffs
+    drawn.hasDeliveries = drawn.hasDeliveries || !deliveries.isEmpty
+    drawn.hasMisses = drawn.hasMisses || !misses.isEmpty
+    let lines = pointers + deliveries
+    drawCuts(crossedBy: lines, &drawn, on: &canvas)
+    let marks = order.indices.map { lane in
+      if style.hasFlags { drawFlags(lane, crossedBy: lines, on: &canvas) }
+      drawn.causes.formUnion(writes(lane).map(\.cause))
+      return drawMergedClocks(lane, &drawn, on: &canvas) + drawMarks(in: lane, withHalos: needsHalos, on: &canvas)
+        + lines.places(at: middle(lane)) + time.torn
     }
+    drawWords(cells, without: marks, on: color, &drawn, on: &canvas)
+    return lines
+  }
+
+  /// Of writes and misses; returns the room that they take.
+  private func drawMarks(in lane: Int, withHalos: Bool, on canvas: inout Canvas) -> [ClosedRange<Double>] {
+    let writes = style.hasFlags ? [] : writes(lane)
+    for write in writes {
+      let centre = Point(x(write.at), middle(lane) + 0.5)
+      if withHalos {
+        canvas.fill(.circle(centre + Point(0, -0.8), radius: 6), canvas.theme.paper, Tag(.halo), in: .ghost)
+      }
+      write.cause.draw(at: centre, kind: .mark, node: name(lane), on: &canvas)
+    }
+    let crosses = missesInRows.filter { $0.node == order[lane] }.map { x($0.at) }
+    for along in crosses {
+      canvas.drawMiss(at: Point(along, middle(lane)), Tag(.mark, node: name(lane), style: "missed"))
+    }
+    return crosses.map { ($0 - 4)...($0 + 4) }
+      + writes.map { (x($0.at) - $0.cause.reach)...(x($0.at) + $0.cause.reach) }
+  }
+
+  private func drawWords(
+    _ cells: [[Cell]], without marks: [[ClosedRange<Double>]], on color: (Cell) -> Color,
+    _ drawn: inout ContentRows.Drawn,
+    on canvas: inout Canvas
+  ) {
+    var marks = marks
     func grounds(_ lane: Int, _ along: ClosedRange<Double>) -> [Color] {
       cells[lane].filter { $0.along.overlaps(along) }.map(color)
     }
     // What is lost comes before all other words.
-    let lost = drawRequests(of: [.lostWrite], beside: [], taking: &marks, grounds: grounds, on: &canvas)
+    var requests = drawRequests(
+      where: { $0.cause == .lostWrite }, beside: [], taking: &marks, grounds: grounds, on: &canvas)
+    requests += drawRequests(where: standsForItsValue, beside: [], taking: &marks, grounds: grounds, on: &canvas)
     labelMisses(cells, taking: &marks, ground: color, &drawn, on: &canvas)
-    let labels = drawLabels(cells, without: marks, beside: lost, ground: color, &drawn, on: &canvas)
-    _ = drawRequests(of: [.write, .deletion], beside: labels, taking: &marks, grounds: grounds, on: &canvas)
+    let labels = drawLabels(cells, without: marks, beside: requests, ground: color, &drawn, on: &canvas)
+    _ = drawRequests(
+      where: { $0.cause != .lostWrite && !standsForItsValue($0) }, beside: labels, taking: &marks, grounds: grounds,
+      on: &canvas)
     labelBlank(cells, without: marks, on: &canvas)
   }
 
@@ -173,54 +183,84 @@ struct KeyBlock {
     return merges.map(\.1.at).filter(isOneValue).map(x).map { along in
       drawn.hasMergedClocks = true
       canvas.drawMergedClock(
-        at: Point(along, middle(lane)), height: min(y(lane + 1) - y(lane) - 1, 6),
+        at: Point(along, middle(lane)), height: min(foot(lane) - y(lane) - 1, 6),
         Tag(.strip, node: name(lane), style: "clock"))
       return (along - 1)...(along + 1)
     }
   }
 
-  /// An arrow wherever one copy brings another up to date; returns where they pass each lane.
-  private func drawRepairs(on canvas: inout Canvas) -> [(x: Double, lane: Int)] {
-    var passed: [(x: Double, lane: Int)] = []
+  /// An arrow wherever one copy brings another up to date.
+  private func drawRepairs(on canvas: inout Canvas) -> [Upright] {
+    var arrows: [Upright] = []
     for lane in order.indices where takesWords(lane..<lane + 1) {
       for change in changes(lane) where story.contains(change.at) {
         guard let source = change.source.flatMap(order.firstIndex), source != lane else { continue }
         canvas.drawDelivery(
           from: Point(x(change.at), middle(source)), to: middle(lane) + (source > lane ? 4 : -4),
           Tag(.connector, node: name(lane), style: "repair"))
-        passed += (min(source, lane)...max(source, lane)).map { (x(change.at), $0) }
+        arrows.append(Upright(x: x(change.at), from: middle(source), to: middle(lane)))
       }
     }
-    return passed
+    return arrows
   }
 
   /// It skips the bar below a strip, on which it would not be seen.
   private func drawPointer(to tip: Point, _ tag: Tag, on canvas: inout Canvas) {
+    let top = stack.top
     for (from, to) in headHeight == 0 ? [(top - 4, tip.y)] : [(top - headHeight - 4, top - 6), (top - 3, tip.y)] {
       canvas.stroke(
         .line(Point(tip.x, from), Point(tip.x, to)), canvas.theme.ink, width: 0.9, dash: [2, 1.6], tag, in: .lane)
     }
   }
 
-  /// Returns where they end.
-  private func drawPointers(from discs: [Discs.Disc], on canvas: inout Canvas) -> [(x: Double, lane: Int)] {
-    let pointers = discs.compactMap { disc in disc.node.flatMap(order.firstIndex).map { (x: x(disc.at), lane: $0) } }
-    for (along, lane) in pointers {
-      let (tip, tag) = (Point(along, middle(lane)), Tag(.connector, node: name(lane), style: "pointer"))
+  private func drawPointers(from discs: [Discs.Disc], on canvas: inout Canvas) -> [Upright] {
+    var tips: [Point] = []
+    for disc in discs {
+      guard let lane = disc.node.flatMap(order.firstIndex) else { continue }
+      // What dies at a cut reaches no row.
+      let band = misses.first { $0.node == disc.node && $0.at == disc.at }.flatMap(band)
+      let (along, tag) = (x(disc.at), Tag(.connector, node: name(lane), style: "pointer"))
+      let tip = Point(along, band.map { stack.bands[$0].across.lowerBound } ?? middle(lane))
+      tips.append(tip)
       drawPointer(to: tip, tag, on: &canvas)
+      if band != nil { continue }
       // The mark of a write is end enough.
-      if changes(lane).contains(where: { $0.cause != .heard && abs(x($0.at) - along) < 7 }) { continue }
-      if misses.contains(where: { x($0.at) == along }) { continue }
+      if !style.hasFlags, changes(lane).contains(where: { $0.cause != .heard && abs(x($0.at) - along) < 7 }) {
+        continue
+      }
+      if missesInRows.contains(where: { x($0.at) == along }) { continue }
       canvas.fill(.circle(tip, radius: 3), canvas.theme.paper, Tag(.halo), in: .ghost)
       canvas.fill(.circle(tip, radius: 2.2), canvas.theme.ink, tag, in: .ghost)
     }
-    // What stand-ins do is below the block.
+    // What stand-ins do is outside the rows of the copies.
     let isPartial = row.keepers.count < story.timeline.nodes.count
     let passing = discs.filter { isPartial && $0.node == nil && $0.at < story.to }.map { x($0.at) }
     for along in passing {
-      drawPointer(to: Point(along, bottom + 7), Tag(.connector, style: "pointer"), on: &canvas)
+      drawPointer(to: Point(along, bottom + 4), Tag(.connector, style: "pointer"), on: &canvas)
     }
-    return pointers + passing.map { ($0, order.count) }
+    return (tips + passing.map { Point($0, bottom) }).map { Upright(x: $0.x, from: stack.top, to: $0.y) }
+  }
+
+  /// The ground of each of the `cells`.
+  private func colors(of cells: [Cell], _ theme: Theme, _ drawn: inout ContentRows.Drawn) -> (Cell) -> Color {
+    let (tinted, outcomes) = (tinted, style.tintsOutcomes ? outcomes : [])
+    let tints = style.tintsOutcomes ? [:] : tints(of: cells, theme, &drawn)
+    return { cell in
+      guard case .value = cell.holding else { return theme.paper }
+      guard cell.isApart else { return theme.panel }
+      if style.tintsOutcomes {
+        let isOutcome = outcomes.contains { $0.holding == cell.holding && cell.lies(in: [$0.along]) }
+        return isOutcome ? theme.outcomeTint : theme.valueTints[0]
+      }
+      return cell.lies(in: tinted) ? tints[cell.holding] ?? theme.hair : theme.panel.mixed(with: theme.askFill, by: 0.5)
+    }
+  }
+
+  /// Where each difference is, and what all hold at its end.
+  private var outcomes: [(along: ClosedRange<Double>, holding: Holding)] {
+    row.apart.map {
+      (places($0), .value(row.original(of: row.contents(of: order[0], at: $0.to))))
+    }
   }
 
   /// The differences in which values have tints of their own.
@@ -241,7 +281,7 @@ struct KeyBlock {
   private func fill(_ cell: Cell, _ color: Color, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, name) = (canvas.theme, name(cell.lane))
     let rect = Rect(
-      minX: cell.along.lowerBound, minY: y(cell.lane), maxX: cell.along.upperBound, maxY: y(cell.lane + 1))
+      minX: cell.along.lowerBound, minY: y(cell.lane), maxX: cell.along.upperBound, maxY: foot(cell.lane))
     guard case .value(let number) = cell.holding else {
       canvas.fill(.rect(rect), theme.paper, Tag(.knockout, node: name), in: .band)
       if cell.holding == .nothing {
@@ -254,7 +294,7 @@ struct KeyBlock {
       return ContentLook.absent.draw(rect, Tag(.strip, node: name, style: "absent"), on: &canvas)
     }
     let look = cell.isApart ? ContentLook.apart : .same
-    drawn.note(look, in: color)
+    if style.tintsOutcomes, color == theme.outcomeTint { drawn.hasOutcomes = true } else { drawn.note(look, in: color) }
     canvas.fill(
       .rect(rect), color,
       Tag(.strip, node: name, style: look.rawValue), in: .band,
@@ -266,14 +306,17 @@ struct KeyBlock {
       Tag(.strip, node: name, style: "siblings"), in: .band)
   }
 
-  /// Round the block, and wherever two cells that touch hold different things.
+  /// Round the rows that adjoin, and wherever two cells that touch hold different things.
   private func borders(_ cells: [[Cell]]) -> Path {
-    var lines = [Path.rect(Rect(minX: x(story.from), minY: top, maxX: x(story.to), maxY: bottom))]
+    let firsts = order.indices.filter { !adjoins($0) }
+    var lines = zip(firsts, firsts.dropFirst() + [order.count]).map {
+      Path.rect(Rect(minX: x(story.from), minY: y($0), maxX: x(story.to), maxY: foot($1 - 1)))
+    }
     for (lane, own) in cells.enumerated() {
       for (before, cell) in zip(own, own.dropFirst()) where before.holding != cell.holding {
-        lines.append(.line(Point(cell.along.lowerBound, y(lane)), Point(cell.along.lowerBound, y(lane + 1))))
+        lines.append(.line(Point(cell.along.lowerBound, y(lane)), Point(cell.along.lowerBound, foot(lane))))
       }
-      for cell in own where lane > 0 {
+      for cell in own where adjoins(lane) {
         for above in cells[lane - 1] where above.holding != cell.holding {
           guard let shared = above.along.shared(with: cell.along) else { continue }
           lines.append(.line(Point(shared.lowerBound, y(lane)), Point(shared.upperBound, y(lane))))

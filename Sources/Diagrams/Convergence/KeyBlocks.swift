@@ -26,6 +26,8 @@ struct KeyBlocks {
   let keysLeftOut: Int
   /// Of the column of what is held at the end; 0 without one.
   private(set) var endWidth = 0.0
+  /// What bars need behind their last change to say it themselves.
+  private(set) var lastWidth = 0.0
 
   /// Up to so many rows stand by replica, unless these are more than four, one is ever away, a write is lost, they end apart or are enlarged.
   private static let mostByReplica = 9
@@ -39,6 +41,10 @@ struct KeyBlocks {
   private static let mostRows = (full: 72, thin: 240)
   /// In one row; more are drawn as crowds, which a block does not have.
   static let mostChanges = 24
+  /// In all blocks together.
+  private static let mostBars = 27
+  /// More would leave most values of a bar without words.
+  private static let mostChangesOfBar = 8
   /// In one block; more crosses would leave its values no room.
   private static let mostMisses = 10
   static let keySize = 14.0
@@ -82,8 +88,9 @@ struct KeyBlocks {
       }
     let widths = (words + [endHeading]).map { canvas.width($0, size: Metrics.labelSize, weight: .semibold) }
     // What ends in agreement has room for short values in its blocks.
-    let widest = story.to < story.seen.end ? 30.0 : endsAtRest ? 44 : 0
+    let widest = story.to < story.seen.end ? 30.0 : endsAtRest ? (style.hasBars ? 68 : 44) : 0
     let isSaid = words.count == rows.count && widths.dropLast().allSatisfy { $0 < widest }
+    lastWidth = isSaid && style.hasBars ? 14 + (widths.dropLast().max() ?? 0) : 0
     endWidth = isSaid ? 0 : 16 + (widths.max() ?? 0)
   }
 
@@ -135,6 +142,45 @@ struct KeyBlocks {
       + (keysLeftOut > 0 ? ["\(Wording.count(keysLeftOut, "more key")) only counted"] : [])
   }
 
+  /// Bars where the rows are so few, and change so seldom, that each can say by itself what it holds.
+  private var style: KeyBlock.Style {
+    let hasBars =
+      depth <= Self.mostWithAllKeys && rows.count * depth <= Self.mostBars && changesOfBusiest <= Self.mostChangesOfBar
+    let haveOutcomes =
+      rows.allSatisfy { $0.apart.last?.isOpen != true } && story.seen.lastingFalls.isEmpty
+      && story.seen.lostWrites.isEmpty
+    return .init(hasBars: hasBars, hasFlags: hasBars && haveOwnStrips, tintsOutcomes: hasBars && haveOutcomes)
+  }
+
+  /// The copies and stand-ins of a block, from top to bottom.
+  private func nodes(ofBlock index: Int) -> [NodeID] {
+    standIns[index].stacked(
+      around: order(in: rows[index]), at: story.cutsInWindow.max { $0.stretch.length < $1.stretch.length })
+  }
+
+  /// Whether the bands explain every write that dies at a cut: a block whose nodes are all on one side has none.
+  var bandsSuffice: Bool {
+    let cuts = walledCuts
+    return !cuts.isEmpty
+      && rows.indices.allSatisfy { index in
+        !misses[index].contains { $0.cause == .partition }
+          || cuts.allSatisfy { $0.sides.count == 2 && $0.isWalled(among: nodes(ofBlock: index)) }
+      }
+  }
+
+  /// All cuts, where each can be a band between bars; otherwise none.
+  var walledCuts: [Cut] {
+    let cuts = story.cutsInWindow
+    guard style.hasBars, cuts.count <= 2, cuts.count < 2 || cuts[0].stretch.to < cuts[1].stretch.from else { return [] }
+    let areWalled = cuts.allSatisfy { cut in
+      let parted = rows.indices.map(nodes).filter { nodes in
+        nodes.contains { one in nodes.contains { cut.separates(one, from: $0) } }
+      }
+      return cut.provenance == .logged && !parted.isEmpty && parted.allSatisfy(cut.isWalled)
+    }
+    return areWalled ? cuts : []
+  }
+
   private var isThin: Bool { depth > Self.mostInFull && rows.count * depth > Self.mostRows.full / 2 }
 
   /// Many rows on the same sides of all cuts stand by the values that they go through in the longest difference, or the last, and then
@@ -167,8 +213,9 @@ struct KeyBlocks {
     return camps.flatMap { $0.map { ($0, course($0)) }.sorted { $0.1.lexicographicallyPrecedes($1.1) }.map(\.0) }
   }
 
-  /// The edges of the rows of a block. Among thin rows, a replica that takes a write, is `told` of, lies, is ever away, or is one of few that change or are cut off has room for words.
-  private func edges(of row: ContentRow, in order: [NodeID], told: [NodeID], from top: Double) -> [Double] {
+  /// The rows of a block. Among thin rows, a replica that takes a write, is `told` of, lies, is ever away, or is one of few that change or are cut off has room for words.
+  private func stack(ofBlock index: Int, in order: [NodeID], told: [NodeID], from top: Double) -> BlockStack {
+    let (row, style) = (rows[index], style)
     // Copies of which nothing is said stand back behind the first block.
     let isAside = haveOwnStrips && told.isEmpty && row.title != rows[0].title
     let count = rows.count * order.count
@@ -178,12 +225,14 @@ struct KeyBlocks {
     let isolated = story.cutsInWindow.flatMap(\.sides).filter { $0.count <= 3 }.joined()
     let moved = order.filter { row.changes[Int($0.index)]?.contains { story.contains($0.at) } == true }
     let isMostlyStill = moved.count <= min(order.count / 4, 8)
-    return order.reduce(into: [top]) { edges, node in
+    return BlockStack(nodes(ofBlock: index), partedBy: walledCuts, from: top) { node in
+      guard order.contains(node) else { return StandInRows.size }
       let writes = !row.writes(of: node, in: story).isEmpty
+      if style.hasBars { return (style.hasFlags && writes ? 3 + KeyBlock.flagHeight : 3, min(max(full - 3, 17), 22)) }
       let isFull =
         !isThin || writes || isMostlyStill && moved.contains(node) || told.contains(node) || story.isLiar(node)
         || isolated.contains(node) || story.outagesInWindow.contains { $0.node == node }
-      edges.append(edges[edges.count - 1] + (isFull ? min(full, isAside ? 18 : full) : isMostlyStill ? 3 : thin))
+      return (0, isFull ? min(full, isAside ? 18 : full) : isMostlyStill ? 3 : thin)
     }
   }
 
@@ -205,7 +254,7 @@ struct KeyBlocks {
   ) -> Double {
     var y = top.rounded(.up)
     for (index, row) in rows.enumerated() {
-      let (gap, order) = (discs[index] == nil ? 16.0 : 30, order(in: row))
+      let (gap, order) = ((discs[index] == nil ? 16.0 : 30) + (style.hasBars && index > 0 ? 10 : 0), order(in: row))
       drawn.headings.append((y + 4)...(y + gap - 2))
       y += gap
       if let discs = discs[index] { _ = frame.drawDiscs(discs, y: y - 13, reach: 13, page, on: &canvas) }
@@ -221,20 +270,26 @@ struct KeyBlocks {
         drawn.headings.append((head - 2)...(y - 2))
       }
       let handoffs = standIns[index].handoffs(to: order, in: row, story)
+      let stack = stack(ofBlock: index, in: order, told: discs[index]?.compactMap(\.node) ?? [], from: y)
+      let arrows = handoffs.map { handoff in
+        let (from, to) = (stack[handoff.standIn], stack.middle(of: handoff.keeper))
+        return Upright(x: frame.time.position(handoff.at), from: min(max(to, from.lowerBound), from.upperBound), to: to)
+      }
       let block = KeyBlock(
-        story: story, row: row, title: names.keys.labels[index], order: order, time: frame.time,
-        edges: edges(of: row, in: order, told: discs[index]?.compactMap(\.node) ?? [], from: y), misses: misses[index],
-        handoffs: handoffs.map { (frame.time.position($0.at), $0.lane) }, headHeight: y - head)
-      block.draw(pointingAt: discs[index] ?? [], &drawn, on: &canvas)
+        story: story, row: row, title: names.keys.labels[index], order: order, time: frame.time, stack: stack,
+        style: style,
+        misses: misses[index], handoffs: arrows, headHeight: y - head)
+      let lines = block.draw(pointingAt: discs[index] ?? [], &drawn, on: &canvas)
       drawNames(of: block, on: &canvas)
       if endWidth > 0 { drawEnd(of: block, isFirst: index == 0, &drawn, on: &canvas) }
-      for (place, node) in standIns[index].nodes.enumerated() {
+      for node in standIns[index].nodes {
         drawn.hasHints = true
         drawName(
-          of: node, before: Point(block.time.start, standIns[index].middle(place, below: block)), style: "stand-in",
+          of: node, before: Point(block.time.start, stack.middle(of: node)), style: "stand-in",
           on: &canvas)
       }
-      y = standIns[index].draw(below: block, with: handoffs, on: &canvas)
+      standIns[index].draw(in: block, with: handoffs, crossedBy: lines, on: &canvas)
+      y = stack.bottom
     }
     return y + 12
   }
@@ -320,13 +375,13 @@ struct KeyBlocks {
         endHeading, size: Metrics.smallSize, color: theme.muted, at: Point(x, block.top - 5), Tag(.label))
     }
     let down = story.seen.lastingFalls.map(\.node)
-    let hasRoom = runs.allSatisfy { block.y($0.lanes.upperBound) - block.y($0.lanes.lowerBound) >= 15 }
+    let hasRoom = runs.allSatisfy { block.foot($0.lanes.upperBound - 1) - block.y($0.lanes.lowerBound) >= 15 }
     let tally = clockWords(of: block.row) ?? (hasRoom ? nil : tally(of: block.row, canvas))
     let parts =
       tally.map { [(block.order.indices, $0)] }
       ?? runs.map { ($0.lanes, [words(for: $0.lanes.count, holding: $0.contents, block.row, canvas)]) }
     for (lanes, lines) in parts {
-      let (top, bottom) = (block.y(lanes.lowerBound), block.y(lanes.upperBound))
+      let (top, bottom) = (block.y(lanes.lowerBound), block.foot(lanes.upperBound - 1))
       // Where those that run agree, only the others stand out.
       let isOdd =
         runs.count > 1

@@ -2,11 +2,11 @@ import Facts
 import Scenes
 import Timelines
 
-/// Below the block of a key: a row for each node that holds writes of it for others, with a dashed box while it does, and an arrow up
+/// Beside the copies of a key: a row for each node that holds writes of it for others, with a dashed box while it does, and an arrow
 /// to each copy that it changes.
 struct StandInRows {
-  /// A message of the stand-in in a `row` changes the copy in a `lane` of the block.
-  typealias Handoff = (row: Int, lane: Int, at: Instant)
+  /// A message of a stand-in changes the copy of a keeper.
+  typealias Handoff = (standIn: NodeID, keeper: NodeID, at: Instant)
 
   /// Those that begin first.
   let nodes: [NodeID]
@@ -15,7 +15,8 @@ struct StandInRows {
   private let hints: [HeldHints]
 
   private static let most = 4
-  private static let pitch = 20.0
+  /// Of a row, and of the gap above it.
+  static let size = (gap: 5.0, height: 16.0)
 
   /// - Parameter hints: of one key, as far as they are in the picture.
   init(_ hints: [HeldHints]) {
@@ -25,10 +26,19 @@ struct StandInRows {
     leftOut = seen.count - nodes.count
   }
 
-  func middle(_ row: Int, below block: KeyBlock) -> Double { block.bottom + 6 + (Double(row) + 0.5) * Self.pitch }
+  /// `keepers` and stand-ins from top to bottom, each on its side of the `cut`. Who is done first stands nearest to the copies, so that few arrows
+  /// pass through boxes.
+  func stacked(around keepers: [NodeID], at cut: Cut?) -> [NodeID] {
+    func end(_ node: NodeID) -> Instant { hints.filter { $0.node == node }.map(\.stretch.to).max() ?? .zero }
+    let nodes = nodes.sorted { end($0) < end($1) }
+    guard let cut, let first = keepers.first, let last = keepers.last else { return keepers + nodes }
+    let far = nodes.filter { cut.separates($0, from: last) }
+    let above = far.filter { !cut.separates($0, from: first) }
+    return above.reversed() + keepers + nodes.filter { !far.contains($0) } + far.filter { !above.contains($0) }
+  }
 
   func handoffs(to order: [NodeID], in contents: ContentRow, _ story: DrawnRun) -> [Handoff] {
-    order.enumerated().flatMap { lane, keeper in
+    order.flatMap { keeper in
       contents.changes[Int(keeper.index), default: []].compactMap { change -> Handoff? in
         let values = contents.history?.contents[change.contents].values.map(story.timeline.text) ?? []
         // One that repairs a copy after a read may bring something else than it holds.
@@ -36,10 +46,10 @@ struct StandInRows {
           held.count > held.newest.count
             || held.newest.map(story.timeline.text).contains { write in values.contains { write.hasSuffix($0) } }
         }
-        guard story.contains(change.at), let row = change.source.flatMap(nodes.firstIndex),
+        guard story.contains(change.at), let source = change.source, nodes.contains(source),
           hints.contains(where: { $0.node == change.source && $0.stretch.covers(change.at) && brings($0) })
         else { return nil }
-        return (row, lane, change.at)
+        return (source, keeper, change.at)
       }
     }
   }
@@ -47,24 +57,26 @@ struct StandInRows {
   /// One for all that come close together from one stand-in to one copy.
   private func drawArrows(_ handoffs: [Handoff], into block: KeyBlock, on canvas: inout Canvas) {
     for (place, handoff) in handoffs.enumerated() {
-      let tip = Point(block.x(handoff.at), block.middle(handoff.lane) + 4)
-      if let next = handoffs.dropFirst(place + 1).first, (next.row, next.lane) == (handoff.row, handoff.lane),
+      let (from, to) = (block.stack.middle(of: handoff.standIn), block.stack.middle(of: handoff.keeper))
+      let sense = from < to ? 1.0 : -1
+      let tip = Point(block.x(handoff.at), to - 4 * sense)
+      if let next = handoffs.dropFirst(place + 1).first,
+        (next.standIn, next.keeper) == (handoff.standIn, handoff.keeper),
         block.x(next.at) - tip.x < 8
       {
         continue
       }
       canvas.drawDelivery(
-        from: Point(tip.x, middle(handoff.row, below: block) - 8), to: tip.y,
-        Tag(.connector, node: block.name(handoff.lane), style: "handoff"))
+        from: Point(tip.x, from + 8 * sense), to: tip.y,
+        Tag(.connector, node: block.story.timeline.name(handoff.keeper), style: "handoff"))
     }
   }
 
-  /// Returns the y below.
-  func draw(below block: KeyBlock, with handoffs: [Handoff], on canvas: inout Canvas) -> Double {
+  func draw(in block: KeyBlock, with handoffs: [Handoff], crossedBy lines: [Upright], on canvas: inout Canvas) {
     drawArrows(handoffs, into: block, on: &canvas)
-    for (row, node) in nodes.enumerated() {
+    for node in nodes {
       let (y, name, own) = (
-        middle(row, below: block), block.story.timeline.name(node), hints.filter { $0.node == node }
+        block.stack.middle(of: node), block.story.timeline.name(node), hints.filter { $0.node == node }
       )
       let places = own.map { block.x($0.stretch.from)...block.x($0.stretch.to) }
       // What is held too briefly for a box of its own lengthens the one before.
@@ -77,10 +89,10 @@ struct StandInRows {
         let area = Rect(minX: box.lowerBound, minY: y - 8, maxX: max(box.upperBound, box.lowerBound + 2), maxY: y + 8)
         canvas.drawHint(area, Tag(.strip, node: name, style: "hint"))
       }
-      let taken = block.time.torn + handoffs.filter { $0.row > row }.map { (block.x($0.at) - 1)...(block.x($0.at) + 1) }
+      let taken = block.time.torn + lines.places(at: y)
       for (held, place) in zip(own, places) {
         if let room = Intervals.longestGap(in: place, without: taken) {
-          label(held, in: room, y: y, below: block, on: &canvas)
+          label(held, in: room, y: y, of: block, on: &canvas)
         }
       }
       let end = block.time.start + canvas.width("stands in", size: Metrics.smallSize) + 6
@@ -92,11 +104,10 @@ struct StandInRows {
         "stands in", size: Metrics.smallSize, color: canvas.theme.muted, at: Point(block.time.start, y + 4), Tag(.label)
       )
     }
-    return nodes.isEmpty ? block.bottom : middle(nodes.count - 1, below: block) + Self.pitch / 2
   }
 
   private func label(
-    _ held: HeldHints, in room: ClosedRange<Double>, y: Double, below block: KeyBlock, on canvas: inout Canvas
+    _ held: HeldHints, in room: ClosedRange<Double>, y: Double, of block: KeyBlock, on canvas: inout Canvas
   ) {
     let writes = held.newest.map { block.story.text($0, limit: 32) }
     let values = writes.map { String($0.trimmingPrefix(block.row.title + "=")) }

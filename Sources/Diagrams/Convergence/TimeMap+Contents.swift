@@ -15,10 +15,14 @@ extension TimeMap {
   /// This map, without the long stretches in which no replica changes and no fault begins or ends; itself where that gains little.
   /// Such a stretch at either end is cut off without a fold, unless something happens at that end or lasts up to it.
   ///
-  /// - Parameter marked: further instants that have to be seen.
-  func folded(aroundChangesOf store: Replication, in story: DrawnRun, marked: [Instant]) -> TimeMap {
+  /// - Parameters:
+  ///   - marked: further instants that have to be seen.
+  ///   - lastWidth: the pixels that words need behind the last change.
+  func folded(aroundChangesOf store: Replication, in story: DrawnRun, marked: [Instant], lastWidth: Double = 0)
+    -> TimeMap
+  {
     guard !story.facts.header.isOrder else { return self }
-    let (lulls, length) = (Lulls(of: store, in: story, marked: marked), end - start)
+    let (lulls, length) = (Lulls(of: store, in: story, marked: marked, lastWidth: lastWidth), end - start)
     // What is enough does not justify half a picture in which nothing changes.
     let isHalfIdle = lulls.all.contains {
       $0.from > story.from && $0.to < story.to && ($0.to - $0.from) * 2 > story.to - story.from
@@ -73,8 +77,10 @@ private struct Lulls {
   private let isIdle: (first: Bool, last: Bool)
   /// That those agree which run takes more pixels to say than that all do.
   private let coda: Double
+  private let lastWidth: Double
 
-  init(of store: Replication, in story: DrawnRun, marked: [Instant]) {
+  init(of store: Replication, in story: DrawnRun, marked: [Instant], lastWidth: Double) {
+    self.lastWidth = lastWidth
     let lasting =
       story.facts.outages.map(\.stretch) + story.facts.cuts.map(\.stretch) + store.divergences.map(\.stretch)
     let ends = lasting.filter { $0.from <= story.to && $0.to >= story.from }.flatMap {
@@ -98,8 +104,8 @@ private struct Lulls {
   /// The pixels before and after what is left out: among few tears, a word has room there.
   func margins(of lull: TimeMap.Pause, among tears: Int) -> (before: Double, after: Double) {
     if opens(lull) { return (0, tears <= 6 ? 42 : 18) }
-    if closes(lull) { return (52, 0) }
-    let before = tears <= 4 ? 30.0 : tears <= 8 ? 22 : 12
+    if closes(lull) { return (max(52, lastWidth), 0) }
+    let before = tears <= 4 ? max(30, lastWidth) : tears <= 8 ? 22 : 12
     return (before + (lull.to == window.upperBound ? coda : 0), tears <= 6 ? 14 : 10)
   }
 

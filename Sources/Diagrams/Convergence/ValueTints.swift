@@ -58,6 +58,9 @@ extension Theme {
     return [askFill, appendFill, clientFill] + mixtures.map { $0.mixed(with: $1, by: $2) }
   }
 
+  /// Of a value on which all agree when the difference is over.
+  var outcomeTint: Color { valueTints[1] }
+
   /// Of values that are lost; none without hues, where their marks alone say so.
   var lostTints: [Color] { isGrey ? [] : [0.16, 0.32, 0.06, 0.24, 0.4].map { failFill.mixed(with: fail, by: $0) } }
 

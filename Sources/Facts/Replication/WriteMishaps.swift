@@ -5,6 +5,8 @@ package struct MissedCopy: Hashable, Sendable, Fact {
   package let key: LabelID
   /// "x=2".
   package let request: LabelID
+  /// The index of the event in which it is asked for: the same in all messages of one write.
+  package let attempt: Int
   /// Nil of a deletion.
   let value: LabelID?
   package let node: NodeID
@@ -99,7 +101,7 @@ struct WriteMishaps {
       }.map(\.stretch.to)
       let stopped = drop.cause == .partition ? min(ends.max() ?? .never, drop.time) : drop.time
       return MissedCopy(
-        key: history.key, request: asked.label, value: value, node: node, due: drop.time, at: stopped,
+        key: history.key, request: asked.label, attempt: request, value: value, node: node, due: drop.time, at: stopped,
         cause: drop.cause, isReadLater: lastReads[history.key].map { $0 >= drop.time } ?? false)
     }
   }

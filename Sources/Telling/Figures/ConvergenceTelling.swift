@@ -124,7 +124,10 @@ package struct ConvergenceTelling {
     }
     // When all agree stands in the row on top, what they hold in the rows, and one key that both sides write makes the point, as one conflict does.
     let all = story.replicationRemarks(in: part)
-    let conflict = all.filter { $0.sentence is FindsConflict }.max { $0.weight < $1.weight }?.sentence as? FindsConflict
+    let found = all.filter { $0.sentence is FindsConflict }
+    // What comes to light once the fault is over has most to do with it.
+    let late = found.filter { after?.stretch.covers($0.at) == true }
+    let conflict = (late.isEmpty ? found : late).max { $0.weight < $1.weight }?.sentence as? FindsConflict
     let drafts = all.filter { ($0.sentence as? FindsConflict).map { $0.conflict == conflict?.conflict } ?? true }.filter
     {
       !($0.sentence is AgreeAgain || $0.sentence is AgreeAfterHeal || $0.sentence is CompareTrees
