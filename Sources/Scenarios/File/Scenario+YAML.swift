@@ -69,7 +69,7 @@ extension Scenario {
 // MARK: Parts
 
 extension Directive {
-  fileprivate var yaml: String {
+  var yaml: String {
     var pairs: [(String, String)]
     switch moment {
     case .at(let instant): pairs = [("at", text(instant))]
