@@ -18,6 +18,7 @@ public struct SweepTally: Sendable {
   private var counters: [ValueCounter]
   /// By combination.
   private var failures: [Int]
+  private var ruleBreakers: [Int]
 
   private static let (violations, end) = (MeasureCatalog.column(of: "violations"), MeasureCatalog.column(of: "end"))
   private static let atRest = MeasureCatalog.column(of: MeasureCatalog.atRest.name)
@@ -30,6 +31,7 @@ public struct SweepTally: Sendable {
     }
     counters = Array(repeating: ValueCounter(), count: plan.combinations.count * measures.count)
     failures = plan.combinations.map { _ in 0 }
+    ruleBreakers = failures
   }
 
   /// Counts `rows`, in O(1) for each of their values.
@@ -53,7 +55,9 @@ public struct SweepTally: Sendable {
         failures[row.combination] += 1
         firstFailure = firstFailure ?? row
       }
-      if row.failure != nil || row.values[Self.violations] ?? 0 > 0 {
+      let breaksRule = row.values[Self.violations] ?? 0 > 0
+      if breaksRule { ruleBreakers[row.combination] += 1 }
+      if row.failure != nil || breaksRule {
         broken = ((broken?.count ?? 0) + 1, broken?.first ?? row)
       }
     }
@@ -73,7 +77,8 @@ public struct SweepTally: Sendable {
       settings: settings.map(\.parameter), variations: plan.variations,
       rows: statistics(of: measure).enumerated().map { index, statistics in
         MeasuredTable.Row(
-          settings: plan.combinations[index].map(\.parameter), statistics: statistics, failures: failures[index])
+          settings: plan.combinations[index].map(\.parameter), statistics: statistics, failures: failures[index],
+          ruleBreakers: ruleBreakers[index])
       })
   }
 }

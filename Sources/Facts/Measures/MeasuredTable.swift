@@ -10,12 +10,15 @@ public struct MeasuredTable: Sendable {
     public var statistics: Statistics
     /// Runs that could not be made.
     public var failures: Int
+    /// Runs that break a rule of their protocol; their values count like any other.
+    public var ruleBreakers: Int
 
     /// `failures` are among the missing values of `statistics`.
-    public init(settings: [Header.Parameter], statistics: Statistics, failures: Int) {
+    public init(settings: [Header.Parameter], statistics: Statistics, failures: Int, ruleBreakers: Int = 0) {
       self.settings = settings
       self.statistics = statistics
       self.failures = failures
+      self.ruleBreakers = ruleBreakers
     }
   }
 

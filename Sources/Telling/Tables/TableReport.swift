@@ -25,7 +25,7 @@ public struct TableReport: Sendable {
   public let headline: String
   /// What the headline claims.
   let claims: [Claim]
-  /// Scenario, seeds and settings.
+  /// How many runs break a rule, if any do; scenario, seeds and settings.
   public let subtitle: String
   /// What the rows differ in: "election timeout"; empty when nothing does.
   public let parameter: String
@@ -47,7 +47,7 @@ public struct TableReport: Sendable {
     let lesson = TableLesson.of(distributions, variation, failures: rows.map(\.failures))
     headline = Wording.opened(lesson.title, under: parameter)
     claims = lesson.claims
-    subtitle = table.subtitle
+    subtitle = table.warning + table.subtitle
   }
 }
 
@@ -59,12 +59,20 @@ extension MeasuredTable {
     return isTold ? "\(scenario)\(shared): \(summary). \(runs)" : "Scenario \(scenario)\(shared). \(runs)"
   }
 
+  /// "A rule is broken in 6 of 40 runs. ", which no other measure would show.
+  fileprivate var warning: String {
+    let (broken, all) = (rows.reduce(0) { $0 + $1.ruleBreakers }, rows.count * runsPerRow)
+    if broken == 0 || measure.name == "violations" { return "" }
+    return "A rule is broken\(all == 1 ? "" : " in \(Wording.digits(broken)) of \(Wording.digits(all)) runs"). "
+  }
+
+  private var runsPerRow: Int { seeds.reduce(0) { $0 + $1.count } }
+
   private var runs: String {
     let each = rows.count > 1 ? " for each row" : ""
-    let count = seeds.reduce(0) { $0 + $1.count }
-    guard let first = seeds.first?.lowerBound, let last = seeds.last?.upperBound, count > 1 else {
+    guard let first = seeds.first?.lowerBound, let last = seeds.last?.upperBound, runsPerRow > 1 else {
       return "One run\(each), seed \(seeds.first?.lowerBound ?? 0)."
     }
-    return "\(Wording.digits(count)) runs\(each), seeds \(first)\(seeds.count == 1 ? "–" : " … ")\(last)."
+    return "\(Wording.digits(runsPerRow)) runs\(each), seeds \(first)\(seeds.count == 1 ? "–" : " … ")\(last)."
   }
 }
