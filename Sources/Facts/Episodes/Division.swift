@@ -64,6 +64,15 @@ extension Episodes {
     return division
   }
 
+  /// The cut that has left a leader without a majority, if it still has none when it steps down, and no message makes it. O(cuts + log events).
+  package func cut(ending lead: Leadership) -> Cut? {
+    let (events, end) = (facts.timeline.events, lead.stretch.to)
+    let then = events.partitioningIndex { $0.time >= end }..<events.partitioningIndex { $0.time > end }
+    let isTold = then.contains { events[$0].node == lead.node && facts.timeline.because(ofEvent: $0) != nil }
+    if isTold || isMajority(facts.reach(of: lead.node, at: end), for: lead.node, at: end) { return nil }
+    return divisions.first { $0.leader == lead && !$0.reachesMajority && $0.cut.stretch.holds(at: end) }?.cut
+  }
+
   /// The cut that leaves `node` without a majority at `time`, whoever else is down.
   package func division(isolating node: NodeID, at time: Instant) -> Division? {
     divisions.first { division in

@@ -48,13 +48,10 @@ extension Story {
   }
 
   func remark(onGivingUp leadership: Leadership) -> Draft {
-    let division = episodes.divisions.first {
-      $0.leader == leadership && !$0.reachesMajority
-        && $0.cut.stretch.holds(at: leadership.stretch.to)
-    }
+    let cut = episodes.cut(ending: leadership)
     return Draft(
-      GivesUp(leadership: leadership, cut: division?.cut), at: leadership.stretch.to, node: leadership.node,
-      Weight.givesUp(isCutOff: division != nil))
+      GivesUp(leadership: leadership, cut: cut), at: leadership.stretch.to, node: leadership.node,
+      Weight.givesUp(isCutOff: cut != nil))
   }
 
   /// Those who ask before they stand, and do not stand, behind a cut.

@@ -45,10 +45,16 @@ extension Story {
     // Equal commands that a backup has passed on cannot be told apart, and would be missing from the count.
     let areAllKnown = run.isWhole && episodes.commands.count == facts.commitments.count
     if first.stretch.isFromStart, areAllKnown, let committed = replication() { return committed }
-    guard first.stretch.isFromStart, facts.leaderships.count == 1 else {
-      return OfficeTaken(leadership: first, highest: HighestTerm(first.term, in: facts))
+    if let new = facts.leaderships.first(where: { !$0.stretch.isFromStart }) {
+      return OfficeTaken(leadership: new, highest: HighestTerm(new.term, in: facts))
     }
-    return first.stretch.to == facts.end ? stall(of: first) ?? LeadsThroughout(leadership: first, run: run) : nil
+    // One that is paused holds itself to be in office, too.
+    let awake = facts.leaderships.filter { lead in !facts.outages.contains { $0.node == lead.node } }
+    guard awake.count <= 1, let only = facts.leaderships.count == 1 ? first : awake.first, only.stretch.to == facts.end
+    else {
+      return nil
+    }
+    return stall(of: only) ?? LeadsThroughout(leadership: only, run: run)
   }
 
   /// Where the only two leaders follow each other, and the dialect has words for how the second begins.
