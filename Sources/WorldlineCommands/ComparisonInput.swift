@@ -79,6 +79,11 @@ struct ComparisonInput {
     let areTitled =
       command.label.isEmpty && Set(titles).count == runs.count
       && titles.allSatisfy { (1...32).contains($0.count) && !$0.contains(" and ") }
+    if !areTitled, command.label.isEmpty, Set(titles).count > 1 {
+      Console.note(
+        "note: titles name the rows only where each run has its own, of up to 32 letters and without ' and '; use --label"
+      )
+    }
     let labels = areTitled ? titles : labels
     let compared = ComparedRuns(
       runs, labels: labels, zero: alignment?.words, parameter: parameter, by: try askedMeasure(), in: library)

@@ -41,6 +41,24 @@ struct AuthorsWordsTests {
     #expect(scene.contains("pager") != outcome.errors.contains("no place for the notes"), "\(outcome.errors)")
   }
 
+  @Test func `convergence draws a note of the command line`() throws {
+    let folder = try Scratch()
+    _ = try Program.run(
+      ["run", "gossip-partition-heal", "--figure", "convergence", "--note", "1s deploy", "-o", "a.txt"], in: folder.url)
+    let lines = try String(contentsOf: folder.file("a.txt"), encoding: .utf8).split(separator: "\n")
+    #expect(lines.contains { $0.contains("| text ") && $0.contains("deploy") })
+  }
+
+  @Test func `titles that cannot name the rows of a comparison are not dropped silently`() throws {
+    let folder = try Scratch()
+    try folder.write(Self.scenario("raft"), to: "a.yaml")
+    for (title, isDropped) in [("4712", false), ("4712, in which the whole rack goes dark", true)] {
+      try folder.write(Self.scenario("raft").replacing("4711", with: title), to: "b.yaml")
+      let outcome = try Program.run(["compare", "a.yaml", "b.yaml", "-o", "a.txt"], in: folder.url)
+      #expect(outcome.errors.contains("use --label") == isDropped)
+    }
+  }
+
   @Test func `comparisons and sweeps have the title, and refuse what only a single run can show`() throws {
     let (compared, swept) = ("compare s.yaml --vary preVote=off,on", "sweep s.yaml --seeds 0..<5")
     for line in [compared, swept] {

@@ -62,12 +62,18 @@ public struct ComparedNumber: Sendable {
     let vacancies = ComparedNumber(MeasureCatalog.withoutLeader, facts, labels).digits
     let reachAll = facts.map { run in run.spreads.first.map { run.nodesDownAtEnd.isSuperset(of: run.unreached(by: $0)) }
     }
-    // Beside a leader that steps down behind a cut, one that does not would look better, unless the time without writes says otherwise.
+    // Beside a leader that steps down without a majority, one that does not would look better, unless the time without writes says otherwise.
     let flattersStale =
       !areOfOneSystem && !facts.allSatisfy(\.dialect.capabilities.hasVotes)
-      && facts.contains { !$0.cuts.isEmpty && !$0.overlaps.isEmpty }
+      && facts.contains { !$0.cuts.isEmpty && !$0.overlaps.isEmpty || $0.weakness != nil }
+    // A leader that is appointed before the run begins has not been found fast.
+    let hasHeadStart =
+      !areOfOneSystem
+      && facts.contains { $0.zero == .zero && !$0.isImported && $0.leaderships.first?.stretch.from == .zero }
     for measure in measures {
       if flattersStale, measure.name.hasSuffix("without-leader") { continue }
+      if hasHeadStart, measure.name == "time-to-first-leader" { continue }
+      if flattersStale, measure.name == "time-to-stable-leader" { continue }
       // Whether a node has heard just before it went down for good says nothing of how news spread.
       if reachAll.allSatisfy({ $0 == true }), facts.contains(where: { !$0.nodesDownAtEnd.isEmpty }),
         ["coverage", "nodes-left-out"].contains(measure.name)
