@@ -93,10 +93,10 @@ struct CopiesFigureTests {
     }
     let scene = try scene(timeline, enlarges: false)
     let crosses = scene.items.count { $0.tag.kind == .mark && $0.tag.style == "missed" }
-    // One in a band stands for the messages to one or two copies.
+    // One in a band stands for the messages to up to three copies.
     let stopped = scene.items.count { $0.tag.kind == .mark && $0.tag.style == "stopped" }
     #expect(
-      (stopped...2 * stopped).contains(drops - crosses) || scene.dump().contains("\(drops) missed writes not marked"))
+      (stopped...3 * stopped).contains(drops - crosses) || scene.dump().contains("\(drops) missed writes not marked"))
   }
 
   @Test(arguments: 5...9, 0..<4 as Range<UInt64>)

@@ -6,7 +6,6 @@ struct BlockStack {
   let top: Double
   private(set) var bottom: Double
   private(set) var bands: [(cut: Cut, across: ClosedRange<Double>)] = []
-  /// Only looked up.
   private var rows: [NodeID: ClosedRange<Double>] = [:]
 
   private static let bandHeight = 15.0
@@ -15,19 +14,25 @@ struct BlockStack {
   init(_ nodes: [NodeID], partedBy cuts: [Cut], from top: Double, size: (NodeID) -> (gap: Double, height: Double)) {
     (self.top, bottom) = (top, top)
     for (place, node) in nodes.enumerated() {
-      let parting = cuts.filter { place > 0 && $0.parts(nodes, after: place - 1) }
-      if !parting.isEmpty {
-        let across = (bottom + 5)...(bottom + 5 + Self.bandHeight)
-        bands += parting.map { ($0, across) }
-        bottom = across.upperBound + 2
-      }
+      addBands(of: cuts.filter { place > 0 && $0.parts(nodes, after: place - 1) })
       let (gap, height) = size(node)
       rows[node] = (bottom + gap)...(bottom + gap + height)
       bottom += gap + height
     }
   }
 
+  /// Side by side, below all that there is.
+  mutating func addBands(of cuts: [Cut]) {
+    if cuts.isEmpty { return }
+    let across = (bottom + 5)...(bottom + 5 + Self.bandHeight)
+    bands += cuts.map { ($0, across) }
+    bottom = across.upperBound + 2
+  }
+
   subscript(node: NodeID) -> ClosedRange<Double> { rows[node] ?? top...top }
+
+  /// The top of the first row below `y`.
+  func edge(below y: Double) -> Double? { rows.values.map(\.lowerBound).filter { $0 > y }.min() }
 
   func middle(of node: NodeID) -> Double { (self[node].lowerBound + self[node].upperBound) / 2 }
 }

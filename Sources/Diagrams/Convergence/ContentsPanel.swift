@@ -105,7 +105,7 @@ struct ContentsPanel {
       let bottom = blocks?.draw(frame, of: facts, discs: discs, from: top, &drawn, on: &canvas)
         ?? holders?.draw(frame, discs: discs, from: top, &drawn, on: &canvas)
     else { return rows.map { draw($0, discs, from: top, &drawn, on: &canvas) } ?? drawCounts(from: top, on: &canvas) }
-    if blocks?.bandsSuffice == true { return bottom }
+    if blocks?.walledCuts.isEmpty == false { return bottom }
     // A cut lies behind all keys, so that it is seen what happened meanwhile.
     for cut in story.cuts(on: frame.time).singles {
       let ends = [max(cut.stretch.from, story.from), min(cut.stretch.to, story.to)].map(frame.time.position)
@@ -126,7 +126,7 @@ struct ContentsPanel {
       y = strip.draw(from: top, on: &canvas)
       Slits(time: frame.time).drawNotches(from: y - Metrics.stripHeight, to: y, on: &canvas)
     }
-    if blocks?.bandsSuffice == true { return y }
+    if blocks?.walledCuts.isEmpty == false { return y }
     // A row with only some of the cuts would seem to have them all.
     let unwalled = CutRow(story: story, order: isByReplica ? frame.order : [], time: time)
     let cuts = unwalled.isEmpty ? unwalled : CutRow(story: story, order: [], time: time)

@@ -20,7 +20,7 @@ extension KeyBlock {
     let box: Rect
   }
 
-  /// What comes or goes within so many pixels is named only where all hold it.
+  /// What comes or goes within so many pixels, or twice as many in a bar, is named only where all hold it.
   private static let shortestNamedTwice = 40.0
 
   /// `marks` are by lane. No value stands in the cell in which its request does, among the `requests`.
@@ -34,13 +34,12 @@ extension KeyBlock {
     for area in areas.filter({ !$0[0].isApart }) + areas.filter({ $0[0].isApart }) {
       let (holding, isApart) = (area[0].holding, area[0].isApart)
       let width = (area.map(\.along.upperBound).max() ?? 0) - (area.map(\.along.lowerBound).min() ?? 0)
-      if isApart, !style.hasBars, width < Self.shortestNamedTwice, named.contains(holding) { continue }
-      let bare = area.filter { cell in
-        !requests.contains {
-          $0.holding == holding && stack[order[cell.lane]].contains($0.box.center.y)
-            && cell.lies(in: [$0.box.minX...$0.box.maxX])
-        }
-      }
+      // A bar is read by itself, and needs the words in the cell beside this one.
+      let isNamed =
+        style.hasBars
+        ? isNamed(beside: area[0], in: cells[area[0].lane], by: labels + requests) : named.contains(holding)
+      if isApart, width < Self.shortestNamedTwice * (style.hasBars ? 2 : 1), isNamed { continue }
+      let bare = area.filter { !has($0, oneOf: requests) }
       if bare.isEmpty { continue }
       let rooms = rooms(in: bare, without: marks)
       if let box = label(area[0], in: rooms, ground: ground(area[0]), &drawn, on: &canvas) {
@@ -51,6 +50,17 @@ extension KeyBlock {
       }
     }
     return labels
+  }
+
+  private func has(_ cell: Cell, oneOf labels: [Label]) -> Bool {
+    labels.contains {
+      $0.holding == cell.holding && stack[order[cell.lane]].contains($0.box.center.y)
+        && cell.lies(in: [$0.box.minX...$0.box.maxX])
+    }
+  }
+
+  private func isNamed(beside cell: Cell, in bar: [Cell], by labels: [Label]) -> Bool {
+    bar.contains { $0.holding == cell.holding && $0.along.overlaps(cell.along) && has($0, oneOf: labels) }
   }
 
   /// "misses x=2" behind each cross, where the cell has room for that and for its value.

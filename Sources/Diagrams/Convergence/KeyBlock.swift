@@ -235,10 +235,11 @@ struct KeyBlock {
     // What stand-ins do is outside the rows of the copies.
     let isPartial = row.keepers.count < story.timeline.nodes.count
     let passing = discs.filter { isPartial && $0.node == nil && $0.at < story.to }.map { x($0.at) }
+    let end = stack.edge(below: bottom) ?? bottom
     for along in passing {
-      drawPointer(to: Point(along, bottom + 4), Tag(.connector, style: "pointer"), on: &canvas)
+      drawPointer(to: Point(along, end), Tag(.connector, style: "pointer"), on: &canvas)
     }
-    return (tips + passing.map { Point($0, bottom) }).map { Upright(x: $0.x, from: stack.top, to: $0.y) }
+    return (tips + passing.map { Point($0, end) }).map { Upright(x: $0.x, from: stack.top, to: $0.y) }
   }
 
   /// The ground of each of the `cells`.

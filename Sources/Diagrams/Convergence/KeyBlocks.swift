@@ -133,10 +133,12 @@ struct KeyBlocks {
   /// What a legend has to say to be left out.
   var omissions: [String] {
     let further = standIns.reduce(0) { $0 + $1.leftOut }
+    let unseen = story.outagesInWindow.count { outage in !rows.contains { $0.keepers.contains(outage.node) } }
+    let others = unseen > 0 ? "; not drawn: \(Wording.count(unseen, "outage")) among the others" : ""
     return
       (depth > Self.mostInOneOrder
       ? ["\(depth) rows, sorted by what they hold\(isThin ? ", not all named" : "")"] : [])
-      + (isPartial ? ["rows: the nodes that keep the key"] : [])
+      + (isPartial ? ["rows: the nodes that keep the key\(others)"] : [])
       + (missesLeftOut > 0 ? ["\(Wording.count(missesLeftOut, "missed write", digits: true)) not marked"] : [])
       + (further > 0 ? ["\(Wording.count(further, "more row")) of stand-ins left out"] : [])
       + (keysLeftOut > 0 ? ["\(Wording.count(keysLeftOut, "more key")) only counted"] : [])
@@ -158,14 +160,12 @@ struct KeyBlocks {
       around: order(in: rows[index]), at: story.cutsInWindow.max { $0.stretch.length < $1.stretch.length })
   }
 
-  /// Whether the bands explain every write that dies at a cut: a block whose nodes are all on one side has none.
-  var bandsSuffice: Bool {
-    let cuts = walledCuts
-    return !cuts.isEmpty
-      && rows.indices.allSatisfy { index in
-        !misses[index].contains { $0.cause == .partition }
-          || cuts.allSatisfy { $0.sides.count == 2 && $0.isWalled(among: nodes(ofBlock: index)) }
-      }
+  /// Those that have all rows of a block on one side, and keep writes from them.
+  private func cuts(aroundBlock index: Int) -> [Cut] {
+    walledCuts.filter { cut in
+      !cut.isWalled(among: nodes(ofBlock: index))
+        && misses[index].contains { $0.cause == .partition && cut.stretch.covers($0.at) }
+    }
   }
 
   /// All cuts, where each can be a band between bars; otherwise none.
@@ -176,7 +176,9 @@ struct KeyBlocks {
       let parted = rows.indices.map(nodes).filter { nodes in
         nodes.contains { one in nodes.contains { cut.separates(one, from: $0) } }
       }
-      return cut.provenance == .logged && !parted.isEmpty && parted.allSatisfy(cut.isWalled)
+      return cut.provenance == .logged
+        && (!isPartial || cut.sides.count == 2 && cut.isComplete(among: story.timeline.nodes.count)) && !parted.isEmpty
+        && parted.allSatisfy(cut.isWalled)
     }
     return areWalled ? cuts : []
   }
@@ -270,7 +272,8 @@ struct KeyBlocks {
         drawn.headings.append((head - 2)...(y - 2))
       }
       let handoffs = standIns[index].handoffs(to: order, in: row, story)
-      let stack = stack(ofBlock: index, in: order, told: discs[index]?.compactMap(\.node) ?? [], from: y)
+      var stack = stack(ofBlock: index, in: order, told: discs[index]?.compactMap(\.node) ?? [], from: y)
+      stack.addBands(of: cuts(aroundBlock: index))
       let arrows = handoffs.map { handoff in
         let (from, to) = (stack[handoff.standIn], stack.middle(of: handoff.keeper))
         return Upright(x: frame.time.position(handoff.at), from: min(max(to, from.lowerBound), from.upperBound), to: to)

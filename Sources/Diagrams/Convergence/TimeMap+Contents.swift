@@ -6,6 +6,8 @@ import Timelines
 extension TimeMap {
   /// By how much each tear has to enlarge the rest. Between a few copies there are hardly any steps that it would bring out.
   private static let leastGain = (inRounds: 1.15, betweenCopies: 1.45)
+  /// The same of a tear through a difference of copies, whose length is what the headline tells.
+  private static let leastGainInDifference = 2.5
   /// Where a message takes so many pixels, the steps of news are seen, and no tear is needed. Between the few copies of a key a
   /// step takes one message, and not a round.
   private static let enoughForMessage = (inRounds: 1.5, betweenCopies: 3.0)
@@ -28,7 +30,13 @@ extension TimeMap {
       $0.from > story.from && $0.to < story.to && ($0.to - $0.from) * 2 > story.to - story.from
     }
     let pixels = store.isPartial ? Self.enoughForMessage.betweenCopies : Self.enoughForMessage.inRounds
-    let gain = store.isPartial ? Self.leastGain.betweenCopies : Self.leastGain.inRounds
+    func gain(_ lull: Pause) -> Double {
+      guard store.isPartial else { return Self.leastGain.inRounds }
+      let isMeasured = store.divergences.contains {
+        !$0.stretch.isOpen && $0.stretch.from <= lull.from && lull.to <= $0.stretch.to
+      }
+      return isMeasured ? Self.leastGainInDifference : Self.leastGain.betweenCopies
+    }
     let enough = pixels / Double(max(story.typicalLatency.microseconds, 1))
     func room(_ tears: Int) -> Double {
       lulls.all.prefix(tears).reduce(length) { $0 - lulls.width(of: $1, among: tears) }
@@ -38,7 +46,7 @@ extension TimeMap {
     // Beyond twice what is enough, nothing is gained.
     func worth(_ tears: Int) -> Double {
       lulls.all.prefix(tears).reduce(min(tornScale(tears), 2 * enough)) {
-        lulls.opens($1) || lulls.closes($1) ? $0 : $0 / gain
+        lulls.opens($1) || lulls.closes($1) ? $0 : $0 / gain($1)
       }
     }
     let tears =
