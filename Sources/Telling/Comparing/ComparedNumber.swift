@@ -47,8 +47,8 @@ public struct ComparedNumber: Sendable {
       && (known.count < values.count || 5 * (known.max() ?? 0) >= 6 * (known.min() ?? 0))
   }
 
-  /// The numbers in which runs differ, the most telling first. `facts` are those since the zero of each.
-  static func differing(_ facts: [RunFacts], labels: [String]) -> [ComparedNumber] {
+  /// The numbers in which runs differ, the most telling first. `facts` are those since the zero of each of the `whole` runs.
+  static func differing(_ facts: [RunFacts], of whole: [RunFacts], labels: [String]) -> [ComparedNumber] {
     var told: [(number: ComparedNumber, measure: Measure)] = []
     let isOfOneSize = Set(facts.map(\.nodes.count)).count == 1
     // Whoever is observed for longer sends, loses and answers more.
@@ -65,7 +65,9 @@ public struct ComparedNumber: Sendable {
     // Beside a leader that steps down without a majority, one that does not would look better, unless the time without writes says otherwise.
     let flattersStale =
       !areOfOneSystem && !facts.allSatisfy(\.dialect.capabilities.hasVotes)
-      && facts.contains { !$0.cuts.isEmpty && !$0.overlaps.isEmpty || $0.weakness != nil }
+      && zip(facts, whole).contains {
+        !$0.cuts.isEmpty && !$0.overlaps.isEmpty || $1.weakness?.stretches.last?.to ?? .zero > $0.zero
+      }
     // A leader that is appointed before the run begins has not been found fast.
     let hasHeadStart =
       !areOfOneSystem

@@ -49,7 +49,7 @@ public struct ComparedRuns: Sendable {
     stories = wholeFacts.map { Story($0) }
     sources = RunSources(wholeFacts)
     comparison = RunComparison(of: runs)
-    numbers = ComparedNumber.differing(facts, labels: names)
+    numbers = ComparedNumber.differing(facts, of: wholeFacts, labels: names)
   }
 
   // MARK: Headline
