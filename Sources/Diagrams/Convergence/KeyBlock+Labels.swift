@@ -135,8 +135,14 @@ extension KeyBlock {
           ? near : labels.filter { abs($0.box.center.y - middle(lane)) < 32 }
         guard
           !close.contains(where: { $0.holding == .value(write.contents) && (0...60).contains($0.box.minX - along) }),
-          let words = row.request(of: write, to: order[lane], in: story)
+          let request = row.request(of: write, to: order[lane], in: story)
         else { continue }
+        // Behind marks that run into each other, one request would seem to be that of all.
+        let fused = writes(lane).filter {
+          style.hasBars && [$0.cause, write.cause] == [.write, .write] && $0.at < write.at && along - x($0.at) < 12
+        }
+        let words = (fused.compactMap { row.request(of: $0, to: order[lane], in: story) } + [request]).joined(
+          separator: ", ")
         let width = canvas.width(words, size: size, weight: .semibold)
         let sides = write.cause.places(ofWords: width, at: along, in: time)
         let next = changes(lane).first { $0.at > write.at && row.original(of: $0.contents) != write.contents }

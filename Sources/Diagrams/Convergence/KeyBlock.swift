@@ -232,10 +232,10 @@ struct KeyBlock {
       canvas.fill(.circle(tip, radius: 3), canvas.theme.paper, Tag(.halo), in: .ghost)
       canvas.fill(.circle(tip, radius: 2.2), canvas.theme.ink, tag, in: .ghost)
     }
-    // What stand-ins do is outside the rows of the copies.
+    // What stand-ins do is below the rows of the copies, or else above them.
     let isPartial = row.keepers.count < story.timeline.nodes.count
     let passing = discs.filter { isPartial && $0.node == nil && $0.at < story.to }.map { x($0.at) }
-    let end = stack.edge(below: bottom) ?? bottom
+    let end = stack.edge(below: bottom) ?? stack.edge(below: stack.top).flatMap { $0 < top ? $0 : nil } ?? bottom
     for along in passing {
       drawPointer(to: Point(along, end), Tag(.connector, style: "pointer"), on: &canvas)
     }
