@@ -204,7 +204,8 @@ extension KeyBlock {
     return rooms.filter { takesWords(Range($0.lanes)) }
   }
 
-  /// At the left of the largest room that takes the words (where all agree, of the first large one), or else what stands for them; returns where, if one did.
+  /// At the left of the largest room that takes the words (where all agree, of the first large one; in a bar, of the first),
+  /// or else what stands for them; returns where, if one did.
   private func label(
     _ cell: Cell, in rooms: [Room], ground: Color, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
   )

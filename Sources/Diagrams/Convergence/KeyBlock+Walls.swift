@@ -97,6 +97,6 @@ extension Canvas {
   mutating func drawWall(_ band: Rect, _ tag: Tag) {
     fill(.rect(band), band.width < 4 ? theme.fail : theme.failFill, tag, in: .band)
     add(
-      .hatch(.rect(band), Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(tag.kind, style: "hatch"), in: .band)
+      .hatch(.rect(band), theme.failHatch), Tag(tag.kind, style: "hatch"), in: .band)
   }
 }

@@ -22,6 +22,9 @@ struct KeyBlocks {
   private let isPartial: Bool
   /// How many rows the largest block has.
   let depth: Int
+  private var style = KeyBlock.Style(hasBars: false, hasFlags: false, tintsOutcomes: false)
+  /// All cuts, where each can be a band between bars; otherwise none.
+  private(set) var walledCuts: [Cut] = []
   /// Keys without a block.
   let keysLeftOut: Int
   /// Of the column of what is held at the end; 0 without one.
@@ -81,6 +84,8 @@ struct KeyBlocks {
         canvas)
     )
     guard isPartial || isBetterThanRows else { return nil }
+    style = chooseStyle()
+    walledCuts = canWallAllCuts ? story.cutsInWindow : []
     let words =
       rows.flatMap { row in
         clockWords(of: row) ?? (tally(of: row, canvas) ?? [])
@@ -145,7 +150,7 @@ struct KeyBlocks {
   }
 
   /// Bars where the rows are so few, and change so seldom, that each can say by itself what it holds.
-  private var style: KeyBlock.Style {
+  private func chooseStyle() -> KeyBlock.Style {
     let hasBars =
       depth <= Self.mostWithAllKeys && rows.count * depth <= Self.mostBars && changesOfBusiest <= Self.mostChangesOfBar
     let haveOutcomes =
@@ -168,11 +173,12 @@ struct KeyBlocks {
     }
   }
 
-  /// All cuts, where each can be a band between bars; otherwise none.
-  var walledCuts: [Cut] {
+  private var canWallAllCuts: Bool {
     let cuts = story.cutsInWindow
-    guard style.hasBars, cuts.count <= 2, cuts.count < 2 || cuts[0].stretch.to < cuts[1].stretch.from else { return [] }
-    let areWalled = cuts.allSatisfy { cut in
+    guard style.hasBars, cuts.count <= 2, cuts.count < 2 || cuts[0].stretch.to < cuts[1].stretch.from else {
+      return false
+    }
+    return cuts.allSatisfy { cut in
       let parted = rows.indices.map(nodes).filter { nodes in
         nodes.contains { one in nodes.contains { cut.separates(one, from: $0) } }
       }
@@ -180,7 +186,6 @@ struct KeyBlocks {
         && (!isPartial || cut.sides.count == 2 && cut.isComplete(among: story.timeline.nodes.count)) && !parted.isEmpty
         && parted.allSatisfy(cut.isWalled)
     }
-    return areWalled ? cuts : []
   }
 
   private var isThin: Bool { depth > Self.mostInFull && rows.count * depth > Self.mostRows.full / 2 }
@@ -217,7 +222,7 @@ struct KeyBlocks {
 
   /// The rows of a block. Among thin rows, a replica that takes a write, is `told` of, lies, is ever away, or is one of few that change or are cut off has room for words.
   private func stack(ofBlock index: Int, in order: [NodeID], told: [NodeID], from top: Double) -> BlockStack {
-    let (row, style) = (rows[index], style)
+    let row = rows[index]
     // Copies of which nothing is said stand back behind the first block.
     let isAside = haveOwnStrips && told.isEmpty && row.title != rows[0].title
     let count = rows.count * order.count

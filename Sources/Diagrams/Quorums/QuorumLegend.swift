@@ -27,7 +27,7 @@ enum QuorumLegend {
         Page.LegendEntry(words: "two that share no node", swatchWidth: 18) { canvas, point in
           let area = Path.rect(Rect(minX: point.x, minY: point.y - 8, maxX: point.x + 18, maxY: point.y + 8))
           canvas.fill(area, theme.failFill, Tag(.legend), in: .mark)
-          canvas.add(.hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.legend), in: .mark)
+          canvas.add(.hatch(area, theme.failHatch), Tag(.legend), in: .mark)
         })
     }
     if tables.contains(where: { !$0.threads.isEmpty }) {

@@ -224,7 +224,7 @@ struct QuorumTable {
       let band = Path.rect(Rect(minX: from, minY: y - 15, maxX: to, maxY: y + 15))
       canvas.fill(band, theme.failFill, Tag(.knockout), in: .ground)
       canvas.add(
-        .hatch(band, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.mark, style: "breach"), in: .ground)
+        .hatch(band, theme.failHatch), Tag(.mark, style: "breach"), in: .ground)
     }
     let x = to + (right == nil ? 5 : 9)
     // Beside a row between them the cross would seem to be of that.

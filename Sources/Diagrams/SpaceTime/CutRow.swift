@@ -97,7 +97,7 @@ struct CutRow {
         Tag(.strip, style: "cut"), in: .band,
         hint: hint)
       canvas.add(
-        .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.strip, style: "hatch"),
+        .hatch(area, theme.failHatch), Tag(.strip, style: "hatch"),
         in: .band)
       let room = time.unfolded(rect)
       guard
@@ -157,4 +157,9 @@ extension Cut {
       }
     return ["\(neither)\(sure)", "\(names[1]) cut from \(names[0])\(sure)", "\(names[0]) | \(names[1])\(sure)", "cut"]
   }
+}
+
+extension Theme {
+  /// Of what keeps nodes apart, over ``failFill``.
+  var failHatch: Hatch { Hatch(fail.opacity(0.45), width: 1, gap: 7) }
 }

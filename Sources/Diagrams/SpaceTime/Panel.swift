@@ -343,7 +343,7 @@ extension Panel {
       along: startOfProof(of: wall), endOfProof(of: wall), across: wall.across.lowerBound, wall.across.upperBound)
     if proven.width > 0 {
       canvas.add(
-        .hatch(.rect(proven), Hatch(theme.fail.opacity(0.45), width: 1, gap: 7)), Tag(.wall, style: "hatch"), in: .band)
+        .hatch(.rect(proven), theme.failHatch), Tag(.wall, style: "hatch"), in: .band)
     }
     for (along, instant) in [(wall.along.lowerBound, wall.from), (wall.along.upperBound, wall.to)] {
       let isOpen = instant <= story.from || story.to <= instant
