@@ -82,8 +82,12 @@ enum NaiveMeasures {
       !run.hasVotes ? unvoted(in: run) : outcomes(in: run).count { !$0.isDecided && !$0.hadRivals }
     },
     "time-to-stable-leader": { run in
-      run.leads.filter { $0.isOpen && !run.isStale($0, at: run.end) }.sorted { $0.from < $1.from }
-        .max { $0.term ?? 0 < $1.term ?? 0 }?.from
+      let lead = run.leads.filter { $0.isOpen && !run.isStale($0, at: run.end) }.sorted { $0.from < $1.from }
+        .max { $0.term ?? 0 < $1.term ?? 0 }
+      guard let lead, lead.term == nil else { return lead?.from }
+      return (run.turns(from: lead.from, to: run.end) + [run.end]).reversed().prefix {
+        run.leading(at: $0).map(\.node) == [lead.node]
+      }.last
     },
     "max-term": { run in run.events("state").compactMap { $0.number("term") }.max() ?? 0 },
     "violations": { $0.events("violation").count },

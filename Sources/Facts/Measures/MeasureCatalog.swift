@@ -20,7 +20,7 @@ public enum MeasureCatalog {
   private static let times: [Measure] = [
     .waiting("time-to-first-leader", "when a node first led") { $0.leaderships.first?.stretch.from.microseconds },
     .waiting("time-to-stable-leader", "since when the node led that still leads at the end") {
-      $0.stableLeadership?.stretch.from.microseconds
+      $0.timeToStableLeader
     },
     .timing("time-without-leader", "how long nobody led, in all, as far as the run was observed") { facts in
       facts.hasRoles ? facts.leaderless.reduce(0) { $0 + $1.length.microseconds } : nil
@@ -77,9 +77,15 @@ extension RunFacts {
   /// Microseconds from the zero of the run to `instant`; 0 before it.
   func sinceZero(_ instant: Instant) -> Int64 { max(0, (instant - zero).microseconds) }
 
-  /// The leadership of the highest term that goes on at the end of the observation and is not stale.
-  var stableLeadership: Leadership? {
-    leaderships.filter { $0.stretch.isOpen && $0.staleFrom == nil }.max { $0.term < $1.term }
+  /// Microseconds until the lead of the highest term begins that lasts to the end and is not stale. Without terms nothing ranks
+  /// rivals: there a lead is stable from when it has no more of them, and no more pauses.
+  fileprivate var timeToStableLeader: Int64? {
+    let lasting = leaderships.filter { $0.stretch.isOpen && $0.staleFrom == nil }
+    guard let lead = lasting.max(by: { $0.term < $1.term }) else { return nil }
+    if lead.term.isKnown { return lead.stretch.from.microseconds }
+    guard lasting.count == 1 else { return nil }
+    let troubles = overlaps.map(\.stretch) + outages.filter { $0.node == lead.node }.map(\.stretch)
+    return troubles.map { sinceZero($0.to) }.reduce(lead.stretch.from.microseconds, max)
   }
 }
 
