@@ -57,6 +57,13 @@ enum NaiveMeasures {
       let turns = run.turns(from: 0, to: run.end) + [run.end]
       return zip(turns, turns.dropFirst()).reduce(0) { $0 + (run.writer(at: $1.0) == nil ? $1.1 - $1.0 : 0) }
     },
+    "downtime": { run in
+      guard hasRoles(run), run.hasVotes || ["pbft", "viewstamped"].contains(run.header["system"].text),
+        let fault = firstFault(in: run)
+      else { return nil }
+      let turns = run.turns(from: fault, to: run.end) + [run.end]
+      return zip(turns, turns.dropFirst()).reduce(0) { $0 + (hasQuorum(run, at: $1.0) ? 0 : $1.1 - $1.0) }
+    },
     "ballots": { run in
       let begun = run.events("state").filter { ["candidate", "leader"].contains($0.text("role")) }
       return run.family == "paxos"
@@ -93,6 +100,23 @@ enum NaiveMeasures {
     "violations": { $0.events("violation").count },
     "end": { $0.end },
   ]
+
+  private static func firstFault(in run: NaiveRun) -> Int? {
+    run.events.first { ["crash", "stop", "pause", "partition"].contains($0.kind) }?.time
+  }
+
+  /// Whether a write can commit without the nodes that are recovering.
+  private static func hasQuorum(_ run: NaiveRun, at time: Int) -> Bool {
+    guard let writer = run.writer(at: time) else { return false }
+    let able = run.reach(of: writer, at: time).filter { node in
+      run.hasVotes
+        || ["follower", "candidate", "leader", nil].contains(
+          run.events("state", on: node).last { $0.time <= time }?.text("role"))
+    }
+    guard run.header["system"].text == "pbft" else { return run.isMajority(able, for: writer, at: time) }
+    let inView = able.count { run.term(of: $0, at: time) <= run.term(of: writer, at: time) }
+    return 2 * inView > run.nodes.count + (run.nodes.count - 1) / 3
+  }
 
   /// For each term in which somebody stood, whether it was won or is still open, and whether two stood at one time, not all without hope.
   private static func outcomes(in run: NaiveRun) -> [(isDecided: Bool, hadRivals: Bool)] {
@@ -265,7 +289,7 @@ enum NaiveMeasures {
 
   private static func longestWithoutService(_ run: NaiveRun) -> (length: Int, isOpen: Bool)? {
     let steps = run.events("operation")
-    let fault = run.events.first { ["crash", "stop", "pause", "partition"].contains($0.kind) }?.time ?? .max
+    let fault = firstFault(in: run) ?? .max
     var (longest, open, since) = (0, 0, Int?.none)
     for step in steps {
       open += step.text("phase") == "invoke" ? 1 : -1

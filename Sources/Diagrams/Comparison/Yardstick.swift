@@ -9,6 +9,7 @@ enum Yardstick: String {
   case withoutLeader = "time without leader"
   case withoutWrites = "time without writes"
   case withoutService = "longest without service"
+  case downtime
   case elections
   case ballots
 
@@ -32,6 +33,7 @@ enum Yardstick: String {
     switch self {
     case .withoutLeader: return facts.leaderless
     case .withoutWrites: return facts.withoutWrites
+    case .downtime: return facts.downtime ?? []
     case .withoutService: return ServiceRecord(of: facts).map { [$0.longestGap] } ?? []
     case .elections, .ballots:
       return facts.elections.map { Instant.zero + ($0.start - row.run.zero) }.sorted().map { Stretch(from: $0, to: $0) }
@@ -42,7 +44,7 @@ enum Yardstick: String {
   private var lack: String? {
     switch self {
     case .withoutLeader: "no leader"
-    case .withoutWrites: "no writes"
+    case .withoutWrites, .downtime: "no writes"
     case .withoutService: "no service"
     case .elections, .ballots: nil
     }

@@ -163,10 +163,12 @@ extension RunFacts {
     }
   }
 
+  var keepsLog: Bool { dialect.capabilities.has(.log) || dialect.capabilities.has(.slots) }
+
   /// Whether it is of a simulated run in which the same nodes keep one log under a leader.
-  fileprivate var hasOneLog: Bool {
+  var hasOneLog: Bool {
     !isImported && shown == nil && !header.isOrder && nodes.count <= 12
-      && (dialect.capabilities.has(.log) || dialect.capabilities.has(.slots)) && !dialect.capabilities.has(.decree)
+      && keepsLog && !dialect.capabilities.has(.decree)
       && timeline.groups.isEmpty
       && membershipChanges.isEmpty && transaction == nil
   }

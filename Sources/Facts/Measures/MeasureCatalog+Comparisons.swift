@@ -9,6 +9,9 @@ extension MeasureCatalog {
       guard facts.hasRoles, facts.dialect.capabilities.hasVotes else { return nil }
       return facts.withoutWrites.reduce(0) { $0 + $1.length.microseconds }
     }.about(.leaders),
+    .timing("downtime", "how long no leader had a quorum, in all, from the first crash, pause or cut on") {
+      $0.downtime?.reduce(0) { $0 + $1.length.microseconds }
+    }.about(.logUnderFaults),
     .counting("refused-requests", "requests to which a node said no, and none yes") { $0.refusedRequests }.about(
       .registers),
     .counting("ballots", "ballots that anybody prepared") {
@@ -39,5 +42,22 @@ extension RunFacts {
     Stretch.gaps(
       between: writable.map(\.stretch), until: Instant(microseconds: sinceZero(end)), knowingNothingOf: untold
     ).map(bounded)
+  }
+
+  /// The same from the first fault on, so that it is alike whether the first leader is elected or appointed; a node that is recovering
+  /// is of no quorum. Nil without a fault, and where leaders need no quorum.
+  package var downtime: [Stretch]? {
+    guard hasRoles, dialect.capabilities.hasVotes || keepsLog, let fault = faults.map(\.from).min() else { return nil }
+    func moved(_ instant: Instant) -> Instant { Instant(microseconds: sinceZero(instant)) }
+    let able =
+      recoveries.isEmpty
+      ? writable.map(\.stretch)
+      : writable.flatMap { part in
+        timesWithQuorum(of: part.node).compactMap { quorate -> Stretch? in
+          let (from, to) = (max(moved(quorate.from), part.stretch.from), min(moved(quorate.to), part.stretch.to))
+          return from < to ? Stretch(from: from, to: to) : nil
+        }
+      }
+    return Stretch.gaps(between: able, from: moved(fault), until: moved(end))
   }
 }

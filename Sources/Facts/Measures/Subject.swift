@@ -7,6 +7,7 @@ enum Subject {
   case elections
   case ballots
   case log
+  case logUnderFaults
   case decisions
   case transactions
   case registers
@@ -32,7 +33,9 @@ extension RunFacts {
     case .elections:
       hasRoles && capabilities.presence(of: .election) != nil && !capabilities.has(.decree) && knowsLeaders
     case .ballots: capabilities.has(.decree)
-    case .log: capabilities.has(.log) || capabilities.has(.slots) || highestCommit > 0
+    case .log: keepsLog || highestCommit > 0
+    // A liar may have a quorum, and commit nothing.
+    case .logUnderFaults: hasRoles && hasOneLog && liars.isEmpty && (1...Episodes.detailed).contains(faults.count)
     case .decisions:
       capabilities.has(.decree) || capabilities.has(.transaction) || capabilities.has(.witnesses) || !decided.isEmpty
         || dialect.rules != .all && dialect.rules.contains("one decision") && !hasRoles

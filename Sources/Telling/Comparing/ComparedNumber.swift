@@ -62,20 +62,9 @@ public struct ComparedNumber: Sendable {
     let vacancies = ComparedNumber(MeasureCatalog.withoutLeader, facts, labels).digits
     let reachAll = facts.map { run in run.spreads.first.map { run.nodesDownAtEnd.isSuperset(of: run.unreached(by: $0)) }
     }
-    // Beside a leader that steps down without a majority, one that does not would look better, unless the time without writes says otherwise.
-    let flattersStale =
-      !areOfOneSystem && !facts.allSatisfy(\.dialect.capabilities.hasVotes)
-      && zip(facts, whole).contains {
-        !$0.cuts.isEmpty && !$0.overlaps.isEmpty || $1.weakness?.stretches.last?.to ?? .zero > $0.zero
-      }
-    // A leader that is appointed before the run begins has not been found fast.
-    let hasHeadStart =
-      !areOfOneSystem
-      && facts.contains { $0.zero == .zero && !$0.isImported && $0.leaderships.first?.stretch.from == .zero }
-    for measure in measures {
-      if flattersStale, measure.name.hasSuffix("without-leader") { continue }
-      if hasHeadStart, measure.name == "time-to-first-leader" { continue }
-      if flattersStale, measure.name == "time-to-stable-leader" { continue }
+    let unfair = areOfOneSystem ? [] : unfairTimes(facts, of: whole)
+    let haveVotes = facts.allSatisfy(\.dialect.capabilities.hasVotes)
+    for measure in measures where !unfair.contains(measure.name) {
       // Whether a node has heard just before it went down for good says nothing of how news spread.
       if reachAll.allSatisfy({ $0 == true }), facts.contains(where: { !$0.nodesDownAtEnd.isEmpty }),
         ["coverage", "nodes-left-out"].contains(measure.name)
@@ -90,14 +79,18 @@ public struct ComparedNumber: Sendable {
       if measure.name == "rounds", Set(reachAll).count > 1 { continue }
       // Single runs of a store with quorums are told by what their clients see.
       if measure.name == "time-apart", facts.allSatisfy(\.hasQuorumsOfCopies) { continue }
-      // Who is elected by nobody has no such time.
-      if measure.name == "time-without-writes", !facts.allSatisfy(\.dialect.capabilities.hasVotes) { continue }
+      // Where one is elected by nobody, the downtime takes the place of this time.
+      if measure.name == (haveVotes ? "downtime" : "time-without-writes") { continue }
       guard facts.allSatisfy({ $0.dialect.measures.contains(measure.name) }) else { continue }
       let number = ComparedNumber(measure, facts, labels)
       // What only one run tells of is no difference.
       if number.isTold.count(where: { $0 }) < min(2, facts.count) { continue }
       if ["time-to-answer", "time-to-suspect"].contains(measure.name), number.values.contains(nil) { continue }
-      if measure.name == "time-without-writes", number.digits == vacancies { continue }
+      if ["time-without-writes", "downtime"].contains(measure.name), number.digits == vacancies,
+        !unfair.contains("time-without-leader")
+      {
+        continue
+      }
       // What prints the same is the same to a reader: in all runs, or as an earlier line of the table.
       let isTold = told.contains { known in
         known.number.digits == number.digits
@@ -109,6 +102,25 @@ public struct ComparedNumber: Sendable {
       if Set(tellers).count > 1, !isTold { told.append((number, measure)) }
     }
     return told.map(\.number)
+  }
+
+  /// The times of leaders by which runs of different systems cannot be held against each other.
+  private static func unfairTimes(_ facts: [RunFacts], of whole: [RunFacts]) -> [String] {
+    // Beside a leader that steps down without a majority, one that does not would look better.
+    let flattersStale =
+      !facts.allSatisfy(\.dialect.capabilities.hasVotes)
+      && zip(facts, whole).contains {
+        !$0.cuts.isEmpty && !$0.overlaps.isEmpty || $1.weakness?.stretches.last?.to ?? .zero > $0.zero
+      }
+    // A leader that is appointed before the run begins has not been found fast.
+    let areAppointed = facts.map { $0.zero == .zero && !$0.isImported && $0.leaderships.first?.stretch.from == .zero }
+    let hasHeadStart = Set(areAppointed).count > 1
+    let isLongestCold = facts.contains {
+      $0.leaderless.max { $0.length < $1.length }.map { $0.isStartUp && !$0.isOpen } == true
+    }
+    return (hasHeadStart ? ["time-to-first-leader"] : [])
+      + (flattersStale || hasHeadStart ? ["time-without-leader", "time-to-stable-leader"] : [])
+      + (flattersStale || hasHeadStart && isLongestCold ? ["longest-without-leader"] : [])
   }
 
   private static let growing: Set = [
@@ -152,7 +164,8 @@ public struct ComparedNumber: Sendable {
 
   private static let grave = ["violations", "terms-led-twice", "lost-writes", "stale-reads", "detections", "refused"]
   private static let marked = [
-    "longest-without-service", "elections", "split-votes", "ballots", "time-without-writes", "time-without-leader",
+    "longest-without-service", "elections", "split-votes", "ballots", "time-without-writes", "downtime",
+    "time-without-leader",
     "longest-stall", "refused-requests",
     "commits", "decisions", "nodes-that-decide", "coverage", "rounds", "last-node", "bytes-sent", "time-apart",
     "hashes-compared", "time-to-decide", "deepest-reorganisation", "lost-blocks", "time-to-suspect", "time-to-answer",

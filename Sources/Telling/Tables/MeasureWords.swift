@@ -113,6 +113,9 @@ struct MeasureWords: Sendable {
     "time-without-writes": time(
       "can commit nothing for at most", "can commit nothing for", brief: "without writes",
       less: "shortens the time without writes", more: "lengthens the time without writes"),
+    "downtime": time(
+      "are down for at most", "are down for", brief: "of downtime", less: "shortens the downtime",
+      more: "lengthens the downtime"),
     "longest-without-service": time(
       "are at no time without service for more than", "are without service for up to",
       brief: "without service", less: "shortens the longest time without service",
