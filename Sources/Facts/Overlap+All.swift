@@ -53,8 +53,8 @@ package struct SharedLead: Fact {
 }
 
 extension Episodes {
-  /// The longest of them; nil where nobody led beside another.
-  package var longestSharedLead: SharedLead? {
+  /// One for each of the first overlaps.
+  package var sharedLeads: [SharedLead] {
     let overlaps = facts.overlaps
     return overlaps.indices.prefix(Self.detailed).map { place in
       var shared = SharedLead(leaders: overlaps[place].leaders, stretch: overlaps[place].stretch)
@@ -72,7 +72,7 @@ extension Episodes {
         shared.stretch.isLater = next.stretch.isLater
       }
       return shared
-    }.max { $0.stretch.length < $1.stretch.length }
+    }
   }
 }
 

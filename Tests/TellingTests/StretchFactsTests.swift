@@ -61,7 +61,7 @@ struct StretchFactsTests {
     let run = facts(teller)
     #expect(ends(run.overlaps.map(\.stretch)) == [[20, 30], [30, 40], [40, 100]])
     #expect(run.overlaps.map(\.stretch.isOpen) == [false, false, true])
-    #expect(Episodes(of: run).longestSharedLead?.stretch == Stretch(from: .milliseconds(20), to: run.end, isOpen: true))
+    #expect(Episodes(of: run).sharedLeads.first?.stretch == Stretch(from: .milliseconds(20), to: run.end, isOpen: true))
     #expect(run.doublyLedTerms == [DoublyLedTerm(term: Term(1), leaders: [NodeID(0), NodeID(1)])])
   }
 

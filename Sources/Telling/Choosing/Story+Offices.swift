@@ -19,8 +19,16 @@ extension Story {
     if let gap, gap.isOpen, gap.length.microseconds * 10 > run.length.microseconds {
       return OfficeEmpty(vacancy: Vacancy(gap), messages: facts.shown == nil && gap.isStartUp ? facts.messages : nil)
     }
-    let shared = episodes.longestSharedLead
-    if let shared, shared.stretch.length > gap?.length ?? .zero { return OfficeShared(shared: shared) }
+    let leads = episodes.sharedLeads
+    let shared = leads.max { $0.stretch.length < $1.stretch.length }
+    if let shared, shared.stretch.length > gap?.length ?? .zero {
+      let more = leads.filter {
+        $0.leaders.count > shared.leaders.count && $0.stretch.length * 10 > shared.stretch.length
+      }
+      return OfficeShared(
+        shared: shared, peak: more.max { ($0.leaders.count, $0.stretch.length) < ($1.leaders.count, $1.stretch.length) }
+      )
+    }
     if let gap {
       let fall = episodes.falls.first { $0.outage.stretch.from == gap.from && $0.next != nil }
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }

@@ -34,9 +34,12 @@ struct OfficeEmpty: Headline {
 /// "H and I coordinate at once for 69 ms."
 struct OfficeShared: Headline {
   let shared: SharedLead
+  /// Of the most nodes, where those are more.
+  let peak: SharedLead?
 
   func wordings(in words: Wording) -> [String] {
-    let length = Wording.length(of: shared.stretch)
+    let more = peak.map { ", \(Wording.count($0.leaders.count, "node")) for \(Wording.length(of: $0.stretch))" }
+    let length = Wording.length(of: shared.stretch) + (more ?? "")
     return [
       "\(words.opening(shared.leaders)) \(words.lead.many) at once for \(length)",
       "\(Wording.capitalised(Wording.count(shared.leaders.count, words.leader))) at once for \(length)",
