@@ -49,7 +49,8 @@ extension RunFacts {
       return holders.map { value, nodes in
         let since = nodes.compactMap { learned[$0] }.max().map { timeline.events[$0].time }
         return Holding(
-          key: key, nodes: nodes, value: value, siblings: learned[nodes[0]].flatMap(timeline.siblings),
+          key: key, nodes: nodes, value: value,
+          siblings: learned[nodes[0]].flatMap(timeline.siblings).map(timeline.inReadingOrder),
           since: since ?? .zero)
       }.sorted { $0.nodes.lexicographicallyPrecedes($1.nodes) }
     }

@@ -154,7 +154,7 @@ package struct KeyHistory: Hashable, Sendable {
     if index + 1 < timeline.events.count, timeline.events[index + 1].node == event.node,
       let kept = timeline.concurrentWrites(ofEvent: index + 1)?.kept, kept.count > 1
     {
-      contents[place].values = kept
+      contents[place].values = timeline.inReadingOrder(kept)
     }
     return place
   }

@@ -88,13 +88,11 @@ extension Replication.WriteConflict {
       case 3... where !isMerge: "kept all \(writes.kept.count)"
       default: (isMerge ? "merged " : "kept ") + text(writes.kept)
       }
-    // Two siblings stand in the order in which they are held from now on.
-    let sides =
-      writes.arrived + writes.here == writes.kept && writes.kept.count == 2
-      ? [writes.arrived, writes.here] : [writes.here, writes.arrived]
+    let leavesSiblings = !isMerge && writes.kept.count > 1
+    let sides = leavesSiblings ? timeline.inReadingOrder(writes.kept).map { [$0] } : [writes.here, writes.arrived]
     self.init(
       at: event.time, node: event.node, key: timeline.text(key),
       values: sides.map(text).joined(separator: " | "), verdict: verdict,
-      leavesSiblings: !isMerge && writes.kept.count > 1)
+      leavesSiblings: leavesSiblings)
   }
 }

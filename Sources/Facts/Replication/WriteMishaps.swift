@@ -141,6 +141,11 @@ extension Timeline {
 
   /// The one value of a `learn`, or its siblings; none where it tells none.
   func values(learnedBy index: Int) -> [LabelID] {
-    siblings(ofEvent: index) ?? [value(ofEvent: index)].compactMap(\.self)
+    siblings(ofEvent: index).map(inReadingOrder) ?? [value(ofEvent: index)].compactMap(\.self)
+  }
+
+  /// The shorter first, so that 9 stands before 10. A record has its siblings by writer, whom no reader sees.
+  func inReadingOrder(_ siblings: [LabelID]) -> [LabelID] {
+    siblings.sorted { (text($0).count, text($0)) < (text($1).count, text($1)) }
   }
 }
