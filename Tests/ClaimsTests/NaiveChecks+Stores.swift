@@ -2,6 +2,19 @@
 
 extension NaiveChecks {
   static let stores: [String: Check] = [
+    "is kept beside": { run, claim in
+      guard let key = claim["key"].text, let node = claim["node"].text, let at = claim["at_us"].number else {
+        return false
+      }
+      func values(at time: Int) -> [String] {
+        run.copy(of: key, on: node, at: time)?.text("value")?.split(separator: " or ").map(String.init).sorted() ?? []
+      }
+      return values(at: at - 1) == (claim["kept"].texts + claim["replaced"].texts).sorted()
+        && values(at: at) == (claim["kept"].texts + [claim["value"].text ?? ""]).sorted()
+        && run.events("request").contains {
+          $0.time <= at && $0.text("key") == key && $0.text("value") == claim["value"].text
+        }
+    },
     "the store exchanges": { run, claim in
       // A comparison that lasts into what is seen is told whole.
       let exchanges = Dictionary(grouping: run.messages.values.filter { $0.fields["exchange"].number != nil }) {

@@ -45,6 +45,8 @@ package struct Copies {
   /// What the longest difference comes of: the first write in it that is missed by the last to catch up, or where it has no end, by
   /// a node that still lacks it.
   package let chiefMiss: MissedCopy?
+  /// In order.
+  package let siblingWrites: [SiblingWrite]
 
   /// O(events + differences · log events).
   package init(of facts: RunFacts) {
@@ -54,6 +56,7 @@ package struct Copies {
       ($1.stretch.length, $0.stretch.from, $0.key.index) < ($0.stretch.length, $1.stretch.from, $1.key.index)
     }
     losses = told.flatMap(\.losses).filter { $0.at >= facts.begin }.sorted { $0.at < $1.at }
+    siblingWrites = told.flatMap(\.siblingWrites).filter { $0.at >= facts.begin }.sorted { $0.at < $1.at }
     chiefMiss = differences.first.flatMap { apart in
       told.first { $0.key == apart.key }?.miss(behind: apart, from: facts.begin)
     }

@@ -8,7 +8,7 @@ package struct MissedCopy: Hashable, Sendable, Fact {
   /// The index of the event in which it is asked for: the same in all messages of one write.
   package let attempt: Int
   /// Nil of a deletion.
-  let value: LabelID?
+  package let value: LabelID?
   package let node: NodeID
   /// When it would have arrived.
   let due: Instant

@@ -24,7 +24,7 @@ extension Story {
     let stranded = copies.strandedWrite
     let sloppy = copies.quorumsOfStandIns.filter { part?.contains($0.at) ?? true }
     let write = (stranded ?? sloppy.first { $0.kind == .write }).map {
-      Draft(StandInsAcknowledge(write: $0), at: $0.at, Weight.agreeAgain)
+      Draft(StandInsAcknowledge(write: $0), at: $0.at, node: $0.members.last.flatMap(ifShown), Weight.agreeAgain)
     }
     let firsts = stranded == nil ? [endings.first, write] : [write, endings.first]
     let losses = copies.losses.map {
@@ -34,7 +34,20 @@ extension Story {
     let miss = copies.chiefMiss.map {
       Draft(MissesCopy(miss: $0, isForGood: isForGood), at: $0.at, node: ifShown($0.node), Weight.agreeAgain)
     }
-    return losses + (firsts + [staleRead(in: part, among: sloppy), miss]).compactMap(\.self) + endings.dropFirst()
+    let causes = [staleRead(in: part, among: sloppy), miss, siblingWrite(among: copies, in: part)]
+    return losses + (firsts + causes).compactMap(\.self) + endings.dropFirst()
+  }
+
+  /// What a reader would wonder at most: a write that replaces some values only, or else the first that replaces none.
+  private func siblingWrite(among copies: Copies, in part: ClosedRange<Instant>?) -> Draft? {
+    guard !facts.hasSteadyClients, copies.differences.count(where: \.stretch.isOpen) < 2 else { return nil }
+    let writes = copies.siblingWrites.filter {
+      part?.contains($0.at) ?? true && ifShown($0.node) != nil && $0.kept.count + $0.replaced.count <= 3
+        && (copies.chiefMiss?.key != $0.key || copies.chiefMiss?.value != $0.value)
+    }
+    return (writes.first { !$0.replaced.isEmpty } ?? writes.first).map {
+      Draft(KeptBeside(write: $0), at: $0.at, node: $0.node, Weight.agreeAgain)
+    }
   }
 
   private func ifShown(_ node: NodeID) -> NodeID? { facts.shown?.contains(node) == false ? nil : node }

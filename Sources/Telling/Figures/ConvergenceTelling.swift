@@ -7,7 +7,7 @@ package struct ConvergenceTelling {
   package let subtitle: String
   /// Nil where the lesson of the run will do.
   private let lesson: (any Sentence)?
-  /// From the end of a fault until all agree, in the difference that matters most, and "192 ms after the heal".
+  /// From the end of a fault, or the last write, until all agree, in the difference that matters most, and "192 ms after the heal".
   package let recovery: (stretch: Stretch, words: String)?
   /// The difference that matters most, and the instant of it that does; nil where the headline is about all writes alike, or a broken rule.
   package let focus: (stretch: Stretch, at: Instant)?
@@ -46,6 +46,7 @@ package struct ConvergenceTelling {
         case let told as WriteIsMissed: story.facts.text(told.write.key)
         case let told as CatchesUpLast: story.facts.text(told.catchUp.key)
         case let told as CopiesDiffer: story.facts.text(told.apart.key)
+        case let told as KeptBeside: story.facts.text(told.write.key)
         case let told as MissesCopy: story.facts.text(told.miss.key)
         case let told as LosesLastCopy: story.facts.text(told.loss.key)
         case let told as HeldApart: story.facts.text(told.holdings[0].key)
@@ -104,14 +105,16 @@ package struct ConvergenceTelling {
     let losses = (usual as? WritesLost)?.losses ?? []
     let chief =
       reunion?.divergence ?? store.divergence(withMostOf: losses) ?? store.divergences.first(where: \.stretch.isOpen)
-      ?? store.divergences.max { $0.stretch.length < $1.stretch.length }
+      ?? store.longestDivergence(preferring: facts.faults)
     let after = chief.flatMap(facts.reconvergence).flatMap { reunion != nil || store.isHeldUp(by: $0) ? $0 : nil }
     let own =
-      story.lastingDifference(in: store, insteadOf: usual) ?? Self.headline(of: store, insteadOf: usual, after: after)
+      story.lastingDifference(in: store, insteadOf: usual)
+      ?? Self.headline(of: store, story, insteadOf: usual, after: after)
     (lesson, headline) = (own, own?.title(in: story.words).map { story.words.opened($0) } ?? caption.headline)
     // Beside lost writes the headline has it only where there is one heal.
     recovery =
-      usual is WritesLost && reunion == nil ? nil : after.map { ($0.stretch, story.words.since($0)) }
+      usual is WritesLost && reunion == nil
+      ? nil : after.map { ($0.stretch, story.words.since($0)) } ?? (own as? AgreeAfterLastWrite)?.measured
     subtitle = caption.subtitle
     self.losses = reunion == nil ? losses : []
     focus = (own is AgreeAfterWrites || !facts.violations.isEmpty ? nil : chief?.stretch).map { whole in
@@ -168,7 +171,9 @@ package struct ConvergenceTelling {
   }
 
   /// Nil where the `usual` one will do. Of messages and hashes nothing is seen here.
-  private static func headline(of store: Replication, insteadOf usual: Any, after: Reconvergence?) -> (any Headline)? {
+  private static func headline(of store: Replication, _ story: Story, insteadOf usual: Any, after: Reconvergence?) -> (
+    any Headline
+  )? {
     guard let last = store.divergences.last else {
       return NeverApart(divergences: Count("divergences", 0), hasWrites: !store.writes.isEmpty)
     }
@@ -188,9 +193,14 @@ package struct ConvergenceTelling {
       !store.divergences[0].stretch.isEarlier,
       let conflict = store.conflicts.last(where: { $0.leavesSiblings && longest.stretch.covers($0.at) }),
       // A later write may replace them.
-      !store.writes.contains(where: { $0.at > conflict.at })
+      !store.writes.contains(where: { $0.at > conflict.at && story.facts.text($0.key) == conflict.key })
     {
       return AgreeOnSiblings(conflict: conflict, longest: longest)
+    }
+    if story.run.isWhole, story.facts.faults.contains(where: { last.stretch.covers($0.to) }),
+      let write = store.writes.last, last.stretch.covers(write.at)
+    {
+      return AgreeAfterLastWrite(write: write, divergence: last)
     }
     return AgreeWithin(divergences: store.divergences)
   }
@@ -264,6 +274,14 @@ extension Replication {
     return writes.contains { $0.node == outage.node && $0.key == after.catchUp.key && $0.at <= outage.stretch.to }
   }
 
+  /// One in which any of the `faults` ends counts for twice its length.
+  fileprivate func longestDivergence(preferring faults: [Stretch]) -> Divergence? {
+    let weighed = divergences.map { one in
+      (one, one.stretch.length * (faults.contains { one.stretch.covers($0.to) } ? 2 : 1))
+    }
+    return weighed.max { $0.1 < $1.1 }?.0
+  }
+
   /// That in which most of them are given up, the longest of equals; nil without any.
   fileprivate func divergence(withMostOf losses: [LostWrite]) -> Divergence? {
     let counted = divergences.map { one in (count: losses.count { one.stretch.covers($0.givenUp) }, divergence: one) }
@@ -305,6 +323,19 @@ private struct AgreeOnSiblings: Headline {
       "Concurrent writes\($0) are kept, and all agree within \(longest.stretch.length)"
     }
   }
+}
+
+/// "All agree 386 ms after the last write", where no fault is what they wait for in the end.
+private struct AgreeAfterLastWrite: Headline {
+  /// Both the last.
+  let write: Replication.ClientWrite
+  let divergence: Replication.Divergence
+
+  var measured: (stretch: Stretch, words: String) {
+    (Stretch(from: write.at, to: divergence.stretch.to), "\(divergence.stretch.to - write.at) after the last write")
+  }
+
+  func wordings(in words: Wording) -> [String] { ["All agree \(measured.words)"] }
 }
 
 /// "60 writes in 2.37 s; all agree 96 ms after the last one": how long they differ then tells of the clients, not of the

@@ -108,6 +108,19 @@ struct MissesCopy: Remark {
   }
 }
 
+/// "x=6 replaces 5, but not 3: a write replaces only what its writer has seen."
+struct KeptBeside: Remark {
+  let write: SiblingWrite
+
+  func told(in words: Wording) -> Prose {
+    func list(_ values: [LabelID]) -> String { Wording.join(values.map { words.text($0, limit: 16) }) }
+    let deed = write.replaced.isEmpty ? "is kept beside" : "replaces \(list(write.replaced)), but not"
+    return say(
+      "", "\(list([write.key]))=\(list([write.value])) \(deed) \(list(write.kept))",
+      ": a write replaces only what its writer has seen.")
+  }
+}
+
 /// "The acknowledged x=2 is lost with its last copy", and as a remark on which node.
 struct LosesLastCopy: Headline, Remark {
   let loss: LastCopyLost
