@@ -60,7 +60,10 @@ struct ExplanationTests {
         }
         let values = heard("promise", by: note, in: run) + [try #require(own)]
         let value = String(text.split(separator: " ")[1])
-        #expect(text.contains("\(values.count { $0 == value }) of the \(values.count) "), "\(text)")
+        let most = values.count { $0 == value }
+        let isTie = values.contains { other in other != value && !other.isEmpty && values.count { $0 == other } == most
+        }
+        #expect(text.contains(isTie ? "the promises tie" : "\(most) of the \(values.count) "), "\(text)")
         checked += 1
       }
     }

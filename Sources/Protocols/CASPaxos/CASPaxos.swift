@@ -100,7 +100,7 @@ struct CASPaxos: NodeProgram {
       } else if found.ballot < state.ballot {
         round?.state = state
         turn.recordMilestone(
-          "finds", "goes on from the later state of \(turn.name(source)): nobody has to lead", peer: source)
+          "finds", "goes on from \(turn.name(source))’s state, of a later ballot: nobody has to lead", peer: source)
       }
       hear(source, &turn)
     case .accepted(let ballot, _): if round?.ballot == ballot { hear(source, &turn) }

@@ -160,7 +160,11 @@ struct FastPaxos: Deciding {
     let likeliest = told.max { ($0.ballot, $0.count) < ($1.ballot, $1.count) }
     guard let value = likeliest?.value ?? lastRequest else { return }
     if let likeliest, likeliest.ballot == .none {
-      let reason = "\(likeliest.count) of the \(promises.total) that have promised had accepted it"
+      let isTie = !settings.majorityIsFast && told.count { $0.count == likeliest.count } > 1
+      let reason =
+        isTie
+        ? "the promises tie, so that it is free to choose"
+        : "\(likeliest.count) of the \(promises.total) that have promised had accepted it"
       turn.recordMilestone("picks", "picks \(value) for the classic ballot: \(reason)")
     }
     attempt = nil

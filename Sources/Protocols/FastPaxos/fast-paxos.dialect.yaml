@@ -60,6 +60,6 @@ principles:
   steps:
     fast: A fast ballot takes at least three quarters of the nodes. A node counts its own acceptance.
     collision: Where values compete, the fast way costs more than it saves.
-    picks: A value that may have had a fast quorum has to be kept.
+    picks: Only a value that may have had a fast quorum has to be kept.
   sendings:
     propose: Each acceptor takes the first value that comes.

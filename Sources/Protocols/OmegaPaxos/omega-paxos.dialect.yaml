@@ -6,6 +6,7 @@ milestones:
   holds-back: {marked: false}
 principles:
   retry: none
+  proposal: If no promise reports a value, it takes a wish; heartbeats pass those on.
   accusation: Each node trusts the first one that it does not suspect, and proposes only if that is itself.
   steps:
     holds-back: One proposer at a time is what lets Paxos come to an end.

@@ -7,7 +7,8 @@ extension Spanner {
   mutating func beginReading(_ keys: [String], number: Int, _ turn: inout Turn<Message, Timer>) {
     guard !readings.contains(where: { $0.number == number }) else { return }
     let now = trueTime(turn)
-    turn.recordMilestone("reads", "reads as of \(text(now.upperBound)): the true time cannot be later", time: now)
+    turn.recordMilestone(
+      "reads", "begins to read as of \(text(now.upperBound)): the true time cannot be later", time: now)
     readings.append(Reading(number: number, stamp: now.upperBound, keys: keys))
     ask(readings[readings.count - 1], isAgain: false, &turn)
   }
