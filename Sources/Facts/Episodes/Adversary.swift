@@ -7,6 +7,8 @@ package struct Adversary: Hashable, Fact {
   package let awaited: LabelID
   /// How many arrived so, right behind what they had waited for.
   package let count: Int
+  /// When its rule ends; nil where it never does, beside other such rules, and where the start of the run is not seen.
+  package let stop: Instant?
 
   package var claim: Claim {
     Claim(
@@ -21,6 +23,7 @@ extension RunFacts {
     guard let phrase = phrases.first else { return nil }
     let window = phrase.firstMatch(of: /\ssent (\S+)/).flatMap { elapsedRange(String($0.1)) }
     let which = phrase.prefix(upTo: phrase.firstRange(of: " until the next ")?.lowerBound ?? phrase.endIndex) + " "
+    let stop = phrases.count == 1 && begin == .zero ? window.map { Instant.zero + $0.upperBound } : nil
     var sent: [MessageID: Instant] = [:]
     var last: [NodeID: (at: Instant, sent: Instant, type: LabelID)] = [:]
     var found: Adversary?
@@ -34,7 +37,7 @@ extension RunFacts {
         // Where all messages take equally long, what is sent together arrives together without anybody's help.
         let isNamed = which.contains(" \(text(type)) ") || which.contains(" message ")
         guard isNamed, start != before.sent, window?.contains(start - .zero) ?? true else { continue }
-        found = Adversary(held: type, awaited: before.type, count: (found?.count ?? 0) + 1)
+        found = Adversary(held: type, awaited: before.type, count: (found?.count ?? 0) + 1, stop: stop)
       }
     }
     return found

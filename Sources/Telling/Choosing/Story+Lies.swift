@@ -27,7 +27,8 @@ extension Story {
         tales: facts.tales(of: equivocation), isNoticed: !accusations.doubts.isEmpty, outcome: honestOutcome)
     }
     let isRefused = facts.liars.contains { $0.refused > 0 }
-    return FalsifiedUnaccused(liars: facts.liars, outcome: isRefused || !isAnyLieFelt ? nil : honestOutcome)
+    let isFelt = isAnyLieFelt
+    return FalsifiedUnaccused(liars: facts.liars, outcome: isRefused || !isFelt ? nil : honestOutcome, isFelt: isFelt)
   }
 
   /// Whether a falsified message arrives, or a true one is kept back: otherwise the honest have withstood nothing. O(events).

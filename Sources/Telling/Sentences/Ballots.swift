@@ -225,7 +225,10 @@ struct BallotsDecide: Headline {
     }
     guard let decision else { return adversary == nil ? [] : ["Against an adversary, \(count) and no decision"] }
     let (name, what) = (words.name(decision.node), words.value(decision.value))
-    if adversary != nil, ballots.count > 1 {
+    if let adversary, ballots.count > 1 {
+      if decision.at >= adversary.stop ?? .never {
+        return ["Against an adversary, nothing is \(words.decide.done) until it stops"]
+      }
       return ["Against an adversary, \(count) until \(name) \(words.decide.one) \(what)"]
     }
     if let suspicion {
@@ -245,6 +248,10 @@ struct BallotsDecide: Headline {
     let one = "One \(words.era.one) \(words.decide.one)"
     let length = decision.at - (ballots.first?.start ?? .zero)
     if ballots.count == 1 { return ["\(one) \(what) in \(length)", "\(one) in \(length)"] }
+    // A ballot that begins after the deciding one was not needed.
+    if !isDuel, decision.term.isKnown, ballots.first?.term == decision.term {
+      return [what, "a value"].map { "\(count) begin, and the first \(words.decide.one) \($0)" }
+    }
     let until = "until \(words.name(decision.node)) \(words.decide.one)"
     let isLast = ballots.last?.term == decision.term && !isFollowed
     let link = !isDuel ? until : isLast ? "duel, and the last \(words.decide.one)" : "duel \(until)"

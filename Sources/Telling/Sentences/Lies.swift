@@ -176,12 +176,15 @@ struct LiarUnaccused: Headline {
 struct FalsifiedUnaccused: Headline {
   let liars: [LiarCount]
   let outcome: HonestOutcome?
+  /// Whether any is taken by its receiver, or is a true one that is kept back.
+  let isFelt: Bool
 
   func wordings(in words: Wording) -> [String] {
     let count = liars.reduce(0) { $0 + $1.total }
     let who = liars.count == 1 ? words.name(liars[0].node) : Wording.count(liars.count, "node")
     let (isOne, kinds) = (liars.count == 1, Set(liars.flatMap(\.kinds).map(\.lie)))
-    let (messages, fate) = (Wording.count(count, "message"), Wording.fate(of: liars))
+    let (messages, refused) = (Wording.count(count, "message"), liars.reduce(0) { $0 + $1.refused })
+    let fate = !isFelt && 0 < refused && refused < count ? "each that arrives is refused" : Wording.fate(of: liars)
     let ending = outcome.map { ", \($0.told(in: words))" } ?? "; \(fate)"
     // What is true and old, late or told again is not falsified.
     let harmless: [(Lie, one: String, many: String)] = [
