@@ -283,11 +283,16 @@ struct SpreadPage {
     }
     if data.facts.replication != nil { parts.append("messages that bring no replica a new value") }
     if data.asks > 0 { parts.append("\(Wording.count(data.asks, "request", digits: true)) for news") }
-    if data.facts.dialect.capabilities.has(.rumors), !data.isPart,
-      case let answers = data.timeline.messages.count(where: { $0.messageClass == .ok || $0.messageClass == .no }),
-      answers > 0
-    {
-      parts.append(Wording.count(answers, "answer", digits: true))
+    if data.facts.dialect.capabilities.has(.rumors), !data.isPart {
+      let classes = data.timeline.messages.lazy.map(\.messageClass)
+      let answers = classes.count { $0 == .ok || $0 == .no }
+      // Nodes that keep an overlay send much else than news and answers to them.
+      let rest = classes.contains(.other) ? classes.count { $0 != .gossip } - data.asks : answers
+      if rest > answers {
+        parts.append("\(Wording.count(rest, "message", digits: true)) of other kinds")
+      } else if answers > 0 {
+        parts.append(Wording.count(answers, "answer", digits: true))
+      }
     }
     // The first tellings of a lie are drawn.
     let others = data.facts.spreads.reduce(-data.misled.count) {
