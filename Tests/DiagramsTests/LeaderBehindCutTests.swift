@@ -1,6 +1,7 @@
 import Diagrams
 import Dialects
 import Facts
+import Scenarios
 import Scenes
 import Testing
 import Timelines
@@ -82,7 +83,7 @@ struct LeaderBehindCutTests: SpaceTimeCases {
 
   @Test(
     arguments: cutOff + ["raft-replication", "multi-paxos-steady", "multi-paxos-leader-crash", "raft-client-retry"])
-  func `a cell stands where a drawn message brings its command into the log of its node`(name: String) throws {
+  func `a cell stands where its command comes into the log of its node, by a line or without one`(name: String) throws {
     var seen = 0
     for (run, scene, call) in try pictures(of: name) {
       for (tag, text) in texts(in: scene, where: { $0.style == "entry" && $0.node != nil }) {
@@ -90,7 +91,8 @@ struct LeaderBehindCutTests: SpaceTimeCases {
           end in run.events.first { $0.kind == .receive && Int($0.message.index) == end.message }
         }
         let stored = run.events.filter { event in
-          event.kind == .append && run.name(event.node) == tag.node && receipts.contains { $0.time == event.time }
+          event.kind == .append && run.name(event.node) == tag.node
+            && (receipts.isEmpty || receipts.contains { $0.time == event.time })
         }
         #expect(stored.contains { run.text(run.entries[$0.entry].value) == text.string }, "\(call): \(text.string)")
         #expect(scene.saysWhole("stored in its log"), "\(call)")
@@ -99,6 +101,17 @@ struct LeaderBehindCutTests: SpaceTimeCases {
       #expect(scene.lintFailures == [], "\(call)")
     }
     #expect(name == "raft-leader-isolated" ? seen == 0 : seen > 3)
+  }
+
+  @Test(arguments: 6...9, [722, 63344, 5] as [UInt64])
+  func `no lane seems to miss the entry that a leader sends to all before it crashes`(nodes: Int, seed: UInt64) throws {
+    let run = try ScenarioCatalog.scenario(named: "raft-client-retry").run(
+      seed: seed, overrides: [Override("nodes", "\(nodes)")])
+    let scene = try Figure.named("space-time").scene(
+      RunFacts(of: run, in: library), FigureOptions(), FixedTextMeasurer())
+    let cells = texts(in: scene) { $0.style == "entry" && $0.node != nil }
+    let first = Set(cells.filter { $0.1.position.x < scene.width / 2 }.map(\.0.node))
+    #expect(first.isEmpty || first.count > 2, "only \(first)")
   }
 
   @Test func `a stale answer says so, and a fresh one does not`() throws {

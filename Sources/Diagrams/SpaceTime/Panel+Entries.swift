@@ -48,6 +48,14 @@ extension Panel {
     }
     // A follower that has it from before counts for the majority, and may have no line at all.
     guard let first = cells.first, let bringer = laden.first(where: { !$0.commands.isEmpty })?.arrow else { return [] }
+    // Whoever gets it by a message that is left out would seem to have missed it.
+    for node in axes.lanes where !laden.contains(where: { $0.arrow.source == node }) {
+      guard let step = story.step(inWhich: node, storesTheSameAs: bringer.arrival),
+        story.commands(storedAt: step) == [first.text],
+        !laden.contains(where: { $0.arrow.arrival == step })
+      else { continue }
+      _ = place(first.text, on: node, at: axes.point(step.at, node))
+    }
     let words = "has \(first.text)"
     for node in axes.lanes
     where story.holdsThroughout(node, whatIsStoredAt: bringer.arrival)
@@ -65,10 +73,19 @@ extension DrawnRun {
     let last = nodeEvents[node]?.last {
       $0.time <= to && [.append, .truncate, .crash, .stop, .pause, .state].contains($0.kind)
     }
-    guard let last, last.kind == .append, last.time < from,
+    return last.map { $0.time < from && isStoring($0, theSameAs: step) } ?? false
+  }
+
+  /// The first in this part.
+  fileprivate func step(inWhich node: NodeID, storesTheSameAs other: NodeStep) -> NodeStep? {
+    nodeEvents[node]?.first { contains($0.time) && isStoring($0, theSameAs: other) }?.step
+  }
+
+  private func isStoring(_ event: Event, theSameAs step: NodeStep) -> Bool {
+    guard event.kind == .append,
       let new = nodeEvents[step.node]?.last(where: { $0.time == step.at && $0.kind == .append })
     else { return false }
-    let (held, brought) = (timeline.entries[last.entry], timeline.entries[new.entry])
+    let (held, brought) = (timeline.entries[event.entry], timeline.entries[new.entry])
     return (held.index, held.term) == (brought.index, brought.term)
   }
 
