@@ -126,7 +126,7 @@ struct ClearLinesTests: SpaceTimeCases {
       let facts = RunFacts(of: run, in: library)
       // Dozens of rounds are ticks under a bracket.
       guard facts.tosses.count < 100 else { continue }
-      #expect(scene.saysWhole("begun with a coin toss") == !facts.tosses.isEmpty, "\(call)")
+      #expect(scene.saysWhole("oval: begun with a coin toss") == !facts.tosses.isEmpty, "\(call)")
       let reports = run.messages.filter { run.text($0.type) == "report" }
       let said = Set(reports.map { "\(run.name($0.source)) \(facts.dialect.short($0.term)): \(run.text($0.detail))" })
       for (tag, text) in texts(in: scene, where: { $0.kind == .pillText }) where text.string.contains(":") {

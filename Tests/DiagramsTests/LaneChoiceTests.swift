@@ -14,7 +14,7 @@ struct LaneChoiceTests: SpaceTimeCases {
       let run = try run(name, seed: seed, ["nodes": "\(7 + seed % 3)"])
       let lines = texts(in: try scene(run)) { _ in true }.filter { tag, text in
         tag.kind == .laneName || tag.kind == .legendText || ["bystanders", "links"].contains(tag.style)
-          || text.string.contains("without")
+          || text.string.contains("without") || text.string.hasSuffix("not drawn")
       }
       let named = Set(lines.flatMap { $0.text.string.split { !$0.isLetter } }.map(String.init))
       let isCounted = lines.contains { $0.tag.style == "bystanders" }

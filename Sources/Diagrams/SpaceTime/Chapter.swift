@@ -9,11 +9,11 @@ struct Chapter {
   private let title: String
   private let circumstance: String
 
-  /// "Second election, 163 ms later, without F, G, H".
+  /// "Second election, 163 ms later; F, G, H not drawn".
   func heading(in story: DrawnRun) -> Prose {
     let absent = passage.absent.sorted().map(story.timeline.name)
     let names = absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes"
-    return Prose([.init(title, strong: true), .init(circumstance + (absent.isEmpty ? "" : "; without \(names)"))])
+    return Prose([.init(title, strong: true), .init(circumstance + (absent.isEmpty ? "" : "; \(names) not drawn"))])
   }
 
   /// Among more than six nodes, the exchanges up to the only victory, where a silence parts them in two.

@@ -114,6 +114,11 @@ struct Lane {
         role = event.role
         isUnprinted = story.concluded[node]?.contains(event.time) ?? false
         if condition != .paused { next = running(role, isConcluded: isUnprinted) }
+        // A replica that comes back without a disk has no term until others tell it one.
+        if !isImported, !event.term.isKnown, role == .preCandidate {
+          term = .unknown
+          if event.time <= story.from || stretches.allSatisfy(\.condition.isDown) { startTerm = nil }
+        }
         if event.term.isKnown, event.term != term {
           term = event.term
           if event.time <= story.from { startTerm = term } else { terms.append(Change(at: event.time, term: term)) }
@@ -199,6 +204,12 @@ struct Lane {
           || !style.isOverview && arrows.contains { $0.target == node && $0.end == change.at }
       case .all, .none: false
       }
+    }
+    // A lane that tells a term would seem to stay in it.
+    if style.terms == .ofCandidates, style.isOverview, story.showsGist, let told = lane.terms.last,
+      let last = terms.last, told.at < last.at
+    {
+      lane.terms.append(last)
     }
     return lane
   }

@@ -37,20 +37,23 @@ enum Legend {
         panel.axes.lanes.contains { panel.lanes[$0]?.terms.contains { $0.word.isEmpty } ?? false }
       }
     if let pill = pills.first(where: { $0.value != nil && !$0.isTossed }), let rect = pill.rect {
-      entries.append(termEntry(pill.text, rect.width, "\(era): the value held in it", theme))
+      entries.append(
+        termEntry(
+          pill.text, rect.width, "\(era): the value held in it, tinted by value", theme,
+          fill: panels[0].fill(of: pill, theme)))
     } else if let pill = pills.filter({ !$0.isBracket }).max(by: { $0.words < $1.words }), let rect = pill.rect {
       let isOfAll = isOfStates || panels.contains { $0.style.terms == .all }
       let isOfSomeAbove = panels[0].style.terms == .ofCandidates && !panels[0].pills.isEmpty && !isOfStates
       let meaning =
         panels.contains { $0.style.terms == .own }
-        ? "\(era) that it \(dialect.words[.stand].one), or is told of"
+        ? "\(era) that it \(dialect.words[.stand].one), or a drawn line brings"
         : "\(panels[0].story.showsHoldings ? "its copy" : isOfStates ? "state" : era) from here on"
           + (!isOfAll ? ", where a role changes" : isOfSomeAbove ? "; above, where a role changes" : "")
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
     if let coin = pills.first(where: \.isTossed), let rect = coin.rect {
       let fill = panels[0].fill(of: coin, theme)
-      entries.append(termEntry(coin.text, rect.width, "begun with a coin toss", theme, coin: fill))
+      entries.append(termEntry(coin.text, rect.width, "oval: begun with a coin toss", theme, fill: fill, isOval: true))
     }
     // Among decisive messages a lone tick has its term beside it.
     if pills.contains(where: { $0.isBracket && ($0.changes.count > 1 || panels[0].decisive == nil) }) {
@@ -223,13 +226,13 @@ enum Legend {
   }
 
   private static func termEntry(
-    _ words: String, _ width: Double, _ meaning: String, _ theme: Theme, coin: Color? = nil
+    _ words: String, _ width: Double, _ meaning: String, _ theme: Theme, fill: Color? = nil, isOval: Bool = false
   ) -> Page.LegendEntry {
     let width = max(23, width)
     return Page.LegendEntry(words: meaning, swatchWidth: width) { canvas, point in
       let rect = Rect(minX: point.x, minY: point.y - 7.5, maxX: point.x + width, maxY: point.y + 7.5)
-      let outline = Path.roundedRect(rect, radius: coin == nil ? 4 : 7.5)
-      canvas.fill(outline, coin ?? theme.paper, Tag(.legend), in: .mark)
+      let outline = Path.roundedRect(rect, radius: isOval ? 7.5 : 4)
+      canvas.fill(outline, fill ?? theme.paper, Tag(.legend), in: .mark)
       canvas.stroke(outline, theme.ink, width: 1.3, Tag(.legend), in: .mark)
       canvas.text(
         words, size: Metrics.smallSize, weight: .semibold, color: theme.ink, at: Point(rect.center.x, point.y + 4),

@@ -76,10 +76,7 @@ extension Panel {
 
   /// "3 of 5": whom its receiver counts then, itself included; "quorum" where no one number says that.
   func quorum(completedBy arrow: Arrow) -> String {
-    guard let quorum = story.facts.quorums(of: arrow.target, at: arrow.end).last, quorum.voters.count < 2,
-      quorum.voters.allSatisfy({ $0.contains(quorum.decider) })
-    else { return "quorum" }
-    return "\(quorum.members.count) of \(quorum.voters.first?.count ?? story.timeline.nodes.count)"
+    story.facts.quorums(of: arrow.target, at: arrow.end).last.flatMap(story.tally) ?? "quorum"
   }
 
   /// Among many lanes, a message of a broadcast that finds its target down or cut off is one like the others; so is a key message that all refuse,
@@ -155,8 +152,27 @@ extension Panel {
 }
 
 extension DrawnRun {
+  /// By the message that completes it, among the `drawn`: how many of all nodes a gathering has, or a quorum of which lines are left out.
+  func tallies(of drawn: [Arrow]) -> [Int: String] {
+    let answers = drawn.filter { $0.isAnswer && $0.messageClass != .no && $0.fate == .received }
+    return answers.filter(bringsAbout).prefix(4).reduce(into: talliesOfGatherings) { tallies, last in
+      guard tallies[last.message] == nil, answers.count(where: { $0.arrival == last.arrival }) == 1,
+        let quorum = facts.quorums(of: last.target, at: last.end).last, let tally = tally(of: quorum),
+        quorum.members.contains(last.source)
+      else { return }
+      let seen = answers.filter { ($0.target, $0.type) == (last.target, last.type) && $0.end <= last.end }.map(\.source)
+      if !Set(seen + [last.target]).isSuperset(of: quorum.members) { tallies[last.message] = tally }
+    }
+  }
+
+  /// "3 of 5"; nil where no one number says it.
+  fileprivate func tally(of quorum: Quorum) -> String? {
+    guard quorum.voters.count < 2, quorum.voters.allSatisfy({ $0.contains(quorum.decider) }) else { return nil }
+    return "\(quorum.members.count) of \(quorum.voters.first?.count ?? timeline.nodes.count)"
+  }
+
   /// By the message that completes it: how many of all nodes a gathering has of which a remark tells.
-  var talliesOfGatherings: [Int: String] {
+  private var talliesOfGatherings: [Int: String] {
     let gatherings = facts.gatherings.filter { step in told.contains { $0.at == step.at && $0.node == step.node } }
     return gatherings.reduce(into: [:]) { tallies, gathering in
       guard let voices = gathering.voices, let last = gathering.messages.last else { return }

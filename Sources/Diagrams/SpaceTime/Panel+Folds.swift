@@ -38,7 +38,9 @@ extension Panel {
       let count = Set(rounds.map { [$0.start.microseconds, Int64($0.source.index)] }).count
       let kind = Set(rounds.map(\.kindWord)).count == 1 ? rounds[0].kindWord + " " : ""
       let noun = count == 1 ? "round" : "rounds"
-      let counted = "\(count.formattedWithSeparators) \(kind)\(noun) in \(length)"
+      let senders = Set(rounds.map(\.source)).count
+      let whose = senders > 1 ? " of \(Wording.count(senders, "node"))" : ""
+      let counted = "\(count.formattedWithSeparators) \(kind)\(noun)\(whose) in \(length)"
       // "2 rounds" alone would be a riddle, and single messages among equals are no rounds.
       let areRounds = story.facts.hasRoles || count < rounds.count
       return (kind.isEmpty || !areRounds ? [] : [counted]) + leftOut

@@ -177,7 +177,7 @@ struct Panel {
     let hasRivals = story.showsChains && story.hasContest && story.coins == nil
     let seconds = style.labels == .all && lies.isEmpty && hasRivals ? Self.rivals(among: self.arrows) : []
     rivals = mayTint ? seconds : []
-    tallies = story.showsChains && style.labels == .all ? story.talliesOfGatherings : [:]
+    tallies = story.showsChains && style.labels == .all ? story.tallies(of: self.arrows.map(\.arrow)) : [:]
     oddOnes = Set((story.showsChains ? lies + seconds : []).map(\.arrow.message))
     let hasTwoTales = story.showsChains && !seconds.isEmpty && !story.facts.liars.isEmpty
     usualValue = hasTwoTales ? Self.usualValue(among: self.arrows.map(\.arrow), beside: oddOnes) : nil

@@ -35,8 +35,12 @@ extension Passage {
     }
     guard let tale = tales.max(by: { worth($0) < worth($1) }), let end = tale.map(\.end).max() else { return nil }
     let outbidding = arrived.filter { $0.end <= end && rivals.contains($0.source) && story.deposes($0) }
+    // Why one rival proposes the value of the other.
+    let reports = arrived.filter { $0.messageClass == .yes && !$0.detail.isEmpty && $0.end <= end && !isLate($0) }
+    let report =
+      reports.contains(where: tale.contains) ? [] : reports.filter { $0.departure == outbidding.first?.arrival }
     let passage = Passage(
-      window: ZoomWindow(from: start, to: end), arrows: (tale + outbidding.prefix(1)).inOrderOfSending)
+      window: ZoomWindow(from: start, to: end), arrows: (tale + outbidding.prefix(1) + report).inOrderOfSending)
     return passage.withSenders(and: rivals, in: story)
   }
 

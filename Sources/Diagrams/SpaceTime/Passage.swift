@@ -71,9 +71,18 @@ struct Passage {
           && ($0.start == arrow.end || $0.messageClass == .no && $0.start > arrow.end && arrow.messageClass == .ask)
       }
     }
+    // Without the first, which has waited for a disk, the answer to its repetition would seem not to have.
+    func isAnsweredWhenRepeated(_ first: Arrow) -> Bool {
+      first.wait > .zero && first.messageClass == .append
+        && arrows.contains {
+          ($0.source, $0.target, $0.detail) == (first.source, first.target, first.detail) && $0.start > first.start
+            && isAnswered($0)
+        }
+    }
     var passage = self
     passage.arrows.removeAll { arrow in
       !arrow.isAnswer && arrow.fate == .received && !isAnswered(arrow) && !story.deposes(arrow)
+        && !isAnsweredWhenRepeated(arrow)
         && arrows.contains {
           $0.source == arrow.source && $0.start == arrow.start && $0.type == arrow.type && isAnswered($0)
         }

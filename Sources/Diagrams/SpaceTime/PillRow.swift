@@ -109,7 +109,7 @@ struct PillRow {
       let change = Change(
         words: term.words(in: story.dialect), along: axes.time.position(term.at), isBefore: term.isBefore,
         value: story.coins?.value(of: lane.node, in: term.term),
-        isTossed: story.coins?.isTossed(by: lane.node, at: term.at) ?? false)
+        isTossed: story.coins?.isTossed(by: lane.node, in: term.term) ?? false)
       var group = placed([change], after: groups.last)
       while joins(groups.last, group) { group = placed(joining(&groups, with: group), after: groups.last) }
       groups.append(group)
