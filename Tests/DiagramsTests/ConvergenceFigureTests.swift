@@ -89,7 +89,8 @@ struct ConvergenceFigureTests {
         #expect(Set(numbers.map { row.wordings(of: $0)[0] }).count == versions.count)
         for (value, truth) in zip(shown, truth) {
           let words = value.words.replacing(" | ", with: " or ")
-          #expect([words, "{\(words)}"].contains(truth?.value ?? ""))
+          let siblings = (truth?.value ?? "").split(separator: " or ").sorted { ($0.count, $0) < ($1.count, $1) }
+          #expect([words, "{\(words)}"].contains(siblings.joined(separator: " or ")))
           #expect(value.hasSiblings == truth?.value.contains(" or ") ?? false)
         }
       }
@@ -113,7 +114,8 @@ struct ConvergenceFigureTests {
     guard texts(scene).contains("at the end") else {
       return #expect(agreed == keys.count || keys.count * timeline.nodes.count <= 9 || keys.count > 6)
     }
-    #expect(scene.items.count { $0.tag.style == "at the end" } == agreed)
+    // One for a block, or for each of its bars.
+    #expect([agreed, agreed * timeline.nodes.count].contains(scene.items.count { $0.tag.style == "at the end" }))
     #expect(scene.items.count { $0.tag.style == "differs at the end" } >= 2 * (keys.count - agreed))
     #expect(scene.items.count { $0.tag.kind == .laneName } == keys.count * timeline.nodes.count)
     // The longest difference has its length, however short its block.

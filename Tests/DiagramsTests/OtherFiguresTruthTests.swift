@@ -249,6 +249,6 @@ struct OtherFiguresTruthTests: SpaceTimeCases {
     let run = try run(
       of: "protocol: store, nodes: [\(names)], duration: 1500ms", seed: seed, "at: 10ms, propose: y=2, to: n1",
       "at: 20ms, propose: x=1, to: n0", "at: 20ms, propose: x=2, to: n10", "at: 50ms, propose: z=2, to: n2")
-    #expect(try scene("convergence", of: run).saysWhole("all kept: written unaware of each other"))
+    #expect(try scene("convergence", of: run).saysWhole("concurrent values, all kept"))
   }
 }

@@ -31,8 +31,7 @@ struct BlockStack {
 
   subscript(node: NodeID) -> ClosedRange<Double> { rows[node] ?? top...top }
 
-  /// The top of the first row below `y`.
-  func edge(below y: Double) -> Double? { rows.values.map(\.lowerBound).filter { $0 > y }.min() }
+  func has(_ node: NodeID) -> Bool { rows[node] != nil }
 
   func middle(of node: NodeID) -> Double { (self[node].lowerBound + self[node].upperBound) / 2 }
 }

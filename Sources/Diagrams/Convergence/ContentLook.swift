@@ -13,7 +13,7 @@ enum ContentLook: String, CaseIterable {
     switch self {
     case .same: "all agree"
     case .apart: "replicas differ"
-    case .siblings: "all kept: written unaware of each other"
+    case .siblings: "concurrent values, all kept"
     case .absent: "down or paused"
     }
   }
@@ -51,8 +51,10 @@ extension Canvas {
   /// An upright arrow, from a node that has something to a copy that lacked it.
   mutating func drawDelivery(from start: Point, to end: Double, _ tag: Tag) {
     let (tip, back) = (Point(start.x, end), start.y > end ? 5.0 : -5)
-    let head = Path.polyline([tip + Point(-3, back), tip, tip + Point(3, back)])
-    stroke(Path(Path.line(start, tip).elements + head.elements), theme.ink, width: 1.3, tag, in: .lane)
+    let head = Path.polyline([tip + Point(-2.6, back), tip, tip + Point(2.6, back)])
+    // It passes other rows, so that its source has a dot.
+    let parts = [.circle(start, radius: 1.1), .line(start, tip), head]
+    stroke(Path(parts.flatMap(\.elements)), theme.client.mixed(with: theme.ink, by: 0.4), width: 1.2, tag, in: .lane)
   }
 
   /// Where a write fails to arrive.

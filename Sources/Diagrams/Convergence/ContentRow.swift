@@ -89,6 +89,12 @@ struct ContentRow {
     changes[Int(node.index)]?.last { $0.at <= instant }?.contents ?? 0
   }
 
+  /// The ``original(of:)`` the value that more than half of the keepers hold; nil where there is none such.
+  func prevailing(at instant: Instant) -> Int? {
+    let held = keepers.map { original(of: contents(of: $0, at: instant)) }
+    return held.first { one in one > 0 && 2 * held.count { $0 == one } > held.count }
+  }
+
   /// The changes that clients make at a replica, as far as they are drawn.
   func writes(of node: NodeID, in story: DrawnRun) -> [KeyHistory.Change] {
     changes[Int(node.index)]?.filter { $0.cause != .heard && story.contains($0.at) } ?? []

@@ -18,7 +18,7 @@ struct ContentRows {
 
   /// What a picture has, for its legend.
   struct Drawn {
-    enum Sign { case miss, absence }
+    enum Sign { case miss, absence, band, hint, agreement }
 
     /// Those beside which the plot itself says what they are.
     var named: Set<Sign> = []
@@ -35,22 +35,27 @@ struct ContentRows {
     /// Whether one mark of an overview stands for several writes.
     var hasSharedMarks = false
     var hasWalls = false
-    /// Whether the band of a cut has no room for words.
-    var hasBareBands = false
+    var hasBands = false
     /// Whether what all will agree on has a tint of its own.
     var hasOutcomes = false
+    /// Whether a difference has no end, so that its outcome is only what most hold.
+    var staysApart = false
     var hasHints = false
     var hasDeliveries = false
     var hasMisses = false
     /// Whether a write is marked at its first copy, which need not be on the node that is asked.
     var hasCopies = false
     var hasMergedClocks = false
+    /// Whether a line runs along the rows that hold one of several values at the end.
+    var hasEndLines = false
     /// When values are marked that differ at the edge of the plot: "at the end".
     var endsApart: String?
     private(set) var hasNumbers = false
     private(set) var hasPrimes = false
     /// Values that have no room for any words.
     var unlabelled = 0
+    /// The same of writes above bars.
+    var unnamedWrites = 0
 
     mutating func note(_ look: ContentLook, in tint: Color) {
       looks.insert(look)

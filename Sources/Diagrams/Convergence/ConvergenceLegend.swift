@@ -8,7 +8,9 @@ enum ConvergenceLegend {
   private static let mostUnremarked = 20
 
   static func entries(_ drawn: ContentRows.Drawn, _ theme: Theme) -> [Page.LegendEntry] {
-    let looks = [ContentLook.apart, .same, .siblings] + (drawn.named.contains(.absence) ? [] : [.absent])
+    let looks =
+      [ContentLook.apart] + (drawn.named.contains(.agreement) ? [] : [.same]) + [.siblings]
+      + (drawn.named.contains(.absence) ? [] : [.absent])
     var entries = looks.filter(drawn.looks.contains).map { look in
       let tints = drawn.tints[look, default: []].filter { !theme.lostTints.contains($0) }.prefix(Theme.usualTints)
       let isOfRunning = look == .same && drawn.endsApart != nil && drawn.looks.contains(.absent)
@@ -26,7 +28,9 @@ enum ConvergenceLegend {
       }
     }
     if drawn.hasOutcomes {
-      let entry = Page.LegendEntry(words: "what all will agree on", swatchWidth: 22) { canvas, point in
+      let entry = Page.LegendEntry(
+        words: drawn.staysApart ? "what most come to hold" : "what all will agree on", swatchWidth: 22
+      ) { canvas, point in
         let area = Path.rect(Rect(center: point + Point(11, 0), width: 22, height: 13))
         canvas.fill(area, theme.outcomeTint, Tag(.legend), in: .band)
         canvas.stroke(area, theme.rule, width: 0.9, Tag(.legend), in: .lane)
@@ -64,7 +68,7 @@ enum ConvergenceLegend {
     }
     let lines = [
       ("network cut", Point(9, 0), drawn.hasWalls),
-      ("differ \(drawn.endsApart ?? "")", Point(0, 6), drawn.endsApart != nil),
+      ("differ \(drawn.endsApart ?? "")", Point(0, 6), drawn.hasEndLines),
     ]
     for (words, half, isDrawn) in lines where isDrawn {
       entries.append(
@@ -73,13 +77,13 @@ enum ConvergenceLegend {
           canvas.stroke(.line(centre - half, centre + half), theme.fail, width: 2.4, Tag(.legend), in: .mark)
         })
     }
-    if drawn.hasBareBands {
+    if drawn.hasBands, !drawn.named.contains(.band) {
       entries.append(
         Page.LegendEntry(words: "network cut", swatchWidth: 22) {
           $0.drawWall(Rect(center: $1 + Point(11, 0), width: 22, height: 13), Tag(.legend))
         })
     }
-    if drawn.hasHints {
+    if drawn.hasHints, !drawn.named.contains(.hint) {
       entries.append(
         Page.LegendEntry(words: "held by a stand-in", swatchWidth: 22) {
           canvas, point in
@@ -103,6 +107,7 @@ enum ConvergenceLegend {
       (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
       // A few narrow cells are seen for what they are.
       (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),
+      (drawn.unnamedWrites > 0, "no room to name \(Wording.count(drawn.unnamedWrites, "write"))"),
       (drawn.lacksTints, "grey: more values at once than there are tints"),
     ]
     return entries + notes.filter(\.0).map { .note($0.1) }

@@ -8,20 +8,22 @@ extension KeyBlock {
   /// What writes need above a bar.
   static let flagHeight = 13.0
 
-  /// The writes of a lane on its upper edge, with their requests.
-  func drawFlags(_ lane: Int, crossedBy lines: [Upright], on canvas: inout Canvas) {
+  /// The writes of a lane on its upper edge, with their requests; returns for how many of these there is no room.
+  func drawFlags(_ lane: Int, crossedBy lines: [Upright], on canvas: inout Canvas) -> Int {
     var taken = time.torn + lines.places(at: y(lane) - 7)
     var marks: [(x: Double, words: String)] = []
     for write in writes(lane) {
       write.cause.draw(at: Point(x(write.at), y(lane) - 4.5), kind: .mark, node: name(lane), on: &canvas)
       marks.append((x(write.at), write.request.map { story.text($0, limit: 24) } ?? write.cause.words))
     }
-    for (words, place) in tags(of: marks, within: time.start...time.end, taking: &taken, canvas) {
+    let tags = tags(of: marks, within: time.start...time.end, taking: &taken, canvas)
+    for (words, place, _) in tags {
       canvas.text(
         words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.client,
         at: Point(place.lowerBound, y(lane) - 3.8),
         Tag(.stripText, node: name(lane), style: "request"))
     }
+    return tags.reduce(marks.count) { $0 - $1.marks }
   }
 
   /// Where the words of `marks` stand, which are in order on one line: behind each, or else before it. Marks without room between them
@@ -30,7 +32,7 @@ extension KeyBlock {
     of marks: [(x: Double, words: String)], within bounds: ClosedRange<Double>,
     taking taken: inout [ClosedRange<Double>], _ canvas: Canvas
   )
-    -> [(words: String, place: ClosedRange<Double>)]
+    -> [(words: String, place: ClosedRange<Double>, marks: Int)]
   {
     func width(_ words: String) -> Double { canvas.width(words, size: Metrics.smallSize, weight: .semibold) }
     var groups: [(along: ClosedRange<Double>, words: [String])] = []
@@ -53,7 +55,7 @@ extension KeyBlock {
         }
         guard let free else { continue }
         taken.append((free.lowerBound - 4)...(free.upperBound + 4))
-        return (words, free)
+        return (words, free, list.count)
       }
       return nil
     }

@@ -149,11 +149,15 @@ extension KeyBlock {
         // Right before a cross, it would be read as what is missed.
         let cross = misses.first { $0.node == order[lane] && $0.at > write.at }.map { x($0.at) } ?? .infinity
         let own = sides.filter { $0.lowerBound > along && $0.upperBound <= min(x(next?.at ?? story.to), cross - 16) }
-        // Only what is lost is worth hiding a whole cell, or standing on another value.
+        // Only what is lost is worth hiding a whole cell. Others stand on the value before them once that has its words, in a bar.
+        let isLastResort =
+          style.hasBars && !labels.isEmpty && !writes(lane).contains { $0.at > write.at && x($0.at) - along < 12 }
         let places =
           own
           + sides.filter {
-            write.cause == .lostWrite || $0.upperBound < along && misses.isEmpty && grounds(lane, $0) == [theme.paper]
+            write.cause == .lostWrite
+              || $0.upperBound < along && misses.isEmpty
+                && (grounds(lane, $0) == [theme.paper] || isLastResort && grounds(lane, $0).count == 1)
           }
         guard let place = places.first(where: { !marks[lane].contains(where: $0.overlaps) }) else { continue }
         marks[lane].append((place.lowerBound - 4)...(place.upperBound + 4))

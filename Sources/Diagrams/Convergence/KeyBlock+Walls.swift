@@ -35,7 +35,8 @@ extension KeyBlock {
       canvas.drawWall(area, Tag(.wall, style: "band"))
       var taken = time.torn + lines.places(at: area.center.y)
       draw(misses.filter { band(stopping: $0) == place }, in: area, taking: &taken, on: &canvas)
-      if !label(wall: area, without: taken, on: &canvas) { drawn.hasBareBands = true }
+      drawn.hasBands = true
+      if label(wall: area, without: taken, on: &canvas) { drawn.named.insert(.band) }
     }
     for lane in order.indices where stack.bands.isEmpty {
       for wall in walls(after: lane) {
@@ -64,7 +65,7 @@ extension KeyBlock {
       canvas.fill(.rect(area), canvas.theme.failFill, Tag(.knockout), in: .band)
     }
     for mark in marks { canvas.drawMiss(at: Point(mark.x, band.center.y), Tag(.mark, style: "stopped")) }
-    for (words, place) in tags {
+    for (words, place, _) in tags {
       canvas.text(
         words, size: Metrics.smallSize, color: canvas.theme.fail, at: Point(place.lowerBound, band.center.y + 3.7),
         Tag(.stripText, style: "stopped"))

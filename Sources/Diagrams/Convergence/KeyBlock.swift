@@ -29,7 +29,7 @@ struct KeyBlock {
     let hasBars: Bool
     /// Whether writes stand above the bars, and not in them.
     let hasFlags: Bool
-    /// Whether tints tell what all will agree on from the rest, and not each value from the others.
+    /// Whether tints tell what prevails in a difference from the rest, and not each value from the others.
     let tintsOutcomes: Bool
   }
 
@@ -105,7 +105,6 @@ struct KeyBlock {
     let color = colors(of: Array(cells.joined()), theme, &drawn)
     for cell in cells.joined() { fill(cell, color(cell), &drawn, on: &canvas) }
     let needsHalos = cells.joined().contains { color($0).contrast(with: theme.client) < 4 }
-    let pointers = drawPointers(from: discs, on: &canvas)
     for along in row.apart.map(places) where headHeight == 0 {
       canvas.drawBar(ofDifference: along, below: bottom + (style.hasBars ? 2.5 : 0))
     }
@@ -114,11 +113,12 @@ struct KeyBlock {
       Tag(.strip, style: "border"), in: .lane)
     let deliveries = drawRepairs(on: &canvas) + handoffs
     drawn.hasDeliveries = drawn.hasDeliveries || !deliveries.isEmpty
+    if style.tintsOutcomes, headHeight > 0 { drawn.named.insert(.agreement) }
     drawn.hasMisses = drawn.hasMisses || !misses.isEmpty
-    let lines = pointers + deliveries
+    let lines = drawPointers(from: discs, beside: deliveries, on: &canvas) + deliveries
     drawCuts(crossedBy: lines, &drawn, on: &canvas)
     let marks = order.indices.map { lane in
-      if style.hasFlags { drawFlags(lane, crossedBy: lines, on: &canvas) }
+      if style.hasFlags { drawn.unnamedWrites += drawFlags(lane, crossedBy: lines, on: &canvas) }
       drawn.causes.formUnion(writes(lane).map(\.cause))
       return drawMergedClocks(lane, &drawn, on: &canvas) + drawMarks(in: lane, withHalos: needsHalos, on: &canvas)
         + lines.places(at: middle(lane)) + time.torn
@@ -160,8 +160,12 @@ struct KeyBlock {
     requests += drawRequests(where: standsForItsValue, beside: [], taking: &marks, grounds: grounds, on: &canvas)
     labelMisses(cells, taking: &marks, ground: color, &drawn, on: &canvas)
     let labels = drawLabels(cells, without: marks, beside: requests, ground: color, &drawn, on: &canvas)
+    func isLeft(_ write: KeyHistory.Change) -> Bool {
+      write.cause != .lostWrite
+        && !(standsForItsValue(write) && requests.contains { $0.holding == .value(write.contents) })
+    }
     _ = drawRequests(
-      where: { $0.cause != .lostWrite && !standsForItsValue($0) }, beside: labels, taking: &marks, grounds: grounds,
+      where: isLeft, beside: labels, taking: &marks, grounds: grounds,
       on: &canvas)
     labelBlank(cells, without: marks, on: &canvas)
   }
@@ -213,33 +217,37 @@ struct KeyBlock {
     }
   }
 
-  private func drawPointers(from discs: [Discs.Disc], on canvas: inout Canvas) -> [Upright] {
-    var tips: [Point] = []
-    for disc in discs {
-      guard let lane = disc.node.flatMap(order.firstIndex) else { continue }
-      // What dies at a cut reaches no row.
-      let band = misses.first { $0.node == disc.node && $0.at == disc.at }.flatMap(band)
-      let (along, tag) = (x(disc.at), Tag(.connector, node: name(lane), style: "pointer"))
-      let tip = Point(along, band.map { stack.bands[$0].across.lowerBound } ?? middle(lane))
-      tips.append(tip)
+  private func drawPointers(from discs: [Discs.Disc], beside arrows: [Upright], on canvas: inout Canvas) -> [Upright] {
+    discs.compactMap { disc in
+      guard let (y, needsDot) = end(ofPointerFrom: disc, beside: arrows) else { return nil }
+      let (tip, tag) = (
+        Point(x(disc.at), y), Tag(.connector, node: disc.node.map(story.timeline.name), style: "pointer")
+      )
       drawPointer(to: tip, tag, on: &canvas)
-      if band != nil { continue }
-      // The mark of a write is end enough.
-      if !style.hasFlags, changes(lane).contains(where: { $0.cause != .heard && abs(x($0.at) - along) < 7 }) {
-        continue
+      if needsDot {
+        canvas.fill(.circle(tip, radius: 3), canvas.theme.paper, Tag(.halo), in: .ghost)
+        canvas.fill(.circle(tip, radius: 2.2), canvas.theme.ink, tag, in: .ghost)
       }
-      if missesInRows.contains(where: { x($0.at) == along }) { continue }
-      canvas.fill(.circle(tip, radius: 3), canvas.theme.paper, Tag(.halo), in: .ghost)
-      canvas.fill(.circle(tip, radius: 2.2), canvas.theme.ink, tag, in: .ghost)
+      return Upright(x: tip.x, from: stack.top, to: y)
     }
-    // What stand-ins do is below the rows of the copies, or else above them.
-    let isPartial = row.keepers.count < story.timeline.nodes.count
-    let passing = discs.filter { isPartial && $0.node == nil && $0.at < story.to }.map { x($0.at) }
-    let end = stack.edge(below: bottom) ?? stack.edge(below: stack.top).flatMap { $0 < top ? $0 : nil } ?? bottom
-    for along in passing {
-      drawPointer(to: Point(along, end), Tag(.connector, style: "pointer"), on: &canvas)
+  }
+
+  /// At the first mark of what the remark tells, or else at a dot in the row of its node. One without a row points past all copies, if at all.
+  private func end(ofPointerFrom disc: Discs.Disc, beside arrows: [Upright]) -> (y: Double, needsDot: Bool)? {
+    guard let node = disc.node, stack.has(node) else {
+      return row.keepers.count < story.timeline.nodes.count && disc.at < story.to ? (bottom, false) : nil
     }
-    return (tips + passing.map { Point($0, end) }).map { Upright(x: $0.x, from: stack.top, to: $0.y) }
+    guard let lane = order.firstIndex(of: node) else { return (stack[node].lowerBound, true) }
+    let along = x(disc.at)
+    // What dies at a cut reaches no row.
+    if let band = misses.first(where: { $0.node == node && $0.at == disc.at }).flatMap(band) {
+      return (stack.bands[band].across.lowerBound, false)
+    }
+    if let arrow = arrows.first(where: { $0.x == along }) { return (min(arrow.across.lowerBound, y(lane)), false) }
+    if writes(lane).contains(where: { abs(x($0.at) - along) < (style.hasFlags ? 1 : 7) }) {
+      return (style.hasFlags ? y(lane) - 8 : middle(lane), false)
+    }
+    return (middle(lane), !missesInRows.contains { x($0.at) == along })
   }
 
   /// The ground of each of the `cells`.
@@ -257,10 +265,10 @@ struct KeyBlock {
     }
   }
 
-  /// Where each difference is, and what all hold at its end.
+  /// Where each difference is, and what most hold at its end.
   private var outcomes: [(along: ClosedRange<Double>, holding: Holding)] {
     row.apart.map {
-      (places($0), .value(row.original(of: row.contents(of: order[0], at: $0.to))))
+      (places($0), .value(row.prevailing(at: $0.to) ?? 0))
     }
   }
 

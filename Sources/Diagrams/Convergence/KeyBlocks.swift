@@ -138,7 +138,9 @@ struct KeyBlocks {
   /// What a legend has to say to be left out.
   var omissions: [String] {
     let further = standIns.reduce(0) { $0 + $1.leftOut }
-    let unseen = story.outagesInWindow.count { outage in !rows.contains { $0.keepers.contains(outage.node) } }
+    let unseen = story.outagesInWindow.count { outage in
+      !(rows.flatMap(\.keepers) + standIns.flatMap(\.nodes)).contains(outage.node)
+    }
     let others = unseen > 0 ? "; not drawn: \(Wording.count(unseen, "outage")) among the others" : ""
     return
       (depth > Self.mostInOneOrder
@@ -154,7 +156,8 @@ struct KeyBlocks {
     let hasBars =
       depth <= Self.mostWithAllKeys && rows.count * depth <= Self.mostBars && changesOfBusiest <= Self.mostChangesOfBar
     let haveOutcomes =
-      rows.allSatisfy { $0.apart.last?.isOpen != true } && story.seen.lastingFalls.isEmpty
+      rows.allSatisfy { $0.apart.last?.isOpen != true || haveOwnStrips && $0.prevailing(at: story.seen.end) != nil }
+      && story.seen.lastingFalls.isEmpty
       && story.seen.lostWrites.isEmpty
     return .init(hasBars: hasBars, hasFlags: hasBars && haveOwnStrips, tintsOutcomes: hasBars && haveOutcomes)
   }
@@ -260,6 +263,7 @@ struct KeyBlocks {
     on canvas: inout Canvas
   ) -> Double {
     var y = top.rounded(.up)
+    drawn.staysApart = rows.contains { $0.apart.last?.isOpen == true }
     for (index, row) in rows.enumerated() {
       let (gap, order) = ((discs[index] == nil ? 16.0 : 30) + (style.hasBars && index > 0 ? 10 : 0), order(in: row))
       drawn.headings.append((y + 4)...(y + gap - 2))
@@ -276,7 +280,7 @@ struct KeyBlocks {
         Slits(time: frame.time).drawNotches(from: y - 4 - Metrics.stripHeight, to: y - 4, on: &canvas)
         drawn.headings.append((head - 2)...(y - 2))
       }
-      let handoffs = standIns[index].handoffs(to: order, in: row, story)
+      let handoffs = StandInRows.thinned(standIns[index].handoffs(to: order, in: row, story), on: frame.time)
       var stack = stack(ofBlock: index, in: order, told: discs[index]?.compactMap(\.node) ?? [], from: y)
       stack.addBands(of: cuts(aroundBlock: index))
       let arrows = handoffs.map { handoff in
@@ -296,7 +300,7 @@ struct KeyBlocks {
           of: node, before: Point(block.time.start, stack.middle(of: node)), style: "stand-in",
           on: &canvas)
       }
-      standIns[index].draw(in: block, with: handoffs, crossedBy: lines, on: &canvas)
+      standIns[index].draw(in: block, with: handoffs, crossedBy: lines, &drawn, on: &canvas)
       y = stack.bottom
     }
     return y + 12
@@ -375,7 +379,7 @@ struct KeyBlocks {
       + endWords(contents, row, canvas)
   }
 
-  /// One value where all agree; else each in a second hue, with a bar along those that hold it.
+  /// One value where all agree; else each in a second hue, with a line along those that hold it. Every bar has its own.
   private func drawEnd(of block: KeyBlock, isFirst: Bool, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {
     let (theme, x, runs) = (canvas.theme, block.time.end + 14, lasts(in: block.row))
     if isFirst {
@@ -385,9 +389,12 @@ struct KeyBlocks {
     let down = story.seen.lastingFalls.map(\.node)
     let hasRoom = runs.allSatisfy { block.foot($0.lanes.upperBound - 1) - block.y($0.lanes.lowerBound) >= 15 }
     let tally = clockWords(of: block.row) ?? (hasRoom ? nil : tally(of: block.row, canvas))
+    let singly = runs.flatMap { run in run.lanes.map { (lanes: $0..<$0 + 1, contents: run.contents) } }
     let parts =
       tally.map { [(block.order.indices, $0)] }
-      ?? runs.map { ($0.lanes, [words(for: $0.lanes.count, holding: $0.contents, block.row, canvas)]) }
+      ?? (style.hasBars ? singly : runs).map {
+        ($0.lanes, [words(for: $0.lanes.count, holding: $0.contents, block.row, canvas)])
+      }
     for (lanes, lines) in parts {
       let (top, bottom) = (block.y(lanes.lowerBound), block.foot(lanes.upperBound - 1))
       // Where those that run agree, only the others stand out.
@@ -395,14 +402,18 @@ struct KeyBlocks {
         runs.count > 1
         && (tally != nil || block.row.apart.contains { $0.holds(at: story.to) }
           || lanes.allSatisfy { down.contains(block.order[$0]) })
+      let held = block.row.original(of: block.row.contents(of: block.order[lanes.lowerBound], at: story.to))
+      let prevails = style.tintsOutcomes && tally == nil && held == block.row.prevailing(at: story.to)
       for line in lines { drawn.note(line) }
       canvas.text(
         lines: lines, size: Metrics.labelSize, leading: 15, weight: .semibold,
-        color: isOdd ? theme.fail : theme.ink,
+        color: isOdd && !prevails ? theme.fail : theme.ink,
         at: Point(x, (top + bottom - 15 * Double(lines.count - 1)) / 2 + 4),
         Tag(.label, style: runs.count > 1 ? "differs at the end" : "at the end"))
       guard isOdd else { continue }
       drawn.endsApart = endHeading
+      if style.hasBars { continue }
+      drawn.hasEndLines = true
       canvas.stroke(
         .line(Point(x - 5, top + 2), Point(x - 5, bottom - 2)), theme.fail, width: 2, Tag(.connector), in: .lane)
     }

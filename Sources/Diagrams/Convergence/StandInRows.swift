@@ -15,6 +15,8 @@ struct StandInRows {
   private let hints: [HeldHints]
 
   private static let most = 4
+  /// Of two arrows between the same rows, in pixels.
+  private static let leastSpacing = 40.0
   /// Of a row, and of the gap above it.
   static let size = (gap: 5.0, height: 16.0)
 
@@ -54,25 +56,29 @@ struct StandInRows {
     }
   }
 
-  /// One for all that come close together from one stand-in to one copy.
+  /// The last of all that come close together from one stand-in to one copy: one arrow stands for them.
+  static func thinned(_ handoffs: [Handoff], on time: TimeMap) -> [Handoff] {
+    handoffs.enumerated().filter { place, one in
+      let next = handoffs[(place + 1)...].first { ($0.standIn, $0.keeper) == (one.standIn, one.keeper) }
+      return next.map { time.position($0.at) - time.position(one.at) >= leastSpacing } ?? true
+    }.map(\.element)
+  }
+
   private func drawArrows(_ handoffs: [Handoff], into block: KeyBlock, on canvas: inout Canvas) {
-    for (place, handoff) in handoffs.enumerated() {
+    for handoff in handoffs {
       let (from, to) = (block.stack.middle(of: handoff.standIn), block.stack.middle(of: handoff.keeper))
       let sense = from < to ? 1.0 : -1
       let tip = Point(block.x(handoff.at), to - 4 * sense)
-      if let next = handoffs.dropFirst(place + 1).first,
-        (next.standIn, next.keeper) == (handoff.standIn, handoff.keeper),
-        block.x(next.at) - tip.x < 8
-      {
-        continue
-      }
       canvas.drawDelivery(
         from: Point(tip.x, from + 8 * sense), to: tip.y,
         Tag(.connector, node: block.story.timeline.name(handoff.keeper), style: "handoff"))
     }
   }
 
-  func draw(in block: KeyBlock, with handoffs: [Handoff], crossedBy lines: [Upright], on canvas: inout Canvas) {
+  func draw(
+    in block: KeyBlock, with handoffs: [Handoff], crossedBy lines: [Upright], _ drawn: inout ContentRows.Drawn,
+    on canvas: inout Canvas
+  ) {
     drawArrows(handoffs, into: block, on: &canvas)
     for node in nodes {
       let (y, name, own) = (
@@ -89,7 +95,14 @@ struct StandInRows {
         let area = Rect(minX: box.lowerBound, minY: y - 8, maxX: max(box.upperBound, box.lowerBound + 2), maxY: y + 8)
         canvas.drawHint(area, Tag(.strip, node: name, style: "hint"))
       }
-      let taken = block.time.torn + lines.places(at: y)
+      var taken = block.time.torn + lines.places(at: y)
+      for outage in block.story.outagesInWindow where outage.node == node {
+        let along = block.places(outage.stretch)
+        let area = Rect(minX: along.lowerBound, minY: y - 8, maxX: along.upperBound, maxY: y + 8)
+        drawn.looks.insert(.absent)
+        ContentLook.absent.draw(area, Tag(.strip, node: name, style: "absent"), on: &canvas)
+        taken.append(along)
+      }
       for (held, place) in zip(own, places) {
         if let room = Intervals.longestGap(in: place, without: taken) {
           label(held, in: room, y: y, of: block, on: &canvas)
@@ -100,6 +113,7 @@ struct StandInRows {
       let line = Path.line(Point(isNamed ? end : block.time.start, y), Point(block.time.end, y))
       canvas.stroke(line, canvas.theme.hair, width: 0.8, Tag(.grid), in: .ground)
       guard isNamed else { continue }
+      drawn.named.insert(.hint)
       canvas.text(
         "stands in", size: Metrics.smallSize, color: canvas.theme.muted, at: Point(block.time.start, y + 4), Tag(.label)
       )

@@ -114,6 +114,8 @@ private struct Lulls {
     if opens(lull) { return (0, tears <= 6 ? 42 : 18) }
     if closes(lull) { return (max(52, lastWidth), 0) }
     let before = tears <= 4 ? max(30, lastWidth) : tears <= 8 ? 22 : 12
+    // The end of the axis needs room for its number.
+    if lull.to == window.upperBound, tears <= 2 { return (before + coda, 36) }
     return (before + (lull.to == window.upperBound ? coda : 0), tears <= 6 ? 14 : 10)
   }
 
