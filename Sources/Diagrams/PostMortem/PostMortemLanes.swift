@@ -63,7 +63,10 @@ struct PostMortemLanes {
   private static func addsToSteps(
     _ arrow: Arrow, _ part: DecisiveArrows.Part, in run: DrawnRun, _ telling: PostMortemTelling
   ) -> Bool {
-    guard let subject = telling.subject else { return true }
+    guard let subject = telling.subject else {
+      // Where nothing interrupts steady clients, their rounds are routine, and a few lines of them a riddle.
+      return part < .effective || !run.facts.hasSteadyClients || !run.facts.needsLeader || !run.facts.violations.isEmpty
+    }
     guard arrow.fate != .unseen else { return false }
     if telling.survey != nil, !subject.covers(arrow.end) || part == .consent { return false }
     let gaps = telling.interruptions

@@ -61,7 +61,7 @@ extension PBFT {
     }
     if wanting == 1 {
       turn.recordMilestone(
-        "asks-in-vain", "hears nobody else ask for a new view: it takes \(quorum)")
+        "asks-in-vain", "hears nobody else ask for a new view: it takes \(quorum) nodes")
     }
     for command in stored.wanted { turn.broadcast(.request(command)) }
     askForView(&turn)

@@ -338,11 +338,28 @@ extension Inquiry {
     return [Draft(BidLower(elections: lower), at: last.start, node: last.node, Weight.Step.failedPreVote)]
   }
 
+  /// The first attempts in a row in whose elections nobody reaches a majority, at their places; none unless several nodes make them, in more
+  /// than two elections.
+  private func hopeless(among failed: [(own: Election.Candidacy, election: Election)]) -> ArraySlice<Setback> {
+    guard !facts.isImported, failed.count <= Episodes.detailed else { return [] }
+    let all = failed.map { Setback(of: $0, in: $1, episodes) }
+    let hopeful = Set(all.filter { !$0.obstacles.lacksMajority }.map(\.elections[0].term))
+    let row = all.drop { hopeful.contains($0.elections[0].term) }.prefix { !hopeful.contains($0.elections[0].term) }
+    return Set(row.map(\.node)).count > 1 && Set(row.map(\.elections[0].term)).count > 2 ? row : []
+  }
+
   /// The first few failed attempts, and a count of the rest.
   private func failures(in gap: Interruption) -> [Draft] {
     let (failed, contests) = (failedCandidacies(in: gap), contests(in: gap))
     var drafts: [Draft] = []
+    let hopeless = hopeless(among: failed)
     for (index, (own, election)) in failed.enumerated() {
+      if hopeless.indices.contains(index) {
+        guard index == hopeless.startIndex else { continue }
+        drafts.append(
+          Draft(FailWithoutMajority(setbacks: Array(hopeless)), at: own.start, node: own.node, Weight.Step.setback))
+        continue
+      }
       let isRival = contests.contains(election) && election.rivals.contains(own)
       if isRival, own != election.rivals[0] { continue }
       let setback = Setback(of: own, in: election, episodes)

@@ -54,6 +54,20 @@ struct BidLower: Remark {
   }
 }
 
+/// "A and B try in vain, in five elections: neither reaches a majority."
+struct FailWithoutMajority: Remark {
+  /// Of several nodes, each of which lacks one.
+  let setbacks: [Setback]
+
+  func told(in words: Wording) -> Prose {
+    let (nodes, terms) = (Set(setbacks.map(\.node)).sorted(), Set(setbacks.flatMap(\.elections).map(\.term)))
+    return say(
+      "", "\(words.opening(nodes)) try in vain",
+      ", in \(Wording.count(terms.count, words.election)): \(nodes.count == 2 ? "neither" : "none") reaches a \(words.majority)."
+    )
+  }
+}
+
 /// "Five more attempts fail; in them, three requests and one vote are lost."
 struct MoreFail: Remark {
   /// That of each candidacy.
