@@ -58,12 +58,12 @@ enum NaiveMeasures {
       return zip(turns, turns.dropFirst()).reduce(0) { $0 + (run.writer(at: $1.0) == nil ? $1.1 - $1.0 : 0) }
     },
     "downtime": { run in
-      guard hasRoles(run), run.hasVotes || ["pbft", "viewstamped"].contains(run.header["system"].text),
-        let fault = firstFault(in: run)
-      else { return nil }
-      let turns = run.turns(from: fault, to: run.end) + [run.end]
-      return zip(turns, turns.dropFirst()).reduce(0) { $0 + (hasQuorum(run, at: $1.0) ? 0 : $1.1 - $1.0) }
+      guard hasRoles(run) else { return nil }
+      let turns = (run.turns(from: 0, to: run.end).drop { !serves(run, at: $0) }) + [run.end]
+      return turns.count == 1
+        ? run.end : zip(turns, turns.dropFirst()).reduce(0) { $0 + (serves(run, at: $1.0) ? 0 : $1.1 - $1.0) }
     },
+    "still-down": { run in hasRoles(run) && !serves(run, at: run.end - 1) ? 1 : 0 },
     "ballots": { run in
       let begun = run.events("state").filter { ["candidate", "leader"].contains($0.text("role")) }
       return run.family == "paxos"
@@ -101,12 +101,11 @@ enum NaiveMeasures {
     "end": { $0.end },
   ]
 
-  private static func firstFault(in run: NaiveRun) -> Int? {
-    run.events.first { ["crash", "stop", "pause", "partition"].contains($0.kind) }?.time
-  }
-
-  /// Whether a write can commit without the nodes that are recovering.
-  private static func hasQuorum(_ run: NaiveRun, at time: Int) -> Bool {
+  /// Whether a write can commit without the nodes that are recovering; where nothing is written, whether somebody leads.
+  private static func serves(_ run: NaiveRun, at time: Int) -> Bool {
+    guard run.hasVotes || ["pbft", "viewstamped"].contains(run.header["system"].text) else {
+      return !run.leading(at: time).isEmpty
+    }
     guard let writer = run.writer(at: time) else { return false }
     let able = run.reach(of: writer, at: time).filter { node in
       run.hasVotes
@@ -289,7 +288,7 @@ enum NaiveMeasures {
 
   private static func longestWithoutService(_ run: NaiveRun) -> (length: Int, isOpen: Bool)? {
     let steps = run.events("operation")
-    let fault = firstFault(in: run) ?? .max
+    let fault = run.events.first { ["crash", "stop", "pause", "partition"].contains($0.kind) }?.time ?? .max
     var (longest, open, since) = (0, 0, Int?.none)
     for step in steps {
       open += step.text("phase") == "invoke" ? 1 : -1

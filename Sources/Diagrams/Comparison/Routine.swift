@@ -82,7 +82,9 @@ extension ComparisonData.Row {
 
   /// When the last thing happens that bears on who leads, who can commit, and when steady clients are served again.
   fileprivate var lastOfLeading: Elapsed? {
-    let stretches = facts.cuts.map(\.stretch) + facts.withoutWrites + facts.leaderless
+    let stretches =
+      facts.cuts.map(\.stretch) + facts.withoutWrites + facts.leaderless
+      + (facts.hasFaultsAmongPrimaries ? facts.downtime ?? [] : [])
     let instants =
       stretches.map { $0.isOpen && facts.cuts.map(\.stretch).contains($0) ? $0.from : $0.to }
       + facts.elections.map(\.start) + facts.preCandidacies.map(\.start) + facts.violations.map(\.at)

@@ -44,7 +44,8 @@ enum Yardstick: String {
   private var lack: String? {
     switch self {
     case .withoutLeader: "no leader"
-    case .withoutWrites, .downtime: "no writes"
+    case .withoutWrites: "no writes"
+    case .downtime: "cluster down"
     case .withoutService: "no service"
     case .elections, .ballots: nil
     }
@@ -63,7 +64,8 @@ enum Yardstick: String {
       let along = max(places[index][0], axis.start)...min(places[index][1], axis.end)
       let next = index + 1 < places.count ? min(places[index + 1][0], axis.end) : axis.end
       let isTime = lack != nil
-      let length = Wording.roughLength(inAll: [stretch]) ?? "\(stretch.length)"
+      let length =
+        Wording.roughLength(inAll: [stretch]) ?? "\(stretch.isOpen && self == .downtime ? "≥ " : "")\(stretch.length)"
       let wordings =
         lack.map { ["\($0) for \(length)", length] } ?? (index == 0 ? ["\(rawValue.dropLast()) 1"] : []) + [
           "\(index + 1)"

@@ -163,10 +163,11 @@ extension RunFacts {
     }
   }
 
-  var keepsLog: Bool { dialect.capabilities.has(.log) || dialect.capabilities.has(.slots) }
+  /// Whether its protocol replicates a log, of entries or of slots.
+  package var keepsLog: Bool { dialect.capabilities.has(.log) || dialect.capabilities.has(.slots) }
 
   /// Whether it is of a simulated run in which the same nodes keep one log under a leader.
-  var hasOneLog: Bool {
+  fileprivate var hasOneLog: Bool {
     !isImported && shown == nil && !header.isOrder && nodes.count <= 12
       && keepsLog && !dialect.capabilities.has(.decree)
       && timeline.groups.isEmpty

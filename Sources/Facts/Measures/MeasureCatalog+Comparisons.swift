@@ -9,9 +9,9 @@ extension MeasureCatalog {
       guard facts.hasRoles, facts.dialect.capabilities.hasVotes else { return nil }
       return facts.withoutWrites.reduce(0) { $0 + $1.length.microseconds }
     }.about(.leaders),
-    .timing("downtime", "how long no leader had a quorum, in all, from the first crash, pause or cut on") {
+    .timing("downtime", "how long nobody led, or not with the quorum that it needs, in all, the start-up aside") {
       $0.downtime?.reduce(0) { $0 + $1.length.microseconds }
-    }.about(.logUnderFaults),
+    }.about(.leadersAfterStartUp).cutShort(by: .stillDown),
     .counting("refused-requests", "requests to which a node said no, and none yes") { $0.refusedRequests }.about(
       .registers),
     .counting("ballots", "ballots that anybody prepared") {
@@ -44,20 +44,29 @@ extension RunFacts {
     ).map(bounded)
   }
 
-  /// The same from the first fault on, so that it is alike whether the first leader is elected or appointed; a node that is recovering
-  /// is of no quorum. Nil without a fault, and where leaders need no quorum.
+  /// The same without the start-up, if that ends, so that it is alike whether the first leader is elected or appointed. Where a
+  /// leader needs no quorum, when there is none. Nil without roles.
   package var downtime: [Stretch]? {
-    guard hasRoles, dialect.capabilities.hasVotes || keepsLog, let fault = faults.map(\.from).min() else { return nil }
+    guard hasRoles else { return nil }
+    let gaps =
+      dialect.capabilities.hasVotes || keepsLog
+      ? Stretch.gaps(between: writableWithoutRecovering, until: Instant(microseconds: sinceZero(end))) : leaderless
+    let isLedAtZero = zero > .zero && firstLead ?? .never <= zero
+    return gaps.filter { isLedAtZero || $0.from > .zero || $0.isOpen }
+  }
+
+  /// On the clock of the run, whatever its zero.
+  var firstLead: Instant? { timeline.events.first { $0.kind == .state && $0.role == .leader }?.time }
+
+  /// A node that is recovering is of no quorum.
+  private var writableWithoutRecovering: [Stretch] {
+    if recoveries.isEmpty { return writable.map(\.stretch) }
     func moved(_ instant: Instant) -> Instant { Instant(microseconds: sinceZero(instant)) }
-    let able =
-      recoveries.isEmpty
-      ? writable.map(\.stretch)
-      : writable.flatMap { part in
-        timesWithQuorum(of: part.node).compactMap { quorate -> Stretch? in
-          let (from, to) = (max(moved(quorate.from), part.stretch.from), min(moved(quorate.to), part.stretch.to))
-          return from < to ? Stretch(from: from, to: to) : nil
-        }
+    return writable.flatMap { part in
+      timesWithQuorum(of: part.node).compactMap { quorate -> Stretch? in
+        let (from, to) = (max(moved(quorate.from), part.stretch.from), min(moved(quorate.to), part.stretch.to))
+        return from < to ? Stretch(from: from, to: to) : nil
       }
-    return Stretch.gaps(between: able, from: moved(fault), until: moved(end))
+    }
   }
 }

@@ -7,7 +7,7 @@ public enum MeasureCatalog {
   public static let measures: [Measure] =
     (times.about(.leaders) + elections.about(.elections) + messages + others).needing([]) + agreement
     + gossip.about(.oneItem).needing([.spreads, .replication, .lies])
-    + OpenEnd.allCases.map(\.measure).needing([.spreads, .replication, .lies])
+    + OpenEnd.ofSweeps.map(\.measure).needing([.spreads, .replication, .lies])
     + [atRest].needing([])
 
   /// What a run waits for at such an end never comes.

@@ -2,7 +2,7 @@ import Dialects
 import Timelines
 
 /// A way in which a run ends too soon for some measures, so that their values are only lower bounds.
-package enum OpenEnd: CaseIterable, Sendable {
+package enum OpenEnd: Sendable {
   /// In the longest time in which the running replicas of a store differ, nobody leads, or one of several groups cannot commit.
   ///
   /// A shorter one does not count: in a run with many of them, some end falls into one by chance.
@@ -11,6 +11,11 @@ package enum OpenEnd: CaseIterable, Sendable {
   case stillSpreading
   /// In the longest time in which no request of steady clients succeeds.
   case unserved
+  /// In a downtime.
+  case stillDown
+
+  /// Those of the measures that every run of a sweep yields.
+  static let ofSweeps: [OpenEnd] = [.unfinished, .stillSpreading, .unserved]
 
   /// 1 for a run that ends so, else 0: a row of a sweep has it beside what it may cut short.
   package var measure: Measure {
@@ -23,6 +28,8 @@ package enum OpenEnd: CaseIterable, Sendable {
       .counting("still-spreading", "1 if the run ends while news may still reach a node that runs") {
         $0.isStillSpreading ? 1 : 0
       }
+    case .stillDown:
+      .counting("still-down", "1 if the run ends in a downtime") { $0.downtime?.last?.isOpen == true ? 1 : 0 }
     case .unserved:
       .counting("unserved", "1 if no request of steady clients succeeds after their longest time without service") {
         ServiceRecord(of: $0)?.longestGap.isOpen == true ? 1 : 0

@@ -7,7 +7,7 @@ enum Subject {
   case elections
   case ballots
   case log
-  case logUnderFaults
+  case leadersAfterStartUp
   case decisions
   case transactions
   case registers
@@ -34,8 +34,11 @@ extension RunFacts {
       hasRoles && capabilities.presence(of: .election) != nil && !capabilities.has(.decree) && knowsLeaders
     case .ballots: capabilities.has(.decree)
     case .log: keepsLog || highestCommit > 0
-    // A liar may have a quorum, and commit nothing.
-    case .logUnderFaults: hasRoles && hasOneLog && liars.isEmpty && (1...Episodes.detailed).contains(faults.count)
+    // A liar may have a quorum and commit nothing, who needs none is not stopped by a cut, and a fault may draw the start-up out.
+    case .leadersAfterStartUp:
+      tells(of: .leaders) && !isImported && !hasGroups && liars.isEmpty && (keepsLog || cuts.isEmpty)
+        && faults.count <= Episodes.detailed
+        && firstLead ?? .zero <= faults.map(\.from).min() ?? .never
     case .decisions:
       capabilities.has(.decree) || capabilities.has(.transaction) || capabilities.has(.witnesses) || !decided.isEmpty
         || dialect.rules != .all && dialect.rules.contains("one decision") && !hasRoles

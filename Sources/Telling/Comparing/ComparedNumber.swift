@@ -81,11 +81,14 @@ public struct ComparedNumber: Sendable {
       if measure.name == "time-apart", facts.allSatisfy(\.hasQuorumsOfCopies) { continue }
       // Where one is elected by nobody, the downtime takes the place of this time.
       if measure.name == (haveVotes ? "downtime" : "time-without-writes") { continue }
+      if measure.name == "downtime", areOfOneSystem, !facts[0].keepsLog { continue }
       guard facts.allSatisfy({ $0.dialect.measures.contains(measure.name) }) else { continue }
       let number = ComparedNumber(measure, facts, labels)
       // What only one run tells of is no difference.
       if number.isTold.count(where: { $0 }) < min(2, facts.count) { continue }
-      if ["time-to-answer", "time-to-suspect"].contains(measure.name), number.values.contains(nil) { continue }
+      if ["time-to-answer", "time-to-suspect", "downtime"].contains(measure.name), number.values.contains(nil) {
+        continue
+      }
       if ["time-without-writes", "downtime"].contains(measure.name), number.digits == vacancies,
         !unfair.contains("time-without-leader")
       {
@@ -118,9 +121,10 @@ public struct ComparedNumber: Sendable {
     let isLongestCold = facts.contains {
       $0.leaderless.max { $0.length < $1.length }.map { $0.isStartUp && !$0.isOpen } == true
     }
+    let isStuck = facts.contains { $0.leaderless.last?.isOpen == true }
     return (hasHeadStart ? ["time-to-first-leader"] : [])
       + (flattersStale || hasHeadStart ? ["time-without-leader", "time-to-stable-leader"] : [])
-      + (flattersStale || hasHeadStart && isLongestCold ? ["longest-without-leader"] : [])
+      + (flattersStale || hasHeadStart && isLongestCold && !isStuck ? ["longest-without-leader"] : [])
   }
 
   private static let growing: Set = [
