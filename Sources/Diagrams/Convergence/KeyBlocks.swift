@@ -156,7 +156,10 @@ struct KeyBlocks {
     let hasBars =
       depth <= Self.mostWithAllKeys && rows.count * depth <= Self.mostBars && changesOfBusiest <= Self.mostChangesOfBar
     let haveOutcomes =
-      rows.allSatisfy { $0.apart.last?.isOpen != true || haveOwnStrips && $0.prevailing(at: story.seen.end) != nil }
+      rows.allSatisfy {
+        $0.apart.last?.isOpen != true
+          || haveOwnStrips && story.seen.end == story.timeline.header.end && $0.prevailing(at: story.seen.end) != nil
+      }
       && story.seen.lastingFalls.isEmpty
       && story.seen.lostWrites.isEmpty
     return .init(hasBars: hasBars, hasFlags: hasBars && haveOwnStrips, tintsOutcomes: hasBars && haveOutcomes)
