@@ -66,6 +66,7 @@ struct ComparisonInput {
       for seed in wanted {
         runs.append(try one.run(seed: seed, alignment: alignment))
         labels.append(wanted.count > 1 ? "seed \(seed ?? 0)" : report.labels[index])
+        Console.noteIdleEvents(of: one.scenario, in: runs[runs.count - 1].timeline, called: labels.last)
       }
     }
     for (index, label) in command.label.prefix(labels.count).enumerated() { labels[index] = label }
@@ -100,8 +101,10 @@ struct ComparisonInput {
     let shared = try command.settings.map { try Override(parsing: $0) }
     let runs = try names.map { name -> AlignedRun in
       if let scenario = name.scenario {
-        return try ComparedCase(scenario: scenario, overrides: name.overrides + shared).run(
+        let run = try ComparedCase(scenario: scenario, overrides: name.overrides + shared).run(
           seed: name.seed, alignment: alignment)
+        Console.noteIdleEvents(of: scenario, in: run.timeline, called: name.label)
+        return run
       }
       let read = try TimelineInput.read(name.text, isRecorded: true)
       let timeline = library.dialect(of: read.header).spoken(read)

@@ -53,10 +53,7 @@ struct RunCommand: ParsableCommand {
       for path in timelines { try Files.requireWritable(path) }
       let fonts = picture.output.isEmpty ? nil : LoadingFonts.next(strict: picture.strictFonts)
       let (run, scenario) = try outcome()
-      if until == nil {
-        Self.reportEvents(of: scenario, after: run.header.end)
-        Self.report(scenario.idleEvents(in: run))
-      }
+      if until == nil { Console.noteIdleEvents(of: scenario, in: run) }
       if let fonts {
         try signed(picture.illustration(of: run, figure: scenario.figure, fonts)).write(to: picture.output)
       }
@@ -69,22 +66,6 @@ struct RunCommand: ParsableCommand {
         throw Failure(.checkFailed, failures.map(\.description).joined(separator: "\nerror: "))
       }
     }
-  }
-
-  /// Gossip is over when all know, and any run at a `stop`: what its author has scheduled for later would vanish without a word.
-  private static func reportEvents(of scenario: Scenario, after end: Instant) {
-    let late = scenario.events.count { event in
-      if case .at(let due) = event.moment { due > end && event.action != .stop } else { false }
-    }
-    if late > 0 {
-      Console.note("note: the run ends at \(end), before \(late) of the scenario’s \(scenario.events.count) events")
-    }
-  }
-
-  private static func report(_ idle: [IdleEvent]) {
-    let most = 8
-    for event in idle.prefix(most) { Console.note("note: \(event)") }
-    if idle.count > most { Console.note("note: \(idle.count) events in all do not do what they say") }
   }
 
   private func outcome() throws -> (run: Timeline, scenario: Scenario) {

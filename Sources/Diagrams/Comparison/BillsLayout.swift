@@ -45,9 +45,11 @@ struct BillsLayout {
     y += 15 * Double(heads.map(\.count).max() ?? 1) - 6
     for (row, label) in labels.enumerated() {
       canvas.stroke(.line(Point(page.left, y), Point(page.right, y)), theme.hair, width: 1, Tag(.grid), in: .ground)
+      let isBound = OpenEnd.unfinished.measure.value(sheet.data.rows[row].facts) == 1
       for (column, item) in items.enumerated() {
         drawBar(
-          item.counts[row], of: item.counts.max() ?? 0, at: Point(left + width * Double(column), y), width - Own.gap)
+          item.counts[row], isBound: isBound, of: item.counts.max() ?? 0, at: Point(left + width * Double(column), y),
+          width - Own.gap)
       }
       y = max(y + 46, sheet.draw(label: label, at: Point(page.left, y + 28), on: &canvas) + 14)
     }
@@ -61,11 +63,12 @@ struct BillsLayout {
     return sheet.finish(canvas, height: y + 6, [])
   }
 
-  /// The number, and below it its bar.
-  private mutating func drawBar(_ count: Int, of most: Int, at corner: Point, _ width: Double) {
+  /// The number, and below it its bar. It `isBound` where the run ends before its replicas agree.
+  private mutating func drawBar(_ count: Int, isBound: Bool, of most: Int, at corner: Point, _ width: Double) {
     let theme = canvas.theme
     canvas.text(
-      count.formattedWithSeparators, size: Own.numberSize, weight: count > 0 ? .medium : .regular,
+      (isBound && count > 0 ? "≥ " : "") + count.formattedWithSeparators, size: Own.numberSize,
+      weight: count > 0 ? .medium : .regular,
       color: count > 0 ? theme.ink : theme.muted, at: corner + Point(0, 20), tabular: true, Tag(.barText))
     guard count > 0 else { return }
     let length = max(1, width * Double(count) / Double(most))
