@@ -262,6 +262,14 @@ struct CausalChains {
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
   }
 
+  /// One message that changes its receiver, of each broadcast that has only losses among `lines` and would seem to reach nobody.
+  func survivors(beside lines: [Arrow]) -> [Arrow] {
+    Set(lines.filter(\.isLost).map(\.departure)).compactMap { step in
+      let heard = sequel(of: step).filter { $0.fate == .received }
+      return heard.contains(where: lines.contains) ? nil : heard.first(where: causality.changesReceiver)
+    }.inOrderOfSending
+  }
+
   /// Adds what broadcasts lack, but for those of all to all.
   private func complete(_ choice: inout Choice) {
     // A question that all leave open would seem to be what goes wrong.

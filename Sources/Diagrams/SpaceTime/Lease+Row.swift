@@ -31,6 +31,14 @@ extension Lease {
       "lease", size: Metrics.smallSize, color: theme.muted, at: Point(time.start - 8, block.center.y + 4), anchor: .end,
       Tag(.tick))
     canvas.fill(.roundedRect(block, radius: 2), theme.appendFill, Tag(.panel, style: "lease"), in: .band)
+    // An empty row would say that there is no lease before.
+    let before = time.unfolded(
+      Rect(minX: time.start, minY: block.minY, maxX: max(block.minX, time.start), maxY: block.maxY))
+    if case let note = "only this one is drawn:", canvas.width(note, size: Metrics.smallSize) + 12 < before.width {
+      canvas.text(
+        note, size: Metrics.smallSize, color: theme.muted, at: Point(before.maxX - 6, block.center.y + 4), anchor: .end,
+        Tag(.label))
+    }
     let room = time.unfolded(block)
     let whole = [
       "\(length) from the last round that a majority has answered", "\(length) from the last answered round",

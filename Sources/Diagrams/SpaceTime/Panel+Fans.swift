@@ -155,7 +155,7 @@ extension DrawnRun {
   /// By the message that completes it, among the `drawn`: how many of all nodes a gathering has, or a quorum of which lines are left out.
   func tallies(of drawn: [Arrow]) -> [Int: String] {
     let answers = drawn.filter { $0.isAnswer && $0.messageClass != .no && $0.fate == .received }
-    return answers.filter(bringsAbout).prefix(4).reduce(into: talliesOfGatherings) { tallies, last in
+    let ofQuorums = answers.filter(bringsAbout).prefix(4).reduce(into: talliesOfGatherings) { tallies, last in
       guard tallies[last.message] == nil, answers.count(where: { $0.arrival == last.arrival }) == 1,
         let quorum = facts.quorums(of: last.target, at: last.end).last, let tally = tally(of: quorum),
         quorum.members.contains(last.source)
@@ -163,6 +163,22 @@ extension DrawnRun {
       let seen = answers.filter { ($0.target, $0.type) == (last.target, last.type) && $0.end <= last.end }.map(\.source)
       if !Set(seen + [last.target]).isSuperset(of: quorum.members) { tallies[last.message] = tally }
     }
+    return answers.reduce(into: ofQuorums) { $0[$1.message] = $0[$1.message] ?? tally(ofLone: $1, among: drawn) }
+  }
+
+  /// "8 by now", of the only answer to a broadcast that is drawn, where its receiver goes on with it and has had others before.
+  private func tally(ofLone answer: Arrow, among drawn: [Arrow]) -> String? {
+    guard answer.detail.isEmpty, drawn.contains(where: { $0.departure == answer.arrival }),
+      let question = drawn.first(where: { $0.arrival == answer.departure && $0.source == answer.target })
+    else { return nil }
+    let since = arrows[arrows.partitioningIndex { $0.start >= question.start }...].prefix { $0.start <= answer.end }
+    let asked = Set(since.filter { $0.departure == question.departure && $0.type == question.type }.map(\.arrival))
+    let alike = since.filter {
+      ($0.target, $0.type, $0.messageClass, $0.fate) == (answer.target, answer.type, answer.messageClass, .received)
+        && $0.end <= answer.end && asked.contains($0.departure)
+    }
+    let senders = Set(alike.map(\.source)).count
+    return senders > 1 && alike.count(where: drawn.contains) == 1 ? "\(senders) by now" : nil
   }
 
   /// "3 of 5"; nil where no one number says it.

@@ -80,8 +80,9 @@ struct Rows {
     let own = (chains.untangling(all, on: overview.order).map { Array(Set($0 + keys)).inOrderOfSending } ?? all)
       .filter { !chains.isSurplus($0) }
     guard keys.count > 1 else { return nil }
+    let survivors = chains.survivors(beside: own).filter { window.contains($0.end) }
     return ZoomPanel(
-      window, of: story, only: own, order: overview.order, start: overview.time.start,
+      window, of: story, only: (own + survivors).inOrderOfSending, order: overview.order, start: overview.time.start,
       width: overview.options.width)?.seen(by: chains)
   }
 }

@@ -68,6 +68,9 @@ extension Story {
 
   private func remark(on command: Command, isInherited: Bool, _ weight: Int) -> Draft {
     var remark = CommandCommitted(command: command, isInherited: isInherited, nodes: Count("nodes", facts.nodes.count))
+    remark.joint = facts.membershipChanges.first { change in
+      !change.joint.isEmpty && change.at == command.request.at && facts.requests.count { $0.at == change.at } == 1
+    }
     // That one who holds it has gone down meanwhile is worth more, unless that is whom it is inherited from.
     if countsAnswers, facts.shown == nil, isInherited || command.commitment.downHolders.isEmpty,
       let answer = facts.decidingAnswer(of: command.commitment),

@@ -10,9 +10,11 @@ struct CommandCommitted: RemarkOnMessage {
   let nodes: Count
   /// Where more hold the entry than its leader has heard of, the count that matters is the leader's.
   var answer: DecidingAnswer?
+  /// The joint configuration that its entry holds, where that is only the first step to the voters that are asked for.
+  var joint: MembershipChange?
 
   func toldBriefly(in words: Wording) -> Prose {
-    CommandCommitted(command: command, isInherited: isInherited, nodes: nodes).told(in: words)
+    CommandCommitted(command: command, isInherited: isInherited, nodes: nodes, joint: joint).told(in: words)
   }
 
   func told(in words: Wording) -> Prose {
@@ -23,7 +25,9 @@ struct CommandCommitted: RemarkOnMessage {
       ? "it \(words.arrival(of: [request]))"
       : isInherited ? "\(words.name(request.attempts[0].node)) was asked" : "the client asked"
     let opening =
-      isInherited ? "\(words.name(commitment.node)) finishes \(what)" : "\(what) is \(words.commit.done)"
+      isInherited
+      ? "\(words.name(commitment.node)) finishes \(what)"
+      : "\(joint == nil ? what : "The joint configuration") is \(words.commit.done)"
     let comma = isInherited ? "," : ""
     let when = command.length == .zero ? " at once" : "\(comma) \(command.length) after \(asked)"
     let down = commitment.downHolders
