@@ -18,7 +18,7 @@ struct ContentRows {
 
   /// What a picture has, for its legend.
   struct Drawn {
-    enum Sign { case miss, absence, band, hint, agreement }
+    enum Sign { case miss, absence, band, agreement }
 
     /// Those beside which the plot itself says what they are.
     var named: Set<Sign> = []

@@ -40,16 +40,21 @@ struct ContentsPanel {
     let order = isCounted ? [] : LaneOrder.arranged(story.nodes, cuts: story.cutsInWindow.map(\.sides))
     let rows = isCounted ? nil : ContentRows(story, facts, histories, order: order, page: page, canvas)
     let growth = part == nil && !facts.isPartial ? rows.flatMap { GrowthChart($0, order: order) } : nil
+    let callouts = options.printed(words.remarks(among: SpaceTimeFigure.callouts(run, options))).filter { callout in
+      run.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
+    }
+    let told = callouts.compactMap(words.key)
+    let chief =
+      words.chiefKey
+      ?? histories.map(\.key).first { key in 2 * told.count { $0 == run.timeline.text(key) } > told.count }
     let blocks =
       growth == nil
-      ? KeyBlocks(story, histories, order: order, isPartial: facts.isPartial, chief: words.chiefKey, page: page, canvas)
+      ? KeyBlocks(story, histories, order: order, isPartial: facts.isPartial, chief: chief, page: page, canvas)
       : nil
     let holders = growth == nil && blocks == nil ? HolderCharts(story, histories, page: page, canvas) : nil
     (self.page, self.growth, self.blocks, self.holders) = (page, growth, blocks, holders)
     self.rows = holders == nil ? rows : nil
-    callouts = options.printed(words.remarks(among: SpaceTimeFigure.callouts(run, options))).filter { callout in
-      run.contains(callout.at) && callout.node.map(story.nodes.contains) ?? true
-    }
+    self.callouts = callouts
     let whole = RightFrame(
       story, order: order, from: story.from, to: story.to,
       start: growth?.start(on: page) ?? blocks?.start ?? holders?.start ?? max(rows?.start ?? 0, CountChart.start),

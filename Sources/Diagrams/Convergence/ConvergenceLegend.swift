@@ -83,7 +83,7 @@ enum ConvergenceLegend {
           $0.drawWall(Rect(center: $1 + Point(11, 0), width: 22, height: 13), Tag(.legend))
         })
     }
-    if drawn.hasHints, !drawn.named.contains(.hint) {
+    if drawn.hasHints {
       entries.append(
         Page.LegendEntry(words: "held by a stand-in", swatchWidth: 22) {
           canvas, point in

@@ -94,18 +94,24 @@ extension KeyBlock {
     return canvas.width(row.wordings(of: number)[0], size: Metrics.noteSize, weight: .semibold) + 18
   }
 
-  /// Says once what a blank is, where one is large.
+  /// Says what a blank is, where one is large: in each that is tinted, or else once.
   func labelBlank(_ cells: [[Cell]], without marks: [[ClosedRange<Double>]], on canvas: inout Canvas) {
     let words = story.wordsOfBlank(in: row)
     let width = canvas.width(words, size: Metrics.smallSize)
-    let rooms = rooms(in: cells.joined().filter { $0.holding == .nothing }, without: marks)
-    guard let room = rooms.filter({ $0.width >= width + 20 }).max(by: { $0.size < $1.size }) else { return }
-    let lane = (room.lanes.lowerBound + room.lanes.upperBound) / 2
-    let middle =
-      takesWords(lane..<lane + 1) ? middle(lane) : (y(room.lanes.lowerBound) + foot(room.lanes.upperBound)) / 2
-    canvas.text(
-      words, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(room.along.lowerBound + 5, middle + 3.7),
-      halo: canvas.theme.paper, Tag(.label, style: "nothing"))
+    func largestRoom(in blanks: [Cell]) -> Room? {
+      rooms(in: blanks, without: marks).filter { $0.width >= width + 20 }.max { $0.size < $1.size }
+    }
+    let blanks = cells.joined().filter { $0.holding == .nothing }
+    let tinted = blanks.filter(\.isApart).compactMap { largestRoom(in: [$0]) }
+    for room in tinted.isEmpty ? [largestRoom(in: blanks)].compactMap(\.self) : tinted {
+      let lane = (room.lanes.lowerBound + room.lanes.upperBound) / 2
+      let middle =
+        takesWords(lane..<lane + 1) ? middle(lane) : (y(room.lanes.lowerBound) + foot(room.lanes.upperBound)) / 2
+      canvas.text(
+        words, size: Metrics.smallSize, color: tinted.isEmpty ? canvas.theme.muted : canvas.theme.ink,
+        at: Point(room.along.lowerBound + 5, middle + 3.7), halo: tinted.isEmpty ? canvas.theme.paper : nil,
+        Tag(.label, style: "nothing"))
+    }
   }
 
   /// Whether "x=2" says all that a bar holds from then on.
@@ -138,20 +144,22 @@ extension KeyBlock {
           let request = row.request(of: write, to: order[lane], in: story)
         else { continue }
         // Behind marks that run into each other, one request would seem to be that of all.
-        let fused = writes(lane).filter {
-          style.hasBars && [$0.cause, write.cause] == [.write, .write] && $0.at < write.at && along - x($0.at) < 12
-        }
+        if writes(lane).contains(where: { areFused(write, $0) }) { continue }
+        let fused = writes(lane).reversed().reduce(into: [write]) { if areFused($1, $0[0]) { $0.insert($1, at: 0) } }
+          .dropLast()
         let words = (fused.compactMap { row.request(of: $0, to: order[lane], in: story) } + [request]).joined(
           separator: ", ")
         let width = canvas.width(words, size: size, weight: .semibold)
-        let sides = write.cause.places(ofWords: width, at: along, in: time)
+        let first = x(fused.first?.at ?? write.at)
+        let sides =
+          write.cause.places(ofWords: width, at: first, in: time).filter { $0.upperBound < first }
+          + write.cause.places(ofWords: width, at: along, in: time).filter { $0.lowerBound > along }
         let next = changes(lane).first { $0.at > write.at && row.original(of: $0.contents) != write.contents }
         // Right before a cross, it would be read as what is missed.
         let cross = misses.first { $0.node == order[lane] && $0.at > write.at }.map { x($0.at) } ?? .infinity
         let own = sides.filter { $0.lowerBound > along && $0.upperBound <= min(x(next?.at ?? story.to), cross - 16) }
         // Only what is lost is worth hiding a whole cell. Others stand on the value before them once that has its words, in a bar.
-        let isLastResort =
-          style.hasBars && !labels.isEmpty && !writes(lane).contains { $0.at > write.at && x($0.at) - along < 12 }
+        let isLastResort = style.hasBars && !labels.isEmpty
         let places =
           own
           + sides.filter {
@@ -177,6 +185,12 @@ extension KeyBlock {
       }
     }
     return requests
+  }
+
+  /// Whether the marks of two writes run into each other in a bar.
+  private func areFused(_ earlier: KeyHistory.Change, _ later: KeyHistory.Change) -> Bool {
+    style.hasBars && [earlier.cause, later.cause] == [.write, .write] && earlier.at < later.at
+      && x(later.at) - x(earlier.at) < 12
   }
 
   /// Cells that look alike and touch, from lane to lane.
@@ -250,7 +264,8 @@ extension KeyBlock {
       canvas.text(
         words, size: size, weight: weight, color: color,
         at: Point(left, middle + size * 0.35),
-        halo: isHatched ? ground : nil, Tag(.stripText, node: name(room.lanes.lowerBound), style: style))
+        halo: isHatched && !self.style.hasBars ? ground : nil,
+        Tag(.stripText, node: name(room.lanes.lowerBound), style: style))
       if case .value = holding {
         drawn.note(words)
       } else if story.outagesInWindow.allSatisfy(\.isDown) {

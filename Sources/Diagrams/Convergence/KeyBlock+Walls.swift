@@ -101,3 +101,7 @@ extension Canvas {
       .hatch(.rect(band), theme.failHatch), Tag(tag.kind, style: "hatch"), in: .band)
   }
 }
+
+extension Cut {
+  func stopsAny(of misses: [MissedCopy]) -> Bool { misses.contains { $0.cause == .partition && stretch.covers($0.at) } }
+}

@@ -87,7 +87,9 @@ struct KeyBlock {
         let holding: Holding =
           outages.first { $0.0.contains(middle) }.map { .absent(isDown: $0.1) }
           ?? (contents > 0 ? .value(contents) : .nothing)
-        let isApart = holding == .value(contents) && apart.contains { $0.contains(middle) }
+        // A copy that lacks a key is behind; among many replicas, blanks show better how far news have come.
+        let isBehind = holding == .nothing && style.hasFlags && style.tintsOutcomes
+        let isApart = (holding == .value(contents) || isBehind) && apart.contains { $0.contains(middle) }
         var start = ends.0
         if let last = cells.last, last.holding == holding, last.isApart == isApart {
           start = cells.removeLast().along.lowerBound
@@ -255,7 +257,7 @@ struct KeyBlock {
     let (tinted, outcomes) = (tinted, style.tintsOutcomes ? outcomes : [])
     let tints = style.tintsOutcomes ? [:] : tints(of: cells, theme, &drawn)
     return { cell in
-      guard case .value = cell.holding else { return theme.paper }
+      guard case .value = cell.holding else { return cell.isApart ? theme.valueTints[0] : theme.paper }
       guard cell.isApart else { return theme.panel }
       if style.tintsOutcomes {
         let isOutcome = outcomes.contains { $0.holding == cell.holding && cell.lies(in: [$0.along]) }
@@ -292,7 +294,8 @@ struct KeyBlock {
     let rect = Rect(
       minX: cell.along.lowerBound, minY: y(cell.lane), maxX: cell.along.upperBound, maxY: foot(cell.lane))
     guard case .value(let number) = cell.holding else {
-      canvas.fill(.rect(rect), theme.paper, Tag(.knockout, node: name), in: .band)
+      canvas.fill(.rect(rect), color, Tag(.knockout, node: name), in: .band)
+      if cell.isApart { drawn.note(.apart, in: color) }
       if cell.holding == .nothing {
         // Between thin rows, lines would be a tint.
         guard rect.height >= 5 else { return }

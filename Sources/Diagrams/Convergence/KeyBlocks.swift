@@ -173,10 +173,7 @@ struct KeyBlocks {
 
   /// Those that have all rows of a block on one side, and keep writes from them.
   private func cuts(aroundBlock index: Int) -> [Cut] {
-    walledCuts.filter { cut in
-      !cut.isWalled(among: nodes(ofBlock: index))
-        && misses[index].contains { $0.cause == .partition && cut.stretch.covers($0.at) }
-    }
+    walledCuts.filter { !$0.isWalled(among: nodes(ofBlock: index)) && $0.stopsAny(of: misses[index]) }
   }
 
   private var canWallAllCuts: Bool {
@@ -189,7 +186,8 @@ struct KeyBlocks {
         nodes.contains { one in nodes.contains { cut.separates(one, from: $0) } }
       }
       return cut.provenance == .logged
-        && (!isPartial || cut.sides.count == 2 && cut.isComplete(among: story.timeline.nodes.count)) && !parted.isEmpty
+        && (!isPartial || cut.sides.count == 2 && cut.isComplete(among: story.timeline.nodes.count))
+        && (!parted.isEmpty || misses.contains(where: cut.stopsAny))
         && parted.allSatisfy(cut.isWalled)
     }
   }

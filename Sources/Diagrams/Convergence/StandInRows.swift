@@ -113,7 +113,6 @@ struct StandInRows {
       let line = Path.line(Point(isNamed ? end : block.time.start, y), Point(block.time.end, y))
       canvas.stroke(line, canvas.theme.hair, width: 0.8, Tag(.grid), in: .ground)
       guard isNamed else { continue }
-      drawn.named.insert(.hint)
       canvas.text(
         "stands in", size: Metrics.smallSize, color: canvas.theme.muted, at: Point(block.time.start, y + 4), Tag(.label)
       )

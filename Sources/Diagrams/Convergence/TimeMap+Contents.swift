@@ -11,6 +11,8 @@ extension TimeMap {
   /// Where a message takes so many pixels, the steps of news are seen, and no tear is needed. Between the few copies of a key a
   /// step takes one message, and not a round.
   private static let enoughForMessage = (inRounds: 1.5, betweenCopies: 3.0)
+  /// The same of the longest difference of copies, where that is more than a write on its way.
+  private static let enoughForDifference = 130.0
   /// In pixels: less is not worth a word.
   private static let leastLeftOut = 24.0
 
@@ -30,14 +32,16 @@ extension TimeMap {
       $0.from > story.from && $0.to < story.to && ($0.to - $0.from) * 2 > story.to - story.from
     }
     let pixels = store.isPartial ? Self.enoughForMessage.betweenCopies : Self.enoughForMessage.inRounds
+    let measured = store.isPartial ? store.divergences.map(\.stretch).filter { !$0.isOpen } : []
     func gain(_ lull: Pause) -> Double {
       guard store.isPartial else { return Self.leastGain.inRounds }
-      let isMeasured = store.divergences.contains {
-        !$0.stretch.isOpen && $0.stretch.from <= lull.from && lull.to <= $0.stretch.to
-      }
+      let isMeasured = measured[measured.partitioningIndex { $0.to >= lull.to }...].first?.from ?? .never <= lull.from
       return isMeasured ? Self.leastGainInDifference : Self.leastGain.betweenCopies
     }
-    let enough = pixels / Double(max(story.typicalLatency.microseconds, 1))
+    let longest = measured.map(\.length).filter { $0 > story.typicalLatency * 5 }.max()
+    let enough = max(
+      pixels / Double(max(story.typicalLatency.microseconds, 1)),
+      longest.map { Self.enoughForDifference / Double($0.microseconds) } ?? 0)
     func room(_ tears: Int) -> Double {
       lulls.all.prefix(tears).reduce(length) { $0 - lulls.width(of: $1, among: tears) }
     }

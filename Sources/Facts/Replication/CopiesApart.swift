@@ -42,11 +42,13 @@ package struct Copies {
   package let strandedWrite: Quorum?
   /// In order.
   package let losses: [LastCopyLost]
-  /// What the longest difference comes of: the first write in it that is missed by the last to catch up, or where it has no end, by
+  /// What the longest difference comes of: the first write in it that is missed by the last to catch up (by any, where a write ends it), or where it has no end, by
   /// a node that still lacks it.
   package let chiefMiss: MissedCopy?
   /// In order.
   package let siblingWrites: [SiblingWrite]
+  /// For each write that all keepers of its key miss, and whose value none ever holds, those misses; in order.
+  package let stoppedWrites: [[MissedCopy]]
 
   /// O(events + differences · log events).
   package init(of facts: RunFacts) {
@@ -57,6 +59,9 @@ package struct Copies {
     }
     losses = told.flatMap(\.losses).filter { $0.at >= facts.begin }.sorted { $0.at < $1.at }
     siblingWrites = told.flatMap(\.siblingWrites).filter { $0.at >= facts.begin }.sorted { $0.at < $1.at }
+    stoppedWrites = told.flatMap(\.stoppedWrites).filter { $0[0].at >= facts.begin }.sorted {
+      $0[0].attempt < $1[0].attempt
+    }
     chiefMiss = differences.first.flatMap { apart in
       told.first { $0.key == apart.key }?.miss(behind: apart, from: facts.begin)
     }
@@ -70,12 +75,20 @@ package struct Copies {
 }
 
 extension KeyHistory {
+  /// Of one that is asked for again, the first attempt.
+  fileprivate var stoppedWrites: [[MissedCopy]] {
+    var known = Set(contents.flatMap(\.values))
+    return Dictionary(grouping: misses, by: \.attempt).sorted { $0.key < $1.key }.map(\.value).filter { own in
+      Set(own.map(\.node)).count == keepers.count && own[0].value.map { known.insert($0).inserted } == true
+    }
+  }
+
   fileprivate func miss(behind apart: CopiesApart, from begin: Instant) -> MissedCopy? {
     let written = Set(changes.values.joined().filter { apart.stretch.covers($0.at) }.compactMap(\.request))
     let end = apart.stretch.to
     return misses.first { miss in
       guard begin <= miss.at, miss.at <= end, written.contains(miss.request) else { return false }
-      guard apart.stretch.isOpen else { return miss.node == apart.mending?.node }
+      guard apart.stretch.isOpen else { return miss.node == apart.mending?.node || apart.mending?.isWrite == true }
       return change(of: miss.node, by: end)?.at ?? .zero < miss.at
         || !holds(miss.value, on: miss.node, at: end) && keepers.contains { holds(miss.value, on: $0, at: end) }
     }

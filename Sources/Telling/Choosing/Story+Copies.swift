@@ -9,6 +9,9 @@ extension Story {
     guard facts.violations.isEmpty else { return nil }
     if let loss = copies.losses.first { return LosesLastCopy(loss: loss) }
     if let write = copies.strandedWrite { return StandInsAcknowledge(write: write) }
+    if case let stopped = chiefStoppedWrites(of: copies), !stopped.isEmpty {
+      return ReachNoCopy(misses: stopped.flatMap(\.self))
+    }
     let lasting = copies.differences.filter(\.stretch.isOpen)
     if lasting.count > 1, lasting.first == copies.differences.first, lasting[0].falls.isEmpty, !facts.hasSteadyClients {
       return CopiesOfKeysDiffer(lasting: lasting)
@@ -34,8 +37,20 @@ extension Story {
     let miss = copies.chiefMiss.map {
       Draft(MissesCopy(miss: $0, isForGood: isForGood), at: $0.at, node: ifShown($0.node), Weight.agreeAgain)
     }
+    let stopped = chiefStoppedWrites(of: copies).prefix(1).map {
+      Draft(ReachNoCopy(misses: $0), at: $0[0].at, node: $0[0].node, Weight.agreeAgain)
+    }
     let causes = [staleRead(in: part, among: sloppy), miss, siblingWrite(among: copies, in: part)]
-    return losses + (firsts + causes).compactMap(\.self) + endings.dropFirst()
+    return losses + stopped + (firsts + causes).compactMap(\.self) + endings.dropFirst()
+  }
+
+  /// Those that reach no copy, where copies differ only while a write is on its way; otherwise none.
+  private func chiefStoppedWrites(of copies: Copies) -> [[MissedCopy]] {
+    guard run.isWhole, facts.shown == nil, !facts.hasSteadyClients, copies.chiefMiss == nil,
+      copies.quorumsOfStandIns.isEmpty,
+      copies.differences.allSatisfy({ $0.mending?.isWrite == true && $0.stretch.length * 20 < run.length })
+    else { return [] }
+    return copies.stoppedWrites
   }
 
   /// What a reader would wonder at most: a write that replaces some values only, or else the first that replaces none.

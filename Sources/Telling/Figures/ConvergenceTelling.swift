@@ -46,6 +46,7 @@ package struct ConvergenceTelling {
         case let told as WriteIsMissed: story.facts.text(told.write.key)
         case let told as CatchesUpLast: story.facts.text(told.catchUp.key)
         case let told as CopiesDiffer: story.facts.text(told.apart.key)
+        case let told as ReachNoCopy: story.facts.text(told.misses[0].key)
         case let told as KeptBeside: story.facts.text(told.write.key)
         case let told as MissesCopy: story.facts.text(told.miss.key)
         case let told as LosesLastCopy: story.facts.text(told.loss.key)
@@ -90,7 +91,9 @@ package struct ConvergenceTelling {
       }
       return (whole ?? apart, apart.to)
     }
-    chiefKey = loss?.key ?? (own as? StandInsAcknowledge)?.write.access?.key ?? all.first?.key
+    chiefKey =
+      loss?.key ?? (own as? StandInsAcknowledge)?.write.access?.key ?? (own as? ReachNoCopy)?.misses[0].key
+      ?? all.first?.key
     course = story.remarks(on: copies, in: part).map { Told($0, in: story) }
     recovery = nil
     (losses, toldLosses, contents, reserve, needsCourse) = ([], 0, [], [], !all.isEmpty)

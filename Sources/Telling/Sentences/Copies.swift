@@ -23,17 +23,20 @@ struct CopiesDiffer: Headline, Remark {
     }
     let plain = "Copies of \(key) differ for \(length)"
     guard let last = apart.mending else { return [plain] }
-    return ["\(plain), until \(words.name(last.node)) catches up", plain]
+    // Who gets a write last need not be who has lagged.
+    return [
+      "\(plain), until \(last.isWrite ? "a write has reached all" : "\(words.name(last.node)) catches up")", plain,
+    ]
   }
 
   func told(in words: Wording) -> Prose {
     let (key, length) = (words.text(apart.key, limit: 16), Wording.length(of: apart.stretch))
     if apart.stretch.isOpen { return say("The copies of ", "\(key) still differ", " \(words.atTheEnd).") }
     guard let last = apart.mending else { return say("The copies of ", "\(key) agree again", " after \(length).") }
-    let deed =
-      last.isWrite
-      ? "has just sent it a write"
-      : last.type.flatMap { words.deed(ofType: $0)?.deed } ?? type(in: words).map { "has just sent it \($0)" }
+    if last.isWrite {
+      return say("The copies of ", "\(key) agree again", " after \(length): a write has reached all of them.")
+    }
+    let deed = last.type.flatMap { words.deed(ofType: $0)?.deed } ?? type(in: words).map { "has just sent it \($0)" }
     let cause = last.source.flatMap { source in deed.map { ": \(words.name(source)) \($0)" } } ?? ""
     return say("", "\(words.name(last.node)) is the last to catch up", " on \(key)\(cause).")
   }
@@ -106,6 +109,30 @@ struct MissesCopy: Remark {
       ? " No read of \(words.text(miss.key, limit: 16)) follows that could repair its copy." : ""
     return say("", "\(words.name(miss.node)) misses \(words.text(miss.request, limit: 24))", "\(why).\(rest)")
   }
+}
+
+/// "A cut keeps x=4 and y=5 from all copies", and as a remark on one of them why.
+struct ReachNoCopy: Headline, Remark {
+  /// At all keepers, write by write.
+  let misses: [MissedCopy]
+
+  func wordings(in words: Wording) -> [String] {
+    var seen: Set<Int> = []
+    let writes = misses.filter { seen.insert($0.attempt).inserted }.map { words.text($0.request, limit: 24) }
+    // Others, such as deletions, may fare the same: a count would be too low.
+    return [writes, Array(writes.prefix(1))].map {
+      isByCut ? "A cut keeps \(Wording.join($0)) from all copies" : "No copy gets \(Wording.join($0))"
+    }
+  }
+
+  func told(in words: Wording) -> Prose {
+    let keepers = words.list(Set(misses.map(\.node)).sorted())
+    return say(
+      "", "\(words.text(misses[0].request, limit: 24)) reaches no copy",
+      isByCut ? ": the node that is asked is cut off from \(keepers)." : ": it does not get through to \(keepers).")
+  }
+
+  private var isByCut: Bool { misses.allSatisfy { $0.cause == .partition } }
 }
 
 /// "x=6 replaces 5, but not 3: a write replaces only what its writer has seen."
