@@ -24,15 +24,24 @@ enum PostMortemAxis {
     return (survey.enlarged.upperBound - survey.enlarged.lowerBound) * 4 < part.to - part.from ? part : run
   }
 
-  /// A simulated run until a little after the last thing that happens, where all is well from then on and that saves a sixth of the axis.
+  /// A simulated run until a little after the last thing that happens, where writes go on from then on and that saves a sixth of the axis.
   static func withoutQuietEnd(_ run: DrawnRun, _ options: FigureOptions) -> DrawnRun {
     let seen = run.seen
-    guard !seen.isImported, options.compared == nil, !(seen.faults + seen.unwritable).contains(where: \.isOpen) else {
+    guard !seen.isImported, options.compared == nil,
+      !(seen.cuts.map(\.stretch) + seen.unwritable).contains(where: \.isOpen)
+    else {
       return run
     }
     let told = run.caption.callouts.map(\.at) + options.annotations.map(\.at)
-    let clients = seen.requests.map { $0.confirmed ?? run.to }
-    guard let last = (told + clients + run.changes + seen.faults.map(\.to)).filter(run.contains).max() else {
+    // Steady clients go on to the end: what matters is when those are served that have met with trouble, and who never is.
+    let calm = (run.changes + seen.unwritable.map(\.to)).max() ?? run.from
+    let lastServed = seen.requests.last { $0.confirmed != nil }?.at ?? .zero
+    let isSteady = run.facts.hasSteadyClients && (run.to - lastServed) * 8 < run.to - run.from
+    let clients = seen.requests.filter { !isSteady || $0.at <= calm || $0.confirmed == nil && $0.at < lastServed }.map {
+      $0.confirmed ?? run.to
+    }
+    let faults = seen.faults.map { $0.isOpen ? $0.from : $0.to }
+    guard let last = (told + clients + run.changes + faults).filter(run.contains).max() else {
       return run
     }
     let end = last + Elapsed(microseconds: (last - run.from).microseconds / 5)

@@ -93,8 +93,12 @@ private struct PostMortemPage {
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
     let page = Page(options)
+    // The subtitle names the time of which the numbers tell.
+    let isPart =
+      waterfall == nil && (whole.from > .zero || whole.to < whole.facts.end)
+      && (run.to - run.from) * 10 < (whole.to - whole.from) * 9
     let way =
-      "Time runs right\(time.folds.isEmpty ? "" : ", and is torn \(run.seen.faults.count > 1 ? "between incidents" : "where nothing changes")")."
+      "\(isPart ? "The axis has a part of that time" : "Time runs right")\(time.folds.isEmpty ? "" : ", and is torn \(run.seen.faults.count > 1 ? "between incidents" : "where nothing changes")")."
     let subtitle = SpaceTimeFigure.subtitle(run, options, direction: way)
     // Above the strip there is room for the lengths of short standstills.
     var top = page.drawHeader(SpaceTimeFigure.headline(run, options), subtitle, on: &canvas) + 6

@@ -195,7 +195,10 @@ struct DecisiveArrows {
       if part(of: arrow) == .rebuffed {
         let ignored = Rebuff.reason(forIgnoring: arrow.detail)
         let (fate, reason) = (ignored == nil ? "refused" : "ignored", ignored ?? arrow.detail)
-        return ["request \(fate): \(reason)", "\(fate): \(reason)", fate]
+        // On the line of the request, a bare "refused" would seem to be said by its sender.
+        let target = story.timeline.name(arrow.target)
+        let named = target.count <= 8 ? ["\(target) \(ignored == nil ? "refuses" : "ignores"): \(reason)"] : []
+        return named + ["request \(fate): \(reason)", "\(fate): \(reason)", fate]
       }
       if story.facts.isImported, part(of: arrow) == .request { return ["\(arrow.short) \(arrow.detail)"] }
     }

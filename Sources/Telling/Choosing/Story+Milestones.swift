@@ -13,11 +13,12 @@ extension Story {
     if let wrong = heading.first(where: isWrongVerdict) { return DeclaresRunningDown(milestone: wrong) }
     guard let first = heading.min(by: { $0.rank < $1.rank }), !isOvertaken(first) else { return nil }
     // Beside clients that are served all along, what a node does by itself on its return is a detail.
-    if facts.hasSteadyClients, facts.cuts.isEmpty, facts.unwritable.allSatisfy(\.isStartUp), otherFaults() != nil,
+    if facts.hasSteadyClients, facts.cuts.isEmpty, facts.unwritable.allSatisfy(\.isStartUp),
+      let harmless = otherFaults(),
       facts.outages.contains(where: { $0.node == first.node && $0.stretch.to <= first.at }),
       !facts.dialect.capabilities.hasVotes
     {
-      return nil
+      return harmless
     }
     let cut = facts.cuts.first { cut in
       cut.stretch.from < first.at && cut.stretch.holds(at: first.at) && cut.sides.contains([first.node]) && !cut.oneWay
