@@ -262,11 +262,11 @@ struct CausalChains {
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
   }
 
-  /// One message that changes its receiver, of each broadcast that has only losses among `lines` and would seem to reach nobody.
+  /// One message that arrives, of each broadcast that has only losses among `lines` and would seem to reach nobody.
   func survivors(beside lines: [Arrow]) -> [Arrow] {
     Set(lines.filter(\.isLost).map(\.departure)).compactMap { step in
       let heard = sequel(of: step).filter { $0.fate == .received }
-      return heard.contains(where: lines.contains) ? nil : heard.first(where: causality.changesReceiver)
+      return heard.contains(where: lines.contains) ? nil : heard.first { !$0.isRoutine || !story.facts.hasRoles }
     }.inOrderOfSending
   }
 

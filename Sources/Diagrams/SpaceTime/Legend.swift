@@ -46,9 +46,9 @@ enum Legend {
       let isOfSomeAbove = panels[0].style.terms == .ofCandidates && !panels[0].pills.isEmpty && !isOfStates
       let meaning =
         panels.contains { $0.style.terms == .own }
-        ? "\(era) that it \(dialect.words[.stand].one), or a drawn line brings"
+        ? "\(era) that it \(dialect.words[.stand].one), or is told of\(isOfAll ? "" : "; not all are shown")"
         : "\(panels[0].story.showsHoldings ? "its copy" : isOfStates ? "state" : era) from here on"
-          + (!isOfAll ? ", where a role changes" : isOfSomeAbove ? "; above, where a role changes" : "")
+          + (!isOfAll ? "; not all are shown" : isOfSomeAbove ? "; above, not all are shown" : "")
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
     if let coin = pills.first(where: \.isTossed), let rect = coin.rect {
