@@ -49,11 +49,11 @@ extension Canvas {
   }
 
   /// An upright arrow, from a node that has something to a copy that lacked it.
-  mutating func drawDelivery(from start: Point, to end: Double, _ tag: Tag) {
+  mutating func drawDelivery(from start: Point, to end: Double, hasDot: Bool = true, _ tag: Tag) {
     let (tip, back) = (Point(start.x, end), start.y > end ? 5.0 : -5)
     let head = Path.polyline([tip + Point(-2.6, back), tip, tip + Point(2.6, back)])
     // It passes other rows, so that its source has a dot.
-    let parts = [.circle(start, radius: 1.1), .line(start, tip), head]
+    let parts = (hasDot ? [Path.circle(start, radius: 1.1)] : []) + [.line(start, tip), head]
     stroke(Path(parts.flatMap(\.elements)), theme.client.mixed(with: theme.ink, by: 0.4), width: 1.2, tag, in: .lane)
   }
 

@@ -54,7 +54,7 @@ struct ContentRows {
     private(set) var hasPrimes = false
     /// Values that have no room for any words.
     var unlabelled = 0
-    /// The same of writes above bars.
+    /// The same of writes above bars and in bands.
     var unnamedWrites = 0
 
     mutating func note(_ look: ContentLook, in tint: Color) {

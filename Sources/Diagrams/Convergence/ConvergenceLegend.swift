@@ -29,7 +29,7 @@ enum ConvergenceLegend {
     }
     if drawn.hasOutcomes {
       let entry = Page.LegendEntry(
-        words: drawn.staysApart ? "what most end up with" : "what all will agree on", swatchWidth: 22
+        words: drawn.staysApart ? "what most end up with" : "what all agree on next", swatchWidth: 22
       ) { canvas, point in
         let area = Path.rect(Rect(center: point + Point(11, 0), width: 22, height: 13))
         canvas.fill(area, theme.outcomeTint, Tag(.legend), in: .band)

@@ -34,9 +34,13 @@ extension KeyBlock {
       let area = Rect(minX: along.lowerBound, minY: across.lowerBound, maxX: along.upperBound, maxY: across.upperBound)
       canvas.drawWall(area, Tag(.wall, style: "band"))
       var taken = time.torn + lines.places(at: area.center.y)
-      draw(misses.filter { band(stopping: $0) == place }, in: area, taking: &taken, on: &canvas)
+      drawn.unnamedWrites += draw(misses.filter { band(stopping: $0) == place }, in: area, taking: &taken, on: &canvas)
       drawn.hasBands = true
-      if label(wall: area, without: taken, on: &canvas) { drawn.named.insert(.band) }
+      let others = stack.bands.filter { $0.across == across }.map { places($0.cut.stretch) }
+      if label(wall: area, without: taken, on: &canvas) || label(besideWall: area, without: taken + others, on: &canvas)
+      {
+        drawn.named.insert(.band)
+      }
     }
     for lane in order.indices where stack.bands.isEmpty {
       for wall in walls(after: lane) {
@@ -49,10 +53,10 @@ extension KeyBlock {
     }
   }
 
-  /// One cross for the messages of a write, where the first dies.
+  /// One cross for the messages of a write, where the first dies; returns how many have no room for words.
   private func draw(
     _ stopped: [MissedCopy], in band: Rect, taking taken: inout [ClosedRange<Double>], on canvas: inout Canvas
-  ) {
+  ) -> Int {
     var seen: Set<Int> = []
     let firsts = stopped.filter { seen.insert($0.attempt).inserted }
     let marks = firsts.map { (x: x($0.at), words: story.text($0.request, limit: 24)) }.sorted { $0.x < $1.x }
@@ -70,6 +74,20 @@ extension KeyBlock {
         words, size: Metrics.smallSize, color: canvas.theme.fail, at: Point(place.lowerBound, band.center.y + 3.7),
         Tag(.stripText, style: "stopped"))
     }
+    return tags.reduce(marks.count) { $0 - $1.marks }
+  }
+
+  /// Before it, or else behind it; returns whether there is room.
+  private func label(besideWall wall: Rect, without taken: [ClosedRange<Double>], on canvas: inout Canvas) -> Bool {
+    let width = canvas.width("network cut", size: Metrics.smallSize, weight: .semibold)
+    let left = [wall.minX - 7 - width, wall.maxX + 7].first {
+      $0 >= time.start && $0 + width <= time.end && !taken.contains(where: ($0...($0 + width)).overlaps)
+    }
+    guard let left else { return false }
+    canvas.text(
+      "network cut", size: Metrics.smallSize, weight: .semibold, color: canvas.theme.fail,
+      at: Point(left, wall.center.y + 3.7), Tag(.label, style: "cut"))
+    return true
   }
 
   /// Returns whether there is room.

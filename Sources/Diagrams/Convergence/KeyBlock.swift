@@ -195,16 +195,21 @@ struct KeyBlock {
     }
   }
 
-  /// An arrow wherever one copy brings another up to date.
+  /// An arrow wherever one copy brings another up to date; one with two heads where both do at about the same time.
   private func drawRepairs(on canvas: inout Canvas) -> [Upright] {
     var arrows: [Upright] = []
     for lane in order.indices where takesWords(lane..<lane + 1) {
       for change in changes(lane) where story.contains(change.at) {
         guard let source = change.source.flatMap(order.firstIndex), source != lane else { continue }
+        let back = changes(source).first {
+          $0.source == order[lane] && story.contains($0.at) && abs(x($0.at) - x(change.at)) < 7
+        }
+        let along = x(max(change.at, back?.at ?? .zero))
         canvas.drawDelivery(
-          from: Point(x(change.at), middle(source)), to: middle(lane) + (source > lane ? 4 : -4),
-          Tag(.connector, node: name(lane), style: "repair"))
-        arrows.append(Upright(x: x(change.at), from: middle(source), to: middle(lane)))
+          from: Point(along, back == nil ? middle(source) : (middle(source) + middle(lane)) / 2),
+          to: middle(lane) + (source > lane ? 4 : -4),
+          hasDot: back == nil, Tag(.connector, node: name(lane), style: "repair"))
+        arrows.append(Upright(x: along, from: middle(source), to: middle(lane)))
       }
     }
     return arrows

@@ -5,6 +5,8 @@ package struct SiblingWrite: Hashable, Fact {
   package let key: LabelID
   package let node: NodeID
   package let at: Instant
+  /// When the copy changes next; `never` where it does not.
+  package let until: Instant
   package let value: LabelID
   /// What the copy has held, and goes on holding; one at least.
   package let kept: [LabelID]
@@ -34,7 +36,9 @@ extension KeyHistory {
           change(of: node, by: write.at) == write
         else { return nil }
         return SiblingWrite(
-          key: key, node: node, at: write.at, value: added[0], kept: old.filter(new.contains),
+          key: key, node: node, at: write.at,
+          until: own[own.partitioningIndex { $0.at > write.at }...].first?.at ?? .never, value: added[0],
+          kept: old.filter(new.contains),
           replaced: old.filter { !new.contains($0) })
       }
     }.sorted { $0.at < $1.at }

@@ -56,7 +56,11 @@ extension Story {
   /// What a reader would wonder at most: a write that replaces some values only, or else the first that replaces none.
   private func siblingWrite(among copies: Copies, in part: ClosedRange<Instant>?) -> Draft? {
     guard !facts.hasSteadyClients, copies.differences.count(where: \.stretch.isOpen) < 2 else { return nil }
-    let writes = copies.siblingWrites.filter {
+    // Of the key that the headline is about, and held for long enough to be seen.
+    let lasting = copies.siblingWrites.filter {
+      $0.key == copies.differences.first?.key && (min($0.until, facts.end) - $0.at) * 25 > run.length
+    }
+    let writes = lasting.filter {
       part?.contains($0.at) ?? true && ifShown($0.node) != nil && $0.kept.count + $0.replaced.count <= 3
         && (copies.chiefMiss?.key != $0.key || copies.chiefMiss?.value != $0.value)
     }
@@ -78,14 +82,14 @@ extension Story {
     return nil
   }
 
-  /// Of the longest, of one that lasts, and of those that are not far shorter and are of another key or end in another way.
+  /// Of the longest, of one that lasts, and of those that are not far shorter and end in another way.
   private func endings(of differences: [CopiesApart]) -> [Draft] {
     let long = differences.prefix { $0.stretch.length * 4 >= differences[0].stretch.length }
     // Of clients that keep asking, some write is always under way.
     let lasting = (facts.hasSteadyClients ? long : differences[...]).filter(\.stretch.isOpen)
     var said: Set<[LabelID?]> = []
     let told = (long.prefix(1) + lasting.prefix(1) + long).filter {
-      said.insert([$0.key, $0.mending?.type]).inserted
+      said.insert([$0.mending?.type == nil ? $0.key : nil, $0.mending?.type]).inserted
     }
     return told.prefix(3).map { apart in
       let holdings = apart.stretch.isOpen ? facts.holdingsApart(under: apart.key) : []
