@@ -37,11 +37,13 @@ extension Story {
     let miss = copies.chiefMiss.map {
       Draft(MissesCopy(miss: $0, isForGood: isForGood), at: $0.at, node: ifShown($0.node), Weight.agreeAgain)
     }
-    let stopped = chiefStoppedWrites(of: copies).prefix(1).map {
+    let stopped = chiefStoppedWrites(of: copies).prefix(2).map {
       Draft(ReachNoCopy(misses: $0), at: $0[0].at, node: $0[0].node, Weight.agreeAgain)
     }
+    // Differences are slivers then.
+    if !stopped.isEmpty { return losses + stopped + [staleRead(in: part, among: sloppy)].compactMap(\.self) }
     let causes = [staleRead(in: part, among: sloppy), miss, siblingWrite(among: copies, in: part)]
-    return losses + stopped + (firsts + causes).compactMap(\.self) + endings.dropFirst()
+    return losses + (firsts + causes).compactMap(\.self) + endings.dropFirst()
   }
 
   /// Those that reach no copy, where copies differ only while a write is on its way; otherwise none.

@@ -196,7 +196,7 @@ package struct ConvergenceTelling {
       !store.divergences[0].stretch.isEarlier,
       let conflict = store.conflicts.last(where: { $0.leavesSiblings && longest.stretch.covers($0.at) }),
       // A later write may replace them.
-      !store.writes.contains(where: { $0.at > conflict.at && story.facts.text($0.key) == conflict.key })
+      !store.writes.contains(where: { $0.at > conflict.at })
     {
       return AgreeOnSiblings(conflict: conflict, longest: longest)
     }

@@ -111,7 +111,7 @@ struct MissesCopy: Remark {
   }
 }
 
-/// "A cut keeps x=4 and y=5 from all copies", and as a remark on one of them why.
+/// "A cut keeps x=4 and y=5 from reaching any copy", and as a remark on one of them why.
 struct ReachNoCopy: Headline, Remark {
   /// At all keepers, write by write.
   let misses: [MissedCopy]
@@ -121,7 +121,7 @@ struct ReachNoCopy: Headline, Remark {
     let writes = misses.filter { seen.insert($0.attempt).inserted }.map { words.text($0.request, limit: 24) }
     // Others, such as deletions, may fare the same: a count would be too low.
     return [writes, Array(writes.prefix(1))].map {
-      isByCut ? "A cut keeps \(Wording.join($0)) from all copies" : "No copy gets \(Wording.join($0))"
+      isByCut ? "A cut keeps \(Wording.join($0)) from reaching any copy" : "No copy gets \(Wording.join($0))"
     }
   }
 
