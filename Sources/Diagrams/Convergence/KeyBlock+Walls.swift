@@ -60,7 +60,10 @@ extension KeyBlock {
     var seen: Set<Int> = []
     let firsts = stopped.filter { seen.insert($0.attempt).inserted }
     let marks = firsts.map { (x: x($0.at), words: story.text($0.request, limit: 24)) }.sorted { $0.x < $1.x }
-    let tags = tags(of: marks, within: band.minX...band.maxX, taking: &taken, canvas)
+    // The words of the last may stand behind the only band.
+    let tags = tags(
+      of: marks, within: band.minX...(stack.bands.count == 1 ? max(time.end, band.maxX) : band.maxX), taking: &taken,
+      canvas)
     for place in marks.map({ ($0.x - 3)...($0.x + 3) }) + tags.map(\.place) {
       guard let plate = (band.minX...band.maxX).shared(with: (place.lowerBound - 3)...(place.upperBound + 3)) else {
         continue
