@@ -176,7 +176,7 @@ struct ScenarioLessonTests {
   // MARK: Order
 
   @Test(arguments: [
-    ("raft-joint-consensus", "“voters A D E” is committed", "B and C are removed: A, D and E vote"),
+    ("raft-joint-consensus", "The joint configuration is committed", "B and C are removed: A, D and E vote"),
     ("raft-membership-bug", "The new leader has other voters in its log: B, C, D, A and E", "Broken"),
     ("etcd", "Without a majority, A steps down", "A refuses to read"),
   ])
