@@ -21,6 +21,15 @@ extension MeasureCatalog {
 
   /// The measure called `name`.
   public static func measure(named name: String) throws(SweepError) -> Measure {
+    try measure(named: name, among: measures)
+  }
+
+  /// The same, of those that a comparison can be made by: it needs no column for it.
+  package static func comparedMeasure(named name: String) throws(SweepError) -> Measure {
+    try measure(named: name, among: measures + ofComparisons)
+  }
+
+  private static func measure(named name: String, among measures: [Measure]) throws(SweepError) -> Measure {
     if let measure = measures.first(where: { $0.name == name }) { return measure }
     throw .unknownMeasure(
       found: name, suggestion: nearestWord(to: name, among: measures.map(\.name)), known: measures.map(\.name))

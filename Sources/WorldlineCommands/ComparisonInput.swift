@@ -145,7 +145,7 @@ struct ComparisonInput {
     guard let name = command.measure ?? usual[command.picture.figure.flatMap(ComparisonFigure.Subject.init)] else {
       return nil
     }
-    return try MeasureCatalog.measure(named: name)
+    return try MeasureCatalog.comparedMeasure(named: name)
   }
 
   /// How many seeds of each case are tried to find out what they differ in.
@@ -153,20 +153,24 @@ struct ComparisonInput {
 
   private func principalMeasure(of cases: [ComparedCase], seeds: Seeds) -> Measure {
     let measures = MeasureCatalog.measures
-    var isTold = measures.map { _ in true }
-    // By case, seed and measure: the runs themselves are not kept.
+    var firsts: [(facts: RunFacts, whole: RunFacts)] = []
+    // By case, seed and measure: of the runs only the first is kept.
     let values = cases.map { one in
       seeds.prefix(Self.probes).compactMap { seed -> [Int64?]? in
         guard let run = try? one.run(seed: seed, alignment: alignment) else { return nil }
-        let facts = RunFacts(of: run.timeline, in: library).since(run.zero)
-        if seed == seeds[0] { isTold = zip(isTold, measures).map { $0 && $1.isTold(by: facts) } }
+        let whole = RunFacts(of: run.timeline, in: library)
+        let facts = whole.since(run.zero)
+        if seed == seeds[0] { firsts.append((facts, whole)) }
         return measures.map { $0.value(facts) }
       }
     }
-    return MeasureCatalog.principal { measure in
-      guard let place = measures.firstIndex(where: { $0.name == measure.name }), isTold[place] else { return [] }
+    let principal = MeasureCatalog.principal { measure in
+      guard let place = measures.firstIndex(where: { $0.name == measure.name }),
+        firsts.map(\.facts).allSatisfy(measure.isTold)
+      else { return [] }
       return values.map { runs in Statistics(runs.map { $0[place] }) }
     }
+    return ComparedNumber.fair(for: principal, firsts.map(\.facts), of: firsts.map(\.whole))
   }
 
   private func distributions(_ list: CaseList, _ report: CasesReport, _ seeds: Seeds) throws -> ComparisonData {

@@ -64,6 +64,7 @@ enum NaiveMeasures {
         ? run.end : zip(turns, turns.dropFirst()).reduce(0) { $0 + (serves(run, at: $1.0) ? 0 : $1.1 - $1.0) }
     },
     "still-down": { run in hasRoles(run) && !serves(run, at: run.end - 1) ? 1 : 0 },
+    "still-without-writes": { run in run.writer(at: run.end - 1) == nil ? 1 : 0 },
     "ballots": { run in
       let begun = run.events("state").filter { ["candidate", "leader"].contains($0.text("role")) }
       return run.family == "paxos"

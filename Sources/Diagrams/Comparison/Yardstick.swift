@@ -65,7 +65,7 @@ enum Yardstick: String {
       let next = index + 1 < places.count ? min(places[index + 1][0], axis.end) : axis.end
       let isTime = lack != nil
       let length =
-        Wording.roughLength(inAll: [stretch]) ?? "\(stretch.isOpen && self == .downtime ? "≥ " : "")\(stretch.length)"
+        Wording.roughLength(inAll: [stretch]) ?? "\(stretch.isOpen ? "≥ " : "")\(stretch.length)"
       let wordings =
         lack.map { ["\($0) for \(length)", length] } ?? (index == 0 ? ["\(rawValue.dropLast()) 1"] : []) + [
           "\(index + 1)"

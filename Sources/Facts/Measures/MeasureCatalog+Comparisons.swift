@@ -2,13 +2,13 @@ import Dialects
 import Timelines
 
 extension MeasureCatalog {
-  /// What only comparisons of single runs count, because it concerns few scenarios.
+  /// What only comparisons count, because it concerns few scenarios.
   public static let ofComparisons: [Measure] = [
     .counting("terms-led-twice", "terms in which more than one node led") { $0.doublyLedTerms.count },
     .timing("time-without-writes", "how long no write could commit, in all, whoever led") { facts in
       guard facts.hasRoles, facts.dialect.capabilities.hasVotes else { return nil }
       return facts.withoutWrites.reduce(0) { $0 + $1.length.microseconds }
-    }.about(.leaders),
+    }.about(.leaders).cutShort(by: .stillWithoutWrites),
     .timing("downtime", "how long nobody led, or not with the quorum that it needs, in all, the start-up aside") {
       $0.downtime?.reduce(0) { $0 + $1.length.microseconds }
     }.about(.leadersAfterStartUp).cutShort(by: .stillDown),

@@ -13,6 +13,8 @@ package enum OpenEnd: Sendable {
   case unserved
   /// In a downtime.
   case stillDown
+  /// In a time in which no write can commit.
+  case stillWithoutWrites
 
   /// Those of the measures that every run of a sweep yields.
   static let ofSweeps: [OpenEnd] = [.unfinished, .stillSpreading, .unserved]
@@ -30,6 +32,10 @@ package enum OpenEnd: Sendable {
       }
     case .stillDown:
       .counting("still-down", "1 if the run ends in a downtime") { $0.downtime?.last?.isOpen == true ? 1 : 0 }
+    case .stillWithoutWrites:
+      .counting("still-without-writes", "1 if no write can commit at the end") {
+        $0.withoutWrites.last?.isOpen == true ? 1 : 0
+      }
     case .unserved:
       .counting("unserved", "1 if no request of steady clients succeeds after their longest time without service") {
         ServiceRecord(of: $0)?.longestGap.isOpen == true ? 1 : 0

@@ -1,5 +1,5 @@
 import Dialects
-import Facts
+package import Facts
 import Timelines
 
 /// One number of every run of a comparison.
@@ -105,6 +105,17 @@ public struct ComparedNumber: Sendable {
       if Set(tellers).count > 1, !isTold { told.append((number, measure)) }
     }
     return told.map(\.number)
+  }
+
+  /// What the cases of which these are runs are compared by in place of `measure`, which may flatter some of their systems.
+  ///
+  /// - Parameter facts: since the zero of each of the `whole` runs.
+  package static func fair(for measure: Measure, _ facts: [RunFacts], of whole: [RunFacts]) -> Measure {
+    guard Set(facts.map(\.header.system)).count > 1, unfairTimes(facts, of: whole).contains(measure.name),
+      let downtime = measures.first(where: { $0.name == "downtime" }), facts.allSatisfy(downtime.isTold),
+      facts.contains(where: { downtime.value($0) ?? 0 > 0 })
+    else { return measure }
+    return downtime
   }
 
   /// The times of leaders by which runs of different systems cannot be held against each other.

@@ -13,7 +13,7 @@ struct LieBegins: Remark {
       switch lie.lie {
       case .corrupt: ("damages \(messages)", "")
       case .equivocate: ("falsifies \(messages)", "")
-      case .forge: ("forges \(messages)", " in the name of \(count == 1 ? "another" : "others")")
+      case .forge: ("forges \(messages)", " in the name of somebody else")
       case .replay: ("repeats \(messages)", " from before")
       case .withhold: ("withholds \(messages)", "")
       case .flood: ("sends \(Wording.count(count, "copy", plural: "copies"))", " of its messages")

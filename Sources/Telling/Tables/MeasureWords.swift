@@ -210,7 +210,7 @@ struct MeasureWords: Sendable {
 
   /// What is said of runs in which the end cuts a measure short.
   private static let endings = [
-    "downtime": "end in a downtime",
+    "downtime": "end in a downtime", "time-without-writes": "end unable to commit",
     "time-without-leader": "end in the longest time without a leader",
     "longest-without-leader": "end in the longest time without a leader",
     "time-apart": "end with replicas apart", "bytes-sent": "end with replicas apart",
