@@ -42,6 +42,8 @@ public struct Happening: Hashable, Sendable {
   public var target: String?
   /// Counted from 1 among the events that match.
   public var occurrence: Int
+  /// Whether it waits until every node that is not down has had such an event, and one at least; ``occurrence`` does not matter then.
+  public var isOfEveryNode = false
 
   /// What is nil does not matter.
   public init(
@@ -94,12 +96,8 @@ public struct Happening: Hashable, Sendable {
 extension Timeline {
   /// When something happened, in the sense of `happening`; nil when it never did.
   public func instant(of happening: Happening) -> Instant? {
-    var left = happening.occurrence
-    for event in events where happening.matches(event, in: self) {
-      left -= 1
-      if left == 0 { return event.time }
-    }
-    return nil
+    var progress = HappeningProgress(happening)
+    return events.first { progress.isCompleted(by: $0, in: self) }?.time
   }
 }
 

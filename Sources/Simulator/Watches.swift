@@ -4,9 +4,8 @@ public import Timelines
 @usableFromInline struct Watches: Sendable {
   @usableFromInline struct Watch: Sendable {
     let directive: Int
-    let happening: Happening
     let delay: Elapsed
-    var matched = 0
+    var progress: HappeningProgress
   }
 
   @usableFromInline var open: [Watch] = []
@@ -16,7 +15,7 @@ public import Timelines
   @inlinable var isEmpty: Bool { open.isEmpty }
 
   mutating func add(directive: Int, waitingFor happening: Happening, after delay: Elapsed) {
-    open.append(Watch(directive: directive, happening: happening, delay: delay))
+    open.append(Watch(directive: directive, delay: delay, progress: HappeningProgress(happening)))
   }
 
   /// The directives whose happening is among the events since the last call, in the order of those; they wait no more.
@@ -26,15 +25,11 @@ public import Timelines
     while watched < timeline.events.count {
       let event = timeline.events[watched]
       watched += 1
-      for index in open.indices where open[index].happening.kind == event.kind {
-        guard open[index].happening.matches(event, in: timeline) else { continue }
-        open[index].matched += 1
-        if open[index].matched == open[index].happening.occurrence {
-          due.append((open[index].directive, event.time, open[index].delay))
-        }
+      for index in 0..<open.count where open[index].progress.isCompleted(by: event, in: timeline) {
+        due.append((open[index].directive, event.time, open[index].delay))
       }
     }
-    if !due.isEmpty { open.removeAll { $0.matched >= $0.happening.occurrence } }
+    if !due.isEmpty { open.removeAll(where: \.progress.isComplete) }
     return due
   }
 }

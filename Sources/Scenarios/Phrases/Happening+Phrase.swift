@@ -4,6 +4,7 @@ import Timelines
 // The grammar of `when:`, documented in docs/scenario-files.md.
 //
 //   happening = who verb ["(" ordinal ")"]
+//             | "every node" verb
 //             | "the network" ("is cut" | "heals") ["(" ordinal ")"]
 //             | [ordinal] (type | "message") ["from" node] ["to" node] ["arrives" | "is sent" | "is dropped"]
 //   who       = "a node" | node
@@ -28,6 +29,7 @@ extension Happening {
     var phrase = try Phrase(text)
     guard !phrase.isAtEnd else { throw PhraseError(found: "nothing", expected: example) }
     if phrase.skip("the", "network") { return try network(&phrase) }
+    if phrase.rest.prefix(2).map(\.text) == ["every", "node"] { return try deed(&phrase, isNode: false, text: text) }
     let first = phrase.rest.first
     let isNode =
       first.map { nodes.contains($0.text) && ($0.isQuoted || $0.text != "a" && ordinalNumber($0.text) == nil) } ?? false
@@ -78,6 +80,8 @@ extension Happening {
       for _ in verb.words { _ = phrase.next() }
       happening.kind = verb.kind
     }
+    happening.isOfEveryNode = !isNode && node == "every"
+    if happening.isOfEveryNode { try phrase.end("nothing more after what every node does") }
     happening.occurrence = try occurrence(&phrase)
     return happening
   }
@@ -152,6 +156,7 @@ extension Happening {
     default: verb = Self.verbs.first { $0.kind == kind }?.words.joined(separator: " ") ?? kind.word
     }
     guard [.send, .receive, .drop].contains(kind) else {
+      if isOfEveryNode { return "every node " + verb }
       return (node.map { Phrase.quoted($0) } ?? "a node") + " " + verb + times
     }
     // A message is received where it arrives, so that the node of the event says no more than its ends do.

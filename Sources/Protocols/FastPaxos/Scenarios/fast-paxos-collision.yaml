@@ -10,6 +10,6 @@ network:
 events:
   - {at: 5ms, propose: x, to: A}
   - {at: 5ms, propose: y, to: D}
-  - {when: a node decides (4th), after: 4ms, stop: run}
+  - {when: every node decides, after: 4ms, stop: run}
 expect:
   - one decided value

@@ -8,5 +8,5 @@ duration: 1s
 events:
   - {at: 10ms, propose: x, to: A}
   - {at: 18ms, crash: A}
-  - {when: a node decides (2nd), after: 10ms, stop: run}
+  - {when: every node decides, after: 10ms, stop: run}
 expect: [no violations, decide x on B]

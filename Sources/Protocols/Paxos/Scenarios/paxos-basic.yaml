@@ -7,7 +7,7 @@ seed: 7
 duration: 1s
 events:
   - {at: 10ms, propose: x, to: A}
-  - {when: a node decides (3rd), after: 10ms, stop: run}
+  - {when: every node decides, after: 10ms, stop: run}
 expect:
   - no violations
   - one decided value

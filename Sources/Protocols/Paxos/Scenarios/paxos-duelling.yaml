@@ -14,7 +14,7 @@ settings:
 events:
   - {at: 10ms, propose: x, to: A}
   - {at: 23ms, propose: "y", to: B}
-  - {when: a node decides (3rd), after: 10ms, stop: run}
+  - {when: every node decides, after: 10ms, stop: run}
 expect:
   - no violations
   - one decided value

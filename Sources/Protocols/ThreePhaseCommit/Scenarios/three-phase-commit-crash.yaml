@@ -8,6 +8,6 @@ duration: 1s
 events:
   - {at: 10ms, propose: transfer, to: TM}
   - {when: 2nd preCommit is sent, after: 1ms, crash: TM}
-  - {when: a node decides (2nd), after: 10ms, stop: run}
+  - {when: every node decides, after: 10ms, stop: run}
 expect:
   - one decided value

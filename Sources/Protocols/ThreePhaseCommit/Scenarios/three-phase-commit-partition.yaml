@@ -9,7 +9,7 @@ network: {latency: 16ms..20ms}
 events:
   - {at: 10ms, propose: transfer, to: TM}
   - {when: 2nd preCommit is sent, after: 1ms, partition: [[TM, A], [others]]}
-  - {when: a node decides (3rd), after: 20ms, stop: run}
+  - {when: every node decides, after: 20ms, stop: run}
 expect:
   - decide commit on A
   - decide abort on B

@@ -7,6 +7,6 @@ seed: 7
 duration: 1s
 events:
   - {at: 10ms, propose: transfer, to: TM}
-  - {when: a node decides (3rd), after: 10ms, stop: run}
+  - {when: every node decides, after: 10ms, stop: run}
 expect:
   - one decided value

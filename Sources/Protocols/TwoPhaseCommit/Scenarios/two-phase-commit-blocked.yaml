@@ -11,7 +11,7 @@ events:
   - {at: 10ms, propose: transfer, to: A}
   - {when: 2nd prepare is sent, after: 4ms, crash: TM}
   - {at: 250ms, restart: TM}
-  - {when: a node decides (4th), after: 10ms, stop: run}
+  - {when: every node decides, after: 10ms, stop: run}
 expect:
   - one decided value
   - no violations

@@ -8,7 +8,7 @@ seed: 7
 duration: 1s
 events:
   - {at: 10ms, propose: transfer, to: A}
-  - {when: a node decides (4th), after: 10ms, stop: run}
+  - {when: every node decides, after: 10ms, stop: run}
 expect:
   - one decided value
   - no violations
