@@ -130,17 +130,17 @@ public struct ClientRequest: Hashable, Sendable {
   }
 }
 
-/// An entry that one node's log held, never committed by anybody, and gave up for another (Raft §5.3).
+/// An entry that one node's log held, never committed by anybody, and gave up, for another or for nothing (Raft §5.3).
 public struct Overwriting: Hashable, Sendable {
   /// The place in the log that both entries had, from 1.
   public var index: Int
   /// Whose log gave the old entry up.
   public var node: NodeID
-  /// When the new entry took its place; the old one may have been removed earlier.
+  /// When the log gave it up.
   public var at: Instant
   /// What the old entry said; never empty.
   public var old: LabelID
-  /// What stands there instead; never empty.
+  /// What is put there in that instant; empty where the log only gets shorter, or the new entry says nothing.
   public var new: LabelID
   /// Whether no log holds the old entry at the end, so that nobody can commit it any more.
   public var isGone = false
@@ -206,8 +206,10 @@ struct CommitTracker {
   private var requestOfNumber: [Int: Int] = [:]
   /// By node: the request that it was asked last, when nothing has happened to it since.
   private var pending: [Int?]
-  /// What a `truncate` took from each node's log, by index, until something else is put there.
-  private var removed: [[Int: LabelID]]
+  /// By node and index: the places in `overwritten` of what a `truncate` took, until something is put there.
+  private var removed: [[Int: Int]]
+  /// By node. What a log lacks as its node comes back, its disk has lost. Only looked up.
+  private var restarts: [NodeID: Instant] = [:]
   private var isDown: [Bool]
   private var replay: LogReplay
   private let timeline: Timeline
@@ -235,28 +237,28 @@ struct CommitTracker {
     case .request: request(event, index)
     case .response: respond(event, index)
     case .crash, .stop: isDown[node] = true
-    case .restart: isDown[node] = false
+    case .restart: (isDown[node], restarts[event.node]) = (false, event.time)
     default: return
     }
     if event.kind == .append || event.kind == .truncate { replay.follow(event, index, in: timeline) }
   }
 
   /// Counts what was committed or asked for more than once, and returns the entries that nobody ever committed, and those
-  /// among them that were given up for others. Nothing is known of either where no commit was recorded.
+  /// among them that were given up for others. Logs that record no commit tell nothing of either.
   mutating func finish() -> (overwritten: [Overwriting], uncommitted: [UncommittedEntry]) {
     let copies = Dictionary(grouping: commitments, by: \.value).mapValues(\.count)
     for index in commitments.indices { commitments[index].copies = copies[commitments[index].value] ?? 1 }
     let askers = Dictionary(grouping: requests, by: \.text).mapValues(\.count)
     for index in requests.indices { requests[index].isOnly = askers[requests[index].text] == 1 }
     joinWaits()
-    if commitments.isEmpty { return ([], []) }
-    let lost = overwritten.filter { !committedValues.contains($0.old) }.map { entry in
+    if commitments.isEmpty, case .imported = timeline.header.source { return ([], []) }
+    let lost = overwritten.filter { $0.old != $0.new && !committedValues.contains($0.old) }.map { entry in
       var entry = entry
       entry.isGone = !replay.logs.contains { $0[entry.index]?.entry.value == entry.old }
       return entry
     }
     return (
-      lost, entries.filter { !committedValues.contains($0.value) }
+      lost, commitments.isEmpty ? [] : entries.filter { !committedValues.contains($0.value) }
     )
   }
 
@@ -265,13 +267,12 @@ struct CommitTracker {
   private mutating func append(_ event: Event) {
     let entry = timeline.entries[event.entry]
     let node = Int(event.node.index)
-    let old = removed[node].removeValue(forKey: entry.index) ?? replay.logs[node][entry.index]?.entry.value ?? .empty
-    if old != .empty, entry.value != .empty, old != entry.value {
-      var lost = Overwriting(index: entry.index, node: event.node, at: event.time, old: old, new: entry.value)
-      lost.holders = timeline.nodeIDs.filter { other in
-        other == event.node || replay.logs[Int(other.index)][entry.index]?.entry.value == old
-      }
-      overwritten.append(lost)
+    if let place = removed[node].removeValue(forKey: entry.index), overwritten[place].at == event.time {
+      overwritten[place].new = entry.value
+    } else if let old = replay.logs[node][entry.index]?.entry.value, old != .empty, entry.value != .empty,
+      old != entry.value
+    {
+      giveUp(old, at: entry.index, for: entry.value, event)
     }
     guard entry.value != .empty else { return }
     place(entry, event)
@@ -302,10 +303,18 @@ struct CommitTracker {
     let node = Int(event.node.index)
     let log = replay.logs[node]
     let from = max(timeline.entries[event.entry].index, log.start)
-    guard from <= log.end else { return }
+    guard from <= log.end, !isDown[node], restarts[event.node] != event.time else { return }
     for index in from...log.end {
-      if let value = log[index]?.entry.value, value != .empty { removed[node][index] = value }
+      guard let value = log[index]?.entry.value, value != .empty, !committedValues.contains(value) else { continue }
+      removed[node][index] = overwritten.count
+      giveUp(value, at: index, for: .empty, event)
     }
+  }
+
+  private mutating func giveUp(_ old: LabelID, at index: Int, for new: LabelID, _ event: Event) {
+    var lost = Overwriting(index: index, node: event.node, at: event.time, old: old, new: new)
+    lost.holders = timeline.nodeIDs.filter { replay.logs[Int($0.index)][index]?.entry.value == old }
+    overwritten.append(lost)
   }
 
   private mutating func commit(_ event: Event) {

@@ -325,17 +325,21 @@ enum NaiveChecks {
     },
     "is overwritten": { run, claim in
       guard let index = claim["index"].number, let node = claim["node"].text, let old = claim["old"].text,
-        let place = run.events.firstIndex(where: {
-          $0.kind == "append" && $0.time == claim["at_us"].number && $0.node == node && $0.number("index") == index
-            && $0.text("value") == claim["new"].text
+        case let step = run.events.indices.filter({
+          run.events[$0].time == claim["at_us"].number && run.events[$0].node == node
+        }),
+        let place = step.first(where: {
+          let (event, own) = (run.events[$0], run.events[$0].number("index") ?? .max)
+          return (event.kind == "truncate" && own <= index || event.kind == "append" && own == index)
+            && run.logs(before: $0)[node]?[index]?.value == old
         })
       else { return false }
-      let before = run.events.prefix(place).last {
-        $0.kind == "append" && $0.node == node && $0.number("index") == index
+      let new = step.filter { $0 >= place }.map { run.events[$0] }.first {
+        $0.kind == "append" && $0.number("index") == index
       }
       let (then, atEnd) = (run.logs(before: place), run.logs(before: run.events.count))
       let holders = run.nodes.filter { $0 == node || then[$0]?[index]?.value == old }
-      return before?.text("value") == old && holders == claim["holders"].texts
+      return new?.text("value") ?? "" == claim["new"].text ?? "" && holders == claim["holders"].texts
         && claim["gone"].flag == !run.nodes.contains { atEnd[$0]?[index]?.value == old }
     },
   ]

@@ -37,7 +37,7 @@ struct LogExcerpt {
     let indices = isPair ? lost.index...lost.index + 1 : max(lost.index - 1, 1)...lost.index
     var before = cells(indices, of: lost.node, at: instant - .microseconds(1), story)
     var after = cells(indices, of: lost.node, at: instant, story)
-    // The old entry may have been removed earlier.
+    // The log may only get shorter.
     guard before.first(where: { $0.index == lost.index })?.entry.value == lost.old,
       after.first(where: { $0.index == lost.index })?.entry.value == lost.new
     else { return nil }

@@ -144,8 +144,9 @@ extension RunFacts {
     }
     rows += overwritings.map { lost in
       [
-        "overwritten \(lost.index)", text(lost.old),
-        "by \(text(lost.new)) on \(words.name(lost.node)) at \(words.instant(lost.at))",
+        "\([lost].fate) \(lost.index)", text(lost.old),
+        (lost.new == .empty ? "" : "by \(text(lost.new)) ")
+          + "on \(words.name(lost.node)) at \(words.instant(lost.at))",
       ]
     }
     rows += discards.map { discard in

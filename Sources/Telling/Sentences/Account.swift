@@ -208,7 +208,7 @@ struct CommandsListed: Description {
   func told(in words: Wording) -> String {
     let lost = Set(overwritten.map(\.old)).count
     let others = "\(Wording.word(lost)) \(lost == 1 ? "other is" : "others are")"
-    let after = lost > 0 ? "; \(others) overwritten and \(words.never(words.commit.done))" : ""
+    let after = lost > 0 ? "; \(others) \(overwritten.fate) and \(words.never(words.commit.done))" : ""
     let count = Wording.capitalised(Wording.count(commands.count, "command"))
     if commands.count > 3 { return "\(count) \(words.commit.done)\(after)" }
     let parts = commands.map { "\(words.value($0.request.text)) at \($0.commitment.at)" }

@@ -205,10 +205,23 @@ struct EntryOverwritten: Remark {
     let lost = entries[0]
     let after = cut.map { ", \(lost.at - $0.stretch.to) after the heal" } ?? ""
     let what =
-      "\(words.value(lost.old))\(words.more(than: entries, of: "write")) \(entries.count == 1 ? "is" : "are") overwritten"
-    let by = entries.count == 1 ? " by \(words.value(lost.new))" : ""
+      "\(words.value(lost.old))\(words.more(than: entries, of: "write")) \(entries.count == 1 ? "is" : "are") \(entries.fate)"
+    let by = entries.count == 1 ? words.replacement(of: lost) : ""
     return say("", what, "\(by) on \(words.name(lost.node))\(after).")
   }
+}
+
+extension [Overwriting] {
+  /// "overwritten" where a node puts something in the place of what it gives up, each time; else "discarded".
+  var fate: String {
+    Dictionary(grouping: self, by: \.at).values.allSatisfy { $0.contains { $0.new != .empty } }
+      ? "overwritten" : "discarded"
+  }
+}
+
+extension Wording {
+  /// " by z=3"; empty where nothing takes its place.
+  func replacement(of lost: Overwriting) -> String { lost.new == .empty ? "" : " by \(value(lost.new))" }
 }
 
 /// "n2 discards entry 12 of t2 and all behind it."

@@ -15,12 +15,12 @@ struct CommandsOverwritten: Headline {
       ? "never \(words.commit.done)" : words.never(words.commit.done)
     if count > 1 {
       return [
-        Wording.capitalised("\(Wording.count(count, "command")), \(never), are overwritten")
+        Wording.capitalised("\(Wording.count(count, "command")), \(never), are \(entries.fate)")
       ]
     }
     return [
-      "\(words.value(first.old)), \(never), is overwritten by \(words.value(first.new))",
-      "A command, \(never), is overwritten",
+      "\(words.value(first.old)), \(never), is \([first].fate)\(words.replacement(of: first))",
+      "A command, \(never), is \([first].fate)",
     ]
   }
 }
@@ -32,7 +32,7 @@ struct OverwrittenOnMajority: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let share = "\(Wording.share(entry.holders.count, of: nodes.number)) nodes"
-    return ["\(words.value(entry.old)) is on \(share), and is still overwritten"]
+    return ["\(words.value(entry.old)) is on \(share), and is still \([entry].fate)"]
   }
 }
 
