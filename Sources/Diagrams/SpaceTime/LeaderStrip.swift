@@ -138,14 +138,19 @@ struct LeaderStrip {
         after.words = ["\(story.timeline.name(lead.node)) stale", "stale", ""]
         return stale > lead.stretch.from ? [before, after] : [after]
       }
-      // Where the headline counts the time in which no leader has a majority, the row shows that time.
+      // A leader without a majority is of no use, and the row shows that time where it is known.
       let weakness = story.isChronicle ? Episodes(of: facts).chronicle?.weakness : story.seen.weakness
       let isWindow = !facts.isImported && (story.seen.begin > .zero || story.seen.end < facts.header.end)
-      let stale = story.showsDecisive || isWindow ? story.seen.timesOfStaleLeaders : nil
+      let stale = story.showsDecisive || !facts.isImported ? story.seen.timesOfStaleLeaders : nil
       if let weak = weakness?.stretches ?? (facts.isImported ? nil : stale) {
         let vacancies = weak.filter { gap in facts.leaderless.contains { $0.from <= gap.from && gap.to <= $0.to } }
         let lack = "none with a \(facts.supermajority == nil ? "majority" : "quorum")"
-        return story.leadsInPower.map { Block(from: $1.from, to: $1.to, words: name($0.node, $0.term), node: $0.node) }
+        let inPower = story.leadsInPower.map {
+          Block(from: $1.from, to: $1.to, words: name($0.node, $0.term), node: $0.node)
+        }
+        // Another headline may count the time in which several lead.
+        let outlived = weakness == nil && !isWindow && !story.showsDecisive ? leads.filter(\.isStale) : []
+        return inPower + outlived
           + nobody(facts.leaderless.filter(\.isStartUp) + vacancies)
           + nobody(weak.filter { !vacancies.contains($0) }, called: lack)
       }

@@ -115,12 +115,16 @@ extension RunFacts {
       && (!faults.isEmpty || earlierOutages.count <= Episodes.detailed && !recoveries.isEmpty)
   }
 
-  /// The stretches of a ``Weakness`` however short; nil where nobody is in office during any of them.
-  var timesOfWeakLeaders: [Stretch]? {
+  /// However short it is, and wherever a window cuts it off; nil where nobody is in office during any of it.
+  package var anyWeakness: Weakness? {
     guard hasFaultsAmongPrimaries, !leaderships.isEmpty else { return nil }
     let weakness = Weakness(of: self, from: leaderless.first(where: \.isStartUp)?.to ?? begin)
-    guard weakness.inOffice > .zero else { return nil }
-    return weakness.stretches.map { gap in
+    return weakness.inOffice > .zero ? weakness : nil
+  }
+
+  /// Its stretches, which know where a window cuts them off.
+  var timesOfWeakLeaders: [Stretch]? {
+    anyWeakness?.stretches.map { gap in
       var gap = gap
       (gap.isEarlier, gap.isLater) = (begin > .zero && gap.from == begin, gap.isOpen && end < header.end)
       return gap
@@ -147,14 +151,19 @@ extension RunFacts {
     return size > nodes.count / 2 + 1 ? size : nil
   }
 
-  /// When a node runs and can exchange messages with a majority, or the ``supermajority``, in order; who is recovering does not count.
+  /// When a node runs and can exchange messages with a majority, or the ``supermajority``, in order; who is recovering does not count,
+  /// nor does a leader regain those that have left its term.
   /// O(faults² × nodes + restarts × events).
   package func timesWithQuorum(of node: NodeID) -> [Stretch] {
     let (recoveries, needed) = (recoveries, supermajority ?? nodes.count / 2 + 1)
-    let edges = Set(faults.flatMap { [$0.from, $0.to] } + recoveries.map(\.stretch.to) + [begin, end]).sorted()
+    let leads = hasFaultsAmongPrimaries && !maySplitBrain ? leaderships.filter { $0.node == node }.map(\.stretch) : []
+    let followed = leads.isEmpty ? [] : writable.filter { $0.node == node }.map(\.stretch)
+    let turns = leads.map(\.to) + followed.map(\.from) + recoveries.map(\.stretch.to)
+    let edges = Set(faults.flatMap { [$0.from, $0.to] } + turns + [begin, end]).sorted()
     return zip(edges, edges.dropFirst()).reduce(into: []) { times, part in
+      let isDeserted = leads.contains { $0.holds(at: part.0) } && !followed.contains { $0.holds(at: part.0) }
       let absent = recoveries.filter { $0.stretch.holds(at: part.0) }.map(\.node)
-      guard reach(of: node, at: part.0).count(where: { !absent.contains($0) }) >= needed else { return }
+      guard !isDeserted, reach(of: node, at: part.0).count(where: { !absent.contains($0) }) >= needed else { return }
       if times.last?.to == part.0 {
         times[times.count - 1].to = part.1
       } else {

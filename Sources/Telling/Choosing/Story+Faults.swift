@@ -75,10 +75,12 @@ extension Story {
   // MARK: Crashes, stops and pauses
 
   func outageRemarks() -> [Draft] {
-    var drafts: [Draft] = []
+    var drafts = recoveryRemarks()
+    let recovering = drafts.flatMap { ($0.sentence as? BackButRecovering)?.recoveries ?? [] }
+    let worst = facts.weakness?.stretches.max { $0.length < $1.length }
     let told = toldOutages
     for (index, outage) in told.enumerated() {
-      let weight = Weight.outage(index, ofLeader: outage.ledTerm != nil)
+      let weight = Weight.outage(index, ofLeader: outage.ledTerm != nil || outage.stretch.from == worst?.from)
       let hasLeft = facts.membershipChanges.last { ($0.left + $0.joined).contains(outage.node) }?.left.contains(
         outage.node)
       var falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
@@ -90,7 +92,8 @@ extension Story {
       let isCutShort =
         outage.kind == .pause
         && facts.outages.contains { $0.node == outage.node && $0.isDown && $0.stretch.from == outage.stretch.to }
-      if !outage.stretch.isOpen, !isCutShort, let back = remark(onReturnFrom: outage) {
+      let isTold = recovering.contains { $0.node == outage.node && $0.stretch.from == outage.stretch.to }
+      if !outage.stretch.isOpen, !isCutShort, !isTold, let back = remark(onReturnFrom: outage) {
         drafts.append(Draft(back, at: outage.stretch.to, node: outage.node, weight - Weight.lessForReturn))
       }
     }

@@ -37,7 +37,9 @@ extension Story {
   func rivalLeaders() -> (any Headline)? {
     if let most = mostLeaders, Set(most.terms).count == most.terms.count { return LeadAtOnce(overlap: most) }
     if let division = episodes.divisions.first(where: { $0.rival != nil }), let old = division.leader,
-      let new = division.rival
+      let new = division.rival,
+      // Before a window another may have taken over already.
+      !division.cut.stretch.isEarlier || facts.isImported || old.staleFrom ?? .never >= new.stretch.from
     {
       return RivalElected(old: old, new: new, cut: division.cut)
     }
@@ -198,10 +200,11 @@ extension Story {
     return stall(of: leader) ?? LeadsThroughout(leadership: leader, run: run, begins: unsureBeginning(of: leader))
   }
 
-  /// Nil unless nodes that recover leave it no quorum.
+  /// Nil unless faults, or nodes that recover, leave the only leader no quorum for some time.
   func stall(of leader: Leadership) -> (any Headline)? {
     let recoveries = facts.recoveries(stalling: leader.node)
-    return recoveries.isEmpty ? nil : LeadsTheRecovering(leadership: leader, recoveries: recoveries)
+    guard recoveries.isEmpty else { return LeadsTheRecovering(leadership: leader, recoveries: recoveries) }
+    return facts.anyWeakness.map { LeadsTooFew(leadership: leader, weakness: $0, run: run) }
   }
 
   func passingLead() -> (any Headline)? {

@@ -53,13 +53,18 @@ struct MayHaveFallen: Headline {
   }
 }
 
-/// "No write can commit from 650 ms to 1.1 s."
+/// "No write can commit in all that is shown, from 650 ms to 1.1 s."
 struct NoWrites: Headline {
   /// All that is seen of the run.
   let time: Vacancy
 
   func wordings(in words: Wording) -> [String] {
-    ["No write can \(words.commit.many) from \(words.instant(time.stretch.from)) to \(words.instant(time.stretch.to))"]
+    let edges = "from \(words.instant(time.stretch.from)) to \(words.instant(time.stretch.to))"
+    // The edges of a window are not those of the standstill.
+    return [
+      "No write can \(words.commit.many) in all that is shown, \(edges)",
+      "No write can \(words.commit.many) in all that is shown",
+    ]
   }
 }
 

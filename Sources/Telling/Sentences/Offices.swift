@@ -40,9 +40,11 @@ struct OfficeShared: Headline {
   func wordings(in words: Wording) -> [String] {
     let more = peak.map { ", \(Wording.count($0.leaders.count, "node")) for \(Wording.length(of: $0.stretch))" }
     let length = Wording.length(of: shared.stretch) + (more ?? "")
+    // Without names, the time of some would be read as all the time in which so many lead.
+    let most = peak ?? shared
     return [
       "\(words.opening(shared.leaders)) \(words.lead.many) at once for \(length)",
-      "\(Wording.capitalised(Wording.count(shared.leaders.count, words.leader))) at once for \(length)",
+      "\(Wording.capitalised(Wording.count(most.leaders.count, words.leader))) at once for \(Wording.length(of: most.stretch))",
     ]
   }
 }
@@ -126,6 +128,22 @@ struct LeadsTheRecovering: Headline {
     return [
       "\(words.name(leadership.node)) is the \(words.leader.one), but \(lack): \(words.list(nodes)) \(verb)",
       "The \(words.leader.one) \(lack): \(Wording.count(nodes.count, "node")) \(verb)",
+    ]
+  }
+}
+
+/// "A is the primary, but has no majority", "A is the primary, but lacks a majority for 120 ms of 600 ms".
+struct LeadsTooFew: Headline {
+  let leadership: Leadership
+  let weakness: Weakness
+  let run: Span
+
+  func wordings(in words: Wording) -> [String] {
+    let length = weakness.stretches.map(\.length).reduce(Elapsed.zero, +)
+    let lack =
+      length == run.length ? "has no \(words.majority)" : "lacks a \(words.majority) for \(length) of \(run.length)"
+    return [
+      "\(words.name(leadership.node)) is the \(words.leader.one), but \(lack)", "The \(words.leader.one) \(lack)",
     ]
   }
 }

@@ -1,0 +1,10 @@
+title: Slow disks and a crash
+protocol: raft
+nodes: [db-fra-1, db-fra-2, db-ams-1, db-ams-2, db-lon-1]
+duration: 5s
+clients:
+  - {name: api, asks: ["x={n}"], after: 200ms, start: 600ms}
+events:
+  - {at: 1s, crash: follower 1}
+  - {at: 1.5s, disk: slow by 800ms, of: follower 1}
+  - {at: 1.5s, disk: slow by 800ms, of: follower 2}
