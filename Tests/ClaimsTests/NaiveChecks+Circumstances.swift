@@ -87,12 +87,9 @@ extension NaiveChecks {
       return run.events("restart", on: node).contains { $0.time == from } && !roles.isEmpty
         && !roles.contains { ["follower", "candidate", "leader"].contains($0) }
     },
+    "last request succeeds": { run, claim in run.confirmations.last == claim["at_us"].number },
     "no request succeeds": { run, claim in
-      let operations = run.events("operation")
-      let direct = run.events("response").filter { answer in
-        answer.fields["succeeded"].flag && !operations.contains { $0.number("number") == answer.number("number") }
-      }
-      let answers = (operations.filter { $0.text("phase") == "ok" } + direct).map(\.time).sorted()
+      let answers = run.confirmations
       return zip(answers, answers.dropFirst()).contains { $0 == claim["from_us"].number && $1 == claim["to_us"].number }
     },
     "stalls on its disk": { run, claim in run.hasStall(claim) },
@@ -145,5 +142,14 @@ extension NaiveRun {
         && seen(stall.from) == claim["at_us"].number && begin <= stall.to
         && !deeds.contains { $0.node == stall.node && stall.from < $0.time && $0.time < stall.to }
     }
+  }
+
+  /// When clients are told that something is done, in order.
+  fileprivate var confirmations: [Int] {
+    let operations = events("operation")
+    let direct = events("response").filter { answer in
+      answer.fields["succeeded"].flag && !operations.contains { $0.number("number") == answer.number("number") }
+    }
+    return (operations.filter { $0.text("phase") == "ok" } + direct).map(\.time).sorted()
   }
 }

@@ -50,6 +50,7 @@ extension NaiveChecks {
     },
     "operations": { run in run.events("operation").count { $0.text("phase") == "invoke" } },
     "divergences": { run in run.divergences.count { $0.to > run.begin } },
+    "suspicions": { seen("detect", in: $0) },
     "broken rules": { seen("violation", in: $0) },
     "broken rules after the first": { seen("violation", in: $0) - 1 },
     "more broken rules": { seen("violation", in: $0) - 3 },

@@ -52,6 +52,9 @@ public struct MachineForm: Hashable, Sendable {
   public var ways: [Way] = []
 
   /// A machine without states, which no run has.
+  /// Whether suspecting another node is among the things that its nodes do.
+  package var hasSuspicions: Bool { states.contains { $0.entries.contains { $0.kind == .detect } } }
+
   public init() {}
 
   /// Whether the run is one that the machine is for. O(events) at most.

@@ -13,6 +13,13 @@ package struct ServiceGap: Hashable, Fact {
   package var claim: Claim { Claim("no request succeeds", [.init("from", .time(from)), .init("to", .time(to))]) }
 }
 
+/// The last time that a client is told that something is done.
+package struct LastService: Hashable, Fact {
+  package let at: Instant
+
+  package var claim: Claim { Claim("last request succeeds", [.init("at", .time(at))]) }
+}
+
 extension RunFacts {
   /// Up to so many requests may each be what a run is about.
   private static let fewRequests = 8
@@ -50,5 +57,14 @@ extension RunFacts {
       let middle = gap.from + Elapsed(microseconds: gap.length.microseconds / 2)
       return requests.contains { $0.begun <= middle && middle < $0.confirmed ?? $0.wait?.givenUp ?? .zero }
     }
+  }
+
+  /// Of a whole run in which steady clients ask in vain for the last fifth at least, and give up twice or more; else nil. O(requests).
+  package var lastService: LastService? {
+    guard hasSteadyClients, Span(of: self).isWhole, let last = requests.compactMap(\.confirmed).max() else {
+      return nil
+    }
+    let failures = requests.filter { $0.begun >= last }.compactMap { $0.wait?.givenUp }
+    return failures.count > 1 && (failures.reduce(last, max) - last) * 5 > end - begin ? LastService(at: last) : nil
   }
 }

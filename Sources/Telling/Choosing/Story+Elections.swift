@@ -8,7 +8,12 @@ extension Story {
     var told = 0
     var index = 0
     let elections = facts.elections
-    while index < elections.count, told < (elections.count > 12 ? 2 : 6) {
+    /// Whether a long calm follows it: the elections after that would seem to come of the same cause.
+    func standsAlone(_ index: Int) -> Bool {
+      index + 1 < elections.count
+        && (elections[index + 1].start - elections[index].start) * 10 > facts.end - facts.begin
+    }
+    while index < elections.count, told < (elections.count > 12 && !standsAlone(index) ? 2 : 6) {
       let run = Array(episodes.lostRun(from: index))
       let previous = index == 0 ? nil : elections[index - 1]
       if run.count > 1 {

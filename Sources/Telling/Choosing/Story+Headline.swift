@@ -36,6 +36,10 @@ extension Story {
       let part = MessagesOfPart(run: run, messages: facts.shown == nil ? facts.messages : nil)
       return (part, part.wordings(in: words)[0])
     }
+    if facts.detections.isEmpty, !facts.isImported, facts.dialect.machines.contains(where: \.hasSuspicions) {
+      let calm = NobodySuspected(suspicions: Count("suspicions", 0), outages: facts.outages)
+      return (calm, calm.wordings(in: words)[0])
+    }
     return (messagesCounted, plainCount)
   }
 

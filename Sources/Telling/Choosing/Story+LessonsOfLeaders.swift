@@ -75,8 +75,14 @@ extension Story {
     }
     guard majority.isKnown, let standstill = facts.lastStandstill,
       standstill.stretch.length.microseconds * 10 > run.length.microseconds
-    else { return nil }
+    else { return leadWithoutService() }
     return NothingCommits(standstill: standstill)
+  }
+
+  /// That its leader could commit all the time is no good news where no client is served.
+  private func leadWithoutService() -> (any Headline)? {
+    guard facts.leaderships.count == 1, facts.unwritable.allSatisfy(\.isStartUp) else { return nil }
+    return facts.lastService.map { ServesNoMore(leadership: facts.leaderships[0], last: $0) }
   }
 
   /// Nodes that came back from behind a cut, had only asked whether they could win, and left the leader where it was.

@@ -56,6 +56,13 @@ extension Story {
     if item.nodes.count == count, count > 1 {
       drafts.append(Draft(HearsLast(spread: item), at: item.stretch.to, node: last, Weight.hearsLast))
     }
+    // A headline about a step of the protocol does not say how far the news get.
+    if run.isWhole, facts.shown == nil, milestone() != nil,
+      let stuck = facts.spreads.first(where: { $0.nodes.count < count && (facts.end - $0.stretch.to) * 2 > run.length })
+    {
+      let remark = GetsNoFurther(spread: stuck, nodes: Count("nodes", count))
+      drafts.append(Draft(remark, at: stuck.stretch.to, Weight.stranded))
+    }
     return drafts
   }
 

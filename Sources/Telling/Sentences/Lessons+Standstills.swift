@@ -118,3 +118,14 @@ struct NothingCommitted: Headline {
       : ["None of \(Wording.count(requests.number, "command")) is \(words.commit.done) by the end"]
   }
 }
+
+/// "A leads, but no request succeeds after 1.3 s."
+struct ServesNoMore: Headline {
+  let leadership: Leadership
+  let last: LastService
+
+  func wordings(in words: Wording) -> [String] {
+    let lack = "no request succeeds after \(words.instant(last.at))"
+    return ["\(words.name(leadership.node)) \(words.lead.one), but \(lack)", Wording.capitalised(lack)]
+  }
+}

@@ -276,3 +276,14 @@ struct HonestAgree: Remark {
     say("", "All honest nodes have \(words.decide.done)", " “\(words.text(decision.what, limit: 24))”.")
   }
 }
+
+/// "No node is suspected by the end, in spite of two outages."
+struct NobodySuspected: Headline {
+  let suspicions: Count
+  let outages: [Outage]
+
+  func wordings(in words: Wording) -> [String] {
+    let despite = outages.isEmpty ? "" : ", in spite of \(Wording.count(outages.count, "outage"))"
+    return ["No node is suspected \(words.byTheEnd)\(despite)"]
+  }
+}

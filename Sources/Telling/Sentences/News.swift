@@ -121,3 +121,15 @@ struct ItemsReach: Headline {
     return [Wording.capitalised("\(items) \(reached < 2 ? "reaches" : "reach") every node")]
   }
 }
+
+/// "m1 gets no further: four of six nodes have heard it by the end."
+struct GetsNoFurther: Remark {
+  let spread: Spread
+  let nodes: Count
+
+  func told(in words: Wording) -> Prose {
+    let reached =
+      "\(Wording.share(spread.nodes.count, of: nodes.number)) nodes \(spread.nodes.count == 1 ? "has" : "have")"
+    return say("", "\(words.value(spread.what)) gets no further", ": \(reached) heard it \(words.byTheEnd).")
+  }
+}
