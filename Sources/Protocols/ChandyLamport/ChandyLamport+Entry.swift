@@ -23,6 +23,12 @@ extension ChandyLamport {
     entry.assume = { plan in
       plan.loseNothing()
       plan.network.isOrdered = true
+      // Whatever a client says begins a snapshot.
+      for (place, directive) in plan.directives.enumerated() {
+        if case .request(_, let node) = directive.action {
+          plan.directives[place].action = .request("snapshot", to: node)
+        }
+      }
     }
     entry.nodeLimit = 100
     entry.liveness = Liveness(failure: "the snapshot is not complete") { run, _ in

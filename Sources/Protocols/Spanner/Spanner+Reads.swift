@@ -14,6 +14,9 @@ extension Spanner {
   }
 
   mutating func ask(_ reading: Reading, isAgain: Bool, _ turn: inout Turn<Message, Timer>) {
+    if isAgain, let place = readings.firstIndex(where: { $0.number == reading.number }) {
+      readings[place].isLate = true
+    }
     turn.setTimer(.resend(reading.number), after: settings.resend)
     for key in reading.keys where reading.versions[key] == nil {
       if group(of: key) == own, leads {
@@ -56,6 +59,9 @@ extension Spanner {
     readings[place].versions[key] = version
     guard readings[place].keys.allSatisfy({ readings[place].versions[$0] != nil }) else { return }
     let reading = readings.remove(at: place)
+    if reading.isLate {
+      turn.recordMilestone("answers", "answers the read as of \(text(stamp)) only now: it has had to wait for \(key)")
+    }
     let versions = reading.keys.map { (key: $0, version: reading.versions[$0] ?? Version()) }
     deeds += versions.map { .read(number, key: $0.key, $0.version) }
     let words = versions.map { key, version in version.value.map { "\(key)=\($0)" } ?? "no \(key)" }

@@ -51,6 +51,8 @@ struct Spanner: NodeProgram {
     var stamp: Instant
     var keys: [String]
     var versions: [String: Version] = [:]
+    /// Whether it has had to ask again.
+    var isLate = false
   }
 
   struct Version: Hashable, Sendable {

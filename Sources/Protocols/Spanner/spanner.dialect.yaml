@@ -19,6 +19,7 @@ milestones:
   waited: {word: commits, tells: headline}
   reads: {word: reads, tells: headline}
   stamps: stamps
+  answers: {marked: false}
 rules:
   - one leader per term
   - terms never decrease

@@ -30,6 +30,7 @@ machine:
     - {from: working, to: uncertain, cause: votes yes}
     - {from: uncertain, to: precommitted, cause: all have voted yes}
     - {from: precommitted, to: committed, cause: commits}
+    - {from: working, to: aborted, cause: aborts}
     - {from: uncertain, to: aborted, cause: aborts}
 stages:
   - {state: idle, enters: [{event: decide}]}

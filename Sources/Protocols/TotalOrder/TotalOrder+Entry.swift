@@ -19,7 +19,7 @@ extension TotalOrder {
     }
     // Nobody leads.
     entry.clients = { nodes, duration, stream in
-      (0..<stream.draw(below: 12)).map { number in
+      (0..<max(stream.draw(below: 12), 1)).map { number in
         let node = NodeReference.named(nodes[stream.draw(below: nodes.count)])
         return Directive(.at(.zero + stream.draw(in: .zero...duration)), .request("x=\(number)", to: node))
       }
