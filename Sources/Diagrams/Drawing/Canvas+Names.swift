@@ -54,6 +54,12 @@ extension Canvas {
     }
     let beginnings = names.map { clipped($0, size: size, weight: weight, width: width) }
     let count = Set(names).count
+    // "db-ams…" beside "db-ams-1" differs from that, and has lost what tells them apart.
+    let whole = zip(names, beginnings).filter(==).map(\.0)
+    let isAmbiguous = zip(names, beginnings).contains { name, cut in
+      name != cut && whole.contains { $0.hasPrefix(cut.dropLast()) }
+    }
+    if isAmbiguous, Set(ends).count == count { return ends }
     if Set(beginnings).count == count, count > 1 || beginnings == names { return beginnings }
     if Set(ends).count == count { return ends }
     return NameCut.excerpts(of: names) { self.width($0, size: size, weight: weight) <= width }

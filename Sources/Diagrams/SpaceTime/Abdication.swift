@@ -27,6 +27,7 @@ struct Abdication {
       let cut = story.facts.cuts.first(where: {
         lead.stretch.from < $0.stretch.from && $0.stretch.holds(at: lead.stretch.to)
       }),
+      story.facts.writable.contains(where: { $0.node == lead.node && $0.stretch.to == cut.stretch.from }),
       attempts.contains(where: { $0.node == lead.node && cut.stretch.from < $0.at && $0.at < lead.stretch.to }),
       story.caption.focus.map((cut.stretch.from...lead.stretch.to).contains) ?? true
     else { return nil }

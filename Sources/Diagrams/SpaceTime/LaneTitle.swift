@@ -14,9 +14,19 @@ struct LaneTitle {
   /// Who has which part shows in so many first messages of a run.
   private static let mostMessages = 5_000
 
-  /// By node: that it has no log, or else its part.
+  /// By node: that it has no log, or else its group or its part.
   static func words(in timeline: Timeline, _ facts: RunFacts) -> [NodeID: String] {
-    LogEvidence(of: facts).missingLogs.reduce(into: parts(in: timeline, facts.dialect)) { $0[$1] = "no log" }
+    LogEvidence(of: facts).missingLogs.reduce(into: groups(in: facts) ?? parts(in: timeline, facts.dialect)) {
+      $0[$1] = "no log"
+    }
+  }
+
+  /// By node, where each is of one group and sentences name groups that stall; else nil.
+  private static func groups(in facts: RunFacts) -> [NodeID: String]? {
+    guard let history = facts.groupHistory, history.groups.count > 1, !history.stalls.isEmpty else { return nil }
+    let spells = Dictionary(grouping: history.spells, by: \.node)
+    guard spells.values.allSatisfy({ Set($0.map(\.group)).count == 1 }) else { return nil }
+    return spells.mapValues { "in \(facts.text($0[0].group).tamed(to: 8))" }
   }
 
   /// By node, the first word that the dialect has for the senders or receivers of a type; none where all are called the same.

@@ -37,8 +37,17 @@ struct LongChain {
         (steps, lines) = (steps + [step], lines + own.filter { !lines.contains($0) })
       }
     }
+    // Hearsay may go back to another suspicion than that of which a remark tells.
+    if let root = lines.first?.departure, !steps.contains(root),
+      story.facts.detections.contains(where: { $0.node == root.node && $0.at == root.at })
+    {
+      (steps, lines) = (steps + [root], lines + chains.chain(to: root).filter { !lines.contains($0) })
+    }
     let timeouts = steps.flatMap(story.timeouts(before:))
-    let sequel = chains.sequel(of: goal).filter { arrow in told.contains(arrow.arrival) }
+    let peers = story.facts.milestones.filter { $0.node == goal.node && $0.at == goal.at }.map(\.peer)
+    let sequel = chains.sequel(of: goal).filter {
+      told.contains($0.arrival) || peers.contains($0.target) && $0.fate == .received
+    }
     lines = (lines + sequel.filter { !lines.contains($0) }).inOrderOfSending
     let own =
       lines.flatMap { [$0.start, $0.end] } + timeouts.flatMap { [$0.setting.at, $0.expiry.at] } + steps.map(\.at)

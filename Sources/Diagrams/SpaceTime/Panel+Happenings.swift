@@ -31,7 +31,7 @@ extension Panel {
     func fits(_ words: String) -> Bool { canvas.width(words, size: Metrics.roleSize, weight: .semibold) + 10 <= room }
     if stretch.isPowerless { return words(ofPowerless: stretch, of: node).first(where: fits) ?? story.wordsOfPowerless }
     if stretch.isUnproven { return stretch.words.first(where: fits) ?? stretch.words[0] }
-    if stretch.isOnAndOff { return "\(story.dialect.ribbon(role)), on and off" }
+    if stretch.isOnAndOff { return ["\(story.dialect.ribbon(role)), on and off"].first(where: fits) ?? "on and off" }
     let telling =
       role == .candidate ? words(ofCandidate: stretch, of: node) : words(ofProposer: stretch, of: node, role)
     if let fitting = telling.first(where: fits) { return fitting }
@@ -299,7 +299,7 @@ extension Panel {
   func words(of mark: MarkLayout) -> [String] {
     guard let first = mark.words.first, !stageSays(mark) else { return [] }
     if let defeat = words(ofDefeat: mark, saying: first) { return defeat }
-    if isStale(mark) { return ["\(first): stale"] + mark.words }
+    if isStale(mark) { return words(ofAnswer: mark, saying: "\(first), stale") + ["\(first): stale"] + mark.words }
     if let wait = longWait(before: mark) { return ["\(first), waited \(wait)", "\(first), waited"] + mark.words }
     guard story.showsGist else { return words(ofAnswer: mark, saying: first) + mark.words }
     // Between the close lanes of a story one word is better than none.
@@ -353,15 +353,17 @@ extension Panel {
   }
 
   /// What an answer to a client says before its bare words, in a plot with room for it: that it is a refusal, or to which request, if
-  /// that is off the plot.
+  /// that is off the plot or not the last that its node has got.
   private func words(ofAnswer mark: MarkLayout, saying text: String) -> [String] {
-    guard axes.orientation == .right, style.labels != .none, !story.facts.isImported else { return [] }
-    if mark.kind == .response(succeeded: false) {
+    guard axes.orientation == .right, !story.facts.isImported else { return [] }
+    if mark.kind == .response(succeeded: false), style.labels != .none {
       return text.contains("refus") || text.hasPrefix("no, ") ? [] : ["refused: \(text)"]
     }
     guard mark.kind == .response(succeeded: true) else { return [] }
     let answered = story.facts.requests.filter { $0.answered?.at == mark.at && $0.answered?.node == mark.node }
-    guard answered.count == 1, answered[0].at < story.from else { return [] }
+    guard answered.count == 1, let asked = answered[0].attempts.last?.at else { return [] }
+    let isOvertaken = marks.contains { $0.kind == .request && $0.node == mark.node && asked < $0.at && $0.at < mark.at }
+    guard isOvertaken || answered[0].at < story.from && style.labels != .none else { return [] }
     let request = story.timeline.text(answered[0].text)
     return request == text ? [] : ["\(story.seen.longValues.tamed(request, to: 16)): \(text)"]
   }

@@ -263,8 +263,7 @@ extension Panel {
       let toAll = standsForBroadcast(arrow) ? whole.prefix(2).map { $0 + " to all" } : []
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
-        words: (arrow.type == held && arrow.landing - arrow.start > story.typicalLatency * 4
-          ? ["\(words[0]), held back"] : [])
+        words: self.words(of: arrow, called: words[0], whereHeld: held)
           + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
             ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
           + decisiveWords + toAll + (whole.isEmpty ? words : whole),
@@ -282,6 +281,16 @@ extension Panel {
         twins: twins(of: arrow, carrying: cargo),
         sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9), isOfReceiver: tally != nil)
     }
+  }
+
+  /// For a message of the type that an adversary holds back, and for its refusal, which would seem to answer what has come with it.
+  private func words(of arrow: Arrow, called name: String, whereHeld type: String?) -> [String] {
+    guard let type else { return [] }
+    func isHeld(_ one: Arrow) -> Bool { one.type == type && one.landing - one.start > story.typicalLatency * 4 }
+    if isHeld(arrow) { return ["\(name), held back"] }
+    let refused = arrows.map(\.arrow).first { isHeld($0) && $0.arrival == arrow.departure }
+    guard arrow.messageClass == .no, let refused else { return [] }
+    return ["\(type) refused", "no to \(story.dialect.short(refused.term))"]
   }
 
   /// The line without the part that the head takes.

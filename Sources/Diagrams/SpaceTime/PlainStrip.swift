@@ -155,7 +155,13 @@ struct PlainStrip {
     if overview.story.isToldByCoins { return ticked.filter { !$0.isLost } }
     guard overview.story.facts.hasRoles, overview.order.count > 3 else { return [] }
     let heard = Set(RoundTicks(among: ticked, in: overview, terms: .all).arrows)
-    return ticked.filter { $0.isLost ? $0.messageClass != .append : !heard.contains($0) }
+    // A request that is passed on to all would seem to reach nobody, if its one loss were all that is drawn of it.
+    let relays = Set(
+      Set(lines).subtracting(ticked).filter { $0.isLost && [.client, .other].contains($0.messageClass) }.map(
+        \.departure))
+    return ticked.filter {
+      $0.isLost ? $0.messageClass != .append : !heard.contains($0) && !relays.contains($0.departure)
+    }
   }
 
   /// Above an enlargement, the lines that would be a blot. Among four lanes and more that is all or nothing, since some messages as lines
@@ -246,7 +252,8 @@ struct PlainStrip {
       let count = Set(messages).count
       return count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? one : many)"]
     }
-    let election = overview.story.dialect.words[.election]
+    let dialect = overview.story.dialect
+    let election = dialect.words[dialect.capabilities.has(.decree) ? .era : .election]
     let what =
       hidden.routine.allSatisfy { $0.messageClass == .ok }
       ? ("routine reply", "routine replies")

@@ -122,7 +122,8 @@ struct RoundTicks {
     }
   }
 
-  func legend(_ theme: Theme) -> [Page.LegendEntry] {
+  /// - Parameter lines: the messages that are drawn beside the ticks; a count does not have their losses in it.
+  func legend(_ theme: Theme, beside lines: [Arrow]) -> [Page.LegendEntry] {
     Look.allCases.compactMap { look in
       let ticked = arrows.filter { self.look(of: $0) == look }
       guard !ticked.isEmpty else { return nil }
@@ -133,7 +134,10 @@ struct RoundTicks {
       // One that waits is received later than its tick stands.
       let plain = ticked.contains { $0.wait > .zero } ? "arrived" : look.rawValue
       let fate = refused == 0 ? plain : refused == ticked.count ? "refused" : "lost or refused"
-      return Page.LegendEntry(words: "\(refused == 0 ? what : "message") \(fate) (\(ticked.count))", swatchWidth: 14) {
+      let more = look != .received && lines.contains(where: \.isLost) ? " more" : ""
+      return Page.LegendEntry(
+        words: "\(refused == 0 ? what : "message") \(fate) (\(ticked.count)\(more))", swatchWidth: 14
+      ) {
         canvas, point in
         // The side of the lane tells them apart.
         let lane = point + Point(0, look == .received ? 4 : -4)

@@ -256,7 +256,10 @@ struct StoryForm {
     let edge = min(axes.positions[0], options.width - further - axes.positions[axes.positions.count - 1])
     let closest = zip(axes.positions, axes.positions.dropFirst()).map { $1 - $0 }.min()
     let room = min(closest.map { $0 - slack - 12 } ?? 200, 2 * (edge - 8))
-    let shown = canvas.names(of: axes.lanes, in: story.timeline, size: Metrics.laneNameSize, width: room)
+    // Whole names are worth a narrower gap.
+    let widest = names.map { canvas.width($0, size: Metrics.laneNameSize, weight: .semibold) }.max() ?? 0
+    let shown = canvas.names(
+      of: axes.lanes, in: story.timeline, size: Metrics.laneNameSize, width: widest <= room + 4 ? room + 4 : room)
     for (index, (node, x)) in zip(axes.lanes, axes.positions).enumerated() {
       let name = names[index]
       canvas.text(

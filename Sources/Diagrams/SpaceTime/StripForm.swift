@@ -93,7 +93,7 @@ struct StripForm {
       zooms, under: frame, discs.inside, from: bottom, overview.page, on: &canvas)
     let panels = [panel] + enlarged
     let height = overview.drawFoot(
-      panels, votes: votes, own: ([], ticks.legend(canvas.theme) + leftOut), from: end, on: &canvas)
+      panels, votes: votes, own: ([], ticks.legend(canvas.theme, beside: lines) + leftOut), from: end, on: &canvas)
     return SpaceTimeFigure.finish(
       canvas, story, overview.options, height: height, account: account(panels, given: lines), panels: panels,
       of: whole)
