@@ -22,7 +22,7 @@ enum QuorumDisc: CaseIterable {
 
   static func of(_ node: NodeID, in quorum: Quorum, _ words: QuorumTelling) -> QuorumDisc {
     if quorum.members.contains(node) {
-      return node == quorum.decider ? .decider : quorum.access?.holders.contains(node) == false ? .standIn : .member
+      return quorum.access?.holders.contains(node) == false ? .standIn : node == quorum.decider ? .decider : .member
     }
     if node == words.refuser { return .refuser }
     if node == quorum.decider { return .coordinator }

@@ -5,7 +5,7 @@ public import Timelines
 public struct Quorum: Hashable, Sendable {
   /// What a quorum decides: who may lead or propose, or what is settled.
   public enum Kind: String, Hashable, Sendable {
-    /// Votes, in Multi-Paxos promises for all slots, made the decider a leader.
+    /// Votes, in Multi-Paxos promises for all slots, in a view change the reports of the replicas, made the decider a leader.
     case election
     /// Promises let the decider propose a value (Paxos, phase 1).
     case promises

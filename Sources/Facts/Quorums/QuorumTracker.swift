@@ -119,7 +119,7 @@ struct QuorumTracker {
     let node = Int(event.node.index)
     let before = roles[node]
     roles[node] = (event.role, event.term)
-    guard capabilities.hasVotes, event.role == .leader, event.term.isKnown,
+    guard event.role == .leader, event.term.isKnown,
       before?.role != .leader || before?.term != event.term
     else {
       return
@@ -127,6 +127,9 @@ struct QuorumTracker {
     let heard = votes[Key(asker: event.node, term: event.term)]?.heard ?? []
     // Whoever leads from its first event on was elected before, or never.
     guard before != nil || !heard.isEmpty else { return }
+    // Who leads a log by turns is not elected, and yet has to hear from a quorum first.
+    guard capabilities.hasVotes || !isImported && !heard.isEmpty && (capabilities.has(.log) || capabilities.has(.slots))
+    else { return }
     add(capabilities.has(.decree) ? .promises : .election, event, event.term, heard)
   }
 

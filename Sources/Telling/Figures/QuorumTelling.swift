@@ -66,8 +66,11 @@ package struct QuorumTelling {
     lesson = (isBreach ? nil : apart) ?? Self.lesson(rows, overlap, nodes, facts)
     let least: any Remark = apart ?? LeastOverlap(overlap: overlap)
     let veto: [any Remark] = facts.veto.map { [Vetoed(transaction: $0)] } ?? []
+    // A step may say which size of quorum is at work, as a collision does.
+    let turn = rows.allSatisfy { $0.kind == .witness } ? Story(facts).milestone() as? TakesStep : nil
+    let reasons: [any Remark] = veto + (turn.map { [$0] } ?? [])
     notes =
-      veto + (overlap.pair != nil && (overlap.least == 0 || overlap.distinct > 1) ? [least] : [])
+      reasons + (overlap.pair != nil && (overlap.least == 0 || overlap.distinct > 1) ? [least] : [])
       + [CountedInQuorums(quorums: rows)]
       + (untold > 0 ? [QuorumsUntold(decisions: Count("decisions not told", untold))] : [])
       + (inVain > 0 ? [TermsWithoutQuorum(elections: Count("elections in vain", inVain))] : [])

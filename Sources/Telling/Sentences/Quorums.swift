@@ -119,6 +119,7 @@ struct QuorumRow: Sentence {
   func label(in words: Wording) -> String {
     let term = words.dialect.short(quorum.term)
     switch quorum.kind {
+    case .election where !words.dialect.capabilities.hasVotes: return "\(words.name(quorum.decider)) begins \(term)"
     case .election: return "\(term) elects \(words.name(quorum.decider))"
     case .promises: return "\(term) \(words.grant.done) to \(words.name(quorum.decider))"
     case .acceptance: return "\(term) accepts \(words.text(quorum.value, limit: 24))"
@@ -208,6 +209,10 @@ struct CountedInQuorums: Remark {
       return Prose(
         "Counted are nodes that had \(granted) or accepted, as far as the proposer had heard when it went on.")
     }
+    if kinds.contains(.election), !words.dialect.capabilities.hasVotes {
+      return Prose(
+        "Counted are nodes that the \(leader) had heard when it began its \(words.era.one) or \(words.commit.done).")
+    }
     if words.dialect.capabilities.settlesSingly {
       return Prose(
         "Counted are nodes that had \(granted), or accepted that slot, as far as the \(leader) had heard by then.")
@@ -249,6 +254,7 @@ extension Wording {
         : quorum.voters.isEmpty ? Self.share(members.count, of: nodes.number) : Self.count(members.count, "node")
     let (s, form, term) = (members.count == 1 ? "s" : "", members.count, dialect.short(quorum.term))
     switch quorum.kind {
+    case .election where !dialect.capabilities.hasVotes: return "\(who) let\(s) \(decider) begin \(term)"
     case .election: return isOne ? "\(decider) elects itself in \(term)" : "\(who) elect\(s) \(decider) in \(term)"
     case .promises: return "\(who) \(grant.form(form)) \(term)"
     case .commit:

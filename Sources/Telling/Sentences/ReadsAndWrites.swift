@@ -41,7 +41,7 @@ struct ReadsMeetWrites: Headline, Remark {
       ? (mustMeet && hasStandIns ? "but with stand-ins they share no node" : "and they share no node")
       : "\(mustMeet ? "and" : "and by luck") they share \(words.list(closest.shared))"
     return Prose(
-      "Row \(closest.read + 1) reads from \(Wording.count(asked, "node")), row \(closest.write + 1) wrote to \(Wording.word(written)): "
+      "Row \(closest.read + 1) reads from \(Wording.count(asked, "node")), row \(closest.write + 1) waited for \(Wording.word(written)): "
         + "\(sum), \(outcome).")
   }
 }
