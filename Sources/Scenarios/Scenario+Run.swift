@@ -28,7 +28,7 @@ extension Scenario {
     }
     timeline.header.title = title
     timeline.header.system = system
-    timeline.header.settings = plan.settingsInForce(of: entry)
+    timeline.header.settings = plan.settingsInForce(of: entry) + timeline.header.settings
     timeline.header.source = .simulated(
       scenario: name, seed: changed.seed,
       parameters: (given + overrides).filter { $0.key != "seed" }.map { Header.Parameter(key: $0.key, value: $0.value) }

@@ -80,11 +80,13 @@ extension NaiveChecks {
       let given = (settings["edges"].text ?? "").split(separator: ",").map {
         Set($0.split(separator: "--").map(String.init))
       }
+      let drawn = Set((settings["links"].text ?? "").split(separator: ",").map(String.init))
       let places = run.nodes.indices
       let links = places.flatMap { one in places[(one + 1)...].map { (one, $0) } }.filter { one, other in
         switch shape {
         case "grid": abs(one / columns - other / columns) + abs(one % columns - other % columns) == 1
         case "ring": other - one == 1 || other - one == places.count - 1
+        case "small-world": drawn.contains("\(one)--\(other)")
         default: given.contains([run.nodes[one], run.nodes[other]])
         }
       }

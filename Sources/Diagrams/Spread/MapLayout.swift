@@ -178,7 +178,9 @@ struct MapLayout {
     }
     let between = (one + 2) % points.count == other ? (one + 1) % points.count : (other + 1) % points.count
     let outwards = (points[between] - middle) * (1 / (points[between] - middle).length)
-    let apex = points[between] + outwards * (between.isMultiple(of: 2) ? -Self.bow : Self.bow)
+    // One inside bends away from the circle: else its head would lie on the tail of an arrow between neighbours.
+    let depth = max(Self.bow, (points[between] - start.toward(end, by: 0.5)).length + Self.bow / 2)
+    let apex = points[between] + outwards * (between.isMultiple(of: 2) ? -depth : Self.bow)
     // A cubic curve rises three quarters of the way to its control points.
     let rise = (apex - start.toward(end, by: 0.5)) * (4 / 3)
     return bent(start.toward(end, by: 0.22) + rise, start.toward(end, by: 0.78) + rise)

@@ -308,9 +308,14 @@ struct SpreadPage {
       parts.append("\(Wording.count(data.misnumbered, "telling", digits: true)) with a false version number")
     }
     if map != nil, !mapHasPlots {
-      if data.spread.traffic.sent > data.told.count { parts.append("messages that told nobody first") }
+      let late = data.spread.round(of: data.spread.stretch.to).map { last in
+        let count = data.spread.rounds.dropFirst(last).reduce(0) { $0 + $1.sent }
+        return count == 0 || data.isPart ? "" : ", \(Wording.digits(count)) of them after round \(last)"
+      }
+      if data.spread.traffic.sent > data.told.count { parts.append("messages that told nobody first\(late ?? "")") }
     } else if data.after.ended > 0 {
-      let new = data.after.useful + data.after.updates > 0 ? "" : ", which brought nobody the news"
+      let new =
+        data.after.useful + data.after.updates + data.after.unheeded > 0 ? "" : ", which brought nobody the news"
       // The axis goes on for a little after the last hearing.
       let last = "the last \(data.axis.isInRounds ? "round" : "moment") shown"
       parts.append(

@@ -60,7 +60,8 @@ public struct RunSources: Sendable {
       return (scenario, seed, parameters)
     }
     systems = facts.map { $0.dialect.title(of: $0.header) }
-    settings = facts.map(\.header.settings)
+    // Links that were drawn follow from the seed and the other settings.
+    settings = facts.map { $0.header.settings.filter { $0.key != "links" } }
   }
 
   /// Settings in which runs of several scenarios of one system differ, in the order of the first run; empty where a scenario is

@@ -2,7 +2,7 @@ package import Timelines
 
 /// The network of neighbours over which an item spread, where not everybody may tell everybody.
 ///
-/// Its shape is what the settings `edges` and `topology` of the header say, and is believed only if every message keeps to it.
+/// Its shape is what the settings `edges`, `topology` and `links` of the header say, and is believed only if every message keeps to it.
 package struct Ground: Hashable, Sendable {
   package enum Shape: Hashable, Sendable {
     /// Filled row by row, as square as can be.
@@ -30,6 +30,8 @@ package struct Ground: Hashable, Sendable {
   package let sources: [NodeID]
   /// In order; none in a network too large to be drawn.
   package private(set) var links: [Link] = []
+  /// Whether those are all that there are. Where the header does not tell them, a run shows only the ones that carried a message.
+  package private(set) var hasAllLinks = false
   /// By node, the fewest links from a source; nil where none leads. Empty without ``links``.
   package private(set) var distances: [Int?] = []
   /// Whether the run goes in rounds, begins with its sources, and nobody hears in fewer rounds than it is links away.
@@ -55,7 +57,9 @@ package struct Ground: Hashable, Sendable {
       let link = Link(Int(message.source.index), Int(message.target.index))
       if link.second < count { used.insert(link) }
     }
-    let all = Self.links(of: shape, facts) ?? used
+    let told = Self.links(of: shape, facts)
+    let all = told ?? used
+    hasAllLinks = told?.isEmpty == false
     guard used.isSubset(of: all) else { return nil }
     links = all.sorted()
     distances = Self.distances(from: sources, over: neighbours(among: count))
@@ -68,9 +72,6 @@ package struct Ground: Hashable, Sendable {
     let tellings = spread.tellings.compactMap { $0.map(facts.timeline.message) }
     jumps = tellings.count { shortcuts.contains(Link(Int($0.source.index), Int($0.target.index))) }
   }
-
-  /// Whether ``links`` are all that there are. Of those drawn by chance a run shows only the ones that carried a message.
-  package var hasAllLinks: Bool { !links.isEmpty && shape != .smallWorld && shape != .regular }
 
   /// The most links between a node and the nearest source; nil where some node has no way there.
   package var farthest: Int? { distances.contains(nil) ? nil : distances.compactMap { $0 }.max() }
@@ -94,11 +95,11 @@ package struct Ground: Hashable, Sendable {
     }
   }
 
-  /// Nil where they were drawn by chance.
+  /// Nil where they were drawn by chance, and are not on record.
   private static func links(of shape: Shape, _ facts: RunFacts) -> Set<Link>? {
     let nodes = facts.nodes.indices
     switch shape {
-    case .smallWorld, .regular: return nil
+    case .smallWorld, .regular: return links(in: "links", facts) { Int($0).flatMap { nodes.contains($0) ? $0 : nil } }
     case .ring: return Set(nodes.map { Link($0, ($0 + 1) % nodes.count) })
     case .grid(let columns):
       let across = nodes.filter { $0 % columns > 0 }.map { Link($0 - 1, $0) }
@@ -107,11 +108,13 @@ package struct Ground: Hashable, Sendable {
       // The header has the names whole.
       let (prefix, suffix) = (facts.sharedName?.prefix ?? "", facts.sharedName?.suffix ?? "")
       let places = Dictionary(nodes.map { (prefix + facts.nodes[$0] + suffix, $0) }) { first, _ in first }
-      let pairs = (facts.header.setting("edges") ?? "").split(separator: ",").map { pair in
-        pair.split(separator: "--").compactMap { places[String($0)] }
-      }
-      return Set(pairs.filter { $0.count == 2 && $0[0] != $0[1] }.map { Link($0[0], $0[1]) })
+      return links(in: "edges", facts) { places[String($0)] }
     }
+  }
+
+  private static func links(in setting: String, _ facts: RunFacts, place: (Substring) -> Int?) -> Set<Link>? {
+    let pairs = facts.header.setting(setting)?.split(separator: ",").map { $0.split(separator: "--").compactMap(place) }
+    return pairs.map { Set($0.filter { $0.count == 2 && $0[0] != $0[1] }.map { Link($0[0], $0[1]) }) }
   }
 
   private static func distances(from sources: [NodeID], over neighbours: [[Int]]) -> [Int?] {

@@ -21,7 +21,7 @@ package struct SpreadFacts: Hashable, Sendable {
   package let seenUntil: Instant?
   /// Whether nothing was left to happen at the end, so that whoever had not heard never will.
   package let isFinal: Bool
-  /// Whether all that have heard have retired and run, with no telling under way, whatever else goes on.
+  /// Whether all that have heard have retired, or sent their only letters, and run, with no telling under way, whatever else goes on.
   package let hasDiedOut: Bool
   /// How many knew after each round, from round 0 on; empty without rounds.
   package let coverage: [Int]
@@ -52,7 +52,9 @@ package struct SpreadFacts: Hashable, Sendable {
     seenUntil = facts.end < facts.header.end ? facts.end : nil
     isFinal = facts.header.isQuiet && seenUntil == nil
     hasDiedOut =
-      !unreachedAlive.isEmpty && spread.traffic.unreceived == 0 && down.isEmpty && facts.haveAllRetired(from: spread)
+      !unreachedAlive.isEmpty && spread.traffic.unreceived == 0 && down.isEmpty
+      && (facts.haveAllRetired(from: spread)
+        || spread.traffic.sent > 0 && facts.header.setting("strategy") == "direct-mail")
     coverage = spread.coverage
     lastTeller = spread.tellings.last?.map { facts.message($0).source }
     residue = unreached.isEmpty || isKey ? nil : residue(facts)

@@ -21,7 +21,24 @@ extension Gossip {
       timeline = run(plan, roundPlan)
     }
     timeline.header.system = "gossip"
+    if case .smallWorld = Topology(plan), let links = links(of: roundPlan.neighbours) {
+      timeline.header.settings.append(Header.Parameter(key: "links", value: links))
+    }
     return timeline
+  }
+
+  /// More would be on no map.
+  private static let mostLinksTold = 2_000
+
+  /// "0--1,0--4", by the places of the nodes: no setting says which links were drawn, and messages use only some. Nil of too many.
+  private static func links(of neighbours: Neighbours) -> String? {
+    let nodes = 0..<neighbours.nodeCount
+    guard nodes.lazy.map(neighbours.degree).reduce(0, +) <= 2 * mostLinksTold else { return nil }
+    return nodes.flatMap { node in
+      (0..<neighbours.degree(of: node)).map { neighbours.neighbour($0, of: node) }.filter { $0 > node }.map {
+        "\(node)--\($0)"
+      }
+    }.joined(separator: ",")
   }
 
   /// The plan as rounds see it, without its liars.
