@@ -129,7 +129,7 @@ struct ExchangeCutShort: Remark {
   func told(in words: Wording) -> Prose {
     let (lost, refused) = (exchange.missing - exchange.refused, exchange.refused)
     let parts = [
-      lost == 0 ? "" : "\(Wording.count(lost, "message")) did not arrive",
+      lost == 0 ? "" : "\(Wording.count(lost, "message")) did not arrive \(words.byTheEnd)",
       refused == 0 ? "" : "\(Wording.count(refused, "message")) \(refused == 1 ? "was" : "were") refused",
     ]
     return say("", "Cut short:", " \(parts.filter { !$0.isEmpty }.joined(separator: " and ")).")
