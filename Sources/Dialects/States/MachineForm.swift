@@ -53,7 +53,7 @@ public struct MachineForm: Hashable, Sendable {
 
   /// A machine without states, which no run has.
   /// Whether suspecting another node is among the things that its nodes do.
-  package var hasSuspicions: Bool { states.contains { $0.entries.contains { $0.kind == .detect } } }
+  package var hasSuspicions: Bool { states.contains { $0.entries.contains { $0.event == .detect } } }
 
   public init() {}
 

@@ -35,7 +35,7 @@ struct SpreadLesson: Headline {
       ]
     }
     let trouble = barrierHeadlines(words) ?? residueHeadlines
-    return trouble ?? groundHeadlines ?? shortcutHeadlines ?? completeHeadlines
+    return trouble ?? shortcutHeadlines ?? groundHeadlines ?? completeHeadlines
   }
 
   /// A page of usual width has room for a little more than pictures beside each other.
