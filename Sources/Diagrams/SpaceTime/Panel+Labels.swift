@@ -283,14 +283,11 @@ extension Panel {
     }
   }
 
-  /// For a message of the type that an adversary holds back, and for its refusal, which would seem to answer what has come with it.
+  /// For a message of the type that an adversary holds back. Its refusal would seem to answer what has come with it.
   private func words(of arrow: Arrow, called name: String, whereHeld type: String?) -> [String] {
-    guard let type else { return [] }
-    func isHeld(_ one: Arrow) -> Bool { one.type == type && one.landing - one.start > story.typicalLatency * 4 }
-    if isHeld(arrow) { return ["\(name), held back"] }
-    let refused = arrows.map(\.arrow).first { isHeld($0) && $0.arrival == arrow.departure }
-    guard arrow.messageClass == .no, let refused else { return [] }
-    return ["\(type) refused", "no to \(story.dialect.short(refused.term))"]
+    guard arrow.type == type, arrow.landing - arrow.start > story.typicalLatency * 4 else { return [] }
+    let isRefused = arrows.contains { $0.arrow.messageClass == .no && $0.arrow.departure == arrow.arrival }
+    return (isRefused ? ["\(name), held back and refused"] : []) + ["\(name), held back"]
   }
 
   /// The line without the part that the head takes.

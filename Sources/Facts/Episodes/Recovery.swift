@@ -17,7 +17,8 @@ extension RunFacts {
   /// Those that are not done before what is seen. O(restarts × events).
   var recoveries: [Recovery] {
     guard !dialect.capabilities.hasVotes else { return [] }
-    return (earlierOutages + outages).filter { $0.isDown && !$0.stretch.isOpen }.compactMap { outage in
+    let all = earlierOutages + outages.filter { !$0.stretch.isEarlier }
+    return all.filter { $0.isDown && !$0.stretch.isOpen }.compactMap { outage in
       let states = events(from: outage.stretch.to, to: end).lazy.filter { $0.kind == .state && $0.node == outage.node }
       guard states.first?.role == .preCandidate else { return nil }
       let done = states.first { $0.role != .preCandidate }?.time

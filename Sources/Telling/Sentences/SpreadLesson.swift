@@ -74,7 +74,7 @@ struct SpreadLesson: Headline {
     let plain = "The news \(way) in \(Wording.count(rounds, "round", digits: true))"
     // Where some have many neighbours, as a hub does, telling them one by one may take far longer than that.
     let bound =
-      ground.shape == .given
+      [.given, .smallWorld].contains(ground.shape)
       ? "the farthest is \(Wording.count(best, "link", digits: true)) away" : "at best it takes \(Wording.digits(best))"
     return [plain + (rounds == best ? ", as fast as it can" : "; \(bound)"), plain]
   }
