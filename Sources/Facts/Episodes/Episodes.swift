@@ -130,7 +130,11 @@ extension Episodes {
   /// number that it had.
   func leadership(after time: Instant, newerThan term: Term) -> Leadership? {
     let hasVotes = facts.dialect.capabilities.hasVotes
-    return facts.leaderships.first { $0.stretch.from > time && (!term.isKnown || !hasVotes || $0.term > term) }
+    return facts.leaderships.first { lead in
+      // Who wakes from a pause may take an office and give it up in one instant.
+      let isFleeting = !hasVotes && !facts.isImported && lead.stretch.length == .zero && !lead.stretch.isOpen
+      return lead.stretch.from > time && !isFleeting && (!term.isKnown || !hasVotes || lead.term > term)
+    }
   }
 
   /// How many elections begun in the stretch were split, and how many failed, of those that `node` had heard of by its end.

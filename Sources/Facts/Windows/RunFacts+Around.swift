@@ -20,7 +20,8 @@ extension RunFacts {
   /// two seconds.
   ///
   /// - Parameter landmark: The kind of incident.
-  /// - Parameter number: Which one, in order of time from 1; nil is ``windowAroundElection``, and the first of all else.
+  /// - Parameter number: Which one, in order of time from 1; nil is ``windowAroundElection``, the first crash that is no mere
+  ///   pause, and the first of all else.
   /// - Returns: Nil when the run has none of that number.
   public func window(around landmark: Landmark, number: Int? = nil) -> Stretch? {
     if landmark == .election, number == nil, let window = windowAroundElection { return window }
@@ -30,7 +31,8 @@ extension RunFacts {
     {
       places = [failover]
     }
-    let index = (number ?? 1) - 1
+    let usual = landmark == .crash ? outages.firstIndex(where: \.isDown) : nil
+    let index = number.map { $0 - 1 } ?? usual ?? 0
     guard places.indices.contains(index) else { return nil }
     return neighbourhood(of: places[index])
   }

@@ -77,17 +77,22 @@ extension Story {
   func outageRemarks() -> [Draft] {
     var drafts = recoveryRemarks()
     let recovering = drafts.flatMap { ($0.sentence as? BackButRecovering)?.recoveries ?? [] }
-    let worst = facts.weakness?.stretches.max { $0.length < $1.length }
+    let worst =
+      facts.weakness?.stretches.max { $0.length < $1.length } ?? (lostMajority() as? MajorityLost)?.standstill.stretch
     let told = toldOutages
     for (index, outage) in told.enumerated() {
-      let weight = Weight.outage(index, ofLeader: outage.ledTerm != nil || outage.stretch.from == worst?.from)
+      let weight = Weight.outage(index, ofLeader: outage.ledTerm != nil)
+      // The one that is one too many costs as much as that of a leader.
+      let isWorst = outage.stretch.from == worst?.from && !outage.stretch.isEarlier
       let hasLeft = facts.membershipChanges.last { ($0.left + $0.joined).contains(outage.node) }?.left.contains(
         outage.node)
       var falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
       // The subtitle says it, and room beside many lanes is better spent on a principle.
       falls.tellsFate = outage.kind != .crash || !needsExplaining || facts.isImported || facts.faults.count > 1
       let sentence = onlyLapse(begunBy: outage).map { TakesMajority(fault: falls, lapse: $0) as any Remark } ?? falls
-      drafts.append(Draft(sentence, at: outage.stretch.from, node: outage.node, weight))
+      drafts.append(
+        Draft(sentence, at: outage.stretch.from, node: outage.node, isWorst ? Weight.outage(0, ofLeader: true) : weight)
+      )
       // A pause that a crash ends is not woken from.
       let isCutShort =
         outage.kind == .pause

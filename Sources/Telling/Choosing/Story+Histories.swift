@@ -13,8 +13,28 @@ extension Story {
     if facts.promisesOneOrder, let operation = facts.unexplainedOperation {
       return FitsNoOrder(operation: operation)
     }
+    if let split = writesApart() { return split }
+    if !facts.faults.isEmpty, let gap = facts.longestServiceGap { return ServesNobody(gap: gap) }
     if let served = clientsServed() { return served }
     return readMeetsWrite() ?? RequestsServed.of(facts)
+  }
+
+  /// The first two writes of one key that begin and are acknowledged on different sides of a cut, by different nodes. O(cuts × events).
+  private func writesApart() -> WritesApart? {
+    guard !facts.hasRoles, !facts.cuts.isEmpty, facts.shown == nil, run.isWhole else { return nil }
+    let writes = Quorums(of: facts.timeline, in: facts.dialect).all.filter { $0.kind == .write }
+    for cut in facts.cuts.prefix(Episodes.detailed) {
+      var firsts: [LabelID: Quorum] = [:]
+      for write in writes where write.at < cut.stretch.to {
+        guard let access = write.access, access.since >= cut.stretch.from else { continue }
+        let first = firsts[access.key] ?? write
+        firsts[access.key] = first
+        if cut.separates(first.decider, from: write.decider), first.shared(with: write).isEmpty {
+          return WritesApart(cut: cut, first: first, second: write)
+        }
+      }
+    }
+    return nil
   }
 
   /// Of a few requests that are all done, among them one write: the first read after it, if every such read shares a node with it.
@@ -38,11 +58,15 @@ extension Story {
     let meetings = ReadsAndWrites(quorums)?.meetings ?? []
     // One that breaks a rule is told with the rules.
     let forbidden = facts.violations.prefix(3).compactMap(forbiddenRead).map(\.missed)
-    return stale.filter { !forbidden.contains($0) }.map {
-      Draft(
-        StaleRead(missed: $0), at: $0.read.completed ?? facts.end, node: $0.read.node == .network ? nil : $0.read.node,
-        Weight.staleRead)
-    }
+    let apart = stale.isEmpty ? writesApart() : nil
+    let splits = apart.map { [Draft($0, at: $0.second.at, node: $0.second.decider, Weight.staleRead)] } ?? []
+    return splits
+      + stale.filter { !forbidden.contains($0) }.map {
+        Draft(
+          StaleRead(missed: $0), at: $0.read.completed ?? facts.end,
+          node: $0.read.node == .network ? nil : $0.read.node,
+          Weight.staleRead)
+      }
       + ended.compactMap { request in
         guard let answer = request.answered, !stale.contains(where: { $0.read.number == request.number }) else {
           return nil

@@ -11,7 +11,7 @@ extension Story {
       (tells($0) == .headline || tells($0) == .calm && isCalm) && namesOnlyShown($0)
     }
     if let wrong = heading.first(where: isWrongVerdict) { return DeclaresRunningDown(milestone: wrong) }
-    guard let first = heading.min(by: { $0.rank < $1.rank }), !isOvertaken(first) else { return nil }
+    guard let first = heading.min(by: { $0.rank < $1.rank }), !isOvertaken(first), !areStepsRoutine else { return nil }
     // Beside clients that are served all along, what a node does by itself on its return is a detail.
     if facts.hasSteadyClients, facts.cuts.isEmpty, facts.unwritable.allSatisfy(\.isStartUp),
       let harmless = otherFaults(),
@@ -48,6 +48,11 @@ extension Story {
 
   private func namesOnlyShown(_ milestone: Milestone) -> Bool {
     facts.shown == nil || isShown(milestone.peer) && facts.nodes(inClocksOf: milestone.text).allSatisfy(isShown)
+  }
+
+  /// Whether faults stop the writes of steady clients: beside that, how their reads are served is a detail.
+  private var areStepsRoutine: Bool {
+    facts.servesThroughFaults && facts.dialect.capabilities.hasVotes && facts.unwritable.contains { !$0.isStartUp }
   }
 
   private var isCalm: Bool { facts.outages.isEmpty && facts.cuts.isEmpty && facts.leaderships.count < 2 }
@@ -114,7 +119,7 @@ extension Story {
       samples(of: milestones).enumerated().map { index, step in
         let tells = tells(step.milestone)
         let weight = Weight.milestone(rank: rank, index: index, canHead: tells == .headline)
-        let less = tells == .calm && !isCalm ? Weight.lessForRoutineStep : 0
+        let less = tells == .calm && !isCalm || tells == .headline && areStepsRoutine ? Weight.lessForRoutineStep : 0
         return Draft(step, at: step.milestone.at, node: step.milestone.node, weight - less)
       }
     }

@@ -31,6 +31,7 @@ extension Story {
     }
     if let gap {
       let fall = episodes.falls.first { $0.outage.stretch.from == gap.from && $0.next != nil }
+      if let awaited = officeAwaitsReturn(in: gap) { return awaited }
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }
       let isLongest = gaps.count > 1 && gaps.allSatisfy { $0 == gap || $0.lengths.upperBound <= gap.lengths.lowerBound }
       let empty = OfficeEmpty(vacancy: Vacancy(gap), isLongest: isLongest)
@@ -63,6 +64,17 @@ extension Story {
       return nil
     }
     return stall(of: only) ?? LeadsThroughout(leadership: only, run: run)
+  }
+
+  /// Where a node that has not led is down for most of a gap, which ends right after its restart: the fall of the leader does not say why it is so long.
+  private func officeAwaitsReturn(in gap: Stretch) -> (any Headline)? {
+    guard !facts.isImported, !gap.isOpen else { return nil }
+    let awaited = facts.outages.last { outage in
+      let down = outage.stretch
+      return outage.isDown && outage.ledTerm == nil && down.to < gap.to && (gap.to - down.to) * 10 < gap.length
+        && down.length * 2 > gap.length
+    }
+    return awaited.map { OfficeAwaitsReturn(vacancy: Vacancy(gap), outage: $0) }
   }
 
   /// Where the only two leaders follow each other, and the dialect has words for how the second begins.

@@ -12,10 +12,13 @@ package struct OperationsTelling {
   private let stale: Set<Int>
   /// Whether less than the whole run is drawn.
   private let isPart: Bool
+  /// Whether a read may rightly return several values.
+  private let keepsSiblings: Bool
 
   package init(_ operations: [ClientOperation], _ linearization: Linearization, _ facts: RunFacts, isPart: Bool = false)
   {
     self.isPart = isPart
+    keepsSiblings = facts.hasQuorumsOfCopies && !facts.promisesOneOrder
     words = Wording(facts)
     (self.operations, self.linearization, isOrder) = (operations, linearization, facts.header.isOrder)
     hasSeveralKeys = Set(facts.operations.map(\.key)).count > 1
@@ -73,7 +76,11 @@ package struct OperationsTelling {
     let opening = "\(system)\(who)\(count): \(parts.joined(separator: ", "))."
     // The order is one of all operations, and what became of each is known only later.
     let scope = hasSeveralKeys ? "Their fates are those at the end of the run" : "These are of the whole run"
-    return Wording.capitalised(opening)
+    var promise = ""
+    if keepsSiblings, case .impossible = linearization {
+      promise = " It promises no one order: concurrent writes are both kept."
+    }
+    return Wording.capitalised(opening) + promise
       + (isOrder ? " Order, not time." : isPart ? " \(scope), of which a part is drawn." : "")
   }
 

@@ -83,7 +83,7 @@ struct RuleBrokenAfterChanges: Headline {
   }
 }
 
-/// "A and B hold different entries at 3: Log Matching is broken", "Broken at 1.2 s: Log Matching, and two more."
+/// "A and B hold different entries at 3: Log Matching is broken", "Broken at 1.2 s: Log Matching; three breaches in all."
 struct RulesBroken: Headline {
   let first: Violation
   let all: Count
@@ -101,7 +101,7 @@ struct RulesBroken: Headline {
 
   private func plain(_ words: Wording) -> [String] {
     let tamed = Wording.tame(first.rule.isEmpty ? first.text : first.rule, limit: 40)
-    let others = all.number > 1 ? ", and \(Wording.word(all.number - 1)) more" : ""
+    let others = all.number > 1 ? "; \(Wording.word(all.number)) breaches in all" : ""
     let plain = "A rule is broken \(words.into(first.at))"
     return tamed.isEmpty
       ? [plain] : ["Broken at \(words.instant(first.at)): \(tamed)\(others)", "Broken: \(tamed)", plain]

@@ -252,7 +252,7 @@ struct CommandsAnswered: Headline {
     guard waits.count == fates.count, let longest = waits.max() else {
       let open = fates.count - waits.count
       let share = fates.count == 1 ? all : "\(Wording.share(open, of: fates.count)) commands"
-      let isSilent = fates.allSatisfy { $0.done != nil || !$0.request.isRefused }
+      let isSilent = fates.allSatisfy { $0.done != nil || !$0.request.isRefused && !$0.request.succeeded }
       // What a client is in doubt of may have been done.
       let lack = isSilent ? "answered" : fates.allSatisfy { $0.done != nil || $0.isRefused } ? "done" : "confirmed"
       return [Wording.capitalised("\(share) not \(lack) \(words.byTheEnd)")]
@@ -278,6 +278,8 @@ struct WaitOfClient: Sentence {
     if fate.isUnderWay { return "under way" }
     if attempts == 0 { return "reached no node" }
     if fate.isRefused { return Wording.refused(isImported: isImported) + again }
+    // The answer may be lost or late, or one of too few.
+    if fate.request.succeeded { return "done, not confirmed" + again }
     guard fate.request.isRefused else { return "no answer" + again }
     return (fate.over == nil ? "still asking" : "given up") + again
   }

@@ -129,3 +129,10 @@ struct ServesNoMore: Headline {
     return ["\(words.name(leadership.node)) \(words.lead.one), but \(lack)", Wording.capitalised(lack)]
   }
 }
+
+/// "No request succeeds for 412 ms."
+struct ServesNobody: Headline {
+  let gap: ServiceGap
+
+  func wordings(in words: Wording) -> [String] { ["No request succeeds for \(gap.length)"] }
+}

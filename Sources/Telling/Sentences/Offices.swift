@@ -147,3 +147,14 @@ struct LeadsTooFew: Headline {
     ]
   }
 }
+
+/// "No holder for 3.35 s, until just after S is back".
+struct OfficeAwaitsReturn: Headline {
+  let vacancy: Vacancy
+  let outage: Outage
+
+  func wordings(in words: Wording) -> [String] {
+    let lack = "No \(words.leader.one) for \(Wording.length(of: vacancy.stretch)), until just after"
+    return ["\(lack) \(words.name(outage.node)) is back", "\(lack) a restart"]
+  }
+}

@@ -316,3 +316,22 @@ struct Vetoed: Remark {
     return say("", "\(words.name(refuser)) said no", ": it cannot \(words.commit.many).")
   }
 }
+
+/// "Two sides of a cut each acknowledge a write of x"; as a remark "D acknowledges “write x=6”, as A has “write x=5” beyond the cut: their quorums share no node."
+struct WritesApart: Headline, Remark {
+  let cut: Cut
+  let first: Quorum
+  let second: Quorum
+
+  func wordings(in words: Wording) -> [String] {
+    [words.text(first.access?.key ?? .empty, limit: 24), "one key"].map {
+      "Two sides of a cut each acknowledge a write of \($0)"
+    }
+  }
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.name(second.decider)) acknowledges “\(words.access(second))”",
+      ", as \(words.name(first.decider)) has “\(words.access(first))” beyond the cut: their quorums share no node.")
+  }
+}
