@@ -145,9 +145,12 @@ extension DrawnRun {
     facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 
-  /// Whether a fault keeps it from a participant of a transaction, while the others get theirs: every one of them is needed.
+  /// Whether a fault keeps it from a participant of a transaction, while the others get theirs, or a cut stops it as the vote of one: every one of them is needed.
   func leavesOutParticipant(_ arrow: Arrow) -> Bool {
-    arrow.isDoomed && facts.transaction?.manager == arrow.source
+    if arrow.fate == .lost(.partition), arrow.messageClass == .yes {
+      return facts.transaction?.prepared.contains { $0.node == arrow.source && $0.at == arrow.start } ?? false
+    }
+    return arrow.isDoomed && facts.transaction?.manager == arrow.source
       && arrows.contains { $0.departure == arrow.departure && $0.type == arrow.type && $0.fate == .received }
   }
 

@@ -58,7 +58,9 @@ struct Gist {
       kept.formUnion(grants.map(\.message))
     }
     // Once a transaction is decided, only what tells a node so is news.
-    if story.facts.transaction != nil, let decision = story.facts.decided.first?.at {
+    if let transaction = story.facts.transaction,
+      let decision = story.facts.decided.first(where: { $0.node != transaction.refuser })?.at
+    {
       kept.subtract(
         story.arrows.filter { $0.end > decision && !$0.isLost && !links.causality.changesReceiver($0) }.map(\.message))
     }

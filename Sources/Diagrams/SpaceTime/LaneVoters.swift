@@ -23,16 +23,20 @@ struct LaneVoters {
     guard case .simulated = story.timeline.header.source, !story.facts.memberships.isEmpty, !story.facts.hasFixedVoters
     else { return }
     configurations = Array(Self.configurations(of: node, in: story, during: story.window).prefix(Self.mostLines + 1))
+    let counted = story.timeline.nodeIDs.lazy.flatMap { Self.configurations(of: $0, in: story, during: story.window) }
+    // A count of the voters would not say that it is none of them.
+    if !counted.contains(where: { $0.joined().contains(node) }) { fate = ["no vote"] }
     // The picture of a part would tell of what lies outside it.
     guard story.sparesCrowds else { return }
-    fate = Self.commonChange(in: story).map { before, after in
-      switch (before.contains(node), after.contains(node)) {
-      case (true, true): []
-      case (true, false): ["leaves"]
-      case (false, true): ["joins"]
-      case (false, false): ["no vote"]
-      }
-    }
+    fate =
+      Self.commonChange(in: story).map { before, after in
+        switch (before.contains(node), after.contains(node)) {
+        case (true, true): []
+        case (true, false): ["leaves"]
+        case (false, true): ["joins"]
+        case (false, false): ["no vote"]
+        }
+      } ?? fate
   }
 
   private static func configurations(

@@ -61,9 +61,9 @@ extension MarkLayout {
     case .violation: 1
     case .equivocation, .diskFault: 2
     case .sync: 3
-    case .milestone: 4
-    case .voters: 5
-    case .note: 6
+    case .milestone(let row): 4 + row
+    case .voters: .max - 1
+    case .note: .max
     default: 0
     }
   }

@@ -23,9 +23,10 @@ extension Panel {
     }
   }
 
-  /// Along the lanes of a story or a gist, from where a node is prepared to where it learns the decision, while it is up.
+  /// Along the lanes of a story, a strip or a gist, from where a node is prepared to where it learns the decision, while it is up.
   var preparedBands: [Rect] {
-    guard axes.orientation == .down || story.showsGist, story.hasTwoPhases, let transaction = story.facts.transaction
+    guard axes.orientation == .down || story.showsGist || !style.hasBars, story.hasTwoPhases,
+      let transaction = story.facts.transaction
     else { return [] }
     return transaction.prepared.filter { axes.lanes.contains($0.node) }.flatMap { prepared in
       let lane = axes.across(prepared.node)

@@ -14,7 +14,8 @@ struct Phases {
   /// Nil where the run has no transaction that its manager ends, or more steps than these two.
   init?(of story: DrawnRun) {
     guard let transaction = story.facts.transaction, let start = transaction.prepared.first?.at,
-      let decision = story.facts.decided.first, decision.node == transaction.manager, start < decision.at,
+      let decision = story.facts.decided.first(where: { $0.node != transaction.refuser }),
+      decision.node == transaction.manager, start < decision.at,
       story.countsByClass[Int(MessageClass.append.rawValue)] == 0,
       story.countsByClass[Int(MessageClass.ok.rawValue)] == 0
     else { return nil }
