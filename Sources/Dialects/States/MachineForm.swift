@@ -51,10 +51,10 @@ public struct MachineForm: Hashable, Sendable {
   /// Ways that a run need not take; those that it takes are found from its events.
   public var ways: [Way] = []
 
-  /// A machine without states, which no run has.
   /// Whether suspecting another node is among the things that its nodes do.
   package var hasSuspicions: Bool { states.contains { $0.entries.contains { $0.event == .detect } } }
 
+  /// A machine without states, which no run has.
   public init() {}
 
   /// Whether the run is one that the machine is for. O(events) at most.
