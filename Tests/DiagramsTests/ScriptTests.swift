@@ -19,6 +19,20 @@ struct ScriptTests {
     return measurer.textsWithoutGlyphs.isEmpty
   }
 
+  @Test(.enabled(if: hasFonts(for: names[2]), "needs fonts-noto-color-emoji"), arguments: names[2])
+  func `an emoji in a document has four pixels for each of the page`(emoji: String) throws {
+    let renderer = Renderer(try PangoTextMeasurer())
+    let runs = [TextRun(emoji, color: Color(0))]
+    let extent = renderer.measurer.extent(of: runs, size: 15, tabular: false)
+    var scene = Scene(width: 60, height: 40, background: Color(0xFFFFFF))
+    scene.items = [Item(.text(Text(runs, size: 15, at: Point(10, 25), extent: extent)), Scenes.Tag(.label))]
+    for (format, key) in [(PictureFormat.svg, /<image [^>]*width="([0-9]+)"/), (.pdf, /\/Width ([0-9]+)/)] {
+      let file = String(decoding: try renderer.render(scene, as: format), as: UTF8.self)
+      let widths = file.matches(of: key).compactMap { Double($0.1) }
+      #expect(!widths.isEmpty && widths.allSatisfy { $0 >= 4 * extent.width }, "\(format)")
+    }
+  }
+
   @Test(
     .enabled(
       if: hasFonts(for: names.flatMap { $0 }), "needs fonts-noto-core, fonts-noto-cjk and fonts-noto-color-emoji"),

@@ -39,6 +39,22 @@ final class ShapedLine {
     return ranges
   }
 
+  /// The runs that a font of coloured emoji has, from left to right, each with its distance from the start of the line.
+  var emoji: [(run: UnsafeMutablePointer<PangoGlyphItem>, offset: Double)] {
+    var found: [(run: UnsafeMutablePointer<PangoGlyphItem>, offset: Double)] = []
+    var (next, offset) = (line?.pointee.runs, 0.0)
+    while let link = next, let run = link.pointee.data?.assumingMemoryBound(to: PangoGlyphItem.self) {
+      if let font = run.pointee.item.pointee.analysis.font, let description = pango_font_describe(font) {
+        let family = pango_font_description_get_family(description).map { String(cString: $0) } ?? ""
+        if family.hasSuffix("Color Emoji") { found.append((run, offset)) }
+        pango_font_description_free(description)
+      }
+      offset += Double(pango_glyph_string_get_width(run.pointee.glyphs)) / Double(PANGO_SCALE)
+      next = link.pointee.next
+    }
+    return found
+  }
+
   deinit { g_object_unref(UnsafeMutableRawPointer(layout)) }
 }
 
