@@ -9,14 +9,17 @@ import Timelines
 struct FigureTruthTests {
   private static let seeds: Range<UInt64> = 0..<40
 
+  /// With the facts that `describe` lists of the same run.
+  private typealias Said = (run: NaiveRun, claims: [NaiveClaim], lists: [NaiveClaim], command: String)
+
   /// The sentences of all such figures that fit the run, each with the lines that it may know of.
-  private func said(of name: String, seed: UInt64) throws -> [(run: NaiveRun, claims: [NaiveClaim], command: String)] {
+  private func said(of name: String, seed: UInt64) throws -> [Said] {
     let whole = try Told("\(name)-swarm", seed: seed)
     let part = try Told("\(name)-swarm", seed: seed, isPart: true)
-    var said: [(run: NaiveRun, claims: [NaiveClaim], command: String)] = []
+    var said: [Said] = []
     func add(_ sentences: [any Sentence], _ told: Told, _ figure: String, _ run: NaiveRun? = nil) throws {
       let claims = NaiveClaim.all(in: try JSON.reading(told.facts.json(claimedBy: sentences).utf8))
-      said.append((run ?? told.run, claims, "\(told.command) --figure \(figure)"))
+      said.append((run ?? told.run, claims, told.lists, "\(told.command) --figure \(figure)"))
     }
     let timeline = whole.facts.timeline
     for told in [whole, part] {
@@ -53,7 +56,7 @@ struct FigureTruthTests {
     var judged: [String: Int] = [:]
     var (tried, missed): ([String: Int], [String: Int]) = ([:], [:])
     for seed in Self.seeds {
-      for (run, claims, command) in try said(of: name, seed: seed) {
+      for (run, claims, lists, command) in try said(of: name, seed: seed) {
         for claim in claims {
           judged[claim.kind, default: 0] += 1
           guard let check = NaiveChecks.byKind[claim.kind], check(run, claim) else {
@@ -63,6 +66,8 @@ struct FigureTruthTests {
           if judged[claim.kind, default: 0] > 40 { continue }
           for key in claim.arguments.keys where !NaiveChecks.unjudged.contains("\(claim.kind).\(key)") {
             for altered in claim.alterations(of: key, nodes: run.nodes) where altered[key] != claim[key] {
+              // Two nodes may crash at one instant.
+              if lists.contains(where: { $0.kind == claim.kind && $0.arguments == altered.arguments }) { continue }
               tried["\(claim.kind).\(key)", default: 0] += 1
               if check(run, altered) { missed["\(claim.kind).\(key)", default: 0] += 1 }
             }

@@ -83,9 +83,10 @@ extension NaiveChecks {
       guard let node = claim["node"].text, let from = claim["from_us"].number, let to = claim["to_us"].number else {
         return false
       }
-      let roles = run.events("state", on: node).filter { from <= $0.time && $0.time < to }.map { $0.text("role") }
-      return run.events("restart", on: node).contains { $0.time == from } && !roles.isEmpty
-        && !roles.contains { ["follower", "candidate", "leader"].contains($0) }
+      let states = run.events("state", on: node).filter { from <= $0.time }
+      let done = states.first { ["follower", "candidate", "leader"].contains($0.text("role")) }?.time
+      return run.events("restart", on: node).contains { $0.time == from } && states.contains { $0.time < to }
+        && to == done ?? run.end
     },
     "last request succeeds": { run, claim in run.confirmations.last == claim["at_us"].number },
     "no request succeeds": { run, claim in
