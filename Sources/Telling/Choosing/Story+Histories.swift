@@ -14,8 +14,14 @@ extension Story {
       return FitsNoOrder(operation: operation)
     }
     if let split = writesApart() { return split }
-    if !facts.faults.isEmpty, let gap = facts.longestServiceGap { return ServesNobody(gap: gap) }
-    if let served = clientsServed() { return served }
+    if let served = clientsServed() {
+      guard !facts.faults.isEmpty, let gap = facts.longestServiceGap else { return served }
+      // A client that waits at one dead node, and is served by the next, has met no outage of the store.
+      let failed = served.fates.filter { fate in
+        fate.done == nil && fate.over.map { gap.from < $0 && fate.begun < gap.to } ?? false
+      }
+      return failed.isEmpty ? served : ServesNobody(gap: gap, failed: failed)
+    }
     return readMeetsWrite() ?? RequestsServed.of(facts)
   }
 

@@ -130,9 +130,14 @@ struct ServesNoMore: Headline {
   }
 }
 
-/// "No request succeeds for 412 ms."
+/// "No request succeeds for 412 ms; two are given up."
 struct ServesNobody: Headline {
   let gap: ServiceGap
+  /// The requests that wait in that time, and are given up; at least one.
+  let failed: [CommandFate]
 
-  func wordings(in words: Wording) -> [String] { ["No request succeeds for \(gap.length)"] }
+  func wordings(in words: Wording) -> [String] {
+    let lack = "No request succeeds for \(gap.length)"
+    return ["\(lack); \(Wording.word(failed.count)) \(failed.count == 1 ? "is" : "are") given up", lack]
+  }
 }
