@@ -100,7 +100,7 @@ struct CauseInPictureTests: SpaceTimeCases {
 
   @Test func `what an adversary holds back is drawn, and says so`() throws {
     for (_, scene, call) in try strips(of: "paxos-adversary") {
-      #expect(words(in: scene) { $0.kind == .label }.contains { $0.hasSuffix("held back") }, "\(call)")
+      #expect(words(in: scene) { $0.kind == .label }.contains { $0.contains(", held back") }, "\(call)")
       expectTruth(of: scene, call)
     }
   }

@@ -1,5 +1,6 @@
 import Diagrams
 import Facts
+import Scenarios
 import Scenes
 import Telling
 import Testing
@@ -84,7 +85,10 @@ struct OwnRunsWordsTests: SpaceTimeCases {
   }
 
   @Test func `a vote that is sent once more after a crash is not told as the first`() throws {
-    let facts = RunFacts(of: try run("spanner-failover", seed: 7), in: library)
+    // Without its read, whose remarks would take the room.
+    var scenario = try ScenarioCatalog.scenario(named: "spanner-failover")
+    scenario.events.removeLast()
+    let facts = RunFacts(of: try scenario.run(seed: 7), in: library)
     #expect(Caption(of: facts).callouts.contains { $0.text.plain.contains("again votes yes") })
   }
 

@@ -91,7 +91,8 @@ struct SpreadMap {
     let unused = idle.intersection(ground.shortcuts)
     if unused.count + (ground.jumps ?? 0) > 2 * SpreadMetrics.fewShortcuts, !unused.isEmpty {
       idle.subtract(unused)
-      leftOut.append("\(Wording.count(unused.count, "shortcut", digits: true)) in use that told nobody first")
+      let known = ground.hasAllLinks ? "" : " in use"
+      leftOut.append("\(Wording.count(unused.count, "shortcut", digits: true))\(known) that told nobody first")
     }
     let taken = chords.sorted { $0.key < $1.key }.map(\.value)
     idleLinks = idle.sorted().map { layout.way(from: $0.first, to: $0.second, size: size, beside: taken) }
