@@ -100,6 +100,11 @@ extension Wording {
     return time.text(within: Elapsed(microseconds: length.microseconds / 200))
   }
 
+  /// "3.155 s": the end of an exchange in a simulation, to the millisecond, as the axis beside such messages has it.
+  func exactInstant(_ time: Instant) -> String {
+    clock == nil && !isOfLogs && !isCutOut ? time.text(within: .milliseconds(1)) : instant(time)
+  }
+
   /// "950 ms" and "1200 ms", or "0.950 s" and "1.200 s": of a short simulation, in the unit of an axis.
   package func instant(_ time: Instant, inMilliseconds: Bool) -> String {
     guard clock == nil, !isOfLogs, time >= (inMilliseconds ? .seconds(1) : .zero), time < .seconds(10) else {

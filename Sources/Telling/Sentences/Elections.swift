@@ -219,7 +219,7 @@ struct Wins: RemarkOnMessage {
     }
     let ending = victory.lateVoter.map { ", before \(words.possessive($0)) \(words.vote.one) lands." } ?? "."
     // A time of day is long, and stands beside the remark or on the axis.
-    let when = words.clock == nil ? " at \(words.instant(victory.at))" : words.era("", victory.term)
+    let when = words.clock == nil ? " at \(words.exactInstant(victory.at))" : words.era("", victory.term)
     return say(opening, "\(name) \(words.lead.one)\(when)", ending)
   }
 

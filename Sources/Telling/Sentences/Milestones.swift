@@ -38,7 +38,7 @@ struct TakesStep: Headline, Remark {
     let last = alike.map(\.at).max() ?? milestone.at
     let verb = words.text(milestone.text).hasPrefix("is ") ? (one: "is", many: "are") : (one: "does", many: "do")
     return ", as \(others.count == 1 ? verb.one : verb.many) \(who)"
-      + (last > milestone.at ? " by \(words.instant(last))" : "")
+      + (last > milestone.at ? " by \(words.exactInstant(last))" : "")
   }
 }
 
