@@ -35,7 +35,9 @@ struct Story {
   func remarks(under headline: any Sentence) -> [Draft] {
     if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
     let all = allRemarks()
-    let ranked = (all.count > Self.remarkCount ? backing(headline, among: all) : all).enumerated().sorted {
+    // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
+    let picks = headline is LeaderDeposed || endOfLongestStandstill(of: headline) != nil
+    let ranked = (all.count > Self.remarkCount || picks ? backing(headline, among: all) : all).enumerated().sorted {
       let (left, right) = ($0.element, $1.element)
       return (right.backsHeadline ? 1 : 0, right.weight, $0.offset) < (
         left.backsHeadline ? 1 : 0, left.weight, $1.offset
@@ -50,11 +52,11 @@ struct Story {
     return inOrderOfEvents(withRest(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))
   }
 
-  /// The same remarks, with those marked that tell what the headline says: that which it is about, the fall and the victory that it
-  /// names, and the first cut that begins at one of its instants. The victory is added where it is one of too many to be told.
+  /// The same remarks, with those marked that tell what the headline says: that which it is about, the fall, the deposition and the victory that it
+  /// names or that ends its longest standstill, and the first cut that begins at one of its instants. The victory is added where it is one of too many to be told.
   private func backing(_ headline: any Sentence, among remarks: [Draft]) -> [Draft] {
     let (fall, focus) = ((headline as? LeaderFalls)?.fall, Self.focus(of: headline, among: remarks))
-    let victory = fall?.next.flatMap(remark(onVictoryOf:))
+    let victory = (fall?.next ?? endOfLongestStandstill(of: headline)).flatMap(remark(onVictoryOf:))
     let instants = fall == nil ? Set(headline.claims.flatMap(\.instants)) : []
     let cut = remarks.first { ($0.sentence is NetworkCut || $0.sentence is LeaderCut) && instants.contains($0.at) }
     func backs(_ draft: Draft) -> Bool {
@@ -62,6 +64,7 @@ struct Story {
       case let down as GoesDown where down.outage == fall?.outage: true
       case is Wins where draft.at == victory?.at: true
       case is NetworkCut, is LeaderCut: draft.at == cut?.at
+      case is StepsDownOnMessage where draft.at == (headline as? LeaderDeposed)?.leadership.stretch.to: true
       default: draft.at == focus && Self.focus(of: headline, among: [draft]) == focus
       }
     }
@@ -71,6 +74,14 @@ struct Story {
       draft.backsHeadline = backs(draft)
       return draft
     }
+  }
+
+  /// Of a headline that adds several standstills up: the lead that begins as the longest ends, if one does.
+  private func endOfLongestStandstill(of headline: any Sentence) -> Leadership? {
+    guard let stretches = (headline as? TimeWithoutWrites)?.standstills.map(\.stretch), stretches.count > 1,
+      let longest = stretches.max(by: { $0.length < $1.length })
+    else { return nil }
+    return facts.leaderships.first { $0.stretch.from == longest.to }
   }
 
   /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, attack, lie or broken rule that it is about.
