@@ -256,15 +256,10 @@ struct StoryForm {
     let edge = min(axes.positions[0], options.width - further - axes.positions[axes.positions.count - 1])
     let closest = zip(axes.positions, axes.positions.dropFirst()).map { $1 - $0 }.min()
     let room = min(closest.map { $0 - slack - 12 } ?? 200, 2 * (edge - 8))
-    // Whole names are worth a narrower gap.
-    let widest = names.map { canvas.width($0, size: Metrics.laneNameSize, weight: .semibold) }.max() ?? 0
-    let shown = canvas.names(
-      of: axes.lanes, in: story.timeline, size: Metrics.laneNameSize, width: widest <= room + 4 ? room + 4 : room)
+    let heads = LaneHeads(of: axes, in: story.timeline, room: room, most: 2 * (edge - 8), baseline: top + 16, canvas)
+    heads.draw(on: &canvas)
     for (index, (node, x)) in zip(axes.lanes, axes.positions).enumerated() {
       let name = names[index]
-      canvas.text(
-        shown[index], size: Metrics.laneNameSize, weight: .semibold, color: canvas.theme.ink, at: Point(x, top + 16),
-        anchor: .middle, Tag(.laneName, node: name))
       let title = LaneTitle(of: node, in: story)
       title?.draw(of: name, at: Point(x, top + 30), anchor: .middle, on: &canvas)
       let voters = LaneVoters(of: node, in: run)
