@@ -123,7 +123,7 @@ private struct PostMortemPage {
     var legend =
       Legend.entries([panel], on: canvas) + (waterfall?.clients ?? ClientRow(run, time)).legend
       + signs.legend(time, canvas.theme)
-    legend += panel.legendOfBriefLeads + panel.legendOfVotes + panel.legendOfQuickRestarts
+    legend += panel.legendOfBriefLeads + panel.legendOfVotes
     if let entry = (waterfall?.strip ?? strip).unprovenEntry(canvas.theme) { legend.append(entry) }
     if let entry = leftOut { legend.append(entry) }
     y = page.drawLegend(legend, from: y + 10, on: &canvas)

@@ -143,7 +143,7 @@ extension Panel {
     if style.isOfPostMortem, style.terms != .all, story.hasManyFaults { return wordsOfLostCanvass(theme) }
     let all = axes.lanes.compactMap { lanes[$0] }.flatMap { lane in
       lane.stretches.filter { $0.from > story.from && !axes.time.isFolded($0.from) }.compactMap {
-        story.isChronicle ? chronicled($0, on: lane, canvas) : happening($0, on: lane, theme)
+        story.isChronicle ? chronicled($0, on: lane, canvas) : happening($0, on: lane, canvas)
       }
     }
     return overwriting(theme) + absences(theme) + resignation(theme)
@@ -164,7 +164,7 @@ extension Panel {
     let extent = axes.time.position(stretch.from)...axes.time.position(stretch.to)
     guard stretch.condition == .up(.leader) else {
       guard stretch.condition.isDown || stretch.condition == .paused else { return nil }
-      var happening = happening(stretch, on: lane, theme)
+      var happening = happening(stretch, on: lane, canvas)
       happening?.startsAbove = true
       return happening
     }
@@ -375,7 +375,14 @@ extension Panel {
       && !story.hasFlappingLinks
   }
 
-  private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ theme: Theme) -> Happening? {
+  private func ribbon(_ lead: Lane.Stretch, on lane: Lane, says deed: String, _ canvas: Canvas) -> Bool {
+    let extent = axes.time.position(lead.from)...axes.time.position(lead.to)
+    guard let room = Intervals.longestGap(in: extent, without: taken(on: lane)) else { return false }
+    return word(in: lead, of: lane.node, .leader, room: room.upperBound - room.lowerBound, canvas).hasSuffix(deed)
+  }
+
+  private func happening(_ stretch: Lane.Stretch, on lane: Lane, _ canvas: Canvas) -> Happening? {
+    let theme = canvas.theme
     // What is only inferred has no instant for words to stand at, but for the ringed cross of a node.
     let isSilence = stretch.provenance != .logged && stretch.condition == .crashed && namesOutages
     guard stretch.provenance == .logged || isSilence, !stretch.isConcluded, !stretch.isUnproven else { return nil }
@@ -402,6 +409,7 @@ extension Panel {
       guard let lead, !(style.isOfPostMortem && !lead.term.isKnown), story.dialect.capabilities.hasVotes,
         !story.dialect.capabilities.has(.decree)
       else { return nil }
+      if ribbon(stretch, on: lane, says: self.deed(of: lead), canvas) { return nil }
       deed = (self.deed(of: lead), theme.append)
     case .up(.follower)
     where style.abdication.map { $0.lead.node == lane.node && $0.lead.stretch.to == stretch.from } ?? false:
@@ -411,7 +419,7 @@ extension Panel {
         story.bringsBack(call)
       else { return nil }
       deed = ("follows again", theme.ink)
-    case .up where lane.restarts.contains(stretch.from) && (style.terms == .none || saysReturn(at: stretch.from)):
+    case .up where hasRing(on: lane, at: stretch.from) && (style.terms == .none || saysReturn(at: stretch.from)):
       deed = ("is back", theme.ink)
     case .up
     where story.showsKeyMessages && story.facts.outages.count <= 2

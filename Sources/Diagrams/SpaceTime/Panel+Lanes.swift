@@ -115,13 +115,10 @@ extension Panel {
     let name = story.timeline.name(node)
     drawLine(
       node, from, to, width: 1.2, dash: [1.5, 4], round: true, Tag(.lane, node: name, style: "down"), on: &canvas)
-    // The ring of a quick restart would hide the cross, and so lies under it.
-    let isQuick = Self.isQuick(stretch, length: to - from)
-    if isQuick, style.isOfPostMortem, story.from < stretch.from, stretch.to < story.to {
+    if isQuick(stretch) {
       let tags = (Tag(.crash, node: name, style: stretch.provenance.word), Tag(.restart, node: name))
       return Self.drawQuickRestart(at: axes.point(along: from, across: axes.across(node)), tags, on: &canvas)
     }
-    if isQuick { drawRestart(after: stretch, node, to, on: &canvas) }
     if stretch.from > story.from, stretch.condition == .stopped {
       let square = Path.rect(Rect(center: axes.point(along: from, across: axes.across(node)), width: 10, height: 10))
       canvas.fill(square, style.paper, Tag(.halo), in: .mark)
@@ -134,33 +131,30 @@ extension Panel {
         width: stretch.provenance == .logged ? 2.4 : 1.8, halo: style.paper,
         isInferred: stretch.provenance != .logged, Tag(.crash, node: name, style: stretch.provenance.word), on: &canvas)
     }
-    if !isQuick { drawRestart(after: stretch, node, to, on: &canvas) }
+    drawRestart(after: stretch, node, to, on: &canvas)
   }
 
   private static let restartRadius = 5.0
 
-  private static func isQuick(_ stretch: Lane.Stretch, length: Double) -> Bool {
-    length < 2 * restartRadius && stretch.condition == .crashed && stretch.provenance == .logged
+  /// Whether it is a crash whose cross the ring of its restart would lie on: the two are one sign, unless a decision stands in that ring.
+  func isQuick(_ stretch: Lane.Stretch) -> Bool {
+    stretch.condition == .crashed && stretch.provenance == .logged && story.from < stretch.from && stretch.to < story.to
+      && axes.time.position(stretch.to) - axes.time.position(stretch.from) < 2 * Self.restartRadius
+      && !axes.time.isFolded(stretch.from) && !axes.time.isFolded(stretch.to)
+      && !marks.contains { $0.isInRing && $0.at == stretch.to }
   }
 
-  private static func drawQuickRestart(at centre: Point, _ tags: (cross: Tag, ring: Tag), on canvas: inout Canvas) {
+  /// Whether the node restarts at that instant, and has a sign for that alone.
+  func hasRing(on lane: Lane, at instant: Instant) -> Bool {
+    lane.restarts.contains(instant) && !lane.stretches.contains { $0.to == instant && isQuick($0) }
+  }
+
+  static func drawQuickRestart(at centre: Point, _ tags: (cross: Tag, ring: Tag), on canvas: inout Canvas) {
     let ring = Path.circle(centre, radius: 7.5)
     canvas.fill(ring, canvas.theme.paper, tags.ring, in: .mark)
     canvas.stroke(ring, canvas.theme.ink, width: 1.4, tags.ring, in: .mark)
     canvas.stroke(
       .cross(in: Rect(center: centre, width: 7, height: 7)), canvas.theme.fail, width: 2, tags.cross, in: .mark)
-  }
-
-  /// What a cross in a ring means; nothing without any.
-  var legendOfQuickRestarts: [Page.LegendEntry] {
-    let entry = Page.LegendEntry(words: "crash and quick restart", swatchWidth: 15) { canvas, point in
-      Self.drawQuickRestart(at: point + Point(7.5, 0), (Tag(.legend), Tag(.legend)), on: &canvas)
-    }
-    let occurs = lanes.values.flatMap(\.stretches).contains {
-      story.from < $0.from && $0.to < story.to
-        && Self.isQuick($0, length: axes.time.position($0.to) - axes.time.position($0.from))
-    }
-    return occurs ? [entry] : []
   }
 
   private func drawRestart(after stretch: Lane.Stretch, _ node: NodeID, _ along: Double, on canvas: inout Canvas) {
