@@ -277,8 +277,11 @@ extension Panel {
   private var hasFewLines: Bool { story.showsGist && arrows.count <= 22 }
 
   /// That a leader's routine does not reach a node that is down or cut off, the lane and the wall of an overview have said already.
+  /// Among many lanes with all their messages, so it is with whatever is sent to a node that is down.
   func isExpected(_ arrow: Arrow) -> Bool {
-    style.isOverview && [.append, .ok].contains(arrow.messageClass) && arrow.isDoomed
+    if style.isOverview, [.append, .ok].contains(arrow.messageClass), arrow.isDoomed { return true }
+    return arrow.fate == .lost(.down) && !arrow.isUnread && axes.orientation == .right && axes.lanes.count > 4
+      && !story.showsKeyMessages && decisive == nil
   }
 
   private func drawHead(_ layout: ArrowLayout, _ pen: Pen, on canvas: inout Canvas) {
@@ -288,7 +291,17 @@ extension Panel {
       .arrowHead, message: layout.arrow.message, node: story.timeline.name(layout.arrow.target),
       style: layout.arrow.messageClass.word)
     pen.drawHead(
-      at: layout.visible.end, along: direction * (1 / direction.length), paper: style.paper, tag, on: &canvas)
+      at: layout.visible.end, along: direction * (1 / direction.length), paper: style.paper,
+      isCased: liesOnAnotherHead(layout, within: pen.length), tag, on: &canvas)
+  }
+
+  /// Whether, in a plot with words, its tip is so near to that of a line that is drawn before it, as are those of a quorum.
+  private func liesOnAnotherHead(_ layout: ArrowLayout, within reach: Double) -> Bool {
+    func side(_ line: ArrowLayout) -> Bool { axes.across(line.flight.end - line.flight.start) > 0 }
+    return style.labels == .all
+      && arrows.lazy.prefix { $0.arrow != layout.arrow }.contains {
+        $0.reachesTarget && side($0) == side(layout) && ($0.visible.end - layout.visible.end).length < reach
+      }
   }
 
   func drawSelf(_ message: (message: Int, node: NodeID, at: Instant), on canvas: inout Canvas) {
@@ -313,10 +326,24 @@ extension Panel {
 
 extension Panel.Pen {
   /// Draws the head of a line that comes along the unit vector.
-  func drawHead(at tip: Point, along unit: Point, paper: Color, _ tag: Tag, on canvas: inout Canvas) {
+  ///
+  /// - Parameter isCased: whether a rim of paper sets it off from the heads below it.
+  func drawHead(
+    at tip: Point, along unit: Point, paper: Color, isCased: Bool = false, _ tag: Tag, on canvas: inout Canvas
+  ) {
     let normal = Point(-unit.y, unit.x)
     let back = tip - unit * length
     let wings = [back + normal * half, back - normal * half]
+    if isCased {
+      let shape = Path.polyline([wings[0], tip - unit, wings[1]], closed: false)
+      canvas.fill(shape, paper, Tag(.halo, style: "casing"), in: .head)
+      canvas.stroke(shape, paper, width: head == .open ? 3.2 : 2.2, Tag(.halo), in: .head)
+    }
+    // Dashes inside an open head would make a blot of it; and a casing has covered the end of the line.
+    if head == .open && !dash.isEmpty || isCased && head != .hollow {
+      let stem = Path.line(tip - unit * (length + 0.5), tip - unit * (head == .open ? width : length * 0.7))
+      canvas.stroke(stem, color, width: width, Tag(.decoration, style: "stem"), in: .head)
+    }
     switch head {
     case .filled:
       let notch = tip - unit * (length * 0.78)

@@ -134,7 +134,8 @@ struct RoundTicks {
       // One that waits is received later than its tick stands.
       let plain = ticked.contains { $0.wait > .zero } ? "arrived" : look.rawValue
       let fate = refused == 0 ? plain : refused == ticked.count ? "refused" : "lost or refused"
-      let more = look != .received && lines.contains(where: \.isLost) ? " more" : ""
+      let hasLike = lines.contains { $0.isLost && (self.look(of: $0) == .futile) == (look == .futile) }
+      let more = look != .received && hasLike ? " more" : ""
       return Page.LegendEntry(
         words: "\(refused == 0 ? what : "message") \(fate) (\(ticked.count)\(more))", swatchWidth: 14
       ) {
@@ -154,16 +155,27 @@ struct RoundTicks {
   private enum Look: String, CaseIterable {
     case received, lost
     case stopped = "stopped by the cut"
+    case futile = "sent to a node that is down"
   }
 
   private func look(of arrow: Arrow) -> Look {
-    !arrow.isLost ? .received : hasCrosses && arrow.fate == .lost(.partition) ? .stopped : .lost
+    switch arrow.fate {
+    case .lost(.partition) where hasCrosses: .stopped
+    case .lost(.down) where !arrow.isUnread: .futile
+    default: arrow.isLost ? .lost : .received
+    }
   }
 
   /// Returns what it covers.
   @discardableResult
   private static func draw(_ tick: Rect, as look: Look, _ tag: Tag, on canvas: inout Canvas) -> Rect {
     let layer: Canvas.Layer = tag.kind == .legend ? .mark : .band
+    // The lane has said that already: short and grey.
+    if look == .futile {
+      let short = Rect(minX: tick.minX + 0.3, minY: tick.minY + 1, maxX: tick.maxX - 0.3, maxY: tick.maxY - 1.5)
+      canvas.fill(.rect(short), canvas.theme.rule, tag, in: layer)
+      return short
+    }
     guard look == .stopped else {
       canvas.fill(.rect(tick), look == .lost ? canvas.theme.fail : canvas.theme.append.opacity(0.75), tag, in: layer)
       return tick

@@ -17,7 +17,7 @@ struct TrafficBars {
   /// that a gist spares.
   private var binned = 0
   private var folded = 0
-  private var spared = (all: 0, byChance: 0, offLanes: 0)
+  private var spared = (all: 0, byChance: 0, offLanes: 0, inOutages: 0)
   /// Whether any is known to be lost.
   private var hasLosses = false
   /// The largest counts.
@@ -65,12 +65,14 @@ struct TrafficBars {
         continue
       }
       let isByChance = sparesChance && arrow.isLostByChance
-      let isSpared = isByChance || story.isLostInOutage(arrow) || sparesReplies && !story.hasBar(for: arrow)
+      let isInOutage = story.isLostInOutage(arrow)
+      let isSpared = isByChance || isInOutage || sparesReplies && !story.hasBar(for: arrow)
       let node = story.laneOfBar(for: arrow)
       guard !isSpared, isCovered?(node, arrow.end) != true, let row = rows[Int(node.index)] else {
         spared.all += once
         if rows[Int(node.index)] == nil { spared.offLanes += once }
         if isByChance { spared.byChance += once }
+        if isInOutage, !story.isChronicle { spared.inOutages += once }
         continue
       }
       binned += once
@@ -193,8 +195,12 @@ struct TrafficBars {
     guard spared.all > 0 else { return [] }
     let chance = spared.byChance > 0 ? ", \(spared.byChance.formattedWithSeparators) of them lost by chance" : ""
     let what =
-      spared.all == 1
-      ? "message" : spared.offLanes == spared.all ? "to or from nodes without a lane" : "replies and others"
+      switch spared.all {
+      case 1: "message"
+      case spared.offLanes: "to or from nodes without a lane"
+      case spared.inOutages: "to nodes that are down"
+      default: "replies and others"
+      }
     return [
       Page.LegendEntry(words: "not in bars: \(spared.all.formattedWithSeparators) \(what)\(chance)", swatchWidth: -7) {
         _, _ in
@@ -218,9 +224,12 @@ extension DrawnRun {
     }
   }
 
-  /// In a chronicle, where the line of an outage has words in it.
+  /// In a chronicle, where the line of an outage has words in it; and among many lanes, where the bars of the dead would be the loudest.
   fileprivate func isLostInOutage(_ arrow: Arrow) -> Bool {
-    guard arrow.isLost, isChronicle else { return false }
+    guard isChronicle else {
+      return arrow.fate == .lost(.down) && !arrow.isUnread && sparesCrowds && facts.hasRoles && nodes.count > 4
+    }
+    guard arrow.isLost else { return false }
     let node = laneOfBar(for: arrow)
     return facts.outages.contains { $0.node == node && $0.stretch.holds(at: arrow.end) }
   }
