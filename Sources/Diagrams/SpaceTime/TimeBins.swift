@@ -11,7 +11,7 @@ struct TimeBins {
   /// By window of the axis: the numbers of its bars. None reaches into a fold.
   private let numbers: [Range<Int>]
 
-  /// - Parameter rhythm: of what is counted. A bar is made as long, up to a dozen pixels, so that not every other one is empty.
+  /// - Parameter rhythm: of what is counted. A bar is made as long, up to a dozen pixels, so that not every other one is empty; twice as long where a late round would leave a hole.
   /// - Parameter width: the least of a bar, in pixels.
   init(_ story: DrawnRun, _ time: TimeMap, rhythm: Elapsed? = nil, width: Double = 5) {
     let beat = Double(rhythm?.microseconds ?? 0) * time.scale * 0.98
@@ -26,6 +26,10 @@ struct TimeBins {
     if story.isChronicle, let period = rhythm?.microseconds, bin < 2 * period {
       let fits = Double(2 * period) * time.scale <= 12
       bin = fits ? 2 * period : TickStep.fitting(scale: time.scale, spacing: 1.2).microseconds
+    } else if story.sparesCrowds, let period = rhythm?.microseconds, (period..<2 * period).contains(bin),
+      Self.leavesHoles(bin, in: story)
+    {
+      bin = 2 * period
     }
     (length, self.time, window) = (Elapsed(microseconds: bin), time, story.window)
     slit = story.isChronicle ? 0.3 : 0
@@ -33,6 +37,17 @@ struct TimeBins {
       let first = ((window.from - story.from).microseconds + bin - 1) / bin
       let end = (window.to - story.from).microseconds / bin + (window.to == story.to ? 1 : 0)
       return Int(first)..<Int(max(first, end))
+    }
+  }
+
+  /// Whether bars of so many microseconds leave one empty between two rounds that reach a node in their rhythm. O(messages).
+  private static func leavesHoles(_ bin: Int64, in story: DrawnRun) -> Bool {
+    var last: [NodeID: Int64] = [:]
+    return story.arrows.contains { arrow in
+      guard arrow.messageClass == .append, arrow.fate == .received else { return false }
+      let arrival = (arrow.end - story.from).microseconds
+      guard let before = last.updateValue(arrival, forKey: arrow.target) else { return false }
+      return 2 * (arrival - before) < 3 * bin && arrival / bin - before / bin > 1
     }
   }
 
