@@ -9,6 +9,8 @@ struct FoldBand {
   let far: Double
   /// Whether its edges are straight instead of torn.
   var isFlat = false
+  /// Across the time axis: how far something else lies on it from its near end.
+  var takenUpTo: Double?
 
   /// Of the `words` the first that have room, or else the last.
   func draw(fill: Color, words: [String], on canvas: inout Canvas) {
@@ -25,11 +27,12 @@ struct FoldBand {
         canvas.stroke(.polyline(edge), canvas.theme.rule, width: 0.9, Tag(.fold, style: "edge"), in: .mark)
       }
     }
-    let room = axes.orientation == .down ? band.width : band.height
+    let free = axes.rect(along: fold.start, fold.end, across: max(takenUpTo ?? near, near), far)
+    let room = axes.orientation == .down ? free.width : free.height
     guard let text = words.first(where: { canvas.width($0, size: Metrics.smallSize) <= room - 12 }) ?? words.last else {
       return
     }
-    let centre = band.center
+    let centre = free.center
     let isDown = axes.orientation == .down
     canvas.text(
       text, size: Metrics.smallSize, color: canvas.theme.muted,

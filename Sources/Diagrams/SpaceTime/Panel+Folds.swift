@@ -7,10 +7,16 @@ import Timelines
 // Tears in time: a band with zigzag edges for quiet time, a flat band for repeats, always with what was left out.
 
 extension Panel {
-  func draw(_ fold: TimeMap.Fold, on canvas: inout Canvas) {
+  /// - Parameter boxes: what else stands on the plot; the words stay below a disc that is above the lanes.
+  func draw(_ fold: TimeMap.Fold, avoiding boxes: [Rect], on canvas: inout Canvas) {
     let (near, far) = foldBreadth
+    let middle = (fold.start + fold.end) / 2
+    let discs = boxes.filter {
+      axes.orientation == .right && $0.maxY < (axes.positions.first ?? near) - 10 && $0.minX < middle + 7
+        && middle - 7 < $0.maxX
+    }
     let fill = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
-    FoldBand(fold: fold, axes: axes, near: near, far: far, isFlat: isFlat(fold))
+    FoldBand(fold: fold, axes: axes, near: near, far: far, isFlat: isFlat(fold), takenUpTo: discs.map(\.maxY).max())
       .draw(fill: fill, words: wordsWithHeal(fold), on: &canvas)
   }
 

@@ -216,7 +216,7 @@ struct Panel {
     // Where steps cover each other, the one that a remark tells of is seen.
     func isOnTop(_ mark: MarkLayout) -> Bool { style.isOverview && mark.isMilestone && isTold(mark) }
     for mark in self.marks.filter({ !isOnTop($0) }) + self.marks.filter(isOnTop) { draw(mark, on: &canvas) }
-    for fold in axes.time.folds { draw(fold, on: &canvas) }
+    for fold in axes.time.folds { draw(fold, avoiding: marks, on: &canvas) }
     drawChurn(on: &canvas)
     return drawLabels(on: &canvas, avoiding: marks)
   }

@@ -136,7 +136,7 @@ private struct Pins {
     }
     let signed =
       panel.marks.first { $0.at == disc.at }?.node ?? panel.story.victor(at: disc.at)
-      ?? panel.story.subject(at: disc.at)
+      ?? panel.story.subject(at: disc.at, among: axes.lanes)
     guard let node = disc.node ?? signed, let lane = panel.lanes[node],
       isOutage && panel.story.isChronicle || !panel.story.isCutOrHeal(at: disc.at)
     else {
@@ -253,12 +253,14 @@ extension DrawnRun {
   /// Who begins to lead at an instant.
   func victor(at instant: Instant) -> NodeID? { facts.leaderships.first { $0.stretch.from == instant }?.node }
 
-  /// Among decisive messages, at whose lane a remark on all belongs: who goes down then, ends a lead, or has stood last and still does.
-  fileprivate func subject(at instant: Instant) -> NodeID? {
-    guard showsDecisive else { return nil }
+  /// At whose lane a remark on all belongs: a count of votes at who has stood last and still does; among decisive messages, others at who goes
+  /// down then or ends a lead.
+  fileprivate func subject(at instant: Instant, among lanes: [NodeID]) -> NodeID? {
     let isTally = caption.callouts.contains { $0.at == instant && $0.tellsTally }
     let candidacies = isTally ? facts.elections.filter { !$0.isWon }.flatMap(\.candidacies) : []
-    return candidacies.last { $0.start <= instant && instant <= $0.end ?? .never }?.node
+    let candidate = candidacies.last { lanes.contains($0.node) && $0.start <= instant && instant <= $0.end ?? .never }
+    guard showsDecisive else { return candidate?.node }
+    return candidate?.node
       ?? facts.outages.first { $0.stretch.from == instant }?.node
       ?? facts.leaderships.first { $0.stretch.to == instant }?.node
       ?? facts.membershipChanges.first { $0.at == instant }.flatMap {
