@@ -22,7 +22,7 @@ principles:
   isolation: "A leader cannot see a cut: it only misses the answers."
   pre-vote: It raises its term only once a majority would vote for it.
   candidacy: A new term gives every voter a new vote.
-  tie: "No vote is taken back: only the next timeout breaks the tie."
+  tie: "No vote is taken back: only the next timeout ends the deadlock."
   victory: A candidate counts its own vote. Nobody votes twice, so only one wins a term.
   overlap: A majority has left the old term, and takes no more entries from its leader.
   deposition: "Terms tell old leaders from new ones: the higher one wins."
