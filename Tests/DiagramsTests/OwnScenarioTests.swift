@@ -44,7 +44,7 @@ struct OwnScenarioTests: SpaceTimeCases {
     for seed in 0..<UInt64(40) {
       let run = try minorityCut(seed: seed)
       let scene = try scene(run)
-      guard scene.title.contains("higher term deposes"), !runsDown(scene) else { continue }
+      guard scene.title.contains("deposes"), !runsDown(scene) else { continue }
       told += 1
       let lead = RunFacts(of: run, in: library).leaderships[0]
       let cause = run.events.first { $0.kind == .receive && $0.node == lead.node && $0.time == lead.stretch.to }

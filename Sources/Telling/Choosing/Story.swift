@@ -36,7 +36,7 @@ struct Story {
     if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
     let all = allRemarks()
     // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
-    let picks = headline is LeaderDeposed || endOfLongestStandstill(of: headline) != nil
+    let picks = Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil
     let ranked = (all.count > Self.remarkCount || picks ? backing(headline, among: all) : all).enumerated().sorted {
       let (left, right) = ($0.element, $1.element)
       return (right.backsHeadline ? 1 : 0, right.weight, $0.offset) < (
@@ -57,6 +57,7 @@ struct Story {
   private func backing(_ headline: any Sentence, among remarks: [Draft]) -> [Draft] {
     let (fall, focus) = ((headline as? LeaderFalls)?.fall, Self.focus(of: headline, among: remarks))
     let victory = (fall?.next ?? endOfLongestStandstill(of: headline)).flatMap(remark(onVictoryOf:))
+    let deposed = Self.deposed(in: headline)
     let instants = fall == nil ? Set(headline.claims.flatMap(\.instants)) : []
     let cut = remarks.first { ($0.sentence is NetworkCut || $0.sentence is LeaderCut) && instants.contains($0.at) }
     func backs(_ draft: Draft) -> Bool {
@@ -64,7 +65,7 @@ struct Story {
       case let down as GoesDown where down.outage == fall?.outage: true
       case is Wins where draft.at == victory?.at: true
       case is NetworkCut, is LeaderCut: draft.at == cut?.at
-      case is StepsDownOnMessage where draft.at == (headline as? LeaderDeposed)?.leadership.stretch.to: true
+      case _ where draft.at == deposed?.stretch.to && draft.node == deposed?.node: true
       default: draft.at == focus && Self.focus(of: headline, among: [draft]) == focus
       }
     }
@@ -74,6 +75,10 @@ struct Story {
       draft.backsHeadline = backs(draft)
       return draft
     }
+  }
+
+  private static func deposed(in headline: any Sentence) -> Leadership? {
+    (headline as? LeaderDeposed)?.leadership ?? (headline as? NodeReturns)?.returning.deposed
   }
 
   /// Of a headline that adds several standstills up: the lead that begins as the longest ends, if one does.
