@@ -176,7 +176,7 @@ extension RunFacts {
   package var keepsLog: Bool { dialect.capabilities.has(.log) || dialect.capabilities.has(.slots) }
 
   /// Whether it is of a simulated run in which the same nodes keep one log under a leader.
-  fileprivate var hasOneLog: Bool {
+  package var hasOneLog: Bool {
     !isImported && shown == nil && !header.isOrder && nodes.count <= 12
       && keepsLog && !dialect.capabilities.has(.decree)
       && timeline.groups.isEmpty

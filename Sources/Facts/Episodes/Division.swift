@@ -75,10 +75,12 @@ extension Episodes {
 
   /// The cut that leaves `node` without a majority at `time`, whoever else is down.
   package func division(isolating node: NodeID, at time: Instant) -> Division? {
-    divisions.first { division in
-      guard division.cut.stretch.holds(at: time), !division.cut.oneWay else { return false }
-      return !isMajority(facts.nodeIDs.filter { !division.cut.separates(node, from: $0) }, for: node, at: time)
-    }
+    divisions.first { isolates($0.cut, node, at: time) }
+  }
+
+  private func isolates(_ cut: Cut, _ node: NodeID, at time: Instant) -> Bool {
+    cut.stretch.holds(at: time) && !cut.oneWay
+      && !isMajority(facts.nodeIDs.filter { !cut.separates(node, from: $0) }, for: node, at: time)
   }
 
   /// The cut that keeps `node` from a majority or from hearing `leader` at `time`.
@@ -101,6 +103,9 @@ extension Episodes {
         && (cut.separates(culprit, from: leader.node) || cut.separates(leader.node, from: culprit))
     }
     guard let cut else { return nil }
+    // A leader that the cut has left without a majority is the one that comes back.
+    let lastOfCut = cut.stretch.to - .microseconds(1)
+    if !facts.isImported, leader.stretch.holds(at: lastOfCut), isolates(cut, leader.node, at: lastOfCut) { return nil }
     let stood = facts.elections.contains { election in
       (message.term.isKnown ? election.term == message.term : election.term > leader.term)
         && election.candidacies.contains { $0.node == culprit && cut.stretch.covers($0.start) }
