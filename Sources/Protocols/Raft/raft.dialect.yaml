@@ -24,7 +24,7 @@ principles:
   candidacy: A new term gives every voter a new vote.
   tie: "No vote is taken back: only the next timeout ends the deadlock."
   victory: A candidate counts its own vote. Nobody votes twice, so only one wins a term.
-  overlap: A majority has left the old term, and takes no more entries from its leader.
+  overlap: A majority is in a higher term, and takes no more entries from the old leader.
   deposition: "Terms tell old leaders from new ones: the higher one wins."
   resignation: A leader checks now and then that a majority still answers.
   succession: A follower stands when its election timer runs out without a heartbeat.

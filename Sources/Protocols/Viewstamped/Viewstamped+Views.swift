@@ -98,6 +98,7 @@ extension Viewstamped {
     else { return }
     becomeNormal(in: latest, with: state, Cause("has recovered"), &turn)
     let entries = state.entries.count == 1 ? "1 entry" : "\(state.entries.count) entries"
-    turn.recordMilestone("recovered", "recovers without a disk: \(entries) from the primary")
+    let log = state.entries.isEmpty ? "the log is still empty" : "\(entries) from the primary"
+    turn.recordMilestone("recovered", "recovers without a disk: \(log)")
   }
 }

@@ -62,7 +62,7 @@ principles:
   fall: "Followers are not told: they only miss its pings."
   isolation: "A leader cannot see a cut: it only misses the answers."
   victory: Writes still wait until a majority has taken the new leader’s history.
-  overlap: A majority has left the old epoch, and takes nothing more from its leader.
+  overlap: A majority is in a higher epoch, and takes nothing more from the old leader.
   resignation: A leader gives up when no majority has answered within its timeout.
   succession: The others look for the most recent history, and its node begins a new epoch.
   tolerance: "A majority is enough: nobody waits for the others."
