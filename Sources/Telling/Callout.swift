@@ -16,6 +16,8 @@ public struct Callout: Hashable, Sendable {
   public var weight: Int
   /// In a run of which more could be told than is: whether it tells what the headline says.
   package var backsHeadline = false
+  /// Whether it tells of commands that are routine in a run about incidents: a picture does not go out of its way for it.
+  package var isRoutine = false
   /// Whether it tells how a run began whose story is what a later fault did: a picture with little room can do without it.
   public var setsScene = false
   /// Whether it tells what follows when all that the headline says has happened: a picture may end before it.
@@ -62,6 +64,7 @@ public struct Callout: Hashable, Sendable {
     let text = words.opened(draft.sentence.told(in: words)).clipped(to: limit)
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
     (backsHeadline, tellsSending) = (draft.backsHeadline, draft.sentence is Sends)
+    isRoutine = draft.isRoutine
     standsForOthers = (draft.sentence as? TakesStep)?.alike.isEmpty == false
     isAuthors = draft.sentence is AuthorNotes || draft.sentence is MoreNotes
     cause =

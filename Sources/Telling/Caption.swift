@@ -20,6 +20,10 @@ public struct Caption: Hashable, Sendable {
   public var focus: Instant?
   /// Whether the run is told fault by fault, and no message of it.
   package var isChronicle = false
+  /// Whether it is of a simulated log with a few faults and a few commands at most.
+  package var isAboutIncidents = false
+  /// The numbers of the requests of such a run on which no incident bears.
+  package var routineRequests: Set<Int> = []
 
   /// Says nothing.
   public init() {}
@@ -34,6 +38,7 @@ public struct Caption: Hashable, Sendable {
     headline = words.opened(lesson.text)
     focus = Story.focus(of: lesson.sentence, among: remarks)
     isChronicle = story.episodes.chronicle != nil
+    (isAboutIncidents, routineRequests) = isChronicle ? (false, []) : (story.isAboutIncidents, story.routineRequests)
     let names = story.facts.sharedName.map(words.told)
     func told(_ summary: Summary) -> String {
       var text = words.opened(summary.told(in: words))

@@ -124,6 +124,8 @@ enum Weight {
   static let lessForCommonRetry = 30
   /// Where no leader fell and nothing was cut, commitments are the story.
   static func commitment(isNews: Bool, isLast: Bool) -> Int { isNews ? 72 : isLast ? 64 : 41 }
+  /// Less than any fault and its end.
+  static let routineCommand = 21
   static func moreCommitments(isNews: Bool) -> Int { isNews ? 70 : 40 }
 
   // Faults.
@@ -155,6 +157,9 @@ enum Weight {
   /// How it all began matters less where more happened later.
   static func victory(endsGap: Bool, isPrelude: Bool) -> Int { endsGap ? 78 : isPrelude ? 54 : 74 }
   static let takeover = 77
+  /// Of a few takeovers each is told, with what has ended the lead before it.
+  static let succession = 73
+  static let deposition = 71
   static let standsCutOff = 68
   static let splitVote = 66
   static let moreAttempts = 58

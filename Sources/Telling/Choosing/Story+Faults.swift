@@ -60,7 +60,10 @@ extension Story {
       told = (leader, facts.message(message))
     }
     if let (leader, message) = told {
-      let news = HealedWithNews(cut: cut, leader: leader, message: message, isReplaced: isReplaced)
+      let pause = facts.outages.first {
+        $0.kind == .pause && $0.node == leader.node && $0.stretch.to == leader.stretch.to
+      }
+      let news = HealedWithNews(cut: cut, leader: leader, message: message, isReplaced: isReplaced, pause: pause)
       return [Draft(news, at: leader.stretch.to, node: leader.node, weight)]
     }
     if facts.cuts.count == 1, !facts.isImported, let lesson = preVote() as? DeposesNobody, let leader = division.leader,

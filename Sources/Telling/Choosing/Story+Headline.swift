@@ -21,7 +21,9 @@ extension Story {
       if isOfDecree, !lesson.isOfDecrees { continue }
       // The gravest lessons may have been about nodes that are left out.
       if lesson == .spread, let own = outcomeOfShown(), let title = own.title(in: words) { return (own, title) }
-      if let sentence = sentence(of: lesson), isOfShown(sentence), let title = sentence.title(in: words) {
+      if let sentence = sentence(of: lesson).map(orCostOfAll), isOfShown(sentence),
+        let title = sentence.title(in: words)
+      {
         return (sentence, title)
       }
     }
@@ -116,7 +118,7 @@ extension Story {
     return timeWithoutWrites(standstills, triggers)
   }
 
-  private func timeWithoutWrites(_ standstills: [Stretch], _ triggers: [Trigger]) -> TimeWithoutWrites {
+  func timeWithoutWrites(_ standstills: [Stretch], _ triggers: [Trigger]) -> TimeWithoutWrites {
     TimeWithoutWrites(
       standstills: standstills.map { Vacancy($0, isOfWrites: true) }, triggers: triggers,
       areAllFaults: triggers.reduce(0) { $0 + $1.outages.count } == facts.outages.count
@@ -135,7 +137,9 @@ extension Story {
       return NothingCommitted(requests: Count("requests", facts.requests.count))
     }
     let standstills = facts.unwritable.filter { !$0.isStartUp }
-    if majority.isKnown, !begun.isEmpty, !standstills.isEmpty {
+    if majority.isKnown, !standstills.isEmpty,
+      !begun.isEmpty || isAboutIncidents && Set(facts.cuts.map(\.sides)).count > 1
+    {
       return timeWithoutWrites(standstills, facts.triggers(of: standstills))
     }
     return SeveralTroubles(

@@ -50,7 +50,18 @@ extension Story {
     let elected = facts.leaderships.first {
       $0.node == overlap.leaders.last && $0.stretch.from == overlap.stretch.from && !$0.stretch.isEarlier
     }
-    return StillLeads(overlap: overlap, elected: elected)
+    return elected.flatMap { replacement(by: $0, after: overlap) } ?? StillLeads(overlap: overlap, elected: elected)
+  }
+
+  /// Where a leader is cut off for ten times as long as it overlaps with a successor that stands during the cut and wins after
+  /// the heal: the cut is the lesson then.
+  private func replacement(by new: Leadership, after overlap: Overlap) -> RivalElected? {
+    guard isAboutIncidents, let stood = facts.elections.first(where: { $0.term == new.term })?.start,
+      let division = episodes.divisions.first(where: { $0.cut.stretch.holds(at: stood) && !$0.reachesMajority }),
+      let old = division.leader, old.node == overlap.leaders[0],
+      division.cut.stretch.length > overlap.stretch.length * 10
+    else { return nil }
+    return RivalElected(old: old, new: new, cut: division.cut)
   }
 
   /// No node reached a majority, whoever held itself to be the leader.

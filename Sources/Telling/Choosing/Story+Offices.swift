@@ -30,6 +30,12 @@ extension Story {
       )
     }
     if let gap {
+      // However long the run is, a gap of a moment is no lesson beside a long time without a majority.
+      if isAboutIncidents, let weakness = facts.anyWeakness,
+        weakness.stretches.contains(where: { $0.length > gap.length * 10 })
+      {
+        return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
+      }
       let fall = episodes.falls.first { $0.outage.stretch.from == gap.from && $0.next != nil }
       if let awaited = officeAwaitsReturn(in: gap) { return awaited }
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }

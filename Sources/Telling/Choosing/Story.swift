@@ -34,9 +34,11 @@ struct Story {
   /// their events.
   func remarks(under headline: any Sentence) -> [Draft] {
     if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
-    let all = allRemarks()
+    let all = weighedByIncidents(allRemarks())
     // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
-    let picks = Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil
+    let picks =
+      Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil
+      || isAboutIncidents && facts.faults.count > 1
     let ranked = (all.count > Self.remarkCount || picks ? backing(headline, among: all) : all).enumerated().sorted {
       let (left, right) = ($0.element, $1.element)
       return (right.backsHeadline ? 1 : 0, right.weight, $0.offset) < (
@@ -52,18 +54,20 @@ struct Story {
     return inOrderOfEvents(withRest(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))
   }
 
-  /// The same remarks, with those marked that tell what the headline says: that which it is about, the fall, the deposition and the victory that it
+  /// The same remarks, with those marked that tell what the headline says: that which it is about, the falls, the deposition and the victory that it
   /// names or that ends its longest standstill, and the first cut that begins at one of its instants. The victory is added where it is one of too many to be told.
   private func backing(_ headline: any Sentence, among remarks: [Draft]) -> [Draft] {
     let (fall, focus) = ((headline as? LeaderFalls)?.fall, Self.focus(of: headline, among: remarks))
-    let victory = (fall?.next ?? endOfLongestStandstill(of: headline)).flatMap(remark(onVictoryOf:))
+    let victory = (successor(in: headline) ?? endOfLongestStandstill(of: headline)).flatMap(remark(onVictoryOf:))
+    let outages = (isAboutIncidents ? headline as? LeadsOn : nil)?.outages ?? [fall?.outage].compactMap(\.self)
     let deposed = Self.deposed(in: headline)
     let instants = fall == nil ? Set(headline.claims.flatMap(\.instants)) : []
     let cut = remarks.first { ($0.sentence is NetworkCut || $0.sentence is LeaderCut) && instants.contains($0.at) }
     func backs(_ draft: Draft) -> Bool {
       switch draft.sentence {
-      case let down as GoesDown where down.outage == fall?.outage: true
+      case let down as GoesDown where outages.contains(down.outage): true
       case is Wins where draft.at == victory?.at: true
+      case is TakesOffice where draft.at == (headline as? OfficeShared)?.shared.stretch.from: true
       case is NetworkCut, is LeaderCut: draft.at == cut?.at
       case _ where draft.at == deposed?.stretch.to && draft.node == deposed?.node: true
       default: draft.at == focus && Self.focus(of: headline, among: [draft]) == focus
@@ -112,6 +116,7 @@ struct Story {
     if let cut = (remark.sentence as? NetworkCut)?.cut, remark.at == .zero, !facts.isImported {
       return !cut.isComplete(among: facts.nodes.count)
     }
+    if isOfColdStart(remark, under: headline) { return true }
     if headline is OneElection || headline is ElectedWithoutOne || headline is ElectedDespiteLosses { return false }
     let fault =
       [facts.cuts.first?.stretch.from, facts.outages.first?.stretch.from].compactMap { $0 }.min()
@@ -186,6 +191,8 @@ struct Draft {
   var weight: Int
   /// Of more remarks than are told: whether it is one of those that tell what the headline says.
   var backsHeadline = false
+  /// Whether it tells only of commands on which no incident bears.
+  var isRoutine = false
 
   init(_ sentence: any Remark, at: Instant, node: NodeID? = nil, _ weight: Int) {
     self.at = at

@@ -81,12 +81,15 @@ struct HealedWithNews: Remark {
   let message: Message
   /// Whether another cut began as this one ended: then nothing was healed.
   var isReplaced = false
+  /// The pause from which the leader wakes to the news: then the heal does not say when it steps down.
+  var pause: Outage?
 
   func told(in words: Wording) -> Prose {
     let since = Stretch(cut.stretch.finish, leader.stretch.finish)
     let news = words.carrying(message, to: leader.node, at: leader.stretch.to)
     let name = words.name(leader.node)
     if isReplaced { return say("The cut has given way to another. ", news, ", and \(name) steps down.") }
+    if pause != nil { return say("\(news). \(name) wakes, and ", "steps down", ".") }
     if since.length == .zero { return say("", words.healed(cut), " \(news), and \(name) steps down.") }
     let apparent = cut.provenance == .logged ? "" : "apparent "
     let when = Wording.capitalised("\(Wording.delay(since)) after the \(apparent)heal")

@@ -90,7 +90,7 @@ struct RivalElected: Headline {
   func wordings(in words: Wording) -> [String] {
     let (one, other) = (words.name(old.node), words.name(new.node))
     let isLogged = cut.provenance == .logged
-    if old.stretch.to > new.stretch.from {
+    if old.stretch.to > new.stretch.from, !isLogged || cut.stretch.to >= new.stretch.from {
       let cut = isLogged ? "cut off" : "apparently cut off"
       return [
         "\(one), \(cut), still believes it \(words.lead.one) while \(other) is elected",

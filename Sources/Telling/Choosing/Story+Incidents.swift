@@ -1,0 +1,109 @@
+import Dialects
+import Facts
+import Timelines
+
+// A simulated log with a few faults is about those and about who leads after them, whatever else its clients ask for meanwhile.
+
+extension Story {
+  /// Whether it is such a run, told whole, in which no rule is broken, no disk or clock fails and clients ask for a few commands at most.
+  var isAboutIncidents: Bool {
+    run.isWhole && facts.hasOneLog && (1...7).contains(facts.faults.count)
+      && facts.violations.isEmpty && facts.liars.isEmpty && facts.diskFaults.isEmpty && facts.clocks.isEmpty
+      && facts.hasFixedVoters
+      && !facts.hasSteadyClients
+      && facts.requests.count <= 24
+  }
+
+  /// A command is far from an incident where so many like it could be committed in between, one after the other.
+  private static let farInCommands: Int64 = 10
+
+  /// The numbers of the requests that would have gone the same way without any fault: committed at once by the node that was asked,
+  /// during no cut, and far from every fault and takeover. Under a leader that only leads on, an outage counts as a cut does, and one
+  /// command at least is left to show it.
+  var routineRequests: Set<Int> {
+    // A read is told by the writes before it.
+    guard isAboutIncidents, !facts.requests.contains(where: facts.isRead) else { return [] }
+    let leadsOn = facts.leaderships.count == 1 && milestone() == nil
+    let troubles = (leadsOn ? facts.faults : facts.cuts.map(\.stretch)) + facts.overlaps.map(\.stretch)
+    let edges =
+      facts.faults.flatMap { $0.isOpen ? [$0.from] : [$0.from, $0.to] }
+      + facts.leaderships.dropFirst().map(\.stretch.from)
+    func distance(of command: Command) -> Elapsed {
+      edges.map { max(command.request.at - $0, $0 - command.commitment.at) }.min() ?? .zero
+    }
+    let routine = episodes.commands.filter { command in
+      let (request, commitment) = (command.request, command.commitment)
+      return request.attempts.count == 1 && request.attempts[0].node == commitment.node
+        && !troubles.contains { $0.holds(at: commitment.at) }
+        && distance(of: command) > command.length * Self.farInCommands
+    }.sorted { distance(of: $0) < distance(of: $1) }
+    return Set(routine.dropFirst(leadsOn && routine.count == episodes.commands.count ? 1 : 0).map(\.request.number))
+  }
+
+  /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or only counts elections: then
+  /// for how long writes stop in all.
+  func orCostOfAll(_ headline: any Headline) -> any Headline {
+    guard isAboutIncidents, majority.isKnown, words.dialect.capabilities.hasVotes else { return headline }
+    let all = facts.unwritable.filter { !$0.isStartUp }
+    let caused = all.filter { $0.from >= firstFault }
+    let own = successor(in: headline).flatMap { next in caused.last { $0.from <= next.stretch.from } }
+    guard let told = headline is ElectionsCounted ? .zero : own?.length,
+      caused.reduce(Elapsed.zero, { $0 + $1.length }) * 2 > told * 3
+    else { return headline }
+    return timeWithoutWrites(all, facts.triggers(of: all))
+  }
+
+  /// The lead that a headline says to begin after a fault.
+  func successor(in headline: any Sentence) -> Leadership? {
+    (headline as? LeaderFalls)?.fall.next ?? (headline as? RivalElected)?.new ?? (headline as? StillLeads)?.elected
+  }
+
+  private var firstFault: Instant { facts.faults.map(\.from).min() ?? .never }
+
+  /// Whether a remark tells how the first leader came about, however contested that was, under a headline about what faults do later. A
+  /// rival that has stood by then and wins next belongs to that.
+  func isOfColdStart(_ remark: Draft, under headline: any Sentence) -> Bool {
+    guard isAboutIncidents, successor(in: headline) != nil || headline is LeadsOn || headline is TimeWithoutWrites,
+      let first = facts.leaderships.first
+    else { return false }
+    let terms = facts.elections.filter { $0.start <= first.stretch.from }.map(\.term)
+    let end = facts.leaderships.last { terms.contains($0.term) }?.stretch.from ?? .zero
+    return remark.at <= end && end < firstFault && facts.elections.count(where: { $0.start <= end }) <= 3
+      && !remark.backsHeadline && !(remark.sentence is AuthorNotes)
+  }
+
+  /// The same remarks, with those on routine commands marked and weighing little, and each of a few takeovers weighing as much as
+  /// a fault: its victory, and the message that has deposed a leader which could still commit.
+  func weighedByIncidents(_ drafts: [Draft]) -> [Draft] {
+    guard isAboutIncidents else { return drafts }
+    let routine = routineRequests
+    let successors = facts.leaderships.count <= 4 ? facts.leaderships.dropFirst() : []
+    // A weighty remark on two leaders tells of the second one already.
+    let told = drafts.filter { $0.sentence is SeveralLead && $0.weight >= Weight.deposition }.map(\.at)
+    return drafts.map { draft in
+      var draft = draft
+      if let commands = Self.commands(of: draft.sentence), commands.allSatisfy({ routine.contains($0.request.number) })
+      {
+        (draft.isRoutine, draft.weight) = (true, min(draft.weight, Weight.routineCommand))
+      } else if draft.sentence is Wins, successors.contains(where: { $0.stretch.from == draft.at }),
+        !told.contains(draft.at)
+      {
+        draft.weight = max(draft.weight, Weight.succession)
+      } else if let old = (draft.sentence as? StepsDownOnMessage)?.leadership, old.staleFrom == nil,
+        successors.contains(where: { $0.stretch.from > old.stretch.to })
+      {
+        draft.weight = max(draft.weight, Weight.deposition)
+      }
+      return draft
+    }
+  }
+
+  private static func commands(of remark: any Remark) -> [Command]? {
+    switch remark {
+    case let remark as CommandCommitted: [remark.command]
+    case let remark as CommandArrives: [remark.command]
+    case let remark as MoreCommitted: remark.commands
+    default: nil
+    }
+  }
+}
