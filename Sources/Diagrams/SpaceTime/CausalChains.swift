@@ -397,7 +397,9 @@ private struct Choice {
 extension DrawnRun {
   /// The remarks by which messages are chosen, whether a picture prints them or not.
   var told: [Callout] {
-    caption.callouts.filter { contains($0.at) && !$0.setsScene && $0.node.map(nodes.contains) != false }
+    caption.callouts.filter {
+      contains($0.at) && !$0.setsScene && !$0.isRoutine && $0.node.map(nodes.contains) != false
+    }
   }
 
   /// "mainly what B hears".

@@ -22,7 +22,10 @@ extension DrawnRun {
   }
 
   /// When a message is over for its exchange, which does not wait for a target that is paused or stalled.
-  func close(of arrow: Arrow) -> Instant { arrow.wait > typicalLatency * 8 ? arrow.landing : arrow.end }
+  func close(of arrow: Arrow) -> Instant {
+    let patience: Int64 = caption.isAboutIncidents && isKeptWaiting(arrow) ? 3 : 8
+    return arrow.wait > typicalLatency * patience ? arrow.landing : arrow.end
+  }
 
   /// Whether its sender enters a later term in the instant in which it leaves, so that it comes out of the pill of that.
   func leavesLaterTerm(_ arrow: Arrow) -> Bool {
@@ -70,13 +73,25 @@ extension DrawnRun {
   /// The run from shortly before what it is about: its first request or fault, or the round of its first leader that is under way then.
   var withoutPrelude: DrawnRun {
     guard let victory = endOfPrelude, endOfSamples == nil else { return self }
-    let told = caption.callouts.first { $0.at > victory && !isRepeatedAfterFault($0) }?.at
-    let trigger = [firstFault, facts.requests.first?.at, told].compactMap { $0 }.min() ?? to
+    // Commands that are done by the first fault have no part in the takeover that it brings about.
+    let done = isAboutTakeover ? commandsDone(by: firstFault ?? .zero) : victory
+    let told = caption.callouts.first { $0.at > max(victory, done) && !$0.isRoutine && !isRepeatedAfterFault($0) }?.at
+    let asked = tellingRequests.first { !isAboutTakeover || $0.at > done }?.at
+    let trigger = [firstFault, asked, told].compactMap { $0 }.min() ?? to
     let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
-    let isAsked = trigger == facts.requests.first?.at
+    let isAsked = trigger == asked
     let first = round.flatMap { isAsked || $0.start <= victory ? nil : $0.start } ?? trigger
     let start = first - Elapsed(microseconds: typicalLatency.microseconds * 2 / 3)
     return victory < start && start < to ? part(from: start, to: to) : self
+  }
+
+  /// When the last command before an instant is answered; zero where one is still under way then, or something else is told before it.
+  private func commandsDone(by instant: Instant) -> Instant {
+    let answers = facts.requests.filter { $0.at <= instant }.map { $0.succeeded ? $0.answered?.at ?? .never : .never }
+    guard let last = answers.max(), last < instant - typicalLatency,
+      caption.callouts.allSatisfy({ $0.at > last || $0.setsScene || answers.contains($0.at) })
+    else { return .zero }
+    return last
   }
 
   /// Whether it tells of a step before the first fault that another node takes again after that.
@@ -92,12 +107,12 @@ extension DrawnRun {
   var withoutEpilogue: DrawnRun {
     if let end = endOfSamples { return part(from: from, to: end) }
     let faults = facts.faults.map { $0.isOpen ? $0.from : $0.to }
-    let requests = facts.requests.flatMap { $0.attempts + [$0.answered].compactMap { $0 } }.map(\.at)
-    guard let told = caption.callouts.last(where: { !$0.isAftermath })?.at else { return self }
+    let telling = caption.callouts.filter { !$0.isRoutine }
+    guard let told = telling.last(where: { !$0.isAftermath })?.at else { return self }
     let isOver =
-      caption.callouts.last?.isAftermath == true && facts.cuts.isEmpty
+      telling.last?.isAftermath == true && facts.cuts.isEmpty
       && facts.outages.allSatisfy { $0.stretch.from < told }
-    let last = isOver ? told : (faults + requests).reduce(told, max)
+    let last = isOver ? told : (faults + instantsOfTellingRequests).reduce(told, max)
     let exchanges = Gist(of: self).exchanges
     let end =
       exchanges.filter { $0.from <= last }.reduce(last) { max($0, $1.to) }
@@ -122,7 +137,7 @@ extension DrawnRun {
 
   /// For a legend: "the first 205 ms", "the last 1.2 s", where it is a part without them.
   func endsLeftOut(of whole: DrawnRun) -> [String] {
-    startLeftOut(of: whole) + (to < whole.to ? ["the last \(whole.to - to)"] : [])
+    startLeftOut(of: whole) + (to < whole.to ? ["the last \(whole.to - to)"] : []) + routineCommands { !contains($0) }
   }
 
   func startLeftOut(of whole: DrawnRun) -> [String] { from > whole.from ? ["the first \(from - whole.from)"] : [] }

@@ -57,6 +57,8 @@ struct DrawnRun {
   var chosen: [Arrow]?
   /// Whether it is the part of a run that an ``Abdication`` fills, so that this needs no enlargement.
   var framesAbdication = false
+  /// Where its overview ends in a tear: from when on nothing but routine follows.
+  var lastTear: Instant?
   var showsKeyMessages: Bool { showsGist || showsChains }
   /// Where its picture has a wall for a cut of some links.
   var severance: Severance?

@@ -2,7 +2,7 @@ import Facts
 import Scenes
 import Timelines
 
-/// A cut of a chronicle that no wall can show, since messages pass it one way or its sides do not stand together: a box round the lanes of
+/// A cut that no wall can show, since messages pass it one way or its sides do not stand together: a box round the lanes of
 /// its smaller side, for as long as it lasts.
 struct Enclosure {
   let cut: Cut
@@ -51,12 +51,20 @@ struct Enclosure {
   func boxes(on axes: Axes, in story: DrawnRun) -> [Rect] {
     let from = axes.time.position(max(cut.stretch.from, story.from))
     let to = max(axes.time.position(min(cut.stretch.to, story.to)), from + 2)
+    let reach = story.isChronicle ? TrafficBars.reachInGist : (before: 10, behind: 10)
     return runs(among: axes.lanes).map { run in
       let (first, last) = (run.lowerBound, run.upperBound - 1)
       return axes.rect(
-        along: from, to, across: axes.positions[first] - TrafficBars.reachInGist.before - Self.air,
-        axes.positions[last] + TrafficBars.reachInGist.behind + Self.air)
+        along: from, to, across: axes.positions[first] - reach.before - Self.air,
+        axes.positions[last] + reach.behind + Self.air)
     }
+  }
+
+  fileprivate static func draw(_ boxes: [Rect], on paper: Color, _ tag: Tag, _ canvas: inout Canvas) {
+    let outlines = boxes.map { Path.roundedRect($0, radius: 3) }
+    // Where two overlap, both outlines are seen.
+    for outline in outlines { canvas.fill(outline, canvas.theme.failFill.opacity(0.55).over(paper), tag, in: .ground) }
+    for outline in outlines { canvas.stroke(outline, canvas.theme.fail, width: 1.2, dash: [4, 2.5], tag, in: .ground) }
   }
 }
 
@@ -81,9 +89,16 @@ extension LaneOrder {
 }
 
 extension DrawnRun {
-  /// Those of the cuts in its time that have no wall among lanes in this order; none unless it is a chronicle.
+  /// Those of the cuts in its time that have no wall among lanes in this order; none unless it is a chronicle, or the gist of incidents
+  /// whose cuts part all nodes both ways.
   func enclosures(among lanes: [NodeID]) -> [Enclosure] {
-    let cuts = isChronicle ? facts.cuts.filter { $0.stretch.from < to && from < $0.stretch.to } : []
+    guard isChronicle || showsGist && showsIncidents else { return [] }
+    let cuts = facts.cuts.filter { cut in
+      cut.stretch.from < to && from < cut.stretch.to
+        && (isChronicle
+          || !cut.oneWay && cut.isComplete(among: timeline.nodes.count)
+            && Enclosure(cut)?.nodes.allSatisfy(lanes.contains) == true)
+    }
     return cuts.filter { !isWalled($0, among: lanes) }.compactMap(Enclosure.init)
   }
 }
@@ -95,7 +110,9 @@ extension Panel {
   func cornerOfEnclosure(at instant: Instant) -> Point? {
     let enclosure =
       enclosures.first { $0.cut.stretch.from == instant } ?? enclosures.first { $0.cut.stretch.to == instant }
-    return enclosure?.boxes(on: axes, in: story).first.map { Point(axes.time.position(instant), $0.minY) }
+    return enclosure?.boxes(on: axes, in: story).first.map {
+      axes.point(along: axes.time.position(instant), across: axes.across(Point($0.minX, $0.minY)))
+    }
   }
 
   /// The edges of the boxes, which words and discs keep off.
@@ -107,15 +124,20 @@ extension Panel {
   }
 
   func drawEnclosures(on canvas: inout Canvas) {
-    let outlines = enclosures.flatMap { $0.boxes(on: axes, in: story) }.map { Path.roundedRect($0, radius: 3) }
-    // Where two overlap, both outlines are seen.
-    for outline in outlines {
-      canvas.fill(
-        outline, canvas.theme.failFill.opacity(0.55).over(style.paper), Tag(.panel, style: "enclosure"), in: .ground)
+    let boxes = enclosures.flatMap { $0.boxes(on: axes, in: story) }
+    Enclosure.draw(boxes, on: style.paper, Tag(.panel, style: "enclosure"), &canvas)
+  }
+
+  /// For a gist in which some box has found no room for its words on `canvas`.
+  func entryOfEnclosures(drawnOn canvas: Canvas) -> Page.LegendEntry? {
+    let named = canvas.items.count { item in
+      guard case .text(let text) = item.shape, item.tag.style == "happening" else { return false }
+      return text.string.contains("cut off")
     }
-    for outline in outlines {
-      canvas.stroke(
-        outline, canvas.theme.fail, width: 1.2, dash: [4, 2.5], Tag(.panel, style: "enclosure"), in: .ground)
+    guard !story.isChronicle, named < enclosures.count else { return nil }
+    return Page.LegendEntry(words: "cut off from the others", swatchWidth: 20) { canvas, point in
+      Enclosure.draw(
+        [Rect(center: point + Point(10, 0), width: 20, height: 12)], on: canvas.theme.paper, Tag(.legend), &canvas)
     }
   }
 

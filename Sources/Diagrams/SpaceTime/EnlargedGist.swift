@@ -68,7 +68,8 @@ struct EnlargedGist {
       passage = passage.lastRound(of: gist, in: story)
       told = told.withoutRemarks(sparedBy: passage)
     }
-    let needed = Set(gist.arrows.filter { $0.isLostByChance }.flatMap { [$0.source, $0.target] })
+    let needed = Set(
+      gist.arrows.filter { $0.isLostByChance || told.tellsDeposition(by: $0) }.flatMap { [$0.source, $0.target] })
     let fewer = passage.without(passage.listeners(in: told, during: story, but: needed))
     let arranged = fewer.absent.isEmpty ? nil : told.untangled(for: fewer)
     let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: story))

@@ -115,17 +115,24 @@ struct GistStrip {
       if overview.story.piercesWall(arrow, among: lanes) { return false }
       // What ends a lead is seen in both plots: above, the ribbon would end for no reason.
       let deposes = [.append, .no].contains(arrow.messageClass) && overview.story.deposes(arrow)
-      let isNeeded = isEnlarged ? deposes && zooms.contains { $0.arrows.contains(arrow) } : told.contains(arrow.message)
+      let isNeeded =
+        zooms.contains { $0.arrows.contains(arrow) }
+        ? isEnlarged && deposes : !isEnlarged && told.contains(arrow.message) || overview.tellsDeposition(by: arrow)
       return isNeeded && !overview.story.hasFlappingLinks
         || arrow.isLostByChance && !zooms.contains { $0.arrows.contains(arrow) }
     }
   }
 
-  /// Where more than a dozen are lost by chance, or more than five in a gist, those of which no remark tells.
+  /// Where more than a dozen are lost by chance, or more than five in a gist, those of which no remark tells. Beside incidents,
+  /// a leader's rounds and the replies to them however few they are: as lines they would seem to be the cause.
   static func commonLosses(among lines: [Arrow], in overview: Overview) -> [Arrow] {
     let lost = lines.filter { $0.isLostByChance && overview.story.contains($0.end) }
     let most = overview.story.showsGist ? 5 : 12
-    return lost.count > most ? lost.filter { arrow in !overview.callouts.contains { $0.at == arrow.end } } : []
+    let isAside = overview.story.showsIncidents && overview.story.severance == nil
+    return lost.filter { arrow in
+      (lost.count > most || isAside && [.append, .ok].contains(arrow.messageClass))
+        && !overview.callouts.contains { $0.at == arrow.end }
+    }
   }
 
   /// A line of which a remark tells stays.
@@ -161,5 +168,13 @@ struct GistStrip {
       before.map { $0.source != arrow.source || time.position(arrow.start) - time.position($0.start) > 6 } ?? true
     }
     return Set(apart.map(\.1.message))
+  }
+}
+
+extension Overview {
+  /// Whether a remark on a run about incidents says that a leader steps down as the message arrives.
+  func tellsDeposition(by arrow: Arrow) -> Bool {
+    story.showsIncidents && arrow.fate == .received && arrow.wait == .zero && story.contains(arrow.start)
+      && story.deposes(arrow) && callouts.contains { $0.at == arrow.end && $0.node == arrow.target }
   }
 }

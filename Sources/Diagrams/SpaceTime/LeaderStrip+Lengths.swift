@@ -56,10 +56,10 @@ extension LeaderStrip {
       startUp, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(time.start, y - 4), Tag(.stripText))
   }
 
-  /// Whether it has room for words; on the scale of an outage, for its length.
+  /// Whether it has room for words; on the scale of an outage and among incidents, for its length.
   private func saysEnough(_ block: Block, in room: Rect, _ canvas: Canvas) -> Bool {
     guard let words = words(for: block, in: room, canvas) else { return false }
-    return !story.showsDecisive || words.hasSuffix(block.length ?? "")
+    return !story.showsDecisive && !story.showsIncidents || words.hasSuffix(block.length ?? "")
   }
 
   /// The words on the block that begins at `from`, and where they begin.

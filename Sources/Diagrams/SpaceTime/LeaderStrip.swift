@@ -195,7 +195,10 @@ struct LeaderStrip {
       return block
     }
     // A length would not be that of a block which the axis cuts off.
-    guard story.isChronicle || story.showsDecisive, story.from <= gap.from, gap.to <= story.to else { return block }
+    let isIncident = story.showsIncidents && !gap.isStartUp && !gap.isOpen
+    guard story.isChronicle || story.showsDecisive || isIncident, story.from <= gap.from, gap.to <= story.to else {
+      return block
+    }
     let length = Wording.length(of: gap)
     // A few have room for their lengths above them.
     let isOneOfMany = story.isChronicle || story.seen.leaderless.count > 4

@@ -196,6 +196,7 @@ enum Legend {
     if panels.contains(where: { $0.walls.contains { $0.along.upperBound - $0.along.lowerBound < Metrics.shortWall } }) {
       entries.append(shortWallEntry(theme))
     }
+    if let box = panels.first?.entryOfEnclosures(drawnOn: canvas) { entries.append(box) }
     let stopping = panels.filter { $0.arrows.contains { ($0.cross?.radius ?? 9) < 4 } }
     if !futile.isEmpty {
       entries.append(

@@ -3,50 +3,13 @@ import Facts
 import Telling
 import Timelines
 
-// What a chronicle draws of its run: from when on, which messages one by one, and the stretch in which leaders come and go.
+// What a chronicle draws of its run: which messages one by one, and the stretch in which leaders come and go.
 
 extension Overview {
   /// In pixels: lines that are closer would be one column of heads.
   private static let leastBetweenLines = 10.0
   private static let mostTakeovers = 5
   private static let leastEnlargement = 3.2
-  /// Enough for "B leads t12" in a ribbon; in pixels.
-  static let roomOfLeader = 84.0
-  /// Of routine before the first fault and after the last, at least; in pixels.
-  private static let margin = 40.0
-
-  /// The chronicle of a run: where that gives its faults the room that they lack, only from shortly before the first to shortly after the last.
-  static func chronicle(of whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) -> Overview {
-    let (plain, facts) = (Overview(whole, options, canvas), whole.facts)
-    let marked = whole.caption.callouts.map(\.at) + options.annotations.map(\.at) + facts.faults.map(\.from)
-    let changes = whole.localEvents.filter { $0.event.kind == .state }.map(\.event.time)
-    let troubles = facts.faults + facts.unwritable + (facts.weakness?.stretches ?? [])
-    guard let first = marked.min(), let victory = facts.leaderships.first?.stretch.from,
-      let last = (marked + changes + troubles.map(\.to)).max(), first < last
-    else { return plain }
-    let time = Overview(whole.part(from: first, to: last), options, canvas).time
-    func span(_ pixels: Double) -> Elapsed {
-      let room = max(time.end - time.start - roomOfLeader - margin, 2 * roomOfLeader)
-      let granted = time.isTornOften ? pixels / 6 : pixels
-      return Elapsed(microseconds: Int64(Double(time.shownLength.microseconds) * granted / room))
-    }
-    // The first leader and the last have room for their names.
-    let ends = facts.unwritable.filter { !$0.isStartUp }.map(\.from) + facts.cuts.map(\.stretch.from)
-    let fall = ends.reduce(facts.leaderships[0].stretch.to, min)
-    let early = whole.betweenRounds(before: min(first - span(margin), fall - span(roomOfLeader + 6)))
-    let late = max(last + span(margin), (facts.leaderships.last?.stretch.from ?? last) + span(roomOfLeader))
-    let (start, end) = (victory < early ? early : whole.from, late + span(margin) < whole.to ? late : whole.to)
-    let part = Overview(whole.part(from: start, to: end), options, canvas)
-    return plain.isAtEase && part.time.scale < 2 * plain.time.scale ? plain : part
-  }
-
-  /// Whether it is untorn, and every fault and every lead has room for its words.
-  private var isAtEase: Bool {
-    time.folds.isEmpty
-      && (story.facts.faults + story.facts.leaderships.map(\.stretch)).allSatisfy {
-        time.position($0.to) - time.position($0.from) >= Self.roomOfLeader
-      }
-  }
 
   /// The enlargement of its ``Churn``, with the cuts that begin or end near that, on the lanes of those who lead or meet a fault; nil where
   /// there is none, it is torn, or an enlargement gains little.
@@ -133,18 +96,5 @@ extension DrawnRun {
       first <= $0.end && $0.end <= last && $0.fate == .received && $0.wait == .zero && contains($0.start)
         && ends.contains($0.arrival)
     }.sorted { $0.end < $1.end }
-  }
-
-  /// An instant shortly before `instant` from which bars can be counted without their edges parting the arrivals of a round: steady traffic
-  /// would look ragged. O(messages).
-  fileprivate func betweenRounds(before instant: Instant) -> Instant {
-    let slots: Int64 = 10
-    guard let period = heartbeatPeriod?.microseconds, period >= slots else { return instant }
-    var arrivals = [Int](repeating: 0, count: Int(slots))
-    for arrow in arrows where arrow.messageClass == .append && arrow.end > instant {
-      arrivals[Int((period - 1 - (arrow.end - instant).microseconds % period) * slots / period)] += 1
-    }
-    let calmest = (0..<slots).min { arrivals[Int($0)] < arrivals[Int($1)] } ?? 0
-    return instant - Elapsed(microseconds: (2 * calmest + 1) * period / (2 * slots))
   }
 }

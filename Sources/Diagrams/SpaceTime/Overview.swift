@@ -23,9 +23,6 @@ struct Overview {
     (self.story, self.options) = (story, options)
     let arranged = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     order = story.isChronicle && options.nodes.isEmpty ? LaneOrder.enclosing(story.facts.cuts, arranged) : arranged
-    // How the run began, the lanes say themselves.
-    let told = SpaceTimeFigure.callouts(story, options).filter { !$0.setsScene }
-    callouts = story.showsGist ? Self.weightiest(of: told, in: story).inOrderOfCrosses(in: story) : told
     let isBurst = story.hasBurstOfRequests
     signs = SignRows(story, hasClients: !isBurst)
     let start = RightFrame.plotStart(story, canvas, titles: signs.titles + (isBurst ? [ClientRow.title] : []))
@@ -38,6 +35,11 @@ struct Overview {
       ?? RightFrame(story, order: order, from: story.from, to: story.to, start: start, width: options.width, gap: 0)
       .time
     self.time = time
+    // How the run began, the lanes say themselves; and of routine commands one remark tells at most, where there are few others.
+    let all = SpaceTimeFigure.callouts(story, options).filter { !$0.setsScene }
+    let sample = all.count { !$0.isRoutine } < 4 ? all.last { $0.isRoutine && !time.isTornOut($0.at) } : nil
+    let told = all.filter { !$0.isRoutine || $0 == sample }
+    callouts = story.showsGist ? Self.weightiest(of: told, in: story).inOrderOfCrosses(in: story) : told
     arrows = time.withoutFolded(story.arrows)
     clients = isBurst ? ClientRow(story, time) : nil
     tries = ClientLane(story, time)
@@ -45,8 +47,8 @@ struct Overview {
     annotations = AnnotationRow(options.annotations, story, time, canvas)
   }
 
-  /// The five that matter most, and all that the author wrote. What the strip shows is not said again, nor are the start and the prelude told.
-  /// Where a remark counts the faults that others have not told, all stay.
+  /// The five that matter most, one more for a second and a third takeover, and all that the author wrote. What the strip shows is not
+  /// said again, nor are the start and the prelude told. Where a remark counts the faults that others have not told, all stay.
   private static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
     guard story.facts.outages.count <= 4, story.facts.notes.isEmpty, !story.isChronicle else { return callouts }
     let prelude = story.endOfPrelude
@@ -55,7 +57,8 @@ struct Overview {
         && (prelude.map { callouts[index].at > $0 } ?? true)
     }
     .sorted { (story.weight(of: callouts[$1]), $0) < (story.weight(of: callouts[$0]), $1) }
-    return ranked.prefix(5).sorted().map { callouts[$0] }
+    let takeovers = story.caption.isAboutIncidents ? story.facts.leaderships.count - 1 : 0
+    return ranked.prefix((2...3).contains(takeovers) ? 4 + takeovers : 5).sorted().map { callouts[$0] }
   }
 
   /// The same with its lanes in an order in which `arrows` are easily followed, unless the order was asked for.

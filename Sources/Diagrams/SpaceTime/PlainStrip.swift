@@ -71,7 +71,9 @@ struct PlainStrip {
     let epilogue = whole.arrows.filter { $0.start > plain.story.to }
     let start = self.overview.story.startLeftOut(of: whole).map { prelude.isEmpty ? "the silent start" : $0 }
     let ends = start + end == ["the silent start", "the silent end"] ? ["the silent ends"] : start + end
-    leftOut += Legend.entry(counting: prelude + epilogue + (spared ?? idle), besides: ends, opening: "not drawn")
+    leftOut += Legend.entry(
+      counting: prelude + epilogue + (spared ?? idle),
+      besides: ends + self.overview.story.routineCommands { $0 < first || $0 > plain.story.to }, opening: "not drawn")
   }
 
   /// Of a real cluster: the overview has the ``DecisiveArrows``, and an enlargement is there only where it can show more.
@@ -203,9 +205,11 @@ struct PlainStrip {
     let single = story.told.compactMap(chains.step).map(chains.chain).filter { chain in
       chain.count == 1 && !zoom.part.contains(chain[0].end) && story.deposes(chain[0])
     }
+    let deposing = ended.filter { overview.tellsDeposition(by: $0) && !zoom.part.contains($0.end) }
     let kept = Set(
-      [Array(alone), Array(single.prefix(2).joined()), awaited.first ?? [], late.count <= 8 ? late : []].joined().map(
-        \.message))
+      [Array(alone), deposing, Array(single.prefix(2).joined()), awaited.first ?? [], late.count <= 8 ? late : []]
+        .joined().map(
+          \.message))
     return ended.filter { !kept.contains($0.message) }
   }
 

@@ -62,6 +62,10 @@ enum SpaceTimeFigure {
     let overview = Overview(story, options, canvas)
     let mayTrim = options.enlargements && options.annotations.isEmpty
     guard story.showsGist else {
+      if mayTrim, maySpare, let framed = overview.aroundIncidents(of: story, canvas) {
+        return isStrip(framed)
+          ? StripForm(framed, in: story).scene(canvas) : TextureForm(framed, in: story).scene(canvas)
+      }
       if mayTrim, let brief = story.withoutRoutineEnd.map({ Overview($0, options, canvas) }), isStrip(brief) {
         return ChaptersForm(rowsOf: brief, in: story)?.scene(canvas) ?? StripForm(brief, in: story).scene(canvas)
       }
@@ -75,8 +79,11 @@ enum SpaceTimeFigure {
     }
     if let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
     let later = mayTrim ? overview.story.aroundAbdication ?? overview.story.afterFirstElection : nil
-    let strip = later.map { Overview($0, options, canvas) } ?? overview
-    guard isStrip(strip) else { return TextureForm(overview, in: story).scene(canvas) }
+    let shorter = later.map { Overview($0, options, canvas) } ?? overview
+    let framed = mayTrim ? shorter.aroundIncidents(of: story, canvas) : nil
+    guard let strip = [framed, shorter].compactMap(\.self).first(where: isStrip) else {
+      return TextureForm(framed ?? overview, in: story).scene(canvas)
+    }
     return StripForm(gistOf: strip, in: story).scene(canvas)
   }
 
@@ -86,7 +93,7 @@ enum SpaceTimeFigure {
     guard arrows.count > mostArrows else { return true }
     // Bars of rounds that are all alike would hide the values on their pills, and those of a few bursts would be specks.
     let isInBursts = CausalChains.apply(to: story) && story.facts.hasRoles && !story.hasRoutineReplies
-    let most = story.isToldByCoins ? 10 * mostArrows : isInBursts ? 2 * mostArrows : 0
+    let most = story.isToldByCoins ? 10 * mostArrows : isInBursts || story.showsIncidents ? 2 * mostArrows : 0
     if arrows.count <= most, overview.options.enlargements, ZoomWindow.ofChains(in: overview) != nil { return true }
     // A gist has ticks for them, which need less room than lines.
     if story.showsGist, arrows.count <= 4 * mostArrows, story.facts.elections.count <= 10, overview.options.enlargements

@@ -20,7 +20,10 @@ struct StoryEnds {
         return "\(name) \(whole.dialect.words[.lead].one)\(term) from \(lead.stretch.from) on"
       }
       let sent = Wording.count(whole.arrows.count { $0.start < story.from }, "message", digits: true)
-      before = ["\(length): \(leads.isEmpty ? sent : leads.joined(separator: ", "))", length]
+      let opening = "\(length): \(leads.isEmpty ? sent : leads.joined(separator: ", "))"
+      let done = whole.caption.isAboutIncidents ? whole.commands { $0 < story.from } : 0
+      let commands = done == 0 ? [] : [Wording.count(done, "command")]
+      before = commands.flatMap { ["\(opening); \($0) committed", "\(length): \($0) committed"] } + [opening, length]
     }
     if story.to < whole.to {
       let (length, count) = ("in the next \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
@@ -35,14 +38,21 @@ struct StoryEnds {
   /// What the remarks after an instant tell, each once. A command that the picture has not shown goes without its name.
   private static func deeds(after end: Instant, in whole: DrawnRun) -> [String] {
     var known: Set<String> = []
-    let commands = whole.facts.commitments.count { $0.at > end && $0.value != .empty && !whole.isFiller($0.value) }
-    let commits = commands > 1 ? "\(Wording.word(commands)) more commands are" : "another command is"
-    return whole.caption.callouts.filter { $0.at > end }.map { callout in
+    let commands = whole.commands { $0 > end }
+    let isFirst = !whole.facts.requests.contains { $0.at <= end }
+    let commits =
+      commands > 1
+      ? "\(Wording.word(commands)) \(isFirst ? "" : "more ")commands are"
+      : isFirst ? "a command is" : "another command is"
+    let told = whole.caption.callouts.filter { $0.at > end }.map { callout in
       whole.facts.commitments.contains { $0.at == callout.at }
         ? "\(commits) committed"
         : callout.text.spans.filter(\.isStrong).map(\.text).joined()
           + (callout.standsForOthers ? ", and is not the last" : "")
-    }.filter { known.insert($0).inserted }
+    }
+    // Routine commands may have no remark.
+    let routine = commands > 0 && !whole.caption.routineRequests.isEmpty ? ["\(commits) committed"] : []
+    return (told + routine).filter { known.insert($0).inserted }
   }
 
   /// What the band above takes, with room for the first pills.
@@ -72,5 +82,12 @@ struct StoryEnds {
     canvas.text(
       text, size: Metrics.smallSize, color: canvas.theme.muted, at: band.center + Point(0, 4), anchor: .middle,
       Tag(.foldText, style: "left out"))
+  }
+}
+
+extension DrawnRun {
+  /// How many entries that clients have asked for are committed at such instants.
+  fileprivate func commands(committed fits: (Instant) -> Bool) -> Int {
+    facts.commitments.count { fits($0.at) && $0.value != .empty && !isFiller($0.value) }
   }
 }

@@ -182,8 +182,11 @@ struct TextureForm {
 
   /// What the legend says of messages that are in no bar, and of the ends of the run that are not on the axis. A chronicle says it at once, where the page is wide enough.
   private var leftOut: [Page.LegendEntry] {
-    let end = story.isChronicle ? "the last \(whole.to - story.to)" : "the silent end"
-    let ends = story.startLeftOut(of: whole) + (story.to < whole.to ? [end] : [])
+    let isSilent = story.to < whole.to && !story.isChronicle && !whole.arrows.contains { $0.end > story.to }
+    let ends =
+      isSilent
+      ? story.startLeftOut(of: whole) + ["the silent end"] + story.routineCommands { !story.contains($0) }
+      : story.endsLeftOut(of: whole)
     guard story.isChronicle, overview.options.width >= 600, !ends.isEmpty, let spared = bars.sparedByRule else {
       let before = whole.arrows.prefix { $0.start < story.from }.filter { $0.end < story.from }
       let after = whole.arrows[whole.arrows.partitioningIndex { $0.start > story.to }...]

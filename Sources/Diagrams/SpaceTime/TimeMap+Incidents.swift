@@ -26,6 +26,17 @@ extension TimeMap {
   ///
   /// - Parameter marked: further instants that have to be seen.
   init?(incidentsOf story: DrawnRun, marked: [Instant], start: Double, length: Double) {
+    if let last = story.lastTear, story.from < last, last < story.to {
+      var before = story.part(from: story.from, to: last)
+      before.lastTear = nil
+      let folds =
+        TimeMap(incidentsOf: before, marked: marked, start: start, length: length - Metrics.rightFold)?.folds ?? []
+      let hidden = folds.map { (from: $0.from, to: $0.to) } + [(last, story.to)]
+      self.init(
+        story, without: hidden, foldWidth: folds.first.map { $0.end - $0.start } ?? Metrics.rightFold, start: start,
+        length: length)
+      return
+    }
     guard !story.facts.header.isOrder, let pauses = story.pausesBetweenIncidents(and: marked) else { return nil }
     var torn = TimeMap(story, tearingSomeOf: pauses, start: start, length: length)
     var scale: Double { torn?.scale ?? length / Double((story.to - story.from).microseconds) }
@@ -99,6 +110,12 @@ extension TimeMap {
       // Nor by two long waits, where remarks that crowd each other get twice the room.
       let isDoubled = room(count) * Double(total) >= 2 * length * Double(rest(without: count))
       if count <= 2, shortest * 5 >= total, isDoubled, story.hasCrowdedRemarks(onAxisOf: length) { return true }
+      // Nor by the routine between incidents that have no room for their words.
+      if count <= 2, shortest * 5 >= total, isDoubled,
+        story.hasCrampedIncidents(onAxisOf: length, in: 2 * Self.roomOfFault)
+      {
+        return true
+      }
       return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
     }
     func scale(_ count: Int) -> Double { room(count) / Double(rest(without: count)) }
@@ -198,11 +215,14 @@ extension DrawnRun {
   /// - Parameter isWorkRoutine: whether requests and what comes of them are steady even where they are few.
   fileprivate func pausesBetweenIncidents(and marked: [Instant], isWorkRoutine: Bool = false) -> [TimeMap.Pause]? {
     let steady = Self.workOfClients.union([.note])
+    let hasRoutine = !caption.routineRequests.isEmpty
     let events = Dictionary(grouping: localEvents.map(\.event), by: \.kind).filter { kind, events in
       kind != .timer
-        && (!steady.contains(kind) || !isWorkRoutine && events.count <= Self.mostIncidental.events)
+        && (!steady.contains(kind) || !isWorkRoutine && !hasRoutine && events.count <= Self.mostIncidental.events)
     }
-    let told = caption.callouts.map(\.at) + facts.notes.map(\.at) + facts.hindrances.map(\.stretch.from) + marked
+    let told =
+      caption.callouts.filter { !$0.isRoutine }.map(\.at) + facts.notes.map(\.at) + facts.hindrances.map(\.stretch.from)
+      + marked + (hasRoutine && !isWorkRoutine ? instantsOfTellingRequests : [])
     var anchors = (events.values.joined().map(\.time) + facts.milestones.map(\.at) + told).filter(contains)
     guard anchors.contains(where: { $0 > from }) else { return nil }
     let rare = MessageClass.allCases.filter {
@@ -242,6 +262,14 @@ extension DrawnRun {
     let gaps = zip(told, told.dropFirst()).map { $1.at - $0.at }.filter { $0 > typicalLatency * 4 }
     return !facts.isImported && arrows.count <= 4 * SpaceTimeFigure.mostArrows
       && gaps.count { Double($0.microseconds) * scale < 45 } > 1
+  }
+
+  /// Whether it is about incidents, and the longest time without writes or cut in it would take less `room` on so many pixels.
+  fileprivate func hasCrampedIncidents(onAxisOf length: Double, in room: Double) -> Bool {
+    guard showsIncidents else { return false }
+    let troubles = (facts.unwritable + facts.leaderless).filter { !$0.isStartUp } + facts.cuts.map(\.stretch)
+    guard let longest = troubles.map(\.length).max() else { return false }
+    return Double(longest.microseconds) * length < room * Double((to - from).microseconds)
   }
 
   /// Whether hardly anything is sent after an instant: what has been set off by then, and no more.

@@ -72,7 +72,9 @@ extension ZoomWindow {
     }
     guard let from = arrows.map(\.start).min(), let to = arrows.map(\.end).max() else { return nil }
     // What comes before the first fault sets the scene.
-    let weight = story.weight(of: callout) / (callout.at < story.firstFault ?? .zero ? 3 : 1)
+    var weight = story.weight(of: callout) / (callout.at < story.firstFault ?? .zero ? 3 : 1)
+    // Of several incidents, that of the headline outweighs all remarks on another.
+    if story.showsIncidents, callout.backsHeadline { weight *= 3 }
     return Tale(
       at: callout.at, window: ZoomWindow(from: from, to: max(to, callout.at)), arrows: arrows, weight: weight,
       isOfRounds: arrows.contains { !chains.round(of: $0).isEmpty })

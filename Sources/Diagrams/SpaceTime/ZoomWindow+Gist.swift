@@ -6,6 +6,26 @@ extension DrawnRun {
   /// The overwritten entry that the headline of a gist is about.
   var overwritingOfHeadline: Overwriting? { showsGist ? facts.overwritings.first { $0.at == caption.focus } : nil }
 
+  /// An exchange without the empty heartbeats, and the replies to them, that are lost by chance and missed by nobody, or wait for a
+  /// paused leader; nil where nothing else is in it.
+  fileprivate func withoutHarmlessLosses(_ exchange: Gist.Exchange) -> Gist.Exchange? {
+    let rounds = exchange.arrows.filter { $0.messageClass == .append }
+    guard !rounds.isEmpty, rounds.allSatisfy(\.detail.isEmpty) else { return exchange }
+    let impatient = facts.elections.flatMap(\.candidacies).filter { $0.missed > 0 && $0.start > exchange.from }
+    let harmless = exchange.arrows.filter { arrow in
+      (arrow.messageClass == .ok
+        ? arrow.isLostByChance || isKeptWaiting(arrow)
+        : arrow.isLostByChance && !impatient.contains { $0.node == arrow.target })
+        && (!arrow.isLost || !caption.callouts.contains { $0.at == arrow.end })
+    }
+    let kept = exchange.arrows.filter { arrow in
+      !harmless.contains(arrow)
+        && (isGreeting(arrow) || endsCandidacy(arrow) || deposes(arrow)
+          || !harmless.contains { $0.departure == arrow.arrival })
+    }
+    return kept.map(close).max().map { Gist.Exchange(arrows: kept, from: exchange.from, to: min($0, exchange.to)) }
+  }
+
   /// When the write was asked for that the stale read of the headline misses, or that its refused read would have missed.
   fileprivate var missedWriteOfHeadline: Instant? {
     guard let focus = caption.focus else { return nil }
@@ -25,7 +45,8 @@ extension ZoomWindow {
   /// In latencies: the most that is to scale in a passage, and the silence from which on it is torn.
   private static let mostLatencies = 8.0
   private static let tearingLatencies = 1.6
-  /// The first tear costs less than any remark weighs; a second one about as much as that on a victory.
+  /// The first tear costs less than any remark weighs; a second one about as much as that on a victory, and thrice that
+  /// where one takeover is enough.
   private static let costsOfTears = [0, 8, 70, 130]
   /// More messages than these crowd a passage.
   private static let crowd = 22
@@ -85,7 +106,8 @@ extension ZoomWindow {
         let excess = max(passage.arrows.count - crowd, 0)
         // What cannot arrive is mostly spared later.
         let shown = passage.arrows.count { !$0.isDoomed }
-        let score = weight + shown - 4 * idle - 12 * excess - costsOfTears[tears]
+        let score =
+          weight + shown - 4 * idle - 12 * excess - costsOfTears[tears] * (story.isAboutTakeover && tears > 1 ? 3 : 1)
         if weight > 0, hasMessagesSinceTear, shown > (overwriting == nil ? 3 : 2),
           score > best?.score ?? 0
         {
@@ -102,13 +124,15 @@ extension ZoomWindow {
       passage.arrows.append(answer)
       passage.window.to = max(passage.window.to, answer.end)
     }
-    // What ends a lead in it may have been set off just before it.
+    // What ends a lead in it, or in the air after it, may have been set off just before it or by nothing in it.
+    let seen = passage.window.from...(passage.window.to + story.typicalLatency)
     let deposing = steps.filter { step in
-      step.from < passage.window.from && step.arrows.count <= 2
-        && step.arrows.contains { story.deposes($0) && passage.window.contains($0.end) }
+      step.arrows.count <= 2 && !step.arrows.contains(where: passage.arrows.contains)
+        && step.arrows.contains { story.deposes($0) && seen.contains($0.end) }
     }
     passage.arrows += deposing.flatMap(\.arrows)
-    passage.window.from = deposing.first?.from ?? passage.window.from
+    passage.window.from = deposing.map(\.from).reduce(passage.window.from, min)
+    passage.window.to = deposing.map(\.to).reduce(passage.window.to, max)
     passage.arrows = passage.arrows.inOrderOfSending
     // A copy changes nothing.
     passage.arrows.removeAll(where: \.isDuplicate)
@@ -147,13 +171,18 @@ extension ZoomWindow {
     let others = Set(instants).filter { story.from < $0 && $0 < story.to }.map {
       Gist.Exchange(arrows: [], from: $0, to: $0)
     }
-    return (others + gist.exchanges).enumerated()
+    let exchanges =
+      story.caption.isAboutIncidents ? gist.exchanges.compactMap(story.withoutHarmlessLosses) : gist.exchanges
+    return (others + exchanges).enumerated()
       .sorted { ($0.element.from, $0.offset) < ($1.element.from, $1.offset) }.map(\.element)
   }
 
   /// Of the remarks in it: minor ones are not worth a tear, and what the headline is about outweighs any three others.
   private static func weight(of window: ZoomWindow, in overview: Overview) -> Int {
-    let (story, told) = (overview.story, overview.callouts.filter { window.contains($0.at) })
+    let story = overview.story
+    // What is over before anything goes wrong has no part in a takeover.
+    let start = story.isAboutTakeover ? story.firstFault ?? .zero : .zero
+    let told = overview.callouts.filter { window.contains($0.at) && $0.at >= start && !$0.isRoutine }
     let isHeaded =
       story.caption.focus.map(window.contains) ?? told.contains { $0.backsHeadline && !story.isFault(at: $0.at) }
     return told.reduce(0) { $0 + max(2 * $1.weight - 90, 10) } + (isHeaded ? 300 : 0)

@@ -140,7 +140,7 @@ struct ZoomWindow: Hashable {
   /// What happens when, and how much it matters.
   private static func moments(in story: DrawnRun) -> [(at: Instant, weight: Int)] {
     var moments: [(at: Instant, weight: Int)] = story.changes.filter { $0 > story.from }.map { ($0, 6) }
-    moments += story.caption.callouts.filter { $0.at > story.from }.map { ($0.at, $0.weight / 3) }
+    moments += story.caption.callouts.filter { $0.at > story.from && !$0.isRoutine }.map { ($0.at, $0.weight / 3) }
     let routine = [MessageClass.append, .ok].reduce(0) { $0 + story.countsByClass[Int($1.rawValue)] }
     let isAllRoutine = routine == story.countsByClass.reduce(0, +)
     for arrow in isAllRoutine ? [] : story.arrows where arrow.messageClass != .append && arrow.messageClass != .ok {
