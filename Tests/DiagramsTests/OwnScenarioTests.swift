@@ -13,14 +13,7 @@ struct OwnScenarioTests: SpaceTimeCases {
   private func run(
     of system: String = "raft", seed: UInt64, nodes: Int? = nil, seconds: Int, loss: Int = 0, _ events: String...
   ) throws -> Timeline {
-    let text = """
-      protocol: \(system)
-      nodes: [\((1...(nodes ?? 5 + Int(seed % 5))).map { "etcd-\($0)" }.joined(separator: ", "))]
-      duration: \(seconds)s
-      network: {latency: 5ms..15ms, loss: \(loss)%}
-      events: [\(events.map { "{\($0)}" }.joined(separator: ", "))]
-      """
-    return try run(written: text, seed: seed)
+    try ownRun(of: system, seed: seed, nodes: nodes, seconds: seconds, loss: loss, events)
   }
 
   /// Two followers, as a rule, are cut off for long enough to stand.
@@ -47,11 +40,7 @@ struct OwnScenarioTests: SpaceTimeCases {
       guard scene.title.contains("deposes"), !runsDown(scene) else { continue }
       told += 1
       let lead = RunFacts(of: run, in: library).leaderships[0]
-      let cause = run.events.first { $0.kind == .receive && $0.node == lead.node && $0.time == lead.stretch.to }
-      func lines(in scene: Scene) -> Int {
-        scene.items.count { $0.tag.kind == .arrow && $0.tag.message == cause.map { Int($0.message.index) } }
-      }
-      #expect(lines(in: scene) > lines(in: overview(of: scene)), "seed \(seed)")
+      #expect(isEnlarged(lead.node, at: lead.stretch.to, of: run, in: scene), "seed \(seed)")
     }
     #expect(told >= 5)
   }
@@ -149,10 +138,10 @@ struct OwnScenarioTests: SpaceTimeCases {
   @Test func `heartbeats that all arrive leave no holes among the bars`() throws {
     var textures = 0
     for seed in 0..<UInt64(20) {
-      let run = try run(
-        seed: seed, nodes: 5, seconds: 5, "at: 1700ms, crash: leader", "at: 2s, restart: stopped",
-        "at: 756ms, propose: x=1, to: leader", "at: 3s, propose: x=2, to: leader",
-        "at: 4500ms, propose: x=3, to: leader")
+      // Beside a few commands only, the crash would have a strip of its own.
+      let commands = (0..<25).map { "at: \([756, 3_000, 4_500][$0 % 3])ms, propose: x=\($0), to: leader" }
+      let run = try ownRun(
+        seed: seed, nodes: 5, seconds: 5, ["at: 1700ms, crash: leader", "at: 2s, restart: stopped"] + commands)
       let scene = try scene(run)
       let bars = run.nodes.map { node in boxes(in: scene) { $0.kind == .bar && $0.node == node } }
       if !bars.joined().isEmpty { textures += 1 }

@@ -24,6 +24,20 @@ extension SpaceTimeCases {
     try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed)
   }
 
+  /// A scenario file as its author writes it: five to nine nodes with real names, unless `nodes` says how many.
+  func ownRun(
+    of system: String = "raft", seed: UInt64, nodes: Int? = nil, seconds: Int, loss: Int = 0, _ events: [String]
+  ) throws -> Timeline {
+    let text = """
+      protocol: \(system)
+      nodes: [\((1...(nodes ?? 5 + Int(seed % 5))).map { "etcd-\($0)" }.joined(separator: ", "))]
+      duration: \(seconds)s
+      network: {latency: 5ms..15ms, loss: \(loss)%}
+      events: [\(events.map { "{\($0)}" }.joined(separator: ", "))]
+      """
+    return try run(written: text, seed: seed)
+  }
+
   /// Of five to nine nodes.
   ///
   /// - Parameter hasStages: false for the picture of a protocol whose dialect names none.
@@ -82,6 +96,15 @@ extension SpaceTimeCases {
       }
     }
     return overview
+  }
+
+  /// Whether the message that a node takes at an instant is a line of the enlargement.
+  func isEnlarged(_ node: NodeID, at instant: Instant, of run: Timeline, in scene: Scene) -> Bool {
+    let cause = run.events.first { $0.kind == .receive && $0.node == node && $0.time == instant }
+    func lines(in scene: Scene) -> Int {
+      scene.items.count { $0.tag.kind == .arrow && $0.tag.message == cause.map { Int($0.message.index) } }
+    }
+    return lines(in: scene) > lines(in: overview(of: scene))
   }
 
   func runsDown(_ scene: Scene) -> Bool {
