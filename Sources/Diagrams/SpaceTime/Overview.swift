@@ -47,8 +47,8 @@ struct Overview {
     annotations = AnnotationRow(options.annotations, story, time, canvas)
   }
 
-  /// The five that matter most, one more for a second and a third takeover, and all that the author wrote. What the strip shows is not
-  /// said again, nor are the start and the prelude told. Where a remark counts the faults that others have not told, all stay.
+  /// The five that matter most, one more for a second and a third takeover, and all that the author wrote. What the strip shows is not said again, nor are the start and the prelude told.
+  /// Where a remark counts the faults that others have not told, all stay.
   private static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
     guard story.facts.outages.count <= 4, story.facts.notes.isEmpty, !story.isChronicle else { return callouts }
     let prelude = story.endOfPrelude

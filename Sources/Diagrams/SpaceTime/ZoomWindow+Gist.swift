@@ -45,8 +45,7 @@ extension ZoomWindow {
   /// In latencies: the most that is to scale in a passage, and the silence from which on it is torn.
   private static let mostLatencies = 8.0
   private static let tearingLatencies = 1.6
-  /// The first tear costs less than any remark weighs; a second one about as much as that on a victory, and thrice that
-  /// where one takeover is enough.
+  /// The first tear costs less than any remark weighs; a second one about as much as that on a victory, and thrice that where one takeover is enough.
   private static let costsOfTears = [0, 8, 70, 130]
   /// More messages than these crowd a passage.
   private static let crowd = 22
