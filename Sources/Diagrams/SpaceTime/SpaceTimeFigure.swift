@@ -32,22 +32,7 @@ enum SpaceTimeFigure {
     if let kind = options.stamps { story.stamps = ClockStamps(kind, of: story) }
     story = story.withHoldings.withStages
     let maySpare = options.gist && options.stamps == nil && options.isOfWhole(facts)
-    if maySpare, !facts.isImported, !facts.header.isOrder {
-      if options.nodes.isEmpty { story = story.withoutIdleNodes }
-      // Among few nodes, any message may be the evidence of a broken rule; among many, all of them hide it.
-      story.sparesCrowds = facts.violations.isEmpty || story.nodes.count > 5
-      // The members of a group stay together.
-      story.mayRearrange = options.nodes.isEmpty && story.nodes.count > 4 && !facts.hasGroups
-    }
-    story.allowsGist = maySpare && story.hasGist
-    // Even three nodes make a tangle in a storm, or against an adversary; and what timers bring about lies in none of their messages.
-    story.showsGist =
-      story.allowsGist
-      && (story.nodes.count > 3 || story.isStormy || Passage.holdUp(in: story) != nil
-        || story.caption.focus != nil && Abdication(in: story) != nil)
-    story.isChronicle = maySpare && story.caption.isChronicle && options.orientation != .down
-    if story.isChronicle { story.showsGist = true }
-    if story.showsGist { story = story.withFirstCommits() }
+    if maySpare { story = story.sparing(options) }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     if story.isChronicle { return TextureForm(.chronicle(of: story, options, canvas), in: story).scene(canvas) }
     let isOfOutage = options.gist && options.stamps == nil && story.isOfUprightVotes(width: options.width)
