@@ -52,7 +52,7 @@ extension DrawnRun {
 
   /// Shortly before its first request, where nothing at all comes before that and many lanes would stand empty; else nil.
   var endOfSilence: Instant? {
-    guard sparesCrowds, (4...12).contains(timeline.nodes.count), let first = facts.requests.first?.at else {
+    guard sparesCrowds, !keepsEnds, (4...12).contains(timeline.nodes.count), let first = facts.requests.first?.at else {
       return nil
     }
     let air = Elapsed(microseconds: typicalLatency.microseconds / 3)

@@ -10,7 +10,7 @@ extension DrawnRun {
   /// lies or a message breaks a rule, any message may be evidence.
   var hasGist: Bool {
     nodes.count <= 12 && !facts.isImported && !facts.header.isOrder && timeline.groups.isEmpty
-      && (dialect.capabilities.hasVotes && !facts.elections.isEmpty || facts.transaction != nil)
+      && (dialect.capabilities.hasVotes && (keepsEnds || !facts.elections.isEmpty) || facts.transaction != nil)
       && facts.liars.isEmpty && facts.violations.allSatisfy(isAnswerOutOfHand) && changes.count <= 250
   }
 
@@ -48,7 +48,7 @@ extension DrawnRun {
   /// fault ends that lead. Not where the headline is about its first round.
   var endOfPrelude: Instant? {
     let told = caption.callouts.filter { !$0.setsScene }.map(\.at)
-    guard let victory = facts.leaderships.first?.stretch.from, victory < firstFault ?? .never,
+    guard !keepsEnds, let victory = facts.leaderships.first?.stretch.from, victory < firstFault ?? .never,
       victory < told.last ?? .zero,
       !dialect.capabilities.has(.decree), !facts.notes.contains(where: { $0.at <= victory }),
       caption.focus ?? .never

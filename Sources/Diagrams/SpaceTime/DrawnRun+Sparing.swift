@@ -25,4 +25,18 @@ extension DrawnRun {
     if story.isChronicle { story.showsGist = true }
     return story.showsGist ? story.withFirstCommits() : story
   }
+
+  /// Of a window on all nodes of a simulated run: whether the lines around its remarks cannot be followed. Who asks for a window wants
+  /// to see more, so that it has all messages as long as they can.
+  var isTangle: Bool {
+    guard !facts.isImported, !facts.header.isOrder, nodes.count == timeline.nodes.count, (4...12).contains(nodes.count)
+    else { return false }
+    let knots = Knots(on: LaneOrder.arranged(nodes, cuts: facts.cuts.map(\.sides)), of: self)
+    let reach = typicalLatency * 3
+    return told.contains { remark in
+      guard remark.at > from, !isFault(at: remark.at) else { return false }
+      let near = part(from: remark.at - reach, to: remark.at + reach).arrows
+      return near.count > SpaceTimeFigure.mostStoryArrows || knots.areMany(among: near, each: 0)
+    }
+  }
 }

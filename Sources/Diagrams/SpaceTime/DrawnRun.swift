@@ -41,6 +41,8 @@ struct DrawnRun {
   var stamps: ClockStamps?
   /// Whether its picture, or a crowded enlargement of it, may do with the ``Gist``.
   var allowsGist = false
+  /// Whether its ends were asked for, so that its axis reaches both however little is drawn there.
+  private(set) var keepsEnds = false
   /// Whether its picture draws the ``Gist`` and counts the rest.
   var showsGist = false
   /// Whether its picture is the texture of a ``Chronicle``: faults and leaders with words at their marks.
@@ -139,6 +141,13 @@ struct DrawnRun {
     part.selfMessages = selfMessages.filter { part.contains($0.at) }
     part.outside = total - Set(part.arrows.map(\.message)).count - part.selfMessages.count
     return part
+  }
+
+  /// The same, knowing only what can be seen between its ends: a cut or a leader of another time has no say in its lanes and key messages.
+  var asWindow: DrawnRun {
+    var story = self
+    (story.facts, story.keepsEnds) = (seen, true)
+    return story
   }
 
   /// The same story on some of its lanes. Its arrows stay, for the words of folds: a panel is given those that it draws.

@@ -179,7 +179,7 @@ struct Overview {
     // Commits that have no sign need no room.
     overview.story = story.withFirstCommits(and: story.answeringSteps)
     overview.story.showsChains = true
-    let trimmed = overview.trimmed(to: chains)
+    let trimmed = story.keepsEnds ? nil : overview.trimmed(to: chains)
     if time.folds.isEmpty {
       overview = trimmed ?? overview
       return overview.torn(between: chains) ?? overview

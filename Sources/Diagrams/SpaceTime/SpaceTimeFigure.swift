@@ -31,11 +31,12 @@ enum SpaceTimeFigure {
     guard options.width >= 320 else { throw .tooNarrow(width: options.width, minimum: 320) }
     if let kind = options.stamps { story.stamps = ClockStamps(kind, of: story) }
     story = story.withHoldings.withStages
-    let maySpare = options.gist && options.stamps == nil && options.isOfWhole(facts)
-    if maySpare { story = story.sparing(options) }
+    let maySpare = options.gist && options.stamps == nil
+    let isWhole = options.isOfWhole(facts)
+    if maySpare, isWhole || story.isTangle { story = (isWhole ? story : story.asWindow).sparing(options) }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     if story.isChronicle { return TextureForm(.chronicle(of: story, options, canvas), in: story).scene(canvas) }
-    let isOfOutage = options.gist && options.stamps == nil && story.isOfUprightVotes(width: options.width)
+    let isOfOutage = maySpare && story.isOfUprightVotes(width: options.width)
     // The author's remarks stand above a plot whose time runs right.
     if options.orientation != .right, options.orientation == .down || options.annotations.isEmpty,
       let scene = StoryForm.scene(story, options, canvas, isForced: options.orientation == .down),
@@ -45,7 +46,7 @@ enum SpaceTimeFigure {
     }
     story.showsDecisive = isOfOutage
     let overview = Overview(story, options, canvas)
-    let mayTrim = options.enlargements && options.annotations.isEmpty
+    let mayTrim = isWhole && options.enlargements && options.annotations.isEmpty
     guard story.showsGist else {
       if mayTrim, maySpare, let framed = overview.aroundIncidents(of: story, canvas) {
         return isStrip(framed)
@@ -62,7 +63,7 @@ enum SpaceTimeFigure {
       guard isStrip(overview) else { return TextureForm(shorter ?? overview, in: story).scene(canvas) }
       return StripForm(shorter.flatMap { isStrip($0) ? $0 : nil } ?? overview, in: story).scene(canvas)
     }
-    if let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
+    if isWhole, let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
     let later = mayTrim ? overview.story.aroundAbdication ?? overview.story.afterFirstElection : nil
     let shorter = later.map { Overview($0, options, canvas) } ?? overview
     let framed = mayTrim ? shorter.aroundIncidents(of: story, canvas) : nil

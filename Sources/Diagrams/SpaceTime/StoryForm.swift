@@ -31,10 +31,11 @@ struct StoryForm {
   /// is too long for a page at a scale at which arrows are slanted, or too crowded for words. `isForced` waives all but the impossible.
   /// A ``LongChain`` may be a story where its run is none.
   static func scene(_ whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool) -> Scene? {
-    let brief = options.enlargements ? whole.withoutRoutineEnd : nil
+    let brief = options.enlargements && !whole.keepsEnds ? whole.withoutRoutineEnd : nil
     guard (brief ?? whole).arrows.count <= mostBeforeFolding,
       !whole.hasMoreSigns(than: isForced ? mostSigns.forced : mostSigns.usual, hasClients: true)
     else { return nil }
+    if whole.keepsEnds { return scene(of: whole, in: whole, options, canvas, isForced: isForced) }
     let air = Elapsed(microseconds: whole.typicalLatency.microseconds / 2)
     let story =
       whole.showsGist ? whole.withoutPrelude.withoutEpilogue : brief ?? whole.withoutSilentEnd(air: air) ?? whole
