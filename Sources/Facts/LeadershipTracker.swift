@@ -111,7 +111,7 @@ struct LeadershipTracker {
   mutating func absorbMessage(_ event: Event, in timeline: Timeline) {
     if !forgetful.isEmpty, event.kind == .send { absorbSend(timeline.message(event.message), at: event.time) }
     guard event.kind == .receive, current[Int(event.node.index)] != nil else { return }
-    lastReceive[Int(event.node.index)] = (event.time, event.message, timeline.message(event.message).term)
+    lastReceive[Int(event.node.index)] = (event.time, event.message, timeline.newestTerm(in: event.message))
   }
 
   /// - Parameter isConcluded: whether no line of the node tells of it. Where one does, only its term may be inferred.

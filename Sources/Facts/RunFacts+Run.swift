@@ -72,3 +72,19 @@ extension RunFacts {
     return started.count == nodes.count ? term : nil
   }
 }
+
+extension RunFacts {
+  /// The term that a message makes known to its receiver.
+  package func newestTerm(in id: MessageID) -> Term { source.timeline.newestTerm(in: id) }
+}
+
+extension Timeline {
+  /// The term of a message; of a refusal in the term of what it refuses, as the nack of Paxos, the one that its sender has promised.
+  func newestTerm(in id: MessageID) -> Term {
+    let message = message(id)
+    guard message.messageClass == .no, let promised = content(of: id)?.promised, promised.isKnown else {
+      return message.term
+    }
+    return promised
+  }
+}

@@ -199,7 +199,8 @@ public struct Leadership: Hashable, Sendable {
     case crashed
     /// Ended cleanly, by a `stop` event.
     case stopped
-    /// Took another role, in this term; `on` is the message, received at that instant, that carried a newer term.
+    /// Took another role, in this term; `on` is the message, received at that instant, that carried a newer term or was a refusal
+    /// that named one.
     case steppedDown(to: Term, on: MessageID?)
     /// Others followed it no longer, and it does not say itself what became of it.
     case unseen

@@ -37,7 +37,8 @@ extension Wording {
   func type(of message: Message, limit: Int) -> String { type(text(message.type), limit: limit) }
 
   /// "C answers A’s heartbeat with t3".
-  func carrying(_ message: Message, to node: NodeID, at time: Instant) -> String {
+  func carrying(_ message: Message, ending lead: Leadership) -> String {
+    let (node, time) = (lead.node, lead.stretch.to)
     let (source, term) = (name(message.source), term(message.term))
     // What has waited for a node that slept, or outlived its sender, is no deed of that instant.
     let wakes = outages.contains { $0.node == node && $0.kind == .pause && $0.stretch.to == time }
@@ -45,6 +46,9 @@ extension Wording {
     // Without votes, a consent may go to all, and unasked.
     let answers: [MessageClass] = dialect.capabilities.hasVotes ? [.ok, .no, .yes] : [.no]
     switch message.messageClass {
+    // Its own term is that of what it refuses.
+    case .no where message.term <= lead.term:
+      return "\(source) \(isOld ? "has refused" : "refuses") \(name(node)), having promised a higher \(era.one)"
     case let kind where answers.contains(kind) && !isOld:
       return "\(source) answers \(answered(message, by: node)) with \(term)"
     case .ask where dialect.capabilities.hasVotes && !isOld:

@@ -143,7 +143,8 @@ extension NaiveChecks {
       return lead["node"].text == claim["leader"].text && cut["to_us"].number ?? .max <= lead["to_us"].number ?? 0
         && run.messages.values.contains {
           $0.source == claim["node"].text && $0.target == claim["leader"].text
-            && $0.received.contains(lead["to_us"].number ?? -1) && $0.term ?? 0 > lead["term"].number ?? 0
+            && $0.received.contains(lead["to_us"].number ?? -1)
+            && $0.fields["promised"].number ?? $0.term ?? 0 > lead["term"].number ?? 0
         }
     },
     "elections without a winner": { run, claim in

@@ -27,6 +27,8 @@ package struct Return: Hashable, Sendable {
   package var deposed: Leadership
   /// What carried the newer term to the leader.
   package var message: Message
+  /// That term.
+  package var term: Term
   package var cut: Cut
 }
 
@@ -93,7 +95,7 @@ extension Episodes {
 
   func comeback(_ leader: Leadership) -> Return? {
     guard case .steppedDown(_, let id?) = leader.ending else { return nil }
-    let message = facts.message(id)
+    let (message, term) = (facts.message(id), facts.newestTerm(in: id))
     let culprit = message.source
     let deposedAt = leader.stretch.to
     let isOutlived = facts.leaderships.contains { $0.term > leader.term && $0.stretch.from <= deposedAt }
@@ -107,9 +109,9 @@ extension Episodes {
     let lastOfCut = cut.stretch.to - .microseconds(1)
     if !facts.isImported, leader.stretch.holds(at: lastOfCut), isolates(cut, leader.node, at: lastOfCut) { return nil }
     let stood = facts.elections.contains { election in
-      (message.term.isKnown ? election.term == message.term : election.term > leader.term)
+      (term.isKnown ? election.term == term : election.term > leader.term)
         && election.candidacies.contains { $0.node == culprit && cut.stretch.covers($0.start) }
     }
-    return stood ? Return(node: culprit, deposed: leader, message: message, cut: cut) : nil
+    return stood ? Return(node: culprit, deposed: leader, message: message, term: term, cut: cut) : nil
   }
 }

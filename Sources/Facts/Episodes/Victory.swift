@@ -85,7 +85,7 @@ extension Episodes {
     if facts.outages.contains(where: { gap.covers($0.stretch.from) }) { return nil }
     return returns.first { returning in
       // Nor is the messenger, where another was first in that term.
-      let election = facts.elections.first { $0.term == returning.message.term }
+      let election = facts.elections.first { $0.term == returning.term }
       return returning.deposed.stretch.to == gap.from
         && election.map { $0.candidacies.first?.node == returning.node } ?? true
     }

@@ -175,7 +175,7 @@ extension Story {
       let candidacy = facts.elections.flatMap(\.candidacies).first { one in
         one.node == message.source && leadership.stretch.covers(one.start) && one.missed > 0 && one.timedOut
       }
-      let raised = facts.elections.first { $0.term == message.term }
+      let raised = facts.elections.first { $0.term == facts.newestTerm(in: id) }
       let isOwn = raised?.candidacies.contains { $0.node == message.source } ?? true
       return LeaderDeposed(
         leadership: leadership, election: isOwn ? nil : raised, message: message,

@@ -117,7 +117,8 @@ struct Inquiry {
     let (outages, fallen) = (first.map(companions) ?? [], gap.trigger.fallen)
     var election = gap.trigger.isFault ? nil : facts.desertion(before: gap)
     if case .steppedDown(let term, let message)? = fallen?.ending {
-      election = message == nil ? nil : facts.elections.first { $0.term == term }
+      let higher = message.map { term == fallen?.term ? facts.newestTerm(in: $0) : term }
+      election = facts.elections.first { $0.term == higher }
     }
     func isLater(_ fault: Stretch) -> Bool {
       !fault.isEarlier && gap.stretch.from <= fault.from && fault.from < gap.stretch.to

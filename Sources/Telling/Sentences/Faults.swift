@@ -86,7 +86,7 @@ struct HealedWithNews: Remark {
 
   func told(in words: Wording) -> Prose {
     let since = Stretch(cut.stretch.finish, leader.stretch.finish)
-    let news = words.carrying(message, to: leader.node, at: leader.stretch.to)
+    let news = words.carrying(message, ending: leader)
     let name = words.name(leader.node)
     if isReplaced { return say("The cut has given way to another. ", news, ", and \(name) steps down.") }
     if pause != nil { return say("\(news). \(name) wakes, and ", "steps down", ".") }

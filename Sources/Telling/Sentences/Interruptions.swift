@@ -383,7 +383,7 @@ struct DeposesOnReturn: Remark {
     let isTimed = cut.provenance == .logged && cut.stretch.to < lead.stretch.to
     let opening = isTimed ? "\(lead.stretch.to - cut.stretch.to) after the cut has ended, " : "After the cut, "
     return say(
-      "\(opening)\(words.carrying(returning.message, to: lead.node, at: lead.stretch.to)): ",
+      "\(opening)\(words.carrying(returning.message, ending: lead)): ",
       "the higher \(words.era.one) deposes \(words.name(lead.node))", ".")
   }
 }

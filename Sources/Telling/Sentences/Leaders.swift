@@ -38,7 +38,7 @@ struct StepsDownOnMessage: Remark {
 
   func told(in words: Wording) -> Prose {
     let text =
-      "\(words.carrying(message, to: leadership.node, at: leadership.stretch.to)). \(words.name(leadership.node)) "
+      "\(words.carrying(message, ending: leadership)). \(words.name(leadership.node)) "
     return say(text, "steps down", ".")
   }
 }
