@@ -38,7 +38,7 @@ public struct Caption: Hashable, Sendable {
     headline = words.opened(lesson.text)
     focus = Story.focus(of: lesson.sentence, among: remarks)
     isChronicle = story.episodes.chronicle != nil
-    (isAboutIncidents, routineRequests) = isChronicle ? (false, []) : (story.isAboutIncidents, story.routineRequests)
+    (isAboutIncidents, routineRequests) = isChronicle ? (false, []) : (story.hasFewIncidents, story.routineRequests)
     let names = story.facts.sharedName.map(words.told)
     func told(_ summary: Summary) -> String {
       var text = words.opened(summary.told(in: words))
@@ -50,7 +50,9 @@ public struct Caption: Hashable, Sendable {
     subtitle = told(summary)
     summary.troubles.tellsReturn = false
     subtitleBeforeAftermath = told(summary)
-    if lesson.sentence is FaultsCost || lesson.sentence is FaultsCostNothing || lesson.sentence is FaultsWeakenLeaders {
+    if lesson.sentence is FaultsCost || lesson.sentence is FaultsCostNothing || lesson.sentence is FaultsWeakenLeaders
+      || (lesson.sentence as? TimeWithoutWrites)?.countsFaults == true
+    {
       (summary.troubles.outages, summary.troubles.cuts, summary.troubles.isColdStart) = ([], [], false)
       subtitleWithoutFaults = told(summary)
     }

@@ -106,7 +106,8 @@ enum SpaceTimeFigure {
     let isOrder = story.timeline.header.isOrder
     let way = isOrder ? direction.replacing("Time runs", with: "Order, not time, runs") : direction
     let endsEarly = story.showsGist && story.facts.outages.contains { !$0.stretch.isOpen && story.to < $0.stretch.to }
-    let brief = story.isChronicle && options.headline == nil ? story.caption.subtitleWithoutFaults : nil
+    let hasManyFaults = story.isChronicle || story.showsIncidents && story.facts.faults.count > 1
+    let brief = hasManyFaults && options.headline == nil ? story.caption.subtitleWithoutFaults : nil
     let summary = brief ?? (endsEarly ? story.caption.subtitleBeforeAftermath : story.caption.subtitle)
     var sentences = [summary, way].filter { !$0.isEmpty }
     if let clock = story.facts.clock {

@@ -182,7 +182,7 @@ extension Story {
   }
 
   /// The remark with the node that leads all that time and keeps its majority; unchanged where there is none.
-  private func withUnharmedLeader(_ remark: any Remark, during fault: Stretch) -> any Remark {
+  func withUnharmedLeader(_ remark: any Remark, during fault: Stretch) -> any Remark {
     func outlasts(_ stretch: Stretch) -> Bool { stretch.from < fault.from && fault.to <= stretch.to }
     let writer = facts.writable.first { outlasts($0.stretch) }
     let leads = facts.leaderships.filter { $0.stretch.from < fault.to && fault.from < $0.stretch.to }
@@ -198,7 +198,7 @@ extension Story {
   }
 
   /// At the attempt in the middle, clear of the remarks on the cut and on its end.
-  private func remark(onIsolationBy cut: Cut) -> Draft? {
+  func remark(onIsolationBy cut: Cut) -> Draft? {
     guard let isolation = episodes.isolation(by: cut) else { return nil }
     let attempts = isolation.candidacies.sorted { $0.start < $1.start }
     let middle = attempts[attempts.count / 2]

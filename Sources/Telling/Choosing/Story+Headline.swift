@@ -133,7 +133,7 @@ extension Story {
     let begun = facts.outages.filter { !$0.stretch.isEarlier }
     let crashes = Count("crashes", begun.count { $0.kind == .crash })
     let stops = Count("stops", begun.count { $0.kind == .stop })
-    if majority.isKnown, run.isWhole, facts.highestCommit == 0, !facts.requests.isEmpty {
+    if majority.isKnown, run.isWhole, facts.highestCommit == 0, facts.requests.count > (isAboutIncidents ? 1 : 0) {
       return NothingCommitted(requests: Count("requests", facts.requests.count))
     }
     let standstills = facts.unwritable.filter { !$0.isStartUp }

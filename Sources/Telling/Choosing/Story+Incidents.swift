@@ -5,9 +5,12 @@ import Timelines
 // A simulated log with a few faults is about those and about who leads after them, whatever else its clients ask for meanwhile.
 
 extension Story {
-  /// Whether it is such a run, told whole, in which no rule is broken, no disk or clock fails and clients ask for a few commands at most.
-  var isAboutIncidents: Bool {
-    run.isWhole && facts.hasOneLog && (1...7).contains(facts.faults.count)
+  /// Whether it has a few incidents, and is told whole.
+  var isAboutIncidents: Bool { run.isWhole && hasFewIncidents }
+
+  /// Whether it is such a run or window, in which no rule is broken, no disk or clock fails and clients ask for a few commands at most.
+  var hasFewIncidents: Bool {
+    facts.hasOneLog && (1...7).contains(facts.faults.count)
       && facts.violations.isEmpty && facts.liars.isEmpty && facts.diskFaults.isEmpty && facts.clocks.isEmpty
       && facts.hasFixedVoters
       && !facts.hasSteadyClients
@@ -18,8 +21,7 @@ extension Story {
   private static let farInCommands: Int64 = 10
 
   /// The numbers of the requests that would have gone the same way without any fault: committed at once by the node that was asked,
-  /// during no cut, and far from every fault and takeover. Under a leader that only leads on, an outage counts as a cut does, and one
-  /// command at least is left to show it.
+  /// during no cut, and far from every fault and takeover. Under a leader that only leads on, an outage counts as a cut does.
   var routineRequests: Set<Int> {
     // A read is told by the writes before it.
     guard isAboutIncidents, !facts.requests.contains(where: facts.isRead) else { return [] }
@@ -36,8 +38,8 @@ extension Story {
       return request.attempts.count == 1 && request.attempts[0].node == commitment.node
         && !troubles.contains { $0.holds(at: commitment.at) }
         && distance(of: command) > command.length * Self.farInCommands
-    }.sorted { distance(of: $0) < distance(of: $1) }
-    return Set(routine.dropFirst(leadsOn && routine.count == episodes.commands.count ? 1 : 0).map(\.request.number))
+    }
+    return Set(routine.map(\.request.number))
   }
 
   /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or only counts elections: then
@@ -58,7 +60,7 @@ extension Story {
     (headline as? LeaderFalls)?.fall.next ?? (headline as? RivalElected)?.new ?? (headline as? StillLeads)?.elected
   }
 
-  private var firstFault: Instant { facts.faults.map(\.from).min() ?? .never }
+  var firstFault: Instant { facts.faults.map(\.from).min() ?? .never }
 
   /// Whether a remark tells how the first leader came about, however contested that was, under a headline about what faults do later. A
   /// rival that has stood by then and wins next belongs to that.
@@ -75,7 +77,7 @@ extension Story {
   /// The same remarks, with those on routine commands marked and weighing little, and each of a few takeovers weighing as much as
   /// a fault: its victory, and the message that has deposed a leader which could still commit.
   func weighedByIncidents(_ drafts: [Draft]) -> [Draft] {
-    guard isAboutIncidents else { return drafts }
+    guard hasFewIncidents else { return drafts }
     let routine = routineRequests
     let successors = facts.leaderships.count <= 4 ? facts.leaderships.dropFirst() : []
     // A weighty remark on two leaders tells of the second one already.
@@ -95,6 +97,20 @@ extension Story {
         draft.weight = max(draft.weight, Weight.deposition)
       }
       return draft
+    }
+  }
+
+  /// The same remarks, with one on all attempts behind a cut where several nodes take turns there: one for each would leave no room
+  /// for what the heal brings.
+  func withIsolationsToldOnce(_ drafts: [Draft]) -> [Draft] {
+    guard !facts.isImported else { return drafts }
+    return facts.cuts.prefix(Episodes.detailed).reduce(drafts) { drafts, cut in
+      guard !cut.stretch.isEarlier, let isolation = episodes.isolation(by: cut), isolation.nodes.count > 1,
+        var all = remark(onIsolationBy: cut)
+      else { return drafts }
+      let others = drafts.filter { ($0.sentence as? StandsCutOff)?.cut != cut }
+      all.weight = Weight.standsCutOff
+      return others.count < drafts.count ? others + [all] : drafts
     }
   }
 

@@ -21,6 +21,12 @@ extension Story {
     }
     let leads = episodes.sharedLeads
     let shared = leads.max { $0.stretch.length < $1.stretch.length }
+    // However long the run is, a gap or an overlap of a moment is no lesson beside a long time without a majority.
+    if isAboutIncidents, let moment = [gap?.length, shared?.stretch.length].compactMap(\.self).max(),
+      let weakness = facts.anyWeakness, weakness.stretches.contains(where: { $0.length > moment * 10 })
+    {
+      return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
+    }
     if let shared, shared.stretch.length > gap?.length ?? .zero {
       let more = leads.filter {
         $0.leaders.count > shared.leaders.count && $0.stretch.length * 10 > shared.stretch.length
@@ -30,12 +36,6 @@ extension Story {
       )
     }
     if let gap {
-      // However long the run is, a gap of a moment is no lesson beside a long time without a majority.
-      if isAboutIncidents, let weakness = facts.anyWeakness,
-        weakness.stretches.contains(where: { $0.length > gap.length * 10 })
-      {
-        return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
-      }
       let fall = episodes.falls.first { $0.outage.stretch.from == gap.from && $0.next != nil }
       if let awaited = officeAwaitsReturn(in: gap) { return awaited }
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }

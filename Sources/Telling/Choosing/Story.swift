@@ -65,7 +65,7 @@ struct Story {
     let cut = remarks.first { ($0.sentence is NetworkCut || $0.sentence is LeaderCut) && instants.contains($0.at) }
     func backs(_ draft: Draft) -> Bool {
       switch draft.sentence {
-      case let down as GoesDown where outages.contains(down.outage): true
+      case _ where draft.outage.map(outages.contains) == true: true
       case is Wins where draft.at == victory?.at: true
       case is TakesOffice where draft.at == (headline as? OfficeShared)?.shared.stretch.from: true
       case is NetworkCut, is LeaderCut: draft.at == cut?.at
@@ -87,7 +87,8 @@ struct Story {
 
   /// Of a headline that adds several standstills up: the lead that begins as the longest ends, if one does.
   private func endOfLongestStandstill(of headline: any Sentence) -> Leadership? {
-    guard let stretches = (headline as? TimeWithoutWrites)?.standstills.map(\.stretch), stretches.count > 1,
+    guard let stretches = (headline as? TimeWithoutWrites)?.standstills.map(\.stretch),
+      stretches.count > 1 || isAboutIncidents,
       let longest = stretches.max(by: { $0.length < $1.length })
     else { return nil }
     return facts.leaderships.first { $0.stretch.from == longest.to }
@@ -118,9 +119,7 @@ struct Story {
     }
     if isOfColdStart(remark, under: headline) { return true }
     if headline is OneElection || headline is ElectedWithoutOne || headline is ElectedDespiteLosses { return false }
-    let fault =
-      [facts.cuts.first?.stretch.from, facts.outages.first?.stretch.from].compactMap { $0 }.min()
-      ?? facts.requests.first?.at
+    let fault = facts.faults.isEmpty ? facts.requests.first?.at : firstFault
     guard let fault, let first = facts.elections.first, let victory = episodes.victory(in: first), victory.at < fault,
       remark.at <= victory.at, facts.leaderships.first?.term == first.term, facts.begin == .zero
     else { return false }
@@ -155,7 +154,7 @@ struct Story {
         + gapRemarks()
         + preVoteRemarks() + (facts.replication == nil ? spreadRemarks() : replicationRemarks()) + commandRemarks()
         + transactionRemarks() + groupRemarks() + operationRemarks()
-      drafts = withFlappingToldOnce(drafts)
+      drafts = withIsolationsToldOnce(withFlappingToldOnce(drafts))
     }
     // The only loss of a run may be what its protocol's steps answer.
     let isAnswered = facts.firstLosses.count == 1 && milestone() != nil
@@ -173,7 +172,7 @@ struct Story {
 
   /// How many more outages there are depends on which of them are told.
   private func withRest(_ drafts: [Draft]) -> [Draft] {
-    let told = Set(drafts.compactMap { ((($0.sentence as? TakesMajority)?.fault ?? $0.sentence) as? GoesDown)?.outage })
+    let told = Set(drafts.compactMap(\.outage))
     return drafts.map { draft in
       guard draft.sentence is MoreOutages else { return draft }
       let rest = facts.outages.filter { !$0.stretch.isEarlier && !told.contains($0) }
@@ -193,6 +192,11 @@ struct Draft {
   var backsHeadline = false
   /// Whether it tells only of commands on which no incident bears.
   var isRoutine = false
+
+  /// The outage whose beginning it tells, with or without what comes of that.
+  var outage: Outage? {
+    (((sentence as? TakesMajority)?.fault ?? (sentence as? DoesNoHarm)?.fault ?? sentence) as? GoesDown)?.outage
+  }
 
   init(_ sentence: any Remark, at: Instant, node: NodeID? = nil, _ weight: Int) {
     self.at = at

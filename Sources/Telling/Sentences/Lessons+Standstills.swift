@@ -96,10 +96,12 @@ struct TimeWithoutWrites: Headline {
   /// Whether no other fault is in view.
   let areAllFaults: Bool
 
+  var countsFaults: Bool { areAllFaults && triggers.allSatisfy(\.isFault) }
+
   func wordings(in words: Wording) -> [String] {
     let total = Wording.length(inAll: standstills.map(\.stretch))
     let times = standstills.count > 1 ? " in all" : ""
-    guard areAllFaults, triggers.allSatisfy(\.isFault) else {
+    guard countsFaults else {
       let often = standstills.count == 1 ? "" : " \(Wording.times(standstills.count)),"
       return ["Writes stop\(often) for \(total)\(times)"]
     }

@@ -95,8 +95,9 @@ struct Troubles: Sentence {
   var counts: [String] {
     var counts = faultCounts
     if let adversary { counts.append("\(Wording.count(adversary.count, "message")) held back") }
-    // Wherever they were lost: all of them have their cross.
-    let lost = messages.lostInAll - messages.lost(to: .refused)
+    // That messages die at a cut, or at a node that is down, is no trouble of its own.
+    let all = messages.lostInAll - messages.lost(to: .refused)
+    let lost = counts.isEmpty || all > messages.lost(to: .partition) + messages.lost(to: .down) ? all : 0
     let withheld = messages.lost(to: .byzantine) > 0 ? " or withheld" : ""
     if lost > 0 { counts.append(Wording.count(lost, "message") + " lost\(withheld)") }
     if messages.duplicated > 0 {
