@@ -73,10 +73,11 @@ extension DrawnRun {
   /// The run from shortly before what it is about: its first request or fault, or the round of its first leader that is under way then.
   var withoutPrelude: DrawnRun {
     guard let victory = endOfPrelude, endOfSamples == nil else { return self }
-    // Commands that are done by the first fault have no part in the takeover that it brings about.
-    let done = isAboutTakeover ? commandsDone(by: firstFault ?? .zero) : victory
+    // Commands that are done by the first fault have no part in what it brings about.
+    let isOfFault = isAboutTakeover || caption.focus == nil && !roundWithoutFallen.isEmpty
+    let done = isOfFault ? commandsDone(by: firstFault ?? .zero) : victory
     let told = caption.callouts.first { $0.at > max(victory, done) && !$0.isRoutine && !isRepeatedAfterFault($0) }?.at
-    let asked = tellingRequests.first { !isAboutTakeover || $0.at > done }?.at
+    let asked = tellingRequests.first { !isOfFault || $0.at > done }?.at
     let trigger = [firstFault, asked, told].compactMap { $0 }.min() ?? to
     let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
     let isAsked = trigger == asked
@@ -112,7 +113,7 @@ extension DrawnRun {
     let isOver =
       telling.last?.isAftermath == true && facts.cuts.isEmpty
       && facts.outages.allSatisfy { $0.stretch.from < told }
-    let last = isOver ? told : (faults + instantsOfTellingRequests).reduce(told, max)
+    let last = isOver ? told : (faults + instantsOfTellingRequests + roundWithoutFallen.map(\.start)).reduce(told, max)
     let exchanges = Gist(of: self).exchanges
     let end =
       exchanges.filter { $0.from <= last }.reduce(last) { max($0, $1.to) }

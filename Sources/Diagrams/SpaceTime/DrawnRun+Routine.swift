@@ -41,6 +41,11 @@ extension DrawnRun {
       && facts.outages.contains { $0.kind == .pause && $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 
+  /// Whether its target is paused as it arrives.
+  func findsPaused(_ arrow: Arrow) -> Bool {
+    facts.outages.contains { $0.kind == .pause && $0.node == arrow.target && $0.stretch.holds(at: arrow.landing) }
+  }
+
   /// Acknowledgements of empty heartbeats, none of which brings anything about; empty when they are all there is to see. For parts
   /// with few messages.
   var idleReplies: Set<Arrow> {

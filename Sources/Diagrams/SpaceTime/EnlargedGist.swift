@@ -69,11 +69,13 @@ struct EnlargedGist {
       told = told.withoutRemarks(sparedBy: passage)
     }
     let needed = Set(
-      gist.arrows.filter { $0.isLostByChance || told.tellsDeposition(by: $0) }.flatMap { [$0.source, $0.target] })
+      gist.arrows.filter { $0.isLostByChance && !story.isAside($0) || told.tellsDeposition(by: $0) }.flatMap {
+        [$0.source, $0.target]
+      })
     let fewer = passage.without(passage.listeners(in: told, during: story, but: needed))
     let arranged = fewer.absent.isEmpty ? nil : told.untangled(for: fewer)
     let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: story))
-    let shown = arranged == nil ? passage : fewer
+    let shown = arranged == nil && !story.showsIncidents ? passage : fewer
     let lanes = overview.order.filter { !shown.absent.contains($0) }
     let pair = shown.firstRound(of: gist, in: story).flatMap {
       overview.enlargements(of: $0.thinned(on: lanes, in: overview), beside: shown)

@@ -66,7 +66,11 @@ struct GistStrip {
     if story.isDuel { return .own }
     let isTakeover = story.facts.leaderships.count > 1 && story.facts.elections.count { story.contains($0.start) } == 1
     let isSteady = story.facts.leaderships.count == 1 && !story.facts.elections.contains { story.contains($0.start) }
-    return isTakeover || isSteady ? .all : .ofCandidates
+    // Between a few incidents there is room for more, and lanes that have some but not others would be a riddle.
+    let areFew =
+      story.showsIncidents
+      && story.nodes.count { Lane($0, in: story).terms.count <= mostPills } * 2 > story.nodes.count
+    return isTakeover || isSteady || areFew ? .all : .ofCandidates
   }
 
   /// The messages that the overview of a gist draws as lines.
@@ -82,23 +86,9 @@ struct GistStrip {
       exchange.arrows.count <= 2
         && overview.callouts.contains { $0.at == exchange.to && $0.node == exchange.arrows.last?.target }
     }
-    let told = Set(remarked.flatMap(\.arrows).filter { ![.yes, .ok, .ask].contains($0.messageClass) }.map(\.message))
-    let events: [Event] = overview.story.localEvents.map(\.event)
-    let clients = events.filter { $0.kind == .request || $0.kind == .response }
-    func isAmongClients(_ arrow: Arrow) -> Bool {
-      lanes.way(of: arrow) < 0
-        && clients.contains {
-          $0.node == arrow.source
-            && abs(overview.time.position($0.time) - overview.time.position(arrow.start)) < roomOfClient
-        }
-    }
-    // Its cross would merge with the stroke there.
-    func isAtEndOfWall(_ arrow: Arrow) -> Bool {
-      let (from, to) = (overview.time.position(arrow.start) - 4, overview.time.position(arrow.end) + 2)
-      return overview.story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }.contains {
-        $0 < overview.story.to && (from...to).contains(overview.time.position($0))
-      }
-    }
+    // A question that stands upright would lie on its answer.
+    let lasts = remarked.flatMap { $0.arrows.suffix(overview.slant < leastSlantOfPair ? 1 : 2) }
+    let told = Set(lasts.filter { ![.yes, .ok, .ask].contains($0.messageClass) }.map(\.message))
     let parts = zooms.flatMap { $0.parts(under: overview.time) }
     let period = Double(overview.story.heartbeatPeriod?.microseconds ?? 0) * overview.time.scale
     let isComb = zooms[0].abdication != nil && period < narrowestComb
@@ -109,7 +99,7 @@ struct GistStrip {
         if overview.story.hasFlappingLinks && arrow.messageClass == .ask || isComb && arrow.messageClass == .append {
           return false
         }
-        return stopped.contains(arrow.message) && !isAmongClients(arrow) && !isAtEndOfWall(arrow)
+        return stopped.contains(arrow.message) && !overview.isCrowdedOut(arrow, on: lanes)
           && !(isEnlarged && arrow.messageClass == .ask)
       }
       if overview.story.piercesWall(arrow, among: lanes) { return false }
@@ -128,9 +118,8 @@ struct GistStrip {
   static func commonLosses(among lines: [Arrow], in overview: Overview) -> [Arrow] {
     let lost = lines.filter { $0.isLostByChance && overview.story.contains($0.end) }
     let most = overview.story.showsGist ? 5 : 12
-    let isAside = overview.story.showsIncidents && overview.story.severance == nil
     return lost.filter { arrow in
-      (lost.count > most || isAside && [.append, .ok].contains(arrow.messageClass))
+      (lost.count > most || overview.story.isAside(arrow))
         && !overview.callouts.contains { $0.at == arrow.end }
     }
   }
@@ -144,16 +133,19 @@ struct GistStrip {
     }
   }
 
+  /// The pixels by which a question and its answer have to advance to be two lines.
+  private static let leastSlantOfPair = 8.0
+
+  /// On the lane of a follower.
+  private static let mostPills = 5
+
   /// In pixels: the crosses of rounds that are closer together are a fringe on the wall.
   private static let narrowestComb = 16.0
-
-  /// How far the arrow of a client and its words reach along a lane, in pixels.
-  private static let roomOfClient = 48.0
 
   /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others.
   ///
   /// - Parameter passing: the messages that may pass other lanes on their way to the cut.
-  private static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], _ time: TimeMap, passing: Set<Int>) -> Set<
+  static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], _ time: TimeMap, passing: Set<Int>) -> Set<
     Int
   > {
     let way = lanes.way
@@ -172,6 +164,21 @@ struct GistStrip {
 }
 
 extension Overview {
+  /// How far the arrow of a client and its words reach along a lane, in pixels.
+  private static let roomOfClient = 48.0
+
+  /// Of a message that a wall stops: whether its line would run among the arrows of clients, or its cross merge with the end of the wall.
+  func isCrowdedOut(_ arrow: Arrow, on lanes: [NodeID]) -> Bool {
+    let (from, to) = (time.position(arrow.start), time.position(arrow.end))
+    let clients = (lanes.way(of: arrow) < 0 ? story.nodeEvents[arrow.source] ?? [] : []).filter {
+      ($0.kind == .request || $0.kind == .response) && story.contains($0.time)
+    }
+    return clients.contains { abs(time.position($0.time) - from) < Self.roomOfClient }
+      || story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }.contains {
+        $0 < story.to && (from - 4...to + 2).contains(time.position($0))
+      }
+  }
+
   /// Whether a remark on a run about incidents says that a leader steps down as the message arrives.
   func tellsDeposition(by arrow: Arrow) -> Bool {
     story.showsIncidents && arrow.fate == .received && arrow.wait == .zero && story.contains(arrow.start)

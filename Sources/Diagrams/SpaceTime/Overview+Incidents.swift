@@ -95,7 +95,27 @@ extension DrawnRun {
   /// Whether it is about incidents among so many nodes that its overview has roles and faults, and few lines.
   var showsIncidents: Bool { caption.isAboutIncidents && sparesCrowds && timeline.nodes.count > 3 }
 
-  /// Whether its headline is about who leads after a fault, and about no single moment.
+  /// Whether a lost message is of a leader's rounds or the replies to them, and a side matter beside its incidents.
+  func isAside(_ lost: Arrow) -> Bool {
+    showsIncidents && severance == nil && [.append, .ok, .no].contains(lost.messageClass)
+  }
+
+  /// Where a node crashes under a leader that leads on: the first round that does without it, one with entries if there is any, with the
+  /// message that finds it down. Empty in any other run. O(messages).
+  var roundWithoutFallen: [Arrow] {
+    guard showsIncidents, facts.leaderships.count == 1, facts.cuts.isEmpty,
+      let outage = facts.outages.first(where: \.isDown), !outage.stretch.isEarlier
+    else { return [] }
+    let futile = arrows.filter {
+      $0.target == outage.node && $0.messageClass == .append && $0.fate == .lost(.down)
+        && outage.stretch.holds(at: $0.start)
+    }
+    let asked = Set(facts.requests.map(\.at))
+    guard let first = futile.first(where: { asked.contains($0.start) }) ?? futile.first else { return [] }
+    return arrows.filter { $0.departure == first.departure && $0.messageClass == .append && !$0.isDuplicate }
+  }
+
+  /// Whether a new leader follows its first fault, and its headline is about no single moment.
   var isAboutTakeover: Bool {
     showsIncidents && caption.focus == nil && facts.leaderships.last?.stretch.from ?? .zero > firstFault ?? .never
   }

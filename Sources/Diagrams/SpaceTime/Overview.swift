@@ -53,7 +53,8 @@ struct Overview {
     guard story.facts.outages.count <= 4, story.facts.notes.isEmpty, !story.isChronicle else { return callouts }
     let prelude = story.endOfPrelude
     let ranked = callouts.indices.filter { index in
-      !callouts[index].tellsVacancy && (callouts[index].at > story.from || story.firstFault == story.from)
+      !callouts[index].tellsVacancy
+        && (callouts[index].at > story.from || story.firstFault == story.from || story.keepsEnds)
         && (prelude.map { callouts[index].at > $0 } ?? true)
     }
     .sorted { (story.weight(of: callouts[$1]), $0) < (story.weight(of: callouts[$0]), $1) }
@@ -340,7 +341,9 @@ struct Overview {
     let way = reading + "Time runs right\(time.folds.isEmpty ? "" : tears)."
     let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
     // The lengths of short standstills stand above the strip, and would seem to belong to the subtitle.
-    let air = (story.isChronicle || story.showsDecisive) && !(subtitle.isEmpty && options.headline == "") ? 8.0 : 0
+    let air =
+      (story.isChronicle || story.showsDecisive || story.showsIncidents)
+        && !(subtitle.isEmpty && options.headline == "") ? 8.0 : 0
     let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas) + air
     return (top, drawRows(from: top, on: &canvas))
   }

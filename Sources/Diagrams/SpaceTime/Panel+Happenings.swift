@@ -47,9 +47,10 @@ extension Panel {
     return words.first(where: fits) ?? (namesTermsInRibbons ? term : story.dialect.ribbon(role))
   }
 
-  /// Among decisive messages the room beside a victory belongs to its vote.
+  /// Among decisive messages the room beside a victory belongs to its vote, and between incidents to those.
   var ribbonsSayWhoLeads: Bool {
-    decisive != nil && story.facts.needsLeader && story.dialect.capabilities.hasVotes
+    (decisive != nil || style.isOverview && story.showsGist && story.showsIncidents) && story.facts.needsLeader
+      && story.dialect.capabilities.hasVotes
   }
 
   /// "leader, but cannot commit", or where there are no pills "leads t1, but cannot commit"; none in a chronicle, which has many such ribbons.

@@ -277,7 +277,14 @@ extension Panel {
           } ?? []
       } else {
         // Twice within a few words, it would seem to be two ribbons.
-        let apart = gaps.prefix(1) + gaps.filter { $0.lowerBound > gaps[0].lowerBound + 3 * width }
+        // Nor does a line that passes make it two.
+        let breaks = lane.terms.map { axes.time.position($0.at) } + axes.time.folds.map(\.end)
+        let apart =
+          gaps.prefix(1)
+          + gaps.filter { gap in
+            gap.lowerBound > gaps[0].lowerBound + 3 * width
+              && breaks.contains { gaps[0].lowerBound < $0 && $0 < gap.lowerBound }
+          }
         places = apart.prefix(isLeader ? 1 : 2).map {
           $0.lowerBound + min(10, ($0.upperBound - $0.lowerBound - width) / 2) + width / 2
         }

@@ -255,7 +255,7 @@ struct Passage {
   /// and meet no late vote. It ends with the last message or remark that is left.
   func laid(on lanes: [NodeID], in overview: Overview) -> Passage {
     let story = overview.story
-    let essentials = essentials(in: story)
+    let (essentials, withoutFallen) = (essentials(in: story), story.roundWithoutFallen)
     var passage = self
     passage.arrows.removeAll { arrow in
       if arrow == stray {
@@ -266,7 +266,8 @@ struct Passage {
           }
       }
       let isTold = arrow.isDoomed && overview.callouts.contains { $0.tellsLoss && $0.at == arrow.end }
-      guard !essentials.contains(arrow), !isTold, !story.leavesOutParticipant(arrow) else { return false }
+      guard !essentials.contains(arrow), !isTold, !story.leavesOutParticipant(arrow), !withoutFallen.contains(arrow)
+      else { return false }
       guard let from = lanes.firstIndex(of: arrow.source), let to = lanes.firstIndex(of: arrow.target),
         abs(from - to) == 1
       else { return true }
@@ -341,7 +342,9 @@ struct Passage {
     // Many lines need the width more than a slope, and one round has no use for so much air.
     let isOneRound = Set(arrows.filter { !$0.isAnswer }.map(\.start)).count == 1
     let least =
-      isHalf ? Self.leastLatencies / 2 : arrows.count > 9 || isOneRound ? Self.leastLatencies - 2 : Self.leastLatencies
+      isHalf
+      ? Self.leastLatencies / 2
+      : arrows.count > 9 || isOneRound || story.showsIncidents ? Self.leastLatencies - 2 : Self.leastLatencies
     let lack = least * latency - (window.to - window.from).microseconds
     let half = Elapsed(microseconds: latency / 2)
     let air = story.isDuel ? half : Elapsed(microseconds: min(max(lack / 2, latency / 2), latency * 9 / 5))

@@ -127,7 +127,9 @@ private struct Pins {
       return Target(point: axes.point(disc.at, lost.target) + axes.point(along: 0, across: 4), clearance: 5)
     }
     let isOutage = panel.story.facts.outages.contains { $0.node == disc.node && $0.stretch.from == disc.at }
-    if let wall = panel.walls.first(where: { $0.from == disc.at || $0.to == disc.at }) {
+    if panel.story.isCutOrHeal(at: disc.at),
+      let wall = panel.walls.first(where: { $0.from == disc.at || $0.to == disc.at })
+    {
       let place = axes.point(along: axes.time.position(disc.at), across: axes.middle(after: wall.lane))
       return Target(point: place, clearance: Metrics.rightWall / 2 + Metrics.wallEnd)
     }
@@ -269,6 +271,6 @@ extension DrawnRun {
   }
 
   fileprivate func isCutOrHeal(at instant: Instant) -> Bool {
-    facts.cuts.contains { $0.stretch.from == instant || $0.stretch.to == instant }
+    facts.cuts.contains { $0.stretch.beginsOrEnds(at: instant) }
   }
 }

@@ -140,16 +140,34 @@ struct PlainStrip {
     let hidden = hiddenVotes.union((routine + victories + ticks.arrows).map(\.message))
     lines.removeAll { hidden.contains($0.message) }
     let ticked = betterTicked
-    let heaped = heaped(among: ticked)
+    var heaped = heaped(among: ticked)
     ticks = ticks.adding(ticked).removing(heaped)
     let surplus = allToAll.intersection(lines.map(\.message)).subtracting(ticked.map(\.message))
     lines.removeAll { [ticked = Set(ticked)] in surplus.contains($0.message) || ticked.contains($0) }
     // Where others are ticks, one that has no arrival would be the only line, and seem to matter most.
     let unfinished = ticked.count > lines.count ? lines.filter { $0.fate == .onItsWay && $0.lie == nil } : []
     lines.removeAll(where: unfinished.contains)
+    if !ticked.isEmpty, overview.story.showsIncidents { heaped += leaveToWallsAndPauses() }
     leftOut = Self.legend(
       counting: (routine + heaped, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
     leftOut += Legend.entry(counting: unfinished, besides: [], opening: "on their way at the end")
+  }
+
+  /// Of a round that a wall stops one line runs into that, as in a gist: a tick below every lane behind it would be a fringe, as are
+  /// those on the dashes of a paused node. Returns the messages that are no longer drawn.
+  private mutating func leaveToWallsAndPauses() -> [Arrow] {
+    let (story, lanes) = (overview.story, overview.order)
+    let stopped = (lines + ticks.arrows).filter {
+      $0.fate == .lost(.partition) && $0.messageClass == .append && !story.isStoppedWithoutWall($0, among: lanes)
+    }
+    let first = GistStrip.firstAtWalls(stopped, on: lanes, overview.time, passing: [])
+    let kept = stopped.filter {
+      first.contains($0.message) && story.contains($0.start) && !overview.isCrowdedOut($0, on: lanes)
+    }
+    let waiting = ticks.arrows.filter { !$0.isLost && story.findsPaused($0) }
+    ticks = ticks.removing(stopped + waiting)
+    lines = (lines.filter { !stopped.contains($0) } + kept).inOrderOfSending
+    return stopped.filter { !kept.contains($0) } + waiting
   }
 
   /// Where somebody leads, ticks show who hears from it. Those of elections would be heaps on pills and ribbons, as would those of rounds with coins.
@@ -177,7 +195,9 @@ struct PlainStrip {
       return arrows.filter { arrow in blots.contains { $0.contains(time.position(arrow.start)) } }
     }
     func isWrong(_ arrow: Arrow) -> Bool { arrow.isLost || arrow.lie != nil || arrow.isTelling }
-    let ended = lines.filter { story.contains($0.end) && ($0.fate == .received || $0.isLost) }
+    let ended = lines.filter {
+      story.contains(story.keepsEnds ? $0.landing : $0.end) && ($0.fate == .received || $0.isLost)
+    }
     // Routine runs in parallel, and among three lanes little crosses: it takes twice as many.
     let blotted = crowded(ended, least: 16)
     guard overview.order.count > 3 || zoom.part.showsChains else {

@@ -115,7 +115,9 @@ struct RightFrame {
   }
 
   /// Lanes from `firstLane` down, with room for a wall where a cut separates neighbours, beside the bars if there are any.
-  func axes(firstLane: Double, bars: [(before: Double, behind: Double)] = [], hasClients: Bool = true) -> Axes {
+  func axes(
+    firstLane: Double, bars: [(before: Double, behind: Double)] = [], hasClients: Bool = true, sharesLanes: Bool = false
+  ) -> Axes {
     /// From the lane to the next one. Between bars it is what these need.
     func distance(after index: Int, hasWall: Bool) -> Double {
       // Beside a wall there is room for the crosses of what it stops, unless lanes are very many.
@@ -126,9 +128,12 @@ struct RightFrame {
       let wall = hasWall ? Metrics.rightWall + 2 * Metrics.wallEnd : 0
       return max(gap, bars[index].behind + wall + 8 + bars[index + 1].before)
     }
-    // An enlargement has the gaps of its overview, whichever cuts it shows, unless that is a waterfall without lanes; crowds have no walls.
+    // An enlargement has the gaps of its overview, whichever cuts it shows, unless that is a waterfall without lanes or it is of
+    // one incident among several; crowds have no walls.
     let cuts =
-      story.facts.cuts.count > RowCapacity.alone / 2 || story.showsDecisive && !story.facts.isImported
+      story.facts.cuts.count > RowCapacity.alone / 2
+        || story.showsIncidents && story.facts.faults.count > 1 && !sharesLanes
+        || story.showsDecisive && !story.facts.isImported
       ? story.cuts(on: time).singles : story.facts.cuts
     var positions: [Double] = []
     var y = firstLane
@@ -176,7 +181,7 @@ struct RightFrame {
     var axes = axes(
       firstLane: y + (discs.isEmpty && style.isOverview ? 16 : 42) + (hasClients || hasWords ? 16 : 0)
         + (client == nil ? 0 : ClientLane.height),
-      hasClients: style.hasClients)
+      hasClients: style.hasClients, sharesLanes: style.sharesLanes)
     if style.labels == .all, !style.sharesLanes, axes.hasManyLanes, story.showsKeyMessages {
       let even = Panel(
         story, axes: axes, style: style, arrows: arrows, area: Rect(center: Point(0, 0), width: 0, height: 0),

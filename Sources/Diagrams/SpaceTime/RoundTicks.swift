@@ -50,7 +50,7 @@ struct RoundTicks {
       return arrow.messageClass == .append && arrow.fate == .received && !arrow.isDuplicate
         && story.contains(arrow.landing)
         && pills[arrow.target]?.contains { abs($0 - place) < Metrics.pillMinimumWidth / 2 + 3 } != true
-        && !story.reachesLeader(arrow)
+        && !story.reachesLeader(arrow) && !(story.showsIncidents && story.findsPaused(arrow))
     }
   }
 

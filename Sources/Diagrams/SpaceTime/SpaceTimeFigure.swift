@@ -200,6 +200,11 @@ extension Scene.MessageAccount {
   }
 }
 
+extension Stretch {
+  /// Not where a window only cuts it off.
+  func beginsOrEnds(at instant: Instant) -> Bool { from == instant && !isEarlier || to == instant && !isLater }
+}
+
 extension DrawnRun {
   /// Instants at which a lane or the network visibly changes.
   var changes: [Instant] {
@@ -218,7 +223,7 @@ extension DrawnRun {
 
   /// Whether a node falls or comes back, or a cut begins or ends.
   func isFault(at instant: Instant) -> Bool {
-    facts.faults.contains { $0.from == instant || $0.to == instant }
+    facts.faults.contains { $0.beginsOrEnds(at: instant) }
   }
 
   /// What nodes know of the time at their milestones, as far as it lies in the picture; such a bar is no more torn than an arrow is.

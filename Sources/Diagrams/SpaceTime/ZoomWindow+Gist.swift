@@ -114,7 +114,7 @@ extension ZoomWindow {
         }
       }
     }
-    guard var passage = best?.passage else { return nil }
+    guard var passage = best?.passage else { return passageWithoutFallen(of: gist, in: story) }
     // The answer shows that the new entry is taken, and keeps that instant off the edge.
     if let lost = overwriting, passage.window.contains(lost.at),
       let answer = story.arrows.first(where: { $0.source == lost.node && $0.start == lost.at && $0.end <= story.to }),
@@ -138,6 +138,14 @@ extension ZoomWindow {
     passage.spared = muddled
     if story.hasFlappingLinks { passage = passage.untilFirstTakeover(in: story) }
     return passage.withoutLosers(in: story).withoutUnanswered(in: story)
+  }
+
+  /// The round that does without a node that has crashed; nil where the gist has none.
+  private static func passageWithoutFallen(of gist: Gist, in story: DrawnRun) -> Passage? {
+    guard let first = story.roundWithoutFallen.first,
+      let round = gist.exchanges.first(where: { $0.arrows.contains(first) })
+    else { return nil }
+    return Passage(window: ZoomWindow(from: round.from, to: round.to), arrows: round.arrows)
   }
 
   /// The refusals that are on their way to a node together with the entry that overwrites its own: they would lie on that line.

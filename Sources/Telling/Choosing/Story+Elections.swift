@@ -13,14 +13,17 @@ extension Story {
       index + 1 < elections.count
         && (elections[index + 1].start - elections[index].start) * 10 > facts.end - facts.begin
     }
-    while index < elections.count, told < (elections.count > 12 && !standsAlone(index) ? 2 : 6) {
+    // Attempts behind a cut must not keep the few victories from being told.
+    let areAllTold =
+      hasFewIncidents && !facts.cuts.isEmpty && (2...4).contains(facts.leaderships.count) && elections.count <= 24
+    while index < elections.count, areAllTold || told < (elections.count > 12 && !standsAlone(index) ? 2 : 6) {
       let run = Array(episodes.lostRun(from: index))
       let previous = index == 0 ? nil : elections[index - 1]
       if run.count > 1 {
         drafts += remarks(onLost: run, after: previous)
         index += run.count
       } else {
-        drafts += remarks(on: elections[index], after: previous, decay: 4 * told)
+        drafts += remarks(on: elections[index], after: previous, decay: 4 * min(told, 5))
         index += 1
       }
       told += 1

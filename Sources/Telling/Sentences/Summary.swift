@@ -263,7 +263,12 @@ struct Summary: Sentence {
     }
     let length = (opening + faults).map { $0.count + 2 }.reduce(0, +) - 2
     opening.insert(contentsOf: told, at: system.isEmpty ? 1 : 2)
-    return length > Self.limit ? (opening, troubles.counts, true) : (opening, faults, false)
+    if length > Self.limit { return (opening, troubles.counts, true) }
+    // A share of the messages has their number in it.
+    if troubles.messages.lost(to: .loss) > 0, !words.isOfPart, count == troubles.messages.sent {
+      opening.removeAll { $0 == Wording.count(count, "message") }
+    }
+    return (opening, faults, false)
   }
 }
 
