@@ -36,7 +36,8 @@ extension DrawnRun {
     return told.contains { remark in
       guard remark.at > from, !isFault(at: remark.at) else { return false }
       let near = part(from: remark.at - reach, to: remark.at + reach).arrows
-      return near.count > SpaceTimeFigure.mostStoryArrows || knots.areMany(among: near, each: 0)
+      return arrows.count > SpaceTimeFigure.mostArrows || near.count > SpaceTimeFigure.mostStoryArrows
+        || knots.areMany(among: near, each: 0)
     }
   }
 }

@@ -76,11 +76,13 @@ struct Gist {
     for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
       if let cause = links.causality.cause(of: arrow) { kept.insert(cause.message) }
     }
-    // Of a part of a run, what its edges cut off would be a fragment.
-    let last = story.bounds.count > 1 ? story.to : .never
-    arrows = story.arrows.filter { kept.contains($0.message) && $0.start >= story.from && $0.end <= last }
+    // Of a part of a run, what its edges cut off would be a fragment; but nothing else says what goes on at the ends of a window.
+    let first = story.keepsEnds && story.from == story.seen.begin ? .zero : story.from
+    let last = story.bounds.count == 1 || story.keepsEnds && story.to == story.seen.end ? .never : story.to
+    arrows = story.arrows.filter { kept.contains($0.message) && $0.start >= first && $0.end <= last }
     exchanges = Dictionary(grouping: arrows, by: links.origin).map { origin, arrows in
-      Exchange(arrows: arrows, from: origin.at, to: min(arrows.map(story.close).max() ?? origin.at, story.to))
+      let from = story.keepsEnds ? max(origin.at, story.from) : origin.at
+      return Exchange(arrows: arrows, from: from, to: min(arrows.map(story.close).reduce(from, max), story.to))
     }.sorted { ($0.from, $0.arrows[0].message) < ($1.from, $1.arrows[0].message) }
   }
 }
@@ -141,6 +143,10 @@ private struct Links {
   /// still under way belongs to that: the answers to both make the majority.
   func origin(of arrow: Arrow) -> NodeStep {
     let first = arrow.isAnswer ? causality.cause(of: arrow) ?? arrow : arrow
+    // Some questions of a round have arrived before a window begins, and their answers count with the others.
+    if story.keepsEnds, first.start < story.from {
+      return NodeStep(node: first.isAnswer ? first.target : first.source, at: story.from)
+    }
     return firstRounds[first.message] ?? first.departure
   }
 
@@ -270,7 +276,8 @@ private struct Links {
     return story.arrows.filter { arrow in
       guard arrow.fate != .lost(.down) else { return false }
       if arrow.messageClass == .ask { return !contested.contains(origin(of: arrow)) }
-      guard arrow.messageClass == .append else { return false }
+      // What is left of a round at the edge of a window does not show one.
+      guard arrow.messageClass == .append, !story.keepsEnds || arrow.start >= story.from else { return false }
       let (saying, empty) = (
         Saying(source: arrow.source, term: arrow.term, detail: arrow.detail),
         Saying(source: arrow.source, term: arrow.term, detail: "")

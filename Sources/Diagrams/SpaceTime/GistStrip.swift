@@ -104,7 +104,9 @@ struct GistStrip {
       }
       if overview.story.piercesWall(arrow, among: lanes) { return false }
       // What ends a lead is seen in both plots: above, the ribbon would end for no reason.
-      let deposes = [.append, .no].contains(arrow.messageClass) && overview.story.deposes(arrow)
+      let deposes =
+        [.append, .no].contains(arrow.messageClass) && overview.story.deposes(arrow)
+        && !overview.story.findsPaused(arrow)
       let isNeeded =
         zooms.contains { $0.arrows.contains(arrow) }
         ? isEnlarged && deposes : !isEnlarged && told.contains(arrow.message) || overview.tellsDeposition(by: arrow)

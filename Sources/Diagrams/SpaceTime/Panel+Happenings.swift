@@ -200,7 +200,7 @@ extension Panel {
     let reach = 44.0
     return axes.lanes.filter { node in
       guard let first = lanes[node]?.stretches.first, first.from <= story.from,
-        first.condition.isDown || story.enlargesChronicle && first.condition == .paused
+        first.condition.isDown || first.condition == .paused
       else {
         return false
       }

@@ -11,7 +11,7 @@ public enum Landmark: String, CaseIterable, Sendable {
   case cut
   /// From the moment at which nobody led any more to the next leader.
   case leaderLoss = "leader-loss"
-  /// The first commit of an entry; where there is no log, the first decision for anything but an abort.
+  /// From the request for an entry to its first commit; where there is no log, the first decision for anything but an abort.
   case commit
 }
 
@@ -51,12 +51,22 @@ extension RunFacts {
       }
     case .cut: cuts.map(\.stretch)
     case .leaderLoss: groupHistory?.stalls.map(\.stretch) ?? leaderless.filter { !$0.isStartUp }
-    case .commit: firstCommits.map { Stretch(from: $0, to: $0) }
+    case .commit: commitments.isEmpty ? firstCommits.map { Stretch(from: $0, to: $0) } : waysToCommitment
     }
   }
 
+  /// For each commitment: from the last time that a client has asked for it, if one has.
+  private var waysToCommitment: [Stretch] {
+    let asked = Dictionary(grouping: requests, by: \.text).mapValues { $0.flatMap(\.attempts).map(\.at).sorted() }
+    return commitments.map { commitment in
+      let attempts = asked[commitment.value] ?? []
+      let last = attempts[..<attempts.partitioningIndex { $0 > commitment.at }].last
+      return Stretch(from: last ?? commitment.at, to: commitment.at)
+    }
+  }
+
+  /// Of a run with groups, or without a log.
   private var firstCommits: [Instant] {
-    guard commitments.isEmpty else { return commitments.map(\.at) }
     guard let run = source.grouped else { return decisions.filter { text($0.what) != Self.abort }.map(\.stretch.from) }
     var highest: [LabelID?: Int] = [:]
     return run.events.enumerated().filter { place, event in

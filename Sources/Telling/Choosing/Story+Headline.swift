@@ -185,8 +185,8 @@ extension Story {
   /// Nothing happened but that commands were committed.
   func replication() -> (any Headline)? {
     let commands = episodes.commands
-    guard !commands.isEmpty, facts.elections.count <= 1, facts.leaderships.count == 1, facts.outages.isEmpty,
-      facts.cuts.isEmpty
+    guard !commands.isEmpty, facts.elections.count <= 1, facts.leaderships.count == 1,
+      facts.outages.allSatisfy({ $0.stretch.isEarlier && $0.stretch.isOpen }), facts.cuts.isEmpty
     else { return nil }
     if let served = clientsServed() { return served }
     let isRoundTrip =

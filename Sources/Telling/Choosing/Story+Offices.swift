@@ -58,7 +58,9 @@ extension Story {
     if facts.leaderships.count == 1, !first.stretch.isOpen, let untold = untoldLead() { return untold }
     if let step = milestone() { return step }
     // Equal commands that a backup has passed on cannot be told apart, and would be missing from the count.
-    let areAllKnown = run.isWhole && episodes.commands.count == facts.commitments.count
+    let areAllKnown =
+      (run.isWhole || facts.requests.count == facts.commitments.count)
+      && episodes.commands.count == facts.commitments.count
     if first.stretch.isFromStart, areAllKnown, let committed = replication() { return committed }
     if let new = facts.leaderships.first(where: { !$0.stretch.isFromStart }) {
       return OfficeTaken(leadership: new, highest: HighestTerm(new.term, in: facts))
