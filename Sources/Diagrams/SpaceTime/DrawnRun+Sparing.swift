@@ -31,6 +31,8 @@ extension DrawnRun {
   var isTangle: Bool {
     guard !facts.isImported, !facts.header.isOrder, nodes.count == timeline.nodes.count, (4...12).contains(nodes.count)
     else { return false }
+    // In so short a time every line is a fragment; and what an adversary holds back changes nobody, and is all that matters.
+    guard to - from >= typicalLatency * 2, facts.adversary == nil else { return false }
     let knots = Knots(on: LaneOrder.arranged(nodes, cuts: facts.cuts.map(\.sides)), of: self)
     let reach = typicalLatency * 3
     return told.contains { remark in

@@ -147,6 +147,11 @@ struct DrawnRun {
   var asWindow: DrawnRun {
     var story = self
     (story.facts, story.keepsEnds) = (seen, true)
+    // Who lies, and what is settled already, holds in it too.
+    (story.facts.liars, story.facts.equivocations) = (facts.liars, facts.equivocations)
+    story.facts.decided = facts.decided.filter { $0.at <= to }
+    story.facts.commitments = facts.commitments.filter { $0.at <= to }
+    story.facts.transaction = facts.transaction
     return story
   }
 
@@ -223,7 +228,7 @@ struct DrawnRun {
 
   /// Instants that its axis has to reach: what lanes were at the beginning stands there, and a part of a run ends where it is said
   /// to end. A whole run may end after its last event.
-  var bounds: [Instant] { to < timeline.header.end ? [from, to] : [from] }
+  var bounds: [Instant] { keepsEnds || to < timeline.header.end ? [from, to] : [from] }
 
   /// Events of the window that belong to a lane or to the network, without messages.
   var localEvents: [(index: Int, event: Event)] {

@@ -79,7 +79,10 @@ struct Gist {
     // Of a part of a run, what its edges cut off would be a fragment; but nothing else says what goes on at the ends of a window.
     let first = story.keepsEnds && story.from == story.seen.begin ? .zero : story.from
     let last = story.bounds.count == 1 || story.keepsEnds && story.to == story.seen.end ? .never : story.to
-    arrows = story.arrows.filter { kept.contains($0.message) && $0.start >= first && $0.end <= last }
+    func isSpeck(_ arrow: Arrow) -> Bool {
+      story.keepsEnds && (story.to - arrow.start) * 5 < arrow.landing - arrow.start
+    }
+    arrows = story.arrows.filter { kept.contains($0.message) && $0.start >= first && $0.end <= last && !isSpeck($0) }
     exchanges = Dictionary(grouping: arrows, by: links.origin).map { origin, arrows in
       let from = story.keepsEnds ? max(origin.at, story.from) : origin.at
       return Exchange(arrows: arrows, from: from, to: min(arrows.map(story.close).reduce(from, max), story.to))
@@ -278,6 +281,8 @@ private struct Links {
       if arrow.messageClass == .ask { return !contested.contains(origin(of: arrow)) }
       // What is left of a round at the edge of a window does not show one.
       guard arrow.messageClass == .append, !story.keepsEnds || arrow.start >= story.from else { return false }
+      // Entries that leave of their own accord have been sent before the window.
+      if story.keepsEnds, !arrow.detail.isEmpty, !causality.changes.contains(arrow.departure) { return false }
       let (saying, empty) = (
         Saying(source: arrow.source, term: arrow.term, detail: arrow.detail),
         Saying(source: arrow.source, term: arrow.term, detail: "")

@@ -145,7 +145,11 @@ struct PlainStrip {
     let surplus = allToAll.intersection(lines.map(\.message)).subtracting(ticked.map(\.message))
     lines.removeAll { [ticked = Set(ticked)] in surplus.contains($0.message) || ticked.contains($0) }
     // Where others are ticks, one that has no arrival would be the only line, and seem to matter most.
-    let unfinished = ticked.count > lines.count ? lines.filter { $0.fate == .onItsWay && $0.lie == nil } : []
+    let unfinished =
+      ticked.count > lines.count
+      ? lines.filter { [story = overview.story] in
+        ($0.fate == .onItsWay || story.keepsEnds && $0.landing > story.to) && $0.lie == nil
+      } : []
     lines.removeAll(where: unfinished.contains)
     if !ticked.isEmpty, overview.story.showsIncidents { heaped += leaveToWallsAndPauses() }
     leftOut = Self.legend(

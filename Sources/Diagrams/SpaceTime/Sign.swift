@@ -93,8 +93,8 @@ struct Signs {
   private static func ofEvents(_ story: DrawnRun, isOverview: Bool, hasClients: Bool) -> [Sign] {
     let timeline = story.timeline
     let marksCommits = !isOverview || !story.hasBurstOfRequests
-    // Who learns of a commit that lies before the window would else seem to make it.
-    var committed = Set(story.facts.commitments.prefix { $0.at < story.seen.begin }.map(\.index))
+    // Who learns of a commit that lies before the window, or the enlargement, would else seem to make it.
+    var committed = Set(story.facts.commitments.prefix { $0.at < story.from }.map(\.index))
     var decided: Set<LabelID> = []
     let named = story.toldDecisions
     let answers = story.showsChains ? story.answeringSteps : []
