@@ -80,7 +80,7 @@ principles:
   report: A new leader has to propose again what the promises report.
   victory: Its own promise counts. A majority now accepts nothing of a lower ballot.
   overlap: A majority has promised the higher ballot, and accepts nothing of the old one.
-  deposition: "Ballots tell old leaders from new ones: the higher one wins."
+  deposition: "A higher ballot always wins, whoever brings it."
   succession: Each node has ballot numbers of its own, so that they may jump.
   tolerance: "A majority is enough: nobody waits for the others."
   standstill: A write takes a leader that a majority both hears and answers.

@@ -25,7 +25,7 @@ principles:
   tie: "No vote is taken back: only the next timeout ends the deadlock."
   victory: A candidate counts its own vote. Nobody votes twice, so only one wins a term.
   overlap: A majority is in a higher term, and takes no more entries from the old leader.
-  deposition: "Terms tell old leaders from new ones: the higher one wins."
+  deposition: "A higher term always wins, whoever brings it."
   resignation: A leader checks now and then that a majority still answers.
   succession: A follower stands when its election timer runs out without a heartbeat.
   tolerance: "A majority is enough: nobody waits for the others."

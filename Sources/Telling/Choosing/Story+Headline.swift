@@ -119,7 +119,14 @@ extension Story {
   }
 
   func timeWithoutWrites(_ standstills: [Stretch], _ triggers: [Trigger]) -> TimeWithoutWrites {
-    TimeWithoutWrites(
+    // A stop between two first leaders is of the start, and no cost of the faults that a headline counts.
+    let early = isAboutIncidents ? standstills.count { $0.to <= min(endOfColdStart, firstFault) } : 0
+    if early > 0, case let cost = timeWithoutWrites(Array(standstills[early...]), Array(triggers[early...])),
+      cost.countsFaults
+    {
+      return cost
+    }
+    return TimeWithoutWrites(
       standstills: standstills.map { Vacancy($0, isOfWrites: true) }, triggers: triggers,
       areAllFaults: triggers.reduce(0) { $0 + $1.outages.count } == facts.outages.count
         && triggers.reduce(0) { $0 + $1.cuts.count } == facts.cuts.count)

@@ -49,7 +49,9 @@ extension Story {
     let all = facts.unwritable.filter { !$0.isStartUp }
     let caused = all.filter { $0.from >= firstFault }
     let own = successor(in: headline).flatMap { next in caused.last { $0.from <= next.stretch.from } }
-    guard let told = headline is ElectionsCounted ? .zero : own?.length,
+    // A deposition is the rarer lesson, and counts thrice.
+    let deposition = Self.deposed(in: headline).flatMap { old in caused.last { $0.from <= old.stretch.to } }
+    guard let told = headline is ElectionsCounted ? .zero : own?.length ?? deposition.map({ $0.length * 3 }),
       caused.reduce(Elapsed.zero, { $0 + $1.length }) * 2 > told * 3
     else { return headline }
     return timeWithoutWrites(all, facts.triggers(of: all))
@@ -62,20 +64,24 @@ extension Story {
 
   var firstFault: Instant { facts.faults.map(\.from).min() ?? .never }
 
-  /// Whether a remark tells how the first leader came about, however contested that was, under a headline about what faults do later. A
-  /// rival that has stood by then and wins next belongs to that.
-  func isOfColdStart(_ remark: Draft, under headline: any Sentence) -> Bool {
-    guard isAboutIncidents, successor(in: headline) != nil || headline is LeadsOn || headline is TimeWithoutWrites,
-      let first = facts.leaderships.first
-    else { return false }
+  /// When the first leader is elected, or a rival that has stood by then and wins next; zero without any.
+  var endOfColdStart: Instant {
+    guard let first = facts.leaderships.first else { return .zero }
     let terms = facts.elections.filter { $0.start <= first.stretch.from }.map(\.term)
-    let end = facts.leaderships.last { terms.contains($0.term) }?.stretch.from ?? .zero
+    return facts.leaderships.last { terms.contains($0.term) }?.stretch.from ?? .zero
+  }
+
+  /// Whether a remark tells how the first leader came about, however contested that was, under a headline about what faults do later.
+  func isOfColdStart(_ remark: Draft, under headline: any Sentence) -> Bool {
+    guard isAboutIncidents, successor(in: headline) != nil || headline is LeadsOn || headline is TimeWithoutWrites
+    else { return false }
+    let end = endOfColdStart
     return remark.at <= end && end < firstFault && facts.elections.count(where: { $0.start <= end }) <= 3
       && !remark.backsHeadline && !(remark.sentence is AuthorNotes)
   }
 
   /// The same remarks, with those on routine commands marked and weighing little, and each of a few takeovers weighing as much as
-  /// a fault: its victory, and the message that has deposed a leader which could still commit.
+  /// a fault: its victory, and the cut or the message that has undone a leader which could still commit.
   func weighedByIncidents(_ drafts: [Draft]) -> [Draft] {
     guard hasFewIncidents else { return drafts }
     let routine = routineRequests
@@ -95,6 +101,8 @@ extension Story {
         successors.contains(where: { $0.stretch.from > old.stretch.to })
       {
         draft.weight = max(draft.weight, Weight.deposition)
+      } else if let cut = draft.sentence as? LeaderCut, !cut.division.reachesMajority, !successors.isEmpty {
+        draft.weight = max(draft.weight, Weight.succession)
       }
       return draft
     }
@@ -108,7 +116,18 @@ extension Story {
       guard !cut.stretch.isEarlier, let isolation = episodes.isolation(by: cut), isolation.nodes.count > 1,
         var all = remark(onIsolationBy: cut)
       else { return drafts }
-      let others = drafts.filter { ($0.sentence as? StandsCutOff)?.cut != cut }
+      // Two that stand at once split no vote that either could have won.
+      let areAllTheirs = facts.elections.filter { cut.stretch.holds(at: $0.start) }.allSatisfy {
+        $0.candidates.allSatisfy(isolation.nodes.contains)
+      }
+      let others = drafts.filter { draft in
+        switch draft.sentence {
+        case let own as StandsCutOff: own.cut != cut
+        case is SeveralStand, is VotesSplit, is MoreAttempts:
+          !(hasFewIncidents && areAllTheirs && cut.stretch.holds(at: draft.at))
+        default: true
+        }
+      }
       all.weight = Weight.standsCutOff
       return others.count < drafts.count ? others + [all] : drafts
     }

@@ -38,6 +38,7 @@ extension Story {
     if let gap {
       let fall = episodes.falls.first { $0.outage.stretch.from == gap.from && $0.next != nil }
       if let awaited = officeAwaitsReturn(in: gap) { return awaited }
+      if gaps.count == 1, let deposed = deposedFromBehindCut() { return deposed }
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }
       let isLongest = gaps.count > 1 && gaps.allSatisfy { $0 == gap || $0.lengths.upperBound <= gap.lengths.lowerBound }
       let empty = OfficeEmpty(vacancy: Vacancy(gap), isLongest: isLongest)
@@ -72,6 +73,16 @@ extension Story {
       return nil
     }
     return stall(of: only) ?? LeadsThroughout(leadership: only, run: run)
+  }
+
+  /// Where a leader keeps its majority through the only fault, a cut, and a node from behind that deposes it afterwards.
+  private func deposedFromBehindCut() -> LeaderDeposed? {
+    guard hasFewIncidents, facts.faults.count == 1, let division = episodes.divisions.first, division.reachesMajority,
+      facts.supermajority == nil, let lesson = deposedLeader() as? LeaderDeposed, lesson.leadership == division.leader,
+      division.cut.stretch.to <= lesson.leadership.stretch.to,
+      division.cut.separates(lesson.leadership.node, from: lesson.message.source)
+    else { return nil }
+    return lesson
   }
 
   /// Where a node that has not led is down for most of a gap, which ends right after its restart: the fall of the leader does not say why it is so long.

@@ -81,7 +81,7 @@ struct Story {
     }
   }
 
-  private static func deposed(in headline: any Sentence) -> Leadership? {
+  static func deposed(in headline: any Sentence) -> Leadership? {
     (headline as? LeaderDeposed)?.leadership ?? (headline as? NodeReturns)?.returning.deposed
   }
 
