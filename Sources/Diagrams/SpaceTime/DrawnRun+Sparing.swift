@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -31,15 +32,15 @@ extension DrawnRun {
   var isTangle: Bool {
     guard !facts.isImported, !facts.header.isOrder, nodes.count == timeline.nodes.count, (4...12).contains(nodes.count)
     else { return false }
-    // In so short a time every line is a fragment; and what an adversary holds back changes nobody, and is all that matters.
-    guard to - from >= typicalLatency * 2, facts.adversary == nil else { return false }
+    // In so short a time every line is a fragment. What an adversary holds back, or brings other voters, may be no key message.
+    guard to - from >= typicalLatency * 2, facts.adversary == nil, seen.membershipChanges.isEmpty else { return false }
     let knots = Knots(on: LaneOrder.arranged(nodes, cuts: facts.cuts.map(\.sides)), of: self)
     let reach = typicalLatency * 3
     return told.contains { remark in
       guard remark.at > from, !isFault(at: remark.at) else { return false }
       let near = part(from: remark.at - reach, to: remark.at + reach).arrows
       return arrows.count > SpaceTimeFigure.mostArrows || near.count > SpaceTimeFigure.mostStoryArrows
-        || knots.areMany(among: near, each: 0)
+        || knots.areMany(among: near, each: dialect.capabilities.hasVotes ? 0 : 0.75)
     }
   }
 }

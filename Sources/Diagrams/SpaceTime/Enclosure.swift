@@ -125,7 +125,9 @@ extension Panel {
 
   func drawEnclosures(on canvas: inout Canvas) {
     let boxes = enclosures.flatMap { $0.boxes(on: axes, in: story) }
-    Enclosure.draw(boxes, on: style.paper, Tag(.panel, style: "enclosure"), &canvas)
+    // Over the grey of an enlargement the tint would be too dark for words.
+    Enclosure.draw(
+      boxes, on: style.labels == .all ? canvas.theme.paper : style.paper, Tag(.panel, style: "enclosure"), &canvas)
   }
 
   /// For a gist in which some box has found no room for its words on `canvas`.

@@ -68,7 +68,7 @@ struct GistStrip {
     let isSteady = story.facts.leaderships.count == 1 && !story.facts.elections.contains { story.contains($0.start) }
     // Between a few incidents there is room for more, and lanes that have some but not others would be a riddle.
     let areFew =
-      story.showsIncidents
+      (story.showsIncidents || story.keepsEnds)
       && story.nodes.count { Lane($0, in: story).terms.count <= mostPills } * 2 > story.nodes.count
     return isTakeover || isSteady || areFew ? .all : .ofCandidates
   }

@@ -27,10 +27,15 @@ extension MarkLayout {
         && (lanes[mark.node]?.stretches ?? []).contains {
           abs(axes.time.position($0.from) - axes.along(mark.point)) < 2 * mark.rect.width
         }
+      // The cross of a crash would lie under it.
+      let crosses = (mark.kind == .commit ? lanes[mark.node]?.outages ?? [] : []).lazy.map {
+        axes.point($0.from, mark.node)
+      }
+      let hidesCrash = crosses.contains { ($0 - mark.point).length < 8 }
       let boxes =
         pills.filter { $0.node == mark.node }.compactMap(\.rect)
         + restarts.filter { $0.node == mark.node }.map(\.rect)
-        + (isAtChange ? [mark.rect.inset(by: -2)] : [])
+        + (isAtChange || hidesCrash ? [mark.rect.inset(by: -2)] : [])
         + taken.near(mark.rect.inset(by: -farthestMove)).filter { $0.node == mark.node && mark.gives(wayTo: $0) }.map(
           \.rect)
       marks[index] = mark.movedOff(boxes, arrows: arrows, lines: lines, pills, axes)

@@ -279,6 +279,10 @@ struct Overview {
     narrowed(to: lanes) ?? narrowed(to: lanes.reversed())
   }
 
+  func nodes(namedIn remarks: [Callout]) -> [NodeID] {
+    order.filter { node in remarks.contains { $0.text.names(story.timeline.name(node)) } }
+  }
+
   /// The same on about five lanes, with the others, who only follow like one of those, in a row below; nil where there are none such.
   var withFewFollowers: (Overview, Bystanders)? {
     guard story.showsGist, options.nodes.isEmpty else { return nil }
@@ -287,7 +291,7 @@ struct Overview {
       return nil
     }
     let failed = story.facts.elections.filter { [.split, .failed].contains($0.outcome) }.compactMap(\.candidates.first)
-    let named = order.filter { node in callouts.contains { $0.text.names(story.timeline.name(node)) } }
+    let named = nodes(namedIn: callouts)
     let needed = story.lanes(among: order, with: Set(callouts.compactMap(\.node) + failed + named))
     let ways = [order, order.reversed()].compactMap { order -> (Overview, Bystanders)? in
       let alike = order.filter { node in

@@ -222,6 +222,7 @@ struct Passage {
     let addressed = fans.flatMap { fan in fan.filter { fan.count <= 2 || $0.isLostByChance } }
     let active =
       arrows.map(\.source) + addressed.map(\.target) + candidates(in: part) + overview.callouts.compactMap(\.node)
+      + overview.nodes(namedIn: overview.callouts.filter(\.tellsTally))
     let lanes = part.lanes(among: overview.order, with: needed.union(active), hasClients: overview.tries == nil)
     // A broadcast that nobody answers needs those who hear it.
     let isHeard = lanes.count > 3 && fans.allSatisfy { $0.contains { lanes.contains($0.target) } }

@@ -84,7 +84,9 @@ enum SpaceTimeFigure {
     // A gist has ticks for them, which need less room than lines.
     if story.showsGist, arrows.count <= 4 * mostArrows, story.facts.elections.count <= 10, overview.options.enlargements
     {
-      let rounds = Double(arrows.count { $0.messageClass == .append }) / Double(story.nodes.count - 1)
+      let rounds =
+        Double(arrows.count { $0.messageClass == .append && !(story.showsIncidents && $0.isDoomed) })
+        / Double(story.nodes.count - 1)
       if story.hasFlappingLinks || rounds * 7 <= overview.time.end - overview.time.start { return true }
     }
     guard arrows.count <= 2 * mostArrows, story.hasRoutineReplies, let period = story.heartbeatPeriod else {

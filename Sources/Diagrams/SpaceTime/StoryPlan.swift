@@ -123,8 +123,10 @@ struct StoryPlan {
     let order = other.shortens(arrows, against: given) ? other : given
     // Four nodes that all tell all twice are the picture of the textbooks.
     if order.count == 4, arrows.count <= 30 { return order }
+    // Many rounds of routine do not make the knots of an incident fewer.
+    let isDiluted = story.showsIncidents && arrows.count > 2 * few
     let isTangle = Knots(on: order, of: story).areMany(
-      among: arrows, each: order.count > 5 ? 0.5 : order.count > 4 ? 1 : 2.5)
+      among: arrows, each: isDiluted ? 0 : order.count > 5 ? 0.5 : order.count > 4 ? 1 : 2.5)
     return isTangle && CausalChains.apply(to: story) ? nil : order
   }
 

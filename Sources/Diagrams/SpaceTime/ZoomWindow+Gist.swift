@@ -132,12 +132,29 @@ extension ZoomWindow {
     passage.arrows += deposing.flatMap(\.arrows)
     passage.window.from = deposing.map(\.from).reduce(passage.window.from, min)
     passage.window.to = deposing.map(\.to).reduce(passage.window.to, max)
-    passage.arrows = passage.arrows.inOrderOfSending
+    let missing = evidence(for: passage, gist, in: story).filter { !passage.arrows.contains($0) }
+    passage.window.from = max(missing.map(\.start).reduce(passage.window.from, min), story.from)
+    passage.arrows = (passage.arrows + missing).inOrderOfSending
     // A copy changes nothing.
     passage.arrows.removeAll(where: \.isDuplicate)
     passage.spared = muddled
     if story.hasFlappingLinks { passage = passage.untilFirstTakeover(in: story) }
     return passage.withoutLosers(in: story).withoutUnanswered(in: story)
+  }
+
+  /// What a passage cannot do without, though it may be of other exchanges: the message that overwrites the entry of the headline, and
+  /// all votes that are counted with one that elects.
+  private static func evidence(for passage: Passage, _ gist: Gist, in story: DrawnRun) -> [Arrow] {
+    let deciding = passage.arrows.filter { $0.messageClass == .yes && story.bringsAbout($0) }
+    let lost = story.overwritingOfHeadline
+    return gist.arrows.filter { arrow in
+      guard arrow.fate == .received, passage.window.contains(arrow.end) else { return false }
+      return arrow.target == lost?.node && arrow.end == lost?.at
+        || deciding.contains {
+          ($0.target, $0.type, $0.term) == (arrow.target, arrow.type, arrow.term) && arrow.messageClass == .yes
+            && arrow.end <= $0.end
+        }
+    }
   }
 
   /// The round that does without a node that has crashed; nil where the gist has none.

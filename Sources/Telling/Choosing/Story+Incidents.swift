@@ -128,7 +128,8 @@ extension Story {
         default: true
         }
       }
-      all.weight = Weight.standsCutOff
+      // They explain the term that deposes a leader after the heal.
+      all.weight = episodes.returns.first?.cut == cut ? Weight.succession : Weight.standsCutOff
       return others.count < drafts.count ? others + [all] : drafts
     }
   }

@@ -240,10 +240,12 @@ struct StandInVain: Remark {
   func told(in words: Wording) -> Prose {
     let (nodes, count) = (isolation.nodes, isolation.candidacies.count)
     let attempts = Wording.count(count, "attempt")
+    // Where two stand in one term, a list of terms is none of attempts.
+    let link = count == isolation.elections.count ? ":" : ", in"
     return say(
       "Cut off from a \(words.majority), \(words.list(nodes)) \(nodes.count == 1 ? "makes" : "make") ",
       "\(attempts) to \(words.lead.many), in vain",
-      ": \(words.terms(isolation.elections.map(\.term).sorted())).")
+      "\(link) \(words.terms(isolation.elections.map(\.term).sorted())).")
   }
 }
 
