@@ -47,7 +47,7 @@ public struct FigureOptions: Sendable {
   /// Whether the parts of a long space-time diagram, convergence figure or post-mortem in which most happens are enlarged below it.
   public var enlargements = true
   /// Whether a space-time diagram of a whole simulated run of four to twelve nodes draws only the messages that decide it, and counts the others.
-  /// The same of a real cluster whose votes would stand upright on its axis.
+  /// The same of a window on such a run whose lines would be a tangle, and of a real cluster whose votes would stand upright on its axis.
   public var gist = true
   /// Which logical clock a space-time diagram writes where messages leave and arrive; nil for none.
   public var stamps: Stamps?

@@ -20,7 +20,7 @@ public struct Caption: Hashable, Sendable {
   public var focus: Instant?
   /// Whether the run is told fault by fault, and no message of it.
   package var isChronicle = false
-  /// Whether it is of a simulated log with a few faults and a few commands at most.
+  /// Whether it is of a simulated log, or a window on one, with a few faults and a few commands at most.
   package var isAboutIncidents = false
   /// The numbers of the requests of such a run on which no incident bears.
   package var routineRequests: Set<Int> = []

@@ -258,6 +258,7 @@ struct CausalChains {
         Array(nearestFirst(step).prefix(1)), knotsEach: cause == nil ? 3 : 0, upTo: (cause == nil ? 2 : 1) * Self.crowd)
     }
     complete(&choice)
+    if story.keepsEnds { goOn(&choice, to: changes) }
     choice.left.formUnion(choice.kept.filter(isSurplus))
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
   }
@@ -268,6 +269,15 @@ struct CausalChains {
       let heard = sequel(of: step).filter { $0.fate == .received }
       return heard.contains(where: lines.contains) ? nil : heard.first { !$0.isRoutine || !story.facts.hasRoles }
     }.inOrderOfSending
+  }
+
+  /// Adds what drawn messages set off after the last remark of a window: the remark on that lies beyond its end.
+  private func goOn(_ choice: inout Choice, to changes: [NodeStep]) {
+    let last = story.told.last?.at ?? story.from
+    for arrow in changes.compactMap(causality.cause) where arrow.start > last && round(of: arrow).isEmpty {
+      guard causality.cause(of: arrow).map(choice.kept.contains) == true else { continue }
+      choice.offer([arrow], knotsEach: 3, upTo: 2 * Self.crowd)
+    }
   }
 
   /// Adds what broadcasts lack, but for those of all to all.

@@ -277,6 +277,7 @@ struct StoryPlan {
       scale = max(
         scale, Self.roomy(whole, upTo: usual * (grid.laneGap < 90 ? Self.mostStretch.close : Self.mostStretch.wide)))
     }
+    // A window has none, and one fold more for the time up to its end.
     let bands = story.keepsEnds ? -1 : (story.from > .zero ? 1 : 0) + (story.to < story.facts.end ? 1 : 0)
     let mostFolds = story.showsGist && !takesAnyHeight ? Self.mostFolds.gist - bands : Self.mostFolds.all
     while true {

@@ -189,7 +189,7 @@ extension Story {
     return ClientsServed(fates: episodes.commandFates())
   }
 
-  /// Nothing happened but that commands were committed.
+  /// Nothing happened but that commands were committed; in a window, nodes may be down throughout.
   func replication() -> (any Headline)? {
     let commands = episodes.commands
     guard !commands.isEmpty, facts.elections.count <= 1, facts.leaderships.count == 1,
