@@ -147,6 +147,74 @@ struct IncidentTests: SpaceTimeCases {
     }
   }
 
+  @Test(arguments: ["raft", "multi-paxos", "viewstamped"])
+  func `two nodes that come back from a minority depose the leader, and their attempts are told once`(system: String)
+    throws
+  {
+    for seed in Self.seeds {
+      let events = ["at: 1s, partition: [[follower 1, follower 2], [others]]", "at: 1800ms, heal: all"]
+      let run = try ownRun(of: system, seed: seed, seconds: 3, events)
+      let (scene, leads) = (try scene(run), RunFacts(of: run, in: library).leaderships)
+      let (told, old) = (remarks(in: scene), try #require(leads.last { $0.stretch.from < .seconds(1) }))
+      #expect(scene.title.hasSuffix("deposes \(run.name(old.node))"), "seed \(seed): \(scene.title)")
+      #expect(
+        told.ranges(of: "off from a majority").count <= 1 && !told.contains("more election"), "seed \(seed): \(told)")
+      #expect(told.contains("steps down") && !told.contains("steps down, still"), "seed \(seed): \(told)")
+    }
+  }
+
+  @Test(arguments: ["raft", "multi-paxos"])
+  func `a leader is seen at work without a follower that has crashed`(system: String) throws {
+    for seed in Self.seeds {
+      let events = ["at: 1s, crash: follower 1", "at: 1500ms, restart: stopped"] + Self.farCommands.prefix(1)
+      let run = try ownRun(of: system, seed: seed, seconds: 2, events)
+      guard RunFacts(of: run, in: library).leaderships.count == 1 else { continue }
+      let (scene, futile) = (try scene(run), run.events.filter { $0.kind == .drop }.map { Int($0.message.index) })
+      #expect(drawn(in: scene).intersection(futile).count == 1, "seed \(seed)")
+      #expect(remarks(in: scene).contains("still reaches"), "seed \(seed)")
+    }
+  }
+
+  @Test func `of three takeovers each cut has a remark and each lane its terms, and the subtitle counts no losses`()
+    throws
+  {
+    for seed in Self.seeds {
+      let cuts = [600, 2_200].flatMap {
+        ["at: \($0)ms, partition: [[leader], [others]]", "at: \($0 + 450)ms, heal: all"]
+      }
+      let others = ["at: 400ms, propose: x=1, to: leader", "at: 1400ms, crash: leader", "at: 1900ms, restart: stopped"]
+      let scene = try scene(ownRun(seed: seed, seconds: 3, cuts + others))
+      let lanes = Set(texts(in: overview(of: scene)) { $0.kind == .laneName }.map(\.tag.node))
+      #expect(Set(overview(of: scene).items.filter { $0.tag.kind == .pill }.map(\.tag.node)) == lanes, "seed \(seed)")
+      #expect(remarks(in: scene).contains("The second cut"), "seed \(seed)")
+      #expect(!words(in: scene) { $0.kind == .subtitle }.joined().contains("lost"), "seed \(seed)")
+    }
+  }
+
+  @Test func `a stop between two first leaders is no cost of later faults`() throws {
+    var contested = 0
+    for seed in 0..<UInt64(200) {
+      let events = ["at: 600ms, crash: leader", "at: 1200ms, crash: leader", "at: 500ms, propose: x=1, to: leader"]
+      let run = try ownRun(of: "multi-paxos", seed: seed, seconds: 2, events)
+      let stops = RunFacts(of: run, in: library).unwritable.dropFirst().map(\.from)
+      guard stops.dropFirst() == [.milliseconds(600), .milliseconds(1_200)] else { continue }
+      contested += 1
+      #expect(try scene(run).title.hasPrefix("Two crashes: writes stop"), "seed \(seed)")
+    }
+    #expect(contested > 0)
+  }
+
+  @Test func `a replica that recovers an entry is not said to commit it`() throws {
+    for seed in Self.seeds {
+      let events = [
+        "at: 600ms, crash: follower 1", "at: 800ms, propose: x=1, to: leader", "at: 1400ms, restart: stopped",
+      ]
+      let scene = try scene(ownRun(of: "viewstamped", seed: seed, seconds: 2, events)) { $0.orientation = .right }
+      let labels = texts(in: scene) { $0.kind == .label && $0.node == "etcd-2" }.map(\.text.string)
+      #expect(labels.contains("recovered") && !labels.contains("x=1 committed"), "seed \(seed): \(labels)")
+    }
+  }
+
   @Test func `a cut that no wall can show is a box round its lanes, which words or the legend explain`() throws {
     for seed in Self.seeds {
       let events = (0..<3).flatMap {
