@@ -48,7 +48,7 @@ extension Wording {
     switch message.messageClass {
     // Its own term is that of what it refuses.
     case .no where message.term <= lead.term:
-      return "\(source) \(isOld ? "has refused" : "refuses") \(name(node)), having promised a higher \(era.one)"
+      return "\(source) \(isOld ? "has refused" : "refuses") \(name(node)), naming a higher \(era.one)"
     case let kind where answers.contains(kind) && !isOld:
       return "\(source) answers \(answered(message, by: node)) with \(term)"
     case .ask where dialect.capabilities.hasVotes && !isOld:

@@ -28,7 +28,7 @@ extension Episodes {
       guard !healed.isEmpty, case .steppedDown(let term, let message) = old.ending else { return nil }
       let rival = facts.leaderships.last { $0.term > old.term && $0.stretch.from <= end }
       let raiser = term > old.term ? facts.timeline.events.first { $0.kind == .state && $0.term == term }?.node : nil
-      // A refusal has the term of what it refuses: which one ends a lead, its term does not tell.
+      // A refusal has the term of what it refuses, and need not name a higher one.
       let refusal = facts.timeline.events.last { $0.kind == .receive && $0.node == old.node && $0.time == end }?.message
       guard let source = rival?.node ?? raiser ?? (message ?? refusal).map({ facts.message($0).source }),
         let cut = healed.last(where: { $0.separates(old.node, from: source) || $0.separates(source, from: old.node) })

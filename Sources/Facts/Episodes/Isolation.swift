@@ -5,7 +5,7 @@ package struct Isolation: Hashable, Claimable {
   package let cut: Cut
   /// In node order.
   package let nodes: [NodeID]
-  /// Those in which one of them stands during the cut, and none of them wins.
+  /// Those in which one of them stands during the cut, and none of these candidacies wins.
   package let elections: [Election]
 
   /// Theirs, in the order of the elections.
@@ -24,7 +24,7 @@ extension Episodes {
       election.candidacies.filter { side.contains($0.node) && cut.stretch.holds(at: $0.start) }.map(\.node)
     }
     let elections = facts.elections.filter { election in
-      if case .won(let winner, _) = election.outcome, side.contains(winner) { return false }
+      if case .won(let winner, _) = election.outcome, standing(in: election).contains(winner) { return false }
       return !standing(in: election).isEmpty
     }
     let nodes = Set(elections.flatMap(standing)).sorted()

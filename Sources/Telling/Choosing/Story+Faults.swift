@@ -92,7 +92,7 @@ extension Story {
       var falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
       // The subtitle says it, and room beside many lanes is better spent on a principle.
       falls.tellsFate = outage.kind != .crash || !needsExplaining || facts.isImported || facts.faults.count > 1
-      let isLesson = hasFewIncidents && facts.leaderships.count == 1 && index == 0
+      let isLesson = index == 0 && isBorneAlone(outage)
       let sentence =
         onlyLapse(begunBy: outage).map { TakesMajority(fault: falls, lapse: $0) }
         ?? (isLesson ? withUnharmedLeader(falls, during: outage.stretch) : falls)

@@ -193,7 +193,8 @@ extension Story {
   func replication() -> (any Headline)? {
     let commands = episodes.commands
     guard !commands.isEmpty, facts.elections.count <= 1, facts.leaderships.count == 1,
-      facts.outages.allSatisfy({ $0.stretch.isEarlier && $0.stretch.isOpen }), facts.cuts.isEmpty
+      facts.outages.allSatisfy({ $0.stretch.isEarlier && $0.stretch.isOpen && facts.leaderships[0].stretch.isEarlier }),
+      facts.cuts.isEmpty
     else { return nil }
     if let served = clientsServed() { return served }
     let isRoundTrip =

@@ -57,6 +57,13 @@ extension Story {
     return timeWithoutWrites(all, facts.triggers(of: all))
   }
 
+  /// Whether one elected leader has no other trouble during an outage, so that whom it reaches says how it fares.
+  func isBorneAlone(_ outage: Outage) -> Bool {
+    hasFewIncidents && facts.leaderships.count == 1 && words.dialect.capabilities.hasVotes
+      && facts.faults.count { $0.from < outage.stretch.to && outage.stretch.from < $0.to } == 1
+      && facts.messages.lost(to: .loss) * 20 < facts.messages.sent && facts.requests.allSatisfy(\.succeeded)
+  }
+
   /// The lead that a headline says to begin after a fault.
   func successor(in headline: any Sentence) -> Leadership? {
     (headline as? LeaderFalls)?.fall.next ?? (headline as? RivalElected)?.new ?? (headline as? StillLeads)?.elected

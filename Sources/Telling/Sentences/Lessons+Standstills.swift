@@ -74,7 +74,11 @@ struct NothingCommits: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let stretch = standstill.stretch
-    let open = "no write can \(words.commit.many) from \(words.instant(stretch.from)) \(words.end(of: stretch))"
+    // At the edge of a window, "from then on" would sound final.
+    let time =
+      stretch.isLater && !words.isOfLogs
+      ? "for \(Wording.length(of: stretch))" : "from \(words.instant(stretch.from)) \(words.end(of: stretch))"
+    let open = "no write can \(words.commit.many) \(time)"
     guard case .leader(let leader) = standstill.cause else { return [Wording.capitalised(open)] }
     let name = words.name(leader)
     let outage = standstill.outages.last { $0.node == leader && $0.stretch.from == stretch.from }
@@ -89,7 +93,7 @@ struct NothingCommits: Headline {
 /// "One crash, one cut: writes stop for 320 ms in all." Where other things stopped them, or other faults stopped none, "Writes stop
 /// three times, for 320 ms in all": a count would be taken for that of all faults.
 struct TimeWithoutWrites: Headline {
-  /// Without that before the first leader, which no fault explains.
+  /// Without that before the first leader, which no fault explains; where it counts the faults, without those between two first leaders.
   let standstills: [Vacancy]
   /// What each of them began with.
   let triggers: [Trigger]
