@@ -90,7 +90,9 @@ extension DrawnRun {
   private func commandsDone(by instant: Instant) -> Instant {
     let answers = facts.requests.filter { $0.at <= instant }.map { $0.succeeded ? $0.answered?.at ?? .never : .never }
     guard let last = answers.max(), last < instant - typicalLatency,
-      caption.callouts.allSatisfy({ $0.at > last || $0.setsScene || answers.contains($0.at) })
+      caption.callouts.allSatisfy({
+        $0.at > last || $0.setsScene || (answers + facts.requests.map(\.at)).contains($0.at)
+      })
     else { return .zero }
     return last
   }
@@ -113,7 +115,10 @@ extension DrawnRun {
     let isOver =
       telling.last?.isAftermath == true && facts.cuts.isEmpty
       && facts.outages.allSatisfy { $0.stretch.from < told }
-    let last = isOver ? told : (faults + instantsOfTellingRequests + roundWithoutFallen.map(\.start)).reduce(told, max)
+    let last =
+      isOver
+      ? told
+      : (faults + instantsOfTellingRequests + (roundWithoutFallen + reunionWithFallen).map(\.start)).reduce(told, max)
     let exchanges = Gist(of: self).exchanges
     let end =
       exchanges.filter { $0.from <= last }.reduce(last) { max($0, $1.to) }
@@ -149,9 +154,10 @@ extension DrawnRun {
       && facts.leaderships.contains { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }
   }
 
-  /// Whether its receiver leads, commits or decides as it arrives.
+  /// Whether its receiver leads, commits or decides as it arrives; what it does after a window is not known.
   func bringsAbout(_ arrow: Arrow) -> Bool {
-    nodeEvents[arrow.target]?.contains {
+    if keepsEnds, arrow.end > seen.end { return false }
+    return nodeEvents[arrow.target]?.contains {
       $0.time == arrow.end && ($0.kind == .commit || $0.kind == .decide || $0.kind == .state && $0.role == .leader)
     } ?? false
   }

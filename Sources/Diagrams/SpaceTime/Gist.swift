@@ -14,7 +14,7 @@ import Timelines
 /// - the votes and acceptances that are lost while they are still needed, and all votes that die at a cut;
 /// - what a round of a transaction fails to bring to a participant;
 /// - the answers that grant the lease which the headline is about;
-/// - one round of a leader that leads on without a node that has crashed, with the answers of a majority at least;
+/// - one round of a leader that leads on without a node that has crashed, with the answers of a majority at least, and what that node hears first when it is back;
 /// - whatever set one of these off.
 struct Gist {
   /// A broadcast with its answers, as far as they stay.
@@ -62,7 +62,9 @@ struct Gist {
     if let round = without.first {
       let answers = (links.answers[round.departure] ?? []).sorted { $0.end < $1.end }
       let count = story.timeline.nodes.count
-      kept.formUnion((without + answers.prefix(round.detail.isEmpty && count <= 6 ? count : count / 2)).map(\.message))
+      kept.formUnion(
+        (without + story.reunionWithFallen + answers.prefix(round.detail.isEmpty && count <= 6 ? count : count / 2))
+          .map(\.message))
     }
     // Once a transaction is decided, only what tells a node so is news.
     if let transaction = story.facts.transaction,

@@ -44,11 +44,13 @@ enum Legend {
     } else if let pill = pills.filter({ !$0.isBracket }).max(by: { $0.words < $1.words }), let rect = pill.rect {
       let isOfAll = isOfStates || panels.contains { $0.style.terms == .all }
       let isOfSomeAbove = panels[0].style.terms == .ofCandidates && !panels[0].pills.isEmpty && !isOfStates
+      let isOfSomeBelow = panels.dropFirst().contains { $0.style.terms == .ofCandidates } && !isOfStates
+      let lacking = !isOfAll ? "" : isOfSomeAbove ? "above, " : isOfSomeBelow ? "below, " : nil
       let meaning =
         panels.contains { $0.style.terms == .own }
         ? "\(era) that it \(dialect.words[.stand].one), or is told of\(isOfAll ? "" : "; not all are shown")"
         : "\(panels[0].story.showsHoldings ? "its copy" : isOfStates ? "state" : era) from here on"
-          + (!isOfAll ? "; not all are shown" : isOfSomeAbove ? "; above, not all are shown" : "")
+          + (lacking.map { "; \($0)not all are shown" } ?? "")
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }
     if let coin = pills.first(where: \.isTossed), let rect = coin.rect {

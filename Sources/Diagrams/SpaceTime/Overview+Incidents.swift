@@ -100,7 +100,7 @@ extension DrawnRun {
     showsIncidents && severance == nil && [.append, .ok, .no].contains(lost.messageClass)
   }
 
-  /// Where a node crashes under a leader that leads on: the first round that does without it, one with entries if there is any, with the
+  /// Where a node crashes under a leader that leads on: the first round that does without it, one that a request sets off at once if there is any, with the
   /// message that finds it down. Empty in any other run. O(messages).
   var roundWithoutFallen: [Arrow] {
     guard showsIncidents, facts.leaderships.count == 1, facts.cuts.isEmpty,
@@ -113,6 +113,16 @@ extension DrawnRun {
     let asked = Set(facts.requests.map(\.at))
     guard let first = futile.first(where: { asked.contains($0.start) }) ?? futile.first else { return [] }
     return arrows.filter { $0.departure == first.departure && $0.messageClass == .append && !$0.isDuplicate }
+  }
+
+  /// The first message of that leader which finds the node back, and its answer.
+  var reunionWithFallen: [Arrow] {
+    guard let futile = roundWithoutFallen.first(where: \.isDoomed),
+      let call = arrows.first(where: {
+        $0.start > futile.start && $0.target == futile.target && $0.messageClass == .append && $0.fate == .received
+      })
+    else { return [] }
+    return [call] + arrows.filter { $0.departure == call.arrival && $0.isAnswer }
   }
 
   /// Whether a new leader follows its first fault, and its headline is about no single moment.

@@ -103,7 +103,8 @@ struct Passage {
   /// The same from the crash before it on, where that is all that is told beside it; nil where more is.
   func fromCrash(in overview: Overview) -> Passage? {
     let story = overview.story
-    guard let crash = story.firstFault, story.facts.outages.count == 1, story.facts.cuts.isEmpty, crash < window.from,
+    guard !story.keepsEnds, let crash = story.firstFault, story.facts.outages.count == 1, story.facts.cuts.isEmpty,
+      crash < window.from,
       story.facts.outages[0].stretch.isOpen, story.facts.requests.isEmpty,
       overview.callouts.allSatisfy({ $0.at == crash || window.contains($0.at) })
     else { return nil }

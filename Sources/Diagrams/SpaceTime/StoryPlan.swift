@@ -279,7 +279,9 @@ struct StoryPlan {
     }
     // A window has none, and one fold more for the time up to its end.
     let bands = story.keepsEnds ? -1 : (story.from > .zero ? 1 : 0) + (story.to < story.facts.end ? 1 : 0)
-    let mostFolds = story.showsGist && !takesAnyHeight ? Self.mostFolds.gist - bands : Self.mostFolds.all
+    // A node that is back waits for the next round.
+    let waits = story.reunionWithFallen.isEmpty ? 0 : 1
+    let mostFolds = story.showsGist && !takesAnyHeight ? Self.mostFolds.gist + waits - bands : Self.mostFolds.all
     while true {
       let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)
       let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }
