@@ -56,7 +56,7 @@ struct CrowdedWindowTests: SpaceTimeCases {
     var thinned = 0
     for seed in Self.seeds {
       let (run, next) = try failover(of: "raft", seed: seed)
-      let from = next.stretch.from - .milliseconds(8)
+      let from = next.stretch.from - Elapsed.milliseconds(8)
       let scene = try scene(run, from: from, to: from + .milliseconds(70))
       if isThinned(scene) { thinned += 1 }
       #expect(votes(for: next, since: from + .milliseconds(2), in: run).isSubset(of: drawn(in: scene)), "seed \(seed)")
@@ -70,7 +70,7 @@ struct CrowdedWindowTests: SpaceTimeCases {
       let victory = next.stretch.from
       let some = try scene(run) { ($0.from, $0.nodes) = (.seconds(1), Array(run.nodeIDs.dropLast())) }
       let routine = try scene(run, from: .milliseconds(700), to: .milliseconds(900))
-      let moment = try scene(run, from: victory - .milliseconds(8), to: victory + .milliseconds(4))
+      let moment = try scene(run, from: victory - Elapsed.milliseconds(8), to: victory + .milliseconds(4))
       #expect(![some, routine, moment].contains(where: isThinned), "seed \(seed)")
     }
   }
@@ -86,7 +86,7 @@ struct CrowdedWindowTests: SpaceTimeCases {
   @Test func `a follower that joins its leader late is seen to vote`() throws {
     let run = try run("zookeeper", seed: 105, ["nodes": "9"])
     let next = RunFacts(of: run, in: library).leaderships[1]
-    let from = next.stretch.from - .milliseconds(9)
+    let from = next.stretch.from - Elapsed.milliseconds(9)
     let (scene, votes) = (
       try scene(run, from: from, to: from + .milliseconds(1_020)), votes(for: next, since: from, in: run)
     )

@@ -108,7 +108,7 @@ extension DrawnRun {
     else { return [] }
     let futile = arrows.filter {
       $0.target == outage.node && $0.messageClass == .append && $0.fate == .lost(.down)
-        && outage.stretch.holds(at: $0.start)
+        && outage.stretch.holds(at: $0.end) && $0.start >= from
     }
     let asked = Set(facts.requests.map(\.at))
     guard let first = futile.first(where: { asked.contains($0.start) }) ?? futile.first else { return [] }
