@@ -198,7 +198,7 @@ extension Story {
   }
 
   /// At the attempt in the middle, clear of the remarks on the cut and on its end.
-  func remark(onIsolationBy cut: Cut) -> Draft? {
+  private func remark(onIsolationBy cut: Cut) -> Draft? {
     guard let isolation = episodes.isolation(by: cut) else { return nil }
     let attempts = isolation.candidacies.sorted { $0.start < $1.start }
     let middle = attempts[attempts.count / 2]

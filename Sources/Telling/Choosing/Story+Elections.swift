@@ -16,6 +16,7 @@ extension Story {
     // Attempts behind a cut must not keep the few victories from being told.
     let areAllTold =
       hasFewIncidents && !facts.cuts.isEmpty && (2...4).contains(facts.leaderships.count) && elections.count <= 24
+      && elections.count { election in !facts.cuts.contains { $0.stretch.holds(at: election.start) } } <= 8
     while index < elections.count, areAllTold || told < (elections.count > 12 && !standsAlone(index) ? 2 : 6) {
       let run = Array(episodes.lostRun(from: index))
       let previous = index == 0 ? nil : elections[index - 1]
@@ -206,8 +207,15 @@ extension Story {
     let isPrelude =
       victory.at < (episodes.divisions.first?.cut.stretch.from ?? .zero)
       || victory.at < (episodes.falls.first?.outage.stretch.from ?? .zero)
+    var wins = Wins(victory: victory, majority: episodes.majority(of: victory.winner, at: victory.at))
+    if let gap = victory.gap, victory.cause == nil, hasFewIncidents {
+      let standstill = facts.unwritable.first {
+        $0.to == gap.to && $0.length > gap.length * 2 && !$0.isStartUp && !$0.isOpen
+      }
+      wins.standstill = standstill.map { Vacancy($0, isOfWrites: true) }
+    }
     return Draft(
-      Wins(victory: victory, majority: episodes.majority(of: victory.winner, at: victory.at)), at: victory.at,
+      wins, at: victory.at,
       node: victory.winner,
       Weight.victory(endsGap: victory.gap != nil, isPrelude: isPrelude))
   }

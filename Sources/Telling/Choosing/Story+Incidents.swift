@@ -10,12 +10,14 @@ extension Story {
 
   /// Whether it is such a run or window, in which no rule is broken, no disk or clock fails and clients ask for a few commands at most.
   var hasFewIncidents: Bool {
-    facts.hasOneLog && (1...7).contains(facts.faults.count)
+    facts.hasOneLog && (1...Self.mostIncidents).contains(facts.faults.count)
       && facts.violations.isEmpty && facts.liars.isEmpty && facts.diskFaults.isEmpty && facts.clocks.isEmpty
       && facts.hasFixedVoters
       && !facts.hasSteadyClients
       && facts.requests.count <= 24
   }
+
+  private static let mostIncidents = 7
 
   /// A command is far from an incident where so many like it could be committed in between, one after the other.
   private static let farInCommands: Int64 = 10
@@ -115,14 +117,24 @@ extension Story {
     }
   }
 
-  /// The same remarks, with one on all attempts behind a cut where several nodes take turns there: one for each would leave no room
-  /// for what the heal brings.
-  func withIsolationsToldOnce(_ drafts: [Draft]) -> [Draft] {
-    guard !facts.isImported else { return drafts }
-    return facts.cuts.prefix(Episodes.detailed).reduce(drafts) { drafts, cut in
+  /// One on all attempts behind each cut where several nodes make them, at the last of these.
+  func isolationRemarks() -> [Draft] {
+    facts.cuts.prefix(facts.isImported ? 0 : Self.mostIncidents).compactMap { cut in
       guard !cut.stretch.isEarlier, let isolation = episodes.isolation(by: cut), isolation.nodes.count > 1,
-        var all = remark(onIsolationBy: cut)
-      else { return drafts }
+        let last = isolation.candidacies.max(by: { $0.start < $1.start })
+      else { return nil }
+      // They explain the term that deposes a leader after the heal.
+      let weight = episodes.returns.first?.cut == cut ? Weight.succession : Weight.standsCutOff
+      return Draft(StandInVain(isolation: isolation), at: last.start, node: last.node, weight)
+    }
+  }
+
+  /// The same remarks, with that on all attempts behind a cut in place of those on each, which would leave no room for what the
+  /// heal brings; without it where it replaces none, or among many incidents.
+  func withIsolationsToldOnce(_ drafts: [Draft]) -> [Draft] {
+    drafts.reduce(drafts.filter { !($0.sentence is StandInVain) }) { drafts, all in
+      guard let isolation = (all.sentence as? StandInVain)?.isolation, hasFewIncidents else { return drafts }
+      let cut = isolation.cut
       // Two that stand at once split no vote that either could have won.
       let areAllTheirs = facts.elections.filter { cut.stretch.holds(at: $0.start) }.allSatisfy {
         $0.candidates.allSatisfy(isolation.nodes.contains)
@@ -130,13 +142,10 @@ extension Story {
       let others = drafts.filter { draft in
         switch draft.sentence {
         case let own as StandsCutOff: own.cut != cut
-        case is SeveralStand, is VotesSplit, is MoreAttempts:
-          !(hasFewIncidents && areAllTheirs && cut.stretch.holds(at: draft.at))
+        case is SeveralStand, is VotesSplit, is MoreAttempts: !(areAllTheirs && cut.stretch.holds(at: draft.at))
         default: true
         }
       }
-      // They explain the term that deposes a leader after the heal.
-      all.weight = episodes.returns.first?.cut == cut ? Weight.succession : Weight.standsCutOff
       return others.count < drafts.count ? others + [all] : drafts
     }
   }

@@ -34,7 +34,7 @@ struct Story {
   /// their events.
   func remarks(under headline: any Sentence) -> [Draft] {
     if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
-    let all = weighedByIncidents(allRemarks())
+    let all = weighedByIncidents(withIsolationsToldOnce(allRemarks()))
     // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
     let picks =
       Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil
@@ -154,7 +154,7 @@ struct Story {
         + gapRemarks()
         + preVoteRemarks() + (facts.replication == nil ? spreadRemarks() : replicationRemarks()) + commandRemarks()
         + transactionRemarks() + groupRemarks() + operationRemarks()
-      drafts = withIsolationsToldOnce(withFlappingToldOnce(drafts))
+      drafts = withFlappingToldOnce(drafts) + isolationRemarks()
     }
     // The only loss of a run may be what its protocol's steps answer.
     let isAnswered = facts.firstLosses.count == 1 && milestone() != nil

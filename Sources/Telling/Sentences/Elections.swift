@@ -205,6 +205,8 @@ struct NoMajority: Remark {
 struct Wins: RemarkOnMessage {
   let victory: Victory
   let majority: Majority
+  /// The time without writes that it ends, where the old leader was of no use for most of that.
+  var standstill: Vacancy?
 
   func told(in words: Wording) -> Prose {
     let name = words.name(victory.winner)
@@ -226,7 +228,7 @@ struct Wins: RemarkOnMessage {
   func toldBriefly(in words: Wording) -> Prose {
     var victory = victory
     (victory.decidingVoter, victory.lateVoter) = (nil, nil)
-    return Wins(victory: victory, majority: majority).told(in: words)
+    return Wins(victory: victory, majority: majority, standstill: standstill).told(in: words)
   }
 
   /// What the time without a leader before an election was due to, as far as it is known.
@@ -239,7 +241,7 @@ struct Wins: RemarkOnMessage {
       let isSilence = fall.outage.kind == .crash && fall.outage.provenance != .logged
       if isSilence { return ", \(Wording.length(of: gap)) after \(words.name(fall.outage.node)) fell silent." }
       return ", \(Wording.length(of: gap)) after \(words.possessive(fall.outage.node)) \(fall.outage.kind.rawValue)."
-    case nil: return ", after \(without)."
+    case nil: return ", after \(standstill.map { "\(Wording.length(of: $0.stretch)) without writes" } ?? without)."
     }
   }
 }
