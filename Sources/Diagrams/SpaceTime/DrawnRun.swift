@@ -1,6 +1,5 @@
 import Dialects
 import Facts
-import Scenes
 import Telling
 import Timelines
 
@@ -435,17 +434,3 @@ extension Provenance {
 }
 
 private func max(_ left: Provenance, _ right: Provenance) -> Provenance { left > right ? left : right }
-
-extension DrawnRun {
-  /// What became of its messages on a picture without bars, whose panels were given `arrows`.
-  func account(of panels: [Panel], with arrows: [Arrow]) -> Scene.MessageAccount {
-    let drawn = Set(panels.flatMap(\.arrows).map(\.arrow.message))
-    var account = Scene.MessageAccount()
-    account.total = total
-    account.drawn = drawn.count + selfMessages.count
-    // What leaves at the very end has no room on the page.
-    account.outside = outside + Set(arrows.map(\.message)).subtracting(drawn).count
-    account.folded = account.total - account.drawn - account.outside
-    return account
-  }
-}

@@ -179,29 +179,6 @@ enum SpaceTimeFigure {
   }
 }
 
-extension Scene.MessageAccount {
-  /// The account with the arrivals and losses among the messages that `panels` draw: by their fates, not by their layout,
-  /// so that the lint can compare the two.
-  func counting(_ panels: [Panel]) -> Self {
-    var account = self
-    (account.deliveries, account.losses) = (0, 0)
-    // What arrives after a panel's last instant is not on it.
-    for panel in panels {
-      let last = panel.axes.time.windows.last?.to ?? .never
-      for layout in panel.arrows {
-        let arrow = layout.arrow
-        if arrow.isLost {
-          // A cut may stop a message on the page that would have arrived beyond it.
-          if arrow.end <= last || layout.cross != nil { account.losses = (account.losses ?? 0) + 1 }
-        } else if arrow.fate == .received || arrow.fate == .unsent, arrow.landing <= last {
-          account.deliveries = (account.deliveries ?? 0) + 1
-        }
-      }
-    }
-    return account
-  }
-}
-
 extension Stretch {
   /// Not where a window only cuts it off.
   func beginsOrEnds(at instant: Instant) -> Bool { from == instant && !isEarlier || to == instant && !isLater }

@@ -103,8 +103,9 @@ extension Panel {
         "\(Wording.tame(timeout.name, limit: 24)): \(timeout.length)", "waits \(timeout.length)",
       ]
       let name = story.timeline.name(timeout.expiry.node)
-      // A bare length could be that of anything.
-      let trials: [(String, Double, Double)] = [wordings, ["\(timeout.length)"]].flatMap { wordings in
+      // A bare length could be that of anything, and beside those of standstills would seem to contradict them.
+      let bare = story.showsIncidents && story.showsGist ? [] : ["\(timeout.length)"]
+      let trials: [(String, Double, Double)] = [wordings, bare].flatMap { wordings in
         Self.removes.flatMap { remove in wordings.flatMap { [($0, 1.0, remove), ($0, -1.0, remove)] } }
       }
       for (words, side, remove) in trials {
