@@ -64,6 +64,15 @@ struct CrowdedWindowTests: SpaceTimeCases {
     #expect(thinned > 3)
   }
 
+  @Test func `a vote that arrives after it completes no majority`() throws {
+    for seed in Self.seeds {
+      let (run, next) = try failover(of: "raft", seed: seed)
+      let scene = try scene(run, from: .milliseconds(950), to: next.stretch.from - Elapsed.microseconds(200))
+      #expect(!words(in: scene) { $0.kind == .label }.contains { $0.hasPrefix("yes: ") }, "seed \(seed)")
+      #expect(scene.title.contains("for at least"), "seed \(seed): \(scene.title)")
+    }
+  }
+
   @Test func `mere routine, a moment and some of the nodes keep all their messages`() throws {
     for seed in Self.seeds {
       let (run, next) = try failover(of: "raft", seed: seed)

@@ -55,13 +55,14 @@ struct GistTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<4 as Range<UInt64>)
-  func `without the gist, and in a part of a run, every vote is drawn`(seed: UInt64) throws {
+  func `without the gist, in a whole run and in a part, every vote is drawn`(seed: UInt64) throws {
     let run = try run("raft-election", seed: seed, ["nodes": "7"])
     let votes = Set(run.messages.indices.filter { run.messages[$0].messageClass == .yes })
     #expect(!votes.isSubset(of: drawn(in: try scene(run) { $0.orientation = .down })))
     #expect(votes.isSubset(of: drawn(in: try scene(run) { ($0.orientation, $0.gist) = (.down, false) })))
     #expect(
-      votes.isSubset(of: drawn(in: try scene(run) { ($0.orientation, $0.from) = (.down, .zero + .milliseconds(1)) })))
+      votes.isSubset(
+        of: drawn(in: try scene(run) { ($0.orientation, $0.gist, $0.from) = (.down, false, .milliseconds(1)) })))
   }
 
   @Test func `a fold says that there are no messages only where there are none, drawn or not`() throws {

@@ -76,7 +76,7 @@ struct OwnScenarioTests: SpaceTimeCases {
   @Test func `in a window of many lanes, only a loss by chance has a large cross`() throws {
     for seed in Self.seeds {
       let scene = try scene(run(of: "viewstamped", seed: seed, seconds: 2, "at: 1s, crash: leader")) {
-        ($0.from, $0.to, $0.orientation) = (.milliseconds(900), .milliseconds(1_600), .right)
+        ($0.from, $0.to, $0.orientation, $0.gist) = (.milliseconds(900), .milliseconds(1_600), .right, false)
       }
       let crosses = boxes(in: scene) { $0.kind == .lostCross }
       #expect(!crosses.isEmpty && crosses.allSatisfy { $0.width < 6 }, "seed \(seed)")
