@@ -389,7 +389,10 @@ struct Overview {
     var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
     y = LogExcerpt(of: story, width: options.width)?.draw(from: y + 4, page, on: &canvas) ?? y
     y = story.severance.map { LinkMap($0, of: story).draw(from: y + 8, page, on: &canvas) } ?? y
-    y = page.drawNotes(remarks.map(\.text), principles: remarks.principles(), from: y + 14, on: &canvas)
+    // The more there is to tell of incidents, the less of a lecture it bears.
+    let most = story.showsIncidents ? max(8 - remarks.count, 2) : .max
+    y = page.drawNotes(
+      remarks.map(\.text), principles: remarks.principles { $0.count <= most }, from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend ?? [])
     legend += signs.legend(time, canvas.theme)
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }

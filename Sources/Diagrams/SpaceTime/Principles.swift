@@ -1,8 +1,8 @@
 import Telling
 
 extension [Callout] {
-  /// More principles than these would be a lecture beside the story; the longer that is, the fewer it bears.
-  private var mostPrinciples: Int { Swift.min(Swift.max(8 - count, 2), 4) }
+  /// More principles than these would be a lecture beside the story.
+  private static let mostPrinciples = 4
 
   /// The principles to print, by the places of their remarks: those of the weightiest, each once, and as early as it has room.
   ///
@@ -10,7 +10,7 @@ extension [Callout] {
   func principles(where fit: ([Int: String]) -> Bool = { _ in true }) -> [Int: String] {
     var chosen: [Int: String] = [:]
     for principle in sorted(by: { $0.weight > $1.weight }).compactMap(\.principle)
-    where chosen.count < mostPrinciples && !chosen.values.contains(principle) {
+    where chosen.count < Self.mostPrinciples && !chosen.values.contains(principle) {
       let trials = indices.lazy.filter { self[$0].principle == principle }.map { [chosen] in
         chosen.merging([$0: principle]) { $1 }
       }

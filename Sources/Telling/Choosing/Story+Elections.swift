@@ -13,9 +13,10 @@ extension Story {
       index + 1 < elections.count
         && (elections[index + 1].start - elections[index].start) * 10 > facts.end - facts.begin
     }
-    // Attempts behind a cut must not keep the few victories from being told.
+    // Nodes that take turns behind a cut must not keep the few victories from being told.
     let areAllTold =
-      hasFewIncidents && !facts.cuts.isEmpty && (2...4).contains(facts.leaderships.count) && elections.count <= 24
+      hasFewIncidents && facts.cuts.contains { $0.sides.allSatisfy { $0.count > 1 } }
+      && (2...4).contains(facts.leaderships.count) && elections.count <= 24
       && elections.count { election in !facts.cuts.contains { $0.stretch.holds(at: election.start) } } <= 8
     while index < elections.count, areAllTold || told < (elections.count > 12 && !standsAlone(index) ? 2 : 6) {
       let run = Array(episodes.lostRun(from: index))
