@@ -102,6 +102,16 @@ struct CrowdedWindowTests: SpaceTimeCases {
     #expect(isThinned(scene) && votes.count == 4 && votes.isSubset(of: drawn(in: scene)))
   }
 
+  @Test func `an overwritten entry is enlarged with its message, although clients ask for the same again later`() throws
+  {
+    for (nodes, seed) in [(7, 7 as UInt64), (6, 125)] {
+      let run = try run("raft-clients", seed: seed, ["nodes": "\(nodes)", "duration": "20s"])
+      let lost = try #require(RunFacts(of: run, in: library).overwritings.first)
+      let scene = try scene(run, from: .milliseconds(500), to: .seconds(20))
+      #expect(isEnlarged(lost.node, at: lost.at, of: run, in: scene), "seed \(seed)")
+    }
+  }
+
   @Test func `the neighbourhood of a commit has its request, and is about that although a node is down`() throws {
     for seed in Self.seeds {
       let run = try ownRun(

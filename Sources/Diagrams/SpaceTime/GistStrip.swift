@@ -19,7 +19,9 @@ struct GistStrip {
 
   init(_ plain: Overview) {
     let gist = Gist(of: plain.story)
-    let fewer = Passage(window: ZoomWindow(from: plain.story.from, to: plain.story.to), arrows: gist.arrows)
+    // Its folds may hide any number of them.
+    let unfolded = plain.time.withoutFolded(gist.arrows)
+    let fewer = Passage(window: ZoomWindow(from: plain.story.from, to: plain.story.to), arrows: unfolded)
       .withoutUnanswered(in: plain.story).arrows
     let isSteep = ZoomWindow.isSteep(plain)
     let enlarged = isSteep && plain.options.enlargements ? EnlargedGist(gist, in: plain) : nil

@@ -179,7 +179,7 @@ extension ZoomWindow {
   private static func start(of lost: Overwriting, _ steps: [Gist.Exchange], in story: DrawnRun) -> Instant? {
     let heal = story.facts.cuts.map(\.stretch.to).filter { $0 <= lost.at }.max() ?? lost.at
     if steps.flatMap(\.arrows).count(where: { heal <= $0.start && $0.end <= lost.at }) > 2 { return heal }
-    return story.facts.requests.last { $0.text == lost.new }?.at
+    return story.facts.requests.last { $0.text == lost.new && $0.at <= lost.at }?.at
   }
 
   /// Whether a step is a request for votes while that of a rival is under way: a passage has both or neither.
