@@ -58,14 +58,7 @@ struct Gist {
       let grants = (links.answers[round] ?? []).sorted { $0.end < $1.end }.prefix(story.timeline.nodes.count / 2)
       kept.formUnion(grants.map(\.message))
     }
-    let without = story.roundWithoutFallen
-    if let round = without.first {
-      let answers = (links.answers[round.departure] ?? []).sorted { $0.end < $1.end }
-      let count = story.timeline.nodes.count
-      kept.formUnion(
-        (without + story.reunionWithFallen + answers.prefix(round.detail.isEmpty && count <= 6 ? count : count / 2))
-          .map(\.message))
-    }
+    kept.formUnion(links.aroundFallen.map(\.message))
     // Once a transaction is decided, only what tells a node so is news.
     if let transaction = story.facts.transaction,
       let decision = story.facts.decided.first(where: { $0.node != transaction.refuser })?.at
@@ -170,6 +163,15 @@ private struct Links {
     return Dictionary(grouping: votes, by: origin).values.filter { ballot in
       !ballot.contains { $0.isLostByChance || told.contains($0.start) || told.contains($0.end) }
     }.flatMap(\.self)
+  }
+
+  /// The round that does without a crashed node, and its first exchange after that. Of an empty round among up to six nodes all
+  /// answers, since a remark counts them; else those of a majority.
+  var aroundFallen: [Arrow] {
+    let (round, count) = (story.roundWithoutFallen, story.timeline.nodes.count)
+    guard let first = round.first else { return [] }
+    let answers = (answers[first.departure] ?? []).sorted { $0.end < $1.end }
+    return round + answers.prefix(first.detail.isEmpty && count <= 6 ? count : count / 2) + story.reunionWithFallen
   }
 
   func speaksForItself(_ arrow: Arrow) -> Bool {

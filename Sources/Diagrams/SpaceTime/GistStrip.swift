@@ -19,7 +19,7 @@ struct GistStrip {
 
   init(_ plain: Overview) {
     let gist = Gist(of: plain.story)
-    // Its folds may hide any number of them.
+    // Folds may hide any number of key messages, and thinning takes their square.
     let unfolded = plain.time.withoutFolded(gist.arrows)
     let fewer = Passage(window: ZoomWindow(from: plain.story.from, to: plain.story.to), arrows: unfolded)
       .withoutUnanswered(in: plain.story).arrows
@@ -61,7 +61,7 @@ struct GistStrip {
     ticks = rounds == nil ? heard.adding(losses) : RoundTicks()
   }
 
-  /// Under one leader, or where one takes over from another, a pill on each lane says who has heard of it; more columns of them say nothing.
+  /// Under one leader, or where one takes over from another, a pill on each lane says who has heard of it; many columns of them say nothing.
   private static func terms(of story: DrawnRun, lanes: Int, isEnlarged: Bool) -> Panel.Style.Terms {
     guard isEnlarged else { return lanes > 6 ? .ofCandidates : .all }
     if story.hasFlappingLinks { return .none }

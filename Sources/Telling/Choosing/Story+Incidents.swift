@@ -23,7 +23,8 @@ extension Story {
   private static let farInCommands: Int64 = 10
 
   /// The numbers of the requests that would have gone the same way without any fault: committed at once by the node that was asked,
-  /// during no cut, and far from every fault and takeover. Under a leader that only leads on, an outage counts as a cut does.
+  /// during no cut, and far from every fault and takeover. Under a leader that only leads on, an outage counts as a cut does, and one
+  /// command at least is left to show it, unless a round without a crashed node does that.
   var routineRequests: Set<Int> {
     // A read is told by the writes before it.
     guard isAboutIncidents, !facts.requests.contains(where: facts.isRead) else { return [] }
@@ -40,8 +41,10 @@ extension Story {
       return request.attempts.count == 1 && request.attempts[0].node == commitment.node
         && !troubles.contains { $0.holds(at: commitment.at) }
         && distance(of: command) > command.length * Self.farInCommands
-    }
-    return Set(routine.map(\.request.number))
+    }.sorted { distance(of: $0) < distance(of: $1) }
+    let hasRound = facts.nodes.count > 3 && facts.cuts.isEmpty && facts.outages.contains(where: \.isDown) && !hasOffices
+    let keepsOne = leadsOn && !hasRound && routine.count == episodes.commands.count
+    return Set(routine.dropFirst(keepsOne ? 1 : 0).map(\.request.number))
   }
 
   /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or only counts elections: then
