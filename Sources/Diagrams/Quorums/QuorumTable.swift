@@ -13,14 +13,14 @@ struct QuorumTable {
   let threads: [NodeID]
   private let places: [QuorumRows.Place]
   /// The middles of the columns, parallel to `nodes`.
-  private let columns: [Double]
+  let columns: [Double]
   /// Of a disc.
   let radius: Double
   /// Nil where nodes are discs.
   let barWidth: Double?
   private let left: Double
   /// Where the words behind the discs begin; nil in a narrow table, which has its words before them alone.
-  private let right: Double?
+  let right: Double?
   private let end: Double
 
   /// Discs that stand closer cannot be told apart, and become bars; these need a pixel of a picture at twice its size.

@@ -26,8 +26,13 @@ enum QuorumsFigure {
     let headline = options.headline ?? words.headline
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas) - 6
     y = table.draw(from: y, on: &canvas) + 14
+    // A thread begins before a window does.
+    var untilEnd = options
+    untilEnd.from = nil
+    let threads = TransactionThreads(below: table, untilEnd.seen(of: facts))
+    if let threads { y = threads.draw(from: y + 6, on: &canvas) + 14 }
     y = drawRemarks(options.callouts ? words.remarks : [], page, from: y, on: &canvas)
-    y = page.drawLegend(QuorumLegend.entries([table], canvas.theme), from: y + 4, on: &canvas)
+    y = page.drawLegend(QuorumLegend.entries([table], canvas.theme) + (threads?.legend ?? []), from: y + 4, on: &canvas)
     if !table.key.isEmpty { y = page.drawSmallPrint(table.key, from: y + 2, on: &canvas) + 4 }
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
