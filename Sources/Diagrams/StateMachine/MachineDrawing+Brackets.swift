@@ -67,7 +67,7 @@ extension MachineDrawing {
   }
 
   private func bottomOfNeighbours(_ row: MachineGeometry) -> Double {
-    zip(ways, labels).reduce(row.y + MachineGeometry.boxHeight / 2 + 10) { bottom, entry in
+    zip(ways, labels).reduce(row.y + geometry.boxHeight / 2 + 10) { bottom, entry in
       guard case .neighbour(_, right: false) = entry.0.place else { return bottom }
       let text = Double(entry.1.count) * MachineWay.leading
       return max(bottom, row.y + 10 + MachineGeometry.bulge + MachineGeometry.labelGap + text)
@@ -108,7 +108,7 @@ extension MachineDrawing {
   }
 
   private func draw(_ bracket: Bracket, at y: Double, _ row: MachineGeometry, on canvas: inout Canvas) {
-    let top = row.y + MachineGeometry.boxHeight / 2
+    let top = row.y + geometry.boxHeight / 2
     let (start, end) = (bracket.startX, bracket.endX)
     let turn = start < end ? 10.0 : -10.0
     let path = Path([

@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Timelines
 
 /// Draws a machine: boxes, ways and their labels.
 struct MachineDrawing {
@@ -15,7 +16,8 @@ struct MachineDrawing {
     self.history = history
     self.page = page
     ways = MachineWay.all(of: history)
-    let geometry = MachineGeometry(states: history.machine.states.count, page: page, y: 0)
+    let geometry = MachineGeometry(
+      states: history.machine.states.count, hasInnerBoxes: !history.pauses.isEmpty, page: page)
     labels = ways.map { way in
       let width =
         switch way.place {
@@ -31,8 +33,10 @@ struct MachineDrawing {
 
   /// Draws it below `top` and returns the y below.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
-    let row = geometry.at(top + heightAbove + MachineGeometry.boxHeight / 2)
-    for (index, state) in history.machine.states.enumerated() { draw(state, row.box(index), on: &canvas) }
+    let row = geometry.at(top + heightAbove + geometry.boxHeight / 2)
+    for (index, state) in history.machine.states.enumerated() {
+      draw(state, row.box(index), pauses: history.pauses[index], on: &canvas)
+    }
     for (way, lines) in zip(ways, labels) {
       switch way.place {
       case .loop: drawLoop(way, lines, row, on: &canvas)
@@ -50,15 +54,30 @@ struct MachineDrawing {
       switch entry.0.place {
       case .loop: return max(height, text + MachineGeometry.loop)
       case .neighbour(_, right: true):
-        return max(height, text + MachineGeometry.bulge + 10 - MachineGeometry.boxHeight / 2)
+        return max(height, text + MachineGeometry.bulge + 10 - geometry.boxHeight / 2)
       default: return height
       }
     }
   }
 
-  private func draw(_ state: StateMachine.State, _ box: Rect, on canvas: inout Canvas) {
-    let area = Path.roundedRect(box, radius: 9)
-    state.look.draw(area, word: state.word, on: &canvas)
+  private func draw(_ state: StateMachine.State, _ box: Rect, pauses: Int?, on canvas: inout Canvas) {
+    state.look.draw(.roundedRect(box, radius: 9), word: state.word, on: &canvas)
+    var room = box
+    if let pauses {
+      // A paused node keeps its state, so that this box lies within that one.
+      let inner = Rect(minX: box.minX + 6, minY: box.maxY - 23, maxX: box.maxX - 6, maxY: box.maxY - 5)
+      let (area, theme) = (Path.roundedRect(inner, radius: 5), canvas.theme)
+      canvas.fill(area, theme.paper, Tag(.knockout), in: .lane)
+      canvas.stroke(area, theme.rule, width: 1, dash: [4, 3], Tag(.connector, style: "paused"), in: .lane)
+      canvas.text(
+        "paused \(pauses.formattedWithSeparators)×", size: Metrics.smallSize, color: theme.ink,
+        at: inner.center + Point(0, 3.8), anchor: .middle, Tag(.label, style: state.word))
+      room.maxY = inner.minY
+    }
+    drawWord(of: state, in: room, on: &canvas)
+  }
+
+  private func drawWord(of state: StateMachine.State, in box: Rect, on canvas: inout Canvas) {
     let full = canvas.width(state.word, size: 13, weight: .semibold)
     let size = full + 12 > box.width ? 12.0 : 13.0
     let lines = canvas.lines(of: state.word, size: size, weight: .semibold, width: box.width)

@@ -70,6 +70,8 @@ public struct StateHistory: Hashable, Sendable {
   public private(set) var returns: [Int]
   /// By state: how many of the ``returns`` are no transition, since the node had stored that state. Only looked up.
   private(set) var resumed: [Int: Int] = [:]
+  /// By state: how often a node was paused in it, which it does not leave by that. Only looked up.
+  package private(set) var pauses: [Int: Int] = [:]
   /// The states that nodes were in before the window, and have left in it.
   package private(set) var inherited: Set<Int> = []
   /// Whether there are crashes and no log says so of any.
@@ -115,7 +117,10 @@ public struct StateHistory: Hashable, Sendable {
           if isInside { visitors[step.state].insert(event.node) }
         }
       case .retire where timeline.retiresByRestart(place): continue
-      case .pause, .resume: walkers[index].pause(event.kind == .pause, at: event.time)
+      case .pause:
+        if isInside, let state = walkers[index].runningState { pauses[state, default: 0] += 1 }
+        walkers[index].pause(true, at: event.time)
+      case .resume: walkers[index].pause(false, at: event.time)
       case .state where event.role == .unknown: walkers[index].vanish(at: event.time)
       default: break
       }
@@ -218,6 +223,9 @@ private struct Walker {
     since = window.from
     self.window = window
   }
+
+  /// Nil while it is down or paused.
+  var runningState: Int? { isDown || isPaused ? nil : state }
 
   mutating func enter(_ next: Int, at time: Instant) {
     settle(until: time)
