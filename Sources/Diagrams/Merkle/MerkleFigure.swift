@@ -47,7 +47,7 @@ enum MerkleFigure {
 
   /// Of the exchanges that reach into the window, that in which most keys crossed; with `at`, the last that had begun by then.
   private static func chosen(_ facts: RunFacts, _ options: FigureOptions) throws(DiagramError) -> Exchange {
-    let compared = (facts.replication?.exchanges ?? []).filter { exchange in
+    let compared = (facts.contentsOfReplicas()?.exchanges ?? []).filter { exchange in
       exchange.comparison == .merkle && exchange.hashesCompared > 0
         && (options.nodes.isEmpty
           || options.nodes.contains(exchange.initiator) && options.nodes.contains(exchange.peer))
@@ -57,7 +57,9 @@ enum MerkleFigure {
       throw .nothingToShow(
         figure: "merkle",
         reason:
-          "the run has no record of how \(pair) compared Merkle trees (protocol: store with comparison: merkle has)")
+          "the run has no record of how \(pair) compared Merkle trees "
+          + (facts.hasQuorumsOfCopies
+            ? "(one with writes and the setting antiEntropy has)" : "(protocol: store with comparison: merkle has)"))
     }
     let (from, to) = (options.from ?? .zero, options.to ?? facts.end)
     guard from <= to else { throw .emptyWindow(from: from, to: to, end: facts.end) }

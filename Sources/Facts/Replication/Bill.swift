@@ -19,7 +19,8 @@ package struct Bill: Hashable, Sendable {
   package private(set) var records = Item()
   /// Messages that carry none of these: they ask for records, or say that nothing differs.
   package private(set) var others = Item()
-  /// All records that those who may send hold during the exchange, without what it brings them; nil where the run does not tell their sizes.
+  /// All records that those who may send hold during the exchange, of keys that both keep, without what it brings them;
+  /// nil where the run does not tell their sizes.
   package private(set) var everything: Item?
   /// Whether ``everything`` has records that were there from the start. No event tells of those: each counts as the
   /// smallest that was written, and every key that was written as one of them.
@@ -51,6 +52,7 @@ package struct Bill: Hashable, Sendable {
     let senders = (flow == "pull" ? [] : [exchange.initiator]) + (flow == "push" ? [] : [exchange.peer])
     var held = senders.map { _ in [LabelID: Int]() }
     var smallest: Int?
+    let placement = Placement(timeline)
     let own = Set(exchange.messages)
     var receipts = senders.map { _ in Instant?.none }
     for (index, event) in timeline.events.enumerated() {
@@ -65,7 +67,8 @@ package struct Bill: Hashable, Sendable {
       // A record travels with its key, which takes two bytes more than its letters.
       guard let size = timeline.bytes(ofEvent: index)?.adding(2 + timeline.text(event.label).utf8.count) else { return }
       smallest = min(smallest ?? size, size)
-      if let sender, receipts[sender] != event.time { held[sender][event.label] = size }
+      let isShared = [exchange.initiator, exchange.peer].allSatisfy(placement.keepers(of: event.label).contains)
+      if let sender, isShared, receipts[sender] != event.time { held[sender][event.label] = size }
     }
     let preloaded = facts.preloadedKeys
     guard let smallest else { return }

@@ -105,7 +105,7 @@ extension RunFacts {
     if let replication { return replication }
     guard hasQuorumsOfCopies, timeline.events.contains(where: { $0.kind == .learn && $0.number != 0 })
     else { return nil }
-    var tracker = ReplicationTracker(timeline, MessageTypes(timeline, dialect.capabilities), from: begin)
+    var tracker = ReplicationTracker(timeline, from: begin)
     for (index, event) in timeline.events.enumerated() where event.time <= end {
       tracker.absorb(event, index, in: timeline)
     }

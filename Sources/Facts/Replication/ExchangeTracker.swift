@@ -10,13 +10,14 @@ struct ExchangeTracker {
   private var arrived: Set<MessageID> = []
   /// The message that arrived last: its exchange, where and when, and where its records begin in ``Exchange/crossed``.
   private var latest: (place: Int, node: NodeID, at: Instant, from: Int)?
-  private let types: MessageTypes
+  /// Nil where the dialect names none that compare: then every message does that has the number of an exchange.
+  private let types: MessageTypes?
 
-  init(_ types: MessageTypes) { self.types = types }
+  init(_ types: MessageTypes?) { self.types = types }
 
   mutating func absorb(_ event: Event, in timeline: Timeline) {
     let message = timeline.message(event.message)
-    guard types.isNamed(message.type, .compares), let content = timeline.content(of: event.message),
+    guard types?.isNamed(message.type, .compares) ?? true, let content = timeline.content(of: event.message),
       let said = content.exchange
     else { return }
     if event.kind == .drop {
@@ -57,6 +58,9 @@ struct ExchangeTracker {
       if !said.isAll { exchanges[place].setDiffering(said.under, onLevel: exchanges[place].depth) }
     } else if let level = said.level, said.hashes != nil {
       exchanges[place].setDiffering(said.under, onLevel: level - 1)
+    } else if !said.under.isEmpty {
+      // The records of whole leaves, in place of their digests.
+      exchanges[place].setDiffering(said.under, onLevel: exchanges[place].depth)
     }
   }
 

@@ -17,7 +17,7 @@ struct ReplicationTracker {
     self.init(timeline, types, from: begin)
   }
 
-  init(_ timeline: Timeline, _ types: MessageTypes, from begin: Instant) {
+  init(_ timeline: Timeline, _ types: MessageTypes? = nil, from begin: Instant) {
     let placement = Placement(timeline)
     self.begin = begin
     hasBegun = begin <= .zero

@@ -5,7 +5,7 @@ import Timelines
 // (Dynamo §4.7). Trees and records are those of `Store`. A lost message ends a comparison, and the next one finds the same.
 
 extension QuorumStore {
-  private static let treeDepth = 3
+  static let emptyTree = MerkleTree(depth: 3)
 
   func planComparison(_ turn: inout Turn<Message, Timer>) {
     guard let pause = settings.antiEntropy, !turn.peers.isEmpty else { return }
@@ -14,33 +14,38 @@ extension QuorumStore {
 
   func beginComparison(_ turn: inout Turn<Message, Timer>) {
     let peer = turn.peers[turn.random.draw(below: turn.peers.count)]
-    turn.send(.tree(level: 0, nodes: [0], hashes: [tree(sharedWith: peer).root]), to: peer)
+    // Numbered by the clock: a counter would begin again with an empty disk.
+    let exchange = Int(turn.now.microseconds.magnitude % (1 << 40)) * (turn.peers.count + 1) + Int(me.index)
+    turn.send(.tree(exchange: exchange, level: 0, parents: [], hashes: [tree(sharedWith: peer).root]), to: peer)
     planComparison(&turn)
   }
 
   /// Answers with the hashes below the nodes that differ, at the leaves with their records, and not at all where none differs.
   func compare(
-    _ hashes: [ContentHash], of nodes: [Int], on level: Int, with peer: NodeID, _ turn: inout Turn<Message, Timer>
+    _ hashes: [ContentHash], under parents: [Int], on level: Int, in exchange: Int, with peer: NodeID,
+    _ turn: inout Turn<Message, Timer>
   ) {
     let tree = tree(sharedWith: peer)
+    let nodes = level == 0 ? [0] : MerkleTree.children(of: parents)
     let differing = zip(nodes, hashes).filter { tree.hash(level: level, index: $0) != $1 }.map(\.0)
     if differing.isEmpty { return }
     guard level < tree.depth else {
-      return turn.send(.records(records(in: differing, of: tree), leaves: differing), to: peer)
+      return turn.send(.records(exchange: exchange, records(in: differing, of: tree), leaves: differing), to: peer)
     }
-    let below = MerkleTree.children(of: differing)
-    turn.send(
-      .tree(level: level + 1, nodes: below, hashes: below.map { tree.hash(level: level + 1, index: $0) }), to: peer)
+    let below = MerkleTree.children(of: differing).map { tree.hash(level: level + 1, index: $0) }
+    turn.send(.tree(exchange: exchange, level: level + 1, parents: differing, hashes: below), to: peer)
   }
 
-  mutating func take(_ arrived: [Held], wanting leaves: [Int], from peer: NodeID, _ turn: inout Turn<Message, Timer>) {
+  mutating func take(
+    _ arrived: [Held], wanting leaves: [Int], in exchange: Int, from peer: NodeID, _ turn: inout Turn<Message, Timer>
+  ) {
     for held in arrived { store(held, &turn) }
     let news = records(in: leaves, of: tree(sharedWith: peer)).filter { !arrived.contains($0) }
-    if !news.isEmpty { turn.send(.records(news, leaves: []), to: peer) }
+    if !news.isEmpty { turn.send(.records(exchange: exchange, news, leaves: []), to: peer) }
   }
 
   private func tree(sharedWith peer: NodeID) -> MerkleTree {
-    var tree = MerkleTree(depth: Self.treeDepth)
+    var tree = Self.emptyTree
     let shared = stored.records.filter { Set(owners(of: $0.key)).isSuperset(of: [me, peer]) }
     tree.set(shared.map { MerkleTree.Item(key: $0.key, hash: $0.record.hash) })
     return tree

@@ -13,10 +13,10 @@ extension QuorumStore {
     /// To the owner: I took this for you.
     case handoff(Held)
     case taken(Held)
-    /// The hashes of some nodes on one level of the tree over the keys that both should hold.
-    case tree(level: Int, nodes: [Int], hashes: [ContentHash])
+    /// The hashes below `parents`, or the root, of the tree over the keys that both should hold.
+    case tree(exchange: Int, level: Int, parents: [Int], hashes: [ContentHash])
     /// Records of leaves that differ; `leaves` are those of which the sender wants the other side's.
-    case records([Held], leaves: [Int])
+    case records(exchange: Int, [Held], leaves: [Int])
   }
 }
 
@@ -48,8 +48,27 @@ extension QuorumStore.Message: MessagePayload {
     case .value(_, let held), .repair(let held), .handoff(let held), .taken(let held): "\(held.key)=\(held.record.text)"
     case .read(_, let key): key
     case .written: ""
-    case .tree(let level, _, _): level == 0 ? "root" : "level \(level)"
-    case .records(let records, _): records.map { "\($0.key)=\($0.record.text)" }.joined(separator: ", ")
+    case .tree(_, let level, _, _): level == 0 ? "root" : "level \(level)"
+    case .records(_, let records, _): records.map { "\($0.key)=\($0.record.text)" }.joined(separator: ", ")
+    }
+  }
+
+  /// Of anti-entropy alone, told and weighed as ``Store`` does it.
+  func content(naming nodes: [String], _ label: (String) -> LabelID) -> MessageContent? {
+    switch self {
+    case .tree(let exchange, let level, let parents, let hashes):
+      return Store.Message.tree(
+        exchange: exchange, level: level, parents: parents, hashes: hashes, depth: QuorumStore.emptyTree.depth
+      ).content(naming: nodes, label)
+    case .records(let exchange, let records, let leaves):
+      var said = ExchangeContent(number: exchange)
+      said.under = leaves
+      said.items = records.map { ExchangeContent.Item(label($0.key), leaf: QuorumStore.emptyTree.leaf(of: $0.key)) }
+      var content = MessageContent()
+      content.exchange = said
+      content.bytes = records.reduce(4 * leaves.count) { $0 + 2 + $1.key.utf8.count + $1.record.size }
+      return content
+    default: return nil
     }
   }
 }

@@ -22,8 +22,10 @@ extension QuorumStore {
     case .written(let number): hear(number, Answer(node: source, record: Record()), &turn)
     case .read(let number, let key): turn.send(.value(number: number, Held(key: key, record: known(key))), to: source)
     case .value(let number, let held): hear(number, Answer(node: source, record: held.record), &turn)
-    case .tree(let level, let nodes, let hashes): compare(hashes, of: nodes, on: level, with: source, &turn)
-    case .records(let records, let leaves): take(records, wanting: leaves, from: source, &turn)
+    case .tree(let exchange, let level, let parents, let hashes):
+      compare(hashes, under: parents, on: level, in: exchange, with: source, &turn)
+    case .records(let exchange, let records, let leaves):
+      take(records, wanting: leaves, in: exchange, from: source, &turn)
     case .repair(let held): store(held, &turn)
     case .handoff(let held):
       store(held, &turn)
@@ -74,7 +76,8 @@ extension QuorumStore {
   static func recordCopy(_ record: Record, of key: String, keepers: [NodeID] = [], _ turn: inout Turn<Message, Timer>) {
     let siblings = record.siblings
     turn.recordLearn(
-      key, version: record.version, value: record.text, keepers: keepers, siblings: siblings.count > 1 ? siblings : [])
+      key, version: record.version, value: record.text, bytes: record.size, keepers: keepers,
+      siblings: siblings.count > 1 ? siblings : [])
   }
 
   static func find(_ key: String, in records: [Held]) -> Record { records.first { $0.key == key }?.record ?? Record() }

@@ -16,16 +16,18 @@ package struct MerkleTelling {
     self.exchange = exchange
     bill = Bill(exchange, facts)
     sharedName = facts.sharedName
-    lesson = HashesFind(exchange: exchange)
+    let store = facts.contentsOfReplicas()
+    lesson = HashesFind(exchange: exchange, isPartial: store?.isPartial ?? false)
     lies = exchange.lies(in: facts.timeline)
-    let compared = (facts.replication?.exchanges ?? []).count { $0.comparison == .merkle && $0.hashesCompared > 0 }
+    let compared = (store?.exchanges ?? []).count { $0.comparison == .merkle && $0.hashesCompared > 0 }
     others = Count("other comparisons of trees", max(0, compared - 1))
   }
 
   package var headline: String { lesson.wordings(in: words)[0] }
 
   package var subtitle: String {
-    words.opened(TreesCompared(exchange: exchange).told(in: words)) + " Only compared pairs are drawn."
+    words.opened(TreesCompared(exchange: exchange).told(in: words))
+      + (lesson.isPartial ? " The trees are over the keys that both keep." : "") + " Only compared pairs are drawn."
       + (sharedName.map { " " + words.told($0) } ?? "")
   }
 

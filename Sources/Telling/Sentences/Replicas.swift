@@ -203,10 +203,13 @@ struct SidesReunite: Headline {
 /// "Thirteen hashes find three keys that differ", "One hash shows that A and B hold the same".
 struct HashesFind: Headline {
   let exchange: Exchange
+  /// Whether there are keys that not all nodes keep.
+  var isPartial = false
 
   func wordings(in words: Wording) -> [String] {
     if exchange.endsAtRoot {
-      return ["One hash shows that \(words.name(exchange.initiator)) and \(words.name(exchange.peer)) hold the same"]
+      let pair = "\(words.name(exchange.initiator)) and \(words.name(exchange.peer))"
+      return ["One hash shows that \(pair) \(isPartial ? "differ in no key that both keep" : "hold the same")"]
     }
     let hashes = Wording.capitalised(Wording.count(exchange.hashesCompared, "hash", plural: "hashes"))
     // What did not arrive may have been the news.
