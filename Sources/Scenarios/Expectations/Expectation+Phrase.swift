@@ -14,7 +14,7 @@ extension Expectation {
   ]
 
   static func reading(_ text: String, nodes: [String]) throws(PhraseError) -> Expectation {
-    var phrase = try Phrase(text)
+    var phrase = try Phrase(text, names: nodes)
     guard let expectation = try opening(&phrase, nodes) else {
       throw PhraseError(
         found: phrase.words.isEmpty

@@ -26,7 +26,7 @@ extension Happening {
   private static let messageKeywords = ["from", "to", "arrives", "is"]
 
   static func reading(_ text: String, nodes: [String]) throws(PhraseError) -> Happening {
-    var phrase = try Phrase(text)
+    var phrase = try Phrase(text, names: nodes)
     guard !phrase.isAtEnd else { throw PhraseError(found: "nothing", expected: example) }
     if phrase.skip("the", "network") { return try network(&phrase) }
     if phrase.rest.prefix(2).map(\.text) == ["every", "node"] { return try deed(&phrase, isNode: false, text: text) }

@@ -13,7 +13,7 @@ extension NetworkRule {
   private static let example = "a rule such as 'drop the first RequestVoteReply from C to A'"
 
   static func reading(_ text: String, nodes: [String]) throws(PhraseError) -> NetworkRule {
-    var phrase = try Phrase(text)
+    var phrase = try Phrase(text, names: nodes)
     let verbs = ["drop", "duplicate", "pass", "deliver", "hold"]
     let verb = phrase.next()?.text ?? ""
     guard verbs.contains(verb) else {

@@ -19,7 +19,8 @@ struct Phrase {
   let words: [Word]
   private var position = 0
 
-  init(_ text: String) throws(PhraseError) {
+  /// - Parameter names: of nodes. One of several words needs no quotes, unless a keyword or another name is among them.
+  init(_ text: String, names: [String] = []) throws(PhraseError) {
     var words: [Word] = []
     var word = ""
     var quoted = false
@@ -50,6 +51,11 @@ struct Phrase {
     }
     guard !quoted else { throw PhraseError(found: "a quote that is not closed", expected: "a closing quote") }
     if !word.isEmpty { words.append(Word(text: word)) }
+    for name in names.filter({ $0.contains(" ") }).sorted(by: { $0.count > $1.count }) {
+      let parts = name.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
+      guard !parts.contains(where: { Self.reserved.contains($0) || names.contains($0) }) else { continue }
+      words.replace(parts.map { Word(text: $0) }, with: [Word(text: name, isQuoted: true)])
+    }
     self.words = words
   }
 
