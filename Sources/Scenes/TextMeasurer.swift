@@ -8,6 +8,14 @@
 public protocol TextMeasurer {
   /// The extent of `runs` set on one line at `size` pixels.
   func extent(of runs: [TextRun], size: Double, tabular: Bool) -> TextExtent
+
+  /// A text without blanks in the pieces between which a line may end: the words of Thai, ideographs with the
+  /// punctuation behind them. Joined, they are the text. The default is the text in one piece.
+  func segments(of text: String) -> [String]
+}
+
+extension TextMeasurer {
+  public func segments(of text: String) -> [String] { [text] }
 }
 
 /// A measurer whose letters all have simple fixed widths: for tests that must not depend on installed fonts.

@@ -44,6 +44,21 @@ public final class PangoTextMeasurer: TextMeasurer {
     line(of: runs, size: size, tabular: tabular).extent
   }
 
+  /// By the line breaking of Unicode (UAX 14) and, for Thai, Pango's dictionary.
+  public func segments(of text: String) -> [String] {
+    // Pango stops at a zero byte.
+    guard !text.utf8.contains(0) else { return [text] }
+    var attributes = Array(repeating: PangoLogAttr(), count: text.unicodeScalars.count + 1)
+    let count = Int32(attributes.count)
+    pango_get_log_attrs(text, -1, -1, pango_language_from_string("en"), &attributes, count)
+    var scalar = 0
+    return text.reduce(into: []) { segments, letter in
+      if segments.isEmpty || attributes[scalar].is_line_break == 1 { segments.append("") }
+      segments[segments.count - 1].append(letter)
+      scalar += letter.unicodeScalars.count
+    }
+  }
+
   /// The shaped line; its colours are not set.
   func line(of runs: [TextRun], size: Double, tabular: Bool) -> ShapedLine {
     let key = LineKey(runs: runs, size: size, tabular: tabular)

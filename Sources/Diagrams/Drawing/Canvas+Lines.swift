@@ -4,7 +4,7 @@ import Telling
 
 extension Canvas {
   /// The whole of a text in lines no wider than `width`: broken at blanks, a word that is too long after its dashes and
-  /// slashes, and what is still too long between its letters. Only beyond 400 letters it ends with "…".
+  /// slashes, then where its script allows, and what is still too long between its letters. Only beyond 400 letters it ends with "…".
   func lines(of text: String, size: Double, weight: TextRun.Weight = .regular, width: Double) -> [String] {
     func fits(_ text: String) -> Bool { self.width(text, size: size, weight: weight) <= width }
     func parts(of word: String) -> [String] {
@@ -13,7 +13,9 @@ extension Canvas {
         syllables[syllables.count - 1].append(letter)
         if "-–/_".contains(letter) { syllables.append("") }
       }
-      return syllables.filter { !$0.isEmpty }.flatMap { fits($0) ? [$0] : $0.map(String.init) }
+      return syllables.filter { !$0.isEmpty }
+        .flatMap { fits($0) || $0.allSatisfy(\.isASCII) ? [$0] : measurer.segments(of: $0) }
+        .flatMap { fits($0) ? [$0] : $0.map(String.init) }
     }
     var lines: [String] = []
     // Short items of a list stay together: "loss 30 %,".

@@ -13,7 +13,7 @@ struct Canvas {
   }
 
   @Boxed private(set) var theme: Theme
-  private let measurer: any TextMeasurer
+  let measurer: any TextMeasurer
   /// Words that stand on one line with the number after them.
   private let counted: [String]
   private var layers: [[Item]] = Array(repeating: [], count: Layer.allCases.count)
