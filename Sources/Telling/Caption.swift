@@ -12,6 +12,8 @@ public struct Caption: Hashable, Sendable {
   package var subtitleBeforeAftermath = ""
   /// The subtitle under a headline that counts the faults: without them. Nil under any other.
   package var subtitleWithoutFaults: String?
+  /// The subtitle that leaves room on its line for how to read a picture; it promises no restart either.
+  package var briefSubtitle = ""
   /// The story in numbered remarks, by instant.
   public var callouts: [Callout] = []
   /// Two to four true sentences for readers who cannot see a picture.
@@ -50,6 +52,9 @@ public struct Caption: Hashable, Sendable {
     subtitle = told(summary)
     summary.troubles.tellsReturn = false
     subtitleBeforeAftermath = told(summary)
+    var brief = summary
+    brief.isBrief = true
+    briefSubtitle = told(brief)
     if lesson.sentence is FaultsCost || lesson.sentence is FaultsCostNothing || lesson.sentence is FaultsWeakenLeaders
       || (lesson.sentence as? TimeWithoutWrites)?.countsFaults == true
     {

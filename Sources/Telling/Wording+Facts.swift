@@ -36,10 +36,11 @@ extension Wording {
   /// What a message is called: "heartbeat"; empty where the run does not say.
   func type(of message: Message, limit: Int) -> String { type(text(message.type), limit: limit) }
 
-  /// "C answers A’s heartbeat with t3".
-  func carrying(_ message: Message, ending lead: Leadership) -> String {
+  /// "C answers A’s heartbeat with t3"; the leader is "it" where it `isNamed` just before.
+  func carrying(_ message: Message, ending lead: Leadership, isNamed: Bool = false) -> String {
     let (node, time) = (lead.node, lead.stretch.to)
     let (source, term) = (name(message.source), term(message.term))
+    let leader = isNamed ? "it" : name(node)
     // What has waited for a node that slept, or outlived its sender, is no deed of that instant.
     let wakes = outages.contains { $0.node == node && $0.kind == .pause && $0.stretch.to == time }
     let isOld = wakes || outages.contains { $0.node == message.source && $0.stretch.holds(at: time) }
@@ -48,23 +49,23 @@ extension Wording {
     switch message.messageClass {
     // Its own term is that of what it refuses.
     case .no where message.term <= lead.term:
-      return "\(source) \(isOld ? "has refused" : "refuses") \(name(node)), naming a higher \(era.one)"
+      return "\(source) \(isOld ? "has refused" : "refuses") \(leader), naming a higher \(era.one)"
     case let kind where answers.contains(kind) && !isOld:
-      return "\(source) answers \(answered(message, by: node)) with \(term)"
+      let what = answered(by: message).map { "\(isNamed ? "its" : possessive(node)) \($0)" } ?? leader
+      return "\(source) answers \(what) with \(term)"
     case .ask where dialect.capabilities.hasVotes && !isOld:
-      return "\(source) asks \(name(node)) for its \(vote.one) in \(term)"
+      return "\(source) asks \(isNamed ? "" : leader + " ")for its \(vote.one) in \(term)"
     default:
       let type = type(of: message, limit: 20)
       return
-        "\(possessive(message.source)) \(type.isEmpty ? "message" : type) of \(term) \(wakes ? "has waited for" : "reaches") \(name(node))"
+        "\(possessive(message.source)) \(type.isEmpty ? "message" : type) of \(term) \(wakes ? "has waited for" : "reaches") \(leader)"
     }
   }
 
-  /// "A’s heartbeat", where the answer's type says what it answers, otherwise "A".
-  private func answered(_ message: Message, by node: NodeID) -> String {
+  /// "heartbeat", where the type of an answer says what it answers.
+  private func answered(by message: Message) -> String? {
     let type = text(message.type)
-    guard let answered = dialect.word(answeredBy: type), type.count < 24 else { return name(node) }
-    return "\(possessive(node)) \(answered)"
+    return type.count < 24 ? dialect.word(answeredBy: type) : nil
   }
 
   /// What becomes of lost messages: "is lost", "die at the cut".

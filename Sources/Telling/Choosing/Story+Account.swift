@@ -78,6 +78,7 @@ extension Story {
   private func news() -> [any Description] {
     if let store = facts.replication { return [ReplicasDiffer(store: StoreAccount(store, facts.reunions()))] }
     guard !facts.hasRoles, let item = facts.spreads.first else { return [] }
+    if let oldNews { return [oldNews] }
     return facts.spreads.count > 1 ? [itemsEverywhere] : [SpreadAccount(spread: SpreadFacts(item, facts))]
   }
 
@@ -87,6 +88,7 @@ extension Story {
     let count = messages.sent + messages.unsent
     return count == 0
       || !facts.hasRoles && facts.spreads.count == 1 && messages.lostInAll == 0 && messages.unreceived == 0
+        && oldNews == nil
         && facts.spreads[0].traffic.ended == count
   }
 }

@@ -135,7 +135,13 @@ extension Story {
 
   /// Votes that were granted and did not arrive, told together where one candidate lost several in the same way.
   private func remarks(onLostVotesIn election: Election) -> [Draft] {
-    episodes.lostGrants(in: election).prefix(2).map { grants in
+    // Beside incidents, a vote that a node casts as it wakes is no loss to one who has long won.
+    let won = hasFewIncidents ? episodes.victory(in: election)?.at : nil
+    let wakings = facts.outages.filter { $0.kind == .pause && $0.stretch.holds(at: won ?? .never) }
+    let missed = episodes.lostGrants(in: election).filter { grants in
+      !grants.voters.allSatisfy { voter in wakings.contains { $0.node == voter && $0.stretch.to <= grants.settled } }
+    }
+    return missed.prefix(2).map { grants in
       let decided = episodes.decisiveLosses.contains {
         $0.election.term == election.term && $0.candidate == grants.candidate
       }
@@ -201,8 +207,9 @@ extension Story {
   private func remark(on victory: Victory) -> Draft {
     var victory = victory
     // Of nodes that are left out only their part in it is not told.
-    // Among many nodes some vote is always late.
-    if !isShown(victory.lateVoter) || facts.nodes.count > 5 { victory.lateVoter = nil }
+    // Among many nodes some vote is always late, and a second leader is the greater news.
+    let isSecond = needsExplaining && facts.overlaps.contains { $0.stretch.from == victory.at }
+    if !isShown(victory.lateVoter) || facts.nodes.count > 5 || isSecond { victory.lateVoter = nil }
     if !isShown(victory.decidingVoter) { victory.decidingVoter = nil }
     // How it all began matters less where more happened later.
     let isPrelude =

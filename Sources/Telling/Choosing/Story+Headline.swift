@@ -33,6 +33,7 @@ extension Story {
       let done = OperationsCounted(operations: Count("operations", operations.count))
       return (done, done.wordings(in: words)[0])
     }
+    if let empty = vacancyThroughout, let title = empty.title(in: words) { return (empty, title) }
     // Of a part, or of some of the nodes, a count would be one of something else than what is drawn.
     guard run.isWhole, facts.shown == nil else {
       let part = MessagesOfPart(run: run, messages: facts.shown == nil ? facts.messages : nil)
@@ -43,6 +44,14 @@ extension Story {
       return (calm, calm.wordings(in: words)[0])
     }
     return (messagesCounted, plainCount)
+  }
+
+  /// Of a window on a simulated log that nobody leads from end to end.
+  private var vacancyThroughout: NobodyLeads? {
+    guard facts.hasOneLog, !facts.isImported, !run.isWhole, facts.shown == nil, facts.leaderships.isEmpty,
+      let gap = facts.leaderless.first, gap.from == facts.begin, gap.to == facts.end
+    else { return nil }
+    return NobodyLeads(vacancy: Vacancy(gap), run: run)
   }
 
   /// Where a window ends before the fall of its leader is proven: any other lesson would take that for granted.

@@ -20,7 +20,7 @@ extension Story {
   private static let mostIncidents = 7
 
   /// A command is far from an incident where so many like it could be committed in between, one after the other.
-  private static let farInCommands: Int64 = 10
+  private static let farInCommands: (usual: Int64, besideTakeover: Int64) = (10, 2)
 
   /// The numbers of the requests that would have gone the same way without any fault: committed at once by the node that was asked,
   /// during no cut, and far from every fault and takeover. Under a leader that only leads on, an outage counts as a cut does, and one
@@ -30,8 +30,12 @@ extension Story {
     guard isAboutIncidents, !facts.requests.contains(where: facts.isRead) else { return [] }
     let leadsOn = facts.leaderships.count == 1 && milestone() == nil
     let troubles = (leadsOn ? facts.faults : facts.cuts.map(\.stretch)) + facts.overlaps.map(\.stretch)
+    // Among many nodes a takeover needs all the room, and who comes back after it has no part in a majority.
+    let isTakeover = needsExplaining && facts.leaderships.last?.stretch.from ?? .zero > firstFault
+    let far = isTakeover ? Self.farInCommands.besideTakeover : Self.farInCommands.usual
     let edges =
-      facts.faults.flatMap { $0.isOpen ? [$0.from] : [$0.from, $0.to] }
+      facts.faults.flatMap { $0.isOpen || isTakeover ? [$0.from] : [$0.from, $0.to] }
+      + (isTakeover ? facts.unwritable.map(\.to) : [])
       + facts.leaderships.dropFirst().map(\.stretch.from)
     func distance(of command: Command) -> Elapsed {
       edges.map { max(command.request.at - $0, $0 - command.commitment.at) }.min() ?? .zero
@@ -40,7 +44,7 @@ extension Story {
       let (request, commitment) = (command.request, command.commitment)
       return request.attempts.count == 1 && request.attempts[0].node == commitment.node
         && !troubles.contains { $0.holds(at: commitment.at) }
-        && distance(of: command) > command.length * Self.farInCommands
+        && distance(of: command) > command.length * far
     }.sorted { distance(of: $0) < distance(of: $1) }
     let hasRound = facts.nodes.count > 3 && facts.cuts.isEmpty && facts.outages.contains(where: \.isDown) && !hasOffices
     let keepsOne = leadsOn && !hasRound && routine.count == episodes.commands.count
@@ -150,6 +154,21 @@ extension Story {
         }
       }
       return others.count < drafts.count ? others + [all] : drafts
+    }
+  }
+
+  /// The same remarks, with one for a leader that steps down as it wakes.
+  func withWakingToldOnce(_ drafts: [Draft]) -> [Draft] {
+    drafts.reduce(into: drafts) { drafts, waking in
+      guard hasFewIncidents, let pause = (waking.sentence as? WakesOutlived)?.outage,
+        let place = drafts.firstIndex(where: {
+          $0.sentence is StepsDownOnMessage && $0.at == waking.at && $0.node == pause.node
+        }),
+        var end = drafts[place].sentence as? StepsDownOnMessage
+      else { return }
+      end.pause = pause
+      drafts[place] = Draft(end, at: waking.at, node: pause.node, max(waking.weight, drafts[place].weight))
+      drafts.removeAll { ($0.sentence as? WakesOutlived)?.outage == pause }
     }
   }
 

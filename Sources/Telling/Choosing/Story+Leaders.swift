@@ -16,6 +16,8 @@ extension Story {
     let trigger = facts.triggers(of: [longest])[0]
     // What follows a fall is told with the next leader.
     guard gaps.count > 3 || trigger.isFault && (gaps.count > 1 || !trigger.cuts.isEmpty) else { return [] }
+    // The strip has each of a few with its length, and counts those too in which a leader has no majority.
+    if hasOffices, isAboutIncidents, (2...3).contains(gaps.count) { return [] }
     let all =
       asksForWrites ? Count("times without writes", gaps.count) : Count("times without a leader", gaps.count)
     let isLongest = gaps.allSatisfy { $0 == longest || !($0.isOpen || $0.isLater || $0.isEarlier) }

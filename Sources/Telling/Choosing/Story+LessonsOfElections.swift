@@ -105,6 +105,8 @@ extension Story {
     if lost == 0, let only = down.first, down.count == 1, only.provenance == .logged, election.rivals.count == 1 {
       return ElectedWithoutOne(outage: only, election: election)
     }
+    // Nor is it that a cut which was there before stops messages.
+    if facts.cuts.contains(where: \.stretch.isEarlier) { return NewLeader(election: election) }
     if lost > 0, facts.leaderships.count == 1, facts.leaderships[0].stretch.isOpen {
       return ElectedDespiteLosses(
         election: election, losses: Count("messages lost before the first leader", lost, of: all))

@@ -20,11 +20,20 @@ extension Story {
     // That every replica has heard of a key does not mean that they hold the same.
     if facts.replication?.divergences.isEmpty == false { return nil }
     if facts.spreads.count > 1 { return itemsEverywhere }
+    if let oldNews { return oldNews }
     // Only what the mail missed is no count of the spread itself.
     let method = SpreadMethod(of: item, in: facts.timeline, told: facts.dialect)
     return SpreadLesson(
       spread: SpreadFacts(item, facts), method: method?.mailsFirst == true ? method : nil,
       hasAccusers: !facts.detections.isEmpty)
+  }
+
+  /// Of a window that begins after the only item was last heard for the first time.
+  var oldNews: NewsIsOld? {
+    guard facts.spreads.count == 1, facts.nodes.count > 1, facts.liars.isEmpty, facts.replication == nil,
+      facts.spreads[0].stretch.to < facts.begin
+    else { return nil }
+    return NewsIsOld(spread: facts.spreads[0], nodes: Count("nodes", facts.nodes.count), run: run)
   }
 
   var itemsEverywhere: ItemsReach {

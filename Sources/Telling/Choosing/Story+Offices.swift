@@ -27,6 +27,7 @@ extension Story {
     {
       return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
     }
+    if let cost = costOfSeveralIncidents(gaps) { return cost }
     if let shared, shared.stretch.length > gap?.length ?? .zero {
       let more = leads.filter {
         $0.leaders.count > shared.leaders.count && $0.stretch.length * 10 > shared.stretch.length
@@ -73,6 +74,20 @@ extension Story {
       return nil
     }
     return stall(of: only) ?? LeadsThroughout(leadership: only, run: run)
+  }
+
+  /// What a few faults cost in all, where that is half as much again as the worst of them does.
+  private func costOfSeveralIncidents(_ gaps: [Stretch]) -> (any Headline)? {
+    guard isAboutIncidents, facts.faults.count > 1, facts.hasFaultsAmongPrimaries else { return nil }
+    let weakness = facts.anyWeakness
+    let stretches = weakness?.stretches ?? gaps
+    guard let longest = stretches.map(\.length).max(), stretches.map(\.length).reduce(.zero, +) * 2 > longest * 3,
+      stretches.allSatisfy({ stretch in !stretch.isOpen && facts.faults.contains { $0.covers(stretch.from) } })
+    else { return nil }
+    guard let weakness else {
+      return FaultsCost(outages: facts.outages, cuts: facts.cuts, standstills: gaps.map { Vacancy($0) })
+    }
+    return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
   }
 
   /// Where a leader keeps its majority through the only fault, a cut, and a node from behind that deposes it afterwards.

@@ -50,6 +50,7 @@ extension Remark {
     switch self {
     case let down as GoesDown where down.outage.isDown && !down.outage.isFromStart && !down.hasLeft:
       down.outage.ledTerm == nil ? .crash : .fall
+    case let down as GoesDown where down.outage.kind == .pause && down.outage.ledTerm != nil: .fall
     case let back as ComesBack where back.outage.isDown: .restart
     case let cut as LeaderCut where !cut.division.reachesMajority: .isolation
     case is AsksFirst: .preVote

@@ -34,7 +34,7 @@ struct Story {
   /// their events.
   func remarks(under headline: any Sentence) -> [Draft] {
     if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
-    let all = weighedByIncidents(withIsolationsToldOnce(allRemarks()))
+    let all = weighedByIncidents(withWakingToldOnce(withIsolationsToldOnce(allRemarks())))
     // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
     let picks =
       Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil

@@ -74,7 +74,7 @@ struct LeaderCut: Remark {
   }
 }
 
-/// "C answers A’s heartbeat with t3. 28 ms after the heal, A steps down", "Healed. C answers …, and A steps down."
+/// "A steps down 28 ms after the heal: C answers its heartbeat with t3", "Healed. C answers …, and A steps down."
 struct HealedWithNews: Remark {
   let cut: Cut
   let leader: Leadership
@@ -89,11 +89,11 @@ struct HealedWithNews: Remark {
     let news = words.carrying(message, ending: leader)
     let name = words.name(leader.node)
     if isReplaced { return say("The cut has given way to another. ", news, ", and \(name) steps down.") }
-    if pause != nil { return say("\(news). \(name) wakes, and ", "steps down", ".") }
+    let cause = words.carrying(message, ending: leader, isNamed: true)
+    if pause != nil { return say("", "\(name) wakes and steps down", ": \(cause).") }
     if since.length == .zero { return say("", words.healed(cut), " \(news), and \(name) steps down.") }
     let apparent = cut.provenance == .logged ? "" : "apparent "
-    let when = Wording.capitalised("\(Wording.delay(since)) after the \(apparent)heal")
-    return say("\(news). ", when, ", \(name) steps down.")
+    return say("", "\(name) steps down", " \(Wording.delay(since)) after the \(apparent)heal: \(cause).")
   }
 }
 

@@ -31,15 +31,17 @@ struct LongestVacancy: Remark {
   }
 }
 
-/// "C answers A’s heartbeat with t3. A steps down."
+/// "A steps down: C answers its heartbeat with t3."
 struct StepsDownOnMessage: Remark {
   let leadership: Leadership
   let message: Message
+  /// The pause from which it wakes to that message, where no other remark tells of that.
+  var pause: Outage?
 
   func told(in words: Wording) -> Prose {
-    let text =
-      "\(words.carrying(message, ending: leadership)). \(words.name(leadership.node)) "
-    return say(text, "steps down", ".")
+    say(
+      "", "\(words.name(leadership.node)) \(pause == nil ? "" : "wakes and ")steps down",
+      ": \(words.carrying(message, ending: leadership, isNamed: true)).")
   }
 }
 

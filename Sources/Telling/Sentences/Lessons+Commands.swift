@@ -152,6 +152,14 @@ struct OperationsCounted: Headline {
   }
 }
 
+/// "No leader from 280 ms to 640 ms."
+struct NobodyLeads: Headline {
+  let vacancy: Vacancy
+  let run: Span
+
+  func wordings(in words: Wording) -> [String] { ["No \(words.leader.one) \(words.extent(of: run))"] }
+}
+
 /// "Messages from 280 ms to 640 ms", "Some of the nodes": the subtitle says which.
 struct MessagesOfPart: Headline {
   let run: Span

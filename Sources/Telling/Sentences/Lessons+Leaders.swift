@@ -199,8 +199,10 @@ struct LeaderDeposed: Headline {
       let heartbeats = Wording.capitalised(Wording.count(missed, words.heartbeat, kind: "lost"))
       return ["\(heartbeats) \(missed == 1 ? "costs" : "cost") \(name) the lead"]
     }
-    return [
-      "\(words.possessive(election?.candidacies.first?.node ?? message.source)) higher \(words.era.one) deposes \(name)",
+    let owner = election?.candidacies.first?.node ?? message.source
+    let term = "\(words.possessive(owner)) higher \(words.era.one)"
+    return (owner == message.source ? [] : ["\(term) deposes \(name), by way of \(words.name(message.source))"]) + [
+      "\(term) deposes \(name)",
       "A higher \(words.era.one) deposes the \(words.leader.one)",
     ]
   }

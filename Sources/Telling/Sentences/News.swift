@@ -122,6 +122,23 @@ struct ItemsReach: Headline {
   }
 }
 
+/// "Five of six nodes have heard before; no other does from 333 ms to 400 ms."
+struct NewsIsOld: Headline, Description {
+  let spread: Spread
+  let nodes: Count
+  let run: Span
+
+  func wordings(in words: Wording) -> [String] {
+    let (reached, extent) = (spread.nodes.count, words.extent(of: run))
+    if reached == nodes.number { return ["\(Wording.capitalised(Wording.all(reached, "node"))) have heard already"] }
+    let heard =
+      "\(Wording.capitalised(Wording.share(reached, of: nodes.number))) \(reached == 1 ? "has" : "have") heard"
+    return ["\(heard); no other does \(extent)", heard + " already"]
+  }
+
+  func told(in words: Wording) -> String { wordings(in: words)[0] }
+}
+
 /// "m1 gets no further: four of six nodes have heard it by the end."
 struct GetsNoFurther: Remark {
   let spread: Spread

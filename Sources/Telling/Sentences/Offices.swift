@@ -89,8 +89,11 @@ struct TakesOffice: Remark {
   /// Where the node says itself how it begins.
   let step: Milestone?
 
-  /// Whether a headline says that this node takes over from another.
+  /// Whether a headline says that this node takes over from another, or adds up standstills of which it ends the longest.
   func isSuccession(of headline: any Sentence) -> Bool {
+    let costs =
+      (headline as? FaultsCost)?.standstills.map(\.stretch) ?? (headline as? FaultsWeakenLeaders)?.weakness.stretches
+    if let costs, costs.count > 1 { return costs.max { $0.length < $1.length }?.to == leadership.stretch.from }
     let fall = (headline as? LeaderFalls)?.fall ?? (headline as? OfficeReclaimed)?.fall
     return fall?.next == leadership || step != nil && (headline as? OfficePassed)?.step == step
   }

@@ -63,7 +63,7 @@ struct Troubles: Sentence {
         : messages.sent == 1 ? "the only message" : "\(Wording.share(lost, of: messages.sent)) messages"
       let withheld = messages.lost(to: .byzantine) > 0 ? " or withheld" : ""
       // Others die at cuts, or at nodes that are down.
-      let part = lost > stray ? ", \(Wording.word(stray)) on the way" : ""
+      let part = lost > stray ? ", \(Wording.word(stray)) on \(stray == 1 ? "a working link" : "working links")" : ""
       phrases.append("\(which) \(lost == 1 ? "is" : "are") lost\(withheld)\(part)")
     }
     if messages.duplicated > 0 {
@@ -224,8 +224,11 @@ struct Summary: Sentence {
   /// Whether it says how long a run without troubles is; beside a headline with a length of its own that would be a riddle.
   var tellsLength = true
 
+  /// Whether words on how to read a picture share its line.
+  var isBrief = false
+
   /// Troubles are counted, not described, where the sentence would not fit in one line.
-  private static let limit = 100
+  private var limit: Int { isBrief ? 72 : 100 }
 
   func told(in words: Wording) -> String { told(in: words, of: words.system) }
 
@@ -252,7 +255,7 @@ struct Summary: Sentence {
     if !system.isEmpty { opening.insert(system, at: 0) }
     let told = settings.compactMap(words.told)
     let count = troubles.messages.sent + troubles.messages.unsent
-    if count > 400 { opening.append(Wording.count(count, "message")) }
+    if count > 400, !isBrief { opening.append(Wording.count(count, "message")) }
     if !run.isWhole { opening.append(words.part(run)) }
     let faults = troubles.phrases(in: words)
     if troubles.isColdStart, troubles.isOnTheWay, run.isWhole {
@@ -263,7 +266,7 @@ struct Summary: Sentence {
     }
     let length = (opening + faults).map { $0.count + 2 }.reduce(0, +) - 2
     opening.insert(contentsOf: told, at: system.isEmpty ? 1 : 2)
-    if length > Self.limit { return (opening, troubles.counts, true) }
+    if length > limit { return (opening, troubles.counts, true) }
     // A share of the messages has their number in it.
     if troubles.messages.lost(to: .loss) > 0, !words.isOfPart, count == troubles.messages.sent {
       opening.removeAll { $0 == Wording.count(count, "message") }
