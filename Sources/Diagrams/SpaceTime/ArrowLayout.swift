@@ -30,7 +30,7 @@ struct ArrowLayouter {
   let walls: [Wall]
   /// What dies at one does so while it lasts.
   let cuts: [Cut]
-  let pills: [PillLayout]
+  var pills: [PillLayout]
   let marks: [MarkLayout]
   let ribbon: Double
   /// The plot ends here, along the axis; messages on their way are cut off at it.
@@ -72,7 +72,7 @@ struct ArrowLayouter {
   private static let clearOfNextLane = 14.0
 
   /// Both ends have the time of their events; only their places across the lanes give way to what lies there.
-  private func flight(of arrow: Arrow) -> Segment {
+  func flight(of arrow: Arrow) -> Segment {
     let (from, to) = (axes.across(arrow.source), axes.across(arrow.target))
     let way = to < from ? -1.0 : 1.0
     // Where lanes stand close, something of the line remains.

@@ -185,7 +185,7 @@ extension ArrowLayouter {
       if score > best.score + 1e-9 { best = (score, fraction) }
     }
     // What dies at a cut dies between its sides, where no wall stands as well.
-    if let between = betweenSides(layout.arrow, layout.flight) { best.fraction = max(between, begin) }
+    if let between = betweenSides(layout.arrow, layout.flight) { best.fraction = between }
     if crossesMidway {
       best.fraction = max(begin, betweenSides(layout.arrow, layout.flight) ?? midway(of: layout.arrow, layout.flight))
     }

@@ -141,6 +141,27 @@ extension DrawnRun {
     return start < to ? part(from: start, to: to) : nil
   }
 
+  /// The story of a takeover with its ``lulls`` folded: the rounds of a few commands would take more room than the election.
+  var withoutLulls: DrawnRun {
+    guard isAboutTakeover else { return self }
+    let air = typicalLatency * 2
+    let commands = facts.requests.filter { caption.routineRequests.contains($0.number) }.map {
+      $0.at...($0.answered?.at ?? $0.at)
+    }
+    var edges = changes + instantsOfTellingRequests + facts.notes.map(\.at) + facts.milestones.map(\.at)
+    edges += caption.callouts.filter { !$0.isRoutine }.map(\.at) + [from, to]
+    // A command is drawn whole or not at all, and so are its neighbours.
+    for command in commands + commands.reversed()
+    where edges.contains(where: { command.overlaps(($0 - air)...($0 + air)) }) {
+      edges += [command.lowerBound, command.upperBound]
+    }
+    edges = edges.filter(contains).sorted()
+    let lulls = zip(edges, edges.dropFirst()).filter { $1 - $0 > air * 6 }.map { ($0 + air)...($1 - air) }
+    return folding(lulls.filter { commands.contains(where: $0.overlaps) })
+  }
+
+  func isInLull(_ instant: Instant) -> Bool { lulls.contains { $0.contains(instant) } }
+
   /// For a legend: "the first 205 ms", "the last 1.2 s", where it is a part without them.
   func endsLeftOut(of whole: DrawnRun) -> [String] {
     startLeftOut(of: whole) + (to < whole.to ? ["the last \(whole.to - to)"] : []) + routineCommands { !contains($0) }
@@ -154,6 +175,11 @@ extension DrawnRun {
       && facts.leaderships.contains { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }
   }
 
+  /// Whether it is sent when its target has won its term already.
+  func findsElected(_ vote: Arrow) -> Bool {
+    facts.leaderships.contains { $0.node == vote.target && $0.term == vote.term && $0.stretch.from < vote.start }
+  }
+
   /// Whether its receiver leads, commits or decides as it arrives; what it does after a window is not known.
   func bringsAbout(_ arrow: Arrow) -> Bool {
     if keepsEnds, arrow.end > seen.end { return false }
@@ -162,9 +188,13 @@ extension DrawnRun {
     } ?? false
   }
 
-  /// Whether a lead ends as it arrives.
+  /// Whether a lead ends as it arrives. Of all that have waited for a paused leader, only one does that.
   func deposes(_ arrow: Arrow) -> Bool {
-    facts.leaderships.contains { $0.node == arrow.target && $0.stretch.to == arrow.end }
+    facts.leaderships.contains { lead in
+      guard lead.node == arrow.target, lead.stretch.to == arrow.end else { return false }
+      guard arrow.wait > .zero, case .steppedDown(_, let message?) = lead.ending else { return true }
+      return Int(message.index) == arrow.message
+    }
   }
 
   /// Whether a fault keeps it from a participant of a transaction, while the others get theirs, or a cut stops it as the vote of one: every one of them is needed.

@@ -60,6 +60,8 @@ struct DrawnRun {
   var framesAbdication = false
   /// Where its overview ends in a tear: from when on nothing but routine follows.
   var lastTear: Instant?
+  /// In a story, the long times between incidents in which nothing but routine commands happens: folds count those.
+  private(set) var lulls: [ClosedRange<Instant>] = []
   var showsKeyMessages: Bool { showsGist || showsChains }
   /// Where its picture has a wall for a cut of some links.
   var severance: Severance?
@@ -194,29 +196,18 @@ struct DrawnRun {
     return story
   }
 
+  /// The same story without the signs and remarks of the commands in some ``lulls``.
+  func folding(_ lulls: [ClosedRange<Instant>]) -> DrawnRun {
+    var story = self
+    story.lulls = lulls
+    let isInLull = story.isInLull
+    story.quietEvents.removeAll { [.request, .response, .commit].contains($1.kind) && isInLull($1.time) }
+    story.caption.callouts.removeAll { isInLull($0.at) }
+    return story
+  }
+
   /// Whether it is the value of an entry that no client has asked for, such as the first of a new leader.
   func isFiller(_ value: LabelID) -> Bool { value != .empty && timeline.text(value) == dialect.capabilities.filler }
-
-  /// Whether nodes pass on each other's numbers, so that a message does not tell its number by its sender.
-  var passesNumbersOn: Bool {
-    guard !dialect.capabilities.hasVotes else { return false }
-    let asks = arrows.filter { $0.messageClass == .ask && $0.term.isKnown }
-    return Dictionary(grouping: asks, by: \.term).values.contains { Set($0.map(\.source)).count > 1 }
-  }
-
-  /// Whether every node sends to one other only.
-  var isRing: Bool { Dictionary(grouping: arrows, by: \.source).values.allSatisfy { Set($0.map(\.target)).count == 1 } }
-
-  /// The unit of the stamps of an imported run, where that is a millisecond or more.
-  var stampUnit: Elapsed? {
-    guard case .imported = timeline.header.source, !timeline.header.isOrder else { return nil }
-    // Steps, since a clock that was put right is off by the same throughout. A line may tell in finer units when a request began.
-    let printed = timeline.events.lazy.filter { $0.provenance == .logged && ($0.isMessage || $0.kind == .state) }
-    let stamps = Dictionary(grouping: printed.prefix(2_000), by: \.node).values
-    let steps = stamps.flatMap { zip($0, $0.dropFirst()).map { ($1.time - $0.time).microseconds } }.filter { $0 > 9 }
-    let unit = [1_000_000, 1_000].first { unit in steps.count { $0 % unit == 0 } * 10 > steps.count * 8 }
-    return unit.map { Elapsed(microseconds: $0) }
-  }
 
   /// Number of messages of the whole run.
   var total: Int { timeline.messages.count }

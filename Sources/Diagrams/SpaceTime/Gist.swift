@@ -44,7 +44,7 @@ struct Gist {
   init(of story: DrawnRun, refusal: Refusal = .first, sparesGreetings: Bool = false) {
     let links = Links(story, refusal: refusal)
     var kept = Set(story.arrows.filter(links.speaksForItself).map(\.message))
-    let broadcasts = links.broadcasts
+    let broadcasts = links.broadcasts.filter { !story.isInLull($0.start) }
     func isGreeting(_ arrow: Arrow) -> Bool {
       arrow.messageClass == .append && arrow.detail.isEmpty
         && broadcasts.contains {
@@ -67,6 +67,7 @@ struct Gist {
         story.arrows.filter { $0.end > decision && !$0.isLost && !links.causality.changesReceiver($0) }.map(\.message))
     }
     kept.subtract(links.latecomers.map(\.message))
+    kept.subtract(story.arrows.filter { story.isInLull(links.origin(of: $0).at) && !story.deposes($0) }.map(\.message))
     // Causes come before their effects.
     for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
       if let cause = links.causality.cause(of: arrow) { kept.insert(cause.message) }
@@ -186,6 +187,8 @@ private struct Links {
     {
       return story.deposes(arrow) || story.endsCandidacy(arrow)
     }
+    if story.showsIncidents, arrow.messageClass == .append, story.isKeptWaiting(arrow) { return story.deposes(arrow) }
+    if story.showsIncidents, arrow.isLost, arrow.messageClass == .yes, story.findsElected(arrow) { return false }
     if arrow.isLost || causality.changesReceiver(arrow) { return true }
     // What leaves of its own accord and changes nothing is a sign of life.
     let isPrompted = causality.cause(of: arrow) != nil || causality.changes.contains(arrow.departure)
@@ -285,6 +288,8 @@ private struct Links {
       if arrow.messageClass == .ask { return !contested.contains(origin(of: arrow)) }
       // What is left of a round at the edge of a window does not show one.
       guard arrow.messageClass == .append, !story.keepsEnds || arrow.start >= story.from else { return false }
+      // The last round of a leader that is deposed as it wakes would come out of the pill of the next term.
+      if story.leavesLaterTerm(arrow) { return false }
       // Entries that leave of their own accord have been sent before the window.
       if story.keepsEnds, !arrow.detail.isEmpty, !causality.changes.contains(arrow.departure) { return false }
       let (saying, empty) = (

@@ -80,7 +80,9 @@ struct GistStrip {
     of gist: Gist, among arrows: [Arrow], on lanes: [NodeID], _ overview: Overview, above zooms: [ZoomPanel]
   ) -> [Arrow] {
     let kept = Set(gist.arrows.map(\.message))
-    let stopped = firstAtWalls(arrows, on: lanes, overview.time, passing: zooms.isEmpty ? kept : [])
+    let stopped = firstAtWalls(
+      arrows, on: lanes, overview.time,
+      passing: zooms.isEmpty ? kept : roundsInVain(among: arrows, on: lanes, overview.story))
     guard !zooms.isEmpty else {
       return arrows.filter { ($0.fate == .lost(.partition) ? stopped : kept).contains($0.message) }
     }
@@ -115,6 +117,16 @@ struct GistStrip {
       return isNeeded && !overview.story.hasFlappingLinks
         || arrow.isLostByChance && !zooms.contains { $0.arrows.contains(arrow) }
     }
+  }
+
+  /// The rounds of a leader without a majority that have one lane between them and the wall: that they die there is why another is elected.
+  private static func roundsInVain(among arrows: [Arrow], on lanes: [NodeID], _ story: DrawnRun) -> Set<Int> {
+    guard story.showsIncidents else { return [] }
+    let rounds = arrows.filter { arrow in
+      arrow.fate == .lost(.partition) && arrow.messageClass == .append && abs(lanes.way(of: arrow)) == 2
+        && !story.facts.writable.contains { $0.node == arrow.source && $0.stretch.holds(at: arrow.start) }
+    }
+    return Set(rounds.map(\.message))
   }
 
   /// Where more than a dozen are lost by chance, or more than five in a gist, those of which no remark tells. Beside incidents,

@@ -67,7 +67,26 @@ extension Overview {
   private static let crowdedGap = 160.0
 
   func enlargement(of passage: Passage) -> ZoomPanel? {
-    enlargement(of: passage, start: time.start, width: options.width)
+    guard let zoom = enlargement(of: passage, start: time.start, width: options.width) else { return nil }
+    let idle = idleLanes(of: zoom)
+    return idle.isEmpty
+      ? zoom
+      : enlargement(of: passage.without(passage.absent.union(idle)), start: time.start, width: options.width) ?? zoom
+  }
+
+  /// Below incidents: the followers that have no line and no sign in an enlargement, and are not all there is to a side of a cut.
+  private func idleLanes(of zoom: ZoomPanel) -> [NodeID] {
+    guard story.showsIncidents, options.nodes.isEmpty else { return [] }
+    let (part, lanes) = (zoom.part, zoom.frame.order)
+    let signed = part.localEvents.map(\.event).filter { [.request, .response, .note].contains($0.kind) }.map(\.node)
+    let told = callouts.filter { part.contains($0.at) }.compactMap(\.node)
+    let needed = Set(zoom.arrows.flatMap { [$0.source, $0.target] } + signed + told)
+    let busy = lanes.filter {
+      needed.contains($0) || Lane($0, in: part).stretches.contains { $0.condition != .up(.follower) }
+    }
+    let sides = story.facts.cuts.filter { $0.stretch.from < part.to && part.from < $0.stretch.to }.flatMap(\.sides)
+    let alone = sides.filter { !$0.contains(where: busy.contains) }.joined()
+    return busy.count < 3 ? [] : lanes.filter { !busy.contains($0) && !alone.contains($0) }
   }
 
   /// A passage of one round, and a wider one beside it; nil where the page is too narrow.

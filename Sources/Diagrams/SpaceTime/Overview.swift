@@ -37,7 +37,8 @@ struct Overview {
     self.time = time
     // How the run began, the lanes say themselves; and of routine commands one remark tells at most, where there are few others.
     let all = SpaceTimeFigure.callouts(story, options).filter { !$0.setsScene }
-    let sample = all.count { !$0.isRoutine } < 4 ? all.last { $0.isRoutine && !time.isTornOut($0.at) } : nil
+    let few = story.isAboutTakeover ? 3 : 4
+    let sample = all.count { !$0.isRoutine } < few ? all.last { $0.isRoutine && !time.isTornOut($0.at) } : nil
     let told = all.filter { !$0.isRoutine || $0 == sample }
     callouts = story.showsGist ? Self.weightiest(of: told, in: story).inOrderOfCrosses(in: story) : told
     arrows = time.withoutFolded(story.arrows)

@@ -152,7 +152,8 @@ extension Panel {
 }
 
 extension DrawnRun {
-  /// By the message that completes it, among the `drawn`: how many of all nodes a gathering has, or a quorum of which lines are left out.
+  /// By the message that completes it, among the `drawn`: how many of all nodes a gathering has, or a quorum that makes a leader or of which
+  /// lines are left out.
   func tallies(of drawn: [Arrow]) -> [Int: String] {
     let answers = drawn.filter { $0.isAnswer && $0.messageClass != .no && $0.fate == .received }
     let ofQuorums = answers.filter(bringsAbout).prefix(4).reduce(into: talliesOfGatherings) { tallies, last in
@@ -161,7 +162,8 @@ extension DrawnRun {
         quorum.members.contains(last.source)
       else { return }
       let seen = answers.filter { ($0.target, $0.type) == (last.target, last.type) && $0.end <= last.end }.map(\.source)
-      if !Set(seen + [last.target]).isSuperset(of: quorum.members) { tallies[last.message] = tally }
+      let crowns = facts.leaderships.contains { $0.node == last.target && $0.stretch.from == last.end }
+      if crowns || !Set(seen + [last.target]).isSuperset(of: quorum.members) { tallies[last.message] = tally }
     }
     return answers.reduce(into: ofQuorums) { $0[$1.message] = $0[$1.message] ?? tally(ofLone: $1, among: drawn) }
   }

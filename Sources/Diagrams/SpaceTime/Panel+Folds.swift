@@ -39,6 +39,8 @@ extension Panel {
     // The windows reach a little into the pause, and a reader will hold this number against the axis.
     let hidden = axes.time.hidden(fold)
     let leftOut = ["\(hidden.to - hidden.from) left out", "\(hidden.to - hidden.from)"]
+    let commands = story.commands { story.isInLull($0) && fold.from < $0 && $0 < fold.to }
+    if commands > 0 { return ["\(Wording.count(commands, "command")) committed in \(length)"] + leftOut }
     let rounds = arrows.filter { $0.messageClass == .append && $0.start > fold.from }
     if !rounds.isEmpty {
       let count = Set(rounds.map { [$0.start.microseconds, Int64($0.source.index)] }).count

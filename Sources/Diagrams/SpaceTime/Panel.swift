@@ -138,8 +138,8 @@ struct Panel {
     .mapValues { style.isOfPostMortem && story.facts.isImported ? $0.withDoubts(in: story, on: axes.time) : $0 }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
-    let terms = axes.lanes.flatMap { node in lanes[node].map { Panel.pills($0, story, axes, style, canvas) } ?? [] }
-    pills = terms + Self.cells(for: arrows, beside: terms, story, axes, style, canvas)
+    let terms = axes.lanes.flatMap { node in lanes[node].map { PillRow($0, story, axes, style, canvas).layouts } ?? [] }
+    let pills = terms + Self.cells(for: arrows, beside: terms, story, axes, style, canvas)
     let restarts = axes.lanes.flatMap { node in
       (lanes[node]?.restarts ?? []).map {
         (node: node, rect: Rect(center: axes.point($0, node), width: 12, height: 12))
@@ -153,6 +153,8 @@ struct Panel {
     if story.isChronicle {
       layouter.served = Dictionary(grouping: arrows, by: \.departure).mapValues { $0.map(\.target) }
     }
+    if story.showsKeyMessages, style.labels == .all { layouter.movePills(outOfTheWayOf: arrows) }
+    self.pills = layouter.pills
     var layouts = layouter.layouts(of: arrows)
     if axes.orientation == .right, style.isOverview, !story.showsChains, !story.showsDecisive {
       layouts = layouter.bundled(layouts)
@@ -256,17 +258,6 @@ struct Panel {
   var breadth: (near: Double, far: Double) {
     let reach = axes.orientation == .down ? 40.0 : 24.0
     return ((axes.positions.min() ?? 0) - reach, (axes.positions.max() ?? 0) + reach)
-  }
-}
-
-// MARK: - Pills
-
-extension Panel {
-  /// The pills of a lane; changes too close for one pill each share one: "t2–t5".
-  static func pills(
-    _ lane: Lane, _ story: DrawnRun, _ axes: Axes, _ style: Style, _ canvas: Canvas
-  ) -> [PillLayout] {
-    PillRow(lane, story, axes, style, canvas).layouts
   }
 }
 

@@ -4,10 +4,13 @@ import Timelines
 
 /// A term pill on a lane, or a bracket over changes that are too close to stand apart, with its pill.
 struct PillLayout {
+  /// A line that comes no farther into a pill than so many pixels only cuts its corner.
+  static let rim = 2.0
+
   let node: NodeID
   let words: String
   /// The pill; nil where there is no room for one.
-  let rect: Rect?
+  var rect: Rect?
   /// Where the changes are that it names, along the axis.
   let changes: [Double]
   /// Whether the changes are ticks under a bracket: its pill does not reach over all of them.

@@ -59,7 +59,7 @@ struct PlainStrip {
     zooms = [zoomed?.sparing(votes)].compactMap(\.self)
     (self.overview, lines, ticks) = (overview, plain.arrows, RoundTicks(overview))
     let spared = zoomed == nil ? takeChains() : nil
-    if spared == nil { spareCrowds(allToAll) }
+    let crowds = spared == nil ? spareCrowds(allToAll) : []
     let idle = busiest.map { foldBystanders(beside: $0) } ?? []
     // Key messages may end before others do.
     let last = self.overview.time.windows.last?.to ?? whole.to
@@ -72,8 +72,9 @@ struct PlainStrip {
     let start = self.overview.story.startLeftOut(of: whole).map { prelude.isEmpty ? "the silent start" : $0 }
     let ends = start + end == ["the silent start", "the silent end"] ? ["the silent ends"] : start + end
     leftOut += Legend.entry(
-      counting: prelude + epilogue + (spared ?? idle),
-      besides: ends + self.overview.story.routineCommands { $0 < first || $0 > plain.story.to }, opening: "not drawn")
+      counting: prelude + epilogue + (spared ?? idle) + crowds,
+      besides: ends + self.overview.story.routineCommands { $0 < first || $0 > plain.story.to },
+      opening: StripForm.opening(of: overview, isEnlarged: !crowds.isEmpty))
   }
 
   /// Of a real cluster: the overview has the ``DecisiveArrows``, and an enlargement is there only where it can show more.
@@ -129,7 +130,9 @@ struct PlainStrip {
   }
 
   /// Takes from the lines what is routine, stands in the table, is one of many from all to all, or is better a tick.
-  private mutating func spareCrowds(_ allToAll: Set<Int>) {
+  ///
+  /// - Returns: those that the legend has yet to count. Below incidents it has one line for all that is left out.
+  private mutating func spareCrowds(_ allToAll: Set<Int>) -> [Arrow] {
     let isEnlarged = !zooms.isEmpty
     let tabled = isEnlarged ? votes?.messages ?? [] : []
     // Of a loss by chance, a copy or a lie the table says nothing.
@@ -152,9 +155,24 @@ struct PlainStrip {
       } : []
     lines.removeAll(where: unfinished.contains)
     if !ticked.isEmpty, overview.story.showsIncidents { heaped += leaveToWallsAndPauses() }
-    leftOut = Self.legend(
-      counting: (routine + heaped, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
+    let isOneLine = overview.story.showsIncidents && isEnlarged && hiddenVotes.isEmpty && surplus.isEmpty
+    if !isOneLine {
+      leftOut = Self.legend(
+        counting: (routine + heaped, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
+    }
     leftOut += Legend.entry(counting: unfinished, besides: [], opening: "on their way at the end")
+    leftOut += Legend.entry(counting: sparePassers(), besides: [], opening: "not drawn, with both ends outside")
+    return isOneLine ? routine + heaped + victories : []
+  }
+
+  /// Takes away the messages that neither leave nor end in a window, where they outnumber its lanes, and returns them: such a line shows
+  /// neither of its nodes.
+  private mutating func sparePassers() -> [Arrow] {
+    let window = overview.story.window
+    let passers = lines.filter { $0.start < window.lowerBound && window.upperBound < $0.landing && $0.lie == nil }
+    guard passers.count > overview.order.count, overview.options.gist else { return [] }
+    lines.removeAll(where: Set(passers).contains)
+    return passers
   }
 
   /// Of a round that a wall stops one line runs into that, as in a gist: a tick below every lane behind it would be a fringe, as are

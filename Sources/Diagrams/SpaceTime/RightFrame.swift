@@ -57,7 +57,8 @@ struct RightFrame {
     }
     let plan = TimeMap.Plan(
       from: from, to: to, anchors: anchors,
-      flights: (arrows + undrawn).map { ($0.start, $0.end) } + story.doubts + breaths.map { (from: $0, to: $1) },
+      flights: (arrows + undrawn).map { ($0.start, story.findsPaused($0) ? $0.landing : $0.end) } + story.doubts
+        + breaths.map { (from: $0, to: $1) },
       repeats: (folding?.repeats ?? []).map { ($0.from, $0.to, $0.words(atEnd: false)) },
       margin: story.showsChains ? 32 : 20,
       foldLength: Metrics.rightFold, threshold: 0, maximumFolds: folding == nil ? 0 : 3,

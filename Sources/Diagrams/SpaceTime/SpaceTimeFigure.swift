@@ -21,6 +21,8 @@ enum SpaceTimeFigure {
   static let mostLanes = 60
   /// With more, the story of a real cluster is shreds, and no longer shows how long anything took.
   private static let mostTears = 5
+  /// The pixels of a page, margins included, for each letter of a subtitle that fills its line.
+  private static let pixelsOfLetter = 6.35
 
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
@@ -110,7 +112,12 @@ enum SpaceTimeFigure {
     let endsEarly = story.showsGist && story.facts.outages.contains { !$0.stretch.isOpen && story.to < $0.stretch.to }
     let hasManyFaults = story.isChronicle || story.showsIncidents && story.facts.faults.count > 1
     let brief = hasManyFaults && options.headline == nil ? story.caption.subtitleWithoutFaults : nil
-    let summary = brief ?? (endsEarly ? story.caption.subtitleBeforeAftermath : story.caption.subtitle)
+    var summary = brief ?? (endsEarly ? story.caption.subtitleBeforeAftermath : story.caption.subtitle)
+    // The picture of a few incidents tells them itself, which is not worth a second line.
+    let room = Int(options.width / pixelsOfLetter) - way.count
+    if story.showsIncidents, summary.count > room, story.caption.briefSubtitle.count <= room {
+      summary = story.caption.briefSubtitle
+    }
     var sentences = [summary, way].filter { !$0.isEmpty }
     if let clock = story.facts.clock {
       sentences.append("\(clock.date(story.from)), times in \(clock.zone).")

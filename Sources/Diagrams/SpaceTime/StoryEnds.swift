@@ -87,7 +87,7 @@ struct StoryEnds {
 
 extension DrawnRun {
   /// How many entries that clients have asked for are committed at such instants.
-  fileprivate func commands(committed fits: (Instant) -> Bool) -> Int {
+  func commands(committed fits: (Instant) -> Bool) -> Int {
     facts.commitments.count { fits($0.at) && $0.value != .empty && !isFiller($0.value) }
   }
 }

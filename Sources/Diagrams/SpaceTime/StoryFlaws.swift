@@ -81,12 +81,12 @@ extension Panel {
     return tips.indices.count { index in tips[..<index].contains { ($0 - tips[index]).length < 7 } }
   }
 
-  /// How many messages between other nodes run behind a pill or touch it, and how many of its own node have an end under it.
-  fileprivate func lines(behind pill: PillLayout) -> Int {
-    guard let rect = pill.rect?.inset(by: -3) else { return 0 }
+  /// How many messages between other nodes run behind a pill or within `air` pixels of it, and how many of its own node have an end under it.
+  fileprivate func lines(behind pill: PillLayout, air: Double = 3) -> Int {
+    guard let rect = pill.rect else { return 0 }
     return arrows.count {
       $0.arrow.source == pill.node || $0.arrow.target == pill.node
-        ? $0.visible.length(inside: rect.inset(by: 3)) > 2 : $0.visible.length(inside: rect) > 0
+        ? $0.visible.length(inside: rect) > 2 : $0.visible.length(inside: rect.inset(by: -air)) > 0
     }
   }
 
@@ -104,7 +104,7 @@ extension Panel {
           && pill.changes.contains(axes.time.position(arrow.end))
       }
       let isUnexplained = story.arrows.contains(where: isBrought) && !arrows.map(\.arrow).contains(where: isBrought)
-      return !isOnRibbon && (isUnexplained || lines(behind: pill) > 0)
+      return !isOnRibbon && (isUnexplained || lines(behind: pill, air: -PillLayout.rim) > 0)
     }
   }
 }

@@ -38,7 +38,8 @@ struct StoryForm {
     if whole.keepsEnds { return scene(of: whole, in: whole, options, canvas, isForced: isForced) }
     let air = Elapsed(microseconds: whole.typicalLatency.microseconds / 2)
     let story =
-      whole.showsGist ? whole.withoutPrelude.withoutEpilogue : brief ?? whole.withoutSilentEnd(air: air) ?? whole
+      whole.showsGist
+      ? whole.withoutPrelude.withoutEpilogue.withoutLulls : brief ?? whole.withoutSilentEnd(air: air) ?? whole
     func thinned(_ run: DrawnRun?) -> Scene? {
       run.flatMap { scene(of: $0, in: whole, options, canvas, isForced: false) }
     }
@@ -301,7 +302,8 @@ struct StoryForm {
       return Self.stacked(callouts, texts, below, beside: panel, x: x)
     }
     let plain = notes(with: [:])
-    let lowest = max(plain.last?.bottom ?? 0, panel.axes.time.end) + 5 * Metrics.noteLeading
+    let lowest =
+      max(plain.last?.bottom ?? 0, panel.axes.time.end) + (story.showsIncidents ? 2.5 : 5) * Metrics.noteLeading
     let principles = callouts.principles { principles in
       zip(notes(with: principles), plain).allSatisfy { (!$0.isBent || $0.tie == $1.tie) && $0.bottom <= lowest }
     }

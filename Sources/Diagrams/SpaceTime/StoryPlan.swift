@@ -134,7 +134,12 @@ struct StoryPlan {
   private typealias Arrangement = (order: [NodeID], excess: Double, folding: Folding)
 
   private static func gists(of story: DrawnRun, _ given: [NodeID], isFixed: Bool) -> [Arrangement] {
-    func gist(_ refusal: Gist.Refusal) -> [Arrow] { Gist(of: story, refusal: refusal, sparesGreetings: true).arrows }
+    func gist(_ refusal: Gist.Refusal) -> [Arrow] {
+      let gist = Gist(of: story, refusal: refusal, sparesGreetings: true)
+      // A heartbeat that nobody misses is not worth two tears.
+      let harmless = gist.exchanges.filter { story.showsIncidents && story.withoutHarmlessLosses($0) == nil }
+      return gist.arrows.filter { [harmless = Set(harmless.flatMap(\.arrows))] in !harmless.contains($0) }
+    }
     let arrows = gist(.omitted)
     func orders(without spared: Set<Arrow>) -> [(order: [NodeID], excess: Double)] {
       let arrows = arrows.filter { !spared.contains($0) }
@@ -310,6 +315,9 @@ struct StoryPlan {
       // Before a band there is room for the words on a commit.
       let room = Elapsed(microseconds: run.typicalLatency.microseconds / 3)
       anchors += run.localEvents.filter { $0.event.kind == .commit }.map { $0.event.time + room }
+      // And a node that comes back is seen to be away, and to be there.
+      let returns = run.showsIncidents ? run.facts.outages.filter { !$0.stretch.isOpen }.map(\.stretch.to) : []
+      anchors += returns.filter(run.contains).flatMap { [$0 - room, $0 + room] }
     }
     anchors = Array(Set(anchors)).sorted().filter(run.contains)
     if run.showsGist { anchors = withoutSlivers(anchors, in: run, arrows) }

@@ -8,7 +8,7 @@ extension DrawnRun {
 
   /// An exchange without the empty heartbeats, and the replies to them, that are lost by chance and missed by nobody, or wait for a
   /// paused leader; nil where nothing else is in it.
-  fileprivate func withoutHarmlessLosses(_ exchange: Gist.Exchange) -> Gist.Exchange? {
+  func withoutHarmlessLosses(_ exchange: Gist.Exchange) -> Gist.Exchange? {
     let rounds = exchange.arrows.filter { $0.messageClass == .append }
     guard !rounds.isEmpty, rounds.allSatisfy(\.detail.isEmpty) else { return exchange }
     let impatient = facts.elections.flatMap(\.candidacies).filter { $0.missed > 0 && $0.start > exchange.from }
