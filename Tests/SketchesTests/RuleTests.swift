@@ -185,6 +185,40 @@ struct RuleTests {
     #expect(lengths[3] > 1.05 * lengths[2])
   }
 
+  @Test(arguments: [Light(.left, .low), Light(.backRight, .low), Light(.frontRight, .high)])
+  func `a thumbnail of three values is grey where the ink has more strokes`(light: Light) throws {
+    let choices = Prompt.Choices(objects: [.jug, .book, .cup], light: light, limit: .threeValues)
+    let study = try Study(Prompt(StudySeed(parsing: "2026-11-23"), choices), resolution: 436)
+    var inker = inker(study, .threeValues)
+    inker.hatchSurfaces()
+    let points = inker.layer.strokes.flatMap { Polyline.resampled($0.points, step: 1) }
+    let tones = MassTones(study, inker.marks).masses
+    #expect(Set(tones).isSubset(of: [MassTones.paper, MassTones.middle]))
+    for (mass, tone) in zip(study.masses.masses, tones) {
+      let mask = study.view.visible(mass.object, mass: mass.name)
+      let area = mask.values.count { $0 > 127 }
+      guard area > 1_500 else { continue }
+      // One layer over all of it has a stroke every two or three pixels.
+      let density = Double(points.count { mask[Int($0.x), Int($0.y)] > 127 }) / Double(area)
+      #expect(tone == MassTones.paper ? density < 0.3 : density > 0.12, "\(mass.name): \(density)")
+    }
+  }
+
+  @Test func `a thumbnail of hatched gaps has paper things on a grey ground`() throws {
+    let tones = MassTones(try study(.gaps), Marks(.gaps))
+    #expect(tones.masses.allSatisfy { $0 == MassTones.paper } && tones.ground ?? 100 < 88)
+  }
+
+  @Test func `swatches have the light of the day`() throws {
+    func strokes(_ light: Light) throws -> [InkLayer] {
+      var composed = try Study.taught.get().composed
+      composed.life = composed.life.lit(by: light)
+      return Swatch.all(Study(try study(.otherHand).prompt, composed, resolution: 100), width: 166, height: 64).map(
+        \.layer)
+    }
+    #expect(try strokes(Light(.left, .low)) != strokes(Light(.backLeft, .high)))
+  }
+
   @Test func `sheets say whether the drawing follows the rule`() throws {
     func words(_ limit: Limit) throws -> [String] {
       let prompt = try Prompt(StudySeed(parsing: "2026-11-23"), Prompt.Choices(limit: limit))

@@ -13,6 +13,10 @@ struct SheetTests {
     scene.items.compactMap { if case .text(let text) = $0.shape { text.string } else { nil } }
   }
 
+  @Test func `the plate of the construction has the frame to copy it by`() throws {
+    #expect(words(try PlateSheet.scene(.construction, of: prompt(), .a4, measurer)).contains("your frame"))
+  }
+
   @Test(arguments: Paper.allCases)
   func `a sheet has exactly the size of its paper`(paper: Paper) throws {
     let scene = try SessionSheet.scene(prompt(), paper, measurer)

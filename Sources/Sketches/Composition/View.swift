@@ -41,15 +41,21 @@ struct View: Sendable {
     castOnTable = union.intersection(table).withoutScraps()
   }
 
-  /// Leaves throw a shadow as one sees it with half-closed eyes: a shape where they are dense, and no crumbs.
+  /// Leaves throw a shadow as one sees it with half-closed eyes: a shape where they are dense, and no crumbs. Where
+  /// that of their pot is out of sight they throw none: it would be taken for the shadow of what hides the pot's.
   private static func groundShadow(of object: StillObject, _ life: StillLife, on table: Mask) -> Mask {
     let empty = Mask(width: table.width, height: table.height)
     var solid = shadow(of: object.patches.filter { !$0.material.isGreen }, life, empty) { _ in true }.closed()
     let green = object.patches.filter(\.material.isGreen)
-    guard !green.isEmpty else { return solid }
+    guard !green.isEmpty, solid.intersection(table).withoutScraps().bounds != nil else { return solid }
     let leaves = shadow(of: green, life, empty) { _ in true }.closed().smoothed(reach: 0.012)
     solid.formUnion(leaves.intersection(table).withoutScraps(under: 5 * Mask.scrap))
     return solid
+  }
+
+  /// Whether the shadow of an object is seen to begin at it.
+  func isJoinedToShadow(_ object: Int) -> Bool {
+    groundShadows[object].intersection(table).withoutScraps().intersection(visible(object).dilated()).bounds != nil
   }
 
   /// Whether a point on an edge can be seen. The depth buffer needs `slack`, more than a lid or a board is thick: blocks

@@ -2,16 +2,22 @@ import Scenes
 
 extension Page {
   /// The solids that everything is built from, with the eye level and the edges that run to it. The panel draws back
-  /// from the frame as far as it takes to show where they meet.
-  mutating func construction(_ study: Study, in rect: Rect) {
+  /// from the frame as far as it takes to show where they meet. When it `isFramed`, the frame and its thirds are drawn
+  /// in it, to copy the solids by.
+  mutating func construction(_ study: Study, in rect: Rect, isFramed: Bool = false) {
     let edges = VanishingEdges(study.life)
-    var window = study.life.groupBox.union(Rect(from: edges.meeting)).inset(by: -0.04)
+    let shown = isFramed ? Rect.panel(0, 0, width: 1) : study.life.groupBox
+    var window = shown.union(Rect(from: edges.meeting)).inset(by: -0.04)
     // Room for the words above the eye level.
     window.minY = min(window.minY, edges.meeting.y - 0.03 - 17 * window.height / rect.height)
     let whole = rect.showing(window)
+    if isFramed {
+      emptyFrame(whole)
+      text("your frame", size: rect.labelSize, Palette.muted, at: Point(whole.minX + 6, whole.maxY - 7))
+    }
     for object in study.life.objects { solids(object, study, in: whole, 1.25) }
     eyeLevel(edges, study, in: rect, whole)
-    frame(rect)
+    if !isFramed { frame(rect) }
   }
 
   private mutating func eyeLevel(_ edges: VanishingEdges, _ study: Study, in rect: Rect, _ whole: Rect) {

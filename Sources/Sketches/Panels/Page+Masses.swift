@@ -1,19 +1,17 @@
 import Scenes
 
 extension Study {
-  /// Fills of the masses and of the shadows, as they lie in a panel.
-  func massItems(in rect: Rect, lightness: (Double) -> Double = { $0 }) -> [Item] {
-    func path(_ outlines: [[Point]]) -> Path {
-      Path(shapes: outlines.map { Polyline.smoothed($0, times: 1, closed: true).map(rect.place) })
+  /// Fills of the masses and of the shadows, as they lie in a panel. A mass that is left as paper gets a contour.
+  func massItems(in rect: Rect, tones: MassTones) -> [Item] {
+    func items(_ outlines: [[Point]], _ lightness: Double, _ name: String) -> [Item] {
+      guard !outlines.isEmpty else { return [] }
+      let path = Path(shapes: outlines.map { Polyline.smoothed($0, times: 1, closed: true).map(rect.place) })
+      let fill = Item(.fill(path, Palette.grey(lightness)), Tag(.decoration, style: name))
+      let contour = Item(.stroke(path, Stroke(Palette.grey(MassTones.middle), width: 0.7)), Tag(.decoration))
+      return lightness < MassTones.paper ? [fill] : [fill, contour]
     }
-    var items: [Item] = []
-    func add(_ outlines: [[Point]], _ value: Double, _ name: String) {
-      guard !outlines.isEmpty else { return }
-      items.append(Item(.fill(path(outlines), Palette.grey(lightness(value))), Tag(.decoration, style: name)))
-    }
-    add(masses.shadowOutlines, masses.shadowLightness, "shadow")
-    for mass in masses.masses { add(mass.outlines, mass.lightness, mass.name) }
-    return items
+    return items(masses.shadowOutlines, tones.shadow, "shadow")
+      + zip(masses.masses, tones.masses).flatMap { items($0.outlines, $1, $0.name) }
   }
 
   /// Where the table ends, behind the objects.
@@ -25,10 +23,14 @@ extension Study {
 }
 
 extension Page {
-  /// Panel 1: masses on the thirds, with the light.
-  mutating func masses(_ study: Study, in rect: Rect, labels: Bool = true) {
+  /// Panel 1: masses on the thirds, with the light, in the tones that `marks` will give them.
+  mutating func masses(_ study: Study, by marks: Marks, in rect: Rect, labels: Bool = true) {
+    let tones = MassTones(study, marks)
+    if let ground = tones.ground {
+      fill(.polyline(rect.corners, closed: true), Palette.grey(ground), Tag(.decoration, style: "gaps"))
+    }
     add(study.tableLine(in: rect))
-    add(study.massItems(in: rect))
+    add(study.massItems(in: rect, tones: tones))
     guard labels else { return frame(rect) }
     thirds(rect, Palette.blue, dash: [4, 2.5], width: 1.1)
     light(study, in: rect)

@@ -63,7 +63,7 @@ extension Page {
   /// One object finished, the others as pale masses.
   mutating func oneTexture(_ study: Study, in rect: Rect) {
     add(study.tableLine(in: rect, Palette.hair))
-    add(study.massItems(in: rect) { 100 - (100 - $0) * 0.22 })
+    add(study.massItems(in: rect, tones: MassTones(study, .free).paled))
     let index = 2
     let white = Path(shapes: study.view.visible(index).outlines().map { $0.map(rect.place) })
     fill(white, Palette.paper, Tag(.decoration))

@@ -14,7 +14,7 @@ struct Swatch: Sendable {
     marks.longest = marks.longest.map { $0 * FinishedInk.usualWidth / width }
     return study.life.objects.reversed().map { object in
       let view = View(
-        closeUp(of: object, in: study.life, strip: height / width), width: Int(width * 2.5), shadowCells: 256)
+        closeUp(of: object, in: study.life, strip: height / width, marks), width: Int(width * 2.5), shadowCells: 256)
       var inker = Inker(view, width: width, Density(surface: 0.85, ground: 4), pen: 1.1, marks: marks)
       inker.drawGround()
       inker.hatchSurfaces()
@@ -26,13 +26,14 @@ struct Swatch: Sendable {
     }
   }
 
-  /// An object alone, so near that its telling part fills the upper `strip` of the frame. The light comes from the day's
-  /// side, but low and from beside it, which shows every tone of a material.
-  private static func closeUp(of object: StillObject, in life: StillLife, strip: Double) -> StillLife {
-    var close = life.lit(by: Light(life.light.side.isFromLeft ? .left : .right, .low))
+  /// An object alone in the light of the day, so near that its telling part fills the upper `strip` of the frame.
+  private static func closeUp(of object: StillObject, in life: StillLife, strip: Double, _ marks: Marks) -> StillLife {
+    var close = life
     close.objects = [object.kind == .plant ? object.oneLeaf : object]
     close.order = [0]
-    let spot = object.kind.closeUp
+    var spot = object.kind.closeUp
+    // From near, a flat object would leave no ground to hatch.
+    if marks.drawsGaps, object.kind.role == .flat { (spot.near, spot.across) = (0.5, 3.4) }
     let center = object.foot + Vector3(0, -spot.near, spot.height)
     close.camera.scale = close.camera.depth(center) / spot.across
     close.camera.shift = close.camera.shift + Point(0.5, strip / 2) - close.camera.frame(center)

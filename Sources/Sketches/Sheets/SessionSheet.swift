@@ -134,7 +134,7 @@ public struct SessionSheet {
     let width = rect.height / Camera.aspect
     let frames = (0..<4).map { Rect.panel(left + Double($0) * (rect.width - width) / 3, rect.minY, width: width) }
     heading("Thumbnail", "masses only", over: frames[0])
-    page.masses(study, in: frames[0], labels: false)
+    page.masses(study, by: Marks(study.prompt.limit), in: frames[0], labels: false)
     page.thirds(frames[0], Palette.blue.opacity(0.6), dash: [3, 2.5])
     heading("Your turn", "three of your own, \(Timing.thumbnails.seconds / 60) minutes in all", over: frames[1])
     for frame in frames.dropFirst() { page.emptyFrame(frame) }
