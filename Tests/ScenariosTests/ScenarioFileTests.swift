@@ -122,6 +122,27 @@ struct ScenarioFileTests {
     #expect(try Happening.reading(happening.phrase, nodes: nodes) == happening)
   }
 
+  @Test func `a name with a keyword in it needs quotes, and the error says so`() {
+    let error = #expect(throws: PhraseError.self) {
+      try NetworkRule.reading("drop every message to old leader", nodes: ["A", "old leader"])
+    }
+    #expect(error?.found == #"the unknown node 'old' (did you mean "old leader", in quotes?)"#)
+  }
+
+  @Test(arguments: ["New York", "New York City", "São Paulo", "Oslo west"])
+  func `a name of several words needs no quotes`(name: String) throws {
+    let nodes = ["New York", "New York City", "São Paulo", "Oslo", "Oslo west"]
+    #expect(try Happening.reading("\(name) crashes", nodes: nodes) == Happening(.crash, at: name))
+    #expect(
+      try NetworkRule.reading("drop every message from \(name) to Oslo", nodes: nodes)
+        == NetworkRule.reading("drop every message from \"\(name)\" to Oslo", nodes: nodes))
+  }
+
+  @Test func `a name that reads like a part of a sentence does not take its words`() throws {
+    let happening = try Happening.reading("heartbeat from A to B arrives", nodes: ["A", "B", "A to B"])
+    #expect(happening == .received("heartbeat", from: "A", to: "B"))
+  }
+
   @Test func `every kind of event can be waited for, and reads back`() throws {
     for kind in EventKind.allCases {
       let happening = Happening(kind, occurrence: 2)

@@ -44,5 +44,8 @@ extension NodeReference {
 
 /// "the unknown node 'Z' (did you mean A?)".
 func unknown(_ what: String, _ word: String, among known: [String]) -> String {
-  "the unknown \(what) '\(word)'" + (nearestWord(to: word, among: known).map { " (did you mean \($0)?)" } ?? "")
+  // Where a keyword is among the words of a name, only the first is read.
+  let whole = known.first { what == "node" && $0.hasPrefix(word + " ") }.map { "\"\($0)\", in quotes" }
+  return "the unknown \(what) '\(word)'"
+    + ((whole ?? nearestWord(to: word, among: known)).map { " (did you mean \($0)?)" } ?? "")
 }

@@ -19,7 +19,7 @@ struct Phrase {
   let words: [Word]
   private var position = 0
 
-  /// - Parameter names: of nodes. One of several words needs no quotes, unless a keyword or another name is among them.
+  /// - Parameter names: of nodes. One of several words needs no quotes, unless a keyword or a bracket is among them.
   init(_ text: String, names: [String] = []) throws(PhraseError) {
     var words: [Word] = []
     var word = ""
@@ -53,7 +53,7 @@ struct Phrase {
     if !word.isEmpty { words.append(Word(text: word)) }
     for name in names.filter({ $0.contains(" ") }).sorted(by: { $0.count > $1.count }) {
       let parts = name.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
-      guard !parts.contains(where: { Self.reserved.contains($0) || names.contains($0) }) else { continue }
+      guard !parts.contains(where: Self.reserved.contains) else { continue }
       words.replace(parts.map { Word(text: $0) }, with: [Word(text: name, isQuoted: true)])
     }
     self.words = words
