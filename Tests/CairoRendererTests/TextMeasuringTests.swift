@@ -11,6 +11,20 @@ struct TextMeasuringTests {
     measurer.extent(of: [TextRun(string, weight: weight, color: Color(0))], size: size, tabular: tabular).width
   }
 
+  @Test func `a line may end between ideographs, but not before their punctuation`() {
+    #expect(measurer.segments(of: "東京、大阪。") == ["東", "京、", "大", "阪。"])
+  }
+
+  @Test(arguments: ["", "กรุงเทพมหานครและเชียงใหม่", "👩‍🚀🇩🇪é", "a\0東京", "\r\n東"])
+  func `the segments of a text are all of it`(text: String) {
+    #expect(measurer.segments(of: text).joined() == text)
+  }
+
+  @Test func `no line of Thai ends behind a vowel that belongs to the next letter`() {
+    let segments = measurer.segments(of: "กรุงเทพมหานครและเชียงใหม่")
+    #expect(segments.allSatisfy { $0.last.map("เแโใไ".contains) == false })
+  }
+
   @Test func `a message label in Inter has the width that the layout constants assume`() {
     guard measurer.resolvedFamily == "Inter" else { return }
     #expect(abs(width("RequestVote", size: 11.5, weight: .medium) - 70.4) < 0.1)
