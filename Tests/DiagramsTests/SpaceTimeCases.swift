@@ -65,6 +65,11 @@ extension SpaceTimeCases {
     texts(in: scene, where: fits).map(\.text.string)
   }
 
+  /// All lines of a kind, one after the other.
+  func text(_ kind: Scenes.Tag.Kind, in scene: Scene) -> String {
+    words(in: scene) { $0.kind == kind }.joined(separator: " ").replacing("\u{A0}", with: " ")
+  }
+
   func boxes(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [Rect] {
     scene.items.filter { fits($0.tag) }.compactMap { item in
       switch item.shape {

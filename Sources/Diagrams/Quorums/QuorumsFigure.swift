@@ -27,9 +27,7 @@ enum QuorumsFigure {
     var y = page.drawHeader(headline, options.subtitle ?? words.subtitle, on: &canvas) - 6
     y = table.draw(from: y, on: &canvas) + 14
     // A thread begins before a window does.
-    var untilEnd = options
-    untilEnd.from = nil
-    let threads = TransactionThreads(below: table, untilEnd.seen(of: facts))
+    let threads = TransactionThreads(below: table, facts, until: min(options.to ?? facts.end, facts.end))
     if let threads { y = threads.draw(from: y + 6, on: &canvas) + 14 }
     y = drawRemarks(options.callouts ? words.remarks : [], page, from: y, on: &canvas)
     y = page.drawLegend(QuorumLegend.entries([table], canvas.theme) + (threads?.legend ?? []), from: y + 4, on: &canvas)

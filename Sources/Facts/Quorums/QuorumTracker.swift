@@ -94,6 +94,10 @@ struct QuorumTracker {
       if event.kind == .receive { prepared[message.target]?.heard.insert(message.source) }
       return
     }
+    // A manager that has heard a no decides, even if nobody has said yes.
+    if capabilities.has(.transaction), event.kind == .receive, types.isNamed(message.type, .refuses) {
+      prepared[message.target] = prepared[message.target] ?? Answers()
+    }
     switch message.messageClass {
     case .yes:
       guard message.term.isKnown, types.contains(message, as: .answers) else { return }

@@ -36,15 +36,6 @@ public struct Transaction: Hashable, Sendable {
     return refusal <= ends[Int(manager.index)] ?? .never
   }
 
-  /// For each node that was prepared, how long it could neither commit nor abort by itself; open where that lasts until `end`.
-  package func waits(until end: Instant) -> [(node: NodeID, stretch: Stretch)] {
-    prepared.compactMap { entry in
-      let known = ends[Int(entry.node.index)]
-      guard entry.at < known ?? end else { return nil }
-      return (entry.node, Stretch(from: entry.at, to: known ?? end, isOpen: known == nil))
-    }
-  }
-
   /// Whether everybody who was prepared had ended it by then.
   func isOver(before time: Instant) -> Bool {
     prepared.allSatisfy { entry in ends[Int(entry.node.index)].map { $0 < time } ?? false }

@@ -21,7 +21,8 @@ struct OneDecision: Headline {
     if !isGood, let refuser = veto?.refuser {
       return ["One no is enough: \(words.name(refuser)) refuses, and \(deed)", deed]
     }
-    return [isGood ? "\(share) are no quorum, and yet \(deed)" : "\(share) are no quorum: \(deed)", deed]
+    let few = "\(share) \(quorum.members.count == 1 ? "is" : "are") no quorum"
+    return [isGood ? "\(few), and yet \(deed)" : "\(few): \(deed)", deed]
   }
 }
 
