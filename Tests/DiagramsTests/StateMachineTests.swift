@@ -34,6 +34,35 @@ struct StateMachineTests {
     try expectSnapshot(scene(run(name)).dump(), named: "state-machine-\(name).scene.txt")
   }
 
+  @Test(arguments: 0..<UInt64(10))
+  func `pauses are counted in a box within the state in which they find a node`(seed: UInt64) throws {
+    let text = """
+      protocol: raft
+      nodes: \(5 + seed % 5)
+      duration: 4s
+      events:
+        - {at: 1s, pause: follower 1}
+        - {at: 1020ms, resume: stopped}
+        - {at: 2s, pause: leader}
+        - {at: 2020ms, resume: stopped}
+        - {at: 3s, pause: follower 1}
+      """
+    let run = try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed)
+    func pauses(from: Instant?) throws -> [String] {
+      var options = FigureOptions()
+      options.from = from
+      let scene = try scene(run, options)
+      #expect(scene.lintFailures.isEmpty)
+      return scene.items.compactMap { item in
+        guard case .text(let text) = item.shape, text.string.hasPrefix("paused "), let state = item.tag.style
+        else { return nil }
+        return "\(state): \(text.string)"
+      }
+    }
+    #expect(try pauses(from: nil) == ["follower: paused 2×", "leader: paused 1×"])
+    #expect(try pauses(from: .milliseconds(2_500)) == ["follower: paused 1×"])
+  }
+
   @Test func `what was taken is thick and counted, what was not is dashed and named`() throws {
     let scene = try scene(run("raft-leader-crash"))
     #expect(scene.title == "Both candidacies win")

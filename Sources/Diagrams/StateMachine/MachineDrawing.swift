@@ -65,14 +65,15 @@ struct MachineDrawing {
     var room = box
     if let pauses {
       // A paused node keeps its state, so that this box lies within that one.
-      let inner = Rect(minX: box.minX + 6, minY: box.maxY - 23, maxX: box.maxX - 6, maxY: box.maxY - 5)
-      let (area, theme) = (Path.roundedRect(inner, radius: 5), canvas.theme)
-      canvas.fill(area, theme.paper, Tag(.knockout), in: .lane)
+      let inner = Rect(minX: box.minX + 7, minY: box.maxY - 23, maxX: box.maxX - 7, maxY: box.maxY - 6)
+      let (area, theme) = (Path.roundedRect(inner, radius: 4), canvas.theme)
+      canvas.fill(.roundedRect(inner.inset(by: -2), radius: 6), theme.paper, Tag(.knockout), in: .lane)
       canvas.stroke(area, theme.rule, width: 1, dash: [4, 3], Tag(.connector, style: "paused"), in: .lane)
       canvas.text(
         "paused \(pauses.formattedWithSeparators)×", size: Metrics.smallSize, color: theme.ink,
         at: inner.center + Point(0, 3.8), anchor: .middle, Tag(.label, style: state.word))
-      room.maxY = inner.minY
+      // The word moves up to where ways end.
+      room = Rect(minX: box.minX + 3, minY: box.minY, maxX: box.maxX - 3, maxY: inner.minY - 2)
     }
     drawWord(of: state, in: room, on: &canvas)
   }

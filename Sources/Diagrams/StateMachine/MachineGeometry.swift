@@ -17,7 +17,7 @@ struct MachineGeometry {
   private(set) var y = 0.0
 
   init(states: Int, hasInnerBoxes: Bool, page: Page) {
-    boxHeight = hasInnerBoxes ? 60 : 44
+    boxHeight = hasInnerBoxes ? 66 : 44
     let width = page.right - page.left - 2
     boxWidth = min(118, max(92, width / (Double(states) * 2.1)))
     gap = states > 1 ? min(210, (width - boxWidth * Double(states)) / Double(states - 1)) : 0
