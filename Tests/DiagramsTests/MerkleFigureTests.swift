@@ -39,6 +39,23 @@ struct MerkleFigureTests {
     for key in ["k017", "k042", "k088"] { #expect(texts(scene).contains(key)) }
   }
 
+  @Test(arguments: 0..<UInt64(10))
+  func `the trees of a quorum store find the key whose write a copy has missed`(seed: UInt64) throws {
+    let text = """
+      protocol: quorum-store
+      nodes: \(5 + seed % 5)
+      duration: 6s
+      network: {rules: [drop the first write]}
+      settings: {repair: off, antiEntropy: 100ms..200ms}
+      events: [{at: 10ms, propose: missed=1, to: A}, {at: 50ms, propose: whole=2, to: B}]
+      """
+    let run = try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed)
+    let scene = try scene(run)
+    #expect(scene.title == "Seven hashes find one key that differs")
+    #expect(texts(scene).contains("missed") && !texts(scene).contains("whole"))
+    #expect(scene.lintFailures.isEmpty)
+  }
+
   @Test(arguments: ["1", "2", "5", "8", "10", "12"])
   func `a deep tree draws what was compared and counts the rest`(depth: String) throws {
     let timeline = try run([Override("treeDepth", depth), Override("preload", "1000")])

@@ -59,7 +59,8 @@ enum MerkleFigure {
         reason:
           "the run has no record of how \(pair) compared Merkle trees "
           + (facts.hasQuorumsOfCopies
-            ? "(one with writes and the setting antiEntropy has)" : "(protocol: store with comparison: merkle has)"))
+            ? "(one with writes and the setting antiEntropy has, unless all hashes are lost)"
+            : "(protocol: store with comparison: merkle has)"))
     }
     let (from, to) = (options.from ?? .zero, options.to ?? facts.end)
     guard from <= to else { throw .emptyWindow(from: from, to: to, end: facts.end) }

@@ -12,10 +12,12 @@ extension QuorumStore {
     turn.setTimer(.antiEntropy, after: turn.random.draw(in: pause))
   }
 
-  func beginComparison(_ turn: inout Turn<Message, Timer>) {
+  mutating func beginComparison(_ turn: inout Turn<Message, Timer>) {
     let peer = turn.peers[turn.random.draw(below: turn.peers.count)]
-    // Numbered by the clock: a counter would begin again with an empty disk.
-    let exchange = Int(turn.now.microseconds.magnitude % (1 << 40)) * (turn.peers.count + 1) + Int(me.index)
+    // Numbered by clock and count: the one may be put back, and the other begins again at a restart.
+    comparisons += 1
+    let own = Int(turn.now.microseconds.magnitude % (1 << 32)) << 8 + comparisons % 256
+    let exchange = own * (turn.peers.count + 1) + Int(me.index)
     turn.send(.tree(exchange: exchange, level: 0, parents: [], hashes: [tree(sharedWith: peer).root]), to: peer)
     planComparison(&turn)
   }

@@ -103,6 +103,8 @@ struct QuorumStore: NodeProgram {
   let ring: KeyRingOrder
   var stored: Persistent
   var operations: [Operation] = []
+  /// How many comparisons of trees it has begun since it started.
+  var comparisons = 0
   private(set) var steps: [Step] = []
 
   init(node: NodeID, of count: Int, settings: Settings, persistent: Persistent?) {

@@ -28,6 +28,8 @@ struct HashesCompared: Remark {
       case 0:
         exchange.endsAtRoot
           ? "equal roots need no look below" : "the roots; what followed from them did not arrive"
+      case _ where exchange.isComplete && exchange.differingLeaves == 0:
+        "the roots, and two for each pair that differs; by the last look, nothing differs any more"
       case 1: "the roots, which differ, and the two below them"
       default:
         exchange.isComplete
