@@ -38,7 +38,7 @@ enum ComparisonPicture {
     }
     var options = try picture.frame()
     let titles = data.rows.map { PictureArguments.authorsTitle(of: $0.run.timeline.header) }
-    if picture.title == nil, Set(titles).count == 1 { options.title = titles[0] }
+    if Set(titles).count == 1 { options.title = picture.line(for: titles[0]) }
     if picture.title == nil, !picture.output.isEmpty, Set(titles).count > 1, titles != data.rows.map(\.label) {
       Console.note(
         "note: the runs have different titles, which are not drawn; --label names each run, --title the sheet")
@@ -108,13 +108,16 @@ extension ComparisonData {
         remark: cases.remark(measure, pair.1.statistics, failures: pair.1.failures))
     }
     let statistics = reports.map(\.withoutFailures)
+    let hasFailures = reports.contains { $0.failures > 0 }
+    let subtitles = [nil, measure].map {
+      cases.subtitle(of: rows.map(\.facts), seeds: seeds, zero: zero, hasFailures: hasFailures, unseen: $0)
+    }
     self.init(
-      title: cases.headline(measure, statistics),
-      subtitle: cases.subtitle(
-        of: rows.map(\.facts), seeds: seeds, zero: zero, hasFailures: reports.contains { $0.failures > 0 }),
+      title: cases.headline(measure, statistics), subtitle: subtitles[0],
       parameter: cases.parameter,
       measure: measure.title, unit: measure.unit == .time ? .time : .count, rows: rows,
       matching: LaneMatching(of: medians.map(\.timeline)), description: cases.description(measure, statistics))
+    subtitleWithoutBars = subtitles[1]
   }
 
   /// Headline, differences and numbers for a terminal.

@@ -20,4 +20,12 @@ extension Console {
     if idle.count > mostIdleEvents { lines.append("\(idle.count) events in all do not do what they say") }
     for line in lines { note("note: \(label.map { $0 + ": " } ?? "")\(line)") }
   }
+
+  /// Whoever stops a run early means to leave events out, but may not think of the author's words among them.
+  static func noteLateNotes(of scenario: Scenario, in run: Timeline) {
+    let late = scenario.events.count { event in
+      if case .at(let due) = event.moment, case .note = event.action { due > run.header.end } else { false }
+    }
+    if late > 0 { note("note: the run ends at \(run.header.end), before \(late) of the scenario’s notes") }
+  }
 }

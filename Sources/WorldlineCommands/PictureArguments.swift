@@ -121,7 +121,7 @@ extension PictureArguments {
     if let from { options.from = try Self.instant(from, "--from", on: wallClock) }
     if let to { options.to = try Self.instant(to, "--to", on: wallClock) }
     if let at { options.at = try Self.instant(at, "--at", on: wallClock) }
-    if title == nil { options.title = Self.authorsTitle(of: timeline.header) }
+    options.title = line(for: Self.authorsTitle(of: timeline.header))
     options.item = item
     if let nodes { options.nodes = try Self.nodes(nodes, of: timeline) }
     options.annotations = try annotations(on: wallClock)
@@ -131,6 +131,9 @@ extension PictureArguments {
     options.stamps = stamps.map { $0 == .lamport ? .lamport : .vector }
     return options
   }
+
+  /// What stands above the headline: the title of the author, unless `--title` says the same, or asks for none.
+  func line(for authorsTitle: String) -> String { title == "" || title == authorsTitle ? "" : authorsTitle }
 
   /// Empty where nobody has given the run one.
   static func authorsTitle(of header: Header) -> String {

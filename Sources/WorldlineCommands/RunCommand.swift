@@ -53,7 +53,11 @@ struct RunCommand: ParsableCommand {
       for path in timelines { try Files.requireWritable(path) }
       let fonts = picture.output.isEmpty ? nil : LoadingFonts.next(strict: picture.strictFonts)
       let (run, scenario) = try outcome()
-      if until == nil { Console.noteIdleEvents(of: scenario, in: run) }
+      if until == nil {
+        Console.noteIdleEvents(of: scenario, in: run)
+      } else {
+        Console.noteLateNotes(of: scenario, in: run)
+      }
       if let fonts {
         try signed(picture.illustration(of: run, figure: scenario.figure, fonts)).write(to: picture.output)
       }

@@ -47,8 +47,8 @@ enum SweepPicture {
   ) throws -> Illustration {
     try illustration(DistributionFigure.name, picture) { options, measurer in
       var options = options
-      if let scenario, picture.title == nil {
-        options.title = PictureArguments.authorsTitle(scenario.title, ofScenario: scenario.name)
+      if let scenario {
+        options.title = picture.line(for: PictureArguments.authorsTitle(scenario.title, ofScenario: scenario.name))
       }
       return try DistributionFigure.scene(data, options, measurer)
     }

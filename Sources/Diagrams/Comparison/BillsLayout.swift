@@ -13,6 +13,9 @@ struct BillsLayout {
 
   init(_ data: ComparisonData, _ options: FigureOptions, _ canvas: Canvas) throws(DiagramError) {
     let stores = try data.stores(for: .merkle)
+    guard data.rows.contains(where: { $0.facts.replication != nil }) || stores.contains(where: { $0.bytes > 0 }) else {
+      throw .nothingToShow(figure: "merkle", reason: "in no run do replicas compare what they hold; set antiEntropy")
+    }
     var data = data
     // The bars tell these.
     data.numbers.removeAll { ["bytes sent", "hashes compared"].contains($0.name) }
@@ -56,6 +59,7 @@ struct BillsLayout {
     y = NumbersTable(sheet).draw(from: y + 26, on: &canvas)
     let key =
       "Sums over \(sheet.data.hasValues ? "the median run" : "the whole run"): bytes that were sent, and of the others what arrived. "
+      + (sheet.data.rows.contains(where: \.facts.hasQuorumsOfCopies) ? "Reads and writes are not counted. " : "")
       + "Each column has a scale of its own."
       + (sheet.data.rows.contains { $0.run.zero > .zero } && !sheet.data.numbers.isEmpty
         ? " The table counts from zero." : "")

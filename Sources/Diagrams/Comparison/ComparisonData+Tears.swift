@@ -10,13 +10,15 @@ extension ComparisonData {
 
   /// The same with ``tears``, where the incidents of its runs would else be a blot. O(events log events).
   ///
-  /// - Parameter reach: where an untorn axis would end.
-  func torn(_ options: FigureOptions, insteadOf reach: Int64) -> ComparisonData {
+  /// - Parameters:
+  ///   - reach: where an untorn axis would end.
+  ///   - kept: what else has to stay to scale.
+  func torn(_ options: FigureOptions, insteadOf reach: Int64, keeping kept: [Stretch] = []) -> ComparisonData {
     guard let latency = rows.compactMap(\.medianLatency).max(), !rows.contains(where: \.facts.header.isOrder) else {
       return self
     }
     let (from, ends) = (options.from ?? .zero, rows.map { Instant.zero + $0.run.end }.sorted())
-    let incidents = incidents(latency: latency)
+    let incidents = incidents(latency: latency) + kept
     guard incidents.contains(where: { from < $0.from && $0.from < options.to ?? .never }),
       let last = incidents.map(\.to).max()
     else { return self }

@@ -75,7 +75,9 @@ public struct ComparisonData: Sendable {
   /// What was changed and what that did.
   public var title: String
   /// Where the runs come from, and what the zero of the axis is.
-  public var subtitle: String
+  public var subtitle: String { didSet { subtitleWithoutBars = nil } }
+  /// In its place where rows stand for many runs, and the figure does not draw their distributions.
+  package var subtitleWithoutBars: String?
   /// What the rows differ in: "election timeout"; empty when there is no one thing.
   public var parameter: String
   /// What the values of the rows are: "time without leader"; empty when rows stand for single runs.

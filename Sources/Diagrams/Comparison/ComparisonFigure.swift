@@ -74,7 +74,9 @@ public enum ComparisonFigure {
     var data = data
     let isPart = subject != .quorums && (options.from ?? .zero > .zero || options.to != nil)
     data.title = options.headline ?? data.title
-    data.subtitle = options.subtitle ?? data.subtitle + (isPart ? " Numbers are of the whole runs." : "")
+    let hasBars = form == .rows && [.spaceTime, .coverage, .convergence].contains(subject)
+    let subtitle = hasBars ? data.subtitle : data.subtitleWithoutBars ?? data.subtitle
+    data.subtitle = options.subtitle ?? subtitle + (isPart ? " Numbers are of the whole runs." : "")
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: data.rows.map(\.facts.dialect))
     switch (subject, form) {
     case (.spread, .sideBySide), (.spread, .mirror):
@@ -83,7 +85,10 @@ public enum ComparisonFigure {
       var layout = try CoverageLayout(data, options, canvas)
       return layout.scene()
     case (.coverage, .rows), (.convergence, .rows):
-      var layout = RowsLayout(data, curves: try StepCurve.all(subject, of: data), options, canvas)
+      let curves = try StepCurve.all(subject, of: data)
+      let reach = options.to?.microseconds ?? SharedAxis.reach(of: data.rows)
+      data = data.torn(options, insteadOf: reach, keeping: curves.flatMap(\.changing))
+      var layout = RowsLayout(data, curves: curves, options, canvas)
       return layout.scene()
     case (.merkle, .rows):
       var layout = try BillsLayout(data, options, canvas)

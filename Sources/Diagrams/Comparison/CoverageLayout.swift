@@ -57,6 +57,9 @@ struct CoverageLayout {
 
     /// When it stops to rise.
     var last: Elapsed { steps.last?.at ?? .zero }
+
+    /// Where it stops to rise, or else where an axis ends, and how many know then.
+    func end(by edge: Elapsed) -> (at: Elapsed, known: Int) { (min(last, edge), steps.count { $0.at <= edge }) }
   }
 
   init(_ data: ComparisonData, _ options: FigureOptions, _ canvas: Canvas) throws(DiagramError) {
@@ -189,7 +192,7 @@ struct CoverageLayout {
 
   // MARK: Names
 
-  /// The name of a curve: where it stops to rise, on a level above the plot on which it touches no other.
+  /// The name of a curve: where it stops to rise or leaves the plot, on a level above the plot on which it touches no other.
   private struct Name {
     let words: String
     let x: Double
@@ -201,14 +204,14 @@ struct CoverageLayout {
 
   private func names(_ axis: SharedAxis) -> [Name] {
     var placed: [Name] = []
-    let order = curves.indices.sorted { (curves[$0].last, $0) < (curves[$1].last, $1) }
+    let ends = curves.map { $0.end(by: Elapsed(microseconds: axis.high)) }
+    let order = curves.indices.sorted { (ends[$0].at, $0) < (ends[$1].at, $1) }
     // From left to right: the name of a later curve goes over the lines of earlier ones, never under a name.
     for index in order {
-      let curve = curves[index]
-      let words =
-        "\(labels[curve.label]): \(curve.isWhole ? "all" : "\(curve.reached) of \(curve.nodes)") at \(curve.last)"
+      let (curve, (at, known)) = (curves[index], ends[index])
+      let words = "\(labels[curve.label]): \(known == curve.nodes ? "all" : "\(known) of \(curve.nodes)") at \(at)"
       let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
-      let x = min(max(axis.position(curve.last), axis.start), axis.end)
+      let x = min(max(axis.position(at), axis.start), axis.end)
       // Left of its line or right of it, so that curves that end at one instant share a level.
       let sides = [x - width - 5, x + 5].filter { $0 >= sheet.page.left && $0 + width <= sheet.page.right }
       let left0 = max(sheet.page.left, min(x - width - 5, sheet.page.right - width))
@@ -225,7 +228,7 @@ struct CoverageLayout {
       let places = (0..<24).flatMap { level in (sides.isEmpty ? [left0] : sides).map { (level, $0) } }
       let (level, left) = places.first { isFree($0.0, $0.1) } ?? ((placed.map(\.level).max() ?? -1) + 1, left0)
       placed.append(
-        Name(words: words, x: x, left: left, level: level, share: curve.steps.last?.share ?? 0, index: index))
+        Name(words: words, x: x, left: left, level: level, share: Double(known) / Double(curve.nodes), index: index))
     }
     return placed
   }

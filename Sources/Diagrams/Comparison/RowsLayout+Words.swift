@@ -165,8 +165,10 @@ extension RowsLayout {
           runs,
           and: stops ? [data.isOfLeading ? "the ends of runs" : "the quiet ends of runs"] : []),
       ]
-    } else if data.rows.contains(where: { !$0.facts.cuts.isEmpty }) {
-      sentences.append("Hatched above a curve: the network is cut.")
+    } else {
+      let hasCuts = data.rows.contains { !$0.facts.cuts.isEmpty }
+      if hasCuts { sentences.append("Hatched above a curve: the network is cut.") }
+      if !data.tears.isEmpty { sentences.append("Not drawn: \(data.wordsOnSkips.joined()).") }
     }
     sentences.append(wordsOnTears)
     if let names = column?.leftOut, !names.isEmpty {

@@ -26,6 +26,12 @@ struct StepCurve {
     }
   }
 
+  /// Its steps, and the times between two of them in which it is above zero, as distances from the zero of the axis.
+  var changing: [Stretch] {
+    zip(steps, steps.dropFirst()).filter { $0.0.count > 0 }.map { Stretch(from: .zero + $0.at, to: .zero + $1.at) }
+      + steps.suffix(1).map { Stretch(from: .zero + $0.at, to: .zero + $0.at) }
+  }
+
   /// Draws it as far as the run and the axis go, with the numbers of its scale ending at `names`.
   func draw(_ row: ComparisonData.Row, _ axis: SharedAxis, top: Double, names: Double, on canvas: inout Canvas) {
     let theme = canvas.theme
@@ -61,6 +67,11 @@ struct StepCurve {
     canvas.drawCutBars(row.facts.cuts, in: min(first, last)...last, place: place) { from, to in
       Rect(minX: from, minY: top - 10, maxX: to, maxY: top - 5)
     }
+    guard let time = axis.window(of: row)?.time else { return }
+    let axes = Axes(orientation: .right, time: time, lanes: [], positions: [])
+    for fold in time.folds {
+      FoldBand(fold: fold, axes: axes, near: top - 4, far: bottom + 4).draw(fill: theme.panel, words: [], on: &canvas)
+    }
   }
 }
 
@@ -68,7 +79,7 @@ extension ComparisonData {
   /// By row, what its replicas did.
   func stores(for subject: ComparisonFigure.Subject) throws(DiagramError) -> [Replication] {
     try rows.map { row throws(DiagramError) in
-      if let store = subject == .convergence ? row.facts.contentsOfReplicas() : row.facts.replication { return store }
+      if let store = row.facts.contentsOfReplicas() { return store }
       throw .nothingToShow(figure: subject.rawValue, reason: "\(row.label) is not of replicas that tell what they hold")
     }
   }

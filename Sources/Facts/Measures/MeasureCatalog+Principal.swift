@@ -46,12 +46,11 @@ extension MeasureCatalog {
     // News that mostly die out are measured by their residue, unless that is mostly one and the same, as a node that is down makes it.
     case "time-to-all" where rows("time-to-all").contains { $0.missing > $0.count }:
       // Who has not heard when a run is cut off is no residue.
-      if zip(rows("time-to-all"), rows("still-spreading")).contains(where: { 2 * $1.aboveZero > $0.missing + $0.count })
-      {
-        return named("time-to-all")
-      }
-      let residues = rows("nodes-left-out")
+      let cutOff = zip(rows("time-to-all"), rows("still-spreading")).enumerated()
+        .filter { 2 * $1.1.aboveZero > $1.0.missing + $1.0.count }.map(\.offset)
+      let residues = rows("nodes-left-out").enumerated().filter { !cutOff.contains($0.offset) }.map(\.element)
       let isFixed = Set(residues.flatMap { [$0.median, $0.max] }).count == 1
+      if !cutOff.isEmpty { return named(isFixed && residues[0].aboveZero > 0 ? "last-arrival" : "time-to-all") }
       return named(isFixed && differs("last-arrival") ? "last-arrival" : "nodes-left-out")
     case "time-to-all" where hasValues("rounds") && rows("time-to-all").allSatisfy { $0.missing == 0 }:
       return named("rounds")

@@ -68,13 +68,17 @@ public struct CasesReport: Sendable {
   ///   - seeds: how many runs each row has.
   ///   - zero: what the axis calls zero: "the first leader"; nil for the start.
   ///   - hasFailures: whether some of these runs could not be made or aligned.
-  public func subtitle(of medians: [RunFacts], seeds: Int, zero: String?, hasFailures: Bool = false) -> String {
+  ///   - unseen: what they are the medians of, for a picture without the distributions.
+  public func subtitle(
+    of medians: [RunFacts], seeds: Int, zero: String?, hasFailures: Bool = false, unseen: Measure? = nil
+  ) -> String {
     let stories = medians.map { Story($0) }
     let about = RunsAbout(summaries: stories.map { $0.summary() }, source: nil)
     // What befalls the median runs need not befall the others.
     var sentences = [about.systemsAndSizes(in: stories.map(\.words), called: labels) + "."]
     if let zero { sentences.append(Wording.origin(zero)) }
-    sentences.append(RowsShowMedians(runs: Count("runs of a row", seeds), hasFailures: hasFailures).title)
+    sentences.append(
+      RowsShowMedians(runs: Count("runs of a row", seeds), hasFailures: hasFailures, measure: unseen?.title).title)
     return sentences.joined(separator: " ")
   }
 

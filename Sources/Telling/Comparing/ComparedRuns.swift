@@ -232,7 +232,7 @@ public struct ComparedRuns: Sendable {
     let (mine, theirs) = (runs[index].end, runs[0].end)
     return SameCourse(
       common: Count("common events", comparison.common[index]),
-      shift: comparison.shifts[index].map(AxisInstant.init),
+      shift: comparison.shifts[index].map { AxisInstant($0) },
       end: mine == theirs ? nil : AxisInstant(min(mine, theirs)), isDetailed: comparison.isDetailed)
   }
 

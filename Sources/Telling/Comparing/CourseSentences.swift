@@ -68,7 +68,16 @@ struct SameCourse: CourseSentence {
 struct AxisInstant: Fact {
   let at: Elapsed
 
-  init(_ at: Elapsed) { self.at = at }
+  /// How long it is since the last fault; nil where there is none.
+  private let delay: Elapsed?
+
+  init(_ at: Elapsed, after delay: Elapsed? = nil) { (self.at, self.delay) = (at, delay) }
+
+  /// Late in a run, with the digits that show its delay: "5 min 0.86 s".
+  var text: String {
+    guard let delay, at >= .seconds(10) else { return "\(at)" }
+    return at.text(within: max(Elapsed(microseconds: delay.microseconds / 10), .milliseconds(1)))
+  }
 
   var claim: Claim { Claim("is on the axis", [.init("at", .time(Instant.zero + at))]) }
 }

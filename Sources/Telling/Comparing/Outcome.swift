@@ -26,7 +26,7 @@ extension AlignedRun {
     let words = Wording(facts)
     if let violation = facts.violations.first {
       let at = violation.at - zero
-      return Outcome(at: at, words: EndsBroken(violation: violation, at: AxisInstant(at)).told)
+      return Outcome(at: at, words: EndsBroken(violation: violation, at: instant(at, facts)).told)
     }
     let lead = firstLead(facts, words)
     if let served = RequestsServed.of(facts) {
@@ -44,7 +44,7 @@ extension AlignedRun {
     if let decision = facts.decisions.first(where: { $0.stretch.from >= zero }), let node = decision.nodes.first {
       let at = decision.stretch.from - zero
       return Outcome(
-        at: at, node: node, words: EndsWithDecision(decision: decision, at: AxisInstant(at)).told(in: words))
+        at: at, node: node, words: EndsWithDecision(decision: decision, at: instant(at, facts)).told(in: words))
     }
     if facts.tellsOfDecisions, facts.decided.isEmpty {
       return Outcome(at: .zero, words: "no decision by the end")
@@ -54,22 +54,27 @@ extension AlignedRun {
     }
     if let commitment = facts.commitments.last, commitment.value != .empty {
       let at = commitment.at - zero
-      return Outcome(at: at, words: EndsWithCommit(commitment: commitment, at: AxisInstant(at)).told(in: words))
+      return Outcome(at: at, words: EndsWithCommit(commitment: commitment, at: instant(at, facts)).told(in: words))
     }
     if let store = facts.replication {
       guard let last = store.divergences.last else { return nil }
       let at = last.stretch.to - zero
       let isOfRunning = facts.agreementOfRunning(in: store) != nil
       let down = facts.outages.filter { isOfRunning && $0.isDown && $0.stretch.isOpen }
-      let ending = EndsWithReplicas(divergence: last, at: AxisInstant(at), down: down)
+      let ending = EndsWithReplicas(divergence: last, at: instant(at, facts), down: down)
       return at < .zero ? nil : Outcome(at: at, words: ending.told(in: words))
     }
     guard let spread = facts.spreads.first, spread.stretch.to >= zero else { return nil }
     let at = spread.stretch.to - zero
     let end = EndsWithNews(
-      spread: spread, at: AxisInstant(at), nodes: Count("nodes", facts.nodes.count),
+      spread: spread, at: instant(at, facts), nodes: Count("nodes", facts.nodes.count),
       items: Count("items", facts.spreads.count))
     return Outcome(at: at, words: end.told(in: words))
+  }
+
+  private func instant(_ at: Elapsed, _ facts: RunFacts) -> AxisInstant {
+    let edges = facts.faults.flatMap { $0.isOpen ? [$0.from] : [$0.from, $0.to] }.map { $0 - zero }
+    return AxisInstant(at, after: edges.filter { $0 < at }.max().map { at - $0 })
   }
 
   private func firstLead(_ facts: RunFacts, _ words: Wording) -> Outcome? {
@@ -84,7 +89,7 @@ extension AlignedRun {
     let tried = facts.elections.count { $0.start - zero <= at && $0.term <= leadership.term }
     let zeros = facts.faults.flatMap { [$0.start, $0.finish] }.filter { $0.at == zero && zero > .zero }
     let end = EndsWithLeader(
-      leadership: leadership, at: AxisInstant(at), elections: Count("elections so far", tried),
+      leadership: leadership, at: instant(at, facts), elections: Count("elections so far", tried),
       zero: zeros.first?.bounds.map { ($0.lowerBound - zero)...($0.upperBound - zero) })
     return Outcome(at: at, node: leadership.node, words: end.told(in: words))
   }
@@ -108,7 +113,7 @@ private struct EndsWithLeader: Sentence {
     if let bounds = leadership.stretch.begins, (bounds.upperBound - leadership.stretch.from) * 10 > at.at {
       return "\(words.lead.one) between \(max(.zero, bounds.lowerBound)) and \(bounds.upperBound)\(election)"
     }
-    return "\(words.lead.one) at \(at.at)\(election)"
+    return "\(words.lead.one) at \(at.text)\(election)"
   }
 }
 
@@ -118,7 +123,7 @@ private struct EndsBroken: Sentence {
   let at: AxisInstant
 
   var told: String {
-    "\(violation.rule.isEmpty ? "a rule" : Wording.tame(violation.rule, limit: 40)) is broken at \(at.at)"
+    "\(violation.rule.isEmpty ? "a rule" : Wording.tame(violation.rule, limit: 40)) is broken at \(at.text)"
   }
 }
 
@@ -146,7 +151,7 @@ private struct EndsWithCommit: Sentence {
   let at: AxisInstant
 
   func told(in words: Wording) -> String {
-    "\(words.text(commitment.value, limit: 16)) \(words.commit.done) at \(at.at)"
+    "\(words.text(commitment.value, limit: 16)) \(words.commit.done) at \(at.text)"
   }
 }
 
@@ -158,7 +163,7 @@ private struct EndsWithReplicas: Sentence {
   let down: [Outage]
 
   func told(in words: Wording) -> String {
-    guard divergence.stretch.isOpen else { return "all agree at \(at.at)" }
+    guard divergence.stretch.isOpen else { return "all agree at \(at.text)" }
     if down.isEmpty { return "still apart at the end" }
     return "those that run agree; \(words.list(down.map(\.node))) \(down.count == 1 ? "is" : "are") down"
   }
@@ -169,7 +174,7 @@ private struct EndsWithDecision: Sentence {
   let decision: Spread
   let at: AxisInstant
 
-  func told(in words: Wording) -> String { "\(words.decide.one) \(words.text(decision.what, limit: 16)) at \(at.at)" }
+  func told(in words: Wording) -> String { "\(words.decide.one) \(words.text(decision.what, limit: 16)) at \(at.text)" }
 }
 
 /// "all know “x” at 1.2 s, E last", "3 of 5 know at the end".
@@ -187,6 +192,6 @@ private struct EndsWithNews: Sentence {
       return "\(spread.nodes.count) of \(nodes.number) know\(item) at the end"
     }
     let isOnly = spread.hearings.count { $0 == spread.stretch.to } == 1
-    return "all know\(item) at \(at.at)\(isOnly ? ", \(words.name(last)) last" : "")"
+    return "all know\(item) at \(at.text)\(isOnly ? ", \(words.name(last)) last" : "")"
   }
 }

@@ -156,11 +156,12 @@ struct MedianOfRow: TableSentence {
 struct RowsShowMedians: TableSentence {
   let runs: Count
   var hasFailures = false
+  /// The title of the measure by which they are the medians, where no bars show it.
+  var measure: String?
 
   var wordings: [String] {
-    [
-      "Each row shows the median of \(hasFailures ? "up to " : "")\(Wording.digits(runs.number)) runs; the bars show all."
-    ]
+    let median = "the median of \(hasFailures ? "up to " : "")\(Wording.digits(runs.number)) runs"
+    return [measure.map { "Each run is \(median), by \($0)." } ?? "Each row shows \(median); the bars show all."]
   }
 }
 

@@ -215,7 +215,7 @@ struct MeasureWords: Sendable {
     "longest-without-leader": "end in the longest time without a leader",
     "time-apart": "end with replicas apart", "bytes-sent": "end with replicas apart",
     "hashes-compared": "end with replicas apart", "longest-stall": "end in the longest stall",
-    "longest-without-service": "end without service",
+    "longest-without-service": "end without service", "time-to-all": "end before all have heard",
   ]
 
   /// Of `count` runs without a value: those that end too soon, and apart from them those that have nothing to be measured.
@@ -238,7 +238,7 @@ struct MeasureWords: Sendable {
         less: "lowers “\(name)”", more: "raises “\(name)”", most: "have “\(name)” up to #", same: "have “\(name)” #",
         short: "# “\(name)”")
     advantage = Self.advantages[measure.name] ?? "less \(name)"
-    if isCensored, measure.mayBeCutShort { missing = Self.endings[measure.name] ?? "end before all have heard" }
+    if isCensored, measure.mayBeCutShort { missing = Self.endings[measure.name] ?? "end while the news spreads" }
   }
 
   private init(
