@@ -100,18 +100,23 @@ struct DistancePlot {
     }
   }
 
-  /// A link a round, named where there is room: below the line, where no node can be, or else above all.
+  /// A link a round, named where there is room: below the line, where no node can be, or else anywhere above.
   private func drawLimit(_ area: Rect, _ labels: inout PlotLabels, on canvas: inout Canvas) {
     let most = min(Double(farthest), data.lastPlace)
     let line = [point(0, 0, in: area), point(most, most, in: area)]
     canvas.stroke(.polyline(line), canvas.theme.rule, width: 1.3, dash: [4, 3], Tag(.lane, style: "limit"), in: .lane)
     labels.avoid(line)
-    for words in ["at best: a link a round", "a link a round", "at best"] {
+    let wordings = ["at best: a link a round", "a link a round", "at best"]
+    for words in wordings {
       let width = Self.sample + canvas.width(words, size: Metrics.smallSize)
       let x = area.maxX - width / 2 - 3
       let begins = (x - width / 2 - line[0].x) / (line[1].x - line[0].x)
       let under = min(line[0].toward(line[1], by: min(max(begins, 0), 1)).y + 11, area.maxY - 9)
-      let places = [Point(x, under), Point(x, area.maxY - 9), Point(x, line[1].y - 10), Point(x, line[1].y - 20)]
+      var places = [Point(x, under), Point(x, area.maxY - 9), Point(x, line[1].y - 10), Point(x, line[1].y - 20)]
+      if words != wordings[0] {
+        let heights = stride(from: area.minY + 9, to: area.maxY, by: 4)
+        places += heights.flatMap { [Point(area.minX + width / 2 + 3, $0), Point(x, $0)] }
+      }
       guard let centre = labels.place(width: width, height: 11, at: places) else { continue }
       // Its words may have to stand far from it, and begin with a piece of it.
       let start = centre - Point(width / 2, 0)
