@@ -196,6 +196,19 @@ extension Wording {
     return length(told, within: least...most, bound: bound)
   }
 
+  /// The same for a reader who has a few lengths in sight: "about 357 ms", where those are printed as 181 ms and 177 ms.
+  static func sum(of stretches: [Stretch]) -> String {
+    let (told, total) = (length(inAll: stretches), stretches.reduce(Elapsed.zero) { $0 + $1.length })
+    // A length is printed with three digits, and from a minute on to the second.
+    var printed = Elapsed.zero
+    for length in stretches.map(\.length.microseconds) {
+      var unit: Int64 = length < 60_000_000 ? 1 : 1_000_000
+      while length / unit >= 1_000, unit < 1_000_000 { unit *= 10 }
+      printed = printed + Elapsed(microseconds: (length + unit / 2) / unit * unit)
+    }
+    return (2...4).contains(stretches.count) && told == "\(total)" && told != "\(printed)" ? "about \(told)" : told
+  }
+
   /// The same where logs leave more than a tenth of it open: "up to 1.25 s"; otherwise nil.
   package static func roughLength(inAll stretches: [Stretch]) -> String? {
     let doubt = stretches.reduce(Elapsed.zero) { $0 + ($1.lengths.upperBound - $1.lengths.lowerBound) }

@@ -141,7 +141,9 @@ struct ChronicleTests: SpaceTimeCases {
     for (_, facts, scene, call) in try chronicles() where facts.dialect.capabilities.hasVotes {
       let writable = facts.writable.reduce(Elapsed.zero) { $0 + $1.stretch.length }
       let lost = facts.end - (try #require(facts.writable.first).stretch.from) - writable
-      #expect(scene.title.contains(lost == .zero ? "through" : "for \(lost)"), "\(call): \(scene.title), \(lost)")
+      #expect(
+        scene.title.replacing("about ", with: "").contains(lost == .zero ? "through" : "for \(lost)"),
+        "\(call): \(scene.title), \(lost)")
       seen += 1
     }
     #expect(seen > 25)

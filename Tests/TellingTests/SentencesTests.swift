@@ -32,7 +32,7 @@ import Timelines
       found.story == [
         "200 ms: **The cut.** A still reaches B, two of three, so A keeps leading.",
         "535 ms: **C hears no leader** and stands in t2, then t3. Its requests die at the cut.",
-        "671 ms: C answers A’s heartbeat with t3. **31 ms after the heal**, A steps down.",
+        "671 ms: **A steps down** 31 ms after the heal: C answers its heartbeat with t3.",
         "690 ms: **C asks again**, in t4.",
         "712 ms: **A and B refuse** (log behind): C wins no vote but its own.",
         "788 ms: B’s timer runs out first. **t5** frees C to vote again.",
@@ -57,9 +57,9 @@ import Timelines
         "300 ms: **The cut.** A, leader of t1, reaches only B, two of five: no majority.",
         "300 ms: **No write can commit for 223 ms** after the network is cut.",
         "500 ms: C times out, enters **t2** and asks the others.",
-        "523 ms: E’s yes gives C three of five. **C leads at 523 ms**.",
+        "523 ms: E’s yes gives C three of five. **C leads t2**, after 223 ms without writes.",
         "523 ms: **Two leaders for 399 ms:** A still in t1, C in t2.",
-        "922 ms: C’s heartbeat of t2 reaches A. **22 ms after the heal**, A steps down.",
+        "922 ms: **A steps down** 22 ms after the heal: C’s heartbeat of t2 reaches it.",
       ])
   }
 
@@ -194,7 +194,7 @@ import Timelines
     #expect(found.subtitle == "Raft, three nodes; A is paused 100 ms in for 400 ms.")
     #expect(found.story.contains("100 ms: **A pauses** as leader of t1."))
     #expect(found.story.contains("500 ms: **A wakes** as leader of t1, but B leads t2 by now."))
-    #expect(found.story.contains("510 ms: B’s heartbeat of t2 reaches A. A **steps down**."))
+    #expect(found.story.contains("510 ms: **A steps down**: B’s heartbeat of t2 reaches it."))
   }
 
   @Test func `a cut that leaves no side a majority is the lesson`() {
@@ -254,7 +254,7 @@ import Timelines
     #expect(found.story.contains("400 ms: **n2 steps down** 300 ms into the apparent cut."))
     #expect(
       found.story.contains(
-        "951 ms: n2 answers n3 with t4. **51 ms after the apparent heal**, n3 steps down."))
+        "951 ms: **n3 steps down** 51 ms after the apparent heal: n2 answers it with t4."))
     #expect(
       found.story.contains("1.22 s: **n3 leads t5**. n2’s high term cost 269 ms without a leader."))
   }

@@ -135,8 +135,8 @@ extension Story {
 
   /// Votes that were granted and did not arrive, told together where one candidate lost several in the same way.
   private func remarks(onLostVotesIn election: Election) -> [Draft] {
-    // Beside incidents, a vote that a node casts as it wakes is no loss to one who has long won.
-    let won = hasFewIncidents ? episodes.victory(in: election)?.at : nil
+    // Among many nodes with incidents, a vote that a node casts as it wakes is no loss to one who has long won.
+    let won = hasFewIncidents && needsExplaining ? episodes.victory(in: election)?.at : nil
     let wakings = facts.outages.filter { $0.kind == .pause && $0.stretch.holds(at: won ?? .never) }
     let missed = episodes.lostGrants(in: election).filter { grants in
       !grants.voters.allSatisfy { voter in wakings.contains { $0.node == voter && $0.stretch.to <= grants.settled } }
@@ -215,16 +215,22 @@ extension Story {
     let isPrelude =
       victory.at < (episodes.divisions.first?.cut.stretch.from ?? .zero)
       || victory.at < (episodes.falls.first?.outage.stretch.from ?? .zero)
-    var wins = Wins(victory: victory, majority: episodes.majority(of: victory.winner, at: victory.at))
-    if let gap = victory.gap, victory.cause == nil, hasFewIncidents {
-      let standstill = facts.unwritable.first {
-        $0.to == gap.to && $0.length > gap.length * 2 && !$0.isStartUp && !$0.isOpen
-      }
-      wins.standstill = standstill.map { Vacancy($0, isOfWrites: true) }
-    }
+    let wins = Wins(
+      victory: victory, majority: episodes.majority(of: victory.winner, at: victory.at),
+      standstill: standstill(endedBy: victory))
     return Draft(
       wins, at: victory.at,
       node: victory.winner,
       Weight.victory(endsGap: victory.gap != nil, isPrelude: isPrelude))
+  }
+
+  /// The time without writes that ends with a victory, where the old leader was of no use for most of that. Among many nodes, where
+  /// it differs from the time without a leader at all: it is the number that the strip of a picture has.
+  private func standstill(endedBy victory: Victory) -> Vacancy? {
+    guard hasFewIncidents, victory.gap == nil ? needsExplaining : victory.cause == nil,
+      let standstill = facts.unwritable.first(where: { $0.to == victory.at && !$0.isStartUp && !$0.isOpen })
+    else { return nil }
+    let gap = victory.gap?.length ?? .zero
+    return standstill.length > gap * (needsExplaining ? 1 : 2) ? Vacancy(standstill, isOfWrites: true) : nil
   }
 }

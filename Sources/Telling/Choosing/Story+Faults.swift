@@ -25,7 +25,7 @@ extension Story {
     // Of nodes on no side of a cut that is inferred nothing is known.
     let isKnown = cut.provenance == .logged || cut.isComplete(among: facts.nodes.count)
     guard !cut.oneWay, let leader = division.leader, division.partsLeader, facts.dialect.strip != nil, isKnown,
-      ledThroughout(leader, cut.stretch.begins)
+      ledThroughout(leader, cut.stretch.begins), costsReach(cut, leader.node)
     else {
       // Proposers come and go; only where one leads is it news that nobody does.
       let expectsLeader = facts.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
@@ -37,6 +37,14 @@ extension Story {
       LeaderCut(division: division, place: place, leader: leader, majority: episodes.majority(of: leader.node, at: at)),
       at: at,
       node: leader.node, weight)
+  }
+
+  /// Whether it parts a leader from a node from which no earlier cut in force does.
+  private func costsReach(_ cut: Cut, _ leader: NodeID) -> Bool {
+    let earlier = facts.cuts.prefix { $0 != cut }.filter { $0.stretch.holds(at: cut.stretch.from) }
+    return facts.nodeIDs.contains { node in
+      cut.separates(leader, from: node) && !earlier.contains { $0.separates(leader, from: node) }
+    }
   }
 
   /// Whether nobody else led at any instant at which the cut may have begun.

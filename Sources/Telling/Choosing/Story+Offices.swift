@@ -27,7 +27,8 @@ extension Story {
     {
       return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
     }
-    if let cost = costOfSeveralIncidents(gaps) { return cost }
+    // Two at once are what any cut brings; three are the rarer lesson.
+    if leads.allSatisfy({ $0.leaders.count < 3 }), let cost = costOfSeveralIncidents(gaps) { return cost }
     if let shared, shared.stretch.length > gap?.length ?? .zero {
       let more = leads.filter {
         $0.leaders.count > shared.leaders.count && $0.stretch.length * 10 > shared.stretch.length

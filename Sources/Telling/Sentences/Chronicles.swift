@@ -275,6 +275,6 @@ extension Wording {
 
   /// "for 512 ms", "for 512 ms in all".
   fileprivate static func duration(of stretches: [Stretch]) -> String {
-    "for \(length(inAll: stretches))\(stretches.count > 1 ? " in all" : "")"
+    "for \(sum(of: stretches))\(stretches.count > 1 ? " in all" : "")"
   }
 }

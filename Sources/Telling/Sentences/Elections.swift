@@ -205,7 +205,7 @@ struct NoMajority: Remark {
 struct Wins: RemarkOnMessage {
   let victory: Victory
   let majority: Majority
-  /// The time without writes that it ends, where the old leader was of no use for most of that.
+  /// The time without writes that it ends, where that is told in place of the time without a leader.
   var standstill: Vacancy?
 
   func told(in words: Wording) -> Prose {
@@ -218,6 +218,9 @@ struct Wins: RemarkOnMessage {
       return say(
         opening, "\(name) \(words.lead.one)\(words.era("", victory.term))",
         price(of: gap, words) + words.doubt(within: gap.ends))
+    }
+    if let standstill {
+      return say(opening, "\(name) \(words.lead.one)\(words.era("", victory.term))", Self.price(of: standstill))
     }
     let ending = victory.lateVoter.map { ", before \(words.possessive($0)) \(words.vote.one) lands." } ?? "."
     // A time of day is long, and stands beside the remark or on the axis.
@@ -241,8 +244,12 @@ struct Wins: RemarkOnMessage {
       let isSilence = fall.outage.kind == .crash && fall.outage.provenance != .logged
       if isSilence { return ", \(Wording.length(of: gap)) after \(words.name(fall.outage.node)) fell silent." }
       return ", \(Wording.length(of: gap)) after \(words.possessive(fall.outage.node)) \(fall.outage.kind.rawValue)."
-    case nil: return ", after \(standstill.map { "\(Wording.length(of: $0.stretch)) without writes" } ?? without)."
+    case nil: return standstill.map(Self.price) ?? ", after \(without)."
     }
+  }
+
+  private static func price(of standstill: Vacancy) -> String {
+    ", after \(Wording.length(of: standstill.stretch)) without writes."
   }
 }
 

@@ -103,7 +103,7 @@ struct TimeWithoutWrites: Headline {
   var countsFaults: Bool { areAllFaults && triggers.allSatisfy(\.isFault) }
 
   func wordings(in words: Wording) -> [String] {
-    let total = Wording.length(inAll: standstills.map(\.stretch))
+    let total = Wording.sum(of: standstills.map(\.stretch))
     let times = standstills.count > 1 ? " in all" : ""
     guard countsFaults else {
       let often = standstills.count == 1 ? "" : " \(Wording.times(standstills.count)),"

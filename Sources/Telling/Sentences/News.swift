@@ -122,7 +122,7 @@ struct ItemsReach: Headline {
   }
 }
 
-/// "Five of six nodes have heard before; no other does from 333 ms to 400 ms."
+/// "Five of six nodes have heard; no other does from 333 ms to 400 ms."
 struct NewsIsOld: Headline, Description {
   let spread: Spread
   let nodes: Count

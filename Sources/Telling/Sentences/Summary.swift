@@ -54,23 +54,31 @@ struct Troubles: Sentence {
     if clocks.count == 1 { phrases.append(words.goesWrong(clocks[0])) }
     if clocks.count > 1 { phrases.append(clockCount) }
     phrases += leftOutCount
-    let (stray, lost) = (messages.lost(to: .loss), messages.lostInAll - messages.lost(to: .refused))
-    if stray > 0 {
+    if messages.lost(to: .loss) > 0 {
+      let lost = strays
       // Some that a part of a run loses were sent before it.
       let which =
         words.isOfPart
         ? Wording.count(lost, "message")
         : messages.sent == 1 ? "the only message" : "\(Wording.share(lost, of: messages.sent)) messages"
-      let withheld = messages.lost(to: .byzantine) > 0 ? " or withheld" : ""
-      // Others die at cuts, or at nodes that are down.
-      let part = lost > stray ? ", \(Wording.word(stray)) on \(stray == 1 ? "a working link" : "working links")" : ""
-      phrases.append("\(which) \(lost == 1 ? "is" : "are") lost\(withheld)\(part)")
+      phrases.append("\(which) \(lost == 1 ? "is" : "are") \(fateOfStrays)")
     }
     if messages.duplicated > 0 {
       phrases.append(
         "\(Wording.count(messages.duplicated, "message")) \(messages.duplicated == 1 ? "arrives" : "arrive") again")
     }
     return phrases
+  }
+
+  /// The messages that die at a cut, or at a node that is down. That is no trouble of its own.
+  private var doomed: Int { messages.lost(to: .partition) + messages.lost(to: .down) }
+  /// The other lost ones, which the legend of a picture calls so.
+  private var strays: Int { messages.lostInAll - messages.lost(to: .refused) - doomed }
+
+  /// "lost"; beside those that faults stop, "lost besides" after words on these faults, and else "lost on the way".
+  private var fateOfStrays: String {
+    "lost" + (messages.lost(to: .byzantine) > 0 ? " or withheld" : "")
+      + (doomed == 0 ? "" : isOnTheWay ? " on the way" : " besides")
   }
 
   /// Whether nothing was done to nodes or the network but to single messages.
@@ -95,11 +103,8 @@ struct Troubles: Sentence {
   var counts: [String] {
     var counts = faultCounts
     if let adversary { counts.append("\(Wording.count(adversary.count, "message")) held back") }
-    // That messages die at a cut, or at a node that is down, is no trouble of its own.
-    let all = messages.lostInAll - messages.lost(to: .refused)
-    let lost = counts.isEmpty || all > messages.lost(to: .partition) + messages.lost(to: .down) ? all : 0
-    let withheld = messages.lost(to: .byzantine) > 0 ? " or withheld" : ""
-    if lost > 0 { counts.append(Wording.count(lost, "message") + " lost\(withheld)") }
+    let lost = strays == 0 && counts.isEmpty ? doomed : strays
+    if lost > 0 { counts.append("\(Wording.count(lost, "message")) \(strays > 0 ? fateOfStrays : "lost")") }
     if messages.duplicated > 0 {
       counts.append(
         (lost > 0 ? Wording.word(messages.duplicated) : Wording.count(messages.duplicated, "message")) + " duplicated")
