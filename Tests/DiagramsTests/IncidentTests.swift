@@ -157,7 +157,7 @@ struct IncidentTests: SpaceTimeCases {
       let run = try ownRun(of: system, seed: seed, seconds: 3, events)
       let (scene, leads) = (try scene(run), RunFacts(of: run, in: library).leaderships)
       let (told, old) = (remarks(in: scene), try #require(leads.last { $0.stretch.from < .seconds(1) }))
-      if scene.title.hasSuffix("deposes \(run.name(old.node))") { headed += 1 }
+      if scene.title.contains("deposes \(run.name(old.node))") { headed += 1 }
       #expect(
         told.ranges(of: "off from a majority").count <= 1 && !told.contains("more election"), "seed \(seed): \(told)")
       #expect(told.contains("steps down") && !told.contains("steps down, still"), "seed \(seed): \(told)")

@@ -145,9 +145,7 @@ extension DrawnRun {
   var withoutLulls: DrawnRun {
     guard isAboutTakeover else { return self }
     let air = typicalLatency * 2
-    let commands = facts.requests.filter { caption.routineRequests.contains($0.number) }.map {
-      $0.at...($0.answered?.at ?? $0.at)
-    }
+    let commands = routineSpans
     var edges = changes + instantsOfTellingRequests + facts.notes.map(\.at) + facts.milestones.map(\.at)
     edges += caption.callouts.filter { !$0.isRoutine }.map(\.at) + [from, to]
     // A command is drawn whole or not at all, and so are its neighbours.

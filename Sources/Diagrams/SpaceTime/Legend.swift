@@ -191,7 +191,8 @@ enum Legend {
     let withheld = crossed.count { $0.arrow.fate == .lost(.byzantine) }
     if !crossed.isEmpty {
       let unread = crossed.count(where: \.arrow.isUnread)
-      let fates = [("lost", crossed.count - withheld - unread), ("withheld", withheld), ("unread at a crash", unread)]
+      let lost = crossed.allSatisfy { $0.arrow.fate == .lost(.down) } ? "lost: sent to a node that is down" : "lost"
+      let fates = [(lost, crossed.count - withheld - unread), ("withheld", withheld), ("unread at a crash", unread)]
       entries.append(crossEntry(fates.filter { $0.1 > 0 }.map(\.0).joined(separator: " or "), 5.5, theme))
     }
     // Without its words a wall is a stroke, or two.

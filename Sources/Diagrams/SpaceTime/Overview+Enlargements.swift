@@ -80,7 +80,10 @@ extension Overview {
     let (part, lanes) = (zoom.part, zoom.frame.order)
     let signed = part.localEvents.map(\.event).filter { [.request, .response, .note].contains($0.kind) }.map(\.node)
     let told = callouts.filter { part.contains($0.at) }.compactMap(\.node)
-    let needed = Set(zoom.arrows.flatMap { [$0.source, $0.target] } + signed + told)
+    // Who has an entry from before counts for its majority.
+    let laden = zoom.arrows.filter { $0.messageClass == .append && !$0.detail.isEmpty && !$0.isLost }
+    let holders = lanes.filter { node in laden.contains { part.holdsThroughout(node, whatIsStoredAt: $0.arrival) } }
+    let needed = Set(zoom.arrows.flatMap { [$0.source, $0.target] } + signed + told + holders)
     let busy = lanes.filter {
       needed.contains($0) || Lane($0, in: part).stretches.contains { $0.condition != .up(.follower) }
     }

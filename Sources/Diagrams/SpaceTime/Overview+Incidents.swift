@@ -35,12 +35,15 @@ extension Overview {
       + whole.facts.notes.map(\.at) + whole.instantsOfTellingRequests
     guard let window = Self.windowOfIncidents(in: whole, and: marked, air: period * Self.leastRounds, options, canvas)
     else { return nil }
-    let start = max(window.lowerBound, story.from)
+    // An answer without its request would be a riddle, and so would a request without its answer.
+    let commands = whole.routineSpans
+    let start = commands.reduce(max(window.lowerBound, story.from)) { $1.contains($0) ? $1.upperBound : $0 }
     guard start < window.upperBound else { return nil }
     // A round that the edge cuts off would be a fragment.
     let rounds = whole.arrows[whole.arrows.partitioningIndex { $0.start > window.upperBound }...]
     let next = rounds.first { $0.messageClass == .append }?.start ?? whole.to
-    let end = next < whole.to && next - window.upperBound <= period ? next - .microseconds(1) : window.upperBound
+    let edge = next < whole.to && next - window.upperBound <= period ? next - .microseconds(1) : window.upperBound
+    let end = commands.reversed().reduce(edge) { $1.contains($0) && start < $1.lowerBound ? $1.lowerBound : $0 }
     var part = whole.part(from: start, to: end)
     if whole.to - part.to > (part.to - start) * 2 {
       (part, part.lastTear) = (whole.part(from: start, to: whole.to), end)
@@ -136,7 +139,14 @@ extension DrawnRun {
       ? facts.requests : facts.requests.filter { !caption.routineRequests.contains($0.number) }
   }
 
-  /// When those are made, made again and answered.
+  /// The routine ones, from just before each is made until just after it is answered.
+  var routineSpans: [ClosedRange<Instant>] {
+    facts.requests.filter { caption.routineRequests.contains($0.number) }.map {
+      ($0.at - .microseconds(1))...(($0.answered?.at ?? $0.at) + .microseconds(1))
+    }
+  }
+
+  /// When those that tell are made, made again and answered.
   var instantsOfTellingRequests: [Instant] {
     tellingRequests.flatMap { $0.attempts + [$0.answered].compactMap(\.self) }.map(\.at)
   }

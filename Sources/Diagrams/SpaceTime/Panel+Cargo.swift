@@ -56,7 +56,18 @@ extension Panel {
     return telling.isEmpty ? words : telling + (value.count > 2 && arrow.messageClass != .yes ? [value] : [])
   }
 
-  /// "commit 1" on one line of each round whose entries are `placed` as words, where all other words have left room for it.
+  /// "no: t3 is newer", for a simulated refusal that deposes a leader by its own term; none for any other message.
+  func words(ofDeposing arrow: Arrow) -> [String] {
+    guard arrow.messageClass == .no, arrow.term.isKnown, !arrow.isLost, arrow.lie == nil, !story.facts.isImported,
+      story.facts.leaderships.contains(where: {
+        $0.node == arrow.target && $0.stretch.to == arrow.end && $0.term < arrow.term
+      })
+    else { return [] }
+    let term = story.dialect.short(arrow.term)
+    return ["\(arrow.short): \(term) is newer", "\(arrow.short), \(term)"]
+  }
+
+  /// "+ commit 1" on one line of each round whose entries are `placed` as words, where all other words have left room for it.
   func drawCommits(
     beside placed: [LabelPlacer.Placement], of requests: [LabelPlacer.Request], with placer: inout LabelPlacer,
     on canvas: inout Canvas
@@ -69,7 +80,7 @@ extension Panel {
         !arrow.detail.isEmpty, label.text.string.hasSuffix(arrow.detail), let index = newCommit(in: arrow),
         var request = requests.first(where: { $0.message == label.message })
       else { continue }
-      (request.words, request.need) = ([words(ofCommit: index)], .never)
+      (request.words, request.need) = (["+ " + words(ofCommit: index)], .never)
       guard let text = placer.place([request], on: canvas).placed.first?.text else { continue }
       told.insert(arrow.departure)
       canvas.add(.text(legible(text, canvas.theme)), Tag(.label, message: arrow.message, style: "cargo"), in: .text)

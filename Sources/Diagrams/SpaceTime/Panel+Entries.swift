@@ -69,7 +69,7 @@ extension Panel {
 
 extension DrawnRun {
   /// Whether the last entry of a step is the last that a node has stored before this part, and nothing has befallen the node or its log since.
-  fileprivate func holdsThroughout(_ node: NodeID, whatIsStoredAt step: NodeStep) -> Bool {
+  func holdsThroughout(_ node: NodeID, whatIsStoredAt step: NodeStep) -> Bool {
     let last = nodeEvents[node]?.last {
       $0.time <= to && [.append, .truncate, .crash, .stop, .pause, .state].contains($0.kind)
     }

@@ -33,7 +33,7 @@ extension Panel {
     story.showsKeyMessages ? story.arrows.filter { $0.start < fold.to && fold.from < $0.end } : []
   }
 
-  /// "3 heartbeat rounds in 150 ms", "150 ms left out", "150 ms with no leader": what is true of a fold although messages are under way in it.
+  /// "3 heartbeat rounds in 150 ms", "150 ms left out", "150 ms more with no leader": what is true of a fold although messages are under way in it.
   private func words(for fold: TimeMap.Fold, hiding arrows: [Arrow]) -> [String] {
     let length = (fold.to - fold.from).description
     // The windows reach a little into the pause, and a reader will hold this number against the axis.
@@ -46,16 +46,26 @@ extension Panel {
       let count = Set(rounds.map { [$0.start.microseconds, Int64($0.source.index)] }).count
       let kind = Set(rounds.map(\.kindWord)).count == 1 ? rounds[0].kindWord + " " : ""
       let noun = count == 1 ? "round" : "rounds"
-      let senders = Set(rounds.map(\.source)).count
-      let whose = senders > 1 ? " of \(Wording.count(senders, "node"))" : ""
+      let senders = Set(rounds.map(\.source))
+      let allLead = senders.allSatisfy { node in
+        story.facts.leaderships.contains { $0.node == node && $0.stretch.from < fold.to && fold.from < $0.stretch.to }
+      }
+      let who = allLead ? story.dialect.noun(.leader).many : "nodes"
+      let whose = senders.count > 1 ? " of \(Wording.count(senders.count, who, plural: who))" : ""
       let counted = "\(count.formattedWithSeparators) \(kind)\(noun)\(whose) in \(length)"
       // "2 rounds" alone would be a riddle, and single messages among equals are no rounds.
       let areRounds = story.facts.hasRoles || count < rounds.count
       return (kind.isEmpty || !areRounds ? [] : [counted]) + leftOut
     }
-    let isLeaderless = story.facts.leaderless.contains { $0.from <= fold.from && fold.to <= $0.to }
+    let vacancy = story.facts.leaderless.first { $0.from <= fold.from && fold.to <= $0.to }
     let asksForLeader = story.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
-    if isLeaderless, asksForLeader { return ["\(length) with no \(story.dialect.word(.leader))", length] }
+    if let vacancy, asksForLeader {
+      // It must not be taken for the whole of that time, which a headline tells.
+      return [
+        "\(length)\(vacancy.length > fold.to - fold.from ? " more" : "") with no \(story.dialect.word(.leader))",
+        length,
+      ]
+    }
     return story.showsChains ? leftOut : ["\(length) without a change", length]
   }
 

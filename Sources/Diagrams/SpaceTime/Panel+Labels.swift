@@ -263,7 +263,7 @@ extension Panel {
       let toAll = standsForBroadcast(arrow) ? whole.prefix(2).map { $0 + " to all" } : []
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
-        words: self.words(of: arrow, called: words[0], whereHeld: held)
+        words: self.words(of: arrow, called: words[0], whereHeld: held) + self.words(ofDeposing: arrow)
           + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
             ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
           + decisiveWords + toAll + (whole.isEmpty ? words : whole),

@@ -126,12 +126,24 @@ extension Panel {
         square, theme.ink, width: 1.6, dash: stretch.provenance == .logged ? [] : [2.6, 2.1],
         Tag(.mark, node: name, style: "stop"), in: .mark)
     } else if stretch.from > story.from {
+      if stretch.provenance == .logged { squareRibbon(of: node, endingAt: stretch.from, on: &canvas) }
       drawCross(
         at: axes.point(along: from, across: axes.across(node)), radius: stretch.provenance == .logged ? 6 : 4,
         width: stretch.provenance == .logged ? 2.4 : 1.8, halo: style.paper,
         isInferred: stretch.provenance != .logged, Tag(.crash, node: name, style: stretch.provenance.word), on: &canvas)
     }
     drawRestart(after: stretch, node, to, on: &canvas)
+  }
+
+  /// Ends a ribbon straight before the cross of a crash, whose round halo would bite into it. A short one keeps its corners.
+  private func squareRibbon(of node: NodeID, endingAt crash: Instant, on canvas: inout Canvas) {
+    let end = axes.time.position(crash)
+    guard let last = lanes[node]?.stretches.first(where: { $0.to == crash && $0.condition.isRibbon }),
+      end - axes.time.position(last.from) > 30
+    else { return }
+    let (across, half) = (axes.across(node), style.ribbon + 0.7)
+    let corners = axes.rect(along: end - 9, end + 0.7, across: across - half, across + half)
+    canvas.fill(.rect(corners), style.paper, Tag(.halo), in: .lane)
   }
 
   private static let restartRadius = 5.0

@@ -45,14 +45,16 @@ struct StoryEnds {
       ? "\(Wording.word(commands)) \(isFirst ? "" : "more ")commands are"
       : isFirst ? "a command is" : "another command is"
     let told = whole.caption.callouts.filter { $0.at > end }.map { callout in
-      whole.facts.commitments.contains { $0.at == callout.at }
-        ? "\(commits) committed"
-        : callout.text.spans.filter(\.isStrong).map(\.text).joined()
-          + (callout.standsForOthers ? ", and is not the last" : "")
+      let strong = callout.text.spans.filter(\.isStrong).map(\.text).joined()
+      let isCommit = whole.facts.commitments.contains { $0.at == callout.at }
+      let words = isCommit ? "\(commits) committed" : strong + (callout.standsForOthers ? ", and is not the last" : "")
+      return (at: callout.at, words: words)
     }
     // Routine commands may have no remark.
-    let routine = commands > 0 && !whole.caption.routineRequests.isEmpty ? ["\(commits) committed"] : []
-    return (told + routine).filter { known.insert($0).inserted }
+    let next = whole.facts.commitments.first { $0.at > end && whole.isCommand($0) }
+    let routine = whole.caption.routineRequests.isEmpty ? nil : next.map { (at: $0.at, words: "\(commits) committed") }
+    return (told + [routine].compactMap(\.self)).sorted { $0.at < $1.at }.map(\.words)
+      .filter { known.insert($0).inserted }
   }
 
   /// What the band above takes, with room for the first pills.
@@ -88,6 +90,10 @@ struct StoryEnds {
 extension DrawnRun {
   /// How many entries that clients have asked for are committed at such instants.
   func commands(committed fits: (Instant) -> Bool) -> Int {
-    facts.commitments.count { fits($0.at) && $0.value != .empty && !isFiller($0.value) }
+    facts.commitments.count { fits($0.at) && isCommand($0) }
+  }
+
+  fileprivate func isCommand(_ commitment: Commitment) -> Bool {
+    commitment.value != .empty && !isFiller(commitment.value)
   }
 }
