@@ -45,6 +45,19 @@ struct TakeoverTests: SpaceTimeCases {
     }
   }
 
+  @Test func `a vote that is lost after its election is drawn where a remark tells of it`() throws {
+    let run = try ownRun(
+      seed: 46_779, nodes: 5, seconds: 2, loss: 3,
+      [
+        "at: 476ms, pause: leader", "at: 792ms, propose: x=1, to: leader", "at: 946ms, propose: x=2, to: leader",
+        "at: 1033ms, resume: stopped",
+      ])
+    let scene = try scene(run)
+    let lost = run.events.filter { $0.kind == .drop && run.message($0.message).messageClass == .yes }
+    #expect(text(.note, in: scene).contains("both replies are lost") && lost.count == 2)
+    #expect(drawn(in: scene).isSuperset(of: lost.map { Int($0.message.index) }))
+  }
+
   @Test func `the headline adds up the gaps between primaries`() throws {
     for seed in Self.seeds {
       let events = ["at: 1s, pause: leader", "at: 1500ms, resume: stopped", "at: 2s, crash: leader"]
