@@ -115,6 +115,16 @@ extension Turn {
     }
   }
 
+  /// Records that this node ends a round and does `deed` ("commits"), counting the `answers` ("acks") of the nodes in `counted`: one
+  /// at least, of `voters` or else of all. The figure `quorums` has a row for it.
+  public mutating func recordRound(
+    _ deed: String, counting answers: String, of counted: Set<NodeID>, among voters: [NodeID] = []
+  ) {
+    if isTrial { return }
+    timeline.recordRound(
+      deed, counting: answers, of: CountedAnswers(counted.sorted(), of: voters), at: time, node: node)
+  }
+
   /// Records who takes part, as this node has it from now on.
   public mutating func recordMembership(_ membership: Membership) {
     timeline.recordMembership(membership, at: time, node: node)

@@ -47,6 +47,16 @@ import Timelines
     #expect(try Timeline(reading: timeline.written(as: .binary)).countedAnswers(ofEvent: 0) == quorum)
   }
 
+  @Test(arguments: [[], [NodeID(0), NodeID(2)]])
+  func `who is counted in a round is kept in both forms`(voters: [NodeID]) throws {
+    var timeline = Timeline(nodes: ["A", "B", "C"])
+    let quorum = CountedAnswers([NodeID(2)], of: voters)
+    timeline.recordRound("commits", counting: "acks", of: quorum, at: .zero, node: NodeID(0))
+    for bytes in [timeline.written(), timeline.written(as: .binary)] {
+      #expect(try Timeline(reading: bytes).countedAnswers(ofEvent: 0) == quorum)
+    }
+  }
+
   @Test func `waits are kept in both forms, and read in the unit of their file`() throws {
     let lines = [
       #"{"worldline":2,"unit":"ms","nodes":["A","B"]}"#, #"{"t":1,"node":"A","event":"send","message":0,"to":"B"}"#,

@@ -106,9 +106,9 @@ extension Timeline {
     details.concurrences[index].flatMap { events[index].kind == .learn && !$0.kept.isEmpty ? $0.kept : nil }
   }
 
-  /// On whose word a `response` was given.
+  /// On whose word a `response` was given, or the step of a `note` was taken.
   public func countedAnswers(ofEvent index: Int) -> CountedAnswers? {
-    details.answers[index].flatMap { events[index].kind == .response ? $0 : nil }
+    details.answers[index].flatMap { events[index].kind == .learn ? nil : $0 }
   }
 
   /// The nodes that should hold the key of a `learn`; nil where the event does not name them.

@@ -60,7 +60,7 @@ extension EventKind {
     case .detect, .crash, .restart, .pause, .resume: return always.union(FieldKeys(.code))
     case .request: return always.union(FieldKeys(.function, .key, .value, .waited))
     case .response: return always.union(FieldKeys(.code, .key, .value, .counted, .voters))
-    case .note: return always.union(.writes).union(FieldKeys(.code, .key))
+    case .note: return always.union(.writes).union(FieldKeys(.code, .key, .counted, .voters))
     case .violation: return always.union(FieldKeys(.rule))
     case .timer, .append, .truncate, .commit, .partition, .heal: return always
     case .retire: return always.union(FieldKeys(.version))

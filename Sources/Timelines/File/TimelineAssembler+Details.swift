@@ -12,7 +12,7 @@ extension TimelineAssembler {
     if let index = details.index, draft.kind == .decide { timeline.details.indices.set(index, ofEvent: event) }
     if draft.kind == .transfer, draft.term.isKnown { timeline.details.terms.set(draft.term, ofEvent: event) }
     if details.hasWrites { timeline.details.concurrences.set(details.writes, ofEvent: event) }
-    if draft.kind == .response || draft.kind == .learn, !details.counted.isEmpty || !details.voters.isEmpty {
+    if [.response, .note, .learn].contains(draft.kind), !details.counted.isEmpty || !details.voters.isEmpty {
       timeline.details.answers.set(CountedAnswers(details.counted, of: details.voters), ofEvent: event)
     }
     timeline.setSubjectOfLastEvent(details.subject)

@@ -22,7 +22,7 @@ extension TimelineWriter {
     put(",\"bytes\":", number: timeline.details.sizes[index])
     put(",\"waited\":", number: timeline.details.waits[index].map { Int($0.microseconds) })
     if let answers = timeline.details.answers[index] {
-      if event.kind == .response { put(",\"counted\":", nodes: answers.counted) }
+      if event.kind != .learn { put(",\"counted\":", nodes: answers.counted) }
       if !answers.voters.isEmpty { put(",\"voters\":", nodes: answers.voters) }
     }
     if let writes = timeline.details.concurrences[index] {

@@ -45,6 +45,16 @@ extension Timeline {
     setEvidenceOfLastEvent(evidence)
   }
 
+  /// Records a `note` with the code `quorum`: `node` ends a round and does `deed` ("commits"), counting the `answers` ("acks") of `quorum`.
+  public mutating func recordRound(
+    _ deed: String, counting answers: String, of quorum: CountedAnswers, at time: Instant, node: NodeID,
+    provenance: Provenance = .logged
+  ) {
+    precondition(!quorum.counted.isEmpty, "a round in which nobody is counted: \(deed)")
+    recordNote(deed, code: "quorum", key: answers, at: time, node: node, provenance: provenance)
+    details.answers.set(quorum, ofEvent: recordedEvents.count - 1)
+  }
+
   /// Records that a rule of the protocol was broken: `text` is the rule's name, a colon, and what was found; `rule` is the
   /// name alone.
   public mutating func recordViolation(

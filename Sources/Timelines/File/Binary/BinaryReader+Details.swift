@@ -45,7 +45,7 @@ extension BinaryReader {
         || event.kind == .learn && writes.here.isEmpty && writes.arrived.isEmpty
     }
     timeline.details.answers = try table("counted answers") { _, answers, event, _ in
-      event.kind == .response || event.kind == .learn && answers.counted.isEmpty
+      [.response, .note].contains(event.kind) || event.kind == .learn && answers.counted.isEmpty
     }
     // The last table is left out where it has no rows.
     if tables.isAtEnd { return }
