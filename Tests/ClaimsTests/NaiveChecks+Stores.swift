@@ -71,7 +71,9 @@ extension NaiveChecks {
       return holds("hashes", "hashes") && holds("digests", "digests") && holds("records", "items")
         && claim["bytes"].number == bytes(messages) && claim["all_records"].number == all?.count
         && claim["all_records_bytes"].number == all?.reduce(0, +)
-        && claim["estimate"].flag == (all != nil && run.header["settings"]["preload"].text != "0")
+        && claim["estimate"].flag
+          == (all != nil && run.header["settings"]["preload"].text != "0"
+            && run.header["settings"]["preloadBytes"] == .null)
     },
     "spreads over": { run, claim in
       let settings = run.header["settings"]
@@ -181,7 +183,8 @@ extension NaiveChecks {
       }
       let last = settings["preload"].text ?? "0"
       let untold = (0..<(Int(last) ?? 0)).count { learned["k" + "0000000\($0 + 1)".suffix(last.count)] == nil }
-      return learned.values.compactMap { $0.last.map(size) } + Array(repeating: smallest, count: max(0, untold))
+      return learned.values.compactMap { $0.last.map(size) }
+        + Array(repeating: settings["preloadBytes"].text.flatMap { Int($0) } ?? smallest, count: max(0, untold))
     }
   }
 

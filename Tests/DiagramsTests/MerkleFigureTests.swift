@@ -123,9 +123,13 @@ struct MerkleFigureTests {
   }
 
   @Test func `the bill stands under the trees, and says what is an estimate`() throws {
-    let words = try texts(scene(run()))
-    #expect(Set(words).isSuperset(of: ["15 tree hashes", "17 key digests", "4 records", "1,332 B", "about 7,000 B"]))
-    #expect(words.contains("The bill: 1,332 bytes, about 19 % of what sending everything takes."))
+    var run = try run()
+    let exact = try texts(scene(run))
+    #expect(Set(exact).isSuperset(of: ["15 tree hashes", "17 key digests", "4 records", "1,332 B", "7,008 B"]))
+    #expect(exact.contains("The bill: 1,332 bytes, 19 % of what sending everything takes."))
+    run.header.settings.removeAll { $0.key == "preloadBytes" }
+    let rough = try texts(scene(run))
+    #expect(rough.contains("about 7,000 B") && rough.contains { $0.contains("about 19 %") })
   }
 
   // MARK: Support

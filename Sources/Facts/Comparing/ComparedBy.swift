@@ -61,7 +61,7 @@ public struct RunSources: Sendable {
     }
     systems = facts.map { $0.dialect.title(of: $0.header) }
     // Links that were drawn follow from the seed and the other settings.
-    settings = facts.map { $0.header.settings.filter { $0.key != "links" } }
+    settings = facts.map { $0.header.settings.filter { !["links", "preloadBytes"].contains($0.key) } }
   }
 
   /// Settings in which runs of several scenarios of one system differ, in the order of the first run; empty where a scenario is

@@ -22,8 +22,8 @@ package struct Bill: Hashable, Sendable {
   /// All records that those who may send hold during the exchange, of keys that both keep, without what it brings them;
   /// nil where the run does not tell their sizes.
   package private(set) var everything: Item?
-  /// Whether ``everything`` has records that were there from the start. No event tells of those: each counts as the
-  /// smallest that was written, and every key that was written as one of them.
+  /// Whether ``everything`` has records that were there from the start, and the setting `preloadBytes` does not tell their size: each
+  /// then counts as the smallest that was written.
   package private(set) var isEstimate = false
 
   package var bytes: Int { [hashes, digests, records, others].reduce(0) { $0.adding($1.bytes) } }
@@ -72,12 +72,14 @@ package struct Bill: Hashable, Sendable {
     }
     let preloaded = facts.preloadedKeys
     guard let smallest else { return }
+    let told = facts.header.setting("preloadBytes").flatMap { Int($0) }.map { max($0, 0) }
     var all = Item()
     for sizes in held {
       let untold = max(0, preloaded - sizes.keys.count { facts.isPreloaded(timeline.text($0)) })
-      all.add(sizes.count + untold, bytes: sizes.values.reduce(untold * min(smallest, 1 << 30)) { $0.adding($1) })
+      all.add(
+        sizes.count + untold, bytes: sizes.values.reduce(untold * min(told ?? smallest, 1 << 30)) { $0.adding($1) })
     }
-    (everything, isEstimate) = (all, preloaded > 0)
+    (everything, isEstimate) = (all, preloaded > 0 && told == nil)
   }
 }
 

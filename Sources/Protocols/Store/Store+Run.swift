@@ -41,8 +41,14 @@ extension Store {
   @Sendable
   static func run(_ plan: RunPlan) -> Timeline {
     let settings = Settings(plan)
-    return plan.run(
+    var timeline = plan.run(
       Store.self, named: "store", settings, invariants: invariants(settings, liars: plan.lies.keys.sorted()))
+    // No event tells of the records that are there from the start. All have one size.
+    if let key = settings.initial.records.keys.first {
+      let bytes = settings.initial[key].bytes.count + 2 + key.utf8.count
+      timeline.header.settings.append(Header.Parameter(key: "preloadBytes", value: "\(bytes)"))
+    }
+    return timeline
   }
 }
 

@@ -68,6 +68,10 @@ public struct Store: NodeProgram {
     let count = stored.replica.tree.keys.count
     let holding = count == 0 ? "nothing" : "\(count) key\(count == 1 ? "" : "s")"
     turn.recordState(.member, term: .unknown, Cause(trace.isRestart ? "restarts" : "starts", "with \(holding)"))
+    // It may have lost the count with its disk, and goes on from the time, in hundredths of a round.
+    if stored.exchanges == 0, turn.now > .zero {
+      stored.exchanges = Int(turn.now.microseconds / max(settings.interval.microseconds / 100, 1))
+    }
     // Rounds of different replicas fall anywhere between each other.
     let delay = turn.random.draw(in: .zero...settings.interval)
     turn.setTimer(.round, after: trace.isRestart ? delay : settings.quietUntil + delay)
@@ -79,6 +83,7 @@ public struct Store: NodeProgram {
     turn.setTimer(.round, after: settings.interval)
     guard nodeCount > 1 else { return }
     beginExchange(&turn)
+    durable.exchanges = stored.exchanges
   }
 
   /// A write is carried out and acknowledged at once; no other replica is asked.
