@@ -90,6 +90,8 @@ public struct RunFacts: Hashable, Sendable {
   public var decided: [Decision] = []
   /// The transaction of the run; nil where the dialect has none, and when nobody was prepared.
   public var transaction: Transaction?
+  /// The same where a node has refused it by itself, also when nobody was prepared.
+  package var veto: Transaction?
   /// The first commit of every entry of the replicated log, in the order of those commits.
   public var commitments: [Commitment] = []
   /// What clients wanted and no node was ever asked for, where the run tells both sides.

@@ -199,7 +199,7 @@ struct Trackers {
     facts.messages = tally.counts()
     facts.spreads = learned?.finish() ?? []
     facts.decisions = decisions?.finish() ?? []
-    facts.transaction = transactions.transaction
+    (facts.transaction, facts.veto) = (transactions.transaction, transactions.veto)
     (facts.overwritings, facts.uncommitted) = commits?.finish() ?? ([], [])
     if let commits {
       (facts.commitments, facts.requests, facts.unheardRequests) = (

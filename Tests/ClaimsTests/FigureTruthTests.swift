@@ -25,7 +25,8 @@ struct FigureTruthTests {
     for told in [whole, part] {
       let window = Stretch(from: told.facts.begin, to: told.facts.end)
       let quorums = Quorums(of: timeline, in: told.facts.dialect, window: window)
-      for rows in [quorums.all, Quorums.gathered(quorums.all)] where !rows.isEmpty {
+      for rows in [quorums.all, Quorums.gathered(quorums.all), [quorums.pending].compactMap(\.self)] where !rows.isEmpty
+      {
         try add(QuorumTelling(rows, untold: quorums.untold, told.facts).sentences, told, "quorums")
       }
       try add(CommandsTelling(Episodes(of: told.facts).commandFates(), told.facts).sentences, told, "commands")
@@ -82,7 +83,8 @@ struct FigureTruthTests {
       "multi-paxos": ["is followed", "decides with a quorum", "is asked for"], "paxos": ["decides with a quorum"],
       "store": ["is compared", "costs", "is asked for"],
       "quorum-store": ["answers with a quorum", "reads meet writes", "copies differ", "copy is missed"],
-      "two-phase-commit": ["decides with a quorum"],
+      "two-phase-commit": ["decides with a quorum"], "three-phase-commit": ["ends a round"],
+      "paxos-commit": ["ends a round"],
     ]
     for kind in expected[name] ?? [] { #expect(judged[kind, default: 0] > 10, "\(kind)") }
     for (argument, count) in missed.sorted(by: { $0.key < $1.key }) {

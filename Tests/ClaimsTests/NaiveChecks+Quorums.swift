@@ -20,6 +20,38 @@ extension NaiveChecks {
         && (isElection ? "" : run.events[first].text("value") ?? "") == claim["value"].text ?? ""
         && (isLog ? run.events[first].number("index") : 0) == claim["index"].number
     },
+    "ends a round": { run, claim in
+      let types = [
+        "votes": ["yes", "no", "prepared", "refused"], "acks": ["ack"], "states": ["state"], "promises": ["phase 1b"],
+        "acceptances": ["phase 2b"],
+      ]
+      return run.events("note").contains { note in
+        let voters = note.fields["voters"].texts
+        return note.time == claim["at_us"].number && note.node == claim["node"].text
+          && note.text("text") == claim["deed"].text
+          && note.text("key") == claim["answers"].text && note.fields["counted"].texts == claim["members"].texts
+          && claim["voters"].list.map(\.texts) == ([0, run.nodes.count].contains(voters.count) ? [] : [voters])
+          // Whoever is counted has answered by then.
+          && claim["members"].texts.allSatisfy { member in
+            member == note.node
+              || run.messages.values.contains { answer in
+                answer.source == member && answer.target == note.node && answer.received.contains { $0 <= note.time }
+                  && types[note.text("key") ?? ""]?.contains(answer.type) == true
+              }
+          }
+      }
+    },
+    "has not decided": { run, claim in
+      let (node, until) = (claim["node"].text ?? "", claim["until_us"].number ?? -1)
+      let words = run.messages.values.filter {
+        $0.type == "prepared" && $0.target == node && $0.sent <= until && $0.lie != "withhold"
+      }
+      let members = Set(words.filter { $0.received.contains { $0 <= until } }.map(\.source) + [node])
+      return until == run.end && !run.events("decide").contains { $0.node == node && $0.time <= until }
+        && run.messages.values.contains { ["prepared", "refused"].contains($0.type) && $0.target == node }
+        && claim["members"].texts.sorted() == members.sorted()
+        && claim["late"].texts.sorted() == Set(words.map(\.source)).subtracting(members).sorted()
+    },
     "commits on an answer": { run, claim in
       let node = claim["node"].text
       guard

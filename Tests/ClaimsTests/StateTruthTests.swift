@@ -56,6 +56,9 @@ struct StateTruthTests {
       return word("cause") == nil ? number("times") == times : isSome(number("times"), of: times)
     case "comes back in a state":
       return isSome(number("times"), of: run.events("restart").count { $0.time >= run.begin })
+    case "is paused in a state":
+      return isSome(
+        number("times"), of: run.events("pause").count { $0.time >= run.begin } * NaiveMachine.replicas(in: run).count)
     case "goes down in a state":
       let falls = run.events.indices.filter { place in
         let event = run.events[place]

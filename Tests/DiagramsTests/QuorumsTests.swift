@@ -48,6 +48,36 @@ struct QuorumsTests {
     #expect(texts(scene).contains { $0.contains("share no node") })
   }
 
+  @Test(arguments: ["three-phase-commit", "paxos-commit"], 0..<UInt64(12))
+  func `whoever ends a transaction by its own count has a row`(system: String, seed: UInt64) throws {
+    let timeline = try run(system + "-swarm", seed: seed)
+    let rows = Quorums(of: timeline, in: library.dialect(of: timeline.header)).all
+    let steps = timeline.events.indices.filter { timeline.code(ofEvent: $0).map(timeline.text) == "terminates" }
+    for step in steps.map({ timeline.events[$0] }) {
+      #expect(rows.contains { $0.decider == step.node && $0.at == step.time })
+    }
+    if !rows.isEmpty { #expect(try scene(timeline).lintFailures.isEmpty) }
+  }
+
+  @Test func `the sides of a cut that end three-phase commit differently share no node`() throws {
+    let scene = try scene(run("three-phase-commit-partition"))
+    #expect(scene.title.hasPrefix("Two quorums share no node: "))
+    #expect(scene.title.contains("commits") && scene.title.contains("aborts"))
+  }
+
+  @Test func `two sides that both abort are no breach, and a timeout is called so`() throws {
+    let text = """
+      protocol: three-phase-commit
+      nodes: 5
+      duration: 1s
+      network: {latency: 10ms}
+      events: [{at: 10ms, propose: transfer, to: A}, {at: 21ms, partition: [[A], [others]]}]
+      """
+    let scene = try scene(Scenario(reading: text, file: "s.yaml", name: "s").run(seed: 1))
+    #expect(scene.title == "Two quorums share no node: A aborts at a timeout, B aborts")
+    #expect(!scene.items.contains { $0.tag.style == "breach" })
+  }
+
   // MARK: Counted by hand
 
   @Test func `the votes and oks that had arrived count, and no others`() throws {

@@ -57,6 +57,23 @@ struct TransactionThreadsTests: SpaceTimeCases {
     #expect(!text(.legendText, in: scene).contains("still waits") && !text(.label, in: scene).contains("≥"))
   }
 
+  @Test(arguments: 0..<UInt64(5))
+  func `where the manager never decides, the threads go on to the end`(seed: UInt64) throws {
+    let run = try transaction(seed: seed, events: ["when: prepare from TM is sent, after: 1ms, crash: TM"])
+    let scene = try quorums(of: run)
+    #expect(scene.title.hasPrefix("TM has not decided, having counted two of"))
+    #expect(boxes(in: scene) { $0.style == "thread" }.count == run.nodes.count - 1)
+    #expect(
+      text(.legendText, in: scene).contains("still waits") && !scene.items.contains { $0.tag.style == "decision" })
+  }
+
+  @Test(arguments: 0..<UInt64(5))
+  func `who refuses is named, though nobody has said yes`(seed: UInt64) throws {
+    let scene = try quorums(of: transaction(seed: seed, "settings: {unwilling: [A]}"))
+    #expect(scene.title.hasPrefix("One no is enough: A refuses"))
+    #expect(Set(scene.items.filter { $0.tag.style == "refuser" }.compactMap(\.tag.node)) == ["A"])
+  }
+
   @Test func `a wait ends with the first decision, whatever befalls the node later`() throws {
     let events = [
       "at: 300ms, crash: B", "at: 310ms, wipe: B", "at: 400ms, restart: B", "at: 500ms, propose: transfer, to: B",

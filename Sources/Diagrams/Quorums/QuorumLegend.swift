@@ -56,6 +56,7 @@ enum QuorumLegend {
       switch kind {
       case .decider: nouns.count == 1 ? having[0].words.deciderNoun : "decides, counts itself"
       case .member: "its answer was counted"
+      case .late where having.contains(where: \.words.isOpen): "yes not heard by then"
       case .late where stores == 0: "yes not heard in time"
       case .late: stores == having.count ? "a replica of the key too" : "could have counted, not heard in time"
       case .coordinator: stores > 0 ? "asked by the client, not counted" : "decides by the others alone"

@@ -29,7 +29,7 @@ struct TransactionThreads {
     let waits = all.filter { table.nodes.contains($0.node) }
     isPartial = waits.count < all.count
     guard let first = waits.map(\.stretch.from).min(), let last = waits.map(\.stretch.to).max() else { return nil }
-    let decided = table.words.rows[0].at
+    let decided = table.words.rows[0].isOpen ? last : table.words.rows[0].at
     let span = min(first, decided)...max(last, decided)
     (self.table, self.waits, self.span) = (table, waits, span)
     let words = facts.dialect.words
@@ -58,7 +58,7 @@ struct TransactionThreads {
       for outage in outages where outage.node == node {
         Self.drawOutage(.line(Point(x, y(outage.stretch.from)), Point(x, y(outage.stretch.to))), on: &canvas)
       }
-      if node == quorum.decider {
+      if node == quorum.decider, !quorum.isOpen {
         canvas.fill(
           .circle(Point(x, y(quorum.at)), radius: max(table.radius / 2, 2)), theme.append,
           Tag(.decoration, node: name, style: "decision"), in: .front)
@@ -75,7 +75,8 @@ struct TransactionThreads {
     let fall = outages.first { $0.node == quorum.decider && span.contains($0.stretch.from) }?.stretch.from
     let ending = isPartial ? "drawn until" : waits.contains(where: \.stretch.isOpen) ? "seen until" : "waits end at"
     let opening = isPartial ? "drawn from" : "first \(yes) at"
-    let instants = [(first, opening), (fall, "\(manager) down at"), (quorum.at, "\(decides) at"), (last, ending)]
+    let decision = quorum.isOpen ? nil : quorum.at
+    let instants = [(first, opening), (fall, "\(manager) down at"), (decision, "\(decides) at"), (last, ending)]
       .compactMap { time, words in time.map { (time: $0, words: "\(words) \($0)") } }.sorted { $0.time < $1.time }
     let places = Intervals.spread(
       instants.map { y($0.time) }, lengths: instants.map { _ in 15 }, from: y(span.lowerBound))
@@ -83,9 +84,9 @@ struct TransactionThreads {
     for ((time, words), place) in zip(instants, places) {
       canvas.stroke(
         .polyline([Point(start - 9, place), Point(start, y(time)), Point(end, y(time))]),
-        time == quorum.at ? canvas.theme.rule : canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
+        time == decision ? canvas.theme.rule : canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
       canvas.text(
-        words, size: Metrics.smallSize, color: time == quorum.at ? canvas.theme.ink : canvas.theme.muted,
+        words, size: Metrics.smallSize, color: time == decision ? canvas.theme.ink : canvas.theme.muted,
         at: Point(start - 12, place + 4), anchor: .end, Tag(.label))
     }
     return places.last ?? 0

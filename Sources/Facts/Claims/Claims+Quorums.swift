@@ -2,7 +2,7 @@ import Timelines
 
 extension Quorum: Fact {
   /// The claim `decides with a quorum`: `late` said yes too, but were not heard in time. That of a read or a write is
-  /// `answers with a quorum`.
+  /// `answers with a quorum`, that of a round `ends a round`, and that of a manager that still waits `has not decided`.
   public var claim: Claim {
     if let access {
       return Claim(
@@ -11,6 +11,23 @@ extension Quorum: Fact {
           .init("function", .word(kind.rawValue)), .init("since", .time(access.since)), .init("at", .time(at)),
           .init("node", .node(decider)), .init("key", .text(access.key)), .init("value", .text(value)),
           .init("members", .nodes(members)), .init("holders", .nodes(access.holders)),
+        ])
+    }
+    if kind == .round {
+      return Claim(
+        "ends a round",
+        [
+          .init("at", .time(at)), .init("node", .node(decider)), .init("deed", .text(value)),
+          .init("answers", .text(answers)),
+          .init("members", .nodes(members)), .init("voters", .sides(voters)),
+        ])
+    }
+    if isOpen {
+      return Claim(
+        "has not decided",
+        [
+          .init("until", .time(at)), .init("node", .node(decider)), .init("members", .nodes(members)),
+          .init("late", .nodes(late)),
         ])
     }
     return Claim(

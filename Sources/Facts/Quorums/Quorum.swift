@@ -21,6 +21,8 @@ public struct Quorum: Hashable, Sendable {
     case read
     /// The decider told a client that these hold what it wrote.
     case write
+    /// The run says itself that the decider ended a round on the word of these: ``value`` is what it did, and ``answers`` what it counted.
+    case round
   }
 
   /// What was decided.
@@ -49,6 +51,11 @@ public struct Quorum: Hashable, Sendable {
   /// Of whom the decider needed a majority, each, by its own configuration; empty where all nodes vote. Nobody else is among
   /// ``members`` or ``late``, not even the decider.
   public var voters: [[NodeID]] = []
+
+  /// What was counted in a round: "acks". Empty for other decisions.
+  public var answers: LabelID = .empty
+  /// Whether the decider still waits at ``at``, so that nothing is decided. No such quorum is among ``Quorums/all``.
+  package var isOpen = false
 
   /// What a read or a write is about; nil for other decisions.
   public var access: Access?
@@ -89,13 +96,15 @@ public struct Quorum: Hashable, Sendable {
 /// ballot of an election; each ok to a request that was sent when the leader's log already held the entry, for such a
 /// request reaches to the end of that log (Raft §5.3); in Multi-Paxos each ok to a request for that slot; in Paxos each
 /// promise and each acceptance of the ballot. Pre-votes decide nothing, and what a follower commits because its leader
-/// says so needs no quorum. Of a read or a write, the answer to the client says itself who was counted. Where nodes count
+/// says so needs no quorum. Of a read or a write, the answer to the client says itself who was counted, and of a round its note. Where nodes count
 /// each other's words, the decider is among them only if it has vouched for the value.
 public struct Quorums: Hashable, Sendable {
   /// In order of time, and not gathered: see ``gathered(_:)``.
   public var all: [Quorum]
   /// Decisions of which an imported log does not tell who was heard; they are not in ``all``.
   public var untold = 0
+  /// Whom the manager of a transaction has counted by the end, where it has not decided.
+  package var pending: Quorum?
   /// Nodes of the run.
   public var nodeCount: Int
 
@@ -107,6 +116,7 @@ public struct Quorums: Hashable, Sendable {
       tracker.absorb(event, index)
     }
     (all, untold) = tracker.finish()
+    pending = tracker.pending(at: min(window?.to ?? .never, timeline.header.end))
     nodeCount = timeline.nodes.count
   }
 

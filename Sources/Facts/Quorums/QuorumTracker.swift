@@ -43,6 +43,8 @@ struct QuorumTracker {
   private var voters: [NodeID: [[NodeID]]] = [:]
   /// By manager: who has told it to be prepared. Only looked up.
   private var prepared: [NodeID: Answers] = [:]
+  /// The nodes that have decided. Only looked up.
+  private var finished: Set<NodeID> = []
   /// By number: the event in which a client first asked. Only looked up.
   private var requests: [Int: Int] = [:]
 
@@ -65,6 +67,7 @@ struct QuorumTracker {
     case .decide: absorbDecision(event, index)
     case .request: requests[event.number] = requests[event.number] ?? index
     case .response: absorbResponse(event, index)
+    case .note: absorbRound(event, index)
     case .membership:
       guard case .simulated = timeline.header.source else { return }
       let halves = timeline.membership(ofEvent: index).halves
@@ -164,7 +167,22 @@ struct QuorumTracker {
     quorums.append(quorum)
   }
 
+  private mutating func absorbRound(_ event: Event, _ index: Int) {
+    guard event.time >= begin, timeline.code(ofEvent: index).map(timeline.text) == "quorum",
+      let answers = timeline.countedAnswers(ofEvent: index), !answers.counted.isEmpty
+    else {
+      return
+    }
+    var quorum = Quorum(.round, at: event.time, term: .unknown, decider: event.node, members: answers.counted.sorted())
+    (quorum.value, quorum.answers) = (event.label, timeline.key(ofEvent: index) ?? .empty)
+    if answers.counted.allSatisfy(answers.voters.contains), answers.voters.count < timeline.nodes.count {
+      quorum.voters = [answers.voters.sorted()]
+    }
+    quorums.append(quorum)
+  }
+
   private mutating func absorbDecision(_ event: Event, _ index: Int) {
+    finished.insert(event.node)
     if let heard = prepared[event.node]?.heard {
       return add(.transaction, event, event.term, heard) { $0.value = event.label }
     }
@@ -213,6 +231,17 @@ struct QuorumTracker {
     quorums.append(quorum)
   }
 
+  /// Nil where no manager has been told anything, and where it has decided.
+  func pending(at time: Instant) -> Quorum? {
+    guard let (manager, answers) = prepared.min(by: { $0.key < $1.key }), !finished.contains(manager) else {
+      return nil
+    }
+    var quorum = Quorum(
+      .transaction, at: time, term: .unknown, decider: manager, members: answers.heard.union([manager]).sorted())
+    (quorum.late, quorum.isOpen) = (answers.said.subtracting(quorum.members).sorted(), true)
+    return quorum
+  }
+
   func finish() -> (quorums: [Quorum], untold: Int) {
     let told = quorums.map { quorum in
       var told = quorum
@@ -223,7 +252,7 @@ struct QuorumTracker {
         case .acceptance: oks.said(to: quorum.decider, term: quorum.term, index: 1, value: quorum.value)
         case .witness: words[Word(node: quorum.decider, value: quorum.value, term: quorum.term)]?.said ?? []
         case .transaction: prepared[quorum.decider]?.said ?? []
-        case .read, .write: Set<NodeID>()
+        case .read, .write, .round: Set<NodeID>()
         }
       told.late = said.subtracting(quorum.members).filter {
         quorum.voters.isEmpty || quorum.voters.joined().contains($0)

@@ -70,7 +70,24 @@ package struct StateReturn: Hashable, Fact {
   }
 }
 
+/// How often nodes were paused in a state, which they do not leave by that.
+package struct StatePause: Hashable, Fact {
+  package let state: String
+  package let times: Int
+
+  package var claim: Claim {
+    Claim("is paused in a state", [.init("state", .word(state)), .init("times", .number(times))])
+  }
+}
+
 extension StateHistory {
+  /// In the order of the states.
+  package var pausesByState: [StatePause] {
+    machine.states.indices.compactMap { state in
+      pauses[state].map { StatePause(state: machine.states[state].word, times: $0) }
+    }
+  }
+
   /// In the order of the states. All other returns are among the ``changes``.
   package var resumptions: [StateReturn] {
     machine.states.indices.compactMap { state in

@@ -31,7 +31,7 @@ public struct Transaction: Hashable, Sendable {
   }
 
   /// Whether the refuser gave up by itself, before the manager ended it.
-  package var isVetoed: Bool {
+  fileprivate var isVetoed: Bool {
     guard let refusal = refuser.flatMap({ ends[Int($0.index)] }), inquirer == nil else { return false }
     return refusal <= ends[Int(manager.index)] ?? .never
   }
@@ -52,15 +52,24 @@ struct TransactionTracker {
   private var arrival: Event?
   var isOn: Bool { types != nil }
   /// Nil until somebody is prepared.
-  var transaction: Transaction? { known.flatMap { $0.prepared.isEmpty ? nil : $0 } }
-  private let nodeCount: Int
+  var transaction: Transaction? { all.flatMap { $0.prepared.isEmpty ? nil : $0 } }
+  /// Nil until somebody refuses by itself.
+  var veto: Transaction? { all.flatMap { $0.isVetoed ? $0 : nil } }
+  /// By node. Who refuses has ended it before it says so.
+  private var ends: [Instant?]
+
+  private var all: Transaction? {
+    var all = known
+    all?.ends = ends
+    return all
+  }
 
   init(_ timeline: Timeline, _ dialect: Dialect, _ types: MessageTypes) {
     self.types = dialect.capabilities.has(.transaction) ? types : nil
-    nodeCount = timeline.nodes.count
+    ends = timeline.nodes.map { _ in nil }
   }
 
-  mutating func absorbDecision(_ event: Event) { known?.ends[Int(event.node.index)] = event.time }
+  mutating func absorbDecision(_ event: Event) { ends[Int(event.node.index)] = event.time }
 
   mutating func absorbMessage(_ event: Event, in timeline: Timeline) {
     guard let types else { return }
@@ -73,7 +82,7 @@ struct TransactionTracker {
     let message = timeline.message(event.message)
     let isReady = types.isNamed(message.type, .saysReady)
     guard isReady || types.isNamed(message.type, .refuses) else { return }
-    var transaction = known ?? Transaction(manager: message.target, ends: Array(repeating: nil, count: nodeCount))
+    var transaction = known ?? Transaction(manager: message.target, ends: [])
     if !isReady {
       if transaction.refuser == nil, let arrival, arrival.node == event.node, arrival.time == event.time {
         let asker = timeline.message(arrival.message).source

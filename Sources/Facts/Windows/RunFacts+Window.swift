@@ -134,7 +134,7 @@ extension RunFacts {
     uncommitted.removeAll { $0.at < begin }
     detections.removeAll { $0.at < begin }
     notices.removeAll { $0.at < begin }
-    if transaction?.isOver(before: begin) ?? false { transaction = nil }
+    if transaction?.isOver(before: begin) ?? false { (transaction, veto) = (nil, nil) }
     replication?.leaveOut(before: begin, seen)
   }
 }

@@ -159,7 +159,13 @@ struct PaxosCommit: Deciding {
 
   /// Only ballot 0 can bring "prepared" into an instance, so that a single "aborted" of a resource manager settles everything.
   private mutating func receiveVote(_ isPrepared: Bool, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
-    if me == acceptors[0], !isPrepared { return announce(false, &turn) }
+    if me == acceptors[0], !isPrepared {
+      let isNews = persistent.hasCommitted == nil
+      announce(false, &turn)
+      let heard = Set(managers.filter { $0 == source || persistent.accepted[Int($0.index)]?.ballot == Ballot.none })
+      if isNews { turn.recordRound("aborts on a no", counting: "votes", of: heard, among: managers) }
+      return
+    }
     if me == acceptors[0], !hasAskedAll {
       hasAskedAll = true
       send(.prepare, to: managers.filter { $0 != source }, &turn)
@@ -190,15 +196,19 @@ struct PaxosCommit: Deciding {
     attempt = current
     guard current.answered.count >= quorum else { return }
     let arePrepared = current.heard.map { $0?.isPrepared == true && !settings.ignoresAccepted }
-    attempt = Attempt(ballot: ballot, commits: !arePrepared.contains(false))
+    let commits = !arePrepared.contains(false)
+    turn.recordRound(
+      "proposes \(commits ? "commit" : "abort")", counting: "promises", of: current.answered, among: acceptors)
+    attempt = Attempt(ballot: ballot, commits: commits)
     send(.phase2a(ballot, arePrepared: arePrepared), to: acceptors, &turn)
   }
 
   private mutating func receiveAcceptance(_ ballot: Ballot, from source: NodeID, _ turn: inout Turn<Message, Timer>) {
     guard attempt?.ballot == ballot, let commits = attempt?.commits else { return }
     attempt?.answered.insert(source)
-    guard attempt?.answered.count ?? 0 >= quorum else { return }
+    guard let answered = attempt?.answered, answered.count >= quorum else { return }
     if persistent.hasCommitted == nil {
+      turn.recordRound(commits ? "commits" : "aborts", counting: "acceptances", of: answered, among: acceptors)
       let deed = (commits ? "commits" : "aborts") + (me == acceptors[0] ? "" : " in the leader’s place")
       let known = "\(quorum) of \(acceptors.count) acceptors \(commits ? "have all votes" : "agree")"
       turn.recordMilestone("terminates", acceptors.count == 1 ? deed : "\(deed): \(known)")

@@ -54,7 +54,7 @@ struct ThreePhaseCommit: Deciding {
   }
 
   /// What a coordinator waits for.
-  private enum Round { case votes, states, acks }
+  private enum Round: String { case votes, states, acks }
 
   private(set) var persistent: Phase
   private var round: Round?
@@ -98,7 +98,11 @@ struct ThreePhaseCommit: Deciding {
     switch message {
     case .end(let phase): end(phase, &turn)
     case .inquiry, .stateRequest, .canCommit, .preCommit: answer(message, from: source, &turn)
-    case .vote(false): if round == .votes { announce(.aborted, &turn) }
+    case .vote(false):
+      guard round == .votes else { return }
+      answered.insert(source)
+      recordRound("aborts on a no", &turn)
+      announce(.aborted, &turn)
     case .vote(true): if round == .votes { count(source, &turn) }
     case .ack: if round == .acks { count(source, &turn) }
     case .state(let phase):
@@ -112,7 +116,9 @@ struct ThreePhaseCommit: Deciding {
     switch timer {
     case .answers:
       turn.recordTimerFired("answer timeout")
-      if round == .votes { announce(.aborted, &turn) } else { conclude(&turn) }
+      guard round == .votes else { return conclude(&turn) }
+      recordRound("aborts at a timeout", &turn)
+      announce(.aborted, &turn)
     case .coordinator:
       turn.recordTimerFired("coordinator timeout")
       turn.recordMilestone("takes-over", "hears no coordinator and takes over: it asks all for their states")
@@ -170,12 +176,15 @@ struct ThreePhaseCommit: Deciding {
   private mutating func conclude(_ turn: inout Turn<Message, Timer>) {
     switch round {
     case .states where persistent == .uncertain:
+      recordRound("aborts", &turn)
       turn.recordMilestone("terminates", "aborts without the coordinator: it knows of nobody who is precommitted")
       announce(.aborted, &turn)
     case .votes, .states:
+      recordRound("precommits", &turn)
       persistent = .precommitted
       begin(.acks, .preCommit, &turn)
     case .acks:
+      recordRound("commits", &turn)
       if me != NodeID(0) {
         turn.recordMilestone("terminates", "commits without the coordinator: a node was precommitted")
       } else if answered.count == nodeCount, nodeCount > 1 {
@@ -187,6 +196,10 @@ struct ThreePhaseCommit: Deciding {
       announce(.committed, &turn)
     case nil: break
     }
+  }
+
+  private func recordRound(_ deed: String, _ turn: inout Turn<Message, Timer>) {
+    if let round { turn.recordRound(deed, counting: round.rawValue, of: answered) }
   }
 
   private mutating func announce(_ phase: Phase, _ turn: inout Turn<Message, Timer>) {

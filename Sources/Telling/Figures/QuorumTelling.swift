@@ -62,7 +62,9 @@ package struct QuorumTelling {
     partners = rows.indices.map { $0 > 0 ? $0 - 1 : nil }
     pair = overlap.pair.map { ($0.first, $0.second, overlap.shared) }
     let apart = Self.excuse(rows, overlap, nodes, facts)
-    isBreach = overlap.pair != nil && overlap.shared.isEmpty && (apart == nil || !facts.violations.isEmpty)
+    // Of rounds nothing says that they have to meet.
+    let mustMeet = apart == nil && !rows.contains { $0.kind == .round }
+    isBreach = overlap.pair != nil && overlap.shared.isEmpty && (mustMeet || !facts.violations.isEmpty)
     lesson = (isBreach ? nil : apart) ?? Self.lesson(rows, overlap, nodes, facts)
     let least: any Remark = apart ?? LeastOverlap(overlap: overlap)
     let veto: [any Remark] = facts.veto.map { [Vetoed(transaction: $0)] } ?? []
@@ -105,7 +107,7 @@ package struct QuorumTelling {
     if facts.violations.isEmpty, !forgets, first.term < second.term, [.election, .promises].contains(second.kind) {
       return WitnessRemembers(first: first, second: second, overlap: overlap)
     }
-    return AllQuorumsShare(overlap: overlap, violations: facts.violations)
+    return AllQuorumsShare(overlap: overlap, violations: facts.violations, first: first)
   }
 
   package var nodeCount: Int { nodes.number }
@@ -148,12 +150,16 @@ package struct QuorumTelling {
     return "rows \(range.lowerBound + 1) to \(range.upperBound): \(quorums) more quorums"
   }
 
+  /// Whether all that there is to show is a count that goes on.
+  package var isOpen: Bool { rows.allSatisfy(\.isOpen) }
+
   package var isOfReadsAndWrites: Bool { accesses != nil }
 
   package var deciderNoun: String {
     if isOfReadsAndWrites { return "asked by the client, counts itself" }
     if rows.allSatisfy({ $0.kind == .transaction }) { return "\(words.manager.one), counts itself" }
     if rows.allSatisfy({ $0.kind == .witness }) { return "\(words.decide.one), counts itself" }
+    if rows.contains(where: { $0.kind == .round }) { return "goes on, counts itself" }
     return rows.contains { $0.kind == .promises || $0.kind == .acceptance }
       ? "proposer, counts itself" : "\(words.leader.one), counts itself"
   }
@@ -186,8 +192,10 @@ package struct QuorumTelling {
 
   /// For readers who cannot see the picture.
   package var description: String {
-    let list = rows.prefix(6).map { "\(label(of: $0)) by \(words.names($0.members))" }.joined(separator: "; ")
+    let list = rows.prefix(6).map { "\(label(of: $0)) \($0.isOpen ? "with" : "by") \(words.names($0.members))" }.joined(
+      separator: "; ")
     let more = rows.count > 6 ? "; and \(rows.count - 6) more rows" : ""
+    if isOpen { return "A disc for each node that is counted so far: \(list). \(headline)." }
     return "A table of \(total) in order of time, a disc for each node in it: \(list)\(more). \(headline)."
   }
 
@@ -200,8 +208,4 @@ package struct QuorumTelling {
 
   /// All that is said beside the table.
   package var sentences: [any Sentence] { [lesson] + notes + rows.map(row) }
-}
-
-extension RunFacts {
-  fileprivate var veto: Transaction? { transaction.flatMap { $0.isVetoed ? $0 : nil } }
 }

@@ -15,6 +15,7 @@ struct OneDecision: Headline {
     let deed = words.deed(quorum, of: nodes)
     guard quorum.kind == .transaction else { return [Wording.capitalised(deed)] }
     let share = Wording.capitalised(Wording.share(quorum.members.count, of: nodes.number))
+    if quorum.isOpen { return ["\(deed), having counted \(share.lowercased())", deed] }
     if outage != nil { return ["\(deed) as it restarts; it had counted \(share.lowercased())", deed] }
     if quorum.members.count == nodes.number { return ["The quorum is everybody: \(deed)", deed] }
     let isGood = words.text(quorum.value, limit: 24) == words.dialect.capabilities.goodEnd
@@ -33,7 +34,8 @@ struct QuorumsShareNobody: Headline {
   let nodes: Count
 
   func wordings(in words: Wording) -> [String] {
-    ["Two quorums share no node: \(words.deed(first, of: nodes)), \(words.deed(second, of: nodes))"]
+    let deeds = [first, second].map { $0.kind == .round ? words.decision($0) : words.deed($0, of: nodes) }
+    return ["Two quorums share no node: \(deeds[0]), \(deeds[1])"]
   }
 }
 
@@ -67,6 +69,8 @@ struct OneQuorumForAll: Headline {
     let what =
       if kinds == [.promises, .acceptance] {
         "One quorum \(words.grant.one) and accepts"
+      } else if kinds == [.round] {
+        "\(Wording.capitalised(Wording.word(total))) rounds, one quorum"
       } else if kinds == [.promises] {
         "\(Wording.capitalised(Wording.count(total, words.era))), one quorum"
       } else {
@@ -101,9 +105,12 @@ struct WitnessRemembers: Headline {
 struct AllQuorumsShare: Headline {
   let overlap: QuorumOverlap
   let violations: [Violation]
+  /// Of a round nothing says that it needs a majority.
+  let first: Quorum
 
   func wordings(in words: Wording) -> [String] {
-    let all = "\(words.dialect.hasQuorumsByPhase ? "In this run every" : "Every") two quorums share a node"
+    let all =
+      "\(words.dialect.hasQuorumsByPhase || first.kind == .round ? "In this run every" : "Every") two quorums share a node"
     if !violations.isEmpty { return ["\(all); the broken rule has another cause"] }
     guard (1...3).contains(overlap.common.count) else { return [all] }
     let verb = overlap.common.count == 1 ? "is" : "are"
@@ -124,8 +131,7 @@ struct QuorumRow: Sentence {
     case .election: return "\(term) elects \(words.name(quorum.decider))"
     case .promises: return "\(term) \(words.grant.done) to \(words.name(quorum.decider))"
     case .acceptance: return "\(term) accepts \(words.text(quorum.value, limit: 24))"
-    case .witness, .transaction:
-      return "\(words.name(quorum.decider)) \(words.decide.one) \(words.text(quorum.value, limit: 24))"
+    case .witness, .transaction, .round: return words.decision(quorum)
     case .read, .write: return words.access(quorum)
     case .commit:
       if quorum.count > 1 { return "\(quorum.count) \(words.commit.one) in \(term)" }
@@ -137,12 +143,15 @@ struct QuorumRow: Sentence {
   func times(in words: Wording) -> [String] {
     let voters = quorum.voters.map { $0.map(words.name).joined(separator: " ") }.joined(separator: " + ")
     let plain = instants(in: words)
+    if quorum.answers != .empty {
+      return plain.map { "\($0), counts \(words.text(quorum.answers, limit: 24))" } + plain
+    }
     if quorum.access != nil { return plain.map { "\($0), via \(words.name(quorum.decider))" } + plain }
     return (voters.isEmpty ? [] : plain.flatMap { ["\($0), voters \(voters)", "\($0), of \(voters)"] }) + plain
   }
 
   private func instants(in words: Wording) -> [String] {
-    let time = quorum.count > 1 ? "\(quorum.at) to \(quorum.until)" : "at \(quorum.at)"
+    let time = quorum.count > 1 ? "\(quorum.at) to \(quorum.until)" : "\(quorum.isOpen ? "by" : "at") \(quorum.at)"
     if quorum.before == 0 { return [time] }
     return [
       time + ", with \(quorum.before) \(words.dialect.words[.entry].form(quorum.before)) before",
@@ -202,6 +211,13 @@ struct CountedInQuorums: Remark {
     }
     if kinds.isSubset(of: [.read, .write]) {
       return Prose("Counted are nodes on whose answers the client got its own. Only a read and a write have to meet.")
+    }
+    if kinds.contains(.round) {
+      let voters = Set(quorums.map(\.voters)).count == 1 ? quorums[0].voters.first : nil
+      let only = voters.map {
+        words.isNamed($0) ? " Only \(words.list($0)) can be." : " Only \(Wording.count($0.count, "node")) can be."
+      }
+      return Prose("Counted are nodes whose answers had been taken in by then." + (only ?? ""))
     }
     if kinds == [.witness] {
       return Prose("Counted are nodes from which it had heard the same before it \(words.decide.done).")
@@ -265,9 +281,19 @@ extension Wording {
     case .witness:
       let value = text(quorum.value, limit: 24)
       return isOne ? "\(decider) \(decide.one) \(value) by itself" : "\(who) let\(s) \(decider) \(decide.many) \(value)"
-    case .transaction: return "\(decider) \(decide.one) \(text(quorum.value, limit: 24))"
+    case .transaction: return decision(quorum)
+    case .round:
+      let answers = quorum.answers == .empty ? "word" : text(quorum.answers, limit: 24)
+      return decision(quorum) + (isOne ? ", counting only itself" : ", counting the \(answers) of \(who)")
     case .read, .write: return "\(who) answer\(s) \(access(quorum))"
     }
+  }
+
+  /// "D decides commit", "D has not decided"; of a round "A precommits".
+  fileprivate func decision(_ quorum: Quorum) -> String {
+    let (decider, value) = (name(quorum.decider), text(quorum.value, limit: 24))
+    if quorum.isOpen { return "\(decider) has not \(decide.done)" }
+    return quorum.kind == .round ? "\(decider) \(value)" : "\(decider) \(decide.one) \(value)"
   }
 
   /// "write x=1", "read x: 1", "read x: nothing".

@@ -14,11 +14,12 @@ extension StateHistory {
   /// For readers who cannot see the picture.
   public var description: String {
     "\(headline). \(waysTaken.told(in: dialect)) \(comingsAndGoings ?? "")"
+      + (pausesTaken.map { " " + $0.told(in: dialect) } ?? "")
   }
 
   /// All that is said beside the machine.
   package var sentences: [any Sentence] {
-    [lesson, waysTaken] + [beginningsAndEnds].compactMap { $0 }
+    [lesson, waysTaken] + [beginningsAndEnds as (any StateSentence)?, pausesTaken].compactMap { $0 }
   }
 
   private var lesson: any StateSentence {
@@ -53,6 +54,8 @@ extension StateHistory {
   }
 
   private var waysTaken: WaysTaken { WaysTaken(ways: changes.filter { $0.from != nil }) }
+
+  private var pausesTaken: PausesTaken? { pauses.isEmpty ? nil : PausesTaken(pauses: pausesByState) }
 
   private var beginningsAndEnds: ComingsAndGoings? {
     let starts = changes.filter { $0.from == nil }

@@ -154,6 +154,15 @@ struct ComingsAndGoings: StateSentence {
   private static func times(_ count: Int) -> String { "\u{A0}\(Wording.digits(count))×" }
 }
 
+/// "Paused: once in “leader”, twice in “follower”."
+struct PausesTaken: StateSentence {
+  let pauses: [StatePause]
+
+  func told(in dialect: Dialect) -> String {
+    "Paused: \(pauses.map { "\(Wording.times($0.times)) in “\($0.state)”" }.joined(separator: ", "))."
+  }
+}
+
 /// "Ways taken: follower to candidate twice (times out), candidate to leader twice (votes of a majority)."
 struct WaysTaken: StateSentence {
   /// More than these are counted.
