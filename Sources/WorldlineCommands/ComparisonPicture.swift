@@ -13,7 +13,13 @@ enum ComparisonPicture {
   static func illustration(
     of data: ComparisonData, form: ComparisonFigure.Form, _ picture: PictureArguments
   ) throws -> Illustration {
-    let options = try options(picture, data)
+    var (data, options) = (data, try options(picture, data))
+    let titles = data.rows.map { picture.line(for: PictureArguments.authorsTitle(of: $0.run.timeline.header)) }
+    if Set(titles).count == 1 {
+      options.title = titles[0]
+    } else {
+      for row in data.rows.indices { data.rows[row].title = titles[row] }
+    }
     let fitting = ComparisonFigure.Subject(fitting: data, form, options)
     guard let subject = ComparisonFigure.Subject(rawValue: picture.figure ?? fitting.rawValue) else {
       let known = ComparisonFigure.Subject.allCases.map(\.rawValue).joined(separator: ", ")
@@ -37,15 +43,6 @@ enum ComparisonPicture {
       throw Failure(.usage, "\(option) is for one run; a comparison has --form, --from and --to")
     }
     var options = try picture.frame()
-    let titles = data.rows.map { PictureArguments.authorsTitle(of: $0.run.timeline.header) }
-    if Set(titles).count == 1 { options.title = picture.line(for: titles[0]) }
-    if picture.title == nil, !picture.output.isEmpty, Set(titles).count > 1, titles != data.rows.map(\.label) {
-      Console.note(
-        "note: the runs have different titles, which are not drawn; --label names each run, --title the sheet")
-    }
-    if !picture.output.isEmpty, data.rows.contains(where: { !$0.facts.notes.isEmpty }) {
-      Console.note("note: a comparison has no place for the notes of its runs; 'worldline draw' draws them")
-    }
     options.from = try picture.from.map { try distance($0, "--from") }
     options.to = try picture.to.map { try distance($0, "--to") }
     options.at = try picture.at.map { try distance($0, "--at") }
@@ -136,6 +133,7 @@ extension ComparisonData {
       let name = number.name + String(repeating: " ", count: width - number.name.count)
       lines.append("\(name)  \(number.words.joined(separator: "  "))")
     }
+    if case let written = authorsWords, !written.isEmpty { lines += [""] + written }
     return lines.joined(separator: "\n") + "\n"
   }
 }

@@ -54,12 +54,17 @@ struct DescribeCommand: ParsableCommand {
       }
       let shown = try nodes.map { try PictureArguments.nodes($0, of: run) } ?? []
       let seen = facts.seen(from: begin, to: end).told(of: shown)
-      try Console.output(json ? seen.json : seen.withShortNames().report)
+      try Self.output(seen, json: json)
     }
   }
 
   static func describe(_ timeline: Timeline, json: Bool, in library: DialectLibrary) throws {
-    let facts = RunFacts(of: timeline, in: library)
-    try Console.output(json ? facts.json : facts.withShortNames().report)
+    try output(RunFacts(of: timeline, in: library), json: json)
+  }
+
+  /// The title of the author stands above the headline, as in a picture.
+  private static func output(_ facts: RunFacts, json: Bool) throws {
+    let title = PictureArguments.authorsTitle(of: facts.header).tamed(to: 400)
+    try Console.output(json ? facts.json : (title.isEmpty ? "" : title + "\n") + facts.withShortNames().report)
   }
 }

@@ -67,6 +67,37 @@ struct AuthorsWordsTests {
         #expect(try draw("\(line) \(option)", of: "raft").outcome.status == 64, "\(line) \(option)")
       }
     }
-    #expect(try draw(compared, of: "raft").outcome.errors.contains("no place for the notes"))
+  }
+
+  @Test(arguments: [
+    ("", "raft"), (" --form mirror", "raft"), (" --form side-by-side", "raft"), (" --figure log-grid", "raft"),
+    (" --figure quorums", "raft"), (" --figure convergence", "store"), (" --figure merkle", "store"),
+  ])
+  func `every comparison has a note that its runs share, once`(form: String, system: String) throws {
+    let (scene, outcome) = try draw("compare s.yaml --seeds 1,2" + form, of: system)
+    #expect(scene.ranges(of: "pager").count == 1, "\(outcome.errors)")
+  }
+
+  @Test func `a comparison says of which run a note or a title is, and flags the note`() throws {
+    let folder = try Scratch()
+    try folder.write(Self.scenario("raft").replacing("note: pager", with: "note: pager, of: C"), to: "a.yaml")
+    try folder.write(
+      Self.scenario("raft").replacing("4711", with: "4712").replacing("pager", with: "mail"), to: "b.yaml")
+    _ = try Program.run(
+      ["compare", "a.yaml", "b.yaml", "--label", "old", "--label", "new", "-o", "a.txt"], in: folder.url)
+    let lines = try String(contentsOf: folder.file("a.txt"), encoding: .utf8).replacing("\u{A0}", with: " ").split(
+      separator: "\n")
+    for words in ["old · Note on C at 500 ms: “pager”", "new · Note at 500 ms: “mail”", "new · Title: “Incident 4712”"]
+    {
+      #expect(lines.contains { $0.contains("| text ") && $0.contains(words) }, "\(words)")
+    }
+    #expect(lines.count { $0.hasPrefix("mark") && $0.contains("note") } == 1)
+  }
+
+  @Test func `describe begins with the title`() throws {
+    let folder = try Scratch()
+    try folder.write(Self.scenario("raft"), to: "s.yaml")
+    _ = try Program.run(["run", "s.yaml", "-o", "a.jsonl"], in: folder.url)
+    #expect(try Program.run(["describe", "a.jsonl"], in: folder.url).output.hasPrefix("Incident 4711\n"))
   }
 }

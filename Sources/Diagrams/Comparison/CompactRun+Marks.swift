@@ -170,6 +170,29 @@ extension CompactRun {
     }
   }
 
+  /// The notes of the author that stand on a drawn part of a lane; the foot of the sheet tells them.
+  var flaggedNotes: [(node: NodeID, at: Instant)] {
+    guard let story, let time else { return [] }
+    return row.facts.notes.compactMap { note in note.node.map { ($0, note.at) } }.filter {
+      lanes[$0.node] != nil && story.contains($0.at) && !time.isTornOut($0.at)
+    }
+  }
+
+  /// Of flags that would touch, the first. It stands on a lane that runs right, and beside one that runs down; never on a ribbon.
+  func drawFlags(_ story: DrawnRun, _ axes: Axes, on canvas: inout Canvas) {
+    var free: [NodeID: Double] = [:]
+    for (node, at) in flaggedNotes where axes.time.position(at) >= free[node] ?? -.infinity {
+      free[node] = axes.time.position(at) + 10
+      let isOnRibbon =
+        lanes[node]?.stretches.contains { $0.condition.isRibbon && $0.from <= at && at <= $0.to } ?? false
+      let edge = isOnRibbon ? ribbon + 1 : 0
+      canvas.drawFlag(
+        at: axes.point(at, node) + (orientation == .down ? Point(edge + 8, 3) : Point(2.6, -6 - edge)),
+        paper: canvas.theme.paper,
+        Tag(.mark, node: story.timeline.name(node), style: "note"))
+    }
+  }
+
   /// By lane: the events that get a mark, and the crowds of them.
   private var marks: [(node: NodeID, events: Crowding<(index: Int, event: Event)>)] {
     guard let story, let time else { return [] }

@@ -179,6 +179,7 @@ struct CompactRun {
     for wall in walls { draw(wall, axes, beside: layouts, on: &canvas) }
     for fold in time.folds { draw(fold, axes, on: &canvas) }
     drawMarks(story, axes, on: &canvas)
+    drawFlags(story, axes, on: &canvas)
   }
 
   /// With its length where the lanes are broad enough for that; the small print tells it in any case.

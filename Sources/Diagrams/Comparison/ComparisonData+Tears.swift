@@ -71,6 +71,7 @@ extension ComparisonData.Row {
     let work = facts.requests.count > DrawnRun.mostIncidental.events ? DrawnRun.workOfClients : []
     let instants =
       run.timeline.events.filter { $0.isHappening && !work.contains($0.kind) }.map(\.time) + facts.milestones.map(\.at)
+      + facts.notes.map(\.at)
     let gaps = (facts.leaderless + facts.unwritable).filter { !$0.isOpen }
     let longest = gaps.map(\.length).reduce(latency * 20, max)
     let faults = facts.faults.filter { !$0.isOpen && $0.length.microseconds / 10 <= longest.microseconds }

@@ -28,6 +28,8 @@ public struct ComparisonData: Sendable {
     public var shared: [Bool]
     /// Why its run came to what it did, in a line above it; may be empty.
     public var lesson = ""
+    /// What its author calls the run, where that does not stand above the headline; may be empty.
+    public var title = ""
     /// Where the row stops because only routine follows; nil where it goes on to the end of the run.
     var stop: Elapsed?
     /// How long a message usually takes in the slowest run of the sheet, so that all rows leave out alike.

@@ -6,7 +6,11 @@ import Timelines
 /// The words for what small runs draw without words; only what is on the page.
 enum ComparisonLegend {
   static func entries(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
-    roles(runs, theme) + waits(runs) + messages(runs, theme) + marks(runs, theme)
+    roles(runs, theme) + waits(runs) + messages(runs, theme) + marks(runs, theme) + flags(runs, theme)
+  }
+
+  private static func flags(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
+    runs.allSatisfy(\.flaggedNotes.isEmpty) ? [] : [.flag(theme)]
   }
 
   private static func roles(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {

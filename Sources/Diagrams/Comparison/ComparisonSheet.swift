@@ -164,10 +164,12 @@ struct ComparisonSheet {
   // MARK: Scene
 
   func finish(_ canvas: Canvas, height: Double, _ runs: [CompactRun]) -> Scene {
+    var canvas = canvas
+    let height = drawAuthorsWords(from: height, on: &canvas)
     var scene = Scene(width: options.width, height: height.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
     scene.title = data.title
-    scene.description = options.titled(data.description)
+    scene.description = options.titled(([data.description] + data.authorsWords.map { $0 + "." }).joined(separator: " "))
     scene.messages = account(scene, runs)
     return scene
   }

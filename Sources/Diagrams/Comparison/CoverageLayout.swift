@@ -63,9 +63,9 @@ struct CoverageLayout {
   }
 
   init(_ data: ComparisonData, _ options: FigureOptions, _ canvas: Canvas) throws(DiagramError) {
-    sheet = ComparisonSheet(data, options, canvas)
-    self.canvas = canvas
     curves = try Curve.all(of: data, figure: "spread")
+    sheet = ComparisonSheet(data.torn(options, insteadOf: Self.reach(of: curves, options)), options, canvas)
+    self.canvas = canvas
     labels = KeyedNames(
       curves.map(\.label), size: Metrics.labelSize, weight: .semibold, width: options.width / 3, canvas)
   }
@@ -88,6 +88,7 @@ struct CoverageLayout {
         bar: { Rect(minX: $0, minY: top - 9, maxX: $1, maxY: top - 4) })
     }
     for (index, curve) in curves.enumerated() { draw(curve, pen(index), axis, top: top, bottom: bottom) }
+    axis.drawTears(from: top - 10, to: bottom, on: &canvas)
     for name in names { draw(name, axis, top: top, bottom: bottom) }
     sheet.drawTicks(axis, at: bottom, on: &canvas)
     y = page.drawLegend(legend, from: bottom + 34, on: &canvas)
@@ -97,11 +98,18 @@ struct CoverageLayout {
   }
 
   /// To a little beyond the last hearing of all: how long a run goes on in silence is no part of its spread.
-  private func axis(_ page: Page) -> SharedAxis {
+  private static func reach(of curves: [Curve], _ options: FigureOptions) -> Int64 {
     let last = curves.map(\.last.microseconds).max() ?? 1
-    let low = sheet.options.from?.microseconds ?? 0
-    let high = sheet.options.to?.microseconds ?? max(last * 21 / 20, low + 1)
-    return SharedAxis(low: low, high: high, start: page.left + Self.axisRoom, end: page.right - 12)
+    return options.to?.microseconds ?? max(last * 21 / 20, (options.from?.microseconds ?? 0) + 1)
+  }
+
+  private func axis(_ page: Page) -> SharedAxis {
+    let (low, start) = (sheet.options.from?.microseconds ?? 0, page.left + Self.axisRoom)
+    let reach = Self.reach(of: curves, sheet.options)
+    guard !sheet.data.tears.isEmpty else {
+      return SharedAxis(low: low, high: reach, start: start, end: page.right - 12)
+    }
+    return sheet.axis(from: start, to: sheet.rightmost)
   }
 
   private var key: String {
@@ -120,7 +128,8 @@ struct CoverageLayout {
       ? "Hatched above the curves: the network is cut. "
       : sheet.data.rows.contains { !$0.facts.cuts.isEmpty }
         ? "Not drawn: cuts of the network, which differ between runs. " : ""
-    return (missing.isEmpty ? "" : missing.joined(separator: "; ") + ". ") + cuts + labels.key
+    let tears = sheet.data.wordsOnSkips.map { "Skipped: \($0). " }.joined()
+    return (missing.isEmpty ? "" : missing.joined(separator: "; ") + ". ") + cuts + tears + labels.key
   }
 
   /// The longest run, where it has cuts and every other one has the same as long as it lasts.
@@ -209,7 +218,11 @@ struct CoverageLayout {
     // From left to right: the name of a later curve goes over the lines of earlier ones, never under a name.
     for index in order {
       let (curve, (at, known)) = (curves[index], ends[index])
-      let words = "\(labels[curve.label]): \(known == curve.nodes ? "all" : "\(known) of \(curve.nodes)") at \(at)"
+      // Behind a tear, three digits may not tell one place from another.
+      let when =
+        sheet.data.tears.isEmpty
+        ? "\(at)" : at.text(within: Elapsed(microseconds: Int64(min(4 / axis.scale, 1e18)) + 1))
+      let words = "\(labels[curve.label]): \(known == curve.nodes ? "all" : "\(known) of \(curve.nodes)") at \(when)"
       let width = canvas.width(words, size: Metrics.labelSize, weight: .semibold)
       let x = min(max(axis.position(at), axis.start), axis.end)
       // Left of its line or right of it, so that curves that end at one instant share a level.

@@ -101,7 +101,7 @@ extension ComparisonData {
   var isOfLeading: Bool { Yardstick(self) != nil && rows.allSatisfy { $0.hasUpkeep && $0.facts.liars.isEmpty } }
 
   /// The same with rows that stop a little after the last thing that happens in them, but not before `start`. Where the
-  /// sheet is about who leads, that is the last thing that bears on it.
+  /// sheet is about who leads, that is the last thing that bears on it. A note that has a flag counts as one.
   func withoutQuietEnds(after start: Elapsed) -> ComparisonData {
     let lasts = isOfLeading ? rows.map(\.lastOfLeading) : rows.map(\.lastHappening)
     let known = lasts.compactMap(\.self).sorted()
@@ -110,8 +110,9 @@ extension ComparisonData {
     let margin = Elapsed(microseconds: known[(known.count - 1) / 2].microseconds / 5)
     var data = self
     for (index, last) in lasts.enumerated() {
-      guard let last, last > start, last + margin < rows[index].run.end else { continue }
-      data.rows[index].stop = last + margin
+      guard let last, last > start else { continue }
+      let noted = rows[index].facts.notes.filter { $0.node != nil }.map { $0.at - rows[index].run.zero }
+      if case let stop = noted.reduce(last, max) + margin, stop < rows[index].run.end { data.rows[index].stop = stop }
     }
     return data
   }

@@ -71,6 +71,14 @@ struct SharedAxis {
     )
   }
 
+  /// Bands without words across a plot whose time runs right.
+  func drawTears(from top: Double, to bottom: Double, on canvas: inout Canvas) {
+    let axes = Axes(orientation: .right, time: time, lanes: [], positions: [])
+    for fold in time.folds {
+      FoldBand(fold: fold, axes: axes, near: top, far: bottom).draw(fill: canvas.theme.panel, words: [], on: &canvas)
+    }
+  }
+
   /// Whether a run goes on beyond the end of the axis.
   func cuts(_ row: ComparisonData.Row) -> Bool { row.end.microseconds > high }
 }

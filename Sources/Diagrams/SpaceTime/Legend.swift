@@ -150,10 +150,7 @@ enum Legend {
         })
     }
     if marks.contains(where: { $0.kind == .note }) {
-      entries.append(
-        Page.LegendEntry(words: "note", swatchWidth: 11) { canvas, point in
-          canvas.drawFlag(at: Point(point.x + 4, point.y), paper: theme.paper, Tag(.legend))
-        })
+      entries.append(.flag(theme))
     }
     let spared = panels.flatMap(\.sparedSigns)
     if marks.contains(where: { $0.kind == .sync }) || spared.contains(where: { $0.kind == .sync }) {
@@ -392,5 +389,14 @@ extension Page.LegendEntry {
   /// The same with the number of such signs that are left out with their messages.
   func counting(spared: Int) -> Self {
     Self(words: spared == 0 ? words : "\(words) (\(spared) more not drawn)", swatchWidth: swatchWidth, draw: draw)
+  }
+}
+
+extension Page.LegendEntry {
+  /// For the notes of an author.
+  static func flag(_ theme: Theme) -> Self {
+    Self(words: "note", swatchWidth: 11) { canvas, point in
+      canvas.drawFlag(at: Point(point.x + 4, point.y), paper: theme.paper, Tag(.legend))
+    }
   }
 }

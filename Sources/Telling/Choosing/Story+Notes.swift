@@ -1,5 +1,5 @@
 import Facts
-import Timelines
+package import Timelines
 
 // What the author has written into the run does not compete with what is found in it.
 
@@ -18,6 +18,14 @@ extension Story {
 }
 
 extension RunFacts {
+  /// The first notes of the author, each with its distance from `zero`, and how many more there are: for a sheet of several runs.
+  package func notes(since zero: Instant) -> [String] {
+    let words = Wording(self)
+    let more = notes.dropFirst(AuthorsNote.mostTold)
+    return notes.prefix(AuthorsNote.mostTold).map { NoteListed(note: $0).told(in: words, since: zero) }
+      + (more.isEmpty ? [] : [MoreNotes(notes: Array(more)).told(in: words)])
+  }
+
   /// For text, which has no lack of room: the remarks of a picture with every note of the author, and each whole.
   func withWholeNotes(_ callouts: [Callout]) -> [Callout] {
     guard !notes.isEmpty else { return callouts }

@@ -35,7 +35,16 @@ struct MoreNotes: Remark, Description {
 struct NoteListed: Description {
   let note: AuthorsNote
 
-  func told(in words: Wording) -> String {
-    "\(note.heading(in: words)) at \(words.instant(note.at)): “\(words.text(note.text).tamed(to: 400))”"
+  func told(in words: Wording) -> String { told(in: words, when: " at \(words.instant(note.at))") }
+
+  /// "Note on A, 40 ms after zero: …", on an axis whose zero is not that of the run.
+  func told(in words: Wording, since zero: Instant) -> String {
+    if zero == note.at { return told(in: words, when: " at zero") }
+    if zero == .zero { return told(in: words, when: " at \(note.at)") }
+    return told(in: words, when: note.at < zero ? ", \(zero - note.at) before zero" : ", \(note.at - zero) after zero")
+  }
+
+  private func told(in words: Wording, when: String) -> String {
+    "\(note.heading(in: words))\(when): “\(words.text(note.text).tamed(to: 400))”"
   }
 }
