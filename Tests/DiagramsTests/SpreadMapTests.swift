@@ -34,6 +34,21 @@ struct SpreadMapTests {
 
   private func words(_ scene: Scene) -> String { texts(scene).map(\.words).joined(separator: " ") }
 
+  @Test(arguments: [("ring", 4...9, 2), ("grid", 0...3, 4), ("grid", 5...5, 4), ("grid", 0...7, 4)])
+  func `the links that a cut stops have a bar, and no others`(shape: String, side: ClosedRange<Int>, bars: Int) throws {
+    let text = """
+      protocol: gossip
+      nodes: [\((0..<16).map { "n\($0)" }.joined(separator: ", "))]
+      duration: 4s
+      settings: {strategy: push-pull, topology: \(shape)}
+      events: [{at: 0ms, partition: [[\(side.map { "n\($0)" }.joined(separator: ", "))], [others]]}, {at: 1s, heal: all}]
+      """
+    let facts = RunFacts(of: try Scenario(reading: text, file: "s.yaml", name: "s").run(seed: 3), in: library)
+    let scene = try Figure.named("spread").scene(facts, FigureOptions(), FixedTextMeasurer())
+    #expect(scene.items.count { $0.tag.kind == .decoration && $0.tag.style == "cut" } == bars)
+    #expect(words(scene).contains("link cut for a time") && scene.lintFailures.isEmpty)
+  }
+
   @Test(arguments: ["grid", "ring", "small-world", "edges"], 0..<8 as Range<UInt64>)
   func `a disc has its round, and an arrow comes from its teller`(shape: String, seed: UInt64) throws {
     let count = 5 + 5 * Int(seed)

@@ -34,6 +34,17 @@ extension [Point] {
     }
   }
 
+  /// The middle of the line, and a unit step along it there; nil where it has no length.
+  var halfway: (point: Point, direction: Point)? {
+    var rest = zip(self, dropFirst()).reduce(0) { $0 + ($1.1 - $1.0).length } / 2
+    for (from, to) in zip(self, dropFirst()) where from != to {
+      let length = (to - from).length
+      if rest <= length { return (from.toward(to, by: rest / length), (to - from) * (1 / length)) }
+      rest -= length
+    }
+    return nil
+  }
+
   /// The line without what lies within `distance` of its first point; empty when that is all of it.
   func leaving(_ distance: Double) -> [Point] {
     guard let start = first, let next = firstIndex(where: { ($0 - start).length > distance }) else { return [] }

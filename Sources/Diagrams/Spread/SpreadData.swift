@@ -82,7 +82,7 @@ struct SpreadData {
     self.hearers = hearers
     misled = allMisled.filter { isShown[Int($0.node.index)] && axis.place($0.at) <= axis.high }
     let lies = misled.map(\.lie) + hearers.compactMap(\.message).filter { timeline.message($0).lie == .version }
-    liars = Set(lies.map { timeline.message($0).source })
+    liars = Set((lies + Self.falsifications(of: spread, facts, within: axis)).map { timeline.message($0).source })
     misnumbered = max(0, falsified.count - hearers.count(where: \.isMisled) - spread.traffic.updates)
     let others = misled.map { one in
       let rival = facts.spreads.first { $0.what == one.version }
@@ -253,4 +253,19 @@ struct SpreadData {
 
   /// How late something was heard: 0 at ``firstPlace``, 1 at ``lastPlace``.
   func lateness(_ time: Instant) -> Double { (axis.place(time) - firstPlace) / (lastPlace - firstPlace) }
+}
+
+extension SpreadData {
+  /// Those too that mislead nobody, since they are told to nodes that know better; none where they might be about another item.
+  /// O(events).
+  fileprivate static func falsifications(of spread: Spread, _ facts: RunFacts, within axis: SpreadAxis) -> [MessageID] {
+    guard !facts.liars.isEmpty, facts.spreads.allSatisfy({ facts.original(of: $0).what == spread.what }) else {
+      return []
+    }
+    return facts.timeline.events.filter { event in
+      guard event.kind == .send, axis.place(event.time) <= axis.high else { return false }
+      let message = facts.message(event.message)
+      return message.messageClass == .gossip && [.equivocate, .corrupt, .version].contains(message.lie)
+    }.map(\.message)
+  }
 }

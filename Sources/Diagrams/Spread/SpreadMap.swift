@@ -17,6 +17,8 @@ struct SpreadMap {
   /// From the edge of the teller's disc to that of the hearer's. All places are those of the layout.
   private var tellings: [(hearer: SpreadData.Hearer, way: [Point])] = []
   private var idleLinks: [[Point]] = []
+  /// The ways of those links, idle or not, that a cut stops for some of the time that is shown.
+  private var cutLinks: [[Point]] = []
   private var names: NamesBeside?
   /// What has no room, to follow "Not drawn:".
   private(set) var leftOut: [String] = []
@@ -70,7 +72,7 @@ struct SpreadMap {
   private mutating func route() {
     let discs = discs(movedBy: Point(0, 0))
     var idle = Set(ground.links)
-    let chords = chords()
+    let (chords, isCut) = (chords(), data.cutOfLinks)
     for hearer in data.told {
       guard let teller = hearer.message.map({ Int(data.timeline.message($0).source.index) }), teller < discs.count
       else { continue }
@@ -82,6 +84,7 @@ struct SpreadMap {
       }
       guard let seen = cuts.first(where: { $0.count > 1 }) else { continue }
       idle.remove(Ground.Link(teller, node))
+      if isCut(Ground.Link(teller, node)) { cutLinks.append(seen) }
       tellings.append((hearer, seen))
     }
     if !ground.hasAllLinks { leftOut.append("any link that carried no message") }
@@ -96,6 +99,7 @@ struct SpreadMap {
     }
     let taken = chords.sorted { $0.key < $1.key }.map(\.value)
     idleLinks = idle.sorted().map { layout.way(from: $0.first, to: $0.second, size: size, beside: taken) }
+    cutLinks += zip(idle.sorted(), idleLinks).filter { isCut($0.0) }.map(\.1)
   }
 
   /// By hearer, the ways of the first tellings that take a shortcut, each laid twice beside all others; none where they are too many.
@@ -163,6 +167,7 @@ struct SpreadMap {
       if isShortcut(hearer) { drawBridge(under: way, movedBy: offset, on: &canvas) }
       drawArrow(way.map { $0 + offset }, to: hearer, on: &canvas)
     }
+    for way in cutLinks { drawBar(across: way.map { $0 + offset }, on: &canvas) }
     for disc in discs { disc.draw(on: &canvas) }
     names?.draw(movedBy: offset, on: &canvas)
     drawDial(movedBy: offset, on: &canvas)
@@ -200,6 +205,14 @@ struct SpreadMap {
     let inside = way.filter { ($0 - middle).length < inner - size - 8 }.map { $0 + offset }
     guard inside.count > 1 else { return }
     canvas.stroke(.polyline(inside), canvas.theme.paper, width: lineWidth + 5, Tag(.halo), in: .message)
+  }
+
+  private func drawBar(across way: [Point], on canvas: inout Canvas) {
+    guard let (middle, direction) = way.halfway else { return }
+    let arm = Point(-direction.y, direction.x) * min(7, layout.pitch * 0.3)
+    canvas.stroke(
+      .line(middle - arm, middle + arm), canvas.theme.fail, width: 1.3 * lineWidth, Tag(.decoration, style: "cut"),
+      in: .mark)
   }
 
   private static func grey(_ theme: Theme) -> Color { theme.rule.opacity(0.42) }
@@ -244,6 +257,14 @@ struct SpreadMap {
           .line($0 - Point(7, 0), $0 + Point(7, 0))
         })
     }
+    if !cutLinks.isEmpty {
+      entries.append(
+        Page.LegendEntry(words: "link cut for a time", swatchWidth: 14) { canvas, point in
+          canvas.stroke(.line(point, point + Point(14, 0)), Self.grey(theme), width: 1, Tag(.legend), in: .lane)
+          canvas.stroke(
+            .line(point + Point(7, -7), point + Point(7, 7)), theme.fail, width: 2.3, Tag(.legend), in: .mark)
+        })
+    }
     if data.unreached.contains(where: { !data.crashed.contains($0) }) {
       entries.append(SpreadLegend.entry(data.wordsForUnreached, theme.rule, isDashed: true) { .circle($0, radius: 6) })
     }
@@ -252,6 +273,25 @@ struct SpreadMap {
 }
 
 extension SpreadData {
+  /// Whether a cut parts the ends of a link, one way or both, at some time between the start of the news and the end of the axis.
+  fileprivate var cutOfLinks: (Ground.Link) -> Bool {
+    let cuts = seen.cuts.filter { axis.place($0.stretch.from) < axis.high && $0.stretch.to > spread.stretch.from }
+    let sides = cuts.map { cut in
+      (
+        isOneWay: cut.oneWay,
+        of: Dictionary(cut.sides.enumerated().flatMap { side, nodes in nodes.map { (Int($0.index), side) } }) {
+          first, _ in first
+        }
+      )
+    }
+    return { link in
+      sides.contains { cut in
+        guard let one = cut.of[link.first], let other = cut.of[link.second] else { return false }
+        return one != other && (!cut.isOneWay || min(one, other) == 0)
+      }
+    }
+  }
+
   /// What numbers of times count, so that none has more than three digits; in microseconds.
   var numberUnit: (word: String, length: Double) {
     let units: [(word: String, length: Double)] = [("µs", 1), ("ms", 1e3), ("s", 1e6), ("min", 6e7), ("h", 3.6e9)]
