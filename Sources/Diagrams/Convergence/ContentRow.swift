@@ -95,6 +95,17 @@ struct ContentRow {
     return held.first { one in one > 0 && 2 * held.count { $0 == one } > held.count }
   }
 
+  /// Whether four values are ever held at once beside the one that prevails next: one tint would not do for all of them.
+  var hasManyRivals: Bool {
+    let instants = changes.values.joined().map(\.at)
+    return apart.contains { difference in
+      let outcome = prevailing(at: difference.to) ?? 0
+      return instants.filter(difference.covers).contains { instant in
+        Set(keepers.map { original(of: contents(of: $0, at: instant)) }).subtracting([0, outcome]).count > 3
+      }
+    }
+  }
+
   /// The changes that clients make at a replica, as far as they are drawn.
   func writes(of node: NodeID, in story: DrawnRun) -> [KeyHistory.Change] {
     changes[Int(node.index)]?.filter { $0.cause != .heard && story.contains($0.at) } ?? []

@@ -54,7 +54,9 @@ struct ContentRows {
     private(set) var hasPrimes = false
     /// Values that have no room for any words.
     var unlabelled = 0
-    /// The same of writes above bars and in bands.
+    /// The words of those that are named nowhere in their block.
+    var unnamedValues: [String] = []
+    /// Writes above bars and in bands that have no room for words.
     var unnamedWrites = 0
 
     mutating func note(_ look: ContentLook, in tint: Color) {

@@ -103,10 +103,14 @@ enum ConvergenceLegend {
         })
     }
     let notes = [
-      (drawn.hasPrimes, "a prime (′): the same value, from different writes"),
+      (drawn.hasPrimes, "a prime (′): the same value, with another history"),
       (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
       // A few narrow cells are seen for what they are.
       (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),
+      (
+        drawn.unlabelled <= mostUnremarked && (1...2).contains(drawn.unnamedValues.count),
+        "held too briefly for words: " + drawn.unnamedValues.map { $0.tamed(to: 24) }.joined(separator: ", ")
+      ),
       (drawn.unnamedWrites > 0, "no room to name \(Wording.count(drawn.unnamedWrites, "write"))"),
       (drawn.lacksTints, "grey: more values at once than there are tints"),
     ]

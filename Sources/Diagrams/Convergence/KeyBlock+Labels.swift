@@ -49,7 +49,19 @@ extension KeyBlock {
         drawn.unlabelled += 1
       }
     }
+    drawn.unnamedValues += unnamed(among: areas.map { $0[0].holding }, beside: labels + requests)
     return labels
+  }
+
+  /// The values of which nothing else tells: no label, no write that is drawn, nor what is held at the end.
+  private func unnamed(among holdings: [Holding], beside labels: [Label]) -> [String] {
+    let known = order.flatMap { row.writes(of: $0, in: story).map(\.contents) + [row.contents(of: $0, at: story.to)] }
+    let told = Set(known.map { Holding.value(row.original(of: $0)) } + labels.map(\.holding))
+    let numbers = Set(
+      holdings.compactMap { if case .value(let number) = $0, !told.contains($0) { number } else { nil } })
+    // Siblings are made of values that are named.
+    return numbers.sorted().map(row.value).filter { !$0.words.isEmpty && !$0.hasSiblings && $0.items == nil }.map(
+      \.words)
   }
 
   private func has(_ cell: Cell, oneOf labels: [Label]) -> Bool {

@@ -162,7 +162,9 @@ struct KeyBlocks {
       }
       && story.seen.lastingFalls.isEmpty
       && story.seen.lostWrites.isEmpty
-    return .init(hasBars: hasBars, hasFlags: hasBars && haveOwnStrips, tintsOutcomes: hasBars && haveOutcomes)
+    return .init(
+      hasBars: hasBars, hasFlags: hasBars && haveOwnStrips,
+      tintsOutcomes: hasBars && haveOutcomes && !rows.contains(where: \.hasManyRivals))
   }
 
   /// The copies and stand-ins of a block, from top to bottom.
@@ -339,9 +341,9 @@ struct KeyBlocks {
   /// Neighbours that hold the same at the end.
   private func lasts(in row: ContentRow) -> [(lanes: Range<Int>, contents: Int)] {
     let held = order(in: row).map { row.contents(of: $0, at: story.to) }
-    // Clocks matter only where nothing else differs.
+    // Clocks matter only where they differ, and nothing else does.
     let values = held.map(row.original)
-    return (Set(values).count > 1 ? values : held).enumerated().reduce(into: []) { runs, lane in
+    return (Set(values).count == 1 && Set(held).count > 1 ? held : values).enumerated().reduce(into: []) { runs, lane in
       let contents = lane.element
       let first = runs.last?.contents == contents ? runs.removeLast().lanes.lowerBound : lane.offset
       runs.append((first..<lane.offset + 1, contents))

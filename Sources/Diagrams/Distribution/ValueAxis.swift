@@ -40,6 +40,8 @@ struct ValueAxis {
   static let mostRatio = 5.0
   static let mostTail = 12.0
   private static let zeroRoom = 24.0
+  /// Of a sign in the number of a tick, on average and in pixels.
+  private static let digitWidth = 6.4
 
   init(_ data: DistributionData, start: Double, end: Double, leastBar: Double = 4, tickGap: Double = 66) {
     unit = data.unit
@@ -166,7 +168,9 @@ struct ValueAxis {
     }
     let choices = [ticks([1, 2, 5], every: 1), ticks([1, 3], every: 1)] + (1...18).map { ticks([1], every: $0) }
     let fitting = choices.first { ticks in
-      zip(ticks, ticks.dropFirst()).allSatisfy { $1.along - $0.along >= tickGap * 0.8 }
+      zip(ticks, ticks.dropFirst()).allSatisfy {
+        $1.along - $0.along >= max(tickGap * 0.8, Self.digitWidth * Double($0.words.count + $1.words.count) / 2 + 6)
+      }
     }
     return (zeroEnd == nil ? [] : [(position(0), "0")]) + (fitting ?? [])
   }

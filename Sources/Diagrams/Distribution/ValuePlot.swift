@@ -183,7 +183,7 @@ struct ValuePlot {
     let hasBands = plots.contains { !$0.bandsOfConfidence.isEmpty }
     var sentences = ["Dot: median. Line: 5 % to 95 % of runs."]
     // A quantile without a band would seem to be the exact one.
-    let hasOpenTail = plots.contains { $0.tail != nil && $0.tail?.high == nil && $0.row.censored.isEmpty }
+    let hasOpenTail = plots.contains { $0.tail != nil && $0.tail?.high == nil && $0.row.values.count == $0.row.runs }
     if hasBands {
       sentences.append("Shaded: 95 % confidence\(hasOpenTail ? "; too few runs to shade the 95 % mark" : "").")
     }
