@@ -57,8 +57,8 @@ extension Wording {
       return "\(source) asks \(isNamed ? "" : leader + " ")for its \(vote.one) in \(term)"
     default:
       let type = type(of: message, limit: 20)
-      return
-        "\(possessive(message.source)) \(type.isEmpty ? "message" : type) of \(term) \(wakes ? "has waited for" : "reaches") \(leader)"
+      let what = "\(possessive(message.source)) \(type.isEmpty ? "message" : type) of \(term)"
+      return wakes ? "\(leader) finds \(what) in its queue" : "\(what) reaches \(leader)"
     }
   }
 

@@ -23,7 +23,7 @@ struct ScenarioLessonTests {
     ("kubernetes-lease", "A steps down; 4.19 s later B takes the lock: the lease has run out"),
     ("zab", "C may broadcast only once 2 of 3 have taken its history"),
     ("zab-leader-crash", "A leads, and not the higher B: its history is more recent"),
-    ("viewstamped-view-change", "A crashes; 165 ms later B begins a new view: its turn has come"),
+    ("viewstamped-view-change", "A crashes; 165 ms later B begins a new view: primaries take turns"),
     ("three-phase-commit", "TM commits only once all know that all have voted yes"),
     ("fast-paxos-collision", "A sees a collision in the fast ballot, and begins a classic one"),
     ("flexible-paxos", "A decides x; E, asked for y, adopts x from B’s promise"),

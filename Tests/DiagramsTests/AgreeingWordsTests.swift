@@ -18,7 +18,8 @@ struct AgreeingWordsTests: SpaceTimeCases {
       let run = try ownRun(seed: seed, seconds: 8, loss: 4, events)
       let strays = run.events.count { $0.kind == .drop && $0.cause == .loss }
       let subtitle = try text(.subtitle, in: scene(run))
-      let told = subtitle.firstMatch(of: /(\d+) (?:of [\d,]+ messages are|messages) lost (?:besides|on the way)/)
+      let told = subtitle.firstMatch(
+        of: /(\d+) (?:of [\d,]+ messages are|messages) lost(?: besides| on the way|, and \w+ more at a cut)/)
       #expect(told.flatMap { Int($0.1) } == strays, "seed \(seed): \(subtitle)")
     }
   }

@@ -42,7 +42,7 @@ extension Viewstamped {
     }
     best.committed = known.map(\.committed).max() ?? 0
     becomeNormal(in: view, with: best, Cause("logs of a majority"), &turn)
-    turn.recordMilestone("begins-view", "begins a new view: its turn has come")
+    turn.recordMilestone("begins-view", "begins a new view: primaries take turns")
     turn.broadcast(.startView(state))
   }
 
@@ -98,7 +98,7 @@ extension Viewstamped {
     else { return }
     becomeNormal(in: latest, with: state, Cause("has recovered"), &turn)
     let entries = state.entries.count == 1 ? "1 entry" : "\(state.entries.count) entries"
-    let log = state.entries.isEmpty ? "the log is still empty" : "\(entries) from the primary"
+    let log = state.entries.isEmpty ? "the primary has no entry yet" : "\(entries) from the primary"
     turn.recordMilestone("recovered", "recovers without a disk: \(log)")
   }
 }

@@ -47,7 +47,8 @@ extension Story {
       sentences.append(
         isDecree
           ? BallotsHeld(elections: facts.elections)
-          : ElectionsHeld(elections: facts.elections, hopeless: hopeless, unexplained: unexplained))
+          : ElectionsHeld(
+            elections: facts.elections, hopeless: hopeless, unexplained: unexplained, seconds: secondLeads))
     }
     if !facts.liars.isEmpty || !accusations.first.isEmpty {
       sentences.append(
@@ -95,4 +96,17 @@ extension Story {
 
 extension ItemsReach: Description {
   func told(in words: Wording) -> String { wordings(in: words)[0] }
+}
+
+extension Story {
+  /// Of candidates that come to lead a term which another has won; none among more elections than are told one by one.
+  fileprivate var secondLeads: [Leadership] {
+    guard facts.elections.count <= 3 else { return [] }
+    return facts.leaderships.filter { lead in
+      facts.elections.contains { election in
+        guard case .won(let winner, _) = election.outcome else { return false }
+        return election.term == lead.term && winner != lead.node && election.candidates.contains(lead.node)
+      }
+    }
+  }
 }

@@ -32,9 +32,17 @@ extension Story {
     }
     if index < elections.count {
       let rest = Array(elections[index...])
-      drafts.append(Draft(MoreElections(elections: rest), at: rest[0].start, Weight.moreElections(rest.count)))
+      drafts.append(
+        Draft(
+          MoreElections(elections: rest), at: rest[0].start, node: opener(of: rest[0]), Weight.moreElections(rest.count)
+        ))
     }
     return drafts
+  }
+
+  /// Who stands first, so that a remark on this election and those after it has a lane; nil where that node is left out.
+  private func opener(of election: Election) -> NodeID? {
+    election.candidacies.first.flatMap { $0.start == election.start && isShown($0.node) ? $0.node : nil }
   }
 
   /// Elections in a row without a winner.
@@ -53,7 +61,9 @@ extension Story {
     let opening = remarks(on: first, after: previous, decay: 0)
     let rest = Array(run.dropFirst())
     if rest.count == 1 { return opening + remarks(on: rest[0], after: first, decay: 4) }
-    return opening + [Draft(MoreAttempts(elections: rest), at: rest[0].start, Weight.moreAttempts)]
+    return opening + [
+      Draft(MoreAttempts(elections: rest), at: rest[0].start, node: opener(of: rest[0]), Weight.moreAttempts)
+    ]
   }
 
   private func remark(onCutOff node: NodeID, _ run: [Election], _ division: Division) -> Draft {
@@ -228,9 +238,14 @@ extension Story {
   /// it differs from the time without a leader at all: it is the number that the strip of a picture has.
   private func standstill(endedBy victory: Victory) -> Vacancy? {
     guard hasFewIncidents, victory.gap == nil ? needsExplaining : victory.cause == nil,
-      let standstill = facts.unwritable.first(where: { $0.to == victory.at && !$0.isStartUp && !$0.isOpen })
+      let standstill = facts.unwritable.first(where: { $0.covers(victory.at) && !$0.isStartUp && !$0.isOpen })
     else { return nil }
     let gap = victory.gap?.length ?? .zero
+    // A leader may have to bring its followers up to date first.
+    if standstill.to > victory.at {
+      let isSoon = (standstill.to - victory.at) * 4 < standstill.length && victory.gap != nil
+      return isSoon && victory.at - standstill.from > gap * 2 ? Vacancy(standstill, isOfWrites: true) : nil
+    }
     return standstill.length > gap * (needsExplaining ? 1 : 2) ? Vacancy(standstill, isOfWrites: true) : nil
   }
 }

@@ -126,10 +126,15 @@ extension Story {
   /// The one time without a majority, where a follower that falls is one too many. Several such times have a remark of their own.
   private func onlyLapse(begunBy outage: Outage) -> Standstill? {
     guard outage.ledTerm == nil, !outage.stretch.isFromStart, !facts.isImported, facts.shown == nil,
-      facts.dialect.strip?.asks == .writer, facts.cuts.isEmpty, facts.unwritable.count(where: { !$0.isStartUp }) == 1,
-      facts.outages.count(where: { $0.stretch.from == outage.stretch.from }) == 1
+      facts.faults.count(where: { $0.from == outage.stretch.from }) == 1,
+      let lapse = facts.lapsesOfMajority.first(where: { $0.stretch.from == outage.stretch.from && !$0.stretch.isOpen })
     else { return nil }
-    return facts.lapsesOfMajority.first { $0.stretch.from == outage.stretch.from && !$0.stretch.isOpen }
+    // Where nobody votes, no other remark tells of such times.
+    if isAboutIncidents, facts.supermajority == nil, let weakness = facts.anyWeakness {
+      return weakness.stretches.contains { ($0.from, $0.to) == (lapse.stretch.from, lapse.stretch.to) } ? lapse : nil
+    }
+    let isOnly = facts.cuts.isEmpty && facts.unwritable.count { !$0.isStartUp } == 1
+    return facts.dialect.strip?.asks == .writer && isOnly ? lapse : nil
   }
 
   /// The first four, with that of which the headline speaks among them.

@@ -51,12 +51,19 @@ extension Story {
     return Set(routine.dropFirst(keepsOne ? 1 : 0).map(\.request.number))
   }
 
-  /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or only counts elections: then
-  /// for how long writes stop in all.
+  /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or only counts elections, or
+  /// blames a fault that comes when they have long stopped: then for how long writes stop in all.
   func orCostOfAll(_ headline: any Headline) -> any Headline {
     guard isAboutIncidents, majority.isKnown, words.dialect.capabilities.hasVotes else { return headline }
     let all = facts.unwritable.filter { !$0.isStartUp }
     let caused = all.filter { $0.from >= firstFault }
+    let lapse = (headline as? MajorityLost).flatMap { $0.standstill.outages.isEmpty ? nil : $0.standstill.stretch }
+    let blamed = (headline as? LeaderFalls)?.fall.outage.stretch ?? lapse
+    if let blamed,
+      caused.contains(where: { !$0.isOpen && $0.covers(blamed.from) && $0.isWellUnderWay(at: blamed.from) })
+    {
+      return timeWithoutWrites(all, facts.triggers(of: all))
+    }
     let own = successor(in: headline).flatMap { next in caused.last { $0.from <= next.stretch.from } }
     // A deposition is the rarer lesson, and counts thrice.
     let deposition = Self.deposed(in: headline).flatMap { old in caused.last { $0.from <= old.stretch.to } }
@@ -180,4 +187,9 @@ extension Story {
     default: nil
     }
   }
+}
+
+extension Stretch {
+  /// Whether more than a twelfth of it lies before an instant.
+  func isWellUnderWay(at instant: Instant) -> Bool { (instant - from) * 12 > length }
 }

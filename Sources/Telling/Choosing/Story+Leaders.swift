@@ -79,6 +79,10 @@ extension Story {
   func overlapRemarks() -> [Draft] {
     var told = Array(facts.overlaps.prefix(2))
     if let most = mostLeaders, !told.contains(most) { told[told.count - 1] = most }
+    // Where there is room for one alone, it is not to be a moment beside a long time.
+    if told.count == 2, told[1].leaders.count == 2, told[1].stretch.length > told[0].stretch.length * 2 {
+      told.reverse()
+    }
     return told.enumerated().compactMap { index, overlap in
       guard let new = overlap.leaders.last, Set(overlap.terms).count > 1 else { return nil }
       return Draft(

@@ -39,6 +39,12 @@ extension Story {
     }
     if let gap {
       let fall = episodes.falls.first { $0.outage.stretch.from == gap.from && $0.next != nil }
+      // The fall of one that has long lost its majority is not why another takes over.
+      if isAboutIncidents, fall != nil, let weakness = facts.anyWeakness,
+        weakness.stretches.contains(where: { $0.covers(gap.from) && $0.isWellUnderWay(at: gap.from) })
+      {
+        return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
+      }
       if let awaited = officeAwaitsReturn(in: gap) { return awaited }
       if gaps.count == 1, let deposed = deposedFromBehindCut() { return deposed }
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }

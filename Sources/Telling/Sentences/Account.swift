@@ -89,6 +89,8 @@ struct ElectionsHeld: Description {
   var hopeless: [Election] = []
   /// Leads that were won in elections of which no log tells.
   var unexplained: [Leadership] = []
+  /// Leads in a term that another node has won, which breaks a rule.
+  var seconds: [Leadership] = []
 
   func told(in words: Wording) -> String {
     guard !unexplained.isEmpty else { return outcomes(in: words) }
@@ -112,8 +114,11 @@ struct ElectionsHeld: Description {
       return "Of \(count), \(Wording.join(parts))"
     }
     let parts = elections.map { election in
-      switch election.outcome {
-      case .won(let winner, _): "\(words.term(election.term)) is won by \(words.name(winner))"
+      let others = Set(seconds.filter { $0.term == election.term }.map(\.node)).sorted()
+      return switch election.outcome {
+      case .won(let winner, _):
+        "\(words.term(election.term)) is won by \(words.name(winner))"
+          + (others.isEmpty ? "" : " and by \(words.list(others))")
       case .split where !hopeless.contains(where: { $0.term == election.term }):
         "\(words.term(election.term)) is split between \(words.list(election.rivals.map(\.node)))"
       case .split, .failed:

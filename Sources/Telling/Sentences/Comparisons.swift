@@ -136,7 +136,9 @@ struct EndsUnfinished: TableSentence {
     let words = MeasureWords(number.measure, isCensored: true)
     let open = number.labels.indices.filter { unfinished.values[$0] == 1 && number.values[$0] != nil }
     let longest = "\(open.count == 1 ? "ends in its" : "end in their") longest time with replicas apart"
-    let (all, ending) = (number.labels.count, areOthersApart ? longest : words.missing(in: open.count))
+    let apart = areOthersApart ? longest : "\(open.count == 1 ? "ends" : "end") with replicas apart"
+    let isOfReplicas = areOthersApart || MeasureWords.ofReplicas.contains(number.measure.name)
+    let (all, ending) = (number.labels.count, isOfReplicas ? apart : words.missing(in: open.count))
     // This cannot be counted: other runs may end in a short time without one.
     let plain = leader.map { "\(open.count == 1 ? "ends" : "end") without \($0)" } ?? ending
     if open.count == all { return ["\(all == 2 ? "Both" : "All \(Wording.word(all))") runs \(plain)"] }

@@ -220,7 +220,7 @@ struct Wins: RemarkOnMessage {
         price(of: gap, words) + words.doubt(within: gap.ends))
     }
     if let standstill {
-      return say(opening, "\(name) \(words.lead.one)\(words.era("", victory.term))", Self.price(of: standstill))
+      return say(opening, "\(name) \(words.lead.one)\(words.era("", victory.term))", price(of: standstill))
     }
     let ending = victory.lateVoter.map { ", before \(words.possessive($0)) \(words.vote.one) lands." } ?? "."
     // A time of day is long, and stands beside the remark or on the axis.
@@ -244,12 +244,14 @@ struct Wins: RemarkOnMessage {
       let isSilence = fall.outage.kind == .crash && fall.outage.provenance != .logged
       if isSilence { return ", \(Wording.length(of: gap)) after \(words.name(fall.outage.node)) fell silent." }
       return ", \(Wording.length(of: gap)) after \(words.possessive(fall.outage.node)) \(fall.outage.kind.rawValue)."
-    case nil: return standstill.map(Self.price) ?? ", after \(without)."
+    case nil: return standstill.map(price) ?? ", after \(without)."
     }
   }
 
-  private static func price(of standstill: Vacancy) -> String {
-    ", after \(Wording.length(of: standstill.stretch)) without writes."
+  private func price(of standstill: Vacancy) -> String {
+    let length = Wording.length(of: standstill.stretch)
+    return standstill.stretch.to > victory.at
+      ? ". Writes resume after a stop of \(length)." : ", after \(length) without writes."
   }
 }
 

@@ -30,7 +30,7 @@ struct TakesStep: Headline, Remark {
     return say("", deed, likewise(words) + rest + ".")
   }
 
-  /// ", as does B", ", as do five more by 696 ms".
+  /// ", as does B", ", as do five more within 12 ms".
   private func likewise(_ words: Wording) -> String {
     let others = alike.map(\.node).sorted()
     if others.isEmpty { return "" }
@@ -38,7 +38,7 @@ struct TakesStep: Headline, Remark {
     let last = alike.map(\.at).max() ?? milestone.at
     let verb = words.text(milestone.text).hasPrefix("is ") ? (one: "is", many: "are") : (one: "does", many: "do")
     return ", as \(others.count == 1 ? verb.one : verb.many) \(who)"
-      + (last > milestone.at ? " by \(words.exactInstant(last))" : "")
+      + (last > milestone.at ? " within \(last - milestone.at)" : "")
   }
 }
 

@@ -75,10 +75,14 @@ struct Troubles: Sentence {
   /// The other lost ones, which the legend of a picture calls so.
   private var strays: Int { messages.lostInAll - messages.lost(to: .refused) - doomed }
 
-  /// "lost"; beside those that faults stop, "lost besides" after words on these faults, and else "lost on the way".
+  /// "lost"; beside those that faults stop, "lost besides" after words on these faults, and else "lost, and 83 more at a cut" or "lost on
+  /// the way".
   private var fateOfStrays: String {
-    "lost" + (messages.lost(to: .byzantine) > 0 ? " or withheld" : "")
-      + (doomed == 0 ? "" : isOnTheWay ? " on the way" : " besides")
+    let lost = "lost" + (messages.lost(to: .byzantine) > 0 ? " or withheld" : "")
+    guard doomed > 0 else { return lost }
+    guard isOnTheWay else { return lost + " besides" }
+    let stopped = messages.lost(to: .partition)
+    return lost + (stopped > 0 ? ", and \(Wording.word(stopped)) more at a cut" : " on the way")
   }
 
   /// Whether nothing was done to nodes or the network but to single messages.

@@ -208,15 +208,16 @@ struct MeasureWords: Sendable {
     "time-to-suspect": "a crash noticed sooner", "deepest-reorganisation": "fewer blocks undone at once",
   ]
 
+  /// The measures that are cut short where a run ends in its longest time with replicas apart.
+  static let ofReplicas = ["time-apart", "bytes-sent", "hashes-compared"]
+
   /// What is said of runs in which the end cuts a measure short.
   private static let endings = [
     "downtime": "end in a downtime", "time-without-writes": "end unable to commit",
     "time-without-leader": "end in the longest time without a leader",
-    "longest-without-leader": "end in the longest time without a leader",
-    "time-apart": "end with replicas apart", "bytes-sent": "end with replicas apart",
-    "hashes-compared": "end with replicas apart", "longest-stall": "end in the longest stall",
+    "longest-without-leader": "end in the longest time without a leader", "longest-stall": "end in the longest stall",
     "longest-without-service": "end without service", "time-to-all": "end before all have heard",
-  ]
+  ].merging(ofReplicas.map { ($0, "end in the longest time with replicas apart") }) { $1 }
 
   /// Of `count` runs without a value: those that end too soon, and apart from them those that have nothing to be measured.
   static func absences(_ count: Int, in statistics: Statistics, of measure: Measure) -> [(runs: Int, why: String)] {
