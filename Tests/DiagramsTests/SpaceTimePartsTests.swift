@@ -38,7 +38,7 @@ struct SpaceTimePartsTests: SpaceTimeCases {
   }
 
   @Test(arguments: [false, true])
-  func `more than thirty votes and requests make a table, of the first eight candidacies`(hasVote: Bool) throws {
+  func `more than thirty votes and requests make a table, of the first whole elections`(hasVote: Bool) throws {
     var run = raft(nodes: 4, until: 700)
     stand(0, term: 1, at: 100, in: &run)
     if hasVote { answer(.no, from: 1, at: 101, in: &run) }
@@ -47,8 +47,8 @@ struct SpaceTimePartsTests: SpaceTimeCases {
       if term < 6 { stand(1, term: term, at: Int64(100 * term + 10), in: &run) }
     }
     let overview = Overview(try story(run), FigureOptions(), Canvas(theme: .light, measurer: FixedTextMeasurer()))
-    // The requests of the rival of the eighth are not among its own.
-    #expect(VoteMatrix(of: overview, enlarged: [])?.messages == (hasVote ? Set(0..<25) : nil))
+    // The eighth candidacy would stand there without its rival.
+    #expect(VoteMatrix(of: overview, enlarged: [])?.messages == (hasVote ? Set(0..<22) : nil))
   }
 
   @Test(arguments: [(6, [1, 2, 3, 4, 5]), (7, [1, 2])])

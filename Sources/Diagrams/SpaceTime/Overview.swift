@@ -51,16 +51,18 @@ struct Overview {
   /// The five that matter most, one more for a second and a third takeover, and all that the author wrote. What the strip shows is not said again, nor are the start and the prelude told.
   /// Where a remark counts the faults that others have not told, all stay.
   private static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
-    guard story.facts.outages.count <= 4, story.facts.notes.isEmpty, !story.isChronicle else { return callouts }
+    guard story.facts.outages.count <= 4, !story.isChronicle else { return callouts }
     let prelude = story.endOfPrelude
     let ranked = callouts.indices.filter { index in
-      !callouts[index].tellsVacancy
+      !callouts[index].tellsVacancy && !callouts[index].isAuthors
         && (callouts[index].at > story.from || story.firstFault == story.from || story.keepsEnds)
         && (prelude.map { callouts[index].at > $0 } ?? true)
     }
     .sorted { (story.weight(of: callouts[$1]), $0) < (story.weight(of: callouts[$0]), $1) }
     let takeovers = story.caption.isAboutIncidents ? story.facts.leaderships.count - 1 : 0
-    return ranked.prefix((2...3).contains(takeovers) ? 4 + takeovers : 5).sorted().map { callouts[$0] }
+    // Who annotates a run reads it closely.
+    let kept = ranked.prefix(!story.facts.notes.isEmpty ? 8 : (2...3).contains(takeovers) ? 4 + takeovers : 5)
+    return callouts.indices.filter { kept.contains($0) || callouts[$0].isAuthors }.map { callouts[$0] }
   }
 
   /// The same with its lanes in an order in which `arrows` are easily followed, unless the order was asked for.
@@ -154,7 +156,7 @@ struct Overview {
     var overview = self
     // That a winner and its rivals have asked for votes goes without saying where these are not enlarged.
     func isImplied(_ callout: Callout) -> Bool {
-      !passage.window.contains(callout.at) && story.facts.notes.isEmpty && !callout.tellsLoss
+      !passage.window.contains(callout.at) && !callout.isAuthors && !callout.tellsLoss
         && !story.isFault(at: callout.at)
         && story.facts.elections.contains { election in
           guard case .won(let winner, let at) = election.outcome else { return false }
@@ -169,7 +171,7 @@ struct Overview {
     overview.callouts = told.indices.filter { index in
       let at = told[index].at
       return index == told.count - 1 || told[index + 1].at != at || passage.window.contains(at)
-        || !story.facts.notes.isEmpty
+        || told[index].isAuthors || told[index + 1].isAuthors
         || !story.facts.overlaps.contains { $0.stretch.from == at }
     }.map { told[$0] }
     return overview

@@ -42,7 +42,7 @@ extension Panel {
 extension DrawnRun {
   /// The remarks that get a disc each. An author's words are not mixed with others.
   func numbered(_ callouts: [Callout]) -> [Callout] {
-    facts.notes.isEmpty ? callouts.withoutEchoes.joinedByInstant : callouts
+    callouts.withoutEchoes.joinedByInstant
   }
 }
 
@@ -56,7 +56,7 @@ extension [Callout] {
   var withoutEchoes: [Callout] {
     var reasons: Set<String> = []
     return map { callout in
-      guard let reason = callout.text.spans.last?.text, reason.hasPrefix(": "), reason.count > 16,
+      guard !callout.isAuthors, let reason = callout.text.spans.last?.text, reason.hasPrefix(": "), reason.count > 16,
         !reasons.insert(reason).inserted
       else { return callout }
       var callout = callout
@@ -68,7 +68,8 @@ extension [Callout] {
   /// Those of one instant as one, as far as that fills about five lines of a column: their discs would have one place.
   var joinedByInstant: [Callout] {
     reduce(into: []) { joined, callout in
-      guard let last = joined.last, last.at == callout.at, !last.tellsLoss, !callout.tellsLoss,
+      guard let last = joined.last, last.at == callout.at,
+        ![last, callout].contains(where: { $0.tellsLoss || $0.isAuthors }),
         last.text.plain.count + callout.text.plain.count
           < (last.isAtSign(of: callout) ? 200 : count > 3 ? 100 : 160)
       else { return joined.append(callout) }

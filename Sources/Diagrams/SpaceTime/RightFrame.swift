@@ -30,7 +30,9 @@ struct RightFrame {
     self.gap = gap
     let length = width - Metrics.rightEnd - start
     let arrows = folding?.arrows ?? []
-    var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, $0.end] }).filter { from <= $0 && $0 <= to }
+    /// A line to a paused node ends where it arrives, long before it is taken.
+    func end(_ arrow: Arrow) -> Instant { story.findsPaused(arrow) ? arrow.landing : arrow.end }
+    var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, end($0), $0.end] }).filter { from <= $0 && $0 <= to }
     if story.showsChains { drawn += story.told.map(\.at) }
     if story.showsGist {
       // Before a tear there is room for the word in a leader's ribbon, for those on a commit, for the disc of a remark, and round a
@@ -49,15 +51,15 @@ struct RightFrame {
     }
     let (first, last) = (drawn.min() ?? to, drawn.max() ?? from)
     let undrawn = (folding?.undrawn ?? []).filter { $0.start < last && $0.end > first }
-    let anchors = (drawn + undrawn.flatMap { [$0.start, $0.end] }.filter { first < $0 && $0 < last }).sorted()
+    let anchors = (drawn + undrawn.flatMap { [$0.start, end($0), $0.end] }.filter { first < $0 && $0 < last }).sorted()
     // In a gist, and at the edge of any plot, a tear for so short a pause would disturb more than the pause.
-    let breaths = zip(anchors, anchors.dropFirst()).filter { begin, end in
+    let breaths = zip(anchors, anchors.dropFirst()).filter { one, next in
       story.showsKeyMessages
-        ? end - begin < story.typicalLatency * 2 : (begin == from || end == to) && end - begin <= story.typicalLatency
+        ? next - one < story.typicalLatency * 2 : (one == from || next == to) && next - one <= story.typicalLatency
     }
     let plan = TimeMap.Plan(
       from: from, to: to, anchors: anchors,
-      flights: (arrows + undrawn).map { ($0.start, story.findsPaused($0) ? $0.landing : $0.end) } + story.doubts
+      flights: (arrows + undrawn).map { ($0.start, end($0)) } + story.doubts
         + breaths.map { (from: $0, to: $1) },
       repeats: (folding?.repeats ?? []).map { ($0.from, $0.to, $0.words(atEnd: false)) },
       margin: story.showsChains ? 32 : 20,
@@ -295,12 +297,29 @@ struct RightFrame {
           .polyline([Point(places[index], y), Point(places[index], y + 11), Point(instants[index], y + reach)]),
           canvas.theme.rule, width: 1, Tag(.connector), in: .band)
       }
+      if let tie = Self.tie(from: Point(places[index], y), toCutAt: instants[index], on: canvas),
+        story.isFault(at: disc.at)
+      {
+        canvas.stroke(
+          .line(tie.start, tie.end), canvas.theme.ink, width: 1, Tag(.connector, style: "to the cut"), in: .band)
+      }
       page.drawRange(disc.first, disc.last, at: Point(places[index], y), on: &canvas)
       if flags[index] {
         canvas.drawFlag(at: Point(places[index] + 17, y), paper: canvas.theme.paper, Tag(.decoration, style: "flag"))
       }
     }
     return boxes
+  }
+
+  /// From a disc up to the block of a ``CutRow`` that begins or ends at `x` right above it; nil where there is none.
+  private static func tie(from disc: Point, toCutAt x: Double, on canvas: Canvas) -> Segment? {
+    for item in canvas.items where item.tag.kind == .strip && item.tag.style == "cut" {
+      guard case .fill(let path, _) = item.shape, let block = path.bounds, (0...34).contains(disc.y - block.maxY),
+        let end = [block.minX, block.maxX].first(where: { abs($0 - x) < 1.5 })
+      else { continue }
+      return Segment(disc, Point(end, block.maxY))
+    }
+    return nil
   }
 }
 

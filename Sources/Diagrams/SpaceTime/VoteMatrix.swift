@@ -80,6 +80,12 @@ struct VoteMatrix {
     let most = enlarged.isEmpty ? Self.mostRows : min(max(needed, Self.rowsBelowEnlargement.lowerBound), Self.mostRows)
     let way = enlarged.isEmpty ? 1 : -1
     var chosen = all.indices.sorted { (rank(all[$0]), way * $0) < (rank(all[$1]), way * $1) }.prefix(most)
+    // Some of the rivals of an election would pass for all of them.
+    let whole = chosen.filter { index in
+      all[index].wins || all.indices.allSatisfy { all[$0].term != all[index].term || chosen.contains($0) }
+        || rank(all[index]) == 0
+    }
+    if whole.count >= Self.rowsBelowEnlargement.lowerBound { chosen = whole[...] }
     guard let latest = chosen.map({ all[$0].term }).max() else { return nil }
     // A table of failures alone would seem to say that nobody is elected.
     if let victory = all.firstIndex(where: { $0.wins && $0.term >= latest }), !chosen.contains(victory) {
