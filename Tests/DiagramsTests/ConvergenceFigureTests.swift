@@ -141,15 +141,19 @@ struct ConvergenceFigureTests {
   }
 
   @Test(arguments: 5...9, 1...3)
-  func `in bars, just the value that all hold next has the second tint`(nodes: Int, seed: Int) throws {
+  func `in bars, just the value that all hold next has the second tint, and rivals have their own`(
+    nodes: Int, seed: Int
+  ) throws {
     let scene = try scene(heal("nodes=\(nodes)", "seed=\(seed)"))
     let agreed = scene.items.compactMap { item -> (from: Double, value: String)? in
       guard item.tag.style == "same", let value = item.hint, value.hasPrefix("x "), case .fill(let path, _) = item.shape
       else { return nil }
       return path.bounds.map { ($0.minX, value) }
     }
-    #expect(Set(cells(scene).map(\.tint)).count == 2 && scene.lintFailures == [])
+    #expect(scene.lintFailures == [])
     for cell in cells(scene) {
+      let beside = cells(scene).filter { $0.box.minX < cell.box.maxX && cell.box.minX < $0.box.maxX }
+      #expect(beside.allSatisfy { ($0.value == cell.value) == ($0.tint == cell.tint) })
       let next = agreed.filter { $0.from > cell.box.center.x }.min { $0.from < $1.from }
       #expect((cell.tint == Theme.light.outcomeTint) == (cell.value == next?.value))
     }

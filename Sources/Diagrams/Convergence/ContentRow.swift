@@ -95,7 +95,7 @@ struct ContentRow {
     return held.first { one in one > 0 && 2 * held.count { $0 == one } > held.count }
   }
 
-  /// Whether four values are ever held at once beside the one that prevails next: one tint would not do for all of them.
+  /// Whether four values are ever held at once beside the one that prevails next: so many have tints by value, of which there are more.
   var hasManyRivals: Bool {
     let instants = changes.values.joined().map(\.at)
     return apart.contains { difference in

@@ -40,6 +40,8 @@ struct ContentRows {
     var hasOutcomes = false
     /// Whether a difference has no end, so that its outcome is only what most hold.
     var staysApart = false
+    /// Whether a replica stays down, so that the others agree without it.
+    var hasLastingFalls = false
     var hasHints = false
     var hasDeliveries = false
     var hasMisses = false

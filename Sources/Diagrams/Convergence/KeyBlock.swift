@@ -11,6 +11,10 @@ struct KeyBlock {
     /// A place in ``ContentRow/values``.
     case value(Int)
     case absent(isDown: Bool)
+
+    /// That of its value; 0 without one.
+    var number: Int { if case .value(let number) = self { number } else { 0 } }
+    var isValue: Bool { number > 0 }
   }
 
   /// A stretch of one row in which neither what it holds changes, nor whether all hold it.
@@ -29,7 +33,7 @@ struct KeyBlock {
     let hasBars: Bool
     /// Whether writes stand above the bars, and not in them.
     let hasFlags: Bool
-    /// Whether tints tell what prevails in a difference from the rest, and not each value from the others.
+    /// Whether one tint is kept for what prevails in a difference, so that a value need not have the same in the next one.
     let tintsOutcomes: Bool
   }
 
@@ -259,23 +263,30 @@ struct KeyBlock {
 
   /// The ground of each of the `cells`.
   private func colors(of cells: [Cell], _ theme: Theme, _ drawn: inout ContentRows.Drawn) -> (Cell) -> Color {
-    let (tinted, outcomes) = (tinted, style.tintsOutcomes ? outcomes : [])
-    let tints = style.tintsOutcomes ? [:] : tints(of: cells, theme, &drawn)
+    let tint = style.tintsOutcomes ? tintByOutcome(of: cells, theme, &drawn) : tintByValue(of: cells, theme, &drawn)
+    return { $0.isApart ? tint($0) : $0.holding.isValue ? theme.panel : theme.paper }
+  }
+
+  /// In each difference, what most hold at its end has one tint, and all that gives way to it has others, each its own.
+  private func tintByOutcome(of cells: [Cell], _ theme: Theme, _ drawn: inout ContentRows.Drawn) -> (Cell) -> Color {
+    let differences = row.apart.map { difference in
+      let (along, outcome) = (places(difference), Holding.value(row.prevailing(at: difference.to) ?? 0))
+      let rivals = spans(of: cells.filter { $0.isApart && $0.holding != outcome && $0.lies(in: [along]) })
+      let tints = ContentRow.places(of: rivals, among: theme.rivalTints.count).mapValues { theme.rivalTints[$0] }
+      drawn.lacksTints = drawn.lacksTints || tints.count < rivals.count
+      return (along: along, outcome: outcome, tints: tints)
+    }
     return { cell in
-      guard case .value = cell.holding else { return cell.isApart ? theme.valueTints[0] : theme.paper }
-      guard cell.isApart else { return theme.panel }
-      if style.tintsOutcomes {
-        let isOutcome = outcomes.contains { $0.holding == cell.holding && cell.lies(in: [$0.along]) }
-        return isOutcome ? theme.outcomeTint : theme.valueTints[0]
-      }
-      return cell.lies(in: tinted) ? tints[cell.holding] ?? theme.hair : theme.panel.mixed(with: theme.askFill, by: 0.5)
+      guard let own = differences.first(where: { cell.lies(in: [$0.along]) }) else { return theme.hair }
+      return cell.holding == own.outcome ? theme.outcomeTint : own.tints[cell.holding.number] ?? theme.hair
     }
   }
 
-  /// Where each difference is, and what most hold at its end.
-  private var outcomes: [(along: ClosedRange<Double>, holding: Holding)] {
-    row.apart.map {
-      (places($0), .value(row.prevailing(at: $0.to) ?? 0))
+  private func tintByValue(of cells: [Cell], _ theme: Theme, _ drawn: inout ContentRows.Drawn) -> (Cell) -> Color {
+    let tinted = tinted
+    let tints = row.tints(of: spans(of: cells.filter { $0.holding.isValue && $0.lies(in: tinted) }), theme, &drawn)
+    return {
+      $0.lies(in: tinted) ? tints[$0.holding.number] ?? theme.hair : theme.panel.mixed(with: theme.askFill, by: 0.5)
     }
   }
 
@@ -285,13 +296,11 @@ struct KeyBlock {
     return row.apart.map(places).filter { hasLosses || $0.upperBound - $0.lowerBound >= Self.narrowestTinted }
   }
 
-  private func tints(of cells: [Cell], _ theme: Theme, _ drawn: inout ContentRows.Drawn) -> [Holding: Color] {
-    let cells = cells.filter { [tinted] in $0.lies(in: tinted) }
-    let held = Dictionary(grouping: cells) { $0.holding }.compactMap { holding, cells -> (Double, Int, Double)? in
-      guard case .value(let number) = holding else { return nil }
-      return (cells.map(\.along.lowerBound).min() ?? 0, number, cells.map(\.along.upperBound).max() ?? 0)
+  /// From where to where each thing that `cells` hold is seen; in no order.
+  private func spans(of cells: [Cell]) -> [(from: Double, number: Int, to: Double)] {
+    Dictionary(grouping: cells, by: \.holding.number).map { number, cells in
+      (cells.map(\.along.lowerBound).min() ?? 0, number, cells.map(\.along.upperBound).max() ?? 0)
     }
-    return Dictionary(uniqueKeysWithValues: row.tints(of: held, theme, &drawn).map { (.value($0), $1) })
   }
 
   private func fill(_ cell: Cell, _ color: Color, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas) {

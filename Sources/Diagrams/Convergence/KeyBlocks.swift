@@ -267,6 +267,7 @@ struct KeyBlocks {
   ) -> Double {
     var y = top.rounded(.up)
     drawn.staysApart = rows.contains { $0.apart.last?.isOpen == true }
+    drawn.hasLastingFalls = !story.seen.lastingFalls.isEmpty
     for (index, row) in rows.enumerated() {
       let (gap, order) = ((discs[index] == nil ? 16.0 : 30) + (style.hasBars && index > 0 ? 10 : 0), order(in: row))
       drawn.headings.append((y + 4)...(y + gap - 2))

@@ -17,8 +17,8 @@ extension ContentRow {
     -> [Int: Color]
   {
     let lost = Set(changes.values.joined().filter { $0.cause == .lostWrite }.map(\.contents))
-    let reds = places(of: held.filter { lost.contains($0.number) }, among: theme.lostTints.count)
-    let others = places(of: held.filter { reds[$0.number] == nil }, among: theme.valueTints.count)
+    let reds = Self.places(of: held.filter { lost.contains($0.number) }, among: theme.lostTints.count)
+    let others = Self.places(of: held.filter { reds[$0.number] == nil }, among: theme.valueTints.count)
     drawn.hasReds = drawn.hasReds || !reds.isEmpty
     drawn.lacksTints = drawn.lacksTints || reds.count + others.count < held.count
     // Beside reds, mauve gives way to violet, and peach to tan.
@@ -30,7 +30,8 @@ extension ContentRow {
     return others.mapValues { tints[$0] }.merging(reds.mapValues { theme.lostTints[$0] }) { $1 }
   }
 
-  private func places(of held: [(from: Double, number: Int, to: Double)], among count: Int) -> [Int: Int] {
+  /// By the numbers of values, places among `count` tints.
+  static func places(of held: [(from: Double, number: Int, to: Double)], among count: Int) -> [Int: Int] {
     var uses = [[(from: Double, to: Double)]](repeating: [], count: count)
     var tints: [Int: Int] = [:]
     for (from, number, to) in held.sorted(by: { ($0.from - $0.to, $0.number) < ($1.from - $1.to, $1.number) }) {
@@ -60,6 +61,9 @@ extension Theme {
 
   /// Of a value on which all agree when the difference is over.
   var outcomeTint: Color { valueTints[1] }
+
+  /// Of the values that give way to that; none is a blue, or in grey next to the ``outcomeTint``.
+  var rivalTints: [Color] { (isGrey ? [0, 2, 3, 7] : [0, 6, 3, 4]).map { valueTints[$0] } }
 
   /// Of values that are lost; none without hues, where their marks alone say so.
   var lostTints: [Color] { isGrey ? [] : [0.16, 0.32, 0.06, 0.24, 0.4].map { failFill.mixed(with: fail, by: $0) } }
