@@ -274,6 +274,9 @@ enum NaiveMeasures {
       tellsContents(run) ? run.divergences.reduce(0) { $0 + $1.to - $1.from } : nil
     },
     "unfinished": { run in run.endsInLongestStall || isUnfinished(run) ? 1 : 0 },
+    "still-leaderless": { run in
+      wantsLeader(run) && run.leading(at: run.end).isEmpty && !leaderless(in: run).isEmpty ? 1 : 0
+    },
     "still-spreading": { run in isStillSpreading(run) ? 1 : 0 },
     "at-rest": { run in run.header["quiet"].flag ? 1 : 0 },
     "aborts": { run in run.events("decide").contains { $0.text("value") == "abort" } ? 1 : 0 },
@@ -309,6 +312,10 @@ enum NaiveMeasures {
     isStore(run) || run.header["system"].text == "quorum-store" && !run.events("learn").isEmpty
   }
 
+  private static func wantsLeader(_ run: NaiveRun) -> Bool {
+    hasRoles(run) && (run.family != "paxos" || run.events("decide").isEmpty)
+  }
+
   private static func isUnfinished(_ run: NaiveRun) -> Bool {
     if tellsContents(run) {
       let lengths = run.divergences.map { $0.to - $0.from }
@@ -319,7 +326,7 @@ enum NaiveMeasures {
       }
       return run.divergences.last?.to == run.end && lengths.last == lengths.max() && !isOfDown
     }
-    guard hasRoles(run), run.family != "paxos" || run.events("decide").isEmpty else { return false }
+    guard wantsLeader(run) else { return false }
     let lengths = leaderless(in: run)
     return run.leading(at: run.end).isEmpty && !lengths.isEmpty && lengths.last == lengths.max()
   }

@@ -13,7 +13,7 @@ struct SweepTruthTests {
       }
       guard let names = lines.first, let key = names.firstIndex(of: Substring(varied)) else { return }
       for line in lines.dropFirst() {
-        let isUnfinished = zip(names, line).contains { $0 == "unfinished" && $1 == "1" }
+        let isUnfinished = zip(names, line).contains { $0 == "still-leaderless" && $1 == "1" }
         for (name, value) in zip(names, line) {
           // A time that the end cuts short is only a bound.
           let isBound = isUnfinished && name == "time-without-leader"

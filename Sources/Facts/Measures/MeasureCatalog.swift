@@ -24,7 +24,7 @@ public enum MeasureCatalog {
     },
     .timing("time-without-leader", "how long nobody led, in all, as far as the run was observed") { facts in
       facts.hasRoles ? facts.leaderless.reduce(0) { $0 + $1.length.microseconds } : nil
-    }.cutShort(by: .unfinished),
+    }.cutShort(by: .stillLeaderless),
     .timing("longest-without-leader", "the longest single time during which nobody led") { facts in
       facts.hasRoles ? facts.leaderless.map(\.length.microseconds).max() ?? 0 : nil
     }.cutShort(by: .unfinished),

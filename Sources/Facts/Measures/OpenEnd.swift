@@ -7,6 +7,8 @@ package enum OpenEnd: Sendable {
   ///
   /// A shorter one does not count: in a run with many of them, some end falls into one by chance.
   case unfinished
+  /// In any time without a leader.
+  case stillLeaderless
   /// While news may still reach a node that runs.
   case stillSpreading
   /// In the longest time in which no request of steady clients succeeds.
@@ -17,7 +19,7 @@ package enum OpenEnd: Sendable {
   case stillWithoutWrites
 
   /// Those of the measures that every run of a sweep yields.
-  static let ofSweeps: [OpenEnd] = [.unfinished, .stillSpreading, .unserved]
+  static let ofSweeps: [OpenEnd] = [.unfinished, .stillSpreading, .unserved, .stillLeaderless]
 
   /// 1 for a run that ends so, else 0: a row of a sweep has it beside what it may cut short.
   package var measure: Measure {
@@ -25,6 +27,10 @@ package enum OpenEnd: Sendable {
     case .unfinished:
       .counting("unfinished", "1 if the run ends in its longest time without a leader, or with replicas apart") {
         $0.isUnfinished ? 1 : 0
+      }
+    case .stillLeaderless:
+      .counting("still-leaderless", "1 if the run ends without a leader, and needs one") {
+        $0.wantsLeader && $0.leaderless.last?.isOpen == true ? 1 : 0
       }
     case .stillSpreading:
       .counting("still-spreading", "1 if the run ends while news may still reach a node that runs") {
@@ -56,10 +62,11 @@ extension RunFacts {
     if let gaps = groupHistory?.gaps {
       return gaps.contains { gap in gap.to == end && gaps.allSatisfy { $0.length <= gap.length } }
     }
-    // Once a single value is decided, nobody needs to lead.
-    if dialect.capabilities.has(.decree), !decided.isEmpty { return false }
-    return hasRoles && endsInLongest(leaderless)
+    return wantsLeader && endsInLongest(leaderless)
   }
+
+  /// Once a single value is decided, nobody needs to lead.
+  fileprivate var wantsLeader: Bool { hasRoles && !(dialect.capabilities.has(.decree) && !decided.isEmpty) }
 
   /// Whether, at the end, a node that runs has not heard of an item, and another one has not given up telling that. O(events).
   fileprivate var isStillSpreading: Bool {

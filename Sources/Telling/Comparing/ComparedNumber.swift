@@ -21,6 +21,9 @@ public struct ComparedNumber: Sendable {
   /// Whether logs leave one of the ``values`` so far open that their order may be another.
   package var isRough: Bool { ranges.contains { $0 != nil } }
 
+  /// From the least of its values to the greatest.
+  var spread: Int64 { (values.compactMap(\.self).max() ?? 0) - (values.compactMap(\.self).min() ?? 0) }
+
   /// Its ``words`` without the signs of bounds.
   private var digits: [String] { values.map { $0.map { compared.measure.text($0) } ?? "–" } }
 
@@ -192,6 +195,7 @@ public struct ComparedNumber: Sendable {
     // A mean over updates belongs to the experiments that print it, an abort is told as what was decided, requests by those that are done, and an early end as a bound.
     let left: Set = [
       "end", "mean-arrival-of-updates", "aborts", "unfinished", "still-spreading", "unserved", "at-rest",
+      "still-leaderless",
       "undone-requests",
     ]
     let all = (MeasureCatalog.measures + MeasureCatalog.ofComparisons).filter { !left.contains($0.name) }

@@ -126,7 +126,12 @@ public struct ComparedRuns: Sendable {
   /// the messages.
   private static func mostTelling(of numbers: [ComparedNumber]) -> ComparedNumber? {
     let stuck = numbers.first { $0.isVacancy && Set($0.isCutShort).count > 1 }
-    if let number = numbers.first(where: \.isGrave) ?? stuck ?? numbers.first(where: \.isMarked) { return number }
+    if let number = numbers.first(where: \.isGrave) ?? stuck { return number }
+    if let marked = numbers.first(where: \.isMarked) {
+      // Answers that take a few milliseconds more are no lesson beside standstills that differ by far more.
+      let vacancy = numbers.first { $0.isVacancy && $0.spread > 5 * marked.spread }
+      return marked.compared.measure.name == "time-to-answer" ? vacancy ?? marked : marked
+    }
     let traffic = numbers.first { number in
       let known = number.values.compactMap(\.self)
       return number.compared.measure.name == "messages-sent" && known.max() ?? 0 >= 2 * (known.min() ?? 0)

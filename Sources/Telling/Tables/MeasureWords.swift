@@ -155,6 +155,8 @@ struct MeasureWords: Sendable {
     "refused-requests": count("refused request", "refused requests"),
     "lost-writes": count("lost write", "lost writes", deed: ("loses data", "lose data")),
     "unfinished": count("unfinished run", "unfinished runs", deed: ("ends unfinished", "end unfinished")),
+    "still-leaderless": count(
+      "leaderless run", "leaderless runs", deed: ("ends without a leader", "end without a leader")),
     "still-spreading": count(
       "spreading run", "spreading runs", deed: ("ends while news spreads", "end while news spreads")),
     "at-rest": count("run at rest", "runs at rest", deed: ("comes to rest", "come to rest")),
@@ -214,7 +216,7 @@ struct MeasureWords: Sendable {
   /// What is said of runs in which the end cuts a measure short.
   private static let endings = [
     "downtime": "end in a downtime", "time-without-writes": "end unable to commit",
-    "time-without-leader": "end in the longest time without a leader",
+    "time-without-leader": "end without a leader",
     "longest-without-leader": "end in the longest time without a leader", "longest-stall": "end in the longest stall",
     "longest-without-service": "end without service", "time-to-all": "end before all have heard",
   ].merging(ofReplicas.map { ($0, "end in the longest time with replicas apart") }) { $1 }
