@@ -46,6 +46,7 @@ public struct Figure: Sendable {
         second.description = scene.description
         scene = second
       }
+      if listsNotes { list(notesOf: facts, below: &scene, options, measurer) }
       scene.description = options.titled(scene.description)
       if options.subtitle != nil, let shared = facts.sharedName {
         scene.addFootnote(Wording(facts).told(shared), options, measurer)
@@ -54,8 +55,23 @@ public struct Figure: Sendable {
     }
   }
 
-  /// Whether its pictures have the notes that an author has written into a run.
-  package var showsNotes: Bool { ["space-time", "convergence", "groups", "post-mortem"].contains(name) }
+  private func list(
+    notesOf facts: RunFacts, below scene: inout Scene, _ options: FigureOptions, _ measurer: any TextMeasurer
+  ) {
+    guard !facts.notes.isEmpty else { return }
+    for note in (ignoresNodes ? options.window(of: facts) : options.seen(of: facts)).notes(since: .zero) {
+      scene.addFootnote(note, options, measurer)
+      if !scene.description.contains(note) {
+        scene.description += " " + note + ([".”", "!”", "?”"].contains(where: note.hasSuffix) ? "" : ".")
+      }
+    }
+  }
+
+  /// Whether its pictures have the notes that an author has written into a run: all do but those of a figure of one's own.
+  package var showsNotes: Bool { Self.builtIn.contains { $0.name == name } }
+
+  /// Whether they stand at the foot, since it has no lanes for them.
+  private var listsNotes: Bool { showsNotes && !["space-time", "convergence", "groups", "post-mortem"].contains(name) }
 
   /// Whether it draws blocks or clients, and so has no nodes to leave out.
   package var ignoresNodes: Bool { ["chain", "commands", "operations"].contains(name) }

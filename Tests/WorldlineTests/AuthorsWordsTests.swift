@@ -35,10 +35,10 @@ struct AuthorsWordsTests {
     ("post-mortem", "raft"), ("convergence", "store"), ("merkle", "store"), ("spread", "store"),
     ("groups", "multi-raft"),
   ])
-  func `a figure draws a note or says that it does not, never both`(figure: String, system: String) throws {
+  func `every figure has the notes of the run`(figure: String, system: String) throws {
     let (scene, outcome) = try draw("run s.yaml --figure \(figure)", of: system)
     #expect(scene.contains("Incident 4711"), "\(outcome.errors)")
-    #expect(scene.contains("pager") != outcome.errors.contains("no place for the notes"), "\(outcome.errors)")
+    #expect(scene.contains("pager") && !outcome.errors.contains("no place for the notes"), "\(outcome.errors)")
   }
 
   @Test func `convergence draws a note of the command line`() throws {

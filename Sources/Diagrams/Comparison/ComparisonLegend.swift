@@ -149,6 +149,7 @@ enum ComparisonLegend {
       entries += signs.isEmpty ? [decision(verb, .diamond)] : signs.map { decision("\(verb) \($0.tamed(to: 24))", $1) }
     }
     if events.contains(where: { $0.kind == .crash }) { entries.append(cross("crash", radius: 5, theme)) }
+    entries += absences(runs, theme)
     if kinds.contains(.restart) { entries.append(circle("restart", theme)) }
     if events.contains(where: { $0.kind == .stop }) { entries.append(square("stop", theme)) }
     if events.contains(where: { $0.kind == .partition }) {
@@ -160,6 +161,20 @@ enum ComparisonLegend {
         })
     }
     return entries
+  }
+
+  /// A dotted lane behind a cross needs no words, unless there is a dashed one to take it for.
+  private static func absences(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
+    let conditions = Set(runs.flatMap { $0.lanes.values.flatMap(\.stretches) }.map(\.condition))
+    guard conditions.contains(.paused) else { return [] }
+    let kinds = (conditions.contains(where: \.isDown) ? [("down", [1.5, 3.5])] : []) + [("paused", [6.0, 4])]
+    return kinds.map { words, dash in
+      Page.LegendEntry(words: words, swatchWidth: 26) { canvas, point in
+        canvas.stroke(
+          .line(point, point + Point(26, 0)), theme.rule, width: 1.1, dash: dash, roundCaps: words == "down",
+          Tag(.legend), in: .mark)
+      }
+    }
   }
 
   private static func cross(_ words: String, radius: Double, _ theme: Theme) -> Page.LegendEntry {

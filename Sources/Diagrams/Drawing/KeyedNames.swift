@@ -14,7 +14,7 @@ struct KeyedNames {
   init(_ names: [String], size: Double, weight: TextRun.Weight = .regular, width room: Double, _ canvas: Canvas) {
     var seen: Set<String> = []
     let names = names.filter { seen.insert($0).inserted }
-    var fitted = ShownNames(names, size: size, weight: weight, width: room, canvas)
+    var fitted = ShownNames(names, size: size, weight: weight, width: room, short: Self.byItsNumber, canvas)
     if !fitted.key.isEmpty, let short = ShortNames(names, longest: 0) {
       let rests = ShownNames(short.names, size: size, weight: weight, width: room, canvas)
       if rests.key.isEmpty {
@@ -29,6 +29,12 @@ struct KeyedNames {
     }
     shown = Dictionary(uniqueKeysWithValues: zip(names, fitted.labels))
     width = fitted.width
+  }
+
+  /// "…02" of "cassandra-02": any other number would be taken for its own.
+  private static func byItsNumber(_ name: String) -> String {
+    let digits = String(name.reversed().prefix(while: \.isNumber).reversed())
+    return digits.isEmpty || digits == name ? name : "…" + digits
   }
 
   subscript(name: String) -> String { shown[name] ?? name }

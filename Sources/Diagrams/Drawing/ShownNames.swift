@@ -22,9 +22,12 @@ struct ShownNames {
     let areShort =
       Set(forms).count == names.count
       && forms.allSatisfy { !$0.isEmpty && canvas.width($0, size: size, weight: weight) <= width }
+    // Names of one length that differ only in their digits fit all or not at all.
+    func family(_ name: String) -> String { String(name.map { $0.isNumber ? "0" : $0 }) }
+    let tooWide = Set(tamed.filter { canvas.width($0, size: size, weight: weight) > width }.map(family))
     entries = tamed.enumerated().map { index, name in
       let isPlain = !name.isEmpty && twins[name]?.count == 1 && !name.hasPrefix(sign)
-      let fits = isPlain && canvas.width(name, size: size, weight: weight) <= width
+      let fits = isPlain && !tooWide.contains(family(name))
       return fits ? nil : KeyEntry(label: areShort ? forms[index] : "\(sign)\(index + 1)", words: names[index])
     }
     labels = zip(entries, tamed).map { $0?.label ?? $1 }
