@@ -38,6 +38,16 @@ struct QuorumsTests {
     try expectSnapshot(scene(run(name)).dump(), named: "quorums-\(name).scene.txt")
   }
 
+  @Test(arguments: 0..<UInt64(4))
+  func `a write from before a window has the replicas down that were so then`(seed: UInt64) throws {
+    let events = "[{at: 50ms, crash: C}, {at: 100ms, propose: x=1, to: A}, {at: 400ms, propose: get x, to: B}]"
+    let text = "protocol: quorum-store\nnodes: 5\nduration: 1s\nsettings: {copies: 5}\nevents: \(events)"
+    var options = FigureOptions()
+    options.from = .milliseconds(300)
+    let scene = try scene(Scenario(reading: text, file: "s.yaml", name: "s").run(seed: seed), options)
+    #expect(Set(scene.items.filter { $0.tag.kind == .mark && $0.tag.node == "C" }.map(\.tag.style)) == ["down"])
+  }
+
   @Test func `two quorums that share no node are hatched and named`() throws {
     let scene = try scene(run("raft-swarm", seed: 682, [Override("flaws", "halfQuorum")]))
     #expect(scene.title.hasPrefix("Two quorums share no node: "))

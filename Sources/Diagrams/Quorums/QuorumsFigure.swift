@@ -51,7 +51,7 @@ enum QuorumsFigure {
     let shown = decided + [quorums.pending].compactMap(\.self)
     if shown.isEmpty { try GroupsFigure.refuse("quorums", of: facts, whoseGroupsHave: "quorums") }
     guard !shown.isEmpty else { throw nothing(window, facts) }
-    return QuorumTelling(shown, untold: quorums.untold, options.seen(of: facts))
+    return QuorumTelling(shown, untold: quorums.untold, options.seen(of: facts), of: facts)
   }
 
   /// The writes before a window against which its reads are held, in order.

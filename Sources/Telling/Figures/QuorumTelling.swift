@@ -29,7 +29,8 @@ package struct QuorumTelling {
   private let notes: [any Remark]
 
   /// - Parameter untold: decisions of which the log does not tell who was heard.
-  package init(_ rows: [Quorum], untold: Int, _ facts: RunFacts) {
+  /// - Parameter whole: the run of which the `facts` are a part, where rows may be of before that.
+  package init(_ rows: [Quorum], untold: Int, _ facts: RunFacts, of whole: RunFacts? = nil) {
     words = Wording(facts)
     summary = Caption(of: facts).subtitle
     self.rows = rows
@@ -38,7 +39,8 @@ package struct QuorumTelling {
     rowsAfterFaults = facts.faults.map(\.from).sorted().prefix(3).compactMap { fault in
       rows.firstIndex { $0.at > fault }
     }
-    outages = Dictionary(grouping: facts.outages.filter { $0.isDown && $0.provenance == .logged }, by: \.node)
+    outages = Dictionary(
+      grouping: (whole ?? facts).outages.filter { $0.isDown && $0.provenance == .logged }, by: \.node)
     let accesses = ReadsAndWrites(rows)
     self.accesses = accesses
     let overlap = QuorumOverlap(accesses == nil ? rows : [])
