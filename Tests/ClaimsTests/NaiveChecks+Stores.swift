@@ -55,6 +55,8 @@ extension NaiveChecks {
         && claim["missing"].number == messages.count - arrived.count
         && claim["complete"].flag == (messages.count == arrived.count)
         && claim["refused"].number == messages.count { $0.dropped.first?.cause == "refused" }
+        && claim["lost"].number
+          == messages.count { $0.received.isEmpty && $0.dropped.contains { $0.cause != "refused" } }
         && Set(claim["keys"].texts)
           == Set(arrived.flatMap { $0.fields["items"].list.compactMap { $0.list.first?.text } })
     },

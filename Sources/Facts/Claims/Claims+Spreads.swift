@@ -58,7 +58,7 @@ extension Exchange: Fact {
         .init("keys", .words(keys)), .init("records", .number(crossed.count)), .init("news", .number(news)),
         .init("messages", .number(messages.count)), .init("bytes", .number(bytes)),
         .init("complete", .flag(isComplete)),
-        .init("missing", .number(missing)), .init("refused", .number(refused)),
+        .init("missing", .number(missing)), .init("refused", .number(refused)), .init("lost", .number(lost)),
       ])
   }
 }

@@ -8,6 +8,7 @@ struct ExchangeTracker {
   /// Messages of exchanges that were sent, and those that have arrived.
   private var sent: Set<MessageID> = []
   private var arrived: Set<MessageID> = []
+  private var lost: Set<MessageID> = []
   /// The message that arrived last: its exchange, where and when, and where its records begin in ``Exchange/crossed``.
   private var latest: (place: Int, node: NodeID, at: Instant, from: Int)?
   /// Nil where the dialect names none that compare: then every message does that has the number of an exchange.
@@ -21,7 +22,12 @@ struct ExchangeTracker {
       let said = content.exchange
     else { return }
     if event.kind == .drop {
-      if event.cause == .refused, let place = places[said.number] { exchanges[place].refused += 1 }
+      guard let place = places[said.number] else { return }
+      if event.cause == .refused {
+        exchanges[place].refused += 1
+      } else if sent.contains(event.message), !arrived.contains(event.message), lost.insert(event.message).inserted {
+        exchanges[place].lost += 1
+      }
       return
     }
     if event.kind == .send {
@@ -33,6 +39,8 @@ struct ExchangeTracker {
       return
     }
     exchanges[place].missing -= 1
+    // A copy of it has come through.
+    if lost.remove(event.message) != nil { exchanges[place].lost -= 1 }
     exchanges[place].stretch.to = event.time
     latest = (place, event.node, event.time, exchanges[place].crossed.count)
     receive(said, message, place, in: timeline, at: event.time)

@@ -138,6 +138,8 @@ public struct Exchange: Hashable, Sendable {
   public var missing = 0
   /// Those of them that arrived and were refused.
   public var refused = 0
+  /// Those of them that were dropped for any other cause; the rest is still under way, or of unknown fate.
+  public var lost = 0
 
   /// What is told before any record crosses: nothing (`full`), a hash of every key (`digests`), or the hashes of a tree
   /// over the keys from its root down, as far as they differ (`merkle`).

@@ -124,16 +124,18 @@ struct OtherComparisons: Remark {
   }
 }
 
-/// "**Cut short:** two messages did not arrive and one message was refused."
+/// "**Cut short:** two messages were lost and one message was refused."
 struct ExchangeCutShort: Remark {
   let exchange: Exchange
 
   func told(in words: Wording) -> Prose {
-    let (lost, refused) = (exchange.missing - exchange.refused, exchange.refused)
-    let parts = [
-      lost == 0 ? "" : "\(Wording.count(lost, "message")) did not arrive \(words.byTheEnd)",
-      refused == 0 ? "" : "\(Wording.count(refused, "message")) \(refused == 1 ? "was" : "were") refused",
+    let lost = min(exchange.lost, exchange.missing - exchange.refused)
+    let fates = [
+      (lost, lost == 1 ? "was lost" : "were lost"),
+      (exchange.missing - exchange.refused - lost, "did not arrive \(words.byTheEnd)"),
+      (exchange.refused, exchange.refused == 1 ? "was refused" : "were refused"),
     ]
-    return say("", "Cut short:", " \(parts.filter { !$0.isEmpty }.joined(separator: " and ")).")
+    let parts = fates.filter { $0.0 > 0 }.map { "\(Wording.count($0, "message")) \($1)" }
+    return say("", "Cut short:", " \(Wording.join(parts)).")
   }
 }
