@@ -259,7 +259,8 @@ struct SpreadMap {
     }
     if !cutLinks.isEmpty {
       entries.append(
-        Page.LegendEntry(words: "link cut for a time", swatchWidth: 14) { canvas, point in
+        Page.LegendEntry(words: data.hasPassingCut ? "link cut for a time" : "cut link", swatchWidth: 14) {
+          canvas, point in
           canvas.stroke(.line(point, point + Point(14, 0)), Self.grey(theme), width: 1, Tag(.legend), in: .lane)
           canvas.stroke(
             .line(point + Point(7, -7), point + Point(7, 7)), theme.fail, width: 2.3, Tag(.legend), in: .mark)
@@ -273,6 +274,11 @@ struct SpreadMap {
 }
 
 extension SpreadData {
+  /// Whether a cut begins after the news start, or is healed.
+  fileprivate var hasPassingCut: Bool {
+    seen.cuts.contains { $0.stretch.from > spread.stretch.from || !$0.stretch.isOpen }
+  }
+
   /// Whether a cut parts the ends of a link, one way or both, at some time between the start of the news and the end of the axis.
   fileprivate var cutOfLinks: (Ground.Link) -> Bool {
     let cuts = seen.cuts.filter { axis.place($0.stretch.from) < axis.high && $0.stretch.to > spread.stretch.from }

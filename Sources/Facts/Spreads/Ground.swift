@@ -37,6 +37,9 @@ package struct Ground: Hashable, Sendable {
   /// Whether the run goes in rounds, begins with its sources, and nobody hears in fewer rounds than it is links away.
   package private(set) var takesARoundALink = false
 
+  /// Whether a cut or an outage is in force at some time while the item spreads, so that its ways may be longer than the ``distances``.
+  package let isHindered: Bool
+
   /// Of a small world with ``links``: those that lead past the nearest neighbours on its ring.
   package private(set) var shortcuts: Set<Link> = []
   /// How many nodes first heard over one of them; nil in other networks.
@@ -51,6 +54,7 @@ package struct Ground: Hashable, Sendable {
     guard count > 2, let shape = Self.shape(facts) else { return nil }
     self.shape = shape
     sources = spread.sources
+    isHindered = facts.faults.contains { $0.from <= spread.stretch.to && spread.stretch.from < $0.to }
     guard count <= Self.mostNodes else { return }
     var used: Set<Link> = []
     for message in facts.timeline.messages where message.source != message.target {

@@ -76,6 +76,7 @@ struct SpreadLesson: Headline {
     let bound =
       [.given, .smallWorld].contains(ground.shape)
       ? "the farthest is \(Wording.count(best, "link", digits: true)) away" : "at best it takes \(Wording.digits(best))"
+    if ground.isHindered, rounds > best { return ["\(plain); without faults at best \(Wording.digits(best))", plain] }
     return [plain + (rounds == best ? ", as fast as it can" : "; \(bound)"), plain]
   }
 
