@@ -28,6 +28,8 @@ struct LeadershipTracker {
   /// Whether a new leader takes no writes until it says that it is established, and those that have not said so yet.
   private let needsEstablishing: Bool
   private var isProspective: Set<NodeID> = []
+  /// Where leaders need establishing: who has left its leader and looks for one. It takes nothing from any until it has joined it again.
+  private var isLooking: Set<NodeID> = []
   /// By leader: who has lost entries under it and has acknowledged nothing since. Only looked up.
   private var forgetful: [NodeID: [NodeID]] = [:]
   private(set) var lostFollowers: [LostFollower] = []
@@ -122,10 +124,13 @@ struct LeadershipTracker {
     let isNewTerm = event.term.isKnown && event.term != terms[node]
     if isNewTerm { terms[node] = event.term }
     let wasLeading = current[node] != nil
+    let turns = needsEstablishing && isLooking.contains(event.node) != (event.role == .preCandidate)
+    if turns { isLooking.formSymmetricDifference([event.node]) }
     defer {
-      if !running.isEmpty || !writable.isEmpty, isNewTerm || wasLeading || event.role == .leader {
+      if !running.isEmpty || !writable.isEmpty, isNewTerm || wasLeading || turns || event.role == .leader {
         refreshWriter(at: event.time)
       }
+      if turns { refreshStaleness(at: event.time) }
     }
     if let index = current[node] {
       if event.role == .leader, event.term == done[index].term { return }
@@ -237,6 +242,7 @@ struct LeadershipTracker {
       && halves[Int(leader.node.index)].allSatisfy { voters in
         reach(of: leader, among: voters) {
           terms[$0].isKnown && leader.term.isKnown && terms[$0] > leader.term || lost.contains(NodeID($0))
+            || isLooking.contains(NodeID($0))
         } >= quorum(of: voters)
       }
   }

@@ -341,9 +341,14 @@ final class NaiveRun {
       if stalls(lead.node, at: time) { return false }
       return isMajority(
         reach(of: lead.node, at: time).filter {
-          term(of: $0, at: time) <= own && !lacksLostEntries($0, under: lead, at: time)
+          term(of: $0, at: time) <= own && !isLooking($0, at: time) && !lacksLostEntries($0, under: lead, at: time)
         }, for: lead.node, at: time)
     }?.node
+  }
+
+  private func isLooking(_ node: String, at time: Int) -> Bool {
+    header["system"].text == "zab-ensemble"
+      && states.last { $0.node == node && $0.time <= time }?.text("role") == "pre-candidate"
   }
 
   // MARK: What is stored and learned
