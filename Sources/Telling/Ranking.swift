@@ -180,6 +180,7 @@ enum Weight {
 
   // Ballots.
   static let decidesFirst = 90
+  static let chosenUnawares = 80
   static let duel = 78
   static let allDecided = 72
   static let proposes = 70

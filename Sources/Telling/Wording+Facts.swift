@@ -308,6 +308,31 @@ extension Wording {
     return "The \(begin < other.stretch.from ? "earlier" : "later") cut heals."
   }
 
+  /// "the heal"; "the heal at 741 ms" where another cut has ended since, by an `instant`.
+  func heal(of cut: Cut, before instant: Instant) -> String {
+    let isLatest = !cuts.contains { !$0.stretch.isOpen && cut.stretch.to < $0.stretch.to && $0.stretch.to <= instant }
+    return "the \(cut.provenance == .logged ? "" : "apparent ")heal"
+      + (isLatest ? "" : " at \(self.instant(cut.stretch.to))")
+  }
+
+  /// "no write can commit" in these times; "no new write can commit" where answers that were on their way commit one; and "no leader
+  /// has a majority" where a new one gathers its answers from nodes that take turns to be there.
+  func noWrite(in stretches: [Stretch]) -> String {
+    var isOneCommitted = false
+    for stretch in stretches where !isOfLogs {
+      // The edges of a window lie inside the standstill.
+      let first = commitments.partitioningIndex { stretch.isEarlier || $0.at > stretch.from }
+      let inside = commitments[first...].prefix { $0.at < stretch.to || stretch.isOpen }
+      if inside.isEmpty { continue }
+      let values = Set(inside.map(\.value))
+      if requests.contains(where: { values.contains($0.text) && ($0.at > stretch.from || stretch.isEarlier) }) {
+        return "no \(leader.one) has a \(majority)"
+      }
+      isOneCommitted = true
+    }
+    return "no \(isOneCommitted ? "new " : "")write can \(commit.many)"
+  }
+
   /// "R = 1", "disk 5 to 15 ms".
   func told(_ setting: SettingInForce) -> String? {
     let value = elapsedRange(setting.value).map(Self.span) ?? Self.tame(setting.value, limit: 32)

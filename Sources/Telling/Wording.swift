@@ -41,6 +41,9 @@ package struct Wording {
   private(set) var cuts: [Cut] = []
   /// Those of the run, so that no node is said to act while it is down.
   private(set) var outages: [Outage] = []
+  /// Those of the run, so that writes are not said to stop before the last one is through.
+  private(set) var commitments: [Commitment] = []
+  private(set) var requests: [ClientRequest] = []
 
   var isCutOut: Bool { partLength != nil }
   /// Whether a run has one node, and no others to ask.
@@ -72,7 +75,7 @@ package struct Wording {
     isOfLogs = facts.isImported
     areAllVoters = facts.memberships.allSatisfy { $0.voters.count == facts.nodes.count }
     (clock, longValues) = (facts.clock, facts.longValues)
-    (cuts, outages) = (facts.cuts, facts.outages)
+    (cuts, outages, commitments, requests) = (facts.cuts, facts.outages, facts.commitments, facts.requests)
     requestsWait = facts.header.settings.contains { ["clients", "disk", "service"].contains($0.key) }
     slowDisks = facts.diskFaults.filter { $0.kind == .slow }
     laneNames = facts.laneNames
@@ -322,6 +325,11 @@ package struct Wording {
   /// "the only node", "both nodes", "all three nodes".
   package static func all(_ number: Int, _ noun: String) -> String {
     number == 1 ? "the only \(noun)" : number == 2 ? "both \(noun)s" : "all \(count(number, noun))"
+  }
+
+  /// "neither command", "none of six commands"; of two or more.
+  static func none(of number: Int, _ noun: String, plural: String? = nil) -> String {
+    number == 2 ? "neither \(noun)" : "none of \(count(number, noun, plural: plural))"
   }
 
   /// A number that stands without its noun: "none", "one", "two".

@@ -6,8 +6,12 @@ extension NaiveChecks {
       let own = run.messages.values.filter {
         $0.term == claim["term"].number && ["accept", "accepted"].contains($0.type)
       }
+      func isMajority(by time: Int) -> Bool {
+        run.isMajority(own.filter { $0.sent <= time }.map(\.source), for: run.nodes[0], at: 0)
+      }
+      guard let at = claim["at_us"].number else { return false }
       return own.contains { $0.type == "accept" && $0.fields["value"].text == claim["value"].text }
-        && run.isMajority(own.map(\.source), for: run.nodes[0], at: 0)
+        && isMajority(by: at) && !isMajority(by: at - 1)
     },
     "proposes": { run, claim in
       guard let node = claim["node"].text, let at = claim["at_us"].number else { return false }

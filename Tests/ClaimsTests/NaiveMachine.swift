@@ -111,7 +111,7 @@ struct NaiveMachine {
     switch (event.kind, event.text("code") ?? event.text("type")) {
     case ("state", "start"), ("state", "new-view"): event.text("role") == "leader" ? "primary" : "backup"
     case ("state", "gives-up-the-view"): state == "primary" ? "changing view" : nil
-    case ("note", "asks-for-view"): "changing view"
+    case ("note", "asks-for-view"), ("note", "gives-up"): "changing view"
     case ("send", "view-change"): state == "backup" ? "changing view" : nil
     default: nil
     }

@@ -84,10 +84,10 @@ extension Episodes {
     proposal.reporter = grants.first { $0.accepted == value }?.voter
     // Of several things that it was asked for, it may propose any.
     proposal.own = proposal.reporter == nil && wasAsked(node, for: value, by: at) ? value : asked(node, by: at)
-    if proposal.reporter == nil, proposal.own.map({ $0 != value }) ?? false {
+    if proposal.own.map({ $0 != value }) ?? false {
       proposal.earlier = facts.ballot(inWhich: node, accepted: value, before: ballot.term, by: at)
       // It has taken over the wish of another node, and gives up none.
-      if proposal.earlier == nil { proposal.own = nil }
+      if proposal.earlier == nil, proposal.reporter == nil { proposal.own = nil }
     }
     return proposal
   }

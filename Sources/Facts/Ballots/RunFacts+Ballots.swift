@@ -17,8 +17,13 @@ public struct Decision: Hashable, Sendable {
 package struct Chosen: Hashable, Fact {
   package let term: Term
   package let value: LabelID
+  /// When the last of the quorum accepts it, and who that is.
+  package let at: Instant
+  package let node: NodeID
 
-  package var claim: Claim { Claim("is chosen", [.init("term", .term(term)), .init("value", .text(value))]) }
+  package var claim: Claim {
+    Claim("is chosen", [.init("term", .term(term)), .init("value", .text(value)), .init("at", .time(at))])
+  }
 }
 
 // What the ballots of a decree rest on, looked up in the events when it is told.
@@ -37,7 +42,7 @@ extension RunFacts {
       if message.messageClass == .append { values[message.term] = timeline.content(of: event.message)?.value }
       acceptors[message.term, default: []].insert(event.node)
       if acceptors[message.term]?.count ?? 0 >= needed, let value = values[message.term] {
-        return Chosen(term: message.term, value: value)
+        return Chosen(term: message.term, value: value, at: event.time, node: event.node)
       }
     }
     return nil

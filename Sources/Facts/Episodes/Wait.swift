@@ -36,6 +36,55 @@ extension Episodes {
     return nil
   }
 
+  /// The prepared nodes from which one cut keeps the decision as the manager sends it; nil unless all run until they learn it. O(events).
+  package func heldBack(in transaction: Transaction) -> HeldBackDecision? {
+    guard let decision = facts.decided.first(where: { $0.node == transaction.manager }) else { return nil }
+    let sends = facts.events(from: decision.at, to: decision.at).filter { $0.kind == .send && $0.node == decision.node }
+    let told = Set(sends.map(\.message))
+    let stopped = facts.events(from: decision.at, to: facts.end).filter {
+      $0.kind == .drop && $0.cause == .partition && told.contains($0.message)
+    }
+    guard let first = stopped.first,
+      let cut = facts.cuts.first(where: {
+        $0.stretch.covers(first.time) && $0.separates(decision.node, from: facts.message(first.message).target)
+      })
+    else { return nil }
+    let prepared = transaction.prepared.filter { $0.at <= decision.at }.map(\.node)
+    let waiting = Set(stopped.map { facts.message($0.message).target }).intersection(prepared)
+    let ends = waiting.sorted().compactMap { node in facts.decided.first { $0.node == node } }.filter { end in
+      end.at > first.time && end.value == decision.value && cut.separates(decision.node, from: end.node)
+        && !facts.outages.contains { $0.node == end.node && $0.stretch.meets(decision.at...end.at) }
+    }
+    guard !ends.isEmpty, ends.count == waiting.count else { return nil }
+    return HeldBackDecision(decision: decision, cut: cut, ends: ends.sorted { $0.at < $1.at })
+  }
+
+  /// Of a manager that runs and aborts though nobody has refused: the outages that keep its request from those who have not voted.
+  /// Empty unless each of them has one, and nothing else is lost. O(events).
+  package func absentVoters(in transaction: Transaction) -> [Outage] {
+    guard transaction.refuser == nil, let first = transaction.prepared.first?.at,
+      let decision = facts.decided.first, decision.node == transaction.manager, first <= decision.at,
+      facts.text(decision.value) == RunFacts.abort
+    else { return [] }
+    let away = facts.outages.filter { $0.stretch.meets(first...decision.at) }
+    let drops = facts.events(from: first, to: decision.at).filter { $0.kind == .drop }
+    guard drops.allSatisfy({ $0.cause == .down }), !away.contains(where: { $0.node == decision.node }) else {
+      return []
+    }
+    let voters = Set(transaction.prepared.filter { $0.at <= decision.at }.map(\.node) + [decision.node])
+    let lastVote = transaction.prepared.last { $0.at <= decision.at }?.at ?? first
+    let silent = facts.nodeIDs.filter { !voters.contains($0) }
+    let absences = silent.compactMap { node in
+      let own = away.filter { $0.node == node }
+      if let missed = drops.first(where: { facts.message($0.message).target == node }) {
+        return own.first { $0.stretch.covers(missed.time) }
+      }
+      // A request that is merely slow would have come too late without the pause as well.
+      return own.first { !$0.isDown && $0.stretch.from <= lastVote && $0.stretch.covers(decision.at) }
+    }
+    return absences.count == silent.count ? absences : []
+  }
+
   /// Who was prepared and did not hear the decision of the manager by the end; nil when all did.
   package func unheard(in transaction: Transaction) -> UnheardDecision? {
     guard let decision = facts.decided.first(where: { $0.node == transaction.manager }),
@@ -55,4 +104,14 @@ package struct UnheardDecision: Hashable, Sendable {
   package var decision: Decision
   /// In node order.
   package var nodes: [NodeID]
+}
+
+/// A decision of the manager that a cut stops on its way to prepared nodes, which learn it later.
+package struct HeldBackDecision: Hashable, Claimable {
+  package var decision: Decision
+  package var cut: Cut
+  /// Of those nodes, first to last; not empty.
+  package var ends: [Decision]
+
+  package var claims: [Claim] { decision.claims + cut.claims + ends.flatMap(\.claims) }
 }

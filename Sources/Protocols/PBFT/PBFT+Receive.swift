@@ -55,8 +55,7 @@ extension PBFT {
     // Only a view that a quorum wants can have failed (§4.5.2): who went on alone would run away from the others.
     let wanting = wanting(atLeast: stored.view)
     guard !stored.isActive, wanting < quorum else {
-      let text = "asks for a new view: it has waited too long, and needs a quorum of \(quorum)"
-      turn.recordMilestone("asks-for-view", text)
+      recordTimeout(&turn)
       return leave(for: stored.view + 1, &turn)
     }
     if wanting == 1 {
@@ -65,6 +64,17 @@ extension PBFT {
     }
     for command in stored.wanted { turn.broadcast(.request(command)) }
     askForView(&turn)
+  }
+
+  private func recordTimeout(_ turn: inout Turn<Message, Timer>) {
+    let next = primary(of: stored.view)
+    if stored.isActive || next == me {
+      let text = "asks for a new view: it has waited too long, and needs a quorum of \(quorum)"
+      turn.recordMilestone("asks-for-view", text)
+    } else {
+      let text = "gives up on v\(stored.view): it was \(turn.name(next))’s turn, and it has not seen the view begin"
+      turn.recordMilestone("gives-up", text, peer: next)
+    }
   }
 
   // MARK: Checkpoints

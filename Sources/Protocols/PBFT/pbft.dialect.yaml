@@ -26,6 +26,7 @@ strip: {question: "{leader}", nobody: nobody}
 milestones:
   asks-in-vain: {word: in vain, tells: headline}
   asks-for-view: {word: times out, tells: remark}
+  gives-up: {word: times out, tells: remark}
 reasons:
   new-view: a new view begins
 # A replica between views (§4.4).
@@ -43,6 +44,7 @@ machine:
       look: trying
       enters:
         - {event: note, code: asks-for-view, from: changing view, cause: times out again}
+        - {event: note, code: gives-up, cause: times out again}
         - {event: note, code: asks-for-view, cause: times out}
         - {event: send, type: view-change, from: backup, cause: joins f + 1 others}
         - {role: follower, reason: gives-up-the-view, from: primary, cause: joins f + 1 others}
@@ -79,6 +81,7 @@ principles:
   equivocation: With at most f liars, only one of the two can get a quorum of prepares.
   steps:
     asks-for-view: "A backup need not tell a silent primary from a lying one: it just times out."
+    gives-up: Who does not see a view begin in time goes on to the next.
     asks-in-vain: One node alone cannot depose a primary, or a liar could.
   counts:
     prepare: With the primary that is a quorum. With at most f liars, no other command gets this number.

@@ -89,7 +89,7 @@ struct Viewstamped: KeepingCommandLog {
       if status == .changingView {
         let whose = primary(of: view) == me ? "its own" : "\(turn.name(primary(of: view)))’s"
         turn.recordMilestone(
-          "gives-up", "gives up on v\(view.number): it was \(whose) turn, and the view has not begun",
+          "gives-up", "gives up on v\(view.number): it was \(whose) turn, and it has not seen the view begin",
           peer: primary(of: view) == me ? nil : primary(of: view))
       } else {
         turn.recordMilestone("calls", "hears no primary, and calls for the next view, v\(next)")

@@ -52,13 +52,13 @@ rules:
 principles:
   crash: "Nothing is on a disk: it forgets all that it held."
   fall: "Backups are not told: they only miss its messages."
-  succession: The number of a view names its primary. A view that does not begin in time is skipped.
+  succession: The number of a view names its primary. Who does not see a view begin in time goes on to the next.
   standstill: A write takes a primary that a majority both hears and answers.
   futility: A view change that times out gives way to the next view.
   disruption: A call for a higher view ends the old one, even if its sender hears nobody.
   commit: It takes a majority, so that one of those who begin the next view has it.
   steps:
     calls: The others join a view change as soon as they hear of it.
-    gives-up: A view that does not begin in time is skipped.
+    gives-up: Who does not see a view begin in time goes on to the next.
     begins-view: Nobody is elected. The new primary takes the most recent log of a majority.
     recovered: It takes no part until enough others have answered, the primary among them.

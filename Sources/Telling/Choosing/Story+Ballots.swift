@@ -111,6 +111,9 @@ extension Story {
     {
       drafts.append(Draft(AllDecided(decision: spread), at: spread.stretch.to, node: final, Weight.allDecided))
     }
+    if let chosen = facts.chosen, chosen.term < first.decision.term, chosen.value == first.decision.value {
+      drafts.append(Draft(ChosenUnawares(chosen: chosen), at: chosen.at, node: chosen.node, Weight.chosenUnawares))
+    }
     if let late = facts.elections.first(where: { $0.start > at }).map(episodes.ballot),
       facts.decidedFirst(by: late.proposer).map({ $0 > late.start }) ?? true
     {

@@ -34,6 +34,7 @@ extension Story {
       return (done, done.wordings(in: words)[0])
     }
     if let empty = vacancyThroughout, let title = empty.title(in: words) { return (empty, title) }
+    if let rest = restOfStandstill, let title = rest.title(in: words) { return (rest, title) }
     // Of a part, or of some of the nodes, a count would be one of something else than what is drawn.
     guard run.isWhole, facts.shown == nil else {
       let part = MessagesOfPart(run: run, messages: facts.shown == nil ? facts.messages : nil)
@@ -52,6 +53,15 @@ extension Story {
       let gap = facts.leaderless.first, gap.from == facts.begin, gap.to == facts.end
     else { return nil }
     return NobodyLeads(vacancy: Vacancy(gap), run: run)
+  }
+
+  /// Of a window on a simulated log that opens while no write can commit, and does not show what has stopped them.
+  private var restOfStandstill: TimeWithoutWrites? {
+    let standstills = facts.unwritable.filter { !$0.isStartUp }
+    guard facts.hasOneLog, !facts.isImported, facts.shown == nil, majority.isKnown, words.dialect.capabilities.hasVotes,
+      standstills.first?.isEarlier == true
+    else { return nil }
+    return timeWithoutWrites(standstills, facts.triggers(of: standstills))
   }
 
   /// Where a window ends before the fall of its leader is proven: any other lesson would take that for granted.

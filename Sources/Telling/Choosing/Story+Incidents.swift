@@ -54,7 +54,7 @@ extension Story {
   /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or only counts elections, or
   /// blames a fault that comes when they have long stopped: then for how long writes stop in all.
   func orCostOfAll(_ headline: any Headline) -> any Headline {
-    guard isAboutIncidents, majority.isKnown, words.dialect.capabilities.hasVotes else { return headline }
+    guard hasFewIncidents, majority.isKnown, words.dialect.capabilities.hasVotes else { return headline }
     let all = facts.unwritable.filter { !$0.isStartUp }
     let caused = all.filter { $0.from >= firstFault }
     let lapse = (headline as? MajorityLost).flatMap { $0.standstill.outages.isEmpty ? nil : $0.standstill.stretch }
@@ -64,6 +64,7 @@ extension Story {
     {
       return timeWithoutWrites(all, facts.triggers(of: all))
     }
+    guard run.isWhole else { return headline }
     let own = successor(in: headline).flatMap { next in caused.last { $0.from <= next.stretch.from } }
     // A deposition is the rarer lesson, and counts thrice.
     let deposition = Self.deposed(in: headline).flatMap { old in caused.last { $0.from <= old.stretch.to } }
@@ -126,9 +127,20 @@ extension Story {
         draft.weight = max(draft.weight, Weight.deposition)
       } else if let cut = draft.sentence as? LeaderCut, !cut.division.reachesMajority, !successors.isEmpty {
         draft.weight = max(draft.weight, Weight.succession)
+      } else if let step = (draft.sentence as? TakesStep)?.milestone, passesOver(step) {
+        draft.weight = max(draft.weight, Weight.takeover)
       }
       return draft
     }
+  }
+
+  /// Whether a node that reaches a quorum speaks of one that it does not reach, before another takes office: why that one's turn is skipped.
+  private func passesOver(_ step: Milestone) -> Bool {
+    guard hasOffices, let peer = step.peer, facts.leaderships.contains(where: { $0.stretch.from > step.at }) else {
+      return false
+    }
+    let reached = facts.reach(of: step.node, at: step.at)
+    return reached.count >= facts.commitQuorum && !reached.contains(peer)
   }
 
   /// One on all attempts behind each cut where several nodes make them, at the last of these.

@@ -15,8 +15,18 @@ extension Story {
       return TransactionBlocked(wait: wait, decision: isEnded ? facts.decisions[0] : nil)
     }
     if let unheard = episodes.unheard(in: transaction) { return DecisionUnheard(unheard: unheard) }
+    if let held = episodes.heldBack(in: transaction), !held.cut.stretch.isEarlier {
+      return WaitBehindCut(transaction: transaction, held: held)
+    }
+    if let unvoted = abortWithoutVote(in: transaction) { return unvoted }
     guard isEnded, !transaction.prepared.isEmpty else { return nil }
     return end(of: transaction)
+  }
+
+  private func abortWithoutVote(in transaction: Transaction) -> AbortsWithoutVote? {
+    let absences = facts.begin == .zero ? episodes.absentVoters(in: transaction) : []
+    guard !absences.isEmpty, let decision = facts.decided.first else { return nil }
+    return AbortsWithoutVote(transaction: transaction, absences: absences, decision: decision)
   }
 
   private func end(of transaction: Transaction) -> TransactionEnds {
@@ -67,6 +77,10 @@ extension Story {
       drafts.append(
         Draft(
           DecidesAtRestart(outage: outage, decision: decision), at: decision.at, node: decision.node, Weight.decides))
+    }
+    if let held = episodes.heldBack(in: transaction), let first = held.ends.first {
+      drafts.append(
+        Draft(WaitBehindCut(transaction: transaction, held: held), at: first.at, node: first.node, Weight.waits))
     }
     if let unheard = episodes.unheard(in: transaction) {
       let (at, node) = (unheard.decision.at, unheard.decision.node)

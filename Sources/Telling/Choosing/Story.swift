@@ -85,13 +85,18 @@ struct Story {
     (headline as? LeaderDeposed)?.leadership ?? (headline as? NodeReturns)?.returning.deposed
   }
 
-  /// Of a headline that adds several standstills up: the lead that begins as the longest ends, if one does.
+  /// Of a headline that adds several standstills up: the lead that ends the longest, if one does.
   private func endOfLongestStandstill(of headline: any Sentence) -> Leadership? {
     guard let stretches = (headline as? TimeWithoutWrites)?.standstills.map(\.stretch),
       stretches.count > 1 || isAboutIncidents,
       let longest = stretches.max(by: { $0.length < $1.length })
     else { return nil }
+    // A new leader may have to establish itself before it takes writes.
     return facts.leaderships.first { $0.stretch.from == longest.to }
+      ?? facts.leaderships.last { lead in
+        longest.from < lead.stretch.from && !longest.isOpen
+          && facts.milestones.contains { $0.node == lead.node && $0.at == longest.to && lead.stretch.holds(at: $0.at) }
+      }
   }
 
   /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, attack, lie or broken rule that it is about.

@@ -95,10 +95,23 @@ struct Proposes: RemarkOnMessage {
   private func ending(_ value: LabelID, _ words: Wording) -> String {
     guard let own = proposal.own, own != value else { return "." }
     if let reporter = proposal.reporter {
-      return ", not \(words.value(own)): \(words.name(reporter)) has accepted \(words.value(value))."
+      let who =
+        "\(proposal.earlier == nil ? "" : "it and ")\(words.name(reporter)) \(proposal.earlier == nil ? "has" : "have")"
+      return ", not \(words.value(own)): \(who) accepted \(words.value(value))."
     }
     let why = proposal.earlier.map { ": it had accepted \(words.value(value)) itself\(words.era("in", $0))" } ?? ""
     return ", not \(words.value(own))\(why)."
+  }
+}
+
+/// "x is chosen: a quorum has accepted it in ballot 1. Nobody knows that yet."
+struct ChosenUnawares: Remark {
+  let chosen: Chosen
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.value(chosen.value)) is chosen",
+      ": a quorum has accepted it\(words.era("in", chosen.term)). Nobody knows that yet.")
   }
 }
 
@@ -166,6 +179,11 @@ struct SeveralDecided: Headline {
   }
 }
 
+extension Proposal {
+  /// Who has reported the value to a proposer that had not accepted it itself.
+  fileprivate var informant: NodeID? { earlier == nil ? reporter : nil }
+}
+
 /// "A decides x; E, asked for y, adopts x from B’s promise."
 struct LaterBallotAdopts: Headline {
   let decision: Decision
@@ -175,7 +193,7 @@ struct LaterBallotAdopts: Headline {
     let (value, name) = (words.value(decision.value), words.name(proposal.node))
     let own = proposal.own.map { ", asked for \(words.value($0))," } ?? ""
     let opening = "\(words.name(decision.node)) \(words.decide.one) \(value); \(name)\(own)"
-    let heard = proposal.reporter.map {
+    let heard = proposal.informant.map {
       ["\(opening) adopts \(value) from \(words.possessive($0)) \(words.answer.one)"]
     }
     return (heard ?? []) + ["\(opening) proposes \(value) as well"]
@@ -188,11 +206,10 @@ struct DecidesAnotherValue: Headline {
   let proposal: Proposal
 
   func wordings(in words: Wording) -> [String] {
-    guard let own = proposal.own, let reporter = proposal.reporter, own != decision.value else { return [] }
+    guard let own = proposal.own, proposal.reporter != nil, own != decision.value else { return [] }
     let asked = "\(words.name(decision.node)) is asked for \(words.value(own))"
-    return [
-      "\(asked), but \(words.decide.one) \(words.value(decision.value)), from \(words.possessive(reporter)) \(words.answer.one)"
-    ]
+    let why = proposal.informant.map { "from \(words.possessive($0)) \(words.answer.one)" } ?? "which it had accepted"
+    return ["\(asked), but \(words.decide.one) \(words.value(decision.value)), \(why)"]
   }
 }
 

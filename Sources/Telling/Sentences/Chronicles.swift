@@ -270,7 +270,9 @@ extension Wording {
 
   /// "No write can commit for 512 ms", "No leader for 512 ms in all", of one or more of a kind.
   func told(_ vacancies: [Vacancy]) -> String {
-    "\(vacancies[0].isOfWrites ? "No write can \(commit.many)" : "No \(leader.one)") \(Self.duration(of: vacancies.map(\.stretch)))"
+    let stretches = vacancies.map(\.stretch)
+    let lack = vacancies[0].isOfWrites ? noWrite(in: stretches) : "no \(leader.one)"
+    return Self.capitalised("\(lack) \(Self.duration(of: stretches))")
   }
 
   /// "for 512 ms", "for 512 ms in all".

@@ -203,7 +203,7 @@ struct EntryOverwritten: Remark {
 
   func told(in words: Wording) -> Prose {
     let lost = entries[0]
-    let after = cut.map { ", \(lost.at - $0.stretch.to) after the heal" } ?? ""
+    let after = cut.map { ", \(lost.at - $0.stretch.to) after \(words.heal(of: $0, before: lost.at))" } ?? ""
     let what =
       "\(words.value(lost.old))\(words.more(than: entries, of: "write")) \(entries.count == 1 ? "is" : "are") \(entries.fate)"
     let by = entries.count == 1 ? words.replacement(of: lost) : ""

@@ -151,7 +151,8 @@ struct VotesSplit: Remark {
     let names = rivals.map { words.name($0.node) }
     let opening: String
     if names.count > 3 || names.joined().count > 30 {
-      opening = "None of \(Wording.count(names.count, words.candidate)) wins."
+      let nobody = Wording.none(of: names.count, words.candidate.one, plural: words.candidate.many)
+      opening = Wording.capitalised("\(nobody) wins.")
     } else if Set(counts).count == 1 {
       opening = "\(words.list(rivals.map(\.node))) count \(words.votes(counts[0])) each."
     } else {

@@ -92,8 +92,8 @@ struct HealedWithNews: Remark {
     let cause = words.carrying(message, ending: leader, isNamed: true)
     if pause != nil { return say("", "\(name) wakes and steps down", ": \(cause).") }
     if since.length == .zero { return say("", words.healed(cut), " \(news), and \(name) steps down.") }
-    let apparent = cut.provenance == .logged ? "" : "apparent "
-    return say("", "\(name) steps down", " \(Wording.delay(since)) after the \(apparent)heal: \(cause).")
+    let heal = words.heal(of: cut, before: leader.stretch.to)
+    return say("", "\(name) steps down", " \(Wording.delay(since)) after \(heal): \(cause).")
   }
 }
 

@@ -61,10 +61,8 @@ struct NoWrites: Headline {
   func wordings(in words: Wording) -> [String] {
     let edges = "from \(words.instant(time.stretch.from)) to \(words.instant(time.stretch.to))"
     // The edges of a window are not those of the standstill.
-    return [
-      "No write can \(words.commit.many) in all that is shown, \(edges)",
-      "No write can \(words.commit.many) in all that is shown",
-    ]
+    let lack = Wording.capitalised("\(words.noWrite(in: [time.stretch])) in all that is shown")
+    return ["\(lack), \(edges)", lack]
   }
 }
 
@@ -78,7 +76,7 @@ struct NothingCommits: Headline {
     let time =
       stretch.isLater && !words.isOfLogs
       ? "for \(Wording.length(of: stretch))" : "from \(words.instant(stretch.from)) \(words.end(of: stretch))"
-    let open = "no write can \(words.commit.many) \(time)"
+    let open = "\(words.noWrite(in: [stretch])) \(time)"
     guard case .leader(let leader) = standstill.cause else { return [Wording.capitalised(open)] }
     let name = words.name(leader)
     let outage = standstill.outages.last { $0.node == leader && $0.stretch.from == stretch.from }
@@ -121,7 +119,7 @@ struct NothingCommitted: Headline {
   func wordings(in words: Wording) -> [String] {
     requests.number == 1
       ? ["The only command is not \(words.commit.done) by the end"]
-      : ["None of \(Wording.count(requests.number, "command")) is \(words.commit.done) by the end"]
+      : ["\(Wording.capitalised(Wording.none(of: requests.number, "command"))) is \(words.commit.done) by the end"]
   }
 }
 

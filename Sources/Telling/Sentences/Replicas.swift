@@ -30,9 +30,10 @@ struct AgreeAfterHeal: Remark {
 
   func told(in words: Wording) -> Prose {
     let cost = crossed.map { ": \(Wording.count($0.number, "differing key")) crossed." } ?? "."
+    let end = divergence.stretch.to
     return say(
       "", "\(Wording.capitalised(Wording.replicas(replicas))) agree",
-      ", \(divergence.stretch.to - cut.stretch.to) after the heal\(cost)")
+      ", \(end - cut.stretch.to) after \(words.heal(of: cut, before: end))\(cost)")
   }
 }
 

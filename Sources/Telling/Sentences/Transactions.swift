@@ -89,6 +89,48 @@ struct DecisionUnheard: Headline {
   }
 }
 
+/// "A cut stops “commit”; two prepared nodes wait at least 435 ms", from when the manager has decided.
+struct WaitBehindCut: Headline, Remark {
+  let transaction: Transaction
+  let held: HeldBackDecision
+
+  private var length: Elapsed { held.ends[0].at - held.decision.at }
+
+  func wordings(in words: Wording) -> [String] {
+    let who = Wording.count(held.ends.count, "\(words.prepare.done) node")
+    let wait = held.ends.count == 1 ? "waits \(length)" : "wait at least \(length)"
+    return ["A cut stops “\(words.text(held.decision.value, limit: 24))”; \(who) \(wait)"]
+  }
+
+  func told(in words: Wording) -> Prose {
+    let first = held.ends[0]
+    let others = held.ends.dropFirst().map(\.node).sorted()
+    return say(
+      "", "\(words.name(first.node)) learns “\(words.text(first.value, limit: 24))”",
+      ", \(length) after \(words.name(held.decision.node)) has \(words.decide.done) it. Until then it had to stay "
+        + words.prepare.done + (others.isEmpty ? "." : ", like \(words.list(others))."))
+  }
+}
+
+/// "C crashes and does not vote in time; M decides “abort”".
+struct AbortsWithoutVote: Headline {
+  let transaction: Transaction
+  /// One for each node that has not voted.
+  let absences: [Outage]
+  let decision: Decision
+
+  func wordings(in words: Wording) -> [String] {
+    let (nodes, isOne) = (absences.map(\.node).sorted(), absences.count == 1)
+    let fall = isOne ? "\(words.falls(absences[0])) and " : ""
+    let end = "\(words.decide.one) “\(words.text(decision.value, limit: 24))”"
+    let lack = isOne ? "a vote is" : "\(Wording.count(nodes.count, "vote")) are"
+    return [
+      "\(words.opening(nodes)) \(fall)\(isOne ? "does" : "do") not vote in time; \(words.name(decision.node)) \(end)",
+      Wording.capitalised("\(lack) missing, and the \(words.manager.one) \(end)"),
+    ]
+  }
+}
+
 /// "A, B and C are prepared and can neither commit nor abort while M is down."
 struct WaitsForManager: Remark {
   let wait: Wait
