@@ -135,14 +135,21 @@ struct LeaderBehindCutTests: SpaceTimeCases {
     return try scene(run(written: text))
   }
 
-  @Test func `a leader whose answers still get through a cut is not hollow`() throws {
+  @Test func `a leader whose answers still get through a cut is hollow from its last commit on`() throws {
     func cut(at instant: Int) throws -> Scene {
       try picture([
         #"{at: 200ms, propose: "x=5", to: A}"#, "{at: \(instant)ms, partition: [[A], [others]], oneWay: true}",
         "{at: 600ms, heal: all}",
       ])
     }
-    #expect(powerless(in: try cut(at: 211)).isEmpty)
+    let late = try cut(at: 211)
+    let commits = boxes(in: late) { $0.kind == .mark && $0.style == "commit" && $0.node == "A" }
+    let hollows = late.items.compactMap { item -> Rect? in
+      guard item.tag.kind == .ribbon, item.tag.node == "A", case .stroke(let path, _) = item.shape else { return nil }
+      return path.bounds
+    }
+    #expect(powerless(in: late) == ["A"] && !commits.isEmpty && !hollows.isEmpty)
+    #expect(!commits.contains { commit in hollows.contains { $0.inset(by: 1.5).contains(commit.center) } })
     #expect(powerless(in: try cut(at: 199)) == ["A"])
   }
 

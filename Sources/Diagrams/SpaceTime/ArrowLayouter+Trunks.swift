@@ -17,17 +17,27 @@ extension ArrowLayouter {
     init(_ layout: ArrowLayout) { (start, messageClass) = (layout.flight.start, layout.arrow.messageClass) }
   }
 
+  /// All lines of one kind from one node.
+  private struct Series: Hashable {
+    var source: NodeID
+    var messageClass: MessageClass
+
+    init(_ layout: ArrowLayout) { (source, messageClass) = (layout.arrow.source, layout.arrow.messageClass) }
+  }
+
   /// Steep fans as trunks at the instant of sending, with a twig to each arrival. For overviews whose time runs right.
   func bundled(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
     guard axes.hasManyLanes else { return layouts }
     func advance(_ layout: ArrowLayout) -> Double { axes.along(layout.visible.end - layout.visible.start) }
-    // A fan that is part trunk and part straight would be read as two.
-    let medians = Dictionary(grouping: layouts.filter(\.reachesTarget), by: Bundle.init).mapValues {
-      $0.map(advance).sorted()[($0.count - 1) / 2]
+    // A fan that is part trunk and part straight would be read as two, and rounds that are drawn in two ways as two things.
+    let arriving = Dictionary(grouping: layouts.filter(\.reachesTarget), by: Bundle.init)
+    let steepFans = arriving.values.filter { fan in
+      fan.count > 1 && fan.map(advance).sorted()[(fan.count - 1) / 2] < Self.steep
     }
+    let trunked = Set(steepFans.map { Series($0[0]) })
     func isSteep(_ layout: ArrowLayout) -> Bool {
-      guard layout.reachesTarget, let median = medians[Bundle(layout)] else { return advance(layout) < Self.steep }
-      return median < Self.steep && advance(layout) < 2.5 * Self.steep
+      if trunked.contains(Series(layout)) { return advance(layout) < 2.5 * Self.steep }
+      return arriving[Bundle(layout)]?.count ?? 0 < 2 && advance(layout) < Self.steep
     }
     let fans = Dictionary(grouping: layouts.filter(isSteep), by: Bundle.init)
     return layouts.map { layout in

@@ -173,6 +173,11 @@ extension DrawnRun {
       && facts.leaderships.contains { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }
   }
 
+  /// Whether writes can commit at its sender as it leaves.
+  func isOfLeaderInPower(_ arrow: Arrow) -> Bool {
+    facts.writable.contains { $0.node == arrow.source && $0.stretch.holds(at: arrow.start) }
+  }
+
   /// Whether it is sent when its target has won its term already.
   func findsElected(_ vote: Arrow) -> Bool {
     facts.leaderships.contains { $0.node == vote.target && $0.term == vote.term && $0.stretch.from < vote.start }

@@ -90,7 +90,7 @@ extension LaneOrder {
 
 extension DrawnRun {
   /// Those of the cuts in its time that have no wall among lanes in this order; none unless it is a chronicle, or the gist of incidents
-  /// whose cuts part all nodes both ways.
+  /// whose cuts part all nodes both ways. A panel whose time runs down has its own rule.
   func enclosures(among lanes: [NodeID]) -> [Enclosure] {
     guard isChronicle || showsGist && showsIncidents else { return [] }
     let cuts = facts.cuts.filter { cut in
@@ -104,7 +104,15 @@ extension DrawnRun {
 }
 
 extension Panel {
-  private var enclosures: [Enclosure] { story.enclosures(among: axes.lanes) }
+  /// Where time runs down there is no row above the lanes for the cuts that have no wall.
+  private var enclosures: [Enclosure] {
+    guard axes.orientation == .down else { return story.enclosures(among: axes.lanes) }
+    let cuts = story.cuts(on: axes.time).singles.filter { cut in
+      cut.provenance == .logged && cut.isComplete(among: story.timeline.nodes.count)
+        && !story.isWalled(cut, among: axes.lanes)
+    }
+    return cuts.compactMap(Enclosure.init).filter { $0.nodes.contains(where: axes.lanes.contains) }
+  }
 
   /// The upper corner of the first box of the cut that begins or ends at an instant.
   func cornerOfEnclosure(at instant: Instant) -> Point? {
@@ -130,14 +138,18 @@ extension Panel {
       boxes, on: style.labels == .all ? canvas.theme.paper : style.paper, Tag(.panel, style: "enclosure"), &canvas)
   }
 
-  /// For a gist in which some box has found no room for its words on `canvas`.
-  func entryOfEnclosures(drawnOn canvas: Canvas) -> Page.LegendEntry? {
+  /// For a gist in which some box has found no room for its words on `canvas`, and where time runs down: there none has words.
+  static func entryOfEnclosures(in panels: [Panel], drawnOn canvas: Canvas) -> Page.LegendEntry? {
+    guard let first = panels.first else { return nil }
+    let enclosures = first.axes.orientation == .down ? panels.flatMap(\.enclosures) : first.enclosures
     let named = canvas.items.count { item in
       guard case .text(let text) = item.shape, item.tag.style == "happening" else { return false }
       return text.string.contains("cut off")
     }
-    guard !story.isChronicle, named < enclosures.count else { return nil }
-    return Page.LegendEntry(words: "cut off from the others", swatchWidth: 20) { canvas, point in
+    guard !first.story.isChronicle || first.axes.orientation == .down, named < enclosures.count else { return nil }
+    let kinds = Set(enclosures.map { $0.words(naming: nil)[0] })
+    let words = kinds.count == 1 ? kinds.joined() : "cut off, at least one way"
+    return Page.LegendEntry(words: words, swatchWidth: 20) { canvas, point in
       Enclosure.draw(
         [Rect(center: point + Point(10, 0), width: 20, height: 12)], on: canvas.theme.paper, Tag(.legend), &canvas)
     }
@@ -145,7 +157,7 @@ extension Panel {
 
   /// The longest words that find room at the middle of a box: beside it they would be taken for those of something else.
   func drawWordsOfEnclosures(with placer: inout LabelPlacer, on canvas: inout Canvas) {
-    for enclosure in enclosures {
+    for enclosure in enclosures where axes.orientation == .right {
       let boxes = enclosure.boxes(on: axes, in: story)
       guard let (node, isBelow) = enclosure.placeOfWords(among: axes.lanes),
         let box = isBelow ? boxes.last : boxes.first

@@ -96,10 +96,16 @@ struct GistStrip {
     let parts = zooms.flatMap { $0.parts(under: overview.time) }
     let period = Double(overview.story.heartbeatPeriod?.microseconds ?? 0) * overview.time.scale
     let isComb = zooms[0].abdication != nil && period < narrowestComb
+    // A leader whose crosses broke off would seem to fall silent. Where it can commit, they say little: all or none.
+    let spared = arrows.filter { arrow in
+      arrow.messageClass == .append && stopped.contains(arrow.message) && overview.story.isOfLeaderInPower(arrow)
+    }
+    let interrupted = Set(spared.filter { overview.runsAmongClients($0, on: lanes) }.map(\.term))
     return arrows.filter { arrow in
       let isEnlarged = parts.contains { $0.from <= arrow.start && arrow.start <= $0.to }
       if arrow.fate == .lost(.partition) {
         if overview.story.isStoppedWithoutWall(arrow, among: lanes) { return false }
+        if interrupted.contains(arrow.term), spared.contains(arrow) { return false }
         if overview.story.hasFlappingLinks && arrow.messageClass == .ask || isComb && arrow.messageClass == .append {
           return false
         }
@@ -124,7 +130,7 @@ struct GistStrip {
     guard story.showsIncidents else { return [] }
     let rounds = arrows.filter { arrow in
       arrow.fate == .lost(.partition) && arrow.messageClass == .append && abs(lanes.way(of: arrow)) == 2
-        && !story.facts.writable.contains { $0.node == arrow.source && $0.stretch.holds(at: arrow.start) }
+        && !story.isOfLeaderInPower(arrow)
     }
     return Set(rounds.map(\.message))
   }
@@ -186,13 +192,17 @@ extension Overview {
   /// Of a message that a wall stops: whether its line would run among the arrows of clients, or its cross merge with the end of the wall.
   func isCrowdedOut(_ arrow: Arrow, on lanes: [NodeID]) -> Bool {
     let (from, to) = (time.position(arrow.start), time.position(arrow.end))
-    let clients = (lanes.way(of: arrow) < 0 ? story.nodeEvents[arrow.source] ?? [] : []).filter {
-      ($0.kind == .request || $0.kind == .response) && story.contains($0.time)
-    }
-    return clients.contains { abs(time.position($0.time) - from) < Self.roomOfClient }
+    return runsAmongClients(arrow, on: lanes)
       || story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }.contains {
         $0 < story.to && (from - 4...to + 2).contains(time.position($0))
       }
+  }
+
+  func runsAmongClients(_ arrow: Arrow, on lanes: [NodeID]) -> Bool {
+    (lanes.way(of: arrow) < 0 ? story.nodeEvents[arrow.source] ?? [] : []).contains {
+      ($0.kind == .request || $0.kind == .response) && story.contains($0.time)
+        && abs(time.position($0.time) - time.position(arrow.start)) < Self.roomOfClient
+    }
   }
 
   /// Whether a remark on a run about incidents says that a leader steps down as the message arrives.

@@ -63,14 +63,20 @@ extension Lane {
     guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree), !story.hasFlappingLinks,
       let lead = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from })?.stretch
     else { return [stretch] }
-    // Answers may still get through a one-way cut; those that are on their way as a fault strikes only put its effect off.
-    let flight = story.facts.isImported || story.facts.cuts.contains(where: \.oneWay) ? .zero : story.typicalLatency * 6
+    // Answers that are on their way as a fault strikes only put its effect off.
+    let flight = story.facts.isImported ? .zero : story.typicalLatency * 6
     let commits = (story.nodeEvents[node] ?? []).filter { $0.kind == .commit }.map(\.time)
-    let gaps = story.timesOutOfPower(of: node, from: lead.from, to: lead.to).filter { gap in
+    var gaps: [Facts.Stretch] = []
+    for gap in story.timesOutOfPower(of: node, from: lead.from, to: lead.to) {
       let isDeserted = story.showsDecisive && !story.facts.isImported && lead.from < gap.from && gap.to == lead.to
       let isStalled = story.facts.leaderStalls.contains { $0.node == node && $0.stretch.from == gap.from }
-      return (isDeserted || isStalled || story.facts.faults.contains { $0.from == gap.from })
-        && !commits.contains { gap.from + flight < $0 && $0 < gap.to }
+      // Followers that leave it just after a heal do so because of the cut.
+      let goesOn = gaps.last.map { gap.from - $0.to < flight } ?? false
+      if isDeserted || isStalled || goesOn || story.facts.faults.contains(where: { $0.from == gap.from }),
+        !commits.contains(where: { gap.from + flight < $0 && $0 < gap.to })
+      {
+        gaps.append(gap)
+      }
     }
     // Logs tell when a fault began and ended only within bounds.
     let proven = gaps.map { gap in

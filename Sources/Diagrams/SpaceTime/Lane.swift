@@ -206,9 +206,9 @@ struct Lane {
       }
     }
     // A lane that tells a term would seem to stay in it.
-    if style.terms == .ofCandidates, style.isOverview, story.showsGist, let told = lane.terms.last,
-      let last = terms.last, told.at < last.at
-    {
+    let mustEnd =
+      style.isOverview ? style.terms == .ofCandidates : style.terms != .none && lane.terms.last?.isBefore == false
+    if mustEnd, story.showsGist, let told = lane.terms.last, let last = terms.last, told.at < last.at {
       lane.terms.append(last)
     }
     return lane

@@ -9,7 +9,13 @@ extension Legend {
       layout.pieces.contains { $0.length > (layout.arrow.fate == .onItsWay ? 12 : 4) }
     }
     return MessageClass.allCases.compactMap { kind in
-      let drawn = layouts.filter { $0.arrow.messageClass == kind && !$0.arrow.isTelling && $0.arrow.lie == nil }
+      var drawn = layouts.filter { $0.arrow.messageClass == kind && !$0.arrow.isTelling && $0.arrow.lie == nil }
+      // Other messages are dashed in an overview and solid in its enlargement: a label there does not speak for them.
+      if kind == .other, panels.count > 1, panels[0].story.showsGist {
+        let above = drawn.filter { layout in panels[0].arrows.contains { $0.arrow == layout.arrow } }
+        let lone = above.filter { layout in !panels[1].arrows.contains { $0.arrow == layout.arrow } }
+        if !lone.isEmpty, !above.contains(where: { labelled.contains($0.arrow.message) }) { drawn = lone }
+      }
       let ofKind = drawn.map(\.arrow)
       guard var sample = ofKind.first, !ofKind.contains(where: { labelled.contains($0.message) }) else { return nil }
       sample.provenance = .logged

@@ -97,7 +97,8 @@ enum Legend {
       entries.append(ribbonEntry(standing, solid: false, theme))
     }
     let leads = lanes.flatMap(\.stretches).filter { $0.condition == .up(.leader) }
-    if leads.contains(where: { !$0.isConcluded && !$0.isUnproven }), !written.contains(word(.leader)),
+    if leads.contains(where: { !$0.isConcluded && !$0.isUnproven && !$0.isPowerless }),
+      !written.contains(word(.leader)),
       !((panels[0].story.isChronicle || panels[0].ribbonsSayWhoLeads)
         && written.contains { $0.contains(dialect.words[.lead].one) })
     {
@@ -196,7 +197,7 @@ enum Legend {
     if panels.contains(where: { $0.walls.contains { $0.along.upperBound - $0.along.lowerBound < Metrics.shortWall } }) {
       entries.append(shortWallEntry(theme))
     }
-    if let box = panels.first?.entryOfEnclosures(drawnOn: canvas) { entries.append(box) }
+    if let box = Panel.entryOfEnclosures(in: panels, drawnOn: canvas) { entries.append(box) }
     let stopping = panels.filter { $0.arrows.contains { ($0.cross?.radius ?? 9) < 4 } }
     if !futile.isEmpty {
       entries.append(

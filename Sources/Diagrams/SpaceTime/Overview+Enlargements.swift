@@ -74,19 +74,22 @@ extension Overview {
       : enlargement(of: passage.without(passage.absent.union(idle)), start: time.start, width: options.width) ?? zoom
   }
 
-  /// Below incidents: the followers that have no line and no sign in an enlargement, and are not all there is to a side of a cut.
+  /// Below incidents and transactions: the followers that have no line and no sign in an enlargement, and are not all there is to a side of a cut.
   private func idleLanes(of zoom: ZoomPanel) -> [NodeID] {
-    guard story.showsIncidents, options.nodes.isEmpty else { return [] }
+    guard story.showsIncidents || story.hasOnlyVotes, options.nodes.isEmpty else { return [] }
     let (part, lanes) = (zoom.part, zoom.frame.order)
     let signed = part.localEvents.map(\.event).filter { [.request, .response, .note].contains($0.kind) }.map(\.node)
     let told = callouts.filter { part.contains($0.at) }.compactMap(\.node)
     // Who has an entry from before counts for its majority.
     let laden = zoom.arrows.filter { $0.messageClass == .append && !$0.detail.isEmpty && !$0.isLost }
     let holders = lanes.filter { node in laden.contains { part.holdsThroughout(node, whatIsStoredAt: $0.arrival) } }
-    let needed = Set(zoom.arrows.flatMap { [$0.source, $0.target] } + signed + told + holders)
-    let busy = lanes.filter {
-      needed.contains($0) || Lane($0, in: part).stretches.contains { $0.condition != .up(.follower) }
+    // A node has its part in a transaction until it has ended it.
+    let undecided = story.facts.transaction.map { all in
+      lanes.filter { $0 == all.manager || all.ends[Int($0.index)] ?? .never >= part.from }
     }
+    let needed = Set(zoom.arrows.flatMap { [$0.source, $0.target] } + signed + told + holders + (undecided ?? []))
+    let plain = Lane.Condition.up(undecided == nil ? .follower : .member)
+    let busy = lanes.filter { needed.contains($0) || Lane($0, in: part).stretches.contains { $0.condition != plain } }
     let sides = story.facts.cuts.filter { $0.stretch.from < part.to && part.from < $0.stretch.to }.flatMap(\.sides)
     let alone = sides.filter { !$0.contains(where: busy.contains) }.joined()
     return busy.count < 3 ? [] : lanes.filter { !busy.contains($0) && !alone.contains($0) }

@@ -6,17 +6,21 @@ import Timelines
 // Which messages share a label, and which get theirs first.
 
 extension Panel {
-  /// Whether it is the only line of a request that went to all: nobody else would seem to be asked.
+  /// Whether it is the only line of a request that went to all, or of a leader's first round that has lines to only some of the lanes
+  /// at which it arrives: nobody else would seem to be told.
   func standsForBroadcast(_ arrow: Arrow) -> Bool {
-    guard story.showsKeyMessages, arrow.messageClass == .ask, arrow.fate == .received, story.facts.liars.isEmpty,
-      story.timeline.nodes.count > 3
+    guard story.showsKeyMessages, arrow.messageClass == .ask || story.isGreeting(arrow) && arrow.detail.isEmpty,
+      arrow.fate == .received, story.facts.liars.isEmpty, story.timeline.nodes.count > 3
     else { return false }
     func isAlike(_ other: Arrow) -> Bool {
       other.departure == arrow.departure && other.type == arrow.type && other.detail == arrow.detail
     }
-    return arrows.count { isAlike($0.arrow) } == 1
-      && !(backdrop.map(\.arrow) + stubs.map(\.arrow)).contains(where: isAlike)
-      && Set(story.arrows.filter(isAlike).map(\.target) + [arrow.source]).count == story.timeline.nodes.count
+    let (sent, drawn) = (story.arrows.filter(isAlike), arrows.map(\.arrow).filter(isAlike))
+    let isThinned =
+      arrow.messageClass == .ask
+      ? drawn.count == 1 : drawn.count < sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
+    return isThinned && !(backdrop.map(\.arrow) + stubs.map(\.arrow)).contains(where: isAlike)
+      && Set(sent.map(\.target) + [arrow.source]).count == story.timeline.nodes.count
   }
 
   func fan(_ arrow: Arrow) -> Fan {

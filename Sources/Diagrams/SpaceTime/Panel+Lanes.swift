@@ -68,7 +68,7 @@ extension Panel {
         canvas.fillUnproven(rect, Tag(.decoration, node: name, style: "unproven"))
         canvas.stroke(.rect(rect.inset(by: 0.6)), theme.append, width: 1.2, style, in: .lane)
       } else if stretch.isPowerless {
-        canvas.fillPowerless(rect, style, isOpen: stretch.to >= story.to && axes.orientation == .right)
+        canvas.fillPowerless(rect, style, openTowards: stretch.to >= story.to ? axes.orientation : nil)
       } else {
         canvas.fill(area, theme.append, style, in: .lane)
       }
@@ -333,11 +333,14 @@ extension Panel {
 extension Canvas {
   /// The ribbon of a leader at which no write can commit: hollow.
   ///
-  /// - Parameter isOpen: whether it goes on beyond its right end.
-  mutating func fillPowerless(_ rect: Rect, _ tag: Tag, isOpen: Bool = false) {
-    let corners = [(rect.maxX, rect.minY), (rect.minX, rect.minY), (rect.minX, rect.maxY), (rect.maxX, rect.maxY)]
+  /// - Parameter way: that in which it goes on beyond the plot, and has no end.
+  mutating func fillPowerless(_ rect: Rect, _ tag: Tag, openTowards way: FigureOptions.Orientation? = nil) {
+    let corners =
+      way == .down
+      ? [(rect.minX, rect.maxY), (rect.minX, rect.minY), (rect.maxX, rect.minY), (rect.maxX, rect.maxY)]
+      : [(rect.maxX, rect.minY), (rect.minX, rect.minY), (rect.minX, rect.maxY), (rect.maxX, rect.maxY)]
     fill(.rect(rect), theme.paper, Tag(.knockout, node: tag.node), in: .lane)
-    stroke(isOpen ? .polyline(corners.map(Point.init)) : .rect(rect), theme.append, width: 1.2, tag, in: .lane)
+    stroke(way == nil ? .rect(rect) : .polyline(corners.map(Point.init)), theme.append, width: 1.2, tag, in: .lane)
   }
 
   /// The ribbon of a leader that only others call one: a dashed outline round a tint.

@@ -25,7 +25,7 @@ extension Panel {
 
   /// Along the lanes of a story, a strip or a gist, from where a node is prepared to where it learns the decision, while it is up.
   var preparedBands: [Rect] {
-    guard axes.orientation == .down || story.showsGist || !style.hasBars, story.hasTwoPhases,
+    guard axes.orientation == .down || story.showsGist || !style.hasBars, story.hasOnlyVotes,
       let transaction = story.facts.transaction
     else { return [] }
     return transaction.prepared.filter { axes.lanes.contains($0.node) }.flatMap { prepared in

@@ -125,8 +125,7 @@ struct Panel {
     self.area = area
     // Who is not voted for and keeps no log may need no majority, and neither may a leader of logs that have no terms.
     let tellsPower =
-      axes.orientation == .right
-      && (story.dialect.capabilities.hasVotes
+      (story.dialect.capabilities.hasVotes
         || story.facts.hasFaultsAmongPrimaries && story.facts.leaderships.count <= Episodes.detailed)
       && (!story.facts.isImported
         || style.isOfPostMortem && story.facts.leaderships.count <= Episodes.detailed

@@ -15,9 +15,7 @@ struct Phases {
   init?(of story: DrawnRun) {
     guard let transaction = story.facts.transaction, let start = transaction.prepared.first?.at,
       let decision = story.facts.decided.first(where: { $0.node != transaction.refuser }),
-      decision.node == transaction.manager, start < decision.at,
-      story.countsByClass[Int(MessageClass.append.rawValue)] == 0,
-      story.countsByClass[Int(MessageClass.ok.rawValue)] == 0
+      decision.node == transaction.manager, start < decision.at, story.hasOnlyVotes
     else { return nil }
     isAborted = story.isAborted
     let end = story.facts.decided.last?.at ?? decision.at
@@ -63,8 +61,16 @@ struct Phases {
 extension DrawnRun {
   /// Whether it is of one transaction, and all who decide abort that.
   var isAborted: Bool {
-    facts.transaction != nil && !facts.decided.isEmpty
-      && facts.decided.allSatisfy { timeline.text($0.value) != dialect.capabilities.goodEnd }
+    !facts.decided.isEmpty
+      && facts.decided.allSatisfy {
+        let value = timeline.text($0.value)
+        return facts.transaction == nil ? value == RunFacts.abort : value != dialect.capabilities.goodEnd
+      }
+  }
+
+  /// Whether it is of one transaction with no other steps than votes and the decision, whoever takes that.
+  var hasOnlyVotes: Bool {
+    facts.transaction != nil && [MessageClass.append, .ok].allSatisfy { countsByClass[Int($0.rawValue)] == 0 }
   }
 
   /// Whether it is of one transaction in two ``Phases``.

@@ -30,6 +30,8 @@ struct PillLayout {
 struct PillRow {
   private struct Change {
     var words: String
+    /// Terms are numbers, and make a range; states and contents only follow each other.
+    var isTerm: Bool
     var along: Double
     var isBefore: Bool
     var value: String?
@@ -110,8 +112,8 @@ struct PillRow {
     var groups: [Group] = []
     for term in lane.terms {
       let change = Change(
-        words: term.words(in: story.dialect), along: axes.time.position(term.at), isBefore: term.isBefore,
-        value: story.coins?.value(of: lane.node, in: term.term),
+        words: term.words(in: story.dialect), isTerm: term.word.isEmpty, along: axes.time.position(term.at),
+        isBefore: term.isBefore, value: story.coins?.value(of: lane.node, in: term.term),
         isTossed: story.coins?.isTossed(by: lane.node, in: term.term) ?? false)
       var group = placed([change], after: groups.last)
       while joins(groups.last, group) { group = placed(joining(&groups, with: group), after: groups.last) }
@@ -202,7 +204,7 @@ struct PillRow {
 
   private func words(_ group: Group) -> String {
     let (first, last) = (group.changes[0].words, group.changes[group.changes.count - 1].words)
-    return first == last ? last : "\(first)–\(last)"
+    return first == last ? last : first + (group.changes[0].isTerm ? "–" : " → ") + last
   }
 
   private func text(_ group: Group) -> String {

@@ -2,7 +2,7 @@ import Timelines
 
 /// Regular rounds of a leader, such as heartbeats and their replies: the first is drawn, the others are folded.
 ///
-/// A round is foldable when it has the same source, type, targets and fates as the round before (all arrived and were
+/// A round is foldable when it has the same source, types, targets and fates as the round before (all arrived and were
 /// answered, or the same ones died), no node changed state during it, and its distance from the round before is within
 /// 20 % of the first distance.
 struct Rounds {
@@ -14,6 +14,7 @@ struct Rounds {
     var to: Instant
     var count: Int
     var period: Elapsed
+    /// Empty where a round has messages of several types.
     var type: String
     /// How many of the folded messages died.
     var lost: Int
@@ -35,7 +36,7 @@ struct Rounds {
     }
 
     private func sentence(atEnd: Bool) -> String {
-      let round = type.count > 20 ? "" : type + " "
+      let round = type.isEmpty || type.count > 20 ? "" : type + " "
       let deaths = lost == 0 ? "" : "; \(lost) \(lost == 1 ? "message" : "messages") lost"
       let ending = isCutShort ? ", the last one cut off\(deaths)" : deaths
       if atEnd, count > 1 { return "this \(round)round repeats every \(period.rounded), \(count) more times\(ending)" }
@@ -59,6 +60,7 @@ struct Rounds {
     struct Leg: Hashable {
       var from: NodeID
       var to: NodeID
+      var type: String
       var fate: Arrow.Fate
     }
 
@@ -126,16 +128,17 @@ struct Rounds {
     return round.shape.filter { $0.from == round.source }.map(\.to) == sends
   }
 
-  /// Sends of one type by one node at one instant, with the replies that arrive before the next such sends.
+  /// The sends of one node at one instant, with the replies that arrive before the next such sends.
   private static func rounds(in story: DrawnRun) -> [Round] {
     var rounds: [Round] = []
     var open: [NodeID: Int] = [:]
     // What has arrived before the window, and only waits in it, is no round of the window.
     for (index, arrow) in story.arrows.enumerated() where arrow.landing >= story.from {
-      let leg = Round.Leg(from: arrow.source, to: arrow.target, fate: arrow.fate)
+      let leg = Round.Leg(from: arrow.source, to: arrow.target, type: arrow.type, fate: arrow.fate)
       switch arrow.messageClass {
       case .append:
-        if let last = open[arrow.source], rounds[last].type == arrow.type, rounds[last].start == arrow.start {
+        if let last = open[arrow.source], rounds[last].start == arrow.start {
+          if rounds[last].type != arrow.type { rounds[last].type = "" }
           add(arrow, index, leg, to: &rounds[last])
         } else {
           open[arrow.source] = rounds.count

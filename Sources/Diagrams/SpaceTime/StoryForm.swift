@@ -341,12 +341,13 @@ struct StoryForm {
     }
   }
 
-  /// The remarks from top to bottom; those whose ties could not be told apart are joined.
+  /// The remarks from top to bottom; those whose ties could not be told apart are joined, but for the author’s, which need not be sentences.
   private func paragraphs(of callouts: [Callout], _ panel: Panel) -> [Callout] {
     let places = callouts.map(panel.place)
     return callouts.indices.sorted { (places[$0], $0) < (places[$1], $1) }.reduce(into: []) { joined, index in
       let callout = callouts[index]
       guard story.showsGist, let last = joined.last, last.tellsLoss == callout.tellsLoss,
+        !last.isAuthors, !callout.isAuthors,
         places[index] - panel.place(of: last) < Metrics.noteLeading * 0.75
       else { return joined.append(callout) }
       joined[joined.count - 1].append(callout)

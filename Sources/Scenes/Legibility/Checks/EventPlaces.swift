@@ -80,10 +80,12 @@ extension InspectedScene {
       marks[node, default: []].append((box, style == "change" ? nil : style))
     }
     func covers(_ box: Rect, _ place: Point) -> Bool { box.inset(by: -1).contains(place) }
+    /// Of a pill over several changes, "t2–t5" or "x=1 → x=3", the first and the last.
+    func ends(of words: String) -> [Substring] { words.split(separator: words.contains(" → ") ? " → " : "–") }
     for change in changes {
       let over = (marks[change.node] ?? []).filter { covers($0.box, change.place) }
       let isNamed = over.contains { mark in
-        mark.words.map { $0 == change.word || $0.contains("–") } ?? (along(mark.box) < 4)
+        mark.words.map { $0 == change.word || ends(of: $0).count > 1 } ?? (along(mark.box) < 4)
       }
       // Ticks closer than that are one.
       let hasTick = (marks[change.node] ?? []).contains { mark in
@@ -108,7 +110,7 @@ extension InspectedScene {
         let under = changes.filter { $0.node == node && covers(mark.box, $0.place) }
         // The pill of a bracket stands anywhere on it.
         let isOnBracket = marks.contains { $0.words == nil && along($0.box) >= 4 && $0.box.touches(mark.box) }
-        if !isOnBracket, !words.split(separator: "–").allSatisfy({ word in under.contains { $0.word == word } }) {
+        if !isOnBracket, !ends(of: words).allSatisfy({ word in under.contains { $0.word == word } }) {
           offenders.append(
             .init(tag: "pill @\(node)", text: words, place: mark.box.center, reason: "names what is not there"))
         }
