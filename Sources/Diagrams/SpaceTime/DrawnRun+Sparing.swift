@@ -37,8 +37,12 @@ extension DrawnRun {
     let knots = Knots(on: LaneOrder.arranged(nodes, cuts: facts.cuts.map(\.sides)), of: self)
     let reach = typicalLatency * 3
     return told.contains { remark in
-      guard remark.at > from, !isFault(at: remark.at) else { return false }
+      guard remark.at > from else { return false }
       let near = part(from: remark.at - reach, to: remark.at + reach).arrows
+      // A fault alone leaves few key messages, which only a thicket makes the better picture.
+      if isFault(at: remark.at) {
+        return near.count > SpaceTimeFigure.mostStoryArrows && knots.areMany(among: near, each: 2)
+      }
       return arrows.count > SpaceTimeFigure.mostArrows || near.count > SpaceTimeFigure.mostStoryArrows
         || knots.areMany(among: near, each: dialect.capabilities.hasVotes ? 0 : 0.75)
     }
