@@ -38,7 +38,7 @@ struct StepSentencesTests {
     let sent = try #require(run.events.first { $0.kind == .send && $0.time == remark.at && $0.node == remark.node })
     let promise = run.message(sent.message)
     #expect(promise.messageClass == .yes)
-    #expect(remark.text.plain.hasPrefix("\(run.name(sent.node))’s promise reports \(run.text(promise.detail)),"))
+    #expect(remark.text.plain.hasPrefix("\(run.name(sent.node))’s promise reports \(run.text(promise.detail)):"))
   }
 
   @Test func `a node called I does not speak of itself`() throws {

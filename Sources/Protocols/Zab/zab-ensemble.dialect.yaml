@@ -61,7 +61,7 @@ rules:
 principles:
   fall: "Followers are not told: they only miss its pings."
   isolation: "A leader cannot see a cut: it only misses the answers."
-  victory: Writes still wait until a majority has taken the new leader’s history.
+  victory: Votes go to the most recent history. Writes wait until a majority has taken it.
   overlap: A majority is in a higher epoch, and takes nothing more from the old leader.
   resignation: A leader gives up when no majority has answered within its timeout.
   succession: The others look for the most recent history, and its node begins a new epoch.
@@ -70,5 +70,5 @@ principles:
   commit: It takes a majority, so that the history of every later leader includes it.
   steps:
     reads-unheard: "Reads ask nobody: they are fast, and may be stale."
-    established: First all agree on the past; only then come new writes.
+    established: First a majority agrees on the past; only then come new writes.
     recent-history: The node with the most recent history is to lead.

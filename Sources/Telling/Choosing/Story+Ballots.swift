@@ -100,6 +100,20 @@ extension Story {
       proposal.value == nil ? Weight.promised : Weight.proposes)
   }
 
+  /// When the last one decides that does: who does not, if one of them is up in the end and the run goes on for as long again.
+  private func remarkOnUndecided() -> Draft? {
+    guard run.isWhole, !facts.isImported, facts.shown == nil, facts.decisions.count == 1,
+      let spread = facts.decisions.first,
+      facts.end - spread.stretch.to > spread.stretch.to - facts.begin
+    else { return nil }
+    let gone = facts.outages.filter(\.stretch.isOpen).map(\.node)
+    guard let node = facts.nodeIDs.first(where: { !spread.nodes.contains($0) && !gone.contains($0) }) else {
+      return nil
+    }
+    let remark = LeftUndecided(decision: spread, nodes: Count("nodes", facts.nodes.count))
+    return Draft(remark, at: spread.stretch.to, node: node, Weight.allDecided)
+  }
+
   private func decisionRemarks() -> [Draft] {
     guard var first = episodes.firstDecision() else { return [] }
     if !isShown(first.request?.attempts.first?.node) { first.request = nil }
@@ -111,6 +125,7 @@ extension Story {
     {
       drafts.append(Draft(AllDecided(decision: spread), at: spread.stretch.to, node: final, Weight.allDecided))
     }
+    drafts += [remarkOnUndecided()].compactMap(\.self)
     if let chosen = facts.chosen, chosen.term < first.decision.term, chosen.value == first.decision.value {
       drafts.append(Draft(ChosenUnawares(chosen: chosen), at: chosen.at, node: chosen.node, Weight.chosenUnawares))
     }

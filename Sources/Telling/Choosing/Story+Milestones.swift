@@ -69,7 +69,7 @@ extension Story {
     }
   }
 
-  /// Without remarks that say what another one does: a step or a return that is told as the beginning of a lead, a decision that a step or
+  /// Without remarks that say what another one does: a step or a return that is told as the beginning of a lead or as its first commit, a decision that a step or
   /// the answer to a client tells.
   func withoutRepeats(_ drafts: [Draft]) -> [Draft] {
     let steps = drafts.compactMap { ($0.sentence as? TakesStep)?.milestone }
@@ -78,7 +78,10 @@ extension Story {
       ($0.sentence as? TakesOffice)?.outage ?? ($0.sentence as? DecidesAtRestart)?.outage
     }
     return drafts.filter { draft in
-      if let step = draft.sentence as? TakesStep { return !offices.contains(step.milestone) }
+      if let step = (draft.sentence as? TakesStep)?.milestone {
+        let commits = drafts.contains { $0.sentence is CommandCommitted && $0.at == step.at && $0.node == step.node }
+        return !offices.contains(step) && !(commits && facts.dialect.milestones[step.rank].establishes)
+      }
       if let back = draft.sentence as? ComesBack { return !resumed.contains(back.outage) }
       guard let first = draft.sentence as? DecidesValue, !first.isAll else { return true }
       let others = drafts.filter { $0.at == draft.at && $0.node == draft.node }.map(\.sentence)

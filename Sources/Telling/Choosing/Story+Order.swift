@@ -53,7 +53,8 @@ extension Moment {
     case is CommandCommitted: self.init(.commit)
     case is EntryOverwritten, is Discards: self.init(.truncate)
     case is AskedAgain, is CommandArrives: self.init(.request)
-    case is DecidesValue, is HonestAgree, is DecidesFirst, is AllDecided, is ManagerDecides, is AllHaveEnded:
+    case is DecidesValue, is HonestAgree, is DecidesFirst, is AllDecided, is LeftUndecided, is ManagerDecides,
+      is AllHaveEnded:
       self.init(.decide)
     case is HasNews, is HearsLast: self.init(.learn)
     case is Accuses: self.init(.detect)

@@ -72,7 +72,7 @@ extension Remark {
     case is MembersChange: .members
     case is ReportsCommand: .report
     case is Proposes: .proposal
-    case is CommandCommitted: .commit
+    case let commit as CommandCommitted where !commit.isInherited: .commit
     case is EntryOverwritten: .overwrite
     case is PreparedFirst: .preparation
     case is WaitsForManager: .blocking

@@ -160,9 +160,9 @@ extension Story {
       Draft(AgreeAgain(divergence: last, replicas: replicas), at: last.stretch.to, Weight.agreeAgain)
     ]
     if let exchange = store.busiestTreeExchange, reunions.isEmpty {
-      drafts.append(
-        Draft(
-          CompareTrees(exchange: exchange), at: exchange.stretch.to, node: exchange.initiator, Weight.compareTrees))
+      // It ends where its last message arrives.
+      let node = exchange.messages.last.map { facts.timeline.message($0).target } ?? exchange.initiator
+      drafts.append(Draft(CompareTrees(exchange: exchange), at: exchange.stretch.to, node: node, Weight.compareTrees))
     }
     return drafts
   }

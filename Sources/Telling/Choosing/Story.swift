@@ -39,11 +39,13 @@ struct Story {
     let picks =
       Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil
       || isAboutIncidents && facts.faults.count > 1
+    // A picture of many nodes begins after the first election: a remark on that would take the place of one that is seen.
+    func rank(_ draft: Draft) -> Int {
+      if draft.backsHeadline { return 2 }
+      return needsExplaining && draft.at > .zero && setsScene(draft, for: headline) ? 0 : 1
+    }
     let ranked = (all.count > Self.remarkCount || picks ? backing(headline, among: all) : all).enumerated().sorted {
-      let (left, right) = ($0.element, $1.element)
-      return (right.backsHeadline ? 1 : 0, right.weight, $0.offset) < (
-        left.backsHeadline ? 1 : 0, left.weight, $1.offset
-      )
+      (rank($1.element), $1.element.weight, $0.offset) < (rank($0.element), $0.element.weight, $1.offset)
     }
     // Two cuts that heal at once end in one story.
     var told: Set<Prose> = []
@@ -110,6 +112,7 @@ struct Story {
         || (remark.sentence as? TakesOffice)?.isSuccession(of: headline) == true
         || (remark.sentence as? LeavesBlocks)?.isAttack(of: headline) == true
         || remark.sentence is Wins && remark.at == succession
+        || headline is HashesFind && remark.sentence is CompareTrees
         || headline is ClientAsksAgain && remark.sentence is TakesEffectOnce
         || headline is AnotherFinishes && (remark.sentence as? CommandCommitted)?.isInherited == true
         || [Weight.brokenRule, Weight.secondLeader].contains(remark.weight)

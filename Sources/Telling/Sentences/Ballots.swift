@@ -153,6 +153,20 @@ struct AllDecided: Remark {
   }
 }
 
+/// "B has not decided by the end."
+struct LeftUndecided: Remark {
+  /// With all who have decided.
+  let decision: Spread
+  let nodes: Count
+
+  func told(in words: Wording) -> Prose {
+    let others = (0..<nodes.number).map { NodeID($0) }.filter { !decision.nodes.contains($0) }
+    return say(
+      "", "\(words.opening(others)) \(others.count == 1 ? "has" : "have") not \(words.decide.done)",
+      " \(words.byTheEnd).")
+  }
+}
+
 /// "B prepares ballot 3: it has not heard yet that x is decided."
 struct StandsInVain: Remark {
   let ballot: Ballot

@@ -33,11 +33,11 @@ struct CommandCommitted: RemarkOnMessage {
     let down = commitment.downHolders
     let late = down.isEmpty ? "" : ", though \(words.list(down)) \(down.count == 1 ? "is" : "are") down"
     // Who was asked is gone, and nobody else knows the client.
-    let silence = isInherited && request.answered == nil ? " Its client has no answer \(words.byTheEnd)." : ""
+    let silence = isInherited && request.answered == nil ? " Its client has no answer." : ""
     if let answer {
       let share = Wording.share(answer.quorum.members.count, of: nodes.number)
       let gift = "\(words.possessive(answer.voter)) answer gives \(words.name(commitment.node)) \(share). "
-      return say(gift, opening, "\(when).\(silence)")
+      return say(gift, opening, "\(isInherited ? "" : when).\(silence)")
     }
     return say("", opening, "\(when)\(holding(commitment.holders, words))\(late).\(silence)")
   }
@@ -70,14 +70,14 @@ struct CommandArrives: Remark {
   }
 }
 
-/// "C’s promise reports x1, which it has accepted before: it may be chosen already."
+/// "C’s promise reports x1: it may be chosen already."
 struct ReportsCommand: Remark {
   let promise: Message
 
   func told(in words: Wording) -> Prose {
     say(
       "\(words.possessive(promise.source)) \(words.answer.one) ", "reports \(words.value(promise.detail))",
-      ", which it has accepted before: it may be chosen already.")
+      ": it may be chosen already.")
   }
 }
 
