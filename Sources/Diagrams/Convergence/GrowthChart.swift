@@ -78,7 +78,8 @@ struct GrowthChart {
     guard let last = lacks.last, last.count == 0, story.contains(last.at) else { return }
     let x = time.position(last.at) + 6
     let end = time.torn.first { $0.upperBound > x }?.lowerBound ?? time.end + 6
-    let fitting = ["has all \(writes.count)", "all \(writes.count)", "all"].first {
+    // On a row of what a replica lacks, "all" alone would say the opposite.
+    let fitting = ["has all \(writes.count)", "has all"].first {
       x + canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= end
     }
     guard let words = fitting else { return }
